@@ -7,7 +7,8 @@ import { RefusedByServer, type ClassConnection } from './server-connection.ts';
  * and the last counts the rows. A term's work can be far larger than one request, so it travels in pieces.
  */
 
-export const archiveFormat = 1;
+/** Format 2 added the table `adjustments` and learners' real names. */
+export const archiveFormat = 2;
 
 export interface ArchiveHead {
   readonly swarmboxClass: number;

@@ -145,6 +145,8 @@ export interface Action {
 export interface LearnerRow {
   readonly id: string;
   readonly name: string;
+  /** Set if `name` has a number after it because somebody else has the same one. */
+  readonly realName?: string;
   readonly teacher: boolean;
   readonly joined: number;
   /** When the server last heard from the learner's page; 0 for someone on the roster who hasn't come yet. */

@@ -11,7 +11,9 @@ import {
   type SentLab,
   type TeacherAction,
 } from '../model/protocol.ts';
+import { isHelp, type Role } from '../model/access.ts';
 import { deletionTime, longestTerm } from '../model/term.ts';
+import { roleIn } from './access.ts';
 import { actionsAfter, consequences, lastingActions } from './actions.ts';
 import { callerOf } from './caller.ts';
 import { actionsOf, condition, rowsOf, statement, type Database } from './database.ts';
@@ -145,9 +147,9 @@ export class Classes {
     return (await actionsAfter(this.database, code, heard, this.now())).filter(({ to }) => !to || to.includes(id));
   }
 
-  /** Stores an action of the teacher, for some learners or for the whole class. */
+  /** Stores an action of the teacher or an assistant, for some learners or for the whole class. */
   async act(code: string, key: string, action: TeacherAction, to?: readonly string[]): Promise<void> {
-    await this.checkTeacher(code, key);
+    if ((await this.roleOf(code, key)) !== 'teacher' && !isHelp(action, to)) throw new Refused('not allowed');
     const body = JSON.stringify({ ...(to ? { to } : {}), deed: await this.#withStart(code, action), at: this.now() });
     const insert = condition(
       `INSERT INTO actions (class, n, body)
@@ -228,8 +230,9 @@ export class Classes {
     );
     const records = await recordsIn(this.database, code);
     const actions = await lastingActions(this.database, code, this.now());
+    const names = new Set(stored.map(({ name }) => name));
     return {
-      rows: stored.map((row) => rowFrom(row, records.get(row.id) ?? [])),
+      rows: stored.map((row) => rowFrom(row, records.get(row.id) ?? [], names)),
       removed: await removedFrom(this.database, code),
       doorOpen: found.door_open === 1,
       settings: JSON.parse(found.settings) as ClassSettings,
@@ -238,9 +241,9 @@ export class Classes {
     };
   }
 
-  /** A learner's lab for the teacher, from the line `from` on. */
+  /** A learner's lab for the teacher or an assistant, from the line `from` on. */
   async labFor(code: string, key: string, learner: string, from: number, lab?: number): Promise<SentLab> {
-    await this.checkTeacher(code, key);
+    await this.roleOf(code, key);
     return sentLab(this.database, code, learner, from, lab);
   }
 
@@ -255,11 +258,21 @@ export class Classes {
   }
 
   /**
-   * Checks that the key belongs to the class.
+   * Checks that the key is the teacher's.
    * @throws Refused
    */
   async checkTeacher(code: string, key: string): Promise<void> {
-    if ((await classRow(this.database, code)).key_hash !== hash(key)) throw new Refused('not allowed');
+    if ((await this.roleOf(code, key)) !== 'teacher') throw new Refused('not allowed');
+  }
+
+  /**
+   * Use this instead of `checkTeacher` only for what assistants may do too.
+   * @throws Refused unless the key is the teacher's or the assistant's
+   */
+  async roleOf(code: string, key: string): Promise<Role> {
+    const role = roleIn(await classRow(this.database, code), key);
+    if (!role) throw new Refused('not allowed');
+    return role;
   }
 
   /** The learner with this token, and their class. */

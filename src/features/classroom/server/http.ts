@@ -76,9 +76,9 @@ export function createClassServer({
   const watch = async (stream: string, fields: Plain, watcher: Watcher<unknown>): Promise<() => void> => {
     if (stream === 'actions')
       return watchers.watchActions(textOf(fields['token']), Number(textOf(fields['heard'])) || 0, watcher);
-    const code = textOf(fields['code']);
-    await classes.checkTeacher(code, textOf(fields['key']));
-    return watchers.watchBoard(code, watcher);
+    const [code, key] = [textOf(fields['code']), textOf(fields['key'])];
+    await classes.roleOf(code, key);
+    return watchers.watchBoard(code, key, watcher);
   };
 
   const underWay = new Set<ServerResponse>();

@@ -53,8 +53,9 @@ export async function addLearner(
     // The board lists learners by this time, so it grows even if the clock is set back.
     const joined = Math.max(now, ...others.map((other) => other.joined + 1));
     const insert = condition(
-      `INSERT INTO learners (id, class, token_hash, name, teacher, joined, seen, batch, lab, inputs, now, hand, agreed)
-        SELECT $1, code, $3, $4, CAST($5 AS INTEGER), CAST($6 AS BIGINT), CAST($7 AS BIGINT), 0, 0, 0, 0, 0, 0
+      `INSERT INTO learners (id, class, token_hash, name, teacher, joined, seen, batch, lab, inputs, now, hand, agreed,
+          real_name)
+        SELECT $1, code, $3, $4, CAST($5 AS INTEGER), CAST($6 AS BIGINT), CAST($7 AS BIGINT), 0, 0, 0, 0, 0, 0, $9
         FROM classes WHERE code = $2 AND (door_open = 1 OR CAST($5 AS INTEGER) = 1)
           AND (SELECT count(*) FROM learners WHERE class = $2 AND removed IS NULL) < $8
         ON CONFLICT DO NOTHING`,
@@ -66,6 +67,7 @@ export async function addLearner(
       joined,
       now,
       maxLearners,
+      wanted || name,
     );
     if (await database.write([insert], [rowsOf(code)])) return token;
   }

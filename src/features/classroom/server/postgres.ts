@@ -49,7 +49,7 @@ export async function openPostgres(url: string, answerWithin = 5_000): Promise<D
     await setUp.query('BEGIN; SELECT pg_advisory_xact_lock(7492)');
     await setUp.query(versionTable);
     const { rows } = await setUp.query<{ version: number }>('SELECT version FROM schema_version');
-    for (const sql of upToDate(rows[0]?.version)) await setUp.query(sql);
+    for (const sql of upToDate('postgres', rows[0]?.version)) await setUp.query(sql);
     await setUp.query('COMMIT');
   } finally {
     // Closing the connection rolls back an open transaction.

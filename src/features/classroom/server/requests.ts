@@ -25,7 +25,7 @@ import {
 import { isHeader } from '../../../lab/valid-header.ts';
 import { isInput } from '../../../lab/valid.ts';
 import { maxExamMinutes } from '../model/exam.ts';
-import { shiftItem, shiftOf } from '../model/marks/assignments.ts';
+import { maxReasonLength, shiftItem, shiftOf } from '../model/marks/assignments.ts';
 import { maxLabBytes, progressLimits, type Batch, type TeacherAction } from '../model/protocol.ts';
 import { agendaLimits } from '../../plans/model/agenda.ts';
 import { Refused } from './refused.ts';
@@ -106,6 +106,16 @@ export const item: Schema<string> = (value, ...rest) => {
   const shift = typeof value === 'string' ? shiftOf(value) : undefined;
   return shift === undefined ? name(value, ...rest) : shiftItem(shiftId(shift, ...rest));
 };
+export const override = record({
+  score: like<number | 'excused'>(
+    (score) => score === 'excused' || (typeof score === 'number' && score >= 0 && Number.isFinite(score)),
+    'a score or "excused"',
+  ),
+  reason: like<string>(
+    (reason) => typeof reason === 'string' && reason.trim() !== '' && reason.length <= maxReasonLength,
+    'a reason',
+  ),
+});
 /** An incident of a shift. */
 export const incident = { shift: shiftId, index: whole(0, shiftLengths.max - 1) };
 

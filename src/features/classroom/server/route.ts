@@ -24,7 +24,7 @@ export const route = <F extends Fields>(
   options: Omit<Route, 'answer'> = {},
 ): Route => ({ ...options, answer: (body) => answer(fieldsOf(fields, body)) });
 
-/** A route that checks the teacher's key before anything else. */
+/** A route that checks the teacher's key before anything else. It refuses assistants. */
 export const teacherRoute = <F extends Fields>(
   classes: Classes,
   fields: F,

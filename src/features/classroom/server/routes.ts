@@ -1,5 +1,7 @@
-import { boolean, count, text } from '../../../lab/schema.ts';
+import { boolean, count, matching, text } from '../../../lab/schema.ts';
+import { teacherKeyPattern } from '../model/access.ts';
 import { handInName } from '../model/protocol.ts';
+import { assistantKey, replaceAssistantKey, replaceTeacherKey, visibleTo, withdrawAssistantKey } from './access.ts';
 import { archiveRoutes } from './archive/routes.ts';
 import type { Classes } from './classes.ts';
 import { marksRoutes } from './marks/routes.ts';
@@ -35,6 +37,17 @@ export function routesOf(classes: Classes): Routes {
       checkEnd(endsAt, classes.maxDays, classes.now());
       return setEnd(classes.database, code, endsAt);
     }),
+    // The page chooses the new key, so that a lost answer can't lock the teacher out.
+    'replace-key': teacherRoute(classes, { newKey: matching(teacherKeyPattern, 'a key') }, ({ code, key, newKey }) =>
+      replaceTeacherKey(classes.database, code, key, newKey),
+    ),
+    assistant: teacherRoute(classes, {}, async ({ code, key }) => ({
+      key: await assistantKey(classes.database, code, key),
+    })),
+    'replace-assistant': teacherRoute(classes, {}, ({ code, key }) => replaceAssistantKey(classes.database, code, key)),
+    'withdraw-assistant': teacherRoute(classes, {}, ({ code, key }) =>
+      withdrawAssistantKey(classes.database, code, key),
+    ),
     join: route(
       joining,
       ({ code, name = '', language, key, token }) =>
@@ -65,8 +78,9 @@ export function routesOf(classes: Classes): Routes {
     ),
     /** The whole board, for pages whose streams are blocked. */
     board: route(teacher, async ({ code, key }) => {
-      await classes.checkTeacher(code, key);
-      return { now: classes.now(), whole: true, gone: [], ...(await classes.rows(code)) };
+      const role = await classes.roleOf(code, key);
+      const found = await classes.rows(code);
+      return { now: classes.now(), whole: true, gone: [], ...(found && visibleTo(role, found)) };
     }),
     /** The actions, for pages whose streams are blocked. */
     actions: route({ ...learner, heard: count }, async ({ token, heard }) =>

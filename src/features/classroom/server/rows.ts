@@ -1,3 +1,4 @@
+import { unnumbered } from '../model/people.ts';
 import type { Identity, LearnerProgress, LearnerRow, LessonRecord } from '../model/protocol.ts';
 import type { Database } from './database.ts';
 import { Refused } from './refused.ts';
@@ -7,6 +8,8 @@ import { Refused } from './refused.ts';
 export interface ClassRow {
   code: string;
   key_hash: string;
+  assistant_salt: string | null;
+  assistant_hash: string | null;
   settings: string;
   door_open: number;
   used: number;
@@ -17,6 +20,7 @@ export interface StoredLearner {
   id: string;
   class: string;
   name: string;
+  real_name: string | null;
   teacher: number;
   joined: number;
   seen: number;
@@ -68,10 +72,24 @@ function progressFields(stored: StoredLearner): Pick<LearnerRow, 'standing' | 'c
   return { standing, ...(commandSince === undefined ? {} : { commandSince }) };
 }
 
-export function rowFrom(stored: StoredLearner, records: readonly LessonRecord[]): LearnerRow {
+/** @param names those of the whole class. Earlier releases didn't record real names, so a namesake has to reveal them. */
+export function realNameField(
+  { name, real_name }: Pick<StoredLearner, 'name' | 'real_name'>,
+  names: ReadonlySet<string>,
+): Pick<LearnerRow, 'realName'> {
+  const realName = real_name ?? (names.has(unnumbered(name)) ? unnumbered(name) : name);
+  return realName === name ? {} : { realName };
+}
+
+export function rowFrom(
+  stored: StoredLearner,
+  records: readonly LessonRecord[],
+  names: ReadonlySet<string>,
+): LearnerRow {
   return {
     id: stored.id,
     name: stored.name,
+    ...realNameField(stored, names),
     teacher: stored.teacher === 1,
     joined: stored.joined,
     seen: stored.seen,

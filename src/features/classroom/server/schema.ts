@@ -1,5 +1,9 @@
 /* The tables, in the SQL that SQLite and PostgreSQL share. Times are milliseconds since 1970. */
 
+type Dialect = 'sqlite' | 'postgres';
+/** The two have no JSON functions in common. */
+type Sql = string | Readonly<Record<Dialect, string>>;
+
 /** The tables of version 1. The first holds the version, and is looked at before the others are made. */
 const tables = [
   `CREATE TABLE IF NOT EXISTS schema_version (version INTEGER NOT NULL)`,
@@ -26,7 +30,7 @@ const tables = [
  * What later versions changed: the first entry leads from version 1 to 2. Entries never change, since databases that went
  * through them exist. A column that is added needs a default.
  */
-const changes: readonly (readonly string[])[] = [
+const changes: readonly (readonly Sql[])[] = [
   [
     // How far a learner came in each lesson. Until then, only the lab of the present lesson told.
     `CREATE TABLE records (
@@ -74,10 +78,33 @@ const changes: readonly (readonly string[])[] = [
     'DELETE FROM lines WHERE lab < 0',
     'DELETE FROM labs WHERE lab < 0',
   ],
+  [
+    // Both are null unless the class has an assistant's link.
+    'ALTER TABLE classes ADD COLUMN assistant_salt TEXT',
+    'ALTER TABLE classes ADD COLUMN assistant_hash TEXT',
+    // The name without the number that a namesake gets. It's null for those who joined before it was recorded.
+    'ALTER TABLE learners ADD COLUMN real_name TEXT',
+    // A learner's own due date for an assignment, and the mark that the teacher has given them.
+    `CREATE TABLE adjustments (
+      learner TEXT NOT NULL, item TEXT NOT NULL, due BIGINT, override TEXT, PRIMARY KEY (learner, item))`,
+    // Each assignment listed the learners whose due date was waived. A waiver is now a due date in the year 3000.
+    {
+      sqlite: `INSERT INTO adjustments (learner, item, due)
+        SELECT id, item, 32503680000000 FROM assignments JOIN learners USING (class)
+        WHERE id IN (SELECT value FROM json_each(body, '$.excused'))`,
+      postgres: `INSERT INTO adjustments (learner, item, due)
+        SELECT id, item, 32503680000000 FROM assignments JOIN learners USING (class)
+        WHERE jsonb_exists(CAST(body AS jsonb) -> 'excused', id)`,
+    },
+    {
+      sqlite: `UPDATE assignments SET body = json_remove(body, '$.excused')`,
+      postgres: `UPDATE assignments SET body = CAST(CAST(body AS jsonb) - 'excused' AS TEXT)`,
+    },
+  ],
 ];
 
 /** The tables whose column `learner` says whom a row belongs to. */
-export const learnerTables = ['lines', 'labs', 'records', 'tokens', 'work', 'submissions'] as const;
+export const learnerTables = ['lines', 'labs', 'records', 'tokens', 'work', 'submissions', 'adjustments'] as const;
 
 /** How to find out the version of a database. */
 export const versionTable = tables[0]!;
@@ -88,13 +115,15 @@ export const versionTable = tables[0]!;
  * @param stored its version; undefined: it is new
  * @throws Error where a later release wrote it
  */
-export function upToDate(stored: number | undefined, since = changes): readonly string[] {
+export function upToDate(dialect: Dialect, stored: number | undefined, since = changes): readonly string[] {
   const version = since.length + 1;
   if (stored === version) return [];
   if (stored !== undefined && stored > version) throw new Error('The database is of a newer release of Swarmbox.');
   return [
     ...(stored === undefined ? tables : []),
-    ...since.slice((stored ?? 1) - 1).flat(),
+    ...since
+      .slice((stored ?? 1) - 1)
+      .flatMap((change) => change.map((sql) => (typeof sql === 'string' ? sql : sql[dialect]))),
     'DELETE FROM schema_version',
     `INSERT INTO schema_version VALUES (${version})`,
   ];

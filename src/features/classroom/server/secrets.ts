@@ -1,6 +1,10 @@
-import { createHash, randomBytes } from 'node:crypto';
+import { createHash, createHmac, randomBytes } from 'node:crypto';
 
 /* Teachers' keys and learners' tokens. The database has only their hashes. */
 
 export const newSecret = (): string => randomBytes(16).toString('base64url');
 export const hash = (secret: string): string => createHash('sha256').update(secret).digest('base64url');
+
+/** A secret that only those who have the key can compute. */
+export const derivedSecret = (key: string, purpose: string): string =>
+  createHmac('sha256', key).update(purpose).digest().toString('base64url', 0, 16);

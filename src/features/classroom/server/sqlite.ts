@@ -1,3 +1,4 @@
+import { chmodSync, closeSync, openSync, statSync } from 'node:fs';
 import type { DatabaseSync as Connection, StatementSync } from 'node:sqlite';
 import type { Change, Database, Statement, Value } from './database.ts';
 import { GroupCommit } from './group-commit.ts';
@@ -18,12 +19,28 @@ export const loadSqlite = (): Promise<{ DatabaseSync: typeof Connection }> =>
     throw new Error(`Node ${process.versions.node} has no SQLite: use Node 22.13 or newer, or --database postgres://…`);
   });
 
+/** Creates the file if needed, and keeps other users out of it. SQLite gives the files beside it the same mode. */
+function makePrivate(file: string): void {
+  if (!statSync(file, { throwIfNoEntry: false })) closeSync(openSync(file, 'a', 0o600));
+  for (const path of [file, `${file}-wal`, `${file}-shm`]) {
+    const stats = statSync(path, { throwIfNoEntry: false });
+    // Earlier releases left these readable by everyone. An operator's own choice, such as 640, stays.
+    if (!stats?.isFile() || (stats.mode & 0o007) === 0) continue;
+    try {
+      chmodSync(path, 0o600);
+    } catch {
+      // It's another user's file, or the file system has no modes. Neither should keep a class from starting.
+    }
+  }
+}
+
 /**
  * A database in one file, with its write-ahead log beside it.
  * @throws Error where this Node has no SQLite, or the file is of a later release
  */
 export async function openSqlite(file: string): Promise<Database> {
   const { DatabaseSync } = await loadSqlite();
+  if (file !== ':memory:' && file !== '') makePrivate(file);
   const database = new DatabaseSync(file);
   // With secure_delete, what a class has deleted is overwritten instead of only forgotten.
   database.exec(
@@ -39,7 +56,7 @@ export async function openSqlite(file: string): Promise<Database> {
   try {
     database.exec(versionTable);
     const [stored] = prepare('SELECT version FROM schema_version').all() as { version: number }[];
-    database.exec(['BEGIN IMMEDIATE', ...upToDate(stored?.version), 'COMMIT'].join(';'));
+    database.exec(['BEGIN IMMEDIATE', ...upToDate('sqlite', stored?.version), 'COMMIT'].join(';'));
   } catch (error) {
     database.close();
     throw error;

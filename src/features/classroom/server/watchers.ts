@@ -1,6 +1,8 @@
 import type { Action, BoardNews, LearnerRow } from '../model/protocol.ts';
+import { roleIn, visibleTo } from './access.ts';
 import type { Classes } from './classes.ts';
 import type { Change, Database } from './database.ts';
+import type { ClassRow } from './rows.ts';
 
 /** Milliseconds between two reads of a class for its boards. */
 const boardInterval = 250;
@@ -8,13 +10,17 @@ const boardInterval = 250;
 /** The callbacks of one board's or learner's stream. */
 export interface Watcher<News> {
   readonly send: (news: News) => void;
-  /** The class has ended, the learner was removed, or their link was replaced. */
+  /** The class has ended, the learner was removed, or the link was replaced. */
   readonly end: () => void;
 }
 
 interface LearnerWatcher extends Watcher<readonly Action[]> {
   readonly token: string;
   heard: number;
+}
+
+interface BoardWatcher extends Watcher<BoardNews> {
+  readonly key: string;
 }
 
 /** What a board was last sent: each learner's row as JSON, by ID. */
@@ -25,7 +31,7 @@ type SentRows = Map<string, string>;
  */
 export class Watchers {
   readonly #classes: Classes;
-  readonly #boards = new Map<string, Map<Watcher<BoardNews>, SentRows>>();
+  readonly #boards = new Map<string, Map<BoardWatcher, SentRows>>();
   readonly #learners = new Map<string, Set<LearnerWatcher>>();
   readonly #due = new Map<string, ReturnType<typeof setTimeout>>();
   /** The classes that are being read for their boards. */
@@ -36,13 +42,14 @@ export class Watchers {
     database.listen((changes) => this.#changed(changes ?? this.#all()));
   }
 
-  /** Sends a board all learners, then each change. Returns a function that stops it. */
-  watchBoard(code: string, watcher: Watcher<BoardNews>): () => void {
-    const boards = this.#boards.get(code) ?? new Map<Watcher<BoardNews>, SentRows>();
-    this.#boards.set(code, boards.set(watcher, new Map()));
+  /** Sends a board all learners, then each change, for as long as its key is valid. Returns a function that stops it. */
+  watchBoard(code: string, key: string, watcher: Watcher<BoardNews>): () => void {
+    const entry: BoardWatcher = { ...watcher, key };
+    const boards = this.#boards.get(code) ?? new Map<BoardWatcher, SentRows>();
+    this.#boards.set(code, boards.set(entry, new Map()));
     this.#lookSoon(code, 0);
     return () => {
-      boards.delete(watcher);
+      boards.delete(entry);
       if (boards.size === 0 && this.#boards.get(code) === boards) this.#boards.delete(code);
     };
   }
@@ -91,14 +98,18 @@ export class Watchers {
     // Two reads at once could finish in the wrong order, and leave the older rows on the board.
     if (this.#reading.has(code)) return this.#lookSoon(code, boardInterval);
     this.#reading.add(code);
+    // A board that connects during the read may have a newer key. It gets a read of its own.
+    const watching = [...boards];
     try {
       const found = await this.#classes.rows(code);
-      if (!found) {
-        for (const { end } of boards.keys()) end();
-        return;
+      // The keys are read after the rows, so that a replaced one never gets anything that happened later.
+      const [keys] = await this.#classes.database.read<ClassRow>('SELECT * FROM classes WHERE code = $1', code);
+      const texts = new Map(found?.rows.map((row) => [row, JSON.stringify(row)]));
+      for (const [board, told] of watching) {
+        const role = keys && roleIn(keys, board.key);
+        if (found && role) board.send(visibleTo(role, { ...found, ...newsFor(told, texts) }));
+        else board.end();
       }
-      const texts = new Map(found.rows.map((row) => [row, JSON.stringify(row)]));
-      for (const [board, told] of boards) board.send({ ...found, ...newsFor(told, texts) });
     } catch {
       // The database is unavailable for a moment: try again. The board shows how old its rows are.
       this.#lookSoon(code, 4 * boardInterval);

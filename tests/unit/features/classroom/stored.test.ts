@@ -1,10 +1,12 @@
 // @module-tag slow
 import { createHash } from 'node:crypto';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { afterAll, expect, test } from 'vitest';
+import { importClass } from '../../../../src/features/classroom/model/archive.ts';
+import { noDeadline, type Gradebook } from '../../../../src/features/classroom/model/marks/assignments.ts';
 import { Classes } from '../../../../src/features/classroom/server/classes.ts';
 import { grade } from '../../../../src/features/classroom/server/marks/grade.ts';
 import { gradebookOf } from '../../../../src/features/classroom/server/marks/gradebook.ts';
@@ -14,6 +16,7 @@ import { openSqlite } from '../../../../src/features/classroom/server/sqlite.ts'
 import { linesFromText, linesToText } from '../../../../src/sharing/index.ts';
 import { attempt } from '../../../on-call/attempts.ts';
 import { kinds } from './databases.ts';
+import { classIn } from './people-class.ts';
 
 const hash = (secret: string): string => createHash('sha256').update(secret).digest('base64url');
 
@@ -56,6 +59,30 @@ UPDATE schema_version SET version = 2;`;
 const thirdFormat = `${secondFormat}
 ALTER TABLE learners ADD COLUMN too_large INTEGER NOT NULL DEFAULT 0;
 UPDATE schema_version SET version = 3;`;
+
+/** The same class in format 5, with homework, a namesake and a waived due date. Never change this text either. */
+const fifthFormat = `${thirdFormat}
+ALTER TABLE learners ADD COLUMN removed BIGINT;
+ALTER TABLE learners ADD COLUMN removed_name TEXT;
+ALTER TABLE learners ADD COLUMN identity TEXT;
+ALTER TABLE learners ADD COLUMN extra_minutes INTEGER NOT NULL DEFAULT 0;
+CREATE TABLE tokens (hash TEXT PRIMARY KEY, learner TEXT NOT NULL);
+CREATE TABLE work (learner TEXT NOT NULL, name TEXT NOT NULL, version BIGINT NOT NULL, body TEXT NOT NULL,
+  PRIMARY KEY (learner, name));
+CREATE TABLE assignments (class TEXT NOT NULL, item TEXT NOT NULL, created BIGINT NOT NULL, body TEXT NOT NULL,
+  PRIMARY KEY (class, item));
+CREATE TABLE submissions (id TEXT PRIMARY KEY, learner TEXT NOT NULL, item TEXT NOT NULL, part TEXT NOT NULL,
+  received BIGINT NOT NULL, file TEXT, result TEXT, body TEXT NOT NULL);
+INSERT INTO learners (id, class, token_hash, name, teacher, joined, seen, batch, lab, inputs, now, hand, agreed, extra_minutes)
+  VALUES ('ADA', 'calm-otter-47', 'other', 'Ada 2', 0, 1600, 0, 0, 0, 0, 0, 0, 0, 10);
+INSERT INTO assignments VALUES
+  ('calm-otter-47', 'jobs', 1,
+    '{"title":{"en":"Jobs","ko":"잡"},"path":"jobs/","parts":["once","again"],"due":1700,"excused":["erased","ada"]}'),
+  ('calm-otter-47', 'shift/1-easy-2-1', 2, '{"isExam":true}');
+INSERT INTO submissions VALUES
+  ('1', 'ada', 'jobs', 'once', 1900, NULL, '{"verdict":"resolved","solved":["once"]}', '{}'),
+  ('2', 'ADA', 'jobs', 'once', 1900, NULL, '{"verdict":"resolved","solved":["once"]}', '{}');
+UPDATE schema_version SET version = 5;`;
 
 const all = await kinds();
 afterAll(() => Promise.all(all.map(({ leave }) => leave())));
@@ -116,6 +143,63 @@ test.each(all)(
   60_000,
 );
 
+/** Both stored classes have two namesakes with late work, and the first one's due date is waived. */
+async function expectTermKept(ask: <T>(name: string, body?: object) => Promise<T>): Promise<void> {
+  const { assignments, rows } = await ask<Gradebook>('gradebook');
+  const [waived, late] = rows;
+  expect(assignments[0]).toMatchObject({ title: { ko: '잡' }, parts: ['once', 'again'], excused: [waived!.id] });
+  expect(
+    rows.map(({ marks, adjustments, realName }) => [marks['jobs']?.score, marks['jobs']?.late, adjustments, realName]),
+  ).toEqual([
+    [1, undefined, { jobs: { due: noDeadline } }, undefined],
+    [1, 1, {}, waived!.name],
+  ]);
+  expect(await ask('board')).toMatchObject({ rows: [{}, { extraMinutes: 10 }] });
+  expect(await ask('assistant')).toEqual({ key: null });
+  // A waiver that is taken back must not live on in the old list.
+  await ask('adjust', { learner: waived!.id, item: 'jobs', due: null });
+  await ask('adjust', { learner: late!.id, item: 'jobs', override: { score: 2, reason: 'Shown in class' } });
+  const after = await ask<Gradebook>('gradebook');
+  expect(after.assignments[0]).not.toHaveProperty('excused');
+  expect(after.rows).toMatchObject([
+    { marks: { jobs: { late: 1 } } },
+    { adjustments: { jobs: { override: { score: 2 } } } },
+  ]);
+}
+
+test.each(all)('a term that was stored on $name in format 5 keeps its marks and waivers', async (kind) => {
+  await kind.replaceWith(fifthFormat);
+  const { post } = await classIn(await kind.open());
+  await expectTermKept((name, body) => post(name, { code: 'calm-otter-47', key: 'key', ...body }));
+});
+
+test.each(all)('an archive in format 1 is imported on $name with its marks, waivers and links', async (kind) => {
+  await kind.empty();
+  const { post } = await classIn(await kind.open());
+  // The release with that format wrote this file. Never change it.
+  const teacher = await importClass(post, new Blob([readFileSync(new URL('archive-format-1.jsonl', import.meta.url))]));
+  await expectTermKept((name, body) => post(name, { ...teacher, ...body }));
+  expect(await post('rejoin', { token: 'pO1VPCI8uHh9fa2f9nT8qQ' })).toMatchObject({ name: 'Ann 2' });
+});
+
+test("other users can't read the database, even if an earlier release let them", async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'class-stored-'));
+  const file = join(folder, 'class.db');
+  const modesWhileOpen = async (): Promise<string[]> => {
+    const database = await openSqlite(file);
+    await new Classes(database).create({ keepDays: 1 });
+    const modes = readdirSync(folder).map((name) => (statSync(join(folder, name)).mode & 0o777).toString(8));
+    await database.close();
+    return modes;
+  };
+  expect(await modesWhileOpen()).toEqual(['600', '600', '600']);
+  chmodSync(file, 0o644);
+  expect(await modesWhileOpen()).toEqual(['600', '600', '600']);
+  chmodSync(file, 0o640);
+  expect(await modesWhileOpen()).toEqual(['640', '640', '640']);
+  rmSync(folder, { recursive: true });
+});
+
 test('the file keeps nothing of a class that has ended', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'class-stored-'));
   const database = await openSqlite(join(folder, 'class.db'));
@@ -154,11 +238,11 @@ test('a database of an earlier release gets what later ones changed, and a new o
   ] as const) {
     const database = new DatabaseSync(':memory:');
     database.exec(before);
-    database.exec(upToDate(stored, added).join(';'));
+    database.exec(upToDate('sqlite', stored, added).join(';'));
     expect(database.prepare('SELECT version FROM schema_version').all()).toMatchObject([{ version: 3 }]);
     expect(database.prepare('SELECT seat FROM learners').all()).toHaveLength(stored === undefined ? 0 : 1);
     expect(database.prepare('SELECT name FROM seats').all()).toEqual([]);
     database.close();
   }
-  expect(upToDate(3, added)).toEqual([]);
+  expect(upToDate('sqlite', 3, added)).toEqual([]);
 });

@@ -40,6 +40,8 @@ async function fullClass(database?: Database) {
   await room.ask('assign', { item: 'jobs', due: day });
   await room.ask('act', { deed: { type: 'shift', shift, minutes: 30 } });
   await room.ask('extra-time', { learner: ann.id, minutes: 10 });
+  const override = { score: 0.5, reason: '발표로 대체' };
+  await room.ask('adjust', { learner: ann.id, item: 'jobs', due: 2 * day, override });
   await room.ask('remove', { learner: gone.id });
   await room.ask('door', { open: false });
   await room.post('save', { ...ann, ...batch });
@@ -123,7 +125,7 @@ describe.each(all)('on $name', (kind) => {
       ['', 'not an archive'],
       ['Name,Email\nAnn,ann@example.org', 'not an archive'],
       ['{"swarmbox":1}', 'not an archive'],
-      [text.replace('"swarmboxClass":1', '"swarmboxClass":2'), 'newer archive'],
+      [text.replace('"swarmboxClass":2', '"swarmboxClass":3'), 'newer archive'],
       [file.slice(0, file.size - 20), 'damaged archive'],
       [text.split('\n').toSpliced(3, 1).join('\n'), 'damaged archive'],
       [text.replace(room.code, 'no code'), 'damaged archive'],

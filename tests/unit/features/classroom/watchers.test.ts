@@ -14,7 +14,7 @@ test('a slow read of a class does not replace newer rows on the board', async ()
   const slow = new Promise<typeof before>((done) => setTimeout(() => done(before), 1_000));
   vi.spyOn(classes, 'rows').mockReturnValueOnce(slow);
   const shown: boolean[] = [];
-  new Watchers(classes, database).watchBoard(code, {
+  new Watchers(classes, database).watchBoard(code, key, {
     send: ({ doorOpen }) => shown.push(doorOpen),
     end: () => expect.unreachable('the class has ended'),
   });

@@ -20,7 +20,7 @@ export interface Assignment {
   /** What earns a mark: the IDs that the steps had when it was assigned, or the positions of a shift's incidents. */
   readonly parts: readonly string[];
   readonly due?: number;
-  /** The IDs of the learners whose late work counts as on time. A learner only ever gets their own. */
+  /** For pages of earlier releases: the IDs of the learners whose due date is waived. A learner only gets their own. */
   readonly excused?: readonly string[];
   readonly isExam?: boolean;
   /** Only the teacher sees it, so that they can assign it again. */
@@ -52,12 +52,35 @@ export interface Mark {
   readonly sameAs?: readonly string[];
 }
 
+/** A mark that the teacher has given. It takes the place of what the replays earn, including later ones. */
+export interface Override {
+  /** An excused assignment is left out of the learner's total. */
+  readonly score: number | 'excused';
+  /** The learner sees this too. */
+  readonly reason: string;
+}
+
+/** What the teacher has changed in one assignment for one learner. */
+export interface Adjustment {
+  /** The learner's own due date. It counts if it's later than the class's. */
+  readonly due?: number;
+  readonly override?: Override;
+}
+
+/** The `due` of a learner whose due date is waived. */
+export const noDeadline = Date.UTC(3000, 0);
+
+export const maxReasonLength = 500;
+
 export interface GradebookRow {
   readonly id: string;
   readonly name: string;
+  /** As in `LearnerRow`. */
+  readonly realName?: string;
   readonly identity: Identity;
-  /** By the assignment's item. */
+  /** Both are by the assignment's item. `marks` has what the replays have earned, even where it's overridden. */
   readonly marks: Readonly<Record<string, Mark>>;
+  readonly adjustments?: Readonly<Record<string, Adjustment>>;
 }
 
 /** A hand-in file that a teacher has added to the class. */
@@ -74,11 +97,19 @@ export interface Gradebook {
   readonly files: readonly StoredFile[];
 }
 
+/** An assignment as it stands for one learner, with their own due date. */
+export interface Entry extends Assignment {
+  readonly mark?: Mark;
+  readonly override?: Override;
+  /** Their due date is later than the class's, or waived if they have none. */
+  readonly isExtended?: boolean;
+}
+
 /** What a learner gets to know. */
 export interface Homework {
   readonly now: number;
   readonly deleteAt: number;
-  readonly assignments: readonly (Assignment & { readonly mark?: Mark })[];
+  readonly assignments: readonly Entry[];
   /** The exam that is running, and when this learner's time is up. */
   readonly exam?: { readonly shift: string; readonly endsAt?: number };
 }

@@ -5,6 +5,7 @@ import type { ClassSettings } from '../../model/protocol.ts';
 import { day, deletionTime, latestEnd } from '../../model/term.ts';
 import type { Classes } from '../classes.ts';
 import { actionsOf, condition, rowsOf, statement, type Database, type Statement, type Value } from '../database.ts';
+import { waiverStatements } from '../marks/adjustments.ts';
 import { Refused } from '../refused.ts';
 import { classRow, draftPrefix } from '../rows.ts';
 import { hash, newSecret } from '../secrets.ts';
@@ -98,6 +99,22 @@ async function countRows(database: Database, draft: string): Promise<number> {
   return total;
 }
 
+/** In format 1, each assignment lists the learners whose due date is waived. */
+async function waiverUpgrades(database: Database, draft: string): Promise<Statement[]> {
+  const rows = await database.read<{ item: string; body: string }>(
+    'SELECT item, body FROM assignments WHERE class = $1',
+    draft,
+  );
+  return rows.flatMap(({ item, body }) => {
+    const { excused, ...rest } = JSON.parse(body) as { excused?: string[] };
+    if (!excused) return [];
+    return [
+      ...waiverStatements(draft, item, excused),
+      statement('UPDATE assignments SET body = $3 WHERE class = $1 AND item = $2', draft, item, JSON.stringify(rest)),
+    ];
+  });
+}
+
 /** Turns a complete draft into a class, and returns its code. */
 export async function finishImport({ database, now }: Classes, draft: string, rows: number): Promise<string> {
   const code = finalCodeOf(draft);
@@ -110,6 +127,7 @@ export async function finishImport({ database, now }: Classes, draft: string, ro
       code,
       deletionTime(settings, now()),
     ),
+    ...(await waiverUpgrades(database, draft)),
     ...Object.keys(classColumns).map((table) =>
       statement(`UPDATE ${table} SET class = $2 WHERE class = $1`, draft, code),
     ),

@@ -1,15 +1,4 @@
-import {
-  anything,
-  boolean,
-  count,
-  entries,
-  list,
-  matching,
-  oneOf,
-  record,
-  text,
-  whole,
-} from '../../../../lab/schema.ts';
+import { anything, boolean, count, entries, list, matching, record, text, whole } from '../../../../lab/schema.ts';
 import { archiveFormat } from '../../model/archive.ts';
 import type { Classes } from '../classes.ts';
 import { maxBatchBody, settings } from '../requests.ts';
@@ -18,7 +7,7 @@ import { exportLearner, startExport } from './export.ts';
 import { cancelImport, finishImport, importRows, startImport } from './import.ts';
 
 const head = {
-  swarmboxClass: oneOf(archiveFormat),
+  swarmboxClass: whole(1, archiveFormat),
   code: matching(/^[a-z]{1,20}-[a-z]{1,20}-\d\d$/, "a class's code"),
   settings: record({ ...settings, keepDays: whole(0, 7) }),
   doorOpen: boolean,

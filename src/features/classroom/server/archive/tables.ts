@@ -17,7 +17,7 @@ import {
 } from '../../../../lab/schema.ts';
 import { verdictTexts } from '../../../on-call/model/shift/verdict.ts';
 import { maxExamMinutes } from '../../model/exam.ts';
-import { actionFields, handIn, incident, item, name, orNull, standingFields, time } from '../requests.ts';
+import { actionFields, handIn, incident, item, name, orNull, override, standingFields, time } from '../requests.ts';
 import type { learnerTables } from '../schema.ts';
 
 /* The tables and columns in an archive, with what each may contain. This is a file format: only add to it. */
@@ -41,6 +41,7 @@ const steps = list(name);
 const note = optional(text());
 const schedule = {
   due: optional(time),
+  // Only in format 1.
   excused: optional(list(short)),
   isExam: optional(boolean),
   isWithdrawn: optional(boolean),
@@ -65,6 +66,7 @@ export const classColumns = {
     id,
     token_hash: id,
     name: short,
+    real_name: optional(orNull(short)),
     teacher: flag,
     joined: time,
     seen: time,
@@ -118,6 +120,7 @@ const learnerColumns = {
     result: orNull(json(result, 1_500)),
     body: json(record({})),
   },
+  adjustments: { learner: id, item, due: orNull(time), override: orNull(json(override)) },
 } satisfies Record<(typeof learnerTables)[number], Fields>;
 
 export const archiveColumns: ReadonlyMap<string, Fields> = new Map(

@@ -9,7 +9,7 @@ import { Refused } from '../refused.ts';
 export type LessonFinder = (id: string) => Promise<Lesson | undefined>;
 
 /** The column `body`. A lesson's steps are copied into it, so that a later release can't change what it's marked out of. */
-type Body = Partial<Omit<Assignment, 'item'>>;
+type Body = Partial<Omit<Assignment, 'item' | 'excused'>>;
 
 async function bodiesIn(database: Database, code: string): Promise<Map<string, Body>> {
   const rows = await database.read<{ item: string; body: string }>(
@@ -54,7 +54,6 @@ export interface AssignmentChange {
   readonly item: string;
   /** Null removes the due date, and undefined keeps it. */
   readonly due?: number | null;
-  readonly excused?: readonly string[];
   readonly isWithdrawn?: boolean;
 }
 
@@ -65,7 +64,7 @@ export interface AssignmentChange {
 export async function assign(
   database: Database,
   code: string,
-  { item, due, excused, isWithdrawn }: AssignmentChange,
+  { item, due, isWithdrawn }: AssignmentChange,
   findLesson: LessonFinder,
 ): Promise<void> {
   const bodies = await bodiesIn(database, code);
@@ -74,7 +73,6 @@ export async function assign(
   const body = JSON.stringify({
     ...known,
     due: due === null ? undefined : (due ?? known.due),
-    excused: excused ?? known.excused,
     isWithdrawn,
   });
   await database.write(
@@ -86,12 +84,3 @@ export async function assign(
 /** Gives an exam its column in the gradebook. */
 export const examStatement = (code: string, shift: string): Statement =>
   statement(`${insert} ON CONFLICT DO NOTHING`, code, shiftItem(shift), JSON.stringify({ isExam: true }));
-
-/** Passes the due dates that were waived for one learner on to another. */
-export const moveWaivers = (code: string, from: string, into: string): Statement =>
-  statement(
-    'UPDATE assignments SET body = replace(body, $2, $3) WHERE class = $1',
-    code,
-    JSON.stringify(from),
-    JSON.stringify(into),
-  );

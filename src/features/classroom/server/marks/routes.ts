@@ -4,9 +4,11 @@ import { maxExamMinutes } from '../../model/exam.ts';
 import { maxLearners } from '../../model/protocol.ts';
 import { callerOf } from '../caller.ts';
 import type { Classes } from '../classes.ts';
+import { rowsOf } from '../database.ts';
 import { isExamRunning, setExtraTime } from '../exams.ts';
-import { item, learner, maxBatchBody, name, orNull, shiftId, time } from '../requests.ts';
+import { item, learner, maxBatchBody, name, orNull, override, shiftId, time } from '../requests.ts';
 import { route, teacherRoute, type Routes } from '../route.ts';
+import { adjust, waiverStatements } from './adjustments.ts';
 import { assign } from './assignments.ts';
 import { addFile, removeFile } from './files.ts';
 import { gradebookOf, homeworkOf } from './gradebook.ts';
@@ -27,7 +29,15 @@ export function marksRoutes(classes: Classes): Routes {
         excused: optional(list(short, maxLearners)),
         isWithdrawn: optional(boolean),
       },
-      (body) => assign(database, body.code, body, findLesson),
+      async ({ code, excused, ...change }) => {
+        await assign(database, code, change, findLesson);
+        if (excused) await database.write(waiverStatements(code, change.item, excused), [rowsOf(code)]);
+      },
+    ),
+    adjust: teacherRoute(
+      classes,
+      { learner: short, item, due: optional(orNull(time)), override: optional(orNull(override)) },
+      (body) => adjust(database, body.code, body),
     ),
     gradebook: teacherRoute(classes, {}, ({ code }) => gradebookOf(database, code)),
     'add-file': teacherRoute(

@@ -1,14 +1,12 @@
-import { createHmac } from 'node:crypto';
 import type { LinkTokens } from '../../model/people.ts';
 import { actionsOf, condition, rowsOf, statement, type Database } from '../database.ts';
 import { Refused } from '../refused.ts';
-import { hash, newSecret } from '../secrets.ts';
+import { derivedSecret, hash, newSecret } from '../secrets.ts';
 import { membersOf, type Member } from './members.ts';
 
 /* The personal links that a teacher hands out. Their tokens are derived from the teacher's key, so none is stored. */
 
-const tokenOf = (key: string, { id, token_hash }: Member): string =>
-  createHmac('sha256', key).update(`${id} ${token_hash}`).digest().toString('base64url', 0, 16);
+const tokenOf = (key: string, { id, token_hash }: Member): string => derivedSecret(key, `${id} ${token_hash}`);
 
 /** Lists everyone's token, and makes the new ones valid. Tokens that an earlier key has made stay valid too. */
 export async function listLinks(database: Database, code: string, key: string): Promise<LinkTokens> {

@@ -2,7 +2,7 @@ import { mergeValues } from '../../../../client/storage/merge-work.ts';
 import { isSolutionKey } from '../../../../client/storage/saved-lab.ts';
 import { isValueName, readLabBody, sumOfVersions, type WorkEntry } from '../../model/work/entries.ts';
 import { actionsOf, condition, rowsOf, statement, type Database, type Statement } from '../database.ts';
-import { moveWaivers } from '../marks/assignments.ts';
+import { mergedAdjustments } from '../marks/adjustments.ts';
 import { mergedRecords } from '../records.ts';
 import { Refused } from '../refused.ts';
 import { learnerTables } from '../schema.ts';
@@ -85,7 +85,7 @@ export async function mergeLearners(database: Database, code: string, fromId: st
         Math.max(from.batch, into.batch) + 1,
       ),
       ...liveStatements(from, into),
-      moveWaivers(code, fromId, intoId),
+      mergedAdjustments(fromId, intoId),
       ...(await mergedRecords(database, fromId, intoId)),
       ...moved.map((entry) => entryStatement(intoId, entry.name, mergedBody(entry, bodies.get(entry.name)))),
       statement('INSERT INTO tokens (hash, learner) VALUES ($1, $2)', from.token_hash, intoId),

@@ -28,17 +28,20 @@ function newcomersTo(code: string, members: readonly Member[], now: number): (pe
   let joined = Math.max(now, ...members.map((member) => member.joined + 1));
   return (person) => {
     if (taken.size >= maxLearners) throw new Refused('class full');
-    const [id, name] = [newSecret().slice(0, 10), freeName(validName(person.name), taken)];
+    const realName = validName(person.name);
+    const [id, name] = [newSecret().slice(0, 10), freeName(realName, taken)];
     taken.add(name);
     const change = statement(
-      `INSERT INTO learners (id, class, token_hash, name, identity, joined, teacher, seen, batch, lab, inputs, now, hand, agreed)
-      VALUES ($1, $2, $3, $4, $5, $6, 0, 0, 0, 0, 0, 0, 0, 0)`,
+      `INSERT INTO learners (id, class, token_hash, name, identity, joined, real_name,
+        teacher, seen, batch, lab, inputs, now, hand, agreed)
+      VALUES ($1, $2, $3, $4, $5, $6, $7, 0, 0, 0, 0, 0, 0, 0, 0)`,
       id,
       code,
       hash(newSecret()),
       name,
       identityColumn(person.identity),
       joined++,
+      realName,
     );
     return { status: 'new', id, name, change };
   };
@@ -121,13 +124,15 @@ export async function addAbsentLearner(
 /** Renames a learner and changes the given details. A blank detail is deleted. */
 export async function editLearner(database: Database, code: string, id: string, person: RosterPerson): Promise<void> {
   const member = await memberOf(database, code, id);
+  const name = person.name === member.name ? member.name : validName(person.name);
   const update = condition(
-    `UPDATE learners SET name = $3, identity = $4 WHERE id = $1 AND removed IS NULL
+    `UPDATE learners SET name = $3, identity = $4, real_name = $5 WHERE id = $1 AND removed IS NULL
       AND NOT EXISTS (SELECT 1 FROM learners WHERE class = $2 AND name = $3 AND id <> $1)`,
     id,
     code,
-    person.name === member.name ? member.name : validName(person.name),
+    name,
     identityColumn({ ...identityOf(member), ...person.identity }),
+    name === member.name ? member.real_name : name,
   );
   if (!(await database.write([update], [rowsOf(code)]))) throw new Refused('name taken');
 }

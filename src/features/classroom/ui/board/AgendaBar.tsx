@@ -18,7 +18,7 @@ export function AgendaBar({ locale, board }: TabProps): JSX.Element | null {
         {current}
       </span>
       <TimeLeft {...{ locale, agenda }} now={board.serverTime.value} />
-      {at < items.length && (
+      {at < items.length && !board.isAssistant && (
         <button
           type="button"
           class="btn s"

@@ -7,11 +7,13 @@ interface Props {
   readonly label: string;
   /** Says what will be lost. */
   readonly question: string;
+  /** The label of the button that confirms, if that isn't Delete. */
+  readonly confirmLabel?: string;
   readonly onConfirm: () => void;
 }
 
 /** A button for something that can't be undone. It turns into Cancel, so that pressing it twice deletes nothing. */
-export function DeleteButton({ w, label, question, onConfirm }: Props): JSX.Element {
+export function DeleteButton({ w, label, question, confirmLabel = w.deleteNow, onConfirm }: Props): JSX.Element {
   const [isAsking, setAsking] = useState(false);
   const id = useId();
   return (
@@ -24,7 +26,7 @@ export function DeleteButton({ w, label, question, onConfirm }: Props): JSX.Elem
       </span>
       {isAsking && (
         <button type="button" class="btn danger" aria-describedby={id} onClick={onConfirm}>
-          {w.deleteNow}
+          {confirmLabel}
         </button>
       )}
     </span>

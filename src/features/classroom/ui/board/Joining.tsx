@@ -7,14 +7,16 @@ import { Invitation } from './Invitation.tsx';
 export function Joining({ w, board }: { w: ClassWords; board: BoardState }): JSX.Element {
   return (
     <div class="invite">
-      <label>
-        <input
-          type="checkbox"
-          checked={board.doorOpen.value}
-          onChange={(event) => void board.setDoor(event.currentTarget.checked)}
-        />{' '}
-        {w.door}
-      </label>
+      {!board.isAssistant && (
+        <label>
+          <input
+            type="checkbox"
+            checked={board.doorOpen.value}
+            onChange={(event) => void board.setDoor(event.currentTarget.checked)}
+          />{' '}
+          {w.door}
+        </label>
+      )}
       <Invitation w={w} code={board.teacher.code} empty={false} />
     </div>
   );

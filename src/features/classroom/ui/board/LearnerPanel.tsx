@@ -52,12 +52,14 @@ export function LearnerPanel({ locale, board, row, lesson, learners, now, onRemo
               {asked ? w.askAgain : w.askToType}
             </button>
           )}
-          <MoreMenu id="learner-menu" label={w.moreForLearner}>
-            {row.lab > 0 && <ShowButton {...{ w, board }} learner={id} word={w.showToAll} />}
-            <button type="button" class="btn s danger" onClick={onRemove}>
-              {w.remove}
-            </button>
-          </MoreMenu>
+          {!board.isAssistant && (
+            <MoreMenu id="learner-menu" label={w.moreForLearner}>
+              {row.lab > 0 && <ShowButton {...{ w, board }} learner={id} word={w.showToAll} />}
+              <button type="button" class="btn s danger" onClick={onRemove}>
+                {w.remove}
+              </button>
+            </MoreMenu>
+          )}
         </div>
         <p class="mute">
           {standing?.unmet && richText(standing.unmet.text[locale])}{' '}

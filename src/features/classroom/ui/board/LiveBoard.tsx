@@ -28,10 +28,15 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
   const panel = useRef<HTMLDivElement>(null);
   const hasEnded = board.hasEnded.value;
   useEffect(() => board.follow(), [board]);
+  const nextKey = board.nextKey.value;
+  useEffect(() => {
+    if (nextKey !== undefined && nextKey !== address.key) onNavigate({ ...address, key: nextKey });
+  }, [nextKey, address, onNavigate]);
   useLayoutEffect(() => {
     document.documentElement.classList.toggle('with-board', !hasEnded);
     return () => document.documentElement.classList.remove('with-board');
   }, [hasEnded]);
+  if (hasEnded && board.isAssistant) return <p role="status">{termWords[locale].assistantGone}</p>;
   if (hasEnded)
     return (
       <p role="status">
@@ -49,7 +54,9 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
       </>
     );
 
-  const tabs = boardTabs.filter(({ needsShifts }) => hasShifts || !needsShifts);
+  const tabs = boardTabs.filter(
+    ({ needsShifts, isForAssistants }) => (hasShifts || !needsShifts) && (isForAssistants || !board.isAssistant),
+  );
   const { id: selected, Panel, takesFiles } = tabs.find(({ id }) => id === address.tab) ?? tabs[0]!;
   const select = (tab: string): void => onNavigate({ ...address, tab: tab === tabs[0]!.id ? undefined : tab });
   const openTab = (tab: TabId): void => {
@@ -58,7 +65,7 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
     requestAnimationFrame(() => panel.current?.focus());
   };
   const offerDrop = ({ dataTransfer }: DragEvent): void => {
-    if (!takesFiles && dataTransfer?.types.includes('Files')) select('marks');
+    if (!takesFiles && !board.isAssistant && dataTransfer?.types.includes('Files')) select('marks');
   };
   const props: TabProps = { ...course, board, openTab };
   return (
@@ -76,7 +83,11 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
         {board.lastingAction('shift')?.shift ? <ExamStatus {...props} /> : <AgendaBar {...props} />}
         <div class="row wrapping class-status">
           <ClassCode {...props} />
-          <DeletionDate {...props} />
+          {board.isAssistant ? (
+            <span class="badge info">{termWords[locale].assistant}</span>
+          ) : (
+            <DeletionDate {...props} />
+          )}
           <button type="button" class="btn s" onClick={() => project(true)}>
             {w.big}
           </button>

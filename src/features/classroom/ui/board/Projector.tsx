@@ -62,7 +62,7 @@ export function Projector({ locale, board, lessons, onClose }: Props): JSX.Eleme
           <button type="button" class="btn s" autofocus onClick={onClose}>
             {w.toBoard}
           </button>
-          {agenda && item && (
+          {agenda && item && !board.isAssistant && (
             <button
               type="button"
               class="btn s"

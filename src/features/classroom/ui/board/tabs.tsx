@@ -1,17 +1,17 @@
 import type { ComponentType, JSX } from 'preact';
-import { classWords, termWords } from '../../words/index.ts';
+import { classWords } from '../../words/index.ts';
 import { ExamTab } from '../exam/ExamTab.tsx';
 import { MarksTab } from '../marks/MarksTab.tsx';
 import { People } from '../people/People.tsx';
 import { ExportClass } from '../term/ExportClass.tsx';
 import { TermSettings } from '../term/TermSettings.tsx';
+import { AssistantAccess, TeacherAccess } from './AccessSettings.tsx';
 import { EndClass } from './EndClass.tsx';
 import { Joining } from './Joining.tsx';
 import { LiveTab } from './LiveTab.tsx';
 import { PlanTab } from './PlanTab.tsx';
 import { RemovedLearners } from './RemovedLearners.tsx';
 import type { TabId, TabProps } from './tab-props.ts';
-import { TeacherLink } from './TeacherLink.tsx';
 
 /** The tabs of a live board. Their IDs appear in its address. */
 export const boardTabs: readonly {
@@ -19,8 +19,9 @@ export const boardTabs: readonly {
   Panel: ComponentType<TabProps>;
   needsShifts?: boolean;
   takesFiles?: boolean;
+  isForAssistants?: boolean;
 }[] = [
-  { id: 'live', Panel: LiveTab },
+  { id: 'live', Panel: LiveTab, isForAssistants: true },
   { id: 'plan', Panel: PlanTab },
   { id: 'exam', Panel: ExamTab, needsShifts: true, takesFiles: true },
   { id: 'marks', Panel: MarksTab, takesFiles: true },
@@ -44,11 +45,8 @@ function SettingsTab(props: TabProps): JSX.Element {
   return (
     <>
       <TermSettings {...{ locale, board }} />
-      <section class="fields">
-        <h2>{termWords[locale].teacherLink}</h2>
-        <p>{termWords[locale].teacherLinkHelp}</p>
-        <TeacherLink w={classWords[locale]} teacher={board.teacher} />
-      </section>
+      <TeacherAccess {...{ locale, board }} />
+      <AssistantAccess {...{ locale, board }} />
       <ExportClass {...{ locale, board }} />
       <section class="fields">
         <h2>{classWords[locale].end}</h2>

@@ -13,9 +13,13 @@ export function ExamStatus({ locale, board, openTab }: TabProps): JSX.Element {
   const left = deadline === undefined ? undefined : Math.ceil((deadline - board.serverTime.value) / 1000);
   return (
     <div class="row agenda-bar">
-      <button type="button" class="btn s" onClick={() => openTab('exam')}>
-        {w.running}
-      </button>
+      {board.isAssistant ? (
+        <span>{w.running}</span>
+      ) : (
+        <button type="button" class="btn s" onClick={() => openTab('exam')}>
+          {w.running}
+        </button>
+      )}
       {left !== undefined && (
         <b class="num">{left > 0 ? fill(w.left, { time: durationOnClock(left) }) : agendaWords[locale].timeUp}</b>
       )}

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { fill } from '../../../../ui/words/index.ts';
-import { shiftOf } from '../../model/marks/assignments.ts';
+import { shiftOf, type Entry } from '../../model/marks/assignments.ts';
+import { entryOf } from '../../model/marks/entry.ts';
 import { examWords } from '../../words/index.ts';
 import { ShiftTables, type ShiftRow } from '../board/ShiftTable.tsx';
 import type { TabProps } from '../board/tab-props.ts';
@@ -32,7 +33,10 @@ export function ExamTab(tab: TabProps): JSX.Element {
       };
     }),
   );
-  const unconfirmed = rows.filter(({ marks }) => exams[0] && marks[exams[0].item]?.unconfirmed).map(({ name }) => name);
+  const namesOf = (test: (entry: Entry) => unknown, among: typeof exams): string[] =>
+    rows.filter((row) => among.some((exam) => test(entryOf(row, exam)))).map(({ name }) => name);
+  const unconfirmed = namesOf(({ mark, override }) => mark?.unconfirmed && !override, exams.slice(0, 1));
+  const overridden = namesOf(({ override }) => override, exams);
   return (
     <>
       <div class="exam-settings">
@@ -43,6 +47,9 @@ export function ExamTab(tab: TabProps): JSX.Element {
         <p class="caution" role="alert">
           {fill(examWords[locale].tooLate, { names: unconfirmed.join(', ') })}
         </p>
+      )}
+      {overridden.length > 0 && (
+        <p class="caution">{fill(examWords[locale].overridden, { names: overridden.join(', ') })}</p>
       )}
       <ShiftTables locale={locale} rows={results} />
       <HandInFiles {...tab} gradebook={gradebook} />

@@ -9,6 +9,7 @@ import type { TabProps } from '../board/tab-props.ts';
 import { useRequest } from '../state/use-request.ts';
 import { LessonOptions } from '../teach/LessonOptions.tsx';
 import { dateText, dateValue, endOfMinute, timeValue } from '../term/dates.ts';
+import { DueFields } from './DueFields.tsx';
 
 interface Props extends TabProps {
   readonly assignments: readonly Assignment[];
@@ -33,8 +34,9 @@ export function AssignmentForm({
   const [folder, setFolder] = useState(choices[0]?.folder ?? '');
   const [shift, setShift] = useState(defaultShift);
   const firstDue = edited ? edited.due : endOfMinute(dateValue(now + 7 * day));
-  const [date, setDate] = useState(firstDue === undefined ? '' : dateValue(firstDue));
-  const [time, setTime] = useState(firstDue === undefined ? '23:59' : timeValue(firstDue));
+  const [{ date, time }, setDue] = useState(
+    firstDue === undefined ? { date: '', time: '23:59' } : { date: dateValue(firstDue), time: timeValue(firstDue) },
+  );
   const { problem, run } = useRequest(locale);
   if (!edited && choices.length === 0 && !hasShifts) return <p>{w.allAssigned}</p>;
   if (edited?.isExam && shiftOf(edited.item) === board.lastingAction('shift')?.shift) return <p>{w.examRunning}</p>;
@@ -69,23 +71,7 @@ export function AssignmentForm({
       )}
       {!edited?.isExam && (
         <>
-          <div class="row wrapping">
-            <label>
-              <span>{w.dueDate}</span>
-              <input
-                type="date"
-                min="2000-01-01"
-                max="2999-12-30"
-                value={date}
-                onInput={(event) => setDate(event.currentTarget.value)}
-              />
-            </label>
-            <label>
-              <span>{w.dueTime}</span>
-              <input type="time" value={time} onInput={(event) => setTime(event.currentTarget.value)} />
-            </label>
-          </div>
-          <small>{fill(w.dueHelp, { zone: Intl.DateTimeFormat().resolvedOptions().timeZone })}</small>
+          <DueFields w={w} value={{ date, time }} onChange={setDue} />
           {due !== null && due < now && (
             <p role="status" class="caution">
               {w.duePassed}

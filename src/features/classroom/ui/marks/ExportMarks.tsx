@@ -3,73 +3,109 @@ import type { JSX } from 'preact';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import type { Assignment, GradebookRow } from '../../model/marks/assignments.ts';
-import { canvasCsv, moodleColumns, moodleCsv, moodleKeyOf, spreadsheetCsv } from '../../model/marks/gradebook-csv.ts';
+import { entryOf, type Moment } from '../../model/marks/entry.ts';
+import {
+  canvasCsv,
+  countEmptyCells,
+  lmsTable,
+  moodleColumns,
+  moodleCsv,
+  moodleKeyOf,
+  spreadsheetCsv,
+} from '../../model/marks/gradebook-csv.ts';
 import { classWords, markWords } from '../../words/index.ts';
-import { deadlineFor, statusText } from './mark-text.ts';
+import { statusText } from './mark-text.ts';
 
 interface Props {
   readonly locale: Locale;
   readonly code: string;
   readonly assignments: readonly Assignment[];
   readonly rows: readonly GradebookRow[];
-  readonly passed: readonly string[];
+  readonly moment: Moment;
 }
 
-/** Saves the gradebook as CSV, and says what the files leave out. */
-export function ExportMarks({ locale, code, assignments, rows, passed }: Props): JSX.Element {
+const tick = (label: string, isChecked: boolean, onChange: (isChecked: boolean) => void): JSX.Element => (
+  <label class="tick">
+    <input type="checkbox" checked={isChecked} onChange={(event) => onChange(event.currentTarget.checked)} />
+    {label}
+  </label>
+);
+
+/** Saves the gradebook as CSV, and says what the files leave out and what an LMS will do with them. */
+export function ExportMarks({ locale, code, assignments, rows, moment }: Props): JSX.Element {
   const w = markWords[locale];
+  const [only, setOnly] = useState<string>();
   const [countsLateWork, setCountsLateWork] = useState(true);
   const [hasZeros, setHasZeros] = useState(false);
-  const options = { language: locale, countsLateWork, zeroIfMissing: hasZeros ? passed : [] };
+  const [setsPoints, setSetsPoints] = useState(true);
+  const options = { language: locale, countsLateWork, zeroIfMissingAt: hasZeros ? moment : undefined };
+  const chosen = assignments.filter(({ item }) => only === undefined || item === only);
+  const entries = rows.flatMap((row) => chosen.map((assignment) => entryOf(row, assignment)));
+  const unsettled = entries.filter(({ mark, override }) => !override && (mark?.isGrading || mark?.unconfirmed)).length;
+  const table = lmsTable(assignments, rows, options, only);
+  const empty = countEmptyCells(table);
   const key = moodleKeyOf(rows);
+  const column = moodleColumns[key];
   const unknown = rows.filter(({ identity }) => !identity[key]).map(({ name }) => name);
-  const unsettled = rows
-    .flatMap(({ marks }) => Object.values(marks))
-    .filter((mark) => mark.isGrading || mark.unconfirmed).length;
   const sheet = (): string =>
-    spreadsheetCsv(assignments, rows, options, {
+    spreadsheetCsv(chosen, rows, options, {
       person: [classWords[locale].learner, w.studentId, w.email],
+      summary: [w.section, w.total, w.outOf],
       status: w.status,
-      statusOf: (assignment, { id, marks }) =>
-        statusText(marks[assignment.item], deadlineFor(id, assignment, passed), w),
+      statusOf: (entry) => statusText(entry, moment, w),
     });
-  const offer = (name: keyof typeof w.csv, csv: () => string, help: string): JSX.Element => (
+  const fileName = (kind: string): string =>
+    `${[code, kind, only?.replace('/', '-'), !countsLateWork && 'on-time'].filter(Boolean).join('-')}.csv`;
+  const offer = (kind: keyof typeof w.csv, csv: () => string, help: string): JSX.Element => (
     <div class="field">
-      <button
-        type="button"
-        class="btn"
-        onClick={() => saveFile(`${code}-${name}${countsLateWork ? '' : '-on-time'}.csv`, csv(), 'text/csv')}
-      >
-        {w.csv[name]}
+      <button type="button" class="btn" onClick={() => saveFile(fileName(kind), csv(), 'text/csv')}>
+        {w.csv[kind]}
       </button>
       <small>{help}</small>
     </div>
   );
-  const column = moodleColumns[key];
+  const hasExcused = entries.some(({ override }) => override?.score === 'excused');
   return (
     <div class="fields">
-      <p>{w.emptyCells}</p>
+      {assignments.length > 1 && (
+        <label>
+          <span>{w.exportWhat}</span>
+          <select value={only ?? ''} onChange={(event) => setOnly(event.currentTarget.value || undefined)}>
+            <option value="">{w.allAssignments}</option>
+            {assignments.map(({ item, title }) => (
+              <option key={item} value={item}>
+                {title[locale]}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
       {unsettled > 0 && <p class="caution">{fill(w.unsettled, { n: unsettled })}</p>}
-      <label class="tick">
-        <input
-          type="checkbox"
-          checked={countsLateWork}
-          onChange={(event) => setCountsLateWork(event.currentTarget.checked)}
-        />
-        {w.countLate}
-      </label>
-      <label class="tick">
-        <input type="checkbox" checked={hasZeros} onChange={(event) => setHasZeros(event.currentTarget.checked)} />
-        {w.missingAsZero}
-      </label>
+      {tick(w.countLate, countsLateWork, setCountsLateWork)}
+      {tick(w.missingAsZero, hasZeros, setHasZeros)}
       {offer('marks', sheet, w.sheetHelp)}
-      {offer('canvas', () => canvasCsv(assignments, rows, options), w.canvasHelp)}
-      {unknown.length < rows.length &&
-        offer('moodle', () => moodleCsv(assignments, rows, options), fill(w.moodleHelp, { column }))}
-      {unknown.length > 0 && (
-        <p class="caution">
-          {unknown.length < rows.length ? fill(w.notInMoodle, { column, names: unknown.join(', ') }) : w.noMoodle}
-        </p>
+      <p role="status" class={empty > 0 ? 'caution' : ''}>
+        {table.lines.length === 0 ? w.noMarksYet : empty > 0 ? fill(w.emptyCells, { n: empty }) : w.noEmptyCells}
+      </p>
+      {table.lines.length > 0 && (
+        <>
+          {offer('canvas', () => canvasCsv(table, { setsPoints }), w.canvasHelp)}
+          <div class="field">
+            {tick(w.setPoints, setsPoints, setSetsPoints)}
+            <small>{setsPoints ? w.pointsSet : w.pointsKept}</small>
+          </div>
+          {unknown.length < rows.length &&
+            offer(
+              'moodle',
+              () => moodleCsv(table),
+              `${fill(w.moodleHelp, { column })} ${hasExcused ? w.moodleExcused : ''}`,
+            )}
+          {unknown.length > 0 && (
+            <p class="caution">
+              {unknown.length < rows.length ? fill(w.notInMoodle, { column, names: unknown.join(', ') }) : w.noMoodle}
+            </p>
+          )}
+        </>
       )}
     </div>
   );

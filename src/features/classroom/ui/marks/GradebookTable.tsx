@@ -1,28 +1,26 @@
 import type { JSX } from 'preact';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import type { Assignment, GradebookRow } from '../../model/marks/assignments.ts';
+import { entryOf, totalOf, type Moment } from '../../model/marks/entry.ts';
 import { unnumbered } from '../../model/people.ts';
 import { classWords, markWords } from '../../words/index.ts';
 import { detailsOf } from '../people/describe.ts';
 import { momentText } from '../term/dates.ts';
-import { deadlineFor } from './mark-text.ts';
 import { MarkView } from './MarkView.tsx';
 
 interface Props {
   readonly locale: Locale;
   readonly assignments: readonly Assignment[];
   readonly rows: readonly GradebookRow[];
-  /** The items whose time has passed. */
-  readonly passed: readonly string[];
+  readonly moment: Moment;
   readonly onAssignment: (assignment: Assignment) => void;
   readonly onLearner: (id: string) => void;
 }
 
 /** A row for each person, and a column for each assignment. */
-export function GradebookTable({ locale, assignments, rows, passed, onAssignment, onLearner }: Props): JSX.Element {
+export function GradebookTable({ locale, assignments, rows, moment, onAssignment, onLearner }: Props): JSX.Element {
   const w = markWords[locale];
   const namesakes = new Set(rows.flatMap(({ name }) => (name === unnumbered(name) ? [] : unnumbered(name))));
-  const outOf = assignments.reduce((sum, { parts }) => sum + parts.length, 0);
   return (
     <div class="gradebook">
       <table aria-label={w.gradebook} style={{ '--columns': assignments.length }}>
@@ -45,26 +43,25 @@ export function GradebookTable({ locale, assignments, rows, passed, onAssignment
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ id, name, identity, marks }) => (
-            <tr key={id}>
-              <th scope="row">
-                <button type="button" aria-haspopup="dialog" onClick={() => onLearner(id)}>
-                  {name}
-                </button>
-                {namesakes.has(unnumbered(name)) && <small>{detailsOf({ identity })}</small>}
-              </th>
-              {assignments.map((assignment) => (
-                <td key={assignment.item}>
-                  <MarkView
-                    {...{ w, assignment }}
-                    mark={marks[assignment.item]}
-                    deadline={deadlineFor(id, assignment, passed)}
-                  />
-                </td>
-              ))}
-              <td class="num">{`${Object.values(marks).reduce((sum, { score }) => sum + score, 0)} / ${outOf}`}</td>
-            </tr>
-          ))}
+          {rows.map((row) => {
+            const entries = assignments.map((assignment) => entryOf(row, assignment));
+            return (
+              <tr key={row.id}>
+                <th scope="row">
+                  <button type="button" aria-haspopup="dialog" onClick={() => onLearner(row.id)}>
+                    {row.name}
+                  </button>
+                  {namesakes.has(unnumbered(row.name)) && <small>{detailsOf(row)}</small>}
+                </th>
+                {entries.map((entry) => (
+                  <td key={entry.item}>
+                    <MarkView {...{ w, entry, moment }} />
+                  </td>
+                ))}
+                <td class="num">{totalOf(entries).join(' / ')}</td>
+              </tr>
+            );
+          })}
         </tbody>
       </table>
     </div>

@@ -6,20 +6,19 @@ import { inCourse } from '../../../../ui/storage/course-storage.ts';
 import { localStore } from '../../../../ui/storage/safe-store.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { commonWords } from '../../../../ui/words/sections.ts';
-import type { Homework } from '../../model/marks/assignments.ts';
+import type { Entry, Homework } from '../../model/marks/assignments.ts';
+import { isOver, type Moment } from '../../model/marks/entry.ts';
+import { groupOf, type Group } from '../../model/marks/homework-groups.ts';
 import { markWords } from '../../words/index.ts';
 import { homeworkKey, homeworkOf } from '../state/homework.ts';
 import type { Polled } from '../state/polled.ts';
 import { dateText, momentText } from '../term/dates.ts';
-import { isOver } from './mark-text.ts';
 import { MarkView } from './MarkView.tsx';
 
 interface Props {
   readonly locale: Locale;
   readonly token: string;
 }
-
-type Item = Homework['assignments'][number];
 
 /** The browser keeps the last answer, so that the list is there offline too. */
 function useHomework(token: string, every: number): [Homework | undefined, Polled<Homework>] {
@@ -31,51 +30,52 @@ function useHomework(token: string, every: number): [Homework | undefined, Polle
   return [answer ?? (polled.hasFailed.value ? localStore.readJson(key) : undefined), polled];
 }
 
-/** An incident can't be tried again, so a shift is done even without full marks. */
-function isToDo(item: Item, { now, exam }: Homework): boolean {
-  if (item.isExam && isOver(item, now, exam?.shift)) return false;
-  return item.mark?.grades?.some((grade) => grade?.verdict === 'unfinished') ?? item.mark?.score !== item.parts.length;
-}
+const momentOf = ({ now, exam }: Homework): Moment => ({ now, exam: exam?.shift });
 
 /** A learner's assignments and marks, starting with what is due first. */
 export function HomeworkList({ locale, token }: Props): JSX.Element {
   const w = markWords[locale];
   const [homework, polled] = useHomework(token, 3_000);
   if (!homework) return <p role="status">{polled.hasFailed.value ? w.unavailable : commonWords[locale].loading}</p>;
-  const { now, exam, deleteAt } = homework;
-  const urgency = ({ isExam, due = Number.MAX_SAFE_INTEGER }: Item): number => (isExam ? 0 : due);
-  const toDo = homework.assignments.filter((item) => isToDo(item, homework)).sort((a, b) => urgency(a) - urgency(b));
-  const list = (heading: string, items: readonly Item[]): JSX.Element | false =>
-    items.length > 0 && (
-      <>
-        <h3>{heading}</h3>
-        <ul class="assignments">
-          {items.map((assignment) => {
-            const { item, path, title, due, mark } = assignment;
-            const hasPassed = isOver(assignment, now, exam?.shift);
-            return (
-              <li key={item}>
-                <a href={pageAddress(path)}>{title[locale]}</a>
-                <span>
-                  <MarkView
-                    {...{ w, assignment, mark }}
-                    deadline={assignment.excused ? 'waived' : hasPassed ? 'passed' : 'open'}
-                  />
-                </span>
-                {due !== undefined && (
-                  <small>{fill(hasPassed && items === toDo ? w.overdue : w.due, { date: momentText(due) })}</small>
-                )}
-                {assignment.isExam && !hasPassed && items === toDo && (
-                  <small class="caution">
-                    {exam?.endsAt === undefined ? w.examNow : fill(w.examUntil, { date: momentText(exam.endsAt) })}
-                  </small>
-                )}
-              </li>
-            );
-          })}
-        </ul>
-      </>
+  const { exam, deleteAt } = homework;
+  const moment = momentOf(homework);
+  const urgency = ({ isExam, due = Number.MAX_SAFE_INTEGER }: Entry): number => (isExam ? 0 : due);
+  const list = (group: Group): JSX.Element | false => {
+    const entries = homework.assignments.filter((entry) => groupOf(entry, moment) === group);
+    const isToDo = group === 'toDo';
+    if (isToDo) entries.sort((a, b) => urgency(a) - urgency(b));
+    return (
+      entries.length > 0 && (
+        <>
+          <h3>{w[group]}</h3>
+          <ul class="assignments">
+            {entries.map((entry) => {
+              const { item, path, title, due, override, isExam } = entry;
+              return (
+                <li key={item}>
+                  <a href={pageAddress(path)}>{title[locale]}</a>
+                  <span>
+                    <MarkView {...{ w, entry, moment }} />
+                  </span>
+                  {override && <small>{fill(w.teacherSays, { reason: override.reason })}</small>}
+                  {due !== undefined && !override && (
+                    <small>
+                      {fill(isToDo && isOver(entry, moment) ? w.overdue : w.due, { date: momentText(due) })}
+                    </small>
+                  )}
+                  {isExam && isToDo && (
+                    <small class="caution">
+                      {exam?.endsAt === undefined ? w.examNow : fill(w.examUntil, { date: momentText(exam.endsAt) })}
+                    </small>
+                  )}
+                </li>
+              );
+            })}
+          </ul>
+        </>
+      )
     );
+  };
   return (
     <div class="homework">
       {polled.hasFailed.value && (
@@ -83,12 +83,10 @@ export function HomeworkList({ locale, token }: Props): JSX.Element {
           {w.outdated}
         </p>
       )}
-      {list(w.toDo, toDo)}
-      {list(
-        w.done,
-        homework.assignments.filter((item) => !toDo.includes(item)),
-      )}
-      {homework.assignments.some(({ mark }) => mark?.unconfirmed) && <p>{w.ownUnconfirmed}</p>}
+      {list('toDo')}
+      {list('done')}
+      {list('closed')}
+      {homework.assignments.some(({ mark, override }) => mark?.unconfirmed && !override) && <p>{w.ownUnconfirmed}</p>}
       <p class="mute">
         {homework.assignments.length > 0 ? w.automatic : w.noHomework} {fill(w.keptUntil, { date: dateText(deleteAt) })}
       </p>
@@ -102,7 +100,7 @@ export function HomeworkButton({ locale, token }: Props): JSX.Element | null {
   const [homework, polled] = useHomework(token, 20_000);
   const [isOpen, setOpen] = useState(false);
   if (!homework?.assignments.some(({ isExam }) => !isExam)) return null;
-  const n = homework.assignments.filter((item) => isToDo(item, homework)).length;
+  const n = homework.assignments.filter((entry) => groupOf(entry, momentOf(homework)) === 'toDo').length;
   const close = (): void => {
     setOpen(false);
     void polled.refresh();

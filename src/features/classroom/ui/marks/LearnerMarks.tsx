@@ -1,60 +1,82 @@
+import { useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { gradeText } from '../../../on-call/model/shift/marks.ts';
 import type { Assignment, GradebookRow } from '../../model/marks/assignments.ts';
+import { entryOf, type Moment } from '../../model/marks/entry.ts';
 import { markWords } from '../../words/index.ts';
 import { detailsOf } from '../people/describe.ts';
 import { momentText } from '../term/dates.ts';
-import { deadlineFor, scoreText, statusText } from './mark-text.ts';
+import { ExtensionForm, OverrideForm, type AdjustmentChange } from './AdjustmentForms.tsx';
+import { scoreText, statusText } from './mark-text.ts';
 
 interface Props {
   readonly locale: Locale;
-  readonly assignments: readonly Assignment[];
   readonly row: GradebookRow;
-  readonly passed: readonly string[];
-  readonly onExcuse: (item: string, excused: readonly string[]) => void;
+  readonly moment: Moment;
+  readonly onAdjust: (item: string, change: AdjustmentChange) => Promise<void>;
 }
 
-/** Everything that is known about one person's marks. */
-export function LearnerMarks({ locale, assignments, row, passed, onExcuse }: Props): JSX.Element {
-  const w = markWords[locale];
+/** Everything that is known about one person's marks, with the ways to correct them. */
+export function LearnerMarks({ assignments, ...props }: Props & { assignments: readonly Assignment[] }): JSX.Element {
+  const { locale, row } = props;
+  const isUnconfirmed = assignments.some((each) => {
+    const { mark, override } = entryOf(row, each);
+    return mark?.unconfirmed && !override;
+  });
   return (
     <>
       <p class="mute">{detailsOf(row)}</p>
       <ul class="assignments">
-        {assignments.map((assignment) => {
-          const { item, title, due, excused = [] } = assignment;
-          const mark = row.marks[item];
-          return (
-            <li key={item}>
-              <b>{title[locale]}</b>
-              <span class="num">{mark && scoreText(assignment, mark)}</span>
-              <small>{statusText(mark, deadlineFor(row.id, assignment, passed), w)}</small>
-              {mark?.received !== undefined && <small>{fill(w.received, { date: momentText(mark.received) })}</small>}
-              {mark?.grades?.map((grade, i) => (
-                <small key={i}>{`${i + 1}. ${gradeText(grade, locale)}`}</small>
-              ))}
-              {due !== undefined && (
-                <label>
-                  <input
-                    type="checkbox"
-                    aria-label={`${w.excuse}: ${title[locale]}`}
-                    checked={excused.includes(row.id)}
-                    onChange={({ currentTarget }) =>
-                      onExcuse(item, [
-                        ...excused.filter((id) => id !== row.id),
-                        ...(currentTarget.checked ? [row.id] : []),
-                      ])
-                    }
-                  />{' '}
-                  {w.excuse}
-                </label>
-              )}
-            </li>
-          );
-        })}
+        {assignments.map((assignment) => (
+          <Item key={assignment.item} {...props} assignment={assignment} />
+        ))}
       </ul>
-      {Object.values(row.marks).some(({ unconfirmed }) => unconfirmed) && <p>{w.unconfirmedHelp}</p>}
+      {isUnconfirmed && <p>{markWords[locale].unconfirmedHelp}</p>}
     </>
+  );
+}
+
+function Item({ locale, row, moment, onAdjust, assignment }: Props & { assignment: Assignment }): JSX.Element {
+  const w = markWords[locale];
+  const [open, setOpen] = useState<'changeMark' | 'extend'>();
+  const buttons = useRef<HTMLDivElement>(null);
+  const entry = entryOf(row, assignment);
+  const { item, title, parts, mark, override } = entry;
+  const onSave = async (change: AdjustmentChange): Promise<void> => {
+    await onAdjust(item, change);
+    buttons.current?.querySelector<HTMLElement>('[aria-expanded="true"]')?.focus();
+    setOpen(undefined);
+  };
+  const opener = (form: NonNullable<typeof open>): JSX.Element => (
+    <button
+      type="button"
+      class="btn s"
+      aria-label={`${w[form]}: ${title[locale]}`}
+      aria-expanded={open === form}
+      onClick={() => setOpen(open === form ? undefined : form)}
+    >
+      {w[form]}
+    </button>
+  );
+  const overridden = override && (override.score === 'excused' ? w.excused : `${override.score} / ${parts.length}`);
+  return (
+    <li>
+      <b>{title[locale]}</b>
+      <span class="num">{overridden ?? (mark && scoreText(entry, mark))}</span>
+      <small aria-live="polite">{statusText(entry, moment, w)}</small>
+      {mark?.received !== undefined && <small>{fill(w.received, { date: momentText(mark.received) })}</small>}
+      {mark?.grades?.map((grade, i) => (
+        <small key={i}>{`${i + 1}. ${gradeText(grade, locale)}`}</small>
+      ))}
+      <div class="row wrapping" ref={buttons}>
+        {opener('changeMark')}
+        {assignment.due !== undefined && opener('extend')}
+      </div>
+      {open === 'changeMark' && <OverrideForm {...{ locale, entry, onSave }} />}
+      {open === 'extend' && assignment.due !== undefined && (
+        <ExtensionForm {...{ locale, entry, onSave }} classDue={assignment.due} />
+      )}
+    </li>
   );
 }

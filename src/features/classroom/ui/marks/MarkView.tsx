@@ -1,32 +1,36 @@
 import type { JSX } from 'preact';
 import { fill } from '../../../../ui/words/index.ts';
-import type { Assignment, Mark } from '../../model/marks/assignments.ts';
+import type { Entry } from '../../model/marks/assignments.ts';
+import { isOver, type Moment } from '../../model/marks/entry.ts';
 import type { MarkWords } from '../../words/index.ts';
-import { scoreText, type Deadline } from './mark-text.ts';
-
-interface Props {
-  readonly w: MarkWords;
-  readonly assignment: Assignment;
-  readonly mark: Mark | undefined;
-  readonly deadline: Deadline;
-}
+import { scoreText } from './mark-text.ts';
 
 /** A score, with a badge for anything that needs attention. */
-export function MarkView({ w, assignment, mark, deadline }: Props): JSX.Element {
-  const waiver = deadline === 'waived' && <span class="badge info">{w.waived}</span>;
+export function MarkView({ w, entry, moment }: { w: MarkWords; entry: Entry; moment: Moment }): JSX.Element {
+  const { mark, override, parts, isExtended, due } = entry;
+  const scored = (score: number, text: string): JSX.Element => (
+    <span class={score === parts.length ? 'num full-marks' : 'num'}>{`${text} `}</span>
+  );
+  if (override?.score === 'excused') return <span class="badge info">{w.excused}</span>;
+  if (override)
+    return (
+      <>
+        {scored(override.score, `${override.score} / ${parts.length}`)}
+        <span class="badge info">{w.overridden}</span>
+      </>
+    );
+  const extension = isExtended && <span class="badge info">{due === undefined ? w.waived : w.extended}</span>;
   if (!mark)
-    return deadline === 'passed' ? (
+    return isOver(entry, moment) ? (
       <span class="badge bad">{w.missing}</span>
     ) : (
-      waiver || <span class="mute">{w.notStarted}</span>
+      extension || <span class="mute">{w.notStarted}</span>
     );
   const { score, late, isGrading, unconfirmed, sameAs } = mark;
   return (
     <>
-      <span
-        class={score === assignment.parts.length ? 'num full-marks' : 'num'}
-      >{`${scoreText(assignment, mark)} `}</span>
-      {waiver}
+      {scored(score, scoreText(entry, mark))}
+      {extension}
       {isGrading && <span class="badge">{w.grading}</span>}
       {late && <span class="badge warn">{late === score ? w.late : fill(w.partlyLate, { n: late })}</span>}
       {unconfirmed && <span class="badge line">{fill(w.unconfirmedCount, { n: unconfirmed })}</span>}

@@ -14,7 +14,6 @@ import { ExportMarks } from './ExportMarks.tsx';
 import { GradebookTable } from './GradebookTable.tsx';
 import { HandInFiles } from './HandInFiles.tsx';
 import { LearnerMarks } from './LearnerMarks.tsx';
-import { isOver } from './mark-text.ts';
 import { useGradebook } from './use-gradebook.ts';
 
 type Open =
@@ -31,21 +30,23 @@ export function MarksTab(tab: TabProps): JSX.Element {
   const [open, setOpen] = useState<Open>();
   const { problem, run } = useRequest(locale);
   const assignButton = useRef<HTMLButtonElement>(null);
-  // As text, so that the clock redraws the table only when a due date passes.
-  const passedItems = useComputed(() =>
-    (gradebook.answer?.assignments ?? [])
-      .filter((each) => isOver(each, board.serverTime.value, board.lastingAction('shift')?.shift))
-      .map(({ item }) => item)
-      .join(' '),
-  ).value;
+  // This only moves when a due date passes, so that the clock doesn't redraw the table every second.
+  const now = useComputed(() => {
+    const { assignments = [], rows = [] } = gradebook.answer ?? {};
+    return [...assignments, ...rows.flatMap(({ adjustments = {} }) => Object.values(adjustments))].reduce(
+      (latest, { due = Infinity }) => (due < board.serverTime.value ? Math.max(latest, due + 1) : latest),
+      0,
+    );
+  }).value;
+  const exam = board.lastingAction('shift')?.shift;
   const content = useMemo(
     () => ({
       locale,
       assignments: book?.assignments.filter(({ isWithdrawn }) => !isWithdrawn) ?? [],
       rows: book?.rows ?? [],
-      passed: passedItems.split(' '),
+      moment: { now, exam },
     }),
-    [locale, book, passedItems],
+    [locale, book, now, exam],
   );
   const table = useMemo(
     () => (
@@ -117,11 +118,10 @@ export function MarksTab(tab: TabProps): JSX.Element {
           <LearnerMarks
             {...content}
             row={row}
-            onExcuse={(item, excused) =>
-              run(() => board.request('assign', { item, excused }).then(() => gradebook.refresh()))
+            onAdjust={(item, change) =>
+              board.request('adjust', { learner: row.id, item, ...change }).then(() => gradebook.refresh())
             }
           />
-          {problem && <p role="alert">{problem}</p>}
         </Dialog>
       )}
     </>

@@ -7,7 +7,7 @@ import { fill, type Locale } from '../../../../ui/words/index.ts';
 import type { LinkTokens } from '../../model/people.ts';
 import { personalLink } from '../../model/personal-link.ts';
 import type { LearnerRow } from '../../model/protocol.ts';
-import { classWords, peopleWords, rosterWords } from '../../words/index.ts';
+import { classWords, markWords, peopleWords, rosterWords } from '../../words/index.ts';
 import { useInvitation } from '../board/Invitation.tsx';
 import type { BoardState } from '../state/board.ts';
 import { problemText } from '../state/use-request.ts';
@@ -50,12 +50,17 @@ export function People({ locale, board }: { locale: Locale; board: BoardState })
   const saveAll = (): void =>
     withLinks((linkOf) => {
       const lines = rows.map((row) => [
-        row.name,
+        row.realName ?? row.name,
         row.identity?.studentId ?? '',
         row.identity?.email ?? '',
         linkOf(row),
+        row.identity?.section ?? '',
       ]);
-      saveFile(`${code}-links.csv`, toCsv([[w.name, w.studentId, w.email, w.link], ...lines]), 'text/csv');
+      saveFile(
+        `${code}-links.csv`,
+        toCsv([[w.name, w.studentId, w.email, w.link, markWords[locale].section], ...lines]),
+        'text/csv',
+      );
       setSaid({ text: w.linksSaved });
     });
   const time = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' });

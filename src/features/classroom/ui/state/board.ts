@@ -1,9 +1,11 @@
 import { signal } from '@preact/signals';
+import { toBase64 } from '../../../../sharing/base64.ts';
+import { roleOfKey } from '../../model/access.ts';
 import { actionsToReach } from '../../model/agenda-actions.ts';
 import type { BoardNews, TeacherAction, LearnerRow, RemovedLearner, SentLab } from '../../model/protocol.ts';
 import type { Agenda, AgendaItem } from '../../../plans/model/agenda.ts';
 import type { ClassConnection } from '../../model/server-connection.ts';
-import { dropClass, keepClass, type Teacher } from './own-classes.ts';
+import { dropKey, keepClass, keepSpareKey, type Teacher } from './own-classes.ts';
 import { present } from '../../../plans/ui/slides/presentation.ts';
 
 /** Milliseconds for which a failed action is reported, unless the board reconnects first. Then any news clears it. */
@@ -23,6 +25,8 @@ export class BoardState {
   readonly serverTime = signal(Date.now());
   readonly secondsWithoutNews = signal(0);
   readonly hasEnded = signal(false);
+  /** The key with which a new board should take this one's place, because this one's has been replaced. */
+  readonly nextKey = signal<string | undefined>(undefined);
   /** The teacher's last action has not reached the server. */
   readonly isUnsent = signal(false);
   readonly #connection: ClassConnection;
@@ -34,10 +38,17 @@ export class BoardState {
   readonly #keys: { learner: string; terminal: string; data: string }[] = [];
   #isTyping = false;
   #failedAt = 0;
+  /** The key that this board has asked the server to change to. */
+  #proposedKey: string | undefined;
 
   constructor(teacher: Teacher, connection: ClassConnection) {
     this.teacher = teacher;
     this.#connection = connection;
+  }
+
+  /** The server refuses what an assistant may not do, so the board doesn't offer it. */
+  get isAssistant(): boolean {
+    return roleOfKey(this.teacher.key) === 'assistant';
   }
 
   /** Follows the class. Returns a function that stops it. */
@@ -67,8 +78,9 @@ export class BoardState {
         tick();
       },
       onEnded: () => {
-        this.hasEnded.value = true;
-        dropClass(this.teacher);
+        const stored = dropKey(this.teacher);
+        this.nextKey.value = this.#proposedKey ?? stored;
+        this.hasEnded.value = this.nextKey.value === undefined;
       },
     });
     return () => {
@@ -172,6 +184,19 @@ export class BoardState {
   /** Deletes the work of a learner who has been removed. */
   eraseLearner(learner: string): Promise<boolean> {
     return this.#tell('erase', { learner });
+  }
+
+  /** The new key is noted before it's sent, so that the teacher still has it if the answer gets lost. */
+  async replaceKey(): Promise<void> {
+    const key = (this.#proposedKey ??= toBase64(crypto.getRandomValues(new Uint8Array(16))));
+    const next = { code: this.teacher.code, key };
+    keepSpareKey(next);
+    await this.request('replace-key', { newKey: key }).catch(async (error: unknown) => {
+      // The request may have succeeded, now or at an earlier attempt.
+      await this.#connection.post('board', next).catch(() => Promise.reject(error as Error));
+    });
+    keepClass(next);
+    this.nextKey.value = key;
   }
 
   endClass(): Promise<boolean> {

@@ -18,6 +18,8 @@ export const exam = {
   endNow: 'End it now',
   tooLate:
     "Work from {names} doesn't count, because it arrived too late or couldn't be replayed. If an outage held it up, give them extra time while the exam is running, or add their hand-in file.",
+  overridden:
+    "You've changed the exam marks of {names}. The results below show only what the replays earned, so export from the Marks tab.",
   extra: 'Extra time',
   extraHelp:
     "Set it before or during an exam. It applies to every exam until you remove it, and other learners don't see it.",
@@ -30,7 +32,7 @@ export const exam = {
   // Learner
   started: 'Your teacher has started an exam.',
   goThere: 'Go to the exam',
-  keepsRunning: "(pausing doesn't stop the exam)",
+  keepsRunning: "(the exam's clock runs even before you type, and while you pause)",
   almostUp: 'You have less than five minutes left.',
   sending: 'Sending your finished incidents to the teacher…',
   received: 'The teacher has received {n} {n|incident|incidents}.',

@@ -7,6 +7,13 @@ export const marks = {
   onTime: 'On time',
   late: 'Late',
   waived: 'Due date waived',
+  extended: 'Extended',
+  extendedTo: 'Extended to {date}',
+  excused: 'Excused',
+  excusedBecause: 'Excused: {reason}',
+  overridden: 'Set by teacher',
+  overriddenBecause: 'Set by teacher: {reason}',
+  earned: 'Automatic mark {score}',
   partlyLate: '{n} late',
   grading: 'Grading…',
   unconfirmedCount: '{n} unconfirmed',
@@ -25,6 +32,8 @@ export const marks = {
   examUntil: 'This exam is running now. Your deadline is {date}.',
   examNow: 'This exam is running now.',
   done: 'Finished',
+  closed: 'Closed',
+  teacherSays: 'From your teacher: {reason}',
   overdue: 'Was due {date}. You can still do it, and it will be marked late.',
   noHomework: "Your teacher hasn't set any homework.",
   automatic: "Each step is handed in automatically when you solve it, or when you're next online.",
@@ -35,11 +44,20 @@ export const marks = {
   outdated: "You're not connected to the class, so this list may be out of date.",
   // Gradebook
   gradebook: 'Gradebook',
-  about: 'Each step or incident earns one mark. Select a name for details, or a heading to change the assignment.',
+  about:
+    'Each step or incident earns one mark. Select a name to change a mark or extend a deadline, or a heading to change the assignment.',
   nothingAssigned:
     'Each assignment and exam gets a column here. Work that learners have already done in this class counts.',
   total: 'Total',
-  excuse: 'Waive the due date',
+  changeMark: 'Change the mark',
+  scoreOutOf: 'Mark (out of {n})',
+  excuse: 'Excuse them, and leave it out of their total',
+  reason: 'Reason, which the learner sees',
+  overrideHelp: 'This replaces the automatic mark until you remove it, even if they hand in more work.',
+  removeOverride: 'Use the automatic mark',
+  extend: 'Extend the deadline',
+  notLater: "Choose a time after the class's deadline, which is {date}.",
+  removeExtension: 'Remove the extension',
   unconfirmedHelp:
     "Unconfirmed work earns no marks. The learner's page reports it as solved, but its lab hasn't arrived, came after an exam's limit, or doesn't replay to the goal. Ask them to open the class on the device where they did it, or for a hand-in file.",
   recordHelp:
@@ -64,7 +82,13 @@ export const marks = {
   examRunning: 'This exam is still running. You can change or end it on the Exam tab.',
   // Export
   export: 'Export marks',
-  emptyCells: "By default, missing work is an empty cell, which an LMS may leave out of a learner's total.",
+  exportWhat: 'Assignments to export',
+  allAssignments: 'All assignments',
+  emptyCells:
+    'The files for Canvas and Moodle have {n} empty {n|cell|cells}, and importing an empty cell erases any grade that you entered there. To avoid that, export one assignment at a time.',
+  noEmptyCells:
+    'The files for Canvas and Moodle replace the grades of those who have a mark here. Everyone else is left out, so their grades stay as they are.',
+  noMarksYet: "There's no file for Canvas or Moodle yet, because nobody has a mark.",
   unsettled: '{n} {n|mark is|marks are} unconfirmed or still being graded, and may be empty or too low in the file.',
   countLate: 'Count late work',
   missingAsZero: "Give missing work a zero once it's overdue",
@@ -73,8 +97,12 @@ export const marks = {
     canvas: 'CSV for Canvas',
     moodle: 'CSV for Moodle',
   },
-  sheetHelp: 'Also says which work is late or missing.',
+  sheetHelp: 'Also has sections, totals, your reasons, and which work is late or missing.',
   canvasHelp: 'In Canvas, open Grades and choose Import.',
+  setPoints: 'Set the points possible in Canvas',
+  pointsSet: 'If Canvas already has an assignment with the same title, this changes what it is out of.',
+  pointsKept: "Canvas keeps its own points possible, and the marks aren't scaled to them.",
+  moodleExcused: "Moodle can't import “excused”, so those marks become “no grade”.",
   moodleHelp:
     'In Moodle, open Grades, choose Import, and identify users by the column “{column}”. Create the grade items first, because new ones are out of 100.',
   notInMoodle: 'The Moodle file leaves out those who have no “{column}”, which you can add under People: {names}',
@@ -82,6 +110,8 @@ export const marks = {
     'Moodle finds people by their email address or ID. To get a file for it, add those under People, or import a roster.',
   studentId: 'Student ID',
   email: 'Email',
+  section: 'Section',
+  outOf: 'Out of',
   status: 'status',
   // Files
   files: 'Hand-in files',

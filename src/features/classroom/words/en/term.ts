@@ -15,12 +15,33 @@ export const term = {
   teacherLink: 'Your access to this class',
   teacherLinkHelp:
     "Keep the teacher's link somewhere safe. It's your only way back in if this browser forgets the class, as Safari does after seven days without a visit.",
+  replaceTeacherLink: "Replace the teacher's link",
+  replaceTeacherSure:
+    "The old link stops working at once, on every other device, and so does the assistant's link. Learners' personal links keep working.",
+  replaceNow: 'Replace',
+  teacherLinkReplaced: 'The link was replaced. Copy the new one now, and keep it somewhere safe.',
+  assistant: 'Assistant',
+  assistantLink: 'Access for assistants',
+  assistantHelp:
+    "Assistants can watch learners' labs, send hints and type along. They can't see the gradebook or the roster's details, lead the class, or change, export or delete anything.",
+  createAssistantLink: "Create an assistant's link",
+  assistantCreated: 'The link is ready. Copy it, and send it to your assistants.',
+  copyAssistantLink: "Copy the assistant's link",
+  assistantLinkCopied: "Copied. Anyone with this link can watch every lab, so don't share it with learners.",
+  replaceAssistantLink: "Replace the assistant's link",
+  withdrawAssistantLink: "Withdraw the assistant's link",
+  assistantSure: 'Everyone who has the current link loses access at once.',
+  withdrawNow: 'Withdraw',
+  assistantReplaced: 'The link was replaced. Send the new one to the assistants who should keep their access.',
+  assistantWithdrawn: 'The link was withdrawn, so assistants no longer have access.',
+  assistantGone:
+    "This assistant's link doesn't work anymore. The teacher has replaced or withdrawn it, or the class has ended.",
   archive: 'Move or archive the class',
   exportHelp:
     "The file has everyone's details, work and marks, so keep it private. You can import it on the Teach a class page of any class server.",
   export: 'Export the class',
   import: 'Import a class',
-  gone: "This class is no longer on the server, or this link isn't its teacher's. A class is deleted, with all of its work and marks, when you end it or its time is up. If you exported it, you can import it again. Otherwise, ask whoever runs the server for a backup.",
+  gone: "This class is no longer on the server, or its teacher's link has been replaced. A class is deleted, with all of its work and marks, when you end it or its time is up. If you exported it, you can import it again. Otherwise, ask whoever runs the server for a backup.",
   refused: {
     'wrong password': 'The server password is missing or wrong. Ask whoever runs the server.',
     'date passed': "That day has already passed on the server's clock.",

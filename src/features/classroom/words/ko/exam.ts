@@ -17,6 +17,8 @@ export const exam: typeof en.exam = {
   endNow: '지금 종료',
   tooLate:
     '늦게 도착했거나 재생할 수 없어서 인정되지 않은 제출이 있어요: {names}. 접속 장애 때문이라면 시험을 종료하기 전에 추가 시간을 주거나, 제출 파일을 받아 추가하세요.',
+  overridden:
+    '시험 점수를 직접 수정한 학습자가 있어요: {names}. 아래 결과에는 자동 채점 점수만 나오니, 성적은 성적 탭에서 내보내세요.',
   extra: '추가 시간',
   extraHelp: '시험 전이나 도중에 줄 수 있어요. 취소할 때까지 모든 시험에 적용되고, 다른 학습자에게는 보이지 않아요.',
   choose: '선택…',
@@ -28,7 +30,7 @@ export const exam: typeof en.exam = {
 
   started: '강사가 시험을 시작했어요.',
   goThere: '시험으로 이동',
-  keepsRunning: '(일시 정지해도 시험 시간은 흘러요)',
+  keepsRunning: '(입력 전이나 일시 정지 중에도 시험 시간은 흘러요)',
   almostUp: '시험 시간이 5분도 남지 않았어요.',
   sending: '끝낸 장애를 강사에게 보내는 중이에요…',
   received: '장애 {n}건을 강사에게 제출했어요.',

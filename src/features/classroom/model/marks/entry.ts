@@ -1,0 +1,51 @@
+import { noDeadline, shiftOf, type Adjustment, type Assignment, type Entry, type GradebookRow } from './assignments.ts';
+
+/* Combines an assignment, a learner's mark and the teacher's adjustments. Every view and export of marks uses this. */
+
+export interface Moment {
+  readonly now: number;
+  /** The shift of the exam that is running. */
+  readonly exam?: string | null | undefined;
+}
+
+/** An assignment as it applies to one learner, without a word about the others. */
+export function adjusted({ excused: _excused, due, ...rest }: Assignment, adjustment: Adjustment = {}): Entry {
+  const own = due === undefined ? undefined : Math.max(due, adjustment.due ?? due);
+  return {
+    ...rest,
+    ...(own !== undefined && own < noDeadline && { due: own }),
+    ...(own !== due && { isExtended: true }),
+    ...(adjustment.override && { override: adjustment.override }),
+  };
+}
+
+export function entryOf({ marks, adjustments }: GradebookRow, assignment: Assignment): Entry {
+  const mark = marks[assignment.item];
+  return { ...adjusted(assignment, adjustments?.[assignment.item]), ...(mark && { mark }) };
+}
+
+/** Whether the time for an assignment has passed. An exam is over once it's no longer the running one. */
+export const isOver = ({ due, isExam, item }: Assignment, { now, exam }: Moment): boolean =>
+  isExam ? shiftOf(item) !== exam : due !== undefined && now > due;
+
+/** The score that counts. Undefined if the learner hasn't started, or no replay has settled the mark yet. */
+export function scoreOf({ mark, override }: Entry, countsLateWork = true): number | 'excused' | undefined {
+  if (override) return override.score;
+  if (!mark || mark.isGrading || (mark.unconfirmed && mark.score === 0)) return undefined;
+  return mark.score - (countsLateWork ? 0 : (mark.late ?? 0));
+}
+
+/** A learner's total, and what it's out of. */
+export function totalOf(entries: readonly Entry[], countsLateWork = true): [total: number, outOf: number] {
+  let [total, outOf] = [0, 0];
+  for (const entry of entries) {
+    const score = scoreOf(entry, countsLateWork) ?? 0;
+    if (score === 'excused') continue;
+    total += score;
+    outOf += entry.parts.length;
+  }
+  return [roundScore(total), outOf];
+}
+
+/** Scores have two decimal places, as in Canvas's gradebook. */
+export const roundScore = (score: number): number => Math.round(score * 100) / 100;

@@ -1,0 +1,59 @@
+import { assistantPrefix, type Role } from '../model/access.ts';
+import type { BoardNews } from '../model/protocol.ts';
+import { condition, rowsOf, type Database } from './database.ts';
+import { Refused } from './refused.ts';
+import { classRow, type ClassRow } from './rows.ts';
+import { derivedSecret, hash, newSecret } from './secrets.ts';
+
+/* The keys of a class. The assistant's is derived from the teacher's, so it can be copied again without being stored. */
+
+/** Undefined if the key doesn't open the class. */
+export function roleIn({ key_hash, assistant_hash }: ClassRow, key: string): Role | undefined {
+  if (hash(key) === key_hash) return 'teacher';
+  return hash(key) === assistant_hash ? 'assistant' : undefined;
+}
+
+/** An assistant sees names and progress, but no roster details, nobody's extra time, and nobody who was removed. */
+export function visibleTo<News extends Pick<BoardNews, 'rows' | 'removed'>>(role: Role, news: News): News {
+  if (role === 'teacher') return news;
+  const rows = news.rows.map(({ identity: _identity, extraMinutes: _extraMinutes, ...row }) => row);
+  return { ...news, rows, removed: [] };
+}
+
+const assistantKeyOf = (key: string, salt: string): string => assistantPrefix + derivedSecret(key, `assistant ${salt}`);
+
+/** Null if the class has no assistant's link. */
+export async function assistantKey(database: Database, code: string, key: string): Promise<string | null> {
+  const { assistant_salt: salt } = await classRow(database, code);
+  return salt === null ? null : assistantKeyOf(key, salt);
+}
+
+/** Sets both keys, unless the teacher's has just been replaced. The change makes open boards check their keys again. */
+async function setKeys(
+  database: Database,
+  code: string,
+  key: string,
+  next: string,
+  salt: string | null,
+): Promise<void> {
+  const update = condition(
+    'UPDATE classes SET key_hash = $3, assistant_salt = $4, assistant_hash = $5 WHERE code = $1 AND key_hash = $2',
+    code,
+    hash(key),
+    hash(next),
+    salt,
+    salt && hash(assistantKeyOf(next, salt)),
+  );
+  if (!(await database.write([update], [rowsOf(code)]))) throw new Refused('not allowed');
+}
+
+/** Also withdraws the assistant's link, since whoever had the old key could have copied it. */
+export const replaceTeacherKey = (database: Database, code: string, key: string, next: string): Promise<void> =>
+  setKeys(database, code, key, next, null);
+
+/** Creates the assistant's link, or replaces it. */
+export const replaceAssistantKey = (database: Database, code: string, key: string): Promise<void> =>
+  setKeys(database, code, key, key, newSecret());
+
+export const withdrawAssistantKey = (database: Database, code: string, key: string): Promise<void> =>
+  setKeys(database, code, key, key, null);

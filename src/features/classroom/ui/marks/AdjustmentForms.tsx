@@ -1,0 +1,108 @@
+import { useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { fill, type Locale } from '../../../../ui/words/index.ts';
+import { maxReasonLength, noDeadline, type Entry, type Override } from '../../model/marks/assignments.ts';
+import { markWords } from '../../words/index.ts';
+import { useRequest } from '../state/use-request.ts';
+import { dateValue, endOfMinute, momentText, timeValue } from '../term/dates.ts';
+import { DueFields } from './DueFields.tsx';
+
+/** Null takes an adjustment back. */
+export type AdjustmentChange = { readonly due: number | null } | { readonly override: Override | null };
+
+interface Props {
+  readonly locale: Locale;
+  readonly entry: Entry;
+  readonly onSave: (change: AdjustmentChange) => Promise<void>;
+}
+
+/** Gives one learner a mark, or excuses them. */
+export function OverrideForm({ locale, entry: { override, mark, parts }, onSave }: Props): JSX.Element {
+  const w = markWords[locale];
+  const [isExcused, setExcused] = useState(override?.score === 'excused');
+  const [score, setScore] = useState(
+    String(typeof override?.score === 'number' ? override.score : (mark?.score ?? '')),
+  );
+  const [reason, setReason] = useState(override?.reason ?? '');
+  const { problem, run } = useRequest(locale);
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    run(() => onSave({ override: { score: isExcused ? 'excused' : Number(score), reason } }));
+  };
+  return (
+    <form class="fields adjustment" onSubmit={submit}>
+      <div class="row wrapping inputs">
+        <label>
+          <span>{fill(w.scoreOutOf, { n: parts.length })}</span>
+          <input
+            type="number"
+            required
+            min={0}
+            max={parts.length}
+            step={0.01}
+            disabled={isExcused}
+            value={score}
+            onInput={(event) => setScore(event.currentTarget.value)}
+          />
+        </label>
+      </div>
+      <label class="tick">
+        <input type="checkbox" checked={isExcused} onChange={(event) => setExcused(event.currentTarget.checked)} />
+        {w.excuse}
+      </label>
+      <label>
+        <span>{w.reason}</span>
+        <input
+          required
+          pattern=".*\S.*"
+          maxLength={maxReasonLength}
+          autocomplete="off"
+          value={reason}
+          onInput={(event) => setReason(event.currentTarget.value)}
+        />
+      </label>
+      <small>{w.overrideHelp}</small>
+      {problem && <p role="alert">{problem}</p>}
+      <div class="row wrapping">
+        <button class="btn primary">{w.save}</button>
+        {override && (
+          <button type="button" class="btn" onClick={() => run(() => onSave({ override: null }))}>
+            {w.removeOverride}
+          </button>
+        )}
+      </div>
+    </form>
+  );
+}
+
+/** Gives one learner a later due date, or none. */
+export function ExtensionForm({ locale, entry, classDue, onSave }: Props & { classDue: number }): JSX.Element {
+  const w = markWords[locale];
+  const [fields, setFields] = useState({
+    date: entry.due === undefined ? '' : dateValue(entry.due),
+    time: timeValue(entry.due ?? classDue),
+  });
+  const [isTooEarly, setTooEarly] = useState(false);
+  const { problem, run } = useRequest(locale);
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    const due = fields.date === '' ? noDeadline : endOfMinute(fields.date, fields.time || undefined);
+    setTooEarly(due <= classDue);
+    if (due > classDue) run(() => onSave({ due }));
+  };
+  return (
+    <form class="fields adjustment" onSubmit={submit}>
+      <DueFields w={w} value={fields} onChange={setFields} />
+      {isTooEarly && <p role="alert">{fill(w.notLater, { date: momentText(classDue) })}</p>}
+      {problem && <p role="alert">{problem}</p>}
+      <div class="row wrapping">
+        <button class="btn primary">{w.save}</button>
+        {entry.isExtended && (
+          <button type="button" class="btn" onClick={() => run(() => onSave({ due: null }))}>
+            {w.removeExtension}
+          </button>
+        )}
+      </div>
+    </form>
+  );
+}

@@ -1,0 +1,144 @@
+import { readFileSync } from 'node:fs';
+import { expect, type Locator, type Page } from '@playwright/test';
+import type { LinkTokens } from '../../../src/features/classroom/model/people.ts';
+import { connectToClass } from '../../../src/features/classroom/model/server-connection.ts';
+import { day } from '../../../src/features/classroom/model/term.ts';
+import type { Teacher } from '../../../src/features/classroom/ui/state/own-classes.ts';
+import {
+  classWords,
+  markWords,
+  peopleWords,
+  rosterWords,
+  termWords,
+} from '../../../src/features/classroom/words/index.ts';
+import { fill } from '../../../src/ui/words/index.ts';
+import { violations } from '../../axe.ts';
+import { test } from '../fixtures.ts';
+import { HostTerminal } from '../host-terminal.ts';
+import { startClassServer, type ClassServer } from './class-server.ts';
+
+const [w, marks, people, roster, term] = [classWords.en, markWords.en, peopleWords.en, rosterWords.en, termWords.en];
+
+let server: ClassServer;
+test.beforeAll(async () => (server = await startClassServer()));
+test.afterAll(() => server.stop());
+
+const addressOf = (path: string): string => `http://127.0.0.1:${server.port}/${path}`;
+const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
+
+async function startClass() {
+  const { post } = connectToClass(addressOf(''));
+  const teacher = await post<Teacher>('create', { lesson: 'service-modes' });
+  const ask = <T>(name: string, body = {}): Promise<T> => post(name, { ...teacher, ...body });
+  const firstLink = async () => addressOf(`en/join/#me=${Object.values(await ask<LinkTokens>('links'))[0]}`);
+  return { ...teacher, post, ask, firstLink, board: addressOf(`en/board/#${teacher.code}.${teacher.key}`) };
+}
+
+test("a teacher maps a roster's columns, extends a deadline and changes a mark", async ({ page, browser }) => {
+  const { ask, board, firstLink } = await startClass();
+  await ask('assign', { item: 'jobs', due: Date.now() - day });
+  await page.goto(`${board}/people`);
+  await page.getByText(roster.importRoster, { exact: true }).click();
+  await page.getByLabel(roster.paste).fill('Wer,Kennung,Ort\nAnn,007,Bonn');
+  await button(page, roster.preview).click();
+  await expect(page.getByText(roster.whichColumn)).toBeVisible();
+  await page.getByLabel(roster.fields.name).selectOption('Wer (Ann)');
+  await page.getByLabel(roster.fields.studentId).selectOption('Kennung (007)');
+  await expect(page.getByText(fill(roster.unusedColumns, { columns: 'Ort' }))).toBeVisible();
+  await expect(page.getByRole('cell', { name: '007' })).toBeVisible();
+  expect(await violations(page)).toEqual([]);
+  await button(page, roster.importNow).click();
+  await expect(page.getByText(fill(roster.imported, { n: 1 }))).toBeVisible();
+
+  await page.getByRole('tab', { name: w.tabs.marks }).click();
+  const cell = page.locator('.gradebook td').first();
+  await expect(cell).toHaveText(marks.missing);
+  await button(page, 'Ann').click();
+  await page.getByRole('button', { name: marks.extend }).click();
+  await page.getByLabel(marks.dueDate).fill('2999-01-01');
+  await button(page, marks.save).click();
+  await expect(cell).toHaveText(marks.extended);
+  const change = page.getByRole('button', { name: marks.changeMark });
+  await change.click();
+  await page.getByRole('spinbutton').fill('1.5');
+  await page.getByLabel(marks.reason).fill('<b>Shown</b> in class');
+  expect(await violations(page)).toEqual([]);
+  await page.keyboard.press('Enter');
+  await expect(change).toBeFocused();
+  await expect(cell).toContainText(marks.overridden);
+  await page.keyboard.press('Escape');
+  await button(page, marks.export).click();
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, marks.csv.canvas).click()]);
+  expect(readFileSync(await file.path(), 'utf8')).toContain('Ann,,007,,,1.5');
+
+  const learner = await browser.newPage();
+  await learner.goto(await firstLink());
+  await expect(learner.locator('.homework')).toContainText(/1\.5 \/ .*<b>Shown<\/b> in class/);
+});
+
+test("an assistant's board only helps, and replacing the teacher's link closes the other boards", async ({
+  page,
+  browser,
+}) => {
+  const { ask, post, board, code } = await startClass();
+  await ask('roster', { people: [{ name: 'Ann', identity: {} }], preview: false });
+  await post('join', { code, name: 'Ben' });
+  await page.goto(`${board}/settings`);
+  await button(page, term.createAssistantLink).click();
+  await expect(page.getByText(term.assistantCreated)).toBeFocused();
+  await expect(button(page, term.copyAssistantLink)).toBeVisible();
+  expect(await violations(page)).toEqual([]);
+  const [assistant, colleague] = [await browser.newPage(), await browser.newPage()];
+  await colleague.goto(board);
+  await expect(button(colleague, w.moreForLearner)).toBeVisible();
+  await assistant.goto(addressOf(`en/board/#${code}.${(await ask<Teacher>('assistant')).key}/settings`));
+  await assistant.getByLabel(w.hintFor).fill('Start with the first step.');
+  await button(assistant, fill(w.hintTo, { name: 'Ben' })).click();
+  await expect(assistant.getByText(w.sent, { exact: true })).toBeVisible();
+  await expect(assistant.getByRole('tab')).toHaveText([w.tabs.live]);
+  for (const name of [w.pauseAll, w.moreForLearner]) await expect(button(assistant, name)).toBeHidden();
+
+  await button(page, term.replaceTeacherLink).click();
+  await button(page, term.replaceNow).click();
+  await expect(page.getByText(term.teacherLinkReplaced)).toBeFocused();
+  await expect(assistant.getByText(term.assistantGone)).toBeVisible();
+  await expect(colleague.getByText(term.gone)).toBeVisible();
+  await page.reload();
+  await expect(button(page, term.createAssistantLink)).toBeVisible();
+});
+
+test("a learner who isn't remembered can open a second tab, and is gone with their last one", async ({
+  page,
+  context,
+}) => {
+  const { code, firstLink } = await startClass();
+  const join = addressOf(`en/join/#${code}`);
+  const continueAsAnn = fill(w.continueAs, { name: 'Ann' });
+  await page.goto(join);
+  await page.getByRole('textbox', { name: w.name }).fill('Ann');
+  await page.getByLabel(people.forgetMe).check();
+  await button(page, w.join).click();
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  await manager.run('docker service create -d --name myweb --replicas 2 nginx');
+  await expect(page.getByText(people.solved.sent)).toBeVisible();
+  await page.getByRole('link', { name: people.myClass }).click();
+  await expect(page.getByText(people.work.copied)).toBeVisible();
+  const second = await context.newPage();
+  await second.goto(join);
+  await expect(button(second, continueAsAnn)).toBeVisible();
+  await Promise.all([page.close(), second.close()]);
+
+  const next = await context.newPage();
+  await next.goto(addressOf('en/service-modes/'));
+  await expect(next.getByText(people.guestSignedOut)).toBeVisible();
+  await expect(button(next, continueAsAnn)).toBeHidden();
+  await expect
+    .poll(async () => JSON.stringify(await context.storageState({ indexedDB: true })))
+    .not.toMatch(/token|"Ann|myweb|swarmbox:guests/);
+  await next.getByRole('textbox', { name: w.code }).fill(await firstLink());
+  await button(next, w.join).click();
+  await expect(next.getByText(people.work.copied)).toBeVisible();
+  await button(next, continueAsAnn).click();
+  await expect(new HostTerminal(next, 'swarm-manager').screen).toContainText('myweb');
+});
