@@ -3,6 +3,7 @@ import type { BoardNews } from '../../../../src/features/classroom/model/protoco
 import { routesOf } from '../../../../src/features/classroom/server/routes.ts';
 import { openSqlite } from '../../../../src/features/classroom/server/sqlite.ts';
 import { Watchers } from '../../../../src/features/classroom/server/watchers.ts';
+import { readBoardAddress, writeBoardAddress } from '../../../../src/features/classroom/ui/state/board-address.ts';
 import { BoardState } from '../../../../src/features/classroom/ui/state/board.ts';
 import { dropKey, keepClass, ownClasses } from '../../../../src/features/classroom/ui/state/own-classes.ts';
 import type { Database } from '../../../../src/features/classroom/server/database.ts';
@@ -160,6 +161,18 @@ describe("the teacher's browser", () => {
     const board = new BoardState({ code, key }, { post: failing, follow: () => () => undefined });
     await expect(board.replaceKey()).rejects.toThrow('offline');
     expect(await ask('board', { key: dropKey({ code, key }) })).toMatchObject({ whole: true });
+  });
+
+  test('stays with a new link, although the key has left the address and an older one is stored', () => {
+    withStorage();
+    const code = 'calm-otter-47';
+    const [location, history] = [{ hash: `#${code}.${newKey}` }, { state: null as unknown }];
+    const replaceState = (state: unknown, _: string, hash: string) => ([history.state, location.hash] = [state, hash]);
+    vi.stubGlobal('location', location);
+    vi.stubGlobal('history', Object.assign(history, { replaceState }));
+    keepClass({ code, key: 'replaced' });
+    writeBoardAddress(readBoardAddress()!);
+    expect([location.hash, readBoardAddress()?.key]).toEqual([`#${code}`, newKey]);
   });
 
   test("keeps the teacher's key when they try the assistant's link, and falls back to that link", async () => {

@@ -2,6 +2,7 @@ import { useMemo, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import type { RosterOutcome } from '../../model/people.ts';
+import { hasNames } from '../../model/roster/columns.ts';
 import { RosterError } from '../../model/roster/error.ts';
 import type { Roster } from '../../model/roster/read.ts';
 import { rosterWords } from '../../words/index.ts';
@@ -37,6 +38,7 @@ export function RosterImport({
       ? inSheet(failure.sheet, fill(w.faults[failure.fault], failure.details))
       : failure !== undefined && problemText(failure, locale, w.refused);
   const unread = sheets.filter((_, i) => !layouts[i]!.isIncluded).map(({ name }) => name);
+  const unnamed = sheets.find((_, i) => layouts[i]!.isIncluded && !hasNames(layouts[i]!.columns));
   const close = (result: string): void => {
     draft.clear();
     setPasted('');
@@ -85,7 +87,7 @@ export function RosterImport({
           {w.preview}
         </button>
         <p role="alert" class="warn">
-          {draft.question ? w[draft.question] : problem}
+          {draft.question ? inSheet(unnamed?.name ?? '', w[draft.question]) : problem}
         </p>
         {sheets.map((sheet, i) => (
           <SheetLayout

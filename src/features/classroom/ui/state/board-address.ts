@@ -30,7 +30,8 @@ export function readBoardAddress(): BoardAddress | undefined {
   // A link may be cut short, so it replaces a stored key only once the server has accepted it.
   if (linked && !stored) keepClass({ code, key: linked });
   const entry = history.state as Partial<Teacher> | null;
-  const key = linked || stored?.key || (entry?.code === code ? entry.key : undefined);
+  // The tab stays with the key that it was opened with. If the server refuses that one, the board tries the stored one.
+  const key = linked || (entry?.code === code ? entry.key : undefined) || stored?.key;
   const isProjected = view === 'projector' || tabStore.readText(projectedKey(code)) !== undefined;
   return { code, key, isProjected, tab: isProjected ? undefined : view };
 }
