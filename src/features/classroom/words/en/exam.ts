@@ -32,7 +32,7 @@ export const exam = {
   // Learner
   started: 'Your teacher has started an exam.',
   goThere: 'Go to the exam',
-  keepsRunning: "(the exam's clock runs even before you type, and while you pause)",
+  keepsRunning: '(runs even before you type, or if you pause)',
   almostUp: 'You have less than five minutes left.',
   sending: 'Sending your finished incidents to the teacher…',
   received: 'The teacher has received {n} {n|incident|incidents}.',

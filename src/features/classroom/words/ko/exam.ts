@@ -30,7 +30,7 @@ export const exam: typeof en.exam = {
 
   started: '강사가 시험을 시작했어요.',
   goThere: '시험으로 이동',
-  keepsRunning: '(입력 전이나 일시 정지 중에도 시험 시간은 흘러요)',
+  keepsRunning: '(입력 전에도, 일시 정지해도 흘러요)',
   almostUp: '시험 시간이 5분도 남지 않았어요.',
   sending: '끝낸 장애를 강사에게 보내는 중이에요…',
   received: '장애 {n}건을 강사에게 제출했어요.',
