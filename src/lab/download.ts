@@ -11,8 +11,8 @@ const [firstPause, longestPause] = [500, 4000];
  */
 export async function awaitDownload(
   attempt: () => Promise<void>,
-  report: (delay: DownloadDelay | undefined) => void,
-  isWanted: () => boolean,
+  report: (delay: DownloadDelay | undefined) => void = () => undefined,
+  isWanted: () => boolean = () => true,
 ): Promise<void> {
   let delay: DownloadDelay | undefined;
   const change = (next: DownloadDelay | undefined): void => {

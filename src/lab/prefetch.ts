@@ -5,14 +5,12 @@ const files = [
   () => import('../emulator/images/nginx-server.ts'),
 ];
 
-/* Nothing waits for these downloads. If one fails, the first command that needs it tries again. */
-
-/** Fetches the rest of the emulator in parallel, for a lab that is about to need it. */
+/** Fetches the rest of the emulator in parallel, for a lab that is about to need it and will try again if this fails. */
 export function fetchAllAtOnce(): void {
   for (const file of files) file().catch(() => undefined);
 }
 
-/** Fetches the rest of the emulator while the learner reads. On a slow connection, `docker` is then ready first. */
+/** Fetches the rest of the emulator one file at a time, so that `docker` is ready first on a slow connection. */
 export async function fetchInTurn(): Promise<void> {
-  for (const file of files) await file().catch(() => undefined);
+  for (const file of files) await file();
 }

@@ -1,4 +1,5 @@
 import { catalogue, hub } from '../emulator/images/index.ts';
+import { awaitDownload } from './download.ts';
 import { LabSession } from './session.ts';
 import type { FromLab } from './port.ts';
 
@@ -11,9 +12,10 @@ type Post = (messages: readonly FromLab[]) => void;
 
 /**
  * Creates the worker's session.
- * @param prefetch called once the first prompt has been drawn
+ * @param prefetch fetches the rest of the code. It's called once the first prompt has been drawn, and again until it
+ * succeeds, so that a later outage can't stop the lab.
  */
-export function startSession(post: Post, prefetch: () => unknown): LabSession {
+export function startSession(post: Post, prefetch: () => Promise<void>): LabSession {
   const send = inBatches(post);
   let [hasPrompted, isUsed] = [false, false];
   const session = new LabSession({ images: catalogue(), hub }, (message) => {
@@ -27,7 +29,7 @@ export function startSession(post: Post, prefetch: () => unknown): LabSession {
     }
     if (hasPrompted || message.type !== 'terminal.output') return;
     hasPrompted = true;
-    setTimeout(prefetch, drawing);
+    setTimeout(() => void awaitDownload(prefetch), drawing);
   });
   return session;
 }

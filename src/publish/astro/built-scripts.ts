@@ -11,8 +11,6 @@ export class BuiltScripts implements ScriptGraph {
   readonly lessons: Record<string, string> = {};
   lessonBuilder = '';
   worker = '';
-  /** All files of the lab's worker. */
-  readonly emulator = new Set<string>();
 
   /** Notes the scripts of the pages. */
   ofPages(): Plugin {
@@ -30,15 +28,12 @@ export class BuiltScripts implements ScriptGraph {
     };
   }
 
-  /** Notes the files of the worker, which has a bundle of its own. */
+  /** Notes the entry file of the worker, which has a bundle of its own. */
   ofWorker(): Plugin {
     return {
       name: 'swarmbox:scripts-of-worker',
       generateBundle: (_, bundle) => {
-        for (const { fileName, isEntry } of chunksOf(bundle)) {
-          this.emulator.add(fileName);
-          if (isEntry) this.worker = fileName;
-        }
+        for (const { fileName, isEntry } of chunksOf(bundle)) if (isEntry) this.worker = fileName;
       },
     };
   }

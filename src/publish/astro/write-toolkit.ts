@@ -31,8 +31,6 @@ export async function writeToolkit(scripts: BuiltScripts, embedded: BuiltFiles, 
   writeFiles(siteFolder, [
     ...[...embedded].map(([name, content]) => [`embed/v1/${name}`, content] as const),
     ...(await drawAppIcons()),
-    // For pages that keep the whole emulator: see features/classroom/ui/state/offline.ts.
-    ['emulator-files.json', JSON.stringify([...scripts.emulator].sort())],
     ['licenses.txt', licenses],
   ]);
   const { imports, lessons, lessonBuilder, worker } = scripts;

@@ -1,3 +1,4 @@
+import { globSync } from 'node:fs';
 import { expect, type Browser, type BrowserContext, type Locator, type Page } from '@playwright/test';
 import { violations } from '../../axe.ts';
 import { findBrowser } from '../../../scripts/browser.ts';
@@ -7,7 +8,7 @@ import { linesFromText } from '../../../src/sharing/index.ts';
 import { classWords } from '../../../src/features/classroom/words/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
-import { test } from '../fixtures.ts';
+import { labTime, test } from '../fixtures.ts';
 import { goOn } from '../goal-dock.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { readLesson } from '../../content.ts';
@@ -60,14 +61,12 @@ async function joinClass(
   return manager;
 }
 
-/**
- * Resolves when the browser has stored all parts of the emulator, so that a learner can continue without a connection.
- */
-async function untilKept(context: BrowserContext): Promise<() => Promise<void>> {
-  const list = await context.request.get(`${addressAt('127.0.0.1')}/emulator-files.json`);
-  const missing = new Set((await list.json()) as string[]);
-  context.on('response', (response) => missing.delete(new URL(response.url()).pathname.slice(1)));
-  return () => expect.poll(() => missing.size, { timeout: 300_000 }).toBe(0);
+/** The returned function waits until a learner's lab has all of its code, and can continue without a connection. */
+function untilKept(context: BrowserContext): () => Promise<void> {
+  const missing = new Set(globSync('_astro/{commands,programs,images}-*.js', { cwd: 'dist' }));
+  expect(missing.size).toBe(3);
+  context.on('requestfinished', (request) => missing.delete(new URL(request.url()).pathname.slice(1)));
+  return () => expect.poll(() => missing.size, labTime).toBe(0);
 }
 
 /** Replays a learner's lab from the class server, and compares the digests that the learner's page recorded. */
@@ -109,7 +108,7 @@ test(
       BrowserContext,
       BrowserContext,
     ];
-    const kept = await untilKept(offline);
+    const kept = untilKept(offline);
     await blocked.route(/class\/actions\/stream/, (route) => route.abort());
     const [ada, ben, cho, dan, eve] = await Promise.all([
       joinClass({ context: offline }, code, 'Ada'),

@@ -6,7 +6,7 @@ import { fill } from '../../../src/ui/words/index.ts';
 import { denseMapWords, sharingWords } from '../../../src/ui/words/sections.ts';
 import { playgroundWords } from '../../../src/features/playground/words/index.ts';
 import { violations } from '../../axe.ts';
-import { test } from '../fixtures.ts';
+import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { importErrorWords } from '../../../src/ui/words/sections.ts';
 
@@ -162,7 +162,11 @@ test('a swarm’s description becomes a copy of it, on a phone too', { tag: '@fu
   const field = page.getByLabel(w.importField);
   await field.fill('docker: command not found');
   await expect(page.getByText(importErrorWords.en.empty)).toBeVisible();
-  await field.fill(described);
+  // `fill` would insert the thousands of lines one by one, which pasting doesn't.
+  await field.evaluate((area: HTMLTextAreaElement, text) => {
+    area.value = text;
+    area.dispatchEvent(new InputEvent('input', { bubbles: true }));
+  }, described);
   await expect(page.getByRole('list', { name: w.differences })).toContainText('1 variable, 0 configs');
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
   await page.setViewportSize({ width: 1280, height: 800 });
@@ -189,7 +193,7 @@ test(
     await manager.run('docker service create -d --name web --replicas 294 nginx:1.25');
     await manager.run('docker service create -d --name bad --replicas 6 --restart-delay 1h alpine:3.19 false');
     const problems = page.locator('[data-problem]');
-    await expect(problems).toHaveCount(6);
+    await expect(problems).toHaveCount(6, labTime);
     for (const each of await problems.all()) await expect(each).toBeInViewport({ ratio: 1 });
     await page.getByRole('button', { name: fill(denseMapWords.en.problems, { n: 6 }) }).click();
     await expect(problems.nth(0)).toBeFocused();

@@ -20,7 +20,6 @@ import {
   type TeacherMessage,
 } from './membership.ts';
 import { pageAddress, siteRoot } from '../../../../ui/layout/site-root.ts';
-import { keepEmulator } from './offline.ts';
 import { checkMembership } from './join.ts';
 import { switchTo } from './people.ts';
 import { sendOthersWork } from './unsent-work.ts';
@@ -155,7 +154,6 @@ export class Learner {
       document.removeEventListener('visibilitychange', follow);
     };
     this.#follow();
-    void keepEmulator();
     void this.#connection.post<JoinAnswer>('rejoin', { token: member.token }).then(
       ({ actions }) => actions.forEach((action) => action.n <= sender.heard && this.#carryOut(action)),
       () => undefined,
