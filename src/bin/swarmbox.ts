@@ -12,7 +12,7 @@ const commands: Readonly<Record<string, { is: string; run: () => Promise<unknown
     is: "Host a class and watch every learner's cluster live",
     run: () => import('../features/classroom/cli/class.ts'),
   },
-  grade: { is: 'Grade the hand-in files of on-call shifts', run: () => import('../features/on-call/cli/grade.ts') },
+  grade: { is: 'Grade hand-in files by replaying them', run: () => import('../features/classroom/cli/grade.ts') },
   new: { is: 'Create your own course', run: () => import('./new.ts') },
   dev: { is: 'Preview your course as you write it', run: () => import('./dev.ts') },
   translate: { is: "Start a translation of your course's interface", run: () => import('./translate.ts') },

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { MemoryBackend } from '../../src/client/storage/memory.ts';
 import { ReviewStore } from '../../src/features/review/model/review-store.ts';
-import { ShiftGrader } from '../../src/features/on-call/model/shift/grader.ts';
+import { gradeIncident } from '../../src/features/on-call/model/shift/grader.ts';
 import { readShiftFile, type ShiftHandIn } from '../../src/features/on-call/model/shift/hand-in.ts';
 import { storedShifts } from '../../src/features/on-call/ui/shift/shift-progress.ts';
 import { OnCallHistory } from '../../src/features/on-call/ui/state/on-call-history.ts';
@@ -14,8 +14,8 @@ import localValues from './stored/local-storage.json' with { type: 'json' };
 const { values } = new MemoryBackend();
 for (const [key, value] of Object.entries(localValues)) values.set(key, value);
 
-const handIn = (): ShiftHandIn =>
-  readShiftFile(readFileSync(new URL('stored/shift-hand-in.txt', import.meta.url))) as ShiftHandIn;
+const handIn = (file = 'shift-hand-in.txt'): ShiftHandIn =>
+  readShiftFile(readFileSync(new URL(`stored/${file}`, import.meta.url))) as ShiftHandIn;
 const shift = { version: 1, level: 'easy', length: 3, seed: 11 };
 const lab = expect.stringMatching(/^1[\w-]{1000,}$/);
 
@@ -33,11 +33,25 @@ test("a shift's hand-in file opens", () => {
 
 test("a shift's hand-in file keeps its marks", { tags: 'slow' }, async () => {
   const file = handIn();
-  const grader = new ShiftGrader(openLocalLab);
-  expect(await Promise.all(file.sections.map((each, i) => grader.gradeSection(file.shift, i, each)))).toMatchObject([
+  expect(
+    await Promise.all(file.sections.map((each, i) => gradeIncident(file.shift, i, each, openLocalLab))),
+  ).toMatchObject([
     { verdict: 'resolved', seconds: 37, fingerprint: '1iiauvg.15h6mn0.pd70vg.f5a7ol' },
     { verdict: 'gaveUp', seconds: 2, fingerprint: '1eqmntb.1sf5kt1.8bw6pn.bzrqq4' },
     { verdict: 'unfinished' },
+  ]);
+});
+
+test('a hand-in of emulator 0.4.0 keeps its verdicts and its times', { tags: 'slow', timeout: 120_000 }, async () => {
+  const file = handIn('shift-hand-in-0.4.0.txt');
+  expect(
+    await Promise.all(file.sections.map((each, i) => gradeIncident(file.shift, i, each, openLocalLab))),
+  ).toMatchObject([
+    // The tasks have only moved away from a full disk.
+    { verdict: 'resolved', seconds: 125, fingerprint: 'o9kh3k.13tckls.x5wrsj.loumnd' },
+    // The learner waited for another minute while the repair was being tested.
+    { verdict: 'resolved', seconds: 91, fingerprint: '1frn40a.lpofo2.18n6did.1k1p11d' },
+    { verdict: 'notReached' },
   ]);
 });
 

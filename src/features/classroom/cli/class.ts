@@ -162,7 +162,7 @@ if (!values['keep-expired']) {
 const thread = new GradingThread(published);
 const grading = new GradingQueue(database, (job) =>
   thread.grade(job).catch((error: unknown) => {
-    report(`Couldn't grade ${job.item}/${job.part}, and will try again after a restart: ${String(error)}`);
+    report(`Couldn't grade ${job.item}/${job.part}, and will try again within an hour: ${String(error)}`);
     throw error;
   }),
 );

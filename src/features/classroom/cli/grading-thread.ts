@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
+import { timeLimit } from '../../../client/grading/limits.ts';
 import type { PublishedLesson } from '../../../lessons/formats/data.ts';
 import type { ReplayResult } from '../model/marks/assignments.ts';
 import type { GradingJob } from '../server/marks/grading-queue.ts';
@@ -13,8 +14,8 @@ interface ThreadData {
 }
 
 const role = 'swarmbox grading';
-/** Milliseconds that one replay may take, and after which an idle thread gives its memory back. */
-const [replayLimit, idleLimit] = [300_000, 60_000];
+/** Milliseconds after which an idle thread gives its memory back. */
+const idleLimit = 60_000;
 /** A lab that needs more ends the thread instead of the server. */
 const resourceLimits = { maxOldGenerationSizeMb: 512 };
 
@@ -29,22 +30,24 @@ export class GradingThread {
     this.#data = { role, published };
   }
 
+  /** Rejects if the job has to be tried again. */
   async grade(job: GradingJob): Promise<ReplayResult> {
     clearTimeout(this.#idle);
     const worker = (this.#worker ??= new Worker(new URL(import.meta.url), {
       workerData: this.#data,
       resourceLimits,
     }).on('error', () => this.stop()));
-    const signal = AbortSignal.timeout(replayLimit);
+    // The grader's own timer can't fire in a thread that hangs.
+    const signal = AbortSignal.timeout(timeLimit);
     try {
       worker.postMessage(job);
       const [result] = (await once(worker, 'message', { signal })) as [ReplayResult];
+      if (result.verdict === 'failed') throw new Error(result.error);
       this.#idle = setTimeout(() => this.stop(), idleLimit).unref();
       return result;
     } catch (error) {
       this.stop();
-      if (signal.aborted) return { verdict: 'tooLarge', solved: [] };
-      throw error;
+      throw signal.aborted ? new Error('The replay took too long.') : error;
     }
   }
 

@@ -137,7 +137,7 @@ test.each([
   ]);
 });
 
-test('a replay that does not end counts as too large, and the next file is checked', async () => {
+test('a replay that stalls asks to try again, and the next file is checked', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   const openLab = vi.fn(() => portSaying());
   const board = newBoard({ openLab });
@@ -146,7 +146,7 @@ test('a replay that does not end counts as too large, and the next file is check
   await vi.advanceTimersByTimeAsync(300_000);
   await checking;
   expect(marksOn(board)).toEqual([
-    ['tooLarge', 0, ''],
+    ['failed', 0, ''],
     ['checked', 0, '0'],
   ]);
 });
@@ -176,24 +176,34 @@ test('a replay that differs from the recording does not count against the learne
 });
 
 test('the steps of a code are shown as reported, apart from checked ones', () => {
-  const row = { key: 'a', name: 'Eve', lesson: jobs.id, claimed: [steps[0]!], state: 'codeOnly', labs: [] } as const;
+  const row = { key: 'a', name: 'Eve', lesson: jobs.id, claimed: [steps[0]!], state: 'codeOnly' } as const;
   expect(stepStatesOf(row, lesson).slice(0, 2)).toEqual(['reported', 'open']);
   expect(csvOf([row], [lesson], w).split('\r\n')[1]).toBe(`Eve,Jobs,,${steps.length},${w.codeOnly},1`);
 });
 
-test('a file that comes twice has one row, and a copy is named without hiding the damage', async () => {
+test('a file that comes twice has one row, and a copy is named', async () => {
   const board = newBoard();
   const file = (name: string, ...labs: string[]) => ({ file: readHandIn(fileWith(...labs))!, name });
-  const ann = file('Ann', '1abc');
-  await board.addFiles([ann, ann, file('Ann', '1def'), file('Ben', '1abc'), file('Cho')]);
+  const ann = file('Ann', intact);
+  await board.addFiles([ann, ann, file('Ann', '1def'), file('Ben', intact), file('Cho')]);
   const rows = board.rows.value;
   expect(rows.map(({ name, state }) => [name, state])).toEqual([
+    ['Ann', 'differs'],
     ['Ann', 'damaged'],
-    ['Ann', 'damaged'],
-    ['Ben', 'damaged'],
+    ['Ben', 'differs'],
     ['Cho', 'damaged'],
   ]);
-  expect(sameWorkAs(rows[0]!, rows)).toEqual(['Ben']);
   expect(sameWorkAs(rows[1]!, rows)).toEqual([]);
-  expect(resultOf(rows[0]!, rows, w)).toBe(`${w.damaged} · Identical to the work of Ben`);
+  expect(resultOf(rows[0]!, rows, w)).toBe(`${w.differs} · Identical to the work of Ben`);
+});
+
+test('rows that were stored with digests of their labs keep their marks and their copies', () => {
+  const row = { lesson: jobs.id, claimed: [steps[0]], checked: [steps[0]], state: 'checked', labs: ['1k2.9z'] };
+  localStorage.setItem(
+    'swarmbox:hand-ins',
+    JSON.stringify(['Ann', 'Ben'].map((name) => ({ ...row, key: name, name }))),
+  );
+  const board = newBoard();
+  expect(marksOn(board)[0]).toEqual(['checked', 1, '1']);
+  expect(sameWorkAs(board.rows.value[0]!, board.rows.value)).toEqual(['Ben']);
 });

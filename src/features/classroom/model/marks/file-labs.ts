@@ -13,7 +13,8 @@ export const labsOfShift = ({ sections }: ShiftHandIn): FileLab[] =>
     .filter(({ claim }) => claim !== 'unfinished');
 
 /**
- * Finds the lab for each step that a lesson's file claims: one that has the step's goal, or that ends at the step.
+ * Finds the lab for each step that a lesson's file claims: one that has the step's goal, that ends at the step, or that
+ * passes through it.
  * @throws SharingError
  */
 export async function labsOfLesson({ solved, labs }: HandInFile): Promise<FileLab[]> {
@@ -22,6 +23,7 @@ export async function labsOfLesson({ solved, labs }: HandInFile): Promise<FileLa
     const index = [
       scripts.findIndex((lines) => lines.some(({ input }) => markedStep(input, 'goal') === part)),
       scripts.findIndex((lines) => stepsIn(lines).at(-1) === part),
+      scripts.findIndex((lines) => stepsIn(lines).includes(part)),
     ].find((found) => found >= 0);
     return { part, claim: 'resolved', lab: labs.at(index ?? -1) ?? '' };
   });

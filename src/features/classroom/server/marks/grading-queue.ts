@@ -9,6 +9,8 @@ export interface GradingJob {
 }
 
 const failed = JSON.stringify({ verdict: 'failed', solved: [] } satisfies ReplayResult);
+/** Milliseconds between two tries at the submissions whose replay has failed. */
+const retryEvery = 3_600_000;
 
 /**
  * Grades each submission once, and stores the result, so that no later release can change it. That is also why work
@@ -17,12 +19,14 @@ const failed = JSON.stringify({ verdict: 'failed', solved: [] } satisfies Replay
 export class GradingQueue {
   readonly #database: Database;
   readonly #grade: (job: GradingJob) => Promise<ReplayResult>;
+  readonly #now: () => number;
   #running: Promise<void> | undefined;
-  #hasRetried = false;
+  #retryAt = -Infinity;
 
-  constructor(database: Database, grade: (job: GradingJob) => Promise<ReplayResult>) {
+  constructor(database: Database, grade: (job: GradingJob) => Promise<ReplayResult>, now = Date.now) {
     this.#database = database;
     this.#grade = grade;
+    this.#now = now;
   }
 
   /** Grades everything that is waiting. Rejects if the database fails. */
@@ -32,10 +36,11 @@ export class GradingQueue {
 
   async #gradeAll(): Promise<void> {
     const database = this.#database;
-    // A failure says nothing about the work: the last server may have been short of memory, or had another course.
-    if (!this.#hasRetried)
+    // A failure says nothing about the work: the server may have been busy or short of memory, or had another course.
+    if (this.#now() >= this.#retryAt) {
       await database.write([statement('UPDATE submissions SET result = NULL WHERE result = $1', failed)]);
-    this.#hasRetried = true;
+      this.#retryAt = this.#now() + retryEvery;
+    }
     for (let job = await this.#next(); job; job = await this.#next()) {
       const result = await this.#grade(job).catch(() => undefined);
       const text = !result || result.verdict === 'failed' ? failed : JSON.stringify(result);

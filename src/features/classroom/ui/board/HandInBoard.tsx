@@ -7,7 +7,6 @@ import { inEachRevision } from '../state/revisions.ts';
 import { csvOf, HandIns, resultOf, rowsByLesson, stepStatesOf } from '../state/handed-in.ts';
 import { ShiftGrading } from '../state/shift-grading.ts';
 import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
-import { loadGrader } from '../../../on-call/ui/shift/load-grader.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { classWords } from '../../words/index.ts';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
@@ -27,7 +26,13 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
   const [chat, setChat] = useState('');
   const [handIns] = useState(() => new HandIns({ openLab, loadLesson }));
   const [shifts] = useState(
-    () => new ShiftGrading({ loadGrader, storage: localStore, storageKey: acrossProfiles('swarmbox:shift-marks') }),
+    () =>
+      new ShiftGrading({
+        openLab,
+        loadLesson,
+        storage: localStore,
+        storageKey: acrossProfiles('swarmbox:shift-marks'),
+      }),
   );
   const rows = handIns.rows.value;
   const revisions = lessons.flatMap(inEachRevision);

@@ -4,6 +4,7 @@ import { toCsv } from '../../../../text/csv.ts';
 import {
   clockText,
   gradeText,
+  isSettled,
   marksTable,
   notesOn,
   scoreOf,
@@ -67,7 +68,9 @@ function ShiftTable({ locale, id, rows }: { locale: Locale; id: string; rows: re
           {rows.map((row, n) => (
             <tr key={n}>
               <th scope="row">{row.name}</th>
-              <td class="num">{row.isAbsent ? '–' : `${scoreOf(row)} / ${row.grades.length}`}</td>
+              <td class="num">
+                {row.isAbsent ? '–' : `${isSettled(row) ? scoreOf(row) : '?'} / ${row.grades.length}`}
+              </td>
               {row.grades.map((grade, i) => (
                 <GradeCell
                   key={i}

@@ -1,12 +1,9 @@
 import { signal } from '@preact/signals';
 import { codesIn } from '../../model/chat-log.ts';
-import { checkScript, type CheckedScript } from '../../../../client/grading/check-script.ts';
 import { toCsv } from '../../../../text/csv.ts';
 import type { ReceivedFile } from '../../model/hand-in-file.ts';
-import type { LabPort } from '../../../../lab/index.ts';
-import { allRevisions, revisionOf } from '../../../../lessons/model/revisions.ts';
-import type { Lesson } from '../../../../lessons/model/schema.ts';
-import { fromText, SharingError, type SharedLab, type SharingFault } from '../../../../sharing/index.ts';
+import { gradeLessonFile, withSameWork, type FileGrade, type FileState } from '../../model/marks/grade-file.ts';
+import type { GradingTools } from '../../model/marks/grade-submission.ts';
 import type { ClassWords } from '../../words/index.ts';
 import { fill } from '../../../../ui/words/index.ts';
 import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
@@ -14,23 +11,7 @@ import { localStore } from '../../../../ui/storage/safe-store.ts';
 
 /* What learners handed in to the board of a class without a server. The browser keeps the results. */
 
-/** Only `checked` and `differs` earn marks. Each state is also the key of its message in `classWords`. */
-export type HandInState =
-  | 'checked'
-  /** Checked, but the replay did not solve every step that the file claims. */
-  | 'differs'
-  | 'codeOnly'
-  | 'notChecked'
-  | 'checking'
-  | 'damaged'
-  | 'tooLarge'
-  | 'newer'
-  /** The lesson could not be loaded, or the emulator failed. */
-  | 'failed'
-  /** Claimed steps are missing, but the replay did not match the recording, so the learner may have solved them. */
-  | 'diverged';
-
-export interface HandIn {
+export interface HandIn extends Omit<FileGrade, 'state'> {
   /** The same for a file or code that comes twice. */
   readonly key: string;
   readonly name: string;
@@ -38,22 +19,23 @@ export interface HandIn {
   readonly lesson: string;
   /** The revision of the lesson that was solved; absent for the first. */
   readonly revision?: number;
-  /**
-   * The steps that the learner's page reported as solved, and those that were solved when the board replayed the labs.
-   */
+  /** The steps that the learner's page reported as solved. */
   readonly claimed: readonly string[];
-  readonly checked?: readonly string[];
-  readonly state: HandInState;
-  /** A digest of each lab in the file. Nobody types the same keys at the same moments as somebody else. */
-  readonly labs: readonly string[];
+  /** The key of its message in `classWords`. */
+  readonly state: FileState | 'codeOnly' | 'notChecked' | 'checking';
 }
 
 const place = 'swarmbox:hand-ins';
 
 /** The files are not stored: what was not checked yet needs its file again. */
 const stored = (): readonly HandIn[] =>
-  localStore.readJson<HandIn[]>(acrossProfiles(place), (all) =>
-    all.map((each) => (each.state === 'checking' ? { ...each, state: 'notChecked' } : each)),
+  localStore.readJson<(HandIn & { labs?: string[] })[]>(acrossProfiles(place), (all) =>
+    all.map(({ labs, ...row }) => ({
+      // Older rows have digests of whole labs instead, which can still be compared with each other.
+      ...(labs && { fingerprints: labs }),
+      ...row,
+      state: row.state === 'checking' ? 'notChecked' : row.state,
+    })),
   ) ?? [];
 
 /** What the board needs to know about a lesson to show its rows. */
@@ -76,28 +58,13 @@ export function rowsByLesson<T extends LessonOutline>(rows: readonly HandIn[], l
     .filter(([, own]) => own.length > 0);
 }
 
-interface Options {
-  readonly openLab: () => LabPort;
-  /** Resolves to undefined if there is no such lesson. */
-  readonly loadLesson: (id: string) => Promise<Lesson | undefined>;
-}
-
-/** Milliseconds that the replay of one lab may take. Without a limit, one file could hold up all others for ever. */
-const replayLimit = 300_000;
-
-const stateOfFault: Readonly<Record<SharingFault, HandInState>> = {
-  damaged: 'damaged',
-  newer: 'newer',
-  large: 'tooLarge',
-};
-
 /** The rows of the board, starting with those that this browser has stored. */
 export class HandIns {
   readonly rows = signal<readonly HandIn[]>(stored());
-  readonly #options: Options;
+  readonly #tools: GradingTools;
 
-  constructor(options: Options) {
-    this.#options = options;
+  constructor(tools: GradingTools) {
+    this.#tools = tools;
   }
 
   clear(): void {
@@ -107,17 +74,14 @@ export class HandIns {
   /** Adds files to the board, and checks one after another. */
   async addFiles(files: readonly { readonly file: ReceivedFile; readonly name: string }[]): Promise<void> {
     const found = files.map(({ file, name }) => {
-      const labs = file.labs.map(digest);
       const { lesson, revision = 1, solved } = file;
-      const key = [lesson, name, ...labs].join(' ');
-      const row: HandIn = { key, name, lesson, revision, claimed: solved, state: 'checking', labs };
+      const key = [lesson, name, ...file.labs.map(digest)].join(' ');
+      const row: HandIn = { key, name, lesson, revision, claimed: solved, state: 'checking' };
       return { row, file };
     });
     this.#add(found.map(({ row }) => row));
     for (const { row, file } of found) {
-      const result = await this.#check(file).catch((error: unknown) => ({
-        state: error instanceof SharingError ? stateOfFault[error.fault] : ('failed' as const),
-      }));
+      const result = await gradeLessonFile(file, this.#tools);
       this.#set(this.rows.value.map((each) => (each.key === row.key ? { ...row, ...result } : each)));
     }
   }
@@ -133,41 +97,9 @@ export class HandIns {
         const claimed = known?.steps.flatMap(({ id }, i) => ((steps[i] ?? 'open') === 'open' ? [] : [id])) ?? [];
         const writer = name || code;
         const state = known ? 'codeOnly' : 'newer';
-        return [{ key: `${lesson} ${writer}`, name: writer, lesson, revision, claimed, state, labs: [] }];
+        return [{ key: `${lesson} ${writer}`, name: writer, lesson, revision, claimed, state }];
       }),
     );
-  }
-
-  /** Replays all labs of a file. Rejects if any of them cannot be read or replayed. */
-  async #check(file: ReceivedFile): Promise<Pick<HandIn, 'state' | 'checked'>> {
-    if (file.fault) return { state: file.fault };
-    const labs = await Promise.all(file.labs.map((text) => fromText(text)));
-    const lesson = await this.#options.loadLesson(file.lesson);
-    if (!lesson) return { state: 'damaged' };
-    const { revision = 1 } = file;
-    if (revision > revisionOf(lesson)) return { state: 'newer' };
-    const replays: CheckedScript[] = [];
-    for (const lab of labs) replays.push(await this.#replay(lesson, lab));
-    // A lab may have been through several revisions.
-    const checked = allRevisions(lesson)[revision - 1]!.filter((id) =>
-      replays.some(({ solved }) => solved.includes(id)),
-    );
-    if (file.solved.every((step) => checked.includes(step))) return { state: 'checked', checked };
-    return replays.some(({ diverged }) => diverged) ? { state: 'diverged' } : { state: 'differs', checked };
-  }
-
-  async #replay(lesson: Lesson, lab: SharedLab): Promise<CheckedScript> {
-    const port = this.#options.openLab();
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const tooLong = new Promise<never>((_, failed) => {
-      timer = setTimeout(() => failed(new SharingError('large')), replayLimit);
-    });
-    try {
-      return await Promise.race([checkScript(lesson, lab, port), tooLong]);
-    } finally {
-      clearTimeout(timer);
-      port.close();
-    }
   }
 
   /** Adds rows; a row whose key is there already takes the place of the other. */
@@ -194,13 +126,9 @@ function digest(text: string): string {
   return [a, b].map((half) => (half >>> 0).toString(36)).join('.');
 }
 
-/** The names on other files with a lab that is also in this one. */
+/** The names on the other files that contain some of the same work. */
 export const sameWorkAs = (own: HandIn, all: readonly HandIn[]): string[] => [
-  ...new Set(
-    all
-      .filter(({ key, labs }) => key !== own.key && labs.some((lab) => own.labs.includes(lab)))
-      .map(({ name }) => name),
-  ),
+  ...new Set(withSameWork(own, all).map(({ name }) => name)),
 ];
 
 /** How each step of the lesson appears in a row. Only a replay can show a step as `solved`. */

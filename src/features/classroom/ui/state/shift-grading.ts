@@ -1,10 +1,10 @@
 import { signal } from '@preact/signals';
 import { cleanName } from '../../../../text/clean-name.ts';
-import type { ShiftGrader } from '../../../on-call/model/shift/grader.ts';
+import { gradeShiftSection } from '../../model/marks/grade-file.ts';
+import type { GradingTools } from '../../model/marks/grade-submission.ts';
 import type { ShiftMarks } from '../../../on-call/model/shift/marks.ts';
 import type { ShiftHandIn } from '../../../on-call/model/shift/hand-in.ts';
 import { formatShiftId } from '../../../on-call/model/shift/id.ts';
-import type { IncidentGrade } from '../../../on-call/model/shift/verdict.ts';
 import type { SafeStore } from '../../../../ui/storage/safe-store.ts';
 
 interface FileMarks extends ShiftMarks {
@@ -16,9 +16,7 @@ interface Stored {
   readonly files: readonly FileMarks[];
 }
 
-interface Options {
-  /** Loads the grader, which includes the incident generator. */
-  readonly loadGrader: () => Promise<ShiftGrader>;
+interface Options extends GradingTools {
   /** Where the grades are kept. */
   readonly storage: SafeStore;
   readonly storageKey: string;
@@ -40,16 +38,17 @@ export class ShiftGrading {
   }
 
   /** Shows a file at once, and grades it when its turn comes. */
-  addFile(file: string, { name, shift, sections }: ShiftHandIn): Promise<void> {
+  addFile(file: string, handIn: ShiftHandIn): Promise<void> {
+    const { name, shift, sections } = handIn;
     const id = formatShiftId(shift);
     // The last characters of a lab are its checksum.
     const key = JSON.stringify([file, name, id, ...sections.map((section) => section?.lab.slice(-12))]);
     const row = { key, file, name: cleanName(name) || file, shift: id, grades: sections.map(() => null) };
     this.#update(({ files }) => ({ files: [...files.filter((each) => each.key !== key), row] }));
     return this.#enqueue(async () => {
-      for (const [i, section] of sections.entries()) {
+      for (const i of sections.keys()) {
         if (!this.#state.peek().files.some((each) => each.key === key)) return;
-        const grade = await this.#grade((grader) => grader.gradeSection(shift, i, section));
+        const grade = await gradeShiftSection(handIn, i, this.#options);
         this.#update(({ files }) => ({
           files: files.map((each) => (each.key === key ? { ...each, grades: each.grades.with(i, grade) } : each)),
         }));
@@ -63,13 +62,6 @@ export class ShiftGrading {
 
   #enqueue(work: () => Promise<void>): Promise<void> {
     return (this.#queue = this.#queue.then(work));
-  }
-
-  #grade(use: (grader: ShiftGrader) => Promise<IncidentGrade>): Promise<IncidentGrade> {
-    return this.#options
-      .loadGrader()
-      .then(use)
-      .catch(() => ({ verdict: 'failed' }));
   }
 
   #load(): Stored {

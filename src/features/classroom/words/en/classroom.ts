@@ -215,6 +215,7 @@ export const classroom = {
   notChecked: 'Not checked yet',
   checked: 'Checked',
   differs: 'Checked: some steps were not solved',
+  changedSetup: "Checked: the lab's set-up was edited to solve a step, so that step earns no mark",
   damaged: 'This file is damaged. Ask the learner to send it again.',
   tooLarge: 'This work is too large to check.',
   newer: 'This file comes from a newer version of Swarmbox. Reload the page, or update the site.',

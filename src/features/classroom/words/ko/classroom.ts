@@ -206,6 +206,7 @@ export const classroom: typeof en.classroom = {
   notChecked: '아직 확인 전',
   checked: '확인했어요',
   differs: '확인 결과 풀지 않은 단계가 있어요',
+  changedSetup: '실습의 준비 과정을 고쳐서 통과한 단계가 있어요. 그 단계는 점수에서 뺐어요',
   damaged: '파일이 손상됐어요. 학습자에게 다시 보내 달라고 하세요.',
   tooLarge: '실습이 너무 커서 확인할 수 없어요.',
   newer: '더 최신 버전의 Swarmbox에서 만든 파일이에요. 페이지를 새로고침하거나 사이트를 업데이트하세요.',

@@ -1,4 +1,4 @@
-import { mix, second } from '../../../../emulator/sim/index.ts';
+import { second } from '../../../../emulator/sim/index.ts';
 import type { Input, ScriptLine } from '../../../../lab/index.ts';
 import { incidentStep } from '../incident.ts';
 
@@ -30,14 +30,4 @@ export function endedAttempt(lines: readonly ScriptLine[]): (Ending & { readonly
   const { at, input } = lines[end]!;
   const seconds = Math.floor((at - lines[start]!.at) / second);
   return { outcome: outcomeOf(input)!, seconds, lines: lines.slice(0, end + 1) };
-}
-
-/**
- * A hash of the keys in a script and their timing, which no two people share; undefined if nothing was typed. Copies of one
- * attempt have the same fingerprint, whatever the names on their files.
- */
-export function fingerprintOf(lines: readonly ScriptLine[]): string | undefined {
-  const keys = lines.flatMap(({ at, input }) => (input.type === 'terminal.input' ? [[at, input.data]] : []));
-  if (keys.length === 0) return undefined;
-  return [...mix('attempt', JSON.stringify(keys))].map((word) => word.toString(36)).join('.');
 }

@@ -37,6 +37,10 @@ const words = {
 export const scoreOf = ({ grades }: Pick<ShiftMarks, 'grades'>): number =>
   grades.filter((grade) => grade?.verdict === 'resolved').length;
 
+/** False while an incident is being graded, or has to be graded again, so that its score may still go up. */
+export const isSettled = ({ grades }: Pick<ShiftMarks, 'grades'>): boolean =>
+  grades.every((grade) => grade !== null && grade.verdict !== 'failed');
+
 /** A time as `m:ss`. */
 export const clockText = (seconds: number): string =>
   `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, '0')}`;
@@ -79,7 +83,7 @@ export function marksTable(all: readonly ShiftMarks[], language: Language): (str
   const rows = all.map((marks) => {
     const { name, file = '', shift, grades } = marks;
     return [
-      ...[name, file, shift, marks.isAbsent || grades.includes(null) ? '' : scoreOf(marks), grades.length],
+      ...[name, file, shift, marks.isAbsent || !isSettled(marks) ? '' : scoreOf(marks), grades.length],
       ...indexes.flatMap((i) =>
         i < grades.length ? [gradeText(grades[i]!, language), grades[i]?.seconds ?? ''] : ['', ''],
       ),

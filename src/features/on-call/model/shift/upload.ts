@@ -1,5 +1,5 @@
 import type { LabHeader } from '../../../../lab/index.ts';
-import type { Ending } from './attempt.ts';
+import type { AttemptOutcome, Ending } from './attempt.ts';
 
 /* An attempt that is handed in over the network instead of in a file. */
 
@@ -15,3 +15,5 @@ export interface HandedInLab {
   readonly header: LabHeader;
   readonly lines: string;
 }
+
+export type UploadedAttempt = HandedInLab & { readonly outcome: AttemptOutcome };

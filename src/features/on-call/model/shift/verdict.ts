@@ -1,3 +1,4 @@
+import type { Provenance } from '../../../../client/grading/grade-lab.ts';
 import type { Text } from '../../../../lessons/model/text.ts';
 
 /* The results of grading, in words that the command line and the pages share. */
@@ -23,7 +24,7 @@ export const verdictTexts = {
     en: "Recorded with another version of the emulator, and doesn't replay in this one",
     ko: '다른 버전의 에뮬레이터에서 기록해서 이 버전에서는 재생되지 않아요',
   },
-  failed: { en: "The replay couldn't be completed", ko: '재생을 끝내지 못했어요' },
+  failed: { en: "The replay didn't finish. Try again", ko: '재생을 끝내지 못했어요. 다시 시도하세요' },
 } as const satisfies Readonly<Record<string, Text>>;
 
 /** Only `resolved` earns a mark. */
@@ -32,14 +33,12 @@ export type Verdict = keyof typeof verdictTexts;
 /** Whether a verdict is an ordinary result, as opposed to a problem that the teacher should look at. */
 export const isOrdinary = (verdict: Verdict): boolean => ['resolved', 'gaveUp', 'unfinished'].includes(verdict);
 
-export interface IncidentGrade {
+export interface IncidentGrade extends Provenance {
   readonly verdict: Verdict;
   /** The time on the lab's clock, for an incident that was resolved or given up. */
   readonly seconds?: number;
   /** The type of the input or the name of the mark that was rejected. It comes from the file. */
   readonly detail?: string;
-  /** The version of the emulator that recorded the attempt, if it isn't the grader's. It comes from the file. */
-  readonly emulator?: string;
-  /** See `fingerprintOf`. */
-  readonly fingerprint?: string;
+  /** For `failed`: what went wrong, in English, for logs. */
+  readonly error?: string;
 }

@@ -10,22 +10,14 @@ import { isStart, outcomeOf } from './attempt.ts';
 import { isSame } from './inspect.ts';
 import type { Verdict } from './verdict.ts';
 
-/** The most events that a replay may take, which is also the most that a page saves. */
-const defaultMaxEvents = 5_000_000;
-
 /**
  * Decides whether an attempt that claims to have resolved its incident did.
  *
  * @param script up to the mark that ends the attempt
  * @throws Error if the emulator fails
  */
-export async function verifyAttempt(
-  lesson: Lesson,
-  script: Script,
-  port: LabPort,
-  maxEvents = defaultMaxEvents,
-): Promise<Verdict> {
-  const { result } = await replay(port, { script }, followAttempt(lesson, maxEvents));
+export async function verifyAttempt(lesson: Lesson, script: Script, port: LabPort): Promise<Verdict> {
+  const { result } = await replay(port, { script }, followAttempt(lesson));
   if (typeof result === 'string') return result;
   const checks = lesson.steps[0]!.checks.filter(({ probe }) => probe);
   const probes = checks.map(({ probe }) => probe!);
@@ -33,7 +25,7 @@ export async function verifyAttempt(
   const { results } = await ask(port, { type: 'probe', id: 0, probes }, (reply) =>
     reply.type === 'probe.done' ? reply : undefined,
   );
-  if (!results) return 'failed';
+  if (!results) throw new Error("The repair couldn't be tested.");
   return createTracker({ checks }, result, (probe) => results[probes.indexOf(probe)]).standing.met
     ? 'resolved'
     : 'notReached';
@@ -46,7 +38,7 @@ export async function verifyAttempt(
  * the previous command has finished. Their exact times are the script's, because a delay can change the IDs that the
  * learner has typed, and no fault heals by waiting.
  */
-function followAttempt(lesson: Lesson, maxEvents: number): ReplayObserver<Verdict | View> {
+function followAttempt(lesson: Lesson): ReplayObserver<Verdict | View> {
   const checks = lesson.steps[0]!.checks.filter(({ probe }) => !probe);
   let setup: WalkthroughRun | undefined;
   /** The inputs of the set-up that are due, but haven't appeared in the replay yet. */
@@ -84,6 +76,6 @@ function followAttempt(lesson: Lesson, maxEvents: number): ReplayObserver<Verdic
       look(viewAt(before, view.clock.now));
       look(view);
     }
-    return message.type === 'clock' && message.events > maxEvents ? 'tooLarge' : undefined;
+    return undefined;
   };
 }

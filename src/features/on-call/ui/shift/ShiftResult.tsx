@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { clockText, gradeText, scoreOf } from '../../model/shift/marks.ts';
+import { clockText, gradeText, isSettled, scoreOf } from '../../model/shift/marks.ts';
 import type { Incident } from '../../model/incident.ts';
 import type { IncidentGrade } from '../../model/shift/verdict.ts';
 import type { ShiftSetting } from './current-shift.ts';
-import { loadGrader } from './load-grader.ts';
+import { openLab } from '../../../../lab/open.ts';
 import type { ShiftProgress } from './shift-progress.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { shiftWords } from '../../words/index.ts';
@@ -35,8 +35,8 @@ function useGrades(progress: ShiftProgress): readonly (IncidentGrade | null)[] {
     const gradeAll = async (): Promise<void> => {
       for (const [i, section] of progress.sections.entries()) {
         if (!isShown) return;
-        const grade = await loadGrader()
-          .then((grader) => grader.gradeSection(progress.shift, i, section))
+        const grade = await import('../../model/shift/grader.ts')
+          .then(({ gradeIncident }) => gradeIncident(progress.shift, i, section, openLab))
           .catch((): IncidentGrade => ({ verdict: 'failed' }));
         setGrades((known) => known.with(i, grade));
       }
@@ -76,7 +76,9 @@ export function ShiftResult({
         <ShiftHeading {...{ locale, progress }} />
         {!progress.isOver && <p role="alert">{setting === 'timeUp' ? w.timeUp : w.examEnded}</p>}
         <p class="score" role="status">
-          {grades.includes(null) ? w.checking : fill(w.score, { marks: scoreOf({ grades }), n: grades.length })}
+          {grades.includes(null)
+            ? w.checking
+            : fill(w.score, { marks: isSettled({ grades }) ? scoreOf({ grades }) : '?', n: grades.length })}
         </p>
         <table class="board">
           <caption class="vh">{w.result}</caption>

@@ -1,5 +1,7 @@
-import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { ShiftGrader } from '../../../../../src/features/on-call/model/shift/grader.ts';
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { gradeIncident } from '../../../../../src/features/on-call/model/shift/grader.ts';
+import { marksTable } from '../../../../../src/features/on-call/model/shift/marks.ts';
+import { timeLimit } from '../../../../../src/client/grading/limits.ts';
 import { LabController } from '../../../../../src/client/controller.ts';
 import { LessonRunner } from '../../../../../src/client/lesson-runner.ts';
 import { LabStore } from '../../../../../src/client/storage/lab-store.ts';
@@ -11,14 +13,13 @@ import { endedAttempt, isStart } from '../../../../../src/features/on-call/model
 import type { Section } from '../../../../../src/features/on-call/model/shift/hand-in.ts';
 import type { ShiftId } from '../../../../../src/features/on-call/model/shift/id.ts';
 import { incidentsOf } from '../../../../../src/features/on-call/model/shift/incidents.ts';
-import type { Input, LabPort, Script, ScriptLine } from '../../../../../src/lab/index.ts';
+import type { FromLab, Input, LabPort, Script, ScriptLine } from '../../../../../src/lab/index.ts';
 import { openLocalLab } from '../../../../../src/lab/local-port.ts';
 import { headerFor } from '../../../../../src/lessons/model/starts.ts';
 import { linesToText } from '../../../../../src/sharing/index.ts';
 import { asText, attempt } from '../../../../on-call/attempts.ts';
 
 const shift: ShiftId = { version: 1, level: 'easy', length: 2, seed: 11 };
-const grader = new ShiftGrader(openLocalLab);
 const goal: Input = { type: 'mark', name: 'goal resolve' };
 
 let repaired: Script;
@@ -28,8 +29,8 @@ beforeAll(async () => {
   givenUp = await attempt(shift, 0, 'gives up');
 }, 60_000);
 
-const grade = async (script: Script, claim: Section['claim'] = 'resolved', by = grader) =>
-  by.gradeSection(shift, 0, { claim, lab: await asText(script) });
+const grade = async (script: Script, claim: Section['claim'] = 'resolved', openLab = openLocalLab) =>
+  gradeIncident(shift, 0, { claim, lab: await asText(script) }, openLab);
 const edited = (script: Script, edit: (lines: readonly ScriptLine[], start: number) => ScriptLine[]): Script => ({
   ...script,
   lines: edit(
@@ -52,9 +53,10 @@ describe('the grader', { tags: 'slow' }, () => {
       fingerprint: expect.any(String),
     });
     const { header, lines } = repaired;
-    const claim = { shift: '', index: 0, outcome: 'resolved', seconds: 1 } as const;
-    expect(await grader.gradeUpload(shift, claim, { header, lines: linesToText(lines, header.start) })).toEqual(result);
-    expect(await grader.gradeUpload(shift, claim, { header, lines: 'AAAA_' })).toEqual({ verdict: 'damaged' });
+    const upload = (text: string) =>
+      gradeIncident(shift, 0, { outcome: 'resolved', header, lines: text }, openLocalLab);
+    expect(await upload(linesToText(lines, header.start))).toEqual(result);
+    expect(await upload('AAAA_')).toEqual({ verdict: 'damaged' });
   });
 
   it('passes the work of a page whose messages are late, and which is reloaded halfway', async () => {
@@ -131,7 +133,7 @@ describe('the grader', { tags: 'slow' }, () => {
     const { header } = repaired;
     expect(await grade({ ...repaired, header: { ...header, seed: 'x' } })).toMatchObject({ verdict: 'changedHeader' });
     const section = { claim: 'resolved', lab: await asText(repaired) } as const;
-    expect(await grader.gradeSection(shift, 1, section)).toMatchObject({ verdict: 'changedHeader' });
+    expect(await gradeIncident(shift, 1, section, openLocalLab)).toMatchObject({ verdict: 'changedHeader' });
   });
 
   const keys: Input = { type: 'terminal.input', terminal: 'tab:swarm-manager', data: 'ls\r' };
@@ -159,18 +161,37 @@ describe('the grader', { tags: 'slow' }, () => {
     const lab = await asText(repaired);
     const changed = lab.slice(0, 200) + (lab[200] === 'A' ? 'B' : 'A') + lab.slice(201);
     for (const text of [lab.slice(0, -9), changed, `2${lab.slice(1)}`, ''])
-      expect(await grader.gradeSection(shift, 0, { claim: 'resolved', lab: text })).toEqual({ verdict: 'damaged' });
+      expect(await gradeIncident(shift, 0, { claim: 'resolved', lab: text }, openLocalLab)).toEqual({
+        verdict: 'damaged',
+      });
     const huge = { claim: 'resolved', lab: '1'.repeat(1_000_001) } as const;
-    expect(await grader.gradeSection(shift, 0, huge)).toEqual({ verdict: 'tooLarge' });
-    expect(await grader.gradeSection(shift, 0, undefined)).toEqual({ verdict: 'missing' });
+    expect(await gradeIncident(shift, 0, huge, openLocalLab)).toEqual({ verdict: 'tooLarge' });
+    expect(await gradeIncident(shift, 0, undefined, openLocalLab)).toEqual({ verdict: 'missing' });
   });
 
   it('stops a replay that would take years', async () => {
     const endless = edited(repaired, (lines) => lines.with(-1, { ...lines.at(-1)!, at: 2 ** 52 }));
-    for (const limits of [{ events: 2_000 }, { milliseconds: 10 }])
-      expect(await grade(endless, 'resolved', new ShiftGrader(openLocalLab, limits))).toMatchObject({
-        verdict: 'tooLarge',
-      });
+    // Counting each event as thousands reaches the limit sooner.
+    const openLab = (): LabPort => {
+      const port = openLocalLab();
+      const scaled = (message: FromLab): FromLab =>
+        message.type === 'clock' ? { ...message, events: message.events * 2_500 } : message;
+      return { ...port, listen: (listener) => port.listen((message) => listener(scaled(message))) };
+    };
+    expect(await grade(endless, 'resolved', openLab)).toMatchObject({ verdict: 'tooLarge' });
+  });
+
+  it('asks to try again if a replay stalls, whichever emulator recorded the attempt', async () => {
+    const lab = await asText({ ...repaired, header: { ...repaired.header, emulator: '0.1.0' } });
+    const stalled = vi.fn((): LabPort => ({ post: vi.fn(), listen: () => vi.fn(), close: vi.fn() }));
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const grading = gradeIncident(shift, 0, { claim: 'resolved', lab }, stalled);
+    await expect.poll(() => stalled).toHaveBeenCalled();
+    await vi.advanceTimersByTimeAsync(timeLimit);
+    const grades = [await grading];
+    expect(grades).toMatchObject([{ verdict: 'failed' }]);
+    expect(marksTable([{ name: 'Ann', shift: '', grades }], 'en')[1]![3]).toBe('');
   });
 
   it('says when another version of the emulator recorded the attempt', async () => {

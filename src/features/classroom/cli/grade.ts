@@ -1,0 +1,122 @@
+import { readFileSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
+import { fail, readOptions } from '../../../bin/options.ts';
+import { openLocalLab } from '../../../lab/local-port.ts';
+import { EncodingError, textOfFile } from '../../../lab/text-file.ts';
+import { allRevisions } from '../../../lessons/model/revisions.ts';
+import { cleanName } from '../../../text/clean-name.ts';
+import { terminalText } from '../../../text/escape.ts';
+import { maxShiftFile, readShiftFile, type ShiftHandIn } from '../../on-call/model/shift/hand-in.ts';
+import { formatShiftId, parseShiftId, type ShiftId } from '../../on-call/model/shift/id.ts';
+import type { ShiftMarks } from '../../on-call/model/shift/marks.ts';
+import { isOrdinary, type IncidentGrade } from '../../on-call/model/shift/verdict.ts';
+import { maxFile, readHandIn, type ReceivedFile } from '../model/hand-in-file.ts';
+import { gradeLessonFile, gradeShiftSection } from '../model/marks/grade-file.ts';
+import type { GradingTools } from '../model/marks/grade-submission.ts';
+import { csvReport, jsonReport, textReport, type LessonMarks, type Unreadable } from './grade-report.ts';
+import { lessonFinder } from './lesson-finder.ts';
+
+const usage = `usage: swarmbox grade [OPTIONS] FILE …
+  Grades the hand-in files of lessons, challenges and on-call shifts by replaying them. Each step or incident that the
+  replay solves earns one mark. See docs/on-call.md.
+  --shift ID       the shift that you set, as its ID (2-medium-3-4127) or its link; other shifts earn no marks
+  --course FOLDER  the course that the lessons are from, if it's your own
+  --json           print JSON instead of a table
+  --csv            print CSV instead of a table; grade lessons and shifts separately for this
+  Exit status: 0 if every file was graded, whatever its marks; 1 if some work was rejected or couldn't be replayed;
+  2 if an option is wrong or a file can't be read. The other files are still graded.`;
+
+const { values, positionals } = readOptions(usage, {
+  allowPositionals: true,
+  options: {
+    shift: { type: 'string' },
+    course: { type: 'string' },
+    json: { type: 'boolean', default: false },
+    csv: { type: 'boolean', default: false },
+  },
+});
+if (positionals.length === 0) fail(usage);
+if (values.json && values.csv) fail('Choose either --json or --csv.');
+const required = values.shift === undefined ? undefined : shiftOption(values.shift);
+const tools: GradingTools = { openLab: openLocalLab, loadLesson: await lessonsOf(values.course) };
+
+function shiftOption(text: string): ShiftId {
+  const shift = parseShiftId(text.replace(/^.*#shift=/s, ''));
+  if (shift === 'newer') return fail(`--shift ${text} needs a newer release of Swarmbox.`);
+  if (shift !== 'malformed') return shift;
+  return fail(`--shift must be a shift's ID, such as 2-medium-3-4127, or its link, not ${JSON.stringify(text)}`);
+}
+
+async function lessonsOf(folder: string | undefined): Promise<GradingTools['loadLesson']> {
+  if (folder === undefined) return lessonFinder();
+  const { readCourse } = await import('../../../bin/own-course.ts');
+  const { published, isBuiltIn } = (await readCourse(folder, { isForClass: true })).course;
+  return lessonFinder(isBuiltIn ? undefined : published);
+}
+
+/** Returns the hand-in, or the reason why the file can't be graded. */
+function read(file: string): ShiftHandIn | ReceivedFile | string {
+  const notHandIn = required ? "This isn't a shift's hand-in file." : "This isn't a hand-in file.";
+  try {
+    const stats = statSync(file, { throwIfNoEntry: false });
+    if (!stats) return "This file doesn't exist.";
+    if (!stats.isFile())
+      return stats.isDirectory() ? 'This is a folder. Name the files in it.' : "This isn't a regular file.";
+    if (stats.size > maxShiftFile) return `This file is larger than ${maxShiftFile / 1e6} MB.`;
+    const bytes = readFileSync(file);
+    const shift = readShiftFile(bytes);
+    if (shift === 'newer') return 'A newer release of Swarmbox saved this file. Upgrade to grade it.';
+    if (shift === 'damaged') return 'This file is so damaged that it no longer names its shift.';
+    if (shift || required) return shift ?? notHandIn;
+    if (stats.size > maxFile) return `A lesson's hand-in file can't be larger than ${maxFile / 1e6} MB.`;
+    return readHandIn(textOfFile(bytes)) ?? notHandIn;
+  } catch (error) {
+    if (!(error instanceof EncodingError)) return (error as Error).message;
+    return error.encoding === undefined ? notHandIn : `This file is saved in ${error.encoding}. Ask for the original.`;
+  }
+}
+
+async function gradeShift(file: string, handIn: ShiftHandIn): Promise<ShiftMarks> {
+  const { name, shift, sections } = handIn;
+  const marks = { name: cleanName(name) || basename(file), file, shift: formatShiftId(required ?? shift) };
+  if (required && formatShiftId(shift) !== marks.shift) {
+    const rejection: IncidentGrade = { verdict: 'otherShift', detail: formatShiftId(shift) };
+    return { ...marks, grades: Array.from({ length: required.length }, () => rejection) };
+  }
+  const grades: IncidentGrade[] = [];
+  for (const index of sections.keys()) grades.push(await gradeShiftSection(handIn, index, tools));
+  return { ...marks, grades };
+}
+
+/** Returns the marks, or the reason why the file can't be graded. */
+async function gradeLesson(file: string, handIn: ReceivedFile): Promise<LessonMarks | string> {
+  const { name, lesson, revision = 1 } = handIn;
+  const content = await tools.loadLesson(lesson);
+  if (!content) return `The course has no lesson "${lesson}". If it's from your own course, add --course FOLDER.`;
+  const outOf = (allRevisions(content)[revision - 1] ?? content.steps).length;
+  return { name: name || basename(file), file, lesson, outOf, ...(await gradeLessonFile(handIn, tools)) };
+}
+
+const handIns = [...new Set(positionals)].map((file) => ({ file, handIn: read(file) }));
+// The two kinds have different columns.
+const isCsvOfShifts = values.csv && handIns.some(({ handIn }) => typeof handIn === 'object' && 'shift' in handIn);
+const report = { shifts: [] as ShiftMarks[], lessons: [] as LessonMarks[], unreadable: [] as Unreadable[] };
+for (const [i, { file, handIn }] of handIns.entries()) {
+  if (process.stderr.isTTY) process.stderr.write(`Grading file ${i + 1} of ${handIns.length}…\r`);
+  if (typeof handIn === 'string') report.unreadable.push({ file, error: handIn });
+  else if ('shift' in handIn) report.shifts.push(await gradeShift(file, handIn));
+  else {
+    const marks = isCsvOfShifts ? 'With --csv, grade lessons and shifts separately.' : await gradeLesson(file, handIn);
+    if (typeof marks === 'string') report.unreadable.push({ file, error: marks });
+    else report.lessons.push(marks);
+  }
+}
+if (process.stderr.isTTY) process.stderr.write('\x1b[K');
+
+process.stdout.write((values.json ? jsonReport : values.csv ? csvReport : textReport)(report));
+for (const { file, error } of report.unreadable) process.stderr.write(`${terminalText(`${file}: ${error}`)}\n`);
+
+const hasRejections =
+  report.shifts.some(({ grades }) => grades.some((each) => !isOrdinary(each!.verdict))) ||
+  report.lessons.some(({ state }) => state !== 'checked');
+process.exitCode = report.unreadable.length > 0 ? 2 : hasRejections ? 1 : 0;
