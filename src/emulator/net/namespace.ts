@@ -1,5 +1,6 @@
 import { Signal, type Cancel, type Clock, type Co } from '../sim/index.ts';
 import { inNetwork, macFrom } from './address.ts';
+import type { Counter } from './rule.ts';
 import type { End } from './connection.ts';
 import { Conversation } from './flow.ts';
 import { Netfilter } from './netfilter.ts';
@@ -54,6 +55,8 @@ interface Network extends Lanes {
   announceChange: () => void;
 }
 
+const newCounter = (): Counter => ({ packets: 0, bytes: 0 });
+
 const isLoopback = (address: string): boolean => address === 'localhost' || address.startsWith('127.');
 
 export class Namespace implements PathNode {
@@ -73,6 +76,7 @@ export class Namespace implements PathNode {
   readonly root: Namespace;
   readonly inner = new Set<Namespace>();
   readonly card: Card;
+  readonly udp = { sent: newCounter(), received: newCounter(), unknownPort: newCounter(), corrupt: newCounter() };
   readonly netfilter = new Netfilter(() => this.fabric.revision++);
   readonly sysctls = new Map<string, string>();
   readonly devices = new Map<string, Device>();
@@ -132,6 +136,7 @@ export class Namespace implements PathNode {
   /** What ethtool and ip have changed doesn't survive a reboot. */
   #boot(): void {
     this.card.disabled.clear();
+    for (const counter of Object.values(this.udp)) counter.packets = counter.bytes = 0;
     for (const device of this.devices.values()) {
       if (device.kind === 'ether') device.mtu = 1500;
       for (const counter of [device.received, device.sent]) counter.packets = counter.bytes = 0;
@@ -154,8 +159,8 @@ export class Namespace implements PathNode {
       reaches: inNetwork(address),
       peer: undefined,
       uplink: undefined,
-      received: { packets: 0, bytes: 0 },
-      sent: { packets: 0, bytes: 0 },
+      received: newCounter(),
+      sent: newCounter(),
     };
     this.devices.set(name, device);
     return device;

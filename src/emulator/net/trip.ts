@@ -75,6 +75,15 @@ export class Trip implements Packet {
     const rule = nat && this.#isTranslatable && this.into !== 'lo' ? this.#chain('nat', nat, hook) : undefined;
     if (rule) this.#translate(rule, out);
     if (filter) this.#chain('filter', filter, hook);
+    if (this.protocol === 'udp') this.#countDatagram(hook);
+  }
+
+  #countDatagram(hook: Hook): void {
+    const { udp, listeningUdp } = this.at;
+    if (hook === 'OUTPUT') this.count(udp.sent);
+    if (hook !== 'INPUT') return;
+    const isExpected = this.isReply || listeningUdp.has(this.header.port);
+    this.count(this.#inner?.isCorrupt ? udp.corrupt : isExpected ? udp.received : udp.unknownPort);
   }
 
   #chain(name: TableName, table: Table, hook: Hook): Rule | undefined {

@@ -301,6 +301,8 @@ export interface Netns extends Plug {
   /** Its file name in /run/docker/netns. */
   key: string | undefined;
   readonly card: Card;
+  /** The datagrams since the last boot. Those that arrive count as exactly one of the last three. */
+  readonly udp: Readonly<Record<'sent' | 'received' | 'unknownPort' | 'corrupt', Counter>>;
   readonly netfilter: Netfilter;
   balancer: LoadBalancer | undefined;
   /** Seconds for which IPVS remembers an idle TCP connection, a half-closed one, and UDP. */

@@ -11,6 +11,8 @@ const instead: Readonly<Record<string, string>> = {
   lscpu: 'Use nproc.',
   man: 'PROGRAM --help lists the options that work here.',
   nft: 'Use iptables.',
+  nstat: 'Use netstat -su for the UDP counters.',
+  socat: 'Use nc, or curl --unix-socket.',
   pstree: 'Use ps axf.',
   tracepath: 'Use traceroute for the path, and ping -M do -s SIZE for its MTU.',
   htop: 'Use top.',

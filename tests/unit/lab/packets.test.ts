@@ -37,6 +37,14 @@ describe('a vmxnet3 card', () => {
     expect(await worker('ethtool -i eth0')).toContain('driver: vmxnet3\n');
   });
 
+  it("shows in the receiver's UDP counters", async () => {
+    expect(await manager('sleep 5; netstat -su')).toMatch(/^Udp:\n +[1-9]\d* packets received\n +0 packets to unknown/);
+    expect(await manager('netstat -su')).not.toContain('InCsumErrors');
+    await works(request());
+    expect(await manager('netstat -su')).toMatch(/ ([1-9]\d*) packet receive errors\n[^]* InCsumErrors: \1\n/);
+    expect(await worker('netstat -su')).not.toContain('InCsumErrors');
+  });
+
   it.each(['tx', 'tx-checksum-ip-generic'])('works with %s off, until the next boot', async (feature) => {
     await worker(`ethtool -K eth0 ${feature} off`);
     expect(await works(request())).toBe(true);

@@ -8,6 +8,9 @@ import { eachOperand } from '../shared/operands.ts';
 import { Failure, NotEmulated, program, readOptions } from '../shared/options.ts';
 import { below, matchesAny } from '../shared/paths.ts';
 
+/** The journal of ext4 counts as used in df, but belongs to no file. So du's total stays below the size of a full disk. */
+const JOURNAL = 128 * 1024 * 1024;
+
 /** Prints the disk space that files take. */
 export const main = program(function* (self, name) {
   const options = yield* readOptions(
@@ -29,7 +32,7 @@ export const main = program(function* (self, name) {
   const layers = imageBytes(self.host);
   const unlisted = new Map(
     Object.entries({
-      '/usr/lib': Math.max(0, USED + (storage.pulled ?? 0) - layers),
+      '/usr/lib': Math.max(0, USED - JOURNAL + (storage.pulled ?? 0) - layers),
       '/var/lib/docker/overlay2': layers,
     })
       .filter(([path]) => root.files.exists(path))

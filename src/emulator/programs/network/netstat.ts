@@ -1,6 +1,6 @@
 import type { Process } from '../../host/index.ts';
 import { second } from '../../sim/index.ts';
-import { Exit, program, readOptions } from '../shared/options.ts';
+import { Exit, NotEmulated, program, readOptions } from '../shared/options.ts';
 import { isIdle, links } from './links.ts';
 import { hostName, portName } from './names.ts';
 import { routingTable } from './routing-table.ts';
@@ -15,18 +15,37 @@ function interfaceTable(self: Process): string {
   return `Kernel Interface table\nIface             MTU    RX-OK RX-ERR RX-DRP RX-OVR    TX-OK TX-ERR TX-DRP TX-OVR Flg\n${rows.sort().join('')}`;
 }
 
-/** Lists TCP and UDP sockets, routes or interfaces, as recorded with net-tools 2.10. */
+/** The section `Udp` of `netstat -s`, worded as in net-tools' statistics.c. It leaves out InCsumErrors while that is 0. */
+function udpStatistics({ space: { plug } }: Process): string {
+  plug.catchUp();
+  const { received, unknownPort, corrupt, sent } = plug.udp;
+  const lines = [
+    `${received.packets} packets received`,
+    `${unknownPort.packets} packets to unknown port received`,
+    `${corrupt.packets} packet receive errors`,
+    `${sent.packets} packets sent`,
+    '0 receive buffer errors',
+    '0 send buffer errors',
+    ...(corrupt.packets > 0 ? [`InCsumErrors: ${corrupt.packets}`] : []),
+  ];
+  return `Udp:\n${lines.map((line) => `    ${line}\n`).join('')}UdpLite:\n`;
+}
+
+/** Lists TCP and UDP sockets, routes or interfaces, as recorded with net-tools 2.10, or the UDP counters. */
 export const main = program(function* (self) {
   const options = yield* readOptions(
     self,
-    't|tcp u|udp l|listening a|all n|numeric p|program|programs o|timers r|route i|interfaces 4|inet 6|inet6',
+    't|tcp u|udp l|listening a|all n|numeric p|program|programs o|timers r|route i|interfaces s|statistics 4|inet 6|inet6',
     {
       // Addresses are never cut short.
       inert: 'W|wide',
-      notInBusybox: 'o i 4 6',
+      notInBusybox: 'o i s 4 6',
     },
   );
   const { has } = options;
+  if (has('s') && (has('t') || !has('u')))
+    throw new NotEmulated('-s for all protocols', 'netstat -su prints the UDP counters.');
+  if (has('s')) throw new Exit(udpStatistics(self), 0);
   if (has('r')) throw new Exit(routingTable(self, has('n'), true), 0);
   if (has('i')) throw new Exit(interfaceTable(self), 0);
   const rows = sockets(self)
