@@ -54,7 +54,7 @@ export default defineConfig({
       excludeFiles: [
         'src/lab/{checkpoint-pool,pace,question-queue,worker,worker-lab,open}.ts',
         'src/features/on-call/model/shift/{grader,verify-attempt}.ts',
-        'src/features/on-call/model/debrief/{added-outage,loose-ends}.ts',
+        'src/features/on-call/model/debrief/{added-outage,loose-ends,side-effects}.ts',
       ],
       env: { browser: true, node: true, worker: true },
       rules: {

@@ -1,65 +1,71 @@
-import { generateIncident } from '../../src/features/on-call/model/generate.ts';
-import { formatIncidentId, generatorVersion, type IncidentId } from '../../src/features/on-call/model/id.ts';
-import { IncidentLab } from './incident-lab.ts';
+import { parseArgs } from 'node:util';
+import type { Cause } from '../../src/features/on-call/model/cause.ts';
+import { sideEffectCount } from '../../src/features/on-call/model/debrief/side-effects.ts';
+import { appsFor, catalogue, chosenCase, type Case } from './cases.ts';
+import { remedies, tryRemedy, type Remedy } from './remedies.ts';
 
-/*
- * Counts the medium and hard incidents that can be resolved without looking: `npx node tests/on-call/blind.ts [COUNT]`.
- * It exits with 1 if a line resolves more than one in ten. Easy incidents are the control: a line that resolves none of
- * those is broken.
- */
+const usage = `Tries each general remedy on each stubborn cause, of which every medium and hard incident has at least one. Exits
+with 1 if a remedy resolves one. A script that contains real repairs may, but not without side effects.
 
-const everywhere = (line: string): string =>
-  `for h in swarm-worker1 swarm-worker2 swarm-manager; do ssh $h '${line}'; done`;
-const activate = 'for n in $(docker node ls -q); do docker node update --availability active $n; done';
-const force = 'for s in $(docker service ls -q); do docker service update -d --force $s; done';
-const open = 'ufw disable; for c in INPUT OUTPUT DOCKER-USER; do iptables -F $c; done';
-const revert =
-  'cd $(dirname /root/*/.git) && git checkout $(git log --format=%h | tail -1) -- . && docker stack deploy -d --with-registry-auth -c stack.yml $(basename $PWD)';
+  npx node tests/on-call/blind.ts [--verbose] [--seed N] [REMEDY …] [CAUSE …]
 
-const lines = {
-  'roll back': `for h in swarm-worker1 swarm-worker2; do ssh $h 'iptables -F INPUT; systemctl start docker'; docker node update --availability active $h; done; for s in $(docker service ls -q); do docker service inspect $s | grep -q '"UpdateStatus"' && docker service rollback -d $s || docker service update -d --force $s; done`,
-  'open, restart, prune, revert and force': [
-    everywhere(`${open}; systemctl restart docker; docker system prune -f`),
-    'sleep 20',
-    activate,
-    revert,
-    'sleep 10',
-    force,
-  ].join('; '),
-  'reset the engines and recreate the stack': [
-    everywhere(`${open}; rm -f /etc/docker/daemon.json; systemctl restart docker`),
-    'sleep 20',
-    activate,
-    'docker stack rm $(basename $(dirname /root/*/.git))',
-    'sleep 20',
-    revert,
-  ].join('; '),
-};
+Each pair is tried in one application, which changes with the seed. --verbose prints why each attempt failed.
 
-async function resolvedBy(line: string, ids: readonly IncidentId[]): Promise<string[]> {
-  const resolved = [];
-  for (const id of ids) {
-    const incident = generateIncident(id);
-    const lab = await IncidentLab.open(incident);
-    await lab.run({ host: 'swarm-manager', line });
-    if (await lab.isResolvedWithin(240))
-      resolved.push(`${formatIncidentId(id)} (${incident.faults.map(({ cause }) => cause).join(', ')})`);
-  }
-  return resolved;
+Remedies: ${Object.keys(remedies).join(' ')}`;
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { help: { type: 'boolean' }, verbose: { type: 'boolean' }, seed: { type: 'string', default: '1' } },
+});
+const stubborn = catalogue.causes.filter(({ isStubborn }) => isStubborn);
+const unknown = positionals.find((name) => !(name in remedies) && !stubborn.some(({ id }) => id === name));
+if (values.help || unknown !== undefined) {
+  console.log(`${usage}\nCauses: ${stubborn.map(({ id }) => id).join(' ')}`);
+  process.exit(values.help ? 0 : 2);
 }
 
-const count = Number(process.argv[2] ?? 100);
-const sample = Array.from({ length: count }, (_, i): IncidentId => ({
-  version: generatorVersion,
-  difficulty: i % 2 ? 'hard' : 'medium',
-  seed: 1 + i,
-}));
-const control = sample.slice(0, 10).map((id): IncidentId => ({ ...id, difficulty: 'easy' }));
-for (const [name, line] of Object.entries(lines)) {
-  const [resolved, easy] = [await resolvedBy(line, sample), await resolvedBy(line, control)];
-  console.log(
-    `${name}: ${resolved.length} of ${count}, and ${easy.length} of ${control.length} easy ones`,
-    ...resolved,
+/** Those that the command line names, or else all. */
+function chosen<T>(all: readonly T[], nameOf: (each: T) => string): readonly T[] {
+  const named = all.filter((each) => positionals.includes(nameOf(each)));
+  return named.length > 0 ? named : all;
+}
+
+/** The news site needs a proxy on every node, which would defeat a drain whatever the cause. */
+function caseFor(cause: Cause, remedy: string, seed: number): Case {
+  const all = appsFor([cause]);
+  const apps = all.filter(({ name }) => remedy !== 'drain' || name !== 'news' || all.length === 1);
+  return chosenCase([cause], apps[seed % apps.length]!, seed);
+}
+
+function fail(message: string): void {
+  console.log(`FAILED: ${message}`);
+  process.exitCode = 1;
+}
+
+async function checkControl(name: string, remedy: Remedy): Promise<void> {
+  const { cause, emulator } = remedy.control;
+  const control = caseFor(
+    catalogue.causes.find(({ id }) => id === cause)!,
+    name,
+    4,
   );
-  if (resolved.length > count / 10 || easy.length === 0) process.exitCode = 1;
+  const { lab, isResolved } = await tryRemedy(remedy, control, emulator);
+  if (!isResolved) fail(`${name} doesn't even resolve its control, ${control.name}: ${lab.unmet}`);
+}
+
+const causes = chosen(stubborn, ({ id }) => id);
+for (const [name, remedy] of chosen(Object.entries(remedies), ([key]) => key)) {
+  await checkControl(name, remedy);
+  const resolved: string[] = [];
+  for (const cause of causes) {
+    const seed = Number(values.seed) + stubborn.indexOf(cause) + Object.keys(remedies).indexOf(name);
+    const each = caseFor(cause, name, seed);
+    const { lab, isResolved } = await tryRemedy(remedy, each);
+    if (values.verbose) console.log(`  ${each.name}: ${isResolved ? 'resolved' : lab.unmet}`);
+    if (!isResolved) continue;
+    resolved.push(cause.id);
+    if (!remedy.repairs?.includes(cause.id)) fail(`${name} resolves ${each.name}`);
+    else if (sideEffectCount(await lab.looseEnds()) === 0) fail(`${name} resolves ${each.name} cleanly`);
+  }
+  console.log(`${name} resolves ${resolved.length} of ${causes.length} causes`, ...resolved);
 }

@@ -7,7 +7,7 @@ import { shop } from '../../src/features/on-call/model/apps/shop.ts';
 import { chosenCase, seedCase } from './cases.ts';
 import { IncidentLab } from './incident-lab.ts';
 
-/* A sample of the proof. `node tests/on-call/run.ts` proves every cause and a year of daily incidents. */
+/* A sample of the proof. `node tests/on-call/run.ts` proves every cause. */
 
 test.each([seedCase(1), seedCase(3, 1), seedCase(4, 1)])('$name is fair', async ({ prove }) => {
   await expect(prove()).resolves.toBeUndefined();

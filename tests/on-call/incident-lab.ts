@@ -1,3 +1,4 @@
+import { findLooseEnds, type LooseEnd } from '../../src/features/on-call/model/debrief/loose-ends.ts';
 import { incidentStep, type Incident } from '../../src/features/on-call/model/incident.ts';
 import {
   advanceTo,
@@ -8,6 +9,7 @@ import {
   type TrafficFailure,
   type View,
 } from '../../src/lab/index.ts';
+import { openLocalLab } from '../../src/lab/local-port.ts';
 import { LocalLab, type LabWork } from '../../src/lessons/run/local-lab.ts';
 import type { Command } from '../../src/lessons/model/schema.ts';
 import { headerFor } from '../../src/lessons/model/starts.ts';
@@ -31,21 +33,24 @@ async function finish<T>(work: LabWork<T>): Promise<T> {
 
 /** An incident in a lab in this thread, from the moment at which the learner is paged. */
 export class IncidentLab {
+  readonly #incident: Incident;
   readonly #local: LocalLab;
 
-  private constructor(local: LocalLab) {
+  private constructor(incident: Incident, local: LocalLab) {
+    this.#incident = incident;
     this.#local = local;
   }
 
   /** @param options.injects false leaves the faults out */
-  static async open({ lesson }: Incident, { injects = true, emulator = emulatorVersion } = {}): Promise<IncidentLab> {
+  static async open(incident: Incident, { injects = true, emulator = emulatorVersion } = {}): Promise<IncidentLab> {
+    const { lesson } = incident;
     const local = new LocalLab(createLab({ ...headerFor(lesson), emulator }, { publishes: false }));
     const steps = lesson.steps.map((step) => (injects ? step : { ...step, setup: [] }));
     const results = await finish(local.run(walkthroughTo({ ...lesson, steps }, incidentStep, local.view)));
     // A page stops at a set-up command that fails.
     const failed = results.find(({ exit }) => exit !== 0);
     if (failed) throw new Unfair(`a command of the set-up exits with ${failed.exit}: ${failed.stdout}${failed.stderr}`);
-    return new IncidentLab(local);
+    return new IncidentLab(incident, local);
   }
 
   get lab(): LocalLab['lab'] {
@@ -82,6 +87,13 @@ export class IncidentLab {
     tracker.update(this.view);
     await finish(this.#local.advance(seconds * second, () => tracker.standing.met));
     return tracker.standing.met;
+  }
+
+  /** The side effects and loose ends that the review would find if the incident were resolved now. */
+  looseEnds(): Promise<LooseEnd[]> {
+    const port = openLocalLab();
+    const lab = { ...this.script, now: this.view.clock.now };
+    return findLooseEnds({ incident: this.#incident, lab, resolved: true }, port).finally(() => port.close());
   }
 
   /** Lets time pass, and counts the users' requests. */

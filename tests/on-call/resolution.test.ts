@@ -1,11 +1,11 @@
 // @module-tag slow
 import { expect, test } from 'vitest';
-import { findLooseEnds, type LooseEnd } from '../../src/features/on-call/model/debrief/loose-ends.ts';
 import { incidentFrom } from '../../src/features/on-call/model/generate.ts';
 import { verifyAttempt } from '../../src/features/on-call/model/shift/verify-attempt.ts';
 import { openLocalLab } from '../../src/lab/local-port.ts';
 import { catalogue, chosenCase } from './cases.ts';
 import { IncidentLab } from './incident-lab.ts';
+import { remedies } from './remedies.ts';
 
 /** A cause in an application whose database is on swarm-worker2, after some commands on the manager. */
 async function attempt(cause: string, app: string, ...lines: string[]) {
@@ -24,13 +24,9 @@ function gradeOf({ incident, lab }: Awaited<ReturnType<typeof attempt>>): Promis
   const { header, lines } = lab.script;
   const claim = { at: lab.view.clock.now, seq: lines.length, input: { type: 'mark', name: 'goal resolve' } } as const;
   const port = openLocalLab();
-  return verifyAttempt(incident.lesson, { header, lines: [...lines, claim] }, port).finally(() => port.close());
-}
-
-function looseEndsOf({ incident, lab }: Omit<Awaited<ReturnType<typeof attempt>>, 'isResolved'>): Promise<LooseEnd[]> {
-  const port = openLocalLab();
-  const saved = { ...lab.script, now: lab.view.clock.now };
-  return findLooseEnds({ incident, lab: saved, resolved: true }, port).finally(() => port.close());
+  return verifyAttempt(incident, { header, lines: [...lines, claim] }, port)
+    .then(({ verdict }) => verdict)
+    .finally(() => port.close());
 }
 
 test('a proxy that answers with a fixed page is no repair', async () => {
@@ -72,6 +68,41 @@ test('a restart that only helps for a while is no repair', async () => {
 });
 
 test.each([
+  ['disk-full-of-logs', 'docker service update -d --force clinic_booking', /couldn't run a task on `swarm-worker1`/],
+  ['disk-full-of-logs', `ssh swarm-worker1 'truncate -s 0 /var/lib/docker/containers/*/*-json.log'`, /3 busy ones/],
+  ['session-folder-owner', 'docker node update --availability drain swarm-worker1', /once `swarm-worker1` took tasks/],
+  [
+    'stale-password-file',
+    'docker service update -d --constraint-add node.hostname!=swarm-worker1 clinic_booking',
+    /couldn't run a task on `swarm-worker1`/,
+  ],
+])('%s still harms a node after `%s`', async (cause, line, reason) => {
+  const { lab, isResolved } = await attempt(cause, 'clinic', line);
+  expect([isResolved, lab.unmet]).toEqual([false, expect.stringMatching(reason)]);
+});
+
+test('the grader refuses a repair that only moves the tasks away from a full disk', async () => {
+  const moved = await attempt('disk-full-of-logs', 'clinic', 'docker service update -d --force clinic_booking');
+  expect(await gradeOf(moved)).toBe('notReached');
+  expect((await moved.lab.run({ host: 'swarm-worker1', line: 'du -sxh /' })).output).toBe('20G\t/\n');
+});
+
+test("a restart that takes a full network's last address from another task is no repair", async () => {
+  const { lab } = await attempt('exhausted-subnet', 'news', remedies['force']!.lines[0] as string);
+  expect(lab.unmet).toMatch(/a task of `mailer` was stuck/);
+});
+
+test('the review tells a needed change to a network card from a needless one', async () => {
+  const line = 'for h in manager worker1 worker2; do ssh swarm-$h ethtool -K eth0 tx off; done';
+  const { lab, isResolved } = await attempt('checksum-offload', 'shop', line);
+  expect(isResolved).toBe(true);
+  expect(await lab.looseEnds()).toEqual([
+    { kind: 'volatile', hosts: 'swarm-worker1' },
+    { kind: 'needless', hosts: 'swarm-manager, swarm-worker2' },
+  ]);
+});
+
+test.each([
   ['forgotten-canary', 'shop', 'docker service ls --format {{.Name}} | grep -v ^shop_ | xargs docker service rm'],
   ['container-holds-host-port', 'news', "ssh swarm-worker1 'docker rm -f $(docker ps -q)'"],
   ['broken-daemon-json', 'shop', "ssh swarm-worker1 'rm /etc/docker/daemon.json; systemctl restart docker'"],
@@ -89,7 +120,7 @@ test('the review reports what happened to other teams', { tags: 'full' }, async 
     "ssh swarm-worker1 'c=$(docker ps --format {{.Names}} | grep -v [_.]); docker stop $c; sleep 40; docker start $c'",
   );
   expect(isResolved).toBe(true);
-  expect(await looseEndsOf({ incident, lab })).toEqual([
+  expect(await lab.looseEnds()).toEqual([
     { kind: 'dormant', hosts: 'swarm-manager' },
     { kind: 'interrupted', service: incident.neighbors!.container },
     { kind: 'evicted', service: 'checkout-trial' },
@@ -109,13 +140,13 @@ test('flushing the firewall earns the mark, and remarks in the review', { tags: 
     'echo oops >> tickets/stack.yml',
   );
   expect([flushed.isResolved, await gradeOf(flushed)]).toEqual([true, 'resolved']);
-  expect(await looseEndsOf(flushed)).toMatchObject([
+  expect(await flushed.lab.looseEnds()).toMatchObject([
     { kind: 'undeployable' },
     { kind: 'duplicated' },
     { kind: 'firewall', hosts: 'swarm-worker1' },
     { kind: 'bypassed', hosts: 'swarm-worker2' },
     { kind: 'writable', hosts: 'swarm-manager' },
-    { kind: 'volatile', hosts: 'swarm-manager' },
+    { kind: 'needless', hosts: 'swarm-manager' },
     { kind: 'drained', hosts: 'swarm-worker1' },
   ]);
 });

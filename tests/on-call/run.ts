@@ -4,12 +4,14 @@ import { incidentFrom } from '../../src/features/on-call/model/generate.ts';
 import { parseIncidentId } from '../../src/features/on-call/model/id.ts';
 import { namesOf } from '../../src/features/on-call/model/names.ts';
 import { commandOf } from '../../src/features/on-call/model/setup.ts';
-import { appsFor, caseOf, catalogue, chosenCase, seedCase, type Case } from './cases.ts';
+import { allCauses, appsFor, caseOf, catalogue, chosenCase, seedCase, type Case } from './cases.ts';
 import { IncidentLab } from './incident-lab.ts';
 
 const usage = `Proves that incidents are fair (see fairness.ts), and exits with 1 if one isn't.
 
-  npx node tests/on-call/run.ts                    every cause in every application, all 371 days, and 2,000 seeds of version 1
+  npx node tests/on-call/run.ts                    every cause in one application, and a sample of days and of version 1
+  npx node tests/on-call/run.ts --sample 2         the same with other applications, days and seeds
+  npx node tests/on-call/run.ts --all              every cause in every application, all 371 days, and 2,000 seeds of version 1 (hours)
   npx node tests/on-call/run.ts --seeds 1-100      a range of seeds
   npx node tests/on-call/run.ts --days 1-31        a range of days in the schedule of daily incidents
   npx node tests/on-call/run.ts 2-hard-77          one incident
@@ -24,6 +26,8 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     help: { type: 'boolean' },
+    all: { type: 'boolean' },
+    sample: { type: 'string', default: '1' },
     seeds: { type: 'string' },
     days: { type: 'string' },
     app: { type: 'string' },
@@ -80,8 +84,23 @@ const everything = (): Case[] => [
   ...numbersIn('1-371').map(dayCase),
   ...numbersIn('1-2000').map((seed) => seedCase(seed, 1)),
 ];
+
+/** Every cause of every version, and some incidents that combine causes, which no single cause's proof covers. */
+function sample(n: number): Case[] {
+  const alone = allCauses.map((cause, i) => {
+    const apps = appsFor([cause], catalogue.causes.includes(cause) ? undefined : 1);
+    return chosenCase([cause], apps[(n + i) % apps.length]!, n + Math.floor(i / apps.length));
+  });
+  const combined = (all: Case[], count: number): Case[] => {
+    const found = all.filter(({ plan }) => plan.causes.length > 1);
+    return Array.from({ length: count }, (_, i) => found[((n - 1) * count + i) % found.length]!);
+  };
+  const ofVersion1 = numbersIn('1-200').map((seed) => seedCase(seed, 1));
+  return [...alone, ...combined(numbersIn('1-371').map(dayCase), 8), ...combined(ofVersion1, 3)];
+}
+
 const [shard = 1, shards = 1] = values.shard.split('/').map(Number);
-const cases = (chosen.length > 0 ? chosen : everything())
+const cases = (chosen.length > 0 ? chosen : values.all ? everything() : sample(Number(values.sample)))
   .filter(({ plan }) => (values.app ?? plan.app.name) === plan.app.name)
   .filter((_, i) => i % shards === shard - 1);
 

@@ -127,32 +127,35 @@ export const pool: Program = function* (self) {
 
 /** A server that was left in debug mode: it logs `$MEGABYTES` (50) each second. */
 export const chatty: Program = (self) =>
-  serveAndLog(
-    self,
-    'DEBUG cache: key session:42 not found, asking the database\n',
+  serveAndLog(self, 'DEBUG cache: key session:42 not found, asking the database\n', () =>
     Number(self.env.get('MEGABYTES') ?? 50),
   );
 
-/** The same under a name that gives nothing away, for incidents: it logs 1 GB each second if `LOG_LEVEL` is `debug`. */
+/**
+ * The same under a name that gives nothing away, for incidents. If `LOG_LEVEL` is `debug`, it logs 1 GB each second while it
+ * starts, which fills a disk before anybody is paged. After that, an emptied log takes about three minutes to fill it again.
+ */
 export const indexer: Program = function* (self) {
   yield* self.print('INFO waiting for documents\n');
-  return yield* serveAndLog(
-    self,
-    'DEBUG queue is empty, polling again\n',
-    self.env.get('LOG_LEVEL') === 'debug' ? 1000 : 0,
-  );
+  return yield* serveAndLog(self, 'DEBUG queue is empty, polling again\n', (seconds) => {
+    if (self.env.get('LOG_LEVEL') !== 'debug') return 0;
+    return seconds < 10 || self.host.hasLegacyIndexer ? 1000 : 35;
+  });
 };
 
-/** Answers on port 80, and repeats one line to log so many megabytes each second. */
-function* serveAndLog(self: Process, line: string, megabytes: number): Co<number> {
+/**
+ * Answers on port 80, and logs one line over and over.
+ * @param megabytes how much it logs in the next second, after running for so many
+ */
+function* serveAndLog(self: Process, line: string, megabytes: (seconds: number) => number): Co<number> {
   self.serve(80, function* () {
     return text(200, 'ready');
   });
-  const times = Math.round((megabytes * 1_000_000) / line.length);
+  const times = (seconds: number): number => Math.round((megabytes(seconds) * 1_000_000) / line.length);
   self.thread(
     (function* () {
-      while (times > 0) {
-        yield* self.stdout.write(line, times);
+      for (let seconds = 0; times(seconds) > 0; seconds++) {
+        yield* self.stdout.write(line, times(seconds));
         yield* self.sleep(second);
       }
     })(),

@@ -74,7 +74,7 @@ test('a shift survives a reload, and the board grades its hand-in file', { tag: 
 
   await page.goto('/en/board/');
   await page.getByLabel(inClass.drop).setInputFiles(file);
-  await expect(page.getByRole('row', { name: /^Ada 1 \/ 2 Resolved \d+:\d\d Given up/ })).toBeVisible();
+  await expect(page.getByRole('row', { name: /^Ada 1 \/ 2 Resolved \d+:\d\d · clean Given up/ })).toBeVisible();
 });
 
 const openTab = (board: Page, tab: keyof typeof inClass.tabs): Promise<void> =>
@@ -118,7 +118,7 @@ test(
       });
       await expect(page.getByText(fill(exam.received, { n: 1 }))).toBeVisible();
       // The server's grading thread has to load the emulator first.
-      await expect(board.getByRole('row', { name: /^Ada 1 \/ 2 Resolved \d+:\d\d Not finished/ })).toBeVisible({
+      await expect(board.getByRole('row', { name: /^Ada 1 \/ 2 Resolved \d+:\d\d · clean Not finished/ })).toBeVisible({
         timeout: 60_000,
       });
 

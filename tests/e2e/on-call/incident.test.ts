@@ -107,4 +107,8 @@ testOnDisk('a hard incident closes the map, tests the repair, and asks for the c
   await expect(page.getByText(events.map)).toBeVisible();
   await expect(page.getByText(looseEnds.checking)).toBeHidden({ timeout: 60_000 });
   await expect(page.getByText(looseEnds.failed)).toBeHidden();
+  await expect(page.locator('.incident-review header .badge').first()).toHaveText('Resolved · clean');
+  await expect(page.locator('.share-result')).toContainText(/Resolved in \d+:\d\d · clean/);
+  await page.evaluate(() => (location.hash = ''));
+  await expect(page.getByRole('region', { name: 'Recent results' })).toContainText(/Resolved in \d+:\d\d · clean/);
 });

@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test';
+import { causeTitles } from '../../../src/features/on-call/model/causes-met.ts';
 import { dailyIncident } from '../../../src/features/on-call/model/daily.ts';
 import { formatIncidentId } from '../../../src/features/on-call/model/id.ts';
 import { violations } from '../../axe.ts';
@@ -21,7 +22,11 @@ test("the start screen offers today's incident with the streak, one by its numbe
   const daily = page.getByRole('region', { name: "Today's incident" });
   await expect(daily.getByRole('link')).toHaveAttribute('href', `#incident=${formatIncidentId(dailyIncident(today))}`);
   await expect(daily).toContainText("1-day streak Yesterday didn't count");
-  await expect(page.getByRole('region', { name: 'Recent results' })).toContainText('Resolved in 6:35');
+  const recent = page.getByRole('region', { name: 'Recent results' });
+  await expect(recent).toContainText('Resolved in 6:35');
+  const titles = causeTitles(dailyIncident(today - 2));
+  await expect(recent).toContainText(`You've seen ${titles.length} of the 55 causes.`);
+  await expect(recent).toContainText(titles[0]!.en.replaceAll('`', ''));
 
   await page.getByLabel('Number', { exact: true }).fill('twelve');
   await page.keyboard.press('Enter');

@@ -2,12 +2,12 @@ import { emulatorVersion } from '../../../lab/header.ts';
 import { toCsv } from '../../../text/csv.ts';
 import { terminalText } from '../../../text/escape.ts';
 import {
-  clockText,
   duplicatesOf,
   gradeText,
   isSettled,
   marksTable,
   notesOn,
+  resultText,
   scoreOf,
   type ShiftMarks,
 } from '../../on-call/model/shift/marks.ts';
@@ -113,6 +113,7 @@ export function jsonReport({ shifts, lessons: graded, unreadable }: Report): str
       verdict: grade?.verdict,
       message: gradeText(grade, 'en'),
       seconds: grade?.seconds,
+      sideEffects: grade?.sideEffects,
       recordedWith: grade?.emulator,
     })),
     sameWorkAs: duplicatesOf(marks, shifts).map(({ file }) => file),
@@ -135,7 +136,7 @@ function cellOf(grade: IncidentGrade | null | undefined): string {
   if (!grade) return '';
   if (grade.verdict === 'failed') return 'Not graded (see below)';
   if (!isOrdinary(grade.verdict)) return 'No mark (see below)';
-  return gradeText(grade, 'en') + (grade.seconds === undefined ? '' : ` ${clockText(grade.seconds)}`);
+  return resultText(grade, 'en');
 }
 
 /** Each reason for a rejection, with the incidents that it applies to. */

@@ -2,7 +2,6 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { formatIncidentId } from '../model/id.ts';
-import type { LabPort } from '../../../lab/index.ts';
 import type { Text } from '../../../lessons/model/text.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { IncidentDebrief } from '../ui/debrief/IncidentDebrief.tsx';
@@ -14,14 +13,13 @@ import { lessonTitlesId } from '../../../embed/frame/page.ts';
 interface Props {
   locale: Locale;
   ended: EndedIncident;
-  connect: () => LabPort;
   /** The address of the site's on-call page, beside which the lessons are. There is none during development. */
   onCallPage: string | undefined;
   onClose: () => void;
 }
 
 /** An incident's debrief, in a dialog that fills the frame. */
-export function FramedDebrief({ locale, ended, connect, onCallPage = location.href, onClose }: Props): JSX.Element {
+export function FramedDebrief({ locale, ended, onCallPage = location.href, onClose }: Props): JSX.Element {
   const w = embedWords[locale];
   const dialog = useRef<HTMLDialogElement>(null);
   const { store } = useLab();
@@ -43,7 +41,7 @@ export function FramedDebrief({ locale, ended, connect, onCallPage = location.hr
           {w.backToLab}
         </button>
       </div>
-      <IncidentDebrief {...{ locale, ended, link, lessons, connect, store }} />
+      <IncidentDebrief {...{ locale, ended, link, lessons, store }} />
     </dialog>
   );
 }

@@ -59,12 +59,7 @@ export function FramedIncident({ attempt, locale, controls, lessonPage, onDebrie
         </div>
       </FrameLayout>
       {ended && wantsDebrief && (
-        <FramedDebrief
-          {...{ ended, locale }}
-          connect={page.lab.connect}
-          onCallPage={lessonPage}
-          onClose={() => setWantsDebrief(false)}
-        />
+        <FramedDebrief {...{ ended, locale }} onCallPage={lessonPage} onClose={() => setWantsDebrief(false)} />
       )}
     </>
   );

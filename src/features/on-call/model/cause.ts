@@ -62,7 +62,7 @@ export interface CauseDetails {
   readonly prevention: Text;
   readonly hints: readonly [where: Text, what: Text];
   readonly diagnosis: readonly [DiagnosisStep, ...DiagnosisStep[]];
-  /** A regular expression for a line of output that reveals the cause. A healthy system never prints such a line. */
+  /** A regular expression for a line of output that reveals the cause. The diagnosis prints none in a healthy system. */
   readonly evidence: string;
   /**
    * They must work in any order with the repairs of other causes, which may deploy the stack file again. So they correct

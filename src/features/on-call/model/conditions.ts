@@ -61,7 +61,12 @@ const usualTasks = ({ name, tasks, services }: App, isStrict: boolean): Predicat
     return have < n ? unmet(messages.tooFew, { have, n }) : met;
   });
 
-export function conditionsFor(app: App, neighbors: Neighbors): { readonly check: Predicate; readonly words: Text }[] {
+/** @param needsEveryNode see `repairLasts` */
+export function conditionsFor(
+  app: App,
+  neighbors: Neighbors,
+  needsEveryNode: boolean,
+): { readonly check: Predicate; readonly words: Text }[] {
   const { records } = app;
   const tasks = usualTasks(app, records !== undefined);
   const served = [
@@ -91,10 +96,10 @@ export function conditionsFor(app: App, neighbors: Neighbors): { readonly check:
       },
     },
     {
-      check: repairLasts(app, neighbors, [noFailures, tasks, dataSurvives]),
+      check: repairLasts(app, neighbors, [noFailures, tasks, dataSurvives], needsEveryNode),
       words: {
-        en: `The repair lasts, and \`${neighbors.otherStack}\` and \`${neighbors.container}\` keep running`,
-        ko: `재발하지 않고, \`${neighbors.otherStack}\`, \`${neighbors.container}\`도 계속 실행돼요`,
+        en: `The repair lasts on every node, and \`${neighbors.otherStack}\` and \`${neighbors.container}\` keep running`,
+        ko: `어느 노드에서도 재발하지 않고, \`${neighbors.otherStack}\`, \`${neighbors.container}\`도 계속 실행돼요`,
       },
     },
   ];

@@ -1,3 +1,4 @@
+import { emulatorVersion, isRecordedBefore } from '../../../lab/header.ts';
 import { fill, say, type Text } from '../../../lessons/model/text.ts';
 import type { Cause, CauseDetails } from './cause.ts';
 import { conditionsFor } from './conditions.ts';
@@ -15,12 +16,14 @@ const goal: Text = { en: 'Restore the service.', ko: '서비스를 복구하세�
 
 /**
  * The incident that an ID defines. The same ID gives the same incident everywhere.
+ * @param emulator the version that recorded an attempt, to grade it by the rules of its time
  * @throws RangeError if there is no such version of the generator
  */
-export const generateIncident = (id: IncidentId): Incident => incidentFrom(id, planIncident(id));
+export const generateIncident = (id: IncidentId, emulator = emulatorVersion): Incident =>
+  incidentFrom(id, planIncident(id), emulator);
 
 /** The incident for a plan. Tests use this to try a combination of causes that they have chosen. */
-export function incidentFrom(id: IncidentId, plan: IncidentPlan): Incident {
+export function incidentFrom(id: IncidentId, plan: IncidentPlan, emulator = emulatorVersion): Incident {
   const { app, causes, oddities, dbHost } = plan;
   const names = namesOf(app, dbHost);
   const details = causes.map((cause) => cause.details(app));
@@ -32,7 +35,7 @@ export function incidentFrom(id: IncidentId, plan: IncidentPlan): Incident {
   const suspects = id.version > 1 ? suspectsOf(id, plan) : [];
   const { title, report } = reportOf(id, app, details, names);
   const neighbors = neighborsOf(id, names['worker']!);
-  const conditions = conditionsFor(app, neighbors);
+  const conditions = conditionsFor(app, neighbors, !isRecordedBefore({ emulator }, 5));
   return {
     id,
     title,
@@ -44,6 +47,7 @@ export function incidentFrom(id: IncidentId, plan: IncidentPlan): Incident {
     bystanders: oddities.flatMap(({ service }) => (service === undefined ? [] : fill(service, names, 'en'))),
     ...(id.version > 1 && { neighbors }),
     stack: app.name,
+    usualTasks: Object.fromEntries(Object.entries(app.tasks).map(([key, n]) => [`${app.name}_${key}`, n])),
     deployment: commandOf('{deploy}', names),
     conditions: conditions.map(({ words }) => words),
     lesson: {

@@ -70,6 +70,8 @@ export interface Incident {
   readonly neighbors?: Neighbors;
   /** The name of the application's stack. */
   readonly stack: string;
+  /** How many tasks each of its services usually runs, by the service's name. */
+  readonly usualTasks: Readonly<Record<string, number>>;
   /** The command that deploys the application from its stack file. */
   readonly deployment: Required<Command>;
   /** The words for each check of the lesson's step, in the same order. */

@@ -12,7 +12,8 @@ import { healthySeconds } from './timing.ts';
 
 /*
  * Tests a repair in a copy of the lab. The site has no visitors for a while, then serves them for a few minutes, and then
- * every task is replaced.
+ * every task is replaced. Every node has to take part, because tasks that have only moved away from a broken node would
+ * hide the cause.
  */
 
 /** Longer than the load balancer remembers an idle connection. */
@@ -39,6 +40,18 @@ const messages = {
     en: 'Not yet. In a copy of your cluster, the outage came back after `docker service update --force`.',
     ko: '아직이에요. 클러스터 사본에서 `docker service update --force`를 실행했더니 장애가 재발했어요.',
   },
+  drained: {
+    en: 'Not yet. In a copy of your cluster, the outage came back once {host} took tasks again. Draining or pausing a node only hides its problem.',
+    ko: '아직이에요. 클러스터 사본에서 {host} 노드를 다시 활성화했더니 장애가 재발했어요. 드레인이나 일시 정지는 노드의 문제를 가릴 뿐이에요.',
+  },
+  avoided: {
+    en: "Not yet. In a copy of your cluster, {S} couldn't run a task on {host}. Every node has to be able to run it.",
+    ko: '아직이에요. 클러스터 사본에서 확인해 보니 {host}에서는 {S} 태스크가 실행되지 않아요. 어느 노드에서든 실행할 수 있어야 해요.',
+  },
+  starved: {
+    en: 'Not yet. In a copy of your cluster, a task of {S} was stuck in the state `New`.',
+    ko: '아직이에요. 클러스터 사본에서 {S} 태스크 하나가 `New` 상태에서 넘어가지 못했어요.',
+  },
   harms: {
     en: 'Not yet. Another team needs {name} running again. To see how it was started, use `history` on {host}.',
     ko: '아직이에요. 다른 팀이 쓰는 {name} 실행이 멈췄어요. 어떻게 시작했는지는 {host}의 `history`에 남아 있어요.',
@@ -49,37 +62,78 @@ const messages = {
   },
 } as const satisfies Readonly<Record<string, Text>>;
 
-function trialOf(database: string, others: readonly string[]): Probe {
+const hosts = [manager, ...workers];
+
+/** The scheduler prefers a node that has no task of the service, so two more tasks reach every node that can take one. */
+const spread = (service: string): string =>
+  [
+    `nodes=$(docker service ps -f desired-state=running --format '{{.Node}}' ${service})`,
+    `[ $(echo "$nodes" | sort -u | grep -c .) -ge ${hosts.length} ] || docker service scale -d ${service}=$(($(echo "$nodes" | wc -l) + 2))`,
+  ].join('; ');
+
+/** @param web the service that every node must be able to run; undefined if nodes may be left out */
+function trialOf(database: string, others: readonly string[], web: string | undefined): Probe {
   const update = `timeout ${updateSeconds} docker service update -q --force`;
   const command = [
     `sleep ${waitingSeconds}`,
     // The learner may have made another node the manager.
     `for host in ${workers.join(' ')}; do docker node ls || export DOCKER_HOST=ssh://$host; done`,
+    ...(web ? ['docker node ls -q | xargs -n 1 docker node update --availability active'] : []),
     `${update} ${database}`,
     `for service in ${others.join(' ')}; do ${update} $service & done`,
     'wait',
+    ...(web ? [spread(web)] : []),
     `sleep ${startingSeconds + healthySeconds}`,
   ].join('; ');
   const trial = { after: healthySeconds * second, skip: quietSeconds * second, timeout: 600 * second };
   return { type: 'command', host: manager, command, trial };
 }
 
-/** @param conditions what must hold now, and again at the end of the test */
-export function repairLasts(app: App, neighbors: Neighbors, conditions: readonly Predicate[]): Predicate {
+/** What is still wrong with the cluster at the end of a test, although the users are served. */
+function remainingHarm(web: string, view: View): Verdict | undefined {
+  const running = runningTasks(view, web).map(({ containerId = '' }) => view.containers[containerId]?.host);
+  const host = hosts.find((name) => !running.includes(name));
+  if (host) return unmet(messages.avoided, { S: web, host });
+  // A restart can hand the last address of a full network to the application, and leave another task without one.
+  const starved = Object.values(view.swarm?.tasks ?? {}).find(
+    ({ state, desiredState, since }) =>
+      state === 'new' && desiredState === 'running' && since < view.clock.now - healthySeconds * second,
+  );
+  return starved && unmet(messages.starved, { S: starved.serviceName });
+}
+
+/**
+ * @param conditions what must hold now, and again at the end of the test
+ * @param needsEveryNode false to grade an older attempt by the rules that it was made under
+ */
+export function repairLasts(
+  app: App,
+  neighbors: Neighbors,
+  conditions: readonly Predicate[],
+  needsEveryNode: boolean,
+): Predicate {
   const services = Object.keys(app.tasks).map((key) => `${app.name}_${key}`);
   const database = `${app.name}_${app.services.db}`;
+  const web = needsEveryNode ? `${app.name}_${app.services.web}` : undefined;
   const probe = trialOf(
     database,
     services.filter((name) => name !== database),
+    web,
   );
   const checks = conditions.map(condition);
   const isHealthy = (view: View): boolean => checks.every((holds) => holds(view));
 
-  function judge({ began, view }: NonNullable<ProbeResult['trial']>): Verdict {
+  function judge({ began, view }: NonNullable<ProbeResult['trial']>, now: View): Verdict {
     const updated = began + waitingSeconds * second;
     const waiting = view.traffic?.periods.filter(({ from }) => from > began && from + 5 * second < updated) ?? [];
     if (waiting.some(({ failed }) => failed > 0)) return unmet(messages.returns);
-    if (!isHealthy(view)) return unmet(messages.breaks);
+    if (!isHealthy(view)) {
+      const nodes = Object.values(now.swarm?.nodes ?? {});
+      const idle = nodes.find(({ state, availability }) => state === 'ready' && availability !== 'active');
+      return idle ? unmet(messages.drained, { host: idle.hostname }) : unmet(messages.breaks);
+    }
+    const harm = web && remainingHarm(web, view);
+    if (harm) return harm;
     const [stopped, other] = stoppedNeighbors(neighbors, view);
     if (stopped)
       return other ? unmet(messages.harmsBoth, { ...stopped, other: other.host }) : unmet(messages.harms, stopped);
@@ -96,7 +150,7 @@ export function repairLasts(app: App, neighbors: Neighbors, conditions: readonly
       ({ now, resultOf }) => {
         if (!isHealthy(now)) return { met: false };
         const trial = resultOf?.(probe)?.trial;
-        return trial ? judge(trial) : unmet(messages.testing);
+        return trial ? judge(trial, now) : unmet(messages.testing);
       },
   };
 }

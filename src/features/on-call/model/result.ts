@@ -5,7 +5,7 @@ import type { IncidentId } from './id.ts';
 export interface IncidentOutcome {
   /** False if the learner gave up. */
   readonly resolved: boolean;
-  /** Virtual microseconds from the page to the end. */
+  /** Virtual microseconds from the page until the clock stopped. */
   readonly took: number;
   /** The number of hints that were opened. */
   readonly hints: number;
@@ -18,6 +18,8 @@ export interface IncidentResult extends IncidentOutcome {
   readonly isFirstTry: boolean;
   readonly began: CalendarDay;
   readonly ended: CalendarDay;
+  /** How many side effects the repair had. Absent if it wasn't resolved, or hasn't been checked for any. */
+  readonly sideEffects?: number;
   /** When it ended, in milliseconds since the Unix epoch. */
   readonly at: number;
 }

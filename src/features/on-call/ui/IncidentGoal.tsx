@@ -7,6 +7,7 @@ import { Icon } from '../../../ui/controls/icons.tsx';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { richText } from '../../../ui/controls/RichText.tsx';
 import { ConfirmButton } from './ConfirmButton.tsx';
+import { useResolvedText } from './use-resolved-text.ts';
 
 interface Props {
   attempt: IncidentAttempt;
@@ -27,7 +28,7 @@ export function IncidentGoal({ attempt, canStartOver, hasHints, labels, onGiveUp
   const { ended, status, incident } = attempt;
   const verdicts = lesson?.results?.verdicts ?? [];
   const count = { n: verdicts.filter(({ met }) => met).length, all: incident.conditions.length };
-  const title = ended ? fill(ended.resolved ? w.resolved : w.gaveUp, { time: clockTime(ended.took) }) : w.title;
+  const title = useResolvedText(ended, locale) ?? (ended ? fill(w.gaveUp, { time: clockTime(ended.took) }) : w.title);
   return (
     <section class={`incident-goal ${status === 'resolved' ? 'resolved' : ''}`} aria-label={w.title}>
       <header class="row">

@@ -102,6 +102,11 @@ export default function IncidentScreen({ locale, id, store, lessons, lessonTitle
   const record = (result: EndedIncident): void => {
     played.end(id, result, new Date());
     setEnded(result);
+    const { resolved, sideEffects } = result;
+    if (resolved)
+      void sideEffects.run().then(() => {
+        if (sideEffects.count !== undefined) played.addSideEffects(id, result, sideEffects.count);
+      });
   };
   return (
     <IncidentWorkbench

@@ -3,11 +3,10 @@ import type { Micros } from '../../../client/phase.ts';
 import type { IncidentAttempt } from './state/incident.ts';
 import { incidentWords } from '../words/index.ts';
 import { useLab } from '../../../ui/lab/context.tsx';
-import { fill } from '../../../ui/words/index.ts';
 import { richText } from '../../../ui/controls/RichText.tsx';
 import { trialMessage } from './state/trial-message.ts';
-import { clockTime } from './traffic-graph.ts';
 import { Clock, RecentFailures } from './IncidentPanel.tsx';
+import { useResolvedText } from './use-resolved-text.ts';
 
 interface Props {
   attempt: IncidentAttempt;
@@ -20,6 +19,7 @@ interface Props {
 export function PhoneSummary({ attempt, time, children }: Props): JSX.Element {
   const { locale, layout, lesson } = useLab();
   const { ended } = attempt;
+  const resolved = useResolvedText(ended, locale);
   const trial = trialMessage(attempt, lesson);
   return (
     <div class="sticky-step">
@@ -27,8 +27,8 @@ export function PhoneSummary({ attempt, time, children }: Props): JSX.Element {
         <button type="button" class="what" onClick={() => layout.showView('text')}>
           <span class="grow">
             <b class="clip">{attempt.incident.title[locale]}</b>
-            {ended?.resolved ? (
-              <span class="badge ok">{fill(incidentWords[locale].goal.resolved, { time: clockTime(ended.took) })}</span>
+            {resolved ? (
+              <span class={ended?.sideEffects.count ? 'badge warn' : 'badge ok'}>{resolved}</span>
             ) : (
               <small>
                 <Clock time={time} /> · {incidentWords[locale].traffic.title} <RecentFailures attempt={attempt} />

@@ -1,11 +1,15 @@
 import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type * as Causes from '../model/causes-met.ts';
 import { formatIncidentId, type IncidentId } from '../model/id.ts';
+import { withQuality } from '../model/repair-quality.ts';
 import type { IncidentResult } from '../model/result.ts';
 import { clockTime } from './traffic-graph.ts';
 import type { UnfinishedIncident } from './state/on-call-history.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
 import { incidentWords, onCallStartWords } from '../words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
+import { richText } from '../../../ui/controls/RichText.tsx';
 
 /* The start screen's lists of incidents that the learner has opened before. */
 
@@ -23,9 +27,11 @@ const dateOf = (at: number, locale: Locale): string => new Date(at).toLocaleDate
 export function OutcomeBadge({ locale, result }: { locale: Locale; result: IncidentResult }): JSX.Element {
   const w = onCallStartWords[locale];
   return (
-    <span class={result.resolved ? 'badge ok' : 'badge'}>
+    <span class={!result.resolved ? 'badge' : result.sideEffects ? 'badge warn' : 'badge ok'}>
       <Icon name={result.resolved ? 'check' : 'cross'} size={12} />
-      {result.resolved ? fill(w.resolvedIn, { time: clockTime(result.took) }) : w.gaveUp}
+      {result.resolved
+        ? withQuality(fill(w.resolvedIn, { time: clockTime(result.took) }), result.sideEffects, locale)
+        : w.gaveUp}
     </span>
   );
 }
@@ -52,22 +58,38 @@ export function Unfinished(props: { locale: Locale; incidents: readonly Unfinish
   );
 }
 
+/** The list of causes is large, so it's loaded only for a history, which can also do without it. */
+function useCauses(isWanted: boolean): typeof Causes | undefined {
+  const [causes, setCauses] = useState<typeof Causes>();
+  useEffect(() => {
+    if (isWanted) import('../model/causes-met.ts').then(setCauses, () => undefined);
+  }, [isWanted]);
+  return causes;
+}
+
 export function RecentResults(props: { locale: Locale; results: readonly IncidentResult[] }): JSX.Element | null {
   const { locale, results } = props;
   const w = onCallStartWords[locale];
+  const causes = useCauses(results.length > 0);
   if (results.length === 0) return null;
   const details = ({ at, hints, isFirstTry }: IncidentResult): string =>
     [dateOf(at, locale), hints > 0 && fill(w.hints, { n: hints }), !isFirstTry && w.retry].filter(Boolean).join(' · ');
   return (
     <section aria-labelledby="recent-title">
       <h2 id="recent-title">{w.recent}</h2>
+      {causes && <p class="note">{fill(w.causesMet, causes.causesMet(results.map(({ id }) => id)))}</p>}
       <ol class="played">
         {results.slice(0, shownResults).map((result) => (
-          <li key={`${formatIncidentId(result.id)} ${result.took}`}>
+          <li key={`${formatIncidentId(result.id)} ${result.at}`}>
             <a href={incidentHref(result.id)}>
               <b>{incidentName(result.id, locale)}</b>
               <small>{details(result)}</small>
               <OutcomeBadge locale={locale} result={result} />
+              {causes?.causeTitles(result.id).map((title) => (
+                <small class="cause" key={title.en}>
+                  {richText(title[locale])}
+                </small>
+              ))}
             </a>
           </li>
         ))}

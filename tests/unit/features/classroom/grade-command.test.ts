@@ -29,8 +29,8 @@ afterAll(() => rmSync(folder, { recursive: true }));
 describe('swarmbox grade', { timeout: 60_000 }, () => {
   it('prints a table with reasons and duplicates, and exits with 1 for a damaged incident', () => {
     const { status, stdout } = grade('ada.txt', 'cut.txt');
-    expect(stdout).toMatch(/^Ada +1-easy-2-11 +1\/2 +Resolved \d+:\d\d +Given up \d+:\d\d +ada\.txt$/m);
-    expect(stdout).toMatch(/^=Bo +1-easy-2-11 +1\/2 +Resolved \d+:\d\d +No mark/m);
+    expect(stdout).toMatch(/^Ada +1-easy-2-11 +1\/2 +Resolved \d+:\d\d · clean +Given up \d+:\d\d +ada\.txt$/m);
+    expect(stdout).toMatch(/^=Bo +1-easy-2-11 +1\/2 +Resolved \d+:\d\d · clean +No mark/m);
     expect(stdout).toContain('cut.txt: Incident 2: This part of the file is damaged');
     expect(stdout).toContain('cut.txt: Same work as Ada (ada.txt)');
     expect(status).toBe(1);
@@ -43,7 +43,7 @@ describe('swarmbox grade', { timeout: 60_000 }, () => {
       'https://example.com/en/on-call/#shift=1-easy-2-11',
       'idle.txt',
     );
-    expect(stdout.split('\r\n')[1]).toBe('idle.txt,idle.txt,1-easy-2-11,0,2,Not finished,,Not finished,,');
+    expect(stdout.split('\r\n')[1]).toBe('idle.txt,idle.txt,1-easy-2-11,0,2,Not finished,,Not finished,,,,');
     expect(status).toBe(0);
   });
 

@@ -84,7 +84,7 @@ test.each(['medium', 'hard'])('at least half of the %s incidents are partial fai
 });
 
 test('the question about the cause offers the right answers among four wrong ones', () => {
-  for (const { faults, suspects } of ids.slice(-20).map(generateIncident)) {
+  for (const { faults, suspects } of ids.slice(-20).map((id) => generateIncident(id))) {
     const offered = suspects.map(({ cause }) => cause);
     expect(offered).toEqual(expect.arrayContaining(faults.map(({ cause }) => cause)));
     expect(new Set(offered).size).toBe(faults.length + 4);

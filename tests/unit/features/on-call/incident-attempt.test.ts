@@ -37,6 +37,7 @@ const incident: Incident = {
   },
   bystanders: [],
   stack: 'shop',
+  usualTasks: {},
   deployment: { host, line: 'true' },
   faults: [scaledToZero(services[0]), scaledToZero(services[1])],
   lesson: {

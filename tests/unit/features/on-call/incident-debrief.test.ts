@@ -35,6 +35,15 @@ describe('the shared text', () => {
     );
   });
 
+  test.each([
+    [0, 'clean'],
+    [1, '1 side effect'],
+    [4, '4 side effects'],
+  ])('says that a repair had %i side effects', (sideEffects, words) => {
+    const text = shareText(usual, { link, day: undefined, isFirstTry: true, sideEffects }, 'en');
+    expect(text).toContain(`\nResolved in 6:35 · ${words} · 1 hint\n`);
+  });
+
   test('names the day, and admits giving up and trying again', () => {
     expect(shareText(exampleDebrief({ resolved: false }), { link, day: 20_454, isFirstTry: false }, 'ko')).toBe(
       `Swarmbox 오늘의 장애 2026-01-01 · 4127 · 쉬움\n6:35 만에 포기 · 힌트 없음 · 재도전\n${link}`,
@@ -45,7 +54,7 @@ describe('the shared text', () => {
     const activities = Array.from({ length: 1000 }, (_, i) => ran(i / 10, 'ls'));
     const sightings = [200, 400, 600].map((activity) => ({ activity, at: at(60), line: '' }));
     const debrief = exampleDebrief({ faults: 3, activities, sightings });
-    const text = shareText(debrief, { link, day: 20_454, isFirstTry: false }, 'en');
+    const text = shareText(debrief, { link, day: 20_454, isFirstTry: false, sideEffects: 12 }, 'en');
     expect(text).toContain('○ +192 ◆ +199 ◆ +199 ◆ +391 ○');
     expect(text.length).toBeLessThanOrEqual(280);
   });

@@ -36,6 +36,19 @@ test('the day follows the local calendar, also when the clocks change', () => {
   expect(dayIn('Europe/Berlin', '2027-03-28T22:30Z')).toBe('2027-03-29T00:00:00.000Z');
 });
 
+test('a result gains its side effects once, and attempts with the same time stay apart', () => {
+  const { history } = browser();
+  const [first, second] = [400e6, 410e6].map((lasted) => ({ ...resolved, lasted }));
+  history.end(id, first!, at(9));
+  history.end(id, second!, at(10));
+  for (const count of [4, 0]) history.addSideEffects(id, first!, count);
+  history.end(id, first!, at(11));
+  expect(history.read()!.results.map(({ took, sideEffects }) => [took, sideEffects])).toEqual([
+    [resolved.took, undefined],
+    [resolved.took, 4],
+  ]);
+});
+
 test('an attempt is unfinished until it ends, and counts for the day on which it began', () => {
   const { history } = browser();
   history.begin(id, at(23));

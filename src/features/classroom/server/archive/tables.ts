@@ -97,6 +97,7 @@ const result = record({
   verdict: oneOf(...Object.keys(verdictTexts)),
   solved: steps,
   seconds: optional(count),
+  sideEffects: optional(count),
   detail: note,
   emulator: note,
   fingerprint: note,

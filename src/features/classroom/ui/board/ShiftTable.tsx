@@ -3,10 +3,10 @@ import type { LearnerProgress } from '../../model/protocol.ts';
 import { toCsv } from '../../../../text/csv.ts';
 import {
   clockText,
-  gradeText,
   isSettled,
   marksTable,
   notesOn,
+  resultText,
   scoreOf,
   type ShiftMarks,
 } from '../../../on-call/model/shift/marks.ts';
@@ -100,8 +100,7 @@ function GradeCell(props: { locale: Locale; grade: IncidentGrade | null; working
   const isResolved = grade.verdict === 'resolved';
   return (
     <td class={isResolved ? 'solved' : isOrdinary(grade.verdict) ? 'mute' : 'stuck'}>
-      {isResolved && <Icon name="check" size={14} />} {gradeText(grade, locale)}{' '}
-      {grade.seconds !== undefined && <span class="num">{clockText(grade.seconds)}</span>}
+      {isResolved && <Icon name="check" size={14} />} {resultText(grade, locale)}
     </td>
   );
 }

@@ -52,7 +52,7 @@ export const checksumOffload: Cause = {
         },
       },
     ],
-    evidence: '{workerAddress}\\.\\d+ > .*4789.*bad udp cksum',
+    evidence: '{workerAddress}\\.\\d+ > .*4789.*bad udp cksum|InCsumErrors: [1-9]',
     repairs: [
       {
         name: { en: 'Let the kernel calculate the checksums.', ko: '체크섬을 커널이 계산하게 하세요.' },

@@ -65,7 +65,7 @@ export const conflictingDropIn: Cause = {
         purpose: { en: "Read why Docker doesn't start.", ko: 'Docker가 시작되지 않는 이유를 읽어요.' },
       },
     ],
-    evidence: 'both as a flag and in',
+    evidence: 'both as a flag and in|^ExecStart=.* --label ',
     repairs: [
       {
         name: { en: 'Remove the drop-in, and start Docker.', ko: '드롭인을 삭제하고 Docker를 시작하세요.' },

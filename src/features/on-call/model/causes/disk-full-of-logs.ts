@@ -14,7 +14,7 @@ export const diskFullOfLogs: Cause = {
   details: () => ({
     inject: {
       commands: [
-        // It logs so fast that an emptied log fills the disk again before the incident counts as resolved.
+        // An emptied log fills the disk again while the repair is being tested.
         'docker service create -d --name indexer --constraint node.hostname=={worker} -e LOG_LEVEL=debug search/indexer:1.4',
       ],
     },
@@ -26,8 +26,8 @@ export const diskFullOfLogs: Cause = {
       ko: '디버그 로그를 켠 `indexer` 서비스가 로그 로테이션 없이 {worker}에서 시작돼요.',
     },
     explanation: {
-      en: "By default, Docker keeps everything that a container prints, on the disk that all of the node's containers share. Once `indexer` had filled it, `{web}` couldn't write its session files on {worker}, although its task kept running. Its errors never reached `docker service logs`, because Docker stores logs on that same full disk. Emptying the log only helps for a moment, because the disk fills up again until the log is limited.",
-      ko: 'Docker는 기본적으로 컨테이너의 출력을 모두 보관하고, 그 디스크는 노드의 모든 컨테이너가 함께 써요. `indexer`가 디스크를 채우자 {worker}의 `{web}` 태스크는 실행 중인데도 세션 파일을 쓰지 못했어요. 로그도 같은 디스크에 저장되기 때문에, 그 오류는 `docker service logs`에 남지 않았어요. 로그를 비우면 잠깐 나아질 뿐이에요. 크기를 제한하지 않으면 디스크가 다시 차거든요.',
+      en: "By default, Docker keeps everything that a container prints, on the disk that all of the node's containers share. Once `indexer` had filled it, `{web}` couldn't write its session files on {worker}, although its task kept running. Its errors never reached `docker service logs`, because Docker stores logs on that same full disk. Emptying the log only helps for a few minutes, because the disk fills up again until the log is limited.",
+      ko: 'Docker는 기본적으로 컨테이너의 출력을 모두 보관하고, 그 디스크는 노드의 모든 컨테이너가 함께 써요. `indexer`가 디스크를 채우자 {worker}의 `{web}` 태스크는 실행 중인데도 세션 파일을 쓰지 못했어요. 로그도 같은 디스크에 저장되기 때문에, 그 오류는 `docker service logs`에 남지 않았어요. 로그를 비우면 몇 분 나아질 뿐이에요. 크기를 제한하지 않으면 디스크가 다시 차거든요.',
     },
     prevention: {
       en: 'Set `max-size` and `max-file` in `/etc/docker/daemon.json` on every node, and alert on free disk space.',

@@ -53,13 +53,22 @@ export interface Debrief {
 /** Longer runs of looks are folded into one row. */
 const mostLooksInARow = 3;
 
-/** Undefined until the incident has ended. */
-export function debriefOf(incident: Incident, record: ActivityRecord, traffic: TrafficView): Debrief | undefined {
+/**
+ * Undefined until the incident has ended.
+ * @param stoppedAt when the clock stopped, if that was before the end: see `resolvedAt`
+ */
+export function debriefOf(
+  incident: Incident,
+  record: ActivityRecord,
+  traffic: TrafficView,
+  stoppedAt?: Micros,
+): Debrief | undefined {
   const { pagedAt, end, activities, hints, sightings, mapOpenedAt, whyOpenedAt } = record;
   if (pagedAt === undefined || !end) return undefined;
+  const endedAt = stoppedAt ?? end.at;
   const brokeAt = brokenAt(traffic);
   // The lab may have run on. Without later periods, the debrief is the same whenever it's made.
-  const periods = traffic.periods.filter(({ from }) => from + periodLength < end.at);
+  const periods = traffic.periods.filter(({ from }) => from + periodLength < endedAt);
   const impacts = impactsOf(
     activities,
     periods.filter(({ from }) => from >= brokeAt),
@@ -76,7 +85,7 @@ export function debriefOf(incident: Incident, record: ActivityRecord, traffic: T
     incident,
     resolved: end.resolved,
     pagedAt,
-    endedAt: end.at,
+    endedAt,
     shownAt: shown.length === incident.faults.length ? Math.max(...shown.map(({ at }) => at)) : undefined,
     counts: {
       commands: activities.filter(({ kind }) => kind === 'command').length,
@@ -89,7 +98,7 @@ export function debriefOf(incident: Incident, record: ActivityRecord, traffic: T
         .sort((a, b) => a.at - b.at),
       { kind: 'paged', at: pagedAt },
       ...[...actions, ...help].sort((a, b) => a.at - b.at),
-      { kind: end.resolved ? 'resolved' : 'gaveUp', at: end.at },
+      { kind: end.resolved ? 'resolved' : 'gaveUp', at: endedAt },
     ],
     paths: incident.faults.map((fault, index) => pathOf(fault, sightings[index] !== undefined)),
     periods,

@@ -21,9 +21,21 @@ const hostChecks = {
   writable: '! find /srv /etc /root -perm -002 ! -type l | grep -q .',
   dormant:
     "! docker ps -qf status=exited | xargs -r docker inspect -f '{{.HostConfig.RestartPolicy.Name}}' | grep -qx always",
-  volatile: "ip link show eth0 | grep -q 'mtu 1500' && ethtool -k eth0 | grep -q 'tx-checksumming: on'",
 };
 type HostCheck = keyof typeof hostChecks;
+
+/** For each setting of a network card: a command that exits with 1 if it was changed, and the fault that calls for that. */
+const cardSettings = {
+  mtu: {
+    check: "ip link show eth0 | grep -q 'mtu 1500'",
+    isCalledFor: (input: Input, host: string) =>
+      input.type === 'link.quality' && input.mtu !== undefined && input.between.includes(host),
+  },
+  offload: {
+    check: "ethtool -k eth0 | grep -q 'tx-checksumming: on'",
+    isCalledFor: (input: Input, host: string) => input.type === 'nic' && input.host === host,
+  },
+};
 
 export type LooseEnd =
   | AddedOutage
@@ -37,6 +49,8 @@ export type LooseEnd =
   | { readonly kind: 'lost' | 'duplicated'; readonly n: number }
   /** The hosts fail one of `hostChecks`; take no tasks; or are still listed as nodes that are down. */
   | { readonly kind: HostCheck | 'drained' | 'down'; readonly hosts: string }
+  /** A setting of the hosts' network cards was changed: as the fault required, or without need. */
+  | { readonly kind: 'volatile' | 'needless'; readonly hosts: string }
   /** The swarm was destroyed, and another one created. */
   | { readonly kind: 'rebuilt' };
 
@@ -61,11 +75,12 @@ export async function findLooseEnds(
   const { host, line: command } = incident.deployment;
   const guarded = incident.id.version > 1 ? [manager, ...workers] : [];
   const checks = Object.keys(hostChecks) as HostCheck[];
+  const onEachHost = (id: string, check: string): Input[] =>
+    guarded.map((name) => ({ type: 'exec', id: `${id} ${name}`, host: name, command: check }));
   const inputs: Input[] = [
     { type: 'exec', id: 'deployment', host, command: `${command} && { sleep 30; ${replaceTasks}; true; }` },
-    ...checks.flatMap((kind) =>
-      guarded.map((name): Input => ({ type: 'exec', id: `${kind} ${name}`, host: name, command: hostChecks[kind] })),
-    ),
+    ...checks.flatMap((kind) => onEachHost(kind, hostChecks[kind])),
+    ...Object.entries(cardSettings).flatMap(([setting, { check }]) => onEachHost(setting, check)),
   ];
   const lines = [...lab.lines, ...inputs.map((input, i) => ({ at: lab.now, seq: lab.lines.length + i, input }))];
   const until = lab.now + settlingTime + watchedTime;
@@ -95,10 +110,28 @@ export async function findLooseEnds(
     const hosts = guarded.filter((name) => exits.get(`${kind} ${name}`) === 1).join(', ');
     if (hosts) found.push({ kind, hosts });
   }
+  found.push(...changesToCards(guarded, lab.lines, exits));
   const down = Object.values(ended?.swarm?.nodes ?? {}).filter(({ state }) => state === 'down');
   if (resolved && down.length > 0) found.push({ kind: 'down', hosts: down.map(({ hostname }) => hostname).join(', ') });
   for (const service of watch?.interrupted ?? []) found.push({ kind: 'interrupted', service });
   return [...found, ...changesToSwarm(incident, original, ended?.swarm)];
+}
+
+/** @param exits the exit statuses of the checks in `cardSettings` */
+function changesToCards(
+  hosts: readonly string[],
+  lines: SavedLab['lines'],
+  exits: ReadonlyMap<string, number>,
+): LooseEnd[] {
+  const changes = hosts.flatMap((host) =>
+    Object.entries(cardSettings)
+      .filter(([setting]) => exits.get(`${setting} ${host}`) === 1)
+      .map(([, { isCalledFor }]) => ({ host, isNeeded: lines.some(({ input }) => isCalledFor(input, host)) })),
+  );
+  return (['volatile', 'needless'] as const).flatMap((kind) => {
+    const changed = changes.filter(({ isNeeded }) => isNeeded === (kind === 'volatile')).map(({ host }) => host);
+    return changed.length > 0 ? { kind, hosts: [...new Set(changed)].join(', ') } : [];
+  });
 }
 
 function changesToSwarm(

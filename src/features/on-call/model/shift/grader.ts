@@ -50,7 +50,7 @@ async function judgeAttempt(
   script: Script,
   port: LabPort,
 ): Promise<IncidentGrade> {
-  const incident = generateIncident(id);
+  const incident = generateIncident(id, script.header.emulator);
   const rejection = inspect(incident, script);
   if (rejection) return rejection;
   const attempt = endedAttempt(script.lines);
@@ -58,7 +58,6 @@ async function judgeAttempt(
   if (!attempt) return { verdict: 'unfinished' };
   const { outcome, seconds, lines } = attempt;
   // Giving up earns nothing, so there is nothing to verify.
-  const verdict =
-    outcome === 'gaveUp' ? outcome : await verifyAttempt(incident.lesson, { header: script.header, lines }, port);
-  return verdict === outcome ? { verdict, seconds } : { verdict };
+  if (outcome === 'gaveUp') return { verdict: outcome, seconds };
+  return verifyAttempt(incident, { header: script.header, lines }, port);
 }

@@ -1,3 +1,4 @@
+import { withQuality } from '../repair-quality.ts';
 import { verdictTexts, type IncidentGrade } from './verdict.ts';
 import { emulatorVersion } from '../../../../lab/header.ts';
 import { say, type Language, type Text } from '../../../../lessons/model/text.ts';
@@ -30,6 +31,7 @@ const words = {
   marks: { en: 'Marks', ko: '점수' },
   outOf: { en: 'Out of', ko: '만점' },
   seconds: { en: 'Incident {n} seconds', ko: '장애 {n} 시간(초)' },
+  sideEffects: { en: 'Incident {n} side effects', ko: '장애 {n} 부작용(건)' },
   notes: { en: 'Notes', ko: '비고' },
 } as const satisfies Readonly<Record<string, Text>>;
 
@@ -49,6 +51,12 @@ export const clockText = (seconds: number): string =>
 export function gradeText(grade: IncidentGrade | null, language: Language): string {
   if (!grade) return words.ungraded[language];
   return verdictTexts[grade.verdict][language] + (grade.detail === undefined ? '' : ` (${grade.detail})`);
+}
+
+/** A grade in words, with its time and whether the repair was clean: "Resolved 2:08 · clean". */
+export function resultText(grade: IncidentGrade, language: Language): string {
+  const time = grade.seconds === undefined ? '' : ` ${clockText(grade.seconds)}`;
+  return withQuality(gradeText(grade, language) + time, grade.sideEffects, language);
 }
 
 /** The other hand-ins that contain an attempt that's also in this one. */
@@ -79,6 +87,7 @@ export function marksTable(all: readonly ShiftMarks[], language: Language): (str
     ...[words.learner, words.file, words.shift, words.marks, words.outOf],
     ...indexes.flatMap((i) => [say(words.incident, { n: i + 1 }), say(words.seconds, { n: i + 1 })]),
     words.notes,
+    ...indexes.map((i) => say(words.sideEffects, { n: i + 1 })),
   ];
   const rows = all.map((marks) => {
     const { name, file = '', shift, grades } = marks;
@@ -88,6 +97,7 @@ export function marksTable(all: readonly ShiftMarks[], language: Language): (str
         i < grades.length ? [gradeText(grades[i]!, language), grades[i]?.seconds ?? ''] : ['', ''],
       ),
       notesOn(marks, all, language).join('; '),
+      ...indexes.map((i) => grades[i]?.sideEffects ?? ''),
     ];
   });
   return [heading.map((text) => text[language]), ...rows];

@@ -37,6 +37,8 @@ export interface IncidentGrade extends Provenance {
   readonly verdict: Verdict;
   /** The time on the lab's clock, for an incident that was resolved or given up. */
   readonly seconds?: number;
+  /** For a resolved incident: 0 if the repair was clean. It doesn't affect the mark, and older stored grades lack it. */
+  readonly sideEffects?: number;
   /** The type of the input or the name of the mark that was rejected. It comes from the file. */
   readonly detail?: string;
   /** For `failed`: what went wrong, in English, for logs. */

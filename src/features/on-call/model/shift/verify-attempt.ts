@@ -1,34 +1,54 @@
 import { ask, replay, viewAt, type ReplayObserver } from '../../../../client/grading/replay.ts';
 import { StepJudge } from '../../../../client/grading/step-judge.ts';
+import { second } from '../../../../emulator/sim/time.ts';
 import type { Input, LabPort, Script, ScriptLine, View } from '../../../../lab/index.ts';
 import type { Lesson } from '../../../../lessons/model/schema.ts';
 import { createTracker } from '../../../../lessons/run/tracker.ts';
 import { runWalkthrough, type WalkthroughRun } from '../../../../lessons/run/run-walkthrough.ts';
 import { walkthroughTo } from '../../../../lessons/run/walkthrough.ts';
-import { incidentStep } from '../incident.ts';
+import { ActivityLog } from '../debrief/activity-log.ts';
+import { debriefOf } from '../debrief/debrief.ts';
+import { findSideEffects, sideEffectCount } from '../debrief/side-effects.ts';
+import { resolvedAt } from '../end-time.ts';
+import { incidentStep, type Incident } from '../incident.ts';
 import { isStart, outcomeOf } from './attempt.ts';
 import { isSame } from './inspect.ts';
-import type { Verdict } from './verdict.ts';
+import type { IncidentGrade, Verdict } from './verdict.ts';
 
 /**
- * Decides whether an attempt that claims to have resolved its incident did.
+ * Grades an attempt that claims to have resolved its incident.
  *
  * @param script up to the mark that ends the attempt
  * @throws Error if the emulator fails
  */
-export async function verifyAttempt(lesson: Lesson, script: Script, port: LabPort): Promise<Verdict> {
-  const { result } = await replay(port, { script }, followAttempt(lesson));
-  if (typeof result === 'string') return result;
+export async function verifyAttempt(incident: Incident, script: Script, port: LabPort): Promise<IncidentGrade> {
+  const log = new ActivityLog(incident.faults);
+  const follow = followAttempt(incident.lesson);
+  const { result } = await replay(port, { script }, (message, view, before) => {
+    log.receive(message);
+    const solved = follow(message, view, before);
+    return solved && { solved, last: view };
+  });
+  const { solved, last } = result;
+  if (typeof solved === 'string') return { verdict: solved };
+  if (!(await passesTest(incident.lesson, solved, port))) return { verdict: 'notReached' };
+  const debrief = debriefOf(incident, log.record, last.traffic!, resolvedAt(incident, script, last))!;
+  const seconds = Math.floor((debrief.endedAt - debrief.pagedAt) / second);
+  // The mark is earned even if this check fails.
+  const found = await findSideEffects(debrief, script, port).catch(() => undefined);
+  return { verdict: 'resolved', seconds, ...(found && { sideEffects: sideEffectCount(found) }) };
+}
+
+/** Tests the repair in a copy of the lab that `port` has just replayed. Version 1 has no such test. */
+async function passesTest(lesson: Lesson, solved: View, port: LabPort): Promise<boolean> {
   const checks = lesson.steps[0]!.checks.filter(({ probe }) => probe);
   const probes = checks.map(({ probe }) => probe!);
-  if (probes.length === 0) return 'resolved';
+  if (probes.length === 0) return true;
   const { results } = await ask(port, { type: 'probe', id: 0, probes }, (reply) =>
     reply.type === 'probe.done' ? reply : undefined,
   );
   if (!results) throw new Error("The repair couldn't be tested.");
-  return createTracker({ checks }, result, (probe) => results[probes.indexOf(probe)]).standing.met
-    ? 'resolved'
-    : 'notReached';
+  return createTracker({ checks }, solved, (probe) => results[probes.indexOf(probe)]).standing.met;
 }
 
 /**

@@ -9,7 +9,6 @@ import type { EndedIncident } from '../state/incident.ts';
 import type { LessonSteps } from '../state/next-incident.ts';
 import { calendarDay, type OnCallHistory } from '../state/on-call-history.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
-import { connectWorker } from '../../../../ui/lab/site-page.ts';
 import { OnCallPage } from '../OnCallPage.tsx';
 import { IncidentDebrief } from './IncidentDebrief.tsx';
 import { ShareResult } from './ShareResult.tsx';
@@ -40,16 +39,15 @@ export function DebriefScreen({ played, lessons, lessonTitles, onRetry, ...props
   // There is none if storage is blocked.
   const result = played.read()?.results.find((each) => formatIncidentId(each.id) === name && each.took === ended.took);
   const days = result ? [result.began, result.ended] : [calendarDay(new Date())];
-  const context = { link, day: days.find((day) => isDailyIncident(id, day)), isFirstTry: result?.isFirstTry ?? true };
+  const context = {
+    link,
+    day: days.find((day) => isDailyIncident(id, day)),
+    isFirstTry: result?.isFirstTry ?? true,
+    sideEffects: ended.sideEffects.count,
+  };
   return (
     <OnCallPage>
-      <IncidentDebrief
-        {...props}
-        connect={connectWorker}
-
-        link={link}
-        lessons={lessonLinks}
-      >
+      <IncidentDebrief {...props} link={link} lessons={lessonLinks}>
         {(debrief) => (
           <>
             <ShareResult locale={locale} text={shareText(debrief, context, locale)} />

@@ -1,16 +1,15 @@
-import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { Fragment, type JSX } from 'preact';
 import type { Micros } from '../../../../client/phase.ts';
 import { formatIncidentId } from '../../model/id.ts';
 import type { LabStore } from '../../../../client/storage/lab-store.ts';
-import { debriefOf, type Debrief } from '../../model/debrief/debrief.ts';
-import type { LabPort } from '../../../../lab/index.ts';
+import type { Debrief } from '../../model/debrief/debrief.ts';
+import { withQuality } from '../../model/repair-quality.ts';
 import { looseEndText, debriefStats, debriefTitle } from './incident-events.ts';
 import { postMortem, type LessonLinks } from './post-mortem.ts';
 import type { EndedIncident } from '../state/incident.ts';
 import { AnswerVerdict, CauseQuestion } from './CauseQuestion.tsx';
 import { useAnswer, type Answer } from './use-answer.ts';
-import { useLooseEnds } from './use-loose-ends.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { incidentDebriefWords, incidentWords } from '../../words/index.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
@@ -26,8 +25,6 @@ interface Props {
   /** The incident's full address. */
   link: string;
   lessons: LessonLinks;
-  /** Starts the emulator in which the debrief looks for loose ends. */
-  connect: () => LabPort;
   /** Where the answer to the question about the cause is kept. */
   store: LabStore;
   /** Without these two, as in an embed, their buttons are left out. */
@@ -43,30 +40,29 @@ export function IncidentDebrief({
   ended,
   link,
   lessons,
-  connect,
   store,
   onReplay,
   onWatch,
   children,
 }: Props): JSX.Element {
-  // An attempt ends after it was paged, when the simulated users have long been there.
-  const debrief = useMemo(() => debriefOf(ended.incident, ended.record, ended.traffic!)!, [ended]);
+  const debrief = useMemo(() => ended.debrief(), [ended]);
   const [answer, setAnswer] = useAnswer(ended, store);
-  const found = useLooseEnds(ended, debrief, connect);
+  useEffect(() => void ended.sideEffects.run(), [ended]);
+  const { found, count: sideEffects } = ended.sideEffects;
   const looseEnds = typeof found === 'string' ? [] : found;
   const w = incidentDebriefWords[locale];
   const { id, faults, oddities } = debrief.incident;
   const save = (): void =>
     saveFile(
       `post-mortem-${formatIncidentId(id)}.md`,
-      postMortem(debrief, { incident: link, lessons }, locale, looseEnds),
+      postMortem(debrief, { incident: link, lessons }, locale, typeof found === 'string' ? undefined : found),
       'text/markdown',
     );
   if (!answer && ended.incident.suspects.length > 0)
     return <CauseQuestion incident={ended.incident} locale={locale} onAnswer={setAnswer} />;
   return (
     <div class="incident-review">
-      <Heading {...{ debrief, locale, answer }} />
+      <Heading {...{ debrief, locale, answer, sideEffects }} />
       <div class="columns">
         <DebriefTimeline {...{ debrief, locale, onReplay }} />
         <div class="advice">
@@ -132,10 +128,12 @@ function Heading({
   debrief,
   locale,
   answer,
+  sideEffects,
 }: {
   debrief: Debrief;
   locale: Locale;
   answer: Answer | undefined;
+  sideEffects: number | undefined;
 }): JSX.Element {
   const w = incidentDebriefWords[locale];
   const { resolved, incident } = debrief;
@@ -149,9 +147,9 @@ function Heading({
     <header>
       <div class="grow">
         <div class="row">
-          <span class={resolved ? 'badge ok' : 'badge bad'}>
+          <span class={!resolved ? 'badge bad' : sideEffects ? 'badge warn' : 'badge ok'}>
             <Icon name={resolved ? 'check' : 'cross'} />
-            {resolved ? w.resolved : w.notResolved}
+            {resolved ? withQuality(w.resolved, sideEffects, locale) : w.notResolved}
           </span>
           <span class="eyebrow">
             {fill(w.eyebrow, { number: id.seed, difficulty: incidentWords[locale].difficulties[id.difficulty] })}

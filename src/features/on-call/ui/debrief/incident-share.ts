@@ -1,5 +1,6 @@
 import type { CalendarDay } from '../../model/daily.ts';
 import { signOf, type Debrief } from '../../model/debrief/debrief.ts';
+import { withQuality } from '../../model/repair-quality.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { incidentDebriefWords, incidentWords } from '../../words/index.ts';
 import { clockTime } from '../traffic-graph.ts';
@@ -10,6 +11,8 @@ export interface ShareContext {
   /** The day whose incident it is, if the learner played it as the incident of the day. */
   readonly day: CalendarDay | undefined;
   readonly isFirstTry: boolean;
+  /** How many the repair had, once that is known. */
+  readonly sideEffects?: number | undefined;
 }
 
 const glyphs = { looked: '○', changed: '■', revealed: '◆' };
@@ -18,13 +21,17 @@ const mostGlyphs = 24;
 const millisecondsPerDay = 24 * 60 * 60 * 1000;
 
 /** A result to post anywhere. It never names the title, a command, a host or the lesson. */
-export function shareText(debrief: Debrief, { link, day, isFirstTry }: ShareContext, locale: Locale): string {
+export function shareText(
+  debrief: Debrief,
+  { link, day, isFirstTry, sideEffects }: ShareContext,
+  locale: Locale,
+): string {
   const { incident, resolved, pagedAt, endedAt, counts, events } = debrief;
   const [w, { difficulties }] = [incidentDebriefWords[locale].share, incidentWords[locale]];
   const names = { number: incident.id.seed, difficulty: difficulties[incident.id.difficulty] };
   const date = day === undefined ? undefined : new Date(day * millisecondsPerDay).toISOString().slice(0, 10);
   const result = [
-    fill(resolved ? w.resolved : w.gaveUp, { time: clockTime(endedAt - pagedAt) }),
+    withQuality(fill(resolved ? w.resolved : w.gaveUp, { time: clockTime(endedAt - pagedAt) }), sideEffects, locale),
     counts.hints === 0 ? w.noHints : fill(w.hints, { n: counts.hints }),
     ...(isFirstTry ? [] : [w.repeated]),
   ];

@@ -1,5 +1,7 @@
 import type { LooseEnd } from '../../model/debrief/loose-ends.ts';
 import { foldLooks, type PathStep, type Debrief, type DebriefRow } from '../../model/debrief/debrief.ts';
+import { sideEffectCount } from '../../model/debrief/side-effects.ts';
+import { withQuality } from '../../model/repair-quality.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { incidentDebriefWords, incidentWords } from '../../words/index.ts';
 import {
@@ -48,13 +50,17 @@ function item(marker: string, parts: readonly string[]): string {
 const section = (title: string, parts: readonly string[]): string[] =>
   parts.length === 0 ? [] : [`## ${title}`, ...parts];
 
-/** A debrief as a short Markdown document. Whatever the learner typed or saw is in fenced blocks, so it stays text. */
+/**
+ * A debrief as a short Markdown document. Whatever the learner typed or saw is in fenced blocks, so it stays text.
+ * @param found the side effects and loose ends, if they're known
+ */
 export function postMortem(
   debrief: Debrief,
   links: PostMortemLinks,
   locale: Locale,
-  looseEnds: readonly LooseEnd[] = [],
+  found?: readonly LooseEnd[],
 ): string {
+  const looseEnds = found ?? [];
   const { id, title, faults, oddities } = debrief.incident;
   const w = incidentDebriefWords[locale];
   const name = fill(w.postMortem.incident, {
@@ -69,7 +75,7 @@ export function postMortem(
   });
   return `${[
     `# ${fill(w.postMortem.title, { title: prose(title[locale]) })}`,
-    `[${name}](${links.incident}) · **${debrief.resolved ? w.resolved : w.notResolved}**`,
+    `[${name}](${links.incident}) · **${debrief.resolved ? withQuality(w.resolved, found && sideEffectCount(found), locale) : w.notResolved}**`,
     ...section(w.postMortem.summary, [
       fill(w.postMortem.requests, requestCounts(debrief)),
       debriefStats(debrief, locale)

@@ -9,11 +9,11 @@ export type Answer = readonly string[];
 
 /** The answer to "What was the cause?", undefined until it's given. */
 export function useAnswer(
-  { incident, took }: EndedIncident,
+  { incident, lasted }: EndedIncident,
   { values }: LabStore,
 ): [Answer | undefined, (answer: Answer) => void] {
   const store = new SafeStore(values);
-  const key = `swarmbox:on-call:answer:${formatIncidentId(incident.id)}:${took}`;
+  const key = `swarmbox:on-call:answer:${formatIncidentId(incident.id)}:${lasted}`;
   const [answer, setAnswer] = useState(() => store.readJson<unknown[], Answer>(key, (stored) => stored.map(String)));
   const give = (given: Answer): void => {
     store.writeJson(key, given);

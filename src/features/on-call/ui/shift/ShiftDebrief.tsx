@@ -58,7 +58,6 @@ export function ShiftDebrief({ locale, store, incident, lab, lessonTitles, onBac
       </div>
       {typeof ended === 'object' && (
         <IncidentDebrief
-          connect={openLab}
           store={store}
           {...{ locale, ended, lessons }}
           link={pageAddress(`on-call/#incident=${formatIncidentId(incident.id)}`)}

@@ -4,7 +4,6 @@ import { generatorVersion, maxSeed } from '../../model/id.ts';
 import { formatShiftId, shiftLengths, shiftLevels, type ShiftId, type ShiftLevel } from '../../model/shift/id.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { shiftWords } from '../../words/index.ts';
-import './shift-form.css';
 
 const lengths = Array.from({ length: shiftLengths.max - shiftLengths.min + 1 }, (_, i) => shiftLengths.min + i);
 
@@ -61,7 +60,7 @@ export function ShiftForm(props: { locale: Locale; action: string; onSubmit: (sh
   const [choice, setChoice] = useState(defaultShift);
   return (
     <form
-      class="row shift-form"
+      class="fields"
       onSubmit={(event) => {
         event.preventDefault();
         props.onSubmit(newShift(choice));

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { clockText, gradeText, isSettled, scoreOf } from '../../model/shift/marks.ts';
 import type { Incident } from '../../model/incident.ts';
+import { withQuality } from '../../model/repair-quality.ts';
 import type { IncidentGrade } from '../../model/shift/verdict.ts';
 import type { ShiftSetting } from './current-shift.ts';
 import { openLab } from '../../../../lab/open.ts';
@@ -97,7 +98,7 @@ export function ShiftResult({
                 <th scope="row">{`${i + 1}. ${incidents[i]!.title[locale]}`}</th>
                 <td class={grade?.verdict === 'resolved' ? 'solved' : ''}>
                   {grade?.verdict === 'resolved' && <Icon name="check" size={14} />}{' '}
-                  {grade ? gradeText(grade, locale) : '…'}
+                  {grade ? withQuality(gradeText(grade, locale), grade.sideEffects, locale) : '…'}
                 </td>
                 <td class="num">{progress.finished[i] && clockText(progress.finished[i].seconds)}</td>
                 <td>

@@ -97,7 +97,7 @@ export default function ShiftScreen({ t, locale, shift, store, lessonTitles }: P
     );
   }
 
-  const record = ({ lab }: EndedIncident): void => void (recording.current = progress.finish(index, lab));
+  const record = ({ lab, took }: EndedIncident): void => void (recording.current = progress.finish(index, lab, took));
   return (
     <IncidentWorkbench
       key={index}

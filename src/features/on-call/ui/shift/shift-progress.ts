@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import { cleanName } from '../../../../text/clean-name.ts';
 import type { KeyValueStore } from '../../../../client/storage/backend.ts';
+import { second, type Micros } from '../../../../emulator/sim/time.ts';
 import { endedAttempt, outcomes, type Ending } from '../../model/shift/attempt.ts';
 import { writeShiftHandIn, type Section } from '../../model/shift/hand-in.ts';
 import { formatShiftId, parseShiftId, type ShiftId } from '../../model/shift/id.ts';
@@ -81,11 +82,15 @@ export class ShiftProgress {
     this.#write({ finished: this.finished, opened: Math.min(this.finished.length + 1, this.shift.length) });
   }
 
-  /** Records the attempt at an incident, if its script has ended. The first ending is final. */
-  async finish(index: number, { header, lines: all }: Script): Promise<void> {
+  /**
+   * Records the attempt at an incident, if its script has ended. The first ending is final.
+   * @param took the time on the learner's clock, if that stopped before the script ended
+   */
+  async finish(index: number, { header, lines: all }: Script, took?: Micros): Promise<void> {
     const attempt = endedAttempt(all);
     if (!attempt) return;
-    const { outcome, seconds, lines } = attempt;
+    const { outcome, lines } = attempt;
+    const seconds = took === undefined ? attempt.seconds : Math.floor(took / second);
     const lab = await toText({ script: { header, lines }, until: lines.at(-1)!.at }).catch((error: unknown) => {
       if (error instanceof SharingError) return '';
       throw error;

@@ -8,13 +8,21 @@ import type { Incident } from '../../model/incident.ts';
 import type { IncidentOutcome } from '../../model/result.ts';
 import { ActivityLog } from '../../model/debrief/activity-log.ts';
 import { hintCount, mapMark, whyMark, type ActivityRecord } from '../../model/debrief/activity.ts';
+import { debriefOf, type Debrief } from '../../model/debrief/debrief.ts';
+import { resolvedAt } from '../../model/end-time.ts';
 import type { TrafficView } from '../../../../lab/index.ts';
+import { SideEffectCheck } from './side-effect-check.ts';
 
 /** An attempt at the moment when it ended. Whatever happens in the lab afterwards doesn't change it. */
 export interface EndedIncident extends IncidentOutcome {
   readonly incident: Incident;
   readonly record: ActivityRecord;
+  /** From the page to the mark that ended the attempt. Unlike `took`, it tells two attempts with the same repair apart. */
+  readonly lasted: Micros;
   readonly traffic: TrafficView | undefined;
+  readonly debrief: () => Debrief;
+  /** It starts when a page first asks it to. */
+  readonly sideEffects: SideEffectCheck;
   /** The script, up to the mark that ended the attempt. */
   readonly lab: SavedLab;
 }
@@ -164,9 +172,20 @@ export class IncidentAttempt {
       this.#record.value = record;
       if (this.#lab.isReady) this.#traffic.value = traffic;
       if (!end || pagedAt === undefined || this.#ended.peek()) return;
-      const lab = { header: run.header, lines: [...run.lines], now: end.at };
-      const outcome = { resolved: end.resolved, took: end.at - pagedAt, hints: hintCount(record) };
-      this.#ended.value = { ...outcome, incident: this.incident, record, traffic, lab };
+      this.#ended.value = this.#endOf(run, record, end, pagedAt);
     });
+  }
+
+  #endOf(run: LabRun, record: ActivityRecord, end: NonNullable<ActivityRecord['end']>, pagedAt: Micros): EndedIncident {
+    const { incident } = this;
+    const { resolved } = end;
+    const traffic = run.view?.traffic;
+    const lab = { header: run.header, lines: [...run.lines], now: end.at };
+    const stoppedAt = resolved && run.view ? resolvedAt(incident, lab, run.view) : end.at;
+    // An attempt ends after it was paged, when the simulated users have long been there.
+    const debrief = (): Debrief => debriefOf(incident, record, traffic!, stoppedAt)!;
+    const outcome = { resolved, took: stoppedAt - pagedAt, lasted: end.at - pagedAt, hints: hintCount(record) };
+    const sideEffects = new SideEffectCheck(debrief, lab, this.#lab.connect);
+    return { ...outcome, incident, record, traffic, lab, debrief, sideEffects };
   }
 }

@@ -2,14 +2,24 @@ import type { KeyValueStore } from '../../../../client/storage/backend.ts';
 import type { CalendarDay } from '../../model/daily.ts';
 import { formatIncidentId, parseIncidentId, type IncidentId } from '../../model/id.ts';
 import type { IncidentResult, IncidentOutcome } from '../../model/result.ts';
-import { count, number, read, record, boolean, whole, type Read, type Schema } from '../../../../lab/schema.ts';
+import {
+  count,
+  number,
+  optional,
+  read,
+  record,
+  boolean,
+  whole,
+  type Read,
+  type Schema,
+} from '../../../../lab/schema.ts';
 
 /*
- * The incidents that a learner has played. Each attempt has a key of its own, and a result is never rewritten, so two
- * tabs can't overwrite each other's, and importing a file with saved work needs no merging:
+ * The incidents that a learner has played. Each attempt has a key of its own, and a result only ever gains the number of
+ * its side effects, so two tabs can't overwrite each other's, and importing a file with saved work needs no merging:
  *
  *   swarmbox:on-call:ID        the attempt that is under way
- *   swarmbox:on-call:ID:TOOK   an attempt that ended after TOOK virtual microseconds
+ *   swarmbox:on-call:ID:TIME   an attempt that ended after TIME virtual microseconds
  */
 const prefix = 'swarmbox:on-call:';
 
@@ -19,7 +29,14 @@ const day = whole(-1e8, 1e8);
 /** `attempt` counts from 1. Unlike `at`, it doesn't depend on the clock being right. */
 const begunFields = { attempt: count, began: day, at: time };
 const begun = record(begunFields);
-const ended = record({ ...begunFields, ended: day, resolved: boolean, took: number(0, Infinity), hints: count });
+const ended = record({
+  ...begunFields,
+  ended: day,
+  resolved: boolean,
+  took: number(0, Infinity),
+  hints: count,
+  sideEffects: optional(count),
+});
 
 export const dayLength = 24 * 60 * 60 * 1000;
 
@@ -38,6 +55,9 @@ export interface PlayedIncidents {
   readonly results: readonly IncidentResult[];
   readonly unfinished: readonly UnfinishedIncident[];
 }
+
+/** `lasted` is the time until the mark that ended the attempt, if the clock stopped earlier. */
+type Ending = IncidentOutcome & { readonly lasted?: number };
 
 export class OnCallHistory {
   readonly #values: KeyValueStore;
@@ -80,15 +100,24 @@ export class OnCallHistory {
    * Records the end of an attempt. Recording the same one again, as after a reload, changes nothing. Returns false if
    * storage is blocked or full.
    */
-  end(id: IncidentId, { resolved, took, hints }: IncidentOutcome, now: Date): boolean {
+  end(id: IncidentId, { resolved, took, hints, lasted = took }: Ending, now: Date): boolean {
     return this.#change(id, (name, keys) => {
-      const key = `${prefix}${name}:${took}`;
+      const key = `${prefix}${name}:${lasted}`;
       const today = calendarDay(now);
       const began = this.#current(name, keys)?.began ?? today;
       const attempt = keys.length + 1;
       const result: Read<typeof ended> = { attempt, began, ended: today, at: now.getTime(), resolved, took, hints };
       if (!keys.includes(key)) this.#values.set(key, JSON.stringify(result));
       this.#values.delete(prefix + name);
+    });
+  }
+
+  /** Adds to a recorded result how many side effects its repair had, unless it says so already. */
+  addSideEffects(id: IncidentId, { took, lasted = took }: Ending, sideEffects: number): void {
+    this.#change(id, (name) => {
+      const key = `${prefix}${name}:${lasted}`;
+      const result = this.#get(key, ended);
+      if (result && result.sideEffects === undefined) this.#values.set(key, JSON.stringify({ ...result, sideEffects }));
     });
   }
 

@@ -99,6 +99,8 @@ export const incidentDebrief = {
       'You removed `{service}`, which belongs to someone else. Tell them why, or they may deploy it again unchanged.',
     volatile:
       'Your change to the network card on {hosts} lasts only until the next reboot. On a real server, add it to the network configuration.',
+    needless:
+      'You changed a setting of the network card on {hosts} that had nothing to do with the outage. Change it back, because a smaller MTU or disabled offloading costs performance.',
     down: '`docker node ls` still has an entry for {hosts} that is down. Remove it, and demote it first if it was a manager, because it counts toward the quorum.',
     drained:
       'You left {hosts} drained or paused, so the swarm has less room for the next failure. If that is what stopped the outage, fix the cause before you reactivate the node.',

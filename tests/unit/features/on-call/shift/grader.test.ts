@@ -50,6 +50,7 @@ describe('the grader', { tags: 'slow' }, () => {
     expect(result).toEqual({
       verdict: 'resolved',
       seconds: endedAttempt(repaired.lines)!.seconds,
+      sideEffects: 0,
       fingerprint: expect.any(String),
     });
     const { header, lines } = repaired;
