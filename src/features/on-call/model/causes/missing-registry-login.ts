@@ -69,7 +69,6 @@ export const missingRegistryLogin: Cause = {
     workarounds: [
       ['docker service update -d --with-registry-auth {web}'],
       ['docker service rollback -d {web}'],
-      [`docker pull ${release}`],
     ],
   }),
 };
