@@ -3,11 +3,12 @@ import type { Cause } from '../../src/features/on-call/model/cause.ts';
 import { sideEffectCount } from '../../src/features/on-call/model/debrief/side-effects.ts';
 import { appsFor, catalogue, chosenCase, type Case } from './cases.ts';
 import { remedies, tryRemedy, type Remedy } from './remedies.ts';
+import { shareOf } from './shards.ts';
 
 const usage = `Tries each general remedy on each stubborn cause, of which every medium and hard incident has at least one. Exits
 with 1 if a remedy resolves one. A script that contains real repairs may, but not without side effects.
 
-  npx node tests/on-call/blind.ts [--verbose] [--seed N] [REMEDY …] [CAUSE …]
+  npx node tests/on-call/blind.ts [--verbose] [--seed N] [--shard 1/2] [REMEDY …] [CAUSE …]
 
 Each pair is tried in one application, which changes with the seed. --verbose prints why each attempt failed.
 
@@ -15,7 +16,12 @@ Remedies: ${Object.keys(remedies).join(' ')}`;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { help: { type: 'boolean' }, verbose: { type: 'boolean' }, seed: { type: 'string', default: '1' } },
+  options: {
+    shard: { type: 'string' },
+    help: { type: 'boolean' },
+    verbose: { type: 'boolean' },
+    seed: { type: 'string', default: '1' },
+  },
 });
 const stubborn = catalogue.causes.filter(({ isStubborn }) => isStubborn);
 const unknown = positionals.find((name) => !(name in remedies) && !stubborn.some(({ id }) => id === name));
@@ -54,7 +60,8 @@ async function checkControl(name: string, remedy: Remedy): Promise<void> {
 }
 
 const causes = chosen(stubborn, ({ id }) => id);
-for (const [name, remedy] of chosen(Object.entries(remedies), ([key]) => key)) {
+const tried = chosen(Object.entries(remedies), ([key]) => key);
+for (const [name, remedy] of await shareOf(tried, values.shard)) {
   await checkControl(name, remedy);
   const resolved: string[] = [];
   for (const cause of causes) {

@@ -6,6 +6,7 @@ import { namesOf } from '../../src/features/on-call/model/names.ts';
 import { commandOf } from '../../src/features/on-call/model/setup.ts';
 import { allCauses, appsFor, caseOf, catalogue, chosenCase, seedCase, type Case } from './cases.ts';
 import { IncidentLab } from './incident-lab.ts';
+import { shareOf } from './shards.ts';
 
 const usage = `Proves that incidents are fair (see fairness.ts), and exits with 1 if one isn't.
 
@@ -17,7 +18,7 @@ const usage = `Proves that incidents are fair (see fairness.ts), and exits with 
   npx node tests/on-call/run.ts 2-hard-77          one incident
   npx node tests/on-call/run.ts CAUSE CAUSE+CAUSE  causes, alone or together, in each application that they fit
 
---app NAME keeps one application, and --shard 1/2 every second case. --run '[HOST:] COMMAND', which may be repeated,
+--app NAME keeps one application, and --shard 1/2 every second case. Without that, all cores are used. --run '[HOST:] COMMAND', which may be repeated,
 prints what commands show in the incident instead of proving it.
 
 Causes: ${catalogue.causes.map(({ id }) => id).join(' ')}`;
@@ -31,7 +32,7 @@ const { values, positionals } = parseArgs({
     seeds: { type: 'string' },
     days: { type: 'string' },
     app: { type: 'string' },
-    shard: { type: 'string', default: '1/1' },
+    shard: { type: 'string' },
     run: { type: 'string', multiple: true },
   },
 });
@@ -99,10 +100,10 @@ function sample(n: number): Case[] {
   return [...alone, ...combined(numbersIn('1-371').map(dayCase), 8), ...combined(ofVersion1, 3)];
 }
 
-const [shard = 1, shards = 1] = values.shard.split('/').map(Number);
-const cases = (chosen.length > 0 ? chosen : values.all ? everything() : sample(Number(values.sample)))
-  .filter(({ plan }) => (values.app ?? plan.app.name) === plan.app.name)
-  .filter((_, i) => i % shards === shard - 1);
+const wanted = (chosen.length > 0 ? chosen : values.all ? everything() : sample(Number(values.sample))).filter(
+  ({ plan }) => (values.app ?? plan.app.name) === plan.app.name,
+);
+const cases = await shareOf(wanted, values.shard ?? (values.run && '1/1'));
 
 if (values.run) for (const each of cases) await show(each, values.run);
 else {

@@ -117,9 +117,9 @@ test(
         await openTab(board, 'exam');
       });
       await expect(page.getByText(fill(exam.received, { n: 1 }))).toBeVisible();
-      // The server's grading thread has to load the emulator first.
+      // The server's grading thread has to load the emulator, test the repair and look for side effects.
       await expect(board.getByRole('row', { name: /^Ada 1 \/ 2 Resolved \d+:\d\d · clean Not finished/ })).toBeVisible({
-        timeout: 60_000,
+        timeout: 180_000,
       });
 
       await openTab(board, 'marks');

@@ -107,8 +107,12 @@ testOnDisk('a hard incident closes the map, tests the repair, and asks for the c
   await expect(page.getByText(events.map)).toBeVisible();
   await expect(page.getByText(looseEnds.checking)).toBeHidden({ timeout: 60_000 });
   await expect(page.getByText(looseEnds.failed)).toBeHidden();
-  await expect(page.locator('.incident-review header .badge').first()).toHaveText('Resolved · clean');
-  await expect(page.locator('.share-result')).toContainText(/Resolved in \d+:\d\d · clean/);
+
+  // Whether the needless restart counts as an outage depends on when it was typed.
+  const badge = page.locator('.incident-review header .badge').first();
+  await expect(badge).toHaveText(/^Resolved · (clean|1 side effect)$/);
+  const result = new RegExp(`Resolved in \\d+:\\d\\d · ${(await badge.textContent())!.split(' · ')[1]}`);
+  await expect(page.locator('.share-result')).toContainText(result);
   await page.evaluate(() => (location.hash = ''));
-  await expect(page.getByRole('region', { name: 'Recent results' })).toContainText(/Resolved in \d+:\d\d · clean/);
+  await expect(page.getByRole('region', { name: 'Recent results' })).toContainText(result);
 });
