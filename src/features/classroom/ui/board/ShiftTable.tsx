@@ -3,9 +3,10 @@ import type { LearnerProgress } from '../../model/protocol.ts';
 import { toCsv } from '../../../../text/csv.ts';
 import {
   clockText,
-  gradeText,
+  isSettled,
   marksTable,
   notesOn,
+  resultText,
   scoreOf,
   type ShiftMarks,
 } from '../../../on-call/model/shift/marks.ts';
@@ -67,7 +68,9 @@ function ShiftTable({ locale, id, rows }: { locale: Locale; id: string; rows: re
           {rows.map((row, n) => (
             <tr key={n}>
               <th scope="row">{row.name}</th>
-              <td class="num">{row.isAbsent ? '–' : `${scoreOf(row)} / ${row.grades.length}`}</td>
+              <td class="num">
+                {row.isAbsent ? '–' : `${isSettled(row) ? scoreOf(row) : '?'} / ${row.grades.length}`}
+              </td>
               {row.grades.map((grade, i) => (
                 <GradeCell
                   key={i}
@@ -97,8 +100,7 @@ function GradeCell(props: { locale: Locale; grade: IncidentGrade | null; working
   const isResolved = grade.verdict === 'resolved';
   return (
     <td class={isResolved ? 'solved' : isOrdinary(grade.verdict) ? 'mute' : 'stuck'}>
-      {isResolved && <Icon name="check" size={14} />} {gradeText(grade, locale)}{' '}
-      {grade.seconds !== undefined && <span class="num">{clockText(grade.seconds)}</span>}
+      {isResolved && <Icon name="check" size={14} />} {resultText(grade, locale)}
     </td>
   );
 }

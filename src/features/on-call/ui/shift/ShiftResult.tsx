@@ -1,10 +1,11 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { clockText, gradeText, scoreOf } from '../../model/shift/marks.ts';
+import { clockText, gradeText, isSettled, scoreOf } from '../../model/shift/marks.ts';
 import type { Incident } from '../../model/incident.ts';
+import { withQuality } from '../../model/repair-quality.ts';
 import type { IncidentGrade } from '../../model/shift/verdict.ts';
 import type { ShiftSetting } from './current-shift.ts';
-import { loadGrader } from './load-grader.ts';
+import { openLab } from '../../../../lab/open.ts';
 import type { ShiftProgress } from './shift-progress.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { shiftWords } from '../../words/index.ts';
@@ -35,8 +36,8 @@ function useGrades(progress: ShiftProgress): readonly (IncidentGrade | null)[] {
     const gradeAll = async (): Promise<void> => {
       for (const [i, section] of progress.sections.entries()) {
         if (!isShown) return;
-        const grade = await loadGrader()
-          .then((grader) => grader.gradeSection(progress.shift, i, section))
+        const grade = await import('../../model/shift/grader.ts')
+          .then(({ gradeIncident }) => gradeIncident(progress.shift, i, section, openLab))
           .catch((): IncidentGrade => ({ verdict: 'failed' }));
         setGrades((known) => known.with(i, grade));
       }
@@ -76,7 +77,9 @@ export function ShiftResult({
         <ShiftHeading {...{ locale, progress }} />
         {!progress.isOver && <p role="alert">{setting === 'timeUp' ? w.timeUp : w.examEnded}</p>}
         <p class="score" role="status">
-          {grades.includes(null) ? w.checking : fill(w.score, { marks: scoreOf({ grades }), n: grades.length })}
+          {grades.includes(null)
+            ? w.checking
+            : fill(w.score, { marks: isSettled({ grades }) ? scoreOf({ grades }) : '?', n: grades.length })}
         </p>
         <table class="board">
           <caption class="vh">{w.result}</caption>
@@ -95,7 +98,7 @@ export function ShiftResult({
                 <th scope="row">{`${i + 1}. ${incidents[i]!.title[locale]}`}</th>
                 <td class={grade?.verdict === 'resolved' ? 'solved' : ''}>
                   {grade?.verdict === 'resolved' && <Icon name="check" size={14} />}{' '}
-                  {grade ? gradeText(grade, locale) : '…'}
+                  {grade ? withQuality(gradeText(grade, locale), grade.sideEffects, locale) : '…'}
                 </td>
                 <td class="num">{progress.finished[i] && clockText(progress.finished[i].seconds)}</td>
                 <td>
