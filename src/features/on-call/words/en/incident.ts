@@ -83,8 +83,8 @@ export const incident = {
   time: {
     start: 'Start',
     wait: 'Wait 30 s',
-    notStarted: 'The clock starts when you type your first command.',
-    running: 'Pausing stops the clock and the cluster.',
+    notStarted: "This incident's timer starts when you type your first command.",
+    running: "Pausing stops this incident's timer and the cluster.",
     paused: 'The clock and the cluster are paused.',
     ended: 'Your time is recorded. The cluster keeps running.',
   },

@@ -83,8 +83,8 @@ export const incident: typeof en.incident = {
   time: {
     start: '시작',
     wait: '30초 기다리기',
-    notStarted: '첫 명령을 입력하면 시간이 흐르기 시작해요.',
-    running: '일시 정지하면 시계와 클러스터가 함께 멈춰요.',
+    notStarted: '첫 명령을 입력하면 이 장애의 소요 시간을 재기 시작해요.',
+    running: '일시 정지하면 이 장애의 타이머와 클러스터가 멈춰요.',
     paused: '시계와 클러스터가 멈춰 있어요.',
     ended: '걸린 시간을 기록했어요. 클러스터는 계속 실행돼요.',
   },
