@@ -18,7 +18,7 @@ export default {
         'src/{site/render/entry.ts,site/ContentPage.astro,publish/astro/dev-site.ts}', // given to Astro by src/publish/astro/integration.ts
         'scripts/{start,astro,node-version}.mjs',
         'scripts/{size,coverage,daily-schedule,image-table,emulated-doc,schemas,screenshots,power-cut-animation,real-options,stacks}.ts',
-        'bench/{index,answers,page,map,class,emulator,offline,build,preview,rehearsal,incident,visitors,reload,docs-test,term,why}.ts',
+        'bench/{index,answers,page,map,class,emulator,offline,build,preview,rehearsal,open,visitors,reload,docs-test,term,why}.ts',
         'tests/{fuzz,browsers,on-call,differential,tour,why}/run.ts',
         'tests/tour/{config,tour}.ts', // given to Playwright by run.ts
         'tests/conformance/*.ts',

@@ -52,7 +52,7 @@ export default defineConfig({
     {
       files: ['{src/{emulator,lab,lessons,features/on-call/model},content}/**/*.ts'],
       excludeFiles: [
-        'src/lab/{checkpoint-pool,download,pace,question-queue,worker,worker-lab,open}.ts',
+        'src/lab/{checkpoint-pool,download,pace,prefetch,question-queue,worker,worker-lab,open}.ts',
         'src/features/on-call/model/shift/{grader,verify-attempt}.ts',
         'src/features/on-call/model/debrief/{added-outage,loose-ends,side-effects}.ts',
       ],

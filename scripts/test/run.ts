@@ -79,7 +79,7 @@ export async function runStages(stages: readonly Stage[], options: RunOptions = 
       else failed.push(`${stage.name} (needs the build)`);
     }
   };
-  const shared = due.filter(({ runsAlone }) => !runsAlone).values();
+  const shared = due.filter((stage) => !stage.runsAlone && !(stage === build && building)).values();
   await Promise.all(
     Array.from({ length: concurrency }, async (_, lane) => {
       if (lane === 0) await building;

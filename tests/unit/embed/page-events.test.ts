@@ -1,4 +1,5 @@
 // @module-tag slow
+import { signal } from '@preact/signals';
 import { afterAll, expect, test } from 'vitest';
 import { tellPage } from '../../../src/embed/lab/page-events.ts';
 import type { LabEvent } from '../../../src/embed/messages.ts';
@@ -22,7 +23,12 @@ const lessonOf = (...steps: object[]): Lesson => (readExercise(JSON.stringify({ 
 async function open(lesson: Lesson, isSolutionShown?: () => boolean) {
   const page = new Page(lesson);
   const events: LabEvent[] = [];
-  tellPage({ lab: page.lab, t: commonWords.en }, page.runner, (event) => events.push(event), isSolutionShown);
+  tellPage(
+    { lab: page.lab, isPartMissing: signal(false), t: commonWords.en },
+    page.runner,
+    (event) => events.push(event),
+    isSolutionShown,
+  );
   await page.reaches(lesson.steps[0]!.id);
   const all = (type: LabEvent['type']): LabEvent[] => events.filter((event) => event.type === type);
   const solve = async (): Promise<void> => {
