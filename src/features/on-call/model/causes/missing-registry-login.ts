@@ -66,9 +66,6 @@ export const missingRegistryLogin: Cause = {
         commands: ['docker stack deploy -d --with-registry-auth -c {file} {stack}'],
       },
     ],
-    workarounds: [
-      ['docker service update -d --with-registry-auth {web}'],
-      ['docker service rollback -d {web}'],
-    ],
+    workarounds: [['docker service update -d --with-registry-auth {web}'], ['docker service rollback -d {web}']],
   }),
 };
