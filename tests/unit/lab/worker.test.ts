@@ -6,7 +6,7 @@ test('a worker creates the lab in its name ahead of time, and shows it when a me
   const header = headerOf(topologyOf({ nodes: 1, managers: 1, swarm: false }), 'seed');
   const sent: FromLab[][] = [];
   const scope = {
-    name: JSON.stringify(header),
+    name: JSON.stringify({ header }),
     postMessage: (messages: FromLab[]) => sent.push(messages),
     onmessage: (_: { data: ToLab }): void => undefined,
   };

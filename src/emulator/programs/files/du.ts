@@ -8,8 +8,8 @@ import { eachOperand } from '../shared/operands.ts';
 import { Failure, NotEmulated, program, readOptions } from '../shared/options.ts';
 import { below, matchesAny } from '../shared/paths.ts';
 
-/** The journal of ext4 counts as used in df, but belongs to no file. So du's total stays below the size of a full disk. */
-const JOURNAL = 128 * 1024 * 1024;
+/** How much more du may count than df, because it rounds each file up to whole blocks. */
+const ROUNDING = 128 * 1024 * 1024;
 
 /** Prints the disk space that files take. */
 export const main = program(function* (self, name) {
@@ -30,9 +30,11 @@ export const main = program(function* (self, name) {
   // The operating system and image layers take space in df but have no files, so it's counted for their folders.
   const { root, storage } = self.host;
   const layers = imageBytes(self.host);
+  // On a full disk, the total must not exceed the disk's size.
+  const excess = Math.max(0, storage.used + ROUNDING - storage.size);
   const unlisted = new Map(
     Object.entries({
-      '/usr/lib': Math.max(0, USED - JOURNAL + (storage.pulled ?? 0) - layers),
+      '/usr/lib': Math.max(0, USED - excess + (storage.pulled ?? 0) - layers),
       '/var/lib/docker/overlay2': layers,
     })
       .filter(([path]) => root.files.exists(path))

@@ -6,6 +6,10 @@ import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { writeShiftHandIn } from '../../../../src/features/on-call/model/shift/hand-in.ts';
 import type { ShiftId } from '../../../../src/features/on-call/model/shift/id.ts';
+import { writeHandIn } from '../../../../src/features/classroom/model/hand-in-file.ts';
+import { readCourse } from '../../../../src/bin/own-course.ts';
+import { toText } from '../../../../src/sharing/index.ts';
+import { typedSolutions } from '../../../course/typed-solutions.ts';
 import { asText, attempt } from '../../../on-call/attempts.ts';
 
 const shift: ShiftId = { version: 1, level: 'easy', length: 2, seed: 11 };
@@ -23,10 +27,10 @@ beforeAll(async () => {
   writeFileSync(join(folder, 'cut.txt'), text('=Bo\x1b').slice(0, -20));
   writeFileSync(join(folder, 'idle.txt'), writeShiftHandIn({ name: '', shift, sections: [] }));
   writeFileSync(join(folder, 'notes.txt'), 'Hello');
-}, 60_000);
+});
 afterAll(() => rmSync(folder, { recursive: true }));
 
-describe('swarmbox grade', { timeout: 60_000 }, () => {
+describe('swarmbox grade', () => {
   it('prints a table with reasons and duplicates, and exits with 1 for a damaged incident', () => {
     const { status, stdout } = grade('ada.txt', 'cut.txt');
     expect(stdout).toMatch(/^Ada +1-easy-2-11 +1\/2 +Resolved \d+:\d\d · clean +Given up \d+:\d\d +ada\.txt$/m);
@@ -63,5 +67,16 @@ describe('swarmbox grade', { timeout: 60_000 }, () => {
     });
     expect(stderr).toContain("notes.txt: This isn't a shift's hand-in file.");
     expect(status).toBe(2);
+  });
+
+  it("grades a lesson of the teacher's own course, and asks for that course if it isn't named", async () => {
+    const lesson = (await readCourse('examples')).course.lessons.find(({ id }) => id === 'non-root')!;
+    const [step, lab] = [...(await typedSolutions(lesson))][0]!;
+    const handIn = writeHandIn({ name: 'Ada', lesson: lesson.id, solved: [step], labs: [await toText(lab)] });
+    writeFileSync(join(folder, 'own.txt'), handIn);
+    expect(grade('own.txt').stderr).toContain('add --course FOLDER');
+    const { status, stdout } = grade('--course', resolve('examples'), 'own.txt');
+    expect(stdout).toMatch(new RegExp(`^Ada +non-root +1/${lesson.steps.length} +own\\.txt$`, 'm'));
+    expect(status).toBe(0);
   });
 });
