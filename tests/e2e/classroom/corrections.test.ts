@@ -56,6 +56,8 @@ test("a teacher maps a roster's columns, extends a deadline and changes a mark",
   await button(page, 'Ann').click();
   await page.getByRole('button', { name: marks.extend }).click();
   await page.getByLabel(marks.dueDate).fill('2999-01-01');
+  const afterEnd = page.getByText(/^Work is due on .*2999, but the class is deleted/);
+  await expect(afterEnd).toBeVisible();
   await button(page, marks.save).click();
   await expect(cell).toHaveText(marks.extended);
   const change = page.getByRole('button', { name: marks.changeMark });
@@ -67,6 +69,7 @@ test("a teacher maps a roster's columns, extends a deadline and changes a mark",
   await expect(change).toBeFocused();
   await expect(cell).toContainText(marks.overridden);
   await page.keyboard.press('Escape');
+  await expect(afterEnd).toBeVisible();
   await button(page, marks.export).click();
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, marks.csv.canvas).click()]);
   expect(readFileSync(await file.path(), 'utf8')).toContain('Ann,,007,,,1.5');
@@ -101,6 +104,7 @@ test("an assistant's board only helps, and replacing the teacher's link closes t
   await button(page, term.replaceTeacherLink).click();
   await button(page, term.replaceNow).click();
   await expect(page.getByText(term.teacherLinkReplaced)).toBeFocused();
+  await expect(page.getByText(term.assistantCreated)).toBeHidden();
   await expect(assistant.getByText(term.assistantGone)).toBeVisible();
   await expect(colleague.getByText(term.gone)).toBeVisible();
   await page.reload();
@@ -122,6 +126,9 @@ test("a learner who isn't remembered can open a second tab, and is gone with the
   await manager.enter();
   await manager.run('docker service create -d --name myweb --replicas 2 nginx');
   await expect(page.getByText(people.solved.sent)).toBeVisible();
+  await button(page, w.leave).click();
+  await expect(page.getByText(people.guestLeaving)).toBeVisible();
+  await button(page, w.cancel).click();
   await page.getByRole('link', { name: people.myClass }).click();
   await expect(page.getByText(people.work.copied)).toBeVisible();
   const second = await context.newPage();

@@ -1,4 +1,12 @@
-import { noDeadline, shiftOf, type Adjustment, type Assignment, type Entry, type GradebookRow } from './assignments.ts';
+import {
+  noDeadline,
+  shiftOf,
+  type Adjustment,
+  type Assignment,
+  type Entry,
+  type Gradebook,
+  type GradebookRow,
+} from './assignments.ts';
 
 /* Combines an assignment, a learner's mark and the teacher's adjustments. Every view and export of marks uses this. */
 
@@ -22,6 +30,15 @@ export function adjusted({ excused: _excused, due, ...rest }: Assignment, adjust
 export function entryOf({ marks, adjustments }: GradebookRow, assignment: Assignment): Entry {
   const mark = marks[assignment.item];
   return { ...adjusted(assignment, adjustments?.[assignment.item]), ...(mark && { mark }) };
+}
+
+/** The last deadline that anyone has for an assignment, including extensions; undefined if there is none. */
+export function lastDeadline({ assignments, rows }: Pick<Gradebook, 'assignments' | 'rows'>): number | undefined {
+  const deadlines = assignments
+    .filter(({ isWithdrawn }) => !isWithdrawn)
+    .flatMap((assignment) => [assignment, ...rows.map((row) => entryOf(row, assignment))])
+    .flatMap(({ due }) => due ?? []);
+  return deadlines.length > 0 ? Math.max(...new Set(deadlines)) : undefined;
 }
 
 /** Whether the time for an assignment has passed. An exam is over once it's no longer the running one. */

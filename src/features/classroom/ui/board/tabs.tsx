@@ -46,7 +46,7 @@ function SettingsTab(props: TabProps): JSX.Element {
     <>
       <TermSettings {...{ locale, board }} />
       <TeacherAccess {...{ locale, board }} />
-      <AssistantAccess {...{ locale, board }} />
+      <AssistantAccess key={board.teacher.key} {...{ locale, board }} />
       <ExportClass {...{ locale, board }} />
       <section class="fields">
         <h2>{classWords[locale].end}</h2>

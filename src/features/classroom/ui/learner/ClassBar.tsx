@@ -8,6 +8,8 @@ import type { ClassShift } from '../exam/class-shift.ts';
 import { ExamTimer, ShiftNotes } from '../exam/ShiftNotes.tsx';
 import { HomeworkButton } from '../marks/Homework.tsx';
 import { MirrorView } from '../board/MirrorView.tsx';
+import { guestWarning } from '../people/guest-warning.ts';
+import { storedMembership } from '../state/membership.ts';
 import { WorkNotes } from '../people/WorkNotes.tsx';
 import { TeacherText } from '../../../plans/ui/slides/TeacherText.tsx';
 
@@ -28,6 +30,8 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
   const [isNew, setNew] = useState(learner.member.isNew);
   const [aside, setAside] = useState(false);
   const [cannotLeave, setCannotLeave] = useState(false);
+  const [isLeaving, setLeaving] = useState(false);
+  const leave = (): void => void learner.leave().then((hasLeft) => setCannotLeave(!hasLeft));
   const isRemoved = learner.isRemoved.value;
   const solved = learner.copy.solved.value;
   const isReplaced = learner.isReplaced.value;
@@ -63,12 +67,22 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
         <button
           type="button"
           class="btn s quiet leave"
-          onClick={() => void learner.leave().then((hasLeft) => setCannotLeave(!hasLeft))}
+          onClick={isIn && storedMembership()?.isGuest ? () => setLeaving(true) : leave}
         >
           {w.leave}
         </button>
       </div>
       <div class="notes" role="status">
+        {isLeaving && (
+          <Asked
+            text={guestWarning(pw, learner.copy)}
+            onChosen={() => setLeaving(false)}
+            choices={[
+              [w.cancel, () => undefined],
+              [pw.leaveNow, leave],
+            ]}
+          />
+        )}
         {hasEnded.value && (
           <p>
             {learner.member.isGuest ? (

@@ -5,6 +5,7 @@ import { maxReasonLength, noDeadline, type Entry, type Override } from '../../mo
 import { markWords } from '../../words/index.ts';
 import { useRequest } from '../state/use-request.ts';
 import { dateValue, endOfMinute, momentText, timeValue } from '../term/dates.ts';
+import { DueAfterEnd } from '../term/DueAfterEnd.tsx';
 import { DueFields } from './DueFields.tsx';
 
 /** Null takes an adjustment back. */
@@ -76,23 +77,27 @@ export function OverrideForm({ locale, entry: { override, mark, parts }, onSave 
 }
 
 /** Gives one learner a later due date, or none. */
-export function ExtensionForm({ locale, entry, classDue, onSave }: Props & { classDue: number }): JSX.Element {
+export function ExtensionForm(props: Props & { classDue: number; deleteAt: number | undefined }): JSX.Element {
+  const { locale, entry, classDue, deleteAt, onSave } = props;
   const w = markWords[locale];
   const [fields, setFields] = useState({
     date: entry.due === undefined ? '' : dateValue(entry.due),
     time: timeValue(entry.due ?? classDue),
   });
+  const chosen = fields.date === '' ? undefined : endOfMinute(fields.date, fields.time || undefined);
   const [isTooEarly, setTooEarly] = useState(false);
   const { problem, run } = useRequest(locale);
   const submit = (event: Event): void => {
     event.preventDefault();
-    const due = fields.date === '' ? noDeadline : endOfMinute(fields.date, fields.time || undefined);
+    const due = chosen ?? noDeadline;
     setTooEarly(due <= classDue);
     if (due > classDue) run(() => onSave({ due }));
   };
   return (
     <form class="fields adjustment" onSubmit={submit}>
       <DueFields w={w} value={fields} onChange={setFields} />
+      <DueAfterEnd {...{ locale, deleteAt }} due={chosen} />
+      {entry.override && <p class="caution">{w.extensionOverridden}</p>}
       {isTooEarly && <p role="alert">{fill(w.notLater, { date: momentText(classDue) })}</p>}
       {problem && <p role="alert">{problem}</p>}
       <div class="row wrapping">

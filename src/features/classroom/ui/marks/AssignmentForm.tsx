@@ -1,6 +1,5 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { fill } from '../../../../ui/words/index.ts';
 import { defaultShift, newShift, ShiftFields } from '../../../on-call/ui/shift/ShiftForm.tsx';
 import { shiftItem, shiftOf, type Assignment } from '../../model/marks/assignments.ts';
 import { day } from '../../model/term.ts';
@@ -8,7 +7,8 @@ import { classWords, markWords } from '../../words/index.ts';
 import type { TabProps } from '../board/tab-props.ts';
 import { useRequest } from '../state/use-request.ts';
 import { LessonOptions } from '../teach/LessonOptions.tsx';
-import { dateText, dateValue, endOfMinute, timeValue } from '../term/dates.ts';
+import { dateValue, endOfMinute, timeValue } from '../term/dates.ts';
+import { DueAfterEnd } from '../term/DueAfterEnd.tsx';
 import { DueFields } from './DueFields.tsx';
 
 interface Props extends TabProps {
@@ -42,7 +42,6 @@ export function AssignmentForm({
   if (edited?.isExam && shiftOf(edited.item) === board.lastingAction('shift')?.shift) return <p>{w.examRunning}</p>;
 
   const due = date === '' ? null : endOfMinute(date, time || undefined);
-  const deleteAt = board.news.value?.deleteAt ?? Infinity;
   const save = (change: object): void => {
     const item = edited?.item ?? choices.find((choice) => choice.folder === folder)?.id ?? shiftItem(newShift(shift));
     run(() => board.request('assign', { item, ...change }).then(onSaved));
@@ -77,11 +76,7 @@ export function AssignmentForm({
               {w.duePassed}
             </p>
           )}
-          {due !== null && due > deleteAt && (
-            <p role="status" class="caution">
-              {fill(w.dueAfterEnd, { date: dateText(deleteAt) })}
-            </p>
-          )}
+          <DueAfterEnd {...{ locale, due }} deleteAt={board.news.value?.deleteAt} />
         </>
       )}
       {problem && <p role="alert">{problem}</p>}

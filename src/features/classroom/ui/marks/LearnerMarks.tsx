@@ -14,6 +14,8 @@ interface Props {
   readonly locale: Locale;
   readonly row: GradebookRow;
   readonly moment: Moment;
+  /** When the class is deleted. */
+  readonly deleteAt: number | undefined;
   readonly onAdjust: (item: string, change: AdjustmentChange) => Promise<void>;
 }
 
@@ -37,7 +39,14 @@ export function LearnerMarks({ assignments, ...props }: Props & { assignments: r
   );
 }
 
-function Item({ locale, row, moment, onAdjust, assignment }: Props & { assignment: Assignment }): JSX.Element {
+function Item({
+  locale,
+  row,
+  moment,
+  deleteAt,
+  onAdjust,
+  assignment,
+}: Props & { assignment: Assignment }): JSX.Element {
   const w = markWords[locale];
   const [open, setOpen] = useState<'changeMark' | 'extend'>();
   const buttons = useRef<HTMLDivElement>(null);
@@ -75,7 +84,7 @@ function Item({ locale, row, moment, onAdjust, assignment }: Props & { assignmen
       </div>
       {open === 'changeMark' && <OverrideForm {...{ locale, entry, onSave }} />}
       {open === 'extend' && assignment.due !== undefined && (
-        <ExtensionForm {...{ locale, entry, onSave }} classDue={assignment.due} />
+        <ExtensionForm {...{ locale, entry, deleteAt, onSave }} classDue={assignment.due} />
       )}
     </li>
   );

@@ -10,6 +10,8 @@ import { ClassRecord } from '../board/ClassRecord.tsx';
 import type { TabProps } from '../board/tab-props.ts';
 import { useRequest } from '../state/use-request.ts';
 import { AssignmentForm } from './AssignmentForm.tsx';
+import { lastDeadline } from '../../model/marks/entry.ts';
+import { DueAfterEnd } from '../term/DueAfterEnd.tsx';
 import { ExportMarks } from './ExportMarks.tsx';
 import { GradebookTable } from './GradebookTable.tsx';
 import { HandInFiles } from './HandInFiles.tsx';
@@ -38,6 +40,7 @@ export function MarksTab(tab: TabProps): JSX.Element {
       0,
     );
   }).value;
+  const deleteAt = useComputed(() => board.news.value?.deleteAt).value;
   const exam = board.lastingAction('shift')?.shift;
   const content = useMemo(
     () => ({
@@ -82,6 +85,7 @@ export function MarksTab(tab: TabProps): JSX.Element {
         )}
         <p class="mute">{assignments.length > 0 ? w.about : w.nothingAssigned}</p>
       </div>
+      <DueAfterEnd {...{ locale, deleteAt }} due={lastDeadline(book)} />
       {assignments.length > 0 && table}
       {assignments.length < book.assignments.length && (
         <div class="row wrapping">
@@ -117,7 +121,7 @@ export function MarksTab(tab: TabProps): JSX.Element {
         <Dialog {...dialog} title={row.name}>
           <LearnerMarks
             {...content}
-            row={row}
+            {...{ row, deleteAt }}
             onAdjust={(item, change) =>
               board.request('adjust', { learner: row.id, item, ...change }).then(() => gradebook.refresh())
             }

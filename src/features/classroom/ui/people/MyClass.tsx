@@ -9,6 +9,8 @@ import { storedMembership, updateMembership, type Membership } from '../state/me
 import { pagePerson, switchTo } from '../state/people.ts';
 import { WorkCopy } from '../state/work-copy.ts';
 import { HomeworkList } from '../marks/Homework.tsx';
+import { DeleteButton } from '../board/DeleteButton.tsx';
+import { guestWarning } from './guest-warning.ts';
 import { GuestChoice } from './GuestChoice.tsx';
 import { OwnLink } from './OwnLink.tsx';
 import { WorkNotes } from './WorkNotes.tsx';
@@ -63,13 +65,19 @@ export function MyClass({ locale, member, onContinue, onLeave }: Props): JSX.Ele
         <button type="button" class="btn primary" onClick={() => void copy.exchange([]).then(onContinue)}>
           {fill(cw.continueAs, { name: who.name })}
         </button>
-        <button
-          type="button"
-          class="btn quiet"
-          onClick={() => void (isGuest ? copy.exchange().then(onLeave) : onLeave())}
-        >
-          {cw.leave}
-        </button>
+        {isGuest && !isFinal ? (
+          <DeleteButton
+            w={cw}
+            label={cw.leave}
+            question={guestWarning(w, copy)}
+            confirmLabel={w.leaveNow}
+            onConfirm={() => void copy.exchange().then(onLeave)}
+          />
+        ) : (
+          <button type="button" class="btn quiet" onClick={onLeave}>
+            {cw.leave}
+          </button>
+        )}
       </div>
       {member.profile && <GuestChoice {...{ w, isGuest }} onChange={chooseGuest} />}
       {!isFinal && (

@@ -57,6 +57,8 @@ export const marks = {
   removeOverride: 'Use the automatic mark',
   extend: 'Extend the deadline',
   notLater: "Choose a time after the class's deadline, which is {date}.",
+  extensionOverridden:
+    "You've set this mark yourself, so more time won't change it. Switch back to the automatic mark if further work should count.",
   removeExtension: 'Remove the extension',
   unconfirmedHelp:
     "Unconfirmed work earns no marks. The learner's page reports it as solved, but its lab hasn't arrived, came after an exam's limit, or doesn't replay to the goal. Ask them to open the class on the device where they did it, or for a hand-in file.",
@@ -70,7 +72,8 @@ export const marks = {
   dueTime: 'Time',
   dueHelp: 'In your time zone ({zone}). Later work is accepted and marked late. Leave the date empty for no deadline.',
   duePassed: 'This time has already passed, so any new work will be late.',
-  dueAfterEnd: 'The class is only kept until {date}. Choose a later last day under Settings.',
+  dueAfterEnd:
+    'Work is due on {due}, but the class is deleted with all of its work and marks after {date}. Choose a later last day under Settings.',
   assignNow: 'Assign',
   save: 'Save',
   withdraw: 'Withdraw',

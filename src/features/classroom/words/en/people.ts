@@ -53,6 +53,11 @@ export const people = {
     'Choose this on a shared computer. Otherwise, the next person can continue as you and see your personal link.',
   forgetMeOn:
     "You're signed out when you leave the class or close its tabs. Your progress stays on the class server, and you'll need your personal link from “My class” to get back in.",
+  guestLeaving:
+    "This computer will forget you, and you'll need your personal link to get back in. If you don't have it yet, copy it under “My class” first.",
+  guestLeavingUnsent:
+    "Some of your work hasn't reached the server, and won't if you leave now. Wait until you're back online, or save a hand-in file under “Share this lab”.",
+  leaveNow: 'Leave now',
   guestSignedOut:
     'The last learner asked not to be remembered, so they have been signed out. If that was you, paste your personal link below.',
   guestLeftUnsent:

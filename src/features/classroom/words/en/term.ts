@@ -41,7 +41,7 @@ export const term = {
     "The file has everyone's details, work and marks, so keep it private. You can import it on the Teach a class page of any class server.",
   export: 'Export the class',
   import: 'Import a class',
-  gone: "This class is no longer on the server, or its teacher's link has been replaced. A class is deleted, with all of its work and marks, when you end it or its time is up. If you exported it, you can import it again. Otherwise, ask whoever runs the server for a backup.",
+  gone: "This link doesn't open a class anymore. If it was replaced, copy the new one under Settings in the browser that replaced it. A class is also deleted, with all of its work and marks, when you end it or its time is up. If you exported it, you can import it again. Otherwise, ask whoever runs the server for a backup.",
   refused: {
     'wrong password': 'The server password is missing or wrong. Ask whoever runs the server.',
     'date passed': "That day has already passed on the server's clock.",

@@ -56,6 +56,8 @@ export const marks: typeof en.marks = {
   removeOverride: '자동 채점으로 되돌리기',
   extend: '마감 연장',
   notLater: '원래 마감({date})보다 늦은 시각을 고르세요.',
+  extensionOverridden:
+    '직접 입력한 점수가 있어서 기한을 늘려도 점수는 바뀌지 않아요. 앞으로 낼 과제를 반영하려면 자동 채점으로 되돌리세요.',
   removeExtension: '연장 취소',
   unconfirmedHelp:
     '미확인 제출에는 점수가 없어요. 학습자의 페이지는 풀었다고 알렸지만, 실습 기록이 오지 않았거나 시험 시간이 지나서 왔거나 재생해도 목표에 이르지 못한 경우예요. 풀었던 기기에서 클래스를 열어 보게 하거나 제출 파일을 받으세요.',
@@ -69,7 +71,8 @@ export const marks: typeof en.marks = {
   dueTime: '마감 시각',
   dueHelp: '{zone} 시간 기준이에요. 마감 뒤에 낸 것도 받되 지각으로 표시해요. 마감을 두지 않으려면 날짜를 비우세요.',
   duePassed: '이미 지난 시각이라, 지금부터 내는 과제는 모두 지각으로 표시돼요.',
-  dueAfterEnd: '클래스가 {date}까지만 보관돼요. 설정 탭에서 마지막 보관일을 늦추세요.',
+  dueAfterEnd:
+    '마감일은 {due}인데, 클래스는 {date}까지만 보관되고 그 뒤에는 실습 내용과 성적이 모두 삭제돼요. 설정 탭에서 마지막 보관일을 늦추세요.',
   assignNow: '등록',
   save: '저장',
   withdraw: '철회',
