@@ -43,7 +43,7 @@ export async function runRehearsal(
     const { findings, fix } = withFixes(setup, findingsOf(contextOf(setup, tried)), fixes);
     const changes = tried.changesFor(setup);
     const unknowns = unknownsOf(setup, facts, content, deployed.supplied);
-    const guesses = guessesOf(setup, tried, unknowns);
+    const guesses = guessesOf(setup, tried, unknowns, findings);
     // For a first deployment on an empty swarm, the guesses say all of this more briefly.
     const listsUnknowns = unknowns.length > 0 && (!setup.isInvented || input.before !== undefined);
     const quoted = ({ service, why }: NotUp): NotUp => ({ service, why: setup.quote(why) });

@@ -6,7 +6,7 @@ import type { ServiceContent } from './stack-content.ts';
 import { anyPassword, folder, repositoryOf, type Supplied } from './supply/index.ts';
 import { nodesOf } from './trials/losses.ts';
 import { mostLosses as most } from './trials/plan.ts';
-import type { Unknown } from './types.ts';
+import type { Finding, Unknown } from './types.ts';
 
 /* What a rehearsal assumes, and what it doesn't try. */
 
@@ -107,6 +107,10 @@ const guesses = {
     en: 'The swarm has {hosts|node/nodes} ({managers|manager/managers}).',
   },
   image: { ko: '모든 노드가 받을 수 있는 이미지: {names}', en: 'Every node can get the image{s} {names}.' },
+  'local-image': {
+    ko: '레지스트리에 푸시했다고 가정하고 나머지를 확인한 이미지: {names}',
+    en: 'The rest of this report assumes that you push the image{s} {names} to a registry.',
+  },
   'bind-source': { ko: '모든 노드에 있는 경로: {names}', en: 'Every node has the path{s} {names}.' },
   external: { ko: '스웜에 미리 만들어 둔 것: {names}', en: 'The swarm already has {names}.' },
   constraint: { ko: '맞는 노드가 있는 제약 조건: {names}', en: 'Some node meets the constraint{s} {names}.' },
@@ -163,12 +167,21 @@ export function guessesOf(
   setup: RehearsalSetup,
   { facts, deployed }: Deployment,
   unknowns: readonly Unknown[],
+  findings: readonly Finding[],
 ): Text[] {
   if (facts.refusal !== undefined) return [];
   const named = (wanted: string, all: readonly (Unknown | Supplied)[]): string[] =>
     all.flatMap(({ kind, name }) => (kind === wanted ? name : []));
+  // A finding says that other nodes can't pull these, so a guess must not say that they can.
+  const local = unknowns.filter(({ service }) =>
+    findings.some((finding) => finding.kind === 'local-image' && finding.service === service),
+  );
+  const unpushed = named('image', local);
+  const pullable = named('image', unknowns).filter((name) => !unpushed.includes(name));
   return [
-    ...(['image', 'bind-source', 'external', 'constraint', 'file'] as const).flatMap((kind) =>
+    ...about(guesses['local-image'], unpushed),
+    ...about(guesses.image, pullable),
+    ...(['bind-source', 'external', 'constraint', 'file'] as const).flatMap((kind) =>
       about(guesses[kind], named(kind, unknowns)),
     ),
     ...about(guesses.plugin, named('plugin', deployed.supplied)),

@@ -24,7 +24,7 @@ describe("a rehearsal's guesses", () => {
     const verdict = 'Check before you deploy: the image of web exists only where it was built.';
     const guesses = `The rehearsal guessed
   - The swarm has 3 nodes (3 managers).
-  - Every node can get the image myapp:latest.
+  - The rest of this report assumes that you push the image myapp:latest to a registry.
   - Every node has the path /srv/uploads.
   - The swarm already has token.
   - Some node meets the constraint node.labels.disk==ssd.
@@ -70,6 +70,18 @@ describe('an image without a registry', () => {
     const before = stackOf(service('image: "myapp:1"'));
     expect(await severityIn('image: "myapp:2"', { before })).toBe('warning');
     expect(await severityIn('image: "myapp:1", deploy: { replicas: 2 }', { before })).toBe('risk');
+  });
+
+  it('is assumed to be pushed, while one with a registry is assumed to be within reach', async () => {
+    const text = `services:
+  api: { image: "portal:dev", build: ./api }
+  jobs: { image: "portal:dev" }
+  web: { image: localhost:5000/web }
+`;
+    expect((await deploy(text, twoHosts)).guesses.map(({ en }) => en)).toEqual([
+      'The rest of this report assumes that you push the image portal:dev to a registry.',
+      'Every node can get the image localhost:5000/web.',
+    ]);
   });
 
   it('is fine where only one node can run it', async () => {
