@@ -20,7 +20,9 @@ function summaryOf(entries: readonly Entry[], ignored: readonly IgnoredBlock[]):
   const samples = entries.filter(({ sampleCompared }) => sampleCompared === false).length;
   if (samples > 0) counts.push(`${samples} ${samples === 1 ? 'sample' : 'samples'} not compared`);
   if (ignored.length > 0) counts.push(`${ignored.length} ${ignored.length === 1 ? 'block' : 'blocks'} ignored`);
-  return `${entries.some(isFailure) ? 'Failed' : 'OK'}: ${counts.join(', ')}.`;
+  const list = counts.join(', ');
+  if (entries.some(isFailure)) return `Failed: ${list}.`;
+  return warnings > 0 ? `Check the warnings: ${list}. To make warnings fail the test, add --strict.` : `OK: ${list}.`;
 }
 
 const labelOf = ({ status, warning }: Entry): string => (status === 'passed' && warning ? 'warning' : status);

@@ -1,10 +1,10 @@
 import { readOptions, type Block } from '../../../blocks/page.ts';
 import type { Micros } from '../../../emulator/sim/index.ts';
 import { clusterOf, type ClusterAttributes } from '../../../blocks/cluster.ts';
-import { commandsOf, opensEditor } from '../../../blocks/commands.ts';
+import { commandsOf, joined, opensEditor } from '../../../blocks/commands.ts';
 import { readPage } from '../../../blocks/machines.ts';
 import { isMistake, type Outcome } from '../../../blocks/outcome.ts';
-import { isDiscouraged } from '../../../blocks/prose.ts';
+import { isDiscouraged, isOptional } from '../../../blocks/prose.ts';
 import type { Result } from '../model/runner.ts';
 import { fenceProblem, optionProblem } from './block-problems.ts';
 import type { HostFile } from './host-files.ts';
@@ -15,6 +15,7 @@ import { pastingProblem, repairsFor } from './repairs.ts';
 import { withValues } from './values.ts';
 import { runPages } from './run-pages.ts';
 import { differenceOf, isComparable, isShortened, showsProblem } from './samples.ts';
+import { SavedFiles } from './saved-files.ts';
 
 export type Status = 'passed' | 'failed' | 'hung' | 'outdated' | 'updated' | 'not tested' | 'skipped';
 
@@ -27,7 +28,7 @@ export interface Entry {
   readonly command: string;
   /** A sentence about anything but a plain success. */
   readonly reason?: string | undefined;
-  /** What had to be repaired for it, or went wrong with its services afterwards. */
+  /** What had to be repaired for it, what went wrong with its services afterwards, or why it had no effect. */
   readonly warning?: string | undefined;
   /** Present if samples are compared, but its own can't be. */
   readonly sampleCompared?: false;
@@ -86,6 +87,7 @@ class Entries {
   readonly #untested: Placed[] = [];
   /** Those that failed. From the first on, the cluster isn't the one that the page describes. */
   readonly #failures: Placed[] = [];
+  readonly #saved = new SavedFiles();
 
   constructor(options: TestOptions, hosts: readonly string[], script: string) {
     this.#script = script;
@@ -103,12 +105,13 @@ class Entries {
     if (block && isDiscouraged(block))
       return void this.all.push({ ...whole, status: 'skipped', reason: 'The page says not to run it.' });
     const fails = block?.options.fails !== undefined;
+    const warningOf = (result: Result): string | undefined => result.warning ?? this.#missingStack(result, block!);
     const entries = results.map((result): Entry => ({
       ...this.#entryOf(file, source, result),
-      warning: fails ? undefined : [...repairsFor(result), result.warning].join(' ').trim() || undefined,
+      warning: fails ? undefined : [...repairsFor(result), warningOf(result)].join(' ').trim() || undefined,
     }));
     const last = entries.at(-1);
-    if (last && fails && results.every(({ outcome, warning }) => outcome === 'passed' && !warning))
+    if (last && fails && results.every((result) => result.outcome === 'passed' && !warningOf(result)))
       entries[entries.length - 1] = {
         ...last,
         status: 'failed',
@@ -125,6 +128,7 @@ class Entries {
     const entry = { file: file.path, line, status, command: text, reason, host, exitCode: exit, output };
     const problem = command && pastingProblem(command, source);
     if (problem !== undefined) return { ...entry, status: 'failed', output: '', reason: problem };
+    if (outcome === 'passed') this.#saved.add(result, file.path, source);
     const cause = isMistake(outcome) && this.#missingFor(result, file);
     if (cause || status === 'not tested') this.#untested.push({ result, place: `${file.path}:${line}` });
     if (cause) return { ...entry, status: 'not tested', reason: cause };
@@ -134,6 +138,18 @@ class Entries {
       if (earlier) return { ...entry, reason: `${reason ?? ''} It may be a consequence of ${earlier.place}.` };
     }
     return status === 'passed' ? { ...entry, ...this.#checkSample(file, source, result) } : entry;
+  }
+
+  /** `docker stack rm` exits with 0 if there's no such stack. That's worth a warning, unless the page allows for it. */
+  #missingStack(result: Result, block: Block): string | undefined {
+    const { command, typed, outcome, output } = result;
+    const names = output.match(/(?<=^Nothing found in stack: )\S+/gm);
+    if (!names || !command || outcome !== 'passed' || !/\bstack +(?:rm|remove|down)\b/.test(joined(typed)))
+      return undefined;
+    const isExpected =
+      typed.includes('||') || isOptional(block, command) || /Nothing found/.test(command.sample.join());
+    const isExplained = [...this.#untested, ...this.#failures].some((each) => mayDependOn(result, each.result));
+    return isExpected || isExplained ? undefined : `There is no stack named ${names.join(' or ')} to remove.`;
   }
 
   /** Says what the test lacks for a command that has failed; undefined if the failure is the page's. */
@@ -157,9 +173,12 @@ class Entries {
     if (outcome === 'hung') return `It was still running after ${this.#options.timeout / 1e6} seconds.`;
     if (outcome !== 'failed') return undefined;
     const [missed] = missedFiles(result);
-    if (missed !== undefined)
-      return `${missed} is missing. Create it on the page, or name the folder that has it with --files.`;
-    return exit ? `It exited with status ${exit}.` : 'A part of it failed, although the exit status hides that.';
+    const advice = 'Create it on the page, or name the folder that has it with --files.';
+    if (missed !== undefined) return `${missed} is missing. ${this.#saved.similarTo(missed) ?? advice}`;
+    const ending = exit
+      ? `It exited with status ${exit}.`
+      : 'A part of it failed, although the exit status hides that.';
+    return [ending, ...this.#saved.locateError(result)].join(' ');
   }
 
   #checkSample(file: PageFile, source: MarkdownBlock, result: Result): Partial<Entry> | undefined {

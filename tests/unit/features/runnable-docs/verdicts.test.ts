@@ -48,7 +48,28 @@ describe('a warning', () => {
   ])('says why the tasks of %s never run, once', async (image, cause) => {
     const entries = await entriesOf(deploy(image), fenced('docker service create -d nginx'));
     expect(entries.map(({ warning }) => warning)).toEqual([undefined, expect.stringContaining(cause), undefined]);
-    expect(textOf(entries)).toMatch(/:8: warning: docker stack deploy[^]*shop_web[^]*OK: 3 passed, 1 warning\./);
+    expect(textOf(entries)).toMatch(/:8: warning: docker stack deploy[^]*shop_web/);
+    expect(textOf(entries).split('\n').at(-2)).toBe(
+      'Check the warnings: 3 passed, 1 warning. To make warnings fail the test, add --strict.',
+    );
+  });
+
+  it("says that a stack to be removed doesn't exist", async () => {
+    const entries = await entriesOf(deploy('nginx'), fenced('docker stack rm shpo\ndocker stack rm shop'));
+    expect(entries.slice(2).map(({ status, warning }) => [status, warning])).toEqual([
+      ['passed', 'There is no stack named shpo to remove.'],
+      ['passed', undefined],
+    ]);
+  });
+
+  it.each([
+    ['', 'docker stack rm shop || true'],
+    ['If you have deployed it before, remove it:\n\n', 'docker stack rm shop'],
+    ['<!-- swarmbox fails -->\n', 'docker stack rm shop'],
+    ['', 'docker stack deploy -c shop.yml shop\ndocker stack rm shop'],
+  ])("isn't about a missing stack that is expected or already explained: %j, %j", async (lead, commands) => {
+    const { status, warning } = (await entriesOf(lead, fenced(commands))).at(-1)!;
+    expect([status, warning]).toEqual(['passed', undefined]);
   });
 
   it('says that an update was rolled back', async () => {
