@@ -92,6 +92,34 @@ test("a restart that takes a full network's last address from another task is no
   expect(lab.unmet).toMatch(/a task of `mailer` was stuck/);
 });
 
+const [deployPreview, deployStaging] = ['preview', 'staging'].map(
+  (name) => `docker stack deploy -d -c /root/${name}/stack.yml ${name}`,
+);
+const deployShop = 'docker stack deploy -d -c /root/shop/stack.yml shop';
+
+test.each([
+  [
+    'port-taken-by-another-stack',
+    `docker service update -d --publish-rm 80 --publish-add 8088:80 preview_site && ${deployShop}`,
+    [{ kind: 'undeployable', command: deployPreview }],
+  ],
+  [
+    'port-taken-by-another-stack',
+    `docker stack rm preview && ${deployShop}`,
+    [{ kind: 'evicted', service: 'preview_site' }],
+  ],
+  [
+    'duplicate-service-alias',
+    'docker service update -d --network-rm shop_frontend $(docker stack services -q staging)',
+    [{ kind: 'relapse', command: deployStaging }],
+  ],
+  ['duplicate-service-alias', `sed -i '/^networks:/,$d' /root/staging/stack.yml && ${deployStaging}`, []],
+])("the review tries the other stack's next deployment: %s, `%s`", async (cause, line, expected) => {
+  const { lab, isResolved } = await attempt(cause, 'shop', line);
+  expect(isResolved).toBe(true);
+  expect(await lab.looseEnds()).toEqual(expected);
+});
+
 test('the review tells a needed change to a network card from a needless one', async () => {
   const line = 'for h in manager worker1 worker2; do ssh swarm-$h ethtool -K eth0 tx off; done';
   const { lab, isResolved } = await attempt('checksum-offload', 'shop', line);

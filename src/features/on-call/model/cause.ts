@@ -49,6 +49,8 @@ export interface CauseDetails {
   readonly inject: Change;
   /** A placement constraint of the other team's service, which a careless repair would leave unsatisfied. */
   readonly neighborNeeds?: string;
+  /** Another stack that causes the fault. A repair to it has to be in its file. */
+  readonly causingStack?: { readonly name: string; readonly file: string };
   /** The message with which the changes to the application's folder are committed. It gives the intention, not the flaw. */
   readonly commit?: string;
   /** What the change leaves in the hosts' shell histories. These lines aren't run. */

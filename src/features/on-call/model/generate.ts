@@ -82,6 +82,7 @@ function faultOf({ id, lesson }: Cause, details: CauseDetails, names: Names): Fa
     lesson,
     title: filled(details.title),
     event: filled(details.event),
+    ...(details.causingStack && { causingStack: details.causingStack }),
     explanation: filled(details.explanation),
     prevention: filled(details.prevention),
     hints: [filled(details.hints[0]), filled(details.hints[1])],

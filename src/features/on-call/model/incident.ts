@@ -32,6 +32,8 @@ export interface Fault {
   readonly event: Text;
   /** The ID of the set-up's command at which it begins. Undefined if all faults begin together. */
   readonly startedBy?: string | undefined;
+  /** Another stack that causes it, and the path of that stack's file on the manager. */
+  readonly causingStack?: { readonly name: string; readonly file: string };
   /** Why that leads to the symptom. */
   readonly explanation: Text;
   readonly prevention: Text;

@@ -30,6 +30,7 @@ export const duplicateServiceAlias: Cause = {
         deployStaging,
       ],
     },
+    causingStack: { name: 'staging', file: '/root/staging/stack.yml' },
     history: ['mkdir staging', 'vi staging/stack.yml', 'docker stack deploy -d -c staging/stack.yml staging'],
     symptom: { failure: 'wrong page', extent: 'some' },
     remarks: remarks.testing,

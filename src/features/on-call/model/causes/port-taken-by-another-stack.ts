@@ -22,6 +22,7 @@ export const portTakenByAnotherStack: Cause = {
           `docker service rm ${service} && docker stack deploy -d -c /root/preview/stack.yml preview`,
         ],
       },
+      causingStack: { name: 'preview', file: '/root/preview/stack.yml' },
       history: ['vi preview/stack.yml', 'docker stack deploy -d -c preview/stack.yml preview'],
       symptom: { failure: 'wrong page', extent: 'all' },
       remarks: remarks.testing,

@@ -1,6 +1,5 @@
 import { replay } from '../../../../client/grading/replay.ts';
 import type { SavedLab } from '../../../../client/storage/saved-lab.ts';
-import { second } from '../../../../emulator/sim/time.ts';
 import type { Input, LabPort, View } from '../../../../lab/index.ts';
 import type { Incident } from '../incident.ts';
 import { manager, workers } from '../names.ts';
@@ -8,10 +7,11 @@ import { protectiveRule } from '../past.ts';
 import { isStart } from '../shift/attempt.ts';
 import type { AddedOutage } from './added-outage.ts';
 import { NeighborWatch } from './neighbor-watch.ts';
+import { isStillFailing, redeploymentsOf } from './redeployments.ts';
 
 /*
  * What an attempt cost and left behind. There are many ways to do the same thing, so this doesn't read the learner's
- * commands. It compares a copy of their lab at the report and at the end, and then deploys the stack there once more.
+ * commands. It compares a copy of their lab at the report and at the end, and then deploys the stacks there once more.
  */
 
 /** Commands that exit with 1 if something risky was left on a host. The review's words say what each one means. */
@@ -43,7 +43,7 @@ export type LooseEnd =
   | { readonly kind: 'removed' | 'scaled'; readonly service: string }
   /** A neighbor was down for a while; or the learner removed somebody else's service, which had caused the outage. */
   | { readonly kind: 'interrupted' | 'evicted'; readonly service: string }
-  /** After this command has deployed the application again, requests keep failing; or the command itself fails. */
+  /** After this command has deployed a stack again, requests keep failing; or the command itself fails. */
   | { readonly kind: 'relapse' | 'undeployable'; readonly command: string }
   /** Records that users saved are gone, or stored more than once. */
   | { readonly kind: 'lost' | 'duplicated'; readonly n: number }
@@ -53,12 +53,6 @@ export type LooseEnd =
   | { readonly kind: 'volatile' | 'needless'; readonly hosts: string }
   /** The swarm was destroyed, and another one created. */
   | { readonly kind: 'rebuilt' };
-
-/** A deployment may restart tasks, so requests may fail for this long without a fault. */
-const settlingTime = 120 * second;
-/** A deployment that only drops a constraint leaves the tasks where they are, until something replaces them. */
-const replaceTasks = 'docker service ls -q | xargs -n 1 docker service update -d --force';
-const watchedTime = 20 * second;
 
 /**
  * @param port of a lab that has no other user
@@ -72,38 +66,48 @@ export async function findLooseEnds(
   }: { incident: Incident; lab: Pick<SavedLab, 'header' | 'lines' | 'now'>; resolved: boolean },
   port: LabPort,
 ): Promise<LooseEnd[]> {
-  const { host, line: command } = incident.deployment;
+  const redeployments = redeploymentsOf(incident, lab.now);
   const guarded = incident.id.version > 1 ? [manager, ...workers] : [];
   const checks = Object.keys(hostChecks) as HostCheck[];
   const onEachHost = (id: string, check: string): Input[] =>
     guarded.map((name) => ({ type: 'exec', id: `${id} ${name}`, host: name, command: check }));
   const inputs: Input[] = [
-    { type: 'exec', id: 'deployment', host, command: `${command} && { sleep 30; ${replaceTasks}; true; }` },
     ...checks.flatMap((kind) => onEachHost(kind, hostChecks[kind])),
     ...Object.entries(cardSettings).flatMap(([setting, { check }]) => onEachHost(setting, check)),
   ];
-  const lines = [...lab.lines, ...inputs.map((input, i) => ({ at: lab.now, seq: lab.lines.length + i, input }))];
-  const until = lab.now + settlingTime + watchedTime;
+  const added = [...redeployments, ...inputs.map((input) => ({ at: lab.now, input }))].sort((a, b) => a.at - b.at);
+  const lines = [...lab.lines, ...added.map(({ at, input }, i) => ({ at, seq: lab.lines.length + i, input }))];
+  const { until } = redeployments.at(-1)!;
+  /** The lab before each deployment. */
+  const before: View[] = [];
   const exits = new Map<string, number>();
   /** The swarm as it was last seen before the report. A locked one can't be seen. */
   let original: View['swarm'];
   let isPaged = false;
   const watch = incident.neighbors && new NeighborWatch(incident.neighbors);
-  let ended: View | undefined;
   const { result: last } = await replay(port, { script: { header: lab.header, lines }, until }, (message, view) => {
     if (message.type === 'exec.done') exits.set(message.id, message.exit);
     if (!isPaged) original = view.swarm ?? original;
     isPaged ||= message.type === 'script.line' && isStart(message.line.input);
-    if (message.type === 'script.line' && message.line.seq === lab.lines.length) ended = view;
-    if (isPaged && !ended) watch?.see(view);
+    if (message.type === 'script.line' && message.line.seq >= lab.lines.length) {
+      const { input } = added[message.line.seq - lab.lines.length]!;
+      if (redeployments.some((each) => each.input === input)) before.push(view);
+    }
+    if (isPaged && before.length === 0) watch?.see(view);
     return message.type === 'clock' && message.now >= until ? view : undefined;
   });
 
+  const ended = before[0]!;
   const found: LooseEnd[] = [];
-  if (resolved && exits.get('deployment') !== 0) found.push({ kind: 'undeployable', command });
-  else if (resolved && (last.traffic?.lastFailure?.at ?? 0) > until - watchedTime)
-    found.push({ kind: 'relapse', command });
-  const { lost, duplicates } = ended?.traffic ?? {};
+  for (const [i, redeployment] of resolved ? redeployments.entries() : []) {
+    const { command, input } = redeployment;
+    const isFailing = isStillFailing(redeployment, before[i + 1] ?? last);
+    if (exits.get(input.id) !== 0) found.push({ kind: 'undeployable', command });
+    else if (isFailing) found.push({ kind: 'relapse', command });
+    // The next deployment would get the blame for these failures.
+    if (isFailing) break;
+  }
+  const { lost, duplicates } = ended.traffic ?? {};
   if (resolved && lost) found.push({ kind: 'lost', n: lost.count });
   if (resolved && duplicates) found.push({ kind: 'duplicated', n: duplicates });
   for (const kind of checks) {
@@ -111,10 +115,10 @@ export async function findLooseEnds(
     if (hosts) found.push({ kind, hosts });
   }
   found.push(...changesToCards(guarded, lab.lines, exits));
-  const down = Object.values(ended?.swarm?.nodes ?? {}).filter(({ state }) => state === 'down');
+  const down = Object.values(ended.swarm?.nodes ?? {}).filter(({ state }) => state === 'down');
   if (resolved && down.length > 0) found.push({ kind: 'down', hosts: down.map(({ hostname }) => hostname).join(', ') });
   for (const service of watch?.interrupted ?? []) found.push({ kind: 'interrupted', service });
-  return [...found, ...changesToSwarm(incident, original, ended?.swarm)];
+  return [...found, ...changesToSwarm(incident, original, ended.swarm)];
 }
 
 /** @param exits the exit statuses of the checks in `cardSettings` */
