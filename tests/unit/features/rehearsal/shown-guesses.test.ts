@@ -78,7 +78,7 @@ describe('an image without a registry', () => {
   jobs: { image: "portal:dev" }
   web: { image: localhost:5000/web }
 `;
-    expect((await deploy(text, twoHosts)).guesses.map(({ en }) => en)).toEqual([
+    expect((await deploy(text, twoHosts)).guesses?.map(({ en }) => en)).toEqual([
       'The rest of this report assumes that you push the image portal:dev to a registry.',
       'Every node can get the image localhost:5000/web.',
     ]);
