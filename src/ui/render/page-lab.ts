@@ -10,8 +10,11 @@ export interface PageLab {
   starts: boolean;
   /** Whether the page has a lesson's full-window layout although it has no lesson. */
   fillsWindow?: boolean;
-  /** Whether the page shows a lab only if its address has a fragment. */
-  needsFragment?: boolean;
+  /**
+   * Whether the page is sure to run a lab if its address has a fragment, or if it has none. In the playground, a fragment is
+   * somebody's link, and nothing may run before the visitor agrees.
+   */
+  runsIfFragment?: boolean;
   /** What happens in a new lab before the learner can act. */
   setup?: readonly Input[];
 }
@@ -33,7 +36,7 @@ export function pageLab(name: 'home' | 'own' | 'playground' | 'linked' | undefin
   if (name === undefined) return undefined;
   const lab = { header: headerOf(starts.S3, 'home'), lesson: undefined };
   if (name === 'playground' || name === 'linked')
-    return { ...lab, starts: false, fillsWindow: true, needsFragment: name === 'linked' };
+    return { ...lab, starts: false, fillsWindow: true, runsIfFragment: name === 'linked' };
   return name === 'home' ? { ...lab, starts: true, setup: shop } : { ...lab, starts: false };
 }
 
