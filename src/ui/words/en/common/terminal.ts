@@ -18,7 +18,7 @@ export const terminal = {
   emulatorMissing: "The emulator couldn't be loaded. You may be offline, or the site may have been updated.",
   downloadSlow: 'Downloading more of the emulator. The lab is paused until it arrives.',
   downloadFailing:
-    "The lab is paused because part of the emulator couldn't be downloaded. It will continue when you're back online. If you're already online, the site may have been updated, so reload the page.",
+    "The lab is paused because part of the emulator couldn't be downloaded. It will continue when you're back online, with whatever you've typed meanwhile. If you're already online, the site may have been updated, so reload the page.",
   reloadPage: 'Reload',
   partMissing: "Part of this page couldn't be loaded. You may be offline, or the site may have been updated.",
   retry: 'Retry',
