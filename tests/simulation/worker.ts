@@ -106,7 +106,8 @@ export class SimulatedWorker implements LabPort {
       this.#browser.outage = { kind: fault === 'slow download' ? 'slow' : 'failing', until: Date.now() + 9000 };
       clock?.hold({ start: () => this.#browser.download(), resolve: () => undefined });
     } else if (fault === 'stuck') {
-      if (!this.#run?.pace.isUnderway) return;
+      // A lab that is waiting for its code isn't running, so it can't get stuck.
+      if (!this.#run?.pace.isUnderway || this.#run.lab.holds.length > 0) return;
       // The hold ends the present slice, and no other follows.
       this.#run.pace.dispose();
       clock?.hold({ start: crash, resolve: () => undefined });
