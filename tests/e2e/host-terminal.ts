@@ -61,8 +61,8 @@ export class HostTerminal {
 
   /** Shows the terminal, gives it the focus, and waits for its prompt. */
   async enter(): Promise<void> {
-    await this.page.getByRole('tab', { name: this.host, exact: true }).click();
-    await this.screen.click();
+    await this.page.getByRole('tab', { name: this.host, exact: true }).click(labTime);
+    await this.screen.click(labTime);
     await this.expectPrompt();
   }
 

@@ -132,13 +132,11 @@ for (const [when, estimate] of [
       if (estimate) await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 2_000_000 });
 
       await openMenu(page);
-      const earlier = server.requests.length;
       await page.getByRole('button', { name: w.download }).click();
       await expect(page.getByText(w.full)).toBeVisible();
       expect((await storedPaths(page)).filter((path) => path.includes('/_astro/'))).toEqual([]);
-      expect(server.requests.slice(earlier).some((path) => /\/_astro\/.*\.js$/.test(path))).toBe(
-        estimate !== undefined,
-      );
+      // Only the download asks for the class board's script.
+      expect(server.requests.some((path) => path.includes('/_astro/Board.'))).toBe(estimate !== undefined);
       await expect(page.getByText('Menu of the first release')).toBeVisible();
 
       await devtools.send('Storage.overrideQuotaForOrigin', { origin });
