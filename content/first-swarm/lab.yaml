@@ -12,7 +12,7 @@ steps:
   join-one:
     checks:
       - { node: swarm-worker1, role: worker }
-      - { swarm: { ready: 2 } }
+      - { node: swarm-worker1, status: ready }
 
   join-two:
     checks:

@@ -39,10 +39,7 @@ join-one:
   nearMisses:
     - actions:
         - docker swarm join --token {worker-token} 192.168.99.101:2377
-      unmet: { swarm: { ready: 2 } }
-      message:
-        en: 1 node is Ready, but there should be 2.
-        ko: Ready인 노드가 1대예요. 2대여야 해요.
+      unmet: { node: swarm-worker1, role: worker }
     - actions:
         - host: swarm-worker1
           run: docker swarm join --token {manager-token} 192.168.99.101:2377
@@ -53,7 +50,7 @@ join-one:
     - actions:
         - host: swarm-worker1
           run: docker swarm join --token SWMTKN-1-lost 192.168.99.101:2377
-      unmet: { swarm: { ready: 2 } }
+      unmet: { node: swarm-worker1, role: worker }
   expects:
     - at: start
       host: swarm-worker1
