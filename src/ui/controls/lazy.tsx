@@ -76,6 +76,6 @@ export function lazy<P extends { t: { loading: string; failed: string } }>(
       const Loaded = loaded;
       return <Loaded {...props} />;
     }
-    return <p class="none">{state === 'failed' ? props.t.failed : props.t.loading}</p>;
+    return <p class="none loading-part">{state === 'failed' ? props.t.failed : props.t.loading}</p>;
   };
 }
