@@ -37,3 +37,23 @@ it('accepts old tasks of a global service while a start-first update waits for r
   });
   expect(ledger.tasks.map(({ status }) => status.state)).toEqual(['running', 'running', 'pending']);
 });
+
+it('accepts the task of a global service on a paused node that no longer meets its constraint', () => {
+  const Placement = { Constraints: ['node.labels.zone!=b'] };
+  const spec = {
+    Labels: {},
+    TaskTemplate: { ContainerSpec: { Image: 'steady' }, ForceUpdate: 0, Placement },
+    Mode: { Global: {} },
+    EndpointSpec: {},
+  };
+  const { ledger } = runScenario({
+    shape: { seed: '0', managers: 1, workers: 0, spares: 0 },
+    operations: [
+      { do: 'create', name: 0, plan: { spec, network: undefined }, via: 0 },
+      { do: 'wait', milliseconds: 5000 },
+      { do: 'availability', node: 0, value: 'pause', via: 0 },
+      { do: 'label', node: 0, value: 'b', via: 0 },
+    ],
+  });
+  expect(ledger.tasks.map(({ status }) => status.state)).toEqual(['running']);
+});

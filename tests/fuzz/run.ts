@@ -1,4 +1,5 @@
 import '../preload.ts';
+import { createHash } from 'node:crypto';
 import { parseArgs } from 'node:util';
 import fc from 'fast-check';
 import { properties } from './properties.ts';
@@ -7,12 +8,14 @@ import { properties } from './properties.ts';
  * node tests/fuzz/run.ts [OPTIONS]: tries new random cases, one property after the other.
  *   --minutes N          how long (1)
  *   --property NAME      only this property
+ *   --series TEXT        derives the seeds from a text instead of the time, so that a failure comes back on the next run
  *   --seed N --path P    repeats a failed case; the failure prints the values
  */
 const { values } = parseArgs({
   options: {
     minutes: { type: 'string', default: '1' },
     property: { type: 'string' },
+    series: { type: 'string', default: String(Date.now()) },
     seed: { type: 'string' },
     path: { type: 'string' },
   },
@@ -22,10 +25,13 @@ const chosen = Object.entries(properties).filter(([name]) => (values.property ??
 if (chosen.length === 0) throw new Error(`unknown property ${values.property ?? ''}`);
 const share = (Number(values.minutes) * 60_000) / chosen.length;
 
+const seedAfter = (runs: number): number =>
+  createHash('sha256').update(`${values.series} ${runs}`).digest().readUInt32BE() >>> 1;
+
 for (const [name, { property }] of chosen) {
   const began = Date.now();
   for (let runs = 0, failed = false; !failed && (runs === 0 || Date.now() - began < share);) {
-    const seed = values.seed === undefined ? Date.now() % 2 ** 31 : Number(values.seed);
+    const seed = values.seed === undefined ? seedAfter(runs) : Number(values.seed);
     const details: fc.RunDetails<unknown> = await fc.check(property, {
       seed,
       ...(values.path === undefined ? {} : { path: values.path }),

@@ -97,10 +97,11 @@ function global(ledger: Ledger, service: Service): string[] {
     const length = isBlocked && here.length > 1 ? Math.max(1, current.length) : here.length;
     const fit = meetsConstraints(service.spec.TaskTemplate.Placement?.Constraints, node);
     const expected = usable(node) && fit ? 1 : 0;
-    // A paused node keeps its tasks. One that got a certificate but never reported has a task that waits for it.
-    const mayHaveOne = node.spec.Availability === 'pause' || !node.description;
+    // A paused node keeps its task, even if it no longer meets the constraints. A node that got a certificate but never
+    // reported has a task that waits for it.
+    const mayHaveOne = node.spec.Availability === 'pause' || (fit && !node.description);
     const isAbandoned = abandoned(ledger, service).some(({ nodeId }) => nodeId === node.id);
-    if (length === expected || (length === 0 && isAbandoned) || (length <= 1 && fit && mayHaveOne)) return [];
+    if (length === expected || (length === 0 && isAbandoned) || (length <= 1 && mayHaveOne)) return [];
     return [`${service.spec.Name} has ${String(length)} tasks on node ${node.id} instead of ${String(expected)}`];
   });
 }
