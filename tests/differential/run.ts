@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util';
+import { missing } from '../missing.ts';
 import { readRecorded, writeRecorded } from './recorded.ts';
 import { cases, type Case } from './cases.ts';
 import { masker } from './mask.ts';
@@ -48,11 +49,11 @@ if (values.list) {
   process.exit(0);
 }
 
-const recorded = values.recorded || !hasClient() ? readRecorded() : undefined;
-if (recorded)
-  process.stdout.write(
-    `differential: ${values.recorded ? '' : 'no docker client 28.2.2 on PATH: '}comparing with its answers recorded on ${rfc3339(recorded.at).slice(0, 10)}\n`,
-  );
+const isLive = !values.recorded && hasClient();
+if (!values.recorded && !isLive)
+  missing('the docker client 28.2.2', 'the real client', 'Put that version on the PATH.');
+const recorded = isLive ? undefined : readRecorded();
+if (recorded) console.log(`differential: comparing with the answers recorded on ${rfc3339(recorded.at).slice(0, 10)}`);
 
 const present = recorded?.at ?? Date.now() * 1000;
 const lab = await prepareLab(present);
