@@ -57,3 +57,17 @@ it('accepts the task of a global service on a paused node that no longer meets i
   });
   expect(ledger.tasks.map(({ status }) => status.state)).toEqual(['running']);
 });
+
+it('accepts a worker that stays down because the only manager that it knows has left', () => {
+  const { ledger } = runScenario({
+    shape: { seed: '0', managers: 1, workers: 3, spares: 0 },
+    operations: [
+      { do: 'daemon', machine: 3, running: false },
+      { do: 'role', node: 1, value: 'manager', via: 0 },
+      { do: 'role', node: 2, value: 'manager', via: 0 },
+      { do: 'wait', milliseconds: 5000 },
+      { do: 'leave', machine: 0 },
+    ],
+  });
+  expect(ledger.nodes.filter(({ role }) => role === 'worker')).toMatchObject([{ status: { state: 'down' } }]);
+});

@@ -143,8 +143,10 @@ const isUpdated =
     modeOf(service.spec) !== 'global' || ledger.tables.node.get(task.nodeId)?.spec.Availability !== 'pause';
 
 /** Whether none of the managers that a worker knows is a manager any more. It cannot reconnect without an administrator. */
-function knowsNoManager({ ledger }: World, { member }: Machine): boolean {
-  return !member.managers.some(({ nodeId }) => ledger.tables.node.get(nodeId)?.role === 'manager');
+function knowsNoManager({ ledger, departedManagers }: World, { member }: Machine): boolean {
+  return !member.managers.some(
+    ({ nodeId }) => ledger.tables.node.get(nodeId)?.role === 'manager' && !departedManagers.has(nodeId),
+  );
 }
 
 /** The problems of a job whose tasks all succeed: it must complete. */
