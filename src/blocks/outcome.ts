@@ -51,6 +51,20 @@ export const hasMissedDownload = (typed: string, requests: readonly RequestView[
       typed.includes(`//${to}`) && (outcome === 'no such host' || (status === 404 && hops.includes('internet'))),
   );
 
+/** Whether a script deals with the failures of its own commands. */
+const expectsFailures = (script: string): boolean =>
+  /\|\||(?:^|[;\n] *)(?:if|until|while(?! (?:true|:|sleep|read)\b)) /.test(script);
+
+/** A warning for `curl -s … | head`, which shows neither an error nor an exit status if nothing answers. */
+export function unansweredRequests(typed: string, host: string, requests: readonly RequestView[]): string | undefined {
+  const script = joined(typed);
+  if (!/\b(?:curl|wget)\b/.test(script) || expectsFailures(script) || script.includes('$?')) return undefined;
+  const own = requests.filter(({ from }) => from === host);
+  const last = own.at(-1);
+  if (!last || own.some(({ outcome }) => outcome === 'answered')) return undefined;
+  return `Its request to port ${last.port} of ${last.to} got no response (${last.outcome}).`;
+}
+
 /** A shell's message about a program that it can't find. Other programs say "not found" about files and images. */
 const missingProgram = /([^\s:]+): command not found$|(?:sh|\d): ([^\s:]+): not found$/m;
 
@@ -103,7 +117,7 @@ const programError =
 function hidesError(text: string, output: string): boolean {
   const script = joined(text);
   if (!/[|;&`\n]|[$<]\(|^(?:sudo +)?watch /.test(script)) return false;
-  if (/\|\||(?:^|[;\n] *)(?:if|until|while(?! (?:true|:|sleep|read)\b)) /.test(script)) return false;
+  if (expectsFailures(script)) return false;
   const words = script.split(/[\s|;&`()<>'"]+/);
   return output.split('\n').some((line) => {
     // A log may have errors about other programs, and `echo` may print anything.

@@ -27,6 +27,24 @@ function problemOf(service: ServiceView, view: View, isRollback: boolean): strin
 }
 
 /**
+ * A list of services, counting only the tasks that go on running. Otherwise a service that keeps crashing would show
+ * `1/1` whenever the command catches it between a start and the next crash.
+ */
+export function* withLastingReplicas(text: string, output: string, lab: RunnerLab): Waiting<string> {
+  if (!/\b(?:service +(?:ls|list)|stack +services)\b/.test(joined(text))) return output;
+  const restarted = Object.values(lab.view().swarm?.services ?? {}).filter((service) =>
+    tasksOf(service, lab.view()).some(({ error, upToDate }) => error !== '' && upToDate),
+  );
+  if (restarted.length === 0) return output;
+  yield* wait(lab, monitorTime);
+  return output.replace(/^.+$/gm, (line) => {
+    const service = restarted.find(({ name }) => line.split(/\s+/).includes(name));
+    if (!service || !lab.view().swarm) return line;
+    return line.replace(/(?<!\S)\d+(?=\/\d)/, (n) => String(Math.min(Number(n), stableTasks(service, lab.view()))));
+  });
+}
+
+/**
  * Waits for the services that a successful command has changed, and describes those that don't come up.
  * @param before the view before the command
  */

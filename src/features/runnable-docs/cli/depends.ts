@@ -60,20 +60,17 @@ export function fileOnDisk(result: Result, page: string): { file: string; folder
     .find(({ file, folder }) => existsSync(join(folder, file)));
 }
 
+const shellVariables = 'HOME PWD OLDPWD USER LOGNAME UID EUID PATH SHELL TERM LANG HOSTNAME RANDOM SECONDS'.split(' ');
+
+/** Where the shell expands no variables: in a here-document with a quoted delimiter, in single quotes, after a backslash. */
+const literalText = /<<-? *['"\\]\w+[^]*|'[^']*'|\\\$/g;
+
 /**
  * A variable in a command that the reader is meant to have set.
  * @param script the commands of the pages. A name that resembles one of their variables is a typo
  */
 export function unsetVariable({ typed }: Result, script: string): string | undefined {
-  const assigned = [
-    ...(script.match(/\b\w+(?==)|(?<=\b(?:for|read(?: -\w+)*) )\w+/g) ?? []),
-    'HOME',
-    'PWD',
-    'USER',
-    'PATH',
-    'HOSTNAME',
-    'RANDOM',
-  ];
-  const used = typed.replace(/'[^']*'|\\\$/g, '').match(/(?<=\$\{?)[A-Za-z_]\w+\b(?!:?-)/g) ?? [];
+  const assigned = [...(script.match(/\b\w+(?==)|(?<=\b(?:for|read(?: -\w+)*) )\w+/g) ?? []), ...shellVariables];
+  const used = typed.replace(literalText, '').match(/(?<=\$\{?)[A-Za-z_]\w+\b(?!:?-)/g) ?? [];
   return used.find((name) => !assigned.includes(name) && nearest(name, assigned) === undefined);
 }

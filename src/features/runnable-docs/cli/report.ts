@@ -27,8 +27,9 @@ function summaryOf(entries: readonly Entry[], ignored: readonly IgnoredBlock[]):
 
 const labelOf = ({ status, warning }: Entry): string => (status === 'passed' && warning ? 'warning' : status);
 
+/** A block that was skipped because of its sentence is among them, since the test may have misread that. */
 const notable = (entries: readonly Entry[]): Entry[] =>
-  entries.filter((entry) => !/^(?:passed|skipped)$/.test(labelOf(entry)));
+  entries.filter((entry) => (entry.status === 'skipped' ? entry.reason !== undefined : labelOf(entry) !== 'passed'));
 
 const shortCommand = ({ command }: Entry): string => joined(command).replace(/\n[^]*/, ' …');
 

@@ -103,9 +103,14 @@ class Entries {
     const fence = fenceProblem(source);
     if (fence !== undefined) this.all.push({ ...whole, status: 'not tested', reason: fence });
     if (block && isDiscouraged(block))
-      return void this.all.push({ ...whole, status: 'skipped', reason: 'The page says not to run it.' });
+      return void this.all.push({
+        ...whole,
+        status: 'skipped',
+        reason: "The page says not to run it. If that's right, give it the option skip.",
+      });
     const fails = block?.options.fails !== undefined;
-    const warningOf = (result: Result): string | undefined => result.warning ?? this.#missingStack(result, block!);
+    const warningOf = (result: Result): string | undefined =>
+      result.warning ?? this.#missingStack(result, block!) ?? this.#emptyVariable(result);
     const entries = results.map((result): Entry => ({
       ...this.#entryOf(file, source, result),
       warning: fails ? undefined : [...repairsFor(result), warningOf(result)].join(' ').trim() || undefined,
@@ -150,6 +155,14 @@ class Entries {
       typed.includes('||') || isOptional(block, command) || /Nothing found/.test(command.sample.join());
     const isExplained = [...this.#untested, ...this.#failures].some((each) => mayDependOn(result, each.result));
     return isExpected || isExplained ? undefined : `There is no stack named ${names.join(' or ')} to remove.`;
+  }
+
+  /** Docker takes an empty password or setting without complaint. A script that the page loads may set anything. */
+  #emptyVariable(result: Result): string | undefined {
+    const mayBeSet = /(?:^|[;&] *)(?:source|eval|\.|export \$\S*) /m.test(this.#script);
+    if (result.outcome !== 'passed' || mayBeSet || !/\bdocker\b/.test(result.typed)) return undefined;
+    const variable = unsetVariable(result, this.#script);
+    return variable && `It uses $${variable}, which the page doesn't set, so it ran with an empty value.`;
   }
 
   /** Says what the test lacks for a command that has failed; undefined if the failure is the page's. */

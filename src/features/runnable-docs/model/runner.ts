@@ -18,10 +18,16 @@ import { Blanks } from './blanks.ts';
 import { History } from './history.ts';
 import { formingScript } from './form-swarm.ts';
 import { isContainerPrompt } from '../../../blocks/host-names.ts';
-import { hasMissedDownload, outcomeOf, type Ending, type Outcome } from '../../../blocks/outcome.ts';
+import {
+  hasMissedDownload,
+  outcomeOf,
+  unansweredRequests,
+  type Ending,
+  type Outcome,
+} from '../../../blocks/outcome.ts';
 import { placeholdersIn } from '../../../blocks/placeholders.ts';
 import { foreignIds, serviceElsewhere } from '../../../blocks/sample-objects.ts';
-import { serviceProblems } from '../../../blocks/service-problems.ts';
+import { serviceProblems, withLastingReplicas } from '../../../blocks/service-problems.ts';
 import { isAtRest } from './settling.ts';
 import { Typists } from './typists.ts';
 import type { Typist } from '../../../blocks/terminal/typist.ts';
@@ -296,10 +302,13 @@ export class BlockRunner<J extends Job = Job> {
     const outcome = hasMissedDownload(text, requests)
       ? 'not emulated'
       : outcomeOf(ending, command, job.block, this.#history.hasDone(command, job.page));
-    const warning =
-      this.#options.isTest && outcome === 'passed' ? yield* serviceProblems(text, before, this.#lab) : undefined;
+    const isChecked = this.#options.isTest && outcome === 'passed';
+    const warning = isChecked
+      ? (unansweredRequests(text, host, requests) ?? (yield* serviceProblems(text, before, this.#lab)))
+      : undefined;
+    const output = isChecked ? yield* withLastingReplicas(text, ending.output, this.#lab) : ending.output;
     const elsewhere = serviceElsewhere(command, host, this.#lab.view());
-    return { command, host, typed: text, ...ending, outcome, replacements, warning, elsewhere };
+    return { command, host, typed: text, ...ending, output, outcome, replacements, warning, elsewhere };
   }
 
   /** A line with a placeholder is only typed, and the reader sends it. */

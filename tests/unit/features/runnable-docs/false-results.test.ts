@@ -1,6 +1,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import { entriesOf, fenced, statusesOf } from './pages.ts';
+import { textOf } from '../../../../src/features/runnable-docs/cli/report.ts';
+import { entriesOf, fenced, statusesOf, testPage } from './pages.ts';
 
 const init = 'docker swarm init';
 const join = 'docker swarm join --token <TOKEN> <MANAGER-IP>:2377';
@@ -147,4 +148,66 @@ it('runs a hidden block that cleans up between independent examples', async () =
   const example = fenced('docker service create -d --name web -p 80:80 nginx');
   const cleanUp = `<div hidden>\n\n${fenced('docker service rm web')}</div>\n\n`;
   expect(await statusesOf(example, cleanUp, example)).toEqual(['passed', 'passed', 'passed']);
+});
+
+it.each([
+  ['1/1', 'outdated'],
+  ['0/1', 'passed'],
+])('takes a sample of %s for a service that keeps crashing as %s, at any moment', async (replicas, status) => {
+  const list = `$ docker service ls --format '{{.Name}} {{.Replicas}}'\ndb ${replicas}`;
+  const create = "$ docker service create -d --name db --restart-delay 1s alpine sh -c 'sleep 3; exit 1'";
+  const page = fenced([create, list, list, list].join('\n'), 'console');
+  const { entries } = await testPage(page, { samples: 'compare' });
+  expect(entries.slice(1).map((entry) => entry.status)).toEqual([status, status, status]);
+});
+
+describe('a sentence that warns against a command', () => {
+  it.each([
+    'Never run this on a worker, only on a manager:',
+    'Do not run this until the service is up:',
+    "Don't run the following command as root.",
+    '워커에서는 실행하지 마세요.',
+    '서비스가 뜨기 전에는 실행하지 마세요.',
+  ])("doesn't skip it if it only says where or when: %s", async (lead) => {
+    expect(await statusesOf(`${lead}\n\n${fenced('docker service update --replicaz 3 web')}`)).toEqual(['failed']);
+  });
+
+  it('is named in the report if it skips it', async () => {
+    const entries = await entriesOf(
+      `Don't run this, as it removes everything:\n\n${fenced('docker system prune -af')}`,
+    );
+    expect(textOf(entries)).toMatch(/:4: skipped: docker system prune -af\n +The page says not to run it/);
+  });
+});
+
+describe('a command that succeeds without doing its job', () => {
+  const warningsOf = async (...lines: string[]) =>
+    (await entriesOf(fenced(lines.join('\n')))).map((each) => each.warning);
+
+  it("gets a warning for a variable that the page doesn't set", async () => {
+    expect(await warningsOf('echo "$DB_PASSWORD" | docker secret create db_pw -')).toEqual([
+      expect.stringContaining('$DB_PASSWORD'),
+    ]);
+  });
+
+  it.each([
+    ['TAG=1.27', 'docker pull nginx:$TAG'],
+    ["echo 'TAG=1.27' > .env", "docker run --rm alpine sh -c 'echo $OTHER'"],
+    ['echo "$EDITOR"', 'docker run --rm -e SHELL=$SHELL -u $UID alpine id'],
+    ['touch .env; source .env', 'docker run --rm -e MODE=$MODE alpine id'],
+    ['id', "docker config create site - <<'EOF'\nproxy_set_header Host $host;\nEOF"],
+  ])('gets none for %j and %j', async (...lines) => {
+    expect(await warningsOf(...lines)).toEqual([undefined, undefined]);
+  });
+
+  it('gets a warning if none of its silent requests is answered', async () => {
+    expect(
+      await warningsOf(
+        'docker service create --name web -p 8080:80 nginx',
+        'curl -s localhost:8080 | head -4',
+        'curl -s localhost:8888 | head -4',
+        'curl -s localhost:8888 || echo closed',
+      ),
+    ).toEqual([undefined, undefined, expect.stringContaining('port 8888'), undefined]);
+  });
 });
