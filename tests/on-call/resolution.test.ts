@@ -92,6 +92,17 @@ test("a restart that takes a full network's last address from another task is no
   expect(lab.unmet).toMatch(/a task of `mailer` was stuck/);
 });
 
+test('a service that only has the name of the proxy is no repair', async () => {
+  const { lab, isResolved } = await attempt(
+    'port-taken-by-another-stack',
+    'shop',
+    'docker stack rm preview',
+    'docker service create -d --name shop_proxy --replicas 2 alpine sleep 1d',
+    'docker service update -d --publish-add 80:8080 shop_api',
+  );
+  expect([isResolved, lab.unmet]).toEqual([false, expect.stringMatching(/port 80 through `shop_proxy`/)]);
+});
+
 const [deployPreview, deployStaging] = ['preview', 'staging'].map(
   (name) => `docker stack deploy -d -c /root/${name}/stack.yml ${name}`,
 );

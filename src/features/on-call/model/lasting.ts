@@ -1,7 +1,7 @@
 import { second } from '../../../emulator/sim/time.ts';
 import type { Probe, ProbeResult, View } from '../../../lab/index.ts';
 import type { Text } from '../../../lessons/model/text.ts';
-import { runningTasks } from '../../../lessons/predicates/lookup.ts';
+import { runningTasks, serviceNamed } from '../../../lessons/predicates/lookup.ts';
 import { StepPolling } from '../../../lessons/predicates/polling.ts';
 import { met, unmet, type Predicate, type Verdict } from '../../../lessons/predicates/predicate.ts';
 import { condition } from '../../../lessons/run/tracker.ts';
@@ -48,6 +48,10 @@ const messages = {
     en: "Not yet. In a copy of your cluster, {S} couldn't run a task on {host}. Every node has to be able to run it.",
     ko: '아직이에요. 클러스터 사본에서 확인해 보니 {host}에서는 {S} 태스크가 실행되지 않아요. 어느 노드에서든 실행할 수 있어야 해요.',
   },
+  bypassed: {
+    en: 'Not yet. Users have to reach port {port} through {S}, as they did before the outage.',
+    ko: '아직이에요. 장애 전처럼 {port}번 포트로 온 요청은 {S|이/가} 받아야 해요.',
+  },
   starved: {
     en: 'Not yet. In a copy of your cluster, a task of {S} was stuck in the state `New`.',
     ko: '아직이에요. 클러스터 사본에서 {S} 태스크 하나가 `New` 상태에서 넘어가지 못했어요.',
@@ -90,7 +94,11 @@ function trialOf(database: string, others: readonly string[], web: string | unde
 }
 
 /** What is still wrong with the cluster at the end of a test, although the users are served. */
-function remainingHarm(web: string, view: View): Verdict | undefined {
+function remainingHarm({ name: stack, services, port }: App, view: View): Verdict | undefined {
+  const [web, entry] = [`${stack}_${services.web}`, `${stack}_${services.proxy ?? services.web}`];
+  // Otherwise anything with the proxy's name would do in its place.
+  if (!serviceNamed(view, entry)?.ports.some(({ PublishedPort }) => PublishedPort === port))
+    return unmet(messages.bypassed, { S: entry, port });
   const running = runningTasks(view, web).map(({ containerId = '' }) => view.containers[containerId]?.host);
   const host = hosts.find((name) => !running.includes(name));
   if (host) return unmet(messages.avoided, { S: web, host });
@@ -132,7 +140,7 @@ export function repairLasts(
       const idle = nodes.find(({ state, availability }) => state === 'ready' && availability !== 'active');
       return idle ? unmet(messages.drained, { host: idle.hostname }) : unmet(messages.breaks);
     }
-    const harm = web && remainingHarm(web, view);
+    const harm = needsEveryNode && remainingHarm(app, view);
     if (harm) return harm;
     const [stopped, other] = stoppedNeighbors(neighbors, view);
     if (stopped)
