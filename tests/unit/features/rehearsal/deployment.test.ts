@@ -4,6 +4,13 @@ import { rehearse } from '../../../../src/features/rehearsal/model/index.ts';
 import { deployed, findingIn, noRetries, quick, stackOf } from './stacks.ts';
 
 describe('the first deployment', () => {
+  it("doesn't blame the program of a service that is scaled to 0", async () => {
+    const rehearsal = await deployed(
+      'services:\n  web:\n    image: nginx:1.27\n    ports: ["80:80"]\n    deploy: { replicas: 0 }\n',
+    );
+    expect(findingIn(rehearsal, 'silent-port').what.en).toMatch(/^web is scaled to 0 replicas/);
+  });
+
   it('notices a global service whose tasks all fail, which `docker service ls` shows as 0/0', async () => {
     const stack = stackOf(`services:
   agent:

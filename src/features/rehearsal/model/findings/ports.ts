@@ -110,6 +110,11 @@ const silence: Text = {
   en: "{S} runs, but port {port} doesn't respond. Check that its program listens on port {target} in the container.",
 };
 
+const noTasks: Text = {
+  ko: '{S}의 레플리카가 0개라서 {port}번 포트가 응답하지 않아요.',
+  en: "{S} is scaled to 0 replicas, so port {port} doesn't respond.",
+};
+
 const serverError: Text = {
   ko: '{S|은/는} 실행 중인데 {port}번 포트가 {status} 오류로 응답해요. 로그와 이 서비스가 의존하는 서비스를 확인하세요.',
   en: '{S} runs, but port {port} responds with status {status}. Check its logs and the services that it depends on.',
@@ -131,6 +136,7 @@ export const silentPorts: Rule = (context) =>
     // Many files publish a spare port, such as 443 before there is a certificate.
     const isSpare = content.ports?.some(({ published = 0 }) => !context.facts.silentPorts.includes(published)) ?? false;
     const isGeneral = !responded && (guess !== undefined || isSpare || status >= 500);
+    const text = content.deploy?.replicas === 0 ? noTasks : status >= 500 ? serverError : silence;
     return [
       {
         kind: 'silent-port',
@@ -139,7 +145,7 @@ export const silentPorts: Rule = (context) =>
         guess,
         weight: isGeneral ? 'note' : 'serious',
         ...at(context, service, `ports.${port}:`, 'ports'),
-        what: say(status >= 500 ? serverError : silence, { S: service, port, target, status }),
+        what: say(text, { S: service, port, target, status }),
         lesson: 'ingress#publish',
         ...whenDeployed(context),
       },
