@@ -4,6 +4,7 @@ import {
   type Assignment,
   type GradebookRow,
 } from '../../../../src/features/classroom/model/marks/assignments.ts';
+import { entryOf, totalOf, totalSoFar } from '../../../../src/features/classroom/model/marks/entry.ts';
 import {
   canvasCsv,
   countEmptyCells,
@@ -111,4 +112,9 @@ test("a namesake without an ID keeps their number for Canvas, which would otherw
     ...each,
   }));
   expect(forCanvas(assignments, bens, options).slice(2)).toEqual(['Ben,,,,,3,0', 'Ben 2,,,,,3,0']);
+});
+
+test("a mark that may still rise is in the gradebook's total, but not in an export's", () => {
+  const entries = assignments.map((assignment) => entryOf(rows[1]!, assignment));
+  expect([totalSoFar(entries)[0], totalOf(entries)[0]]).toEqual([1, 0]);
 });

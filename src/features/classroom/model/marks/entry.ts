@@ -64,5 +64,9 @@ export function totalOf(entries: readonly Entry[], countsLateWork = true): [tota
   return [roundScore(total), outOf];
 }
 
+/** The total of the scores that the gradebook shows. Unlike an export, it includes those that may still rise. */
+export const totalSoFar = (entries: readonly Entry[]): [total: number, outOf: number] =>
+  totalOf(entries.map((entry) => (entry.mark ? { ...entry, mark: { ...entry.mark, isGrading: false } } : entry)));
+
 /** Scores have two decimal places, as in Canvas's gradebook. */
 export const roundScore = (score: number): number => Math.round(score * 100) / 100;

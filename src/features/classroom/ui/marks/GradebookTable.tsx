@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import type { Assignment, GradebookRow } from '../../model/marks/assignments.ts';
-import { entryOf, totalOf, type Moment } from '../../model/marks/entry.ts';
+import { entryOf, totalSoFar, type Moment } from '../../model/marks/entry.ts';
 import { unnumbered } from '../../model/people.ts';
 import { classWords, markWords } from '../../words/index.ts';
 import { detailsOf } from '../people/describe.ts';
@@ -58,7 +58,7 @@ export function GradebookTable({ locale, assignments, rows, moment, onAssignment
                     <MarkView {...{ w, entry, moment }} />
                   </td>
                 ))}
-                <td class="num">{totalOf(entries).join(' / ')}</td>
+                <td class="num">{totalSoFar(entries).join(' / ')}</td>
               </tr>
             );
           })}
