@@ -28,6 +28,8 @@ export class Autosave {
   readonly isTooLarge = signal(false);
   /** Another tab has opened the lab since. Work in this tab is then saved as an earlier lab. */
   readonly isOpenElsewhere = signal(false);
+  /** It's open elsewhere because a newer copy is replacing it, which whoever brings that copy explains. */
+  readonly isSuperseded = signal(false);
   /** The earlier labs, newest first. */
   readonly earlier = signal<readonly EarlierLab[]>([]);
   readonly #store: LabStore;
@@ -119,9 +121,14 @@ export class Autosave {
     this.#add(key, 'plain', lab);
   }
 
+  /** Stops saving over the lab, so that a newer copy of it can be stored. */
+  giveWay(): void {
+    this.isSuperseded.value = this.isOpenElsewhere.value = true;
+  }
+
   /** Makes this the tab that saves the lab again. The other tab's work becomes an earlier lab. */
   takeOver(): void {
-    this.isOpenElsewhere.value = false;
+    this.isSuperseded.value = this.isOpenElsewhere.value = false;
     this.#tabs?.postMessage(this.name);
     if (this.#latest) this.#saveVersion(this.#latest.lab);
   }

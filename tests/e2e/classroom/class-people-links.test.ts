@@ -93,6 +93,8 @@ test(
     await server.restart();
     await run(phone, 'echo two');
     await expect.poll(stored).toContain('two\r');
+    await expect(page.getByText(pw.outdated)).toBeVisible();
+    await expect(page.getByText('This lab is open in another tab')).toBeHidden();
     await button(page, pw.loadNewer).click();
     await expect(terminalOf(page).screen).toContainText('echo two');
     await ask('edit-learner', { learner, name: 'Ann Lee', identity: {} });

@@ -82,6 +82,6 @@ function troubleWithSaving({ lab, lesson }: LabPage, t: Messages): Trouble | und
   if (autosave.problem.value === 'full') return { text: t.storageFull, ...retry };
   // If the browser cannot save progress either, the lesson says so below its text.
   if (autosave.problem.value && !lesson?.progress.store.problem.value) return { text: t.progressLost, ...retry };
-  if (!autosave.isOpenElsewhere.value) return undefined;
+  if (!autosave.isOpenElsewhere.value || autosave.isSuperseded.value) return undefined;
   return { text: t.openElsewhere, action: t.continueHere, act: () => autosave.takeOver() };
 }

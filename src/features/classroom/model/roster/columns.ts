@@ -10,7 +10,7 @@ const headings = {
   studentId:
     'sisuserid sisid idnumber studentid studentnumber studentno 학번 학번사번 id번호 학생번호 사번 사원번호 직원번호 employeeid employeenumber employeeno staffid staffnumber matrikelnummer sid id userid',
   email:
-    'email emailaddress studentemail workemail companyemail schoolemail 회사이메일 학교이메일 mail emailadresse 이메일 이메일주소 메일 메일주소 전자우편',
+    'email emailaddress studentemail workemail companyemail schoolemail 회사이메일 학교이메일 mail emailadresse 이메일 이메일주소 메일 메일주소 전자우편 전자우편주소',
   login: 'sisloginid username loginid login 아이디 사용자id 사용자이름',
   canvasId: 'canvasuserid canvasid',
   section: 'section sections 분반 반 group groups 그룹 department team 부서 부서명 소속 학과',

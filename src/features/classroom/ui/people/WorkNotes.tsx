@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { fill } from '../../../../ui/words/index.ts';
 import type { PeopleWords } from '../../words/index.ts';
+import { storedMembership } from '../state/membership.ts';
 import type { WorkCopy } from '../state/work-copy.ts';
 
 /** Tells a learner about work that can't be stored, or that has arrived from another device. */
@@ -9,7 +10,9 @@ export function WorkNotes({ w, copy }: { w: PeopleWords; copy: WorkCopy }): JSX.
   return (
     <>
       {names.length > 0 && <p class="warn">{fill(w.tooLarge, { names: names.join(', ') })}</p>}
-      {copy.solved.value === 'sending' && copy.status.value === 'unsent' && <p class="warn">{w.solvedUnsent}</p>}
+      {copy.solved.value === 'sending' && copy.status.value === 'unsent' && (
+        <p class="warn">{storedMembership()?.isGuest ? w.guestUnsent : w.solvedUnsent}</p>
+      )}
       {copy.status.value === 'unstored' && <p class="warn">{w.unstored}</p>}
       {copy.isOutdated.value && (
         <div class="row note">

@@ -158,7 +158,8 @@ export class WorkCopy {
     if (shift && name.includes(formatShiftId(shift))) this.isOutdated.value = true;
     const autosave = this.#page()?.lab.autosave;
     if (autosave?.name !== name) return;
-    this.isOutdated.value = autosave.isOpenElsewhere.value = true;
+    this.isOutdated.value = true;
+    autosave.giveWay();
     await autosave.flushed();
   }
 }

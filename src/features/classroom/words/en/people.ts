@@ -39,6 +39,8 @@ export const people = {
   leftUnsent: "Some of {name}'s work may not have reached the server. Leave this page open, and it will be sent.",
   solvedUnsent:
     "What you've solved hasn't reached your teacher yet. It's sent as soon as a class page in this browser can reach the server.",
+  guestUnsent:
+    "What you've solved hasn't reached your teacher yet, so keep this tab open until it has. If you close it, your work is only sent when you open your personal link on this computer again.",
   work: { copying: 'Syncing your work…', copied: 'Your work is saved on the class server.' },
   notCopiedHere:
     "In this browser, your class work is mixed with self-paced work, so it isn't copied to the server or marked. For homework, open your personal link in another browser, or hand in a file.",
@@ -46,7 +48,8 @@ export const people = {
     "The class server can't store this work, so it's only in this browser and can't be marked: {names}. The limits are 1 MB for a lab and 30 MB in all. Start over without large files, or delete labs you don't need.",
   unstored:
     "This browser's storage is full or blocked, so your work can't be synced. Free up some space, or allow this site to store data.",
-  outdated: "You've continued this on another device.",
+  outdated:
+    "You've continued this on another device. Until you load that work, what you do here is kept under “Earlier labs” in the ⋯ menu.",
   loadNewer: 'Load the newer work',
   forgetMe: "Don't remember me on this computer",
   forgetMeOff:
