@@ -11,6 +11,9 @@ export function checksOf(page: LabPage | undefined, id: string, words: readonly 
   const step = runner?.lesson.steps[runner.indexOf(id)];
   if (!page || !runner || !step) return [];
   const rows = checkRows(step, words, runner.resultsOf(id)?.verdicts ?? runner.progress.isSolved(id), page.locale);
+  // Nothing is being checked while the cluster is at another step, even if it looks as if the goal were met.
+  if (runner.results && runner.results.step !== id)
+    return rows.map((row, i) => (i === 0 && !row.isMet ? { ...row, now: page.t.startStepFirst } : row));
   if (!page.lab.time.isPaused) return rows;
   return rows.map((row) => (row.now && !row.isQuestion ? { ...row, now: `${row.now} ${page.t.goalPaused}` } : row));
 }

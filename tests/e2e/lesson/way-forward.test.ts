@@ -90,6 +90,7 @@ test('a lesson with a skipped step is finished at that step', { tag: '@full' }, 
   const card = page.locator('.finish-card');
   await expect(card).toContainText(finish.titles.steps);
   await card.getByRole('link').click();
+  await expect(dockOf(page)).toContainText(en.startStepFirst.replace(/\.$/, ''));
   await page.getByRole('button', { name: en.bringHere }).click();
   const manager = new HostTerminal(page, 'swarm-manager');
   await manager.enter();

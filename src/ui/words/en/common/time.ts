@@ -25,6 +25,7 @@ export const time = {
   earlierLab: 'your earlier lab, {n} {n|command|commands}: {what}',
   elsewhereInLab: 'Your cluster is still set up for the step “{step}”.',
   bringHere: 'Start this step',
+  startStepFirst: 'Press “Start this step” below the terminal first.',
   rebuilt: {
     skipped: 'You skipped a step, so you now have a new cluster with the earlier steps already done.',
     conflict: "This step couldn't be set up in your cluster, so you now have a new one.",

@@ -27,6 +27,7 @@ export const time: typeof en.time = {
   earlierLab: '이전 실습, 명령 {n}개: {what}',
   elsewhereInLab: '지금 클러스터는 ‘{step}’ 단계의 상태예요.',
   bringHere: '이 단계 시작하기',
+  startStepFirst: '먼저 터미널 아래의 “이 단계 시작하기”를 누르세요.',
   rebuilt: {
     skipped: '단계를 건너뛰어서, 앞 단계를 마친 새 클러스터로 시작해요.',
     conflict: '쓰던 클러스터에서는 이 단계를 준비할 수 없어서 새 클러스터로 시작해요.',
