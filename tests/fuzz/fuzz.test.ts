@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { properties, tally } from './properties.ts';
+import type { Scenario } from './swarm/operations.ts';
 import { runScenario } from './swarm/run-scenario.ts';
 
 /** Every run tries the same cases. `node tests/fuzz/run.ts` tries new ones. */
@@ -70,4 +71,29 @@ it('accepts a worker that stays down because the only manager that it knows has 
     ],
   });
   expect(ledger.nodes.filter(({ role }) => role === 'worker')).toMatchObject([{ status: { state: 'down' } }]);
+});
+
+it("accepts the container of a job's task that was rejected while it waited to restart", () => {
+  const spec = {
+    Labels: {},
+    TaskTemplate: {
+      ContainerSpec: { Image: 'steady' },
+      ForceUpdate: 0,
+      Placement: { Constraints: ['node.labels.zone!=b'] },
+    },
+    Mode: { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 1 } },
+    EndpointSpec: {},
+  };
+  const scenario: Scenario = {
+    shape: { seed: '0', managers: 1, workers: 0, spares: 0 },
+    operations: [
+      { do: 'create', name: 0, plan: { spec, network: undefined }, via: 0 },
+      { do: 'wait', milliseconds: 5000 },
+      { do: 'kill', which: 0, code: 137 },
+      { do: 'wait', milliseconds: 2500 },
+      { do: 'label', node: 0, value: 'b', via: 0 },
+      { do: 'force', which: 0, via: 0 },
+    ],
+  };
+  expect(() => runScenario(scenario)).not.toThrow();
 });

@@ -167,6 +167,13 @@ function job(ledger: Ledger, service: Service): string[] {
   return problems;
 }
 
+/**
+ * Whether a manager has rejected a job's task without stopping it. That happens if the job is updated while the task
+ * waits to restart. Its agent is never told, so the container keeps running, as it does on a real swarm.
+ */
+const isForgotten = (task: Task | undefined): boolean =>
+  task?.desiredState === 'complete' && task.status.state === 'rejected';
+
 /** The reasons why the swarm has not settled. */
 export function unsettled(world: World): string[] {
   const { ledger, machines } = world;
@@ -187,7 +194,10 @@ export function unsettled(world: World): string[] {
     // On a node that is down a task stays until it is orphaned after 24 hours.
     if (!ledger.tables.service.has(task.serviceId) && ledger.tables.node.get(task.nodeId)?.status.state !== 'down')
       problems.push(`task ${task.id} outlived its service`);
-  const running = members.flatMap(({ engine }) => engine.running.map(({ task }) => task.id)).sort();
+  const running = members
+    .flatMap(({ engine }) => engine.running.map(({ task }) => task.id))
+    .filter((id) => !isForgotten(ledger.tables.task.get(id)))
+    .sort();
   const here = new Set(members.map(({ member }) => member.nodeId));
   const reported = ledger.tasks.filter(({ status, nodeId }) => status.state === 'running' && here.has(nodeId));
   const ids = reported.map(({ id }) => id).sort();
