@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { blocksOf } from './blocks.ts';
 import { freePort } from '../../scripts/free-port.ts';
 import { User } from './user.ts';
@@ -11,6 +11,9 @@ import { User } from './user.ts';
  * Tests installations from the last commit, which download all packages and take minutes: a new clone, and the package
  * built for users who install it from a git address. `npm run test:full` runs them.
  */
+
+// An installation with two builds takes five minutes of an idle core, and a busy machine mustn't look like a hang.
+vi.setConfig({ testTimeout: 1_800_000 });
 
 const source = new User();
 const clone = join(source.folder, 'swarmbox');
@@ -35,7 +38,13 @@ const ways = blocksOf('docs/library.md').flatMap(({ where, text }) =>
   where.startsWith('git ') ? [{ name: where.slice(4), text }] : [],
 );
 
-it.each(ways)('installs from a git address with $name', async ({ name, text }) => {
+// Each of them builds the whole package, so a commit tries npm and one of the others, unless ALL_MANAGERS is set.
+const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { encoding: 'utf8' });
+const others = ways.filter(({ name }) => name !== 'npm');
+const sampled = others[Number.parseInt(commit, 16) % others.length];
+const tried = ways.filter((way) => way.name === 'npm' || way === sampled || process.env['ALL_MANAGERS']);
+
+it.each(tried)('installs from a git address with $name', async ({ name, text }) => {
   const { from, run } = managers[name] ?? { run: `${name} is no package manager:` };
   const user = new User();
   const home = join(user.folder, '../home');
