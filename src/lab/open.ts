@@ -1,4 +1,7 @@
-import type { FromLab, LabPort } from './port.ts';
+import type { FromLab, LabPort, ToLab } from './port.ts';
+
+/** Characters of output between two `output.shown`. It must be less than the backlog at which a lab waits. */
+const reportInterval = 16_000;
 
 /**
  * Starts the emulator in a Web Worker and returns the port to it. If the worker fails or cannot be fetched, the port
@@ -12,7 +15,15 @@ export function openLab(started?: Worker): LabPort {
   const tell = (message: FromLab): void => {
     for (const listener of [...listeners]) listener(message);
   };
-  worker.onmessage = ({ data }: { data: FromLab[] }) => data.forEach(tell);
+  let [characters, reported] = [0, 0];
+  worker.onmessage = ({ data }: { data: FromLab[] }) => {
+    for (const message of data) if (message.type === 'terminal.output') characters += message.data.length;
+    if (characters - reported > reportInterval) {
+      reported = characters;
+      worker.postMessage({ type: 'output.shown', characters } satisfies ToLab);
+    }
+    data.forEach(tell);
+  };
   worker.onerror = (event: Event) =>
     // The event has no message if the worker's file cannot be fetched.
     tell(

@@ -149,6 +149,7 @@ export class Pace {
   #stopped = false;
   /** Time has passed `idleLimit` without an input, and waits for the next one. */
   #idle = false;
+  #isBlocked = false;
   /** The timer of the next slice: there is never more than one. */
   #timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -233,6 +234,15 @@ export class Pace {
     this.#stopped = this.#goal === undefined;
   }
 
+  /** While a lab is blocked, its clock falls behind, as on a slow machine. That doesn't hold up `runTo`. */
+  setBlocked(isBlocked: boolean): void {
+    if (isBlocked === this.#isBlocked) return;
+    this.#isBlocked = isBlocked;
+    if (isBlocked) return;
+    this.#fallBehind();
+    this.#schedule(0);
+  }
+
   /** Stops time for good. */
   dispose(): void {
     this.#disposed = true;
@@ -277,7 +287,7 @@ export class Pace {
   }
 
   async #slice(): Promise<void> {
-    if (this.#working || this.#disposed || this.#stopped) return;
+    if (this.#working || this.#disposed || this.#stopped || (this.#isBlocked && this.#goal === undefined)) return;
     this.#working = true;
     // Browsers delay a chain of timers by 4 ms each. That passes during the work if the next timer is set first.
     this.#schedule(0);

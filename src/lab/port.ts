@@ -221,6 +221,11 @@ export type ToLab =
    * traffic don't restart it. Above rate 1, such a command runs as fast as possible.
    */
   | { type: 'rate'; rate: number; stopAfterExec?: boolean }
+  /**
+   * How many characters of terminal output the page has taken in, over all runs. From the first such message on, a live
+   * lab waits while the page is far behind.
+   */
+  | { type: 'output.shown'; characters: number }
   /** Runs one event while paused. */
   | { type: 'step' }
   /** Requests the time, answered by `clock`. The answer shows that the lab still works, even while it is paused. */

@@ -16,6 +16,9 @@ const timeless: ReadonlySet<string> = new Set([
   'link.quality',
 ]);
 
+/** Characters of output that may be on their way to the page. `yes` prints far more than a slow page can take in. */
+const maxBacklog = 50_000;
+
 /** Keeps labs at earlier moments, so that going back there takes less time: see checkpoint-pool.ts. */
 export interface Checkpoints {
   /** There was an input to the lab that the user sees. */
@@ -49,6 +52,8 @@ export class LabSession {
   #runningExec: string | undefined;
   /** The number that the latest `create` or `replay` has given its lab. */
   #id: { run?: number } = {};
+  /** Characters of terminal output that were sent, and that the page has taken in if it reports them. */
+  readonly #output = { sent: 0, shown: Infinity };
 
   constructor(
     options: LabOptions,
@@ -56,7 +61,10 @@ export class LabSession {
     createLab = (header: LabHeader) => new Lab(header, options),
   ) {
     this.#createLab = createLab;
-    this.#send = send;
+    this.#send = (message) => {
+      if (message.type === 'terminal.output') this.#output.sent += message.data.length;
+      send(message);
+    };
   }
 
   /** Handles a message. An error is answered by `failed`, and the lab goes on. */
@@ -105,6 +113,10 @@ export class LabSession {
         this.#updateRush();
         this.#run?.pace.setRate(message.rate);
         this.#flush();
+        return;
+      case 'output.shown':
+        this.#output.shown = message.characters;
+        this.#throttle();
         return;
       case 'step':
         this.#run?.lab.step();
@@ -214,10 +226,16 @@ export class LabSession {
     run.pace.setRate(rate);
     this.#send({ type: 'ready', ...this.#id });
     run.send(this.#send, true);
+    this.#throttle();
   }
 
   #flush(): void {
     this.#run?.send(this.#send);
+    this.#throttle();
+  }
+
+  #throttle(): void {
+    this.#run?.pace.setBlocked(this.#output.sent - this.#output.shown > maxBacklog);
   }
 }
 

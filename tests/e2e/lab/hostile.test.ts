@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { test } from '../fixtures.ts';
-import { openLesson, sharedLesson, type HostTerminal } from '../host-terminal.ts';
+import { sharedLesson, type HostTerminal } from '../host-terminal.ts';
 import { pressInTerminalMenu } from '../lab-menus.ts';
 
 /* Commands that never end, or flood the terminal. The page must stay usable meanwhile. */
@@ -29,18 +29,14 @@ test('an endless loop does not freeze the page, and Ctrl-C ends it', async () =>
   expect(await terminal.output('echo $?')).toBe('130');
 });
 
-// A busy machine draws the remaining output long after Ctrl-C, so this test has its own page and asks the map instead.
-test('endless output does not freeze the page, and Ctrl-C ends it', { tag: '@full' }, async ({ page }) => {
-  const terminal = await openLesson(page);
-  await terminal.enter();
-  await expect(page.locator('astro-island[ssr]')).toHaveCount(0);
+test('endless output does not freeze the page, and Ctrl-C ends it', { tag: '@full' }, async () => {
+  const terminal = await lesson();
   await terminal.start('yes');
   await expect.poll(() => terminal.rows()).toContain('y');
   await expectUsablePage(terminal);
   await terminal.press('Control+c');
-  await page.keyboard.insertText('docker service create -d --name status$? nginx');
-  await terminal.press('Enter');
-  await expect(page.locator('.map')).toContainText('status130');
+  await terminal.expectPrompt();
+  expect(await terminal.output('echo $?')).toBe('130');
 });
 
 test('a megabyte of output does not freeze the page', { tag: '@full' }, async () => {

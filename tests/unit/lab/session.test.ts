@@ -131,3 +131,24 @@ it('reports that it has reached an instant only after all events of that instant
   session.receive({ type: 'rate', rate: 0 });
   expect(early).toContain('one2');
 });
+
+it('waits for a page that has fallen behind its output, and goes on when the page has caught up', async () => {
+  let characters = 0;
+  const session = new LabSession({ images: catalogue(), hub }, (message) => {
+    if (message.type === 'terminal.output') characters += message.data.length;
+  });
+  const header = headerOf(topologyOf({ nodes: 1, managers: 1, swarm: false }), 'session');
+  const host = header.topology.hosts[0]!.name;
+  session.receive({ type: 'create', header });
+  session.receive({ type: 'output.shown', characters: 0 });
+  session.receive({ type: 'input', input: { type: 'terminal.open', terminal: 't', host, cols: 80, rows: 24 } });
+  session.receive({ type: 'input', input: { type: 'terminal.input', terminal: 't', data: 'yes\r' } });
+  await vi.waitFor(() => expect(characters).toBeGreaterThan(50_000), 120_000);
+  const sent = characters;
+  await vi.advanceTimersByTimeAsync(200);
+  expect(characters).toBe(sent);
+  session.receive({ type: 'output.shown', characters });
+  await vi.advanceTimersByTimeAsync(200);
+  expect(characters).toBeGreaterThan(sent);
+  session.close();
+});
