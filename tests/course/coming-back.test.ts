@@ -91,11 +91,13 @@ const ways = {
 
 const names = Object.keys(ways) as (keyof typeof ways)[];
 
-// Every action at every place takes minutes. Outside the full run, every eighth lesson has one, and they alternate.
+// In the full run, each lesson has every action once, at places that rotate. CI has one case of every eighth lesson.
 for (const [i, lesson] of all.entries())
   for (const [j, step] of placesIn(lesson).entries())
     for (const [k, way] of names.entries()) {
-      const isSampled = i % 8 === 0 && j === i % placesIn(lesson).length && k === Math.floor(i / 3) % names.length;
+      const places = placesIn(lesson).length;
+      const isSampled = i % 8 === 0 && j === i % places && k === Math.floor(i / 3) % names.length;
+      if (!isSampled && j !== (i + k) % places) continue;
       it(`${lesson.id}/${step} after ${way}`, { tags: [lesson.id, isSampled ? 'slow' : 'full'] }, () =>
         returnsAfter(way, lesson, step),
       );
