@@ -17,7 +17,7 @@ async function finish(page: Page, id: string): Promise<void> {
   await expect(goalOf(page, id)).toHaveClass(/\bmet\b/);
   await goOn(page);
   // Each step begins at normal speed.
-  await setSpeed(page, 100);
+  await setSpeed(page, 10);
 }
 
 const lesson = sharedLesson();
@@ -25,7 +25,7 @@ const lesson = sharedLesson();
 test('the whole lesson, done by typing', { tag: '@full' }, async ({ page }) => {
   const manager = await openLesson(page);
   await manager.enter();
-  await chooseSpeed(page, 100);
+  await chooseSpeed(page, 10);
   await manager.screen.click();
 
   await expect(goalOf(page, 'replicated')).not.toHaveClass(/\bmet\b/);

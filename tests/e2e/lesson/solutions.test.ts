@@ -43,8 +43,8 @@ for (const [lesson, language] of walks)
 
       for (const { id, solution, checks } of lesson.steps) {
         const step = page.locator(`[data-step="${id}"]`);
-        // Each step begins at normal speed.
-        await chooseSpeed(page, 100);
+        // Each step begins at normal speed. Any faster than this, the lab would keep a core busy during the typing.
+        await chooseSpeed(page, 10);
         for (const action of solution) {
           const command = asCommand(lesson, action);
           if (!command) continue;
@@ -59,7 +59,7 @@ for (const [lesson, language] of walks)
             await terminal.press('Enter');
           } else await terminal.run(`${command.line}; echo`); // Not every page ends with a newline.
         }
-        await chooseSpeed(page, 100);
+        await chooseSpeed(page, 10);
         for (const { question } of checks) {
           if (!question) continue;
           const { answer, options } = question;
