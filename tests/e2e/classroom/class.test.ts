@@ -1,5 +1,5 @@
 import { globSync } from 'node:fs';
-import { expect, type Browser, type BrowserContext, type Locator, type Page } from '@playwright/test';
+import { expect as usualExpect, type Browser, type BrowserContext, type Locator, type Page } from '@playwright/test';
 import { violations } from '../../axe.ts';
 import { findBrowser } from '../../../scripts/browser.ts';
 import type { BoardNews, SentLab } from '../../../src/features/classroom/model/protocol.ts';
@@ -18,6 +18,9 @@ const modes = await readLesson('service-modes');
 const w = classWords.en;
 const [create, scale] = modes.steps.map(({ solution }) => solution[0] as string) as [string, string];
 const createOne = 'docker service create --name myweb nginx';
+
+// Nearly everything here waits for a lab, and up to eleven of them share the machine.
+const expect = usualExpect.configure(labTime);
 
 /** A host name such as those of a school's network: unlike localhost, it is no secure context over plain http. */
 const inSchool = 'class.school.test';
