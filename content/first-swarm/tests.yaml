@@ -40,6 +40,9 @@ join-one:
     - actions:
         - docker swarm join --token {worker-token} 192.168.99.101:2377
       unmet: { node: swarm-worker1, role: worker }
+      message:
+        en: swarm-worker1 hasn't joined the swarm yet.
+        ko: swarm-worker1이 아직 스웜에 참가하지 않았어요.
     - actions:
         - host: swarm-worker1
           run: docker swarm join --token {manager-token} 192.168.99.101:2377

@@ -62,17 +62,21 @@ export const isOptional = (block: Block, command: BlockCommand): boolean =>
     /(?:^\W*?|[.!?] )(?:if|unless|in case)\b|않았다면|없다면|않은 경우|없는 경우/i.test(text),
   );
 
-/** A warning that only says where or when not to run a block: "Never run this on a worker", "뜨기 전에는 실행하지 마세요". */
-const qualifiedWarning =
-  /\b(?:this|these|following)(?: commands?)? (?:on|in|from|against|as (?:root|an?)|until|before|unless|while|without|yet|twice|again|more than|if|when)\b[^.!]*[.:!]?$|(?:(?:에서|전에|까지|동안|때|없이)[는은]?|두 번|다시|아직)(?: 절대로?)? ?(?:실행|이렇게 |따라 ?)하지[^.!]*[.:!]?$/i;
+const lastSentence = (text: string): string => /[^.!]*[.:!]?$/.exec(text)![0];
+
+const warning =
+  /(?<!\b(?:you|we) )\b(?:do not|don['’]t|never) (?:ever )?(?:run|do|try) (?:this|these|the following)\b|(?:실행|이렇게 |따라 ?)하지 (?:마|말(?!고))/i;
+/** It only says where or when: "Never run this on a worker", "뜨기 전에는 실행하지 마세요". */
+const qualification =
+  /\b(?:this|these|following)(?: commands?)? (?:on|in|from|against|as (?:root|an?)|until|before|unless|while|without|yet|twice|again|more than|if|when)\b|(?:(?:에서|전에|까지|동안|때|없이)[는은]?|두 번|다시|아직)(?: 절대로?)? ?(?:실행|이렇게 |따라 ?)하지/i;
+/** A lab isn't production, wherever the sentence mentions that. */
+const production = /\b(?:in|on|against) (?:an? |your )?(?:prod|live|real)|운영|프로덕션/i;
 
 /** Whether the page shows a block as something not to do, even in a lab. Nothing runs it unless the reader does. */
-export const isDiscouraged = ({ lead }: Block): boolean =>
-  /(?<!\b(?:you|we) )\b(?:do not|don['’]t|never) (?:ever )?(?:run|do|try) (?:this|these|the following)\b[^.!]*[.:!]?$|(?:실행|이렇게 |따라 ?)하지 (?:마|말(?!고))[^.!]*[.:!]?$/i.test(
-    lead,
-  ) &&
-  !qualifiedWarning.test(lead) &&
-  !/(?:\b(?:in|on|against) (?:an? |your )?(?:prod|live|real)|운영|프로덕션)[^.!]*[.:!]?$/i.test(lead);
+export function isDiscouraged({ lead }: Block): boolean {
+  const sentence = lastSentence(lead);
+  return warning.test(sentence) && !qualification.test(sentence) && !production.test(sentence);
+}
 
 /** Whether the last sentence before a block says that it fails, rather than what would fail without it. */
 export const announcesFailure = ({ lead }: Block): boolean =>

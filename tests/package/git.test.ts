@@ -12,7 +12,7 @@ import { User } from './user.ts';
  * built for users who install it from a git address. `npm run test:full` runs them.
  */
 
-// An installation with two builds takes five minutes of an idle core, and a busy machine mustn't look like a hang.
+// An installation builds the site twice, and a busy machine mustn't look like a hang.
 vi.setConfig({ testTimeout: 1_800_000 });
 
 const source = new User();

@@ -28,7 +28,7 @@ export class Autosave {
   readonly isTooLarge = signal(false);
   /** Another tab has opened the lab since. Work in this tab is then saved as an earlier lab. */
   readonly isOpenElsewhere = signal(false);
-  /** It's open elsewhere because a newer copy is replacing it, which whoever brings that copy explains. */
+  /** A newer copy is replacing the lab. The code that brings that copy shows its own notice. */
   readonly isSuperseded = signal(false);
   /** The earlier labs, newest first. */
   readonly earlier = signal<readonly EarlierLab[]>([]);

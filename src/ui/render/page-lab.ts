@@ -11,10 +11,10 @@ export interface PageLab {
   /** Whether the page has a lesson's full-window layout although it has no lesson. */
   fillsWindow?: boolean;
   /**
-   * Whether the page is sure to run a lab if its address has a fragment, or if it has none. In the playground, a fragment is
-   * somebody's link, and nothing may run before the visitor agrees.
+   * Set if the page only starts a lab by itself at some addresses. In the playground, a fragment is somebody's link, and
+   * nothing may run before the visitor agrees.
    */
-  runsIfFragment?: boolean;
+  onlyRuns?: 'with fragment' | 'without fragment';
   /** What happens in a new lab before the learner can act. */
   setup?: readonly Input[];
 }
@@ -36,7 +36,12 @@ export function pageLab(name: 'home' | 'own' | 'playground' | 'linked' | undefin
   if (name === undefined) return undefined;
   const lab = { header: headerOf(starts.S3, 'home'), lesson: undefined };
   if (name === 'playground' || name === 'linked')
-    return { ...lab, starts: false, fillsWindow: true, runsIfFragment: name === 'linked' };
+    return {
+      ...lab,
+      starts: false,
+      fillsWindow: true,
+      onlyRuns: name === 'linked' ? 'with fragment' : 'without fragment',
+    };
   return name === 'home' ? { ...lab, starts: true, setup: shop } : { ...lab, starts: false };
 }
 

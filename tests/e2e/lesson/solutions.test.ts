@@ -43,7 +43,7 @@ for (const [lesson, language] of walks)
 
       for (const { id, solution, checks } of lesson.steps) {
         const step = page.locator(`[data-step="${id}"]`);
-        // Each step begins at normal speed. Any faster than this, the lab would keep a core busy during the typing.
+        // A new step resets the speed. Above 10×, the lab would keep a core busy while the test types.
         await chooseSpeed(page, 10);
         for (const action of solution) {
           const command = asCommand(lesson, action);

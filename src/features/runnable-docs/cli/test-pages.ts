@@ -195,7 +195,8 @@ class Entries {
   }
 
   #checkSample(file: PageFile, source: MarkdownBlock, result: Result): Partial<Entry> | undefined {
-    const { command, typed, output, outcome, exit } = result;
+    const { command, typed, outcome, exit } = result;
+    const output = result.stableOutput ?? result.output;
     const { samples } = this.#options;
     const hasSample =
       command && command.sample.join('').trim() !== '' && exit !== undefined && outcome !== 'not needed';

@@ -50,6 +50,8 @@ export interface Result extends Ending {
   readonly outcome: Outcome;
   /** The command as it was typed, or the path of the file that was saved. */
   readonly typed: string;
+  /** What to compare with the page's sample: the output, without the replicas that crash a moment later. */
+  readonly stableOutput?: string | undefined;
   readonly replacements?: readonly Replacement[];
   /** The hosts that had to join the page's swarm first. */
   readonly joinedHosts?: readonly string[];
@@ -306,9 +308,9 @@ export class BlockRunner<J extends Job = Job> {
     const warning = isChecked
       ? (unansweredRequests(text, host, requests) ?? (yield* serviceProblems(text, before, this.#lab)))
       : undefined;
-    const output = isChecked ? yield* withLastingReplicas(text, ending.output, this.#lab) : ending.output;
+    const stableOutput = isChecked ? yield* withLastingReplicas(text, ending.output, this.#lab) : undefined;
     const elsewhere = serviceElsewhere(command, host, this.#lab.view());
-    return { command, host, typed: text, ...ending, output, outcome, replacements, warning, elsewhere };
+    return { command, host, typed: text, ...ending, stableOutput, outcome, replacements, warning, elsewhere };
   }
 
   /** A line with a placeholder is only typed, and the reader sends it. */

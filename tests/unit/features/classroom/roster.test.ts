@@ -59,6 +59,7 @@ test.each([
   ...[
     'Name,Work Email,Staff ID\nAnn,a@example.org,007',
     '사원번호,성명,회사 이메일\n007,Ann,a@example.org',
+    '학번,성명,전자우편주소\n007,Ann,a@example.org',
     'Employee Number,Employee Name,Work Email\n007,Ann,a@example.org',
     'Timestamp,Email Address,What is your name?,Student number\n2027-03-02,a@example.org,Ann,007',
     'Registration no.,Preferred name,Campus e-mail,Manager e-mail,Phone\n007,Ann,a@example.org,m@example.org,555-0100',

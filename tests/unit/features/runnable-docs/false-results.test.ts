@@ -161,6 +161,12 @@ it.each([
   expect(entries.slice(1).map((entry) => entry.status)).toEqual([status, status, status]);
 });
 
+it('reports what a command really printed about a service that keeps crashing', async () => {
+  const create = "docker service create -d --name db --restart-delay 1s alpine sh -c 'sleep 3; exit 1'";
+  const list = 'until docker service ls | grep -q 1/1; do sleep 0.2; done; docker service ls | grep db';
+  expect((await entriesOf(fenced(`${create}\n${list}`))).at(-1)?.output).toContain('1/1');
+});
+
 describe('a sentence that warns against a command', () => {
   it.each([
     'Never run this on a worker, only on a manager:',
