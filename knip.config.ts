@@ -8,7 +8,7 @@ export default {
         'content/*/lab.ts',
         'src/bin/*.ts',
         '{content,src/features/*}/pages/**/*.{mdx,astro}',
-        'src/lab/worker.ts',
+        'src/lab/worker/worker.ts',
         'src/ui/words/{from-page,rendered-translation}.ts', // put in place by src/ui/words/plugin.ts
         'src/embed/{element/index.ts,frame/{exercise,frame,missing,recorded}.ts,lab/index.ts,scorm/{make,player}.ts,tools/worker.ts}', // bundled by src/embed/build/scripts.ts
         'src/features/{on-call/embed/{index.tsx,incident-poster.ts},workshop/embed/preview.ts,runnable-docs/embed/{buttons/index.ts,panel/index.ts,dock/{start.ts,index.tsx}}}', // bundled by src/embed/build/scripts.ts

@@ -44,7 +44,7 @@ export default defineConfig({
     coverage: {
       provider: 'v8',
       include: ['src/{emulator,lab,lessons}/**/*.ts'],
-      exclude: ['src/lab/worker.ts'],
+      exclude: ['src/lab/worker/worker.ts'],
       reporter: ['text-summary', 'json-summary', 'html'],
     },
   },

@@ -5,9 +5,9 @@
 import { catalogue, hub } from '../src/emulator/images/index.ts';
 import { second } from '../src/emulator/sim/index.ts';
 import { advanceTo, createLab, headerOf, runCommand, topologyOf, type Script } from '../src/lab/index.ts';
-import { CheckpointPool } from '../src/lab/checkpoint-pool.ts';
-import type { Run } from '../src/lab/run.ts';
-import { LabSession } from '../src/lab/session.ts';
+import { CheckpointPool } from '../src/lab/run/checkpoint-pool.ts';
+import type { Run } from '../src/lab/run/run.ts';
+import { LabSession } from '../src/lab/run/session.ts';
 import { median } from './measure.ts';
 
 export interface Report {

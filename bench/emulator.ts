@@ -3,7 +3,7 @@
  * hosts.
  */
 import { createLab, headerOf } from '../src/lab/index.ts';
-import { advanceTo, runCommand } from '../src/lab/pace.ts';
+import { advanceTo, runCommand } from '../src/lab/run/pace.ts';
 import { minute, second } from '../src/emulator/sim/index.ts';
 
 const names = ['swarm-manager', 'swarm-worker1', 'swarm-worker2'];

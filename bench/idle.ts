@@ -4,7 +4,7 @@
  *   idle.ts engines <nodes> <tasks>      starts a service with so many tasks
  */
 import { createLab, headerOf, type Lab } from '../src/lab/index.ts';
-import { advanceTo, runCommand } from '../src/lab/pace.ts';
+import { advanceTo, runCommand } from '../src/lab/run/pace.ts';
 import { hour, minute, second } from '../src/emulator/sim/index.ts';
 import { busy } from './measure.ts';
 

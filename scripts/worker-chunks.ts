@@ -2,7 +2,7 @@ import type { Rolldown } from 'vite';
 
 /*
  * Divides the lab's worker into a few files. By default the bundler makes hundreds of small ones, and a lab that asks for
- * them one after another spends most of its start-up on round trips. `src/lab/prefetch.ts` requests them in advance.
+ * them one after another spends most of its start-up on round trips. `src/lab/worker/prefetch.ts` requests them in advance.
  */
 
 /**

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { textOfFile } from '../lab/text-file.ts';
+import { textOfFile } from '../text/text-file.ts';
 import { fail } from './options.ts';
 
 /**

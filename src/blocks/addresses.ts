@@ -1,4 +1,4 @@
-import { isAddress } from '../lab/added-hosts.ts';
+import { isAddress } from '../lab/script/added-hosts.ts';
 import { commandsOf, joined, type Page } from './commands.ts';
 
 /* Finds the addresses that a page gives its hosts, so that the lab's agree with its text. */

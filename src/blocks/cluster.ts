@@ -1,5 +1,5 @@
-import { hostNamePattern, isAddress } from '../lab/added-hosts.ts';
-import { headerOf } from '../lab/header.ts';
+import { hostNamePattern, isAddress } from '../lab/script/added-hosts.ts';
+import { headerOf } from '../lab/script/header.ts';
 import type { HostSpec, LabHeader } from '../lab/index.ts';
 import { addressesOn, isLocalAddress } from './addresses.ts';
 import { commandsOf, joinsSwarm, type Page } from './commands.ts';

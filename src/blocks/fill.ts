@@ -1,5 +1,5 @@
 import type { BlockCommand } from './page.ts';
-import { isAddress } from '../lab/added-hosts.ts';
+import { isAddress } from '../lab/script/added-hosts.ts';
 import { managerAddresses } from './addresses.ts';
 import type { BlockHost, ClusterView } from './cluster-view.ts';
 import { commandsOf, loginTarget, type Page } from './commands.ts';

@@ -1,5 +1,5 @@
 import type { BlockCommand } from './page.ts';
-import { hostNamePattern, isAddress } from '../lab/added-hosts.ts';
+import { hostNamePattern, isAddress } from '../lab/script/added-hosts.ts';
 import { nearest } from '../text/nearest.ts';
 import { listedAddresses } from './addresses.ts';
 import { commandsOf, createsSwarm, dockerArguments, joinsSwarm, loginTarget, type Page } from './commands.ts';

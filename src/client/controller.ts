@@ -1,8 +1,8 @@
 import { computed, signal } from '@preact/signals-core';
-import { hostsAfter } from '../lab/added-hosts.ts';
-import { isOfOtherVersion } from '../lab/header.ts';
+import { hostsAfter } from '../lab/script/added-hosts.ts';
+import { isOfOtherVersion } from '../lab/script/header.ts';
 import type { FromLab, HostSpec, Input, LabHeader, LabPort, ScriptLine, ToLab, View } from '../lab/index.ts';
-import { isInput, isLine } from '../lab/valid.ts';
+import { isInput, isLine } from '../lab/script/valid-input.ts';
 import type { DownloadDelay } from '../lab/port.ts';
 import type { Chain, Claim, Experiment, Question } from '../lab/why/types.ts';
 import type { Walkthrough } from '../lessons/run/walkthrough.ts';
@@ -11,7 +11,7 @@ import { isReady, nextPhase, scriptEnd, type Failure, type Micros, type Phase, t
 import { Preparation } from './preparation.ts';
 import { LabRun, type RunOrigin, type TerminalSize } from './run.ts';
 import { isByLearner, sameHeader } from './script.ts';
-import { hostOf } from '../lab/tabs.ts';
+import { hostOf } from '../lab/script/tabs.ts';
 import { Autosave, type TabChannel } from './storage/autosave.ts';
 import type { LabStore } from './storage/lab-store.ts';
 import { endOf, type EarlierLab, type SavedLab, type Snapshot } from './storage/saved-lab.ts';

@@ -1,7 +1,7 @@
 import type { Input, ScriptLine } from '../lab/index.ts';
 import type { Micros } from './phase.ts';
 import { isByLearner } from './script.ts';
-import { hostOf } from '../lab/tabs.ts';
+import { hostOf } from '../lab/script/tabs.ts';
 import { typedCommands, type ShellReport } from './typed-commands.ts';
 
 /* The moments of a script that a learner can go back to. */

@@ -1,5 +1,5 @@
 import type { FromLab, Input, LabHeader, ScriptLine, ToLab, View } from '../lab/index.ts';
-import { apply } from '../lab/patch.ts';
+import { apply } from '../lab/view/patch.ts';
 import type { ProbeRequest } from '../lessons/predicates/predicate.ts';
 import type { Micros } from './phase.ts';
 import { isByLearner, sameInput } from './script.ts';

@@ -1,5 +1,5 @@
 import { effect, signal } from '@preact/signals-core';
-import { hostOf, keysFor, terminalOf } from '../lab/tabs.ts';
+import { hostOf, keysFor, terminalOf } from '../lab/script/tabs.ts';
 import type { LabController } from './controller.ts';
 import type { LabRun, TerminalSize } from './run.ts';
 

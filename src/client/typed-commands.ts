@@ -1,7 +1,7 @@
 import type { ScriptLine } from '../lab/index.ts';
 import { findKeys, textOf, type Key } from './keys.ts';
 import type { Micros } from './phase.ts';
-import { terminalOf } from '../lab/tabs.ts';
+import { terminalOf } from '../lab/script/tabs.ts';
 
 /* Divides the keys of a script among the commands that they entered or were typed into. */
 

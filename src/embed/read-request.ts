@@ -1,4 +1,4 @@
-import { oneOf, optional, text, variants, type Fields, type Mistake } from '../lab/schema.ts';
+import { oneOf, optional, text, variants, type Fields, type Mistake } from '../lab/script/schema.ts';
 import { textLimit, type LabRequest } from './messages.ts';
 
 const short = text(textLimit);

@@ -2,7 +2,7 @@ import { catalogue, hub } from '../emulator/images/index.ts';
 import { Lab, type LabOptions } from './lab.ts';
 import type { LabHeader } from './port.ts';
 
-export { emulatorVersion, headerOf, topologyOf } from './header.ts';
+export { emulatorVersion, headerOf, topologyOf } from './script/header.ts';
 
 /**
  * Creates a lab in this thread, for tests and tools (a page opens one in a worker with `openLab`). If `options` contain

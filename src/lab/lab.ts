@@ -1,17 +1,17 @@
 import { Errno, type FileSystem, type HubLoader, type ImageDefinition } from '../emulator/host/index.ts';
 import { lazy, mix, run, Signal, type Hold, type Micros } from '../emulator/sim/index.ts';
-import { reportCommands } from './command-reports.ts';
-import { Commands } from './exec.ts';
-import { applyInput, Terminals } from './inputs.ts';
-import { Observer } from './observe.ts';
+import { reportCommands } from './run/command-reports.ts';
+import { Commands } from './run/exec.ts';
+import { applyInput, Terminals } from './script/inputs.ts';
+import { Observer } from './view/observe.ts';
 import type { FromLab, Input, LabHeader, Script, ScriptLine } from './port.ts';
-import { formSwarm } from './swarm.ts';
+import { formSwarm } from './script/form-swarm.ts';
 import { createCluster, type Cluster, type Recorder } from './cluster.ts';
-import type { Traffic } from './traffic.ts';
-import { isInput, isLine } from './valid.ts';
-import type { View } from './view.ts';
-import type { Visitors } from './visitors.ts';
-import { applyOlderRules } from './older-rules.ts';
+import type { Traffic } from './traffic/traffic.ts';
+import { isInput, isLine } from './script/valid-input.ts';
+import type { View } from './view/view.ts';
+import type { Visitors } from './traffic/visitors.ts';
+import { applyOlderRules } from './script/older-rules.ts';
 import type { LabEvent } from './trace-events.ts';
 
 export interface LabOptions {
@@ -31,7 +31,7 @@ export interface LabOptions {
 }
 
 /** The code that only imported swarms and those with latency need at their start. */
-export const initialState = () => import('./initial-state.ts');
+export const initialState = () => import('./script/initial-state.ts');
 const applyInitialState = lazy(initialState, 'applyInitialState');
 /** The number of lines between two digests of the view in the script. */
 const digestEvery = 50;

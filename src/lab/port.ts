@@ -2,7 +2,7 @@ import type { SwarmCopy } from '../emulator/engine/index.ts';
 import type { OwnImage, OwnRegistries } from '../emulator/host/index.ts';
 import type { NetFault } from '../emulator/net/index.ts';
 import type { Micros } from '../emulator/sim/index.ts';
-import type { Patch, View } from './view.ts';
+import type { Patch, View } from './view/view.ts';
 import type { Chain, Claim, Experiment, Question } from './why/types.ts';
 
 export type { OwnAnswer, OwnImage, OwnRegistries, WebApp } from '../emulator/host/index.ts';

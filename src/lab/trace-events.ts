@@ -1,5 +1,5 @@
 import type { ScriptLine } from './port.ts';
-import type { TrafficFailure } from './view.ts';
+import type { TrafficFailure } from './view/view.ts';
 
 export type LabEvent =
   /** An activity: everything that an input sets off. Keys aren't recorded, only the commands that they enter. */

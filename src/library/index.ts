@@ -1,5 +1,5 @@
 import { provide, second } from '../emulator/sim/index.ts';
-import * as initialStateCode from '../lab/initial-state.ts';
+import * as initialStateCode from '../lab/script/initial-state.ts';
 import { startImportedSwarm } from '../twin/start.ts';
 import { advanceTo, createLab as emulate, headerOf, ownProblem, topologyOf } from '../lab/index.ts';
 import type { Lab as Emulated } from '../lab/index.ts';

@@ -1,5 +1,5 @@
 import type { Input, ScriptLine } from '../lab/index.ts';
-import { isInput } from '../lab/valid.ts';
+import { isInput } from '../lab/script/valid-input.ts';
 import { DamagedError, type Reader, type Writer } from './bytes.ts';
 import { SharingError } from './sharing-error.ts';
 

@@ -1,4 +1,4 @@
-import { count, list, record, text, whole, type Read } from '../lab/schema.ts';
+import { count, list, record, text, whole, type Read } from '../lab/script/schema.ts';
 
 /** The most tasks that a poster shows for one host. */
 export const maxPosterTasks = 12;

@@ -10,8 +10,8 @@ import {
   text,
   type Mistake,
   type Read,
-} from '../lab/schema.ts';
-import { isHeader } from '../lab/valid-header.ts';
+} from '../lab/script/schema.ts';
+import { isHeader } from '../lab/script/valid-header.ts';
 import { DamagedError, Reader, Writer } from './bytes.ts';
 import { jsonFrom, readLines, writeLines } from './line-bytes.ts';
 import { poster as posterSchema, type Poster } from './poster.ts';

@@ -1,4 +1,4 @@
-import { textOfFile } from '../lab/text-file.ts';
+import { textOfFile } from '../text/text-file.ts';
 import { compressed, decompressed } from './compressed.ts';
 import { SharingError } from './sharing-error.ts';
 

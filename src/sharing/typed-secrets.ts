@@ -1,5 +1,5 @@
 import type { Script, Twin } from '../lab/index.ts';
-import { hostOf } from '../lab/tabs.ts';
+import { hostOf } from '../lab/script/tabs.ts';
 
 /* A shared lab is its script, so it contains whatever was typed or saved in it, even if it was deleted later. */
 

@@ -1,4 +1,4 @@
-import type { Plain } from '../lab/guards.ts';
+import type { Plain } from '../lab/script/guards.ts';
 import type { Twin } from '../lab/index.ts';
 import { list, plain, text } from './objects.ts';
 

@@ -1,4 +1,4 @@
-import { isPlain } from '../lab/guards.ts';
+import { isPlain } from '../lab/script/guards.ts';
 import type { Twin } from '../lab/index.ts';
 import { list, plain } from './objects.ts';
 

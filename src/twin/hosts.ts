@@ -1,4 +1,4 @@
-import { isPlain, type Plain } from '../lab/guards.ts';
+import { isPlain, type Plain } from '../lab/script/guards.ts';
 import type { HostSpec } from '../lab/index.ts';
 import { list, number, plain, text } from './objects.ts';
 

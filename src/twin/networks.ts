@@ -1,5 +1,5 @@
-import type { Plain } from '../lab/guards.ts';
-import type { ServiceSpec } from '../lab/spec-defaults.ts';
+import type { Plain } from '../lab/script/guards.ts';
+import type { ServiceSpec } from '../lab/rules/spec-defaults.ts';
 import { idOf, list, plain, text } from './objects.ts';
 
 /** A swarm network as the lab creates it. The lab has only the overlay driver. */

@@ -1,4 +1,4 @@
-import { isPlain, type Plain } from '../lab/guards.ts';
+import { isPlain, type Plain } from '../lab/script/guards.ts';
 
 /* Reads objects whose fields may be missing or of another type. */
 

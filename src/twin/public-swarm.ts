@@ -1,6 +1,6 @@
-import { isPlain, type Plain } from '../lab/guards.ts';
+import { isPlain, type Plain } from '../lab/script/guards.ts';
 import type { Twin } from '../lab/index.ts';
-import type { ServiceSpec } from '../lab/spec-defaults.ts';
+import type { ServiceSpec } from '../lab/rules/spec-defaults.ts';
 import { allowed, environmentOf, healthTest, isSwitch, keep, labels, type AllowList } from './allow-list.ts';
 import { list, plain, text } from './objects.ts';
 import { leftOut, type Placeholders } from './placeholders.ts';

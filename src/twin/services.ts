@@ -1,7 +1,7 @@
-import { isPlain, type Plain } from '../lab/guards.ts';
-import { allows, constraintFault } from '../lab/constraints.ts';
+import { isPlain, type Plain } from '../lab/script/guards.ts';
+import { allows, constraintFault } from '../lab/rules/constraints.ts';
 import type { NodeView, Twin } from '../lab/index.ts';
-import type { ServiceSpec } from '../lab/spec-defaults.ts';
+import type { ServiceSpec } from '../lab/rules/spec-defaults.ts';
 import type { ImportedNode } from './hosts.ts';
 import { withHostNetwork } from './networks.ts';
 import { list, number, plain, text } from './objects.ts';

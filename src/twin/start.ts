@@ -1,5 +1,5 @@
 import type { Lab } from '../lab/lab.ts';
-import { advanceTo } from '../lab/pace.ts';
+import { advanceTo } from '../lab/run/pace.ts';
 
 /** The shortest and the longest time that an imported swarm is given to start, in microseconds. */
 const [atLeast, atMost] = [10_000_000, 300_000_000];

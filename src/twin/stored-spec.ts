@@ -10,7 +10,7 @@ import {
   type DefaultedField,
   type ServiceSpec,
   type TaskSpec,
-} from '../lab/spec-defaults.ts';
+} from '../lab/rules/spec-defaults.ts';
 
 /*
  * Recovers a service's spec as the swarm stores it. `docker service inspect` fills in defaults, but whether a deployment

@@ -1,4 +1,4 @@
-import type { TaskSpec } from '../lab/spec-defaults.ts';
+import type { TaskSpec } from '../lab/rules/spec-defaults.ts';
 import { hostName, type ImportedNode } from './hosts.ts';
 import { plain, text, type Objects } from './objects.ts';
 

@@ -1,6 +1,6 @@
-import { headerOf } from '../lab/header.ts';
+import { headerOf } from '../lab/script/header.ts';
 import type { LabHeader, Twin } from '../lab/index.ts';
-import type { Plain } from '../lab/guards.ts';
+import type { Plain } from '../lab/script/guards.ts';
 import { differencesOf, type Text } from './differences.ts';
 import { hiddenCounts } from './hidden-counts.ts';
 import { isPlugin, nodesOf, type ImportedNode } from './hosts.ts';

@@ -1,5 +1,5 @@
 import type { Lab } from '../lab/lab.ts';
-import { settleHolds } from '../lab/pace.ts';
+import { settleHolds } from '../lab/run/pace.ts';
 import { runExperiments } from '../lab/why/experiments.ts';
 import type { Explainer } from '../lab/why/explainer.ts';
 import type { Question } from '../lab/why/types.ts';

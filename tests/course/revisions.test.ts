@@ -19,7 +19,7 @@ import { revisionWith, inEachRevision, scoreIn } from '../../src/features/classr
 import { HandIns, rowsByLesson, stepStatesOf } from '../../src/features/classroom/ui/state/handed-in.ts';
 import { readLesson } from '../content.ts';
 import { eventually, Page, stopEmulator } from '../lesson-page/page.ts';
-import { openLocalLab } from '../../src/lab/local-port.ts';
+import { openLocalLab } from '../../src/lab/run/local-port.ts';
 import { memoryStorage } from '../unit/ui/memory-storage.ts';
 /** What the site stored and handed in for someone who finished the first revision, the last step with its solution. */
 import old from './first-swarm-revision-1.json' with { type: 'json' };

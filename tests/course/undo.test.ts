@@ -1,7 +1,7 @@
 // @module-tag slow
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { LabController } from '../../src/client/controller.ts';
-import { terminalOf } from '../../src/lab/tabs.ts';
+import { terminalOf } from '../../src/lab/script/tabs.ts';
 import { LabStore } from '../../src/client/storage/lab-store.ts';
 import { MemoryBackend } from '../../src/client/storage/memory.ts';
 import { Timeline } from '../../src/client/timeline.ts';

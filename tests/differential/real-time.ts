@@ -1,4 +1,4 @@
-import { execute } from '../../src/lab/exec.ts';
+import { execute } from '../../src/lab/run/exec.ts';
 import type { Lab, Pace } from '../../src/lab/index.ts';
 
 /** Runs a command line on a host of a lab that runs in real time. It is killed after a minute. */

@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createLab, headerOf, runCommand, topologyOf, type Lab } from '../../src/lab/index.ts';
-import { EncodingError, textOfFile } from '../../src/lab/text-file.ts';
+import { EncodingError, textOfFile } from '../../src/text/text-file.ts';
 import { differences } from './differences.ts';
 import { manager } from './lab.ts';
 import type { Answer } from './real-client.ts';

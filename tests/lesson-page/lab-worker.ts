@@ -1,8 +1,8 @@
 import { parentPort, type MessagePort } from 'node:worker_threads';
 import { catalogue, hub } from '../../src/emulator/images/index.ts';
 import type { ToLab } from '../../src/lab/index.ts';
-import { CheckpointPool } from '../../src/lab/checkpoint-pool.ts';
-import { LabSession } from '../../src/lab/session.ts';
+import { CheckpointPool } from '../../src/lab/run/checkpoint-pool.ts';
+import { LabSession } from '../../src/lab/run/session.ts';
 
 /*
  * The emulator for the pages that page.ts opens, in a separate thread as in a browser: it starts a session for each

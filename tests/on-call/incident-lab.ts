@@ -9,7 +9,7 @@ import {
   type TrafficFailure,
   type View,
 } from '../../src/lab/index.ts';
-import { openLocalLab } from '../../src/lab/local-port.ts';
+import { openLocalLab } from '../../src/lab/run/local-port.ts';
 import { LocalLab, type LabWork } from '../../src/lessons/run/local-lab.ts';
 import type { Command } from '../../src/lessons/model/schema.ts';
 import { headerFor } from '../../src/lessons/model/starts.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { incidentFrom } from '../../src/features/on-call/model/generate.ts';
 import { verifyAttempt } from '../../src/features/on-call/model/shift/verify-attempt.ts';
-import { openLocalLab } from '../../src/lab/local-port.ts';
+import { openLocalLab } from '../../src/lab/run/local-port.ts';
 import { catalogue, chosenCase } from './cases.ts';
 import { IncidentLab } from './incident-lab.ts';
 import { remedies } from './remedies.ts';

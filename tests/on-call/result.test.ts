@@ -8,7 +8,7 @@ import { incidentsOf } from '../../src/features/on-call/model/shift/incidents.ts
 import { verifyAttempt } from '../../src/features/on-call/model/shift/verify-attempt.ts';
 import { restoreIncident } from '../../src/features/on-call/ui/state/restore-incident.ts';
 import type { Script } from '../../src/lab/index.ts';
-import { openLocalLab } from '../../src/lab/local-port.ts';
+import { openLocalLab } from '../../src/lab/run/local-port.ts';
 import { asText, typedAttempt } from './attempts.ts';
 import { catalogue, chosenCase } from './cases.ts';
 

@@ -6,7 +6,7 @@ import { gradeIncident } from '../../src/features/on-call/model/shift/grader.ts'
 import { readShiftFile, type ShiftHandIn } from '../../src/features/on-call/model/shift/hand-in.ts';
 import { storedShifts } from '../../src/features/on-call/ui/shift/shift-progress.ts';
 import { OnCallHistory } from '../../src/features/on-call/ui/state/on-call-history.ts';
-import { openLocalLab } from '../../src/lab/local-port.ts';
+import { openLocalLab } from '../../src/lab/run/local-port.ts';
 import localValues from './stored/local-storage.json' with { type: 'json' };
 
 /* What users have stored must still open. Never rewrite the files in stored/: add new ones when a format changes. */

@@ -1,5 +1,5 @@
 import { load, run, type Part } from '../../src/emulator/sim/index.ts';
-import { hostOf, terminalOf } from '../../src/lab/tabs.ts';
+import { hostOf, terminalOf } from '../../src/lab/script/tabs.ts';
 import type { Input, LabHeader, View } from '../../src/lab/index.ts';
 import { Lab } from '../../src/lab/lab.ts';
 

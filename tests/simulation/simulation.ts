@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import { terminalOf } from '../../src/lab/tabs.ts';
+import { terminalOf } from '../../src/lab/script/tabs.ts';
 import type { Input } from '../../src/lab/index.ts';
 import { Browser, type StorageState } from './browser.ts';
 import { hostOfStep, hosts, lesson } from './lesson.ts';

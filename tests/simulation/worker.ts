@@ -1,8 +1,8 @@
 import type { Part } from '../../src/emulator/sim/index.ts';
 import type { FromLab, LabHeader, LabPort, ToLab } from '../../src/lab/index.ts';
 import type { Lab } from '../../src/lab/lab.ts';
-import type { Run } from '../../src/lab/run.ts';
-import { LabSession } from '../../src/lab/session.ts';
+import type { Run } from '../../src/lab/run/run.ts';
+import { LabSession } from '../../src/lab/run/session.ts';
 import type { Browser } from './browser.ts';
 
 /** Commands that break the emulator shortly after they are typed, and again in every replay. */

@@ -1,5 +1,5 @@
 import type { Place } from '../choose-host.ts';
-import { hostOf } from '../../lab/tabs.ts';
+import { hostOf } from '../../lab/script/tabs.ts';
 import type { FromLab, View } from '../../lab/index.ts';
 import { screenText } from './screen-text.ts';
 

@@ -1,4 +1,4 @@
-import { keysFor, terminalOf } from '../../lab/tabs.ts';
+import { keysFor, terminalOf } from '../../lab/script/tabs.ts';
 import type { Target } from '../choose-host.ts';
 import type { Shell } from './shells.ts';
 import type { RunnerLab } from './waiting.ts';

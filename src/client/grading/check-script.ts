@@ -1,5 +1,5 @@
 import { second } from '../../emulator/sim/index.ts';
-import { isOfOtherVersion } from '../../lab/header.ts';
+import { isOfOtherVersion } from '../../lab/script/header.ts';
 import type { Input, LabPort, ScriptLine, View } from '../../lab/index.ts';
 import { gradedStep } from '../../lessons/model/revisions.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';

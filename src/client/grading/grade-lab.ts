@@ -1,4 +1,4 @@
-import { emulatorVersion } from '../../lab/header.ts';
+import { emulatorVersion } from '../../lab/script/header.ts';
 import type { LabPort } from '../../lab/index.ts';
 import { SharingError, type SharedLab } from '../../sharing/index.ts';
 import { eventLimit, timeLimit } from './limits.ts';

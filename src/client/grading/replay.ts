@@ -1,6 +1,6 @@
 import type { Micros } from '../../emulator/sim/index.ts';
 import type { FromLab, LabPort, Script, ToLab, View } from '../../lab/index.ts';
-import { apply } from '../../lab/patch.ts';
+import { apply } from '../../lab/view/patch.ts';
 
 /**
  * Sends a message to a lab, and passes what the lab says to `receive` until that returns a result.

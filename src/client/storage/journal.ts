@@ -1,5 +1,5 @@
 import type { Input } from '../../lab/index.ts';
-import { isInput } from '../../lab/valid.ts';
+import { isInput } from '../../lab/script/valid-input.ts';
 import { startsWith } from '../script.ts';
 import type { KeyValueStore, LabReader } from './backend.ts';
 import type { LabWrite } from './lab-write.ts';

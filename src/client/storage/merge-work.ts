@@ -1,4 +1,4 @@
-import { anything, count, list, read, record, type Read } from '../../lab/schema.ts';
+import { anything, count, list, read, record, type Read } from '../../lab/script/schema.ts';
 import { mergeProgress } from '../../lessons/model/progress.ts';
 import { startsWith, stepsIn } from '../script.ts';
 import type { KeyValueStore, LabTransaction } from './backend.ts';

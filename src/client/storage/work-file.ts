@@ -1,5 +1,5 @@
-import { isPlain } from '../../lab/guards.ts';
-import { anything, count, entries, list, read, readable, record, text, type Read } from '../../lab/schema.ts';
+import { isPlain } from '../../lab/script/guards.ts';
+import { anything, count, entries, list, read, readable, record, text, type Read } from '../../lab/script/schema.ts';
 import { fromText, SharingError, toText } from '../../sharing/index.ts';
 import type { LabStore } from './lab-store.ts';
 import { addLab, mergeValues, placeAtStepOf } from './merge-work.ts';

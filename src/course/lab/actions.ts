@@ -1,6 +1,6 @@
 import type { z } from 'zod';
-import { isPlain } from '../../lab/guards.ts';
-import { isInput } from '../../lab/valid.ts';
+import { isPlain } from '../../lab/script/guards.ts';
+import { isInput } from '../../lab/script/valid-input.ts';
 import type { ActionData } from '../../lessons/formats/data.ts';
 import type { Command } from '../../lessons/model/schema.ts';
 import { suggest } from '../suggest.ts';

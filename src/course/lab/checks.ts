@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { isPlain } from '../../lab/guards.ts';
+import { isPlain } from '../../lab/script/guards.ts';
 import { allOf, readNamedCheck, type CheckCall } from '../../lessons/checks/index.ts';
 import type { QuestionData } from '../../lessons/formats/data.ts';
 import type { Text } from '../../lessons/model/text.ts';

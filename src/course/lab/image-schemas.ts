@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { OwnImage } from '../../lab/index.ts';
-import { isImageName } from '../../lab/own-images.ts';
+import { isImageName } from '../../lab/script/own-images.ts';
 
-/* An author's own images and registries. These accept what a lab does (`lab/own-images.ts`), and describe each field. */
+/* An author's own images and registries. These accept what a lab does (`lab/script/own-images.ts`), and describe each field. */
 
 const port = z.int().min(1).max(65_535);
 const seconds = z.number().min(0).max(86_400);

@@ -124,7 +124,7 @@ export async function buildScripts(): Promise<BuiltFiles> {
   files.set('dock-lab.js', await script(inDocs('dock/index.tsx'), asDock, Object.values(sharedModules)));
   files.set('player.js', await script(inEmbed('scorm/player.ts')));
   files.set('package.js', await script(inEmbed('scorm/make.ts'), { name: 'swarmboxPackage', exports: 'default' }));
-  const workers = { lab: `${root}src/lab/worker.ts`, tools: inEmbed('tools/worker.ts') };
+  const workers = { lab: `${root}src/lab/worker/worker.ts`, tools: inEmbed('tools/worker.ts') };
   const { emulator, tools } = await buildWorkers(workers, optionsFor('worker'));
   files.set('tools.js', tools).set('emulator.js', emulator);
   const asLesson = { name: 'swarmboxLesson', exports: 'default', globals: globalOf } as const;

@@ -1,9 +1,9 @@
 import type { Cause } from './cause.ts';
 import type { Past } from './past.ts';
 import { inquire } from './questions.ts';
-import { whyNoLeader } from './quorum.ts';
-import { whyRequestsFailed } from './requests.ts';
-import { whyEnded } from './tasks.ts';
+import { whyNoLeader } from './causes/quorum.ts';
+import { whyRequestsFailed } from './causes/requests.ts';
+import { whyEnded } from './causes/tasks.ts';
 import type { Chain, DecisionTable, Question, Role } from './types.ts';
 
 /** How many leads in a row are followed. Two services that crash for want of each other would have no end of them. */

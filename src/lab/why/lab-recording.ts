@@ -2,7 +2,7 @@ import type { Netns, Table } from '../../emulator/net/index.ts';
 import type { Cluster, Machine, Recorder } from '../cluster.ts';
 import type { Lab } from '../lab.ts';
 import { stepsOf, type Recorded } from './entries.ts';
-import { withTag } from './images.ts';
+import { withTag } from './causes/images.ts';
 import { Recording } from './recording.ts';
 
 /** The characters that are kept from the end of a command's output. */

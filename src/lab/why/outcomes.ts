@@ -1,16 +1,16 @@
 import type { Node, Service, Task } from '../../emulator/swarm/objects.ts';
 import { active } from '../../emulator/swarm/states.ts';
 import { term } from './cause.ts';
-import { whyUnhealthy } from './containers.ts';
-import { failedBefore, isLooping } from './loops.ts';
-import { formerNodesOf, whySilent } from './nodes.ts';
+import { whyUnhealthy } from './causes/containers.ts';
+import { failedBefore, isLooping } from './causes/loops.ts';
+import { formerNodesOf, whySilent } from './causes/nodes.ts';
 import type { Past } from './past.ts';
-import { stateName } from './placement.ts';
-import { whyFrozen } from './quorum.ts';
-import { currentTasks, isRunning, replicaCounts } from './services.ts';
-import { settingsOf, taskSettings, withoutDigest } from './settings.ts';
+import { stateName } from './causes/placement.ts';
+import { whyFrozen } from './causes/quorum.ts';
+import { currentTasks, isRunning, replicaCounts } from './causes/services.ts';
+import { settingsOf, taskSettings, withoutDigest } from './causes/settings.ts';
 import { findSubject } from './subjects.ts';
-import { isOver, whyStale } from './tasks.ts';
+import { isOver, whyStale } from './causes/tasks.ts';
 import type { Outcome, Subject } from './types.ts';
 
 /*

@@ -1,21 +1,21 @@
 import type { Node, Task } from '../../emulator/swarm/objects.ts';
 import { anyOf, inquiry, inRole, type Cause, type Inquiry } from './cause.ts';
-import { whyCommand } from './commands.ts';
-import { factsOf } from './containers.ts';
+import { whyCommand } from './causes/commands.ts';
+import { factsOf } from './causes/containers.ts';
 import { hasFailed, stepsOf, type Entry } from './entries.ts';
-import { whyAbsent, whyEngineDown } from './hosts.ts';
-import { byInput } from './inputs.ts';
-import { formerNodesOf, whoSetAvailability, whyAvailable, whyNotReady, whySilent, whyUnavailable } from './nodes.ts';
-import { whyPartitioned } from './partitions.ts';
+import { whyAbsent, whyEngineDown } from './causes/hosts.ts';
+import { byInput } from './causes/inputs.ts';
+import { formerNodesOf, whoSetAvailability, whyAvailable, whyNotReady, whySilent, whyUnavailable } from './causes/nodes.ts';
+import { whyPartitioned } from './causes/partitions.ts';
 import type { Past } from './past.ts';
-import { stateName, whyNowhere, whyPlaced } from './placement.ts';
-import { managersOf, whyFrozen, whyNoLeader, whyUnreachable } from './quorum.ts';
-import { whyCall } from './requests.ts';
+import { stateName, whyNowhere, whyPlaced } from './causes/placement.ts';
+import { managersOf, whyFrozen, whyNoLeader, whyUnreachable } from './causes/quorum.ts';
+import { whyCall } from './causes/requests.ts';
 import { aboutService, aboutUpdate } from './service-questions.ts';
-import { isRunning, whyPassedOver } from './services.ts';
-import { whoCreated } from './settings.ts';
+import { isRunning, whyPassedOver } from './causes/services.ts';
+import { whoCreated } from './causes/settings.ts';
 import { objectOf } from './subjects.ts';
-import { isOver, whyCreated, whyTask } from './tasks.ts';
+import { isOver, whyCreated, whyTask } from './causes/tasks.ts';
 import type { Question } from './types.ts';
 
 /* Decides what someone most likely wants to know about a thing, given its state. */

@@ -1,14 +1,14 @@
 import type { Service } from '../../emulator/swarm/objects.ts';
 import { placeOf } from '../../emulator/swarm/store/tables.ts';
 import { inquiry, inRole, type Cause, type Inquiry } from './cause.ts';
-import { factsOf } from './containers.ts';
-import { whyOlderBuild } from './images.ts';
-import { repeatedFailure } from './loops.ts';
-import { whyPartitioned } from './partitions.ts';
+import { factsOf } from './causes/containers.ts';
+import { whyOlderBuild } from './causes/images.ts';
+import { repeatedFailure } from './causes/loops.ts';
+import { whyPartitioned } from './causes/partitions.ts';
 import type { Past } from './past.ts';
-import { whyFrozen } from './quorum.ts';
-import { lastFailedCall, wrongTarget } from './reachability.ts';
-import { whyCall } from './requests.ts';
+import { whyFrozen } from './causes/quorum.ts';
+import { lastFailedCall, wrongTarget } from './causes/reachability.ts';
+import { whyCall } from './causes/requests.ts';
 import {
   currentTasks,
   isRunning,
@@ -18,10 +18,10 @@ import {
   whyShort,
   whySteady,
   whyUpdate,
-} from './services.ts';
-import { isOver, otherVolume, whyCreated, whyEnded } from './tasks.ts';
+} from './causes/services.ts';
+import { isOver, otherVolume, whyCreated, whyEnded } from './causes/tasks.ts';
 import type { Facts, QuestionKind } from './types.ts';
-import { isForDocker, unsetVariablesIn } from './variables.ts';
+import { isForDocker, unsetVariablesIn } from './causes/variables.ts';
 
 /* Decides what someone most likely wants to know about a service. */
 

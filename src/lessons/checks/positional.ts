@@ -1,6 +1,6 @@
-import { constraintFault } from '../../lab/constraints.ts';
+import { constraintFault } from '../../lab/rules/constraints.ts';
 import type { ServiceModeName } from '../../lab/index.ts';
-import { oneOf } from '../../lab/schema.ts';
+import { oneOf } from '../../lab/script/schema.ts';
 import { nearest } from '../../text/nearest.ts';
 import type { Comparison } from '../predicates/predicate.ts';
 import { specFields } from '../predicates/spec.ts';

@@ -1,4 +1,4 @@
-import { isPlain, type Plain } from '../../lab/guards.ts';
+import { isPlain, type Plain } from '../../lab/script/guards.ts';
 import { allOf, namesIn, type CheckCall } from './call.ts';
 import { readPositional } from './positional.ts';
 import type { Subject, Target } from './subject.ts';

@@ -1,4 +1,4 @@
-import { constraintFault } from '../../lab/constraints.ts';
+import { constraintFault } from '../../lab/rules/constraints.ts';
 import type { Comparison } from '../predicates/predicate.ts';
 import { suggestion } from './suggestion.ts';
 

@@ -1,4 +1,4 @@
-import { headerOf } from '../../lab/header.ts';
+import { headerOf } from '../../lab/script/header.ts';
 import type { HostSpec, LabHeader, OwnRegistries, Topology } from '../../lab/index.ts';
 
 /* The topologies that lessons start with: the hosts, and which of them already form a swarm. */

@@ -1,4 +1,4 @@
-import { allows } from '../../lab/constraints.ts';
+import { allows } from '../../lab/rules/constraints.ts';
 import type { NodeView, ServiceView, View } from '../../lab/index.ts';
 import { runningTasks, serviceNamed } from './lookup.ts';
 import { messages } from './messages.ts';

@@ -1,4 +1,4 @@
-import { filesInArchive } from '../../lab/archive.ts';
+import { filesInArchive } from '../../lab/rules/archive.ts';
 import { say } from '../model/text.ts';
 import { backupMessages } from './messages/backup.ts';
 import { met, unmet, type Predicate } from './predicate.ts';

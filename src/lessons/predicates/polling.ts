@@ -1,4 +1,4 @@
-import { mayChangeResults } from '../../lab/effective-input.ts';
+import { mayChangeResults } from '../../lab/script/effective-input.ts';
 import type { Input, Probe, ProbeResult, View } from '../../lab/index.ts';
 import { withParts, type Polling, type Predicate, type ProbeRequest, type Verdict } from './predicate.ts';
 

@@ -1,6 +1,6 @@
 import type { RequestView, View } from '../../lab/index.ts';
 import { runningTasks, serviceNamed } from './lookup.ts';
-import { browserName } from '../../lab/browser-name.ts';
+import { browserName } from '../../lab/traffic/browser-name.ts';
 import { messages } from './messages.ts';
 import { met, unmet, type Predicate, type Verdict } from './predicate.ts';
 import { entryHost, watchRequests } from './requests.ts';

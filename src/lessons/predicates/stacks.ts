@@ -1,4 +1,4 @@
-import { diff } from '../../lab/patch.ts';
+import { diff } from '../../lab/view/patch.ts';
 import type { View } from '../../lab/index.ts';
 import { serviceNamed, tasksOf } from './lookup.ts';
 import { messages } from './messages.ts';

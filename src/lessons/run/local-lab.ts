@@ -1,5 +1,5 @@
 import type { Lab, View } from '../../lab/index.ts';
-import { runProbes } from '../../lab/probe.ts';
+import { runProbes } from '../../lab/run/probe.ts';
 import { interpret, type Driver, type Pause } from './interpreter.ts';
 import type { Walkthrough } from './walkthrough.ts';
 import { say, type Text } from '../model/text.ts';

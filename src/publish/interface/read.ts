@@ -3,7 +3,7 @@ import type { Folder } from '../../course/folder.ts';
 import { openYaml } from '../../course/lab/lab-file.ts';
 import type { Mistakes } from '../../course/mistakes.ts';
 import type { YamlFile } from '../../course/yaml-file.ts';
-import { isPlain } from '../../lab/guards.ts';
+import { isPlain } from '../../lab/script/guards.ts';
 import { fill as fillCheck, localeOf } from '../../lessons/model/text.ts';
 import { nearest } from '../../text/nearest.ts';
 import type { OwnInterface } from '../../ui/render/edition.ts';

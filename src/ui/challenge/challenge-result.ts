@@ -1,4 +1,4 @@
-import { list, number, read, record, text, type Schema } from '../../lab/schema.ts';
+import { list, number, read, record, text, type Schema } from '../../lab/script/schema.ts';
 import { fill } from '../words/index.ts';
 import { inCourse } from '../storage/course-storage.ts';
 import { localStore } from '../storage/safe-store.ts';

@@ -1,4 +1,4 @@
-import { textOfFile } from '../../lab/text-file.ts';
+import { textOfFile } from '../../text/text-file.ts';
 
 /**
  * The text of a file that the user chose or dropped. Rejects with an EncodingError, which names the encoding, unless it

@@ -3,7 +3,7 @@ import { useContext, useLayoutEffect, useState } from 'preact/hooks';
 import type { LessonRunner } from '../../client/lesson-runner.ts';
 import { LabStore } from '../../client/storage/lab-store.ts';
 import { MemoryBackend } from '../../client/storage/memory.ts';
-import { headerOf } from '../../lab/header.ts';
+import { headerOf } from '../../lab/script/header.ts';
 import type { HostSpec } from '../../lab/index.ts';
 import { LabPage } from './lab-page.ts';
 import type { Locale } from '../words/index.ts';

@@ -1,5 +1,5 @@
 import type { Input, LabPort } from '../../lab/index.ts';
-import { openLab } from '../../lab/open.ts';
+import { openLab } from '../../lab/worker/open.ts';
 import { browserStore, tabChannel } from '../storage/browser-store.ts';
 import { readFragment } from './class-link.ts';
 import { publishPage } from './current-page.ts';

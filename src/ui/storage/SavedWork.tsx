@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { EncodingError } from '../../lab/text-file.ts';
+import { EncodingError } from '../../text/text-file.ts';
 import { textIn } from '../controls/read-text-file.ts';
 import { problemOf, StorageError } from '../../client/storage/backend.ts';
 import { importWork, WorkFileError } from '../../client/storage/work-file.ts';

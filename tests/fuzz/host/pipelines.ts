@@ -1,7 +1,7 @@
 import { equal, ok } from 'node:assert/strict';
 import fc from 'fast-check';
 import { advanceTo, createLab, headerOf, type Lab } from '../../../src/lab/index.ts';
-import { execute } from '../../../src/lab/exec.ts';
+import { execute } from '../../../src/lab/run/exec.ts';
 import { programs } from '../../../src/emulator/programs/all.ts';
 import { second } from '../../../src/emulator/sim/index.ts';
 

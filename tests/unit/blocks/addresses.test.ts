@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isLocalAddress } from '../../../src/blocks/addresses.ts';
 import { clusterOf } from '../../../src/blocks/cluster.ts';
-import { isHeader } from '../../../src/lab/valid-header.ts';
+import { isHeader } from '../../../src/lab/script/valid-header.ts';
 
 it('any text gives a valid cluster, in which each host has a usable address of its own', () => {
   const names = fc.constantFrom('node1', 'Node1', 'node2', 'swarm-manager', 'worker-01', 'is', '|', '\t', '\n');

@@ -4,7 +4,7 @@ import { advanceTo, createLab, headerOf, type Lab } from '../../../src/lab/index
 import { asCommand } from '../../../src/lessons/model/actions.ts';
 import type { Lesson, Step } from '../../../src/lessons/model/schema.ts';
 import { startOf } from '../../../src/lessons/model/starts.ts';
-import { openLocalLab } from '../../../src/lab/local-port.ts';
+import { openLocalLab } from '../../../src/lab/run/local-port.ts';
 import { readLesson } from '../../content.ts';
 
 const jobs = await readLesson('jobs');

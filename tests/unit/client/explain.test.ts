@@ -2,9 +2,9 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { LabController } from '../../../src/client/controller.ts';
 import { LabStore } from '../../../src/client/storage/lab-store.ts';
 import { MemoryBackend } from '../../../src/client/storage/memory.ts';
-import { headerOf } from '../../../src/lab/header.ts';
+import { headerOf } from '../../../src/lab/script/header.ts';
 import type { LabPort } from '../../../src/lab/index.ts';
-import { openLocalLab } from '../../../src/lab/local-port.ts';
+import { openLocalLab } from '../../../src/lab/run/local-port.ts';
 import { Explainer } from '../../../src/lab/why/explainer.ts';
 import { starts } from '../../../src/lessons/model/starts.ts';
 

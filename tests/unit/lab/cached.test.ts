@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Cached } from '../../../src/lab/cached.ts';
+import { Cached } from '../../../src/lab/view/cached.ts';
 
 test('computes its value again only if the list has other items', () => {
   const copies = new Cached((items: readonly number[]) => [...items]);

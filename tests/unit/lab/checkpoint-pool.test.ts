@@ -11,9 +11,9 @@ import {
 } from '../../../src/lab/index.ts';
 import { catalogue, hub } from '../../../src/emulator/images/index.ts';
 import { Chance, second } from '../../../src/emulator/sim/index.ts';
-import { CheckpointPool } from '../../../src/lab/checkpoint-pool.ts';
-import type { Run } from '../../../src/lab/run.ts';
-import { LabSession } from '../../../src/lab/session.ts';
+import { CheckpointPool } from '../../../src/lab/run/checkpoint-pool.ts';
+import type { Run } from '../../../src/lab/run/run.ts';
+import { LabSession } from '../../../src/lab/run/session.ts';
 
 /** A page's lab, with all that the page knows of it. */
 class Page {

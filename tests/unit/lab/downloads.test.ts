@@ -1,8 +1,8 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { second } from '../../../src/emulator/sim/index.ts';
 import { advanceTo, createLab, headerOf, topologyOf, type FromLab, type Lab } from '../../../src/lab/index.ts';
-import { settleHolds } from '../../../src/lab/pace.ts';
-import { Run } from '../../../src/lab/run.ts';
+import { settleHolds } from '../../../src/lab/run/pace.ts';
+import { Run } from '../../../src/lab/run/run.ts';
 
 /* Labs whose code arrives late. This file has a process of its own, in which no part is loaded yet. */
 

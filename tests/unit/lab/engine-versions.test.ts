@@ -3,7 +3,7 @@ import { releases } from '../../../src/emulator/api/releases.ts';
 import { apiOf, engineVersion } from '../../../src/emulator/engine/daemon.ts';
 import { debian } from '../../../src/emulator/programs/packages/debian.ts';
 import { createLab, headerOf, runCommand, type Lab } from '../../../src/lab/index.ts';
-import { isHeader } from '../../../src/lab/valid-header.ts';
+import { isHeader } from '../../../src/lab/script/valid-header.ts';
 
 /* Engines of another release, and their upgrade with apt-get: the output of apt 2.6 and dpkg of Debian 12. */
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { apply, diff } from '../../../src/lab/patch.ts';
+import { apply, diff } from '../../../src/lab/view/patch.ts';
 
 const tree = fc.jsonValue({ maxDepth: 4 }).filter((value) => JSON.stringify(value) !== undefined);
 

@@ -13,7 +13,7 @@ import {
   text,
   variants,
   whole,
-} from '../../../src/lab/schema.ts';
+} from '../../../src/lab/script/schema.ts';
 
 const shop = record({ name: text(5), sizes: list(whole(1, 9), 2), note: optional(text()) });
 

@@ -11,7 +11,7 @@ import {
 } from '../../../src/lab/index.ts';
 import { catalogue, hub } from '../../../src/emulator/images/index.ts';
 import { minute, second } from '../../../src/emulator/sim/index.ts';
-import { LabSession } from '../../../src/lab/session.ts';
+import { LabSession } from '../../../src/lab/run/session.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { advanceTo, createLab, headerOf, type Input, type Probe } from '../../../src/lab/index.ts';
-import { runProbes } from '../../../src/lab/probe.ts';
+import { runProbes } from '../../../src/lab/run/probe.ts';
 
 const second = 1_000_000;
 const trial = { after: second, skip: second, timeout: 60 * second };

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { headerOf, topologyOf, type FromLab, type ToLab } from '../../../src/lab/index.ts';
-import { LabSession } from '../../../src/lab/session.ts';
+import { LabSession } from '../../../src/lab/run/session.ts';
 
 test('a worker creates the lab in its name ahead of time, and shows it when a message asks for it', async () => {
   const header = headerOf(topologyOf({ nodes: 1, managers: 1, swarm: false }), 'seed');
@@ -16,7 +16,7 @@ test('a worker creates the lab in its name ahead of time, and shows it when a me
     vi.unstubAllGlobals();
     create.mockRestore();
   });
-  await import('../../../src/lab/worker.ts');
+  await import('../../../src/lab/worker/worker.ts');
   await expect.poll(() => create.mock.calls).toEqual([[header]]);
   expect(sent).toEqual([]);
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { headerOf } from '../../../src/lab/header.ts';
-import { terminalOf } from '../../../src/lab/tabs.ts';
+import { headerOf } from '../../../src/lab/script/header.ts';
+import { terminalOf } from '../../../src/lab/script/tabs.ts';
 import type { Input, ScriptLine, Twin } from '../../../src/lab/index.ts';
 import { typedSecrets } from '../../../src/sharing/typed-secrets.ts';
 

@@ -1,4 +1,4 @@
-import { emulatorVersion } from '../../../lab/header.ts';
+import { emulatorVersion } from '../../../lab/script/header.ts';
 import { toCsv } from '../../../text/csv.ts';
 import { terminalText } from '../../../text/escape.ts';
 import {

@@ -1,8 +1,8 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fail, readOptions } from '../../../bin/options.ts';
-import { openLocalLab } from '../../../lab/local-port.ts';
-import { EncodingError, textOfFile } from '../../../lab/text-file.ts';
+import { openLocalLab } from '../../../lab/run/local-port.ts';
+import { EncodingError, textOfFile } from '../../../text/text-file.ts';
 import { allRevisions } from '../../../lessons/model/revisions.ts';
 import { cleanName } from '../../../text/clean-name.ts';
 import { terminalText } from '../../../text/escape.ts';

@@ -1,4 +1,4 @@
-import { isPlain } from '../../../lab/guards.ts';
+import { isPlain } from '../../../lab/script/guards.ts';
 import type { ClassSettings } from './protocol.ts';
 import { RefusedByServer, type ClassConnection } from './server-connection.ts';
 

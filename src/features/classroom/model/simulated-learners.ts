@@ -1,6 +1,6 @@
 import { solutionKey } from '../../../client/storage/saved-lab.ts';
 import { createLab, Pace, type Lab } from '../../../lab/index.ts';
-import { settleHolds } from '../../../lab/pace.ts';
+import { settleHolds } from '../../../lab/run/pace.ts';
 import { asCommand, asInput, fillLine } from '../../../lessons/model/actions.ts';
 import { LocalLab } from '../../../lessons/run/local-lab.ts';
 import { hostAt } from '../../../lessons/model/places.ts';

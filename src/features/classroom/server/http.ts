@@ -1,7 +1,7 @@
 import { timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Plain } from '../../../lab/guards.ts';
+import type { Plain } from '../../../lab/script/guards.ts';
 import { classPath, keyCookie, protocolVersion, type ServerInfo } from '../model/protocol.ts';
 import type { Classes } from './classes.ts';
 import { EventStreams } from './event-streams.ts';

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { outcomes } from '../../on-call/model/shift/attempt.ts';
 import { formatShiftId, parseShiftId, shiftLengths } from '../../on-call/model/shift/id.ts';
-import { isPlain, type Plain } from '../../../lab/guards.ts';
+import { isPlain, type Plain } from '../../../lab/script/guards.ts';
 import type { Input, LabHeader } from '../../../lab/index.ts';
 import {
   anything,
@@ -21,9 +21,9 @@ import {
   type Fields,
   type ReadFields,
   type Schema,
-} from '../../../lab/schema.ts';
-import { isHeader } from '../../../lab/valid-header.ts';
-import { isInput } from '../../../lab/valid.ts';
+} from '../../../lab/script/schema.ts';
+import { isHeader } from '../../../lab/script/valid-header.ts';
+import { isInput } from '../../../lab/script/valid-input.ts';
 import { maxExamMinutes } from '../model/exam.ts';
 import { maxReasonLength, shiftItem, shiftOf } from '../model/marks/assignments.ts';
 import { maxLabBytes, progressLimits, type Batch, type TeacherAction } from '../model/protocol.ts';

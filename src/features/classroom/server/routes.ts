@@ -1,4 +1,4 @@
-import { boolean, count, matching, text } from '../../../lab/schema.ts';
+import { boolean, count, matching, text } from '../../../lab/script/schema.ts';
 import { teacherKeyPattern } from '../model/access.ts';
 import { handInName } from '../model/protocol.ts';
 import { assistantKey, replaceAssistantKey, replaceTeacherKey, visibleTo, withdrawAssistantKey } from './access.ts';

@@ -1,4 +1,4 @@
-import { emulatorVersion, isRecordedBefore } from '../../../lab/header.ts';
+import { emulatorVersion, isRecordedBefore } from '../../../lab/script/header.ts';
 import { fill, say, type Text } from '../../../lessons/model/text.ts';
 import type { Cause, CauseDetails } from './cause.ts';
 import { conditionsFor } from './conditions.ts';

@@ -1,4 +1,4 @@
-import { hostsAfter } from '../../../lab/added-hosts.ts';
+import { hostsAfter } from '../../../lab/script/added-hosts.ts';
 import { sameHeader } from '../../../client/script.ts';
 import type { LabReader } from '../../../client/storage/backend.ts';
 import type { LabStore } from '../../../client/storage/lab-store.ts';

@@ -1,7 +1,7 @@
 import { defaultTerminalSize } from '../../../client/controller.ts';
-import { terminalOf } from '../../../lab/tabs.ts';
+import { terminalOf } from '../../../lab/script/tabs.ts';
 import type { SavedLab } from '../../../client/storage/saved-lab.ts';
-import { headerOf } from '../../../lab/header.ts';
+import { headerOf } from '../../../lab/script/header.ts';
 import type { HostSpec, Input, ScriptLine, Topology } from '../../../lab/index.ts';
 import { fileWrites, hostNames, type CourseLab } from '../../../lessons/model/course-lab.ts';
 import { starts } from '../../../lessons/model/starts.ts';

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { EncodingError } from '../../../lab/text-file.ts';
+import { EncodingError } from '../../../text/text-file.ts';
 import { textIn } from '../../../ui/controls/read-text-file.ts';
 
 interface Props {

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { hostsAfter } from '../../../lab/added-hosts.ts';
+import { hostsAfter } from '../../../lab/script/added-hosts.ts';
 import type { FromLab, Input } from '../../../lab/index.ts';
 import { maxPlaygroundHosts, nextHost } from '../model/new-lab.ts';
 import { fill } from '../../../ui/words/index.ts';

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'preact/hooks';
 import type { JSX, TargetedSubmitEvent } from 'preact';
 import type { OwnImage } from '../../../lab/index.ts';
-import { isImageName } from '../../../lab/own-images.ts';
+import { isImageName } from '../../../lab/script/own-images.ts';
 import { behaviorOf, imageFailures, settingsOf, type ImageFailure } from '../model/defined-images.ts';
 import type { Locale } from '../../../ui/words/index.ts';
 import { playgroundWords } from '../words/index.ts';

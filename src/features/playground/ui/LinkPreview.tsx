@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { moments, type Moment } from '../../../client/moments.ts';
-import { hostsAfter } from '../../../lab/added-hosts.ts';
+import { hostsAfter } from '../../../lab/script/added-hosts.ts';
 import type { LinkedStack, SharedLab } from '../../../sharing/index.ts';
 import { deployCommand } from '../model/new-lab.ts';
 import type { LinkContent, PlaygroundLab } from '../model/playground-address.ts';

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import { syntaxErrorIn } from '../../../lab/compose-files.ts';
+import { syntaxErrorIn } from '../../../lab/rules/compose-files.ts';
 import { stackName, type Stack } from '../model/index.ts';
 import { checkLimits } from '../model/limits.ts';
 import { withLineFeeds } from '../model/lines.ts';

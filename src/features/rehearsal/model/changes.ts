@@ -1,5 +1,5 @@
 import type { ServiceView, TaskView, View } from '../../../lab/index.ts';
-import { defaultedFields, isRespelled, spelledLike, type ServiceSpec } from '../../../lab/spec-defaults.ts';
+import { defaultedFields, isRespelled, spelledLike, type ServiceSpec } from '../../../lab/rules/spec-defaults.ts';
 import { compareSpecs, keyOfField } from './fields.ts';
 import type { RehearsalSetup } from './setup.ts';
 import { servicesOf, tasksByService } from './stack-view.ts';

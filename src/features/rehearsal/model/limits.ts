@@ -1,5 +1,5 @@
 import { Lexer, Parser } from 'yaml';
-import { DEEPEST, parseYaml, YamlError } from '../../../lab/compose-files.ts';
+import { DEEPEST, parseYaml, YamlError } from '../../../lab/rules/compose-files.ts';
 import type { LabHeader } from '../../../lab/index.ts';
 import { say, type Text } from '../../../lessons/model/text.ts';
 import { readFiles } from './lines.ts';

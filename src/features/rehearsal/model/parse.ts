@@ -1,5 +1,5 @@
 import { CST, Document, Lexer, LineCounter, parseAllDocuments } from 'yaml';
-import { parseYaml, type Dict } from '../../../lab/compose-files.ts';
+import { parseYaml, type Dict } from '../../../lab/rules/compose-files.ts';
 
 /** A file's content as Docker reads it, before variables and validation. Empty if it isn't valid YAML. */
 export function dataOf(text: string): { readonly services?: Readonly<Record<string, Dict | null>> } {

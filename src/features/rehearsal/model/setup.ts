@@ -1,5 +1,5 @@
 import { runCommand, type Lab, type LabHeader, type OwnImage, type Script } from '../../../lab/index.ts';
-import { isStandIn } from '../../../lab/image-names.ts';
+import { isStandIn } from '../../../lab/rules/image-names.ts';
 import { startImportedSwarm } from '../../../twin/start.ts';
 import { isImageName } from './hiding/image-names.ts';
 import { hideValuesIn } from './hiding/messages.ts';

@@ -1,4 +1,4 @@
-import { isPlain } from '../../../lab/guards.ts';
+import { isPlain } from '../../../lab/script/guards.ts';
 import { variablesIn } from './env-file.ts';
 import { isPublicValue } from './hiding/source-lines.ts';
 import { seemsVariable } from './hiding/variable-names.ts';

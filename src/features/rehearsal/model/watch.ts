@@ -1,6 +1,6 @@
 import { second, type Micros } from '../../../emulator/sim/index.ts';
 import type { ContainerView, Lab, Patch } from '../../../lab/index.ts';
-import { apply } from '../../../lab/patch.ts';
+import { apply } from '../../../lab/view/patch.ts';
 import { isReady, readyContainers } from './stack-view.ts';
 import type { Availability } from './types.ts';
 

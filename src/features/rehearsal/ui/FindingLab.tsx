@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { LabStore } from '../../../client/storage/lab-store.ts';
 import { MemoryBackend } from '../../../client/storage/memory.ts';
-import { browserName } from '../../../lab/browser-name.ts';
+import { browserName } from '../../../lab/traffic/browser-name.ts';
 import type { RequestView } from '../../../lab/index.ts';
 import type { Finding } from '../model/index.ts';
 import type { Reports } from '../model/worker.ts';

@@ -1,6 +1,6 @@
 import { useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { EncodingError } from '../../../lab/text-file.ts';
+import { EncodingError } from '../../../text/text-file.ts';
 import { variablesIn } from '../model/env-file.ts';
 import { assumedName, emptyDraft, missingInput, normalized, usedVariables } from './state/draft.ts';
 import { examples, type ExampleName } from './state/examples.ts';

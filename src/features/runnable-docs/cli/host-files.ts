@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { EncodingError, textOfFile } from '../../../lab/text-file.ts';
+import { EncodingError, textOfFile } from '../../../text/text-file.ts';
 
 export interface HostFile {
   /** On the host. */

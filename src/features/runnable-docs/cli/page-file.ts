@@ -1,6 +1,6 @@
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import type { BlockCommand } from '../../../blocks/page.ts';
-import { textOfFile } from '../../../lab/text-file.ts';
+import { textOfFile } from '../../../text/text-file.ts';
 import { readMarkdown, type MarkdownBlock, type MarkdownPage } from '../../../blocks/markdown/find-blocks.ts';
 
 /** Many times the longest page of Docker's manual. */

@@ -1,7 +1,7 @@
-import { isPlain } from '../../../lab/guards.ts';
+import { isPlain } from '../../../lab/script/guards.ts';
 import { defaultHint } from '../../model/hints.ts';
-import { ownSchema } from '../../../lab/own-images.ts';
-import { isInput } from '../../../lab/valid.ts';
+import { ownSchema } from '../../../lab/script/own-images.ts';
+import { isInput } from '../../../lab/script/valid-input.ts';
 import type { HostSpec, OwnRegistries, Topology } from '../../../lab/index.ts';
 import { allOf, type CheckCall } from '../../checks/call.ts';
 import { readNamedCheck } from '../../checks/read.ts';

@@ -1,8 +1,8 @@
-import type { Plain } from '../../../lab/guards.ts';
-import { anything, fieldsIn, list, refuseOthers, text, whole, type Mistake, type Schema } from '../../../lab/schema.ts';
+import type { Plain } from '../../../lab/script/guards.ts';
+import { anything, fieldsIn, list, refuseOthers, text, whole, type Mistake, type Schema } from '../../../lab/script/schema.ts';
 import type { Text } from '../../model/text.ts';
 
-export { quoted } from '../../../lab/schema.ts';
+export { quoted } from '../../../lab/script/schema.ts';
 
 /** Collects the mistakes of an exercise, each with its place, such as `steps[0].checks[1]: …`. */
 export class Reader {

@@ -1,4 +1,4 @@
-import { composeSchema, type Schema } from '../../../lab/compose-files.ts';
+import { composeSchema, type Schema } from '../../../lab/rules/compose-files.ts';
 import { entry, type YamlPlace } from './yaml-place.ts';
 
 /** A key or value that completion offers at the cursor. */

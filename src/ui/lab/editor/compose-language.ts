@@ -1,4 +1,4 @@
-import { deprecated, faultsOf, unsupported } from '../../../lab/compose-files.ts';
+import { deprecated, faultsOf, unsupported } from '../../../lab/rules/compose-files.ts';
 import { isKey, keyIn, suggestionsAt, type Suggestion } from './compose-keys.ts';
 import { namesBelow, placeIn } from './yaml-place.ts';
 import { composeWords } from '../../words/sections.ts';

@@ -1,4 +1,4 @@
-import { EncodingError } from '../../../lab/text-file.ts';
+import { EncodingError } from '../../../text/text-file.ts';
 import type { LabPage } from '../lab-page.ts';
 import { textIn } from '../../controls/read-text-file.ts';
 import { fill } from '../../words/index.ts';

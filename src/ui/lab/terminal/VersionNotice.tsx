@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { isOfOtherVersion } from '../../../lab/header.ts';
+import { isOfOtherVersion } from '../../../lab/script/header.ts';
 import type { Messages } from '../../words/index.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { useLab } from '../context.tsx';

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { Shells } from '../../../blocks/terminal/shells.ts';
-import { hostOf, terminalOf } from '../../../lab/tabs.ts';
+import { hostOf, terminalOf } from '../../../lab/script/tabs.ts';
 import { fillLine, lacksToken } from '../../../lessons/model/actions.ts';
 import type { LabController } from '../../../client/controller.ts';
 import type { Terminals } from '../../../client/terminals.ts';

@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import type { LabController } from '../../../client/controller.ts';
 import type { LabRun } from '../../../client/run.ts';
 import { markedStep } from '../../../client/script.ts';
-import { hostOf } from '../../../lab/tabs.ts';
+import { hostOf } from '../../../lab/script/tabs.ts';
 import type { Terminals } from '../../../client/terminals.ts';
 import { commandsIn, unfinishedLine } from './commands.ts';
 import type { Screen } from './screen.ts';

@@ -1,7 +1,7 @@
 import { computed, signal } from '@preact/signals';
 import type { LabController } from '../../../client/controller.ts';
 import type { Micros } from '../../../client/phase.ts';
-import { hostOf } from '../../../lab/tabs.ts';
+import { hostOf } from '../../../lab/script/tabs.ts';
 
 export interface LastCommand {
   /** As in the lab's `command` messages. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { createLab, headerOf, runCommand } from '../../../../src/lab/index.ts';
-import { faultsOf } from '../../../../src/lab/compose-files.ts';
+import { faultsOf } from '../../../../src/lab/rules/compose-files.ts';
 
 /** Each fault as the part of the text that it marks, with its message. */
 const marked = (text: string): [string, string][] =>

@@ -12,7 +12,7 @@ import {
   stepStatesOf,
 } from '../../../../src/features/classroom/ui/state/handed-in.ts';
 import { classWords } from '../../../../src/features/classroom/words/index.ts';
-import { openLocalLab } from '../../../../src/lab/local-port.ts';
+import { openLocalLab } from '../../../../src/lab/run/local-port.ts';
 import { memoryStorage } from '../../ui/memory-storage.ts';
 import { readLesson } from '../../../content.ts';
 

@@ -21,7 +21,7 @@ import {
 import { formatShiftId, type ShiftId } from '../../../../src/features/on-call/model/shift/id.ts';
 import { duplicatesOf, scoreOf } from '../../../../src/features/on-call/model/shift/marks.ts';
 import type { Script, ScriptLine } from '../../../../src/lab/index.ts';
-import { openLocalLab } from '../../../../src/lab/local-port.ts';
+import { openLocalLab } from '../../../../src/lab/run/local-port.ts';
 import type { Lesson, Step } from '../../../../src/lessons/model/schema.ts';
 import { toText, type SharedLab } from '../../../../src/sharing/index.ts';
 import { localStore } from '../../../../src/ui/storage/safe-store.ts';

@@ -3,7 +3,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { LabStore } from '../../../../src/client/storage/lab-store.ts';
 import { MemoryBackend } from '../../../../src/client/storage/memory.ts';
 import { NamedLabs } from '../../../../src/features/playground/model/named-labs.ts';
-import { headerOf } from '../../../../src/lab/header.ts';
+import { headerOf } from '../../../../src/lab/script/header.ts';
 import { starts } from '../../../../src/lessons/model/starts.ts';
 import { maxStackBytes, stackFragment, toText } from '../../../../src/sharing/index.ts';
 import { fileKind } from '../../../../src/features/playground/model/file-kind.ts';

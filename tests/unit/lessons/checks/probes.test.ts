@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { checkScript } from '../../../../src/client/grading/check-script.ts';
 import { advanceTo, type Probe, type Script } from '../../../../src/lab/index.ts';
-import { runProbes } from '../../../../src/lab/probe.ts';
+import { runProbes } from '../../../../src/lab/run/probe.ts';
 import { readExercise, type Exercise } from '../../../../src/lessons/formats/exercise/index.ts';
 import { prove } from '../../../../src/lessons/formats/exercise/prove.ts';
 import type { LabWork } from '../../../../src/lessons/run/local-lab.ts';

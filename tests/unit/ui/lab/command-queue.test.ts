@@ -1,7 +1,7 @@
 // @module-tag slow
 import { afterAll, expect, test } from 'vitest';
 import { Terminals } from '../../../../src/client/terminals.ts';
-import { terminalOf } from '../../../../src/lab/tabs.ts';
+import { terminalOf } from '../../../../src/lab/script/tabs.ts';
 import { CommandQueue } from '../../../../src/ui/lab/terminal/command-queue.ts';
 import { readLessonFolder } from '../../../../src/course/lesson-folder.ts';
 import { MemoryFolder } from '../../../../src/course/memory-folder.ts';

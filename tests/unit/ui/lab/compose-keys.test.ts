@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { deprecated, unsupported } from '../../../../src/lab/compose-files.ts';
+import { deprecated, unsupported } from '../../../../src/lab/rules/compose-files.ts';
 import { allKeys, isKey, keyIn, suggestionsAt } from '../../../../src/ui/lab/editor/compose-keys.ts';
 import { placeIn, type YamlPlace } from '../../../../src/ui/lab/editor/yaml-place.ts';
 import { composeWords } from '../../../../src/ui/words/sections.ts';

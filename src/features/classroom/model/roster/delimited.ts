@@ -1,4 +1,4 @@
-import { EncodingError, textOfFile } from '../../../../lab/text-file.ts';
+import { EncodingError, textOfFile } from '../../../../text/text-file.ts';
 import { headerIn } from './columns.ts';
 import { RosterError } from './error.ts';
 

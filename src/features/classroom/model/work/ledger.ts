@@ -1,7 +1,7 @@
 import { isByLearner } from '../../../../client/script.ts';
 import type { KeyValueStore } from '../../../../client/storage/backend.ts';
 import { mix } from '../../../../emulator/sim/index.ts';
-import { isPlain } from '../../../../lab/guards.ts';
+import { isPlain } from '../../../../lab/script/guards.ts';
 import type { Script } from '../../../../lab/index.ts';
 import { SafeStore } from '../../../../ui/storage/safe-store.ts';
 

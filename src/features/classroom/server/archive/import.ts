@@ -1,4 +1,4 @@
-import { read, record } from '../../../../lab/schema.ts';
+import { read, record } from '../../../../lab/script/schema.ts';
 import type { ArchiveHead } from '../../model/archive.ts';
 import { shiftOf } from '../../model/marks/assignments.ts';
 import type { ClassSettings } from '../../model/protocol.ts';

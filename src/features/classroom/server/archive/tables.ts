@@ -14,7 +14,7 @@ import {
   whole,
   type Fields,
   type Schema,
-} from '../../../../lab/schema.ts';
+} from '../../../../lab/script/schema.ts';
 import { verdictTexts } from '../../../on-call/model/shift/verdict.ts';
 import { maxExamMinutes } from '../../model/exam.ts';
 import { actionFields, handIn, incident, item, name, orNull, override, standingFields, time } from '../requests.ts';

@@ -1,4 +1,4 @@
-import { openLocalLab } from '../../../../lab/local-port.ts';
+import { openLocalLab } from '../../../../lab/run/local-port.ts';
 import type { ReplayResult } from '../../model/marks/assignments.ts';
 import { gradeSubmission } from '../../model/marks/grade-submission.ts';
 import type { LessonFinder } from './assignments.ts';

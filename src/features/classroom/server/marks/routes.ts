@@ -1,4 +1,4 @@
-import { boolean, list, matching, oneOf, optional, record, text, whole } from '../../../../lab/schema.ts';
+import { boolean, list, matching, oneOf, optional, record, text, whole } from '../../../../lab/script/schema.ts';
 import { outcomes } from '../../../on-call/model/shift/attempt.ts';
 import { maxExamMinutes } from '../../model/exam.ts';
 import { maxLearners } from '../../model/protocol.ts';

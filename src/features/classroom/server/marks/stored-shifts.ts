@@ -1,4 +1,4 @@
-import { list, read, record, text } from '../../../../lab/schema.ts';
+import { list, read, record, text } from '../../../../lab/script/schema.ts';
 import { SharingError } from '../../../../sharing/index.ts';
 import { shiftLengths } from '../../../on-call/model/shift/id.ts';
 import { incidentHandIn } from '../../model/incident-hand-in.ts';

@@ -1,4 +1,4 @@
-import { boolean, count, like, list, optional, record, text } from '../../../../lab/schema.ts';
+import { boolean, count, like, list, optional, record, text } from '../../../../lab/script/schema.ts';
 import { codeFrom } from '../../model/class-code.ts';
 import { personLimits } from '../../model/people.ts';
 import { maxLearners } from '../../model/protocol.ts';

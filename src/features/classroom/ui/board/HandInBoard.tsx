@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { mistypedIn } from '../../model/chat-log.ts';
 import type { ReceivedFile } from '../../model/hand-in-file.ts';
-import { openLab } from '../../../../lab/open.ts';
+import { openLab } from '../../../../lab/worker/open.ts';
 import { inEachRevision } from '../state/revisions.ts';
 import { csvOf, HandIns, resultOf, rowsByLesson, stepStatesOf } from '../state/handed-in.ts';
 import { ShiftGrading } from '../state/shift-grading.ts';

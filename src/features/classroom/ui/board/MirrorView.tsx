@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { SentLab } from '../../model/protocol.ts';
 import { RefusedByServer } from '../../model/server-connection.ts';
-import { terminalOf } from '../../../../lab/tabs.ts';
+import { terminalOf } from '../../../../lab/script/tabs.ts';
 import { Mirror } from '../state/mirror.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { commonWords } from '../../../../ui/words/sections.ts';

@@ -1,4 +1,4 @@
-import { EncodingError, textOfFile } from '../../../../lab/text-file.ts';
+import { EncodingError, textOfFile } from '../../../../text/text-file.ts';
 import { fill } from '../../../../ui/words/index.ts';
 import { maxShiftFile, readShiftFile, type ShiftHandIn } from '../../../on-call/model/shift/hand-in.ts';
 import { maxFile, readHandIn, type ReceivedFile } from '../../model/hand-in-file.ts';

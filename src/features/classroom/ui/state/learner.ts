@@ -4,7 +4,7 @@ import type { Action, JoinAnswer, LearnerProgress, SentLab } from '../../model/p
 import type { Agenda } from '../../../plans/model/agenda.ts';
 import { Sender, type LearnerState } from '../../model/sender.ts';
 import { connectToClass } from '../../model/server-connection.ts';
-import { headerOf, topologyOf } from '../../../../lab/header.ts';
+import { headerOf, topologyOf } from '../../../../lab/script/header.ts';
 import { savePage, whenSaving } from '../../../../ui/offline/reload.ts';
 import { reopenPage } from '../../../../ui/storage/course-storage.ts';
 import type { LabPage } from '../../../../ui/lab/lab-page.ts';

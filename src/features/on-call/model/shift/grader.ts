@@ -1,5 +1,5 @@
 import { gradeLab } from '../../../../client/grading/grade-lab.ts';
-import { isOfOtherVersion } from '../../../../lab/header.ts';
+import { isOfOtherVersion } from '../../../../lab/script/header.ts';
 import type { LabPort, Script } from '../../../../lab/index.ts';
 import { fromText, linesFromText, type SharedLab } from '../../../../sharing/index.ts';
 import { generateIncident } from '../generate.ts';

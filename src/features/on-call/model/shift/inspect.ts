@@ -1,4 +1,4 @@
-import { isPlain } from '../../../../lab/guards.ts';
+import { isPlain } from '../../../../lab/script/guards.ts';
 import type { Input, Script } from '../../../../lab/index.ts';
 import { headerFor } from '../../../../lessons/model/starts.ts';
 import type { Incident } from '../incident.ts';

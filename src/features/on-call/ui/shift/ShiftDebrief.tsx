@@ -4,7 +4,7 @@ import type { Micros } from '../../../../client/phase.ts';
 import type { LabStore } from '../../../../client/storage/lab-store.ts';
 import { formatIncidentId } from '../../model/id.ts';
 import type { Incident } from '../../model/incident.ts';
-import { openLab } from '../../../../lab/open.ts';
+import { openLab } from '../../../../lab/worker/open.ts';
 import { pageAddress } from '../../../../ui/layout/site-root.ts';
 import type { EndedIncident } from '../state/incident.ts';
 import { restoreIncident } from '../state/restore-incident.ts';

@@ -5,7 +5,7 @@ import type { Incident } from '../../model/incident.ts';
 import { withQuality } from '../../model/repair-quality.ts';
 import type { IncidentGrade } from '../../model/shift/verdict.ts';
 import type { ShiftSetting } from './current-shift.ts';
-import { openLab } from '../../../../lab/open.ts';
+import { openLab } from '../../../../lab/worker/open.ts';
 import type { ShiftProgress } from './shift-progress.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { shiftWords } from '../../words/index.ts';

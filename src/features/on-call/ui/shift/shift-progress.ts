@@ -5,7 +5,7 @@ import { second, type Micros } from '../../../../emulator/sim/time.ts';
 import { endedAttempt, outcomes, type Ending } from '../../model/shift/attempt.ts';
 import { writeShiftHandIn, type Section } from '../../model/shift/hand-in.ts';
 import { formatShiftId, parseShiftId, type ShiftId } from '../../model/shift/id.ts';
-import { hasFields, isText, isWhole } from '../../../../lab/guards.ts';
+import { hasFields, isText, isWhole } from '../../../../lab/script/guards.ts';
 import type { Script } from '../../../../lab/index.ts';
 import { SharingError, toText } from '../../../../sharing/index.ts';
 import { SafeStore } from '../../../../ui/storage/safe-store.ts';

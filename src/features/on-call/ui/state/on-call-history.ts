@@ -12,7 +12,7 @@ import {
   whole,
   type Read,
   type Schema,
-} from '../../../../lab/schema.ts';
+} from '../../../../lab/script/schema.ts';
 
 /*
  * The incidents that a learner has played. Each attempt has a key of its own, and a result only ever gains the number of

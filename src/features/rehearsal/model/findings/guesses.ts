@@ -1,4 +1,4 @@
-import { catalogue } from '../../../../lab/image-names.ts';
+import { catalogue } from '../../../../lab/rules/image-names.ts';
 import { say, type Text } from '../../../../lessons/model/text.ts';
 import type { Problem } from '../observations.ts';
 import type { ServiceContent } from '../stack-content.ts';

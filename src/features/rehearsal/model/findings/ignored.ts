@@ -1,4 +1,4 @@
-import { deprecated, unsupported } from '../../../../lab/compose-files.ts';
+import { deprecated, unsupported } from '../../../../lab/rules/compose-files.ts';
 import { say, type Text } from '../../../../lessons/model/text.ts';
 import { leftOut } from '../../../../twin/index.ts';
 import { merging } from '../fixes/edit.ts';

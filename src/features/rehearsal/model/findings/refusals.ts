@@ -1,4 +1,4 @@
-import { blame, faultsOf, syntaxErrorIn } from '../../../../lab/compose-files.ts';
+import { blame, faultsOf, syntaxErrorIn } from '../../../../lab/rules/compose-files.ts';
 import { say } from '../../../../lessons/model/text.ts';
 import { readFiles } from '../lines.ts';
 import { dataOf } from '../parse.ts';

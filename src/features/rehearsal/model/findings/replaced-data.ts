@@ -6,7 +6,7 @@ import { dataFoldersOf, isWithin, keepsDataElsewhere } from './data-folders.ts';
 import { guessAt, variableUsedIn, aboutVariable } from './guessed-variables.ts';
 import { guessAboutName } from './guesses.ts';
 import { isCache, isDatabase, isDatabaseServer, seemsValuable } from './services.ts';
-import { isPlain } from '../../../../lab/guards.ts';
+import { isPlain } from '../../../../lab/script/guards.ts';
 
 /* Findings about a change after which a service no longer has the data of the running version. */
 

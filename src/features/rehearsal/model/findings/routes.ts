@@ -1,4 +1,4 @@
-import { isPlain } from '../../../../lab/guards.ts';
+import { isPlain } from '../../../../lab/script/guards.ts';
 import { say, text } from '../../../../lessons/model/text.ts';
 import { listOf, type Edit } from '../fixes/edit.ts';
 import { at, contentFor, perService, runningContent, servicesIn, type Context } from './context.ts';

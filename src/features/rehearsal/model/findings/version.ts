@@ -1,4 +1,4 @@
-import { faultsOf } from '../../../../lab/compose-files.ts';
+import { faultsOf } from '../../../../lab/rules/compose-files.ts';
 import type { Edit } from '../fixes/edit.ts';
 import { joined, type Context, type Draft } from './context.ts';
 

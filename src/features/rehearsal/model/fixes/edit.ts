@@ -1,4 +1,4 @@
-import { isPlain, type Plain } from '../../../../lab/guards.ts';
+import { isPlain, type Plain } from '../../../../lab/script/guards.ts';
 import type { Text } from '../types.ts';
 
 /** A change to one key of a stack file. */

@@ -1,4 +1,4 @@
-import { isPlain } from '../../../../lab/guards.ts';
+import { isPlain } from '../../../../lab/script/guards.ts';
 import { isPublicValue, publicLines } from '../hiding/source-lines.ts';
 import type { ReadFiles } from '../lines.ts';
 import type { Fix, StackFile, Text } from '../types.ts';

@@ -1,6 +1,6 @@
 import { isAlias, isMap, isNode, isScalar, isSeq, stringify, visit } from 'yaml';
 import type { Document, Node, Pair, YAMLMap, YAMLSeq } from 'yaml';
-import { isPlain, type Plain } from '../../../../lab/guards.ts';
+import { isPlain, type Plain } from '../../../../lab/script/guards.ts';
 import { syntaxOf } from '../parse.ts';
 
 /*

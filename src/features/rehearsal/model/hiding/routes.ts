@@ -1,4 +1,4 @@
-import { isPlain } from '../../../../lab/guards.ts';
+import { isPlain } from '../../../../lab/script/guards.ts';
 import { isHarmlessLabel } from '../../../../twin/allow-list.ts';
 import { leftOut } from '../../../../twin/index.ts';
 

@@ -1,5 +1,5 @@
 import { isMap, isNode, isScalar, isSeq, stringify } from 'yaml';
-import { isPlain, type Plain } from '../../../../lab/guards.ts';
+import { isPlain, type Plain } from '../../../../lab/script/guards.ts';
 import {
   allowed,
   environmentOf,

@@ -1,4 +1,4 @@
-import type { Plain } from '../../../../lab/guards.ts';
+import type { Plain } from '../../../../lab/script/guards.ts';
 import { runCommand, type Lab } from '../../../../lab/index.ts';
 import { dataOf } from '../parse.ts';
 import type { ServiceContent } from '../stack-content.ts';

@@ -1,4 +1,4 @@
-import { catalogue, isOneOff, isOpenRegistry } from '../../../../lab/image-names.ts';
+import { catalogue, isOneOff, isOpenRegistry } from '../../../../lab/rules/image-names.ts';
 import { leftOut } from '../../../../twin/index.ts';
 import { variablesIn } from '../env-file.ts';
 import type { Beside } from './beside.ts';

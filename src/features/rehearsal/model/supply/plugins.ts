@@ -1,5 +1,5 @@
 import { isScalar, visit } from 'yaml';
-import { isOneOff } from '../../../../lab/image-names.ts';
+import { isOneOff } from '../../../../lab/rules/image-names.ts';
 import { syntaxOf } from '../parse.ts';
 
 /*

@@ -1,5 +1,5 @@
 import type { Micros } from '../../../../client/phase.ts';
-import { terminalOf } from '../../../../lab/tabs.ts';
+import { terminalOf } from '../../../../lab/script/tabs.ts';
 import type { SavedLab } from '../../../../client/storage/saved-lab.ts';
 import type { Input, ScriptLine, Topology } from '../../../../lab/index.ts';
 import type { Finding, Rehearsal } from '../../model/index.ts';

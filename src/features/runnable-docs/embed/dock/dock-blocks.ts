@@ -5,7 +5,7 @@ import type { LabController } from '../../../../client/controller.ts';
 import type { LabRun } from '../../../../client/run.ts';
 import type { Terminals } from '../../../../client/terminals.ts';
 import type { Input } from '../../../../lab/index.ts';
-import { terminalOf } from '../../../../lab/tabs.ts';
+import { terminalOf } from '../../../../lab/script/tabs.ts';
 import { endingsIn, idsOf, markFor, type BlockState } from '../../model/block-marks.ts';
 import { commandsOf, type Page } from '../../../../blocks/commands.ts';
 import type { Replacement } from '../../../../blocks/fill.ts';

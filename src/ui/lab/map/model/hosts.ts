@@ -6,7 +6,7 @@ import { stateWord, taskRows, type TaskRow, type TaskWords } from './tasks.ts';
 
 /*
  * The hosts as the site shows them: on the map and in its table, in announcements, in embedded labs. Nodes have the
- * state that the swarm's managers see; without a leader, the state that their hosts see (src/lab/leaderless.ts).
+ * state that the swarm's managers see; without a leader, the state that their hosts see (src/lab/view/leaderless.ts).
  */
 
 interface Mark {

@@ -5,7 +5,7 @@ import { wrongDatabaseHost } from '../../../../../src/features/on-call/model/cau
 import { addedOutage } from '../../../../../src/features/on-call/model/debrief/added-outage.ts';
 import type { ActivityEvent } from '../../../../../src/features/on-call/model/debrief/debrief.ts';
 import { incidentFrom } from '../../../../../src/features/on-call/model/generate.ts';
-import { openLocalLab } from '../../../../../src/lab/local-port.ts';
+import { openLocalLab } from '../../../../../src/lab/run/local-port.ts';
 import { chosenCase } from '../../../../on-call/cases.ts';
 import { IncidentLab } from '../../../../on-call/incident-lab.ts';
 

@@ -14,7 +14,7 @@ import type { Section } from '../../../../../src/features/on-call/model/shift/ha
 import type { ShiftId } from '../../../../../src/features/on-call/model/shift/id.ts';
 import { incidentsOf } from '../../../../../src/features/on-call/model/shift/incidents.ts';
 import type { FromLab, Input, LabPort, Script, ScriptLine } from '../../../../../src/lab/index.ts';
-import { openLocalLab } from '../../../../../src/lab/local-port.ts';
+import { openLocalLab } from '../../../../../src/lab/run/local-port.ts';
 import { headerFor } from '../../../../../src/lessons/model/starts.ts';
 import { linesToText } from '../../../../../src/sharing/index.ts';
 import { asText, attempt } from '../../../../on-call/attempts.ts';

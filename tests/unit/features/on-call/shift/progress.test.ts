@@ -5,7 +5,7 @@ import {
 } from '../../../../../src/features/classroom/model/server-connection.ts';
 import { MemoryBackend } from '../../../../../src/client/storage/memory.ts';
 import type { ShiftId } from '../../../../../src/features/on-call/model/shift/id.ts';
-import { headerOf, topologyOf } from '../../../../../src/lab/header.ts';
+import { headerOf, topologyOf } from '../../../../../src/lab/script/header.ts';
 import type { Script } from '../../../../../src/lab/index.ts';
 import { ShiftHandIns } from '../../../../../src/features/classroom/ui/state/shift-hand-ins.ts';
 import { shiftIn } from '../../../../../src/features/on-call/ui/shift/shift-address.ts';

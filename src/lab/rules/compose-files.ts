@@ -1,0 +1,10 @@
+/* Exports for editors of Compose files: the format, and the errors that `docker stack deploy` reports for a file. */
+
+export { blame } from '../../emulator/docker/compose-file/blame.ts';
+export { faultsOf, syntaxErrorIn } from '../../emulator/docker/compose-file/faults.ts';
+export { deprecated, unsupported } from '../../emulator/docker/compose-file/load.ts';
+export { composeSchema, type Schema } from '../../emulator/docker/compose-file/schema.ts';
+export { parseYaml } from '../../emulator/text/yaml/decode.ts';
+export { DEEPEST } from '../../emulator/text/yaml/reader.ts';
+export { YamlError } from '../../emulator/text/yaml/source.ts';
+export type { Dict } from '../../emulator/text/yaml/value.ts';

@@ -1,0 +1,38 @@
+import type { Lab } from '../lab.ts';
+import { inSlices } from './pace.ts';
+import type { Explainer } from '../why/explainer.ts';
+import type { Chain, Claim, Experiment, Question } from '../why/types.ts';
+
+/** Answers "Why?" about a running lab, one question at a time. Nothing is loaded or replayed before the first. */
+export class QuestionQueue {
+  readonly lab: Lab;
+  #explainer: Explainer | undefined;
+  #last: Promise<Chain | undefined> = Promise.resolve(undefined);
+  #tested: Claim | undefined;
+
+  constructor(lab: Lab) {
+    this.lab = lab;
+  }
+
+  /** Resolves to undefined if the explainer fails, or if `isWanted` returns false before it's done. */
+  ask(question: Question, isWanted: () => boolean): Promise<Chain | undefined> {
+    return (this.#last = this.#last.then(async () => {
+      const chain = await inSlices(async (shouldPause) => {
+        this.#explainer ??= new (await import('../why/explainer.ts')).Explainer(this.lab);
+        return this.#explainer.ask(question, shouldPause);
+      }, isWanted);
+      // After a failure, its copy may differ from the lab.
+      if (!chain) this.#explainer = undefined;
+      return chain;
+    }));
+  }
+
+  /** Runs a claim's experiments, which don't hold up questions. They end early if another claim is tested. */
+  test(claim: Claim, isWanted: () => boolean): Promise<Experiment[] | undefined> {
+    this.#tested = claim;
+    return inSlices(
+      async (shouldPause) => (await import('../why/experiments.ts')).runExperiments(this.lab, claim, shouldPause),
+      () => this.#tested === claim && isWanted(),
+    );
+  }
+}

@@ -1,0 +1,44 @@
+import { parseRfc3339 } from '../../emulator/sim/index.ts';
+import type { LabHeader, Topology } from '../port.ts';
+
+/* Creates the headers of labs, without importing the emulator: pages write headers, but only their workers run labs.
+ */
+
+/**
+ * The version of the emulator's rules. Raise it when a script may replay differently. Scripts of another version are still
+ * replayed, with a notice.
+ */
+export const emulatorVersion = '0.5.0';
+
+/** The versions whose rules are all kept, by `older-rules.ts` where they have changed. */
+const replayedExactly = [emulatorVersion, '0.4.0'];
+
+/** Whether a script was recorded under other rules. Its digests cannot rule out a difference: none follows its last inputs. */
+export const isOfOtherVersion = ({ emulator }: LabHeader): boolean => !replayedExactly.includes(emulator);
+
+/** Whether a script was recorded by an emulator older than 0.`minor`.0. */
+export const isRecordedBefore = ({ emulator }: Pick<LabHeader, 'emulator'>, minor: number): boolean =>
+  Number(/^0\.(\d+)\./.exec(emulator)?.[1]) < minor;
+
+/** The start time of a lab whose maker sets none. */
+const firstInstant = parseRfc3339('2026-11-02T09:00:00Z') ?? 0;
+
+/**
+ * The default cluster of tools and programs: `swarm-manager`, `swarm-manager2` …, then `swarm-worker1` ….
+ *
+ * @param nodes the number of hosts
+ * @param managers the number of managers among them
+ * @param swarm whether they form a swarm
+ */
+export function topologyOf({ nodes, managers, swarm }: { nodes: number; managers: number; swarm: boolean }): Topology {
+  const hosts = Array.from({ length: nodes }, (_, i) => ({
+    name: i === 0 ? 'swarm-manager' : i < managers ? `swarm-manager${i + 1}` : `swarm-worker${i - managers + 1}`,
+    address: `192.168.99.${101 + i}`,
+  }));
+  return { hosts, ...(swarm ? { swarm: hosts.map(({ name }) => name) } : {}) };
+}
+
+/** A header for a new lab. */
+export function headerOf(topology: Topology, seed: string): LabHeader {
+  return { format: 1, emulator: emulatorVersion, seed, start: firstInstant, topology, images: 'default' };
+}

@@ -1,0 +1,111 @@
+import { run, second, sleep, type Co, type Micros } from '../../emulator/sim/index.ts';
+import type { Cluster } from '../cluster.ts';
+import { Ledger } from './stored-records.ts';
+import type { Input } from '../port.ts';
+import { rethrow, SiteClient } from './site-client.ts';
+import type { TrafficFailure, TrafficPeriod, TrafficView } from '../view/view.ts';
+import type { LabEvent } from '../trace-events.ts';
+
+type TrafficInput = Extract<Input, { type: 'traffic' }>;
+
+const requestEvery: Micros = second / 2;
+/** A user gives up on a request after this long. */
+const patience: Micros = 5 * second;
+/** One in this many users stores a record. It's coprime with three, so they use each of the usual hosts. */
+const storeEvery = 4;
+const periodLength: Micros = 5 * second;
+/** Old periods are dropped in blocks, so that most changes of the list are one new item. */
+const keptPeriods = { least: 1440, most: 2160 };
+
+/**
+ * Simulated users who measure a site's availability for hours. They request its front page from each of its hosts in
+ * turn, and never stop. Unlike `Visitors`, they're only counted, so the view changes far less often.
+ */
+export class Traffic {
+  readonly #cluster: Cluster;
+  readonly #site: TrafficInput;
+  readonly #client: SiteClient;
+  readonly #ledger = new Ledger();
+  #visits = 0;
+  #view: TrafficView;
+  #period: TrafficPeriod;
+
+  constructor(cluster: Cluster, site: TrafficInput) {
+    const { clock } = cluster;
+    this.#cluster = cluster;
+    this.#site = site;
+    const caFile = site.caFile === undefined ? undefined : { host: site.hosts[0] ?? '', path: site.caFile };
+    this.#client = new SiteClient(cluster, { port: site.port, caFile });
+    this.#view = { since: clock.now, periods: [] };
+    this.#period = { from: clock.now, requests: 0, failed: 0 };
+    run(clock, this.#keepRequesting(), rethrow);
+  }
+
+  /** The same object until something changes. */
+  get view(): TrafficView {
+    return this.#view;
+  }
+
+  /** A moment soon after `time`, just before a request is due, when a healthy site has answered all earlier ones. */
+  lullAfter(time: Micros): Micros {
+    return time - ((time - this.#view.since) % requestEvery) + requestEvery - 1;
+  }
+
+  *#keepRequesting(): Co<void> {
+    const { clock, machines } = this.#cluster;
+    const addresses = this.#site.hosts.flatMap((name) => machines.get(name)?.host.address ?? []);
+    while (addresses.length > 0)
+      for (const address of addresses) {
+        if (clock.now >= this.#period.from + periodLength) this.#endPeriod();
+        run(clock, this.#visit(address), rethrow);
+        yield* sleep(clock, requestEvery);
+      }
+  }
+
+  #endPeriod(): void {
+    const { periods } = this.#view;
+    const kept = periods.length < keptPeriods.most ? periods : periods.slice(-keptPeriods.least);
+    // Periods follow each other without a gap, so they start over after the lab has skipped time.
+    const hasGap = this.#cluster.clock.now > this.#period.from + periodLength;
+    this.#view = { ...this.#view, periods: hasGap ? [] : [...kept, this.#period] };
+    this.#period = { from: this.#cluster.clock.now, requests: 0, failed: 0 };
+  }
+
+  *#visit(address: string): Co<void> {
+    const { clock } = this.#cluster;
+    const { port, expect, caFile, records } = this.#site;
+    clock.trace?.begin<LabEvent>({ kind: 'visit' });
+    const stores = records !== undefined && this.#visits++ % storeEvery === 0;
+    const { failure, response } = yield* this.#client.get(address, patience);
+    const isExpected = typeof response?.body === 'string' && response.body.includes(expect);
+    const onFrontPage = failure ?? (isExpected ? undefined : 'wrong page');
+    const kind = onFrontPage ?? (stores ? yield* this.#storeAndRead(address, records) : undefined);
+    const { from, requests, failed } = this.#period;
+    this.#period = { from, requests: requests + 1, failed: failed + (kind ? 1 : 0) };
+    if (!kind) return;
+    clock.trace?.record<LabEvent>({ kind: 'visited', about: 'traffic', failure: kind });
+    const url = `${caFile === undefined ? 'http' : 'https'}://${address}:${port}${onFrontPage ? '/' : records}`;
+    this.#view = { ...this.#view, lastFailure: { at: clock.now, kind, url } };
+  }
+
+  /** Stores a record, and looks for it and the earlier ones in the site's list. Returns how that failed, if it did. */
+  *#storeAndRead(address: string, target: string): Co<TrafficFailure | undefined> {
+    const { clock } = this.#cluster;
+    const record = Ledger.referenceAt(clock.now);
+    const stored = yield* this.#client.get(address, patience, { target, body: record });
+    if (stored.failure) return stored.failure;
+    if (stored.response?.status !== 201) return 'wrong page';
+    const storedAt = clock.now;
+    this.#ledger.add(record, storedAt);
+    const { failure, response } = yield* this.#client.get(address, patience, { target });
+    if (failure) return failure;
+    const lines = typeof response?.body === 'string' ? response.body.trim().split('\n') : [];
+    const listed = new Set(lines);
+    const duplicates = lines.length - listed.size;
+    const { lost, hasOriginal } = this.#ledger.audit(listed, storedAt);
+    const { lost: before, duplicates: duplicatesBefore = 0, ...rest } = this.#view;
+    if (lost?.count !== before?.count || lost?.oldest !== before?.oldest || duplicates !== duplicatesBefore)
+      this.#view = { ...rest, ...(lost && { lost }), ...(duplicates > 0 && { duplicates }) };
+    return hasOriginal && listed.has(record) ? undefined : 'wrong page';
+  }
+}

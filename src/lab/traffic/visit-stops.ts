@@ -1,0 +1,32 @@
+import { opening, type Exchange } from '../../emulator/net/index.ts';
+import type { Cluster } from '../cluster.ts';
+import type { Reply } from './site-client.ts';
+import type { VisitStop } from '../view/view.ts';
+
+/**
+ * The containers that a visitor's request reached, or was on its way to when it failed.
+ * @param meanwhile the requests that programs made while it was under way. One of them may be a proxy passing it on.
+ */
+export function stopsOf(cluster: Cluster, reply: Reply, meanwhile: readonly Exchange[]): VisitStop[] {
+  const { server, response, failure } = reply;
+  const isPassedOn = ({ from, fault, status, answer }: Exchange): boolean =>
+    from === server &&
+    (fault
+      ? failure !== undefined
+      : response !== undefined && status === response.status && answer === opening(response));
+  const passedOn = meanwhile.findLast(isPassedOn);
+  return [reply, ...(passedOn ? [passedOn] : [])].flatMap((leg) => stopAt(cluster, leg) ?? []);
+}
+
+/** The container at the end of a path. Undefined if the path ends at a host or a load balancer. */
+function stopAt({ machines }: Cluster, { path, server }: Reply | Exchange): VisitStop | undefined {
+  const host = path.findLast((name) => machines.has(name));
+  const address = path.at(-1);
+  if (host === undefined || address === undefined) return undefined;
+  const container = machines.get(host)!.engine.container(server ?? '');
+  if (!container) return address === host ? undefined : { host, address };
+  const { taskId, name, image } = container;
+  // A task's container is named SERVICE.SLOT.ID.
+  const task = taskId === undefined ? {} : { taskId, service: name.split('.').slice(0, -2).join('.') };
+  return { host, image: image.replace(/@.*/, ''), ...task };
+}

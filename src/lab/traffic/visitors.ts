@@ -1,0 +1,114 @@
+import type { Exchange } from '../../emulator/net/index.ts';
+import { run, second, sleep, type Co, type Micros, type Routine } from '../../emulator/sim/index.ts';
+import { isUnplugged } from './browse.ts';
+import type { Cluster } from '../cluster.ts';
+import type { Input } from '../port.ts';
+import { rethrow, SiteClient } from './site-client.ts';
+import type { VisitorsView, VisitView } from '../view/view.ts';
+import { stopsOf } from './visit-stops.ts';
+import type { LabEvent } from '../trace-events.ts';
+
+type VisitorsInput = Extract<Input, { type: 'visitors' }>;
+
+const requestEvery: Micros = second / 2;
+/** A visitor gives up after this long. A proxy takes three seconds to report that it can't reach a container. */
+const patience: Micros = 4 * second;
+/** Visitors rest after this long without an input. Otherwise a tab that was left open would be slow to replay. */
+const restAfter: Micros = 600 * second;
+/** Old visits are dropped in blocks, so that most changes of the list are one new item. */
+const kept = { least: 60, most: 120 };
+
+/** The visitors that one input has started. */
+interface Crowd {
+  readonly client: SiteClient;
+  /** The only hosts that they know; undefined if they come through a load balancer. */
+  readonly hosts: readonly string[] | undefined;
+  view: VisitorsView;
+  turn: number;
+}
+
+/** Simulated users of a published port. The view shows each of their requests, with the way that it took. */
+export class Visitors {
+  readonly #cluster: Cluster;
+  #crowd: Crowd | undefined;
+  /** Undefined while nobody is arriving. */
+  #arrivals: Routine | undefined;
+  #lastInput: Micros = 0;
+  #count = 0;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+  }
+
+  /** The same object until something changes. */
+  get view(): VisitorsView | undefined {
+    return this.#crowd?.view;
+  }
+
+  /** Replaces the visitors with those that the input describes, or with none. */
+  send({ port, hosts, domain, caFile }: VisitorsInput): void {
+    const { machines } = this.#cluster;
+    const [firstHost = ''] = machines.keys();
+    this.#arrivals?.kill();
+    this.#arrivals = this.#crowd = undefined;
+    if (port === undefined) return;
+    const trusted = caFile === undefined ? undefined : { host: firstHost, path: caFile };
+    this.#crowd = {
+      client: new SiteClient(this.#cluster, { port, domain, caFile: trusted }),
+      hosts: hosts?.filter((name) => machines.has(name)),
+      view: { port, state: 'waiting', entries: [], recent: [], failed: 0 },
+      turn: 0,
+    };
+    this.noteInput();
+  }
+
+  /** Call this for every input of the lab: it keeps the visitors coming. */
+  noteInput(): void {
+    const { clock } = this.#cluster;
+    this.#lastInput = clock.now;
+    if (this.#crowd) this.#arrivals ??= run(clock, this.#keepArriving(this.#crowd), rethrow);
+  }
+
+  *#keepArriving(crowd: Crowd): Co<void> {
+    const { clock } = this.#cluster;
+    while (clock.now < this.#lastInput + restAfter) {
+      this.#chooseEntries(crowd);
+      const { entries } = crowd.view;
+      if (entries.length > 0) run(clock, this.#visit(crowd, entries[crowd.turn++ % entries.length]!), rethrow);
+      yield* sleep(clock, requestEvery);
+    }
+    if (crowd.view.state === 'arriving') crowd.view = { ...crowd.view, state: 'resting' };
+    this.#arrivals = undefined;
+  }
+
+  /**
+   * Stands in for a load balancer in front of the cluster, which knows at once where the port is open. While it's open
+   * nowhere, visitors keep trying where it was.
+   */
+  #chooseEntries(crowd: Crowd): void {
+    const { view, hosts } = crowd;
+    const open = [...this.#cluster.machines].flatMap(([name, { host }]) =>
+      host.powered && host.plug.listening.includes(view.port) && !isUnplugged(this.#cluster, name) ? name : [],
+    );
+    if (open.length === 0 && view.state === 'waiting') return;
+    const entries = hosts ?? (open.length > 0 ? open : view.entries);
+    if (view.state !== 'arriving' || entries.join() !== view.entries.join())
+      crowd.view = { ...view, state: 'arriving', entries };
+  }
+
+  *#visit(crowd: Crowd, entry: string): Co<void> {
+    const { clock, machines, fabric } = this.#cluster;
+    clock.trace?.begin<LabEvent>({ kind: 'visit' });
+    const meanwhile: Exchange[] = [];
+    const stopListening = fabric.exchanged.subscribe((each) => meanwhile.push(each));
+    const reply = yield* crowd.client.get(machines.get(entry)!.host.address, patience);
+    stopListening();
+    const { failure } = reply;
+    const stops = stopsOf(this.#cluster, reply, meanwhile);
+    const visit: VisitView = { id: this.#count++, at: clock.now, entry, stops, ...(failure && { failure }) };
+    if (failure) clock.trace?.record<LabEvent>({ kind: 'visited', about: 'visitors', failure });
+    const { recent, failed } = crowd.view;
+    const earlier = recent.length < kept.most ? recent : recent.slice(1 - kept.least);
+    crowd.view = { ...crowd.view, recent: [...earlier, visit], failed: failed + (failure ? 1 : 0) };
+  }
+}
