@@ -6,7 +6,7 @@ import { emulated } from './scripts/emulated.ts';
 import { licenses } from './scripts/licenses.ts';
 import { pageChunks } from './scripts/page-chunks.ts';
 import { isLoadedLater, workerChunks } from './scripts/worker-chunks.ts';
-import { coursePlugin } from './src/course/plugin.ts';
+import { coursePlugin } from './src/course/bundle/plugin.ts';
 import { afterPrompt } from './src/site/build/after-prompt.ts';
 import { embeddedLabs } from './src/embed/build/integration.ts';
 import { publish } from './src/publish/astro/integration.ts';

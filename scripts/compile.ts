@@ -5,7 +5,7 @@
 import { appendFileSync, readFileSync, rmSync } from 'node:fs';
 import { build } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
-import { coursePlugin } from '../src/course/plugin.ts';
+import { coursePlugin } from '../src/course/bundle/plugin.ts';
 
 rmSync('lib/esm', { recursive: true, force: true });
 

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CourseError } from '../course/index.ts';
-import { isSingleLesson } from '../course/single-lesson.ts';
+import { isSingleLesson } from '../course/read/single-lesson.ts';
 import { CourseReader, type Editions } from '../publish/course-reader.ts';
 import { LocalRecorder } from '../publish/recordings/local.ts';
 import { SiteBuilder } from '../publish/site-builder.ts';

@@ -1,7 +1,7 @@
 import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
-import { isSingleLesson } from '../course/single-lesson.ts';
+import { isSingleLesson } from '../course/read/single-lesson.ts';
 import { makePackage, packedExercise, type Packed } from '../embed/scorm/package.ts';
 import { exerciseFiles, proveExercise } from './exercise-files.ts';
 import { fail, readOptions } from './options.ts';

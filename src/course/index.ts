@@ -5,17 +5,17 @@ import type { Challenge } from '../lessons/model/challenge.ts';
 import type { PublishedLesson } from '../lessons/formats/data.ts';
 import type { LessonDocument } from '../lessons/model/document.ts';
 import type { Lesson } from '../lessons/model/schema.ts';
-import { CourseFolder } from './course-folder.ts';
-import { loadChallenge, loadLesson } from './load.ts';
+import { CourseFolder } from './read/course-folder.ts';
+import { loadChallenge, loadLesson } from './read/load.ts';
 import { CourseError, type Mistake } from './mistakes.ts';
-import { brokenMoves } from './moved-steps.ts';
-import type { Outline } from './outline.ts';
-import { isRelevant } from './relevant-mistakes.ts';
-import { suggest } from './suggest.ts';
+import { brokenMoves } from './read/moved-steps.ts';
+import type { Outline } from './read/outline.ts';
+import { isRelevant } from './read/relevant-mistakes.ts';
+import { suggest } from './read/suggest.ts';
 import type { Reference } from './text/mdx-file.ts';
 import type { Translations } from './text/translations.ts';
 
-export { CourseFolder } from './course-folder.ts';
+export { CourseFolder } from './read/course-folder.ts';
 export { CourseError } from './mistakes.ts';
 
 export interface Course extends Pick<

@@ -5,7 +5,7 @@
 import type { Challenge } from '../lessons/model/challenge.ts';
 import type { Lesson } from '../lessons/model/schema.ts';
 import { contentFolder } from './index.ts';
-import { loadChallenge, loadLesson } from './load.ts';
+import { loadChallenge, loadLesson } from './read/load.ts';
 
 type Loaders<T> = Readonly<Record<string, () => Promise<{ default: T }>>>;
 

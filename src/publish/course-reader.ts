@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
-import { DiskFolder } from '../course/disk-folder.ts';
+import { DiskFolder } from '../course/files/disk-folder.ts';
 import { contentFolder, CourseError, CourseFolder, loadCourse, type Course } from '../course/index.ts';
 import { Mistakes } from '../course/mistakes.ts';
-import type { CourseOptions } from '../course/outline.ts';
-import { isRelevant } from '../course/relevant-mistakes.ts';
+import type { CourseOptions } from '../course/read/outline.ts';
+import { isRelevant } from '../course/read/relevant-mistakes.ts';
 import { languages as interfaceLanguages } from '../lessons/model/text.ts';
 import { manualPages, planPages } from '../site/render/built-in-pages.ts';
 import { brokenReferences, withoutDeadLinks } from '../ui/render/references.ts';

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { filesIn } from '../course/files-in.ts';
+import { filesIn } from '../course/files/files-in.ts';
 import { CourseError } from '../course/index.ts';
 import { warningLine } from '../course/mistakes.ts';
-import { isTextFile } from '../course/names.ts';
+import { isTextFile } from '../course/files/names.ts';
 import { CourseReader } from './course-reader.ts';
 import { previewTag, problemPage } from './preview-page.ts';
 import { LocalRecorder, revisionOf } from './recordings/local.ts';

@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import { withoutMarkup } from '../../src/course/prove-tests.ts';
+import { withoutMarkup } from '../../src/course/prove/prove-tests.ts';
 import { perform, type Action, type Lesson, type Text } from '../../src/lessons/index.ts';
 import type { CommandResult, LocalLab } from '../../src/lessons/run/local-lab.ts';
 import { runWork, second } from './lesson-lab.ts';

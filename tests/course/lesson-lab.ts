@@ -1,4 +1,4 @@
-import { finish as runWork } from '../../src/course/prove.ts';
+import { finish as runWork } from '../../src/course/prove/prove.ts';
 import { StepLabs } from '../../src/lessons/run/checkpoints.ts';
 import { asCommand, walkthroughTo, solve, type Action, type Lesson, type Step } from '../../src/lessons/index.ts';
 import { localLabFor } from '../../src/lessons/run/outputs.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { proveVariants } from '../../src/course/prove.ts';
+import { proveVariants } from '../../src/course/prove/prove.ts';
 import { validateLesson } from '../../src/lessons/index.ts';
 import { replaceInNodes } from '../../src/lessons/model/replacements.ts';
 import { reviewedStep, reviewTasks } from '../../src/lessons/model/review-task.ts';

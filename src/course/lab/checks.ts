@@ -3,7 +3,7 @@ import { isPlain } from '../../lab/script/guards.ts';
 import { allOf, readNamedCheck, type CheckCall } from '../../lessons/checks/index.ts';
 import type { QuestionData } from '../../lessons/formats/data.ts';
 import type { Text } from '../../lessons/model/text.ts';
-import type { Path, YamlFile } from '../yaml-file.ts';
+import type { Path, YamlFile } from '../files/yaml-file.ts';
 
 /** The author's own words for a check. */
 export interface CheckWords {

@@ -1,8 +1,8 @@
 import type { OwnRegistries } from '../../lab/index.ts';
 import { hostNames, type CourseLab } from '../../lessons/model/course-lab.ts';
-import type { Folder } from '../folder.ts';
+import type { Folder } from '../files/folder.ts';
 import type { Mistakes } from '../mistakes.ts';
-import type { YamlFile } from '../yaml-file.ts';
+import type { YamlFile } from '../files/yaml-file.ts';
 import { HostFiles } from './host-files.ts';
 import { readTopology } from './hosts.ts';
 import type { ClusterEntry } from './schemas.ts';

@@ -1,7 +1,7 @@
 import type { StartFile } from '../../lessons/model/course-lab.ts';
-import { isClutter, type Folder } from '../folder.ts';
+import { isClutter, type Folder } from '../files/folder.ts';
 import type { Mistakes } from '../mistakes.ts';
-import { SourceFile } from '../source-file.ts';
+import { SourceFile } from '../files/source-file.ts';
 
 /** The `files/` folder of a lesson, a challenge or a course. */
 export class HostFiles {

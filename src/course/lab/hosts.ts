@@ -1,7 +1,7 @@
 import type { HostSpec, Topology } from '../../lab/index.ts';
 import { starts } from '../../lessons/model/starts.ts';
-import { suggest } from '../suggest.ts';
-import type { YamlFile } from '../yaml-file.ts';
+import { suggest } from '../read/suggest.ts';
+import type { YamlFile } from '../files/yaml-file.ts';
 import type { ClusterEntry, HostEntry } from './schemas.ts';
 
 const usualHosts = Object.values(starts).flatMap(({ hosts }) => hosts);

@@ -1,7 +1,7 @@
-import { hasFile, type Folder } from '../folder.ts';
+import { hasFile, type Folder } from '../files/folder.ts';
 import type { Mistakes } from '../mistakes.ts';
-import { SourceFile } from '../source-file.ts';
-import { YamlFile } from '../yaml-file.ts';
+import { SourceFile } from '../files/source-file.ts';
+import { YamlFile } from '../files/yaml-file.ts';
 import { ActionReader } from './actions.ts';
 import { CheckReader } from './checks.ts';
 import { HostFiles } from './host-files.ts';

@@ -7,7 +7,7 @@ import { hostNames } from '../../lessons/model/course-lab.ts';
 import { starts } from '../../lessons/model/starts.ts';
 import { readTopology } from '../lab/hosts.ts';
 import type { ClusterEntry } from '../lab/schemas.ts';
-import type { YamlFile } from '../yaml-file.ts';
+import type { YamlFile } from '../files/yaml-file.ts';
 
 /** Whether a page creates the swarm itself. A list may come before that, to show that there is none yet. */
 function formsSwarm(page: Page): boolean {

@@ -6,7 +6,7 @@ import type { DocumentNode, LessonDocument, StepDocument } from '../../lessons/m
 import { hostProblem } from '../lab/hosts.ts';
 import { MarkdownCommands } from '../markdown/commands.ts';
 import { withSteps } from '../markdown/headings.ts';
-import { languageOf } from '../names.ts';
+import { languageOf } from '../files/names.ts';
 import { listing, readCodeBlock } from './code-block.ts';
 import { components } from './components.ts';
 import { hintText } from './hint-text.ts';

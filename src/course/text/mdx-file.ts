@@ -11,9 +11,9 @@ import { parseMarkdown } from '../../blocks/markdown/parse.ts';
 import type { DocumentNode } from '../../lessons/model/document.ts';
 import { readHtml, withKoreanEmphasis } from '../markdown/html.ts';
 import type { Mistake } from '../mistakes.ts';
-import type { SourceFile } from '../source-file.ts';
-import { suggest } from '../suggest.ts';
-import { YamlFile } from '../yaml-file.ts';
+import type { SourceFile } from '../files/source-file.ts';
+import { suggest } from '../read/suggest.ts';
+import { YamlFile } from '../files/yaml-file.ts';
 import { components, foldingTags, type Attributes } from './components.ts';
 
 /** A tag such as `<Step>`. */

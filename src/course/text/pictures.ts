@@ -1,5 +1,5 @@
 import type { Nodes } from 'mdast';
-import type { Folder } from '../folder.ts';
+import type { Folder } from '../files/folder.ts';
 import type { MdxFile } from './mdx-file.ts';
 
 const mediaTypes: Readonly<Record<string, string>> = {

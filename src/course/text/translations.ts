@@ -1,8 +1,8 @@
 import { languages, localeOf, type Language, type Text } from '../../lessons/model/text.ts';
-import type { Folder } from '../folder.ts';
+import type { Folder } from '../files/folder.ts';
 import type { Mistakes } from '../mistakes.ts';
-import { isTextFile, languageOf } from '../names.ts';
-import { SourceFile } from '../source-file.ts';
+import { isTextFile, languageOf } from '../files/names.ts';
+import { SourceFile } from '../files/source-file.ts';
 import { MdxFile } from './mdx-file.ts';
 
 /** The same thing in each language of the site. */

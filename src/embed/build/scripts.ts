@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { rolldown, type InputOptions, type OutputOptions } from 'rolldown';
 import { build, type Rolldown } from 'vite';
 import { contentFolder } from '../../course/index.ts';
-import { coursePlugin, moduleName } from '../../course/plugin.ts';
+import { coursePlugin, moduleName } from '../../course/bundle/plugin.ts';
 import { buildWorkers } from './workers.ts';
 
 /*

@@ -1,5 +1,5 @@
 import type { Plugin, Rolldown } from 'vite';
-import { modulePattern } from '../../course/plugin.ts';
+import { modulePattern } from '../../course/bundle/plugin.ts';
 import type { ScriptGraph } from '../toolkit.ts';
 
 const chunksOf = (bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] =>

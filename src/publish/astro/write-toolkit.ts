@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { rolldown } from 'rolldown';
-import { filesIn } from '../../course/files-in.ts';
+import { filesIn } from '../../course/files/files-in.ts';
 import { frameFiles } from '../../embed/build/frame-files.ts';
 import type { BuiltFiles } from '../../embed/build/scripts.ts';
 import { linkPicture } from '../../ui/render/link-picture.ts';

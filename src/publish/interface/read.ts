@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
-import type { Folder } from '../../course/folder.ts';
+import type { Folder } from '../../course/files/folder.ts';
 import { openYaml } from '../../course/lab/lab-file.ts';
 import type { Mistakes } from '../../course/mistakes.ts';
-import type { YamlFile } from '../../course/yaml-file.ts';
+import type { YamlFile } from '../../course/files/yaml-file.ts';
 import { isPlain } from '../../lab/script/guards.ts';
 import { fill as fillCheck, localeOf } from '../../lessons/model/text.ts';
 import { nearest } from '../../text/nearest.ts';

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
-import { isTextFile } from '../../course/names.ts';
+import { isTextFile } from '../../course/files/names.ts';
 
 /** The code that produces a recording, from the project's root. The lock file stands for the packages and for Node. */
 const sources = ['src/emulator', 'src/lab', 'src/lessons', 'src/course', 'src/publish/recordings', 'package-lock.json'];

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { DiskFolder } from '../../course/disk-folder.ts';
+import { DiskFolder } from '../../course/files/disk-folder.ts';
 import type { Course } from '../../course/index.ts';
-import { proveLesson } from '../../course/prove.ts';
-import { isSingleLesson } from '../../course/single-lesson.ts';
+import { proveLesson } from '../../course/prove/prove.ts';
+import { isSingleLesson } from '../../course/read/single-lesson.ts';
 import { folderOf } from '../../lessons/model/folder.ts';
 import { embeddableIn } from '../../lessons/model/embeddable.ts';
 import type { LabRecordings } from '../../ui/render/site.ts';

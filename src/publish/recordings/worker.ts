@@ -1,6 +1,6 @@
 import { parentPort, workerData } from 'node:worker_threads';
-import type { ChallengeSource } from '../../course/challenge-folder.ts';
-import { loadChallenge, loadWithoutTests, type LessonDefinition } from '../../course/load.ts';
+import type { ChallengeSource } from '../../course/read/challenge-folder.ts';
+import { loadChallenge, loadWithoutTests, type LessonDefinition } from '../../course/read/load.ts';
 import { asLesson } from '../../lessons/model/challenge.ts';
 import { record, type RecordingKind } from './record.ts';
 

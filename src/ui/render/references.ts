@@ -1,7 +1,7 @@
 import { featureNames, featureOf } from '../../course/features.ts';
 import type { Course } from '../../course/index.ts';
 import type { Mistake } from '../../course/mistakes.ts';
-import { suggest } from '../../course/suggest.ts';
+import { suggest } from '../../course/read/suggest.ts';
 import { mapLanguages } from '../../course/text/translations.ts';
 import type { DocumentNode, LessonDocument } from '../../lessons/model/document.ts';
 import { folderOf } from '../../lessons/model/folder.ts';

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { afterAll, expect, test } from 'vitest';
-import { readLessonFolder } from '../../../src/course/lesson-folder.ts';
-import { MemoryFolder } from '../../../src/course/memory-folder.ts';
+import { readLessonFolder } from '../../../src/course/read/lesson-folder.ts';
+import { MemoryFolder } from '../../../src/course/files/memory-folder.ts';
 import { fullBuilder } from '../../../src/lessons/formats/full-builder.ts';
 import { eventually, Page, stopEmulator } from '../../lesson-page/page.ts';
 import { commandsOfStep } from '../../../src/lessons/model/document.ts';

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { DiskFolder } from '../../../src/course/disk-folder.ts';
+import { DiskFolder } from '../../../src/course/files/disk-folder.ts';
 import { contentFolder, loadCourse } from '../../../src/course/index.ts';
-import { loadChallenge } from '../../../src/course/load.ts';
-import { proveLesson } from '../../../src/course/prove.ts';
+import { loadChallenge } from '../../../src/course/read/load.ts';
+import { proveLesson } from '../../../src/course/prove/prove.ts';
 import { asLesson } from '../../../src/lessons/model/challenge.ts';
 import { challenge, challengeLab, writeCourse, type Files } from './sample.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadCourse } from '../../../src/course/index.ts';
 import { jsonSchemas } from '../../../src/course/json-schemas.ts';
-import { lessonModule } from '../../../src/course/module-code.ts';
+import { lessonModule } from '../../../src/course/bundle/module-code.ts';
 import { allNodes, commandsOfStep } from '../../../src/lessons/model/document.ts';
 import { parseText } from '../../../src/lessons/formats/exercise/markup.ts';
 import { hintAsMessage } from '../../../src/lessons/model/hints.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { readLessonFolder } from '../../../src/course/lesson-folder.ts';
-import { MemoryFolder } from '../../../src/course/memory-folder.ts';
+import { readLessonFolder } from '../../../src/course/read/lesson-folder.ts';
+import { MemoryFolder } from '../../../src/course/files/memory-folder.ts';
 import { CourseError } from '../../../src/course/mistakes.ts';
 import { allNodes, commandsOfStep, type DocumentNode } from '../../../src/lessons/model/document.ts';
 import { startOf } from '../../../src/lessons/model/starts.ts';

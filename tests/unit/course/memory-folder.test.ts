@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { readLessonFolder } from '../../../src/course/lesson-folder.ts';
-import { MemoryFolder } from '../../../src/course/memory-folder.ts';
+import { readLessonFolder } from '../../../src/course/read/lesson-folder.ts';
+import { MemoryFolder } from '../../../src/course/files/memory-folder.ts';
 import { lab, text, writeCourse } from './sample.ts';
 
 const read = (files: Record<string, string | Uint8Array>) =>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { readLessonFolder } from '../../../src/course/lesson-folder.ts';
-import { MemoryFolder } from '../../../src/course/memory-folder.ts';
+import { readLessonFolder } from '../../../src/course/read/lesson-folder.ts';
+import { MemoryFolder } from '../../../src/course/files/memory-folder.ts';
 import { allNodes } from '../../../src/lessons/model/document.ts';
 
 function nodesOf(text: string) {

@@ -1,9 +1,9 @@
 // @module-tag slow
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { DiskFolder } from '../../../src/course/disk-folder.ts';
+import { DiskFolder } from '../../../src/course/files/disk-folder.ts';
 import { CourseFolder, loadCourse } from '../../../src/course/index.ts';
-import { proveLesson } from '../../../src/course/prove.ts';
+import { proveLesson } from '../../../src/course/prove/prove.ts';
 import { lab, mistakesOf, text, writeCourse, type Files } from './sample.ts';
 
 async function prove(changes: Files): Promise<string[]> {

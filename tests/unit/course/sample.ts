@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { CourseError, CourseFolder, loadCourse } from '../../../src/course/index.ts';
-import type { CourseOptions } from '../../../src/course/outline.ts';
+import type { CourseOptions } from '../../../src/course/read/outline.ts';
 
 export type Files = Readonly<Record<string, string | Uint8Array | undefined>>;
 

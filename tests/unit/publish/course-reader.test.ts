@@ -1,9 +1,9 @@
 // @module-tag slow
 import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { DiskFolder } from '../../../src/course/disk-folder.ts';
+import { DiskFolder } from '../../../src/course/files/disk-folder.ts';
 import { CourseError } from '../../../src/course/index.ts';
-import { proveLesson } from '../../../src/course/prove.ts';
+import { proveLesson } from '../../../src/course/prove/prove.ts';
 import { allNodes } from '../../../src/lessons/model/document.ts';
 import { CourseReader, type Editions } from '../../../src/publish/course-reader.ts';
 import { LocalRecorder, revisionOf } from '../../../src/publish/recordings/local.ts';

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { MemoryFolder } from '../../../src/course/memory-folder.ts';
+import { MemoryFolder } from '../../../src/course/files/memory-folder.ts';
 import { Mistakes } from '../../../src/course/mistakes.ts';
 import { inStack } from '../../../src/lessons/predicates/deployments.ts';
 import { wrongTaskCount } from '../../../src/lessons/predicates/shortfalls.ts';

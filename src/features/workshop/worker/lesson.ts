@@ -1,10 +1,10 @@
-import type { Folder } from '../../../course/folder.ts';
-import { readLessonFolder } from '../../../course/lesson-folder.ts';
-import { withTests } from '../../../course/lesson-tests.ts';
-import { MemoryFolder } from '../../../course/memory-folder.ts';
+import type { Folder } from '../../../course/files/folder.ts';
+import { readLessonFolder } from '../../../course/read/lesson-folder.ts';
+import { withTests } from '../../../course/read/lesson-tests.ts';
+import { MemoryFolder } from '../../../course/files/memory-folder.ts';
 import { CourseError, Mistakes, type Mistake } from '../../../course/mistakes.ts';
-import { languageOf } from '../../../course/names.ts';
-import { finish, proveLesson } from '../../../course/prove.ts';
+import { languageOf } from '../../../course/files/names.ts';
+import { finish, proveLesson } from '../../../course/prove/prove.ts';
 import { textFilesIn } from '../../../course/text/translations.ts';
 import { fullBuilder } from '../../../lessons/formats/full-builder.ts';
 import { recordOutputs } from '../../../lessons/run/outputs.ts';

@@ -1,4 +1,4 @@
-import { finish } from '../../../course/prove.ts';
+import { finish } from '../../../course/prove/prove.ts';
 import { readExercise } from '../../../lessons/formats/exercise/index.ts';
 import { prove, type Problem } from '../../../lessons/formats/exercise/prove.ts';
 import type { Job } from '../ui/lesson/protocol.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { readLessonFolder } from '../../../../src/course/lesson-folder.ts';
-import { MemoryFolder } from '../../../../src/course/memory-folder.ts';
+import { readLessonFolder } from '../../../../src/course/read/lesson-folder.ts';
+import { MemoryFolder } from '../../../../src/course/files/memory-folder.ts';
 import { fullBuilder } from '../../../../src/lessons/formats/full-builder.ts';
 import { commandsOfStep } from '../../../../src/lessons/model/document.ts';
 import { hintsOf } from '../../../../src/lessons/model/hints.ts';

@@ -3,8 +3,8 @@ import { afterAll, expect, test } from 'vitest';
 import { Terminals } from '../../../../src/client/terminals.ts';
 import { terminalOf } from '../../../../src/lab/script/tabs.ts';
 import { CommandQueue } from '../../../../src/ui/lab/terminal/command-queue.ts';
-import { readLessonFolder } from '../../../../src/course/lesson-folder.ts';
-import { MemoryFolder } from '../../../../src/course/memory-folder.ts';
+import { readLessonFolder } from '../../../../src/course/read/lesson-folder.ts';
+import { MemoryFolder } from '../../../../src/course/files/memory-folder.ts';
 import { fullBuilder } from '../../../../src/lessons/formats/full-builder.ts';
 import { eventually, Page, stopEmulator } from '../../../lesson-page/page.ts';
 

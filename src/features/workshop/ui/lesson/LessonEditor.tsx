@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Mistake } from '../../../../course/mistakes.ts';
-import { isTextFile, languageOf } from '../../../../course/names.ts';
+import { isTextFile, languageOf } from '../../../../course/files/names.ts';
 import { localeOf } from '../../../../lessons/model/text.ts';
 import { siteRoot } from '../../../../ui/layout/site-root.ts';
 import type { Locale } from '../../../../ui/words/index.ts';

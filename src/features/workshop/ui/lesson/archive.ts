@@ -1,7 +1,7 @@
 import { strToU8, unzipSync, zipSync, type UnzipFileInfo } from 'fflate';
-import { isClutter } from '../../../../course/folder.ts';
-import { isTextFile } from '../../../../course/names.ts';
-import { decodeText } from '../../../../course/source-file.ts';
+import { isClutter } from '../../../../course/files/folder.ts';
+import { isTextFile } from '../../../../course/files/names.ts';
+import { decodeText } from '../../../../course/files/source-file.ts';
 import { DraftError, isPicture, isPortable, lessonId, placeOf, type Draft } from './draft.ts';
 
 /* Drafts to and from the author's disk: a zip of a course folder, or single files. */

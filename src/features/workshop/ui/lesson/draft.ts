@@ -1,4 +1,4 @@
-import { isTextFile } from '../../../../course/names.ts';
+import { isTextFile } from '../../../../course/files/names.ts';
 import { reservedNames } from '../../../../course/site-pages.ts';
 
 /* A lesson's folder as the workshop holds it, and the rules for the names in it. */

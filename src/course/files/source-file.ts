@@ -1,5 +1,5 @@
 import { hasFile, type Folder } from './folder.ts';
-import type { Mistakes } from './mistakes.ts';
+import type { Mistakes } from '../mistakes.ts';
 
 /** Several times the size of our longest lesson. */
 const maxBytes = 256 * 1024;

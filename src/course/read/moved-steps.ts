@@ -1,7 +1,7 @@
 import { join, relative } from 'node:path';
-import { stepFor } from '../lessons/model/revisions.ts';
-import type { Lesson } from '../lessons/model/schema.ts';
-import type { Mistake } from './mistakes.ts';
+import { stepFor } from '../../lessons/model/revisions.ts';
+import type { Lesson } from '../../lessons/model/schema.ts';
+import type { Mistake } from '../mistakes.ts';
 
 /** The removed steps whose `movedTo` names no step of the course. A lesson included from another course is excused. */
 export function brokenMoves(

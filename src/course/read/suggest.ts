@@ -1,4 +1,4 @@
-import { nearest } from '../text/nearest.ts';
+import { nearest } from '../../text/nearest.ts';
 
 /** A sentence that helps with a mistyped name: the most similar of the known names, or else all of them. */
 export function suggest(typed: string, known: readonly string[]): string {

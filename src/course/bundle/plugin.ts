@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { normalizePath, type Plugin } from 'vite';
-import { filesIn } from './files-in.ts';
-import { contentFolder, loadCourse } from './index.ts';
+import { filesIn } from '../files/files-in.ts';
+import { contentFolder, loadCourse } from '../index.ts';
 import { challengeModule, lessonModule } from './module-code.ts';
-import type { Outline } from './outline.ts';
+import type { Outline } from '../read/outline.ts';
 
 const ownFile = (name: string): string => normalizePath(fileURLToPath(new URL(name, import.meta.url)));
 const quote = JSON.stringify;

@@ -10,9 +10,9 @@ import {
   type YAMLError,
 } from 'yaml';
 import { z } from 'zod';
-import { nearest } from '../text/nearest.ts';
+import { nearest } from '../../text/nearest.ts';
 import type { SourceFile } from './source-file.ts';
-import { suggest } from './suggest.ts';
+import { suggest } from '../read/suggest.ts';
 
 /** The keys and indexes that lead to a value. */
 export type Path = readonly PropertyKey[];

@@ -1,8 +1,8 @@
-import type { ShownBlock } from '../lessons/model/schema.ts';
+import type { ShownBlock } from '../../lessons/model/schema.ts';
 import type { ShownStep } from './shown-commands.ts';
-import type { StepText } from './text/lesson-text.ts';
-import type { MdxFile } from './text/mdx-file.ts';
-import type { Translations } from './text/translations.ts';
+import type { StepText } from '../text/lesson-text.ts';
+import type { MdxFile } from '../text/mdx-file.ts';
+import type { Translations } from '../text/translations.ts';
 
 /* What can be wrong with the commands that a step shows, before any of them has run. */
 

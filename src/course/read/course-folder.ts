@@ -1,11 +1,11 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { readChallengeFolder, type ChallengeSource } from './challenge-folder.ts';
-import { DiskFolder } from './disk-folder.ts';
-import { filesIn } from './files-in.ts';
-import { hasFile } from './folder.ts';
+import { DiskFolder } from '../files/disk-folder.ts';
+import { filesIn } from '../files/files-in.ts';
+import { hasFile } from '../files/folder.ts';
 import { readLessonFolder, type LessonPlace, type LessonSource } from './lesson-folder.ts';
-import { CourseError } from './mistakes.ts';
+import { CourseError } from '../mistakes.ts';
 import { readOutline, type CourseOptions, type Outline } from './outline.ts';
 import { isSingleLesson, singleLessonFolder, singleLessonOutline } from './single-lesson.ts';
 

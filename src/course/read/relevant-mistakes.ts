@@ -1,5 +1,5 @@
 import { relative, resolve, sep } from 'node:path';
-import type { Mistake } from './mistakes.ts';
+import type { Mistake } from '../mistakes.ts';
 
 /**
  * Tells which of a course's mistakes to report.

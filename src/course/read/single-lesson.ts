@@ -1,12 +1,12 @@
 import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { DiskFolder } from './disk-folder.ts';
-import { hasFile } from './folder.ts';
+import { DiskFolder } from '../files/disk-folder.ts';
+import { hasFile } from '../files/folder.ts';
 import { readLessonFolder } from './lesson-folder.ts';
-import { slugOf } from './markdown/headings.ts';
+import { slugOf } from '../markdown/headings.ts';
 import { languagesOf, type CourseOptions, type Outline } from './outline.ts';
-import { reservedNames } from './site-pages.ts';
-import { mapLanguages, textFilesIn } from './text/translations.ts';
+import { reservedNames } from '../site-pages.ts';
+import { mapLanguages, textFilesIn } from '../text/translations.ts';
 
 /* A lesson's folder outside any course is a course of that one lesson. */
 

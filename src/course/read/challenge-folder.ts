@@ -1,17 +1,17 @@
-import type { CheckCall } from '../lessons/checks/index.ts';
-import type { ChallengeData } from '../lessons/formats/data.ts';
-import { fileWrites, hostNames } from '../lessons/model/course-lab.ts';
-import { languages } from '../lessons/model/text.ts';
-import type { Folder } from './folder.ts';
-import { readRegistries } from './lab/course-lab.ts';
-import { readTopology } from './lab/hosts.ts';
-import { labFile, openYaml } from './lab/lab-file.ts';
-import { challengeLab } from './lab/schemas.ts';
+import type { CheckCall } from '../../lessons/checks/index.ts';
+import type { ChallengeData } from '../../lessons/formats/data.ts';
+import { fileWrites, hostNames } from '../../lessons/model/course-lab.ts';
+import { languages } from '../../lessons/model/text.ts';
+import type { Folder } from '../files/folder.ts';
+import { readRegistries } from '../lab/course-lab.ts';
+import { readTopology } from '../lab/hosts.ts';
+import { labFile, openYaml } from '../lab/lab-file.ts';
+import { challengeLab } from '../lab/schemas.ts';
 import type { LessonPlace } from './lesson-folder.ts';
-import { Mistakes, type Mistake } from './mistakes.ts';
-import { readChallengeText } from './text/challenge-text.ts';
-import { GoalWords } from './text/merge.ts';
-import { mapLanguages, parseTexts } from './text/translations.ts';
+import { Mistakes, type Mistake } from '../mistakes.ts';
+import { readChallengeText } from '../text/challenge-text.ts';
+import { GoalWords } from '../text/merge.ts';
+import { mapLanguages, parseTexts } from '../text/translations.ts';
 import { unreadTexts } from './unread-texts.ts';
 
 /** What a challenge's folder contains, without its tests. */

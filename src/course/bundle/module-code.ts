@@ -1,14 +1,14 @@
 import { fileURLToPath } from 'node:url';
-import { namesIn, type CheckCall } from '../lessons/checks/index.ts';
-import type { ActionData, ChallengeData, LessonData } from '../lessons/formats/data.ts';
-import type { ChallengeSource } from './challenge-folder.ts';
-import { logicPath } from './disk-folder.ts';
-import type { LessonSource } from './lesson-folder.ts';
+import { namesIn, type CheckCall } from '../../lessons/checks/index.ts';
+import type { ActionData, ChallengeData, LessonData } from '../../lessons/formats/data.ts';
+import type { ChallengeSource } from '../read/challenge-folder.ts';
+import { logicPath } from '../files/disk-folder.ts';
+import type { LessonSource } from '../read/lesson-folder.ts';
 
 /* Writes lessons and challenges as JavaScript modules. Each imports only the predicates that it uses. */
 
 const quote = JSON.stringify;
-const inLessons = (path: string): string => quote(fileURLToPath(new URL(`../lessons/${path}`, import.meta.url)));
+const inLessons = (path: string): string => quote(fileURLToPath(new URL(`../../lessons/${path}`, import.meta.url)));
 
 const waitsIn = (actions: readonly ActionData[] = []): CheckCall[] =>
   actions.flatMap((action) => (typeof action === 'object' && 'until' in action ? [action.until] : []));

@@ -1,17 +1,17 @@
-import { runsUntilStopped } from '../blocks/commands.ts';
-import { advanceTo } from '../lab/index.ts';
-import { StepLabs } from '../lessons/run/checkpoints.ts';
-import { prove, solvedBefore, type Problem } from '../lessons/formats/exercise/prove.ts';
-import { endless, type LabWork } from '../lessons/run/local-lab.ts';
-import { reviewedStep, reviewTasks } from '../lessons/model/review-task.ts';
-import type { Lesson, ShownBlock, Step } from '../lessons/model/schema.ts';
-import type { Folder } from './folder.ts';
-import { openOptionalYaml } from './lab/lab-file.ts';
-import { Mistakes, type Mistake } from './mistakes.ts';
+import { runsUntilStopped } from '../../blocks/commands.ts';
+import { advanceTo } from '../../lab/index.ts';
+import { StepLabs } from '../../lessons/run/checkpoints.ts';
+import { prove, solvedBefore, type Problem } from '../../lessons/formats/exercise/prove.ts';
+import { endless, type LabWork } from '../../lessons/run/local-lab.ts';
+import { reviewedStep, reviewTasks } from '../../lessons/model/review-task.ts';
+import type { Lesson, ShownBlock, Step } from '../../lessons/model/schema.ts';
+import type { Folder } from '../files/folder.ts';
+import { openOptionalYaml } from '../lab/lab-file.ts';
+import { Mistakes, type Mistake } from '../mistakes.ts';
 import { adviceOnTask, tryBlocks } from './prove-blocks.ts';
 import { testStep, type Failure } from './prove-tests.ts';
-import { missingRun } from './shown-commands.ts';
-import type { Path, YamlFile } from './yaml-file.ts';
+import { missingRun } from '../read/shown-commands.ts';
+import type { Path, YamlFile } from '../files/yaml-file.ts';
 
 /**
  * Works through a lesson, or a challenge as one, as a learner would. Then runs its Run buttons, tests and

@@ -1,9 +1,9 @@
-import type { StepData } from '../lessons/formats/data.ts';
-import type { DocumentNode } from '../lessons/model/document.ts';
-import { replaceInData, replaceInNodes, type Replacements } from '../lessons/model/replacements.ts';
-import type { Variant } from '../lessons/model/schema.ts';
-import type { StepEntry } from './lab/schemas.ts';
-import type { YamlFile } from './yaml-file.ts';
+import type { StepData } from '../../lessons/formats/data.ts';
+import type { DocumentNode } from '../../lessons/model/document.ts';
+import { replaceInData, replaceInNodes, type Replacements } from '../../lessons/model/replacements.ts';
+import type { Variant } from '../../lessons/model/schema.ts';
+import type { StepEntry } from '../lab/schemas.ts';
+import type { YamlFile } from '../files/yaml-file.ts';
 
 /**
  * Makes the variants of a step, and reports the words that would change nothing.

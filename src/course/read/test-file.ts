@@ -1,14 +1,14 @@
 import type { z } from 'zod';
-import type { Topology } from '../lab/index.ts';
-import { allOf, type CheckCall } from '../lessons/checks/index.ts';
-import type { LessonBuilder } from '../lessons/formats/data.ts';
-import type { Predicate } from '../lessons/predicates/predicate.ts';
-import type { Action, Expectation, NearMiss } from '../lessons/model/schema.ts';
-import { hasFile, type Folder } from './folder.ts';
-import { labFile, openYaml, type LabFile } from './lab/lab-file.ts';
-import type { NearMissEntry } from './lab/schemas.ts';
-import { Mistakes } from './mistakes.ts';
-import type { Path } from './yaml-file.ts';
+import type { Topology } from '../../lab/index.ts';
+import { allOf, type CheckCall } from '../../lessons/checks/index.ts';
+import type { LessonBuilder } from '../../lessons/formats/data.ts';
+import type { Predicate } from '../../lessons/predicates/predicate.ts';
+import type { Action, Expectation, NearMiss } from '../../lessons/model/schema.ts';
+import { hasFile, type Folder } from '../files/folder.ts';
+import { labFile, openYaml, type LabFile } from '../lab/lab-file.ts';
+import type { NearMissEntry } from '../lab/schemas.ts';
+import { Mistakes } from '../mistakes.ts';
+import type { Path } from '../files/yaml-file.ts';
 
 type ClaimEntry = { run: string; host?: string | undefined } & Partial<Record<keyof Expectation, unknown>>;
 

@@ -1,7 +1,7 @@
-import { isClutter, type Folder } from './folder.ts';
-import type { Mistake } from './mistakes.ts';
-import { isTextFile, languageOf } from './names.ts';
-import { textFilesIn } from './text/translations.ts';
+import { isClutter, type Folder } from '../files/folder.ts';
+import type { Mistake } from '../mistakes.ts';
+import { isTextFile, languageOf } from '../files/names.ts';
+import { textFilesIn } from '../text/translations.ts';
 
 const markdown = /\.(?:mdx?|markdown)(?:\.txt)?$/i;
 

@@ -1,17 +1,17 @@
 import { statSync } from 'node:fs';
 import { relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { asLesson, type Challenge } from '../lessons/model/challenge.ts';
-import * as library from '../lessons/checks/library.ts';
-import { LessonBuilder, type LessonLogic } from '../lessons/formats/data.ts';
-import type { Lesson } from '../lessons/model/schema.ts';
-import { startOf } from '../lessons/model/starts.ts';
+import { asLesson, type Challenge } from '../../lessons/model/challenge.ts';
+import * as library from '../../lessons/checks/library.ts';
+import { LessonBuilder, type LessonLogic } from '../../lessons/formats/data.ts';
+import type { Lesson } from '../../lessons/model/schema.ts';
+import { startOf } from '../../lessons/model/starts.ts';
 import type { ChallengeSource } from './challenge-folder.ts';
-import { DiskFolder, logicPath } from './disk-folder.ts';
-import { challengeTests } from './lab/schemas.ts';
+import { DiskFolder, logicPath } from '../files/disk-folder.ts';
+import { challengeTests } from '../lab/schemas.ts';
 import type { LessonSource } from './lesson-folder.ts';
 import { withTests } from './lesson-tests.ts';
-import { CourseError } from './mistakes.ts';
+import { CourseError } from '../mistakes.ts';
 import { TestFile } from './test-file.ts';
 
 /* Turns what a folder contains into a whole lesson or challenge for Node: with its logic and tests. */

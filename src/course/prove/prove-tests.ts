@@ -1,8 +1,8 @@
-import type { StepLabs } from '../lessons/run/checkpoints.ts';
-import { UnendedError, type CommandResult, type LabWork, type LocalLab } from '../lessons/run/local-lab.ts';
-import { outputsOf } from '../lessons/run/outputs.ts';
-import type { Action, Expectation, Lesson, NearMiss, Step } from '../lessons/model/schema.ts';
-import { perform, solve } from '../lessons/run/walkthrough.ts';
+import type { StepLabs } from '../../lessons/run/checkpoints.ts';
+import { UnendedError, type CommandResult, type LabWork, type LocalLab } from '../../lessons/run/local-lab.ts';
+import { outputsOf } from '../../lessons/run/outputs.ts';
+import type { Action, Expectation, Lesson, NearMiss, Step } from '../../lessons/model/schema.ts';
+import { perform, solve } from '../../lessons/run/walkthrough.ts';
 
 /** A case of a step that failed: the list that it is in, its key there, and what went wrong. */
 export interface Failure {

@@ -1,8 +1,8 @@
-import type { LessonBuilder } from '../lessons/formats/data.ts';
-import type { Lesson, Step } from '../lessons/model/schema.ts';
-import { startOf } from '../lessons/model/starts.ts';
-import type { Folder } from './folder.ts';
-import { lessonTests } from './lab/schemas.ts';
+import type { LessonBuilder } from '../../lessons/formats/data.ts';
+import type { Lesson, Step } from '../../lessons/model/schema.ts';
+import { startOf } from '../../lessons/model/starts.ts';
+import type { Folder } from '../files/folder.ts';
+import { lessonTests } from '../lab/schemas.ts';
 import type { StepSource } from './step.ts';
 import { suggest } from './suggest.ts';
 import { TestFile } from './test-file.ts';

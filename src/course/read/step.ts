@@ -1,17 +1,17 @@
-import type { OwnRegistries } from '../lab/index.ts';
-import { defaultHint } from '../lessons/model/hints.ts';
-import type { CheckCall } from '../lessons/checks/index.ts';
-import type { OutputData, StepData } from '../lessons/formats/data.ts';
-import type { ShownBlock } from '../lessons/model/schema.ts';
-import { languages } from '../lessons/model/text.ts';
-import type { LabFile } from './lab/lab-file.ts';
-import type { StepEntry } from './lab/schemas.ts';
+import type { OwnRegistries } from '../../lab/index.ts';
+import { defaultHint } from '../../lessons/model/hints.ts';
+import type { CheckCall } from '../../lessons/checks/index.ts';
+import type { OutputData, StepData } from '../../lessons/formats/data.ts';
+import type { ShownBlock } from '../../lessons/model/schema.ts';
+import { languages } from '../../lessons/model/text.ts';
+import type { LabFile } from '../lab/lab-file.ts';
+import type { StepEntry } from '../lab/schemas.ts';
 import { areSameCommands, reportDifference, warnAboutLogins } from './command-mistakes.ts';
 import { inLearnersShell, missingRun, shellSetup, solutionOf, type ShownStep } from './shown-commands.ts';
-import type { StepText } from './text/lesson-text.ts';
-import type { MdxFile } from './text/mdx-file.ts';
-import { GoalWords, inAllLanguages, mergeQuestion, requireSameIds } from './text/merge.ts';
-import { mapLanguages, optionalText, type Translations } from './text/translations.ts';
+import type { StepText } from '../text/lesson-text.ts';
+import type { MdxFile } from '../text/mdx-file.ts';
+import { GoalWords, inAllLanguages, mergeQuestion, requireSameIds } from '../text/merge.ts';
+import { mapLanguages, optionalText, type Translations } from '../text/translations.ts';
 import { readVariants } from './variants.ts';
 
 /** A step as its text and `lab.yaml` define it together. */

@@ -1,21 +1,21 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, extname, join, resolve } from 'node:path';
-import type { CourseLab } from '../lessons/model/course-lab.ts';
-import { languages as interfaceLanguages, type Text } from '../lessons/model/text.ts';
-import { DiskFolder } from './disk-folder.ts';
-import type { Feature } from './features.ts';
-import { readCourseLab } from './lab/course-lab.ts';
-import { openYaml } from './lab/lab-file.ts';
-import { builtInPrefix, courseFile, identifier } from './lab/schemas.ts';
-import { textOf } from './lab/text-entry.ts';
-import { Mistakes } from './mistakes.ts';
-import { intendedName, languageOf } from './names.ts';
+import type { CourseLab } from '../../lessons/model/course-lab.ts';
+import { languages as interfaceLanguages, type Text } from '../../lessons/model/text.ts';
+import { DiskFolder } from '../files/disk-folder.ts';
+import type { Feature } from '../features.ts';
+import { readCourseLab } from '../lab/course-lab.ts';
+import { openYaml } from '../lab/lab-file.ts';
+import { builtInPrefix, courseFile, identifier } from '../lab/schemas.ts';
+import { textOf } from '../lab/text-entry.ts';
+import { Mistakes } from '../mistakes.ts';
+import { intendedName, languageOf } from '../files/names.ts';
 import { isRelevant } from './relevant-mistakes.ts';
-import { reservedNames } from './site-pages.ts';
+import { reservedNames } from '../site-pages.ts';
 import { suggest } from './suggest.ts';
-import { pictureName, pictureProblem } from './text/pictures.ts';
-import { textFilesIn } from './text/translations.ts';
-import type { YamlFile } from './yaml-file.ts';
+import { pictureName, pictureProblem } from '../text/pictures.ts';
+import { textFilesIn } from '../text/translations.ts';
+import type { YamlFile } from '../files/yaml-file.ts';
 
 export interface Part {
   readonly title: Text;
