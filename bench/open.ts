@@ -14,7 +14,7 @@ import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import { findBrowser } from '../scripts/browser.ts';
 import { timeToPrompt } from '../scripts/first-load.ts';
-import { siteFiles } from '../src/bin/site-files.ts';
+import { siteFiles } from '../src/bin/shared/site-files.ts';
 import { difficulties, formatIncidentId, generatorVersion } from '../src/features/on-call/model/id.ts';
 import { median } from './measure.ts';
 

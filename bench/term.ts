@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { findBrowser } from '../scripts/browser.ts';
-import { serveSite } from '../src/bin/course-server.ts';
+import { serveSite } from '../src/bin/shared/site-server.ts';
 import { course } from '../src/course/built-in.ts';
 import { lessonFinder } from '../src/features/classroom/cli/lesson-finder.ts';
 import { day } from '../src/features/classroom/model/term.ts';

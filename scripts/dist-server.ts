@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { siteFiles } from '../src/bin/site-files.ts';
+import { siteFiles } from '../src/bin/shared/site-files.ts';
 
 /** A server for the built site, for measurements. */
 export interface DistServer {

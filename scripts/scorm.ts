@@ -4,8 +4,8 @@
  */
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { fail } from '../src/bin/options.ts';
-import { gradingNotice } from '../src/bin/scorm-contents.ts';
+import { fail } from '../src/cli/options.ts';
+import { gradingNotice } from '../src/bin/shared/scorm-contents.ts';
 import { loadCourse } from '../src/course/index.ts';
 import { makePackage, type Packed } from '../src/embed/scorm/package.ts';
 import { asLesson } from '../src/lessons/model/challenge.ts';

@@ -1,33 +1,33 @@
 import { readFileSync } from 'node:fs';
 import { nearest } from '../text/nearest.ts';
-import { serveCourse, usage } from './course.ts';
-import { fail } from './options.ts';
+import { serveCourse, usage } from './commands/start.ts';
+import { fail } from '../cli/options.ts';
 
 /* The command `swarmbox` of the package. */
 
 const commands: Readonly<Record<string, { is: string; run: () => Promise<unknown> }>> = {
-  serve: { is: "Expose a lab's engines to a real docker client", run: () => import('./serve.ts') },
-  lab: { is: 'Run commands in a fresh lab', run: () => import('./lab.ts') },
+  serve: { is: "Expose a lab's engines to a real docker client", run: () => import('./commands/serve.ts') },
+  lab: { is: 'Run commands in a fresh lab', run: () => import('./commands/lab.ts') },
   class: {
     is: "Host a class and watch every learner's cluster live",
-    run: () => import('../features/classroom/cli/class.ts'),
+    run: () => import('./commands/class.ts'),
   },
-  grade: { is: 'Grade hand-in files by replaying them', run: () => import('../features/classroom/cli/grade.ts') },
-  new: { is: 'Create your own course', run: () => import('./new.ts') },
-  dev: { is: 'Preview your course as you write it', run: () => import('./dev.ts') },
-  translate: { is: "Start a translation of your course's interface", run: () => import('./translate.ts') },
-  build: { is: 'Build your course as a static site', run: () => import('./build.ts') },
-  prove: { is: 'Check that a course or <swarm-lab> exercise can be solved', run: () => import('./prove.ts') },
-  scorm: { is: 'Package a course or exercises for an LMS', run: () => import('./scorm.ts') },
+  grade: { is: 'Grade hand-in files by replaying them', run: () => import('./commands/grade.ts') },
+  new: { is: 'Create your own course', run: () => import('./commands/new.ts') },
+  dev: { is: 'Preview your course as you write it', run: () => import('./commands/dev.ts') },
+  translate: { is: "Start a translation of your course's interface", run: () => import('./commands/translate.ts') },
+  build: { is: 'Build your course as a static site', run: () => import('./commands/build.ts') },
+  prove: { is: 'Check that a course or <swarm-lab> exercise can be solved', run: () => import('./commands/prove.ts') },
+  scorm: { is: 'Package a course or exercises for an LMS', run: () => import('./commands/scorm.ts') },
   rehearse: {
     is: 'Show what `docker stack deploy` would do with a stack file',
-    run: () => import('../features/rehearsal/cli/rehearse.ts'),
+    run: () => import('./commands/rehearse.ts'),
   },
   test: {
     is: 'Run the shell blocks of Markdown pages on an emulated swarm',
-    run: () => import('../features/runnable-docs/cli/test.ts'),
+    run: () => import('./commands/test.ts'),
   },
-  replay: { is: 'Replay recordings of a real swarm', run: () => import('./replay.ts') },
+  replay: { is: 'Replay recordings of a real swarm', run: () => import('./commands/replay.ts') },
 };
 
 const list = Object.entries(commands).map(([name, { is }]) => `  swarmbox ${name.padEnd(10)}${is}`);

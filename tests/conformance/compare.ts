@@ -1,4 +1,4 @@
-import type { Answer as Replayed } from '../../src/bin/transcript.ts';
+import type { Answer as Replayed } from '../../src/bin/shared/transcript.ts';
 import { readAnswer } from './comparer/answer.ts';
 import type { Answer, Block } from './comparer/block.ts';
 import { sameLine, sameMoment } from './comparer/ages.ts';

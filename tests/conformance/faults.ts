@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import type * as transcripts from '../../src/bin/transcript.ts';
+import type * as transcripts from '../../src/bin/shared/transcript.ts';
 import { compareTranscript, type Verdict } from './compare.ts';
 import { faults, type Fault } from './faults/list.ts';
 import { differencesOf } from './gate.ts';
@@ -39,7 +39,7 @@ registerHooks({
 });
 
 async function judge(recording: Recording, mark: string): Promise<Verdict[]> {
-  const { replay } = (await import(`../../src/bin/transcript.ts${mark}`)) as typeof transcripts;
+  const { replay } = (await import(`../../src/bin/shared/transcript.ts${mark}`)) as typeof transcripts;
   const { options } = (await import(`./images.ts${mark}`)) as typeof images;
   return compareTranscript(recording, await replay(recording, options));
 }

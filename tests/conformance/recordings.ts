@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Transcript } from '../../src/bin/transcript.ts';
+import type { Transcript } from '../../src/bin/shared/transcript.ts';
 import type { AnsweredStep } from './comparer/scenario.ts';
 import type { Verdict } from './compare.ts';
 

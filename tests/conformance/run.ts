@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { parseArgs } from 'node:util';
-import { replay } from '../../src/bin/transcript.ts';
+import { replay } from '../../src/bin/shared/transcript.ts';
 import { readBaseline, regressions, writeBaseline, type Baseline } from './baseline.ts';
 import { compareTranscript } from './compare.ts';
 import { differencesOf, judge, seedCount, type Judgment } from './gate.ts';

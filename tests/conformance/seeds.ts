@@ -1,4 +1,4 @@
-import { replay } from '../../src/bin/transcript.ts';
+import { replay } from '../../src/bin/shared/transcript.ts';
 import { groupBy } from '../../src/emulator/swarm/group.ts';
 import { compareTranscript, type Verdict } from './compare.ts';
 import { differencesOf, seedName } from './gate.ts';

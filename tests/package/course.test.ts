@@ -6,7 +6,7 @@ import { chromium, expect as baseExpect, type BrowserContext, type Page } from '
 import { unzipSync } from 'fflate';
 import { afterAll, afterEach, beforeAll, expect, inject, it } from 'vitest';
 import { findShell } from '../../scripts/browser.ts';
-import { siteFiles } from '../../src/bin/site-files.ts';
+import { siteFiles } from '../../src/bin/shared/site-files.ts';
 import { writeFiles } from '../../src/publish/write-site.ts';
 import { classWords, markWords } from '../../src/features/classroom/words/index.ts';
 import { goOn } from '../e2e/goal-dock.ts';

@@ -6,7 +6,7 @@ import { chromium, type Browser } from '@playwright/test';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
 import { findShell } from '../../scripts/browser.ts';
 import { missing } from '../missing.ts';
-import { siteFiles } from '../../src/bin/site-files.ts';
+import { siteFiles } from '../../src/bin/shared/site-files.ts';
 import { freePort } from '../../scripts/free-port.ts';
 import { User } from './user.ts';
 

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
-import { fail, readOptions, wholeOf } from '../../src/bin/options.ts';
+import { fail, readOptions, wholeOf } from '../../src/cli/options.ts';
 import { collectDifferences, describeDifferences, warningsAbout } from './differences.ts';
 import { recorderFolders } from './folders.ts';
 import { install } from './install.ts';
@@ -79,7 +79,7 @@ async function recordAndCompare(scenario: Scenario): Promise<number> {
 
 async function compare(transcript: RecordedTranscript): Promise<number> {
   // The emulator takes seconds to load, so it isn't loaded before it is needed.
-  const { replay } = await import('../../src/bin/transcript.ts');
+  const { replay } = await import('../../src/bin/shared/transcript.ts');
   const { compareTranscript } = await import('../conformance/compare.ts');
   const { options } = await import('../conformance/images.ts');
   const replays = [];

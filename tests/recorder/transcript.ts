@@ -1,4 +1,4 @@
-import type { Step } from '../../src/bin/transcript.ts';
+import type { Step } from '../../src/bin/shared/transcript.ts';
 import type { HostAddress } from './scenario.ts';
 
 /** A step with what the real swarm answered. docs/contributing/recording.md describes the fields. */

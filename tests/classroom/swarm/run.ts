@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { build } from 'rolldown';
 import { findBrowser } from '../../../scripts/browser.ts';
-import { fail, readOptions } from '../../../src/bin/options.ts';
+import { fail, readOptions } from '../../../src/cli/options.ts';
 import { blocksOf } from '../../package/blocks.ts';
 import { recorderFolders } from '../../recorder/folders.ts';
 import { defaultPath, type Image } from '../../recorder/image.ts';

@@ -1,4 +1,4 @@
-import type { Answer } from '../../../src/bin/transcript.ts';
+import type { Answer } from '../../../src/bin/shared/transcript.ts';
 import type { AnsweredStep } from './scenario.ts';
 
 /* Compares how a step ended and how long it took. */

@@ -1,4 +1,4 @@
-import type { Step } from '../../../src/bin/transcript.ts';
+import type { Step } from '../../../src/bin/shared/transcript.ts';
 
 /** A step with its answer. */
 export interface AnsweredStep extends Step {

@@ -1,4 +1,4 @@
-import { replay } from '../../../src/bin/transcript.ts';
+import { replay } from '../../../src/bin/shared/transcript.ts';
 import type { Expectation } from '../../../src/lessons/index.ts';
 import { compareTranscript } from '../compare.ts';
 import type { AnsweredStep } from '../comparer/scenario.ts';

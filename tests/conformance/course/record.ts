@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
-import { fail, readOptions } from '../../../src/bin/options.ts';
+import { fail, readOptions } from '../../../src/cli/options.ts';
 import { recorderFolders } from '../../recorder/folders.ts';
 import { record } from '../../recorder/record.ts';
 import { clientProblem, engineProblem, machineProblem } from '../../recorder/requirements.ts';

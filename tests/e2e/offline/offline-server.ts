@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, relative, sep } from 'node:path';
-import { siteFiles } from '../../../src/bin/site-files.ts';
+import { siteFiles } from '../../../src/bin/shared/site-files.ts';
 import { filesIn } from '../../../src/course/files/files-in.ts';
 import { makeRelease } from '../../../src/publish/offline.ts';
 import { readToolkitManifest } from '../../../src/publish/toolkit.ts';

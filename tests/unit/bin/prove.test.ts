@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { targetOf } from '../../../src/bin/prove-course.ts';
+import { targetOf } from '../../../src/bin/shared/prove-course.ts';
 import { challenge, lab, text, writeCourse } from '../course/sample.ts';
 
 function prove(cwd: string, ...args: string[]): [number | null, string] {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { contentsOf } from '../../../src/bin/scorm-contents.ts';
+import { contentsOf } from '../../../src/bin/shared/scorm-contents.ts';
 import { loadCourse } from '../../../src/course/index.ts';
 import { challenge, lab, text, writeCourse, type Files } from '../course/sample.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { replay, type Answer, type Step } from '../../../src/bin/transcript.ts';
+import { replay, type Answer, type Step } from '../../../src/bin/shared/transcript.ts';
 
 const run = (...steps: Omit<Step, 'i' | 'host'>[]): Promise<Answer[]> =>
   replay(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Answer } from '../../../src/bin/transcript.ts';
+import type { Answer } from '../../../src/bin/shared/transcript.ts';
 import { compareTranscript } from '../../conformance/compare.ts';
 import type { AnsweredStep } from '../../conformance/comparer/scenario.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { replay } from '../../../src/bin/transcript.ts';
+import { replay } from '../../../src/bin/shared/transcript.ts';
 import { conv, defineLesson, never, noLeader, type Lesson, type Step } from '../../../src/lessons/index.ts';
 import { layOut, readTable } from '../../conformance/comparer/tables.ts';
 import { drift, findings } from '../../conformance/course/check.ts';

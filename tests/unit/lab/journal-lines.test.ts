@@ -1,7 +1,7 @@
 // @module-tag slow
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { replay } from '../../../src/bin/transcript.ts';
+import { replay } from '../../../src/bin/shared/transcript.ts';
 import { createLab, headerOf, runCommand } from '../../../src/lab/index.ts';
 import { options } from '../../conformance/images.ts';
 import { ownRecordings, readRecordings } from '../../conformance/recordings.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { installSource } from '../../../src/bin/install-source.ts';
+import { installSource } from '../../../src/bin/shared/install-source.ts';
 import { OutputFolder } from '../../../src/publish/output-folder.ts';
 import { sitemaps } from '../../../src/publish/sitemap.ts';
 import { writeFiles } from '../../../src/publish/write-site.ts';

@@ -1,5 +1,5 @@
-import { fail } from '../../../bin/options.ts';
-import { readText } from '../../../bin/read-text.ts';
+import { fail } from '../../../cli/options.ts';
+import { readText } from '../../../cli/read-text.ts';
 import { backUpSqlite } from '../server/backup.ts';
 
 /* The options of `swarmbox class` for operators. Each function ends the program with a message if it can't go on. */

@@ -6,8 +6,8 @@ import { checkLimits } from '../model/limits.ts';
 import { withLineFeeds } from '../model/lines.ts';
 import { terminalText } from '../../../text/escape.ts';
 import { folderBeside } from './disk-files.ts';
-import { fail } from '../../../bin/options.ts';
-import { readText } from '../../../bin/read-text.ts';
+import { fail } from '../../../cli/options.ts';
+import { readText } from '../../../cli/read-text.ts';
 
 /* Reads the files that `swarmbox rehearse` is given. One that can't be read ends the program with status 2. */
 

@@ -3,7 +3,7 @@ import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import type { Fix, Rehearsal } from '../model/index.ts';
 import { terminalText } from '../../../text/escape.ts';
 import { quoted } from '../model/supply/index.ts';
-import { fail } from '../../../bin/options.ts';
+import { fail } from '../../../cli/options.ts';
 
 /* `swarmbox rehearse --patch`: adapts the rehearsal's diff, which has only the names of files, to the files on disk. */
 

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { writeShiftHandIn } from '../../../../src/features/on-call/model/shift/hand-in.ts';
 import type { ShiftId } from '../../../../src/features/on-call/model/shift/id.ts';
 import { writeHandIn } from '../../../../src/features/classroom/model/hand-in-file.ts';
-import { readCourse } from '../../../../src/bin/own-course.ts';
+import { readCourse } from '../../../../src/bin/shared/own-course.ts';
 import { toText } from '../../../../src/sharing/index.ts';
 import { typedSolutions } from '../../../course/typed-solutions.ts';
 import { asText, attempt } from '../../../on-call/attempts.ts';

@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import type { LabOptions } from '../lab/index.ts';
-import { fail, readOptions } from './options.ts';
-import { readJson } from './read-text.ts';
-import { replay, transcriptProblem, type Transcript } from './transcript.ts';
+import type { LabOptions } from '../../lab/index.ts';
+import { fail, readOptions } from '../../cli/options.ts';
+import { readJson } from '../../cli/read-text.ts';
+import { replay, transcriptProblem, type Transcript } from '../shared/transcript.ts';
 
 const usage = `usage: swarmbox replay [OPTIONS] FILE.json|DIR
   Replays recordings of a real swarm in the emulator.

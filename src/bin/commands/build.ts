@@ -1,9 +1,9 @@
 import { relative, sep } from 'node:path';
-import { OutputFolder } from '../publish/output-folder.ts';
-import { writeSite } from '../publish/write-site.ts';
-import { fail, readOptions } from './options.ts';
-import { readCourse, requireToolkit, siteOf, unlessMistaken } from './own-course.ts';
-import { proveLessons } from './prove-course.ts';
+import { OutputFolder } from '../../publish/output-folder.ts';
+import { writeSite } from '../../publish/write-site.ts';
+import { fail, readOptions } from '../../cli/options.ts';
+import { readCourse, requireToolkit, siteOf, unlessMistaken } from '../shared/own-course.ts';
+import { proveLessons } from '../shared/prove-course.ts';
 
 const usage = `usage: swarmbox build [COURSE] [OPTIONS]
   Builds a course as a static site that you can host on any web server, under any path.

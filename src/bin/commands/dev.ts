@@ -1,14 +1,14 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { lookup } from 'mrmime';
-import { previewPaths, reloadScript } from '../publish/preview-page.ts';
-import { Preview, type PreviewFile } from '../publish/preview.ts';
-import { siteFolder } from '../publish/toolkit.ts';
-import { browserAddress, openBrowser } from './course.ts';
-import { endWhenTold } from './ending.ts';
-import { cannotListen, fail, readOptions, wholeOf } from './options.ts';
-import { requireCourse, requireToolkit } from './own-course.ts';
-import { siteFiles } from './site-files.ts';
+import { previewPaths, reloadScript } from '../../publish/preview-page.ts';
+import { Preview, type PreviewFile } from '../../publish/preview.ts';
+import { siteFolder } from '../../publish/toolkit.ts';
+import { browserAddress, openBrowser } from './start.ts';
+import { endWhenTold } from '../../cli/shutdown.ts';
+import { cannotListen, fail, readOptions, wholeOf } from '../../cli/options.ts';
+import { requireCourse, requireToolkit } from '../shared/own-course.ts';
+import { siteFiles } from '../shared/site-files.ts';
 
 // Not the port of `swarmbox`: its site may have left an offline copy in the browser, which would hide the preview.
 const usage = `usage: swarmbox dev [COURSE] [OPTIONS]

@@ -1,20 +1,20 @@
 import { dirname, isAbsolute, resolve } from 'node:path';
-import { variablesIn } from '../model/env-file.ts';
-import { failsOn, rehearse, type RehearsalInput } from '../model/index.ts';
-import { LimitError } from '../model/limits.ts';
-import { annotationsOf } from '../model/report/annotations.ts';
-import { terminalText } from '../../../text/escape.ts';
-import { jsonOf } from '../model/report/json.ts';
-import { markdownOf } from '../model/report/markdown.ts';
-import { selectionOf } from '../model/report/selection.ts';
-import { textOf } from '../model/report/text.ts';
-import { TwinError, twinLine } from '../../../twin/index.ts';
-import { choiceOf, fail, readOptions, secondsOf, wholeOf } from '../../../bin/options.ts';
-import { formatOptions, formatUsage, printReport, readFormat } from '../../../bin/report-format.ts';
-import { nameOf, readInput, readRunningStack, readStack } from './files.ts';
-import { writePatch } from './patch.ts';
-import { ProgressDisplay } from './progress.ts';
-import { trialThreads } from './trial-threads.ts';
+import { variablesIn } from '../../features/rehearsal/model/env-file.ts';
+import { failsOn, rehearse, type RehearsalInput } from '../../features/rehearsal/model/index.ts';
+import { LimitError } from '../../features/rehearsal/model/limits.ts';
+import { annotationsOf } from '../../features/rehearsal/model/report/annotations.ts';
+import { terminalText } from '../../text/escape.ts';
+import { jsonOf } from '../../features/rehearsal/model/report/json.ts';
+import { markdownOf } from '../../features/rehearsal/model/report/markdown.ts';
+import { selectionOf } from '../../features/rehearsal/model/report/selection.ts';
+import { textOf } from '../../features/rehearsal/model/report/text.ts';
+import { TwinError, twinLine } from '../../twin/index.ts';
+import { choiceOf, fail, readOptions, secondsOf, wholeOf } from '../../cli/options.ts';
+import { formatOptions, formatUsage, printReport, readFormat } from '../../cli/report-format.ts';
+import { nameOf, readInput, readRunningStack, readStack } from '../../features/rehearsal/cli/files.ts';
+import { writePatch } from '../../features/rehearsal/cli/patch.ts';
+import { ProgressDisplay } from '../../features/rehearsal/cli/progress.ts';
+import { trialThreads } from '../../features/rehearsal/cli/trial-threads.ts';
 
 const usage = `usage: swarmbox rehearse [OPTIONS] STACK.yml …
   A dry run of \`docker stack deploy\` on an emulated swarm: what changes, what that causes, and what a broken image or

@@ -1,6 +1,6 @@
-import { makePackage } from '../embed/scorm/package.ts';
-import { localeOf } from '../lessons/model/text.ts';
-import { fail } from './options.ts';
+import { makePackage } from '../../embed/scorm/package.ts';
+import { localeOf } from '../../lessons/model/text.ts';
+import { fail } from '../../cli/options.ts';
 import { readCourse, requireToolkit, siteOf, unlessMistaken } from './own-course.ts';
 import { proveLessons } from './prove-course.ts';
 import { contentsOf } from './scorm-contents.ts';

@@ -1,13 +1,13 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { DiskFolder } from '../course/files/disk-folder.ts';
-import { CourseError, type Course } from '../course/index.ts';
-import { warningLine } from '../course/mistakes.ts';
-import { isTextFile } from '../course/files/names.ts';
-import { proveLesson } from '../course/prove/prove.ts';
-import { isSingleLesson } from '../course/read/single-lesson.ts';
-import { withHealthyClaims } from '../lessons/model/challenge.ts';
-import { CourseReader } from '../publish/course-reader.ts';
+import { DiskFolder } from '../../course/files/disk-folder.ts';
+import { CourseError, type Course } from '../../course/index.ts';
+import { warningLine } from '../../course/mistakes.ts';
+import { isTextFile } from '../../course/files/names.ts';
+import { proveLesson } from '../../course/prove/prove.ts';
+import { isSingleLesson } from '../../course/read/single-lesson.ts';
+import { withHealthyClaims } from '../../lessons/model/challenge.ts';
+import { CourseReader } from '../../publish/course-reader.ts';
 
 const hasCourseFile = (folder: string): boolean => existsSync(join(folder, 'course.yaml'));
 

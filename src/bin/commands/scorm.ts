@@ -1,13 +1,13 @@
 import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
-import { isSingleLesson } from '../course/read/single-lesson.ts';
-import { makePackage, packedExercise, type Packed } from '../embed/scorm/package.ts';
-import { exerciseFiles, proveExercise } from './exercise-files.ts';
-import { fail, readOptions } from './options.ts';
-import { gradingNotice } from './scorm-contents.ts';
-import { readText } from './read-text.ts';
-import { siteFolder } from '../publish/toolkit.ts';
+import { isSingleLesson } from '../../course/read/single-lesson.ts';
+import { makePackage, packedExercise, type Packed } from '../../embed/scorm/package.ts';
+import { exerciseFiles, proveExercise } from '../shared/exercise-files.ts';
+import { fail, readOptions } from '../../cli/options.ts';
+import { gradingNotice } from '../shared/scorm-contents.ts';
+import { readText } from '../../cli/read-text.ts';
+import { siteFolder } from '../../publish/toolkit.ts';
 
 const usage = `usage: swarmbox scorm COURSE|FILE.json|FOLDER [OUT.zip]
   Creates a SCORM 1.2 package from a course, a <swarm-lab> exercise, or a folder of exercises.
@@ -62,7 +62,7 @@ async function packExercises(path: string): Promise<{ zip: Uint8Array; titles: s
 
 const isCourse = ['course.yaml', 'lab.yaml'].some((name) => existsSync(join(from, name))) || isSingleLesson(from);
 const packed = isCourse
-  ? await (await import('./scorm-course.ts')).packCourse(from, values)
+  ? await (await import('../shared/scorm-course.ts')).packCourse(from, values)
   : await packExercises(from);
 if (packed) {
   writeFileSync(out, packed.zip);

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
-import { serveSite } from './course-server.ts';
-import { endWhenTold } from './ending.ts';
-import { readOptions, wholeOf } from './options.ts';
+import { serveSite } from '../shared/site-server.ts';
+import { endWhenTold } from '../../cli/shutdown.ts';
+import { readOptions, wholeOf } from '../../cli/options.ts';
 
 export const usage = `usage: swarmbox [--port P] [--host H] [--open] [--course C]
   Serves the course.
@@ -32,7 +32,7 @@ export function browserAddress(host: string, port: number): string {
 }
 
 async function buildCourse(folder: string): Promise<string> {
-  const { buildForServing, readCourse } = await import('./own-course.ts');
+  const { buildForServing, readCourse } = await import('../shared/own-course.ts');
   return buildForServing(folder, await readCourse(folder));
 }
 

@@ -1,11 +1,11 @@
-import { ownProblem, type OwnRegistries } from '../lab/index.ts';
-import { createLab } from '../library/index.ts';
-import { internalsOf } from '../library/lab.ts';
-import { serveLab } from '../library/serve/index.ts';
-import { endWhenTold } from './ending.ts';
-import { cannotListen, fail, readOptions, wholeOf } from './options.ts';
-import { readJson } from './read-text.ts';
-import { printDifferences, readTwin } from './read-twin.ts';
+import { ownProblem, type OwnRegistries } from '../../lab/index.ts';
+import { createLab } from '../../library/index.ts';
+import { internalsOf } from '../../library/lab.ts';
+import { serveLab } from '../../library/serve/index.ts';
+import { endWhenTold } from '../../cli/shutdown.ts';
+import { cannotListen, fail, readOptions, wholeOf } from '../../cli/options.ts';
+import { readJson } from '../../cli/read-text.ts';
+import { printDifferences, readTwin } from '../shared/read-twin.ts';
 
 const usage = `usage: swarmbox serve [OPTIONS]
   Exposes a lab's engines on real sockets, so you can use the real docker client, SDKs and dashboards. Ports that

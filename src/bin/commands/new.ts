@@ -2,14 +2,14 @@ import { randomBytes } from 'node:crypto';
 import { copyFileSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { filesIn } from '../course/files/files-in.ts';
-import { isTextFile } from '../course/files/names.ts';
-import { slugOf } from '../embed/scorm/names.ts';
-import { localeOf } from '../lessons/model/text.ts';
-import { siteFolder } from '../publish/toolkit.ts';
-import { writeFiles } from '../publish/write-site.ts';
-import { installSource } from './install-source.ts';
-import { fail, readOptions } from './options.ts';
+import { filesIn } from '../../course/files/files-in.ts';
+import { isTextFile } from '../../course/files/names.ts';
+import { slugOf } from '../../embed/scorm/names.ts';
+import { localeOf } from '../../lessons/model/text.ts';
+import { siteFolder } from '../../publish/toolkit.ts';
+import { writeFiles } from '../../publish/write-site.ts';
+import { installSource } from '../shared/install-source.ts';
+import { fail, readOptions } from '../../cli/options.ts';
 
 const usage = `usage: swarmbox new FOLDER [OPTIONS]
   Creates a starter course with two lessons, a README and a workflow that publishes it to GitHub Pages.
@@ -29,7 +29,7 @@ if (existsSync(folder) && (!statSync(folder).isDirectory() || readdirSync(folder
   fail(`${folder} already exists and isn't an empty folder. Choose another name.`);
 
 /** Two folders above this file, both here and in the package. */
-const starter = fileURLToPath(new URL('../../starter', import.meta.url));
+const starter = fileURLToPath(new URL('../../../starter', import.meta.url));
 const name = basename(resolve(folder));
 const source = installSource();
 const tarball = 'swarmbox.tgz';

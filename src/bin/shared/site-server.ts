@@ -3,9 +3,9 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import compression from 'compression';
-import { cannotListen, fail } from './options.ts';
+import { cannotListen, fail } from '../../cli/options.ts';
 import { siteFiles } from './site-files.ts';
-import { siteFolder } from '../publish/toolkit.ts';
+import { siteFolder } from '../../publish/toolkit.ts';
 
 /**
  * Serves a built site, by default ours, compressed.

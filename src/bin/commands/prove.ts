@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
-import { exerciseFiles, proveExercise } from './exercise-files.ts';
-import { fail, readOptions } from './options.ts';
-import { proveCourse, targetOf } from './prove-course.ts';
-import { readText } from './read-text.ts';
+import { exerciseFiles, proveExercise } from '../shared/exercise-files.ts';
+import { fail, readOptions } from '../../cli/options.ts';
+import { proveCourse, targetOf } from '../shared/prove-course.ts';
+import { readText } from '../../cli/read-text.ts';
 
 const usage = `usage: swarmbox prove [COURSE|LESSON|FILE.json|FOLDER …]
   Checks that every step starts unsolved, that its solution solves it, and that its Run buttons work.

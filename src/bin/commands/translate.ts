@@ -1,10 +1,10 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CourseFolder } from '../course/index.ts';
-import { interfaceFile, languageProblem } from '../publish/interface/read.ts';
-import { interfaceTemplate } from '../publish/interface/template.ts';
-import { fail, readOptions } from './options.ts';
-import { requireCourse, unlessMistaken } from './own-course.ts';
+import { CourseFolder } from '../../course/index.ts';
+import { interfaceFile, languageProblem } from '../../publish/interface/read.ts';
+import { interfaceTemplate } from '../../publish/interface/template.ts';
+import { fail, readOptions } from '../../cli/options.ts';
+import { requireCourse, unlessMistaken } from '../shared/own-course.ts';
 
 const usage = `usage: swarmbox translate [COURSE] --lang LANG
   Writes interface.LANG.yaml with all of the interface's strings in English, for you to translate.

@@ -1,6 +1,6 @@
-import type { Course } from '../course/index.ts';
-import type { Lesson } from '../lessons/model/schema.ts';
-import { embeddableIn } from '../lessons/model/embeddable.ts';
+import type { Course } from '../../course/index.ts';
+import type { Lesson } from '../../lessons/model/schema.ts';
+import { embeddableIn } from '../../lessons/model/embeddable.ts';
 
 const namesOf = (items: readonly { id: string }[]): string => items.map(({ id }) => id).join(', ');
 

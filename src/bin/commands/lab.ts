@@ -1,13 +1,13 @@
-import { advanceTo, createLab, headerOf, runCommand, topologyOf } from '../lab/index.ts';
-import { second } from '../emulator/sim/index.ts';
-import { startImportedSwarm } from '../twin/start.ts';
-import { twinOf } from '../twin/index.ts';
-import { Explainer } from '../lab/why/explainer.ts';
-import { askAndTest } from '../why/ask.ts';
-import { noSuchName } from '../why/names.ts';
-import { asPlainText } from '../why/plain-text.ts';
-import { fail, readOptions, secondsOf } from './options.ts';
-import { printDifferences, readTwin } from './read-twin.ts';
+import { advanceTo, createLab, headerOf, runCommand, topologyOf } from '../../lab/index.ts';
+import { second } from '../../emulator/sim/index.ts';
+import { startImportedSwarm } from '../../twin/start.ts';
+import { twinOf } from '../../twin/index.ts';
+import { Explainer } from '../../lab/why/explainer.ts';
+import { askAndTest } from '../../why/ask.ts';
+import { noSuchName } from '../../why/names.ts';
+import { asPlainText } from '../../why/plain-text.ts';
+import { fail, readOptions, secondsOf } from '../../cli/options.ts';
+import { printDifferences, readTwin } from '../shared/read-twin.ts';
 
 const settlingSeconds = 30;
 

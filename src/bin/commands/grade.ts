@@ -1,20 +1,20 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { fail, readOptions } from '../../../bin/options.ts';
-import { openLocalLab } from '../../../lab/run/local-port.ts';
-import { EncodingError, textOfFile } from '../../../text/text-file.ts';
-import { allRevisions } from '../../../lessons/model/revisions.ts';
-import { cleanName } from '../../../text/clean-name.ts';
-import { terminalText } from '../../../text/escape.ts';
-import { maxShiftFile, readShiftFile, type ShiftHandIn } from '../../on-call/model/shift/hand-in.ts';
-import { formatShiftId, parseShiftId, type ShiftId } from '../../on-call/model/shift/id.ts';
-import type { ShiftMarks } from '../../on-call/model/shift/marks.ts';
-import { isOrdinary, type IncidentGrade } from '../../on-call/model/shift/verdict.ts';
-import { maxFile, readHandIn, type ReceivedFile } from '../model/hand-in-file.ts';
-import { gradeLessonFile, gradeShiftSection } from '../model/marks/grade-file.ts';
-import type { GradingTools } from '../model/marks/grade-submission.ts';
-import { csvReport, jsonReport, textReport, type LessonMarks, type Unreadable } from './grade-report.ts';
-import { lessonFinder } from './lesson-finder.ts';
+import { fail, readOptions } from '../../cli/options.ts';
+import { openLocalLab } from '../../lab/run/local-port.ts';
+import { EncodingError, textOfFile } from '../../text/text-file.ts';
+import { allRevisions } from '../../lessons/model/revisions.ts';
+import { cleanName } from '../../text/clean-name.ts';
+import { terminalText } from '../../text/escape.ts';
+import { maxShiftFile, readShiftFile, type ShiftHandIn } from '../../features/on-call/model/shift/hand-in.ts';
+import { formatShiftId, parseShiftId, type ShiftId } from '../../features/on-call/model/shift/id.ts';
+import type { ShiftMarks } from '../../features/on-call/model/shift/marks.ts';
+import { isOrdinary, type IncidentGrade } from '../../features/on-call/model/shift/verdict.ts';
+import { maxFile, readHandIn, type ReceivedFile } from '../../features/classroom/model/hand-in-file.ts';
+import { gradeLessonFile, gradeShiftSection } from '../../features/classroom/model/marks/grade-file.ts';
+import type { GradingTools } from '../../features/classroom/model/marks/grade-submission.ts';
+import { csvReport, jsonReport, textReport, type LessonMarks, type Unreadable } from '../../features/classroom/cli/grade-report.ts';
+import { lessonFinder } from '../../features/classroom/cli/lesson-finder.ts';
 
 const usage = `usage: swarmbox grade [OPTIONS] FILE …
   Grades the hand-in files of lessons, challenges and on-call shifts by replaying them. Each step or incident that the
@@ -49,7 +49,7 @@ function shiftOption(text: string): ShiftId {
 
 async function lessonsOf(folder: string | undefined): Promise<GradingTools['loadLesson']> {
   if (folder === undefined) return lessonFinder();
-  const { readCourse } = await import('../../../bin/own-course.ts');
+  const { readCourse } = await import('../shared/own-course.ts');
   const { published, isBuiltIn } = (await readCourse(folder, { isForClass: true })).course;
   return lessonFinder(isBuiltIn ? undefined : published);
 }

@@ -1,14 +1,14 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { CourseError } from '../course/index.ts';
-import { isSingleLesson } from '../course/read/single-lesson.ts';
-import { CourseReader, type Editions } from '../publish/course-reader.ts';
-import { LocalRecorder } from '../publish/recordings/local.ts';
-import { SiteBuilder } from '../publish/site-builder.ts';
-import { isToolkitBuilt, loadToolkit, siteFolder, type Toolkit } from '../publish/toolkit.ts';
-import { writeSite } from '../publish/write-site.ts';
-import { fail } from './options.ts';
+import { CourseError } from '../../course/index.ts';
+import { isSingleLesson } from '../../course/read/single-lesson.ts';
+import { CourseReader, type Editions } from '../../publish/course-reader.ts';
+import { LocalRecorder } from '../../publish/recordings/local.ts';
+import { SiteBuilder } from '../../publish/site-builder.ts';
+import { isToolkitBuilt, loadToolkit, siteFolder, type Toolkit } from '../../publish/toolkit.ts';
+import { writeSite } from '../../publish/write-site.ts';
+import { fail } from '../../cli/options.ts';
 
 /* What the commands for an author's course share. Each function ends the program with a message if it can't go on. */
 

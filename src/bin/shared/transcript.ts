@@ -1,8 +1,8 @@
-import { advanceTo, createLab, runCommand, type Lab, type LabOptions } from '../lab/index.ts';
-import { headerOf } from '../lab/create.ts';
-import { startCommand } from '../lab/run/pace.ts';
-import { run, second, type Micros } from '../emulator/sim/index.ts';
-import { formSwarm } from '../lab/script/form-swarm.ts';
+import { advanceTo, createLab, runCommand, type Lab, type LabOptions } from '../../lab/index.ts';
+import { headerOf } from '../../lab/create.ts';
+import { startCommand } from '../../lab/run/pace.ts';
+import { run, second, type Micros } from '../../emulator/sim/index.ts';
+import { formSwarm } from '../../lab/script/form-swarm.ts';
 
 /** One step of a recording. Only the fields that describe an action are read here, not the recorded output. */
 export interface Step {

@@ -1,23 +1,23 @@
 import { networkInterfaces } from 'node:os';
 import { renderUnicodeCompact } from 'uqr';
-import { createClassServer } from '../server/http.ts';
-import { Classes } from '../server/classes.ts';
-import type { Database } from '../server/database.ts';
-import { ErrorLog } from '../server/error-log.ts';
-import { openPostgres } from '../server/postgres.ts';
-import { openSqlite } from '../server/sqlite.ts';
-import { Watchers } from '../server/watchers.ts';
-import { GradingQueue } from '../server/marks/grading-queue.ts';
-import { longestTerm } from '../model/term.ts';
-import type { PublishedLesson } from '../../../lessons/formats/data.ts';
-import type { Lesson } from '../../../lessons/model/schema.ts';
-import { openBrowser } from '../../../bin/course.ts';
-import { serveSite } from '../../../bin/course-server.ts';
-import { endWhenTold } from '../../../bin/ending.ts';
-import { fail, readOptions, wholeOf } from '../../../bin/options.ts';
-import { GradingThread } from './grading-thread.ts';
-import { lessonFinder } from './lesson-finder.ts';
-import { backUp, isPostgres, readAddress, readPassword } from './server-options.ts';
+import { createClassServer } from '../../features/classroom/server/http.ts';
+import { Classes } from '../../features/classroom/server/classes.ts';
+import type { Database } from '../../features/classroom/server/database.ts';
+import { ErrorLog } from '../../features/classroom/server/error-log.ts';
+import { openPostgres } from '../../features/classroom/server/postgres.ts';
+import { openSqlite } from '../../features/classroom/server/sqlite.ts';
+import { Watchers } from '../../features/classroom/server/watchers.ts';
+import { GradingQueue } from '../../features/classroom/server/marks/grading-queue.ts';
+import { longestTerm } from '../../features/classroom/model/term.ts';
+import type { PublishedLesson } from '../../lessons/formats/data.ts';
+import type { Lesson } from '../../lessons/model/schema.ts';
+import { openBrowser } from './start.ts';
+import { serveSite } from '../shared/site-server.ts';
+import { endWhenTold } from '../../cli/shutdown.ts';
+import { fail, readOptions, wholeOf } from '../../cli/options.ts';
+import { GradingThread } from '../../features/classroom/cli/grading-thread.ts';
+import { lessonFinder } from '../../features/classroom/cli/lesson-finder.ts';
+import { backUp, isPostgres, readAddress, readPassword } from '../../features/classroom/cli/server-options.ts';
 
 const usage = `usage: swarmbox class [OPTIONS]
   Hosts a class: learners join with a link, and the teacher sees everyone's cluster live.
@@ -81,11 +81,11 @@ async function openCourse(path: string | undefined): Promise<{
   build: () => Promise<string | undefined>;
 }> {
   if (path === undefined) {
-    const loaders = Object.entries((await import('../../../course/loaders.ts')).lessons);
+    const loaders = Object.entries((await import('../../course/loaders.ts')).lessons);
     const lessons = new Map(loaders.map(([id, load]) => [id, async () => (await load()).default]));
     return { languages: ['en', 'ko'], lessons, build: () => Promise.resolve(undefined) };
   }
-  const { buildForServing, readCourse } = await import('../../../bin/own-course.ts');
+  const { buildForServing, readCourse } = await import('../shared/own-course.ts');
   const editions = await readCourse(path, { isForClass: true });
   const { languages, lessons, published, isBuiltIn } = editions.course;
   return {
@@ -146,7 +146,7 @@ Teachers   ${languages.map((language) => `${address}/${language}/teach/`).join('
 (Ctrl-C ends it; learners' progress stays in the database)
 `);
 if (simulated > 0) {
-  const { simulateClass } = await import('../model/simulated-learners.ts');
+  const { simulateClass } = await import('../../features/classroom/model/simulated-learners.ts');
   const lesson = await rehearsed();
   const { code, key } = await simulateClass(lesson, simulated, `${local}/`, password);
   process.stdout.write(`Rehearsal  ${address}/${languages[0]}/board/#${code}.${key}\n`);

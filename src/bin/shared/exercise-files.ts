@@ -1,10 +1,10 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { advanceTo } from '../lab/index.ts';
-import { readExercise } from '../lessons/formats/exercise/index.ts';
-import { prove } from '../lessons/formats/exercise/prove.ts';
-import { markdownWarnings } from '../lessons/formats/exercise/warnings.ts';
-import { fail } from './options.ts';
+import { advanceTo } from '../../lab/index.ts';
+import { readExercise } from '../../lessons/formats/exercise/index.ts';
+import { prove } from '../../lessons/formats/exercise/prove.ts';
+import { markdownWarnings } from '../../lessons/formats/exercise/warnings.ts';
+import { fail } from '../../cli/options.ts';
 
 /* What `prove` and `scorm` both do with JSON exercises. */
 

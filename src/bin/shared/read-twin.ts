@@ -1,7 +1,7 @@
-import type { Lab } from '../lab/index.ts';
-import { differencesOf, servicesAsImported, TwinError, twinOf } from '../twin/index.ts';
-import { fail } from './options.ts';
-import { readText } from './read-text.ts';
+import type { Lab } from '../../lab/index.ts';
+import { differencesOf, servicesAsImported, TwinError, twinOf } from '../../twin/index.ts';
+import { fail } from '../../cli/options.ts';
+import { readText } from '../../cli/read-text.ts';
 
 /** The text of a file that describes a swarm. Any other file ends the program. */
 export function readTwin(file: string): string {

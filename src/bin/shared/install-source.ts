@@ -12,7 +12,7 @@ export type InstallSource = { readonly address: string } | { readonly tarball: s
  * @param modules the folder `node_modules` that has the package
  */
 export function installSource(
-  modules = fileURLToPath(new URL('../../../', import.meta.url)),
+  modules = fileURLToPath(new URL('../../../../', import.meta.url)),
 ): InstallSource | undefined {
   let resolved: string;
   try {
