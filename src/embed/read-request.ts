@@ -1,5 +1,5 @@
 import { oneOf, optional, text, variants, type Fields, type Mistake } from '../lab/script/schema.ts';
-import { textLimit, type LabRequest } from './messages.ts';
+import { textLimit, type LabRequest } from '../ui/embedded/messages.ts';
 
 const short = text(textLimit);
 

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { FrameFiles } from '../embed/frame/page.ts';
+import type { FrameFiles } from '../ui/embedded/frame-page.ts';
 import type { CreateRenderer } from '../site/render/renderer.ts';
 
 /*

@@ -1,4 +1,4 @@
-import { filesMark, type FrameFiles } from '../frame/page.ts';
+import { filesMark, type FrameFiles } from '../../ui/embedded/frame-page.ts';
 import { withFramePolicy } from './policy.ts';
 import { shareIcons } from './share-icons.ts';
 

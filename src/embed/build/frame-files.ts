@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import type { FrameFiles } from '../frame/page.ts';
+import type { FrameFiles } from '../../ui/embedded/frame-page.ts';
 import { versionOf, type BuiltFiles } from './scripts.ts';
 
 /**

@@ -3,7 +3,7 @@ import type { ShownLine } from '../../lessons/run/shown.ts';
 import type { Text } from '../../lessons/model/text.ts';
 import { termNamed } from '../../ui/words/glossary.ts';
 import { locales, type Locale } from '../../ui/words/index.ts';
-import type { EmbeddedDocument, LessonText } from '../lab/lesson-text.ts';
+import type { EmbeddedDocument, LessonText } from '../../ui/embedded/lesson-text.ts';
 
 /** Returns an output of a step, as recorded from a lab. */
 type Recorder = (step: string, name: string) => Promise<readonly ShownLine[]>;

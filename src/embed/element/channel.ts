@@ -1,4 +1,4 @@
-import { version, type LabAnswer, type LabEvent, type LabRequest } from '../messages.ts';
+import { version, type LabAnswer, type LabEvent, type LabRequest } from '../../ui/embedded/messages.ts';
 
 /** Milliseconds to wait for the answer to a request. */
 const patience = 10_000;

@@ -1,11 +1,11 @@
 import type addButtons from '../../features/runnable-docs/embed/buttons/index.ts';
 import type { Locale } from '../../ui/words/index.ts';
 import { elementWords } from '../../ui/words/sections.ts';
-import { incidentFolder } from '../frame/page.ts';
-import { readEnvelope, type LabEvent, type LabRequest } from '../messages.ts';
+import { incidentFolder } from '../../ui/embedded/frame-page.ts';
+import { readEnvelope, type LabEvent, type LabRequest } from '../../ui/embedded/messages.ts';
 import { addProperties, attributes, setAttribute, takeEarlierProperties } from './attributes.ts';
 import { Channel } from './channel.ts';
-import { isOnDark } from './colours.ts';
+import { isOnDark } from '../../ui/embedded/colours.ts';
 import { ownExercise } from './exercise.ts';
 import { styles } from './styles.ts';
 

@@ -1,4 +1,4 @@
-import { readEnvelope, version, type LabEvent, type LabRequest } from '../messages.ts';
+import { readEnvelope, version, type LabEvent, type LabRequest } from '../../ui/embedded/messages.ts';
 import { readRequest } from '../read-request.ts';
 
 type Handlers = { readonly [K in LabRequest['type']]: (request: Extract<LabRequest, { type: K }>) => unknown };

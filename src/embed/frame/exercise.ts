@@ -1,6 +1,6 @@
 import { hostCounts, hostNames } from '../../lessons/formats/exercise/hosts.ts';
 import { fill } from '../../ui/words/index.ts';
-import type { FramePage } from './page.ts';
+import type { FramePage } from '../../ui/embedded/frame-page.ts';
 
 /*
  * The script of frames without a lesson, loaded before frame.ts, which uses it as `swarmboxExercise`: reads the exercise

@@ -1,19 +1,19 @@
-import { packedIn, windowNameOf } from '../fragment.ts';
+import { packedIn, windowNameOf } from '../../ui/embedded/fragment.ts';
 import type { Challenge } from '../../lessons/model/challenge.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { fill } from '../../ui/words/index.ts';
-import type { LessonText } from '../lab/lesson-text.ts';
-import type { EmbeddedIncident, RunningLab, StartLab, ViewName } from '../lab/options.ts';
-import { textLimit } from '../messages.ts';
+import type { LessonText } from '../../ui/embedded/lesson-text.ts';
+import type { EmbeddedIncident, RunningLab, StartLab, ViewName } from '../../ui/embedded/options.ts';
+import { textLimit } from '../../ui/embedded/messages.ts';
 import { connect } from './connect.ts';
 import type * as ExerciseScript from './exercise.ts';
 import type showIncident from '../../features/on-call/embed/incident-poster.ts';
-import { loadScript, loadStyles } from './load.ts';
-import { framePageId, type FramePage } from './page.ts';
+import { loadScript, loadStyles } from '../../ui/embedded/load.ts';
+import { framePageId, type FramePage } from '../../ui/embedded/frame-page.ts';
 import type exerciseOf from './recorded.ts';
-import { followTheme } from './theme.ts';
+import { followTheme } from '../../ui/embedded/theme.ts';
 import { openToWordPress } from './wordpress.ts';
-import { isApart, startWorker } from './worker.ts';
+import { isApart, startWorker } from '../../ui/embedded/start-worker.ts';
 
 /*
  * The script of a frame until the reader presses its button: it shows the poster of the right step, talks to the

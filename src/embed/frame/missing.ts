@@ -1,7 +1,7 @@
 import { nearest } from '../../text/nearest.ts';
 import { fill } from '../../ui/words/index.ts';
 import { embedWords } from '../../ui/words/sections.ts';
-import { framePageId, type FramePage } from './page.ts';
+import { framePageId, type FramePage } from '../../ui/embedded/frame-page.ts';
 
 /*
  * The script of a frame that says what is missing: the lesson that an element names, or the file of its exercise. The

@@ -1,4 +1,4 @@
-import { unpack } from '../fragment.ts';
+import { unpack } from '../../ui/embedded/fragment.ts';
 
 /*
  * The script that finds the exercise of a lab in an address, so that the poster can show its title. frame.ts loads it as

@@ -4,9 +4,9 @@ import { useLab } from '../../ui/lab/context.tsx';
 import { TimeBar } from '../../ui/lab/time/TimeBar.tsx';
 import { ShareButton } from '../../ui/sharing/ShareButton.tsx';
 import { commonWords } from '../../ui/words/sections.ts';
-import { FrameLayout } from './FrameLayout.tsx';
-import { shareLab } from './full-size.ts';
-import type { EmbeddedChallenge, ViewName } from './options.ts';
+import { FrameLayout } from '../../ui/embedded/FrameLayout.tsx';
+import { shareLab } from '../../ui/embedded/full-size.ts';
+import type { EmbeddedChallenge, ViewName } from '../../ui/embedded/options.ts';
 import { Steps } from './Steps.tsx';
 import type { TextScope } from './TextNodes.tsx';
 

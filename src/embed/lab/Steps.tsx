@@ -18,7 +18,7 @@ import { condition } from '../../ui/words/conditions/index.ts';
 import { fill } from '../../ui/words/index.ts';
 import { challengeWords, commonWords, embedWords, recallWords } from '../../ui/words/sections.ts';
 import { ChallengeRules } from './ChallengeRules.tsx';
-import type { EmbeddedChallenge } from './options.ts';
+import type { EmbeddedChallenge } from '../../ui/embedded/options.ts';
 import { TextNodes, type TextScope } from './TextNodes.tsx';
 
 interface Props {

@@ -13,7 +13,7 @@ import { PredictBox } from '../../ui/lesson/PredictBox.tsx';
 import { richText } from '../../ui/controls/RichText.tsx';
 import type { Locale } from '../../ui/words/index.ts';
 import { commonWords } from '../../ui/words/sections.ts';
-import type { LessonText } from './lesson-text.ts';
+import type { LessonText } from '../../ui/embedded/lesson-text.ts';
 
 /** What the nodes of a text refer to. */
 export interface TextScope {

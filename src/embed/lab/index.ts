@@ -4,8 +4,8 @@ import * as parts from '../../lessons/index.ts';
 import { asLesson } from '../../lessons/model/challenge.ts';
 import { SharingError } from '../../sharing/index.ts';
 import { mistakeInWords } from '../../ui/words/mistakes.ts';
-import { unpack } from '../fragment.ts';
-import type { LabOptions, Refusal, RunningLab } from './options.ts';
+import { unpack } from '../../ui/embedded/fragment.ts';
+import type { LabOptions, Refusal, RunningLab } from '../../ui/embedded/options.ts';
 import { run } from './run.tsx';
 import * as shared from './shared.ts';
 

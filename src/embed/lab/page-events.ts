@@ -4,8 +4,8 @@ import { firstHost } from '../../lessons/model/actions.ts';
 import type { Exercise } from '../../lessons/formats/exercise/index.ts';
 import { hintLevels } from '../../lessons/model/hints.ts';
 import type { LabPage } from '../../ui/lab/lab-page.ts';
-import type { LabEvent } from '../messages.ts';
-import { leftBeside } from './page-requests.ts';
+import type { LabEvent } from '../../ui/embedded/messages.ts';
+import { leftBeside } from '../../ui/embedded/page-requests.ts';
 import { Scorecard } from './scorecard.ts';
 
 /** Sends the lab's events to the embedding page. */

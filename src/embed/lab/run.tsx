@@ -11,14 +11,14 @@ import { showMeanings } from '../../ui/lesson/meanings.ts';
 import { MarkupContext } from '../../ui/controls/RichText.tsx';
 import type { LabPage } from '../../ui/lab/lab-page.ts';
 import type { Locale } from '../../ui/words/index.ts';
-import { asSaved } from '../fragment.ts';
+import { asSaved } from '../../ui/embedded/fragment.ts';
 import { EmbeddedLab } from './EmbeddedLab.tsx';
-import { createFramedPage } from './framed-page.ts';
-import { textOfExercise } from './lesson-text.ts';
+import { createFramedPage } from '../../ui/embedded/framed-page.ts';
+import { textOfExercise } from '../../ui/embedded/lesson-text.ts';
 import { leaveWheel } from './mouse-wheel.ts';
-import type { LabOptions, RunningLab } from './options.ts';
+import type { LabOptions, RunningLab } from '../../ui/embedded/options.ts';
 import { tellPage, whenPrompted } from './page-events.ts';
-import { answerPage } from './page-requests.ts';
+import { answerPage } from '../../ui/embedded/page-requests.ts';
 import { drawMarkup } from './TextNodes.tsx';
 
 interface Prepared extends Omit<LabOptions, 'exercise'> {

@@ -2,7 +2,7 @@ import type { LabController } from '../../client/controller.ts';
 import type { LessonRunner } from '../../client/lesson-runner.ts';
 import { rightAnswer } from '../../lessons/model/answers.ts';
 import type { Step } from '../../lessons/model/schema.ts';
-import type { ReaderAnswer, ReaderProgress } from '../messages.ts';
+import type { ReaderAnswer, ReaderProgress } from '../../ui/embedded/messages.ts';
 import { scoreOf } from '../scorm/progress.ts';
 
 /** The reader's score and answers, as the embedding page gets them. */

@@ -1,4 +1,4 @@
-import type { LabRequest, ReaderProgress, SolvedStep, Theme } from '../messages.ts';
+import type { LabRequest, ReaderProgress, SolvedStep, Theme } from '../../ui/embedded/messages.ts';
 
 /* The types of `<swarm-lab>` for the page around it. */
 

@@ -1,4 +1,4 @@
-import type { CommandResult, ReaderAnswer, ReaderProgress, SolvedStep } from '../messages.ts';
+import type { CommandResult, ReaderAnswer, ReaderProgress, SolvedStep } from '../../ui/embedded/messages.ts';
 import type { SwarmLabElement } from './element.ts';
 
 /*

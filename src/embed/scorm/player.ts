@@ -1,4 +1,4 @@
-import { readEnvelope, version, type LabEvent } from '../messages.ts';
+import { readEnvelope, version, type LabEvent } from '../../ui/embedded/messages.ts';
 import { Activity, type ActivitySteps } from './activity.ts';
 import { findApi } from './api.ts';
 import { Session } from './session.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { packedIn, unpack } from '../../../src/embed/fragment.ts';
+import { packedIn, unpack } from '../../../src/ui/embedded/fragment.ts';
 import { headerFor } from '../../../src/lessons/index.ts';
 import { readExercise } from '../../../src/lessons/formats/exercise/index.ts';
 import { toBase64 } from '../../../src/sharing/base64.ts';

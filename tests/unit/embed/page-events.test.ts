@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { afterAll, expect, test } from 'vitest';
 import { tellPage } from '../../../src/embed/lab/page-events.ts';
-import type { LabEvent } from '../../../src/embed/messages.ts';
+import type { LabEvent } from '../../../src/ui/embedded/messages.ts';
 import { readExercise, type Exercise } from '../../../src/lessons/formats/exercise/index.ts';
 import { hintLevels } from '../../../src/lessons/model/hints.ts';
 import type { Question } from '../../../src/lessons/model/question.ts';

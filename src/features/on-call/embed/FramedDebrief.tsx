@@ -8,7 +8,7 @@ import { IncidentDebrief } from '../ui/debrief/IncidentDebrief.tsx';
 import type { EndedIncident } from '../ui/state/incident.ts';
 import type { Locale } from '../../../ui/words/index.ts';
 import { embedWords } from '../../../ui/words/sections.ts';
-import { lessonTitlesId } from '../../../embed/frame/page.ts';
+import { lessonTitlesId } from '../../../ui/embedded/frame-page.ts';
 
 interface Props {
   locale: Locale;

@@ -10,8 +10,8 @@ import { IncidentTimeBar } from '../ui/IncidentTimeBar.tsx';
 import type { IncidentAttempt } from '../ui/state/incident.ts';
 import { fill } from '../../../ui/words/index.ts';
 import { incidentPosterWords, incidentWords } from '../words/index.ts';
-import { FrameLayout } from '../../../embed/lab/FrameLayout.tsx';
-import type { LabOptions } from '../../../embed/lab/options.ts';
+import { FrameLayout } from '../../../ui/embedded/FrameLayout.tsx';
+import type { LabOptions } from '../../../ui/embedded/options.ts';
 import { FramedDebrief } from './FramedDebrief.tsx';
 
 interface Props extends Pick<LabOptions, 'locale' | 'controls' | 'lessonPage'> {

@@ -3,7 +3,7 @@ import { generateIncident } from '../model/generate.ts';
 import { parseIncidentId, type IncidentId } from '../model/id.ts';
 import { hintKinds } from '../ui/state/incident-hints.ts';
 import { IncidentAttempt } from '../ui/state/incident.ts';
-import type { EmbeddedIncident } from '../../../embed/lab/options.ts';
+import type { EmbeddedIncident } from '../../../ui/embedded/options.ts';
 import { FramedIncident } from './FramedIncident.tsx';
 import { incidentCapabilities } from '../ui/capabilities.ts';
 

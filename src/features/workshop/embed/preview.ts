@@ -1,9 +1,9 @@
 import { LessonBuilder } from '../../../lessons/formats/data.ts';
 import type { Lesson } from '../../../lessons/model/schema.ts';
 import type { FromPreview, ToPreview } from '../ui/lesson/protocol.ts';
-import type { RunningLab, StartLab } from '../../../embed/lab/options.ts';
-import { frameScripts } from '../../../embed/frame/scripts.ts';
-import { followTheme } from '../../../embed/frame/theme.ts';
+import type { RunningLab, StartLab } from '../../../ui/embedded/options.ts';
+import { frameScripts } from '../../../ui/embedded/frame-scripts.ts';
+import { followTheme } from '../../../ui/embedded/theme.ts';
 
 /*
  * The script of a frame whose address has `?preview`: it runs the lesson that the workshop sends, and follows its edits.

@@ -1,5 +1,5 @@
 import type { Block } from '../../../../blocks/page.ts';
-import { isOnDark } from '../../../../embed/element/colours.ts';
+import { isOnDark } from '../../../../ui/embedded/colours.ts';
 import { framesOf } from './read-html.ts';
 
 /** A constructed style sheet, because a page's Content-Security-Policy does not restrict those. */

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { FileEditor } from '../../../../embed/lab/FileEditor.tsx';
+import { FileEditor } from '../../../../ui/embedded/FileEditor.tsx';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { useLab } from '../../../../ui/lab/context.tsx';
 import { LiveRegion } from '../../../../ui/lab/LiveRegion.tsx';

@@ -1,8 +1,8 @@
 import { render } from 'preact';
 import { readPage } from '../../../../blocks/machines.ts';
 import { sameHeader } from '../../../../client/script.ts';
-import { followTheme } from '../../../../embed/frame/theme.ts';
-import { createFramedPage } from '../../../../embed/lab/framed-page.ts';
+import { followTheme } from '../../../../ui/embedded/theme.ts';
+import { createFramedPage } from '../../../../ui/embedded/framed-page.ts';
 import { connectPage } from '../../../../ui/lab/connect-page.ts';
 import { LabContext } from '../../../../ui/lab/context.tsx';
 import { enterTerminal } from '../../../../ui/lab/terminal/enter.ts';

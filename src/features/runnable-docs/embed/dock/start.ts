@@ -1,5 +1,5 @@
-import { frameScripts } from '../../../../embed/frame/scripts.ts';
-import { version } from '../../../../embed/messages.ts';
+import { frameScripts } from '../../../../ui/embedded/frame-scripts.ts';
+import { version } from '../../../../ui/embedded/messages.ts';
 import type { FromDock } from '../messages.ts';
 import type openDock from './index.tsx';
 

@@ -1,4 +1,4 @@
-import { readEnvelope } from '../../../../embed/messages.ts';
+import { readEnvelope } from '../../../../ui/embedded/messages.ts';
 import type { FromDock, ToDock } from '../messages.ts';
 
 /** Milliseconds from the frame's `load` event until it counts as blocked or broken. It has a script to fetch first. */

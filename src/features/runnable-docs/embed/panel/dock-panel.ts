@@ -1,4 +1,4 @@
-import { isOnDark } from '../../../../embed/element/colours.ts';
+import { isOnDark } from '../../../../ui/embedded/colours.ts';
 import { panelWords } from '../../words/index.ts';
 import type { PageBlocks } from '../buttons/page-blocks.ts';
 import type { RunBar } from '../buttons/run-bar.ts';

@@ -1,6 +1,6 @@
-import type { LabHeader } from '../lab/index.ts';
-import { fromBase64 } from '../sharing/base64.ts';
-import { fromText, type SharedLab } from '../sharing/index.ts';
+import type { LabHeader } from '../../lab/index.ts';
+import { fromBase64 } from '../../sharing/base64.ts';
+import { fromText, type SharedLab } from '../../sharing/index.ts';
 
 /*
  * Reads labs in the fragment of an address: `#lab=` and the text of docs/sharing.md. The first release put the exercise

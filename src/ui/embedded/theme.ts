@@ -1,4 +1,4 @@
-import type { Theme } from '../messages.ts';
+import type { Theme } from './messages.ts';
 
 /** Shows a theme; `auto` follows the system's. Returns a function that changes the theme. */
 export function followTheme(first: string): (theme: Theme) => void {

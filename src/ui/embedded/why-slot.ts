@@ -1,7 +1,7 @@
 import type { ComponentType } from 'preact';
-import { createWhySlot, type AnswerProps } from '../../ui/lab/why/WhySlot.tsx';
-import { loadScript } from '../frame/load.ts';
-import { framePageId, type FramePage } from '../frame/page.ts';
+import { createWhySlot, type AnswerProps } from '../lab/why/WhySlot.tsx';
+import { loadScript } from './load.ts';
+import { framePageId, type FramePage } from './frame-page.ts';
 
 /* A frame can't import modules, so the panel's content and sentences are in why.js, beside lab.js. */
 

@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
-import { fill, type Messages } from '../ui/words/index.ts';
-import type { View } from '../lab/index.ts';
-import { Glyph, Hex, Status } from '../ui/controls/status.tsx';
-import { hostRows } from '../ui/lab/map/model/hosts.ts';
-import type { Palette } from '../ui/lab/map/model/services.ts';
-import type { EmbedWords } from '../ui/words/sections.ts';
+import { fill, type Messages } from '../words/index.ts';
+import type { View } from '../../lab/index.ts';
+import { Glyph, Hex, Status } from '../controls/status.tsx';
+import { hostRows } from '../lab/map/model/hosts.ts';
+import type { Palette } from '../lab/map/model/services.ts';
+import type { EmbedWords } from '../words/sections.ts';
 
 /** The most tasks that a card lists: more would push the other hosts out of view. */
 const tasksShown = 12;

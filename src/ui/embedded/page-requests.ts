@@ -2,10 +2,10 @@ import { effect, signal } from '@preact/signals';
 import { firstHost } from '../../lessons/model/actions.ts';
 import { stepFor } from '../../lessons/model/revisions.ts';
 import type { FromLab } from '../../lab/index.ts';
-import type { CommandResult, LabRequest, SolvedStep } from '../messages.ts';
+import type { CommandResult, LabRequest, SolvedStep } from './messages.ts';
 import { readFile } from '../../client/files.ts';
 import type { LessonRunner } from '../../client/lesson-runner.ts';
-import type { LabPage } from '../../ui/lab/lab-page.ts';
+import type { LabPage } from '../lab/lab-page.ts';
 
 type CommandDone = Extract<FromLab, { type: 'exec.done' }>;
 type Asked<T extends LabRequest['type']> = Extract<LabRequest, { type: T }>;

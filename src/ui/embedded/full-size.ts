@@ -1,8 +1,8 @@
-import { copyText } from '../../ui/controls/clipboard.ts';
+import { copyText } from '../controls/clipboard.ts';
 import { toText } from '../../sharing/index.ts';
-import { windowNameOf } from '../fragment.ts';
-import { embedWords, type EmbedWords } from '../../ui/words/sections.ts';
-import type { LabPage } from '../../ui/lab/lab-page.ts';
+import { windowNameOf } from './fragment.ts';
+import { embedWords, type EmbedWords } from '../words/sections.ts';
+import type { LabPage } from '../lab/lab-page.ts';
 
 /** A lab in its present state, packed for an address; undefined if it does not fit into one. */
 async function pack({ lab, timeline }: LabPage, exercise: string | undefined): Promise<string | undefined> {

@@ -1,7 +1,7 @@
 import { LabStore } from '../../client/storage/lab-store.ts';
 import { MemoryBackend } from '../../client/storage/memory.ts';
 import type { SavedLab } from '../../client/storage/saved-lab.ts';
-import { LabPage, type LabPageOptions } from '../../ui/lab/lab-page.ts';
+import { LabPage, type LabPageOptions } from '../lab/lab-page.ts';
 import { portTo } from './worker-port.ts';
 
 interface Options extends Omit<LabPageOptions, 'store' | 'connect'> {

@@ -1,9 +1,9 @@
 import type { ComponentType } from 'preact';
 import type { Challenge } from '../../lessons/model/challenge.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
-import type { LabCapabilities, LabPage } from '../../ui/lab/lab-page.ts';
-import type { Locale } from '../../ui/words/index.ts';
-import type { LabEvent } from '../messages.ts';
+import type { LabCapabilities, LabPage } from '../lab/lab-page.ts';
+import type { Locale } from '../words/index.ts';
+import type { LabEvent } from './messages.ts';
 import type { LessonText } from './lesson-text.ts';
 import type { PageRequests } from './page-requests.ts';
 

@@ -1,6 +1,6 @@
 import { loadScript, loadStyles } from './load.ts';
-import { framePageId, type FramePage } from './page.ts';
-import { isApart, startWorker } from './worker.ts';
+import { framePageId, type FramePage } from './frame-page.ts';
+import { isApart, startWorker } from './start-worker.ts';
 
 interface FrameScripts {
   /** The folder of embedded labs. */

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
-import { fill, type Messages } from '../../ui/words/index.ts';
-import { useLab } from '../../ui/lab/context.tsx';
-import { typeOn } from '../../ui/lab/terminal/enter.ts';
+import { fill, type Messages } from '../words/index.ts';
+import { useLab } from '../lab/context.tsx';
+import { typeOn } from '../lab/terminal/enter.ts';
 
 /**
  * An editor for the file that `vi` or `nano` has opened. The site's editor would double the size of an embedded lab.
