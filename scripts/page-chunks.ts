@@ -20,7 +20,7 @@ const files: Readonly<Record<string, readonly string[]>> = {
     'storage/preferences.ts',
     'storage/course-storage.ts',
     'layout/site-root.ts',
-    'lesson/go-to-step.ts',
+    'lesson/steps/go-to-step.ts',
     'controls/clipboard.ts',
     'offline/attribute.ts',
     'offline/protocol.ts',
@@ -29,12 +29,12 @@ const files: Readonly<Record<string, readonly string[]>> = {
     '../client/storage/progress-store.ts',
   ],
   /** All that the prompt needs. */
-  first: ['lab/boot.ts', '../lessons/formats/data.ts'],
+  first: ['lab/start/boot.ts', '../lessons/formats/data.ts'],
   /** The components around the terminal. */
   components: [
     'lab/LabPanes.tsx',
     'lab/PhoneBar.tsx',
-    'lab/terminal/Tip.tsx',
+    'lab/terminal/notices/Tip.tsx',
     'lab/time/TimeBar.tsx',
     'lab/why/site-slot.ts',
   ],

@@ -1,5 +1,5 @@
 import type { HTMLElement } from 'node-html-parser';
-import type { PageConfig } from '../ui/lab/page-config.ts';
+import type { PageConfig } from '../ui/lab/start/page-config.ts';
 import { setAttributes } from './html.ts';
 import type { ScriptGraph } from './toolkit.ts';
 

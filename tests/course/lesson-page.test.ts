@@ -4,7 +4,7 @@ import { stepsIn } from '../../src/client/script.ts';
 import { solutionKey } from '../../src/client/storage/saved-lab.ts';
 import type { Lesson } from '../../src/lessons/index.ts';
 import { asCommand } from '../../src/lessons/model/actions.ts';
-import { Advice } from '../../src/ui/lab/terminal/advice.ts';
+import { Advice } from '../../src/ui/lab/terminal/notices/advice.ts';
 import { Transcript } from '../../src/ui/lab/terminal/transcript.ts';
 import { eventually, Page, stopEmulator } from '../lesson-page/page.ts';
 import { lessons } from './lessons.ts';

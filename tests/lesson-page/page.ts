@@ -12,7 +12,7 @@ import { Timeline } from '../../src/client/timeline.ts';
 import type { FromLab, LabPort, View } from '../../src/lab/index.ts';
 import type { Lesson } from '../../src/lessons/index.ts';
 import { headerFor } from '../../src/lessons/model/starts.ts';
-import type { Screen } from '../../src/ui/lab/terminal/screen.ts';
+import type { Screen } from '../../src/ui/lab/terminal/screen/screen.ts';
 import { takeSnapshot } from '../../src/ui/lab/snapshot.ts';
 import { textScreen } from './screen.ts';
 

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import { defaultTerminalSize } from '../../src/client/controller.ts';
-import type { Screen } from '../../src/ui/lab/terminal/screen.ts';
+import type { Screen } from '../../src/ui/lab/terminal/screen/screen.ts';
 
 /** A screen that keeps its output as plain text. It has only the methods that a page's state uses. */
 export function textScreen(): Screen {

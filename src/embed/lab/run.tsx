@@ -7,7 +7,7 @@ import type { SharedLab } from '../../sharing/index.ts';
 import { connectPage } from '../../ui/lab/connect-page.ts';
 import { LabContext } from '../../ui/lab/context.tsx';
 import { enterTerminal, shownFrame } from '../../ui/lab/terminal/enter.ts';
-import { showMeanings } from '../../ui/lesson/meanings.ts';
+import { showMeanings } from '../../ui/lesson/text/meanings.ts';
 import { MarkupContext } from '../../ui/controls/RichText.tsx';
 import type { LabPage } from '../../ui/lab/lab-page.ts';
 import type { Locale } from '../../ui/words/index.ts';

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { Splitter } from '../controls/Splitter.tsx';
 import type { Messages } from '../words/index.ts';
-import { Shortcuts } from './Shortcuts.tsx';
+import { Shortcuts } from './accessibility/Shortcuts.tsx';
 import { PhoneInput } from './terminal/PhoneInput.tsx';
 import { Terminals } from './terminal/Terminals.tsx';
 import { UpperPanes } from './UpperPanes.tsx';

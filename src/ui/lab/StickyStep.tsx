@@ -3,11 +3,11 @@ import { richText } from '../controls/RichText.tsx';
 import type { Messages } from '../words/index.ts';
 import { Icon } from '../controls/icons.tsx';
 import type { LessonRunner } from '../../client/lesson-runner.ts';
-import { nextToMeet, statusOf } from '../lesson/check-rows.ts';
-import { checksOf } from '../lesson/Checks.tsx';
-import { ForwardButton } from '../lesson/ForwardButton.tsx';
-import { solvedStatus } from '../lesson/solved-status.ts';
-import { useWayForward } from '../lesson/way-forward.ts';
+import { nextToMeet, statusOf } from '../lesson/goal/check-rows.ts';
+import { checksOf } from '../lesson/goal/Checks.tsx';
+import { ForwardButton } from '../lesson/steps/ForwardButton.tsx';
+import { solvedStatus } from '../lesson/goal/solved-status.ts';
+import { useWayForward } from '../lesson/steps/way-forward.ts';
 import { useLab } from './context.tsx';
 import { VisitorMarks } from './map/visitors/VisitorStrip.tsx';
 

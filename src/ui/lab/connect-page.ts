@@ -1,8 +1,8 @@
 import { effect } from '@preact/signals';
 import type { LabPage } from './lab-page.ts';
-import { startCommandButtons } from '../lesson/command-buttons.ts';
-import { keepFocus } from './keep-focus.ts';
-import { startShortcuts } from './shortcuts.ts';
+import { startCommandButtons } from '../lesson/text/command-buttons.ts';
+import { keepFocus } from './accessibility/keep-focus.ts';
+import { startShortcuts } from './accessibility/shortcuts.ts';
 
 /**
  * Connects a lab with the events of its document, on the site and in an embed's frame. Its elements must exist.

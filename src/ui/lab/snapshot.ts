@@ -1,7 +1,7 @@
 import type { Snapshot } from '../../client/storage/saved-lab.ts';
 import type { Terminals } from '../../client/terminals.ts';
 import type { View } from '../../lab/index.ts';
-import type { Screen } from './terminal/screen.ts';
+import type { Screen } from './terminal/screen/screen.ts';
 
 /** Differs between builds of the site, because the name of this script has a hash of all that it loads. */
 export const build = import.meta.url;

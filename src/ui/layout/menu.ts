@@ -1,4 +1,4 @@
-import { goToStep } from '../lesson/go-to-step.ts';
+import { goToStep } from '../lesson/steps/go-to-step.ts';
 import { mark, markProgress } from './menu-marks.ts';
 
 /* The menu: the steps of the page's lesson, and the content of the site's menu page. */

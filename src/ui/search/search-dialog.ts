@@ -1,5 +1,5 @@
 import { fill } from '../words/index.ts';
-import { goToStep } from '../lesson/go-to-step.ts';
+import { goToStep } from '../lesson/steps/go-to-step.ts';
 import { createSearch, type SearchResult, type SearchEntry } from './search.ts';
 
 /* The search for lessons and steps. */

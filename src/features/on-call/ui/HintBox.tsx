@@ -6,7 +6,7 @@ import { fill } from '../../../ui/words/index.ts';
 import { incidentWords } from '../words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { useLab } from '../../../ui/lab/context.tsx';
-import { CommandBlock } from '../../../ui/lesson/CommandBlock.tsx';
+import { CommandBlock } from '../../../ui/lesson/text/CommandBlock.tsx';
 import { richText } from '../../../ui/controls/RichText.tsx';
 
 /** The hints that are open, and buttons that say what the next ones give away. */

@@ -1,6 +1,6 @@
 import { useLayoutEffect } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
-import { useSkipLinksWithoutLab } from '../../../ui/lab/skip-links.ts';
+import { useSkipLinksWithoutLab } from '../../../ui/lab/accessibility/skip-links.ts';
 
 /** The frame of a screen without a lab. Its content has the heading. */
 export function OnCallPage(props: { keywords?: string | undefined; children: ComponentChildren }): JSX.Element {

@@ -9,8 +9,8 @@ import { IncidentAttempt } from './state/incident.ts';
 import { LabPage, type LabPageOptions } from '../../../ui/lab/lab-page.ts';
 import { connectPage } from '../../../ui/lab/connect-page.ts';
 import { keepAboveKeyboard } from '../../../ui/lab/keyboard-room.ts';
-import { connectWorker, markPrompt } from '../../../ui/lab/site-page.ts';
-import { handleSkipLinks } from '../../../ui/lab/skip-links.ts';
+import { connectWorker, markPrompt } from '../../../ui/lab/start/site-page.ts';
+import { handleSkipLinks } from '../../../ui/lab/accessibility/skip-links.ts';
 import { incidentCapabilities, reviewCapabilities } from './capabilities.ts';
 
 type Options = Pick<LabPageOptions, 'locale' | 'name' | 'store' | 'start' | 'startAt'>;

@@ -22,7 +22,7 @@ import {
   withCourseImages,
   type StartingPoint,
 } from './new-lab.ts';
-import { readFragment } from '../../../ui/lab/class-link.ts';
+import { readFragment } from '../../../ui/lab/start/class-link.ts';
 
 /* The playground's address names the lab that is open, so that a reload, Back and a bookmark all lead to it. */
 

@@ -10,7 +10,7 @@ import { commonWords, sharingWords } from '../../../ui/words/sections.ts';
 import { playgroundWords } from '../words/index.ts';
 import { labTitle } from './lab-title.ts';
 import { LabPoster } from './LabPoster.tsx';
-import { useSkipLinksWithoutLab } from '../../../ui/lab/skip-links.ts';
+import { useSkipLinksWithoutLab } from '../../../ui/lab/accessibility/skip-links.ts';
 
 /** The most commands and actions that the preview lists. */
 const maxMoments = 12;

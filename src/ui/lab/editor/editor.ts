@@ -4,7 +4,7 @@ import { readFile, readFolder, writeFile } from '../../../client/files.ts';
 import type { Text } from '../../../lessons/model/text.ts';
 import { namesFile } from './yaml-fault.ts';
 import { fill, type Messages } from '../../words/index.ts';
-import type { Announcer } from '../announcer.ts';
+import type { Announcer } from '../accessibility/announcer.ts';
 import type { Layout } from '../layout.ts';
 import type { FinishedCommand } from '../terminal/transcript.ts';
 

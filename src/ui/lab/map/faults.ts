@@ -3,7 +3,7 @@ import type { CommandQueue } from '../terminal/command-queue.ts';
 import type { View } from '../../../lab/index.ts';
 import { isCut, type LinkState, type RegistryState } from './model/faults.ts';
 import { fill, type Messages } from '../../words/index.ts';
-import type { Announcer } from '../announcer.ts';
+import type { Announcer } from '../accessibility/announcer.ts';
 
 const millisecond = 1_000;
 const hour = 3_600_000_000;

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { enteredInStep, unrunCommand } from '../../lesson/unrun-command.ts';
+import { enteredInStep, unrunCommand } from '../../lesson/goal/unrun-command.ts';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
 

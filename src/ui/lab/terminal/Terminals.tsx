@@ -6,16 +6,16 @@ import { Icon } from '../../controls/icons.tsx';
 import { useLab } from '../context.tsx';
 import { UndoButton } from '../time/UndoButton.tsx';
 import { enterTerminal, shownFrame, typeOn } from './enter.ts';
-import { ScreenView } from './ScreenView.tsx';
-import { SnapshotRows } from './SnapshotRows.tsx';
+import { ScreenView } from './screen/ScreenView.tsx';
+import { SnapshotRows } from './screen/SnapshotRows.tsx';
 import { Tabs } from '../../controls/Tabs.tsx';
 import { TerminalMenu } from './TerminalMenu.tsx';
 import { Transcript } from './Transcript.tsx';
-import { Troubles } from './Troubles.tsx';
+import { Troubles } from './notices/Troubles.tsx';
 import { typedText } from './typed-text.ts';
-import { Unanswered } from './Unanswered.tsx';
-import { UndoNotice } from './UndoNotice.tsx';
-import { VersionNotice } from './VersionNotice.tsx';
+import { Unanswered } from './notices/Unanswered.tsx';
+import { UndoNotice } from './notices/UndoNotice.tsx';
+import { VersionNotice } from './notices/VersionNotice.tsx';
 import { CommandWhy } from '../why/CommandWhy.tsx';
 
 interface Props {

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import type { Messages } from '../../words/index.ts';
 import { Icon, type IconName } from '../../controls/icons.tsx';
 import { typeOn } from './enter.ts';
-import type { Screen } from './screen.ts';
+import type { Screen } from './screen/screen.ts';
 
 /** Buttons for a terminal that is scrolled away from its end: to the start of a long output, and back to the prompt. */
 export function Ways({ screen, t }: { screen: Screen; t: Messages }): JSX.Element {

@@ -5,7 +5,7 @@ import { markedStep } from '../../../client/script.ts';
 import { hostOf } from '../../../lab/script/tabs.ts';
 import type { Terminals } from '../../../client/terminals.ts';
 import { commandsIn, unfinishedLine } from './commands.ts';
-import type { Screen } from './screen.ts';
+import type { Screen } from './screen/screen.ts';
 
 /** A command that ran in a terminal, with its output as the screen showed it. */
 export interface FinishedCommand {

@@ -5,7 +5,7 @@ import { Icon } from '../../controls/icons.tsx';
 import { lazy } from '../../controls/lazy.tsx';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
-import { UndoNotice } from '../terminal/UndoNotice.tsx';
+import { UndoNotice } from '../terminal/notices/UndoNotice.tsx';
 import { elapsed } from './elapsed.ts';
 import { SpeedButton, TimeMenu } from './TimeMenu.tsx';
 import { UndoButton } from './UndoButton.tsx';

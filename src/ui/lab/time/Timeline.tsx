@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { elapsed } from './elapsed.ts';
 import { mergeMarks, scaleOf, type TimelineMark } from '../../../client/timeline-marks.ts';
 import { scriptEnd } from '../../../client/phase.ts';
-import { changesBetween } from '../announced-changes.ts';
+import { changesBetween } from '../accessibility/announced-changes.ts';
 import { useLab } from '../context.tsx';
 import { momentInWords, stepTitle } from './moment-words.ts';
 import { fill, type Messages } from '../../words/index.ts';

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { kindOf } from '../../../text/command-kind.ts';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
-import { isBusy } from '../terminal/advice.ts';
+import { isBusy } from '../terminal/notices/advice.ts';
 import { troubleOf } from './command-trouble.ts';
 import { WhyButton } from './WhyButton.tsx';
 

@@ -3,7 +3,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Chain, Question } from '../../../lab/why/types.ts';
 import { describe } from '../../../why/describe.ts';
 import type { Explanation } from '../../../why/types.ts';
-import { CommandBlock } from '../../lesson/CommandBlock.tsx';
+import { CommandBlock } from '../../lesson/text/CommandBlock.tsx';
 import { whyWords } from '../../words/sections.ts';
 import { useLab } from '../context.tsx';
 import { EventChain, ReplayBar } from './EventChain.tsx';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { LessonRecord } from '../../../../src/features/classroom/model/protocol.ts';
 import { durationInWords, durationOnClock } from '../../../../src/features/classroom/ui/board/durations.ts';
-import { suggestedHints } from '../../../../src/features/classroom/ui/board/suggested-hints.ts';
+import { suggestedHints } from '../../../../src/features/classroom/ui/board/learners/suggested-hints.ts';
 import { lessonForColumns } from '../../../../src/features/classroom/ui/state/board-lessons.ts';
 import { inBoardOrder } from '../../../../src/features/classroom/ui/state/board-order.ts';
 import { placesInExam } from '../../../../src/features/classroom/ui/state/tally.ts';

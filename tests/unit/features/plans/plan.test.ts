@@ -4,7 +4,7 @@ import type { Part, Plan } from '../../../../src/features/plans/model/plan.ts';
 import { course } from '../../../../src/course/built-in.ts';
 import { clockAfter } from '../../../../src/features/plans/model/clock.ts';
 import { questionsOf } from '../../../../src/features/plans/model/answers.ts';
-import { usagesOf } from '../../../../src/ui/lesson/taught-commands.ts';
+import { usagesOf } from '../../../../src/ui/lesson/recall/taught-commands.ts';
 import { scheduleOf } from '../../../../src/features/plans/model/schedule.ts';
 
 const { lessons } = course;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { changesBetween } from '../../../../src/ui/lab/announced-changes.ts';
+import { changesBetween } from '../../../../src/ui/lab/accessibility/announced-changes.ts';
 import { common as ko } from '../../../../src/ui/words/ko/index.ts';
 import { node, service, task, viewOf } from '../view.ts';
 

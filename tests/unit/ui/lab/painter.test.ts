@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { lastRows, textFrom } from '../../../../src/ui/lab/terminal/buffer-lines.ts';
-import { Painter } from '../../../../src/ui/lab/terminal/painter.ts';
-import { TerminalModel } from '../../../../src/ui/lab/terminal/terminal-model.ts';
+import { lastRows, textFrom } from '../../../../src/ui/lab/terminal/screen/buffer-lines.ts';
+import { Painter } from '../../../../src/ui/lab/terminal/screen/painter.ts';
+import { TerminalModel } from '../../../../src/ui/lab/terminal/screen/terminal-model.ts';
 
 const prompt = 'root@a:~# ';
 

@@ -4,7 +4,7 @@ import { LabStore } from '../../../../src/client/storage/lab-store.ts';
 import { MemoryBackend } from '../../../../src/client/storage/memory.ts';
 import { Terminals } from '../../../../src/client/terminals.ts';
 import { headerOf } from '../../../../src/lab/index.ts';
-import type { Screen } from '../../../../src/ui/lab/terminal/screen.ts';
+import type { Screen } from '../../../../src/ui/lab/terminal/screen/screen.ts';
 import { Transcript } from '../../../../src/ui/lab/terminal/transcript.ts';
 import { textScreen } from '../../../lesson-page/screen.ts';
 import { StubEmulator } from '../../client/stub-emulator.ts';

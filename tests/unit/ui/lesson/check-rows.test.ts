@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Verdict } from '../../../../src/lessons/predicates/predicate.ts';
-import { checkRows, nextToMeet } from '../../../../src/ui/lesson/check-rows.ts';
+import { checkRows, nextToMeet } from '../../../../src/ui/lesson/goal/check-rows.ts';
 import { readLesson } from '../../../content.ts';
 
 const step = (await readLesson('voting-app')).steps.at(-1)!;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { milestoneOf } from '../../../../src/ui/lesson/milestone.ts';
+import { milestoneOf } from '../../../../src/ui/lesson/ending/milestone.ts';
 
 const parts = [['a', 'b'], ['c']];
 

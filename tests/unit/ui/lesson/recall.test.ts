@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { changesFirst, recalled, recallKey, stepsOf, usageOf } from '../../../../src/ui/lesson/recall.ts';
-import { recallPrompt } from '../../../../src/ui/lesson/recall-prompt.ts';
+import { changesFirst, recalled, recallKey, stepsOf, usageOf } from '../../../../src/ui/lesson/recall/recall.ts';
+import { recallPrompt } from '../../../../src/ui/lesson/recall/recall-prompt.ts';
 import { course as builtIn } from '../../../../src/course/built-in.ts';
 import { Edition } from '../../../../src/ui/render/edition.ts';
 import { stepDocument } from '../step-document.ts';

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { LessonRunner } from '../../../../src/client/lesson-runner.ts';
-import { connectSteps, firstStep } from '../../../../src/ui/lesson/steps.ts';
+import { connectSteps, firstStep } from '../../../../src/ui/lesson/steps/steps.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
 

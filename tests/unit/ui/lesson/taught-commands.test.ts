@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { course as builtIn } from '../../../../src/course/built-in.ts';
 import { Edition } from '../../../../src/ui/render/edition.ts';
-import { commandsIn, commandsOf, nameOf, usedIn } from '../../../../src/ui/lesson/taught-commands.ts';
+import { commandsIn, commandsOf, nameOf, usedIn } from '../../../../src/ui/lesson/recall/taught-commands.ts';
 import { stepDocument } from '../step-document.ts';
 
 const course = new Edition(builtIn, 'en');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { enteredInStep, unrunCommand } from '../../../../src/ui/lesson/unrun-command.ts';
+import { enteredInStep, unrunCommand } from '../../../../src/ui/lesson/goal/unrun-command.ts';
 
 const create = 'docker service create --name web \\\n  nginx';
 const shown = [create, 'docker service inspect web', 'curl localhost', 'curl localhost/health'];

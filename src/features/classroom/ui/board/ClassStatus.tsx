@@ -4,7 +4,7 @@ import { Dialog } from '../../../../ui/controls/Dialog.tsx';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { fill } from '../../../../ui/words/index.ts';
 import { classWords } from '../../words/index.ts';
-import { Joining } from './Joining.tsx';
+import { Joining } from './settings/Joining.tsx';
 import type { TabProps } from './tab-props.ts';
 
 /* What the board says about the class on every tab. */

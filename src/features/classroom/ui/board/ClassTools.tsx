@@ -10,7 +10,7 @@ import { classLesson } from '../state/board-lessons.ts';
 import { classWords } from '../../words/index.ts';
 import { Guesses } from './Guesses.tsx';
 import type { TabProps } from './tab-props.ts';
-import { ShowButton } from './ShowButton.tsx';
+import { ShowButton } from './learners/ShowButton.tsx';
 import { itemOf, LessonOptions } from '../teach/LessonOptions.tsx';
 
 /** The teacher's controls for the whole class. */

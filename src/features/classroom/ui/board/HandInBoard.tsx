@@ -10,12 +10,12 @@ import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { classWords } from '../../words/index.ts';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
-import { DeleteButton } from './DeleteButton.tsx';
-import { LessonTable } from './LessonTable.tsx';
-import { loadLesson } from '../../../../ui/lab/load-lesson.ts';
+import { DeleteButton } from './settings/DeleteButton.tsx';
+import { LessonTable } from './learners/LessonTable.tsx';
+import { loadLesson } from '../../../../ui/lab/start/load-lesson.ts';
 import { readHandInFile } from './read-hand-ins.ts';
 import { ShiftTables } from './ShiftTable.tsx';
-import { StepCells } from './StepCells.tsx';
+import { StepCells } from './learners/StepCells.tsx';
 import type { LessonChoice } from '../teach/LessonOptions.tsx';
 import { localStore } from '../../../../ui/storage/safe-store.ts';
 

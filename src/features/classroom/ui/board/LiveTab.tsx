@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { Dialog } from '../../../../ui/controls/Dialog.tsx';
-import { keepFocus } from '../../../../ui/lab/keep-focus.ts';
+import { keepFocus } from '../../../../ui/lab/accessibility/keep-focus.ts';
 import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
 import { tabStore } from '../../../../ui/storage/safe-store.ts';
 import { commonWords } from '../../../../ui/words/sections.ts';
@@ -12,10 +12,10 @@ import { inBoardOrder } from '../state/board-order.ts';
 import { inEachRevision } from '../state/revisions.ts';
 import { staleAfter } from './ClassStatus.tsx';
 import { ClassTools } from './ClassTools.tsx';
-import { Invitation } from './Invitation.tsx';
-import { LearnerPanel } from './LearnerPanel.tsx';
-import { LearnerTable } from './LearnerTable.tsx';
-import { RemovedLearners } from './RemovedLearners.tsx';
+import { Invitation } from './settings/Invitation.tsx';
+import { LearnerPanel } from './learners/LearnerPanel.tsx';
+import { LearnerTable } from './learners/LearnerTable.tsx';
+import { RemovedLearners } from './settings/RemovedLearners.tsx';
 import type { TabProps } from './tab-props.ts';
 
 /** Whether the window has no room for a learner's panel beside the table. */

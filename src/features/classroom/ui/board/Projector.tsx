@@ -14,7 +14,7 @@ import type { LessonChoice } from '../teach/LessonOptions.tsx';
 import { Interlude, Screen } from '../../../plans/ui/slides/Screen.tsx';
 import { ExamProgress } from './ExamProgress.tsx';
 import { Places } from './Places.tsx';
-import { JoinPanel } from './JoinPanel.tsx';
+import { JoinPanel } from './settings/JoinPanel.tsx';
 
 /** The most lines for steps. Beyond that, steps share a line. */
 const maxLines = 7;

@@ -5,12 +5,12 @@ import { MarksTab } from '../marks/MarksTab.tsx';
 import { People } from '../people/People.tsx';
 import { ExportClass } from '../term/ExportClass.tsx';
 import { TermSettings } from '../term/TermSettings.tsx';
-import { AssistantAccess, TeacherAccess } from './AccessSettings.tsx';
-import { EndClass } from './EndClass.tsx';
-import { Joining } from './Joining.tsx';
+import { AssistantAccess, TeacherAccess } from './settings/AccessSettings.tsx';
+import { EndClass } from './settings/EndClass.tsx';
+import { Joining } from './settings/Joining.tsx';
 import { LiveTab } from './LiveTab.tsx';
 import { PlanTab } from './PlanTab.tsx';
-import { RemovedLearners } from './RemovedLearners.tsx';
+import { RemovedLearners } from './settings/RemovedLearners.tsx';
 import type { TabId, TabProps } from './tab-props.ts';
 
 /** The tabs of a live board. Their IDs appear in its address. */

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Lesson } from '../../../../lessons/model/schema.ts';
-import { loadLesson } from '../../../../ui/lab/load-lesson.ts';
+import { loadLesson } from '../../../../ui/lab/start/load-lesson.ts';
 
 /** A lesson with its hints and questions; undefined until it has loaded. The board works without them. */
 export function useLessonContent(id: string | undefined): Lesson | undefined {

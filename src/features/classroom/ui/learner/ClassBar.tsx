@@ -7,7 +7,7 @@ import { pageAddress } from '../../../../ui/layout/site-root.ts';
 import type { ClassShift } from '../exam/class-shift.ts';
 import { ExamTimer, ShiftNotes } from '../exam/ShiftNotes.tsx';
 import { HomeworkButton } from '../marks/Homework.tsx';
-import { MirrorView } from '../board/MirrorView.tsx';
+import { MirrorView } from '../board/learners/MirrorView.tsx';
 import { guestWarning } from '../people/guest-warning.ts';
 import { storedMembership } from '../state/membership.ts';
 import { WorkNotes } from '../people/WorkNotes.tsx';

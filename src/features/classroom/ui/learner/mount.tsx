@@ -5,7 +5,7 @@ import { pageProfile } from '../../../../ui/storage/course-storage.ts';
 import { attendToGuests } from '../state/guests.ts';
 import { classAssigning } from '../state/homework.ts';
 import { Learner } from '../state/learner.ts';
-import type { ClassLink } from '../../../../ui/lab/class-link.ts';
+import type { ClassLink } from '../../../../ui/lab/start/class-link.ts';
 import type { Membership } from '../state/membership.ts';
 import type { LabPage } from '../../../../ui/lab/lab-page.ts';
 import type { OpenShift } from '../../../on-call/ui/shift/current-shift.ts';

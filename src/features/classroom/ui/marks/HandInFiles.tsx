@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { fill } from '../../../../ui/words/index.ts';
 import type { Gradebook } from '../../model/marks/assignments.ts';
 import { classWords, markWords } from '../../words/index.ts';
-import { DeleteButton } from '../board/DeleteButton.tsx';
+import { DeleteButton } from '../board/settings/DeleteButton.tsx';
 import type { TabProps } from '../board/tab-props.ts';
 import { detailsOf } from '../people/describe.ts';
 import type { Polled } from '../state/polled.ts';

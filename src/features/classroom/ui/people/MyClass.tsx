@@ -9,7 +9,7 @@ import { storedMembership, updateMembership, type Membership } from '../state/me
 import { pagePerson, switchTo } from '../state/people.ts';
 import { WorkCopy } from '../state/work-copy.ts';
 import { HomeworkList } from '../marks/Homework.tsx';
-import { DeleteButton } from '../board/DeleteButton.tsx';
+import { DeleteButton } from '../board/settings/DeleteButton.tsx';
 import { guestWarning } from './guest-warning.ts';
 import { GuestChoice } from './GuestChoice.tsx';
 import { OwnLink } from './OwnLink.tsx';

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { personalLink } from '../../model/personal-link.ts';
 import type { PeopleWords } from '../../words/index.ts';
-import { useInvitation } from '../board/Invitation.tsx';
+import { useInvitation } from '../board/settings/Invitation.tsx';
 import type { Membership } from '../state/membership.ts';
 import { CopyLink } from './CopyLink.tsx';
 

@@ -8,7 +8,7 @@ import type { LinkTokens } from '../../model/people.ts';
 import { personalLink } from '../../model/personal-link.ts';
 import type { LearnerRow } from '../../model/protocol.ts';
 import { classWords, markWords, peopleWords, rosterWords } from '../../words/index.ts';
-import { useInvitation } from '../board/Invitation.tsx';
+import { useInvitation } from '../board/settings/Invitation.tsx';
 import type { BoardState } from '../state/board.ts';
 import { problemText } from '../state/use-request.ts';
 import { CopyLink } from './CopyLink.tsx';

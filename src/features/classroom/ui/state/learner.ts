@@ -8,7 +8,7 @@ import { headerOf, topologyOf } from '../../../../lab/script/header.ts';
 import { savePage, whenSaving } from '../../../../ui/offline/reload.ts';
 import { reopenPage } from '../../../../ui/storage/course-storage.ts';
 import type { LabPage } from '../../../../ui/lab/lab-page.ts';
-import { redirectNextLessonLink } from '../../../../ui/lesson/next-lesson-link.ts';
+import { redirectNextLessonLink } from '../../../../ui/lesson/steps/next-lesson-link.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { commonWords } from '../../../../ui/words/sections.ts';
 import {

@@ -1,6 +1,6 @@
 import { toBase64 } from '../../../../sharing/base64.ts';
-import { classPrefix } from '../../../../ui/lab/class-fragment.ts';
-import type { ClassLink } from '../../../../ui/lab/class-link.ts';
+import { classPrefix } from '../../../../ui/lab/start/class-fragment.ts';
+import type { ClassLink } from '../../../../ui/lab/start/class-link.ts';
 
 /* Writes class links. Reading them is in a file of its own, which every page with a lab loads first. */
 

@@ -1,0 +1,83 @@
+import { useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { MoreMenu } from '../../../../../ui/controls/MoreMenu.tsx';
+import { richText } from '../../../../../ui/controls/RichText.tsx';
+import { fill, type Locale } from '../../../../../ui/words/index.ts';
+import type { LearnerRow } from '../../../model/protocol.ts';
+import { classWords } from '../../../words/index.ts';
+import type { BoardState } from '../../state/board.ts';
+import type { LessonChoice } from '../../teach/LessonOptions.tsx';
+import { stepNumber } from '../../state/board-lessons.ts';
+import { areHeldAlike, isAway, isStuck } from '../../state/board-order.ts';
+import { durationInWords } from '../durations.ts';
+import { HintBox } from './HintBox.tsx';
+import { MirrorView } from './MirrorView.tsx';
+import { ShowButton } from './ShowButton.tsx';
+
+interface Props {
+  readonly locale: Locale;
+  readonly board: BoardState;
+  readonly row: LearnerRow;
+  readonly lesson: LessonChoice | undefined;
+  /** The whole class. */
+  readonly learners: readonly LearnerRow[];
+  readonly now: number;
+  readonly onRemove: () => void;
+}
+
+/** One learner: their cluster live, the condition that they are stuck on, and the teacher's ways to help. */
+export function LearnerPanel({ locale, board, row, lesson, learners, now, onRemove }: Props): JSX.Element {
+  const w = classWords[locale];
+  const { id, name, standing, agreed, heldSince } = row;
+  const [asked, setAsked] = useState(false);
+  const isHere = !isAway(row, now);
+  const alike = learners.filter((other) => other === row || (!isAway(other, now) && areHeldAlike(row, other)));
+  const askToType = (): void => {
+    setAsked(true);
+    void board.act({ type: 'ask' }, [id]);
+  };
+  return (
+    <section class="learner-panel" aria-label={fill(w.clusterOf, { name })}>
+      <header>
+        <div class="row wrapping">
+          <h2>{name}</h2>
+          {isHere && lesson && heldSince !== undefined && (
+            <span class={isStuck(row, now) ? 'badge bad' : 'badge'}>
+              {fill(w.timeOnStep, { time: durationInWords(now - heldSince, w), n: stepNumber(row, lesson) })}
+            </span>
+          )}
+          <span class="grow" />
+          {isHere && !agreed && !standing?.shift && (
+            <button type="button" class="btn s" onClick={askToType}>
+              {asked ? w.askAgain : w.askToType}
+            </button>
+          )}
+          {!board.isAssistant && (
+            <MoreMenu id="learner-menu" label={w.moreForLearner}>
+              {row.lab > 0 && <ShowButton {...{ w, board }} learner={id} word={w.showToAll} />}
+              <button type="button" class="btn s danger" onClick={onRemove}>
+                {w.remove}
+              </button>
+            </MoreMenu>
+          )}
+        </div>
+        <p class="mute">
+          {standing?.unmet && richText(standing.unmet.text[locale])}{' '}
+          {standing && standing.hints > 0 && fill(w.hintsOpened, { n: standing.hints })}
+        </p>
+      </header>
+      {row.lab > 0 ? (
+        <MirrorView
+          {...{ name, w, locale }}
+          ask={(from, lab) => board.labOf(id, from, lab)}
+          every={1000}
+          steps={lesson?.steps}
+          onInput={agreed ? (terminal, keys) => void board.typeAlong(id, terminal, keys) : undefined}
+        />
+      ) : (
+        <p class="mirror none">{w.noLabYet}</p>
+      )}
+      <HintBox {...{ locale, board, row, alike }} lesson={lesson?.id} />
+    </section>
+  );
+}

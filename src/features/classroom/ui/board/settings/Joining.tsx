@@ -1,0 +1,23 @@
+import type { JSX } from 'preact';
+import type { BoardState } from '../../state/board.ts';
+import type { ClassWords } from '../../../words/index.ts';
+import { Invitation } from './Invitation.tsx';
+
+/** How learners get into the class, and the switch that locks it. */
+export function Joining({ w, board }: { w: ClassWords; board: BoardState }): JSX.Element {
+  return (
+    <div class="invite">
+      {!board.isAssistant && (
+        <label>
+          <input
+            type="checkbox"
+            checked={board.doorOpen.value}
+            onChange={(event) => void board.setDoor(event.currentTarget.checked)}
+          />{' '}
+          {w.door}
+        </label>
+      )}
+      <Invitation w={w} code={board.teacher.code} empty={false} />
+    </div>
+  );
+}

@@ -1,0 +1,21 @@
+import type { JSX } from 'preact';
+import type { Messages } from '../../../words/index.ts';
+import { useLab } from '../../context.tsx';
+import { Icon } from '../../../controls/icons.tsx';
+import { richText } from '../../../controls/RichText.tsx';
+
+/** Advice on the last command of the host in front, below the terminal. */
+export function Tip({ t }: { t: Messages }): JSX.Element | null {
+  const { advice, locale } = useLab();
+  const tip = advice.tip.value?.[locale];
+  if (tip === undefined) return null;
+  return (
+    <div class="notice tip">
+      <Icon name="bulb" />
+      <p class="grow">{richText(tip)}</p>
+      <button type="button" class="btn s quiet" onClick={() => advice.dismiss()}>
+        {t.close}
+      </button>
+    </div>
+  );
+}

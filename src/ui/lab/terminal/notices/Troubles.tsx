@@ -1,0 +1,87 @@
+import { useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import type { LabPage } from '../../lab-page.ts';
+import { reloadPage } from '../../reload-page.ts';
+import { fill, type Messages } from '../../../words/index.ts';
+import { useLab } from '../../context.tsx';
+import { momentInWords, undo } from '../../time/moment-words.ts';
+import { enterTerminal } from '../enter.ts';
+
+interface Trouble {
+  readonly text: string;
+  readonly action: string;
+  readonly act: () => void;
+  /** Whether the last command may be the reason, so that undoing it is offered. */
+  readonly offersUndo?: boolean;
+  /** Whether the action already closes the message. */
+  readonly closesItself?: boolean;
+}
+
+/** Reports what keeps the lab from running or from being saved, one problem at a time, each with a way out. */
+export function Troubles({ t }: { t: Messages }): JSX.Element | null {
+  const page = useLab();
+  const [closed, setClosed] = useState<string>();
+  const trouble = troubleWithRunning(page, t) ?? troubleWithSaving(page, t);
+  // A problem that was solved is reported again when it returns.
+  if (!trouble && closed !== undefined) setClosed(undefined);
+  if (page.lab.download.value === 'slow')
+    return (
+      <div class="stopped" role="status">
+        {t.downloadSlow}
+      </div>
+    );
+  if (!trouble || trouble.text === closed) return null;
+  const last = trouble.offersUndo && page.capabilities.canUndo ? page.timeline.undoTarget() : undefined;
+  const undoLabel = last && fill(t.backBefore, { what: momentInWords(page, last) });
+  return (
+    <div class="stopped" role="alert">
+      <span class="grow">{trouble.text}</span>
+      {undoLabel && (
+        <button type="button" class="btn s clip" title={undoLabel} onClick={() => undo(page)}>
+          <span class="clip">{undoLabel}</span>
+        </button>
+      )}
+      <button type="button" class="btn s" onClick={trouble.act}>
+        {trouble.action}
+      </button>
+      {/* The message covers the last rows of the terminal, so it can be closed. */}
+      {!trouble.closesItself && (
+        <button type="button" class="btn s quiet" onClick={() => setClosed(trouble.text)}>
+          {t.close}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function troubleWithRunning({ lab, isPartMissing }: LabPage, t: Messages): Trouble | undefined {
+  const { phase, watchdog } = lab;
+  const reload = { action: t.retry, act: () => void reloadPage(lab) };
+  const restart = { action: t.restart, act: () => lab.restart(), offersUndo: true };
+  if (phase.is === 'failed') {
+    const { failure } = phase;
+    if (failure.kind === 'not-loaded') return { text: t.emulatorMissing, ...reload };
+    return { text: failure.kind === 'crash' ? fill(t.stopped, failure) : t.endlessSetup, ...restart };
+  }
+  if (lab.download.value === 'failing')
+    return { text: t.downloadFailing, ...reload, action: t.reloadPage, offersUndo: true };
+  if (isPartMissing.value) return { text: t.partMissing, ...reload };
+  if (watchdog.isStuck.value) return { text: t.stuck, ...restart };
+  if (!watchdog.isSilent.value) return undefined;
+  const wait = (): void => {
+    watchdog.keepWaiting();
+    enterTerminal();
+  };
+  return { text: t.silent, action: t.wait, act: wait, offersUndo: true, closesItself: true };
+}
+
+function troubleWithSaving({ lab, lesson }: LabPage, t: Messages): Trouble | undefined {
+  const { autosave } = lab;
+  const retry = { action: t.retry, act: () => void lab.save() };
+  if (autosave.isTooLarge.value) return { text: t.pastLimits, action: t.restart, act: () => lab.restart() };
+  if (autosave.problem.value === 'full') return { text: t.storageFull, ...retry };
+  // If the browser cannot save progress either, the lesson says so below its text.
+  if (autosave.problem.value && !lesson?.progress.store.problem.value) return { text: t.progressLost, ...retry };
+  if (!autosave.isOpenElsewhere.value || autosave.isSuperseded.value) return undefined;
+  return { text: t.openElsewhere, action: t.continueHere, act: () => autosave.takeOver() };
+}

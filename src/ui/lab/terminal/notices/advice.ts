@@ -1,0 +1,159 @@
+import { computed, effect, signal, untracked } from '@preact/signals';
+import type { LabController } from '../../../../client/controller.ts';
+import type { LessonRunner } from '../../../../client/lesson-runner.ts';
+import { markedStep } from '../../../../client/script.ts';
+import type { Terminals } from '../../../../client/terminals.ts';
+import type { View } from '../../../../lab/index.ts';
+import type { StuckCommand } from '../../../../lessons/diagnose/running.ts';
+import type { Text } from '../../../../lessons/model/text.ts';
+import type { Locale } from '../../../words/index.ts';
+import type { Announcer } from '../../accessibility/announcer.ts';
+import type { Editor } from '../../editor/editor.ts';
+import type { FinishedCommand, Transcript } from '../transcript.ts';
+
+interface Sources {
+  readonly locale: Locale;
+  readonly lab: LabController;
+  readonly lesson: LessonRunner | undefined;
+  readonly terminals: Pick<Terminals, 'active'>;
+  readonly transcript: Transcript;
+  readonly editor: Pick<Editor, 'adviceOn'>;
+  readonly announcer: Pick<Announcer, 'say'>;
+}
+
+/* The rules are loaded when they are first needed. If that fails, there is no advice. */
+const finishedRules = () => import('../../../../lessons/diagnose/diagnose.ts').catch(() => undefined);
+const runningRules = () => import('../../../../lessons/diagnose/running.ts').catch(() => undefined);
+const lineRules = () => import('../../../../lessons/diagnose/unfinished-line.ts').catch(() => undefined);
+
+interface ShownTip {
+  readonly text: Text;
+  /** For a tip about a passing state: whether that state still lasts. */
+  readonly applies?: ((view: View) => boolean) | undefined;
+}
+
+/**
+ * Gives a tip when a host's last command contains a known mistake, is incomplete, will never finish, or keeps another
+ * one waiting.
+ */
+export class Advice {
+  /** The tip for the host whose terminal is in front. */
+  readonly tip = computed(() => this.#tips.value.get(this.#page.terminals.active)?.text);
+  /** By host. */
+  readonly #tips = signal<ReadonlyMap<string, ShownTip | undefined>>(new Map());
+  readonly #page: Sources;
+  /** By host, the command that the learner was advised to interrupt. */
+  readonly #stuckCommands = new Map<string, StuckCommand>();
+  /** By host. An explanation that arrives after the next command or step is dropped. */
+  readonly #lastCommands = new Map<string, FinishedCommand>();
+
+  constructor(page: Sources) {
+    const { lab, terminals, transcript } = (this.#page = page);
+    lab.eachRun((run) => {
+      this.#clear();
+      run.on('line', ({ input }) => {
+        if (markedStep(input, 'step') ?? markedStep(input, 'goal')) this.#clear();
+        if (lab.isReady && input.type === 'terminal.input') void this.#checkTypeAhead(run.view, input);
+      });
+      run.on('view', (view) => {
+        for (const [host, tip] of this.#tips.peek()) if (tip?.applies?.(view) === false) this.#set(host, undefined);
+        if (lab.isReady && hasServiceCommand(view)) void this.#checkRunning();
+      });
+    });
+    transcript.onCommand((command) => {
+      // The rules assume that a command ran on the host whose terminal shows the tip.
+      if (lab.isReady && !command.ranOn) void this.#checkFinished(command);
+    });
+    effect(() => {
+      const typed = transcript.unfinishedLine.value;
+      if (typed !== undefined) untracked(() => void this.#checkUnfinished(terminals.active, typed));
+    });
+  }
+
+  /** Closes the tip that is showing. */
+  dismiss(): void {
+    this.#set(this.#page.terminals.active, undefined);
+  }
+
+  get #isUnaided(): boolean {
+    const { lesson: runner } = this.#page;
+    return runner?.lesson.steps[runner.indexOf(runner.labStep)]?.unaided ?? false;
+  }
+
+  /** Whether the learner has to find out what's wrong with the swarm. The lab isn't asked then. */
+  get #isCauseHidden(): boolean {
+    const kind = this.#page.lesson?.lesson.kind;
+    return kind === 'challenge' || kind === 'incident' || this.#isUnaided;
+  }
+
+  async #checkFinished(command: FinishedCommand): Promise<void> {
+    const { lab, editor } = this.#page;
+    const { run } = lab;
+    const remaining = this.#stuckCommands.get(command.host)?.afterwards;
+    this.#stuckCommands.delete(command.host);
+    this.#lastCommands.set(command.host, command);
+    const rules = await finishedRules();
+    if (!rules || run !== lab.run) return;
+    const question = this.#isCauseHidden ? undefined : rules.questionAbout(command, run?.view);
+    const chain = question && (await lab.explain(question));
+    if (question && this.#lastCommands.get(command.host) !== command) return;
+    const found = rules.diagnose(command, run?.view, chain);
+    if (found && this.#isCauseHidden && rules.tellsCause(found)) this.#give(command.host, undefined);
+    else this.#give(command.host, remaining ?? found?.message ?? editor.adviceOn(command));
+  }
+
+  async #checkRunning(): Promise<void> {
+    const rules = await runningRules();
+    // The command may have ended while the rules were loaded.
+    const view = this.#page.lab.run?.view;
+    const found = view && rules?.findStuckCommand(view);
+    if (!found || found.command === this.#stuckCommands.get(found.host)?.command) return;
+    this.#stuckCommands.set(found.host, found);
+    const chain = found.question && !this.#isCauseHidden ? await this.#page.lab.explain(found.question) : undefined;
+    if (this.#stuckCommands.get(found.host) === found)
+      this.#give(found.host, rules?.findStuckCommand(view, chain)?.message);
+  }
+
+  async #checkTypeAhead(view: View | undefined, keys: { terminal: string; data: string }): Promise<void> {
+    const before = view?.terminals[keys.terminal];
+    if (!before || before.idle || !keys.data.includes('\r')) return;
+    const tip = (await runningRules())?.explainTypeAhead(before.running);
+    const applies = (now: View | undefined): boolean =>
+      isBusy(now, before.host) && now?.terminals[keys.terminal]?.running === before.running;
+    // A command that will never finish has a more useful tip.
+    if (tip && applies(this.#page.lab.run?.view) && !this.#stuckCommands.has(before.host))
+      this.#give(before.host, tip, applies);
+  }
+
+  async #checkUnfinished(host: string, typed: string): Promise<void> {
+    const rules = await lineRules();
+    const { lab, transcript } = this.#page;
+    if (!rules || typed !== transcript.unfinishedLine.peek() || isBusy(lab.run?.view, host)) return;
+    this.#give(host, rules.explainUnfinished(typed), (view) => !isBusy(view, host));
+  }
+
+  /** A command that is still stuck gets its tip again. */
+  #clear(): void {
+    this.#tips.value = new Map();
+    this.#stuckCommands.clear();
+    this.#lastCommands.clear();
+  }
+
+  #give(host: string, text: Text | undefined, applies?: ShownTip['applies']): void {
+    const { announcer, locale } = this.#page;
+    if (this.#isUnaided) return;
+    const isRepeated = applies !== undefined && text?.en === this.#tips.peek().get(host)?.text.en;
+    this.#set(host, text && { text, applies });
+    if (text && !isRepeated) announcer.say(text[locale].replaceAll('`', ''));
+  }
+
+  #set(host: string, tip: ShownTip | undefined): void {
+    this.#tips.value = new Map(this.#tips.peek()).set(host, tip);
+  }
+}
+
+const hasServiceCommand = ({ terminals }: View): boolean =>
+  Object.values(terminals).some(({ idle, running }) => !idle && /\bdocker .*\b(service|stack) /.test(running));
+
+export const isBusy = (view: View | undefined, host: string): boolean =>
+  Object.values(view?.terminals ?? {}).some((terminal) => terminal.host === host && !terminal.idle);

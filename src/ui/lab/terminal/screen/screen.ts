@@ -1,0 +1,24 @@
+import type { Terminal } from '@xterm/xterm';
+import type { TerminalScreen } from '../../../../client/terminals.ts';
+
+/** A terminal on the page: xterm in the page's colours, with the page's keys. */
+export interface Screen extends TerminalScreen {
+  /** For what is added after the prompt. */
+  readonly terminal: Terminal;
+  focus: () => void;
+  paste: (text: string) => void;
+  /** Fits it to its element. */
+  fit: () => void;
+  setFontSize: (pixels: number) => void;
+  setWrap: (wrap: boolean) => void;
+  /** Marks the cursor's line as the beginning of a command; `textSince` then gives that, its output and the cursor's line. */
+  mark: () => void;
+  /** The row of `terminal` in which the last command begins that has printed something. */
+  lastCommand: () => number;
+  /** Scrolls to where it begins. */
+  showLastCommand: () => void;
+  textSince: () => string[];
+  /** The text of the last rows, without the empty ones at the end. They're wrapped as shown, if they have been drawn. */
+  lastRows: (count: number) => string;
+  dispose: () => void;
+}

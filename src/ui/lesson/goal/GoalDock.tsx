@@ -1,0 +1,136 @@
+import type { JSX } from 'preact';
+import { useContext, useEffect, useRef, useState } from 'preact/hooks';
+import type { LessonRunner } from '../../../client/lesson-runner.ts';
+import { Icon } from '../../controls/icons.tsx';
+import { richText } from '../../controls/RichText.tsx';
+import { island, LabContext } from '../../lab/context.tsx';
+import { keepFocus } from '../../lab/accessibility/keep-focus.ts';
+import { fill, type Locale, type Messages } from '../../words/index.ts';
+import { commonWords } from '../../words/sections.ts';
+import { nextToMeet, statusOf } from './check-rows.ts';
+import { Checks, checksOf } from './Checks.tsx';
+import { ForwardButton } from '../steps/ForwardButton.tsx';
+import { nextLessonLink } from '../steps/next-lesson-link.ts';
+import { reveal } from '../steps/reading.ts';
+import { solvedStatus } from './solved-status.ts';
+import { StepHelp } from './StepHelp.tsx';
+import { goBack, goForward } from '../steps/steps.ts';
+import { isNextClosed, useWayForward } from '../steps/way-forward.ts';
+import { SkippedNotice } from '../steps/SkippedNotice.tsx';
+
+interface Props {
+  locale: Locale;
+  /** The checks of each step in words, by the step's ID. */
+  checks: Readonly<Record<string, readonly string[]>>;
+  /** Shown until the page has its lesson. */
+  firstGoal: string;
+  /** That of the goals, which may not be the interface's. */
+  language: string;
+}
+
+/**
+ * The bar below a lesson's text. It has one line of the goal and the first check that fails, and opens to show both in
+ * full. Once the goal is met, it has the way forward instead.
+ */
+function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.Element {
+  const t = commonWords[locale];
+  const page = useContext(LabContext);
+  const runner = page?.lesson;
+  const step = runner?.shownStep ?? '';
+  for (const [id, words] of Object.entries(checks)) page?.checkTexts.set(id, words);
+  const goal = (
+    <bdi lang={language}>{richText(runner?.lesson.steps[runner.indexOf(step)]?.goal[locale] ?? firstGoal)}</bdi>
+  );
+  const rows = checksOf(page, step, checks[step]);
+  const hasGoal = (checks[step] ?? Object.values(checks)[0]!).length > 0;
+  const failing = nextToMeet(rows);
+  const way = useWayForward();
+  const status = way && solvedStatus(page!, way);
+  const [openAt, setOpenAt] = useState<string>();
+  const isOpen = openAt === step && failing !== undefined;
+  const problem = runner?.progress.store.problem.value;
+  const dock = useRef<HTMLElement>(null);
+  useEffect(() => keepFocus(dock.current!), []);
+  return (
+    <section ref={dock} class={`dock ${way && hasGoal ? 'met' : ''}`} aria-label={t.stepProgress}>
+      {problem && <p class="dock-note">{problem === 'full' ? t.storageFull : t.progressLost}</p>}
+      {runner && <SkippedNotice />}
+      <div class="dock-bar">
+        <div class="dock-text">
+          <b class="clip">{status?.title ?? goal}</b>
+          <small>
+            {status ? status.detail : failing && richText(statusOf(failing, t).replace(/\.$/, ''))}
+            {failing && (!status || status.detail) && ' · '}
+            {failing?.isQuestion && !isOpen ? (
+              <button type="button" class="link" onClick={showQuestion}>
+                {t.toQuestion}
+              </button>
+            ) : (
+              failing && (
+                <button
+                  type="button"
+                  class="link"
+                  aria-expanded={isOpen}
+                  onKeyDown={({ key }) => key === 'Escape' && setOpenAt(undefined)}
+                  onClick={() => setOpenAt(isOpen ? undefined : step)}
+                >
+                  {isOpen ? t.hideChecks : checksLabel(rows.length, t)}
+                </button>
+              )
+            )}
+          </small>
+        </div>
+        <StepHelp step={step} menuId="step-menu" t={t} isCompact={way !== undefined} hasGoal={hasGoal}>
+          {runner && <OtherSteps runner={runner} t={t} />}
+        </StepHelp>
+        {way && <ForwardButton way={way} t={t} />}
+      </div>
+      {isOpen && (
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It may scroll, so the keyboard must reach it.
+        <div class="dock-checks" role="group" aria-label={t.checks} tabIndex={0}>
+          <p>{goal}</p>
+          <Checks rows={rows} t={t} />
+        </div>
+      )}
+    </section>
+  );
+}
+
+export default island(GoalDock);
+
+const checksLabel = (n: number, t: Messages): string =>
+  n === 1 ? t.wholeGoal : n === 2 ? t.bothChecks : fill(t.allChecks, { n });
+
+function showQuestion(): void {
+  const question = document.querySelector<HTMLElement>('.step[data-now] .ask:not(.answered)');
+  reveal(question ?? document.querySelector<HTMLElement>('.step[data-now] .goal')!);
+}
+
+/** The menu's ways out of a step: back, and onward without finishing it. */
+function OtherSteps({ runner, t }: { runner: LessonRunner; t: Messages }): JSX.Element {
+  const at = runner.indexOf(runner.shownStep);
+  const link = at === runner.lesson.steps.length - 1 ? nextLessonLink() : undefined;
+  return (
+    <>
+      {at > 0 && (
+        <button type="button" class="btn quiet" onClick={() => goBack(runner)}>
+          <Icon name="back" size={14} />
+          {t.back}
+        </button>
+      )}
+      {link ? (
+        <a class="btn quiet" href={link.href}>
+          <Icon name="next" size={14} />
+          {link.label}
+        </a>
+      ) : isNextClosed(runner) ? (
+        <p>{t.stepClosed}</p>
+      ) : (
+        <button type="button" class="btn quiet" onClick={() => goForward(runner)}>
+          <Icon name="next" size={14} />
+          {t.skip}
+        </button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,54 @@
+import type { JSX } from 'preact';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { richText } from '../../controls/RichText.tsx';
+
+/** Answers as radio buttons. Words, not only colours, mark the chosen answer and whether it is right. */
+export function Options(props: {
+  name: string;
+  label: string;
+  options: readonly { id: string; text: string }[];
+  picked: string | undefined;
+  pickedWord: string;
+  /** Whether the chosen answer is right; undefined where answers are not judged. */
+  grade?: boolean | undefined;
+  /** The correct answer, to mark whether it was chosen or not. The choice can then no longer be changed. */
+  marked?: string | undefined;
+  markedWord?: string;
+  onPick: (id: string) => void;
+}): JSX.Element {
+  const { picked, grade, onPick } = props;
+  const tone = grade === undefined ? 'info' : grade ? 'ok' : 'bad';
+  const list = useRef<HTMLDivElement>(null);
+  // On a slow connection, an answer can be chosen before this script runs. It is kept until the lesson has taken it.
+  const early = useRef<string>();
+  useLayoutEffect(() => {
+    early.current = list.current?.querySelector<HTMLInputElement>('input:checked')?.value;
+  }, []);
+  useEffect(() => {
+    if (picked !== undefined) early.current = undefined;
+    else if (early.current !== undefined) onPick(early.current);
+  }, [picked, onPick]);
+  return (
+    <div ref={list} class="opts" role="radiogroup" aria-label={props.label}>
+      {props.options.map(({ id, text }) => (
+        <label key={id} class={`${picked === id ? `on ${tone}` : ''} ${props.marked === id ? 'answer' : ''}`}>
+          <input
+            class="vh"
+            type="radio"
+            name={props.name}
+            value={id}
+            checked={picked === id}
+            disabled={props.marked !== undefined}
+            onChange={() => props.onPick(id)}
+          />
+          <span class="rd" />
+          <span>{richText(text)}</span>
+          <span class="row">
+            {picked === id && <span class={`badge ${tone}`}>{props.pickedWord}</span>}
+            {props.marked === id && <span class="badge ok">{props.markedWord}</span>}
+          </span>
+        </label>
+      ))}
+    </div>
+  );
+}

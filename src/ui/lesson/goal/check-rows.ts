@@ -1,0 +1,59 @@
+import type { Step } from '../../../lessons/model/schema.ts';
+import type { Verdict } from '../../../lessons/predicates/predicate.ts';
+import { checkText } from '../../words/check-text.ts';
+import { fill, type Locale, type Messages } from '../../words/index.ts';
+import { commonWords } from '../../words/sections.ts';
+
+/** A check as the learner sees it. */
+export interface CheckRow {
+  readonly words: string;
+  readonly isMet: boolean;
+  /** The present state, while the check fails. */
+  readonly now?: string | undefined;
+  readonly isQuestion: boolean;
+  /** Whether it fails because of something that has happened, so that only going back can meet it. */
+  readonly isSpoiled?: true;
+}
+
+/** The check to tell the learner about: the first that fails, unless working on it would be in vain. */
+export const nextToMeet = (rows: readonly CheckRow[]): CheckRow | undefined =>
+  rows.find(({ isSpoiled }) => isSpoiled) ?? rows.find(({ isMet }) => !isMet);
+
+/** What to say about a failing check. On their own, its words would sound as if it were met. */
+export const statusOf = ({ now, words, isQuestion }: CheckRow, t: Pick<Messages, 'toDo'>): string =>
+  now ?? (isQuestion ? words : `${t.toDo} ${words}`);
+
+/**
+ * A step's checks with their results. Its questions share one row, and a state that fails several checks is told once.
+ *
+ * @param words the checks in words, in the step's order
+ * @param results a verdict for each check or, if the lab is at another step, whether this one is solved
+ */
+export function checkRows(
+  { checks }: Pick<Step, 'checks'>,
+  words: readonly string[],
+  results: readonly Verdict[] | boolean,
+  locale: Locale,
+): CheckRow[] {
+  const verdicts: readonly Verdict[] = typeof results === 'boolean' ? words.map(() => ({ met: results })) : results;
+  const told = verdicts.map(({ met, message }) => (met || !message ? undefined : checkText(message, locale)));
+  const rows = words.map((each, i) => ({
+    words: each,
+    isMet: verdicts[i]?.met ?? false,
+    now: told.indexOf(told[i]) === i ? told[i] : undefined,
+    isQuestion: checks[i]?.question !== undefined,
+    ...(told[i] !== undefined && checks[i]?.combination?.type === 'never' && { isSpoiled: true as const }),
+  }));
+  const questions = rows.filter(({ isQuestion }) => isQuestion);
+  if (questions.length < 2) return rows;
+  const t = commonWords[locale];
+  const count = { n: questions.filter(({ isMet }) => isMet).length, all: questions.length };
+  const isMet = count.n === count.all;
+  const together = {
+    words: fill(t.questions, count),
+    isMet,
+    now: isMet ? undefined : fill(t.questionsRight, count),
+    isQuestion: true,
+  };
+  return rows.flatMap((row) => (row === questions[0] ? together : row.isQuestion ? [] : row));
+}

@@ -1,0 +1,52 @@
+import { rightAnswer } from '../../../lessons/model/answers.ts';
+import { hostAt } from '../../../lessons/model/places.ts';
+import type { LabPage } from '../../lab/lab-page.ts';
+
+/** How far the learner has got with a prediction. */
+export interface PredictionState {
+  readonly picked?: string | undefined;
+  /** Whether the command that settles it has run, or the step is over. */
+  readonly isTested: boolean;
+  /** The correct option, once it may be shown. */
+  readonly answer?: string | undefined;
+}
+
+/**
+ * The answer appears as soon as the step's goal is met. Learners who haven't picked an option by then can still do so
+ * until the command below the prediction has run.
+ */
+export function predictionState(page: LabPage | undefined, step: string, id: string): PredictionState {
+  const runner = page?.lesson;
+  if (!runner) return { isTested: false };
+  const picked = runner.progress.current.predictions[`${step}/${id}`];
+  const results = runner.resultsOf(step);
+  const hasRun = results !== undefined && commandHasRun(page, `${step}/${id}`);
+  const isOver = runner.progress.isSolved(step) && !(results?.met && picked === undefined && !hasRun);
+  const question = runner.lesson.steps.find((each) => each.id === step)?.predictions?.[id];
+  const view = page.lab.run?.view;
+  return {
+    picked,
+    isTested: hasRun || isOver,
+    answer: isOver && question && view ? rightAnswer(question, view) : undefined,
+  };
+}
+
+/**
+ * Whether the first command below a prediction has run since the step began, or there is none. There are several ways
+ * to a result, so a command of the same kind counts too.
+ */
+function commandHasRun({ lab, transcript }: LabPage, prediction: string): boolean {
+  // Read first, so that components follow the transcript even before their elements exist.
+  const { commandsOfStep } = transcript;
+  const box = document.querySelector(`[data-prediction="${CSS.escape(prediction)}"]`);
+  if (!box) return false;
+  const commands = box.closest('.step')!.querySelectorAll<HTMLElement>('[data-run]:not(.goal *, .afterwards *)');
+  const command = [...commands].find((each) => box.compareDocumentPosition(each) & Node.DOCUMENT_POSITION_FOLLOWING);
+  const { run, host } = command?.dataset ?? {};
+  if (run === undefined || host === undefined) return true;
+  const on = lab.run?.view && hostAt(host, lab.run.view);
+  return commandsOfStep.some((ran) => (on === undefined || ran.host === on) && kindOf(ran.command) === kindOf(run));
+}
+
+const kindOf = (line: string): string =>
+  /(?:^|[|;&] *)docker (\w+ (?:ls|ps|inspect|logs)\b|\w+)/.exec(line)?.[1] ?? 'another program';

@@ -1,0 +1,30 @@
+import type { Moment } from '../../../client/moments.ts';
+import { kindOf, onOneLine } from '../../../text/command-kind.ts';
+
+/* A goal can be met before the learner has run all of a step's commands, since many of them only show something. */
+
+/** The commands that the learner has entered since the lab's step began. */
+export const enteredInStep = (moments: readonly Moment[]): string[] =>
+  moments
+    .slice(moments.findLastIndex(({ kind }) => kind === 'step') + 1)
+    .flatMap(({ kind, text }) => (kind === 'command' ? text : []));
+
+/**
+ * The index of the command that follows the furthest one that the learner has run. A command of the same kind counts
+ * too. Undefined if none follows, or if the learner has only used commands of their own.
+ *
+ * @param shown the commands of a step's text, in order
+ */
+export function unrunCommand(shown: readonly string[], entered: readonly string[]): number | undefined {
+  const run = new Set<number>();
+  const firstUnrun = (matches: (line: string) => boolean): number =>
+    shown.findIndex((line, i) => !run.has(i) && matches(line));
+  for (const typed of entered) {
+    const isSame = (line: string): boolean => onOneLine(line) === onOneLine(typed);
+    // Repeating a command doesn't stand in for another one of its kind.
+    if (shown.some(isSame)) run.add(firstUnrun(isSame));
+    else for (const part of typed.split(/;|&&/)) run.add(firstUnrun((line) => kindOf(line) === kindOf(part)));
+  }
+  const next = Math.max(-1, ...run) + 1;
+  return next === shown.length || (next === 0 && entered.length > 0) ? undefined : next;
+}

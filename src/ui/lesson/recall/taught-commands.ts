@@ -1,0 +1,83 @@
+import { commandsOfStep, type LessonDocument } from '../../../lessons/model/document.ts';
+import type { Language, Text } from '../../../lessons/model/text.ts';
+
+/* Matches the commands in a lesson's text with the usages that describe them. */
+
+/** A way to use a command, with placeholders in capitals, and what it does. */
+export interface Usage {
+  readonly usage: string;
+  readonly means: Text;
+  /** A request for the command, with its placeholders in braces: `Scale {SERVICE} to {N}.` */
+  readonly asks?: Readonly<Record<Language, string | undefined>>;
+}
+
+/** `$(…)` without another one inside. */
+const substitution = /\$\(([^()]*)\)/;
+
+/** Variables that are set for one command: `TAG=1 docker …`. */
+const assignments = /^\s*(?:\w+=\S*\s+)+/;
+
+/** Puts the option for the context behind the name of the command, where all other options are. */
+const contextLast = ([program = '', option, name, ...rest]: readonly string[]): string[] =>
+  option === '--context' && name !== undefined
+    ? [program, ...rest, option, name]
+    : [program, option, name, ...rest].filter((word) => word !== undefined);
+
+/** The commands of a shell line, those in `$(…)` included, each as its words: `--mode=host` are two. */
+export function commandsOf(line: string): string[][] {
+  const inner = substitution.exec(line);
+  if (inner) return [...commandsOf(line.replace(substitution, 'ID')), ...commandsOf(inner[1]!)];
+  return line
+    .replace(/"[^"]*"|'[^']*'/g, (quoted) => (/[\s;|&]/.test(quoted) ? 'TEXT' : quoted.slice(1, -1)))
+    .split(/[;|&]+/)
+    .map((command) =>
+      command
+        .replace(assignments, '')
+        .split(/[\s=,]+/)
+        .filter((word) => word !== ''),
+    )
+    .filter((words) => words.length > 0)
+    .map(contextLast);
+}
+
+/** The commands that a lesson's text runs. */
+export const commandsIn = ({ steps }: Pick<LessonDocument, 'steps'>): string[][] =>
+  steps.flatMap(commandsOfStep).flatMap(({ line }) => commandsOf(line));
+
+const isPlaceholder = (word: string): boolean => /[A-Z]/.test(word);
+
+/**
+ * Whether a command is an instance of a usage, which may have placeholders: it has the same name, and at least the
+ * usage's flags and values.
+ */
+export function isUse(command: readonly string[], { usage }: Usage): boolean {
+  const words = commandsOf(usage)[0]!;
+  return (
+    nameOf(words).every((word, i) => command[i] === word) &&
+    words.every((word) => isPlaceholder(word) || command.includes(word))
+  );
+}
+
+/** The words before the first flag or placeholder: `docker service create`. */
+export function nameOf(words: readonly string[]): readonly string[] {
+  const end = words.findIndex((word) => word.startsWith('-') || isPlaceholder(word));
+  return end < 0 ? words : words.slice(0, end);
+}
+
+/** Those of the usages that a lesson's text runs. */
+export function usedIn(text: Pick<LessonDocument, 'steps'>, usages: readonly Usage[]): Usage[] {
+  const commands = commandsIn(text);
+  return usages.filter((each) => commands.some((one) => isUse(one, each)));
+}
+
+/** The usages that a lesson's `<Usage>` tags describe. One without a Korean meaning has the English one. */
+export function usagesOf({ ko, en }: Readonly<Record<Language, Pick<LessonDocument, 'usages'>>>): Usage[] {
+  return en.usages.map(({ command, meaning, ask }) => {
+    const korean = ko.usages.find((each) => each.command === command);
+    return {
+      usage: command,
+      means: { en: meaning, ko: korean?.meaning ?? meaning },
+      ...((ask ?? korean?.ask) && { asks: { en: ask, ko: korean?.ask } }),
+    };
+  });
+}

@@ -1,0 +1,45 @@
+import type { JSX } from 'preact';
+import { Icon } from '../../controls/icons.tsx';
+import type { Messages } from '../../words/index.ts';
+import { nextLessonLink } from './next-lesson-link.ts';
+import type { WayForward } from './way-forward.ts';
+
+interface Props {
+  way: WayForward;
+  t: Messages;
+  /** Makes the text visible, where another view may be in its place. */
+  showText?: () => void;
+}
+
+/** The one button that leads on from a solved step. */
+export function ForwardButton({ way, t, showText }: Props): JSX.Element | null {
+  if (way.to === 'page') {
+    const link = nextLessonLink();
+    return link ? (
+      <a class="btn primary forward" href={link.href} onClick={(event) => event.detail > 1 && event.preventDefault()}>
+        {link.label}
+        <Icon name="next" size={14} />
+      </a>
+    ) : null;
+  }
+  const isClosed = way.to === 'step' && way.isClosed;
+  const press = ({ detail }: MouseEvent): void => {
+    // The second half of a double click would skip what the first has just shown.
+    if (isClosed || detail > 1) return;
+    showText?.();
+    way.go();
+  };
+  return (
+    <button type="button" class="btn primary forward" aria-disabled={isClosed} onClick={press}>
+      {way.to === 'step' ? (
+        <span class="clip">
+          {t.next}
+          <span class="step-title">: {way.title.replaceAll('`', '')}</span>
+        </span>
+      ) : (
+        t.forward[way.to]
+      )}
+      <Icon name={way.to === 'step' ? 'next' : 'down'} size={14} />
+    </button>
+  );
+}

@@ -1,0 +1,54 @@
+import { effect } from '@preact/signals';
+import { fill, type Locale } from '../../words/index.ts';
+import { commonWords } from '../../words/sections.ts';
+import type { LessonRunner } from '../../../client/lesson-runner.ts';
+import { goToStep } from './go-to-step.ts';
+
+/** Goes to the step of a mark in a progress bar. */
+function open(mark: Element): void {
+  mark.removeAttribute('aria-busy');
+  goToStep(document.querySelectorAll('.step')[[...mark.parentElement!.children].indexOf(mark)]!.id);
+}
+
+/**
+ * Keeps the progress bars above the steps up to date, and their text for screen readers. A click on one goes to its step; the
+ * menu has the same for keys, and reads from the sections of the steps which are solved, or not opened by a teacher yet. The
+ * lesson's ending shows below the last step once that is solved, and below a skipped step that completes the lesson.
+ */
+export function startStepBars(runner: LessonRunner, locale: Locale): void {
+  const t = commonWords[locale];
+  document.querySelector<HTMLElement>('.body')!.addEventListener('click', ({ target, clientX }) => {
+    const marks = [...((target as Element).closest('[data-steps]')?.children ?? [])];
+    const mark = marks.find((each) => clientX <= each.getBoundingClientRect().right);
+    if (mark) open(mark);
+  });
+  // Clicked before this script was there: EarlyClicks.astro has marked them.
+  document.querySelectorAll('[data-steps] > [aria-busy]').forEach(open);
+  const ending = document.querySelector('.ending')!;
+  let wasUnfinished = false;
+  /** The step that was solved last, if the learner has finished the lesson on this page. */
+  let finishedAt: string | undefined;
+  effect(() => {
+    const { steps } = runner.lesson;
+    const now = runner.shownStep;
+    const done = steps.filter((step) => runner.progress.isSolved(step.id)).length;
+    const last = steps.at(-1)?.id;
+    const isSolved = runner.progress.isSolved(now);
+    if (wasUnfinished && done === steps.length) finishedAt = now;
+    wasUnfinished = done < steps.length;
+    ending.toggleAttribute('data-now', isSolved && (now === last || now === finishedAt));
+    for (const [i, { id }] of steps.entries()) {
+      const section = document.getElementById(id);
+      section?.toggleAttribute('data-solved', runner.progress.isSolved(id));
+      section?.toggleAttribute('data-closed', i >= (runner.openSteps.value ?? Infinity));
+    }
+    for (const bar of document.querySelectorAll('[data-steps]')) {
+      bar.setAttribute('aria-label', fill(t.stepsDone, { now: runner.indexOf(now) + 1, all: steps.length, done }));
+      for (const [i, mark] of [...bar.children].entries()) {
+        const id = steps[i]?.id ?? '';
+        mark.className = id === now ? 'now' : runner.progress.isSolved(id) ? 'done' : '';
+        mark.setAttribute('title', `${i + 1}. ${steps[i]?.title[locale] ?? ''}`);
+      }
+    }
+  });
+}

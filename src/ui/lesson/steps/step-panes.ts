@@ -1,0 +1,42 @@
+import { effect, untracked } from '@preact/signals';
+import type { LessonRunner } from '../../../client/lesson-runner.ts';
+import { hostAt } from '../../../lessons/model/places.ts';
+import type { LabPage } from '../../lab/lab-page.ts';
+
+/** Opens each step on the terminal of its first command, and brings the cluster back in front of the editor. */
+export function startStepPanes(page: LabPage, runner: LessonRunner): void {
+  const { lab, terminals, transcript } = page;
+  const atFirst = firstHostOf(page, runner.shownStep);
+  if (atFirst !== undefined) terminals.suggest(atFirst);
+  let before = runner.shownStep;
+  effect(() => {
+    const step = runner.shownStep;
+    if (step === before) return;
+    before = step;
+    untracked(() => {
+      leaveEditor(page);
+      // Going back in time also changes the step, and then shows the terminal that was in use.
+      const host = lab.phase.is === 'past' || lab.phase.is === 'replaying' ? undefined : firstHostOf(page, step);
+      if (host !== undefined) terminals.show(host);
+    });
+  });
+  transcript.onCommand(({ output }) => {
+    if (/^(Creating|Updating) service /m.test(output)) leaveEditor(page);
+  });
+}
+
+/** The host of the first command in a step's text, unless it is powered off or not known yet. */
+function firstHostOf({ lab }: LabPage, step: string): string | undefined {
+  const command = document
+    .getElementById(step)
+    ?.querySelector<HTMLElement>('[data-run]:not(.callout *, .goal *, .afterwards *)');
+  const place = command?.dataset['host'];
+  const view = lab.run?.view;
+  if (place === undefined || !view) return place;
+  const host = hostAt(place, view);
+  return host !== undefined && view.hosts[host]?.powered ? host : undefined;
+}
+
+function leaveEditor({ layout, editor }: LabPage): void {
+  if (layout.upperView.value === 'editor' && !editor.edits) layout.upperView.value = 'map';
+}

@@ -1,0 +1,45 @@
+import type { JSX } from 'preact';
+import { fill, type Locale } from '../../words/index.ts';
+import { commonWords } from '../../words/sections.ts';
+import { shownLine } from '../../../lessons/model/actions.ts';
+import { fileSavedBy } from '../../../lessons/model/file-command.ts';
+import { placeName } from '../../../lessons/model/places.ts';
+import { Icon } from '../../controls/icons.tsx';
+import { CommandWords } from '../../controls/CommandWords.tsx';
+import { FileBlock } from './FileBlock.tsx';
+
+interface Props {
+  host: string;
+  line: string;
+  locale: Locale;
+  /** Whether the host stands above the command. */
+  namesHost?: boolean;
+}
+
+/** A command with its buttons. `command-buttons.ts` handles their clicks, so it also works as static HTML. */
+export function CommandBlock({ host, line, locale, namesHost = true }: Props): JSX.Element {
+  const t = commonWords[locale];
+  const place = placeName(host)[locale];
+  const file = fileSavedBy(line);
+  if (file) return <FileBlock {...file} host={host} savedBy={line} t={t} />;
+  return (
+    <div class="cmd">
+      <div class="text-side">
+        {namesHost && <span class="at">{place}</span>}
+        <pre class={line.includes('\n') ? undefined : 'one-line'}>
+          <code>
+            <CommandWords line={shownLine(line)} />
+          </code>
+        </pre>
+      </div>
+      <div class="acts needs-js">
+        <button type="button" data-run={line} data-host={host} title={fill(t.runOn, { host: place })}>
+          {t.run}
+        </button>
+        <button type="button" data-copy={line} aria-label={t.copy} title={t.copy}>
+          <Icon name="copy" size={14} />
+        </button>
+      </div>
+    </div>
+  );
+}
