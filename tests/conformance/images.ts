@@ -1,5 +1,5 @@
 import type { ImageConfig, ImageDefinition, Process, Program } from '../../src/emulator/host/index.ts';
-import { entrypoint, untilSignal } from '../../src/emulator/images/daemon.ts';
+import { entrypoint, untilSignal } from '../../src/emulator/images/shared/daemon.ts';
 import { busybox } from '../../src/emulator/programs/index.ts';
 import { parseRfc3339, second, type Co } from '../../src/emulator/sim/index.ts';
 

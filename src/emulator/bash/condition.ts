@@ -1,5 +1,5 @@
 import type { TestExpression } from 'unbash';
-import { permits } from '../host/execute.ts';
+import { permits } from '../host/process/execute.ts';
 import type { Stat, User } from '../host/index.ts';
 import type { Co } from '../sim/index.ts';
 import { classes, matches } from '../text/pattern.ts';

@@ -11,18 +11,18 @@ import {
   type Micros,
   type Routine,
 } from '../sim/index.ts';
-import { createTree, Files } from './files.ts';
-import { Disk, treeOf } from './inode.ts';
-import { Journal } from './journal.ts';
-import { logBoot } from './kernel-log.ts';
+import { createTree, Files } from './files/files.ts';
+import { Disk, treeOf } from './files/inode.ts';
+import { Journal } from './systemd/journal.ts';
+import { logBoot } from './kernel/kernel-log.ts';
 import { LinuxSpace } from './space.ts';
-import { Sockets } from './sockets.ts';
-import { sshServer } from './ssh-server.ts';
-import { mountKernel, mountRun, standardTree } from './standard.ts';
-import { PseudoTerminal } from './terminal.ts';
-import type { TerminalMaster, Tree } from './file-types.ts';
+import { Sockets } from './files/sockets.ts';
+import { sshServer } from './ssh/server.ts';
+import { mountKernel, mountRun, standardTree } from './files/standard.ts';
+import { PseudoTerminal } from './terminal/terminal.ts';
+import type { TerminalMaster, Tree } from './files/file-types.ts';
 import type { Host, Space, Unit } from './types.ts';
-import { installService } from './unit.ts';
+import { installService } from './systemd/unit.ts';
 
 export interface HostOptions {
   name: string;

@@ -7,15 +7,15 @@ import {
   type Netns,
 } from '../net/index.ts';
 import { COSTS } from './costs.ts';
-import { openDevice } from './device.ts';
-import { dockerInit } from './docker-init.ts';
-import { findProgram } from './execute.ts';
-import type { Files } from './files.ts';
-import { rootOf, treeOf, type Directory } from './inode.ts';
-import { interfaceFiles, procNet } from './network-files.ts';
-import { showProcesses } from './process-files.ts';
-import { LinuxProcess, type Fork, type SpaceOfProcess } from './process.ts';
-import { Sysctls } from './sysctls.ts';
+import { openDevice } from './files/device.ts';
+import { dockerInit } from './process/docker-init.ts';
+import { findProgram } from './process/execute.ts';
+import type { Files } from './files/files.ts';
+import { rootOf, treeOf, type Directory } from './files/inode.ts';
+import { interfaceFiles, procNet } from './kernel/network-files.ts';
+import { showProcesses } from './process/process-files.ts';
+import { LinuxProcess, type Fork, type SpaceOfProcess } from './process/process.ts';
+import { Sysctls } from './kernel/sysctls.ts';
 import type { ExitStatus, Host, Space, User } from './types.ts';
 
 /** A machine, whose own space counts all processes. */

@@ -1,4 +1,4 @@
-import type { Signal } from './signals.ts';
+import type { Signal } from './process/signals.ts';
 import type { FileSystem } from './types.ts';
 
 export type HostEvent =

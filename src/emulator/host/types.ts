@@ -9,10 +9,10 @@ import type {
   Netns,
 } from '../net/index.ts';
 import type { Chance, Clock, Co, Micros } from '../sim/index.ts';
-import type { Generated, MountEntry, OpenFile, Stat, Terminal, TerminalMaster, Tree } from './file-types.ts';
+import type { Generated, MountEntry, OpenFile, Stat, Terminal, TerminalMaster, Tree } from './files/file-types.ts';
 import type { History } from './history.ts';
-import type { Journal, Priority } from './journal.ts';
-import type { Signal } from './signals.ts';
+import type { Journal, Priority } from './systemd/journal.ts';
+import type { Signal } from './process/signals.ts';
 
 /* The interfaces through which a program sees its machine. They share a file because they refer to each other. */
 

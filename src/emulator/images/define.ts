@@ -1,7 +1,7 @@
 import type { ImageConfig, ImageDefinition, ImageUse, TreeSource } from '../host/index.ts';
 import { alpine, busybox, debian } from '../programs/index.ts';
 import { parseRfc3339 } from '../sim/index.ts';
-import { withHelp } from './about.ts';
+import { withHelp } from './shared/about.ts';
 
 const path = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 

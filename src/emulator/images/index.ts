@@ -1,12 +1,12 @@
 import type { HubLoader, ImageDefinition } from '../host/index.ts';
 import { baseImages } from './bases.ts';
-import { databaseImages } from './databases.ts';
-import { demoImages } from './demo.ts';
-import { helloWorld } from './hello-world.ts';
-import { nginxImages } from './nginx.ts';
-import { redisImages } from './redis.ts';
+import { databaseImages } from './sql/images.ts';
+import { demoImages } from './demo/images.ts';
+import { helloWorld } from './demo/hello-world.ts';
+import { nginxImages } from './nginx/images.ts';
+import { redisImages } from './redis/images.ts';
 import { registryImages } from './registry/image.ts';
-import { webImages } from './web.ts';
+import { webImages } from './web/images.ts';
 
 /** The images that every lab's registry has. A lesson or an embedding page can add its own ImageDefinitions. */
 export function catalogue(): readonly ImageDefinition[] {

@@ -1,4 +1,4 @@
-import { unpackArchive } from '../../emulator/host/tar.ts';
+import { unpackArchive } from '../../emulator/host/archives/tar.ts';
 
 /** The files of a tar archive, compressed or not, by path; none for any other text. */
 export const filesInArchive = (text: string): Readonly<Record<string, string>> =>

@@ -2,7 +2,7 @@
 const files = [
   () => import('../../emulator/bash/language.ts'),
   () => import('../../emulator/programs/text/cat.ts'),
-  () => import('../../emulator/images/nginx-server.ts'),
+  () => import('../../emulator/images/nginx/server.ts'),
 ];
 
 /** Fetches the rest of the emulator in parallel, for a lab that is about to need it and will try again if this fails. */

@@ -1,4 +1,4 @@
-import { packaged, welcome } from '../../../src/emulator/images/nginx-files.ts';
+import { packaged, welcome } from '../../../src/emulator/images/nginx/files.ts';
 import { defaultPath, type Image, type ImageFile } from '../image.ts';
 import { plainEntrypoint, script, setOf, type Programs } from './programs.ts';
 

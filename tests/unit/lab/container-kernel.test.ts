@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createLab, headerOf, runCommand, type Lab } from '../../../src/lab/index.ts';
-import { parseLimit } from '../../../src/emulator/host/limits.ts';
+import { parseLimit } from '../../../src/emulator/host/process/limits.ts';
 import { Chance } from '../../../src/emulator/sim/index.ts';
 
 /* Tests what the kernel shows and refuses a container: its parameters, the size of a tmpfs, a read-only root. */

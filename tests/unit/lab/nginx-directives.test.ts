@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { emulatedNames } from '../../../src/emulator/images/nginx-directives.ts';
+import { emulatedNames } from '../../../src/emulator/images/nginx/directives.ts';
 import { createLab, headerOf, runCommand, type Lab } from '../../../src/lab/index.ts';
 import { emptyFile } from '../../../src/twin/index.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { readFlags } from '../../../src/emulator/engine/flags.ts';
-import { directivesIn, parseSpan, wordsIn } from '../../../src/emulator/host/unit-file.ts';
+import { directivesIn, parseSpan, wordsIn } from '../../../src/emulator/host/systemd/unit-file.ts';
 import { parseTime, timestamp } from '../../../src/emulator/programs/systemd/common.ts';
 import { day, minute, second } from '../../../src/emulator/sim/index.ts';
 import { createLab, headerOf, runCommand, type Lab } from '../../../src/lab/index.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { questionIn } from '../../../src/emulator/images/about.ts';
+import { questionIn } from '../../../src/emulator/images/shared/about.ts';
 import { createLab, headerOf, runCommand } from '../../../src/lab/index.ts';
 
 const lab = createLab(headerOf({ hosts: [{ name: 'node1', address: '192.168.99.101' }] }, 'versions'));

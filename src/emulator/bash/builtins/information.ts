@@ -1,4 +1,4 @@
-import { limitOf } from '../../host/limits.ts';
+import { limitOf } from '../../host/process/limits.ts';
 import { load, type Co } from '../../sim/index.ts';
 import { matches } from '../../text/pattern.ts';
 import { shellQuote } from '../../text/quote.ts';

@@ -1,6 +1,6 @@
 import { Errno, type FileSystem, type Process } from '../../host/index.ts';
-import { entriesOf } from '../../host/tar-files.ts';
-import { packArchive, unpackArchive, type ArchiveEntry } from '../../host/tar.ts';
+import { entriesOf } from '../../host/archives/tar-files.ts';
+import { packArchive, unpackArchive, type ArchiveEntry } from '../../host/archives/tar.ts';
 import type { Co } from '../../sim/index.ts';
 import { Failure } from '../failure.ts';
 

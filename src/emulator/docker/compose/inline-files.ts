@@ -1,4 +1,4 @@
-import { packArchive } from '../../host/tar.ts';
+import { packArchive } from '../../host/archives/tar.ts';
 import { second, type Co } from '../../sim/index.ts';
 import type { Compose } from '../compose-file/types.ts';
 import { isDict, type Dict, type Value } from '../../text/yaml/value.ts';

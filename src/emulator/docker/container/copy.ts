@@ -1,6 +1,6 @@
 import { Errno, utf8Length, type FileSystem, type Process } from '../../host/index.ts';
-import { entriesOf, extract } from '../../host/tar-files.ts';
-import { packArchive, unpackArchive, type ArchiveEntry } from '../../host/tar.ts';
+import { entriesOf, extract } from '../../host/archives/tar-files.ts';
+import { packArchive, unpackArchive, type ArchiveEntry } from '../../host/archives/tar.ts';
 import type { Co } from '../../sim/index.ts';
 import { DaemonError, Failure } from '../failure.ts';
 import { humanSize } from '../format/units.ts';

@@ -1,4 +1,4 @@
-import { packArchive, unpackArchive, type ArchiveEntry } from '../../host/tar.ts';
+import { packArchive, unpackArchive, type ArchiveEntry } from '../../host/archives/tar.ts';
 import { readConfig, writeConfig } from '../config-file.ts';
 import { Failure, messageOf } from '../failure.ts';
 import { list, type Listing } from '../format/listing.ts';

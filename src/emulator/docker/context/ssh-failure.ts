@@ -1,5 +1,5 @@
 import { Errno } from '../../host/index.ts';
-import { DOCKER_SOCKET, parseSshUrl } from '../../host/ssh-socket.ts';
+import { DOCKER_SOCKET, parseSshUrl } from '../../host/ssh/socket.ts';
 import { Failure } from '../failure.ts';
 
 /** Why the client refuses an `ssh://` endpoint; undefined if it is valid. Models docker/cli connhelper/ssh. */

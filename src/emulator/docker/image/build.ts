@@ -1,6 +1,6 @@
 import type { BuildItem } from '../../api/index.ts';
-import { entriesOf } from '../../host/tar-files.ts';
-import { packArchive } from '../../host/tar.ts';
+import { entriesOf } from '../../host/archives/tar-files.ts';
+import { packArchive } from '../../host/archives/tar.ts';
 import { utf8Length } from '../../host/index.ts';
 import { Failure } from '../failure.ts';
 import { humanSize } from '../format/units.ts';

@@ -1,7 +1,7 @@
 import { ApiError } from '../../api/index.ts';
 import { Errno, type FileSystem, type Stat } from '../../host/index.ts';
-import { entriesOf, extract } from '../../host/tar-files.ts';
-import { packArchive, unpackArchive, type ArchiveEntry } from '../../host/tar.ts';
+import { entriesOf, extract } from '../../host/archives/tar-files.ts';
+import { packArchive, unpackArchive, type ArchiveEntry } from '../../host/archives/tar.ts';
 import { rfc3339 } from '../../sim/index.ts';
 import { flag } from '../api/query.ts';
 import type { Answer, Call } from '../api/call.ts';

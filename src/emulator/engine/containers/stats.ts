@@ -1,5 +1,5 @@
-import { frameBytes } from '../../host/network-files.ts';
-import { memoryOf, processorTimeOf } from '../../host/usage.ts';
+import { frameBytes } from '../../host/kernel/network-files.ts';
+import { memoryOf, processorTimeOf } from '../../host/process/usage.ts';
 import { Channel, rfc3339, run, second, sleep, toNanoseconds, type Co, type Micros } from '../../sim/index.ts';
 import type { Answer, Call } from '../api/call.ts';
 import { flag } from '../api/query.ts';

@@ -1,8 +1,8 @@
 import { layerText } from '../../api/distribution.ts';
 import { ApiError } from '../../api/index.ts';
 import type { ImageConfig, Program, TreeSource } from '../../host/index.ts';
-import { isGzip } from '../../host/gzip.ts';
-import { packArchive, unpackArchive, type ArchiveEntry } from '../../host/tar.ts';
+import { isGzip } from '../../host/archives/gzip.ts';
+import { packArchive, unpackArchive, type ArchiveEntry } from '../../host/archives/tar.ts';
 import { sleep, type Co } from '../../sim/index.ts';
 import { durationOf, type Daemon } from '../daemon.ts';
 import { changed } from './commit.ts';

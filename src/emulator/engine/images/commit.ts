@@ -1,6 +1,6 @@
 import { ApiError } from '../../api/index.ts';
 import type { ImageConfig } from '../../host/index.ts';
-import { sourceOf } from '../../host/tar-files.ts';
+import { sourceOf } from '../../host/archives/tar-files.ts';
 import type { Co } from '../../sim/index.ts';
 import { flag } from '../api/query.ts';
 import type { Answer, Call } from '../api/call.ts';

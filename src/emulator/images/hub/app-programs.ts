@@ -11,9 +11,9 @@ import {
 import type { HttpHandler } from '../../net/index.ts';
 import { selfSigned } from '../../programs/openssl/self-signed.ts';
 import { rfc3339, second, within, type Co } from '../../sim/index.ts';
-import { answerAbout, baseOf, questionIn } from '../about.ts';
-import { execRest, untilSignal } from '../daemon.ts';
-import { clockTime, dateOf, millis } from '../dates.ts';
+import { answerAbout, baseOf, questionIn } from '../shared/about.ts';
+import { execRest, untilSignal } from '../shared/daemon.ts';
+import { clockTime, dateOf, millis } from '../shared/dates.ts';
 import { answers } from './answers.ts';
 import { answerOf } from './clients.ts';
 import type { Facts } from './facts.ts';

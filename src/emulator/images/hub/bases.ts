@@ -4,7 +4,7 @@ import { unemulatedIn, userland } from '../../programs/index.ts';
 import { helping } from '../../programs/languages/help.ts';
 import type { ImageOptions } from '../define.ts';
 import { osRelease } from '../bases.ts';
-import { execRest } from '../daemon.ts';
+import { execRest } from '../shared/daemon.ts';
 import { appOf, programOf } from './app.ts';
 import type { Release, Repository } from './repository.ts';
 import { lazy } from '../../sim/index.ts';

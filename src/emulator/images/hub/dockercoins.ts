@@ -1,9 +1,9 @@
 import { NetError, type Process, type Program } from '../../host/index.ts';
 import { sha256 } from '../../sim/digest.ts';
 import { millisecond, second, type Co } from '../../sim/index.ts';
-import { untilSignal } from '../daemon.ts';
-import { accessTime } from '../dates.ts';
-import { askRedis } from '../redis-client.ts';
+import { untilSignal } from '../shared/daemon.ts';
+import { accessTime } from '../shared/dates.ts';
+import { askRedis } from '../redis/client.ts';
 
 /* DockerCoins, the application of Jérôme Petazzoni's workshops: rng → worker → hasher, redis, webui. */
 

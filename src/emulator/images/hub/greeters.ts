@@ -1,8 +1,8 @@
 import type { Process, Program } from '../../host/index.ts';
 import type { HttpRequest } from '../../net/index.ts';
-import { untilSignal } from '../daemon.ts';
-import { accessTime } from '../dates.ts';
-import { askRedis } from '../redis-client.ts';
+import { untilSignal } from '../shared/daemon.ts';
+import { accessTime } from '../shared/dates.ts';
+import { askRedis } from '../redis/client.ts';
 
 /* Small servers whose answers contain their host's name: tutorials use them behind a load balancer. */
 

@@ -1,9 +1,9 @@
 import { osRelease } from '../bases.ts';
-import { nginxOptions } from '../nginx.ts';
-import { redisOptions } from '../redis.ts';
+import { nginxOptions } from '../nginx/images.ts';
+import { redisOptions } from '../redis/images.ts';
 import type { ImageOptions } from '../define.ts';
 import { registryOptions } from '../registry/image.ts';
-import { httpdOptions, whoamiOptions } from '../web.ts';
+import { httpdOptions, whoamiOptions } from '../web/images.ts';
 import type { Repository } from './repository.ts';
 
 /* Other versions of the images that every host has. */

@@ -8,7 +8,7 @@ const clients = () => import('../sql/mysql.ts');
 /** The common options of the images of MySQL and MariaDB. */
 export function mysqlOptions(version: string, maria = false): Omit<ImageOptions, 'tags' | 'created'> {
   const program: Program = function* (self) {
-    const { mysqld } = yield* load(() => import('../mysqld.ts'));
+    const { mysqld } = yield* load(() => import('../sql/mysqld.ts'));
     return yield* mysqld({ version, maria })(self);
   };
   const major = version.split('.').slice(0, 2).join('.');

@@ -1,9 +1,9 @@
 import type { ImageConfig, Program, TreeSource } from '../../host/index.ts';
 import { debian } from '../../programs/index.ts';
-import { withAnswers } from '../about.ts';
+import { withAnswers } from '../shared/about.ts';
 import { osRelease } from '../bases.ts';
 import type { ImageOptions } from '../define.ts';
-import { nginxOptions } from '../nginx.ts';
+import { nginxOptions } from '../nginx/images.ts';
 import type { Repository } from './repository.ts';
 import { lazy } from '../../sim/index.ts';
 
@@ -249,7 +249,7 @@ export const samples: readonly Repository[] = [
       base: 'scratch',
       size: 6_000_000,
       config: { Entrypoint: ['/whoami'], ExposedPorts: ['80/tcp'] },
-      files: { '/whoami': lazy(() => import('../web-servers.ts'), 'whoami') },
+      files: { '/whoami': lazy(() => import('../web/servers.ts'), 'whoami') },
     }),
   ),
 ];

@@ -9,7 +9,7 @@ const clients = () => import('../sql/psql.ts');
 
 const postgres = (version: string): Program =>
   function* (self) {
-    const { server } = yield* load(() => import('../postgres-server.ts'));
+    const { server } = yield* load(() => import('../sql/postgres-server.ts'));
     return yield* server(version)(self);
   };
 

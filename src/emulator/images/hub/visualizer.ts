@@ -1,6 +1,6 @@
 import { Errno, NetError, type Process, type Program } from '../../host/index.ts';
 import { second, within, type Co } from '../../sim/index.ts';
-import { untilSignal } from '../daemon.ts';
+import { untilSignal } from '../shared/daemon.ts';
 
 interface Node {
   ID: string;

@@ -1,8 +1,8 @@
 import { NetError, type Process, type Program } from '../../host/index.ts';
 import { Channel, second, type Co } from '../../sim/index.ts';
-import { untilSignal } from '../daemon.ts';
-import { accessTime, clockTime, dateOf } from '../dates.ts';
-import { askRedis } from '../redis-client.ts';
+import { untilSignal } from '../shared/daemon.ts';
+import { accessTime, clockTime, dateOf } from '../shared/dates.ts';
+import { askRedis } from '../redis/client.ts';
 import { askSql } from '../sql/client.ts';
 import type { Result } from '../sql/engine.ts';
 

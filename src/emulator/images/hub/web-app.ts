@@ -8,8 +8,8 @@ import {
   type WebApp,
 } from '../../host/index.ts';
 import { rfc3339, second, within, type Co } from '../../sim/index.ts';
-import { untilSignal } from '../daemon.ts';
-import { askRedis } from '../redis-client.ts';
+import { untilSignal } from '../shared/daemon.ts';
+import { askRedis } from '../redis/client.ts';
 import { askSql } from '../sql/client.ts';
 import { FragilePool } from '../sql/fragile-pool.ts';
 import { refusal } from '../sql/login.ts';

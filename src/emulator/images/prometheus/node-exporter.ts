@@ -1,6 +1,6 @@
 import { NetError, type HttpResponse, type Process, type Program } from '../../host/index.ts';
 import { second, type Co } from '../../sim/index.ts';
-import { untilSignal } from '../daemon.ts';
+import { untilSignal } from '../shared/daemon.ts';
 import { metric } from './exposition.ts';
 import { CommandLine, FlagError, type FlagTable } from './flags.ts';
 import { Log } from './log.ts';

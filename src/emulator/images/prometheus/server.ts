@@ -1,6 +1,6 @@
 import { Errno, NetError, type HttpRequest, type HttpResponse, type Process, type Program } from '../../host/index.ts';
 import { millisecond, second, type Co } from '../../sim/index.ts';
-import { untilSignal } from '../daemon.ts';
+import { untilSignal } from '../shared/daemon.ts';
 import { dataOf, type Monitor } from './api.ts';
 import { SettingsError } from './config/decode.ts';
 import { loadConfiguration, noticesAbout, RulesError, type Configuration } from './config/load.ts';

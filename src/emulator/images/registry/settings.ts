@@ -1,5 +1,5 @@
 import type { Process } from '../../host/index.ts';
-import { flatYaml } from '../flat-yaml.ts';
+import { flatYaml } from '../shared/flat-yaml.ts';
 
 /** Storage drivers that need a cloud service, which is not emulated. */
 const beyond = /^(proxy|storage\.(s3|gcs|azure|swift|oss))\b/;

@@ -1,7 +1,7 @@
 import { parseToml } from '../../text/toml.ts';
 import { parseYaml } from '../../text/yaml/decode.ts';
 import { isDict, textOf, type Value } from '../../text/yaml/value.ts';
-import { isPlaceholder } from '../placeholders.ts';
+import { isPlaceholder } from '../shared/placeholders.ts';
 import { staticOptions } from './known-options.ts';
 import { BadOption, Options, typed, type Node } from './options.ts';
 import { childOf, type Schema } from './schema.ts';

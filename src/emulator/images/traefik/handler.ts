@@ -1,7 +1,7 @@
 import type { HttpRequest, HttpResponse } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
-import { parseRange, type AddressRange } from '../address-ranges.ts';
-import { ServerPattern } from '../server-pattern.ts';
+import { parseRange, type AddressRange } from '../shared/address-ranges.ts';
+import { ServerPattern } from '../shared/server-pattern.ts';
 import { notEmulated } from './log.ts';
 import { BadOption, type Unsupported } from './options.ts';
 

@@ -1,5 +1,5 @@
 import type { Process } from '../../host/index.ts';
-import { parseRange } from '../address-ranges.ts';
+import { parseRange } from '../shared/address-ranges.ts';
 import { decode, entry, withKnownRoot, type Entry } from './decode.ts';
 import { Definitions, normalize } from './definitions.ts';
 import type { Instance, Target } from './discovery.ts';

@@ -1,6 +1,6 @@
 import { Errno, type Process } from '../../host/index.ts';
 import type { Co, Micros } from '../../sim/index.ts';
-import { clockTime, dateOf } from '../dates.ts';
+import { clockTime, dateOf } from '../shared/dates.ts';
 import type { Unsupported } from './options.ts';
 import type { Settings } from './settings.ts';
 

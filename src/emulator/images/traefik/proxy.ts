@@ -1,8 +1,8 @@
 import { utf8Length, type HttpRequest, type HttpResponse, type Process } from '../../host/index.ts';
 import type { NetEvent } from '../../net/trace-events.ts';
 import type { Co } from '../../sim/index.ts';
-import type { AddressRange } from '../address-ranges.ts';
-import { accessTime, httpDate } from '../dates.ts';
+import type { AddressRange } from '../shared/address-ranges.ts';
+import { accessTime, httpDate } from '../shared/dates.ts';
 import { Certificates, generatedCertificate } from './certificates.ts';
 import type { Definitions } from './definitions.ts';
 import type { EntryPoint } from './entry-points.ts';

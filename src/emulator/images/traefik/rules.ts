@@ -1,4 +1,4 @@
-import type { ServerPattern } from '../server-pattern.ts';
+import type { ServerPattern } from '../shared/server-pattern.ts';
 import { BadSyntax, parseExpression, type Functions, type Predicate } from './expression.ts';
 import { hostOf, inContext, pathOf, patternOf, rangeOf, type Call } from './handler.ts';
 import { BadOption } from './options.ts';

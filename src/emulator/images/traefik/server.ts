@@ -1,7 +1,7 @@
 import { NetError, type HttpRequest, type HttpResponse, type Process, type Program } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
-import { execRest, untilSignal } from '../daemon.ts';
-import { clockTime, dateOf } from '../dates.ts';
+import { execRest, untilSignal } from '../shared/daemon.ts';
+import { clockTime, dateOf } from '../shared/dates.ts';
 import { entryPointsOf, isUdp, type EntryPoint } from './entry-points.ts';
 import { inContext, rangeOf, refusal } from './handler.ts';
 import { internalDefinitions } from './internal.ts';

@@ -1,5 +1,5 @@
 import { Errno, type Process } from '../../host/index.ts';
-import { isPlaceholder } from '../placeholders.ts';
+import { isPlaceholder } from '../shared/placeholders.ts';
 import { decode, entry, fileEntries, flagEntries, typeAt, withKnownRoot, type Entry } from './decode.ts';
 import { staticOptions } from './known-options.ts';
 import { BadOption, type Options, type Unsupported } from './options.ts';

@@ -1,5 +1,5 @@
 import { imageBytes } from '../../host/image-bytes.ts';
-import { USED } from '../../host/inode.ts';
+import { USED } from '../../host/files/inode.ts';
 import type { Co } from '../../sim/index.ts';
 import { human } from '../../text/size.ts';
 import { byteCount } from '../shared/byte-count.ts';

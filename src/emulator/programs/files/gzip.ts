@@ -1,4 +1,4 @@
-import { gunzip, gzip, isGzip } from '../../host/gzip.ts';
+import { gunzip, gzip, isGzip } from '../../host/archives/gzip.ts';
 import { Failure, program, readOptions } from '../shared/options.ts';
 import { copyAttributes, lstat } from '../shared/paths.ts';
 

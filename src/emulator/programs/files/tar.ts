@@ -1,7 +1,7 @@
-import { gzip } from '../../host/gzip.ts';
+import { gzip } from '../../host/archives/gzip.ts';
 import { Errno, utf8Length, type Process } from '../../host/index.ts';
-import { entriesOf, extract } from '../../host/tar-files.ts';
-import { packArchive, unpackArchive, type ArchiveEntry } from '../../host/tar.ts';
+import { entriesOf, extract } from '../../host/archives/tar-files.ts';
+import { packArchive, unpackArchive, type ArchiveEntry } from '../../host/archives/tar.ts';
 import type { Co } from '../../sim/index.ts';
 import { strftime } from '../../text/strftime.ts';
 import { isBusybox } from '../shared/busybox.ts';

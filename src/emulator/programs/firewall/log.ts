@@ -1,5 +1,5 @@
 import type { Host } from '../../host/index.ts';
-import { priorities } from '../../host/journal.ts';
+import { priorities } from '../../host/systemd/journal.ts';
 import type { Netfilter, Rule } from '../../net/index.ts';
 
 /** Gossip is counted in batches, which can be very large. */

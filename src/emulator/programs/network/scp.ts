@@ -1,5 +1,5 @@
 import { utf8Length, type Process } from '../../host/index.ts';
-import { unpackArchive } from '../../host/tar.ts';
+import { unpackArchive } from '../../host/archives/tar.ts';
 import type { Co } from '../../sim/index.ts';
 import { shellQuote } from '../../text/quote.ts';
 import { Failure, program, readOptions } from '../shared/options.ts';

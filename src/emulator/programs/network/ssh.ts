@@ -1,5 +1,5 @@
 import { NetError, type Process } from '../../host/index.ts';
-import { SSH_PORT, type FromShell, type ToShell } from '../../host/ssh-protocol.ts';
+import { SSH_PORT, type FromShell, type ToShell } from '../../host/ssh/protocol.ts';
 import { Channel, second, within, type Co } from '../../sim/index.ts';
 import { Exit, NotEmulated, program, readOptions } from '../shared/options.ts';
 import { FAILED, settingsFor } from './ssh-settings.ts';

@@ -1,5 +1,5 @@
 import { signalNamed, type Process, type Space } from '../../host/index.ts';
-import { commandName, memoryOf, processorShare } from '../../host/usage.ts';
+import { commandName, memoryOf, processorShare } from '../../host/process/usage.ts';
 import { isBusybox } from './busybox.ts';
 
 /** The ID of a process in a container or on a host, which number it differently. */

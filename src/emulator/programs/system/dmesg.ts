@@ -1,4 +1,4 @@
-import { KERNEL, priorities, type JournalEntry } from '../../host/journal.ts';
+import { KERNEL, priorities, type JournalEntry } from '../../host/systemd/journal.ts';
 import { minute, second } from '../../sim/index.ts';
 import { strftime } from '../../text/strftime.ts';
 import { Failure, oneOf, program, readOptions } from '../shared/options.ts';

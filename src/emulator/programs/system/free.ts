@@ -1,4 +1,4 @@
-import { memoryShares } from '../../host/usage.ts';
+import { memoryShares } from '../../host/process/usage.ts';
 import { human } from '../../text/size.ts';
 import { program, readOptions } from '../shared/options.ts';
 

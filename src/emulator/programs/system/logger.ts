@@ -1,4 +1,4 @@
-import { priorities } from '../../host/journal.ts';
+import { priorities } from '../../host/systemd/journal.ts';
 import { Failure, program, readOptions } from '../shared/options.ts';
 
 const aliases: Readonly<Record<string, string>> = { emerg: 'panic', err: 'error', warning: 'warn' };

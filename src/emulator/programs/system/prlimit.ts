@@ -1,5 +1,5 @@
 import { Errno } from '../../host/index.ts';
-import { limitOf, limitText, resources } from '../../host/limits.ts';
+import { limitOf, limitText, resources } from '../../host/process/limits.ts';
 import { runIn } from '../network/nsenter.ts';
 import { Failure, program, readOptions } from '../shared/options.ts';
 

@@ -1,5 +1,5 @@
 import type { Process, Space } from '../../host/index.ts';
-import { processorShare } from '../../host/usage.ts';
+import { processorShare } from '../../host/process/usage.ts';
 import { day, hour, minute, second } from '../../sim/index.ts';
 import { strftime } from '../../text/strftime.ts';
 import { isBusybox } from '../shared/busybox.ts';

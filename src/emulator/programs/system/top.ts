@@ -1,5 +1,5 @@
 import type { Process } from '../../host/index.ts';
-import { memoryOf, memoryShares, processorShare } from '../../host/usage.ts';
+import { memoryOf, memoryShares, processorShare } from '../../host/process/usage.ts';
 import { day, hour, minute, second, type Co } from '../../sim/index.ts';
 import { strftime } from '../../text/strftime.ts';
 import { isBusybox } from '../shared/busybox.ts';

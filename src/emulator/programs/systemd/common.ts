@@ -1,6 +1,6 @@
 import type { Host } from '../../host/index.ts';
-import type { Boot } from '../../host/journal.ts';
-import { parseSpan } from '../../host/unit-file.ts';
+import type { Boot } from '../../host/systemd/journal.ts';
+import { parseSpan } from '../../host/systemd/unit-file.ts';
 import { Chance, day, parseRfc3339, rfc3339, second, type Micros } from '../../sim/index.ts';
 import { strftime, type Zone } from '../../text/strftime.ts';
 import { Exit, Failure } from '../shared/options.ts';

@@ -1,5 +1,5 @@
 import type { Host, Process } from '../../host/index.ts';
-import { KERNEL, priorities, type JournalEntry } from '../../host/journal.ts';
+import { KERNEL, priorities, type JournalEntry } from '../../host/systemd/journal.ts';
 import { second, wait, type Co, type Micros } from '../../sim/index.ts';
 import { strftime, type Zone } from '../../text/strftime.ts';
 import { bootId, lines, machineId, timestamp } from './common.ts';

@@ -1,5 +1,5 @@
 import type { Host, Process } from '../../host/index.ts';
-import { KERNEL, priorities, type Boot, type JournalEntry } from '../../host/journal.ts';
+import { KERNEL, priorities, type Boot, type JournalEntry } from '../../host/systemd/journal.ts';
 import type { Co } from '../../sim/index.ts';
 import { wholePattern } from '../../text/pattern.ts';
 import { TypedRegExp } from '../../text/regex.ts';

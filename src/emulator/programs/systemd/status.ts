@@ -1,7 +1,7 @@
 import type { Host, Process, Unit } from '../../host/index.ts';
-import { unitLimits } from '../../host/limits.ts';
-import { wordsIn } from '../../host/unit-file.ts';
-import { exitText } from '../../host/unit.ts';
+import { unitLimits } from '../../host/process/limits.ts';
+import { wordsIn } from '../../host/systemd/unit-file.ts';
+import { exitText } from '../../host/systemd/unit.ts';
 import { day, hour, millisecond, minute, second, type Co, type Micros } from '../../sim/index.ts';
 import { NotEmulated } from '../shared/options.ts';
 import { lines, timestamp } from './common.ts';

@@ -1,5 +1,5 @@
 import { signalNamed, type Process, type Unit } from '../../host/index.ts';
-import { unitFiles } from '../../host/unit-file.ts';
+import { unitFiles } from '../../host/systemd/unit-file.ts';
 import type { Co } from '../../sim/index.ts';
 import { Exit, NotEmulated, oneOf, program, readOptions } from '../shared/options.ts';
 import { failure, lines } from './common.ts';

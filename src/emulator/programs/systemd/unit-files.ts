@@ -1,7 +1,7 @@
 import type { Process, Unit } from '../../host/index.ts';
 import type { HostEvent } from '../../host/trace-events.ts';
-import { parseLimit, resources } from '../../host/limits.ts';
-import { directivesIn, LOCAL_UNITS, wordsIn } from '../../host/unit-file.ts';
+import { parseLimit, resources } from '../../host/process/limits.ts';
+import { directivesIn, LOCAL_UNITS, wordsIn } from '../../host/systemd/unit-file.ts';
 import type { Co } from '../../sim/index.ts';
 import { main as pageEditor } from '../files/editor.ts';
 import { failure, lines } from './common.ts';

@@ -1,5 +1,5 @@
 import type { Host, Unit } from '../../host/index.ts';
-import { unitFiles } from '../../host/unit-file.ts';
+import { unitFiles } from '../../host/systemd/unit-file.ts';
 import { wholePattern } from '../../text/pattern.ts';
 import { NotEmulated, type Declared, type Options } from '../shared/options.ts';
 import { isPattern, unitId } from './common.ts';

@@ -1,6 +1,6 @@
 import { expect, it, test } from 'vitest';
 import type { BuildItem, BuildProgress } from '../../../../src/emulator/api/index.ts';
-import { unpackArchive } from '../../../../src/emulator/host/tar.ts';
+import { unpackArchive } from '../../../../src/emulator/host/archives/tar.ts';
 import { Channel, millisecond, second } from '../../../../src/emulator/sim/index.ts';
 import { FakeEngine, start } from './fake-engine.ts';
 

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { packArchive, unpackArchive, type ArchiveEntry } from '../../../../src/emulator/host/tar.ts';
+import { packArchive, unpackArchive, type ArchiveEntry } from '../../../../src/emulator/host/archives/tar.ts';
 
 const entry = (parts: Partial<ArchiveEntry> & { name: string }): ArchiveEntry => ({
   kind: 'file',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createRegistry, requireReference } from '../../../../src/emulator/engine/images/registry.ts';
-import { demoImages } from '../../../../src/emulator/images/demo.ts';
+import { demoImages } from '../../../../src/emulator/images/demo/images.ts';
 import { hub } from '../../../../src/emulator/images/hub/index.ts';
 
 test('the lessons’ own images have only their own tags, so that a lesson can ask for one that is missing', () => {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { FileSystem } from '../../../../src/emulator/host/index.ts';
-import { check } from '../../../../src/emulator/images/nginx-check.ts';
-import { BadConfiguration, parseConfiguration } from '../../../../src/emulator/images/nginx-config.ts';
+import { check } from '../../../../src/emulator/images/nginx/check.ts';
+import { BadConfiguration, parseConfiguration } from '../../../../src/emulator/images/nginx/config.ts';
 
 const noFiles = { exists: () => false } as unknown as FileSystem;
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readSettings } from '../../../../src/emulator/images/redis-settings.ts';
+import { readSettings } from '../../../../src/emulator/images/redis/settings.ts';
 
 const read = (options: string[], version = '7.4.6', file = ''): Record<string, string> | string => {
   const settings = readSettings(file, options, version);

@@ -1,6 +1,6 @@
 import { Errno, type FileSystem } from '../../../host/index.ts';
-import { extract } from '../../../host/tar-files.ts';
-import { unpackArchive } from '../../../host/tar.ts';
+import { extract } from '../../../host/archives/tar-files.ts';
+import { unpackArchive } from '../../../host/archives/tar.ts';
 import { walk } from '../../containers/files.ts';
 import { resolved } from './config.ts';
 import { globSource } from './words.ts';

@@ -1,6 +1,6 @@
 import { ApiError, type BuildItem, type BuildSource } from '../../../api/index.ts';
 import type { TreeSource } from '../../../host/index.ts';
-import { unpackArchive, type ArchiveEntry } from '../../../host/tar.ts';
+import { unpackArchive, type ArchiveEntry } from '../../../host/archives/tar.ts';
 import { Channel, run, type Co } from '../../../sim/index.ts';
 import { flag, type Query } from '../../api/query.ts';
 import type { Answer, Call } from '../../api/call.ts';

@@ -7,7 +7,7 @@ import {
   type Tree,
   type TreeSource,
 } from '../../../host/index.ts';
-import { sourceOf } from '../../../host/tar-files.ts';
+import { sourceOf } from '../../../host/archives/tar-files.ts';
 import { wait, type Co } from '../../../sim/index.ts';
 import { withLayers } from '../../containers/changes.ts';
 import { Container } from '../../containers/container.ts';

@@ -1,5 +1,5 @@
 import { utf8Length, type FileSystem, type TreeSource } from '../../../host/index.ts';
-import { sourceOf } from '../../../host/tar-files.ts';
+import { sourceOf } from '../../../host/archives/tar-files.ts';
 import type { Daemon } from '../../daemon.ts';
 
 /** A file, link, directory or program of a step's result. */

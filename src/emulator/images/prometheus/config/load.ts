@@ -1,5 +1,5 @@
 import type { Process } from '../../../host/index.ts';
-import { withoutPlaceholder } from '../../placeholders.ts';
+import { withoutPlaceholder } from '../../shared/placeholders.ts';
 import { SettingsError } from './decode.ts';
 import { readRules, type RuleFile } from './rule-file.ts';
 import { readSettings, type Settings } from './settings.ts';

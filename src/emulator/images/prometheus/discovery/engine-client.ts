@@ -1,4 +1,4 @@
-import { permits } from '../../../host/execute.ts';
+import { permits } from '../../../host/process/execute.ts';
 import { Errno, NetError, type Process } from '../../../host/index.ts';
 import type { Co } from '../../../sim/index.ts';
 import { DiscoveryError } from './discovery.ts';

@@ -1,0 +1,157 @@
+import type { HttpHandler } from '../../net/index.ts';
+import { Budget, utf8Length, type Clock, type Micros } from '../../sim/index.ts';
+import type { FileKind, Generated, LockKind, OpenFile, Stat, Tree } from './file-types.ts';
+import type { Program } from '../types.ts';
+
+/** The attributes of every file. */
+export interface Attributes {
+  readonly inode: number;
+  mode: number;
+  uid: number;
+  gid: number;
+  mtime: Micros;
+  ctime: Micros;
+}
+
+export type Directory = Attributes & { readonly kind: 'directory'; readonly entries: Map<string, Inode> };
+
+/** The rest of an inode, by kind of file. `generated` is a file as in /proc: its content is computed when it is read. */
+export type Body =
+  | { readonly kind: 'directory'; readonly entries: Map<string, Inode> }
+  | { readonly kind: 'file'; content: string }
+  | ({ readonly kind: 'generated' } & Generated)
+  // A link in /proc leads straight to an inode, whatever its text says.
+  | { readonly kind: 'symlink'; readonly target: string; readonly leadsTo?: Inode }
+  | { readonly kind: 'device'; readonly device: string | OpenFile }
+  | { readonly kind: 'program'; readonly program: Program }
+  | { readonly kind: 'socket'; handler: HttpHandler | undefined };
+
+export type Inode = Attributes & Body;
+
+/** The internal type of a `Tree`, which only this folder uses. */
+export interface DiskTree extends Tree {
+  readonly root: Inode;
+}
+
+export const treeOf = (root: Inode): DiskTree => ({ brand: 'tree', root });
+
+export const rootOf = (tree: Tree): Inode => (tree as DiskTree).root;
+
+const MODES: Record<Body['kind'], number> = {
+  directory: 0o755,
+  file: 0o644,
+  generated: 0o444,
+  symlink: 0o777,
+  device: 0o666,
+  program: 0o755,
+  socket: 0o660,
+};
+
+/** The most paths that may be looked up at one instant. */
+const MOST_LOOKUPS = 5_000_000;
+
+/** The bytes of a new disk, and what the system and the images of a new machine take of them. */
+const SIZE = 20 * 1024 ** 3;
+export const USED = 3_412_480 * 1024;
+/** Bytes of a block: a file cannot grow by less. */
+const BLOCK = 4096;
+
+/** A host's disk: creates its inodes, with numbers and dates. */
+export class Disk {
+  size = SIZE;
+  /** Counts layers of images and logs. Other files are small here. */
+  used = USED;
+  /** The locks of flock(2), by the open file that holds each. */
+  readonly locks = new Map<object, { readonly node: Inode; readonly kind: LockKind }>();
+  /** Whether something outside the lab fills the disk. */
+  #filled = false;
+  readonly clock: Clock;
+  #last = 2;
+  readonly #budget = new Budget(MOST_LOOKUPS);
+
+  constructor(clock: Clock) {
+    this.clock = clock;
+  }
+
+  get now(): Micros {
+    return this.clock.now;
+  }
+
+  /** Whether the disk is full: files can be read, overwritten and removed, but cannot grow. */
+  get full(): boolean {
+    return this.#filled || this.size - this.used < BLOCK;
+  }
+
+  /** A disk that logs have filled gets more space. */
+  set full(full: boolean) {
+    this.#filled = full;
+    if (!full && this.full) this.size += SIZE;
+  }
+
+  /** Counts a look-up. Throws Endless after too many. */
+  spend(): void {
+    this.#budget.spend(this.now);
+  }
+
+  make<B extends Body>(body: B, mode = MODES[body.kind], uid = 0, gid = 0): Attributes & B {
+    const { now } = this;
+    return { inode: ++this.#last, mode, uid, gid, mtime: now, ctime: now, ...body };
+  }
+
+  directory(mode?: number): Directory {
+    return this.make({ kind: 'directory', entries: new Map() }, mode);
+  }
+
+  /** An independent copy of a file, or of a directory with everything in it. */
+  copy(node: Inode): Inode {
+    const copy: Inode = { ...node, inode: ++this.#last };
+    if (node.kind !== 'directory') return copy;
+    return { ...copy, entries: new Map([...node.entries].map(([name, child]) => [name, this.copy(child)])) } as Inode;
+  }
+}
+
+/** A directory whose entries are created when they are first needed. */
+export function lazyDirectory(disk: Disk, mode: number, fill: () => Map<string, Inode>): Directory {
+  let entries: Map<string, Inode> | undefined;
+  return Object.defineProperty(disk.directory(mode), 'entries', { get: () => (entries ??= fill()) });
+}
+
+export function statOf(node: Inode): Stat {
+  const kind: FileKind = node.kind === 'generated' ? 'file' : node.kind;
+  const { mode, uid, gid, mtime, ctime, inode } = node;
+  const target = node.kind === 'symlink' ? node.target : undefined;
+  const links =
+    node.kind === 'directory' ? 2 + [...node.entries.values()].filter((c) => c.kind === 'directory').length : 1;
+  return {
+    kind,
+    mode,
+    uid,
+    gid,
+    size: sizeOf(node),
+    mtime,
+    ctime,
+    target,
+    inode,
+    links,
+    ...('namespace' in node && { namespace: node.namespace }),
+  };
+}
+
+/** The displayed size of a program, which has no bytes here: that of a small binary. */
+const PROGRAM_SIZE = 43_808;
+
+function sizeOf(node: Inode): number {
+  if (node.kind === 'file') return utf8Length(node.content);
+  if (node.kind === 'symlink') return node.target.length;
+  if (node.kind === 'directory') return 4096;
+  if (node.kind === 'generated') return node.size?.() ?? 0;
+  return node.kind === 'program' ? PROGRAM_SIZE : 0;
+}
+
+/** Whether an inode is a file of at most this many bytes. */
+export function isSmallFile(node: Inode, bytes: number): boolean {
+  if (node.kind !== 'file') return node.kind === 'generated' && sizeOf(node) <= bytes;
+  // A character takes one to three bytes, so most files need no counting.
+  const { length } = node.content;
+  return length * 3 <= bytes || (length <= bytes && sizeOf(node) <= bytes);
+}
