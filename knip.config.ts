@@ -30,7 +30,7 @@ export default {
         'tests/conformance/course/{run,write-coverage}.ts',
         'tests/promises/released-types.ts', // for the type checker
         'tests/package/{program.ts,page.tsx}', // checked against the installed types
-        'src/embed/page/{index,frameworks}.ts', // compiled by scripts/compile.ts
+        'src/embed/page/{index,frameworks}.ts', // compiled by scripts/build/compile.ts
       ],
       project: [
         '{src,content,tests,scripts,bench,lint}/**/*.{ts,tsx,astro,js,mjs}',
@@ -40,7 +40,7 @@ export default {
   },
   ignoreWorkspaces: ['scripts/node'], // brings programs, no code
   ignoreDependencies: [
-    '@astrojs/check', // behind scripts/astro.mjs check
+    '@astrojs/check', // behind scripts/build/astro.mjs check
     'scorm-again', // served to the browser by tests/e2e/embed/scorm.test.ts
     'pretendard', // imported by a style sheet
   ],

@@ -1,6 +1,6 @@
 import { defineConfig } from '@playwright/test';
-import { findShell } from './scripts/browser.ts';
-import { freePort } from './scripts/free-port.ts';
+import { findShell } from './scripts/browser/find-browser.ts';
+import { freePort } from './scripts/browser/free-port.ts';
 
 const { executablePath, args } = await findShell();
 // Workers load this file again, and inherit the port.
@@ -29,7 +29,7 @@ export default defineConfig({
     trace: 'off',
   },
   webServer: {
-    command: `node scripts/dist-server.ts ${port}`,
+    command: `node scripts/browser/dist-server.ts ${port}`,
     url: `http://127.0.0.1:${port}/ko/`,
     reuseExistingServer: false,
     timeout: 60_000,

@@ -3,8 +3,8 @@
  * Undo, in turn (median of 5 rounds). The lab is at the lesson's last step, and has run for another five minutes.
  */
 import { chromium, type Page } from '@playwright/test';
-import { findBrowser } from '../scripts/browser.ts';
-import { serveDist } from '../scripts/dist-server.ts';
+import { findBrowser } from '../scripts/browser/find-browser.ts';
+import { serveDist } from '../scripts/browser/dist-server.ts';
 import { readLesson } from '../tests/content.ts';
 import { HostTerminal } from '../tests/e2e/host-terminal.ts';
 import { setSpeed } from '../tests/e2e/lab-menus.ts';

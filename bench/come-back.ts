@@ -1,5 +1,5 @@
 import type { Browser } from '@playwright/test';
-import type { DistServer } from '../scripts/dist-server.ts';
+import type { DistServer } from '../scripts/browser/dist-server.ts';
 import { HostTerminal } from '../tests/e2e/host-terminal.ts';
 
 /** Milliseconds from the start of a reload. */

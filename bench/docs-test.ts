@@ -40,7 +40,7 @@ function time(...args: string[]): number {
 }
 
 try {
-  execFileSync(process.execPath, ['scripts/compile.ts']);
+  execFileSync(process.execPath, ['scripts/build/compile.ts']);
   writeFileSync(page, commands.map((command) => `Next:\n\n\`\`\`console\n$ docker ${command}\n\`\`\`\n\n`).join(''));
   // The commands that one manager can run show how much of the time is the emulator's.
   const onManager = commands

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import type { Browser } from '@playwright/test';
-import type { DistServer } from '../scripts/dist-server.ts';
+import type { DistServer } from '../scripts/browser/dist-server.ts';
 
 /** The lesson of which the normal page is measured too. */
 const path = '/embed/v1/ko/service-modes/';

@@ -3,8 +3,8 @@
  * compared with the same page at rest: the mean time between frames, in turn within one run (median of 3 rounds).
  */
 import { chromium } from '@playwright/test';
-import { findBrowser } from '../scripts/browser.ts';
-import { serveDist } from '../scripts/dist-server.ts';
+import { findBrowser } from '../scripts/browser/find-browser.ts';
+import { serveDist } from '../scripts/browser/dist-server.ts';
 import type { LabHeader } from '../src/lab/index.ts';
 import { frameTime } from './frame-time.ts';
 import { median } from './measure.ts';

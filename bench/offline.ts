@@ -13,9 +13,9 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
 import { lessons } from '../src/course/loaders.ts';
-import { findBrowser } from '../scripts/browser.ts';
-import { serveDist } from '../scripts/dist-server.ts';
-import { lessonPath, timeToPrompt } from '../scripts/first-load.ts';
+import { findBrowser } from '../scripts/browser/find-browser.ts';
+import { serveDist } from '../scripts/browser/dist-server.ts';
+import { lessonPath, timeToPrompt } from '../scripts/size/first-load.ts';
 import { median } from './measure.ts';
 
 const target = 1.2;

@@ -10,10 +10,10 @@
  */
 import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
-import { findBrowser } from '../scripts/browser.ts';
-import { reportSizes } from '../scripts/budgets.ts';
-import { serveDist } from '../scripts/dist-server.ts';
-import { lessonPath, loadedScripts, timeToPrompt } from '../scripts/first-load.ts';
+import { findBrowser } from '../scripts/browser/find-browser.ts';
+import { reportSizes } from '../scripts/size/budgets.ts';
+import { serveDist } from '../scripts/browser/dist-server.ts';
+import { lessonPath, loadedScripts, timeToPrompt } from '../scripts/size/first-load.ts';
 import { comeBack } from './come-back.ts';
 import { startEmbed } from './embed.ts';
 import { median } from './measure.ts';

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { chromium } from '@playwright/test';
-import { findBrowser } from '../scripts/browser.ts';
+import { findBrowser } from '../scripts/browser/find-browser.ts';
 
 const rounds = 7;
 const course = mkdtempSync(join(tmpdir(), 'swarmbox-preview-'));

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { readFileSync } from 'node:fs';
-import { lessonPath } from '../scripts/first-load.ts';
+import { lessonPath } from '../scripts/size/first-load.ts';
 import { siteFiles } from '../src/bin/shared/site-files.ts';
 
 /** What a lesson's page does to start sooner, each with the pattern in its HTML whose removal turns it off. */

@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
-import { findBrowser } from '../scripts/browser.ts';
+import { findBrowser } from '../scripts/browser/find-browser.ts';
 import { serveSite } from '../src/bin/shared/site-server.ts';
 import { course } from '../src/course/built-in.ts';
 import { lessonFinder } from '../src/features/classroom/cli/lesson-finder.ts';

@@ -3,8 +3,8 @@
  * time is the mean time between frames, which is how smooth the page feels. Busy time is the main thread's CPU time.
  */
 import { chromium } from '@playwright/test';
-import { findBrowser } from '../scripts/browser.ts';
-import { serveDist } from '../scripts/dist-server.ts';
+import { findBrowser } from '../scripts/browser/find-browser.ts';
+import { serveDist } from '../scripts/browser/dist-server.ts';
 import { frameTime } from './frame-time.ts';
 import { median } from './measure.ts';
 

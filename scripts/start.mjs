@@ -1,7 +1,7 @@
 /* `npm start`: builds the site if the build is missing or older than its sources, then serves it as `swarmbox` does.
  */
-import './node-version.mjs';
-import { buildSite } from './build.mjs';
+import './setup/node-version.mjs';
+import { buildSite } from './build/site.mjs';
 
 await buildSite();
 await import('../src/bin/swarmbox.ts');

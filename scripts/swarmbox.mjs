@@ -6,5 +6,5 @@
 import { existsSync } from 'node:fs';
 
 const source = new URL('../src/bin/swarmbox.ts', import.meta.url);
-if (existsSync(source)) await import('./node-version.mjs');
+if (existsSync(source)) await import('./setup/node-version.mjs');
 await import(existsSync(source) ? source : new URL('../lib/esm/swarmbox.js', import.meta.url));

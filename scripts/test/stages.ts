@@ -12,7 +12,7 @@ export interface Stage {
 }
 
 /** It does nothing if the built site is newer than its sources. */
-export const build: Stage = { name: 'build', command: 'node scripts/build.mjs' };
+export const build: Stage = { name: 'build', command: 'node scripts/build/site.mjs' };
 
 export const vitest = 'vitest run --project=!package';
 
@@ -39,7 +39,7 @@ export const tiers: Readonly<Record<Tier, readonly Stage[]>> = {
     { name: 'package', command: 'vitest run --project=package --tagsFilter="!full"', needsBuild: true },
     { name: 'browsers', command: 'node tests/browsers/run.ts', needsBuild: true },
     { name: 'astro', command: 'npm run -s check:astro && npm run -s lint:astro', needsBuild: true },
-    { name: 'size', command: 'node scripts/size.ts', needsBuild: true },
+    { name: 'size', command: 'node scripts/size/main.ts', needsBuild: true },
     { name: 'course-recordings', command: 'node tests/conformance/course/run.ts' },
     { name: 'recorded-client', command: 'node tests/differential/run.ts --recorded' },
     { name: 'unused', command: 'knip --no-progress', needsBuild: true },
@@ -50,7 +50,7 @@ export const tiers: Readonly<Record<Tier, readonly Stage[]>> = {
     { name: 'package-full', command: 'vitest run --project=package --tagsFilter=full', needsBuild: true },
     { name: 'browsers-offline', command: 'node tests/browsers/run.ts --offline', needsBuild: true },
     { name: 'long-simulation', command: `ORDERS=1500 ${vitest} tests/simulation` },
-    { name: 'coverage', command: `${vitest} --coverage --tagsFilter="!full" && node scripts/coverage.ts` },
+    { name: 'coverage', command: `${vitest} --coverage --tagsFilter="!full" && node scripts/test/coverage.ts` },
     { name: 'example', command: 'node src/bin/swarmbox.ts prove examples' },
     { name: 'real-client', command: 'node tests/differential/run.ts' },
     { name: 'incidents', command: 'node tests/on-call/run.ts' },

@@ -15,7 +15,7 @@ declare module 'monaco-editor/languages/definitions/*' {
   export const language: languages.IMonarchLanguage;
 }
 
-/** The commands and flags of the emulated `docker`: see scripts/emulated.ts. */
+/** The commands and flags of the emulated `docker`: see scripts/generate/emulated.ts. */
 declare module 'virtual:emulated' {
   export interface CommandRow {
     /** `docker service create` */

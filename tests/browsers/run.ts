@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { serveDist } from '../../scripts/dist-server.ts';
+import { serveDist } from '../../scripts/browser/dist-server.ts';
 import { walkEmbeds } from './embeds.ts';
 import { openFirefox } from './firefox.ts';
 import { walkOffline } from './offline.ts';

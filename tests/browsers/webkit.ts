@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { globSync } from 'node:fs';
-import { freePort } from '../../scripts/free-port.ts';
+import { freePort } from '../../scripts/browser/free-port.ts';
 import { until, type Key, type Tab } from './tab.ts';
 
 /*

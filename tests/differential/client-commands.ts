@@ -1,4 +1,4 @@
-import { dockerCommands } from '../../scripts/docker-commands.ts';
+import { dockerCommands } from '../../scripts/generate/docker-commands.ts';
 
 /** A command of the docker client, as defined in the emulator's table of commands. */
 export interface ClientCommand {

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { chromium, expect as baseExpect, type BrowserContext, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import { afterAll, afterEach, beforeAll, expect, inject, it } from 'vitest';
-import { findShell } from '../../scripts/browser.ts';
+import { findShell } from '../../scripts/browser/find-browser.ts';
 import { siteFiles } from '../../src/bin/shared/site-files.ts';
 import { writeFiles } from '../../src/publish/write-site.ts';
 import { classWords, markWords } from '../../src/features/classroom/words/index.ts';

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { blocksOf } from './blocks.ts';
-import { freePort } from '../../scripts/free-port.ts';
+import { freePort } from '../../scripts/browser/free-port.ts';
 import { User } from './user.ts';
 
 /*

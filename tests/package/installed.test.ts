@@ -4,10 +4,10 @@ import type { AddressInfo } from 'node:net';
 import { join, resolve } from 'node:path';
 import { chromium, type Browser } from '@playwright/test';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
-import { findShell } from '../../scripts/browser.ts';
+import { findShell } from '../../scripts/browser/find-browser.ts';
 import { missing } from '../missing.ts';
 import { siteFiles } from '../../src/bin/shared/site-files.ts';
-import { freePort } from '../../scripts/free-port.ts';
+import { freePort } from '../../scripts/browser/free-port.ts';
 import { User } from './user.ts';
 
 /*

@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { buildSite } from '../../scripts/build.mjs';
+import { buildSite } from '../../scripts/build/site.mjs';
 import { outputFolder, writeSheets } from './sheets.ts';
 import { stops } from './stops.ts';
 

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium } from '@playwright/test';
-import { findShell } from '../../scripts/browser.ts';
+import { findShell } from '../../scripts/browser/find-browser.ts';
 
 export const outputFolder = 'tour';
 const screenshots = join(outputFolder, 'screenshots');

@@ -16,7 +16,7 @@ const directlyInStep = 'directly inside a <Step>';
 const inStep = 'inside a <Step>';
 const inQuestion = 'inside a <Predict> or <Question>';
 
-/** The tags of a lesson's text. The parser reads them by this table, and `scripts/lessons-doc.ts` documents it. */
+/** The tags of a lesson's text. The parser reads them by this table, and `scripts/generate/lessons-doc.ts` documents it. */
 export const components = {
   Step: {
     place: topLevel,

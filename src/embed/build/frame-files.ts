@@ -11,7 +11,7 @@ import { versionOf, type BuiltFiles } from './scripts.ts';
  */
 export function frameFiles(files: BuiltFiles, site: string): FrameFiles {
   const [worker = ''] = globSync('_astro/worker-*.js', { cwd: site });
-  // The files that the worker loads unasked: see scripts/worker-chunks.ts.
+  // The files that the worker loads unasked: see scripts/build/worker-chunks.ts.
   const parts = globSync('_astro/{worker,emulator,commands,programs,images}-*.js', { cwd: site });
   const size = (contents: readonly (string | Uint8Array)[]): number =>
     Math.round(contents.reduce((sum, content) => sum + gzipSync(content).length, 0) / 1000);

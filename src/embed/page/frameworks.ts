@@ -3,7 +3,7 @@ import type { SwarmLabElement, SwarmLabProps } from './element.ts';
 
 /*
  * What `<swarm-lab>` takes in JSX and in Vue's templates. The bundler of types drops declarations for other modules, so
- * scripts/compile.ts appends what follows here. A page has at most some of these packages: the others are no mistake.
+ * scripts/build/compile.ts appends what follows here. A page has at most some of these packages: the others are no mistake.
  */
 
 declare global {

@@ -1,4 +1,4 @@
-/** One module from each of the worker's files that commands need: see scripts/worker-chunks.ts. */
+/** One module from each of the worker's files that commands need: see scripts/build/worker-chunks.ts. */
 const files = [
   () => import('../../emulator/bash/language.ts'),
   () => import('../../emulator/programs/text/cat.ts'),

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { build } from 'rolldown';
-import { findBrowser } from '../../../scripts/browser.ts';
+import { findBrowser } from '../../../scripts/browser/find-browser.ts';
 import { fail, readOptions } from '../../../src/cli/options.ts';
 import { blocksOf } from '../../package/blocks.ts';
 import { recorderFolders } from '../../recorder/folders.ts';

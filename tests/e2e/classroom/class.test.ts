@@ -1,7 +1,7 @@
 import { globSync } from 'node:fs';
 import { expect as usualExpect, type Browser, type BrowserContext, type Locator, type Page } from '@playwright/test';
 import { violations } from '../../axe.ts';
-import { findBrowser } from '../../../scripts/browser.ts';
+import { findBrowser } from '../../../scripts/browser/find-browser.ts';
 import type { BoardNews, SentLab } from '../../../src/features/classroom/model/protocol.ts';
 import { advanceTo, createLab } from '../../../src/lab/index.ts';
 import { linesFromText } from '../../../src/sharing/index.ts';

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { dockerCommands } from '../../../scripts/docker-commands.ts';
+import { dockerCommands } from '../../../scripts/generate/docker-commands.ts';
 import { docker } from '../../../src/emulator/docker/index.ts';
 import type { Flag } from '../../../src/emulator/docker/flags/declare.ts';
 import { createPipe } from '../../../src/emulator/host/index.ts';

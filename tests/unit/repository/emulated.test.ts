@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { createLab, headerOf, runCommand } from '../../../src/lab/index.ts';
-import { emulatedDoc, written } from '../../../scripts/emulated-doc.ts';
-import { families } from '../../../scripts/emulated.ts';
+import { emulatedDoc, written } from '../../../scripts/generate/emulated-doc.ts';
+import { families } from '../../../scripts/generate/emulated.ts';
 
 describe('the list of emulated commands', () => {
-  it('is up to date; otherwise run `npx node scripts/emulated-doc.ts`', async () => {
+  it('is up to date; otherwise run `npx node scripts/generate/emulated-doc.ts`', async () => {
     expect(written()).toBe(await emulatedDoc());
   });
 

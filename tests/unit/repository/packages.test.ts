@@ -22,7 +22,7 @@ function installs(locked: Readonly<Record<string, object>>, installed: Readonly<
     writeFileSync(file, JSON.stringify({ version }));
   }
   const env = { PATH: [folder, process.env['PATH']].join(delimiter) };
-  execFileSync(process.execPath, [resolve('scripts/packages.mjs')], { cwd: folder, env, stdio: 'ignore' });
+  execFileSync(process.execPath, [resolve('scripts/setup/packages.mjs')], { cwd: folder, env, stdio: 'ignore' });
   return existsSync(join(folder, 'called'));
 }
 

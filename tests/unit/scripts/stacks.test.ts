@@ -16,7 +16,7 @@ async function tried(text: string): Promise<Attempt> {
   return await attempt(file);
 }
 
-describe('node scripts/stacks.ts', () => {
+describe('node scripts/stacks/main.ts', () => {
   it('supplies what a file takes from outside', async () => {
     const { up, why, own } = await tried(`services:
   web:

@@ -24,7 +24,7 @@ export const difficultyOn = (day: CalendarDay): Difficulty => week[modulo(day + 
 const seedOfVersion1 = (day: CalendarDay): number => modulo(day * stride, maxSeed) + 1;
 
 /**
- * The schedule has the seeds of 53 weeks, in which no cause repeats within 21 days (`scripts/daily-schedule.ts`). Each
+ * The schedule has the seeds of 53 weeks, in which no cause repeats within 21 days (`scripts/generate/daily-schedule.ts`). Each
  * later round has other seeds with the same causes.
  */
 function scheduledSeed(day: CalendarDay): number {

@@ -4,7 +4,7 @@ import { catalogue } from '../../../../src/emulator/images/hub/facts.ts';
 import { hub } from '../../../../src/emulator/images/hub/index.ts';
 import { isOneOff } from '../../../../src/emulator/text/one-off.ts';
 import { taggedAs } from '../../../../src/emulator/images/hub/tags.ts';
-import { table, target } from '../../../../scripts/image-table.ts';
+import { table, target } from '../../../../scripts/generate/image-table.ts';
 import { readFileSync } from 'node:fs';
 
 const exists = (name: string): boolean => {
@@ -12,7 +12,7 @@ const exists = (name: string): boolean => {
   return ref !== undefined && hub.find(ref.name, ref.tag ?? 'latest') !== undefined;
 };
 
-it('the table of images is current (npx node scripts/image-table.ts)', () => {
+it('the table of images is current (npx node scripts/generate/image-table.ts)', () => {
   expect(readFileSync(target, 'utf8')).toBe(table());
 });
 

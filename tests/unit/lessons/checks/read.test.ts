@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { checksDoc, checksDocPath, otherFormatsDoc, otherFormatsDocPath } from '../../../../scripts/checks-doc.ts';
-import { equivalents } from '../../../../scripts/checks-equivalents.ts';
+import { checksDoc, checksDocPath, otherFormatsDoc, otherFormatsDocPath } from '../../../../scripts/generate/checks-doc.ts';
+import { equivalents } from '../../../../scripts/generate/checks-equivalents.ts';
 import { checkSchema, makeCheck, namesIn, readNamedCheck } from '../../../../src/lessons/checks/index.ts';
 import * as library from '../../../../src/lessons/checks/library.ts';
 import { signatures } from '../../../../src/lessons/checks/positional.ts';
@@ -131,7 +131,7 @@ it('either reports a mistake or returns JSON that makes predicates, whatever it 
 });
 
 describe('the reference', () => {
-  it('is current: run `npx node scripts/checks-doc.ts`', async () => {
+  it('is current: run `npx node scripts/generate/checks-doc.ts`', async () => {
     expect(readFileSync(checksDocPath, 'utf8')).toBe(checksDoc());
     expect(readFileSync(otherFormatsDocPath, 'utf8')).toBe(await otherFormatsDoc());
   });

@@ -1,9 +1,9 @@
 /*
- * Makes the emulator's table of public images from data/images.json: `node scripts/image-table.ts`. It keeps what the emulator
+ * Makes the emulator's table of public images from data/images.json: `node scripts/generate/image-table.ts`. It keeps what the emulator
  * uses, in the form in which it uses it.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import type { Difference, Facts } from '../src/emulator/images/hub/facts.ts';
+import type { Difference, Facts } from '../../src/emulator/images/hub/facts.ts';
 import { entryProblems } from './image-entry.ts';
 
 /** An entry of data/images.json; data/README.md explains the fields. */

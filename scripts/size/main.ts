@@ -1,8 +1,8 @@
-/* `node scripts/size.ts`: the scripts that the built lesson page loads until its prompt, after gzip, against their budgets. */
+/* `node scripts/size/main.ts`: the scripts that the built lesson page loads until its prompt, after gzip, against their budgets. */
 import { chromium } from '@playwright/test';
-import { findBrowser } from './browser.ts';
+import { findBrowser } from '../browser/find-browser.ts';
 import { reportSizes } from './budgets.ts';
-import { serveDist } from './dist-server.ts';
+import { serveDist } from '../browser/dist-server.ts';
 import { loadedScripts } from './first-load.ts';
 
 const { executablePath, args } = await findBrowser();

@@ -1,11 +1,11 @@
 /*
- * `node scripts/compile.ts`: compiles the command-line tools and the library into lib/, as JavaScript for the oldest
+ * `node scripts/build/compile.ts`: compiles the command-line tools and the library into lib/, as JavaScript for the oldest
  * Node that the package supports. Other packages are compiled in, so that the package has no dependencies.
  */
 import { appendFileSync, readFileSync, rmSync } from 'node:fs';
 import { build } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
-import { coursePlugin } from '../src/course/bundle/plugin.ts';
+import { coursePlugin } from '../../src/course/bundle/plugin.ts';
 
 rmSync('lib/esm', { recursive: true, force: true });
 

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { siteFiles } from '../src/bin/shared/site-files.ts';
+import { siteFiles } from '../../src/bin/shared/site-files.ts';
 
 /** A server for the built site, for measurements. */
 export interface DistServer {
@@ -30,5 +30,5 @@ export async function serveDist(port = 0): Promise<DistServer> {
   return Object.assign(handle, { origin: `http://127.0.0.1:${address.port}` });
 }
 
-// `node scripts/dist-server.ts 4420` serves the site for the browser tests, until the process is ended.
+// `node scripts/browser/dist-server.ts 4420` serves the site for the browser tests, until the process is ended.
 if (import.meta.main) await serveDist(Number(process.argv[2]));

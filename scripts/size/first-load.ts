@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { errors, type Browser, type Page } from '@playwright/test';
-import type { DistServer } from './dist-server.ts';
+import type { DistServer } from '../browser/dist-server.ts';
 
 /** The page that is measured: the first lesson. */
 export const lessonPath = '/ko/service-modes/';

@@ -3,8 +3,8 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { programs } from '../src/emulator/programs/all.ts';
-import { unemulated } from '../src/emulator/programs/table.ts';
+import { programs } from '../../src/emulator/programs/all.ts';
+import { unemulated } from '../../src/emulator/programs/table.ts';
 
 /*
  * Writes the names of the real programs' options to real-options.json. It needs Debian 12 with apt's package lists. The

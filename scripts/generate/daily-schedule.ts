@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
-import { dailyIncident, difficultyOn, scheduleStart } from '../src/features/on-call/model/daily.ts';
-import { difficulties, generatorVersion, mixtures, type IncidentId } from '../src/features/on-call/model/id.ts';
-import { planIncident } from '../src/features/on-call/model/plan.ts';
+import { dailyIncident, difficultyOn, scheduleStart } from '../../src/features/on-call/model/daily.ts';
+import { difficulties, generatorVersion, mixtures, type IncidentId } from '../../src/features/on-call/model/id.ts';
+import { planIncident } from '../../src/features/on-call/model/plan.ts';
 
 /*
  * Chooses the seeds of the daily incidents. A released schedule must not change, so run this only for a new version of

@@ -1,6 +1,6 @@
-import { declare, type Flag } from '../src/emulator/docker/flags/declare.ts';
-import { groups, top } from '../src/emulator/docker/groups.ts';
-import type { Spec } from '../src/emulator/docker/command.ts';
+import { declare, type Flag } from '../../src/emulator/docker/flags/declare.ts';
+import { groups, top } from '../../src/emulator/docker/groups.ts';
+import type { Spec } from '../../src/emulator/docker/command.ts';
 
 /** A command of the emulated `docker`. */
 export interface DockerCommand {

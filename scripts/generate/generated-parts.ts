@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { format } from 'oxfmt';
-import formatting from '../oxfmt.config.ts';
+import formatting from '../../oxfmt.config.ts';
 
 /** A page of the manual, with current text between each `<!-- generated: NAME -->` and the following `<!-- end -->`. */
 export async function withGeneratedParts(path: URL, parts: Readonly<Record<string, string>>): Promise<string> {

@@ -1,6 +1,6 @@
 /*
  * Fails if the coverage of the last test run is more than a point below the accepted one (tests/coverage.json). `node
- * scripts/coverage.ts --agree` accepts the coverage of the last run.
+ * scripts/test/coverage.ts --agree` accepts the coverage of the last run.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 

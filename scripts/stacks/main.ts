@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { attempt, steady, type Attempt } from './stacks/attempt.ts';
-import { fail, readOptions } from '../src/cli/options.ts';
+import { attempt, steady, type Attempt } from './attempt.ts';
+import { fail, readOptions } from '../../src/cli/options.ts';
 
 const usage = `usage: stacks [OPTIONS] FOLDER|FILE…
   Deploys stack files, or all of a folder and of those in it, on hosts of its own, and says which come up: every service

@@ -4,13 +4,13 @@
  */
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { fail } from '../src/cli/options.ts';
-import { gradingNotice } from '../src/bin/shared/scorm-contents.ts';
-import { loadCourse } from '../src/course/index.ts';
-import { makePackage, type Packed } from '../src/embed/scorm/package.ts';
-import { asLesson } from '../src/lessons/model/challenge.ts';
-import { locales } from '../src/ui/words/index.ts';
-import { challengeWords } from '../src/ui/words/sections.ts';
+import { fail } from '../../src/cli/options.ts';
+import { gradingNotice } from '../../src/bin/shared/scorm-contents.ts';
+import { loadCourse } from '../../src/course/index.ts';
+import { makePackage, type Packed } from '../../src/embed/scorm/package.ts';
+import { asLesson } from '../../src/lessons/model/challenge.ts';
+import { locales } from '../../src/ui/words/index.ts';
+import { challengeWords } from '../../src/ui/words/sections.ts';
 
 const embed = 'dist/embed/v1/';
 const out = 'scorm/';

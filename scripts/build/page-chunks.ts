@@ -6,7 +6,7 @@ import type { Rolldown } from 'vite';
  * requested only after others have arrived.
  */
 
-const source = (path: string): string => fileURLToPath(new URL(`../src/ui/${path}`, import.meta.url));
+const source = (path: string): string => fileURLToPath(new URL(`../../src/ui/${path}`, import.meta.url));
 
 /**
  * The files of a page with a lab, each with its first modules; the imports of these belong to the file too. A module

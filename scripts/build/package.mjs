@@ -1,6 +1,6 @@
 /* `npm pack`: makes what the package holds, dist/ and lib/. */
-import './node-version.mjs';
-import { buildSite } from './build.mjs';
+import '../setup/node-version.mjs';
+import { buildSite } from './site.mjs';
 
 // Print to standard error: `npm pack --json` writes its result to standard output.
 process.stdout.write = process.stderr.write.bind(process.stderr);

@@ -1,9 +1,9 @@
-/* `node scripts/power-cut-animation.ts`: films the home page's power cut for the README. Run `npm run build` first. */
+/* `node scripts/generate/power-cut-animation.ts`: films the home page's power cut for the README. Run `npm run build` first. */
 import { chromium } from '@playwright/test';
 import sharp from 'sharp';
-import { homeWords } from '../src/ui/words/sections.ts';
-import { findBrowser } from './browser.ts';
-import { serveDist } from './dist-server.ts';
+import { homeWords } from '../../src/ui/words/sections.ts';
+import { findBrowser } from '../browser/find-browser.ts';
+import { serveDist } from '../browser/dist-server.ts';
 
 const output = 'docs/images/power-cut.webp';
 /** Milliseconds for which a frame is shown, and how much faster than that the lab runs. */

@@ -6,4 +6,4 @@
 import { relative } from 'node:path';
 
 const { INIT_CWD = '.' } = process.env;
-if (relative('.', INIT_CWD).startsWith('..')) await import('./package.mjs');
+if (relative('.', INIT_CWD).startsWith('..')) await import('../build/package.mjs');

@@ -4,7 +4,7 @@ import { families } from './emulated.ts';
 
 /* Writes docs/emulated.md from what the emulated `docker` says of its flags. */
 
-const path = new URL('../docs/emulated.md', import.meta.url);
+const path = new URL('../../docs/emulated.md', import.meta.url);
 const code = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(' ');
 
 const PROGRAMS = `## Other programs
@@ -57,7 +57,7 @@ export async function emulatedDoc(): Promise<string> {
   return [
     '# What is emulated',
     '',
-    'Made by `node scripts/emulated-doc.ts` from what the emulated `docker` says of its own flags; a test fails when it is stale.',
+    'Made by `node scripts/generate/emulated-doc.ts` from what the emulated `docker` says of its own flags; a test fails when it is stale.',
     '',
     `${working.length} of ${rows.length} commands are emulated, the others are refused in one line. Of the ${flags} flags of the emulated ones ${flags - idle - refused} are emulated, ${idle} accepted without effect, and ${refused} refused.`,
     '',

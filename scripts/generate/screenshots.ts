@@ -1,5 +1,5 @@
 /*
- * `node scripts/screenshots.ts [NAME …]`: retakes the pictures in docs/images, or only the named ones. Run
+ * `node scripts/generate/screenshots.ts [NAME …]`: retakes the pictures in docs/images, or only the named ones. Run
  * `npm run build` first. The build fails if a picture is missing, so take a new one before a page refers to it.
  */
 import { execFileSync, spawn } from 'node:child_process';
@@ -10,11 +10,11 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { chromium, expect as baseExpect, type Locator, type Page } from '@playwright/test';
 import sharp from 'sharp';
-import { startClassServer } from '../tests/e2e/classroom/class-server.ts';
-import { openHost } from '../tests/e2e/embed-host.ts';
-import { code, docs, DocsPage } from '../tests/e2e/runnable-docs/docs-site.ts';
-import { findBrowser } from './browser.ts';
-import { serveDist } from './dist-server.ts';
+import { startClassServer } from '../../tests/e2e/classroom/class-server.ts';
+import { openHost } from '../../tests/e2e/embed-host.ts';
+import { code, docs, DocsPage } from '../../tests/e2e/runnable-docs/docs-site.ts';
+import { findBrowser } from '../browser/find-browser.ts';
+import { serveDist } from '../browser/dist-server.ts';
 
 const expect = baseExpect.configure({ timeout: 120_000 });
 const site = await serveDist();

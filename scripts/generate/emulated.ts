@@ -1,11 +1,11 @@
 import type { CommandRow, Family } from 'virtual:emulated';
 import type { Plugin } from 'vite';
 import { dockerCommands } from './docker-commands.ts';
-import type { Flag } from '../src/emulator/docker/flags/declare.ts';
-import { refused } from '../src/emulator/docker/groups.ts';
-import { shortcuts } from '../src/emulator/docker/shortcuts.ts';
-import coverage from '../tests/conformance/course/coverage.json' with { type: 'json' };
-import score from '../tests/conformance/score.json' with { type: 'json' };
+import type { Flag } from '../../src/emulator/docker/flags/declare.ts';
+import { refused } from '../../src/emulator/docker/groups.ts';
+import { shortcuts } from '../../src/emulator/docker/shortcuts.ts';
+import coverage from '../../tests/conformance/course/coverage.json' with { type: 'json' };
+import score from '../../tests/conformance/score.json' with { type: 'json' };
 
 /* The commands and flags of the emulated `docker`, read from its own descriptions when the site is built. */
 
