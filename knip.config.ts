@@ -22,11 +22,11 @@ export default {
         'tests/{fuzz,browsers,on-call,differential,tour,why}/run.ts',
         'tests/tour/{config,tour}.ts', // given to Playwright by run.ts
         'tests/conformance/*.ts',
-        'tests/on-call/blind.ts',
+        'tests/integration/on-call/blind.ts',
         'tests/unit/emulator/programs/debian/record.ts',
         'tests/conformance/deploys/run.ts',
-        'tests/classroom/swarm/{run,lesson}.ts',
-        'tests/recorder/lab/main.ts', // started by tests/recorder/sandbox.ts
+        'tests/integration/classroom/swarm/{run,lesson}.ts',
+        'tests/conformance/recorder/lab/main.ts', // started by tests/conformance/recorder/sandbox.ts
         'tests/conformance/course/{run,write-coverage}.ts',
         'tests/promises/released-types.ts', // for the type checker
         'tests/package/{program.ts,page.tsx}', // checked against the installed types

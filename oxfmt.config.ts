@@ -17,7 +17,7 @@ export default defineConfig({
     'tests/conformance/deploys/cases',
     'tests/conformance/transcripts',
     'tests/e2e/**/*.json',
-    'tests/on-call/real/results.json',
+    'tests/integration/on-call/real/results.json',
     'tests/unit/**/*.json',
     // The formatter would reflow the tags of lessons.
     'content/**/*.mdx',

@@ -17,7 +17,7 @@ export default defineConfig({
     expect: { poll: { timeout: 60_000 } },
     maxWorkers: 2,
     server: { deps: { external: nativeImports } },
-    setupFiles: ['tests/property-seed.ts'],
+    setupFiles: ['tests/support/property-seed.ts'],
     tags: [
       { name: 'slow', description: 'Left out of npm test, and run by .ci/run.' },
       { name: 'full', description: 'Run only by npm run test:full.' },
@@ -32,7 +32,7 @@ export default defineConfig({
           exclude: ['tests/{e2e,package}/**', unloaded],
           // Loading the emulator and the course takes longer than most test files, so each worker does it only once.
           isolate: false,
-          setupFiles: ['tests/preload.ts', 'tests/restore-mocks.ts'],
+          setupFiles: ['tests/support/preload.ts', 'tests/support/restore-mocks.ts'],
         },
       },
       { extends: true, test: { name: 'unloaded', include: [unloaded] } },

@@ -5,7 +5,7 @@
 import { chromium, type Page } from '@playwright/test';
 import { findBrowser } from '../scripts/browser/find-browser.ts';
 import { serveDist } from '../scripts/browser/dist-server.ts';
-import { readLesson } from '../tests/content.ts';
+import { readLesson } from '../tests/support/content.ts';
 import { HostTerminal } from '../tests/e2e/host-terminal.ts';
 import { setSpeed } from '../tests/e2e/lab-menus.ts';
 import { median } from './measure.ts';

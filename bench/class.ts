@@ -13,7 +13,7 @@ import { parseArgs } from 'node:util';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { headerOf, topologyOf, type ScriptLine } from '../src/lab/index.ts';
 import { linesToText } from '../src/sharing/index.ts';
-import { hasPostgres, Postgres } from '../tests/classroom/postgres.ts';
+import { hasPostgres, Postgres } from '../tests/integration/classroom/postgres.ts';
 import type { Usage } from './class-server.ts';
 
 const { values } = parseArgs({ options: { seconds: { type: 'string', default: '60' } } });

@@ -9,7 +9,7 @@ import { parseArgs } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
 import { findBrowser } from '../scripts/browser/find-browser.ts';
 import { asCommand } from '../src/lessons/model/actions.ts';
-import { readLesson } from '../tests/content.ts';
+import { readLesson } from '../tests/support/content.ts';
 import { median } from './measure.ts';
 import { serveSite } from './start-up.ts';
 

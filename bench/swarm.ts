@@ -2,7 +2,7 @@
  * A cluster of swarm nodes without engines. Managers, dispatcher, agents and network are the emulator's own, but an
  * executor without containers only lets virtual time pass to prepare, start and stop a task.
  */
-import '../tests/preload.ts';
+import '../tests/support/preload.ts';
 import type { ClusterSpec, NodeDescription, ServiceSpec } from '../src/emulator/api/index.ts';
 import { Fabric } from '../src/emulator/net/index.ts';
 import { Chance, Channel, Clock, millisecond, minute, run, sleep, wait, type Co } from '../src/emulator/sim/index.ts';

@@ -17,7 +17,7 @@ export type RunResult = 'passed' | 'failed' | 'unfinished';
 
 /** Most stages use one core and some use two, so two at a time keep a small machine busy. */
 const concurrency = 2;
-/** How tests/missing.ts reports tests that it has left out. */
+/** How tests/support/missing.ts reports tests that it has left out. */
 const gap = 'Not tested here:';
 
 const secondsSince = (start: number): number => Math.round((performance.now() - start) / 1000);

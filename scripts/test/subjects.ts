@@ -27,7 +27,7 @@ const e2e = (filter: string): Stage => ({
 function stagesOfLesson(id: string): Stage[] {
   const isRecorded = glob(`tests/conformance/course/recordings/**/${id}.*`).length > 0;
   return [
-    { name: 'course', command: `${vitest} tests/course/ --tagsFilter=${id}` },
+    { name: 'course', command: `${vitest} tests/integration/course/ --tagsFilter=${id}` },
     ...(isRecorded ? [{ name: 'recording', command: `node tests/conformance/course/run.ts ${id}` }] : []),
     e2e(`--grep "@${id}( |$)"`),
   ];

@@ -1,4 +1,4 @@
-import '../preload.ts';
+import '../support/preload.ts';
 import { createHash } from 'node:crypto';
 import { parseArgs } from 'node:util';
 import fc from 'fast-check';

@@ -1,7 +1,7 @@
 import { cpSync, globSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { missing } from '../missing.ts';
+import { missing } from '../support/missing.ts';
 import { createLab } from '../../src/library/index.ts';
 import { writeFiles } from '../../src/publish/write-site.ts';
 import { blocksOf, type Block } from './blocks.ts';

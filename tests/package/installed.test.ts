@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { chromium, type Browser } from '@playwright/test';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
 import { findShell } from '../../scripts/browser/find-browser.ts';
-import { missing } from '../missing.ts';
+import { missing } from '../support/missing.ts';
 import { siteFiles } from '../../src/bin/shared/site-files.ts';
 import { freePort } from '../../scripts/browser/free-port.ts';
 import { User } from './user.ts';

@@ -1,7 +1,7 @@
 // @module-tag full
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
-import { missing } from '../missing.ts';
+import { missing } from '../support/missing.ts';
 import { User } from './user.ts';
 
 /*

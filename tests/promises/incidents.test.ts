@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { generateIncident } from '../../src/features/on-call/model/generate.ts';
-import { IncidentLab } from '../on-call/incident-lab.ts';
+import { IncidentLab } from '../integration/on-call/incident-lab.ts';
 
 /* A hand-in replays keys, including the IDs that a learner copied from the screen. If those change, the mark is lost. */
 

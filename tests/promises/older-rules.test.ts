@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { generateIncident } from '../../src/features/on-call/model/generate.ts';
 import type { Incident } from '../../src/features/on-call/model/incident.ts';
 import { emulatorVersion } from '../../src/lab/index.ts';
-import { IncidentLab } from '../on-call/incident-lab.ts';
+import { IncidentLab } from '../integration/on-call/incident-lab.ts';
 
 function brokenEngine(): Incident {
   for (let seed = 1; seed < 2000; seed++) {

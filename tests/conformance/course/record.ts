@@ -1,11 +1,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { fail, readOptions } from '../../../src/cli/options.ts';
-import { recorderFolders } from '../../recorder/folders.ts';
-import { record } from '../../recorder/record.ts';
-import { clientProblem, engineProblem, machineProblem } from '../../recorder/requirements.ts';
-import { Interrupted } from '../../recorder/run.ts';
-import { parseScenario } from '../../recorder/scenario.ts';
+import { recorderFolders } from '../recorder/folders.ts';
+import { record } from '../recorder/record.ts';
+import { clientProblem, engineProblem, machineProblem } from '../recorder/requirements.ts';
+import { Interrupted } from '../recorder/run.ts';
+import { parseScenario } from '../recorder/scenario.ts';
 import { writeCoverage } from './coverage-files.ts';
 import { scriptsOf } from './generate.ts';
 import { plans } from './plan.ts';

@@ -4,7 +4,7 @@ import { classWords } from '../../../src/features/classroom/words/index.ts';
 import { agendaWords } from '../../../src/features/plans/words/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { commonWords, timelineWords } from '../../../src/ui/words/sections.ts';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { startClassServer } from './class-server.ts';

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { sharingWords } from '../../../src/ui/words/sections.ts';
 import { classWords } from '../../../src/features/classroom/words/index.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';

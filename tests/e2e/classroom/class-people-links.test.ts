@@ -8,7 +8,7 @@ import { classWords, peopleWords, rosterWords } from '../../../src/features/clas
 import { incidentWords, shiftWords } from '../../../src/features/on-call/words/index.ts';
 import { fromText } from '../../../src/sharing/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';

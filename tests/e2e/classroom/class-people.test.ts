@@ -4,7 +4,7 @@ import { linkFragment } from '../../../src/features/classroom/ui/state/write-lin
 import { fill } from '../../../src/ui/words/index.ts';
 import { agendaWords } from '../../../src/features/plans/words/index.ts';
 import { classWords } from '../../../src/features/classroom/words/index.ts';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';

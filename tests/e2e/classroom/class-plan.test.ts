@@ -4,8 +4,8 @@ import { headerOf, topologyOf } from '../../../src/lab/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { agendaWords, planWords } from '../../../src/features/plans/words/index.ts';
 import { classWords } from '../../../src/features/classroom/words/index.ts';
-import { violations } from '../../axe.ts';
-import { readLesson } from '../../content.ts';
+import { violations } from '../../support/axe.ts';
+import { readLesson } from '../../support/content.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
 import { test } from '../fixtures.ts';
 

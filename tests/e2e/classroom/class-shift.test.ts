@@ -6,7 +6,7 @@ import { incidentsOf } from '../../../src/features/on-call/model/shift/incidents
 import { fill } from '../../../src/ui/words/index.ts';
 import { incidentDebriefWords, incidentWords, shiftWords } from '../../../src/features/on-call/words/index.ts';
 import { classWords, examWords, markWords } from '../../../src/features/classroom/words/index.ts';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { startClassServer } from './class-server.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';

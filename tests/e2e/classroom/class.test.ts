@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs';
 import { expect as usualExpect, type Browser, type BrowserContext, type Locator, type Page } from '@playwright/test';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { findBrowser } from '../../../scripts/browser/find-browser.ts';
 import type { BoardNews, SentLab } from '../../../src/features/classroom/model/protocol.ts';
 import { advanceTo, createLab } from '../../../src/lab/index.ts';
@@ -11,7 +11,7 @@ import { startClassServer, type ClassServer } from './class-server.ts';
 import { labTime, test } from '../fixtures.ts';
 import { goOn } from '../goal-dock.ts';
 import { HostTerminal } from '../host-terminal.ts';
-import { readLesson } from '../../content.ts';
+import { readLesson } from '../../support/content.ts';
 
 const modes = await readLesson('service-modes');
 

@@ -12,7 +12,7 @@ import {
   termWords,
 } from '../../../src/features/classroom/words/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { classWords } from '../../../src/features/classroom/words/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
-import { readChallenge, readLesson } from '../../content.ts';
+import { readChallenge, readLesson } from '../../support/content.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';

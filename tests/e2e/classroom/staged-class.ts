@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import type { BoardNews, LearnerProgress, LearnerRow } from '../../../src/features/classroom/model/protocol.ts';
-import { readLesson } from '../../content.ts';
+import { readLesson } from '../../support/content.ts';
 
 /* A class as the server would report it, for states that take minutes or weeks to come about. */
 

@@ -6,7 +6,7 @@ import { unzipSync } from 'fflate';
 import { writeFiles } from '../../../src/publish/write-site.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { challengeWords, commonWords, sharingWords } from '../../../src/ui/words/sections.ts';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { challenge, sample } from '../../unit/course/sample.ts';
 import { EmbeddedLab } from '../embed-host.ts';
 import { serveIn } from '../file-server.ts';

@@ -2,7 +2,7 @@ import { expect } from '@playwright/test';
 import { oembed } from '../../../src/site/render/oembed.ts';
 import { EmbeddedLab, openHost } from '../embed-host.ts';
 import { test } from '../fixtures.ts';
-import { readLesson } from '../../content.ts';
+import { readLesson } from '../../support/content.ts';
 
 const nodes = await readLesson('nodes');
 

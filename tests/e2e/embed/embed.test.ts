@@ -2,7 +2,7 @@ import { pathToFileURL } from 'node:url';
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, type Page } from '@playwright/test';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { EmbeddedLab } from '../embed-host.ts';
 import { element, errorsOf, frame, lesson, test } from './host-page.ts';
 

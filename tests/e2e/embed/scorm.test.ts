@@ -12,7 +12,7 @@ import { scormWords, sharingWords } from '../../../src/ui/words/sections.ts';
 import { EmbeddedLab } from '../embed-host.ts';
 import { test } from '../fixtures.ts';
 import { pressInTimeMenu } from '../lab-menus.ts';
-import { readLesson } from '../../content.ts';
+import { readLesson } from '../../support/content.ts';
 
 const jobs = await readLesson('jobs');
 

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { termNamed } from '../../../src/ui/words/glossary.ts';
 import { fill } from '../../../src/ui/words/index.ts';

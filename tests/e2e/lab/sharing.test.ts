@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { sharingWords } from '../../../src/ui/words/sections.ts';

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { openHost } from '../embed-host.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';

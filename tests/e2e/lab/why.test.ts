@@ -1,7 +1,7 @@
 import { expect, type Frame, type Locator, type Page } from '@playwright/test';
 import { incidentWords } from '../../../src/features/on-call/words/index.ts';
 import { common as en, why as w } from '../../../src/ui/words/en/index.ts';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { EmbeddedLab, openHost } from '../embed-host.ts';
 import { labTime, test } from '../fixtures.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { readLesson } from '../../content.ts';
+import { readLesson } from '../../support/content.ts';
 import { recallWords } from '../../../src/ui/words/sections.ts';
 import { setDay, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { progressKey } from '../../../src/client/storage/progress-store.ts';
 import { revisionWords } from '../../../src/ui/words/sections.ts';
-import old from '../../course/first-swarm-revision-1.json' with { type: 'json' };
+import old from '../../integration/course/first-swarm-revision-1.json' with { type: 'json' };
 import { EmbeddedLab } from '../embed-host.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';

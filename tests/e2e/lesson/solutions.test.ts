@@ -7,7 +7,7 @@ import { labTime, test } from '../fixtures.ts';
 import { goOn } from '../goal-dock.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { chooseSpeed } from '../lab-menus.ts';
-import { readLesson } from '../../content.ts';
+import { readLesson } from '../../support/content.ts';
 
 const ingress = await readLesson('ingress');
 const rollingUpdates = await readLesson('rolling-updates');

@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { cheatSheetWords, homeWords } from '../../../src/ui/words/sections.ts';
 import { progressKey } from '../../../src/client/storage/progress-store.ts';
-import { readLesson } from '../../content.ts';
+import { readLesson } from '../../support/content.ts';
 import { labTime, test } from '../fixtures.ts';
 import { chooseInDock, dockOf, forwardButton, goOn } from '../goal-dock.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';

@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test';
 import { generateIncident } from '../../../src/features/on-call/model/generate.ts';
 import { planIncident } from '../../../src/features/on-call/model/plan.ts';
 import { incidentDebriefWords, incidentWords } from '../../../src/features/on-call/words/index.ts';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { test, testOnDisk } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 

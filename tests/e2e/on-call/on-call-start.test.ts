@@ -2,7 +2,7 @@ import { expect } from '@playwright/test';
 import { causeTitles } from '../../../src/features/on-call/model/causes-met.ts';
 import { dailyIncident } from '../../../src/features/on-call/model/daily.ts';
 import { formatIncidentId } from '../../../src/features/on-call/model/id.ts';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { test } from '../fixtures.ts';
 
 const today = Date.parse('2027-01-13') / 86_400_000;

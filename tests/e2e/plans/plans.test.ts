@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { planWords } from '../../../src/features/plans/words/index.ts';
-import { violations } from '../../axe.ts';
-import { readLesson } from '../../content.ts';
+import { violations } from '../../support/axe.ts';
+import { readLesson } from '../../support/content.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 

@@ -5,7 +5,7 @@ import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { denseMapWords, sharingWords } from '../../../src/ui/words/sections.ts';
 import { playgroundWords } from '../../../src/features/playground/words/index.ts';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { importErrorWords } from '../../../src/ui/words/sections.ts';

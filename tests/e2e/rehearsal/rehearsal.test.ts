@@ -5,7 +5,7 @@ import type { Answer, Task } from '../../../src/features/rehearsal/model/worker.
 import { commonWords, sharingWords } from '../../../src/ui/words/sections.ts';
 import { rehearsalWords } from '../../../src/features/rehearsal/words/index.ts';
 import { fromText } from '../../../src/sharing/index.ts';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { lessons } from '../../../src/course/loaders.ts';
 import { challengeWords, cheatSheetWords } from '../../../src/ui/words/sections.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';

@@ -2,7 +2,7 @@ import { globSync } from 'node:fs';
 import { expect, type Request } from '@playwright/test';
 import { lessons } from '../../../src/course/loaders.ts';
 import { test } from '../fixtures.ts';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 
 /*
  * No page is too wide at any width, and axe finds nothing on it. axe is slow, so only pages of their own kind are checked

@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { homeWords } from '../../../src/ui/words/sections.ts';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { test } from '../fixtures.ts';
 import { hold } from '../hold.ts';
 import { HostTerminal } from '../host-terminal.ts';

@@ -2,7 +2,7 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { parse, type HTMLElement } from 'node-html-parser';
 import { createSearch, type SearchEntry } from '../../../src/ui/search/search.ts';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { test } from '../fixtures.ts';
 
 const origin = 'https://site.invalid';

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { menuWords, searchWords, siteLinkWords } from '../../../src/ui/words/sections.ts';
 import { test } from '../fixtures.ts';

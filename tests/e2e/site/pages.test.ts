@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { parse } from 'node-html-parser';
 import { parseSync } from 'rolldown/utils';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { homeWords } from '../../../src/ui/words/sections.ts';

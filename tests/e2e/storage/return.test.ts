@@ -7,7 +7,7 @@ import { hold } from '../hold.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
 /*
- * Tests all ways of returning to a lesson, and of moving to another browser. tests/course proves that the whole state
+ * Tests all ways of returning to a lesson, and of moving to another browser. tests/integration/course proves that the whole state
  * of each lesson is restored.
  */
 

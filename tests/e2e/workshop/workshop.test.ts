@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
-import { violations } from '../../axe.ts';
+import { violations } from '../../support/axe.ts';
 import { lessonEditorWords, workshopWords } from '../../../src/features/workshop/words/index.ts';
 import { exampleIn } from '../../../src/features/workshop/ui/lesson/example.ts';
 import { EmbeddedLab } from '../embed-host.ts';

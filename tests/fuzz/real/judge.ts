@@ -1,4 +1,4 @@
-import type { RecordedTranscript } from '../../recorder/transcript.ts';
+import type { RecordedTranscript } from '../../conformance/recorder/transcript.ts';
 import type { Facts } from './state.ts';
 
 /* Tells chance from a true difference between a real swarm and the emulator. */

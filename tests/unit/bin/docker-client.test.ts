@@ -4,9 +4,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { asCommand, createTracker, fillLine, starts } from '../../../src/lessons/index.ts';
 import { advanceTo, createLab, runCommand } from '../../../src/lab/index.ts';
 import { twinLine, twinOf } from '../../../src/twin/index.ts';
-import { missing } from '../../missing.ts';
+import { missing } from '../../support/missing.ts';
 import { realClient, ServedLab, type CommandResult } from './served.ts';
-import { readLesson } from '../../content.ts';
+import { readLesson } from '../../support/content.ts';
 
 const firstSwarm = await readLesson('first-swarm');
 

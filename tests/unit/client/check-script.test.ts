@@ -5,7 +5,7 @@ import { asCommand } from '../../../src/lessons/model/actions.ts';
 import type { Lesson, Step } from '../../../src/lessons/model/schema.ts';
 import { startOf } from '../../../src/lessons/model/starts.ts';
 import { openLocalLab } from '../../../src/lab/run/local-port.ts';
-import { readLesson } from '../../content.ts';
+import { readLesson } from '../../support/content.ts';
 
 const jobs = await readLesson('jobs');
 const modes = await readLesson('service-modes');

@@ -5,7 +5,7 @@ import { newProgress, withStep, type Progress } from '../../../src/lessons/model
 import { memoryStorage } from '../ui/memory-storage.ts';
 import { LessonProgress } from '../../../src/client/lesson-progress.ts';
 import { asLesson, challengeStep } from '../../../src/lessons/model/challenge.ts';
-import { readChallenge } from '../../content.ts';
+import { readChallenge } from '../../support/content.ts';
 
 let store: ProgressStore;
 

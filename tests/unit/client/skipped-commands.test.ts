@@ -3,7 +3,7 @@ import { afterAll, expect, test } from 'vitest';
 import { readLessonFolder } from '../../../src/course/read/lesson-folder.ts';
 import { MemoryFolder } from '../../../src/course/files/memory-folder.ts';
 import { fullBuilder } from '../../../src/lessons/formats/full-builder.ts';
-import { eventually, Page, stopEmulator } from '../../lesson-page/page.ts';
+import { eventually, Page, stopEmulator } from '../../support/lesson-page/page.ts';
 import { commandsOfStep } from '../../../src/lessons/model/document.ts';
 import { CommandQueue } from '../../../src/ui/lab/terminal/command-queue.ts';
 

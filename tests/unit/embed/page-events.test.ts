@@ -9,7 +9,7 @@ import type { Question } from '../../../src/lessons/model/question.ts';
 import type { Lesson } from '../../../src/lessons/model/schema.ts';
 import { text } from '../../../src/lessons/model/text.ts';
 import { commonWords } from '../../../src/ui/words/sections.ts';
-import { eventually, Page, stopEmulator } from '../../lesson-page/page.ts';
+import { eventually, Page, stopEmulator } from '../../support/lesson-page/page.ts';
 
 afterAll(stopEmulator);
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { collectDifferences, describeDifferences, warningsAbout } from '../../recorder/differences.ts';
+import { collectDifferences, describeDifferences, warningsAbout } from '../../conformance/recorder/differences.ts';
 
 const replay = (...differences: string[][]) =>
   differences.map((difference, i) => ({

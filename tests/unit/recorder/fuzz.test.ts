@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { findMismatches, judge, type Mismatch } from '../../fuzz/real/judge.ts';
 import { factsOf, type Facts } from '../../fuzz/real/state.ts';
 import { randomScenario, translate } from '../../fuzz/real/translate.ts';
-import { parseScenario } from '../../recorder/scenario.ts';
+import { parseScenario } from '../../conformance/recorder/scenario.ts';
 
 describe('random scenarios for the recorder', () => {
   it('are the same for the same number', () => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { answer } from '../../recorder/lab/dns.ts';
-import { challengeFor, tokenFor } from '../../recorder/lab/hub.ts';
+import { answer } from '../../conformance/recorder/lab/dns.ts';
+import { challengeFor, tokenFor } from '../../conformance/recorder/lab/hub.ts';
 
 const anonymous = `Bearer ${tokenFor()}`;
 const kim = `Bearer ${tokenFor(`Basic ${btoa('kim:secret')}`)}`;

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileS
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { ImageBuilder, type Image } from '../../recorder/image.ts';
+import { ImageBuilder, type Image } from '../../conformance/recorder/image.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'image-test-'));
 afterAll(() => rmSync(folder, { recursive: true }));

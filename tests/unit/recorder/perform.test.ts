@@ -1,8 +1,8 @@
 import { release } from 'node:os';
 import { expect, test } from 'vitest';
-import type { CommandResult } from '../../recorder/lab/command.ts';
-import { perform, type ScenarioHost } from '../../recorder/lab/perform.ts';
-import { parseScenario } from '../../recorder/scenario.ts';
+import type { CommandResult } from '../../conformance/recorder/lab/command.ts';
+import { perform, type ScenarioHost } from '../../conformance/recorder/lab/perform.ts';
+import { parseScenario } from '../../conformance/recorder/scenario.ts';
 
 /** Performs a scenario on hosts that only note what they are told, and give the results in `answers`. */
 async function performed(lines: string[], answers: Record<string, Partial<CommandResult>> = {}) {

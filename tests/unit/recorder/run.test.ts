@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync, existsSync 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { cgroupsNamed } from '../../recorder/cgroups.ts';
-import { Interrupted, withRun } from '../../recorder/run.ts';
+import { cgroupsNamed } from '../../conformance/recorder/cgroups.ts';
+import { Interrupted, withRun } from '../../conformance/recorder/run.ts';
 
 let folder: string;
 let runs: string;

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseScenario, ScenarioError, type Action } from '../../recorder/scenario.ts';
+import { parseScenario, ScenarioError, type Action } from '../../conformance/recorder/scenario.ts';
 
 const parse = (...lines: string[]) => parseScenario(lines.join('\n'), 'folder/demo.scenario');
 

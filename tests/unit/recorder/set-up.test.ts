@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { fingerprint } from '../../recorder/image-set.ts';
-import { debianSources } from '../../recorder/install.ts';
-import { clientProblem, engineProblem } from '../../recorder/requirements.ts';
+import { fingerprint } from '../../conformance/recorder/image-set.ts';
+import { debianSources } from '../../conformance/recorder/install.ts';
+import { clientProblem, engineProblem } from '../../conformance/recorder/requirements.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'set-up-test-'));
 afterAll(() => rmSync(folder, { recursive: true }));

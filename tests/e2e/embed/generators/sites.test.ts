@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
-import { missing } from '../../../missing.ts';
+import { missing } from '../../../support/missing.ts';
 import { EmbeddedLab } from '../../embed-host.ts';
 import { serveIn } from '../../file-server.ts';
 import { test } from '../../fixtures.ts';

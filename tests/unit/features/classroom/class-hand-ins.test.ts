@@ -14,7 +14,7 @@ import {
 import { classWords } from '../../../../src/features/classroom/words/index.ts';
 import { openLocalLab } from '../../../../src/lab/run/local-port.ts';
 import { memoryStorage } from '../../ui/memory-storage.ts';
-import { readLesson } from '../../../content.ts';
+import { readLesson } from '../../../support/content.ts';
 
 const jobs = await readLesson('jobs');
 

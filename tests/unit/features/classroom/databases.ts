@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import pg from 'pg';
-import { missing } from '../../../missing.ts';
+import { missing } from '../../../support/missing.ts';
 import type { Database } from '../../../../src/features/classroom/server/database.ts';
 import { openPostgres } from '../../../../src/features/classroom/server/postgres.ts';
 import { learnerTables } from '../../../../src/features/classroom/server/schema.ts';
 import { openSqlite } from '../../../../src/features/classroom/server/sqlite.ts';
-import { hasPostgres, Postgres } from '../../../classroom/postgres.ts';
+import { hasPostgres, Postgres } from '../../../integration/classroom/postgres.ts';
 
 /** A kind of database, with an empty one for each test. */
 export interface Kind {

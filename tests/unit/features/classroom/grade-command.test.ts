@@ -9,8 +9,8 @@ import type { ShiftId } from '../../../../src/features/on-call/model/shift/id.ts
 import { writeHandIn } from '../../../../src/features/classroom/model/hand-in-file.ts';
 import { readCourse } from '../../../../src/bin/shared/own-course.ts';
 import { toText } from '../../../../src/sharing/index.ts';
-import { typedSolutions } from '../../../course/typed-solutions.ts';
-import { asText, attempt } from '../../../on-call/attempts.ts';
+import { typedSolutions } from '../../../integration/course/typed-solutions.ts';
+import { asText, attempt } from '../../../integration/on-call/attempts.ts';
 
 const shift: ShiftId = { version: 1, level: 'easy', length: 2, seed: 11 };
 const folder = mkdtempSync(join(tmpdir(), 'graded-'));

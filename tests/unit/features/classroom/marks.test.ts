@@ -9,8 +9,8 @@ import { grade } from '../../../../src/features/classroom/server/marks/grade.ts'
 import { GradingQueue, type GradingJob } from '../../../../src/features/classroom/server/marks/grading-queue.ts';
 import type { Lesson } from '../../../../src/lessons/model/schema.ts';
 import { linesToText, toText } from '../../../../src/sharing/index.ts';
-import { readLesson } from '../../../content.ts';
-import { typedSolutions } from '../../../course/typed-solutions.ts';
+import { readLesson } from '../../../support/content.ts';
+import { typedSolutions } from '../../../integration/course/typed-solutions.ts';
 import { kinds } from './databases.ts';
 import { classIn, header } from './people-class.ts';
 

@@ -25,8 +25,8 @@ import { openLocalLab } from '../../../../src/lab/run/local-port.ts';
 import type { Lesson, Step } from '../../../../src/lessons/model/schema.ts';
 import { toText, type SharedLab } from '../../../../src/sharing/index.ts';
 import { localStore } from '../../../../src/ui/storage/safe-store.ts';
-import { typedSolutions } from '../../../course/typed-solutions.ts';
-import { asText, attempt } from '../../../on-call/attempts.ts';
+import { typedSolutions } from '../../../integration/course/typed-solutions.ts';
+import { asText, attempt } from '../../../integration/on-call/attempts.ts';
 import { memoryStorage } from '../../ui/memory-storage.ts';
 import { classIn } from './people-class.ts';
 

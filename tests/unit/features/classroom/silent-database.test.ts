@@ -2,10 +2,10 @@ import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { missing } from '../../../missing.ts';
+import { missing } from '../../../support/missing.ts';
 import { Classes } from '../../../../src/features/classroom/server/classes.ts';
 import { openPostgres } from '../../../../src/features/classroom/server/postgres.ts';
-import { hasPostgres, Postgres } from '../../../classroom/postgres.ts';
+import { hasPostgres, Postgres } from '../../../integration/classroom/postgres.ts';
 
 /** A network between the class server and PostgreSQL, whose present connections can fall silent without an end. */
 async function networkTo(socketFolder: string) {

@@ -14,7 +14,7 @@ import { GradingQueue } from '../../../../src/features/classroom/server/marks/gr
 import { upToDate, versionTable } from '../../../../src/features/classroom/server/schema.ts';
 import { openSqlite } from '../../../../src/features/classroom/server/sqlite.ts';
 import { linesFromText, linesToText } from '../../../../src/sharing/index.ts';
-import { attempt } from '../../../on-call/attempts.ts';
+import { attempt } from '../../../integration/on-call/attempts.ts';
 import { kinds } from './databases.ts';
 import { classIn } from './people-class.ts';
 

@@ -11,7 +11,7 @@ import { isHeader } from '../../../../src/lab/index.ts';
 import { headerFor } from '../../../../src/lessons/model/starts.ts';
 import type { Text } from '../../../../src/lessons/model/text.ts';
 import { effectOf } from '../../../../src/text/command-effect.ts';
-import { allCauses, appsFor, catalogue, chosenCase } from '../../../on-call/cases.ts';
+import { allCauses, appsFor, catalogue, chosenCase } from '../../../integration/on-call/cases.ts';
 
 const ids: IncidentId[] = difficulties.flatMap((difficulty) =>
   Array.from({ length: 300 }, (_, i) => ({ version: 2, difficulty, seed: i + 1 })),

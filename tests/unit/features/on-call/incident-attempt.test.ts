@@ -6,7 +6,7 @@ import { runningTasks } from '../../../../src/lessons/predicates/lookup.ts';
 import { stateless } from '../../../../src/lessons/predicates/predicate.ts';
 import { IncidentHints } from '../../../../src/features/on-call/ui/state/incident-hints.ts';
 import { IncidentAttempt } from '../../../../src/features/on-call/ui/state/incident.ts';
-import { eventually, Page, stopEmulator } from '../../../lesson-page/page.ts';
+import { eventually, Page, stopEmulator } from '../../../support/lesson-page/page.ts';
 
 afterAll(stopEmulator);
 

@@ -6,9 +6,9 @@ import { incidentFrom } from '../../../../src/features/on-call/model/generate.ts
 import { oddities } from '../../../../src/features/on-call/model/oddities.ts';
 import { findLooseEnds, type LooseEnd } from '../../../../src/features/on-call/model/debrief/loose-ends.ts';
 import { postMortem } from '../../../../src/features/on-call/ui/debrief/post-mortem.ts';
-import { chosenCase } from '../../../on-call/cases.ts';
-import { IncidentLab } from '../../../on-call/incident-lab.ts';
-import { connect, stopEmulator } from '../../../lesson-page/page.ts';
+import { chosenCase } from '../../../integration/on-call/cases.ts';
+import { IncidentLab } from '../../../integration/on-call/incident-lab.ts';
+import { connect, stopEmulator } from '../../../support/lesson-page/page.ts';
 import { exampleDebrief } from './debrief/example.ts';
 
 afterAll(stopEmulator);

@@ -4,7 +4,7 @@ import { ReviewStore } from '../../../../src/features/review/model/review-store.
 import { exportWork, importWork } from '../../../../src/client/storage/work-file.ts';
 import { reviewTasks } from '../../../../src/lessons/model/review-task.ts';
 import { browserReviews, currentAgenda } from '../../../../src/features/review/model/reviews.ts';
-import { readLesson } from '../../../content.ts';
+import { readLesson } from '../../../support/content.ts';
 import { newBrowser, restoreBrowser } from '../../client/browser-storage.ts';
 import { reviewPrefix } from '../../../../src/client/storage/review-history.ts';
 

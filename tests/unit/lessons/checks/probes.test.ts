@@ -7,7 +7,7 @@ import { prove } from '../../../../src/lessons/formats/exercise/prove.ts';
 import type { LabWork } from '../../../../src/lessons/run/local-lab.ts';
 import { localLabFor } from '../../../../src/lessons/run/outputs.ts';
 import { perform } from '../../../../src/lessons/run/walkthrough.ts';
-import { connect, eventually, Page, stopEmulator } from '../../../lesson-page/page.ts';
+import { connect, eventually, Page, stopEmulator } from '../../../support/lesson-page/page.ts';
 
 async function finish<T>(work: LabWork<T>): Promise<T> {
   for (let next = work.next(); ; next = work.next()) {

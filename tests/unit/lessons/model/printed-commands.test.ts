@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { printedCommands } from '../../../../src/lessons/model/printed-commands.ts';
-import { readLesson } from '../../../content.ts';
+import { readLesson } from '../../../support/content.ts';
 
 const firstSwarm = await readLesson('first-swarm');
 

@@ -3,7 +3,7 @@ import { recordOutputs, localLabFor, outputsOf } from '../../../../src/lessons/r
 import type { Lesson, Step } from '../../../../src/lessons/model/schema.ts';
 import { formatOutput } from '../../../../src/lessons/run/shown.ts';
 import { perform, solve, walkthroughTo } from '../../../../src/lessons/run/walkthrough.ts';
-import { runWork } from '../../../course/lesson-lab.ts';
+import { runWork } from '../../../integration/course/lesson-lab.ts';
 
 const text = { ko: '글', en: 'text' };
 /** Shows the time and the state of the lab, and changes both. */

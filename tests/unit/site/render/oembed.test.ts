@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { oembed } from '../../../../src/site/render/oembed.ts';
-import { readLesson } from '../../../content.ts';
+import { readLesson } from '../../../support/content.ts';
 
 const nodes = await readLesson('nodes');
 

@@ -6,7 +6,7 @@ import { CommandQueue } from '../../../../src/ui/lab/terminal/command-queue.ts';
 import { readLessonFolder } from '../../../../src/course/read/lesson-folder.ts';
 import { MemoryFolder } from '../../../../src/course/files/memory-folder.ts';
 import { fullBuilder } from '../../../../src/lessons/formats/full-builder.ts';
-import { eventually, Page, stopEmulator } from '../../../lesson-page/page.ts';
+import { eventually, Page, stopEmulator } from '../../../support/lesson-page/page.ts';
 
 afterAll(stopEmulator);
 

@@ -6,7 +6,7 @@ import { Terminals } from '../../../../src/client/terminals.ts';
 import { headerOf } from '../../../../src/lab/index.ts';
 import type { Screen } from '../../../../src/ui/lab/terminal/screen/screen.ts';
 import { Transcript } from '../../../../src/ui/lab/terminal/transcript.ts';
-import { textScreen } from '../../../lesson-page/screen.ts';
+import { textScreen } from '../../../support/lesson-page/screen.ts';
 import { StubEmulator } from '../../client/stub-emulator.ts';
 
 beforeEach(() => void vi.useFakeTimers());

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Verdict } from '../../../../src/lessons/predicates/predicate.ts';
 import { checkRows, nextToMeet } from '../../../../src/ui/lesson/goal/check-rows.ts';
-import { readLesson } from '../../../content.ts';
+import { readLesson } from '../../../support/content.ts';
 
 const step = (await readLesson('voting-app')).steps.at(-1)!;
 const [check] = step.checks.filter(({ question }) => !question);

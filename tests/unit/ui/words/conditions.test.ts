@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { condition, conditions } from '../../../../src/ui/words/conditions/index.ts';
-import { unmarkedNames } from '../../../course/style.ts';
+import { unmarkedNames } from '../../../integration/course/style.ts';
 import { course } from '../../../../src/course/built-in.ts';
 
 test.each([

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseYaml } from '../../../../../src/emulator/text/yaml/decode.ts';
 import { FakeEngine } from '../fake-engine.ts';
 
-/* tests/differential/stack-files.txt compares the reading of single files with recorded answers of the real client.
+/* tests/conformance/differential/stack-files.txt compares the reading of single files with recorded answers of the real client.
  */
 
 /** Far more characters than a reader can handle that scans a part of the text again for each character. */

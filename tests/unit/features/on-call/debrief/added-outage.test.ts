@@ -6,8 +6,8 @@ import { addedOutage } from '../../../../../src/features/on-call/model/debrief/a
 import type { ActivityEvent } from '../../../../../src/features/on-call/model/debrief/debrief.ts';
 import { incidentFrom } from '../../../../../src/features/on-call/model/generate.ts';
 import { openLocalLab } from '../../../../../src/lab/run/local-port.ts';
-import { chosenCase } from '../../../../on-call/cases.ts';
-import { IncidentLab } from '../../../../on-call/incident-lab.ts';
+import { chosenCase } from '../../../../integration/on-call/cases.ts';
+import { IncidentLab } from '../../../../integration/on-call/incident-lab.ts';
 
 const second = 1_000_000;
 const host = 'swarm-manager';

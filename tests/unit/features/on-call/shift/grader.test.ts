@@ -17,7 +17,7 @@ import type { FromLab, Input, LabPort, Script, ScriptLine } from '../../../../..
 import { openLocalLab } from '../../../../../src/lab/run/local-port.ts';
 import { headerFor } from '../../../../../src/lessons/model/starts.ts';
 import { linesToText } from '../../../../../src/sharing/index.ts';
-import { asText, attempt } from '../../../../on-call/attempts.ts';
+import { asText, attempt } from '../../../../integration/on-call/attempts.ts';
 
 const shift: ShiftId = { version: 1, level: 'easy', length: 2, seed: 11 };
 const goal: Input = { type: 'mark', name: 'goal resolve' };

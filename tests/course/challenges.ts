@@ -1,4 +1,0 @@
-import { course } from '../../src/course/built-in.ts';
-
-/** All challenges, in their order. */
-export const { challenges } = course;

@@ -1,0 +1,59 @@
+import { advanceTo, createLab, type Input } from '../../../src/lab/index.ts';
+import { asInput } from '../../../src/lessons/model/actions.ts';
+import type { Lesson } from '../../../src/lessons/model/schema.ts';
+import { headerFor } from '../../../src/lessons/model/starts.ts';
+import { LocalLab, type LabWork } from '../../../src/lessons/run/local-lab.ts';
+import { begin, perform } from '../../../src/lessons/run/walkthrough.ts';
+import type { SharedLab } from '../../../src/sharing/index.ts';
+
+const second = 1_000_000;
+
+/** Solves a lesson in terminals. For each step, returns the lab that a learner's page stores once its goal is met. */
+export async function typedSolutions(lesson: Lesson): Promise<Map<string, SharedLab>> {
+  const solutions = new Map<string, SharedLab>();
+  for (const lab of solve(lesson, solutions)) await advanceTo(lab, lab.now);
+  return solutions;
+}
+
+function* solve(lesson: Lesson, solutions: Map<string, SharedLab>): LabWork<void> {
+  const local = new LocalLab(createLab(headerFor(lesson)));
+  const { lab } = local;
+  yield* local.run(perform(lesson, lesson.setup ?? [], 'setup', local.view));
+  for (const step of lesson.steps) {
+    yield* local.run(begin(lesson, step, local.view));
+    const isSolved = (): boolean => {
+      if (!solutions.has(step.id) && local.tracker.settled()) {
+        const { header, lines } = lab.script();
+        solutions.set(step.id, { script: { header, lines: [...lines] }, until: lab.now + second });
+      }
+      return solutions.has(step.id);
+    };
+    for (const [i, action] of step.solution.entries()) {
+      isSolved();
+      if (typeof action === 'object' && 'until' in action) yield* local.run(perform(lesson, [action], '', local.view));
+      else yield* type(local, asInput(lesson, action, local.view, `${step.id}.${i}`), isSolved);
+    }
+    yield* local.advance(1800 * second, isSolved);
+    if (!isSolved()) throw new Error(`Typing the solution doesn't solve ${lesson.id}/${step.id}`);
+  }
+}
+
+/** Types a command in a new terminal, and waits until it ends. Any other input is sent as it is. */
+function* type(local: LocalLab, input: Input, onChange: () => unknown): LabWork<void> {
+  const { lab } = local;
+  if (input.type !== 'exec') return void lab.input(input);
+  const { id: terminal, host, command } = input;
+  let running: number | undefined;
+  let isDone = false;
+  const stop = lab.output.subscribe((message) => {
+    if (message.type === 'command') running ??= message.id;
+    isDone ||= message.type === 'command.done' && message.id === running;
+  });
+  lab.input({ type: 'terminal.open', terminal, host, cols: 100, rows: 30 });
+  lab.input({ type: 'terminal.input', terminal, data: `\x1b[200~{ ${command}\n}\x1b[201~\r` });
+  yield* local.advance(1800 * second, () => {
+    onChange();
+    return isDone;
+  });
+  stop();
+}

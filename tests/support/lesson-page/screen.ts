@@ -1,0 +1,21 @@
+import { stripVTControlCharacters } from 'node:util';
+import { defaultTerminalSize } from '../../../src/client/controller.ts';
+import type { Screen } from '../../../src/ui/lab/terminal/screen/screen.ts';
+
+/** A screen that keeps its output as plain text. It has only the methods that a page's state uses. */
+export function textScreen(): Screen {
+  let output = '';
+  let markedRow = 0;
+  const rows = (): string[] => stripVTControlCharacters(output).replaceAll('\r', '').split('\n');
+  const screen: Partial<Screen> = {
+    write: (data) => void (output += data),
+    clear: () => void ([output, markedRow] = ['', 0]),
+    size: () => defaultTerminalSize,
+    hold: () => undefined,
+    follow: () => undefined,
+    mark: () => void (markedRow = rows().length - 1),
+    textSince: () => rows().slice(markedRow),
+    lastRows: (count) => rows().slice(-count).join('\n'),
+  };
+  return screen as Screen;
+}
