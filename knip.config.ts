@@ -6,7 +6,7 @@ export default {
       entry: [
         'src/{lab,lessons,features/rehearsal/model,emulator/*}/index.ts', // what other layers import
         'content/*/lab.ts',
-        'src/bin/*.ts',
+        'src/bin/{swarmbox,commands/*}.ts',
         '{content,src/features/*}/pages/**/*.{mdx,astro}',
         'src/lab/worker/worker.ts',
         'src/ui/words/{from-page,rendered-translation}.ts', // put in place by src/ui/words/plugin.ts
@@ -16,10 +16,11 @@ export default {
         'src/ui/offline/worker/index.ts', // bundled by src/publish/astro/write-toolkit.ts
         'src/publish/recordings/worker.ts', // started by recorder.ts
         'src/{site/render/entry.ts,site/ContentPage.astro,publish/astro/dev-site.ts}', // given to Astro by src/publish/astro/integration.ts
-        'scripts/{start,astro,node-version}.mjs',
-        'scripts/{size,coverage,daily-schedule,image-table,emulated-doc,schemas,screenshots,power-cut-animation,real-options,stacks}.ts',
+        'scripts/{start,build/astro,setup/node-version}.mjs',
+        'scripts/{size/main,stacks/main,test/coverage}.ts',
+        'scripts/generate/{daily-schedule,image-table,emulated-doc,schemas,screenshots,power-cut-animation,real-options}.ts',
         'bench/{index,answers,page,map,class,emulator,offline,build,preview,rehearsal,open,visitors,reload,docs-test,term,why}.ts',
-        'tests/{fuzz,browsers,on-call,differential,tour,why}/run.ts',
+        'tests/{fuzz,browsers,tour,conformance/differential,integration/{on-call,why}}/run.ts',
         'tests/tour/{config,tour}.ts', // given to Playwright by run.ts
         'tests/conformance/*.ts',
         'tests/integration/on-call/blind.ts',

@@ -50,9 +50,10 @@ export default defineConfig({
   },
   overrides: [
     {
-      files: ['{src/{emulator,lab,lessons,features/on-call/model},content}/**/*.ts'],
+      files: ['{src/{emulator,lab,lessons,i18n,features/on-call/model},content}/**/*.ts'],
       excludeFiles: [
-        'src/lab/{checkpoint-pool,download,pace,prefetch,question-queue,worker,worker-lab,open}.ts',
+        'src/lab/run/{checkpoint-pool,download,pace,question-queue}.ts',
+        'src/lab/worker/*.ts',
         'src/features/on-call/model/shift/{grader,verify-attempt}.ts',
         'src/features/on-call/model/debrief/{added-outage,loose-ends,side-effects}.ts',
       ],

@@ -4,7 +4,7 @@ import { lessonIds } from './scripts/test/subjects.ts';
 /** The emulator runs faster when Node imports it than after Vite's transform, which only coverage needs. */
 const nativeImports = process.argv.includes('--coverage')
   ? []
-  : [/\/src\/(emulator|lab|lessons|features\/on-call\/model)\//];
+  : [/\/src\/(emulator|lab|lessons|i18n|features\/on-call\/model)\//];
 
 /** Tests of what happens before the emulator's lazily loaded parts are there. They need a process of their own. */
 const unloaded = 'tests/unit/lab/downloads.test.ts';

@@ -1,6 +1,8 @@
 import path from 'node:path';
 
-const core = ['course', 'client', 'why', 'lessons', 'lab', 'sharing', 'twin', 'blocks', 'text'];
+/** Every layer above the emulator may use these. */
+const helpers = ['shell', 'i18n', 'text'];
+const core = ['course', 'client', 'why', 'lessons', 'lab', 'sharing', 'twin', 'blocks', ...helpers];
 
 /**
  * The layers of the source, and the layers that each may import. `packages` are the npm packages that it may use.
@@ -9,27 +11,33 @@ const core = ['course', 'client', 'why', 'lessons', 'lab', 'sharing', 'twin', 'b
  * @type {Readonly<Record<string, { may: readonly string[]; packages?: readonly string[] | 'any' }>>}
  */
 export const layers = {
-  bin: { may: ['publish', 'embed', 'features', 'library', ...core, 'emulator/sim'], packages: 'any' },
+  bin: { may: ['publish', 'embed', 'features', 'library', 'cli', ...core, 'emulator/sim'], packages: 'any' },
   publish: { may: ['site', 'embed', 'ui', ...core], packages: 'any' },
   site: { may: ['features', 'ui', ...core], packages: 'any' },
   embed: { may: ['features', 'ui', ...core], packages: 'any' },
-  features: { may: ['ui', ...core, 'emulator/api', 'emulator/sim'], packages: 'any' },
+  features: { may: ['ui', 'cli', ...core, 'emulator/api', 'emulator/sim'], packages: 'any' },
   ui: { may: core, packages: 'any' },
+  cli: { may: helpers, packages: 'any' },
   content: { may: ['lessons'] },
-  course: { may: ['lessons', 'lab', 'blocks', 'text'], packages: 'any' },
-  client: { may: ['lessons', 'lab', 'sharing', 'text', 'emulator/sim'], packages: ['@preact/signals-core', 'idb'] },
-  why: { may: ['lessons', 'lab', 'text'] },
-  lessons: { may: ['lab', 'text'] },
+  course: { may: ['lessons', 'lab', 'blocks', ...helpers], packages: 'any' },
+  client: {
+    may: ['lessons', 'lab', 'sharing', ...helpers, 'emulator/sim'],
+    packages: ['@preact/signals-core', 'idb'],
+  },
+  why: { may: ['lab', ...helpers] },
+  lessons: { may: ['lab', ...helpers] },
   library: {
-    may: ['why', 'lab', 'twin', 'text', 'emulator/sim'],
+    may: ['why', 'lab', 'twin', ...helpers, 'emulator/sim'],
     packages: ['node:fs', 'node:http', 'node:net', 'node:path', 'node:timers'],
   },
-  sharing: { may: ['lab'] },
-  twin: { may: ['lab'] },
+  sharing: { may: ['lab', ...helpers] },
+  twin: { may: ['lab', ...helpers] },
   blocks: {
-    may: ['lab', 'text', 'emulator/sim'],
+    may: ['lab', ...helpers, 'emulator/sim'],
     packages: ['mdast', 'remark-frontmatter', 'remark-parse', 'unified'],
   },
+  shell: { may: ['text'] },
+  i18n: { may: [] },
   text: { may: [] },
   lab: { may: emulator('internet images docker engine programs bash swarm text host api net sim') },
   'emulator/internet': { may: emulator('net sim') },
@@ -62,17 +70,14 @@ function emulator(names) {
 const featureOf = (file) => /^src\/features\/([^/]+)\//.exec(file)?.[1];
 
 /**
- * The layer of a file; undefined for tests, scripts and configuration. A feature's commands and its part of the embeds
- * plug into those programs, and belong to their layers.
+ * The layer of a file; undefined for tests, scripts and configuration.
  *
  * @param {string} file path from the project's root, with slashes
  */
 export function layerOf(file) {
-  const [top, folder = '', part = '', subfolder] = file.split('/');
+  const [top, folder = '', part = ''] = file.split('/');
   if (top === 'content') return 'content';
   if (top !== 'src') return undefined;
-  if (folder === 'features' && subfolder === 'cli') return 'bin';
-  if (folder === 'features' && subfolder === 'embed') return 'embed';
   return folder === 'emulator' ? `emulator/${part}` : folder;
 }
 

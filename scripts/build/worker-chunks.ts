@@ -11,7 +11,7 @@ import type { Rolldown } from 'vite';
  */
 const files: Readonly<Record<string, RegExp>> = {
   /** All that the first prompt needs. */
-  emulator: /\/src\/lab\/worker-lab\.ts$/,
+  emulator: /\/src\/lab\/worker\/worker-lab\.ts$/,
   /** The shell, `docker`, the engine and the rest of the lab. */
   commands: /\/src\/(?!emulator\/(?:programs|images|internet)\/|lab\/why\/)/,
   programs: /\/src\/emulator\/programs\//,

@@ -2,8 +2,8 @@ import type { ScriptLine } from '../lab/index.ts';
 import { asCommand } from '../lessons/model/actions.ts';
 import { fileSavedBy } from '../lessons/model/file-command.ts';
 import type { Lesson, Step } from '../lessons/model/schema.ts';
-import { effectOf } from '../text/command-effect.ts';
-import { kindOf, onOneLine } from '../text/command-kind.ts';
+import { effectOf } from '../shell/command-effect.ts';
+import { kindOf, onOneLine } from '../shell/command-kind.ts';
 import type { Moment } from './moments.ts';
 import { markedStep, stepsIn } from './script.ts';
 

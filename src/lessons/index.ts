@@ -5,7 +5,7 @@ export { diagnose, diagnosisMessages, tellsCause } from './diagnose/diagnose.ts'
 export * from './diagnose/diagnosis.ts';
 export * from './model/hints.ts';
 export * from './model/map-actions.ts';
-export * from './model/particles.ts';
+export * from '../i18n/particles.ts';
 export * from './model/places.ts';
 export * from './predicates/index.ts';
 export * from './model/progress.ts';
@@ -14,7 +14,7 @@ export * from './run/run-walkthrough.ts';
 export * from './model/schema.ts';
 export type { ShownLine } from './run/shown.ts';
 export * from './model/starts.ts';
-export * from './model/text.ts';
+export * from '../i18n/text.ts';
 export * from './run/tracker.ts';
 export { validateLesson } from './model/validate.ts';
 export * from './run/waiting.ts';

@@ -4,7 +4,7 @@ import { contentFolder, CourseError, CourseFolder, loadCourse, type Course } fro
 import { Mistakes } from '../course/mistakes.ts';
 import type { CourseOptions } from '../course/read/outline.ts';
 import { isRelevant } from '../course/read/relevant-mistakes.ts';
-import { languages as interfaceLanguages } from '../lessons/model/text.ts';
+import { languages as interfaceLanguages } from '../i18n/text.ts';
 import { manualPages, planPages } from '../site/render/built-in-pages.ts';
 import { brokenReferences, withoutDeadLinks } from '../ui/render/references.ts';
 import type { SiteSource } from '../ui/render/site.ts';

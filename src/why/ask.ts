@@ -3,7 +3,7 @@ import { settleHolds } from '../lab/run/pace.ts';
 import { runExperiments } from '../lab/why/experiments.ts';
 import type { Explainer } from '../lab/why/explainer.ts';
 import type { Question } from '../lab/why/types.ts';
-import type { Language } from '../lessons/model/text.ts';
+import type { Language } from '../i18n/text.ts';
 import { describeExperiments } from './describe-experiments.ts';
 import { describe } from './describe.ts';
 import type { Explanation } from './types.ts';

@@ -1,5 +1,5 @@
 import type { Chain, Experiment } from '../lab/why/types.ts';
-import { fill, type Language } from '../lessons/model/text.ts';
+import { fill, type Language } from '../i18n/text.ts';
 import { sentence, wordsFor } from './sentence.ts';
 import type { Explanation } from './types.ts';
 import { eventWords, experimentWords } from './words/index.ts';

@@ -1,5 +1,5 @@
 import type { Chain, ChainEvent, Facts } from '../lab/why/types.ts';
-import { fill, type Language, type Text } from '../lessons/model/text.ts';
+import { fill, type Language, type Text } from '../i18n/text.ts';
 import { answerOf } from './answer.ts';
 import { sentence, wordsFor } from './sentence.ts';
 import { topics, type Topic } from './topics.ts';

@@ -1,5 +1,5 @@
 import type { Fact, Facts } from '../lab/why/types.ts';
-import { fill, type Language, type Text } from '../lessons/model/text.ts';
+import { fill, type Language, type Text } from '../i18n/text.ts';
 import { otherWords, termWords } from './words/index.ts';
 
 const maxListed = 4;

@@ -13,7 +13,13 @@ import { isOrdinary, type IncidentGrade } from '../../features/on-call/model/shi
 import { maxFile, readHandIn, type ReceivedFile } from '../../features/classroom/model/hand-in-file.ts';
 import { gradeLessonFile, gradeShiftSection } from '../../features/classroom/model/marks/grade-file.ts';
 import type { GradingTools } from '../../features/classroom/model/marks/grade-submission.ts';
-import { csvReport, jsonReport, textReport, type LessonMarks, type Unreadable } from '../../features/classroom/cli/grade-report.ts';
+import {
+  csvReport,
+  jsonReport,
+  textReport,
+  type LessonMarks,
+  type Unreadable,
+} from '../../features/classroom/cli/grade-report.ts';
 import { lessonFinder } from '../../features/classroom/cli/lesson-finder.ts';
 
 const usage = `usage: swarmbox grade [OPTIONS] FILE …

@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { copyFileSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, relative, resolve, sep } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { packageFolder } from '../../cli/package-folder.ts';
 import { filesIn } from '../../course/files/files-in.ts';
 import { isTextFile } from '../../course/files/names.ts';
 import { slugOf } from '../../embed/scorm/names.ts';
-import { localeOf } from '../../lessons/model/text.ts';
+import { localeOf } from '../../i18n/text.ts';
 import { siteFolder } from '../../publish/toolkit.ts';
 import { writeFiles } from '../../publish/write-site.ts';
 import { installSource } from '../shared/install-source.ts';
@@ -29,7 +29,7 @@ if (existsSync(folder) && (!statSync(folder).isDirectory() || readdirSync(folder
   fail(`${folder} already exists and isn't an empty folder. Choose another name.`);
 
 /** Two folders above this file, both here and in the package. */
-const starter = fileURLToPath(new URL('../../../starter', import.meta.url));
+const starter = join(packageFolder, 'starter');
 const name = basename(resolve(folder));
 const source = installSource();
 const tarball = 'swarmbox.tgz';
@@ -58,7 +58,7 @@ function copyOf(path: string): [string, string][] {
   return [[file.replace(/^_/, '.').replace(/\w+\.mdx$/, `${lang}.mdx`), content]];
 }
 
-const schemas = [join(siteFolder, 'schemas'), join(starter, '../public/schemas')].find(existsSync)!;
+const schemas = [join(siteFolder, 'schemas'), join(packageFolder, 'public/schemas')].find(existsSync)!;
 try {
   writeFiles(folder, filesIn(starter).flatMap(copyOf));
   writeFiles(

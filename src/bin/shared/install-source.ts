@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { packageFolder } from '../../cli/package-folder.ts';
 
 /** A git or web address, or the path of a tarball on this machine. */
 export type InstallSource = { readonly address: string } | { readonly tarball: string };
@@ -11,9 +11,7 @@ export type InstallSource = { readonly address: string } | { readonly tarball: s
  *
  * @param modules the folder `node_modules` that has the package
  */
-export function installSource(
-  modules = fileURLToPath(new URL('../../../../', import.meta.url)),
-): InstallSource | undefined {
+export function installSource(modules = resolve(packageFolder, '..')): InstallSource | undefined {
   let resolved: string;
   try {
     const lock = readFileSync(resolve(modules, '.package-lock.json'), 'utf8');

@@ -1,5 +1,5 @@
 import { makePackage } from '../../embed/scorm/package.ts';
-import { localeOf } from '../../lessons/model/text.ts';
+import { localeOf } from '../../i18n/text.ts';
 import { fail } from '../../cli/options.ts';
 import { readCourse, requireToolkit, siteOf, unlessMistaken } from './own-course.ts';
 import { proveLessons } from './prove-course.ts';

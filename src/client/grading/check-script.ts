@@ -3,7 +3,7 @@ import { isOfOtherVersion } from '../../lab/script/header.ts';
 import type { Input, LabPort, ScriptLine, View } from '../../lab/index.ts';
 import { gradedStep } from '../../lessons/model/revisions.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
-import type { Text } from '../../lessons/model/text.ts';
+import type { Text } from '../../i18n/text.ts';
 import type { SharedLab } from '../../sharing/index.ts';
 import { probeScript, type ProbedStep } from './probe-script.ts';
 import { markedStep } from '../script.ts';

@@ -1,6 +1,6 @@
 import type { View } from '../../lab/index.ts';
 import type { Step } from '../../lessons/model/schema.ts';
-import type { Text } from '../../lessons/model/text.ts';
+import type { Text } from '../../i18n/text.ts';
 import { createTracker, type Tracker } from '../../lessons/run/tracker.ts';
 import type { ProbedStep } from './probe-script.ts';
 

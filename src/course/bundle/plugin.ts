@@ -44,7 +44,7 @@ export function coursePlugin({ withOutputs = false } = {}): Plugin {
           watch(filesIn(source.folder));
           return challengeModule(source);
         }
-        if (normalizePath(id) === ownFile('loaders.ts')) {
+        if (normalizePath(id) === ownFile('../loaders.ts')) {
           watch([join(contentFolder.root, 'course.yaml')]);
           return loadersModule(contentFolder.outline());
         }

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { isPlain } from '../../lab/script/guards.ts';
 import { allOf, readNamedCheck, type CheckCall } from '../../lessons/checks/index.ts';
 import type { QuestionData } from '../../lessons/formats/data.ts';
-import type { Text } from '../../lessons/model/text.ts';
+import type { Text } from '../../i18n/text.ts';
 import type { Path, YamlFile } from '../files/yaml-file.ts';
 
 /** The author's own words for a check. */

@@ -1,4 +1,4 @@
-import { localeOf, type Language, type Text } from '../../lessons/model/text.ts';
+import { localeOf, type Language, type Text } from '../../i18n/text.ts';
 import type { TextEntry } from './schemas.ts';
 
 /** A text in a YAML file, in both languages of the interface. For `edition`, see `parseTexts`. */

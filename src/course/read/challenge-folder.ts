@@ -1,7 +1,7 @@
 import type { CheckCall } from '../../lessons/checks/index.ts';
 import type { ChallengeData } from '../../lessons/formats/data.ts';
 import { fileWrites, hostNames } from '../../lessons/model/course-lab.ts';
-import { languages } from '../../lessons/model/text.ts';
+import { languages } from '../../i18n/text.ts';
 import type { Folder } from '../files/folder.ts';
 import { readRegistries } from '../lab/course-lab.ts';
 import { readTopology } from '../lab/hosts.ts';

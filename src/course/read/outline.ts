@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, extname, join, resolve } from 'node:path';
 import type { CourseLab } from '../../lessons/model/course-lab.ts';
-import { languages as interfaceLanguages, type Text } from '../../lessons/model/text.ts';
+import { languages as interfaceLanguages, type Text } from '../../i18n/text.ts';
 import { DiskFolder } from '../files/disk-folder.ts';
 import type { Feature } from '../features.ts';
 import { readCourseLab } from '../lab/course-lab.ts';

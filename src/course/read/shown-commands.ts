@@ -3,7 +3,7 @@ import { readCommands } from '../../blocks/shell-block.ts';
 import type { ActionData } from '../../lessons/formats/data.ts';
 import { allNodes, type DocumentNode } from '../../lessons/model/document.ts';
 import type { ShellCommand, ShownBlock } from '../../lessons/model/schema.ts';
-import { shellWord } from '../../text/shell-word.ts';
+import { shellWord } from '../../shell/shell-word.ts';
 import type { LessonText } from '../text/lesson-text.ts';
 
 /* The commands that a lesson's text shows, as the solutions of its steps and as cases for its proof. */

@@ -3,7 +3,7 @@ import { defaultHint } from '../../lessons/model/hints.ts';
 import type { CheckCall } from '../../lessons/checks/index.ts';
 import type { OutputData, StepData } from '../../lessons/formats/data.ts';
 import type { ShownBlock } from '../../lessons/model/schema.ts';
-import { languages } from '../../lessons/model/text.ts';
+import { languages } from '../../i18n/text.ts';
 import type { LabFile } from '../lab/lab-file.ts';
 import type { StepEntry } from '../lab/schemas.ts';
 import { areSameCommands, reportDifference, warnAboutLogins } from './command-mistakes.ts';

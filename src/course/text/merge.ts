@@ -1,5 +1,5 @@
 import type { QuestionData } from '../../lessons/formats/data.ts';
-import { languages } from '../../lessons/model/text.ts';
+import { languages } from '../../i18n/text.ts';
 import type { CheckTexts, CheckWords } from '../lab/checks.ts';
 import type { Component, MdxFile } from './mdx-file.ts';
 import type { CheckText, QuestionText } from './questions.ts';

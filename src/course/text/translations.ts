@@ -1,4 +1,4 @@
-import { languages, localeOf, type Language, type Text } from '../../lessons/model/text.ts';
+import { languages, localeOf, type Language, type Text } from '../../i18n/text.ts';
 import type { Folder } from '../files/folder.ts';
 import type { Mistakes } from '../mistakes.ts';
 import { isTextFile, languageOf } from '../files/names.ts';

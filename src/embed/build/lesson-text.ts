@@ -1,6 +1,6 @@
 import { allNodes, type DocumentNode, type ElementNode, type LessonDocument } from '../../lessons/model/document.ts';
 import type { ShownLine } from '../../lessons/run/shown.ts';
-import type { Text } from '../../lessons/model/text.ts';
+import type { Text } from '../../i18n/text.ts';
 import { termNamed } from '../../ui/words/glossary.ts';
 import { locales, type Locale } from '../../ui/words/index.ts';
 import type { EmbeddedDocument, LessonText } from '../../ui/embedded/lesson-text.ts';

@@ -10,7 +10,7 @@ const policy = [
   "object-src 'none'",
   "base-uri 'none'",
   "form-action 'none'",
-  // Where the site's worker is not allowed to start, frame/worker.ts starts one from a Blob.
+  // Where the site's worker is not allowed to start, start-worker.ts starts one from a Blob.
   "worker-src 'self' blob:",
 ];
 

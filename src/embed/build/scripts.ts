@@ -77,15 +77,15 @@ const sharedModules = {
   signals: /^@preact\/signals(-core)?$/,
   context: /\/src\/ui\/lab\/context\.tsx$/,
   richText: /\/src\/ui\/controls\/RichText\.tsx$/,
-  layout: /\/src\/embed\/lab\/FrameLayout\.tsx$/,
-  framedPage: /\/src\/embed\/lab\/framed-page\.ts$/,
-  fileEditor: /\/src\/embed\/lab\/FileEditor\.tsx$/,
+  layout: /\/src\/ui\/embedded\/FrameLayout\.tsx$/,
+  framedPage: /\/src\/ui\/embedded\/framed-page\.ts$/,
+  fileEditor: /\/src\/ui\/embedded\/FileEditor\.tsx$/,
   connectPage: /\/src\/ui\/lab\/connect-page\.ts$/,
-  liveRegion: /\/src\/ui\/lab\/LiveRegion\.tsx$/,
+  liveRegion: /\/src\/ui\/lab\/accessibility\/LiveRegion\.tsx$/,
   mapView: /\/src\/ui\/lab\/map\/MapView\.tsx$/,
   phoneInput: /\/src\/ui\/lab\/terminal\/PhoneInput\.tsx$/,
   terminals: /\/src\/ui\/lab\/terminal\/Terminals\.tsx$/,
-  tip: /\/src\/ui\/lab\/terminal\/Tip\.tsx$/,
+  tip: /\/src\/ui\/lab\/terminal\/notices\/Tip\.tsx$/,
 };
 const sharedGlobalOf = (path: string): string =>
   `swarmboxShared.${Object.entries(sharedModules).find(([, pattern]) => pattern.test(path))![0]}`;

@@ -11,7 +11,7 @@ import { toolsQuery } from '../../ui/offline/protocol.ts';
 const tableOf = (chunks: readonly OutputChunk[]): string =>
   chunks.map(({ fileName, code }) => `"./${fileName}"(require,exports){${code}\n}`).join(',');
 
-/** The code is wrapped in a function, because a sandboxed frame makes a worker from its source (frame/worker.ts). */
+/** The code is wrapped in a function, because a sandboxed frame makes a worker from its source (start-worker.ts). */
 const emulatorScript = (chunks: readonly OutputChunk[]): string => `self.swarmboxEmulator=function(entry,more){
 "use strict";
 const chunks={${tableOf(chunks)},...more},loaded={};

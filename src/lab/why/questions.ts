@@ -5,7 +5,14 @@ import { factsOf } from './causes/containers.ts';
 import { hasFailed, stepsOf, type Entry } from './entries.ts';
 import { whyAbsent, whyEngineDown } from './causes/hosts.ts';
 import { byInput } from './causes/inputs.ts';
-import { formerNodesOf, whoSetAvailability, whyAvailable, whyNotReady, whySilent, whyUnavailable } from './causes/nodes.ts';
+import {
+  formerNodesOf,
+  whoSetAvailability,
+  whyAvailable,
+  whyNotReady,
+  whySilent,
+  whyUnavailable,
+} from './causes/nodes.ts';
 import { whyPartitioned } from './causes/partitions.ts';
 import type { Past } from './past.ts';
 import { stateName, whyNowhere, whyPlaced } from './causes/placement.ts';

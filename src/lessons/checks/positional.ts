@@ -5,7 +5,7 @@ import { nearest } from '../../text/nearest.ts';
 import type { Comparison } from '../predicates/predicate.ts';
 import { specFields } from '../predicates/spec.ts';
 import type { Question } from '../model/question.ts';
-import type { Text } from '../model/text.ts';
+import type { Text } from '../../i18n/text.ts';
 import { quoted, Reader } from '../formats/exercise/reader.ts';
 import type { CheckCall } from './call.ts';
 

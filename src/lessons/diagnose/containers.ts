@@ -2,7 +2,7 @@ import type { ContainerView, View } from '../../lab/index.ts';
 import type { Rule, Situation } from './diagnosis.ts';
 import { serviceNamed } from '../predicates/lookup.ts';
 import { serviceLine } from './service-verbs.ts';
-import type { Text } from '../model/text.ts';
+import type { Text } from '../../i18n/text.ts';
 
 /*
  * Explains why Docker does not find a container: each engine knows only the containers of its own host, by their full

@@ -8,7 +8,7 @@ import { orderRules } from './order.ts';
 import { portRules } from './ports.ts';
 import { presentRows, schedulingRules } from './scheduling.ts';
 import type { Diagnosis, FinishedCommand, Rule } from './diagnosis.ts';
-import { say, text, type Text } from '../model/text.ts';
+import { say, text, type Text } from '../../i18n/text.ts';
 import { typingRules } from './typing.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { View } from '../../lab/index.ts';
 import type { Chain, Question } from '../../lab/why/types.ts';
-import type { Text, Values } from '../model/text.ts';
+import type { Text, Values } from '../../i18n/text.ts';
 
 /** A command that finished in a learner's terminal, with its output. */
 export interface FinishedCommand {

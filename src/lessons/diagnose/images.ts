@@ -1,5 +1,5 @@
 import type { Chain } from '../../lab/why/types.ts';
-import { text } from '../model/text.ts';
+import { text } from '../../i18n/text.ts';
 import type { Rule } from './diagnosis.ts';
 
 /* Explains why a service didn't get its image. Docker says `No such image` whatever the reason, so the lab is asked. */

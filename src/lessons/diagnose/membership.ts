@@ -1,6 +1,6 @@
 import type { HostView, NodeView, SwarmView, View } from '../../lab/index.ts';
 import type { Rule, Situation } from './diagnosis.ts';
-import type { Text } from '../model/text.ts';
+import type { Text } from '../../i18n/text.ts';
 
 /*
  * Explains commands that ran on the wrong host, and failed attempts to join or leave a swarm. Docker's own errors often

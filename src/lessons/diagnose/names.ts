@@ -4,7 +4,7 @@ import { nearest } from '../../text/nearest.ts';
 import { failedPull } from './images.ts';
 import { imageMeant, knownImage } from './nearest-image.ts';
 import { serviceNamed, tagged, tasksOf } from '../predicates/lookup.ts';
-import type { Text } from '../model/text.ts';
+import type { Text } from '../../i18n/text.ts';
 
 /* Explains names that do not exist, or are in use already. If the lab's view is given, it shows which names exist. */
 

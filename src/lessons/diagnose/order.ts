@@ -1,7 +1,7 @@
 import { dockerCommand } from './command-line.ts';
 import type { Rule } from './diagnosis.ts';
 import { knownImage } from './nearest-image.ts';
-import { say, type Text } from '../model/text.ts';
+import { say, type Text } from '../../i18n/text.ts';
 
 /* Explains commands whose words are in the wrong order, or incomplete. */
 

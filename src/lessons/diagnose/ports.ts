@@ -1,6 +1,6 @@
 import type { View } from '../../lab/index.ts';
 import type { Rule } from './diagnosis.ts';
-import type { Text } from '../model/text.ts';
+import type { Text } from '../../i18n/text.ts';
 
 /* Explains published ports that are in use, missing, or removed in the wrong way. */
 

@@ -3,7 +3,7 @@ import type { Chain, EventKind, Question } from '../../lab/why/types.ts';
 import { failedPull, pullTips } from './images.ts';
 import { wrongOrder } from './order.ts';
 import { imageMeant } from './nearest-image.ts';
-import { say, type Text } from '../model/text.ts';
+import { say, type Text } from '../../i18n/text.ts';
 
 /** A command that waits for something that will not happen. */
 export interface StuckCommand {

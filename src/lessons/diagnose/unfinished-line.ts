@@ -1,4 +1,4 @@
-import { say, text, type Text } from '../model/text.ts';
+import { say, text, type Text } from '../../i18n/text.ts';
 
 /* Explains why a shell shows its second prompt, `>`, instead of running what was typed. */
 

@@ -3,7 +3,7 @@ import { sameServices, steady } from '../predicates/repairs.ts';
 import type { Predicate } from '../predicates/predicate.ts';
 import type { Action, Expectation, Lesson, NearMiss } from './schema.ts';
 import type { StartName } from './starts.ts';
-import type { Text } from './text.ts';
+import type { Text } from '../../i18n/text.ts';
 
 /* Not exported from index.ts, so that no lesson loads these predicates. */
 export * from '../predicates/repairs.ts';

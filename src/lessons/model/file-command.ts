@@ -1,4 +1,4 @@
-import { shellWord } from '../../text/shell-word.ts';
+import { shellWord } from '../../shell/shell-word.ts';
 
 /*
  * A file that a lesson's text shows is saved by a command, so that it lands in the terminal's working directory and can

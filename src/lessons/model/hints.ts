@@ -2,9 +2,9 @@ import { asCommand } from './actions.ts';
 import { managementCommands } from '../diagnose/command-line.ts';
 import { describeMapAction } from './map-actions.ts';
 import type { Action, Command, Lesson, Step } from './schema.ts';
-import type { Text } from './text.ts';
+import type { Text } from '../../i18n/text.ts';
 import { fileSavedBy } from './file-command.ts';
-import { kindOf } from '../../text/command-kind.ts';
+import { kindOf } from '../../shell/command-kind.ts';
 
 /**
  * The levels of hints. 1: where to look; 2: the solution with blanks for its arguments, or a text of the step; 3: the

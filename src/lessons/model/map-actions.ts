@@ -1,5 +1,5 @@
 import type { Action, MapAction } from './schema.ts';
-import { say, type Text } from './text.ts';
+import { say, type Text } from '../../i18n/text.ts';
 
 /* Texts that describe actions on the map, for hints and solutions. */
 

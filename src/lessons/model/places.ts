@@ -1,6 +1,6 @@
 import type { View } from '../../lab/index.ts';
 import { openNodes, runningTasks, tasksOf } from '../predicates/lookup.ts';
-import { say, type Text } from './text.ts';
+import { say, type Text } from '../../i18n/text.ts';
 
 /*
  * Places name the host on which a command runs: by host name, as `@web`, the host that runs the first task of the service web,

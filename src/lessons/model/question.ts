@@ -1,5 +1,5 @@
 import type { View } from '../../lab/index.ts';
-import type { Text } from './text.ts';
+import type { Text } from '../../i18n/text.ts';
 
 /** A multiple-choice question. The correct option is fixed, or computed from the lab's present state. */
 export interface Question {

@@ -1,5 +1,5 @@
 import type { DocumentNode } from './document.ts';
-import { particle } from './particles.ts';
+import { particle } from '../../i18n/particles.ts';
 
 /* Replaces names and numbers in a step and its text, which makes a variant of it for review. */
 

@@ -4,7 +4,7 @@ import type { Predicate } from '../predicates/predicate.ts';
 import type { Question } from './question.ts';
 import type { Replacements } from './replacements.ts';
 import type { StartName } from './starts.ts';
-import type { Text } from './text.ts';
+import type { Text } from '../../i18n/text.ts';
 
 /** A command line and the host on which it runs. */
 export interface Command {

@@ -1,6 +1,6 @@
 import type { Question } from './question.ts';
 import type { Lesson, Step } from './schema.ts';
-import { languages, type Text } from './text.ts';
+import { languages, type Text } from '../../i18n/text.ts';
 
 const idPattern = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 /** The most characters that a step's goal may have, without the marks around code. */

@@ -1,5 +1,5 @@
 import { filesInArchive } from '../../lab/rules/archive.ts';
-import { say } from '../model/text.ts';
+import { say } from '../../i18n/text.ts';
 import { backupMessages } from './messages/backup.ts';
 import { met, unmet, type Predicate } from './predicate.ts';
 

@@ -1,4 +1,4 @@
-import { say } from '../model/text.ts';
+import { say } from '../../i18n/text.ts';
 import { stored } from './files.ts';
 import { deploymentMessages as texts } from './messages/deployments.ts';
 import { node } from './nodes.ts';

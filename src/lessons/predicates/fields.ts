@@ -1,4 +1,4 @@
-import { text, type Text } from '../model/text.ts';
+import { text, type Text } from '../../i18n/text.ts';
 
 /** Names, for learners, of the fields of a service's spec and of the swarm that checks compare. */
 export const fieldWords: Readonly<Record<string, Text>> = {

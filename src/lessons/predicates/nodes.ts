@@ -1,5 +1,5 @@
 import type { NodeView, View } from '../../lab/index.ts';
-import { say } from '../model/text.ts';
+import { say } from '../../i18n/text.ts';
 import { nodeOf } from './lookup.ts';
 import { messages } from './messages.ts';
 import { terms } from './messages/terms.ts';

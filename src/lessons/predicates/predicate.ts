@@ -1,6 +1,6 @@
 import type { Input, Probe, ProbeResult, View } from '../../lab/index.ts';
 import type { Question } from '../model/question.ts';
-import { say, type Text, type Values } from '../model/text.ts';
+import { say, type Text, type Values } from '../../i18n/text.ts';
 
 /** The result of a check. */
 export interface Verdict {

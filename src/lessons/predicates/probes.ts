@@ -1,5 +1,5 @@
 import type { Probe, ProbeResult, View } from '../../lab/index.ts';
-import { say, text, type Text } from '../model/text.ts';
+import { say, text, type Text } from '../../i18n/text.ts';
 import { StepPolling } from './polling.ts';
 import { probeConditions } from './messages/probes.ts';
 import { met, unmet, type Predicate, type Verdict } from './predicate.ts';

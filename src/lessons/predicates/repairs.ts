@@ -4,7 +4,7 @@ import { messages } from './messages.ts';
 import { met, stateless, unmet, type Predicate } from './predicate.ts';
 import { watchRequests } from './requests.ts';
 import { conv } from './services.ts';
-import { text, type Text } from '../model/text.ts';
+import { text, type Text } from '../../i18n/text.ts';
 import { unfinishedUpdate, wrongCountOnHost } from './shortfalls.ts';
 
 /* Checks on a swarm that the learner repairs: their messages tell what is still wrong, and never why. */

@@ -1,4 +1,4 @@
-import { say, text, type Text } from '../model/text.ts';
+import { say, text, type Text } from '../../i18n/text.ts';
 import { messages } from './messages.ts';
 import { terms } from './messages/terms.ts';
 import { unmet, type Comparison, type Verdict } from './predicate.ts';

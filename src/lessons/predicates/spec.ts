@@ -4,7 +4,7 @@ import { fieldWords } from './fields.ts';
 import { messages } from './messages.ts';
 import { terms } from './messages/terms.ts';
 import { compare, met, stateless, unmet, type Comparison, type Predicate, type Verdict } from './predicate.ts';
-import { say, type Text } from '../model/text.ts';
+import { say, type Text } from '../../i18n/text.ts';
 import { wantedValue } from './shortfalls.ts';
 
 type Value = string | number | undefined;

@@ -1,5 +1,5 @@
 import type { TaskView, View } from '../../lab/index.ts';
-import type { Text } from '../model/text.ts';
+import type { Text } from '../../i18n/text.ts';
 import { runningTasks, tasksOf } from './lookup.ts';
 import { messages } from './messages.ts';
 import { met, unmet, type Predicate } from './predicate.ts';

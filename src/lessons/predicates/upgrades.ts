@@ -1,5 +1,5 @@
 import type { View } from '../../lab/index.ts';
-import { say } from '../model/text.ts';
+import { say } from '../../i18n/text.ts';
 import { isReady, runningTasks } from './lookup.ts';
 import { upgradeMessages } from './messages/upgrades.ts';
 import { met, stateless, unmet, type Predicate } from './predicate.ts';

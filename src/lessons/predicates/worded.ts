@@ -1,4 +1,4 @@
-import type { Text } from '../model/text.ts';
+import type { Text } from '../../i18n/text.ts';
 import type { Predicate } from './predicate.ts';
 
 /** Gives a predicate other words, and optionally another message, where its usual ones say too much or too little. */

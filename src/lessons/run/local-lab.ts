@@ -2,7 +2,7 @@ import type { Lab, View } from '../../lab/index.ts';
 import { runProbes } from '../../lab/run/probe.ts';
 import { interpret, type Driver, type Pause } from './interpreter.ts';
 import type { Walkthrough } from './walkthrough.ts';
-import { say, type Text } from '../model/text.ts';
+import { say, type Text } from '../../i18n/text.ts';
 import type { Tracker } from './tracker.ts';
 
 const second = 1_000_000;

@@ -1,5 +1,5 @@
 import type { HostView, NodeView, TaskView, View } from '../../lab/index.ts';
-import type { Text } from '../model/text.ts';
+import type { Text } from '../../i18n/text.ts';
 
 /** Offers to skip the time for which the swarm needs no input. */
 export const waitingMessage: Text = {

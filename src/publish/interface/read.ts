@@ -4,7 +4,7 @@ import { openYaml } from '../../course/lab/lab-file.ts';
 import type { Mistakes } from '../../course/mistakes.ts';
 import type { YamlFile } from '../../course/files/yaml-file.ts';
 import { isPlain } from '../../lab/script/guards.ts';
-import { fill as fillCheck, localeOf } from '../../lessons/model/text.ts';
+import { fill as fillCheck, localeOf } from '../../i18n/text.ts';
 import { nearest } from '../../text/nearest.ts';
 import type { OwnInterface } from '../../ui/render/edition.ts';
 import type { Translation, WordTree } from '../../ui/words/current-translation.ts';

@@ -7,7 +7,7 @@ import type { Plugin } from 'vite';
 export const onlyWhatIsUsed = (): Plugin => ({
   name: 'swarmbox:only-what-is-used',
   transform: {
-    filter: { id: /\/src\/lessons\/[^?]*\.ts$/ },
+    filter: { id: /\/src\/(?:lessons|i18n)\/[^?]*\.ts$/ },
     handler: (code) => ({ code, map: null, moduleSideEffects: false }),
   },
 });

@@ -8,7 +8,7 @@ import { plans } from '../../features/plans/words/en/plans.ts';
 import { playground } from '../../features/playground/words/en/playground.ts';
 import { rehearsal } from '../../features/rehearsal/words/en/rehearsal.ts';
 import { review } from '../../features/review/words/en/review.ts';
-import type { Text } from '../../lessons/model/text.ts';
+import type { Text } from '../../i18n/text.ts';
 import { checkTexts } from '../../lessons/predicates/all-texts.ts';
 import type { WordTree } from '../../ui/words/current-translation.ts';
 import * as en from '../../ui/words/en/index.ts';
@@ -63,7 +63,7 @@ export const englishSections: Readonly<Record<string, WordTree>> = {
 const inEnglish = (table: Readonly<Record<string, Text>>): WordTree =>
   Object.fromEntries(Object.entries(table).map(([key, text]) => [key, text.en]));
 
-/** What checks say while they don't hold. Their plurals are written differently: see `lessons/model/text.ts`. */
+/** What checks say while they don't hold. Their plurals are written differently: see `i18n/text.ts`. */
 export const englishChecks: WordTree = Object.fromEntries(
   Object.entries(checkTexts).map(([name, table]) => [name, inEnglish(table)]),
 );

@@ -1,6 +1,6 @@
 import { folderOf } from '../../lessons/model/folder.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
-import { localeOf } from '../../lessons/model/text.ts';
+import { localeOf } from '../../i18n/text.ts';
 import { frameHeights } from '../../ui/sharing/frame-heights.ts';
 
 /**

@@ -2,7 +2,7 @@ import type { DocumentNode } from '../../lessons/model/document.ts';
 import type { Exercise } from '../../lessons/formats/exercise/index.ts';
 import { parseText } from '../../lessons/formats/exercise/markup.ts';
 import type { ShownLine } from '../../lessons/run/shown.ts';
-import type { Text } from '../../lessons/model/text.ts';
+import type { Text } from '../../i18n/text.ts';
 import type { Locale } from '../words/index.ts';
 
 /** What an embed shows of a step's text. */

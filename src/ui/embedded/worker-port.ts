@@ -1,6 +1,6 @@
 import type { FromLab, LabPort } from '../../lab/index.ts';
 
-/** The port to a worker that may still be starting. The frame chooses the kind of worker: see frame/worker.ts. */
+/** The port to a worker that may still be starting. The frame chooses the kind of worker: see start-worker.ts. */
 export function portTo(worker: Promise<Worker>): LabPort {
   const listeners = new Set<(message: FromLab) => void>();
   const emit = (message: FromLab): void => {

@@ -4,7 +4,7 @@ import type { Challenge } from '../../lessons/model/challenge.ts';
 import { hiddenControls, type Control } from '../../lessons/model/controls.ts';
 import type { LessonDocument } from '../../lessons/model/document.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
-import { localeOf } from '../../lessons/model/text.ts';
+import { localeOf } from '../../i18n/text.ts';
 import { recalled, recallKey, stepsOf } from '../lesson/recall/recall.ts';
 import { usagesOf, type Usage } from '../lesson/recall/taught-commands.ts';
 import { challengeWords, commonWords, searchWords } from '../words/sections.ts';

@@ -2,7 +2,7 @@ import type { Course } from '../../course/index.ts';
 import type { View } from '../../lab/index.ts';
 import type { StepOutputs } from '../../lessons/run/outputs.ts';
 import type { ShownLine } from '../../lessons/run/shown.ts';
-import { localeOf } from '../../lessons/model/text.ts';
+import { localeOf } from '../../i18n/text.ts';
 import type { Locale } from '../words/index.ts';
 import { Edition, type OwnInterface } from './edition.ts';
 import type { Manual } from './manual.ts';

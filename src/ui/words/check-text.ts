@@ -1,4 +1,4 @@
-import { fill, type FilledText } from '../../lessons/model/text.ts';
+import { fill, type FilledText } from '../../i18n/text.ts';
 import { currentTranslation } from './current-translation.ts';
 import { lookUp, type Locale } from './index.ts';
 

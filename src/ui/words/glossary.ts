@@ -1,4 +1,4 @@
-import type { Text } from '../../lessons/model/text.ts';
+import type { Text } from '../../i18n/text.ts';
 
 /** A term of Docker Swarm, and what it means in two sentences at most. */
 export interface Term {

@@ -1,5 +1,5 @@
 import type { EventKind } from '../../lab/why/types.ts';
-import type { Text } from '../../lessons/model/text.ts';
+import type { Text } from '../../i18n/text.ts';
 import type { TopicName } from '../topics.ts';
 
 /** One sentence about an event, with its facts as placeholders. It may be part of the answer, so it has to stand alone. */

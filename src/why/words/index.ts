@@ -1,5 +1,5 @@
 import type { DecisionTable, EventKind, Experiment, QuestionKind, TermKind } from '../../lab/why/types.ts';
-import type { Language, Text } from '../../lessons/model/text.ts';
+import type { Language, Text } from '../../i18n/text.ts';
 import { containerWords } from './containers.ts';
 import { deliveryWords } from './delivery.ts';
 import type { EventWords } from './event-words.ts';

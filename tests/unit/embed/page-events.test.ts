@@ -7,7 +7,7 @@ import { readExercise, type Exercise } from '../../../src/lessons/formats/exerci
 import { hintLevels } from '../../../src/lessons/model/hints.ts';
 import type { Question } from '../../../src/lessons/model/question.ts';
 import type { Lesson } from '../../../src/lessons/model/schema.ts';
-import { text } from '../../../src/lessons/model/text.ts';
+import { text } from '../../../src/i18n/text.ts';
 import { commonWords } from '../../../src/ui/words/sections.ts';
 import { eventually, Page, stopEmulator } from '../../support/lesson-page/page.ts';
 

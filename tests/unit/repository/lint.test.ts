@@ -52,14 +52,16 @@ const forbiddenImports = [
   ['src/features/on-call/cli/a.ts', '../../rehearsal/model/index.ts'],
   ['src/features/review/ui/a.ts', '../../../site/render/paths.ts'],
   ['src/new-layer/a.ts', '../lab/index.ts'],
-  ['src/lab/a.ts', '../../scripts/browser.ts'],
+  ['src/lab/a.ts', '../../scripts/size/main.ts'],
+  ['src/features/rehearsal/cli/b.ts', '../../../bin/shared/own-course.ts'],
+  ['src/features/on-call/embed/a.ts', '../../../embed/frame/frame.ts'],
   ['content/a/lab.ts', '../../src/lab/index.ts'],
 ] as const;
 const allowedImports = [
   ['src/emulator/engine/a.ts', '../host/index.ts'],
   ['src/emulator/bash/a.ts', 'unbash'],
   ['src/features/classroom/a.ts', '../plans/model/plan.ts'],
-  ['src/features/rehearsal/cli/a.ts', '../../../bin/options.ts'],
+  ['src/features/rehearsal/cli/a.ts', '../../../cli/options.ts'],
   ['src/site/b.ts', '@xterm/xterm'],
   ['content/b/lab.ts', '../../src/lessons/index.ts'],
 ] as const;

@@ -17,6 +17,8 @@ it.each(['npx swarmbox', 'npx -y swarmbox@latest', 'npx --no-color -- swarmbox',
 it('shows no page, message or template that runs swarmbox through npx without --no', () => {
   const shipped = '{bench,content,deploy,docs,examples,public,scripts,src,starter}/**/{.,}*';
   const files = globSync(['*.md', shipped], { exclude: ['**/node_modules'] }).filter((path) => statSync(path).isFile());
-  expect(files).toEqual(expect.arrayContaining(['README.md', 'src/bin/commands/new.ts', 'starter/_github/workflows/pages.yml']));
+  expect(files).toEqual(
+    expect.arrayContaining(['README.md', 'src/bin/commands/new.ts', 'starter/_github/workflows/pages.yml']),
+  );
   expect(files.flatMap((file) => unsafeIn(readFileSync(file, 'utf8')).map((found) => `${file}: ${found}`))).toEqual([]);
 });

@@ -115,7 +115,7 @@ function included(files: Source, pattern: string, place: string): Directive[] {
   const full = pattern.startsWith('/') ? pattern : `/etc/nginx/${pattern}`;
   const folder = full.slice(0, full.lastIndexOf('/'));
   const name = full.slice(folder.length + 1);
-  // Content types are built in (nginx-answer.ts), and parameters for other servers have no effect.
+  // Content types are built in (answer.ts), and parameters for other servers have no effect.
   if (/^(mime\.types|(fastcgi|scgi|uwsgi)_params)$/.test(name) && !files.exists(full)) return [];
   if (!name.includes('*')) {
     if (files.exists(full)) return readConfiguration(files, full);
@@ -131,7 +131,7 @@ function included(files: Source, pattern: string, place: string): Directive[] {
  * innermost block first.
  */
 export function all(name: string, ...blocks: readonly Block[]): Directive[] {
-  if (!emulatedNames.has(name)) throw new Error(`nginx-directives.ts does not list ${name} as emulated`);
+  if (!emulatedNames.has(name)) throw new Error(`directives.ts does not list ${name} as emulated`);
   return blocks.map((block) => block.filter((each) => each.name === name)).find((found) => found.length > 0) ?? [];
 }
 

@@ -8,7 +8,7 @@ const root = '/usr/share/nginx/html';
 
 const server = () => import('./server.ts');
 
-/** A program of `nginx-server.ts` for a version. */
+/** A program of `server.ts` for a version. */
 const later = (name: 'nginx' | 'configured', version: string): Program =>
   function* (self) {
     const code = yield* load(server);

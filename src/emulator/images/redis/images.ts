@@ -5,7 +5,7 @@ import { lazy, load } from '../../sim/index.ts';
 
 const code = () => import('./server.ts');
 
-/** A program of `redis-server.ts` for a version. */
+/** A program of `server.ts` for a version. */
 const later = (name: 'server' | 'configured', version: string): Program =>
   function* (self) {
     const programs = yield* load(code);

@@ -1,14 +1,6 @@
 import { second, wait, type Clock, type Co, type Micros } from '../../sim/index.ts';
 import { hashes } from './hash.ts';
-import {
-  noInteger,
-  wrongType,
-  type RunCommand,
-  type Command,
-  type Keys,
-  type Reply,
-  type Server,
-} from './values.ts';
+import { noInteger, wrongType, type RunCommand, type Command, type Keys, type Reply, type Server } from './values.ts';
 
 /** The keys of one redis server, with the commands that tutorials use. */
 export class RedisStore {

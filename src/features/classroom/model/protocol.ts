@@ -1,7 +1,7 @@
 import type { HandedInLab, HandInClaim } from '../../on-call/model/shift/upload.ts';
 import type { Input, LabHeader } from '../../../lab/index.ts';
 import type { Agenda } from '../../plans/model/agenda.ts';
-import type { Text } from '../../../lessons/model/text.ts';
+import type { Text } from '../../../i18n/text.ts';
 
 /* Messages between the pages of a class and its server: JSON, described in docs/class-server.md. */
 

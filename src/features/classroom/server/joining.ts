@@ -1,4 +1,4 @@
-import type { Language } from '../../../lessons/model/text.ts';
+import type { Language } from '../../../i18n/text.ts';
 import { cleanName } from '../../../text/clean-name.ts';
 import { codeFrom } from '../model/class-code.ts';
 import { maxLearners } from '../model/protocol.ts';

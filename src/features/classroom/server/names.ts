@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import type { Language } from '../../../lessons/model/text.ts';
+import type { Language } from '../../../i18n/text.ts';
 
 /* Names of classes and learners. */
 

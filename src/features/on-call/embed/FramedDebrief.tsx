@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { formatIncidentId } from '../model/id.ts';
-import type { Text } from '../../../lessons/model/text.ts';
+import type { Text } from '../../../i18n/text.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { IncidentDebrief } from '../ui/debrief/IncidentDebrief.tsx';
 import type { EndedIncident } from '../ui/state/incident.ts';

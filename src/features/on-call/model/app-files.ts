@@ -1,4 +1,4 @@
-import { fill } from '../../../lessons/model/text.ts';
+import { fill } from '../../../i18n/text.ts';
 import type { App } from './app.ts';
 import type { Edit } from './cause.ts';
 import type { Names } from './names.ts';

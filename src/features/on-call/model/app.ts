@@ -1,5 +1,5 @@
 import type { OwnImage, WebApp } from '../../../lab/index.ts';
-import type { Text } from '../../../lessons/model/text.ts';
+import type { Text } from '../../../i18n/text.ts';
 
 /** The part that a service plays in an application. Every application has `web` and `db`. */
 export type Role = 'proxy' | 'web' | 'db' | 'cache' | 'payments';

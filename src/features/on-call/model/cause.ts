@@ -1,5 +1,5 @@
 import type { Input, OwnRegistries, TrafficFailure } from '../../../lab/index.ts';
-import type { Text } from '../../../lessons/model/text.ts';
+import type { Text } from '../../../i18n/text.ts';
 import type { App, Role } from './app.ts';
 
 /*

@@ -1,4 +1,4 @@
-import { say, type Text } from '../../../lessons/model/text.ts';
+import { say, type Text } from '../../../i18n/text.ts';
 import { generatorVersion, type IncidentId } from './id.ts';
 import { namesOf } from './names.ts';
 import { planIncident } from './plan.ts';

@@ -1,4 +1,4 @@
-import type { Text } from '../../../lessons/model/text.ts';
+import type { Text } from '../../../i18n/text.ts';
 import type { App, Role } from './app.ts';
 import { healthCheck } from './apps/parts.ts';
 import type { Edit, Happening, Line } from './cause.ts';

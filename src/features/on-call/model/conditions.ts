@@ -1,7 +1,7 @@
 import type { TaskView, View } from '../../../lab/index.ts';
 import { runningTasks, serviceNamed } from '../../../lessons/predicates/lookup.ts';
 import { met, stateless, unmet, type Predicate } from '../../../lessons/predicates/predicate.ts';
-import type { Text } from '../../../lessons/model/text.ts';
+import type { Text } from '../../../i18n/text.ts';
 import type { App } from './app.ts';
 import { repairLasts } from './lasting.ts';
 import type { Neighbors } from './neighbors.ts';

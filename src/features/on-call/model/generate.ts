@@ -1,5 +1,5 @@
 import { emulatorVersion, isRecordedBefore } from '../../../lab/script/header.ts';
-import { fill, say, type Text } from '../../../lessons/model/text.ts';
+import { fill, say, type Text } from '../../../i18n/text.ts';
 import type { Cause, CauseDetails } from './cause.ts';
 import { conditionsFor } from './conditions.ts';
 import { formatIncidentId, type IncidentId } from './id.ts';

@@ -1,5 +1,5 @@
 import type { Command, Lesson } from '../../../lessons/model/schema.ts';
-import type { Text } from '../../../lessons/model/text.ts';
+import type { Text } from '../../../i18n/text.ts';
 import type { IncidentId } from './id.ts';
 import type { Neighbors } from './neighbors.ts';
 

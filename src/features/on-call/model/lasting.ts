@@ -1,6 +1,6 @@
 import { second } from '../../../emulator/sim/time.ts';
 import type { Probe, ProbeResult, View } from '../../../lab/index.ts';
-import type { Text } from '../../../lessons/model/text.ts';
+import type { Text } from '../../../i18n/text.ts';
 import { runningTasks, serviceNamed } from '../../../lessons/predicates/lookup.ts';
 import { StepPolling } from '../../../lessons/predicates/polling.ts';
 import { met, unmet, type Predicate, type Verdict } from '../../../lessons/predicates/predicate.ts';

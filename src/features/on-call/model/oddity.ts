@@ -1,4 +1,4 @@
-import type { Text } from '../../../lessons/model/text.ts';
+import type { Text } from '../../../i18n/text.ts';
 import type { Change } from './cause.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { Text } from '../../../lessons/model/text.ts';
+import type { Text } from '../../../i18n/text.ts';
 
 /** What a colleague may have heard about the day's work, in several wordings. Many causes share each kind. */
 export const remarks = {

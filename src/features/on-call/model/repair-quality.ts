@@ -1,4 +1,4 @@
-import { say, type Language, type Text } from '../../../lessons/model/text.ts';
+import { say, type Language, type Text } from '../../../i18n/text.ts';
 
 const words = {
   clean: { en: 'clean', ko: '부작용 없음' },

@@ -1,5 +1,5 @@
 import type { TrafficFailure } from '../../../lab/index.ts';
-import { say, type Text } from '../../../lessons/model/text.ts';
+import { say, type Text } from '../../../i18n/text.ts';
 import type { App } from './app.ts';
 import type { CauseDetails, Symptom } from './cause.ts';
 import type { IncidentId } from './id.ts';

@@ -1,6 +1,6 @@
 import type { OwnRegistries } from '../../../lab/index.ts';
 import type { Action, Command } from '../../../lessons/model/schema.ts';
-import { fill } from '../../../lessons/model/text.ts';
+import { fill } from '../../../i18n/text.ts';
 import { AppFiles } from './app-files.ts';
 import type { App } from './app.ts';
 import { dbPassword } from './apps/parts.ts';

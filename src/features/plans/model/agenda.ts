@@ -1,4 +1,4 @@
-import type { Text } from '../../../lessons/model/text.ts';
+import type { Text } from '../../../i18n/text.ts';
 import type { Discussion, Who } from './plan.ts';
 
 /* Moving through the plan of a class, changing it, and telling its times. */

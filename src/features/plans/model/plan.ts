@@ -1,4 +1,4 @@
-import type { Text } from '../../../lessons/model/text.ts';
+import type { Text } from '../../../i18n/text.ts';
 
 /* Types of `src/features/plans/content/`: how to teach a class for some hours or days. Not exported from index.ts, so that no lesson loads them. */
 

@@ -6,7 +6,7 @@ import type { HostSpec, Input, ScriptLine, Topology } from '../../../lab/index.t
 import { fileWrites, hostNames, type CourseLab } from '../../../lessons/model/course-lab.ts';
 import { starts } from '../../../lessons/model/starts.ts';
 import type { LinkedStack } from '../../../sharing/index.ts';
-import { shellWord } from '../../../text/shell-word.ts';
+import { shellWord } from '../../../shell/shell-word.ts';
 import { sampleApps, setupOf, type SampleAppName } from './sample-apps.ts';
 
 /* The states in which the playground's labs start. */

@@ -1,5 +1,11 @@
 import { isPlain } from '../../../lab/script/guards.ts';
-import { asStored, same, updateDefaults, type DefaultedField, type ServiceSpec } from '../../../lab/rules/spec-defaults.ts';
+import {
+  asStored,
+  same,
+  updateDefaults,
+  type DefaultedField,
+  type ServiceSpec,
+} from '../../../lab/rules/spec-defaults.ts';
 import { fieldOf, isVariableName, type AllowList } from '../../../twin/allow-list.ts';
 import { serviceFields } from '../../../twin/public-swarm.ts';
 import { ellipsis } from './hiding/messages.ts';

@@ -1,7 +1,7 @@
 import { Lexer, Parser } from 'yaml';
 import { DEEPEST, parseYaml, YamlError } from '../../../lab/rules/compose-files.ts';
 import type { LabHeader } from '../../../lab/index.ts';
-import { say, type Text } from '../../../lessons/model/text.ts';
+import { say, type Text } from '../../../i18n/text.ts';
 import { readFiles } from './lines.ts';
 import { dataOf } from './parse.ts';
 import { filledIn } from './supply/index.ts';

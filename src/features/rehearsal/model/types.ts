@@ -1,5 +1,5 @@
 import type { UpdateState } from '../../../emulator/api/index.ts';
-import type { Text } from '../../../lessons/model/text.ts';
+import type { Text } from '../../../i18n/text.ts';
 import type { Script } from '../../../lab/index.ts';
 import type { Beside } from './supply/beside.ts';
 

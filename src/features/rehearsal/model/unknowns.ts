@@ -1,4 +1,4 @@
-import { say } from '../../../lessons/model/text.ts';
+import { say } from '../../../i18n/text.ts';
 import { leftOut } from '../../../twin/index.ts';
 import type { RehearsalSetup } from './setup.ts';
 import type { ServiceContent, StackContent } from './stack-content.ts';

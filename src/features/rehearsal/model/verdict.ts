@@ -1,4 +1,4 @@
-import { say, type Text } from '../../../lessons/model/text.ts';
+import { say, type Text } from '../../../i18n/text.ts';
 import type { Context } from './findings/context.ts';
 import { kinds } from './findings/kinds.ts';
 import { selectionOf, servicesIn } from './report/selection.ts';

@@ -1,4 +1,4 @@
-import { say, type Text, type Values } from '../../../lessons/model/text.ts';
+import { say, type Text, type Values } from '../../../i18n/text.ts';
 import { leftOut, type TwinLab } from '../../../twin/index.ts';
 import type { Deployment } from './deploy.ts';
 import type { RehearsalSetup } from './setup.ts';

@@ -5,7 +5,7 @@ import type { Cluster } from '../../../blocks/cluster.ts';
 import type { Page } from '../../../blocks/commands.ts';
 import { isDiscouraged } from '../../../blocks/prose.ts';
 import { BlockRunner, type Job, type Result } from '../model/runner.ts';
-import { shellWord } from '../../../text/shell-word.ts';
+import { shellWord } from '../../../shell/shell-word.ts';
 import type { HostFile } from './host-files.ts';
 import { second } from '../../../blocks/terminal/waiting.ts';
 

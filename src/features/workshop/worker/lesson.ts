@@ -9,7 +9,7 @@ import { textFilesIn } from '../../../course/text/translations.ts';
 import { fullBuilder } from '../../../lessons/formats/full-builder.ts';
 import { recordOutputs } from '../../../lessons/run/outputs.ts';
 import type { Lesson } from '../../../lessons/model/schema.ts';
-import { languages } from '../../../lessons/model/text.ts';
+import { languages } from '../../../i18n/text.ts';
 import type { Job, JobResult, Outputs, ParsedLesson } from '../ui/lesson/protocol.ts';
 import { brokenReferences } from '../../../ui/render/references.ts';
 import { glossary } from '../../../ui/words/glossary.ts';

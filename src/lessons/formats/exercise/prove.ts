@@ -3,7 +3,7 @@ import { UnendedError, type CommandResult, type LabWork } from '../../run/local-
 import { localLabFor } from '../../run/outputs.ts';
 import { probeMessages } from '../../predicates/probes.ts';
 import type { Action, Lesson } from '../../model/schema.ts';
-import { say, type Text } from '../../model/text.ts';
+import { say, type Text } from '../../../i18n/text.ts';
 import { begin, perform, solve, solvePrepared } from '../../run/walkthrough.ts';
 import type { Exercise } from './index.ts';
 

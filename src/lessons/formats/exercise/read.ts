@@ -6,7 +6,7 @@ import type { HostSpec, OwnRegistries, Topology } from '../../../lab/index.ts';
 import { allOf, type CheckCall } from '../../checks/call.ts';
 import { readNamedCheck } from '../../checks/read.ts';
 import type { MapAction } from '../../model/schema.ts';
-import type { Text } from '../../model/text.ts';
+import type { Text } from '../../../i18n/text.ts';
 import type { ActionData, LessonData, StepData } from '../data.ts';
 import { hostNames, mostHosts, type HostCounts } from './hosts.ts';
 import { quoted, Reader } from './reader.ts';

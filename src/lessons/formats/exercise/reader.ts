@@ -1,6 +1,15 @@
 import type { Plain } from '../../../lab/script/guards.ts';
-import { anything, fieldsIn, list, refuseOthers, text, whole, type Mistake, type Schema } from '../../../lab/script/schema.ts';
-import type { Text } from '../../model/text.ts';
+import {
+  anything,
+  fieldsIn,
+  list,
+  refuseOthers,
+  text,
+  whole,
+  type Mistake,
+  type Schema,
+} from '../../../lab/script/schema.ts';
+import type { Text } from '../../../i18n/text.ts';
 
 export { quoted } from '../../../lab/script/schema.ts';
 

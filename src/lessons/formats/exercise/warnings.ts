@@ -1,6 +1,6 @@
 import { allNodes, type DocumentNode } from '../../model/document.ts';
 import { startOf } from '../../model/starts.ts';
-import { languages, say, type Text } from '../../model/text.ts';
+import { languages, say, type Text } from '../../../i18n/text.ts';
 import type { Exercise } from './index.ts';
 import { parseInline, parseText, startsBlock } from './markup.ts';
 import type { Problem } from './prove.ts';

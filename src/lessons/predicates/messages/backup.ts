@@ -1,4 +1,4 @@
-import type { Text } from '../../model/text.ts';
+import type { Text } from '../../../i18n/text.ts';
 
 /** The condition and messages about a swarm's backup. */
 export const backupMessages = {

@@ -1,4 +1,4 @@
-import { text } from '../../model/text.ts';
+import { text } from '../../../i18n/text.ts';
 
 /** Conditions and messages about deployments. They aren't in `messages.ts`, which every lesson loads. */
 export const deploymentMessages = {

@@ -1,4 +1,4 @@
-import { text } from '../../model/text.ts';
+import { text } from '../../../i18n/text.ts';
 
 /** Messages about hosts, nodes and the swarm itself. */
 export const nodeMessages = {

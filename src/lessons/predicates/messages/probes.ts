@@ -1,4 +1,4 @@
-import { text } from '../../model/text.ts';
+import { text } from '../../../i18n/text.ts';
 
 /** The conditions on a host's files and on commands. */
 export const probeConditions = {

@@ -1,4 +1,4 @@
-import { text } from '../../model/text.ts';
+import { text } from '../../../i18n/text.ts';
 
 /** Messages about published ports, and the requests that were sent during a step. */
 export const requestMessages = {

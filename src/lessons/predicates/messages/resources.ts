@@ -1,4 +1,4 @@
-import { text } from '../../model/text.ts';
+import { text } from '../../../i18n/text.ts';
 
 /** Messages about mounts, volumes, secrets, configs, networks and containers. */
 export const resourceMessages = {

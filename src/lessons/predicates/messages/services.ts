@@ -1,4 +1,4 @@
-import { text } from '../../model/text.ts';
+import { text } from '../../../i18n/text.ts';
 
 /** Messages about services, their tasks and where those run. */
 export const serviceMessages = {

@@ -1,4 +1,4 @@
-import { text } from '../../model/text.ts';
+import { text } from '../../../i18n/text.ts';
 
 /** Messages about the course of a step, and its questions. */
 export const stepMessages = {

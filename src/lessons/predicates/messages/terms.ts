@@ -1,4 +1,4 @@
-import { text } from '../../model/text.ts';
+import { text } from '../../../i18n/text.ts';
 
 /** Words that messages have in their placeholders. */
 export const terms = {

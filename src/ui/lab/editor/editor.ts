@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import type { LabController } from '../../../client/controller.ts';
 import { readFile, readFolder, writeFile } from '../../../client/files.ts';
-import type { Text } from '../../../lessons/model/text.ts';
+import type { Text } from '../../../i18n/text.ts';
 import { namesFile } from './yaml-fault.ts';
 import { fill, type Messages } from '../../words/index.ts';
 import type { Announcer } from '../accessibility/announcer.ts';

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { kindOf } from '../../../text/command-kind.ts';
+import { kindOf } from '../../../shell/command-kind.ts';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
 import { isBusy } from '../terminal/notices/advice.ts';

@@ -1,5 +1,5 @@
 import type { Micros } from '../../../client/phase.ts';
-import { simpleCommands } from '../../../text/simple-commands.ts';
+import { simpleCommands } from '../../../shell/simple-commands.ts';
 import type { LastCommand } from './last-commands.ts';
 
 /** Commands that are meant to go on until they're stopped, or to take their time. */

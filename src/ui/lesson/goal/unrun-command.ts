@@ -1,5 +1,5 @@
 import type { Moment } from '../../../client/moments.ts';
-import { kindOf, onOneLine } from '../../../text/command-kind.ts';
+import { kindOf, onOneLine } from '../../../shell/command-kind.ts';
 
 /* A goal can be met before the learner has run all of a step's commands, since many of them only show something. */
 

@@ -1,5 +1,5 @@
 import { shownLine } from '../../../lessons/model/actions.ts';
-import { fill } from '../../../lessons/model/text.ts';
+import { fill } from '../../../i18n/text.ts';
 import { lookUp, type Locale } from '../../words/index.ts';
 import { recallWords } from '../../words/sections.ts';
 import type { Usage } from './taught-commands.ts';

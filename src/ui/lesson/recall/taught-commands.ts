@@ -1,5 +1,5 @@
 import { commandsOfStep, type LessonDocument } from '../../../lessons/model/document.ts';
-import type { Language, Text } from '../../../lessons/model/text.ts';
+import type { Language, Text } from '../../../i18n/text.ts';
 
 /* Matches the commands in a lesson's text with the usages that describe them. */
 

@@ -1,6 +1,6 @@
 import { fieldWords } from '../../../lessons/predicates/fields.ts';
 import type { Predicate } from '../../../lessons/predicates/predicate.ts';
-import { fill as fillWithParticle } from '../../../lessons/model/text.ts';
+import { fill as fillWithParticle } from '../../../i18n/text.ts';
 import { checkText } from '../check-text.ts';
 import { fill, lookUp, type Locale } from '../index.ts';
 import { conditionWords } from '../sections.ts';

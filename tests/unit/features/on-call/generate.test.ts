@@ -9,8 +9,8 @@ import { namesOf } from '../../../../src/features/on-call/model/names.ts';
 import { canCombine, inRequestOrder, planIncident } from '../../../../src/features/on-call/model/plan.ts';
 import { isHeader } from '../../../../src/lab/index.ts';
 import { headerFor } from '../../../../src/lessons/model/starts.ts';
-import type { Text } from '../../../../src/lessons/model/text.ts';
-import { effectOf } from '../../../../src/text/command-effect.ts';
+import type { Text } from '../../../../src/i18n/text.ts';
+import { effectOf } from '../../../../src/shell/command-effect.ts';
 import { allCauses, appsFor, catalogue, chosenCase } from '../../../integration/on-call/cases.ts';
 
 const ids: IncidentId[] = difficulties.flatMap((difficulty) =>

@@ -2,7 +2,12 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { checksDoc, checksDocPath, otherFormatsDoc, otherFormatsDocPath } from '../../../../scripts/generate/checks-doc.ts';
+import {
+  checksDoc,
+  checksDocPath,
+  otherFormatsDoc,
+  otherFormatsDocPath,
+} from '../../../../scripts/generate/checks-doc.ts';
 import { equivalents } from '../../../../scripts/generate/checks-equivalents.ts';
 import { checkSchema, makeCheck, namesIn, readNamedCheck } from '../../../../src/lessons/checks/index.ts';
 import * as library from '../../../../src/lessons/checks/library.ts';

@@ -1,4 +1,4 @@
-import type { Text } from '../../../../lessons/model/text.ts';
+import type { Text } from '../../../../i18n/text.ts';
 import type { IncidentGrade } from '../../../on-call/model/shift/verdict.ts';
 import type { Identity } from '../protocol.ts';
 

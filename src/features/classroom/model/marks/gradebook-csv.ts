@@ -1,4 +1,4 @@
-import type { Language } from '../../../../lessons/model/text.ts';
+import type { Language } from '../../../../i18n/text.ts';
 import { toCsv } from '../../../../text/csv.ts';
 import type { Assignment, Entry, GradebookRow } from './assignments.ts';
 import { entryOf, isOver, scoreOf, totalOf, type Moment } from './entry.ts';

@@ -1,4 +1,14 @@
-import { anything, boolean, count, entries, list, matching, record, text, whole } from '../../../../lab/script/schema.ts';
+import {
+  anything,
+  boolean,
+  count,
+  entries,
+  list,
+  matching,
+  record,
+  text,
+  whole,
+} from '../../../../lab/script/schema.ts';
 import { archiveFormat } from '../../model/archive.ts';
 import type { Classes } from '../classes.ts';
 import { maxBatchBody, settings } from '../requests.ts';

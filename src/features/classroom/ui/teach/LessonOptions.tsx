@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { AgendaItem } from '../../../plans/model/agenda.ts';
-import type { Text } from '../../../../lessons/model/text.ts';
+import type { Text } from '../../../../i18n/text.ts';
 import type { ClassWords } from '../../words/index.ts';
 
 /** A lesson or challenge that a class can work on. */

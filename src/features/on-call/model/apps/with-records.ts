@@ -1,4 +1,4 @@
-import type { Text } from '../../../../lessons/model/text.ts';
+import type { Text } from '../../../../i18n/text.ts';
 import type { App } from '../app.ts';
 
 /** An application in which users also store something. It can't be told to do without one of its dependencies. */

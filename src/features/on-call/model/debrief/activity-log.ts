@@ -2,8 +2,8 @@ import { second, type Micros } from '../../../../emulator/sim/index.ts';
 import type { FromLab, Input } from '../../../../lab/index.ts';
 import { incidentStep, type Fault } from '../incident.ts';
 import { mapMark, whyMark, type Activity, type ActivityRecord, type OpenedHint } from './activity.ts';
-import { effectOf } from '../../../../text/command-effect.ts';
-import { expandShortcuts, type Shortcuts } from '../../../../text/shortcuts.ts';
+import { effectOf } from '../../../../shell/command-effect.ts';
+import { expandShortcuts, type Shortcuts } from '../../../../shell/shortcuts.ts';
 import { EvidenceSearch } from './evidence.ts';
 import { TerminalReader } from './terminal-reader.ts';
 

@@ -1,7 +1,7 @@
 import { withQuality } from '../repair-quality.ts';
 import { verdictTexts, type IncidentGrade } from './verdict.ts';
 import { emulatorVersion } from '../../../../lab/script/header.ts';
-import { say, type Language, type Text } from '../../../../lessons/model/text.ts';
+import { say, type Language, type Text } from '../../../../i18n/text.ts';
 
 /* One learner's marks for a shift, and how the board and the command line report them. */
 

@@ -1,5 +1,5 @@
 import type { Provenance } from '../../../../client/grading/grade-lab.ts';
-import type { Text } from '../../../../lessons/model/text.ts';
+import type { Text } from '../../../../i18n/text.ts';
 
 /* The results of grading, in words that the command line and the pages share. */
 

@@ -1,5 +1,5 @@
 import type { LessonRunner } from '../../../../client/lesson-runner.ts';
-import type { Text } from '../../../../lessons/model/text.ts';
+import type { Text } from '../../../../i18n/text.ts';
 import type { IncidentAttempt } from './incident.ts';
 
 /** Why an incident isn't resolved although all looks well: its repair is being tested, or hasn't lasted. */

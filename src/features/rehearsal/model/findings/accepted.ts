@@ -1,5 +1,5 @@
 import { isMap, isScalar } from 'yaml';
-import { say, type Text } from '../../../../lessons/model/text.ts';
+import { say, type Text } from '../../../../i18n/text.ts';
 import { nearest } from '../../../../text/nearest.ts';
 import { commentsIn, syntaxOf } from '../parse.ts';
 import type { Place, StackFile } from '../types.ts';

@@ -1,4 +1,4 @@
-import { say } from '../../../../lessons/model/text.ts';
+import { say } from '../../../../i18n/text.ts';
 import type { BrokenRelease } from '../types.ts';
 import { at, contentFor, linesFor, runningContent, setting, type Context, type Draft, type Rule } from './context.ts';
 import { healthCheckFor } from './health-check.ts';

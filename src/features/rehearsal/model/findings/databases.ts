@@ -1,4 +1,4 @@
-import { say } from '../../../../lessons/model/text.ts';
+import { say } from '../../../../i18n/text.ts';
 import { repositoryOf } from '../supply/index.ts';
 import { at, atVariable, hasChanged, perService, runningContent } from './context.ts';
 import { guessAt } from './guessed-variables.ts';

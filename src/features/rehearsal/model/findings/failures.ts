@@ -1,4 +1,4 @@
-import { say, type Text } from '../../../../lessons/model/text.ts';
+import { say, type Text } from '../../../../i18n/text.ts';
 import type { Problem } from '../observations.ts';
 import { at, contentFor, hasChanged, joined, quote, runningContent, setting, whenDeployed } from './context.ts';
 import type { Context, Draft, Rule } from './context.ts';

@@ -1,4 +1,4 @@
-import { say } from '../../../../lessons/model/text.ts';
+import { say } from '../../../../i18n/text.ts';
 import { isImageName } from '../hiding/image-names.ts';
 import { folder, isOwn, repositoryOf } from '../supply/index.ts';
 import { at, atVariable, perService, runningContent, whenDeployed, written } from './context.ts';

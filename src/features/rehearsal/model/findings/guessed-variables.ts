@@ -1,4 +1,4 @@
-import { say, type Text } from '../../../../lessons/model/text.ts';
+import { say, type Text } from '../../../../i18n/text.ts';
 import { filledIn } from '../supply/index.ts';
 import { mentions } from '../unchecked.ts';
 import { variablesAt, type AssumedVariable, type VariableUse } from '../variables.ts';

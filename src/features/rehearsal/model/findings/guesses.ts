@@ -1,5 +1,5 @@
 import { catalogue } from '../../../../lab/rules/image-names.ts';
-import { say, type Text } from '../../../../lessons/model/text.ts';
+import { say, type Text } from '../../../../i18n/text.ts';
 import type { Problem } from '../observations.ts';
 import type { ServiceContent } from '../stack-content.ts';
 import { folder, repositoryOf } from '../supply/index.ts';

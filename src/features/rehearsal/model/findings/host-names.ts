@@ -1,4 +1,4 @@
-import { say } from '../../../../lessons/model/text.ts';
+import { say } from '../../../../i18n/text.ts';
 import { editDistance, nearest } from '../../../../text/nearest.ts';
 import { isVariableName } from '../../../../twin/allow-list.ts';
 import type { ServiceContent } from '../stack-content.ts';

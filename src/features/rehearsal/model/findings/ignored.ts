@@ -1,5 +1,5 @@
 import { deprecated, unsupported } from '../../../../lab/rules/compose-files.ts';
-import { say, type Text } from '../../../../lessons/model/text.ts';
+import { say, type Text } from '../../../../i18n/text.ts';
 import { leftOut } from '../../../../twin/index.ts';
 import { merging } from '../fixes/edit.ts';
 import type { NetworkState } from '../observations.ts';

@@ -1,4 +1,4 @@
-import { text, type Text } from '../../../../lessons/model/text.ts';
+import { text, type Text } from '../../../../i18n/text.ts';
 
 /* All kinds of findings. docs/rehearsal.md lists them too. */
 

@@ -1,4 +1,4 @@
-import { say } from '../../../../lessons/model/text.ts';
+import { say } from '../../../../i18n/text.ts';
 import type { StackState } from '../observations.ts';
 import { localVolumes, type ServiceContent } from '../stack-content.ts';
 import { at, contentFor, hasChanged, joined, perService, runningContent, servicesIn } from './context.ts';

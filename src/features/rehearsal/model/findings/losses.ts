@@ -1,4 +1,4 @@
-import { say } from '../../../../lessons/model/text.ts';
+import { say } from '../../../../i18n/text.ts';
 import { localVolumes } from '../stack-content.ts';
 import type { Availability, Loss, Suggestion } from '../types.ts';
 import { at, contentFor, hasChanged, linesFor, perService, shellWord } from './context.ts';

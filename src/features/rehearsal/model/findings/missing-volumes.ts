@@ -1,4 +1,4 @@
-import { say, type Text } from '../../../../lessons/model/text.ts';
+import { say, type Text } from '../../../../i18n/text.ts';
 import type { VariableUse } from '../variables.ts';
 import { adding, at, contentFor, isRestarted, joined, perService, runningContent, whenDeployed } from './context.ts';
 import type { Context, Draft, Rule } from './context.ts';

@@ -1,4 +1,4 @@
-import { say, type Text } from '../../../../lessons/model/text.ts';
+import { say, type Text } from '../../../../i18n/text.ts';
 import { listOf, type Proposal } from '../fixes/edit.ts';
 import { at, perService, servicesIn, whenDeployed, type Context, type Draft, type Rule } from './context.ts';
 import { aboutVariable, variableUsedIn } from './guessed-variables.ts';

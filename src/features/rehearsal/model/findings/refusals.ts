@@ -1,5 +1,5 @@
 import { blame, faultsOf, syntaxErrorIn } from '../../../../lab/rules/compose-files.ts';
-import { say } from '../../../../lessons/model/text.ts';
+import { say } from '../../../../i18n/text.ts';
 import { readFiles } from '../lines.ts';
 import { dataOf } from '../parse.ts';
 import type { Suggestion } from '../types.ts';

@@ -1,4 +1,4 @@
-import { say, type Text } from '../../../../lessons/model/text.ts';
+import { say, type Text } from '../../../../i18n/text.ts';
 import type { ServiceState } from '../observations.ts';
 import type { Availability, Severity } from '../types.ts';
 import { at, changeOf, contentFor, hasChanged, joined, linesFor, perService, setting } from './context.ts';

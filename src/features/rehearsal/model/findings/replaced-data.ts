@@ -1,4 +1,4 @@
-import { say } from '../../../../lessons/model/text.ts';
+import { say } from '../../../../i18n/text.ts';
 import type { ServiceState } from '../observations.ts';
 import { isUnnamed } from '../stack-view.ts';
 import { at, contentFor, hasChanged, perService, whenDeployed, type Context, type Draft } from './context.ts';

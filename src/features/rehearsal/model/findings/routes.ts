@@ -1,5 +1,5 @@
 import { isPlain } from '../../../../lab/script/guards.ts';
-import { say, text } from '../../../../lessons/model/text.ts';
+import { say, text } from '../../../../i18n/text.ts';
 import { listOf, type Edit } from '../fixes/edit.ts';
 import { at, contentFor, perService, runningContent, servicesIn, type Context } from './context.ts';
 import { shareNetwork } from './services.ts';

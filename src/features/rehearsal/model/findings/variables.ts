@@ -1,4 +1,4 @@
-import { say, type Text } from '../../../../lessons/model/text.ts';
+import { say, type Text } from '../../../../i18n/text.ts';
 import { shortList } from '../report/selection.ts';
 import type { UnsetVariable, VariableUse } from '../variables.ts';
 import { hasChanged, joined, type Context, type Draft, type Rule } from './context.ts';

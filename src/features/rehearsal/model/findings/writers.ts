@@ -1,4 +1,4 @@
-import { say } from '../../../../lessons/model/text.ts';
+import { say } from '../../../../i18n/text.ts';
 import { contentOfSpecs } from '../spec-content.ts';
 import { localVolumes, type ServiceContent } from '../stack-content.ts';
 import { at, isRestarted, linesFor, perService, type Draft, type Rule } from './context.ts';

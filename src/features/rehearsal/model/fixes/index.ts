@@ -1,4 +1,4 @@
-import { say } from '../../../../lessons/model/text.ts';
+import { say } from '../../../../i18n/text.ts';
 import { deploy } from '../deploy.ts';
 import { contextOf } from '../findings/evidence.ts';
 import { findingsOf, keyOf, type Assessed } from '../findings/index.ts';

@@ -1,4 +1,4 @@
-import { say, text, type Text } from '../../../../lessons/model/text.ts';
+import { say, text, type Text } from '../../../../i18n/text.ts';
 import { kinds } from '../findings/kinds.ts';
 import type { Rehearsal } from '../types.ts';
 import { grouped, selectionOf, servicesIn, type Group } from './selection.ts';

@@ -1,4 +1,4 @@
-import { fill, type Language, type Values } from '../../../../lessons/model/text.ts';
+import { fill, type Language, type Values } from '../../../../i18n/text.ts';
 import type { FieldChange, Finding, Loss, Place, Rehearsal, ServiceChange, Text } from '../types.ts';
 import { notesOf, omissionsOf } from './notes.ts';
 import { selectionOf, type Group } from './selection.ts';

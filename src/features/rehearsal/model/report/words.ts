@@ -1,4 +1,4 @@
-import type { Language } from '../../../../lessons/model/text.ts';
+import type { Language } from '../../../../i18n/text.ts';
 
 /* The report's own strings. They are templates for `fill` in `lessons/text.ts`. */
 

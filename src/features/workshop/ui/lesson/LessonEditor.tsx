@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Mistake } from '../../../../course/mistakes.ts';
 import { isTextFile, languageOf } from '../../../../course/files/names.ts';
-import { localeOf } from '../../../../lessons/model/text.ts';
+import { localeOf } from '../../../../i18n/text.ts';
 import { siteRoot } from '../../../../ui/layout/site-root.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { lessonEditorWords, type LessonEditorWords } from '../../words/index.ts';

@@ -3,7 +3,7 @@ import type { Translations } from '../../../../course/text/translations.ts';
 import type { LessonData } from '../../../../lessons/formats/data.ts';
 import type { LessonDocument } from '../../../../lessons/model/document.ts';
 import type { ShownLine } from '../../../../lessons/run/shown.ts';
-import type { Text } from '../../../../lessons/model/text.ts';
+import type { Text } from '../../../../i18n/text.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import type { Draft } from './draft.ts';
 

@@ -5,7 +5,7 @@ import { markedStep } from '../../../../client/script.ts';
 import type { Terminals } from '../../../../client/terminals.ts';
 import type { View } from '../../../../lab/index.ts';
 import type { StuckCommand } from '../../../../lessons/diagnose/running.ts';
-import type { Text } from '../../../../lessons/model/text.ts';
+import type { Text } from '../../../../i18n/text.ts';
 import type { Locale } from '../../../words/index.ts';
 import type { Announcer } from '../../accessibility/announcer.ts';
 import type { Editor } from '../../editor/editor.ts';

@@ -1,7 +1,7 @@
 import { generateIncident } from '../../../../../src/features/on-call/model/generate.ts';
 import type { Incident } from '../../../../../src/features/on-call/model/incident.ts';
 import type { Activity, ActivityRecord } from '../../../../../src/features/on-call/model/debrief/activity.ts';
-import { effectOf } from '../../../../../src/text/command-effect.ts';
+import { effectOf } from '../../../../../src/shell/command-effect.ts';
 import { debriefOf, type Debrief } from '../../../../../src/features/on-call/model/debrief/debrief.ts';
 import { calmSeconds } from '../../../../../src/features/on-call/model/timing.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { effectOf } from '../../../src/text/command-effect.ts';
-import { expandShortcuts } from '../../../src/text/shortcuts.ts';
+import { effectOf } from '../../../src/shell/command-effect.ts';
+import { expandShortcuts } from '../../../src/shell/shortcuts.ts';
 
 test.each([
   'docker service ls',

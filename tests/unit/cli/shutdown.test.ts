@@ -20,7 +20,7 @@ afterEach(() => {
 /** A program that creates a file, and removes it when it gets a signal to end. */
 const program = (file: string): string =>
   `import { rmSync, writeFileSync } from 'node:fs';
-import { endWhenTold } from './src/bin/ending.ts';
+import { endWhenTold } from './src/cli/shutdown.ts';
 endWhenTold(() => rmSync('${file}'));
 writeFileSync('${file}', '');
 setInterval(() => undefined, 1000);`;
