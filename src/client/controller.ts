@@ -4,7 +4,7 @@ import { isOfOtherVersion } from '../lab/script/header.ts';
 import type { FromLab, HostSpec, Input, LabHeader, LabPort, ScriptLine, ToLab, View } from '../lab/index.ts';
 import { isInput, isLine } from '../lab/script/valid-input.ts';
 import type { DownloadDelay } from '../lab/port.ts';
-import type { Chain, Claim, Experiment, Question } from '../lab/why/types.ts';
+import type { Chain, Claim, Experiment, WhyQuestion } from '../lab/why/types.ts';
 import type { Walkthrough } from '../lessons/run/walkthrough.ts';
 import { InputQueue, type Reply, type Request } from './input-queue.ts';
 import { isReady, nextPhase, scriptEnd, type Failure, type Micros, type Phase, type PhaseEvent } from './phase.ts';
@@ -251,7 +251,7 @@ export class LabController {
    * Asks why something is as it is at the moment that the lab shows, as soon as the lab is ready. A run's first question
    * costs a replay of its script. Resolves to undefined if that fails, or if the run ends first.
    */
-  async explain(question: Question): Promise<Chain | undefined> {
+  async explain(question: WhyQuestion): Promise<Chain | undefined> {
     const id = ++this.#questionCount;
     const isAnswer = (message: FromLab): message is Extract<FromLab, { type: 'explain.done' }> =>
       message.type === 'explain.done' && message.id === id;

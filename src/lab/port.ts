@@ -3,7 +3,7 @@ import type { OwnImage, OwnRegistries } from '../emulator/host/index.ts';
 import type { NetFault } from '../emulator/net/index.ts';
 import type { Micros } from '../emulator/sim/index.ts';
 import type { Patch, View } from './view/view.ts';
-import type { Chain, Claim, Experiment, Question } from './why/types.ts';
+import type { Chain, Claim, Experiment, WhyQuestion } from './why/types.ts';
 
 export type { OwnAnswer, OwnImage, OwnRegistries, WebApp } from '../emulator/host/index.ts';
 
@@ -239,7 +239,7 @@ export type ToLab =
   /** Carries out probes, now or at an earlier moment; answered by `probe.done`. */
   | { type: 'probe'; id: number; probes: readonly Probe[]; at?: ProbeMoment }
   /** Asks why something is as it is now; answered by `explain.done`. It has no effect on the lab. */
-  | { type: 'explain'; id: number; question: Question }
+  | { type: 'explain'; id: number; question: WhyQuestion }
   /** Tests an answer of this lab by replaying it; answered by `experiment.done`. A later one cancels it. */
   | { type: 'experiment'; id: number; claim: Claim }
   /** Requests the script so far, answered by `script`. */

@@ -26,3 +26,7 @@ export {
   /** @deprecated Use `FinishedCommand`. */
   type FinishedCommand as Ended,
 } from './diagnose/diagnosis.ts';
+export type {
+  /** @deprecated Use `Judgement`. */
+  Judgement as Verdict,
+} from './predicates/predicate.ts';

@@ -2,7 +2,7 @@ import type { Lab } from '../lab/lab.ts';
 import { settleHolds } from '../lab/run/pace.ts';
 import { runExperiments } from '../lab/why/experiments.ts';
 import type { Explainer } from '../lab/why/explainer.ts';
-import type { Question } from '../lab/why/types.ts';
+import type { WhyQuestion } from '../lab/why/types.ts';
 import type { Language } from '../i18n/text.ts';
 import { describeExperiments } from './describe-experiments.ts';
 import { describe } from './describe.ts';
@@ -20,7 +20,7 @@ export async function finish<Result>(work: Generator<Lab, Result>): Promise<Resu
 /** Explains something in a lab that runs in this thread. Undefined if the lab has no such thing. */
 export async function ask(
   explainer: Explainer,
-  question: Question,
+  question: WhyQuestion,
   language: Language = 'en',
 ): Promise<Explanation | undefined> {
   const chain = await finish(explainer.ask(question));
@@ -30,7 +30,7 @@ export async function ask(
 /** Like `ask`, but also replays the lab without each blamed input. */
 export async function askAndTest(
   explainer: Explainer,
-  question: Question,
+  question: WhyQuestion,
   language: Language = 'en',
 ): Promise<Explanation | undefined> {
   const chain = await finish(explainer.ask(question));

@@ -5,7 +5,7 @@ import { run, second, type Micros } from '../../emulator/sim/index.ts';
 import { formSwarm } from '../../lab/script/form-swarm.ts';
 
 /** One step of a recording. Only the fields that describe an action are read here, not the recorded output. */
-export interface Step {
+export interface TranscriptStep {
   i: number;
   kind: string;
   /** Seconds since the start of the scenario. */
@@ -31,7 +31,7 @@ export interface Step {
 export interface Transcript {
   scenario: string;
   nodes: { host: string; addr: string }[];
-  steps: Step[];
+  steps: TranscriptStep[];
 }
 
 /** The emulator's result for a command, or for a wait (`until`), which has no output. */
@@ -99,7 +99,7 @@ export async function replay(
 
 type Result = Omit<Answer, 'i' | 'took'>;
 
-async function perform(lab: Lab, step: Step, captured: Map<string, string>): Promise<Result | undefined> {
+async function perform(lab: Lab, step: TranscriptStep, captured: Map<string, string>): Promise<Result | undefined> {
   // A command that hung gets as long as it had in the recording, so that the later steps stay on schedule.
   const limit = Math.round((step.took ?? 0) * second) + (step.cut_short ? 0 : patience);
   const text = fill(step.template ?? step.cmd ?? '', captured);
@@ -139,7 +139,7 @@ function fill(text: string, captured: ReadonlyMap<string, string>): string {
 
 const home = (path: string): string => (path.startsWith('/') ? path : `/root/${path}`);
 
-async function command(lab: Lab, step: Step, text: string, limit: Micros): Promise<Result> {
+async function command(lab: Lab, step: TranscriptStep, text: string, limit: Micros): Promise<Result> {
   const host = lab.cluster.machines.get(step.host)?.host;
   if (!host?.powered) return { stdout: '', stderr: '', exit: -1 };
   const execution = startCommand(lab, step.host, text, step.tty ? { terminal } : {});
@@ -160,7 +160,7 @@ async function command(lab: Lab, step: Step, text: string, limit: Micros): Promi
 const unnumbered = (text: string): string => text.replace(/^bash: line \d+: /gm, 'bash: ');
 
 /** Whether a command succeeds within the step's limit. Like the recorder, this tries about five times a second. */
-async function until(lab: Lab, step: Step, text: string): Promise<boolean> {
+async function until(lab: Lab, step: TranscriptStep, text: string): Promise<boolean> {
   const deadline = lab.now + Math.round((step.limit ?? 60) * second);
   while (lab.now < deadline) {
     const { exit } = await runCommand(lab, step.host, text, { limit: deadline - lab.now });

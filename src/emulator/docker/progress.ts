@@ -1,7 +1,7 @@
 import type { Terminal } from '../host/index.ts';
 
 /** One line of progress: `id: action`, with a bar if the total is known. */
-export interface Step {
+export interface ProgressStep {
   readonly id: string;
   readonly action: string;
   readonly current?: number;
@@ -25,7 +25,7 @@ export class ProgressLines {
   }
 
   /** The output that shows a step. */
-  draw(step: Step): string {
+  draw(step: ProgressStep): string {
     const { id, action } = step;
     const bar = this.#bar(step);
     if (!this.#terminal) return bar === '' ? `${id}: ${action}\n` : '';
@@ -41,7 +41,7 @@ export class ProgressLines {
     return `${text}\n`;
   }
 
-  #bar({ current = 0, total = 0, counts = '' }: Step): string {
+  #bar({ current = 0, total = 0, counts = '' }: ProgressStep): string {
     if (current <= 0 && total <= 0) return '';
     const width = this.#terminal?.size.cols ?? 200;
     if (total <= 0) return counts;

@@ -21,12 +21,12 @@ import {
   type Route,
   type Segment,
   type Sighting,
-  type Step,
+  type RouteStep,
 } from './types.ts';
 
 /** The result for an unused address in the machine's own network: ARP gives up after this time. */
-export const NO_NEIGHBOUR: Step = { fault: 'no route to host', after: 3_000_000 };
-const NO_ROUTE: Step = { fault: 'network is unreachable', after: 0 };
+export const NO_NEIGHBOUR: RouteStep = { fault: 'no route to host', after: 3_000_000 };
+const NO_ROUTE: RouteStep = { fault: 'network is unreachable', after: 0 };
 /** The source ports of clients (`net.ipv4.ip_local_port_range`). */
 const EPHEMERAL = { first: 32_768, count: 28_232 };
 
@@ -36,7 +36,7 @@ const EPHEMERAL = { first: 32_768, count: 28_232 };
 export const ANY_PORT = 0;
 
 type Accept = (connection: Connection) => void;
-type Forward = (source: string, address: string) => Step;
+type Forward = (source: string, address: string) => RouteStep;
 
 /** The network around a namespace. */
 interface Network extends Lanes {
@@ -277,7 +277,7 @@ export class Namespace implements PathNode {
     return this.#forwards.get(port);
   }
 
-  leave(address: string, port: number): Step {
+  leave(address: string, port: number): RouteStep {
     if (!isLoopback(address)) return this.closed ? NO_ROUTE : this.route(address, port);
     return { to: this, address: '127.0.0.1', port, source: '127.0.0.1' };
   }
@@ -311,7 +311,7 @@ export class Namespace implements PathNode {
    * The route between machines: one in the same network is found at once or not at all, and a router leads to a few
    * addresses outside.
    */
-  #physical(address: string, port: number): Step {
+  #physical(address: string, port: number): RouteStep {
     if (isOutside(address)) {
       const outside = this.fabric.outside(this.machine);
       return outside && { to: outside, address, port, source: this.address, routed: true };

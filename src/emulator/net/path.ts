@@ -11,8 +11,8 @@ import {
   type Lane,
   type Leg,
   type Netns,
-  type Step,
-  type Verdict,
+  type RouteStep,
+  type FirewallVerdict,
 } from './types.ts';
 
 /** The links between machines, by host names. */
@@ -33,13 +33,13 @@ export interface PathNode extends Netns {
   /** The ends of its open connections. */
   readonly ends: Set<End>;
   /** The next hop from this namespace: to itself, or according to the routing table. */
-  leave: (address: string, port: number) => Step;
+  leave: (address: string, port: number) => RouteStep;
   /** The source port for a new connection. */
   nextPort: () => number;
   /** The listener on a port. */
   accepting: (port: number) => ((connection: Connection) => void) | undefined;
   /** The proxy on a port. */
-  forwarding: (port: number) => ((source: string, address: string) => Step) | undefined;
+  forwarding: (port: number) => ((source: string, address: string) => RouteStep) | undefined;
 }
 
 /** Whether a packet gets lost on a leg, which it takes in the direction of this lane. */
@@ -95,7 +95,7 @@ export class Path {
   }
 
   /** Sends a first packet, and returns what became of it. Throws NetError if there is no route. */
-  *walk(packet: Burst, isLost: Loss): Co<Verdict> {
+  *walk(packet: Burst, isLost: Loss): Co<FirewallVerdict> {
     const { clock } = this.from;
     const start = clock.now;
     let trip: Trip | undefined;
@@ -221,7 +221,7 @@ export class Path {
   }
 
   /** Routes the first packet one leg further. */
-  #next(mark: number): Leg | Exclude<Step, Hop> | 'end' {
+  #next(mark: number): Leg | Exclude<RouteStep, Hop> | 'end' {
     if (this.legs.length === 0) return this.#keep(this.from, 'socket', this.from.leave(this.address, this.#port));
     const { from, to, wire, after, isDiverted, isDelivered } = this.last;
     const here = (isDiverted ? from : to) as PathNode;
@@ -240,7 +240,7 @@ export class Path {
   }
 
   /** @param passed the header of a packet that is passed on, and so keeps its source */
-  #keep(from: PathNode, sender: Leg['sender'], hop: Step, passed?: Header): Leg | Exclude<Step, Hop> {
+  #keep(from: PathNode, sender: Leg['sender'], hop: RouteStep, passed?: Header): Leg | Exclude<RouteStep, Hop> {
     if (!hop || 'fault' in hop) return hop;
     const { names } = this;
     const { to, address, port } = hop;

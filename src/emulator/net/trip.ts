@@ -1,7 +1,7 @@
 import type { Micros } from '../sim/index.ts';
 import { decide, type Hook, type LogEntry, type Table, type TableName } from './netfilter.ts';
 import type { Counter, Header, Packet, Protocol, Rule } from './rule.ts';
-import type { Burst, Device, Leg, Netns, Sighting, Tunnel, Verdict } from './types.ts';
+import type { Burst, Device, Leg, Netns, Sighting, Tunnel, FirewallVerdict } from './types.ts';
 import type { Blocker, NetEvent } from './trace-events.ts';
 
 /** The UDP port of overlay networks. */
@@ -32,7 +32,7 @@ export const tunnelOf = ({ from, to, out }: Leg): Tunnel | undefined =>
  * collects the counters and captures on the way, so that `send` can repeat it cheaply for all packets of its kind.
  */
 export class Trip implements Packet {
-  verdict: Verdict = 'allow';
+  verdict: FirewallVerdict = 'allow';
   blocker: Blocker | undefined;
   /** How long the packet has travelled. */
   delay: Micros = 0;

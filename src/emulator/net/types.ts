@@ -93,10 +93,10 @@ export interface Hop {
 }
 
 /** The result of a routing table: a hop, an error after some time, or undefined if the packet is lost. */
-export type Step = Hop | { readonly fault: NetFault; readonly after: Micros } | undefined;
+export type RouteStep = Hop | { readonly fault: NetFault; readonly after: Micros } | undefined;
 
 /** A routing table. Port 0 means ICMP, which load balancers and port translation do not affect. */
-export type Route = (address: string, port: number) => Step;
+export type Route = (address: string, port: number) => RouteStep;
 
 /** A namespace's access to the network. */
 export interface Plug {
@@ -189,7 +189,7 @@ export interface LoadBalancer {
   /** Also brings the rules that mark their packets up to date. */
   services: () => readonly VirtualService[];
   /** Chooses the backend for a new connection. */
-  choose: (mark: number, header: Header) => Step;
+  choose: (mark: number, header: Header) => RouteStep;
 }
 
 /** A part of a connection's path, from one namespace to the next. */
@@ -284,7 +284,7 @@ export interface Echo {
 }
 
 /** `deny` drops a packet silently. After `reject` a client finds the port closed, after `prohibit` the host unreachable. */
-export type Verdict = 'allow' | 'deny' | 'reject' | 'prohibit';
+export type FirewallVerdict = 'allow' | 'deny' | 'reject' | 'prohibit';
 
 /** A network namespace: a machine's own, or that of a container on it. */
 export interface Netns extends Plug {
@@ -338,7 +338,7 @@ export interface Netns extends Plug {
    * Listens on a port as a proxy. `next` is called once for each, with its source and the address dialled. Throws NetError
    * when the port is taken.
    */
-  forward: (port: number, next: (source: string, address: string) => Step) => Cancel;
+  forward: (port: number, next: (source: string, address: string) => RouteStep) => Cancel;
   /**
    * One ICMP echo: its round-trip time (µs) and TTL; undefined, at once, when it was lost. Throws NetError for errors that
    * the kernel finds itself.

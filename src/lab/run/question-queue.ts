@@ -1,7 +1,7 @@
 import type { Lab } from '../lab.ts';
 import { inSlices } from './pace.ts';
 import type { Explainer } from '../why/explainer.ts';
-import type { Chain, Claim, Experiment, Question } from '../why/types.ts';
+import type { Chain, Claim, Experiment, WhyQuestion } from '../why/types.ts';
 
 /** Answers "Why?" about a running lab, one question at a time. Nothing is loaded or replayed before the first. */
 export class QuestionQueue {
@@ -15,7 +15,7 @@ export class QuestionQueue {
   }
 
   /** Resolves to undefined if the explainer fails, or if `isWanted` returns false before it's done. */
-  ask(question: Question, isWanted: () => boolean): Promise<Chain | undefined> {
+  ask(question: WhyQuestion, isWanted: () => boolean): Promise<Chain | undefined> {
     return (this.#last = this.#last.then(async () => {
       const chain = await inSlices(async (shouldPause) => {
         this.#explainer ??= new (await import('../why/explainer.ts')).Explainer(this.lab);

@@ -4,7 +4,7 @@ import { inquire } from './questions.ts';
 import { whyNoLeader } from './causes/quorum.ts';
 import { whyRequestsFailed } from './causes/requests.ts';
 import { whyEnded } from './causes/tasks.ts';
-import type { Chain, DecisionTable, Question, Role } from './types.ts';
+import type { Chain, DecisionTable, WhyQuestion, Role } from './types.ts';
 
 /** How many leads in a row are followed. Two services that crash for want of each other would have no end of them. */
 const maxLeads = 3;
@@ -79,7 +79,7 @@ const settingsIn = (causes: readonly Cause[]): string =>
   [...new Set(causes.flatMap(({ event }) => event!.quote?.split('\n') ?? []))].filter(Boolean).join('\n');
 
 /** Answers a question from a recording. */
-export function chainFor(past: Past, asked: Question): Chain {
+export function chainFor(past: Past, asked: WhyQuestion): Chain {
   const { question, cause } = inquire(past, asked) ?? {
     question: { kind: 'unknown', facts: {} },
     cause: past.event('unknown.subject', {}),

@@ -4,7 +4,7 @@ import { LabRecording } from './lab-recording.ts';
 import { outcomeOf } from './outcomes.ts';
 import { Past } from './past.ts';
 import { creationOf, subjectOf } from './subjects.ts';
-import type { Chain, Question } from './types.ts';
+import type { Chain, WhyQuestion } from './types.ts';
 
 /**
  * Answers questions about a lab. The lab itself records nothing. A copy replays its script with recording switched on,
@@ -26,7 +26,7 @@ export class Explainer {
    * Answers a question about the lab's present moment. As with `runProbes`, the generator yields the copy whenever that
    * holds for an import or `shouldPause` returns true: settle its holds, then go on. Ask one question at a time.
    */
-  *ask(question: Question, shouldPause?: () => boolean): Generator<Lab, Chain> {
+  *ask(question: WhyQuestion, shouldPause?: () => boolean): Generator<Lab, Chain> {
     const { copy } = this;
     const { now } = this.lab;
     const { lines } = this.lab.script();

@@ -23,7 +23,7 @@ import { isRunning, whyPassedOver } from './causes/services.ts';
 import { whoCreated } from './causes/settings.ts';
 import { objectOf } from './subjects.ts';
 import { isOver, whyCreated, whyTask } from './causes/tasks.ts';
-import type { Question } from './types.ts';
+import type { WhyQuestion } from './types.ts';
 
 /* Decides what someone most likely wants to know about a thing, given its state. */
 
@@ -126,7 +126,7 @@ function aboutCommand(past: Past, id: number | string): Inquiry | undefined {
 }
 
 /** Undefined if the recording has no such thing. */
-export function inquire(past: Past, question: Question): Inquiry | undefined {
+export function inquire(past: Past, question: WhyQuestion): Inquiry | undefined {
   switch (question.about) {
     case 'task':
     case 'service':

@@ -1,7 +1,7 @@
 import type { Node, Service, Task } from '../../emulator/swarm/objects.ts';
 import { originOf } from './entries.ts';
 import type { Past } from './past.ts';
-import type { Question, Subject } from './types.ts';
+import type { WhyQuestion, Subject } from './types.ts';
 
 /* Finds the service, node or task that a question is about, also in a replay in which it has another ID. */
 
@@ -24,7 +24,7 @@ function objectNamed(past: Past, name: string): SwarmObject | undefined {
   return another ? undefined : found;
 }
 
-export function objectOf(past: Past, question: Question): SwarmObject | undefined {
+export function objectOf(past: Past, question: WhyQuestion): SwarmObject | undefined {
   const { about } = question;
   if (about === 'name') return objectNamed(past, question.name.trim());
   if (about === 'node') return past.known('node', question.id);
@@ -39,7 +39,7 @@ const nameOf = (past: Past, object: SwarmObject): string =>
 const allNamed = (past: Past, about: Subject['about'], name: string): SwarmObject[] =>
   past.allKnown(about === 'update' ? 'service' : about).filter((object) => nameOf(past, object) === name);
 
-export function subjectOf(past: Past, question: Question): Subject | undefined {
+export function subjectOf(past: Past, question: WhyQuestion): Subject | undefined {
   const object = objectOf(past, question);
   if (!object) return undefined;
   const about =

@@ -2,7 +2,7 @@ import type { Micros } from '../../emulator/sim/index.ts';
 
 /* Questions about a lab, and their answers as plain data. src/why puts the answers into words. */
 
-export type Question =
+export type WhyQuestion =
   /** By the IDs in the view. `update` takes a service's ID. */
   | { readonly about: 'task' | 'service' | 'update' | 'node'; readonly id: string }
   /** A service, task or node, as `docker` accepts it: `web`, `web.2`, a host name, or the beginning of an ID. */

@@ -1,5 +1,5 @@
 import type { View } from '../../lab/index.ts';
-import type { Chain, Question } from '../../lab/why/types.ts';
+import type { Chain, WhyQuestion } from '../../lab/why/types.ts';
 import { containerRules } from './containers.ts';
 import { imageRules } from './images.ts';
 import { membershipRules } from './membership.ts';
@@ -307,7 +307,7 @@ const matching = ({ command, output }: FinishedCommand) =>
   });
 
 /** What to ask the lab before `diagnose`; undefined if the output says enough. */
-export function questionAbout(ran: FinishedCommand, view: View | undefined): Question | undefined {
+export function questionAbout(ran: FinishedCommand, view: View | undefined): WhyQuestion | undefined {
   const situation = { ...ran, output: presentRows(ran.output), view };
   return matching(situation).flatMap(({ question, groups }) => question?.(groups, situation) ?? [])[0];
 }

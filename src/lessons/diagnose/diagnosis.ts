@@ -1,5 +1,5 @@
 import type { View } from '../../lab/index.ts';
-import type { Chain, Question } from '../../lab/why/types.ts';
+import type { Chain, WhyQuestion } from '../../lab/why/types.ts';
 import type { Text, Values } from '../../i18n/text.ts';
 
 /** A command that finished in a learner's terminal, with its output. */
@@ -30,7 +30,7 @@ export interface Rule {
   readonly command?: RegExp;
   readonly output?: RegExp;
   /** What to ask the lab, if the output doesn't tell the cause. */
-  readonly question?: (groups: Groups, situation: Situation) => Question | undefined;
+  readonly question?: (groups: Groups, situation: Situation) => WhyQuestion | undefined;
   /** Makes other values of the groups; undefined: the rule does not match after all. */
   readonly values?: (groups: Groups, situation: Situation) => Values | undefined;
   readonly message: Text;

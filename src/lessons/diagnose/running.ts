@@ -1,5 +1,5 @@
 import type { ServiceView, TaskView, View } from '../../lab/index.ts';
-import type { Chain, EventKind, Question } from '../../lab/why/types.ts';
+import type { Chain, EventKind, WhyQuestion } from '../../lab/why/types.ts';
 import { failedPull, pullTips } from './images.ts';
 import { wrongOrder } from './order.ts';
 import { imageMeant } from './nearest-image.ts';
@@ -9,7 +9,7 @@ import { say, type Text } from '../../i18n/text.ts';
 export interface StuckCommand {
   readonly host: string;
   readonly command: string;
-  readonly question?: Question | undefined;
+  readonly question?: WhyQuestion | undefined;
   readonly message: Text;
   /** What's left to do once the command has been interrupted, if its output won't tell. */
   readonly afterwards?: Text;

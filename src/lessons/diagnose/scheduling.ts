@@ -1,4 +1,4 @@
-import type { Chain, Question, TermKind } from '../../lab/why/types.ts';
+import type { Chain, WhyQuestion, TermKind } from '../../lab/why/types.ts';
 import type { Rule, Situation } from './diagnosis.ts';
 import { columnsOf, isHeader } from '../model/table.ts';
 
@@ -55,7 +55,7 @@ const ruleFor: Partial<Record<TermKind, string>> = {
 };
 
 /** Docker's message doesn't say which of several reasons matters, so the lab is asked about such a task. */
-function question(_: unknown, { output, view }: Situation): Question | undefined {
+function question(_: unknown, { output, view }: Situation): WhyQuestion | undefined {
   const listed = Object.values(view?.swarm?.tasks ?? {}).filter(
     ({ state, desiredState, error }) =>
       state === 'pending' && desiredState === 'running' && error.includes(';') && output.includes(error),

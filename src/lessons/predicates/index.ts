@@ -24,4 +24,4 @@ export * from './resources.ts';
 export * from './time.ts';
 export * from './votes.ts';
 export { messages } from './messages.ts';
-export type { Comparison, Judge, Moment, Predicate, Verdict } from './predicate.ts';
+export type { Comparison, Judge, Moment, Predicate, Judgement } from './predicate.ts';

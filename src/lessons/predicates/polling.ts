@@ -1,6 +1,6 @@
 import { mayChangeResults } from '../../lab/script/effective-input.ts';
 import type { Input, Probe, ProbeResult, View } from '../../lab/index.ts';
-import { withParts, type Polling, type Predicate, type ProbeRequest, type Verdict } from './predicate.ts';
+import { withParts, type Polling, type Predicate, type ProbeRequest, type Judgement } from './predicate.ts';
 
 /*
  * Decides when the probes of a step are carried out. Only the predicates of `probes.ts` import this file, so other lessons
@@ -97,7 +97,7 @@ export class StepPolling implements Polling {
     return results?.[probes.indexOf(probe)];
   }
 
-  update(view: View, verdicts: readonly Verdict[]): void {
+  update(view: View, verdicts: readonly Judgement[]): void {
     const before = this.#view;
     this.#view = view;
     const othersHeld = this.#othersHold;

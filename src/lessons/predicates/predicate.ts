@@ -3,7 +3,7 @@ import type { Question } from '../model/question.ts';
 import { say, type Text, type Values } from '../../i18n/text.ts';
 
 /** The result of a check. */
-export interface Verdict {
+export interface Judgement {
   readonly met: boolean;
   /** While the check does not hold: what is missing, with the present values. */
   readonly message?: Text;
@@ -18,7 +18,7 @@ export interface Moment {
 }
 
 /** Evaluates a check each time the lab changes. It may keep state between calls. */
-export type Judge = (moment: Moment) => Verdict;
+export type Judge = (moment: Moment) => Judgement;
 
 /** A named condition on the lab's view. It describes a result, never the commands that lead to it. */
 export interface Predicate {
@@ -56,7 +56,7 @@ export interface Polling {
   readonly isFresh: boolean;
   resultOf(probe: Probe): ProbeResult | undefined;
   /** The tracker calls this after each evaluation. */
-  update(view: View, verdicts: readonly Verdict[]): void;
+  update(view: View, verdicts: readonly Judgement[]): void;
   /** Call this for each input of the lab, and without one when the command of an `exec` has ended. */
   noteInput(input?: Input): void;
   /** Call this after each change or input. Every request must be resolved, or its probes never become due again. */
@@ -69,10 +69,10 @@ export const withParts = (predicate: Predicate): Predicate[] => [
   ...(predicate.combination?.parts.flatMap(withParts) ?? []),
 ];
 
-export const met: Verdict = { met: true };
+export const met: Judgement = { met: true };
 
 /** A check doesn't hold. Values that are strings are names or things to type, and are shown as code. */
-export function unmet(text: Text, values: Values = {}): Verdict {
+export function unmet(text: Text, values: Values = {}): Judgement {
   const shown = Object.entries(values).map(([name, value]) => [
     name,
     typeof value === 'string' ? `\`${value.replaceAll('`', "'")}\`` : value,
@@ -81,7 +81,7 @@ export function unmet(text: Text, values: Values = {}): Verdict {
 }
 
 /** A predicate that depends on the present view only. */
-export function stateless(name: string, judge: (now: View) => Verdict): Predicate {
+export function stateless(name: string, judge: (now: View) => Judgement): Predicate {
   return { name, begin: () => (moment) => judge(moment.now) };
 }
 

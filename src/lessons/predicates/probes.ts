@@ -2,7 +2,7 @@ import type { Probe, ProbeResult, View } from '../../lab/index.ts';
 import { say, text, type Text } from '../../i18n/text.ts';
 import { StepPolling } from './polling.ts';
 import { probeConditions } from './messages/probes.ts';
-import { met, unmet, type Predicate, type Verdict } from './predicate.ts';
+import { met, unmet, type Predicate, type Judgement } from './predicate.ts';
 
 /* Checks on what the view doesn't show: the files of a host and the output of a command. */
 
@@ -48,7 +48,7 @@ function probing(
   name: string,
   description: Text,
   probe: Probe,
-  judge: (result: ProbeResult | undefined, now: View) => Verdict,
+  judge: (result: ProbeResult | undefined, now: View) => Judgement,
 ): Predicate {
   return {
     name,
@@ -57,7 +57,7 @@ function probing(
     createPolling: (checks, start, onResults) => new StepPolling(checks, start, onResults),
     begin: () => {
       // Searching a long text on each change of the view would be slow.
-      let last: { result: ProbeResult | undefined; hosts: View['hosts']; verdict: Verdict } | undefined;
+      let last: { result: ProbeResult | undefined; hosts: View['hosts']; verdict: Judgement } | undefined;
       return ({ now, resultOf }) => {
         const result = resultOf?.(probe);
         if (!last || last.result !== result || last.hosts !== now.hosts)

@@ -1,7 +1,7 @@
 import type { RequestView, View } from '../../lab/index.ts';
 import { serviceNamed } from './lookup.ts';
 import { messages } from './messages.ts';
-import { met, unmet, type Predicate, type Verdict } from './predicate.ts';
+import { met, unmet, type Predicate, type Judgement } from './predicate.ts';
 import { watchRequests } from './requests.ts';
 
 /* Checks on requests that a proxy forwards to services. */
@@ -17,7 +17,7 @@ function watchForwarded(
   name: string,
   P: string,
   S: string,
-  judge: (requests: readonly RequestView[], now: View) => Verdict,
+  judge: (requests: readonly RequestView[], now: View) => Judgement,
 ): Predicate {
   return {
     name,

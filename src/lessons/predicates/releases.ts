@@ -1,7 +1,7 @@
 import type { ServiceView, View } from '../../lab/index.ts';
 import { serviceNamed } from './lookup.ts';
 import { messages } from './messages.ts';
-import { met, unmet, type Predicate, type Verdict } from './predicate.ts';
+import { met, unmet, type Predicate, type Judgement } from './predicate.ts';
 import { followRequests, hasFailed, toPublishedPorts, type PortRequest } from './port-requests.ts';
 
 /* Checks on the latest release of a service: an update that replaces its tasks, with the rollback that may follow. */
@@ -34,7 +34,7 @@ function watchRelease(
   name: string,
   S: string,
   P: string,
-  judge: (release: Release, requests: readonly PortRequest[], now: View) => Verdict,
+  judge: (release: Release, requests: readonly PortRequest[], now: View) => Judgement,
 ): Predicate {
   return {
     name,

@@ -2,7 +2,7 @@ import type { RequestView, View } from '../../lab/index.ts';
 import { runningTasks, serviceNamed } from './lookup.ts';
 import { browserName } from '../../lab/traffic/browser-name.ts';
 import { messages } from './messages.ts';
-import { met, unmet, type Predicate, type Verdict } from './predicate.ts';
+import { met, unmet, type Predicate, type Judgement } from './predicate.ts';
 import { entryHost, watchRequests } from './requests.ts';
 import { tooFewAnswered } from './shortfalls.ts';
 
@@ -34,7 +34,7 @@ export function viewed(p: number): Predicate {
 function collect(
   name: string,
   valueOf: (request: RequestView, now: View) => string | undefined,
-  judge: (values: ReadonlySet<string>, now: View) => Verdict,
+  judge: (values: ReadonlySet<string>, now: View) => Judgement,
 ): Predicate {
   return {
     name,

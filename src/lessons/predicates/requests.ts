@@ -1,6 +1,6 @@
 import type { RequestView, View } from '../../lab/index.ts';
 import { messages } from './messages.ts';
-import { met, unmet, type Predicate, type Verdict } from './predicate.ts';
+import { met, unmet, type Predicate, type Judgement } from './predicate.ts';
 import { tooFewAnswered } from './shortfalls.ts';
 
 /* Checks on the requests that the learner and the lab's programs have sent since the step began. Visitors don't count. */
@@ -9,7 +9,7 @@ import { tooFewAnswered } from './shortfalls.ts';
  * A predicate on all requests since the step began, except those that a container sends to itself, as health checks do.
  * The view drops old requests, so they are collected here.
  */
-export function watchRequests(name: string, judge: (since: readonly RequestView[], now: View) => Verdict): Predicate {
+export function watchRequests(name: string, judge: (since: readonly RequestView[], now: View) => Judgement): Predicate {
   return {
     name,
     begin: (start) => {

@@ -1,11 +1,11 @@
 import type { ServiceModeName, ServiceView, View } from '../../lab/index.ts';
 import { runningTasks, serviceNamed, tagged, tasksOf } from './lookup.ts';
 import { messages } from './messages.ts';
-import { met, stateless, unmet, type Predicate, type Verdict } from './predicate.ts';
+import { met, stateless, unmet, type Predicate, type Judgement } from './predicate.ts';
 import { unfinishedUpdate, wrongTaskCount } from './shortfalls.ts';
 
 /** A predicate that does not hold while the service is missing. */
-function ofService(name: string, S: string, judge: (service: ServiceView, now: View) => Verdict): Predicate {
+function ofService(name: string, S: string, judge: (service: ServiceView, now: View) => Judgement): Predicate {
   return stateless(name, (now) => {
     const service = serviceNamed(now, S);
     return service ? judge(service, now) : unmet(messages.missing, { S });
@@ -41,7 +41,7 @@ function wanted(service: ServiceView, now: View): number {
  * Whether the service should run `n` tasks, and `n` tasks of its current spec run, with no update in progress. As in
  * `docker service ls`, tasks count on nodes that have yet to reconnect to a new leader, but not on those that are Down.
  */
-function converged(service: ServiceView, now: View, n = wanted(service, now)): Verdict {
+function converged(service: ServiceView, now: View, n = wanted(service, now)): Judgement {
   const S = service.name;
   const desired = wanted(service, now);
   if (desired !== n) return unmet(messages.desired, { S, have: desired, n });

@@ -1,7 +1,7 @@
 import { say, text, type Text } from '../../i18n/text.ts';
 import { messages } from './messages.ts';
 import { terms } from './messages/terms.ts';
-import { unmet, type Comparison, type Verdict } from './predicate.ts';
+import { unmet, type Comparison, type Judgement } from './predicate.ts';
 
 /* Chooses the sentence that fits the numbers, for checks that fall short in the same way. */
 
@@ -31,20 +31,20 @@ const isShort = (have: number, operator: Comparison, n: number): boolean =>
   have < n && (operator === '=' || operator === '>=');
 
 /** The service doesn't run the right number of tasks. */
-export function wrongTaskCount(S: string, have: number, operator: Comparison, n: number): Verdict {
+export function wrongTaskCount(S: string, have: number, operator: Comparison, n: number): Judgement {
   if (have === 0 && n < 2 && operator !== '<') return unmet(messages.noneRunning, { S });
   if (isShort(have, operator, n)) return unmet(messages.running, { S, have, n });
   return unmet(messages.runningNow, { S, have, want: wantedCount(operator, n) });
 }
 
 /** A host doesn't run the right number of the service's tasks. */
-export function wrongCountOnHost(S: string, H: string, have: number, operator: Comparison, n: number): Verdict {
+export function wrongCountOnHost(S: string, H: string, have: number, operator: Comparison, n: number): Judgement {
   if (have === 0) return unmet(messages.noneOnHost, { S, H });
   return unmet(messages.onHost, { S, H, have, want: wantedCount(operator, n) });
 }
 
 /** Too few different tasks of the service have answered. */
-export const tooFewAnswered = (S: string, d: number, n: number): Verdict =>
+export const tooFewAnswered = (S: string, d: number, n: number): Judgement =>
   unmet(d === 0 ? messages.noneAnswered : messages.answeredBy, { S, d, n });
 
 const unfinished: Readonly<Record<string, Text>> = {
@@ -55,5 +55,5 @@ const unfinished: Readonly<Record<string, Text>> = {
 };
 
 /** The service's update has this state, and isn't over. */
-export const unfinishedUpdate = (S: string, state: string): Verdict =>
+export const unfinishedUpdate = (S: string, state: string): Judgement =>
   unmet(unfinished[state] ?? messages.releasing, { S });

@@ -3,7 +3,7 @@ import { serviceNamed } from './lookup.ts';
 import { fieldWords } from './fields.ts';
 import { messages } from './messages.ts';
 import { terms } from './messages/terms.ts';
-import { compare, met, stateless, unmet, type Comparison, type Predicate, type Verdict } from './predicate.ts';
+import { compare, met, stateless, unmet, type Comparison, type Predicate, type Judgement } from './predicate.ts';
 import { say, type Text } from '../../i18n/text.ts';
 import { wantedValue } from './shortfalls.ts';
 
@@ -72,7 +72,7 @@ export function spec(S: string, path: SpecField, operator: Comparison, want: Val
   });
 }
 
-function mismatch(S: string, path: Text, have: Value, operator: Comparison, want: Value): Verdict {
+function mismatch(S: string, path: Text, have: Value, operator: Comparison, want: Value): Judgement {
   if (have === undefined) return unmet(messages.unset, { S, path });
   if (want === undefined || operator === '!=') return unmet(messages.stillSet, { S, path, have: String(have) });
   return unmet(messages.spec, { S, path, have: String(have), want: wantedValue(operator, want) });

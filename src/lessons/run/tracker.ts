@@ -6,7 +6,7 @@ import {
   type Moment,
   type Polling,
   type Predicate,
-  type Verdict,
+  type Judgement,
 } from '../predicates/predicate.ts';
 import type { Question } from '../model/question.ts';
 import type { Step } from '../model/schema.ts';
@@ -14,7 +14,7 @@ import type { Step } from '../model/schema.ts';
 /** The results of a step's checks. */
 export interface Standing {
   /** One result per check, in the step's order. */
-  readonly verdicts: readonly Verdict[];
+  readonly verdicts: readonly Judgement[];
   /** Whether all checks hold now. */
   readonly met: boolean;
 }

@@ -1,4 +1,4 @@
-import { cacheNamesOf, workerFile, type Question, type Status } from './protocol.ts';
+import { cacheNamesOf, workerFile, type WorkerQuestion, type Status } from './protocol.ts';
 
 /** What a page knows about the offline copy. */
 export interface OfflineState {
@@ -167,7 +167,7 @@ export class OfflineCopy {
     }
   }
 
-  #ask(worker: ServiceWorker | null, download: Question['download']): Promise<Status> {
+  #ask(worker: ServiceWorker | null, download: WorkerQuestion['download']): Promise<Status> {
     return new Promise((resolve, reject) => {
       if (!worker) return reject(new TypeError('The service worker could not be installed.'));
       const timer = setTimeout(() => reject(new TypeError('The service worker does not answer.')), patience);
@@ -178,7 +178,7 @@ export class OfflineCopy {
         if (data) resolve(data);
         else reject(new Error('The service worker cannot use the cache storage.'));
       };
-      worker.postMessage({ release: this.#release, download } satisfies Question, [port2]);
+      worker.postMessage({ release: this.#release, download } satisfies WorkerQuestion, [port2]);
     });
   }
 }

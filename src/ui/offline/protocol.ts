@@ -36,7 +36,7 @@ export function pathsWith({ files, parts }: Pick<Release, 'files' | 'parts'>, na
 }
 
 /** A page's message to the service worker, which answers with a `Status`. */
-export interface Question {
+export interface WorkerQuestion {
   /** The page's release. From now on, the page gets files of this release only. */
   readonly release: string;
   /**

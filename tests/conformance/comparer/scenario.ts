@@ -1,7 +1,7 @@
-import type { Step } from '../../../src/bin/shared/transcript.ts';
+import type { TranscriptStep } from '../../../src/bin/shared/transcript.ts';
 
 /** A step with its answer. */
-export interface AnsweredStep extends Step {
+export interface AnsweredStep extends TranscriptStep {
   stdout?: string;
   stderr?: string;
   exit?: number;

@@ -1,4 +1,4 @@
-import type { Step as RecordedStep } from '../../../src/bin/shared/transcript.ts';
+import type { TranscriptStep as RecordedStep } from '../../../src/bin/shared/transcript.ts';
 import type { Expectation } from '../../../src/lessons/index.ts';
 
 /** What the recorder does, in the fields that its recording has for it. */

@@ -1,8 +1,8 @@
-import type { Step } from '../../../src/bin/shared/transcript.ts';
+import type { TranscriptStep } from '../../../src/bin/shared/transcript.ts';
 import type { HostAddress } from './scenario.ts';
 
 /** A step with what the real swarm answered. docs/contributing/recording.md describes the fields. */
-export interface RecordedStep extends Step {
+export interface RecordedStep extends TranscriptStep {
   stdout?: string;
   stderr?: string;
   exit?: number;

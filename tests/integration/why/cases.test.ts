@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { lessonIds } from '../../../scripts/test/subjects.ts';
 import { second } from '../../../src/emulator/sim/index.ts';
 import { advanceTo, createLab, headerOf, topologyOf, type LabHeader, type View } from '../../../src/lab/index.ts';
-import type { Question } from '../../../src/lab/why/types.ts';
+import type { WhyQuestion } from '../../../src/lab/why/types.ts';
 import * as library from '../../../src/library/index.ts';
 import { startImportedSwarm } from '../../../src/twin/start.ts';
 import { topics } from '../../../src/why/topics.ts';
@@ -19,7 +19,7 @@ import { outcomesIn } from './outcomes.ts';
 
 const cases = { ...commandCases, ...nodeCases, ...requestCases, ...serviceCases, ...taskCases };
 
-function questionFor(subject: string, { swarm, requests }: View, command: number): Question {
+function questionFor(subject: string, { swarm, requests }: View, command: number): WhyQuestion {
   if (subject === 'command') return { about: subject, id: command };
   if (subject === 'request') return { about: subject, id: requests.at(-1)!.id };
   if (subject === 'visit') return { about: subject };

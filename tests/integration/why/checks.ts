@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { second } from '../../../src/emulator/sim/index.ts';
 import { advanceTo, runCommand, type Lab, type ScriptLine } from '../../../src/lab/index.ts';
 import { Explainer } from '../../../src/lab/why/explainer.ts';
-import type { Question } from '../../../src/lab/why/types.ts';
+import type { WhyQuestion } from '../../../src/lab/why/types.ts';
 import { ask } from '../../../src/why/ask.ts';
 import type { Explanation } from '../../../src/why/types.ts';
 
@@ -17,7 +17,7 @@ async function replayed(lab: Lab): Promise<Lab> {
 }
 
 /** Asks a question, and checks what has to hold for every explanation. */
-export async function checked(lab: Lab, question: Question): Promise<Explanation> {
+export async function checked(lab: Lab, question: WhyQuestion): Promise<Explanation> {
   await advanceTo(lab, lab.now);
   const explainer = new Explainer(lab);
   const { copy } = explainer;

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../src/emulator/swarm/group.ts';
 import type { NodeView, ServiceView, SwarmView, TaskView, View } from '../../../src/lab/index.ts';
-import type { Question } from '../../../src/lab/why/types.ts';
+import type { WhyQuestion } from '../../../src/lab/why/types.ts';
 import { isShortLived } from '../../fuzz/real/service-flags.ts';
 
 /*
@@ -9,7 +9,7 @@ import { isShortLived } from '../../fuzz/real/service-flags.ts';
  */
 
 export interface Outcome {
-  readonly question: Question;
+  readonly question: WhyQuestion;
   readonly text: string;
 }
 

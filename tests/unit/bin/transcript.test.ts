@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { replay, type Answer, type Step } from '../../../src/bin/shared/transcript.ts';
+import { replay, type Answer, type TranscriptStep } from '../../../src/bin/shared/transcript.ts';
 
-const run = (...steps: Omit<Step, 'i' | 'host'>[]): Promise<Answer[]> =>
+const run = (...steps: Omit<TranscriptStep, 'i' | 'host'>[]): Promise<Answer[]> =>
   replay(
     {
       scenario: 'test',
@@ -32,7 +32,7 @@ test('reports whether waits succeed', async () => {
 
 test('keeps a stopped engine stopped until it is started', async () => {
   const list = { kind: 'cmd', cmd: 'docker ps' };
-  const engine = (action: string): Omit<Step, 'i' | 'host'> => ({ kind: 'machine', action, target: 'one' });
+  const engine = (action: string): Omit<TranscriptStep, 'i' | 'host'> => ({ kind: 'machine', action, target: 'one' });
   const answers = await run(engine('stop'), list, engine('start'), list);
   expect(answers.map(({ exit }) => exit)).toEqual([1, 0]);
 });

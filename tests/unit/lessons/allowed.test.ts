@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { evicted, fillLine, only, pinned, type Predicate, type Verdict } from '../../../src/lessons/index.ts';
+import { evicted, fillLine, only, pinned, type Predicate, type Judgement } from '../../../src/lessons/index.ts';
 import type { ServiceView, View } from '../../../src/lab/index.ts';
 import { node, service, task, view } from './views.ts';
 
@@ -23,7 +23,7 @@ function db(...constraints: string[]): ServiceView {
 const running = (host: string, ...constraints: string[]): View =>
   view({ nodes, services: [db(...constraints)], tasks: [task('db', 1, host)] });
 
-const judge = (predicate: Predicate, start: View, now = start): Verdict =>
+const judge = (predicate: Predicate, start: View, now = start): Judgement =>
   predicate.begin(start)({ now, answers: new Map() });
 
 describe('a service is pinned to one node', () => {

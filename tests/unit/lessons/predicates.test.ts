@@ -32,7 +32,7 @@ import {
   turnedAway,
   upd,
   type Predicate,
-  type Verdict,
+  type Judgement,
 } from '../../../src/lessons/index.ts';
 import type { ContainerView, RequestView, View } from '../../../src/lab/index.ts';
 import { node, service, task, view } from './views.ts';
@@ -41,14 +41,14 @@ const hosts = ['swarm-manager', 'swarm-worker1', 'swarm-worker2'];
 const tasksOn = (name: string, on: readonly string[]) => on.map((host, i) => task(name, i + 1, host));
 
 /** The result for the last of these views; the first is that of the step's beginning. */
-function judge(predicate: Predicate, ...views: View[]): Verdict {
+function judge(predicate: Predicate, ...views: View[]): Judgement {
   const [start = view()] = views;
   const judgeNow = predicate.begin(start);
   return views.map((now) => judgeNow({ now, answers: new Map() })).at(-1) ?? { met: false };
 }
 
-const ko = (verdict: Verdict): string | undefined => verdict.message?.ko;
-const en = (verdict: Verdict): string | undefined => verdict.message?.en;
+const ko = (verdict: Judgement): string | undefined => verdict.message?.ko;
+const en = (verdict: Judgement): string | undefined => verdict.message?.en;
 
 describe('existence and mode', () => {
   it('reports a missing service', () => {

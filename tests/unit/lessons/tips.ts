@@ -1,13 +1,13 @@
 import type { Lab } from '../../../src/lab/index.ts';
 import { Explainer } from '../../../src/lab/why/explainer.ts';
-import type { Chain, Question } from '../../../src/lab/why/types.ts';
+import type { Chain, WhyQuestion } from '../../../src/lab/why/types.ts';
 import { diagnose, questionAbout } from '../../../src/lessons/diagnose/diagnose.ts';
 import type { Diagnosis, FinishedCommand } from '../../../src/lessons/index.ts';
 import { finish } from '../../../src/why/ask.ts';
 
 const explainers = new WeakMap<Lab, Explainer>();
 
-export function answerTo(lab: Lab, question: Question): Promise<Chain> {
+export function answerTo(lab: Lab, question: WhyQuestion): Promise<Chain> {
   if (!explainers.has(lab)) explainers.set(lab, new Explainer(lab));
   return finish(explainers.get(lab)!.ask(question));
 }

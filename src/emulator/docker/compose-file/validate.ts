@@ -13,7 +13,7 @@ export interface InvalidValue {
 }
 
 /** The result of a rule. The score tells how well a value matches one of several alternatives. */
-interface Verdict {
+interface SchemaResult {
   readonly wrong: InvalidValue[];
   score: number;
 }
@@ -83,12 +83,12 @@ class Check {
     this.#minor = minor;
   }
 
-  run(given: Schema, value: Value, at: string): Verdict {
+  run(given: Schema, value: Value, at: string): SchemaResult {
     const schema = given.before && this.#minor < given.before[0] ? given.before[1] : given;
     const kind = kindOf(value);
     const fits = !schema.type || schema.type.some((type) => type === kind || (type === 'number' && kind === 'integer'));
     if (!fits) return { wrong: [{ at: shown(at), kind: 'type', words: typeWords(schema.type ?? []) }], score: -1 };
-    const verdict: Verdict = { wrong: [], score: 0 };
+    const verdict: SchemaResult = { wrong: [], score: 0 };
     this.#alternatives(schema, value, at, verdict);
     if (isDict(value)) this.#keys(schema, value, at, verdict);
     if (Array.isArray(value)) this.#entries(schema, value, at, verdict);
@@ -96,7 +96,7 @@ class Check {
     return verdict;
   }
 
-  #alternatives({ oneOf }: Schema, value: Value, at: string, verdict: Verdict): void {
+  #alternatives({ oneOf }: Schema, value: Value, at: string, verdict: SchemaResult): void {
     verdict.score++;
     if (!oneOf) return;
     const tried = oneOf.map((schema) => this.run(schema, value, at));
@@ -113,7 +113,7 @@ class Check {
     { properties = {}, patterns = [], closed, required = [] }: Schema,
     value: Dict,
     at: string,
-    verdict: Verdict,
+    verdict: SchemaResult,
   ): void {
     const known = new Map<string, Schema>();
     for (const [key, schema] of Object.entries(properties)) {
@@ -139,7 +139,7 @@ class Check {
     }
   }
 
-  #entries({ items, unique }: Schema, value: readonly Value[], at: string, verdict: Verdict): void {
+  #entries({ items, unique }: Schema, value: readonly Value[], at: string, verdict: SchemaResult): void {
     if (items) value.forEach((entry, i) => add(verdict, this.run(items, entry, `${at}.${i}`)));
     if (unique) {
       const texts = value.map((entry) => JSON.stringify(entry));
@@ -151,7 +151,7 @@ class Check {
     verdict.score++;
   }
 
-  #scalar({ enum: allowed, format, minimum }: Schema, value: Value, at: string, verdict: Verdict): void {
+  #scalar({ enum: allowed, format, minimum }: Schema, value: Value, at: string, verdict: SchemaResult): void {
     const wrong = (words: string): void => say(verdict, { at: shown(at), kind: 'other', words });
     if (allowed && !allowed.includes(textOf(value)))
       wrong(`${shown(at)} must be one of the following: ${allowed.map((word) => `"${word}"`).join(', ')}`);
@@ -168,12 +168,12 @@ class Check {
 
 const shown = (at: string): string => at.replace(/^\(root\)\./, '');
 
-function say(verdict: Verdict, wrong: InvalidValue): void {
+function say(verdict: SchemaResult, wrong: InvalidValue): void {
   verdict.wrong.push(wrong);
   verdict.score -= 2;
 }
 
-function add(verdict: Verdict, other: Verdict): void {
+function add(verdict: SchemaResult, other: SchemaResult): void {
   verdict.wrong.push(...other.wrong);
   verdict.score += other.score;
 }

@@ -1,6 +1,6 @@
 import type { Service, Task } from '../../api/index.ts';
 import { Failure } from '../failure.ts';
-import type { Step } from '../progress.ts';
+import type { ProgressStep } from '../progress.ts';
 import { finders, numberOf } from './places.ts';
 
 /** With more places than this there is only a line for all of them. */
@@ -9,7 +9,7 @@ const MOST_LINES = 20;
 const LONGEST_ERROR = 75;
 
 /** A task's line: its error, or its state with a bar. */
-function taskLine(id: string, { Status: { Err, State } }: Task, last: number): Step {
+function taskLine(id: string, { Status: { Err, State } }: Task, last: number): ProgressStep {
   if (!Err) return { id, action: State.padEnd(9), current: numberOf(State), total: last };
   const error = Err.replaceAll('\n', ' ');
   return { id, action: error.length > LONGEST_ERROR ? `${error.slice(0, LONGEST_ERROR - 1)}…` : error };
@@ -19,9 +19,9 @@ function taskLine(id: string, { Status: { Err, State } }: Task, last: number): S
 const padded = (number: number, highest: number): string => String(number).padStart(String(highest).length);
 
 /** The lines for all places of a job. */
-function jobLines({ Spec: { Mode } }: Service, total: number, complete: number, active: number): Step[] {
+function jobLines({ Spec: { Mode } }: Service, total: number, complete: number, active: number): ProgressStep[] {
   const action = `${padded(complete, total)} out of ${total} complete`;
-  const all: Step = { id: 'job progress', action, current: complete, total };
+  const all: ProgressStep = { id: 'job progress', action, current: complete, total };
   if (!Mode.ReplicatedJob) return [all];
   const { MaxConcurrent: most = 0 } = Mode.ReplicatedJob;
   const allowed = padded(Math.min(total - complete, most), most);
@@ -44,7 +44,7 @@ export function scoreboard({
   tasks: readonly Task[],
   activeNodes: ReadonlySet<string>,
   isRollback: boolean,
-) => { steps: Step[]; done: boolean } {
+) => { steps: ProgressStep[]; done: boolean } {
   const mode = (Object.keys(finders) as (keyof typeof finders)[]).find((name) => Mode[name]);
   if (!mode) throw new Failure('unrecognized service mode');
   const find = finders[mode]();
@@ -63,12 +63,12 @@ export function scoreboard({
         done: false,
       };
     const { total } = places;
-    const sum = (reached: number, active: number): Step[] => {
+    const sum = (reached: number, active: number): ProgressStep[] => {
       if (isJob) return jobLines(service, total, reached, active);
       const what = isRollback ? 'rolling back update: ' : '';
       return [{ id: 'overall progress', action: `${what}${reached} out of ${total} tasks` }];
     };
-    const steps: Step[] = [];
+    const steps: ProgressStep[] = [];
     if (!hasBegun) {
       steps.push(...sum(0, 0));
       if (mode.startsWith('Replicated') && total <= MOST_LINES)

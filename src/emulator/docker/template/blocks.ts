@@ -1,7 +1,7 @@
 import { unquoted } from './constants.ts';
 import { rangeOver } from './loops.ts';
 import { readPipeline, type Known } from './pipelines.ts';
-import { dollar, perform, type Run, type Step } from './run.ts';
+import { dollar, perform, type Run, type TemplateStep } from './run.ts';
 import { printed, truth } from './values.ts';
 import { Words, type Word } from './words.ts';
 
@@ -10,17 +10,17 @@ interface Block {
   readonly kind: 'template' | 'define clause' | 'block clause' | 'if' | 'with' | 'range';
   readonly known: Known;
   /** The steps that are being read: those of the `{{else}}` case once `{{else}}` was read. */
-  steps: Step[];
+  steps: TemplateStep[];
   /** The steps before `{{else}}`, once `{{else}}` was read. */
-  first?: readonly Step[];
+  first?: readonly TemplateStep[];
   /** Whether the block began with `{{else if …}}`, so that its `{{end}}` also ends the enclosing block. */
   readonly continues: boolean;
   /** Stores the steps of the finished block in the enclosing block, or as a defined template. */
-  readonly close: (steps: readonly Step[], otherwise: readonly Step[]) => void;
+  readonly close: (steps: readonly TemplateStep[], otherwise: readonly TemplateStep[]) => void;
 }
 
 /** The steps of a template and of those that it defines, by name. */
-export type Defined = ReadonlyMap<string, readonly Step[]>;
+export type Defined = ReadonlyMap<string, readonly TemplateStep[]>;
 
 /** Reads a template; throws TemplateError. */
 export const build = (source: string, name: string): Defined => new Builder(source, name).read();
@@ -29,12 +29,12 @@ export const build = (source: string, name: string): Defined => new Builder(sour
  * Steps that print only white space. A definition that consists of them does not replace an earlier one of the same
  * name.
  */
-const blankSteps = new WeakSet<Step>();
+const blankSteps = new WeakSet<TemplateStep>();
 
 class Builder {
   readonly #words: Words;
   readonly #name: string;
-  readonly #defined = new Map<string, readonly Step[]>();
+  readonly #defined = new Map<string, readonly TemplateStep[]>();
   readonly #open: Block[] = [];
 
   constructor(source: string, name: string) {
@@ -47,7 +47,7 @@ class Builder {
     for (;;) {
       const text = this.#words.text();
       if (text !== '') {
-        const write: Step = (run) => void (run.out += text);
+        const write: TemplateStep = (run) => void (run.out += text);
         if (text.trim() === '') blankSteps.add(write);
         this.#block.steps.push(write);
       }
@@ -74,9 +74,9 @@ class Builder {
     if (continues) this.#close();
   }
 
-  #define(name: string, steps: readonly Step[]): void {
+  #define(name: string, steps: readonly TemplateStep[]): void {
     const before = this.#defined.get(name);
-    const blank = (all: readonly Step[]): boolean => all.every((step) => blankSteps.has(step));
+    const blank = (all: readonly TemplateStep[]): boolean => all.every((step) => blankSteps.has(step));
     if (!before || blank(before)) this.#defined.set(name, steps);
     else if (!blank(steps)) this.#words.fail(`template: multiple definition of template ${JSON.stringify(name)}`);
   }
@@ -135,7 +135,7 @@ class Builder {
     const around = this.#block;
     const known = [...around.known];
     const pipeline = readPipeline(this.#words, known, kind);
-    const close = (steps: readonly Step[], otherwise: readonly Step[]): void => {
+    const close = (steps: readonly TemplateStep[], otherwise: readonly TemplateStep[]): void => {
       around.steps.push((run) => {
         const value = pipeline.value(run);
         if (kind === 'range') return rangeOver(run, value, pipeline, steps, otherwise);

@@ -1,5 +1,5 @@
 import type { Pipeline } from './pipelines.ts';
-import { perform, type Leave, type Run, type Step } from './run.ts';
+import { perform, type Leave, type Run, type TemplateStep } from './run.ts';
 import { bare, printed, Struct, target, Typed } from './values.ts';
 
 /** Matches the names of Go's integer types other than int. */
@@ -27,8 +27,8 @@ export function rangeOver(
   run: Run,
   value: unknown,
   { variables: [first, second], assigns }: Pipeline,
-  steps: readonly Step[],
-  otherwise: readonly Step[],
+  steps: readonly TemplateStep[],
+  otherwise: readonly TemplateStep[],
 ): Leave {
   const list = target(value);
   const entries = entriesOf(list);

@@ -32,9 +32,9 @@ export const dollar: Variable = { name: '$', earlier: undefined };
 
 /** What ended the execution of a list of steps early: `{{break}}` or `{{continue}}`. */
 export type Leave = 'break' | 'continue' | undefined;
-export type Step = (run: Run) => Leave;
+export type TemplateStep = (run: Run) => Leave;
 
-export function perform(run: Run, steps: readonly Step[]): Leave {
+export function perform(run: Run, steps: readonly TemplateStep[]): Leave {
   for (const step of steps) {
     const leave = step(run);
     if (leave) return leave;
@@ -52,7 +52,7 @@ export class Run {
   readonly how: Data;
   readonly #source: string;
   readonly #name: string;
-  readonly #defined: ReadonlyMap<string, readonly Step[]>;
+  readonly #defined: ReadonlyMap<string, readonly TemplateStep[]>;
   out = '';
   dot: unknown;
   #values = new Map<Variable, unknown>();
@@ -63,7 +63,7 @@ export class Run {
   #depth = 0;
   #rounds = 0;
 
-  constructor(source: string, name: string, defined: ReadonlyMap<string, readonly Step[]>, how: Data) {
+  constructor(source: string, name: string, defined: ReadonlyMap<string, readonly TemplateStep[]>, how: Data) {
     this.#source = source;
     this.#name = this.#running = name;
     this.#defined = defined;
@@ -85,7 +85,7 @@ export class Run {
   }
 
   /** The steps of a defined template. */
-  stepsOf(name: string): readonly Step[] {
+  stepsOf(name: string): readonly TemplateStep[] {
     const steps = this.#defined.get(name);
     if (!steps) this.fail(`template ${JSON.stringify(name)} not defined`);
     if (this.#depth === deepest) this.fail('exceeded maximum template depth (100000)');
@@ -93,7 +93,7 @@ export class Run {
   }
 
   /** Runs a defined template with its own variables. */
-  invoke(name: string, steps: readonly Step[], data: unknown): void {
+  invoke(name: string, steps: readonly TemplateStep[], data: unknown): void {
     const [values, running, dot] = [this.#values, this.#running, this.dot];
     this.#values = new Map([[dollar, data]]);
     this.#running = name;
@@ -104,7 +104,7 @@ export class Run {
   }
 
   /** Performs steps with another value for `.`. */
-  within(data: unknown, steps: readonly Step[]): Leave {
+  within(data: unknown, steps: readonly TemplateStep[]): Leave {
     const before = this.dot;
     this.dot = data;
     const leave = perform(this, steps);

@@ -8,7 +8,7 @@ import {
   type RoundRobin,
   type Segment,
   type Station,
-  type Step,
+  type RouteStep,
   type VirtualService,
 } from '../../net/index.ts';
 import { mix } from '../../sim/index.ts';
@@ -110,7 +110,7 @@ export class Overlay implements LoadBalancer {
   }
 
   /** The next hop to an address on this network: a virtual IP, a container, or a node's load balancer. */
-  neighbour(address: string, port: number, source: string): Step {
+  neighbour(address: string, port: number, source: string): RouteStep {
     const { sandbox } = this;
     // The load balancer itself answers pings.
     if (this.services().some(({ vip }) => vip === address))
@@ -153,7 +153,7 @@ export class Overlay implements LoadBalancer {
     return this.#services;
   }
 
-  choose(mark: number, { address, port }: Header): Step {
+  choose(mark: number, { address, port }: Header): RouteStep {
     const { vip, stations = [], backends } = this.#services.find((service) => service.mark === mark) ?? {};
     const isVirtual = address === vip;
     const behind = isVirtual ? stations : stations.filter(({ service }) => service?.published.has(port));

@@ -1,5 +1,5 @@
 import type { Space } from '../../host/index.ts';
-import { NO_NEIGHBOUR, type Netns, type Route, type Station, type Step } from '../../net/index.ts';
+import { NO_NEIGHBOUR, type Netns, type Route, type Station, type RouteStep } from '../../net/index.ts';
 import { contains, parseIp, type Subnet } from '../../swarm/allocator/subnet.ts';
 import { sandboxId, type Container } from '../containers/container.ts';
 import type { Daemon } from '../daemon.ts';
@@ -110,7 +110,7 @@ function neighbour(
   { network, address: source }: Port,
   address: string,
   port: number,
-): Step {
+): RouteStep {
   if (network.driver !== 'bridge') return daemon.networks.overlayOf(network).neighbour(address, port, source);
   const to = address === network.gateway ? plug.root : plug.segment(network.id).at(plug.machine, address)?.plug;
   return to ? { to, address, port, source } : NO_NEIGHBOUR;

@@ -14,7 +14,7 @@ import type { Visit } from './variables.ts';
 /* Takes a request through nginx's phases: rewrites, location, access control, content, error pages. */
 
 /** An answer, or where nginx goes on instead: a URI, or the `@name` of a location. */
-type Step = Reply | string;
+type PhaseResult = Reply | string;
 
 /** How often nginx changes a request's URI before it gives up. */
 const MOST_REDIRECTS = 10;
@@ -100,7 +100,7 @@ function checkSize(visit: Visit): Reply | undefined {
 }
 
 /** `try_files`: changes the URI to the first file that exists, or returns its last argument. */
-function tryFiles(visit: Visit, own: Block): Step | undefined {
+function tryFiles(visit: Visit, own: Block): PhaseResult | undefined {
   const { files } = visit.self.space;
   const attempts = find('try_files', own)?.args.map((each) => visit.expand(each));
   const fallback = attempts?.pop();
@@ -115,7 +115,7 @@ function tryFiles(visit: Visit, own: Block): Step | undefined {
 }
 
 /** Models `ngx_http_static_module` and `ngx_http_index_module`. */
-function staticFile(visit: Visit): Step {
+function staticFile(visit: Visit): PhaseResult {
   const { files } = visit.self.space;
   const { uri, request } = visit;
   const path = visit.pathOf(uri);
@@ -146,7 +146,7 @@ function staticFile(visit: Visit): Step {
 }
 
 /** Runs the phases of the location that the visit has entered. */
-function* inLocation(visit: Visit, configuration: Configuration, site: Site): Co<Step> {
+function* inLocation(visit: Visit, configuration: Configuration, site: Site): Co<PhaseResult> {
   const [own = []] = visit.blocks;
   const before = visit.uri;
   const early =

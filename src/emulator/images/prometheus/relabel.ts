@@ -10,7 +10,7 @@ import { Pattern, PatternError } from './re2.ts';
 /** Returns the new labels, or undefined to drop the target or sample. */
 export type RelabelRule = (labels: Labels) => Labels | undefined;
 
-interface Step {
+interface RelabelStep {
   readonly labels: Labels;
   /** The values of the source labels, joined. */
   readonly value: string;
@@ -23,7 +23,7 @@ interface Step {
 /** The last eight bytes of a text's MD5 sum. */
 const hashOf = (text: string): bigint => BigInt(`0x${md5(encodeUtf8(text)).slice(16)}`);
 
-const actions: Readonly<Record<string, (step: Step) => Labels | undefined>> = {
+const actions: Readonly<Record<string, (step: RelabelStep) => Labels | undefined>> = {
   replace({ labels, value, pattern, target, replacement }) {
     const name = pattern.expand(target, value);
     return name ? { ...labels, [name]: pattern.expand(replacement, value) ?? '' } : labels;

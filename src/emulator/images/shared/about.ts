@@ -3,14 +3,14 @@ import { load, type Co } from '../../sim/index.ts';
 
 /* The flags with which a program prints its version or its help, and exits. */
 
-export type Question = 'version' | 'help';
+export type InfoRequest = 'version' | 'help';
 
 /** Programs whose `-v` prints the version. For the others it usually means "verbose". */
 const lowerCaseV =
   /^(haproxy|caddy|grafana(-server)?|php(-fpm)?|ruby|perl|node|nginx|openresty|httpd|apache2|lighttpd|squid|named|dnsmasq|consul|vault|nomad|terraform|minio|mc|gitea|cloudflared|registry|(nats|redis|valkey|keydb)-server)$/;
 
 /** What the arguments of a program ask about it; undefined if they ask it to work. */
-export function questionIn(program: string, args: readonly string[]): Question | undefined {
+export function questionIn(program: string, args: readonly string[]): InfoRequest | undefined {
   const line = args.join(' ');
   // For many other programs, -h names a host.
   if (program === 'traefik' && args.includes('-h')) return 'help';
@@ -21,7 +21,7 @@ export function questionIn(program: string, args: readonly string[]): Question |
   return /^(-version|version|([\w.-]+ )?--version)$/.test(line) ? 'version' : undefined;
 }
 
-export function* answerAbout(self: Process, program: string, question: Question, version = ''): Co<number> {
+export function* answerAbout(self: Process, program: string, question: InfoRequest, version = ''): Co<number> {
   const { helpText, versionText } = yield* load(() => import('./about-texts.ts'));
   yield* self.print(question === 'help' ? helpText(program) : versionText(program, version));
   return 0;

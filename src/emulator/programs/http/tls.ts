@@ -74,7 +74,7 @@ const dateText = (at: number): string => strftime('%b %e %H:%M:%S %Y GMT', at);
 const subjectText = (subject: Subject): string => subject.map(([name, value]) => `${name}=${value}`).join('; ');
 
 /** Whether a certificate was checked, and what was wrong with it. */
-export interface Verdict {
+export interface CertificateVerdict {
   /** The file of authorities; undefined if nothing is checked. */
   readonly file: string | undefined;
   readonly doubt: string | undefined;
@@ -82,7 +82,7 @@ export interface Verdict {
 }
 
 /** What `curl -v` tells about a connection before the first request over TLS. */
-export function handshake(chain: readonly Certificate[], host: string, verdict: Verdict): string {
+export function handshake(chain: readonly Certificate[], host: string, verdict: CertificateVerdict): string {
   const { file, doubt } = verdict;
   const [own] = chain;
   const begun = [

@@ -1,12 +1,12 @@
 import { Failure } from '../shared/options.ts';
 import type { Filter, Pattern } from './parser.ts';
-import { deletePaths, get, getPath, setPath, type Step } from './paths.ts';
+import { deletePaths, get, getPath, setPath, type PathSegment } from './paths.ts';
 import { compare, isArray, isObject, JqError, operations, truthy, typeOf, type Json } from './values.ts';
 
 /** A value and its path in the input; undefined if it was computed. */
 export interface Found {
   readonly value: Json;
-  readonly path: readonly Step[] | undefined;
+  readonly path: readonly PathSegment[] | undefined;
 }
 
 /** A filter, which returns any number of values for one input. */
@@ -31,17 +31,17 @@ export interface Scope {
 
 export const made = (value: Json): Found => ({ value, path: undefined });
 
-const pathOf = ({ value, path }: Found): readonly Step[] => {
+const pathOf = ({ value, path }: Found): readonly PathSegment[] => {
   if (!path) throw new JqError(`Invalid path expression with result ${JSON.stringify(value)}`);
   return path;
 };
 
 /** The paths of a filter's results in the input. */
-export const pathsOf = (run: Run, value: Json): (readonly Step[])[] => [...run({ value, path: [] })].map(pathOf);
+export const pathsOf = (run: Run, value: Json): (readonly PathSegment[])[] => [...run({ value, path: [] })].map(pathOf);
 
-export const into = ({ value, path }: Found, step: Json | Step): Found => ({
+export const into = ({ value, path }: Found, step: Json | PathSegment): Found => ({
   value: get(value, step),
-  path: path && [...path, step as Step],
+  path: path && [...path, step as PathSegment],
 });
 
 /** The items of an array or the values of an object. */
@@ -264,9 +264,13 @@ function* fold(filter: Extract<Filter, { is: 'reduce' | 'foreach' }>, input: Fou
 }
 
 /** `|=`: replaces the value at each path by the first result, or deletes it if there is none. */
-export function update(of: Json, paths: readonly (readonly Step[])[], run: (value: Json) => Iterable<Found>): Json {
+export function update(
+  of: Json,
+  paths: readonly (readonly PathSegment[])[],
+  run: (value: Json) => Iterable<Found>,
+): Json {
   let all = of;
-  const gone: (readonly Step[])[] = [];
+  const gone: (readonly PathSegment[])[] = [];
   for (const path of paths) {
     const [first] = run(getPath(all, path));
     if (first) all = setPath(all, path, first.value);

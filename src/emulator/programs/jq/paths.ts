@@ -1,19 +1,19 @@
 import { described, isArray, isObject, JqError, typeOf, type Json } from './values.ts';
 
 /** A step into a value: a key, a position, or a part of an array. */
-export type Step = string | number | { readonly start: number | null; readonly end: number | null };
+export type PathSegment = string | number | { readonly start: number | null; readonly end: number | null };
 
-const isSlice = (step: Json | Step): step is Extract<Step, object> =>
+const isSlice = (step: Json | PathSegment): step is Extract<PathSegment, object> =>
   typeof step === 'object' && step !== null && 'start' in step && 'end' in step;
 
-function bounds(length: number, { start, end }: Extract<Step, object>): [number, number] {
+function bounds(length: number, { start, end }: Extract<PathSegment, object>): [number, number] {
   const place = (at: number): number => Math.min(length, Math.max(0, at < 0 ? at + length : at));
   const from = place(Math.floor(start ?? 0));
   return [from, Math.max(from, place(Math.ceil(end ?? length)))];
 }
 
 /** The value at a key, a position or a slice. */
-export function get(of: Json, step: Json | Step): Json {
+export function get(of: Json, step: Json | PathSegment): Json {
   if (isSlice(step)) {
     if (of === null) return null;
     if (typeof of !== 'string' && !isArray(of)) throw new JqError(`Cannot index ${typeOf(of)} with object`);
@@ -29,11 +29,11 @@ export function get(of: Json, step: Json | Step): Json {
   throw new JqError(`Cannot index ${typeOf(of)} with ${typeof step === 'string' ? `string "${step}"` : typeOf(step)}`);
 }
 
-export const getPath = (of: Json, path: readonly Step[]): Json =>
+export const getPath = (of: Json, path: readonly PathSegment[]): Json =>
   path.reduce<Json>((value, step) => (value === null ? null : get(value, step)), of);
 
 /** A copy of a value with another one at a path. */
-export function setPath(of: Json, path: readonly Step[], value: Json): Json {
+export function setPath(of: Json, path: readonly PathSegment[], value: Json): Json {
   const [step, ...rest] = path;
   if (step === undefined) return value;
   if (isSlice(step)) {
@@ -54,7 +54,7 @@ export function setPath(of: Json, path: readonly Step[], value: Json): Json {
   return list;
 }
 
-function without(of: Json, path: readonly Step[]): Json {
+function without(of: Json, path: readonly PathSegment[]): Json {
   const [step, ...rest] = path;
   if (step === undefined || of === null) return null;
   if (rest.length > 0) {
@@ -74,7 +74,11 @@ function without(of: Json, path: readonly Step[]): Json {
 }
 
 /** A copy of a value without these paths. The last ones are deleted first, so that positions stay valid. */
-export function deletePaths(of: Json, paths: readonly (readonly Step[])[], order: (a: Json, b: Json) => number): Json {
+export function deletePaths(
+  of: Json,
+  paths: readonly (readonly PathSegment[])[],
+  order: (a: Json, b: Json) => number,
+): Json {
   const last = [...paths].sort((a, b) => order(b, a));
   return last.reduce<Json>((value, path) => without(value, path), of);
 }

@@ -1,7 +1,7 @@
 import type { Process } from '../../host/index.ts';
 import { second } from '../../sim/index.ts';
 import { strftime } from '../../text/strftime.ts';
-import { query, readQuestion, withoutFinalDot, answerSize, TTL, type Answer, type Question } from './dns-query.ts';
+import { query, readQuestion, withoutFinalDot, answerSize, TTL, type Answer, type DnsQuestion } from './dns-query.ts';
 import { Failure, NotEmulated, oneOf, program, readOptions } from '../shared/options.ts';
 
 /** Tabs up to a column, at least one. */
@@ -29,7 +29,7 @@ const banner = ({ argv }: Process): string =>
 
 function digText(
   self: Process,
-  question: Question,
+  question: DnsQuestion,
   { known, type, records, id }: Answer,
   on: ReadonlySet<string>,
 ): string {

@@ -8,7 +8,7 @@ export const TTL = 600;
 
 const types = new Set(['A', 'AAAA', 'ANY', 'CNAME', 'MX', 'NS', 'PTR', 'SOA', 'SRV', 'TXT']);
 
-export interface Question {
+export interface DnsQuestion {
   readonly name: string;
   readonly type: string;
   readonly at: string;
@@ -22,7 +22,7 @@ export interface Answer {
 }
 
 /** Reads a name, `@SERVER`, a type and a class, in any order. With `isReverse`, the name is an address. */
-export function readQuestion(self: Process, words: readonly string[], isReverse: boolean): Question {
+export function readQuestion(self: Process, words: readonly string[], isReverse: boolean): DnsQuestion {
   let [name, type, at] = ['', isReverse ? 'PTR' : 'A', nameServer(self)];
   for (const word of words)
     if (word.startsWith('@')) at = word.slice(1);
@@ -34,7 +34,7 @@ export function readQuestion(self: Process, words: readonly string[], isReverse:
 }
 
 /** Asks a name server; undefined if there is none at the address. */
-export function* query(self: Process, { name, type, at }: Question, patience = 15 * second): Co<Answer | undefined> {
+export function* query(self: Process, { name, type, at }: DnsQuestion, patience = 15 * second): Co<Answer | undefined> {
   const [address = at] = self.space.lookup(at) ?? [];
   if (!clientOfServer(self, address)) {
     yield* self.sleep(patience);

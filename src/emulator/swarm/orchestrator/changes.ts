@@ -4,7 +4,7 @@ import { before, wanted } from '../states.ts';
 import type { Leader } from '../store/store.ts';
 import type { Transaction } from '../store/transaction.ts';
 import type { Attempts } from './attempts.ts';
-import type { Step } from './plans.ts';
+import type { OrchestratorStep } from './plans.ts';
 import type { Starts } from './starts.ts';
 import { createTask, placeOf } from './task.ts';
 import type { SwarmEvent } from '../trace-events.ts';
@@ -21,7 +21,7 @@ export class Changes {
     this.#starts = starts;
   }
 
-  make(tx: Transaction, service: Service, steps: readonly Step[]): void {
+  make(tx: Transaction, service: Service, steps: readonly OrchestratorStep[]): void {
     for (const step of steps) {
       if (step.do === 'create') createTask(tx, this.#leader.chance, service, step.place);
       else if (step.do === 'delete') tx.remove('task', step.task.id);

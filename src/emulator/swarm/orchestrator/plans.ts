@@ -13,7 +13,7 @@ import type { StopReason } from '../trace-events.ts';
  */
 
 /** One change of a plan. A task's desired state only moves forward, so that a step may find nothing left to do. */
-export type Step =
+export type OrchestratorStep =
   | { readonly do: 'create'; readonly place: Place }
   | { readonly do: 'shutdown' | 'remove'; readonly task: Task; readonly reason: StopReason }
   | { readonly do: 'delete' | 'replace'; readonly task: Task };
@@ -22,16 +22,17 @@ export type Step =
 export type Slot = readonly Task[];
 
 export interface Plan {
-  readonly steps: readonly Step[];
+  readonly steps: readonly OrchestratorStep[];
   /** What a rolling update brings up to date, in this order; undefined: there is nothing to update. */
   readonly rollout?: readonly Slot[] | undefined;
 }
 
 type Planner = (view: View, service: Service, attempts: Attempts) => Plan;
 
-const each = (what: 'delete' | 'replace', tasks: readonly Task[]): Step[] => tasks.map((task) => ({ do: what, task }));
+const each = (what: 'delete' | 'replace', tasks: readonly Task[]): OrchestratorStep[] =>
+  tasks.map((task) => ({ do: what, task }));
 
-const stop = (how: 'shutdown' | 'remove', reason: StopReason, tasks: readonly Task[]): Step[] =>
+const stop = (how: 'shutdown' | 'remove', reason: StopReason, tasks: readonly Task[]): OrchestratorStep[] =>
   tasks.map((task) => ({ do: how, task, reason }));
 
 /** The lowest numbers from `first` on that are not taken. */
@@ -93,7 +94,7 @@ export function bySurvival(slots: readonly Slot[]): Slot[] {
 
 const global: Planner = (view, service, attempts) => {
   const byNode = groupBy(view.tasksOf(service.id), ({ nodeId }) => nodeId);
-  const steps: Step[] = [];
+  const steps: OrchestratorStep[] = [];
   const rollout: Slot[] = [];
   for (const node of view.all('node').filter((one) => !isLost(one))) {
     const slot = holders(byNode.get(node.id) ?? [], service, attempts);
@@ -109,7 +110,7 @@ const global: Planner = (view, service, attempts) => {
 };
 
 /** What a change of one node means for a global service: its task there follows at once, without a rolling update. */
-export function planNode(view: View, service: Service, node: Node, attempts: Attempts): Step[] {
+export function planNode(view: View, service: Service, node: Node, attempts: Attempts): OrchestratorStep[] {
   const tasks = view.tasksOn(node.id).filter(({ serviceId }) => serviceId === service.id);
   if (isLost(node)) return stop('shutdown', 'node-lost', tasks);
   // The constraint enforcer rejects the task on a node that no longer suits it (recording 72).
@@ -125,7 +126,7 @@ export function planNode(view: View, service: Service, node: Node, attempts: Att
 }
 
 /** What follows when a task that should run has ended, or its node is lost. */
-export function planEnd(view: View, service: Service, task: Task): Step[] {
+export function planEnd(view: View, service: Service, task: Task): OrchestratorStep[] {
   if (modeOf(service.spec) === 'global') {
     const node = view.get('node', task.nodeId);
     // The change of the node stops the task.
@@ -175,7 +176,7 @@ const globalJob: Planner = (view, service) => {
   const { now, earlier } = runs(view, service);
   const tasks = now.filter(({ desiredState }) => atMost(desiredState, 'complete'));
   const byNode = groupBy(tasks, ({ nodeId }) => nodeId);
-  const onNodes = view.all('node').flatMap((node): Step[] => {
+  const onNodes = view.all('node').flatMap((node): OrchestratorStep[] => {
     const own = byNode.get(node.id) ?? [];
     if (!suits(node, service.spec.TaskTemplate)) return [];
     if (isLost(node))

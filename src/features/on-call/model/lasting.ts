@@ -3,7 +3,7 @@ import type { Probe, ProbeResult, View } from '../../../lab/index.ts';
 import type { Text } from '../../../i18n/text.ts';
 import { runningTasks, serviceNamed } from '../../../lessons/predicates/lookup.ts';
 import { StepPolling } from '../../../lessons/predicates/polling.ts';
-import { met, unmet, type Predicate, type Verdict } from '../../../lessons/predicates/predicate.ts';
+import { met, unmet, type Predicate, type Judgement } from '../../../lessons/predicates/predicate.ts';
 import { condition } from '../../../lessons/run/tracker.ts';
 import type { App } from './app.ts';
 import { manager, workers } from './names.ts';
@@ -94,7 +94,7 @@ function trialOf(database: string, others: readonly string[], web: string | unde
 }
 
 /** What is still wrong with the cluster at the end of a test, although the users are served. */
-function remainingHarm({ name: stack, services, port }: App, view: View): Verdict | undefined {
+function remainingHarm({ name: stack, services, port }: App, view: View): Judgement | undefined {
   const [web, entry] = [`${stack}_${services.web}`, `${stack}_${services.proxy ?? services.web}`];
   // Otherwise anything with the proxy's name would do in its place.
   if (!serviceNamed(view, entry)?.ports.some(({ PublishedPort }) => PublishedPort === port))
@@ -131,7 +131,7 @@ export function repairLasts(
   const checks = conditions.map(condition);
   const isHealthy = (view: View): boolean => checks.every((holds) => holds(view));
 
-  function judge({ began, view }: NonNullable<ProbeResult['trial']>, now: View): Verdict {
+  function judge({ began, view }: NonNullable<ProbeResult['trial']>, now: View): Judgement {
     const updated = began + waitingSeconds * second;
     const waiting = view.traffic?.periods.filter(({ from }) => from > began && from + 5 * second < updated) ?? [];
     if (waiting.some(({ failed }) => failed > 0)) return unmet(messages.returns);

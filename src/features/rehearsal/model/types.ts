@@ -248,7 +248,7 @@ export interface Fix {
 export type Severity = 'error' | 'warning' | 'risk';
 
 /** The result of a rehearsal in one line. Accepted findings and risks don't affect the outcome. */
-export interface Verdict {
+export interface RehearsalVerdict {
   readonly outcome: 'passes' | 'warns' | 'fails';
   readonly text: Text;
 }
@@ -320,7 +320,7 @@ export interface Facts {
 export interface Rehearsal extends Facts {
   /** Whether free-form values are hidden, in the scripts too. */
   readonly valuesHidden?: boolean;
-  readonly verdict: Verdict;
+  readonly verdict: RehearsalVerdict;
   /** What the rehearsal made up to reach the verdict. Every report shows these beside it. */
   readonly guesses?: readonly Text[];
   /** Errors first, then warnings, then risks. */

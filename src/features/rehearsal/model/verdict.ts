@@ -2,7 +2,7 @@ import { say, type Text } from '../../../i18n/text.ts';
 import type { Context } from './findings/context.ts';
 import { kinds } from './findings/kinds.ts';
 import { selectionOf, servicesIn } from './report/selection.ts';
-import type { Facts, Finding, Severity, Verdict } from './types.ts';
+import type { Facts, Finding, Severity, RehearsalVerdict } from './types.ts';
 
 /*
  * The four rules of the verdict:
@@ -134,7 +134,7 @@ function sentenceOf(facts: Facts, findings: readonly Finding[], hasGuessed: bool
  * @param findings the most severe first
  * @param hasGuessed whether the rehearsal has supplied something that the deployment needs
  */
-export function verdictOf(facts: Facts, findings: readonly Finding[], hasGuessed = false): Verdict {
+export function verdictOf(facts: Facts, findings: readonly Finding[], hasGuessed = false): RehearsalVerdict {
   const has = (level: 'error' | 'warning'): boolean => findings.some((finding) => failsOn(finding, level));
   const outcome = has('error') ? 'fails' : has('warning') || facts.refusal !== undefined ? 'warns' : 'passes';
   return { outcome, text: sentenceOf(facts, findings, hasGuessed) };

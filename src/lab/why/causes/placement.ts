@@ -119,19 +119,19 @@ export function refusalsFor(past: Past, task: Task, node: Node, requirement: Req
   }
 }
 
-interface Verdict {
+interface NodeVerdict {
   readonly host: string;
   readonly refusals: readonly Refusal[];
 }
 
-const verdictsOf = (past: Past, { task, nodes }: Entry<'placement'>): (Verdict & Assessment)[] =>
+const verdictsOf = (past: Past, { task, nodes }: Entry<'placement'>): (NodeVerdict & Assessment)[] =>
   nodes.map((each) => ({
     ...each,
     host: past.hostOf(each.node.id),
     refusals: each.unmet.flatMap((name) => refusalsFor(past, task, each.node, name)),
   }));
 
-const tableOf = (verdicts: readonly (Verdict & Assessment)[], chosen?: string): DecisionTable => ({
+const tableOf = (verdicts: readonly (NodeVerdict & Assessment)[], chosen?: string): DecisionTable => ({
   kind: 'scheduler',
   rows: verdicts.map(({ node, host, refusals, ranking: [, ofService, total] }) => ({
     cells: [host, refusals.length > 0 ? refusals.map(({ reason }) => reason) : term('yes'), ofService, total],
@@ -140,7 +140,7 @@ const tableOf = (verdicts: readonly (Verdict & Assessment)[], chosen?: string): 
 });
 
 /** The reasons that matter, each with the nodes that share it, and their causes. */
-function summaryOf(verdicts: readonly Verdict[]): { reasons: Fact; causes: Cause[] } {
+function summaryOf(verdicts: readonly NodeVerdict[]): { reasons: Fact; causes: Cause[] } {
   const isEverywhere = ({ reason: { kind } }: Refusal): boolean =>
     verdicts.every(({ refusals }) => refusals.some(({ reason }) => reason.kind === kind));
   // If a node was never meant to run the task, whatever else is wrong with it is beside the point.

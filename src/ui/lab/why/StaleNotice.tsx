@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { View } from '../../../lab/index.ts';
-import type { Fact, Question } from '../../../lab/why/types.ts';
+import type { Fact, WhyQuestion } from '../../../lab/why/types.ts';
 import { whyWords } from '../../words/sections.ts';
 import { useLab } from '../context.tsx';
 
@@ -29,7 +29,7 @@ export function StaleNotice({
   question,
   service,
 }: {
-  question: Question;
+  question: WhyQuestion;
   service: Fact | undefined;
 }): JSX.Element | null {
   const { lab, drawn, why, locale } = useLab();

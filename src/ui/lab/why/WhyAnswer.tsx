@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Chain, Question } from '../../../lab/why/types.ts';
+import type { Chain, WhyQuestion } from '../../../lab/why/types.ts';
 import { describe } from '../../../why/describe.ts';
 import type { Explanation } from '../../../why/types.ts';
 import { CommandBlock } from '../../lesson/text/CommandBlock.tsx';
@@ -42,7 +42,7 @@ function Explained({
   chain,
   question,
   siteRoot,
-}: { chain: Chain; question: Question } & Pick<AnswerProps, 'siteRoot'>): JSX.Element {
+}: { chain: Chain; question: WhyQuestion } & Pick<AnswerProps, 'siteRoot'>): JSX.Element {
   const { locale, lesson: runner, advice } = useLab();
   const w = whyWords[locale];
   const explanation = useMemo(() => describe(chain, locale), [chain, locale]);

@@ -1,13 +1,13 @@
 import type { JSX } from 'preact';
 import { useContext, useEffect, useRef } from 'preact/hooks';
-import type { Question } from '../../../lab/why/types.ts';
+import type { WhyQuestion } from '../../../lab/why/types.ts';
 import { fill } from '../../words/index.ts';
 import { LabContext } from '../context.tsx';
 import type { HostRow } from '../map/model/hosts.ts';
 import type { TaskRow } from '../map/model/tasks.ts';
 
 interface Subject {
-  question: Question;
+  question: WhyQuestion;
   /** What is asked about, for screen readers. */
   name?: string;
 }
@@ -24,7 +24,7 @@ export const aboutHost = ({ node, name }: HostRow): Subject => ({
 });
 
 /** Finds a question's button again after the map has been redrawn. */
-export const keyOf = (question: Question): string => Object.values(question).join(' ');
+export const keyOf = (question: WhyQuestion): string => Object.values(question).join(' ');
 
 interface Props extends Subject {
   /** Whether it appears because the learner has shown interest in its subject. */

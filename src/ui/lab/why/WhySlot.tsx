@@ -1,6 +1,6 @@
 import type { ComponentType, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Question } from '../../../lab/why/types.ts';
+import type { WhyQuestion } from '../../../lab/why/types.ts';
 import { lazy } from '../../controls/lazy.tsx';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
@@ -26,7 +26,7 @@ export function createWhySlot(
     const { why, lab } = useLab();
     const { id, question } = why.inquiry.value ?? {};
     const panel = useRef<HTMLDivElement>(null);
-    const asked = useRef<Question>();
+    const asked = useRef<WhyQuestion>();
     useLayoutEffect(() => void (why.loadPanel.value = load), [why]);
     useWarmUp();
     const shown = question && (why.shownEvent.value === undefined ? 'answer' : 'event');
@@ -80,7 +80,7 @@ export function createWhySlot(
 }
 
 /** Moves the focus to a question's button or, if that is gone, to the map or the terminal. */
-function focusSubject(question: Question): HTMLElement | undefined {
+function focusSubject(question: WhyQuestion): HTMLElement | undefined {
   const [map, terminal] = ['[data-target][tabindex="0"]', '.screen:not([hidden])'];
   const target = [
     `[data-why="${CSS.escape(keyOf(question))}"]`,

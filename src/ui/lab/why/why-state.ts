@@ -3,7 +3,7 @@ import type { LabController } from '../../../client/controller.ts';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import type { LabRun } from '../../../client/run.ts';
 import type { Timeline } from '../../../client/timeline.ts';
-import type { Chain, Question } from '../../../lab/why/types.ts';
+import type { Chain, WhyQuestion } from '../../../lab/why/types.ts';
 
 /**
  * Whether a lab answers "Why?". A lesson does except in its unaided steps, and a challenge only as its last hint. A lab
@@ -14,7 +14,7 @@ export type WhyAccess = boolean | 'as the lesson allows';
 interface Inquiry {
   /** Counts the questions. */
   readonly id: number;
-  readonly question: Question;
+  readonly question: WhyQuestion;
   readonly answer: Chain | 'pending' | 'failed';
 }
 
@@ -52,7 +52,7 @@ export class WhyState {
     });
   }
 
-  async ask(question: Question): Promise<void> {
+  async ask(question: WhyQuestion): Promise<void> {
     const id = ++this.#count;
     this.#show({ id, question, answer: 'pending' });
     const answer = (await this.#lab.explain(question)) ?? 'failed';

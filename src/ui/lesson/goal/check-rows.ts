@@ -1,5 +1,5 @@
 import type { Step } from '../../../lessons/model/schema.ts';
-import type { Verdict } from '../../../lessons/predicates/predicate.ts';
+import type { Judgement } from '../../../lessons/predicates/predicate.ts';
 import { checkText } from '../../words/check-text.ts';
 import { fill, type Locale, type Messages } from '../../words/index.ts';
 import { commonWords } from '../../words/sections.ts';
@@ -32,10 +32,10 @@ export const statusOf = ({ now, words, isQuestion }: CheckRow, t: Pick<Messages,
 export function checkRows(
   { checks }: Pick<Step, 'checks'>,
   words: readonly string[],
-  results: readonly Verdict[] | boolean,
+  results: readonly Judgement[] | boolean,
   locale: Locale,
 ): CheckRow[] {
-  const verdicts: readonly Verdict[] = typeof results === 'boolean' ? words.map(() => ({ met: results })) : results;
+  const verdicts: readonly Judgement[] = typeof results === 'boolean' ? words.map(() => ({ met: results })) : results;
   const told = verdicts.map(({ met, message }) => (met || !message ? undefined : checkText(message, locale)));
   const rows = words.map((each, i) => ({
     words: each,

@@ -1,5 +1,5 @@
 import { CacheFirst } from 'workbox-strategies';
-import { partsFor, pathsWith, type Question, type Status } from '../protocol.ts';
+import { partsFor, pathsWith, type WorkerQuestion, type Status } from '../protocol.ts';
 import { checked, requestFor } from './fetch-file.ts';
 import type { Store } from './store.ts';
 
@@ -32,14 +32,14 @@ export class Download {
    * Starts or continues the download if that is wanted, and returns its status.
    * @param page the path of the page that asks. Its parts are added to those that the offline copy has
    */
-  async status(wanted: Question['download'], page: string): Promise<Status> {
+  async status(wanted: WorkerQuestion['download'], page: string): Promise<Status> {
     const { own } = this.#store;
     const parts = [...new Set([...(await this.#store.parts()), ...partsFor(own, page)])];
     const state = await this.#state(wanted, parts);
     return { release: own.id, state, progress: this.#progress };
   }
 
-  async #state(wanted: Question['download'], parts: readonly string[]): Promise<Status['state']> {
+  async #state(wanted: WorkerQuestion['download'], parts: readonly string[]): Promise<Status['state']> {
     const store = this.#store;
     if (!this.#running) {
       const missing = await store.missing(parts);

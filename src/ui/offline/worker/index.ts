@@ -1,13 +1,13 @@
 import { clientsClaim } from 'workbox-core';
 import { registerRoute, setCatchHandler } from 'workbox-routing';
-import type { Question, Release } from '../protocol.ts';
+import type { WorkerQuestion, Release } from '../protocol.ts';
 import { Answers } from './answers.ts';
 import { Download } from './download.ts';
 import type { FetchEvent, WorkerScope } from './events.ts';
 import { Store } from './store.ts';
 
 /** Starts the service worker. The build bundles this file and adds the call, with the release that it has made. */
-export function start(scope: WorkerScope<Question>, release: Release): void {
+export function start(scope: WorkerScope<WorkerQuestion>, release: Release): void {
   const store = new Store(new URL(scope.registration.scope), release);
   const answers = new Answers(store);
   const isOpen = async (client: string): Promise<boolean> => (await scope.clients.get(client)) !== undefined;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Verdict } from '../../../../src/lessons/predicates/predicate.ts';
+import type { Judgement } from '../../../../src/lessons/predicates/predicate.ts';
 import { checkRows, nextToMeet } from '../../../../src/ui/lesson/goal/check-rows.ts';
 import { readLesson } from '../../../support/content.ts';
 
@@ -26,7 +26,7 @@ test('a state that fails several checks is told once', () => {
 test('a check that only undo can meet comes before one that is merely still open', async () => {
   const { checks } = (await readLesson('rolling-updates')).steps.at(-1)!;
   const words = checks.map(({ name }) => name);
-  const next = (verdicts: Verdict[]) => nextToMeet(checkRows({ checks }, words, verdicts, 'en'))?.words;
+  const next = (verdicts: Judgement[]) => nextToMeet(checkRows({ checks }, words, verdicts, 'en'))?.words;
   const failing = words.map((en) => ({ met: false, message: { en, ko: '' } }));
   expect(next(failing)).toMatch(/^never/);
   expect(next([...failing.slice(0, -1), { met: true }])).toBe(words[0]);

@@ -29,7 +29,7 @@ export type Work =
   | { readonly kind: 'directory'; readonly path: string; readonly user: string };
 
 /** One instruction with its variables replaced. */
-export interface Step {
+export interface BuildStep {
   readonly original: string;
   /** The title of the step in the build's progress, such as `RUN apk add curl`. */
   readonly title: string;
@@ -40,7 +40,7 @@ export interface Step {
 }
 
 export interface StagePlan {
-  readonly steps: readonly Step[];
+  readonly steps: readonly BuildStep[];
   readonly config: ImageConfig;
   readonly args: ReadonlyMap<string, string | undefined>;
   /** Variables that are not set, each with the line that uses it. */
@@ -106,7 +106,7 @@ export function planStage(
   const own = stage.steps.map((each) => ({ each, onBuild: false }));
 
   const steps = [...triggers, ...own].map(({ each, onBuild }) =>
-    about(each.lines, (): Step => {
+    about(each.lines, (): BuildStep => {
       const unset = new Set<string>();
       const how: Expansion = { escape, value: (name) => env.get(name), missing: unset };
       const common = { original: each.original, title: titleOf(each, how), lines: each.lines, onBuild };

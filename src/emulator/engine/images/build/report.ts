@@ -1,5 +1,5 @@
 import type { Warning } from './checks.ts';
-import type { Step } from './plan.ts';
+import type { BuildStep } from './plan.ts';
 
 /** A status line of a task, such as `sha256:… 12.58MB / 28.23MB`. */
 export interface Line {
@@ -26,10 +26,10 @@ export interface Reporter {
    * Called before the first step, with all steps that will change files, such as `[2/3] RUN …`.
    * @param all the number of instructions, including FROM and ARG
    */
-  expect: (steps: readonly { readonly step: Step; readonly label: string }[], all: number) => void;
+  expect: (steps: readonly { readonly step: BuildStep; readonly label: string }[], all: number) => void;
   /** Called when a stage starts, with the ID of its base image. */
   stage: (original: string, id: string) => void;
-  step: (step: Step) => Task;
+  step: (step: BuildStep) => Task;
   warn: (warnings: readonly Warning[]) => void;
   /** Called with the ID of the finished image. */
   made: (id: string) => void;

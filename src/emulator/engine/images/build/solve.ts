@@ -9,7 +9,7 @@ import { cacheOf, tookBefore } from './cache.ts';
 import { baseChecks, fileChecks, heeded, stageChecks, type Warning } from './checks.ts';
 import type { Dockerfile } from './dockerfile.ts';
 import { takenFrom } from './mounts.ts';
-import { globalsOf, planStage, type StagePlan, type Step } from './plan.ts';
+import { globalsOf, planStage, type StagePlan, type BuildStep } from './plan.ts';
 import { BuildProblem, suggestion } from './problem.ts';
 import type { Reporter } from './report.ts';
 import { stagesFor, type Node } from './stages.ts';
@@ -147,7 +147,7 @@ function titlesOf(
   nodes: readonly Node[],
   plans: ReadonlyMap<Node, StagePlan>,
   bases: ReadonlyMap<string, Base>,
-): { steps: { step: Step; label: string }[]; bases: Map<string, string> } {
+): { steps: { step: BuildStep; label: string }[]; bases: Map<string, string> } {
   const named = new Map<string, string>();
   const steps = nodes.flatMap((node) => {
     const working = (plans.get(node) as StagePlan).steps.filter(({ work }) => work);
@@ -189,7 +189,7 @@ function startOf(base: Base | undefined, source: TreeSource = nothing): State {
 function* take(
   daemon: Daemon,
   state: State,
-  step: Step,
+  step: BuildStep,
   places: Places,
   options: BuildOptions,
   report: Reporter,

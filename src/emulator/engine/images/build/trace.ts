@@ -1,14 +1,14 @@
 import type { BuildItem, BuildProgress, BuildStatus, BuildVertex } from '../../../api/index.ts';
 import type { Chance, Clock } from '../../../sim/index.ts';
 import type { Reporter, Task } from './report.ts';
-import type { Step } from './plan.ts';
+import type { BuildStep } from './plan.ts';
 
 const nothing = (): void => undefined;
 
 /** Reports the progress of a build in BuildKit's format: vertices, their states and their output. */
 export function traceReporter(clock: Clock, chance: Chance, push: (item: BuildItem) => void): Reporter {
   const send = (aux: BuildProgress): void => push({ id: 'moby.buildkit.trace', aux });
-  const steps = new Map<Step, BuildVertex>();
+  const steps = new Map<BuildStep, BuildVertex>();
   let first = '';
 
   const vertexOf = (name: string): BuildVertex => {

@@ -1,5 +1,5 @@
 import { each, made, pathsOf, update, type Found, type Run } from '../evaluate.ts';
-import { deletePaths, get, getPath, setPath, type Step } from '../paths.ts';
+import { deletePaths, get, getPath, setPath, type PathSegment } from '../paths.ts';
 import {
   compare,
   described,
@@ -104,7 +104,7 @@ const combinations = (lists: Json): Json[][] =>
 /**
  * The events that jq's `--stream` makes of a value: `[path, leaf]`, and `[path]` after the last item of a container.
  */
-function* events(value: Json, path: readonly Step[] = []): Iterable<Json> {
+function* events(value: Json, path: readonly PathSegment[] = []): Iterable<Json> {
   const inside = isArray(value) || isObject(value) ? keys(value, false) : [];
   for (const key of inside) yield* events(get(value, key), [...path, key]);
   const end = inside.at(-1);
@@ -134,8 +134,8 @@ const values = onValues({
   'rindex/1': (value, of = null) => get(indices(value, of), -1),
   'to_entries/0': toEntries,
   'from_entries/0': (value) => fromEntries(itemValues(value)),
-  'setpath/2': (value, path, fresh = null) => setPath(value, path as readonly Step[], fresh),
-  'delpaths/1': (value, paths) => deletePaths(value, paths as unknown as readonly (readonly Step[])[], compare),
+  'setpath/2': (value, path, fresh = null) => setPath(value, path as readonly PathSegment[], fresh),
+  'delpaths/1': (value, paths) => deletePaths(value, paths as unknown as readonly (readonly PathSegment[])[], compare),
 });
 
 /** Values with the results of a filter for each, sorted by these results. */

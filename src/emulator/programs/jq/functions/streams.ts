@@ -1,6 +1,6 @@
 import { Failure } from '../../shared/options.ts';
 import { each, into, made, pathsOf, recurse, type Found, type Run } from '../evaluate.ts';
-import { type Step } from '../paths.ts';
+import { type PathSegment } from '../paths.ts';
 import { compare, truthy, typeOf, type Json, type Kind } from '../values.ts';
 import { argument, asNumber, choices, passing, type Functions } from './native.ts';
 
@@ -157,7 +157,7 @@ const paths: Functions = {
   'leaf_paths/0': (input) => pathsInside(input, only(kinds['scalars'] ?? [])),
   'getpath/1': (input, args) =>
     choices(args, input, ([path]) => [
-      (path as readonly Step[]).reduce<Found>(
+      (path as readonly PathSegment[]).reduce<Found>(
         (found, step) =>
           found.value === null ? { value: null, path: found.path && [...found.path, step] } : into(found, step),
         input,

@@ -28,13 +28,13 @@ export const verdictTexts = {
 } as const satisfies Readonly<Record<string, Text>>;
 
 /** Only `resolved` earns a mark. */
-export type Verdict = keyof typeof verdictTexts;
+export type AttemptVerdict = keyof typeof verdictTexts;
 
 /** Whether a verdict is an ordinary result, as opposed to a problem that the teacher should look at. */
-export const isOrdinary = (verdict: Verdict): boolean => ['resolved', 'gaveUp', 'unfinished'].includes(verdict);
+export const isOrdinary = (verdict: AttemptVerdict): boolean => ['resolved', 'gaveUp', 'unfinished'].includes(verdict);
 
 export interface IncidentGrade extends Provenance {
-  readonly verdict: Verdict;
+  readonly verdict: AttemptVerdict;
   /** The time on the lab's clock, for an incident that was resolved or given up. */
   readonly seconds?: number;
   /** For a resolved incident: 0 if the repair was clean. It doesn't affect the mark, and older stored grades lack it. */

@@ -13,7 +13,7 @@ import { resolvedAt } from '../end-time.ts';
 import { incidentStep, type Incident } from '../incident.ts';
 import { isStart, outcomeOf } from './attempt.ts';
 import { isSame } from './inspect.ts';
-import type { IncidentGrade, Verdict } from './verdict.ts';
+import type { IncidentGrade, AttemptVerdict } from './verdict.ts';
 
 /**
  * Grades an attempt that claims to have resolved its incident.
@@ -58,7 +58,7 @@ async function passesTest(lesson: Lesson, solved: View, port: LabPort): Promise<
  * the previous command has finished. Their exact times are the script's, because a delay can change the IDs that the
  * learner has typed, and no fault heals by waiting.
  */
-function followAttempt(lesson: Lesson): ReplayObserver<Verdict | View> {
+function followAttempt(lesson: Lesson): ReplayObserver<AttemptVerdict | View> {
   const checks = lesson.steps[0]!.checks.filter(({ probe }) => !probe);
   let setup: WalkthroughRun | undefined;
   /** The inputs of the set-up that are due, but haven't appeared in the replay yet. */
@@ -71,7 +71,7 @@ function followAttempt(lesson: Lesson): ReplayObserver<Verdict | View> {
     if (judge?.isSolved) solved ??= view;
   };
 
-  const readLine = ({ input, at }: ScriptLine, view: View): Verdict | View | undefined => {
+  const readLine = ({ input, at }: ScriptLine, view: View): AttemptVerdict | View | undefined => {
     if (judge) {
       if (outcomeOf(input) !== 'resolved') return undefined;
       look(viewAt(view, at));
