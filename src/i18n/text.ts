@@ -1,7 +1,7 @@
 import { particle } from './particles.ts';
 
 export type Language = 'ko' | 'en';
-export const languages: readonly Language[] = ['ko', 'en'];
+export const languages = ['ko', 'en'] as const satisfies readonly Language[];
 
 /** The language of the interface for lessons in any language, such as `ko-KR` or `de`. */
 export const localeOf = (language: string): Language => (/^ko\b/.test(language) ? 'ko' : 'en');
@@ -9,27 +9,29 @@ export const localeOf = (language: string): Language => (/^ko\b/.test(language) 
 /** A text that learners read, in every language. */
 export type Text = Readonly<Record<Language, string>>;
 
+/* @__NO_SIDE_EFFECTS__ */
 export const text = (ko: string, en: string): Text => ({ ko, en });
 
 /** Values for the placeholders of a template. A value may have its own wording in each language. */
 export type Values = Readonly<Record<string, string | number | Text>>;
 
-const slot = /\{(\w+)(?:([|:])([^/}]+)\/([^}]+))?\}/g;
+const placeholder = /\{(\w+)(?:\|([^|}]*)\|([^}]*)|\|([가-힣]+)\/([가-힣]+))?\}/g;
 
 /**
- * Fills a template: `{S}` is replaced with the value of S, `{S|이/가}` with the value and the Korean particle that fits it.
- * In English, `{n|task/tasks}` is replaced with the number and the singular or plural, and `{n:is/are}` with
- * the singular or plural alone. Unknown placeholders stay as they are.
+ * Fills in a template. Unknown placeholders stay as they are.
+ *
+ * - `{name}` is the value.
+ * - `{n|task|tasks}` is the first word if the value is 1, and otherwise the second.
+ * - `{name|이/가}` is the value, followed by the Korean particle that fits it.
  */
-export function fill(template: string, values: Values, language: Language): string {
-  return template.replace(slot, (whole, name: string, sign?: string, first?: string, second?: string) => {
+export function fill(template: string, values: Values, language: Language = 'en'): string {
+  return template.replace(placeholder, (whole, name: string, ...forms: (string | undefined)[]) => {
+    const [one, many, afterConsonant, afterVowel] = forms;
     const value = values[name];
     if (value === undefined) return whole;
+    if (one !== undefined) return value === 1 ? one : many!;
     const word = typeof value === 'object' ? value[language] : String(value);
-    if (!first || !second) return word;
-    if (sign === ':') return value === 1 ? first : second;
-    if (language === 'en' && typeof value === 'number') return `${word} ${value === 1 ? first : second}`;
-    return word + particle(word, first, second);
+    return afterConsonant === undefined ? word : word + particle(word, afterConsonant, afterVowel!);
   });
 }
 

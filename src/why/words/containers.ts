@@ -8,7 +8,7 @@ export const containerWords = {
   },
   'agent.delay': {
     topic: 'restarts',
-    en: 'The new {task} is waiting out the restart delay of {seconds|second/seconds}.',
+    en: 'The new {task} is waiting out the restart delay of {seconds} {seconds|second|seconds}.',
     ko: '새 {task|이/가} 재시작 지연 시간 {seconds}초가 지나기를 기다리고 있어요.',
   },
   'agent.predecessor': {
@@ -91,7 +91,7 @@ export const containerWords = {
   'health.late': {
     rank: 'reason',
     topic: 'health',
-    en: 'The **health check** of {task} first runs {seconds|second/seconds} after its start, and the task gets no traffic before then.',
+    en: 'The **health check** of {task} first runs {seconds} {seconds|second|seconds} after its start, and the task gets no traffic before then.',
     ko: '{task}의 **헬스 체크**는 시작하고 {seconds}초 뒤에 처음 실행되고, 그 전에는 요청을 받지 않아요.',
     detail: {
       en: 'Docker waits one interval first. During a start period, it uses the shorter start interval instead.',
@@ -111,10 +111,10 @@ export const containerWords = {
   'health.unhealthy': {
     rank: 'decision',
     topic: 'health',
-    en: 'The **health check** of {task} failed {failures|time/times} in a row {result}, so the agent stopped the container.',
+    en: 'The **health check** of {task} failed {failures} {failures|time|times} in a row {result}, so the agent stopped the container.',
     ko: '{task}의 **헬스 체크**가 {result} {failures}회 연속 실패해서 에이전트가 컨테이너를 내렸어요.',
     detail: {
-      en: 'That was {seconds|second/seconds} after its start. Swarm replaces an unhealthy container, whereas plain Docker only marks it.',
+      en: 'That was {seconds} {seconds|second|seconds} after its start. Swarm replaces an unhealthy container, whereas plain Docker only marks it.',
       ko: '시작하고 {seconds}초 뒤의 일이에요. 일반 Docker는 unhealthy라고 표시만 하지만, 스웜은 컨테이너를 교체해요.',
     },
   },
@@ -131,7 +131,7 @@ export const containerWords = {
   'health.too-early': {
     rank: 'reason',
     topic: 'health',
-    en: 'The health check last tried port {port} after {seconds|second/seconds}, before the program was listening on any port.',
+    en: 'The health check last tried port {port} after {seconds} {seconds|second|seconds}, before the program was listening on any port.',
     ko: '헬스 체크가 시작 {seconds}초 뒤에 {port}번 포트로 접속했지만, 프로그램은 아직 어떤 포트도 열지 않았어요.',
     detail: {
       en: "A program that starts slowly needs a long enough start period, during which failures don't count.",
@@ -151,7 +151,7 @@ export const containerWords = {
   'container.exited': {
     rank: 'reason',
     topic: 'logs',
-    en: 'The **program** in {task} exited with code {exit} after {seconds|second/seconds}, without printing anything.',
+    en: 'The **program** in {task} exited with code {exit} after {seconds} {seconds|second|seconds}, without printing anything.',
     ko: '{task}의 **프로그램**이 {seconds}초 만에 아무 출력 없이 종료 코드 {exit|으로/로} 끝났어요.',
   },
   'container.crashed': {
@@ -163,7 +163,7 @@ export const containerWords = {
   'container.finished': {
     rank: 'reason',
     topic: 'logs',
-    en: 'The **program** in {task}, {command}, finished by itself after {seconds|second/seconds}, with exit code 0.',
+    en: 'The **program** in {task}, {command}, finished by itself after {seconds} {seconds|second|seconds}, with exit code 0.',
     ko: '{task}의 **프로그램**({command})이 {seconds}초 만에 스스로 정상 종료했어요.',
     detail: {
       en: 'A container only runs as long as its main process, so a service needs one that stays in the foreground. Work that should run once is a job.',

@@ -30,7 +30,7 @@ export const deliveryWords = {
   'stack.unset': {
     rank: 'reason',
     topic: 'variables',
-    en: "{names} {n:wasn't/weren't} exported in the shell, so the stack file got an empty string instead.",
+    en: "{names} {n|wasn't|weren't} exported in the shell, so the stack file got an empty string instead.",
     ko: '셸에 export된 {names} {n:변수가/변수들이} 없어서 스택 파일의 그 자리에 빈 문자열이 들어갔어요.',
     detail: {
       en: "Unlike `docker compose`, `docker stack deploy` doesn't read `.env`, only exported variables. Write `$$` for a literal dollar sign.",

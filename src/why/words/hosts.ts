@@ -24,7 +24,7 @@ export const hostWords = {
   'input.slow': {
     rank: 'reason',
     topic: 'link',
-    en: 'Packets between {host} and {other} began to take {seconds|second/seconds}.',
+    en: 'Packets between {host} and {other} began to take {seconds} {seconds|second|seconds}.',
     ko: '{host|과/와} {other} 사이의 지연이 {seconds}초로 늘었어요.',
   },
   'input.mtu': {
@@ -45,7 +45,7 @@ export const hostWords = {
     ko: '레지스트리에 접속할 수 없게 됐어요.',
   },
   'input.skip': {
-    en: '{minutes|minute/minutes} passed without any activity.',
+    en: '{minutes} {minutes|minute|minutes} passed without any activity.',
     ko: '아무 일 없이 {minutes}분이 지났어요.',
   },
   'input.clock': {
@@ -226,7 +226,7 @@ export const hostWords = {
   'dispatcher.down': {
     rank: 'reason',
     topic: 'nodes',
-    en: 'The **dispatcher** marked {host} Down, {seconds|second/seconds} after its last heartbeat.',
+    en: 'The **dispatcher** marked {host} Down, {seconds} {seconds|second|seconds} after its last heartbeat.',
     ko: '마지막 하트비트 뒤로 {seconds}초가 지나서 **디스패처**가 {host|을/를} Down으로 표시했어요.',
     detail: {
       en: 'The dispatcher is the part of the leader that stays in touch with the nodes, over port 2377.',
@@ -258,7 +258,7 @@ export const hostWords = {
   'raft.no-quorum': {
     rank: 'decision',
     topic: 'quorum',
-    en: '**Raft** needs a majority, {needed} of {total|manager/managers}, but only {reachable} can be reached from {host}, counting itself.',
+    en: '**Raft** needs a majority, {needed} of {total} {total|manager|managers}, but only {reachable} can be reached from {host}, counting itself.',
     ko: '**Raft**는 매니저 {total}대 중 과반인 {needed}대가 있어야 하는데, {host}에서 닿는 매니저는 자신을 포함해 {reachable}대뿐이에요.',
     detail: {
       en: "Until enough managers are back, there's no leader, and nothing can be changed or rescheduled. Containers keep running. If the others are gone for good, `docker swarm init --force-new-cluster` continues with this manager alone, and keeps the services.",

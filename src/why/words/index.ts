@@ -65,7 +65,7 @@ export const questionWords: Readonly<Record<QuestionKind, Text>> = {
   'update.rolled-back': { en: 'Why was {service} rolled back?', ko: '{service|은/는} 왜 롤백됐나요?' },
   'update.done': { en: 'Why was {service} updated?', ko: '{service|은/는} 왜 업데이트됐나요?' },
   'node.state': { en: 'Why is {host} listed as {state}?', ko: '{host|은/는} 왜 {state} 상태인가요?' },
-  'node.tasks': { en: 'Why does {host} run {tasks|task/tasks}?', ko: '{host}의 태스크는 왜 {tasks}개인가요?' },
+  'node.tasks': { en: 'Why does {host} run {tasks} {tasks|task|tasks}?', ko: '{host}의 태스크는 왜 {tasks}개인가요?' },
   'node.outside': { en: "Why isn't {host} in the swarm?", ko: '{host|은/는} 왜 스웜에 없나요?' },
   'node.duplicate': { en: 'Why is {host} listed {n} times?', ko: '{host|은/는} 왜 목록에 {n}번 나오나요?' },
   'node.silent': { en: "Why isn't {host} responding?", ko: '{host|은/는} 왜 응답하지 않나요?' },
@@ -106,7 +106,7 @@ export const termWords: Readonly<Record<TermKind, Text>> = {
     ko: '{service} 태스크가 호스트 모드 포트 {port} 사용 중',
   },
   'unmet.max-replicas': {
-    en: 'the limit of {limit|replica/replicas} per node is reached',
+    en: 'the limit of {limit} {limit|replica|replicas} per node is reached',
     ko: '노드당 최대 레플리카 {limit}개에 도달',
   },
   'would.differ': { en: 'the outcome would be different', ko: '결과가 달랐을 거예요' },
@@ -120,7 +120,7 @@ export const termWords: Readonly<Record<TermKind, Text>> = {
     ko: '{name|은/는} {running}/{desired} 상태였을 거예요',
   },
   'would.run': {
-    en: '{name} would be Ready, with {tasks|task/tasks}',
+    en: '{name} would be Ready, with {tasks} {tasks|task|tasks}',
     ko: '{name|은/는} Ready 상태이고 태스크가 {tasks}개였을 거예요',
   },
   'would.lead': { en: 'the swarm would have a leader', ko: '스웜에 리더가 있었을 거예요' },
@@ -164,17 +164,17 @@ export const tableWords: Readonly<Record<DecisionTable['kind'], Record<Language,
 };
 
 export const experimentWords: Readonly<Record<Experiment['result'], Text>> = {
-  different: { en: 'Without {n:event/events} {numbers}, {instead}.', ko: '{numbers}번이 없었다면 {instead}.' },
+  different: { en: 'Without {n|event|events} {numbers}, {instead}.', ko: '{numbers}번이 없었다면 {instead}.' },
   overdetermined: {
-    en: 'Without {n:event/events} {numbers}, the outcome would be the same. It only changes if this is left out too:',
+    en: 'Without {n|event|events} {numbers}, the outcome would be the same. It only changes if this is left out too:',
     ko: '{numbers}번이 없었어도 결과는 같아요. 다음 일까지 없어야 달라져요.',
   },
   same: {
-    en: 'Without {n:event/events} {numbers}, the outcome would be the same.',
+    en: 'Without {n|event|events} {numbers}, the outcome would be the same.',
     ko: '{numbers}번이 없었어도 결과는 같아요.',
   },
   untested: {
-    en: "{n:Event/Events} {numbers} {n:wasn't/weren't} tested, because this lab takes too long to replay.",
+    en: "{n|Event|Events} {numbers} {n|wasn't|weren't} tested, because this lab takes too long to replay.",
     ko: '실습을 다시 실행하는 데 너무 오래 걸려서 {numbers}번은 확인하지 않았어요.',
   },
 };

@@ -79,7 +79,7 @@ export const networkWords = {
   'balancer.expired': {
     rank: 'reason',
     topic: 'idle',
-    en: 'The **load balancer** reset a connection of {client} that had been idle for {idle|minute/minutes}, because it forgets them after {limit}.',
+    en: 'The **load balancer** reset a connection of {client} that had been idle for {idle} {idle|minute|minutes}, because it forgets them after {limit}.',
     ko: '**로드 밸런서**는 유휴 연결을 {limit}분 뒤에 잊기 때문에, {idle}분 동안 쉬던 {client}의 연결을 끊었어요.',
   },
   'firewall.rule': {
@@ -250,7 +250,7 @@ export const networkWords = {
   'port.closed': {
     rank: 'reason',
     topic: 'health',
-    en: "{container} refused a connection to port {port}, because {seconds|second/seconds} after its start, it wasn't listening on any port.",
+    en: "{container} refused a connection to port {port}, because {seconds} {seconds|second|seconds} after its start, it wasn't listening on any port.",
     ko: '{container|은/는} 시작하고 {seconds}초가 지난 시점에 열어 둔 포트가 없어서 {port}번 포트의 연결을 거부했어요.',
   },
   'port.loopback': {

@@ -24,7 +24,7 @@ export const swarmWords = {
   'service.scaled': {
     rank: 'change',
     topic: 'tasks',
-    en: '{service} was scaled from {from} to {to|replica/replicas}.',
+    en: '{service} was scaled from {from} to {to} {to|replica|replicas}.',
     ko: '{service}의 레플리카가 {from}개에서 {to}개로 바뀌었어요.',
   },
   'service.rolled-back': {
@@ -45,7 +45,7 @@ export const swarmWords = {
   'service.steady': {
     rank: 'decision',
     topic: 'tasks',
-    en: '{service} asks for {tasks|task/tasks} and has {tasks} running, so the **orchestrator** has nothing to do.',
+    en: '{service} asks for {tasks} {tasks|task|tasks} and has {tasks} running, so the **orchestrator** has nothing to do.',
     ko: '{service}에 필요한 태스크 {tasks}개가 모두 실행 중이라 **오케스트레이터**가 할 일이 없어요.',
   },
   'service.global': {
@@ -57,7 +57,7 @@ export const swarmWords = {
   'service.working': {
     rank: 'decision',
     topic: 'jobs',
-    en: '{service} is a job that has completed {done} of {total|task/tasks}, and is waiting for {running} to exit.',
+    en: '{service} is a job that has completed {done} of {total} {total|task|tasks}, and is waiting for {running} to exit.',
     ko: '{service|은/는} 잡이라서, 태스크 {total}개 중 {done}개를 완료하고 실행 중인 {running}개가 끝나기를 기다리고 있어요.',
   },
   'service.overcounted': {
@@ -69,7 +69,7 @@ export const swarmWords = {
   'service.completed': {
     rank: 'decision',
     topic: 'jobs',
-    en: '{service} is a job, and its {tasks|task/tasks} {tasks:has/have} completed.',
+    en: '{service} is a job, and its {tasks} {tasks|task|tasks} {tasks|has|have} completed.',
     ko: '{service|은/는} 잡이고, 태스크 {tasks}개가 모두 완료됐어요.',
   },
   'service.nowhere': {
@@ -129,7 +129,7 @@ export const swarmWords = {
   'orchestrator.gave-up': {
     rank: 'decision',
     topic: 'restarts',
-    en: 'The **orchestrator** stopped replacing {task}, because its restart policy allows only {attempts|attempt/attempts}.',
+    en: 'The **orchestrator** stopped replacing {task}, because its restart policy allows only {attempts} {attempts|attempt|attempts}.',
     ko: '재시작 정책의 최대 시도 횟수({attempts}회)를 다 써서 **오케스트레이터**가 {task|을/를} 더는 만들지 않아요.',
     detail: {
       en: 'Losing a node counts as an attempt too. Without a restart window, the count only resets when the service is updated.',
@@ -176,17 +176,17 @@ export const swarmWords = {
   'updater.progress': {
     rank: 'decision',
     topic: 'updates',
-    en: 'The **updater** has replaced {done} of {tasks|task/tasks}, {parallelism} at a time ({order}), and only moves on once the new ones are running.',
+    en: 'The **updater** has replaced {done} of {tasks} {tasks|task|tasks}, {parallelism} at a time ({order}), and only moves on once the new ones are running.',
     ko: '**업데이터**가 태스크 {tasks}개 중 {done}개를 교체했고({parallelism}개씩, {order}), 새 태스크가 실행돼야 다음으로 넘어가요.',
     detail: {
-      en: 'It waits {delay|second/seconds} between batches, and watches the last one for at least {monitor|second/seconds}.',
+      en: 'It waits {delay} {delay|second|seconds} between batches, and watches the last one for at least {monitor} {monitor|second|seconds}.',
       ko: '교체 사이에 {delay}초를 쉬고, 마지막에는 {monitor}초 이상 지켜봐요.',
     },
   },
   'updater.delay': {
     rank: 'decision',
     topic: 'updates',
-    en: 'The **updater** has replaced {done} of {tasks|task/tasks}, and waits {delay|second/seconds} after each batch because of the update delay.',
+    en: 'The **updater** has replaced {done} of {tasks} {tasks|task|tasks}, and waits {delay} {delay|second|seconds} after each batch because of the update delay.',
     ko: '**업데이터**가 태스크 {tasks}개 중 {done}개를 교체했고, 업데이트 지연 설정에 따라 교체할 때마다 {delay}초씩 기다려요.',
   },
   'updater.done': {

@@ -15,11 +15,11 @@ const messages = {
   failing: { en: 'Requests are failing.', ko: '요청이 실패하고 있어요.' },
   recovering: { en: 'A request last failed {n} seconds ago.', ko: '{n}초 전에 마지막으로 요청이 실패했어요.' },
   missing: { en: "{S} doesn't exist.", ko: '{S} 서비스가 없어요.' },
-  tooFew: { en: '{have} of {n} tasks {have:is/are} running.', ko: '태스크 {n}개 중 {have}개가 실행 중이에요.' },
+  tooFew: { en: '{have} of {n} tasks {have|is|are} running.', ko: '태스크 {n}개 중 {have}개가 실행 중이에요.' },
   tooMany: { en: 'A service runs more tasks than it should.', ko: '태스크가 지나치게 많은 서비스가 있어요.' },
   leaderless: { en: "The swarm isn't reporting its tasks.", ko: '스웜이 태스크 상태를 알려 주지 않아요.' },
   unknown: { en: 'This is checked once requests succeed.', ko: '요청이 정상으로 돌아오면 확인해요.' },
-  lost: { en: '{n} {n:is/are} missing.', ko: '{n}건이 없어졌어요.' },
+  lost: { en: '{n} {n|is|are} missing.', ko: '{n}건이 없어졌어요.' },
 } as const satisfies Readonly<Record<string, Text>>;
 
 const noFailures: Predicate = stateless(`traffic=ok for ${healthySeconds}s`, ({ clock, traffic }) => {

@@ -44,7 +44,7 @@ const texts = {
   fails: { ko: '배포하면 안 돼요. {headline}.', en: 'Not safe to deploy: {headline}.' },
   failsMore: {
     ko: '배포하면 안 돼요. {headline}. 오류가 {n}개 더 있어요.',
-    en: 'Not safe to deploy: {headline}, and {n|more error/more errors}.',
+    en: 'Not safe to deploy: {headline}, and {n} {n|more error|more errors}.',
   },
   refused: { ko: 'Docker가 이 배포를 거부해요.', en: 'Docker would refuse this deployment.' },
   untried: {
@@ -59,7 +59,7 @@ const texts = {
     ko: '배포하기 전에 확인하세요. {names}의 이미지가 빌드한 머신에만 있어요.',
     en: 'Check before you deploy: the image of {names} exists only where it was built.',
   },
-  warns: { ko: '배포하기 전에 경고 {n}개를 확인하세요.', en: 'Check {n|warning/warnings} before you deploy.' },
+  warns: { ko: '배포하기 전에 경고 {n}개를 확인하세요.', en: 'Check {n} {n|warning|warnings} before you deploy.' },
   doubtful: {
     ko: '오류는 없지만 확인하지 못한 서비스가 있어요: {names}.',
     en: "No errors found, but {names} couldn't be checked.",
@@ -74,7 +74,7 @@ const texts = {
   },
   known: {
     ko: '새로 생기는 문제는 없지만 기존 위험이 {n}개 남아 있어요.',
-    en: 'No new problems, but {n|known risk remains/known risks remain}.',
+    en: 'No new problems, but {n} {n|known risk remains|known risks remain}.',
   },
   guessed: {
     ko: '리허설의 추측이 맞다면 오류는 없어요.',

@@ -14,7 +14,7 @@ import type { Finding, Unknown } from './types.ts';
 const texts = {
   size: {
     ko: '스웜은 호스트 {hosts}대(매니저 {managers}대)이고, 호스트마다 CPU {cpus}개와 메모리 {memory}GB가 있다고 가정했어요.',
-    en: 'The swarm has {hosts|host/hosts} ({managers|manager/managers}), with {cpus|CPU/CPUs} and {memory} GB of memory per host.',
+    en: 'The swarm has {hosts} {hosts|host|hosts} ({managers} {managers|manager|managers}), with {cpus} {cpus|CPU|CPUs} and {memory} GB of memory per host.',
   },
   earlier: {
     ko: '이전 버전을 끝까지 배포하지 못해서 비교 결과가 정확하지 않을 수 있어요: {why}',
@@ -104,7 +104,7 @@ const texts = {
 const guesses = {
   size: {
     ko: '노드 {hosts}대(매니저 {managers}대)',
-    en: 'The swarm has {hosts|node/nodes} ({managers|manager/managers}).',
+    en: 'The swarm has {hosts} {hosts|node|nodes} ({managers} {managers|manager|managers}).',
   },
   image: { ko: '모든 노드가 받을 수 있는 이미지: {names}', en: 'Every node can get the image{s} {names}.' },
   'local-image': {

@@ -37,7 +37,7 @@ const texts = {
   },
   hosts: {
     ko: '노드를 {n}대로 가정한 결과예요. 노드 수(--hosts)를 지정하면 확실해져요.',
-    en: 'This assumes {n|node/nodes}. Set the number of nodes (--hosts) to be sure.',
+    en: 'This assumes {n} {n|node|nodes}. Set the number of nodes (--hosts) to be sure.',
   },
   managers: {
     ko: '매니저가 몇 대인지에 따라 달라요. 노드 수(--hosts)와 매니저 수(--managers)를 지정하면 확실해져요.',
