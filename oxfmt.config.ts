@@ -18,6 +18,7 @@ export default defineConfig({
     'tests/conformance/transcripts',
     'tests/e2e/**/*.json',
     'tests/integration/on-call/real/results.json',
+    'tests/promises/stored',
     'tests/unit/**/*.json',
     // The formatter would reflow the tags of lessons.
     'content/**/*.mdx',

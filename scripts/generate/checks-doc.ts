@@ -1,7 +1,13 @@
 import { writeFileSync } from 'node:fs';
-import { signatures } from '../../src/lessons/checks/positional.ts';
-import type { Field, Subject } from '../../src/lessons/checks/subject.ts';
-import { combinators, modifiers, subjects } from '../../src/lessons/checks/table.ts';
+import { signatures } from '../../src/lessons/checks/reading/positional.ts';
+import {
+  combinators,
+  modifiers,
+  requiredBy,
+  subjects,
+  usersOf,
+  type SubjectWithFields,
+} from '../../src/lessons/checks/reading/table.ts';
 import { equivalents } from './checks-equivalents.ts';
 import { withGeneratedParts } from './generated-parts.ts';
 import { code, table } from './markdown.ts';
@@ -19,19 +25,20 @@ const singleUse: Readonly<Record<string, readonly string[]>> = {
   database: ['votes', 'votes-survived'],
 };
 
-function fieldRow(fields: Subject['fields'], key: string, { type, description, call, needs = [] }: Field): string[] {
-  const users = Object.keys(fields).filter((other) =>
-    [fields[other]!.takes, fields[other]!.needs].flat().includes(key),
-  );
+function fieldRow(subject: SubjectWithFields, key: string): string[] {
+  const { type, description, check } = subject.fields[key]!;
+  const users = subject.alone?.options[key] ? [] : usersOf(subject, key);
   const role = users.length > 0 ? `Option of ${users.map(code).join(', ')}. ` : 'Option. ';
+  const needs = check ? requiredBy(check) : [];
   const required = needs.length > 0 ? ` Needs ${needs.map(code).join(' and ')}.` : '';
-  return [code(key), type.label, `${call ? '' : role}${description}${required}`];
+  return [code(key), type.label, `${check ? '' : role}${description}${required}`];
 }
 
-function section(key: string, { description, example, fields }: Subject): string {
-  const rows = Object.entries(fields)
-    .filter(([name]) => !singleUse[key]?.includes(name))
-    .map(([name, field]) => fieldRow(fields, name, field));
+function section(key: string, subject: SubjectWithFields): string {
+  const { description, example, fields } = subject;
+  const rows = Object.keys(fields)
+    .filter((name) => !singleUse[key]?.includes(name))
+    .map((name) => fieldRow(subject, name));
   return `### ${key}\n\n${description}\n\n\`\`\`yaml\n- ${example}\n\`\`\`\n\n${table(['field', 'value', 'meaning'], rows)}`;
 }
 
@@ -153,10 +160,9 @@ export function otherFormatsDoc(): Promise<string> {
     const name = /\w+/.exec(old)![0];
     return [code(`${name} ${signatures[name]}`.trim()), code(old), code(named)];
   });
-  const special = Object.entries(singleUse).flatMap(([key, names]) => {
-    const { fields } = subjects[key]!;
-    return names.map((name) => [code(key), ...fieldRow(fields, name, fields[name]!)]);
-  });
+  const special = Object.entries(singleUse).flatMap(([key, names]) =>
+    names.map((name) => [code(key), ...fieldRow(subjects[key]!, name)]),
+  );
   return withGeneratedParts(otherFormatsDocPath, {
     positional: table(['Arguments', 'Example', 'Named form'], positional),
     'single-use': table(['Subject', 'Field', 'Value', 'Meaning'], special),

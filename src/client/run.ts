@@ -1,6 +1,6 @@
 import type { FromLab, Input, LabHeader, ScriptLine, ToLab, View } from '../lab/index.ts';
 import { apply } from '../lab/view/patch.ts';
-import type { ProbeRequest } from '../lessons/predicates/predicate.ts';
+import type { ProbeRequest } from '../lessons/checks/predicate.ts';
 import type { Micros } from './phase.ts';
 import { isByLearner, sameInput } from './script.ts';
 import type { SavedLab } from './storage/saved-lab.ts';

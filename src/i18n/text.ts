@@ -36,7 +36,11 @@ export function fill(template: string, values: Values, language: Language = 'en'
 }
 
 /** A text that `say` has made remembers what from, so that a course's translation can fill in its own template. */
-export type FilledText = Text & { readonly source?: { readonly template: Text; readonly values: Values } };
+export type FilledText = Text & {
+  readonly source?: { readonly template: Text; readonly values: Values };
+  /** It can stand alone, unlike a term that only fits into the sentence around it. */
+  readonly isSentence?: true;
+};
 
 /** Fills a text in every language. Its `source` isn't enumerable, so it's neither copied nor stored. */
 export function say(template: Text, values: Values = {}): FilledText {

@@ -29,4 +29,16 @@ export {
 export type {
   /** @deprecated Use `Judgement`. */
   Judgement as Verdict,
-} from './predicates/predicate.ts';
+} from './checks/predicate.ts';
+export {
+  /** @deprecated Use `faultTolerance`. */
+  faultTolerance as spare,
+  /** @deprecated Use `rollbackChange`. */
+  rollbackChange as undone,
+  /** @deprecated Use `sharedNetwork`. */
+  sharedNetwork as common,
+} from './checks/shared/lookup.ts';
+export {
+  /** @deprecated Each check has its own messages. */
+  messages,
+} from './checks/older-sentences.ts';

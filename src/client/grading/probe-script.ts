@@ -1,6 +1,6 @@
 import type { LabPort, Probe, ProbeMoment, ProbeResult, Script } from '../../lab/index.ts';
 import { gradedStep } from '../../lessons/model/revisions.ts';
-import { withParts } from '../../lessons/predicates/predicate.ts';
+import { withParts } from '../../lessons/checks/predicate.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import type { SharedLab } from '../../sharing/index.ts';
 import { markedStep } from '../script.ts';

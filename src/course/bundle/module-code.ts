@@ -1,11 +1,13 @@
 import { fileURLToPath } from 'node:url';
-import { namesIn, type CheckCall } from '../../lessons/checks/index.ts';
+import * as library from '../../lessons/checks/definitions/index.ts';
+import { callsIn, type CheckCall } from '../../lessons/checks/index.ts';
+import { exportOf } from '../../lessons/checks/make.ts';
 import type { ActionData, ChallengeData, LessonData } from '../../lessons/formats/data.ts';
 import type { ChallengeSource } from '../read/challenge-folder.ts';
 import { logicPath } from '../files/disk-folder.ts';
 import type { LessonSource } from '../read/lesson-folder.ts';
 
-/* Writes lessons and challenges as JavaScript modules. Each imports only the predicates that it uses. */
+/* Writes lessons and challenges as JavaScript modules. Each imports only the checks that it uses. */
 
 const quote = JSON.stringify;
 const inLessons = (path: string): string => quote(fileURLToPath(new URL(`../../lessons/${path}`, import.meta.url)));
@@ -28,11 +30,11 @@ export function challengeModule({ folder, data }: ChallengeSource): string {
 }
 
 function moduleCode(folder: string, method: string, data: LessonData | ChallengeData, calls: CheckCall[]): string {
-  const names = [...new Set(calls.flatMap(namesIn))].filter((name) => name !== 'custom').join(', ');
+  const names = [...new Set(calls.flatMap(callsIn).flatMap(({ kind }) => exportOf(kind, library) ?? []))].join(', ');
   const logic = logicPath(folder);
   return [
     `import { LessonBuilder } from ${inLessons('formats/data.ts')};`,
-    `import { ${names} } from ${inLessons('checks/library.ts')};`,
+    `import { ${names} } from ${inLessons('checks/definitions/index.ts')};`,
     logic === undefined ? 'const logic = {};' : `import * as logic from ${quote(logic)};`,
     `export default new LessonBuilder({ ${names} }, logic).${method}(${quote(data)});`,
   ].join('\n');

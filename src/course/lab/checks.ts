@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { isPlain } from '../../lab/script/guards.ts';
-import { allOf, readNamedCheck, type CheckCall } from '../../lessons/checks/index.ts';
+import { allOf, callOf, readNamedCheck, type CheckCall } from '../../lessons/checks/index.ts';
 import type { QuestionData } from '../../lessons/formats/data.ts';
 import type { Text } from '../../i18n/text.ts';
 import type { Path, YamlFile } from '../files/yaml-file.ts';
@@ -46,7 +46,7 @@ export class CheckReader {
       });
     if (!this.#hasLogic) this.#file.report(path, 'A custom check needs a lab.ts that exports it in "checks".');
     const entry = this.#file.readAt(path, value, checkSchemas.custom);
-    return entry ? [['custom', entry.custom]] : [];
+    return entry ? [callOf('custom', entry.custom)] : [];
   }
 
   /** The checks of a step or challenge, with the ID of each that has one. */
@@ -69,12 +69,12 @@ export class CheckReader {
     if (name === undefined) return undefined;
     const question = texts.question(name);
     if (!question) return this.#file.report(path, `Add <Question id="${name}">…</Question> to the text of this step.`);
-    return { id: name, call: ['ask', name, question] };
+    return { id: name, call: callOf('ask', name, question) };
   }
 }
 
 /** The page puts the label of `seen` and `never` into its own sentences. Any other label is shown as it is. */
 function withWords(call: CheckCall, { label, unmet }: CheckWords): CheckCall {
-  if ((call[0] === 'seen' || call[0] === 'never') && !unmet) return [...call, label];
-  return ['worded', call, label, ...(unmet ? [unmet] : [])];
+  if ((call.kind === 'seen' || call.kind === 'never') && !unmet) return callOf(call.kind, ...call.args, label);
+  return callOf('worded', call, label, ...(unmet ? [unmet] : []));
 }

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { asLesson, type Challenge } from '../../lessons/model/challenge.ts';
-import * as library from '../../lessons/checks/library.ts';
+import * as library from '../../lessons/checks/definitions/index.ts';
 import { LessonBuilder, type LessonLogic } from '../../lessons/formats/data.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { startOf } from '../../lessons/model/starts.ts';

@@ -82,7 +82,7 @@ export function mergeStep(
     ...(Object.keys(predictions).length > 0 && { predictions }),
     ...(entry.outputs && { outputs }),
   };
-  if (data.solution.length === 0 && !entry.solution && data.checks.some(([name]) => name !== 'ask')) {
+  if (data.solution.length === 0 && !entry.solution && data.checks.some(({ kind }) => kind !== 'ask')) {
     lab.yaml.report(path, `The text of the step "${id}" has no commands, so add its "solution" here.`);
     for (const block of shown.en.blocks) if ('lacksRun' in block) files.en.source.report(block.line, missingRun);
   }

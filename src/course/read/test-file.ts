@@ -2,7 +2,7 @@ import type { z } from 'zod';
 import type { Topology } from '../../lab/index.ts';
 import { allOf, type CheckCall } from '../../lessons/checks/index.ts';
 import type { LessonBuilder } from '../../lessons/formats/data.ts';
-import type { Predicate } from '../../lessons/predicates/predicate.ts';
+import type { Predicate } from '../../lessons/checks/predicate.ts';
 import type { Action, Expectation, NearMiss } from '../../lessons/model/schema.ts';
 import { hasFile, type Folder } from '../files/folder.ts';
 import { labFile, openYaml, type LabFile } from '../lab/lab-file.ts';

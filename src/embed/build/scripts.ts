@@ -66,8 +66,8 @@ async function styles(input: string): Promise<(readonly [string, string | Uint8A
 }
 
 /** A lesson's script uses the copies of these modules in the lab's script, which provides them as global variables. */
-const lessonParts = /\/src\/lessons\/(index|checks\/library|formats\/data)\.ts$/;
-const globalOf = (path: string): string => (path.endsWith('library.ts') ? 'swarmboxChecks' : 'swarmboxLessons');
+const lessonParts = /\/src\/lessons\/(index|checks\/definitions\/index|formats\/data)\.ts$/;
+const globalOf = (path: string): string => (path.includes('/checks/') ? 'swarmboxChecks' : 'swarmboxLessons');
 
 /** The modules that the scripts of incidents, the dock and Why? take from the lab's script, by their names in lab/shared.ts. */
 const sharedModules = {

@@ -14,7 +14,7 @@ import { textColumn } from '../../ui/lesson/steps/reading.ts';
 import { StepHelp } from '../../ui/lesson/goal/StepHelp.tsx';
 import { useWayForward } from '../../ui/lesson/steps/way-forward.ts';
 import { richText } from '../../ui/controls/RichText.tsx';
-import { condition } from '../../ui/words/conditions/index.ts';
+import { condition } from '../../ui/words/conditions.ts';
 import { fill } from '../../ui/words/index.ts';
 import { challengeWords, commonWords, embedWords, recallWords } from '../../ui/words/sections.ts';
 import { ChallengeRules } from './ChallengeRules.tsx';

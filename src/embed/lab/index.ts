@@ -1,4 +1,4 @@
-import * as checks from '../../lessons/checks/library.ts';
+import * as checks from '../../lessons/checks/definitions/index.ts';
 import { readExercise, type Exercise } from '../../lessons/formats/exercise/index.ts';
 import * as parts from '../../lessons/index.ts';
 import { asLesson } from '../../lessons/model/challenge.ts';

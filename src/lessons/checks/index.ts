@@ -1,6 +1,6 @@
-/* Reads checks as authors write them. Pages that only run checks import `make.ts` and `library.ts` instead. */
+/* Reads checks as authors write them. Pages that only run checks import `make.ts` and `definitions` instead. */
 
-export { allOf, namesIn, type CheckCall } from './call.ts';
-export { checkSchema } from './json-schema.ts';
+export { allOf, callOf, callsIn, type CheckCall } from './call.ts';
 export { makeCheck } from './make.ts';
-export { readNamedCheck } from './read.ts';
+export { checkSchema } from './reading/json-schema.ts';
+export { readNamedCheck } from './reading/read.ts';

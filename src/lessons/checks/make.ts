@@ -1,17 +1,21 @@
-import type { Predicate } from '../predicates/predicate.ts';
 import { isCall, type CheckCall } from './call.ts';
+import type { Predicate } from './predicate.ts';
+
+/** All exports of `definitions/index.ts`, or only those that a lesson needs. */
+export type CheckLibrary = Readonly<Record<string, unknown>>;
+
+/** The name under which a library has a kind of check. The kind of a combination, such as `seen`, is that name. */
+export function exportOf(kind: string, library: CheckLibrary): string | undefined {
+  return Object.keys(library).find((name) => ((library[name] as { kind?: string }).kind ?? name) === kind);
+}
 
 /**
- * Creates the predicate of a call. This file imports no predicates, so a page loads only those that its lesson uses.
- * @param library predicates by name: all of `library.ts`, or the ones that `namesIn` lists
+ * Creates the predicate of a call. This file imports no definitions, so a page loads only those that its lesson uses.
  * @throws if the library lacks one of them
  */
-export function makeCheck([name, ...args]: CheckCall, library: Readonly<Record<string, unknown>>): Predicate {
-  if (!Object.hasOwn(library, name)) throw new Error(`The library of checks has no predicate "${name}"`);
-  const entry = library[name] as Predicate | ((...args: unknown[]) => Predicate);
-  const resolve = (arg: unknown): unknown => {
-    if (isCall(arg)) return makeCheck(arg, library);
-    return Array.isArray(arg) ? arg.map(resolve) : arg;
-  };
-  return typeof entry === 'function' ? entry(...args.map(resolve)) : entry;
+export function makeCheck({ kind, args }: CheckCall, library: CheckLibrary): Predicate {
+  const name = exportOf(kind, library);
+  if (name === undefined) throw new Error(`The library has no check of the kind "${kind}"`);
+  const create = library[name] as (...args: unknown[]) => Predicate;
+  return create(...args.map((arg) => (isCall(arg) ? makeCheck(arg, library) : arg)));
 }

@@ -1,6 +1,6 @@
 import type { ContainerView, View } from '../../lab/index.ts';
 import type { Rule, Situation } from './diagnosis.ts';
-import { serviceNamed } from '../predicates/lookup.ts';
+import { serviceNamed } from '../checks/shared/lookup.ts';
 import { serviceLine } from './service-verbs.ts';
 import type { Text } from '../../i18n/text.ts';
 

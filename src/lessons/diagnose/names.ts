@@ -3,7 +3,7 @@ import type { Rule } from './diagnosis.ts';
 import { nearest } from '../../text/nearest.ts';
 import { failedPull } from './images.ts';
 import { imageMeant, knownImage } from './nearest-image.ts';
-import { serviceNamed, tagged, tasksOf } from '../predicates/lookup.ts';
+import { serviceNamed, tagged, tasksOf } from '../checks/shared/lookup.ts';
 import type { Text } from '../../i18n/text.ts';
 
 /* Explains names that do not exist, or are in use already. If the lab's view is given, it shows which names exist. */

@@ -1,5 +1,5 @@
 import type { View } from '../../lab/index.ts';
-import { serviceNamed } from '../predicates/lookup.ts';
+import { serviceNamed } from '../checks/shared/lookup.ts';
 
 const startVerbs = /^(start|up|resume|unpause)$/;
 

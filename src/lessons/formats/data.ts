@@ -2,7 +2,7 @@ import type { View } from '../../lab/index.ts';
 import type { Challenge } from '../model/challenge.ts';
 import type { CheckCall } from '../checks/call.ts';
 import { makeCheck } from '../checks/make.ts';
-import type { Predicate } from '../predicates/predicate.ts';
+import type { Predicate } from '../checks/predicate.ts';
 import type { Question } from '../model/question.ts';
 import type { Action, Lesson, OutputSource, RemovedStep, Step, Variant, Wait } from '../model/schema.ts';
 

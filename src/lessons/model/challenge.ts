@@ -1,12 +1,10 @@
 import type { OwnRegistries, Topology } from '../../lab/index.ts';
-import { sameServices, steady } from '../predicates/repairs.ts';
-import type { Predicate } from '../predicates/predicate.ts';
+import { steady } from '../checks/definitions/combinations.ts';
+import { servicesKept } from '../checks/definitions/services.ts';
+import type { Predicate } from '../checks/predicate.ts';
 import type { Action, Expectation, Lesson, NearMiss } from './schema.ts';
 import type { StartName } from './starts.ts';
 import type { Text } from '../../i18n/text.ts';
-
-/* Not exported from index.ts, so that no lesson loads these predicates. */
-export * from '../predicates/repairs.ts';
 
 /** One way to solve a challenge. */
 export interface ChallengeSolution {
@@ -61,7 +59,7 @@ export const challengeStep = 'repair';
 /** A challenge as a lesson with one step, for everything that runs lessons. */
 export function asLesson(challenge: Challenge): Lesson {
   const { id, number, title, goal, start, own, setup, shows, rung, hints, ways, nearMisses } = challenge;
-  const checks = [...challenge.checks, sameServices];
+  const checks = [...challenge.checks, servicesKept(true)];
   const [first, ...others] = ways;
   return {
     id,

@@ -1,5 +1,5 @@
 import type { View } from '../../lab/index.ts';
-import { openNodes, runningTasks, tasksOf } from '../predicates/lookup.ts';
+import { openNodes, runningTasks, tasksOf } from '../checks/shared/lookup.ts';
 import { say, type Text } from '../../i18n/text.ts';
 
 /*

@@ -1,6 +1,6 @@
 import type { Input, OwnRegistries, Topology } from '../../lab/index.ts';
 import type { Control } from './controls.ts';
-import type { Predicate } from '../predicates/predicate.ts';
+import type { Predicate } from '../checks/predicate.ts';
 import type { Question } from './question.ts';
 import type { Replacements } from './replacements.ts';
 import type { StartName } from './starts.ts';

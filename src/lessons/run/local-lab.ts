@@ -1,5 +1,6 @@
 import type { Lab, View } from '../../lab/index.ts';
 import { runProbes } from '../../lab/run/probe.ts';
+import { goalOf } from '../checks/definitions/combinations.ts';
 import { interpret, type Driver, type Pause } from './interpreter.ts';
 import type { Walkthrough } from './walkthrough.ts';
 import { say, type Text } from '../../i18n/text.ts';
@@ -15,7 +16,7 @@ const timeout = 1800 * second;
 const mostEvents = 300_000;
 
 export const endless: Text = { ko: '끝나지 않아요', en: 'does not end' };
-const vain: Text = { ko: '{what} 조건이 맞을 때까지 기다리지만 끝내 맞지 않아요', en: 'waits in vain for {what}' };
+const vain: Text = { ko: '기다려도 이 조건이 맞지 않아요: {what}', en: 'waits in vain for this: {what}' };
 
 export interface CommandResult {
   readonly stdout: string;
@@ -114,7 +115,7 @@ export class LocalLab {
   *#waitFor(pause: Exclude<Pause, { type: 'command' }>): LabWork<void> {
     let met = false;
     yield* this.#advance(timeout, () => (met = pause.holds()), pause.tracker);
-    if (!met && pause.type === 'wait') throw new UnendedError(pause.id, say(vain, { what: pause.until.name }));
+    if (!met && pause.type === 'wait') throw new UnendedError(pause.id, say(vain, { what: goalOf(pause.until) }));
   }
 
   *#resultOf(id: string): LabWork<CommandResult> {

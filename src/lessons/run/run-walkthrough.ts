@@ -1,5 +1,5 @@
 import type { Input, View } from '../../lab/index.ts';
-import type { ProbeRequest } from '../predicates/predicate.ts';
+import type { ProbeRequest } from '../checks/predicate.ts';
 import type { Walkthrough } from './walkthrough.ts';
 import { interpret, type Driver, type Pause } from './interpreter.ts';
 import type { Tracker } from './tracker.ts';

@@ -7,7 +7,7 @@ import {
   type Polling,
   type Predicate,
   type Judgement,
-} from '../predicates/predicate.ts';
+} from '../checks/predicate.ts';
 import type { Question } from '../model/question.ts';
 import type { Step } from '../model/schema.ts';
 

@@ -1,6 +1,6 @@
 import type { Input, View } from '../../lab/index.ts';
 import { asInput } from '../model/actions.ts';
-import type { Predicate } from '../predicates/predicate.ts';
+import type { Predicate } from '../checks/predicate.ts';
 import type { Action, Lesson, Step } from '../model/schema.ts';
 
 /**

@@ -1,10 +1,9 @@
-/** Puts values into a template. Checks and the rest of the interface each have their own way. */
-export type Fill = (template: string, values: Readonly<Record<string, number>>) => string;
+import { fill } from '../../i18n/text.ts';
 
 const placeholder = /\{(\w+)[^{}]*\}?/g;
 
 /** Explains why a translation's placeholders wouldn't work in place of the English ones; undefined if they would. */
-export function placeholderProblem(own: string, english: string, fill: Fill): string | undefined {
+export function placeholderProblem(own: string, english: string): string | undefined {
   const names = [...new Set([...english.matchAll(placeholder)].map(([, name]) => name!))];
   // Numbers that no text contains show which values a template prints. Some placeholders only choose a plural.
   const values = Object.fromEntries(names.map((name, i) => [name, 987_650 + i]));

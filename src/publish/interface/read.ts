@@ -4,12 +4,12 @@ import { openYaml } from '../../course/lab/lab-file.ts';
 import type { Mistakes } from '../../course/mistakes.ts';
 import type { YamlFile } from '../../course/files/yaml-file.ts';
 import { isPlain } from '../../lab/script/guards.ts';
-import { fill as fillCheck, localeOf } from '../../i18n/text.ts';
+import { localeOf } from '../../i18n/text.ts';
+import { movedSentences, upgradeTranslation } from '../../lessons/checks/older-sentences.ts';
 import { nearest } from '../../text/nearest.ts';
 import type { OwnInterface } from '../../ui/render/edition.ts';
 import type { Translation, WordTree } from '../../ui/words/current-translation.ts';
-import { fill } from '../../ui/words/index.ts';
-import { placeholderProblem, type Fill } from './placeholders.ts';
+import { placeholderProblem } from './placeholders.ts';
 import { englishChecks, englishStrings } from '../../site/render/interface-strings.ts';
 
 export const interfaceFile = (language: string): string => `interface.${language}.yaml`;
@@ -39,12 +39,29 @@ export function readInterfaces(
   return interfaces;
 }
 
+/** The checks' strings, also under the keys that they had in version 0.1.0. */
+function acceptedChecks(): WordTree {
+  const tree = structuredClone(englishChecks) as Record<string, unknown>;
+  for (const { path, sentence } of movedSentences()) {
+    const table = path.slice(0, -1).reduce((parent, key) => (parent[key] ??= {}) as typeof tree, tree);
+    table[path.at(-1)!] = sentence.en;
+  }
+  return tree as WordTree;
+}
+
 function readTranslation(yaml: YamlFile): Translation {
-  const { check, ...all } = merge(yaml, [], yaml.value, englishStrings) as Record<string, WordTree>;
+  const checks = acceptedChecks();
+  const { condition, check, ...all } = merge(yaml, [], yaml.value, { ...englishStrings, ...checks }) as Record<
+    string,
+    WordTree
+  >;
   const sections = Object.entries(all).filter(
     ([name, section]) => JSON.stringify(section) !== JSON.stringify(englishStrings[name]),
   );
-  return { sections: Object.fromEntries(sections), checks: Object.fromEntries(pairsOf(englishChecks, check!)) };
+  return {
+    sections: Object.fromEntries(sections),
+    checks: Object.fromEntries(pairsOf(checks, { condition: condition!, check: check! })),
+  };
 }
 
 /** The author's strings, and the English ones for those that are left out, empty or wrong. */
@@ -53,8 +70,9 @@ function merge(yaml: YamlFile, path: readonly string[], own: unknown, english: W
   const name = path.length > 0 ? `"${path.at(-1)}"` : 'This file';
   if (typeof english === 'string') {
     if (typeof own !== 'string') return yaml.report(path, `${name} must be text. Put it in quotes.`) ?? english;
-    const problem = placeholderProblem(own, english, path[0] === 'check' ? fillInCheck : fill);
-    return problem === undefined ? own : (yaml.report(path, problem) ?? english);
+    const current = Object.hasOwn(englishChecks, path[0]!) ? upgradeTranslation(own, english) : own;
+    const problem = placeholderProblem(current, english);
+    return problem === undefined ? current : (yaml.report(path, problem) ?? english);
   }
   if (!isPlain(own)) return yaml.report(path, `${name} must be a mapping, with a "key: text" on each line.`) ?? english;
   for (const key of Object.keys(own).filter((each) => !Object.hasOwn(english, each))) {
@@ -66,8 +84,6 @@ function merge(yaml: YamlFile, path: readonly string[], own: unknown, english: W
     Object.entries(english).map(([key, each]) => [key, merge(yaml, [...path, key], own[key], each)]),
   );
 }
-
-const fillInCheck: Fill = (template, values) => fillCheck(template, values, 'en');
 
 /** Each English string that has a translation, with that translation. */
 function pairsOf(english: WordTree[string], own: WordTree[string]): [string, string][] {

@@ -5,7 +5,6 @@ const introduction = `# The interface of this course's pages in one language. Re
 # Whatever you delete or leave as it is stays English. Keep the keys, the {placeholders} and the \`backticks\`.
 #
 # {n|task|tasks} is the first word if n is 1, and otherwise the second.
-# Under "check", that is written {n:task/tasks}, and {n|task/tasks} puts the number before the word.
 `;
 
 /** A file with all the strings in English, to start a translation from. */

@@ -9,7 +9,7 @@ import { playground } from '../../features/playground/words/en/playground.ts';
 import { rehearsal } from '../../features/rehearsal/words/en/rehearsal.ts';
 import { review } from '../../features/review/words/en/review.ts';
 import type { Text } from '../../i18n/text.ts';
-import { checkTexts } from '../../lessons/predicates/all-texts.ts';
+import { allSentences } from '../../lessons/checks/catalog.ts';
 import type { WordTree } from '../../ui/words/current-translation.ts';
 import * as en from '../../ui/words/en/index.ts';
 
@@ -23,7 +23,6 @@ const { honest, all, begin, resume, far, afterAll, noScript, course, done, begun
  */
 export const englishSections: Readonly<Record<string, WordTree>> = {
   common: en.common,
-  condition: en.conditions,
   notice: en.notices,
   finish: en.finish,
   recall: en.recall,
@@ -63,12 +62,13 @@ export const englishSections: Readonly<Record<string, WordTree>> = {
 const inEnglish = (table: Readonly<Record<string, Text>>): WordTree =>
   Object.fromEntries(Object.entries(table).map(([key, text]) => [key, text.en]));
 
-/** What checks say while they don't hold. Their plurals are written differently: see `i18n/text.ts`. */
-export const englishChecks: WordTree = Object.fromEntries(
-  Object.entries(checkTexts).map(([name, table]) => [name, inEnglish(table)]),
-);
+/** The checks' goals, and what they say while they don't hold. */
+export const englishChecks = {
+  condition: inEnglish(allSentences('goals')),
+  check: { messages: inEnglish(allSentences('messages')), terms: inEnglish(allSentences('terms')) },
+};
 
-const { common, condition, ...others } = englishSections;
+const { common, ...others } = englishSections;
 
 /** All strings, as `interface.LANGUAGE.yaml` has them. */
-export const englishStrings: WordTree = { common: common!, condition: condition!, check: englishChecks, ...others };
+export const englishStrings: WordTree = { common: common!, ...englishChecks, ...others };

@@ -8,10 +8,11 @@ export function checkText(text: FilledText, locale: Locale): string {
   if (!translation) return text[locale];
   const { template = text, values = {} } = text.source ?? {};
   const own = lookUp(translation.checks, template.en);
-  // A sentence that stays English keeps the English words in it.
-  if (own === undefined) return text.en;
+  const shown = (value: FilledText): string =>
+    // A sentence that stays English keeps the English terms in it.
+    own === undefined && !value.isSentence ? value.en : checkText(value, locale);
   const parts = Object.entries(values).map(
-    ([name, value]) => [name, typeof value === 'object' ? checkText(value, locale) : value] as const,
+    ([name, value]) => [name, typeof value === 'object' ? shown(value) : value] as const,
   );
-  return fill(own, Object.fromEntries(parts), 'en');
+  return fill(own ?? template.en, Object.fromEntries(parts));
 }

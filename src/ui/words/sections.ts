@@ -15,7 +15,6 @@ export const sharingWords = { en: en.sharing, ko: ko.sharing };
 export const composeWords = { en: en.compose, ko: ko.compose };
 export const scormWords = { en: en.scorm, ko: ko.scorm };
 export const elementWords = { en: en.element, ko: ko.element };
-export const conditionWords = { en: en.conditions, ko: ko.conditions };
 export const mistakeWords = { en: en.mistakes, ko: ko.mistakes };
 export const siteLinkWords = { en: en.siteLinks, ko: ko.siteLinks };
 export const menuWords = { en: en.menu, ko: ko.menu };
@@ -37,6 +36,5 @@ export const notFoundWords = { en: en.notFound, ko: ko.notFound };
 export const noticeWords = { en: en.notices, ko: ko.notices };
 export const revisionWords = { en: en.revisions, ko: ko.revisions };
 
-export type ConditionWords = typeof en.conditions;
 export type MistakeWords = typeof en.mistakes;
 export type EmbedWords = typeof en.embed;

@@ -1,7 +1,7 @@
 import { asCommand } from '../../../src/lessons/model/actions.ts';
 import type { Action, Command, Expectation, Lesson, Step } from '../../../src/lessons/index.ts';
 import { startOf } from '../../../src/lessons/model/starts.ts';
-import { conditionFor, updatesOver } from './conditions.ts';
+import { updatesOver } from './conditions.ts';
 import { omissionOf, type Plan, type Scope } from './plan.ts';
 import type { Entry, Script } from './script.ts';
 import { ScriptWriter } from './writer.ts';
@@ -86,14 +86,14 @@ class Generator {
     this.perform(step.solution);
     const command = this.#writer.entries.slice(first).find(({ kind }) => kind === 'cmd');
     command?.claims?.push(...this.#openingClaims(step));
-    const names = step.checks.map(({ name }) => name).filter((name) => this.#keeps(name));
-    const conditions = names.flatMap((name) => conditionFor(name) ?? []);
+    const checks = step.checks.filter(({ name }) => this.#keeps(name));
+    const conditions = checks.flatMap(({ onRealSwarm }) => onRealSwarm ?? []);
     if (!endsWithoutLeader(step)) conditions.push({ command: updatesOver });
     for (const condition of conditions) this.#writer.wait(condition);
     // A challenge is only solved when the swarm stays healthy.
-    const steady = names.map((name) => /^steady=(\d+)s$/.exec(name)?.[1]).find(Boolean);
+    const steady = checks.find(({ combination }) => combination?.type === 'steady')?.combination?.seconds;
     if (!steady) return;
-    this.#writer.sleep(Number(steady));
+    this.#writer.sleep(steady);
     for (const { command } of conditions) this.#writer.wait({ command }, 1);
   }
 
@@ -137,7 +137,8 @@ class Generator {
   }
 }
 
-const endsWithoutLeader = ({ checks }: Step): boolean => checks.some(({ name }) => name === '!leader');
+const endsWithoutLeader = ({ checks }: Step): boolean =>
+  checks.some(({ call }) => call?.kind === 'swarm.leader' && !call.args[0]);
 
 /** Everything that a step may run or wait for, as the patterns of a plan see it. */
 export const textsOf = (step: Step): string[] => [

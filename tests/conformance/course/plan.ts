@@ -125,7 +125,7 @@ export const plans: Readonly<Record<string, Plan>> = {
     textPending: ['clean'],
     omit: [
       { steps: ['full', 'on-your-own'], reason: fullDisk },
-      { matching: /demo\/chatty|^conv\(api,|^sleep 480$/, reason: fullDisk },
+      { matching: /demo\/chatty|^service\.running\(api,=|^sleep 480$/, reason: fullDisk },
     ],
   },
   'network-faults': {

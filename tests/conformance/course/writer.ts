@@ -1,6 +1,7 @@
 import { asCommand, firstHost } from '../../../src/lessons/model/actions.ts';
 import type { Action, Command, Expectation, Lesson } from '../../../src/lessons/index.ts';
-import { inPlace, waitFor, type Condition } from './conditions.ts';
+import type { RealCondition } from '../../../src/lessons/checks/predicate.ts';
+import { inPlace, waitFor } from './conditions.ts';
 import type { Entry, Operation } from './script.ts';
 
 /** The most seconds that a wait may take. It is generous because everything is slow in a recording with the mesh. */
@@ -59,7 +60,7 @@ export class ScriptWriter {
   perform(action: Action): void {
     if (typeof action === 'string' || 'line' in action) return this.run(action);
     if ('until' in action) {
-      const condition = waitFor(action.until.name);
+      const condition = waitFor(action.until);
       if (!condition) throw this.#unsupported(`the wait for ${action.until.name}`);
       return this.wait(condition);
     }
@@ -117,7 +118,7 @@ export class ScriptWriter {
     this.#background = undefined;
   }
 
-  wait({ command, lasting }: Condition, limit = waitLimit): void {
+  wait({ command, lasting }: RealCondition, limit = waitLimit): void {
     this.#add({ kind: 'until', host: this.#observer, cmd: command, limit });
     if (!lasting) return;
     this.sleep(lasting);

@@ -111,6 +111,6 @@ it('says that waiting is enough while nodes reconnect to a new leader', { tags: 
   const { lesson, step } = lessonOf(challenges.find(({ id }) => id === 'last-manager')!);
   const lab = await labAt(lesson, step);
   await runWork(lab.run(perform(lesson, [step.solution[0]!], 'force', lab.view)));
-  const verdict = lab.tracker.standing.verdicts[step.checks.findIndex(({ name }) => name === 'nodes=ready')];
+  const verdict = lab.tracker.standing.verdicts[step.checks.findIndex(({ name }) => name === 'swarm.ready(all)')];
   expect(verdict?.message?.en).toBe("2 nodes haven't reconnected to the new leader yet. This can take a few seconds.");
 });

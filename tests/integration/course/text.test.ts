@@ -5,14 +5,13 @@ import {
   diagnosisMessages,
   validateLesson,
   languages,
-  messages,
   say,
   startOf,
   type Lesson,
   type Step,
   type Text,
 } from '../../../src/lessons/index.ts';
-import { repairMessages } from '../../../src/lessons/model/challenge.ts';
+import { allSentences } from '../../../src/lessons/checks/catalog.ts';
 import { describeLessons } from './lessons.ts';
 import { hintSummaryOf, paragraphs, sentences, summaryOf, withoutCode } from './lesson-text.ts';
 import { banned, unmarkedNames, wrongParticles } from './style.ts';
@@ -157,6 +156,8 @@ describeLessons(({ lesson, texts: documents }) => {
 
   it('has the right particles in every message with every name', () => {
     const fields = [
+      ...'service host network proxy monitor event role reachable answering others'.split(' '),
+      ...'volume secret config stack container source archive command exit'.split(' '),
       'H',
       'S',
       'N',
@@ -183,7 +184,7 @@ describeLessons(({ lesson, texts: documents }) => {
       'tag',
     ];
     for (const name of namesOf(lesson))
-      for (const message of [...Object.values(messages), ...Object.values(repairMessages), ...diagnosisMessages]) {
+      for (const message of [...Object.values(allSentences('messages')), ...diagnosisMessages]) {
         const { ko, en } = say(message, Object.fromEntries(fields.map((field) => [field, name])));
         expect(ko + en).not.toMatch(/[{}|]|undefined|\([이을은]\)|[이을은]\([가를는]\)/);
         expect(wrongParticles(ko), ko).toEqual([]);

@@ -1,5 +1,5 @@
 import { headerOf, type Input, type LabHeader, type ScriptLine, type View } from '../../../src/lab/index.ts';
-import { stateless } from '../../../src/lessons/predicates/predicate.ts';
+import { stateless } from '../../../src/lessons/checks/predicate.ts';
 import type { Lesson, Step } from '../../../src/lessons/model/schema.ts';
 
 /* The simulation's lesson. Each step is solved by creating a volume that has the step's name. */

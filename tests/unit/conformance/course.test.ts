@@ -3,12 +3,13 @@ import { replay } from '../../../src/bin/shared/transcript.ts';
 import { conv, defineLesson, never, noLeader, type Lesson, type Step } from '../../../src/lessons/index.ts';
 import { layOut, readTable } from '../../conformance/comparer/tables.ts';
 import { drift, findings } from '../../conformance/course/check.ts';
-import { conditionFor, waitFor } from '../../conformance/course/conditions.ts';
+import { waitFor } from '../../conformance/course/conditions.ts';
 import { coverageOf } from '../../conformance/course/coverage.ts';
 import { scriptsOf } from '../../conformance/course/generate.ts';
 import type { Plan } from '../../conformance/course/plan.ts';
 import { lineOf, type Script } from '../../conformance/course/script.ts';
 import { withTextCommands } from '../../conformance/course/text-commands.ts';
+import { checkOf } from '../../support/checks.ts';
 import type { Recording } from '../../conformance/recordings.ts';
 
 const text = { ko: '글', en: 'text' };
@@ -48,7 +49,7 @@ async function recordingOf({ name, entries }: Script): Promise<Recording> {
 describe('a script generated from a lesson', () => {
   it('runs the solution, waits for the goal, runs the shown commands, and shows the state', () => {
     const lines = linesOf(scriptOf(lessonWith({ outputs: { shown: { run: replicas } } })));
-    const expected = [`$ ${create}`, `! until 180 ${conditionFor('conv(web,1)')?.command}`, `$ ${replicas}`];
+    const expected = [`$ ${create}`, `! until 180 ${conv('web', 1).onRealSwarm?.command}`, `$ ${replicas}`];
     expect(lines.filter((line) => expected.includes(line))).toEqual(expected);
     expect(lines.slice(-3, -1)).toEqual(['$ docker node ls', '$ docker service ls']);
   });
@@ -116,14 +117,22 @@ describe('a script generated from a lesson', () => {
 
 it('translates predicates into conditions that hold only when they do', async () => {
   const holding = [
-    'conv(web,1)',
-    'ready=1&leader',
-    'on(web,swarm-manager)>=1',
-    'img(web,nginx)',
-    '!svc(api)',
-    'mgrs=1',
+    '{ service: web, running: 1 }',
+    'swarm: { ready: 1, leader: true }',
+    "{ tasks: web, node: swarm-manager, running: '>= 1' }",
+    '{ service: web, image: nginx }',
+    '{ service: api, exists: false }',
+    'swarm: { managers: 1 }',
   ];
-  const failing = ['conv(web,2)', 'conv(api)', 'ready=1&!leader', 'pending(web)', 'img(web,redis)', '!svc(web)'];
+  const failing = [
+    '{ service: web, running: 2 }',
+    '{ service: api, running: all }',
+    'swarm: { ready: 1, leader: false }',
+    '{ tasks: web, pending: true }',
+    '{ service: web, image: redis }',
+    '{ service: web, exists: false }',
+  ];
+  const conditionFor = (yaml: string) => checkOf(yaml).onRealSwarm;
   const script = scriptOf(lessonWith({}));
   for (const name of [...holding, ...failing])
     script.entries.push({ kind: 'cmd', host: 'swarm-manager', cmd: conditionFor(name)!.command });
@@ -132,9 +141,12 @@ it('translates predicates into conditions that hold only when they do', async ()
     ...holding.map(() => true),
     ...failing.map(() => false),
   ]);
-  expect(conditionFor('seen(pending(web)&running(web)=3)')).toBeUndefined();
-  expect(waitFor('lasting(mgrs=2,5s)')).toEqual({ ...conditionFor('mgrs=2'), lasting: 5 });
-  expect(waitFor('seen(lasting(svc(web),0.03s))')).toEqual(conditionFor('svc(web)'));
+  expect(conditionFor('seen: { tasks: web, pending: true, running: 3 }')).toBeUndefined();
+  expect(waitFor(checkOf('{ swarm: { managers: 2 }, for: 5s }'))).toEqual({
+    ...conditionFor('swarm: { managers: 2 }'),
+    lasting: 5,
+  });
+  expect(waitFor(checkOf('seen: { service: web, for: 30ms }'))).toEqual(conditionFor('service: web'));
 });
 
 describe('a recording', () => {

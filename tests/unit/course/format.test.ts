@@ -19,7 +19,7 @@ test('a lesson takes its words from the MDX and its checks from lab.yaml', async
     title: { en: 'Create a service' },
     goal: { en: 'Create `web` with two replicas.' },
     hint: { en: 'Use `--replicas`.' },
-    checks: [{ name: 'conv(web,2)' }],
+    checks: [{ name: 'service.running(web,=,2)' }],
     outputs: { tasks: { run: 'docker service ps web', mark: /Running/ } },
     predictions: { where: { question: { en: 'Where will the "web" tasks run?' }, answer: 'spread' } },
   });

@@ -1,15 +1,16 @@
 import { globSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { parse } from 'yaml';
 import { MemoryFolder } from '../../../src/course/files/memory-folder.ts';
 import { Mistakes } from '../../../src/course/mistakes.ts';
-import { inStack } from '../../../src/lessons/predicates/deployments.ts';
-import { wrongTaskCount } from '../../../src/lessons/predicates/shortfalls.ts';
+import { wrongTaskCount } from '../../../src/lessons/checks/shared/sentences.ts';
+import { checkOf } from '../../support/checks.ts';
 import { readInterfaces } from '../../../src/publish/interface/read.ts';
 import { englishSections } from '../../../src/site/render/interface-strings.ts';
 import { interfaceTemplate } from '../../../src/publish/interface/template.ts';
 import { checkText } from '../../../src/ui/words/check-text.ts';
-import { condition } from '../../../src/ui/words/conditions/index.ts';
+import { condition } from '../../../src/ui/words/conditions.ts';
 import type { Translation } from '../../../src/ui/words/current-translation.ts';
 import { menuWords } from '../../../src/ui/words/sections.ts';
 import { translatable } from '../../../src/ui/words/translatable.ts';
@@ -37,16 +38,51 @@ test('a translation replaces English strings, and leaves the others and Korean a
   expect(words.ko).toEqual(menuWords.ko);
 });
 
-test("a check's texts are translated along with the words in them", () => {
-  showPageWith(`check:
+test.each([
+  [
+    'now',
+    `condition: { inStack: '{service} gehört zu {stack}' }
+check:
+  messages: { runningNow: '{service} hat {have} {have|Task|Tasks}, nötig: {want}.' }
+  terms: { fewerThan: 'weniger als {value}' }
+`,
+  ],
+  [
+    'in version 0.1.0',
+    `check:
   messages: { runningNow: '{S} hat {have|Task/Tasks}, nötig: {want}.' }
   terms: { fewerThan: 'weniger als {value}' }
-  deployments: { inStack: '{S} gehört zu {stack}' }
-`);
-  expect(checkText(wrongTaskCount('web', 3, '<', 2).message!, 'en')).toBe('`web` hat 3 Tasks, nötig: weniger als 2.');
-  expect(condition(inStack('web', 'shop'), 'en')).toBe('web gehört zu shop');
-  const untranslated = wrongTaskCount('web', 1, '=', 2).message!;
+  deployments: { inStack: '\`{S}\` gehört zu \`{stack}\`' }
+`,
+  ],
+])("a check's texts are translated along with the words in them, from a file as it is written %s", (_, file) => {
+  showPageWith(file);
+  expect(checkText(wrongTaskCount('web', 3, ['<', 2]).message!, 'en')).toBe('`web` hat 3 Tasks, nötig: weniger als 2.');
+  expect(condition(checkOf('{ service: web, stack: shop }'), 'en')).toBe('`web` gehört zu `shop`');
+  const untranslated = wrongTaskCount('web', 1, ['=', 2]).message!;
   expect(checkText(untranslated, 'en')).toBe(untranslated.en);
+});
+
+test('a goal is translated inside one that is not', () => {
+  showPageWith("condition: { serviceExists: '{service} existiert', separator: ' und ' }\n");
+  expect(condition(checkOf('seen: [{ service: a }, { service: b }]'), 'en')).toBe(
+    'At some point: `a` existiert und `b` existiert',
+  );
+});
+
+test("every sentence of version 0.1.0's checks can still be translated under its key", () => {
+  const released = readFileSync('tests/promises/stored/check-sentences-0.1.0.yaml', 'utf8');
+  expect(read(released)).toMatchObject({ mistakes: [] });
+  expect(read(released).translation?.checks).toEqual({});
+  const { checks } = read(released.replaceAll(': "', ': "de ')).translation!;
+  const current = read(interfaceTemplate().replaceAll(': "', ': "de ')).translation!.checks;
+  const kept = Object.keys(checks).filter((english) => Object.hasOwn(current, english));
+  expect(
+    Object.keys(checks)
+      .filter((english) => !kept.includes(english))
+      .sort(),
+  ).toEqual(['not {value}', 'the tmpfs', '{parts}']);
+  for (const english of kept) expect(checks[english]).toBe(current[english]);
 });
 
 test('the file to start from has no mistakes, and changes nothing', () => {
@@ -93,9 +129,13 @@ test('each section has the name by which the build looks it up', async () => {
     expect(exported, name).toMatchObject({ [`${name}Words`]: { en: section } });
 });
 
-test('checks keep their texts in the tables that can be translated', () => {
-  const withKorean = globSync('src/lessons/predicates/*.ts').filter((file) =>
-    /\b(text\(\s*|ko: )['`].*\p{Script=Hangul}/u.test(readFileSync(file, 'utf8')),
+test('every text in the files of the checks can be translated', () => {
+  const template = parse(interfaceTemplate()) as { condition: object; check: { messages: object; terms: object } };
+  const offered = [template.condition, template.check.messages, template.check.terms].flatMap(Object.values);
+  const sources = globSync('src/lessons/checks/**/*.ts').map((file) => readFileSync(file, 'utf8'));
+  const english = [...sources.join('').matchAll(/\btext\(\s*'[^']*\p{Script=Hangul}[^']*',\s*(['"])(.*?)\1/gu)].map(
+    ([, , en]) => en,
   );
-  expect(withKorean.sort()).toEqual(['fields', 'probes', 'repairs'].map((name) => `src/lessons/predicates/${name}.ts`));
+  expect(english.length).toBeGreaterThan(300);
+  expect(english.filter((each) => !offered.includes(each))).toEqual([]);
 });

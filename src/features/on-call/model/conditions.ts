@@ -1,6 +1,6 @@
 import type { TaskView, View } from '../../../lab/index.ts';
-import { runningTasks, serviceNamed } from '../../../lessons/predicates/lookup.ts';
-import { met, stateless, unmet, type Predicate } from '../../../lessons/predicates/predicate.ts';
+import { runningTasks, serviceNamed } from '../../../lessons/checks/shared/lookup.ts';
+import { met, stateless, unmet, type Predicate } from '../../../lessons/checks/predicate.ts';
 import type { Text } from '../../../i18n/text.ts';
 import type { App } from './app.ts';
 import { repairLasts } from './lasting.ts';

@@ -2,7 +2,7 @@ import { second, type Micros } from '../../../emulator/sim/time.ts';
 import { mayChangeResults } from '../../../lab/script/effective-input.ts';
 import { isRecordedBefore } from '../../../lab/script/header.ts';
 import type { Script, View } from '../../../lab/index.ts';
-import { runningTasks } from '../../../lessons/predicates/lookup.ts';
+import { runningTasks } from '../../../lessons/checks/shared/lookup.ts';
 import type { Incident } from './incident.ts';
 import { healthySeconds } from './timing.ts';
 

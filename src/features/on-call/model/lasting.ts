@@ -1,9 +1,9 @@
 import { second } from '../../../emulator/sim/time.ts';
 import type { Probe, ProbeResult, View } from '../../../lab/index.ts';
 import type { Text } from '../../../i18n/text.ts';
-import { runningTasks, serviceNamed } from '../../../lessons/predicates/lookup.ts';
-import { StepPolling } from '../../../lessons/predicates/polling.ts';
-import { met, unmet, type Predicate, type Judgement } from '../../../lessons/predicates/predicate.ts';
+import { runningTasks, serviceNamed } from '../../../lessons/checks/shared/lookup.ts';
+import { StepPolling } from '../../../lessons/checks/shared/polling.ts';
+import { met, unmet, type Predicate, type Judgement } from '../../../lessons/checks/predicate.ts';
 import { condition } from '../../../lessons/run/tracker.ts';
 import type { App } from './app.ts';
 import { manager, workers } from './names.ts';

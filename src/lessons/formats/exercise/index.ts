@@ -1,4 +1,4 @@
-import * as library from '../../checks/library.ts';
+import * as library from '../../checks/definitions/index.ts';
 import type { Lesson } from '../../model/schema.ts';
 import { LessonBuilder } from '../data.ts';
 import { readExerciseData, type ExerciseData } from './read.ts';

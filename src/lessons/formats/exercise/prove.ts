@@ -1,7 +1,7 @@
+import { goalOf } from '../../checks/definitions/combinations.ts';
 import type { View } from '../../../lab/index.ts';
 import { UnendedError, type CommandResult, type LabWork } from '../../run/local-lab.ts';
 import { localLabFor } from '../../run/outputs.ts';
-import { probeMessages } from '../../predicates/probes.ts';
 import type { Action, Lesson } from '../../model/schema.ts';
 import { say, type Text } from '../../../i18n/text.ts';
 import { begin, perform, solve, solvePrepared } from '../../run/walkthrough.ts';
@@ -96,11 +96,10 @@ function* goThrough({ lesson, run, checkPlaces }: Provable, problems: Problem[])
     if (met) continue;
     // A solution may contain a command that is meant to fail, so failures count only if the step stays unsolved.
     note(`${place}.solution`, step.solution, results);
-    // Checks that wait for the others have nothing to say yet: a command isn't tried, and `steady` isn't counting.
     const unmet = [...verdicts.entries()].filter(([, verdict]) => !verdict.met);
-    const telling = unmet.filter(([, { message }]) => message && message.en !== probeMessages.notRun.en);
+    const telling = unmet.filter(([, { message, waitsForOthers }]) => message && !waitsForOthers);
     const taskError = taskErrorIn(lab.lab.view());
-    for (const [n, { message = step.checks[n]!.name }] of telling.length > 0 ? telling : unmet)
+    for (const [n, { message = goalOf(step.checks[n]!) }] of telling.length > 0 ? telling : unmet)
       problems.push({
         place: checkPlaces?.[i]?.[n] ?? `${place}.checks[${n}]`,
         what: say(unsolved, { why: message }),

@@ -3,8 +3,8 @@ import { defaultHint } from '../../model/hints.ts';
 import { ownSchema } from '../../../lab/script/own-images.ts';
 import { isInput } from '../../../lab/script/valid-input.ts';
 import type { HostSpec, OwnRegistries, Topology } from '../../../lab/index.ts';
-import { allOf, type CheckCall } from '../../checks/call.ts';
-import { readNamedCheck } from '../../checks/read.ts';
+import { allOf, callOf, type CheckCall } from '../../checks/call.ts';
+import { readNamedCheck } from '../../checks/reading/read.ts';
 import type { MapAction } from '../../model/schema.ts';
 import type { Text } from '../../../i18n/text.ts';
 import type { ActionData, LessonData, StepData } from '../data.ts';
@@ -160,8 +160,8 @@ function readStep(reader: Reader, place: string, value: unknown, context: StepCo
   };
 }
 
-const isQuestion = ([name, inner]: CheckCall): boolean =>
-  name === 'worded' || name === 'confirmed' ? isQuestion(inner as CheckCall) : name === 'ask';
+const isQuestion = ({ kind, args: [inner] }: CheckCall): boolean =>
+  kind === 'worded' || kind === 'confirmed' ? isQuestion(inner as CheckCall) : kind === 'ask';
 
 /** Reads an entry of a step's `checks`: a check, or `{ check, text }` for one with the author's own words. */
 function readStepCheck(reader: Reader, place: string, value: unknown, hosts: readonly string[]): CheckCall[] {
@@ -169,7 +169,7 @@ function readStepCheck(reader: Reader, place: string, value: unknown, hosts: rea
   const { check, text } = reader.object(place, value, ['check', 'text']);
   const call = allOf(readCheck(reader, `${place}.check`, check, hosts));
   if (!call) return [];
-  return [text === undefined ? call : ['worded', call, reader.text(`${place}.text`, text)]];
+  return [text === undefined ? call : callOf('worded', call, reader.text(`${place}.text`, text))];
 }
 
 /** Reads a named or positional check. Returns a call for each of its conditions, or none after a mistake. */

@@ -1,5 +1,5 @@
 import type { Step } from '../../../lessons/model/schema.ts';
-import type { Judgement } from '../../../lessons/predicates/predicate.ts';
+import type { Judgement } from '../../../lessons/checks/predicate.ts';
 import { checkText } from '../../words/check-text.ts';
 import { fill, type Locale, type Messages } from '../../words/index.ts';
 import { commonWords } from '../../words/sections.ts';

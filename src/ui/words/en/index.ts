@@ -11,7 +11,6 @@ export * from './cheat-sheet.ts';
 export * from './checked-steps.ts';
 export * from './common.ts';
 export * from './compose.ts';
-export * from './conditions.ts';
 export * from './dense-map.ts';
 export * from './element.ts';
 export * from './embed.ts';

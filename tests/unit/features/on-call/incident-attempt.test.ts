@@ -2,8 +2,8 @@
 import { afterAll, expect, test } from 'vitest';
 import type { LabStore } from '../../../../src/client/storage/lab-store.ts';
 import { incidentStep, type Fault, type Incident } from '../../../../src/features/on-call/model/incident.ts';
-import { runningTasks } from '../../../../src/lessons/predicates/lookup.ts';
-import { stateless } from '../../../../src/lessons/predicates/predicate.ts';
+import { runningTasks } from '../../../../src/lessons/checks/shared/lookup.ts';
+import { stateless } from '../../../../src/lessons/checks/predicate.ts';
 import { IncidentHints } from '../../../../src/features/on-call/ui/state/incident-hints.ts';
 import { IncidentAttempt } from '../../../../src/features/on-call/ui/state/incident.ts';
 import { eventually, Page, stopEmulator } from '../../../support/lesson-page/page.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { signatures } from '../../../../src/lessons/checks/positional.ts';
+import { signatures } from '../../../../src/lessons/checks/reading/positional.ts';
 import { readExercise } from '../../../../src/lessons/formats/exercise/index.ts';
 import { checkChoices, checkInWords, sampleOf } from '../../../../src/features/workshop/ui/exercise/check-choices.ts';
 import {

@@ -9,11 +9,12 @@ import {
   otherFormatsDocPath,
 } from '../../../../scripts/generate/checks-doc.ts';
 import { equivalents } from '../../../../scripts/generate/checks-equivalents.ts';
-import { checkSchema, makeCheck, namesIn, readNamedCheck } from '../../../../src/lessons/checks/index.ts';
-import * as library from '../../../../src/lessons/checks/library.ts';
-import { signatures } from '../../../../src/lessons/checks/positional.ts';
-import { combinators, modifiers, subjects } from '../../../../src/lessons/checks/table.ts';
-import { condition } from '../../../../src/ui/words/conditions/index.ts';
+import { callsIn, checkSchema, makeCheck, readNamedCheck } from '../../../../src/lessons/checks/index.ts';
+import { exportOf } from '../../../../src/lessons/checks/make.ts';
+import * as library from '../../../../src/lessons/checks/definitions/index.ts';
+import { signatures } from '../../../../src/lessons/checks/reading/positional.ts';
+import { combinators, modifiers, requiredBy, subjects, usersOf } from '../../../../src/lessons/checks/reading/table.ts';
+import { condition } from '../../../../src/ui/words/conditions.ts';
 import { view } from '../views.ts';
 
 const hosts = ['swarm-manager', 'swarm-worker1'];
@@ -37,9 +38,17 @@ describe('a named check', () => {
     ['{ node: swarm-worker1, availability: Drain }', '[[node, swarm-worker1, AVAILABILITY, drain]]'],
     ['{ swarm: { ready: 3, leader: true }, for: 15s }', '[[lasting, [both, [ready, 3], [leader]], 15]]'],
     ['seen: [{ service: a }, [svc, b]]', '[[seen, [both, [svc, a], [svc, b]]]]'],
-    ['{ host: swarm-worker1, file: /a, contains: 200 }', "[[hostFile, swarm-worker1, /a, '200']]"],
-    ['{ run: ls, prints: a }', '[[runs, swarm-manager, ls, { prints: a }]]'],
-  ])('%s', (yaml, calls) => expect(callsOf(yaml)).toEqual(parse(calls)));
+  ])('%s', (yaml, positional) => {
+    const namesOf = (check: unknown): string[] => read(check).calls.map((call) => makeCheck(call, library).name);
+    expect(namesOf(parse(yaml))).toEqual((parse(positional) as unknown[]).flatMap(namesOf));
+    expect(callsOf(yaml)).not.toEqual([]);
+  });
+
+  it.each([
+    ['{ host: swarm-worker1, file: /a, contains: 200 }', 'file.contains', ['/a', '200', { host: 'swarm-worker1' }]],
+    ['{ run: ls, prints: a }', 'run', ['ls', { prints: 'a', host: 'swarm-manager' }]],
+    ['{ service: web, secret: key }', 'service.secret', ['web', 'key', { target: '/run/secrets/key' }]],
+  ])('%s is data, with its defaults', (yaml, kind, args) => expect(callsOf(yaml)).toEqual([{ kind, args }]));
 
   it.each([
     ['{ service: web, runing: 3 }', 'runing: "service" has no field "runing". Did you mean "running"?'],
@@ -50,7 +59,7 @@ describe('a named check', () => {
     ['{ node: swarm-worker1 }', 'Add a field that says what to check'],
     ['{ service: web, for: 15 }', 'for: "for" must be a duration with its unit'],
     ['{ service: web, volume: data }', '"volume" also needs "target".'],
-    ['{ service: web, target: /a }', '"target" only works together with "secret"'],
+    ['{ service: web, target: /a }', '"target" only works together with "bind" or "config" or "secret" or "volume"'],
     ['{ tasks: web, failed: 0 }', 'use "never"'],
     ['{ config: a, contains: 1.10 }', 'put it in quotes'],
     ['{ swarm: true, managers: 3 }', 'The fields of "swarm" go inside it'],
@@ -80,15 +89,18 @@ const samples: readonly unknown[] = [
 
 /** Each field of the table with each value that it accepts, and with the options that it needs. */
 function* validChecks(): Generator<[field: string, checks: unknown[]]> {
-  for (const [key, { type, fields }] of Object.entries(subjects)) {
+  for (const [key, subject] of Object.entries(subjects)) {
+    const { type, fields } = subject;
     const accepted = (of: NonNullable<typeof type> | (typeof fields)[string]['type']): unknown[] =>
       [...((of.schema['enum'] as unknown[] | undefined) ?? samples)].filter(
         (value) => of.read(value, { hosts, fail: () => undefined }) !== undefined,
       );
     const first = (name: string): [string, unknown] => [name, accepted(fields[name]!.type)[0]];
     for (const [name, field] of Object.entries(fields)) {
-      const user = Object.keys(fields).find((each) => [fields[each]!.takes, fields[each]!.needs].flat().includes(name));
-      const others = Object.fromEntries([...(user ? [user] : []), ...(field.needs ?? [])].map(first));
+      const [user] = usersOf(subject, name);
+      const others = Object.fromEntries(
+        [...(user ? [user] : []), ...(field.check ? requiredBy(field.check) : [])].map(first),
+      );
       const mappings = accepted(field.type).map((value) => ({ ...others, [name]: value }));
       yield [`${key}.${name}`, mappings.map((own) => (type ? { [key]: accepted(type)[0], ...own } : { [key]: own }))];
     }
@@ -128,7 +140,8 @@ it('either reports a mistake or returns JSON that makes predicates, whatever it 
     expect(calls.length > 0).toBe(mistakes.length === 0);
     expect(JSON.parse(JSON.stringify(calls))).toStrictEqual(calls);
     for (const call of calls) {
-      const needed = Object.fromEntries(Object.entries(library).filter(([name]) => namesIn(call).includes(name)));
+      const names = callsIn(call).map(({ kind }) => exportOf(kind, library));
+      const needed = Object.fromEntries(Object.entries(library).filter(([name]) => names.includes(name)));
       expect(makeCheck(call, needed).name).not.toBe('');
     }
   });
@@ -148,11 +161,11 @@ describe('the reference', () => {
   });
 
   it('gives each positional check a named form with the same predicate', () => {
-    const names = equivalents.map(([positional]) => callsOf(positional)[0]![0]);
+    const names = equivalents.map(([positional]) => (parse(positional) as string[])[0]);
     expect([...names, 'ask']).toEqual(Object.keys(signatures));
     for (const [positional, named] of equivalents) {
       expect(predicateOf(named).name).toBe(predicateOf(positional).name);
-      expect(callsOf(named).flatMap(namesIn)).toEqual(callsOf(positional).flatMap(namesIn));
+      expect(predicateOf(named).words).toEqual(predicateOf(positional).words);
     }
   });
 });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { advanceTo } from '../../../../src/lab/index.ts';
-import { signatures } from '../../../../src/lessons/checks/positional.ts';
+import { signatures } from '../../../../src/lessons/checks/reading/positional.ts';
 import { readExercise, type Exercise } from '../../../../src/lessons/formats/exercise/index.ts';
 import { prove } from '../../../../src/lessons/formats/exercise/prove.ts';
 import { syntaxMistake } from '../../../../src/lessons/formats/exercise/syntax.ts';
@@ -46,7 +46,10 @@ describe('an exercise', () => {
   it('has the hosts, texts and checks that its writer gave it', () => {
     const { lesson, lang, texts } = read(scaling);
     expect(lesson.start).toMatchObject({ swarm: ['swarm-manager', 'swarm-worker1', 'swarm-worker2'] });
-    expect(lesson.steps[0]!.checks.map(({ name }) => name)).toEqual(['conv(shop,6)', 'even(shop)']);
+    expect(lesson.steps[0]!.checks.map(({ name }) => name)).toEqual([
+      'service.running(shop,=,6)',
+      'tasks.balanced(shop,true)',
+    ]);
     expect([lang, texts.get('six')?.ko, lesson.steps[0]!.checks[1]!.words?.en]).toEqual([
       'de',
       'Skaliere `shop` auf sechs Tasks.',
@@ -190,7 +193,7 @@ describe('a proof', () => {
   it('names a command that does not end, and a condition that is never met', async () => {
     expect(await problems({ setup: ['true', 'sleep 1h'] })).toEqual(['setup[1]: does not end']);
     const step = { title: 'Wait', setup: [{ until: ['svc', 'shop'] }], checks: [['svc', 'web']], solution: ['true'] };
-    expect(await problems({ steps: [step] })).toEqual(['steps[0].setup[0]: waits in vain for svc(shop)']);
+    expect(await problems({ steps: [step] })).toEqual(['steps[0].setup[0]: waits in vain for this: `shop` exists']);
   });
 
   it('shows the line that names an error, not the advice after it', async () => {
@@ -237,19 +240,8 @@ describe('a proof', () => {
 });
 
 it('knows every check of the lessons', async () => {
-  const all = await import('../../../../src/lessons/predicates/index.ts');
-  const others = Object.keys(all).filter((name) => !Object.hasOwn(signatures, name));
-  expect(others.sort()).toEqual([
-    'common',
-    'configText',
-    'messages',
-    'mountsOf',
-    'serviceNamed',
-    'slotsOn',
-    'spare',
-    'specFields',
-    'undone',
-  ]);
+  const all = await import('../../../../src/lessons/checks/aliases.ts');
+  expect(Object.keys(all).filter((name) => !Object.hasOwn(signatures, name))).toEqual(['specFields']);
 });
 
 it('reads the exercise that docs/embedding.md shows', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Judgement } from '../../../../src/lessons/predicates/predicate.ts';
+import type { Judgement } from '../../../../src/lessons/checks/predicate.ts';
 import { checkRows, nextToMeet } from '../../../../src/ui/lesson/goal/check-rows.ts';
 import { readLesson } from '../../../support/content.ts';
 

@@ -1,7 +1,6 @@
 import { globSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { patterns } from '../../../../src/ui/words/conditions/patterns.ts';
 import * as en from '../../../../src/ui/words/en/index.ts';
 import { fill, lookUp } from '../../../../src/ui/words/index.ts';
 import * as ko from '../../../../src/ui/words/ko/index.ts';
@@ -46,11 +45,6 @@ test('both languages have the same keys and the same placeholders', () => {
 test('every section is exported with both of its languages', () => {
   const pairs = Object.entries(en).map(([name, english]) => ({ en: english, ko: ko[name as keyof typeof ko] }));
   expect(Object.values(sections)).toEqual(expect.arrayContaining(pairs));
-});
-
-test("a condition's placeholders are the groups of its pattern", () => {
-  for (const [pattern, key] of patterns)
-    expect(names(en.conditions[key]), key).toEqual(names(pattern.source, /\(\?<(\w+)>/g));
 });
 
 test('no text has an exclamation mark, and all Korean texts keep to the polite informal style', () => {

@@ -1,9 +1,9 @@
 import { allOf } from '../../../../lessons/checks/call.ts';
-import * as library from '../../../../lessons/checks/library.ts';
+import * as library from '../../../../lessons/checks/definitions/index.ts';
 import { makeCheck } from '../../../../lessons/checks/make.ts';
-import { kinds, signatures } from '../../../../lessons/checks/positional.ts';
-import { readNamedCheck } from '../../../../lessons/checks/read.ts';
-import { condition } from '../../../../ui/words/conditions/index.ts';
+import { kinds, signatures } from '../../../../lessons/checks/reading/positional.ts';
+import { readNamedCheck } from '../../../../lessons/checks/reading/read.ts';
+import { condition } from '../../../../ui/words/conditions.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 
 /* The checks that the form offers, in words that are made from usual values, and the fields for their values. */

@@ -1,0 +1,86 @@
+import { text } from '../../../i18n/text.ts';
+import { defineCheck } from '../define.ts';
+import { met, sentence, unmet } from '../predicate.ts';
+import { runningContainers } from '../shared/lookup.ts';
+import { hasLine, hostInfo } from '../shared/real-swarm.ts';
+
+/* Checks on a machine, whether or not it is in a swarm. */
+
+export const hostPower = defineCheck('host.power', {
+  description: 'The host is switched off.',
+  value: (is) => is.oneOf('off'),
+  goals: { poweredOff: text('{host}의 전원이 꺼져 있음', '{host} is powered off') },
+  messages: { powered: text('{host}의 전원이 아직 켜져 있어요.', '{host} is still powered on.') },
+  create: ({ goals, messages }, host) => ({
+    goal: sentence(goals.poweredOff, { host }),
+    judge: (now) => (now.hosts[host]?.powered === false ? met : unmet(messages.powered, { host })),
+  }),
+});
+
+export const hostEngine = defineCheck('host.engine', {
+  description: 'The host is on, but Docker was stopped or is waiting for `docker swarm unlock`.',
+  value: (is) => is.oneOf('stopped', 'locked'),
+  goals: {
+    engineStopped: text('{host}의 전원은 켜 두고 엔진만 중지함', '{host} is on, but its engine is stopped'),
+    locked: text('{host|이/가} 잠금 해제를 기다림', '{host} is waiting to be unlocked'),
+  },
+  messages: {
+    engineRuns: text('{host}의 엔진을 아직 중지하지 않았어요.', "You haven't stopped the engine on {host} yet."),
+    notLocked: text('{host|은/는} 잠겨 있지 않아요.', "{host} isn't locked."),
+  },
+  create: ({ goals, messages }, host, want) => {
+    if (want === 'locked')
+      return {
+        goal: sentence(goals.locked, { host }),
+        judge: (now) => (now.hosts[host]?.swarm.state === 'locked' ? met : unmet(messages.notLocked, { host })),
+        onRealSwarm: hasLine(hostInfo(host, '{{.Swarm.LocalNodeState}}'), 'locked'),
+      };
+    return {
+      goal: sentence(goals.engineStopped, { host }),
+      begin: () => {
+        // After a power cut, a host runs for a moment before its engine starts.
+        let isBooting = false;
+        return ({ now }) => {
+          const { powered = false, engine } = now.hosts[host] ?? {};
+          isBooting = !powered || (isBooting && engine !== 'running');
+          return engine === 'stopped' && !isBooting ? met : unmet(messages.engineRuns, { host });
+        };
+      },
+    };
+  },
+});
+
+export const hostDiskFull = defineCheck('host.disk-full', {
+  description: "The host's disk has free space.",
+  value: (is) => is.no,
+  goals: { diskSpace: text('{host}의 디스크에 빈 공간이 있음', '{host} has free disk space') },
+  messages: { diskFull: text('{host}의 디스크가 아직 가득 차 있어요.', 'The disk on {host} is still full.') },
+  create: ({ goals, messages }, host) => ({
+    goal: sentence(goals.diskSpace, { host }),
+    judge: (now) => (now.faults.fullDisks.includes(host) ? unmet(messages.diskFull, { host }) : met),
+  }),
+});
+
+export const containerHost = defineCheck('container.host', {
+  description: 'The container is running on this host.',
+  value: (is) => is.host,
+  goals: {
+    containerExists: text(
+      '{host}에서 {container} 컨테이너가 실행 중',
+      'The container {container} is running on {host}',
+    ),
+  },
+  messages: {
+    noContainer: text(
+      '{host}에서 실행 중인 {container} 컨테이너가 없어요.',
+      'No container named {container} is running on {host}.',
+    ),
+  },
+  create: ({ goals, messages }, container, host) => ({
+    goal: sentence(goals.containerExists, { container, host }),
+    judge: (now) =>
+      runningContainers(now).some((each) => each.host === host && each.name === container)
+        ? met
+        : unmet(messages.noContainer, { host, container }),
+  }),
+});

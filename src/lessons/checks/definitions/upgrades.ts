@@ -1,0 +1,117 @@
+import { text } from '../../../i18n/text.ts';
+import type { NodeView } from '../../../lab/index.ts';
+import { filesInArchive } from '../../../lab/rules/archive.ts';
+import { defineCheck } from '../define.ts';
+import { met, sentence, unmet, type Judgement } from '../predicate.ts';
+import { nodesOf, readyNodes, volumeFiles } from '../shared/lookup.ts';
+import { plain } from '../shared/sentences.ts';
+
+/* Checks on upgrading and restoring a swarm. */
+
+/** The view gives a node's engine version only if it isn't this one. */
+const latestEngine = '28.2.2';
+
+const versionMessages = {
+  oldEngine: text('{host}의 엔진이 아직 {have} 버전이에요.', '{host} is still running Engine {have}.'),
+};
+
+function judgeVersions(nodes: readonly NodeView[], want: string): Judgement {
+  for (const { hostname: host, engineVersion: have = latestEngine } of nodes)
+    if (have !== want) return unmet(versionMessages.oldEngine, { host, have });
+  return met;
+}
+
+export const nodeEngineVersion = defineCheck('node.engine-version', {
+  description: 'The node runs this Docker version, if it is Ready.',
+  value: (is) => is.version,
+  goals: { oneEngine: text('{host}의 엔진이 {want} 버전임', '{host} runs Engine {want}') },
+  messages: versionMessages,
+  create: ({ goals }, host, want) => ({
+    goal: sentence(goals.oneEngine, { host, want: plain(want) }),
+    judge: (now) =>
+      judgeVersions(
+        readyNodes(now).filter(({ hostname }) => hostname === host),
+        want,
+      ),
+  }),
+});
+
+export const swarmEngineVersion = defineCheck('swarm.engine-version', {
+  description: 'Every Ready node runs this Docker version.',
+  value: (is) => is.version,
+  options: (is) => ({ except: is.optional(is.hostList, 'Ignores these hosts.') }),
+  goals: {
+    allEngines: text('모든 노드의 엔진이 {want} 버전임', 'Every node runs Engine {want}'),
+    otherEngines: text('나머지 노드의 엔진도 모두 {want} 버전임', 'All the other nodes run Engine {want} too'),
+  },
+  create: ({ goals }, want, { except }) => ({
+    goal: sentence(except ? goals.otherEngines : goals.allEngines, { want: plain(want) }),
+    judge: (now) => {
+      // In the order of the hosts, which is that of the map.
+      const hosts = Object.keys(now.hosts).filter((host) => !except?.includes(host));
+      return judgeVersions(
+        hosts.flatMap((host) => readyNodes(now).filter(({ hostname }) => hostname === host)),
+        want,
+      );
+    },
+  }),
+});
+
+export const stoppedManagers = defineCheck('swarm.stopped-managers', {
+  description: "Docker isn't running on this many managers.",
+  value: (is) => is.minimum,
+  options: (is) => ({
+    among: is.optional(is.hostList, 'The hosts to count. The default is those that are managers when the step begins.'),
+  }),
+  goals: { managersStopped: text('매니저 {n}대 이상의 엔진이 멈춤', 'Docker is stopped on {n} or more managers') },
+  messages: {
+    majority: text('아직 매니저의 과반이 실행 중이에요.', 'A majority of the managers are still running.'),
+    tooFewStopped: text(
+      '멈춘 매니저가 {have}대예요. {n}대여야 해요.',
+      '{have} {have|manager is|managers are} stopped, and you need {n}.',
+    ),
+  },
+  create: ({ goals, messages }, n, { among }) => ({
+    goal: sentence(goals.managersStopped, { n }),
+    begin: (start) => {
+      const managers = among ?? nodesOf(start).flatMap(({ role, hostname }) => (role === 'manager' ? [hostname] : []));
+      return ({ now }) => {
+        const have = managers.filter((host) => now.hosts[host]?.engine !== 'running').length;
+        if (have >= n) return met;
+        return unmet(n === Math.ceil(managers.length / 2) ? messages.majority : messages.tooFewStopped, { have, n });
+      };
+    },
+  }),
+});
+
+export const swarmBackup = defineCheck('volume.swarm-backup', {
+  description:
+    "This archive in the volume holds a manager's `swarm` directory, packed while Docker was stopped. The volume needs the label `shown=20000`, because checks only see small files otherwise.",
+  value: (is) => is.path,
+  options: (is) => ({ 'shown-as': is.optional(is.path, 'The path under which learners know the archive.') }),
+  defaults: (_, path) => ({ 'shown-as': path }),
+  goals: { backedUp: text('{archive}에 매니저의 상태를 백업함', "{archive} holds a backup of a manager's state") },
+  messages: {
+    noBackup: text('{archive}에 아직 백업이 없어요.', "There's no backup at {archive} yet."),
+    incompleteBackup: text(
+      '{archive}에 매니저의 `swarm` 디렉터리가 통째로 들어 있지 않아요.',
+      "{archive} doesn't contain a manager's complete `swarm` directory.",
+    ),
+    inconsistentBackup: text(
+      '엔진이 실행 중일 때 백업해서 파일이 손상됐을 수 있어요. 엔진을 멈추고 다시 백업하세요.',
+      'The engine was running during the backup, so the files may be inconsistent. Stop it and take the backup again.',
+    ),
+  },
+  create: ({ goals, messages }, volume, path, { 'shown-as': archive }) => ({
+    goal: sentence(goals.backedUp, { archive }),
+    judge: (now) => {
+      const [content] = volumeFiles(now, volume, path);
+      if (content === undefined) return unmet(messages.noBackup, { archive });
+      const files = Object.entries(filesInArchive(content));
+      const state = files.find(([name]) => name.endsWith('swarm/worker/tasks.db'))?.[1];
+      const isWhole = state && files.some(([name]) => name.includes('swarm/raft/wal'));
+      if (!isWhole) return unmet(messages.incompleteBackup, { archive });
+      return state.endsWith(' open') ? unmet(messages.inconsistentBackup) : met;
+    },
+  }),
+});

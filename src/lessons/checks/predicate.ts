@@ -1,0 +1,120 @@
+import type { Input, Probe, ProbeResult, View } from '../../lab/index.ts';
+import type { Question } from '../model/question.ts';
+import { say, type FilledText, type Text, type Values } from '../../i18n/text.ts';
+import type { CheckCall } from './call.ts';
+
+/** The result of a check. */
+export interface Judgement {
+  readonly met: boolean;
+  /** While the check does not hold: what is missing, with the present values. */
+  readonly message?: Text;
+  /** It isn't tried until the step's other checks hold, so it says nothing about what is wrong. */
+  readonly waitsForOthers?: true;
+}
+
+/** What a check is evaluated on: the lab's present view, and the learner's answers by question. */
+export interface Moment {
+  readonly now: View;
+  readonly answers: ReadonlyMap<Question, string>;
+  /** The latest result of a predicate's `probe`; undefined until there is one. */
+  readonly resultOf?: (probe: Probe) => ProbeResult | undefined;
+}
+
+/** Evaluates a check each time the lab changes. It may keep state between calls. */
+export type Judge = (moment: Moment) => Judgement;
+
+/** A named condition on the lab's view. It describes a result, never the commands that lead to it. */
+export interface Predicate {
+  /** Identifies it within its step, as in `service.mode(web,global)`. */
+  readonly name: string;
+  /** Starts the evaluation; `start` is the view as the step begins. */
+  readonly begin: (start: View) => Judge;
+  /** The goal that the learner reads. */
+  readonly words?: Text;
+  /** Set for the checks that have a subject: the data from which it can be created again. */
+  readonly call?: CheckCall;
+  /** Absent if no command can tell whether it holds, as for checks that watch requests or the past. */
+  readonly onRealSwarm?: RealCondition;
+  /** Set for `ask`: the question to the learner. */
+  readonly question?: Question;
+  /** Set for predicates that are made of others. */
+  readonly combination?: {
+    readonly type: 'both' | 'seen' | 'never' | 'lasting' | 'steady';
+    readonly parts: readonly Predicate[];
+    readonly seconds?: number;
+  };
+  /** Set for checks on a host's files and on commands: what the predicate needs to know besides the view. */
+  readonly probe?: Probe;
+  /** Set along with `probe`. The predicate brings this code with it, so that other lessons don't load it. */
+  readonly createPolling?: (checks: readonly Predicate[], start: View, onResults: () => void) => Polling;
+}
+
+/** A test that a manager can run, on a real swarm and in the emulator alike. */
+export interface RealCondition {
+  /** Succeeds while the check holds. */
+  readonly command: string;
+  /** For how many seconds it has to hold. */
+  readonly lasting?: number;
+}
+
+/** Probes that are due. The caller has the lab carry them out, and passes on the results, or undefined if that failed. */
+export interface ProbeRequest {
+  readonly probes: readonly Probe[];
+  readonly resolve: (results: readonly ProbeResult[] | undefined) => void;
+}
+
+/** Keeps the results of a step's probes, and says when they should be carried out again. */
+export interface Polling {
+  /** Whether all results are from after the last input. */
+  readonly isFresh: boolean;
+  resultOf(probe: Probe): ProbeResult | undefined;
+  /** The tracker calls this after each evaluation. */
+  update(view: View, verdicts: readonly Judgement[]): void;
+  /** Call this for each input of the lab, and without one when the command of an `exec` has ended. */
+  noteInput(input?: Input): void;
+  /** Call this after each change or input. Every request must be resolved, or its probes never become due again. */
+  due(): ProbeRequest[];
+}
+
+/** A predicate and all those that it is made of. */
+export const withParts = (predicate: Predicate): Predicate[] => [
+  predicate,
+  ...(predicate.combination?.parts.flatMap(withParts) ?? []),
+];
+
+export const met: Judgement = { met: true };
+
+/** A goal or message with its values. Those that are strings are names or things to type, and are shown as code. */
+export function sentence(template: Text, values: Values = {}): FilledText {
+  const shown = Object.entries(values).map(([name, value]) => [
+    name,
+    typeof value === 'string' ? `\`${value.replaceAll('`', "'")}\`` : value,
+  ]);
+  return Object.defineProperty(say(template, Object.fromEntries(shown) as Values), 'isSentence', { value: true });
+}
+
+export const unmet = (template: Text, values?: Values): Judgement => ({
+  met: false,
+  message: sentence(template, values),
+});
+
+/** A predicate that depends on the present view only. */
+export function stateless(name: string, judge: (now: View) => Judgement): Predicate {
+  return { name, begin: () => (moment) => judge(moment.now) };
+}
+
+export type Comparison = '=' | '!=' | '<' | '<=' | '>' | '>=';
+
+const comparisons: Readonly<Record<Comparison, (a: number, b: number) => boolean>> = {
+  '=': (a, b) => a === b,
+  '!=': (a, b) => a !== b,
+  '<': (a, b) => a < b,
+  '<=': (a, b) => a <= b,
+  '>': (a, b) => a > b,
+  '>=': (a, b) => a >= b,
+};
+
+/** What a value has to be, such as `['>=', 2]`. */
+export type Compared<T = number> = readonly [operator: Comparison, value: T];
+
+export const satisfies = (have: number, [operator, want]: Compared): boolean => comparisons[operator](have, want);

@@ -1,0 +1,46 @@
+import { combinators, modifiers, subjects, type SubjectWithFields } from './table.ts';
+import type { JsonSchema, ValueType } from './values.ts';
+
+const check = { $ref: '#/definitions/check' };
+
+const described = (fields: Readonly<Record<string, { type: ValueType<unknown>; description: string }>>) =>
+  Object.fromEntries(
+    Object.entries(fields).map(([key, { type, description }]) => [key, { description, ...type.schema }]),
+  );
+
+/**
+ * The JSON Schema (draft-07) of one check, for completion in editors. Put it at `#/definitions/check`, where its nested checks
+ * look for it. `readNamedCheck` has the last word: it also knows the lab's hosts and which fields go together.
+ * @param extra schemas of further keys that the caller allows in every mapping, such as `id`
+ */
+export function checkSchema(extra: Readonly<Record<string, JsonSchema>> = {}): JsonSchema {
+  const mapping = (key: string, properties: JsonSchema): JsonSchema => ({
+    title: key,
+    type: 'object',
+    required: [key],
+    properties: { ...properties, ...described(modifiers), ...extra },
+    additionalProperties: false,
+  });
+  const ofSubject = (key: string, { type, description, fields }: SubjectWithFields): JsonSchema => {
+    const properties = described(fields);
+    if (type) return mapping(key, { [key]: { description, ...type.schema }, ...properties });
+    return mapping(key, {
+      [key]: { description, type: 'object', properties, minProperties: 1, additionalProperties: false },
+    });
+  };
+  return {
+    description: 'A condition on the state of the lab, such as { service: web, running: 3 }.',
+    anyOf: [
+      ...Object.entries(subjects).map(([key, subject]) => ofSubject(key, subject)),
+      ...Object.entries(combinators).map(([key, description]) =>
+        mapping(key, { [key]: { description, anyOf: [check, { type: 'array', items: check, minItems: 1 }] } }),
+      ),
+      {
+        description: 'A positional check, such as [conv, web, 3].',
+        type: 'array',
+        items: [{ type: 'string' }],
+        minItems: 1,
+      },
+    ],
+  };
+}

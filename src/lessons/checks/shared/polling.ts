@@ -1,0 +1,146 @@
+import { mayChangeResults } from '../../../lab/script/effective-input.ts';
+import type { Input, Probe, ProbeResult, View } from '../../../lab/index.ts';
+import { second } from './lookup.ts';
+import { withParts, type Polling, type Predicate, type ProbeRequest, type Judgement } from '../predicate.ts';
+
+/*
+ * Decides when the probes of a step are carried out. Only the checks that have probes import this file, so other lessons
+ * don't load it.
+ */
+
+const probesIn = (check: Predicate, type: Probe['type']): Probe[] =>
+  withParts(check).flatMap(({ probe }) => (probe?.type === type ? [probe] : []));
+
+/** The probes of one type, which are carried out together. */
+class Batch {
+  readonly probes: readonly Probe[];
+  results: readonly ProbeResult[] | undefined;
+  /** Whether the results are from after the last input. */
+  isFresh = false;
+  /** When the probes were last started; undefined if they have not been since the last input. */
+  startedAt: number | undefined;
+  /** Counts the events that make a pending answer useless. */
+  #version = 0;
+  #isPending = false;
+
+  constructor(checks: readonly Predicate[], type: Probe['type']) {
+    this.probes = [...new Set(checks.flatMap((check) => probesIn(check, type)))];
+  }
+
+  get isTrial(): boolean {
+    return this.probes.some((probe) => 'trial' in probe);
+  }
+
+  invalidate(): void {
+    this.#version++;
+    this.isFresh = false;
+    this.startedAt = undefined;
+    // A trial takes long enough for its old result to be mistaken for the new one.
+    if (this.isTrial) this.results = undefined;
+  }
+
+  /** Returns no request while an earlier one is still pending. */
+  start(now: number, onResults: () => void): ProbeRequest[] {
+    if (this.#isPending || this.probes.length === 0) return [];
+    const version = this.#version;
+    this.#isPending = true;
+    this.startedAt = now;
+    const resolve = (results: readonly ProbeResult[] | undefined): void => {
+      this.#isPending = false;
+      if (!results || version !== this.#version) return;
+      this.results = results;
+      this.isFresh = true;
+      onResults();
+    };
+    return [{ probes: this.probes, resolve }];
+  }
+}
+
+/**
+ * Files are read after each input and once a second. Commands cost a replay of the lab, so they run only while the step's other
+ * checks hold: a second after each input, and then at growing intervals until they pass.
+ */
+export class StepPolling implements Polling {
+  readonly #checks: readonly Predicate[];
+  readonly #onResults: () => void;
+  readonly #files: Batch;
+  readonly #commands: Batch;
+  /** For each check, whether it runs a command. */
+  readonly #runsCommand: readonly boolean[];
+  #view: View;
+  #othersHold = false;
+  #commandsPass = false;
+  /** The time of the last input, or since when the other checks hold, whichever is later. */
+  #quietSince: number;
+  #notBefore = 0;
+  /** The view when the commands were last started. */
+  #probedView: View | undefined;
+
+  /** @param onResults called when new results have arrived */
+  constructor(checks: readonly Predicate[], start: View, onResults: () => void) {
+    this.#checks = checks;
+    this.#onResults = onResults;
+    this.#files = new Batch(checks, 'file');
+    this.#commands = new Batch(checks, 'command');
+    this.#runsCommand = checks.map((check) => probesIn(check, 'command').length > 0);
+    this.#view = start;
+    this.#quietSince = start.clock.now;
+  }
+
+  get isFresh(): boolean {
+    return [this.#files, this.#commands].every(({ probes, isFresh }) => isFresh || probes.length === 0);
+  }
+
+  resultOf(probe: Probe): ProbeResult | undefined {
+    const { probes, results } = probe.type === 'file' ? this.#files : this.#commands;
+    return results?.[probes.indexOf(probe)];
+  }
+
+  update(view: View, verdicts: readonly Judgement[]): void {
+    const before = this.#view;
+    this.#view = view;
+    const othersHeld = this.#othersHold;
+    this.#othersHold = this.#checks.every(
+      ({ question }, i) => question !== undefined || this.#runsCommand[i] || verdicts[i]?.met,
+    );
+    this.#commandsPass = verdicts.every(({ met }, i) => met || !this.#runsCommand[i]);
+    if (this.#othersHold !== othersHeld) {
+      this.#commands.invalidate();
+      this.#commands.results = undefined;
+      this.#quietSince = view.clock.now;
+    }
+    // A command that the learner started long ago may have done its work only now.
+    const hasReturned = ([id, { idle }]: [string, { idle: boolean }]): boolean =>
+      idle && before.terminals[id]?.idle === false;
+    if (view.terminals !== before.terminals && Object.entries(view.terminals).some(hasReturned))
+      this.#quietSince = view.clock.now;
+  }
+
+  noteInput(input?: Input): void {
+    if (input && !mayChangeResults(input)) return;
+    this.#files.invalidate();
+    this.#commands.invalidate();
+    this.#quietSince = this.#view.clock.now;
+    // Give the input time to take effect.
+    this.#notBefore = this.#quietSince + second;
+  }
+
+  due(): ProbeRequest[] {
+    const { now } = this.#view.clock;
+    const files = now >= (this.#files.startedAt ?? -Infinity) + second ? this.#files.start(now, this.#onResults) : [];
+    const commands = this.#areCommandsDue(now) ? this.#commands.start(now, this.#onResults) : [];
+    if (commands.length > 0) this.#probedView = this.#view;
+    return [...files, ...commands];
+  }
+
+  #areCommandsDue(now: number): boolean {
+    const { isTrial, startedAt, isFresh } = this.#commands;
+    if (!this.#othersHold || now < this.#notBefore) return false;
+    if (startedAt === undefined || startedAt < this.#quietSince) return true;
+    // A trial would give the same result again.
+    if (isFresh && (this.#commandsPass || isTrial)) return false;
+    // The interval doubles in a lab at rest, and grows by a quarter while the cluster is changing.
+    const isChanging = (['swarm', 'containers'] as const).some((part) => this.#view[part] !== this.#probedView?.[part]);
+    return now >= startedAt + Math.max(second, (startedAt - this.#quietSince) / (isChanging ? 4 : 1));
+  }
+}

@@ -1,0 +1,66 @@
+import type { RequestView, View } from '../../../lab/index.ts';
+import type { Judgement, Predicate } from '../predicate.ts';
+
+/** Returns a function that gives the requests since its last call, or since `start`. The view drops old ones. */
+export function followRequests(start: View): (now: View) => RequestView[] {
+  let last = start.requests.at(-1)?.id ?? -1;
+  return ({ requests }) => {
+    const found = requests.filter(({ id }) => id > last);
+    last = requests.at(-1)?.id ?? last;
+    return found;
+  };
+}
+
+/** A container's requests to itself are health checks. */
+export const isToItself = ({ from, containerId }: RequestView): boolean => from === containerId;
+
+/** Judges the requests since the step began, apart from those of health checks and visitors. */
+export const watchRequests =
+  (judge: (since: readonly RequestView[], now: View) => Judgement): Predicate['begin'] =>
+  (start) => {
+    const newRequests = followRequests(start);
+    const since: RequestView[] = [];
+    return ({ now }) => {
+      since.push(...newRequests(now).filter((each) => !isToItself(each)));
+      return judge(since, now);
+    };
+  };
+
+/**
+ * Judges a value from each request since the step began. It's taken as soon as the request is seen, while the task and the
+ * container that took part still exist.
+ */
+export const collectFromRequests =
+  (
+    valueOf: (request: RequestView, now: View) => string | false | undefined,
+    judge: (values: ReadonlySet<string>, now: View) => Judgement,
+  ): Predicate['begin'] =>
+  (start) => {
+    const newRequests = followRequests(start);
+    const values = new Set<string>();
+    return ({ now }) => {
+      for (const request of newRequests(now)) {
+        const value = valueOf(request, now);
+        if (typeof value === 'string') values.add(value);
+      }
+      return judge(values, now);
+    };
+  };
+
+/** The host to which a request was sent, by name, address or as localhost; undefined if it was sent to no host. */
+export function entryHost({ to, from }: RequestView, now: View): string | undefined {
+  if (to === 'localhost' || to.startsWith('127.')) return now.hosts[from]?.name;
+  return Object.values(now.hosts).find(({ name, address }) => to === name || to === address)?.name;
+}
+
+/** The service whose task a request reached. */
+export const receiverOf = ({ taskId }: RequestView, now: View): string | undefined =>
+  now.swarm?.tasks[taskId ?? '']?.serviceName;
+
+/** The service whose task answered a request. */
+export const responderOf = (request: RequestView, now: View): string | undefined =>
+  request.outcome === 'answered' ? receiverOf(request, now) : undefined;
+
+/** The service whose container sent a request. */
+export const senderOf = ({ from }: RequestView, now: View): string | undefined =>
+  now.swarm?.tasks[now.containers[from]?.taskId ?? '']?.serviceName;
