@@ -14,7 +14,7 @@ import { textColumn } from '../../ui/lesson/steps/reading.ts';
 import { StepHelp } from '../../ui/lesson/goal/StepHelp.tsx';
 import { useWayForward } from '../../ui/lesson/steps/way-forward.ts';
 import { richText } from '../../ui/controls/RichText.tsx';
-import { condition } from '../../ui/words/conditions.ts';
+import { conditions } from '../../ui/words/conditions.ts';
 import { fill } from '../../ui/words/index.ts';
 import { challengeWords, commonWords, embedWords, recallWords } from '../../ui/words/sections.ts';
 import { ChallengeRules } from './ChallengeRules.tsx';
@@ -54,7 +54,7 @@ function StepSection(props: Omit<Props, 'exercise'> & { step: Step; runner: Less
   const { introduction, steps, recap } = text.documents[locale];
   const page = useLab();
   const t = commonWords[locale];
-  const checks = step.checks.map((check) => condition(check, locale));
+  const checks = conditions(step.checks, locale);
   const own = steps.find(({ id }) => id === step.id);
   const inStep = useMemo(() => ({ ...scope, step: step.id }), [scope, step]);
   const isDone = step.checks.length === 0 || runner.progress.isSolved(step.id);
