@@ -1,9 +1,10 @@
+import { leadingDocker, programOf, runsDocker } from '../shell/invocations.ts';
 import type { Block, BlockCommand } from './page.ts';
 import type { BlockHost, ClusterView } from './cluster-view.ts';
 import {
   commandsOf,
-  dockerArguments,
   joinsSwarm,
+  leavesAsWorker,
   leavesSwarm,
   loginTarget,
   needsManager,
@@ -67,7 +68,7 @@ function isMisleadingPrompt(command: BlockCommand, host: BlockHost, { swarm }: C
 
 /** The host with the container that a command names or looks up with `docker ps`, if that's not the one at hand. */
 function hostOfContainer(text: string, { page, view }: Situation, current: string): string | undefined {
-  const [, name] = /docker (?:container ls|ps)\b.*?(?:name=|grep +)["']?([\w.-]+)/.exec(text) ?? [];
+  const [, name] = runsDocker(text, 'ps') ? (/(?:(?<!-)name=|grep +)["']?([\w.-]+)/.exec(text) ?? []) : [];
   const containers =
     name === undefined
       ? foreignIds(text, view).flatMap((id) => containersLike(id, page, view))
@@ -85,12 +86,13 @@ function hostListing(ids: readonly string[], page: Page, names: readonly string[
 }
 
 /** A command that changes the host on which it runs, so that any host named beside it is meant. */
-const changesHost =
-  /^(?:sudo +)?(?:systemctl (?!status)|service docker|reboot|shutdown|poweroff|ufw |firewall-cmd |docker +swarm +(?:leave|join)(?![\w-]))/;
+const changesHost = (text: string): boolean =>
+  /^(?:sudo +)?(?:systemctl (?!status)|service docker|reboot|shutdown|poweroff|ufw |firewall-cmd )/.test(text) ||
+  leadingDocker(text, 'swarm join', 'swarm leave') !== undefined;
 
 /** The hosts that the prose asks to change: those that it names, or a group such as all workers. */
 function hostsToChange({ text, comment }: BlockCommand, { lead }: Block, view: ClusterView): string[] {
-  if (!changesHost.test(text)) return [];
+  if (!changesHost(text)) return [];
   const [words, hosts] = [comment || lead, Object.values(view.hosts)];
   const listed = hostsListedIn(words, Object.keys(view.hosts));
   const group = listed.length === 0 ? groupInProse(words) : undefined;
@@ -112,18 +114,18 @@ function betterHosts(command: BlockCommand, { lead }: Block, situation: Situatio
   const here = view.hosts[current]!;
   const names = (fitting: readonly BlockHost[]): string[] => fitting.map(({ name }) => name);
   if (loginTarget(text) !== undefined || showsFailure(command)) return [];
-  if (joinsSwarm(text) && dockerArguments(text) !== '' && (isInSwarm(here) || (!view.swarm && here === hosts[0]))) {
+  if (leadingDocker(text, 'swarm join') && (isInSwarm(here) || (!view.swarm && here === hosts[0]))) {
     const asManager = /as a manager/.test(command.sample.join()) || /--token[= ]+\W?\w*manager/i.test(text);
     const outside = hosts.filter((host) => host !== here && !isInSwarm(host));
     const fitting = outside.filter(({ name }) => isManagerName(name) === asManager);
     return names(fitting.length > 0 ? fitting : outside).slice(0, hasSeveralHosts(comment || lead) ? undefined : 1);
   }
-  if (/^swarm leave\s*(?:#|$)/.test(dockerArguments(text)) && here.swarm.manager) {
+  if (leavesAsWorker(text) && here.swarm.manager) {
     const workers = names(hosts.filter((host) => isInSwarm(host) && !host.swarm.manager));
     const all = commandsOf(page);
     const removed = all
       .slice(all.indexOf(command))
-      .flatMap((each) => /^node rm (.*)/.exec(dockerArguments(each.text))?.[1]?.split(' ') ?? []);
+      .flatMap((each) => leadingDocker(each.text, 'node rm')?.operands ?? []);
     return [removed.find((name) => workers.includes(name)) ?? workers.slice(-1)].flat();
   }
   if (needsManager(text))
@@ -142,7 +144,7 @@ export function targetsOf(command: BlockCommand, block: Block, situation: Situat
   const entered = places.find(({ enteredBy }) => enteredBy !== undefined);
   const named = namedHost(command, block, names, chosen);
   if (entered?.isInContainer && (isContainerPrompt(command.prompt) || named === undefined))
-    if (!/^(?:sudo +)?(?:docker|ssh|eval|vagrant|multipass)\b/.test(command.text))
+    if (!/^(?:docker|ssh|eval|vagrant|multipass)\b/.test(programOf(command.text)))
       return [{ host: entered.host, isInContainer: true }];
   const isExplicit = (chosen ?? block.options.host) !== undefined;
   if (named !== undefined && (isExplicit || !isMisleadingPrompt(command, view.hosts[named]!, view))) return [on(named)];

@@ -1,3 +1,5 @@
+import { dockerCommandsIn, leadingDocker, runsDocker, programOf } from '../shell/invocations.ts';
+import type { DockerCommand } from '../shell/docker.ts';
 import type { Block, BlockCommand, BlockFile } from './page.ts';
 
 /* What the text of a command, and of its sample, tells about it. */
@@ -12,24 +14,26 @@ export const filesOf = (page: Page): BlockFile[] => [...page, ...commandsOf(page
 /** A command without its continuation lines. */
 export const joined = (text: string): string => text.replace(/[ \t]*\\\n\s*/g, ' ');
 
-/** The arguments of a command that begins with `docker`; empty for any other. */
-export const dockerArguments = (text: string): string =>
-  /^(?:\w+=\S* +)*(?:sudo +)?docker +([^]*)/.exec(joined(text))?.[1]?.replace(/ +/g, ' ') ?? '';
-
 export const createsSwarm = (text: string): boolean =>
-  /\bdocker +swarm +init\b(?!.*--force-new-cluster)/.test(joined(text));
-export const joinsSwarm = (text: string): boolean => /\bdocker +swarm +join(?![\w-])/.test(joined(text));
+  dockerCommandsIn(text, 'swarm init').some(({ has }) => !has('--force-new-cluster'));
 
-export const leavesSwarm = (text: string): boolean => /\bdocker +swarm +leave\b/.test(joined(text));
+export const joinsSwarm = (text: string): boolean => runsDocker(text, 'swarm join');
 
-export const isList = (text: string): boolean => /^\w+ (?:ls|list)\b/.test(dockerArguments(text));
+export const leavesSwarm = (text: string): boolean => runsDocker(text, 'swarm leave');
+
+/** Whether a command is `docker swarm leave` without `--force`, which only a worker can run. */
+export const leavesAsWorker = (text: string): boolean => leadingDocker(text, 'swarm leave')?.words.length === 0;
+
+export const isList = (text: string): boolean => leadingDocker(text)?.name.endsWith(' ls') ?? false;
 
 export const restartsHost = (text: string): boolean => /(?<![^\s;&'"])(?:reboot|shutdown -r)(?![\w-])/.test(text);
 
-const forManagers =
-  /\bdocker +(?:service|node|stack|secret|config|swarm +(?:join-token|update|ca|unlock-key)|network +create .*\boverlay)\b(?!.*--help)/;
+const forManagers = /^(?:service|node|stack|secret|config|swarm (?:join-token|update|ca|unlock-key))\b/;
 
-export const needsManager = (text: string): boolean => forManagers.test(joined(text).split('\n')[0]!);
+export const needsManager = (text: string): boolean =>
+  dockerCommandsIn(joined(text).split('\n')[0]!).some(
+    ({ name, value }) => forManagers.test(name) || (name === 'network create' && value('-d', '--driver') === 'overlay'),
+  );
 
 /** The name or address that `ssh`, or a tool for virtual machines, connects to. */
 export const loginTarget = (text: string): string | undefined =>
@@ -40,17 +44,20 @@ export const loginTarget = (text: string): string | undefined =>
 const endless = [
   /\b(?:logs|tail|journalctl)\b.* (?:-\w*f|--follow)\b/,
   /^(?:sudo +)?(?:watch|top|less|more)\b|\| *(?:less|more)\b/,
-  /^(?:docker (?:container )?(?:exec|run) .*)?\bping\b(?!.* -\w*[cw])/,
-  /\bdocker (?:system |container )?(?:events|attach|stats(?!.*--no-stream))\b/,
-  /\bdocker (?:container )?run\b(?!.* (?:-\w*d|--detach)\b)/,
-  /\bdocker (?:container )?exec .*(?:-\w*i|--interactive)\b/,
-  /\bdocker[ -]compose\b.* up\b(?!.* (?:-d|--detach)\b)/,
+  /^ping\b(?!.* -\w*[cw])/,
   /^while (?:true|:|sleep)/,
   /^(?:sudo +)?(?:openssl s_(?:client|server)\b(?!.*<)|tcpdump\b(?!.* -\w*c)|nc -\w*l)/,
 ];
 
+function staysAttached({ name, process, has }: DockerCommand): boolean {
+  if (has('-d', '--detach', '--no-stream')) return false;
+  if (name === 'exec') return has('-i', '--interactive') || /\bping\b(?!.* -\w*[cw])/.test(process.join(' '));
+  return /^(?:attach|compose up|events|run|stats)$/.test(name);
+}
+
 /** Whether a command is meant to run until the reader stops it. */
-export const runsUntilStopped = (text: string): boolean => endless.some((pattern) => pattern.test(joined(text)));
+export const runsUntilStopped = (text: string): boolean =>
+  endless.some((pattern) => pattern.test(joined(text))) || dockerCommandsIn(text).some(staysAttached);
 
 /** Whether such a command has got going. One that connects to a server may be waiting for that instead. */
 export const hasStarted = (text: string, output: string): boolean =>
@@ -58,7 +65,7 @@ export const hasStarted = (text: string, output: string): boolean =>
   /\bCONNECTED\b|^depth=\d|CONNECTION ESTABLISHED/m.test(output) ||
   text.includes('|');
 
-export const opensEditor = (text: string): boolean => /^(?:sudo +)?(?:vim?|nano)(?: |$)/.test(text);
+export const opensEditor = (text: string): boolean => /^(?:vim?|nano)$/.test(programOf(text));
 
 /** Whether the page shows the command failing, or never finishing. */
 export const showsFailure = ({ sample }: BlockCommand): boolean =>

@@ -1,3 +1,4 @@
+import { leadingDocker } from '../shell/invocations.ts';
 import type { BlockCommand } from './page.ts';
 import { isAddress } from '../lab/script/added-hosts.ts';
 import { managerAddresses } from './addresses.ts';
@@ -115,7 +116,7 @@ function fillAddresses(text: string, { page, view }: Context, replace: Replace):
 
 /** Whether the shell works a value out. A plain variable may be another host's, unless the command passes it on. */
 const isComputed = (value: string, text: string): boolean =>
-  /\$\(|`/.test(value) || (value.includes('$') && !/^(?:sudo +)?docker /.test(text));
+  /\$\(|`/.test(value) || (value.includes('$') && !leadingDocker(text));
 
 /** A node can only advertise an address or an interface of its own. */
 function fillOwnAddress(text: string, context: Context, replace: Replace): string {

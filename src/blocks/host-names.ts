@@ -1,8 +1,9 @@
+import { leadingDocker } from '../shell/invocations.ts';
 import type { BlockCommand } from './page.ts';
 import { hostNamePattern, isAddress } from '../lab/script/added-hosts.ts';
 import { nearest } from '../text/nearest.ts';
 import { listedAddresses } from './addresses.ts';
-import { commandsOf, createsSwarm, dockerArguments, joinsSwarm, loginTarget, type Page } from './commands.ts';
+import { commandsOf, createsSwarm, joinsSwarm, loginTarget, type Page } from './commands.ts';
 
 /* Finds the names of hosts in a page's prompts, commands, samples and prose. */
 
@@ -57,13 +58,10 @@ function nameInCommand({ text }: BlockCommand, hasInventory: boolean): string | 
   if (machine !== undefined) return machine;
   const [, created] = /^docker-machine create .* (\S+)$/.exec(text) ?? [];
   const [, requested] = /^(?:curl|ping) (?:-\S+ (?:\d+ )?)*(?:http:\/\/)?([\w-]+)(?:[:/]|$)/.exec(text) ?? [];
-  const [, rest = ''] = /^node (?:update|promote|demote|inspect|ps|rm) (.*)/.exec(dockerArguments(text)) ?? [];
+  const nodes = leadingDocker(text.replace(/<.*>|\[.*\]/g, ''), 'node')?.operands ?? [];
   // If the page lists its hosts, a further one beyond the usual three is more likely to be a mistake.
   const likely = hasInventory ? /(?:\D0?[12]|(?:node|vm)\D?0?3|[a-z])$/ : /(?:\D0?[1-8]|[a-z])$/;
-  const node = rest
-    .replace(/--role \w+|<.*>|\[.*\]| #.*/g, '')
-    .split(' ')
-    .find((word) => isHostLike(word) && likely.test(word));
+  const node = nodes.find((word) => isHostLike(word) && likely.test(word));
   const login = loginTarget(text);
   const [, stem] = /^([a-z][\w-]*?)[-_]?\d+$/i.exec(login ?? '') ?? [];
   if (stem !== undefined && nearest(stem, ['manager', 'worker']) === undefined) return login;

@@ -1,3 +1,4 @@
+import { leadingDocker } from '../shell/invocations.ts';
 import { commandsOf, filesOf, joined, type Page } from './commands.ts';
 import { readBlocks, type Block, type BlockCommand, type BlockSource } from './page.ts';
 
@@ -21,7 +22,8 @@ const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
  */
 function onHost(command: BlockCommand, containers: readonly string[], files: readonly string[]): BlockCommand {
   const written = command.text;
-  const [, action, stopped = ''] = /^(?:sudo +)?docker (?:container )?(stop|start|restart) +(\S+)$/.exec(written) ?? [];
+  const { name: action, operands = [] } = leadingDocker(written, 'stop', 'start', 'restart') ?? {};
+  const stopped = operands.join(' ');
   if (containers.includes(stopped))
     return { ...command, written, prompt: promptOf(stopped), text: `systemctl ${action!} docker` };
   const [host, ...others] = new Set(namesIn(written, exec).filter((name) => containers.includes(name)));

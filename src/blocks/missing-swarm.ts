@@ -1,11 +1,12 @@
+import { leadingDocker } from '../shell/invocations.ts';
 import type { BlockHost, ClusterView } from './cluster-view.ts';
 import {
   commandsOf,
   createsSwarm,
-  dockerArguments,
   filesOf,
   isList,
   joinsSwarm,
+  leavesAsWorker,
   leavesSwarm,
   loginTarget,
   needsManager,
@@ -42,8 +43,10 @@ export function leavingHosts(text: string, on: string, { hosts }: ClusterView): 
 /** The words that could be nodes which a command, or its sample, expects to exist. */
 function nodesFor(command: BlockCommand): string[] {
   const { text } = command;
-  const words = /^node (?!rm)|node\.hostname/.test(dockerArguments(text)) ? text.split(/[^\w.-]+/) : [];
-  return [...words, ...listedNodes(command).map(({ name }) => name)];
+  const { name = '', words: args = [] } = leadingDocker(text) ?? {};
+  const namesNodes = /^node (?!rm)/.test(name) || args.some((arg) => arg.includes('node.hostname'));
+  const words = namesNodes ? text.split(/[^\w.-]+/) : [];
+  return [...words, ...listedNodes(command).map((node) => node.name)];
 }
 
 /** Whether a command, or a file that it names, has a constraint that only workers meet. */
@@ -76,7 +79,7 @@ export function missingSwarm(
   { hadSwarm, left }: SwarmPast,
 ): MissingSwarm | undefined {
   const { text } = command;
-  const leaves = dockerArguments(text) === 'swarm leave' && (!hadSwarm || view.swarm !== undefined);
+  const leaves = leavesAsWorker(text) && (!hadSwarm || view.swarm !== undefined);
   if (!(needsManager(text) || joinsSwarm(text) || leaves) || showsFailure(command)) return undefined;
   const all = commandsOf(page);
   const [earlier, rest] = [all.slice(0, all.indexOf(command)), all.slice(all.indexOf(command))];

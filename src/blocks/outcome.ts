@@ -1,9 +1,10 @@
+import { leadingDocker, dockerCommandsIn } from '../shell/invocations.ts';
 import type { Block, BlockCommand } from './page.ts';
 import type { RequestView } from '../lab/index.ts';
 import { programs } from './programs.ts';
 import { announcesFailure, isAlternative, isOptional } from './prose.ts';
 import { nearest } from '../text/nearest.ts';
-import { dockerArguments, joined, runsUntilStopped, showsFailure } from './commands.ts';
+import { joined, runsUntilStopped, showsFailure } from './commands.ts';
 
 /** What became of a command. */
 export type Outcome =
@@ -78,7 +79,7 @@ export function isBeyondEmulator(typed: string, output: string): boolean {
     (usesInternet.test(typed) && !dockerError.test(output)) ||
     windowsImage.test(typed) ||
     lacking.some((pattern) => pattern.test(output)) ||
-    (dockerArguments(typed) === '' && lackingOption.test(output))
+    (!leadingDocker(typed) && lackingOption.test(output))
   );
 }
 
@@ -146,7 +147,7 @@ interface Intent {
 function isDoneAlready(text: string, output: string, intent: Intent): boolean {
   const [conflict, holder] = portInUse.exec(output) ?? [];
   if (conflict === undefined) return intent.isOptional && existsAlready.test(output);
-  const [, name] = /--name[= ]+["']?([\w.-]+)/.exec(text) ?? [];
+  const name = dockerCommandsIn(text)[0]?.value('--name');
   return intent.isAlternative === true || (intent.isOptional && holder !== undefined && holder === name);
 }
 

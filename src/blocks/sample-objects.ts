@@ -1,6 +1,7 @@
 import type { ContainerView } from '../lab/index.ts';
+import { leadingDocker } from '../shell/invocations.ts';
 import type { ClusterView } from './cluster-view.ts';
-import { commandsOf, dockerArguments, type Page } from './commands.ts';
+import { commandsOf, type Page } from './commands.ts';
 import type { BlockCommand } from './page.ts';
 
 /* Finds the lab's counterpart of something that a command names by an ID from its author's cluster. */
@@ -10,16 +11,17 @@ const objectId =
   /(?<=\s)(?:[\w-]+\.\w+\.[\da-z]{25}|(?=[a-z]*\d)(?=\d*[a-z])(?:[\da-f]{12}|(?=\w*\d[a-z])[\da-z]{12}|[\da-f]{64}|[\da-z]{25}))(?=\s|$)/g;
 
 /** People type only the first digits of a container's ID. `db1` is more likely to be a name, and `100` a flag's value. */
-const idStart =
-  /^(?:sudo +)?docker (?:container )?(?:exec|logs|stop|kill|rm|inspect)(?: +-\w+)* +(?![a-f]+\d?\b|db|\d+\b)([\da-f]{3,11})(?!\S)/;
+const idStart = /^(?![a-f]+\d?$|db|\d+$)[\da-f]{3,11}$/;
 
 /** The IDs in a command that nothing in the lab has. */
 export function foreignIds(text: string, view: ClusterView): string[] {
-  const ids = /^(?:sudo +)?docker (?!.*\b(?:create|run|join|login)\b)/.test(text) ? (text.match(objectId) ?? []) : [];
+  const { name: command, operands: [start = ''] = [] } = leadingDocker(text) ?? {};
+  if (command === undefined || /\b(?:create|run|join|login)\b/.test(command)) return [];
+  const ids = text.match(objectId) ?? [];
   const known = ids.length > 0 ? JSON.stringify(view) : '';
-  const [, start] = idStart.exec(text) ?? [];
   const isForeign =
-    start !== undefined &&
+    /^(?:exec|logs|stop|kill|rm|(?:container )?inspect)$/.test(command) &&
+    idStart.test(start) &&
     !Object.values(view.containers).some(({ id, name }) => name === start || id.startsWith(start));
   return [...ids.filter((id) => !known.includes(id)), ...(isForeign ? [start] : [])];
 }
@@ -63,7 +65,7 @@ export function serviceElsewhere(
   host: string,
   { containers }: ClusterView,
 ): { service: string; hosts: string[] } | undefined {
-  if (!/^(?:ps|container (?:ls|ps|list))\b/.test(dockerArguments(text))) return undefined;
+  if (!leadingDocker(text, 'ps')) return undefined;
   const running = Object.values(containers).filter(({ state, taskId }) => state === 'running' && taskId);
   const services = sample.flatMap((row) => /(?<!\S)([\w-]+)\.\w+\.[\da-z]{25}\b/.exec(row)?.[1] ?? []);
   return services

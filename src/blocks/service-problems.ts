@@ -1,5 +1,5 @@
 import type { ServiceView, View } from '../lab/index.ts';
-import { joined } from './commands.ts';
+import { dockerCommandsIn, runsDocker } from '../shell/invocations.ts';
 import { second, wait, type RunnerLab, type Waiting } from './terminal/waiting.ts';
 
 /** Docker watches a new task for this long before it calls it stable. */
@@ -31,7 +31,7 @@ function problemOf(service: ServiceView, view: View, isRollback: boolean): strin
  * `1/1` whenever the command catches it between a start and the next crash.
  */
 export function* withLastingReplicas(text: string, output: string, lab: RunnerLab): Waiting<string> {
-  if (!/\b(?:service +(?:ls|list)|stack +services)\b/.test(joined(text))) return output;
+  if (!runsDocker(text, 'service ls', 'stack services')) return output;
   const restarted = Object.values(lab.view().swarm?.services ?? {}).filter((service) =>
     tasksOf(service, lab.view()).some(({ error, upToDate }) => error !== '' && upToDate),
   );
@@ -49,7 +49,9 @@ export function* withLastingReplicas(text: string, output: string, lab: RunnerLa
  * @param before the view before the command
  */
 export function* serviceProblems(text: string, before: View, lab: RunnerLab): Waiting<string | undefined> {
-  if (!/\b(?:stack +(?:deploy|up)|service +(?:create|update|scale))\b/.test(joined(text))) return undefined;
+  const commands = dockerCommandsIn(text, 'stack deploy', 'service create', 'service update', 'service scale');
+  if (commands.length === 0) return undefined;
+  const isRollback = commands.some(({ has }) => has('--rollback'));
   const changed = (): ServiceView[] =>
     Object.values(lab.view().swarm?.services ?? {}).filter(({ id, mode, specVersion, update }) => {
       const old = before.swarm?.services[id];
@@ -59,6 +61,6 @@ export function* serviceProblems(text: string, before: View, lab: RunnerLab): Wa
     stableTasks(service, lab.view()) >= service.desired && service.update?.state !== 'updating';
   yield* wait(lab, second);
   yield* wait(lab, startupTime, () => changed().every(isUp));
-  const problems = changed().flatMap((service) => problemOf(service, lab.view(), /--rollback(?!-)/.test(text)) ?? []);
+  const problems = changed().flatMap((service) => problemOf(service, lab.view(), isRollback) ?? []);
   return problems.join(' ') || undefined;
 }

@@ -1,4 +1,4 @@
-import { commandLength } from './command-length.ts';
+import { commandLength } from '../shell/command-length.ts';
 import { beginsCommand } from './programs.ts';
 import { hasCertainPrompt, splitPrompt } from './prompt.ts';
 

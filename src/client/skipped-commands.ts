@@ -4,6 +4,8 @@ import { fileSavedBy } from '../lessons/model/file-command.ts';
 import type { Lesson, Step } from '../lessons/model/schema.ts';
 import { effectOf } from '../shell/command-effect.ts';
 import { kindOf, onOneLine } from '../shell/command-kind.ts';
+import { statementsIn } from '../shell/simple-commands.ts';
+import { leadingDocker } from '../shell/invocations.ts';
 import type { Moment } from './moments.ts';
 import { markedStep, stepsIn } from './script.ts';
 
@@ -45,14 +47,14 @@ export function skippedCommand(
   const known = new Set(lesson.steps.flatMap((step) => changesOf(lesson, step)).map(onOneLine));
   const ownKinds = entered
     .filter((line) => !known.has(line))
-    .flatMap((line) => line.split(/;|&&/))
+    .flatMap(statementsIn)
     .map(kindOf);
   const written = lines.flatMap(({ input }) => (input.type === 'file.write' ? input.path : []));
   const hasRun = (line: string): boolean => {
     const name = fileSavedBy(line)?.path.split('/').at(-1);
     if (name === undefined) return take(entered, onOneLine(line)) || take(ownKinds, kindOf(line));
     // A file may also come from an editor.
-    return [...written, ...entered].some((text) => text.includes(name) && !text.startsWith('docker '));
+    return [...written, ...entered].some((text) => text.includes(name) && !leadingDocker(text));
   };
   return passedSteps(lesson, lines)
     .flatMap((step) => changesOf(lesson, step).map((line) => ({ step, line })))

@@ -1,10 +1,9 @@
+import { dockerCommandsIn, programOf } from './invocations.ts';
+
 /** What a line does, without its flags and values: `docker service ps`, `curl`. */
 export function kindOf(line: string): string {
-  const docker = /\bdocker (?:--context[ =]\S+ )?([a-z]+)(?: ([a-z][a-z-]*))?/.exec(line);
-  if (!docker) return line.trim().split(/\s/)[0]!;
-  const [, command, subcommand] = docker;
-  const hasSubcommands = /^(service|stack|swarm|node|network|volume|secret|config|context|system)$/.test(command!);
-  return hasSubcommands ? `docker ${command} ${subcommand}` : `docker ${command}`;
+  const [docker] = dockerCommandsIn(line);
+  return docker ? `docker ${docker.name}`.trim() : programOf(line) || line.trim().split(/\s/)[0]!;
 }
 
 export const onOneLine = (line: string): string => line.replace(/(\\\s|\s)+/g, ' ').trim();

@@ -1,4 +1,5 @@
-import { simpleCommands } from './simple-commands.ts';
+import { wordListsIn } from './simple-commands.ts';
+import { tokenize } from './tokens.ts';
 
 /** The aliases and functions that a user has defined, each as the body of a function. */
 export type Shortcuts = Map<string, string>;
@@ -19,7 +20,7 @@ export function expandShortcuts(line: string, shortcuts: Shortcuts, callers: rea
     shortcuts.set(keyworded ?? plain, body);
     return '';
   });
-  const called = simpleCommands(rest).flatMap(({ words }) => {
+  const called = wordListsIn(tokenize(rest)).flatMap((words) => {
     const [name = '', ...args] = /^(do|then|else)$/.test(words[0] ?? '') ? words.slice(1) : words;
     for (const arg of name === 'alias' ? args : []) {
       const [, alias, value] = /^([^=]+)=(.*)/s.exec(arg) ?? [];

@@ -1,47 +1,43 @@
-/** A quoted string, an escaped character, a redirection, an operator, blanks, or any other text. */
-const token = /'[^']*'?|"(?:\\[^]|[^"\\])*"?|\\[^]?|&?>>?&?|<<?<?|[;&|()`\n]|[ \t]+|[^'"\\<>;&|()` \t\n]+/g;
-const hereDocument = /(<<-?\s*['"]?(\w+)['"]?[^\n]*)\n(?:[^]*?\n)??\t*\2(?=\n|$)/g;
+import { endOf, tokenize, type Token } from './tokens.ts';
 
 export interface SimpleCommand {
-  /** Without quotes and redirections. */
-  readonly words: string[];
+  /** Without its redirections. */
+  readonly words: Token[];
   /** The files that its output is redirected to. */
   readonly writes: string[];
+  /** The tokens of its command substitutions. */
+  readonly substitutions: (readonly Token[])[];
 }
 
-/** Splits a command line into its simple commands, roughly as a shell does. Nothing is expanded. */
-export function simpleCommands(text: string): SimpleCommand[] {
-  const commands: SimpleCommand[] = [{ words: [], writes: [] }];
-  let word: string | undefined;
-  let redirection = '';
-  const endWord = (): void => {
-    if (word === undefined) return;
-    const { words, writes } = commands.at(-1)!;
-    if (redirection === '') words.push(word);
-    else if (redirection.endsWith('>')) writes.push(word);
-    [word, redirection] = [undefined, ''];
-  };
-  let inComment = false;
-  for (const [found] of text.replace(hereDocument, '$1').matchAll(token)) {
-    inComment = found !== '\n' && (inComment || (word === undefined && found.startsWith('#')));
-    if (inComment) continue;
-    if (/^&?[<>]/.test(found)) {
-      // A number before it is a file descriptor.
-      if (/^\d$/.test(word ?? '')) word = undefined;
-      endWord();
-      redirection = found;
-    } else if (/^[;&|()`\n]$/.test(found)) {
-      endWord();
-      commands.push({ words: [], writes: [] });
-    } else if (/^[ \t]/.test(found)) endWord();
-    else word = (word ?? '') + unquoted(found);
+/** Groups tokens into the commands between their operators. */
+export function simpleCommands(tokens: Iterable<Token>): SimpleCommand[] {
+  const commands: SimpleCommand[] = [];
+  let previous: Token | undefined;
+  for (const token of tokens) {
+    if (token.kind !== 'operator' && (!previous || previous.kind === 'operator'))
+      commands.push({ words: [], writes: [], substitutions: [] });
+    if (token.kind === 'word') {
+      const { words, writes, substitutions } = commands.at(-1)!;
+      if (previous?.kind !== 'redirection') words.push(token);
+      else if (/>\|?$/.test(previous.text)) writes.push(token.value);
+      substitutions.push(...token.substitutions);
+    }
+    previous = token;
   }
-  endWord();
   return commands;
 }
 
-function unquoted(text: string): string {
-  if (text.startsWith("'")) return text.replace(/^'|'$/g, '');
-  if (text.startsWith('"')) return text.replace(/^"|"$/g, '').replace(/\\(["\\$`])/g, '$1');
-  return text.replace(/^\\/, '');
+export const valuesOf = (words: readonly Token[]): string[] => words.map(({ value }) => value);
+
+/** The words of each simple command, including those in substitutions. */
+export const wordListsIn = (tokens: Iterable<Token>): string[][] =>
+  simpleCommands(tokens).flatMap(({ words, substitutions }) => [
+    valuesOf(words),
+    ...substitutions.flatMap(wordListsIn),
+  ]);
+
+/** The parts of a line between `;`, `&&` and newlines, as they are written. */
+export function statementsIn(line: string): string[] {
+  const separators = [...tokenize(line)].filter(({ kind, value }) => kind === 'operator' && /[;\n]|&&/.test(value));
+  return [0, ...separators.map(endOf)].flatMap((start, i) => line.slice(start, separators[i]?.start).trim() || []);
 }

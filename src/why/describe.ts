@@ -1,5 +1,6 @@
 import type { Chain, ChainEvent, Facts } from '../lab/why/types.ts';
 import { fill, type Language, type Text } from '../i18n/text.ts';
+import { shellWord } from '../shell/shell-word.ts';
 import { answerOf } from './answer.ts';
 import { sentence, wordsFor } from './sentence.ts';
 import { topics, type Topic } from './topics.ts';
@@ -12,9 +13,6 @@ function topicOf({ kind }: ChainEvent): Topic | undefined {
   const { topic } = eventWords[kind];
   return topic && topics[topic];
 }
-
-const shellWord = (text: string): string =>
-  /^[\w./:-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
 function commandsFor(event: ChainEvent, { manager, isLeaderless, gone = [] }: Chain): Explanation['commands'] {
   const { onManager = [], onHost = [] } = topicOf(event) ?? {};

@@ -1,6 +1,7 @@
 import type { Place } from '../choose-host.ts';
 import { hostOf } from '../../lab/script/tabs.ts';
 import type { FromLab, View } from '../../lab/index.ts';
+import { runsDocker } from '../../shell/invocations.ts';
 import { screenText } from './screen-text.ts';
 
 type Started = Extract<FromLab, { type: 'command' }>;
@@ -71,7 +72,7 @@ export class Shell {
     if (!this.isAtPrompt) return { tab, host: last.host, isInContainer, enteredBy: this.#open.at(-2)?.id };
     const [, name] = /@([\w-]+):/.exec(screenText(this.#line)) ?? [];
     const named = Object.keys(hosts).find((host) => host.split('.')[0] === name);
-    const hasEnteredContainer = isInContainer || /\bdocker(?:-compose)? /.test(last.text);
+    const hasEnteredContainer = isInContainer || runsDocker(last.text);
     return { tab, host: named ?? last.host, isInContainer: hasEnteredContainer, enteredBy: last.id };
   }
 

@@ -16,9 +16,13 @@ import { commandToSave } from '../../lessons/model/file-command.ts';
 import { suggest } from '../read/suggest.ts';
 import { listing, onOneLine, splitBlock } from '../text/code-block.ts';
 import type { BlockFacts, MdxFile } from '../text/mdx-file.ts';
+import { leadingDocker } from '../../shell/invocations.ts';
 import { ExpectedCluster } from './expected-cluster.ts';
 
-const opensContainerShell = /^(?:sudo +)?docker (?:container )?(?:exec|run) .*-\w*i.* (?:\/bin\/)?(?:ba|a)?sh$/;
+function opensContainerShell(text: string): boolean {
+  const docker = leadingDocker(text, 'exec', 'run');
+  return !!docker?.has('-i', '--interactive') && /^(?:\/bin\/)?(?:ba|a)?sh$/.test(docker.process.at(-1) ?? '');
+}
 
 /**
  * Turns the code blocks of a page in plain Markdown into commands, by the rules of Run buttons on other sites. Those look
@@ -109,7 +113,7 @@ export class MarkdownCommands {
 
       this.#last = `${host} ${text}`;
       cluster.follow(text, host);
-      if (opensContainerShell.test(text)) cluster.enter(host, true);
+      if (opensContainerShell(text)) cluster.enter(host, true);
       return [...before, this.#button(text, block.options.host ?? host, facts)];
     });
   }

@@ -1,9 +1,10 @@
 import type { Place } from '../../blocks/choose-host.ts';
 import type { BlockHost, ClusterView } from '../../blocks/cluster-view.ts';
-import { createsSwarm, dockerArguments, joinsSwarm, leavesSwarm, loginTarget } from '../../blocks/commands.ts';
+import { createsSwarm, joinsSwarm, leavesSwarm, loginTarget } from '../../blocks/commands.ts';
 import { isManagerName } from '../../blocks/host-names.ts';
 import { leavingHosts } from '../../blocks/missing-swarm.ts';
 import type { Topology } from '../../lab/index.ts';
+import { leadingDocker } from '../../shell/invocations.ts';
 
 /** The placeholders that a lesson's page replaces with its lab's tokens. */
 const tokens = { workerToken: '{worker-token}', managerToken: '{manager-token}' };
@@ -54,14 +55,14 @@ export class ExpectedCluster {
   /** Notes what a command does to the roles, if it works. */
   follow(command: string, on: string): void {
     const host = this.loginHost(command) ?? on;
-    const [, change, nodes = ''] = /^node (promote|demote) (.*)/.exec(dockerArguments(command)) ?? [];
-    if (/^service create (?!.*--name)/.test(dockerArguments(command)))
-      this.#services['unnamed'] = { name: '<SERVICE>' };
+    const { name: change = '', operands = [], has } = leadingDocker(command) ?? {};
+    if (change === 'service create' && !has?.('--name')) this.#services['unnamed'] = { name: '<SERVICE>' };
     if (createsSwarm(command)) this.#setRole(host, 'manager');
     else if (joinsSwarm(command)) this.#setRole(host, command.includes(tokens.managerToken) ? 'manager' : 'worker');
     else if (leavesSwarm(command)) this.#setRole(host, undefined);
     for (const name of leavingHosts(command, on, this.view)) this.left.add(name);
-    for (const node of change ? nodes.split(' ') : []) this.#setRole(node, change === 'promote' ? 'manager' : 'worker');
+    for (const node of /^node (?:promote|demote)$/.test(change) ? operands : [])
+      this.#setRole(node, change === 'node promote' ? 'manager' : 'worker');
   }
 
   #setRole(name: string, role: 'manager' | 'worker' | undefined): void {

@@ -8,6 +8,7 @@ import type { Lesson, ShownBlock, Step } from '../../lessons/model/schema.ts';
 import type { Folder } from '../files/folder.ts';
 import { openOptionalYaml } from '../lab/lab-file.ts';
 import { Mistakes, type Mistake } from '../mistakes.ts';
+import { dockerCommandsIn } from '../../shell/invocations.ts';
 import { adviceOnTask, tryBlocks } from './prove-blocks.ts';
 import { testStep, type Failure } from './prove-tests.ts';
 import { missingRun } from '../read/shown-commands.ts';
@@ -94,10 +95,11 @@ function explain({ place, what, taskError }: Problem, { steps, setup, kind }: Le
 
 /** The sentences that follow "does not end"; empty if the command doesn't tell why. */
 function adviceOnHanging(command: string): string {
-  if (/\bdocker service (?:create|update|scale|rollback)\b(?![^;&|]* (?:-d|--detach)\b)/.test(command))
+  const waitsFor = (...names: string[]): boolean =>
+    dockerCommandsIn(command, ...names).some(({ has }) => !has('-d', '--detach'));
+  if (waitsFor('service create', 'service update', 'service scale', 'service rollback'))
     return ". It waits until the service's tasks are running. If they aren't meant to start, add -d.";
-  if (/\bdocker[ -](?:(?:container )?run|compose\b.* up)\b(?![^;&|]* (?:-\w*d\w*|--detach)\b)/.test(command))
-    return '. Add -d to run it in the background.';
+  if (waitsFor('run', 'compose up')) return '. Add -d to run it in the background.';
   return runsUntilStopped(command)
     ? '. Nobody is there to press Ctrl+C, so remove it, or put "timeout 10" before it.'
     : '';

@@ -1,8 +1,10 @@
 import type { ShownBlock } from '../../lessons/model/schema.ts';
+import { dockerCommandsIn } from '../../shell/invocations.ts';
 import type { ShownStep } from './shown-commands.ts';
 import type { StepText } from '../text/lesson-text.ts';
 import type { MdxFile } from '../text/mdx-file.ts';
 import type { Translations } from '../text/translations.ts';
+import { loginAskedBy } from './shown-commands.ts';
 
 /* What can be wrong with the commands that a step shows, before any of them has run. */
 
@@ -49,8 +51,7 @@ export function warnAboutLogins(
   logins: Readonly<Record<string, string>> = {},
 ): void {
   for (const { command, line } of buttonsIn(blocks)) {
-    const words = /\bdocker login\b(?!.* (?:-p|--password))/.test(command.line) ? command.line.split(/[ /]/) : [];
-    const [, login] = Object.entries(logins).find(([registry]) => words.includes(registry)) ?? [];
+    const [, login] = loginAskedBy(dockerCommandsIn(command.line, 'login')[0], logins) ?? [];
     if (login !== undefined && !file.source.text.includes(login.replace(/^.*?:/, '')))
       file.warn(line, "This asks for a password that the text doesn't mention. Tell learners the name and password.");
   }

@@ -3,8 +3,11 @@ import { readCommands } from '../../blocks/shell-block.ts';
 import type { ActionData } from '../../lessons/formats/data.ts';
 import { allNodes, type DocumentNode } from '../../lessons/model/document.ts';
 import type { ShellCommand, ShownBlock } from '../../lessons/model/schema.ts';
-import { shellWord } from '../../shell/shell-word.ts';
+import type { DockerCommand } from '../../shell/docker.ts';
+import { quoted } from '../../shell/shell-word.ts';
 import type { LessonText } from '../text/lesson-text.ts';
+import { dockerCommandsIn, leadingDocker } from '../../shell/invocations.ts';
+import { statementsIn } from '../../shell/simple-commands.ts';
 
 /* The commands that a lesson's text shows, as the solutions of its steps and as cases for its proof. */
 
@@ -13,7 +16,7 @@ const assignment = /^(?:export +\w+=.*|\w+=(?:"[^"]*"|'[^']*'|\$\(.*\)|[^\s"'])*
 /** The parts of a command that change its shell, unless repeating them would create something again. */
 function shellChanges(line: string): string[] {
   if (assignment.test(line)) return /\b(?:create|run)\b/.test(line) ? [] : [line];
-  return /[\n(]/.test(line) ? [] : line.split(/&&|;/).flatMap((part) => /^cd(?: [^|]*)?$/.exec(part.trim()) ?? []);
+  return /[\n(]/.test(line) ? [] : statementsIn(line).filter((part) => /^cd(?: [^|]*)?$/.test(part));
 }
 
 /** By host, the commands that have changed its shell. The first host has no name. */
@@ -100,21 +103,34 @@ export function inLearnersShell(
   });
 }
 
+/** The registry, and the lab's `NAME:PASSWORD` for it, if a command asks for that password. */
+export function loginAskedBy(
+  docker: DockerCommand | undefined,
+  logins: Readonly<Record<string, string>>,
+): [registry: string, login: string] | undefined {
+  if (docker?.name !== 'login' || docker.has('-p', '--password', '--password-stdin')) return undefined;
+  return Object.entries(logins).find(([registry]) => docker.operands[0]?.split('/').includes(registry));
+}
+
 /** Nobody is there to type a password, so it's taken from the lab's logins. */
 function withPassword(line: string, logins: Readonly<Record<string, string>>): string {
-  const asks = /^(?:sudo +)?docker login\b(?!.* (?:-p|--password))/.test(line);
-  const [registry, login = ''] =
-    (asks && Object.entries(logins).find(([name]) => line.split(/[ /]/).includes(name))) || [];
-  const [name, password] = login.split(/:(.*)/).map(shellWord);
+  const [registry, login = ''] = loginAskedBy(leadingDocker(line), logins) ?? [];
+  const [name, password] = login.split(/:(.*)/).map(quoted);
   return registry === undefined ? line : `docker login ${registry} -u ${name} -p ${password}`;
 }
 
 const asAction = (command: ShellCommand): ActionData => ((command.host ?? command.prelude) ? command : command.line);
 
-const mayWait = /^(?:sudo|ssh|docker (?:service (?:create|update|scale|rollback)|stack|swarm ca)) /;
-/** Swarm goes on working after these have returned. */
-const takesTime =
-  /\bdocker (?:stack (?:deploy|rm)|swarm leave|node (?:update|promote|demote)|service .* (?:-d|--detach))\b/;
+/** A line that begins with a variable doesn't count, because `timeout` can't stand before that. */
+const mayWait = (line: string): boolean =>
+  /^(?:sudo|ssh) /.test(line) ||
+  (line.startsWith('docker ') &&
+    /^(?:service (?:create|update|scale|rollback)|stack .*|swarm ca)$/.test(leadingDocker(line)!.name));
+
+/** Whether Swarm goes on working after a command has returned. */
+const takesTime = ({ name, has }: DockerCommand): boolean =>
+  /^(?:stack (?:deploy|rm)|swarm leave|node (?:update|promote|demote))$/.test(name) ||
+  (name.startsWith('service ') && has('-d', '--detach'));
 
 /**
  * A step's default solution: the commands before `<Afterwards>`.
@@ -136,7 +152,7 @@ export function solutionOf(
       return [];
     if (hasChecks) return asAction(command);
     // A service that never converges would keep the later steps from opening.
-    const limited = mayWait.test(line) ? { ...command, line: `timeout 120 ${line}` } : command;
-    return [asAction(limited), ...(takesTime.test(line) ? ['sleep 20'] : [])];
+    const limited = mayWait(line) ? { ...command, line: `timeout 120 ${line}` } : command;
+    return [asAction(limited), ...(dockerCommandsIn(line).some(takesTime) ? ['sleep 20'] : [])];
   });
 }

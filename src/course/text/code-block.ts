@@ -1,5 +1,5 @@
 import type { Code } from 'mdast';
-import { commandLength } from '../../blocks/command-length.ts';
+import { commandLength } from '../../shell/command-length.ts';
 import { joined, showsFailure } from '../../blocks/commands.ts';
 import { nameInPrompt } from '../../blocks/host-names.ts';
 import type { BlockCommand } from '../../blocks/page.ts';

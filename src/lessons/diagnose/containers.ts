@@ -1,28 +1,29 @@
 import type { ContainerView, View } from '../../lab/index.ts';
+import { invocationsIn, leadingDocker } from '../../shell/invocations.ts';
 import type { Rule, Situation } from './diagnosis.ts';
 import { serviceNamed } from '../predicates/lookup.ts';
 import { serviceLine } from './service-verbs.ts';
-import type { Text } from '../../i18n/text.ts';
+import { text } from '../../i18n/text.ts';
 
 /*
  * Explains why Docker does not find a container: each engine knows only the containers of its own host, by their full
  * names or IDs.
  */
 
-const text = (ko: string, en: string): Text => ({ ko, en });
-
 /** Docker found no container for a command that needs one. */
 const notFound = /No such (?:container|object): |'docker (?:container )?\w+' requires /;
-/** A query for IDs inside the command, with its filter. */
-const query = /(?:\$\(|`)docker (?:container )?ps\b(?<options>[^)`]*)/;
+
+/** The `docker ps` that looks up IDs inside a command. */
+const queryIn = (command: string) =>
+  invocationsIn(command).find(({ depth, docker }) => depth > 0 && docker?.name === 'ps')?.docker;
 
 type Matches = (container: ContainerView) => boolean;
 
 /** The filter of the `docker ps` inside the command; undefined where there is none. */
 function queried(command: string): Matches | undefined {
-  const options = query.exec(command)?.groups?.['options'];
+  const options = queryIn(command)?.words.join(' ');
   if (options === undefined) return undefined;
-  const [, kind, value = ''] = /\b(name|ancestor|id)=["']?([^\s"')]+)/.exec(options) ?? [];
+  const [, kind, value = ''] = /\b(name|ancestor|id)=(\S+)/.exec(options) ?? [];
   return ({ name, image, id, state }) => {
     if (state !== 'running') return false;
     if (kind === 'ancestor') return image.startsWith(value);
@@ -52,8 +53,8 @@ const serviceNotContainer = text(
 export const containerRules: readonly Rule[] = [
   {
     rule: 'ids-only',
-    command: /(?:\$\(|`)docker ps\b(?![^)`]* -\w*q)/,
     output: /No such container: CONTAINER/,
+    values: (_, { command }) => (queryIn(command)?.has('-q', '--quiet') === false ? {} : undefined),
     message: text(
       '`docker ps`에 `-q`를 붙이면 ID만 나와요. 그래야 다른 명령에 넣을 수 있어요.',
       'Add `-q` to `docker ps` so that it prints only the IDs, which is what the outer command expects.',
@@ -61,9 +62,8 @@ export const containerRules: readonly Rule[] = [
   },
   {
     rule: 'several-containers',
-    command: query,
     output: /exec: "[0-9a-f]{12}": executable file not found/,
-    values: () => ({ typed: '`docker ps -q … | head -1`' }),
+    values: (_, { command }) => queryIn(command) && { typed: '`docker ps -q … | head -1`' },
     message: text(
       '조건에 맞는 컨테이너가 여러 개예요. {typed}처럼 하나만 고르세요.',
       'More than one container matches. Pick the first with {typed}.',
@@ -71,9 +71,10 @@ export const containerRules: readonly Rule[] = [
   },
   {
     rule: 'service-on-network',
-    command: /^docker network (?<verb>connect|disconnect) (?<network>\S+) (?<name>[\w-]+)$/,
-    values: ({ verb, network = '', name = '' }, { view }) => {
-      const option = verb === 'connect' ? '--network-add' : '--network-rm';
+    docker: ['network connect', 'network disconnect'],
+    values: (_, { docker, view }) => {
+      const [network = '', name = ''] = docker!.operands;
+      const option = docker!.name === 'network connect' ? '--network-add' : '--network-rm';
       return view && serviceNamed(view, name)
         ? { name, meant: `\`docker service update ${option} ${network} ${name}\`` }
         : undefined;
@@ -83,21 +84,22 @@ export const containerRules: readonly Rule[] = [
   {
     rule: 'service-for-container',
     // Not `kill` or `rm`: with those, learners remove one container to watch the swarm replace it.
-    command: /^docker (?:container )?(?<wrong>stop|pause|start|unpause|restart) +(?:-\w+ +)*(?<name>[\w-]+)$/,
+    docker: ['stop', 'pause', 'start', 'unpause', 'restart'],
     output: /No such container: /,
-    values: ({ wrong = '', name = '' }, { view }) => {
-      const meant = serviceLine(wrong, name, view);
+    values: (_, { docker, view }) => {
+      const name = docker!.operands.join(' ');
+      const meant = serviceLine(docker!.name, name, view);
       return view && serviceNamed(view, name) && meant ? { name, meant } : undefined;
     },
     message: serviceNotContainer,
   },
   {
     rule: 'container-elsewhere',
-    command: /^(?!docker (?:service|stack|node|swarm)\b)/,
     output: /(?:No such (?:container|object): |'docker (?:container )?\w+' requires )(?<wanted>\S*)/,
     values: ({ wanted = '' }, situation) => {
       const hosts = hostsOf(meant(situation, wanted), situation.view);
-      return hosts.length === 0 || hosts.includes(situation.host)
+      const isForSwarm = leadingDocker(situation.command, 'service', 'stack', 'node', 'swarm');
+      return isForSwarm || hosts.length === 0 || hosts.includes(situation.host)
         ? undefined
         : { H: situation.host, holder: hosts[0]! };
     },
@@ -108,12 +110,12 @@ export const containerRules: readonly Rule[] = [
   },
   {
     rule: 'name-not-whole',
-    command: /^(?!.*(?:\$\(|`)docker)docker /,
+    docker: [],
     output: /No such (?:container|object): (?<name>[\w.-]+)/,
     values: ({ name = '' }, situation) => {
       const found = meant(situation, name).some(({ host }) => host === situation.host);
       const line = situation.command.replace(name, `$(docker ps -q -f name=${name} | head -1)`);
-      return found ? { name, typed: `\`${line}\`` } : undefined;
+      return found && !queryIn(situation.command) ? { name, typed: `\`${line}\`` } : undefined;
     },
     message: text(
       '서비스의 컨테이너는 {name} 뒤에 태스크 ID 등이 붙은 긴 이름을 써요. {typed}처럼 쓰면 그중 하나를 찾아 줘요.',
@@ -122,8 +124,8 @@ export const containerRules: readonly Rule[] = [
   },
   {
     rule: 'nothing-matches',
-    command: query,
     output: notFound,
+    values: (_, { command }) => queryIn(command) && {},
     message: text(
       '`docker ps`의 조건에 맞는 컨테이너가 없어요. 이름을 확인해 보세요.',
       'No running container matches the `docker ps` filter. Check the name.',

@@ -7,8 +7,8 @@ import { nameRules } from './names.ts';
 import { orderRules } from './order.ts';
 import { portRules } from './ports.ts';
 import { presentRows, schedulingRules } from './scheduling.ts';
-import type { Diagnosis, FinishedCommand, Rule } from './diagnosis.ts';
-import { say, text, type Text } from '../../i18n/text.ts';
+import { firstDiagnosis, matching, type Diagnosis, type FinishedCommand, type Rule } from './diagnosis.ts';
+import { text, type Text } from '../../i18n/text.ts';
 import { typingRules } from './typing.ts';
 
 /**
@@ -41,7 +41,7 @@ const rules: readonly Rule[] = [
   ...portRules,
   {
     rule: 'mode-is-fixed',
-    command: /service update\b.*--mode/,
+    docker: ['service update'],
     output: /unknown flag: --mode/,
     message: text(
       '모드는 서비스를 만들 때만 정할 수 있어요. 모드를 바꾸려면 서비스를 새로 만들어야 해요.',
@@ -75,7 +75,7 @@ const rules: readonly Rule[] = [
   },
   {
     rule: 'service-for-network',
-    command: /\bservice create\b/,
+    docker: ['service create'],
     output: /unknown flag: --(?:subnet|gateway|ip-range|attachable|ingress|internal)\b/,
     message: text(
       '네트워크를 만들 때 쓰는 옵션이에요. `docker network create`를 입력하려던 건가요?',
@@ -84,7 +84,7 @@ const rules: readonly Rule[] = [
   },
   {
     rule: 'no-such-driver',
-    command: /\bnetwork create\b/,
+    docker: ['network create'],
     output: /plugin "(?<wrong>[^"]+)" not found/,
     message: text(
       '`{wrong}` 드라이버는 없어요. 여러 노드에 걸친 네트워크에는 `overlay`를 쓰세요.',
@@ -109,9 +109,9 @@ const rules: readonly Rule[] = [
   },
   {
     rule: 'constraint-kept',
-    command: /--constraint-rm[ =](?<typed>"[^"]*"|'[^']*'|\S+)/,
-    values: ({ typed = '' }, { view }) => {
-      const given = typed.replace(/^["']|["']$/g, '');
+    docker: ['service update'],
+    values: (_, { docker, view }) => {
+      const given = docker!.value('--constraint-rm') ?? '';
       const bare = (line: string): string => line.replace(/\s/g, '').replace('==', '=');
       const kept = Object.values(view?.swarm?.services ?? {})
         .flatMap(({ spec }) => spec.TaskTemplate.Placement?.Constraints ?? [])
@@ -150,7 +150,7 @@ const rules: readonly Rule[] = [
   },
   {
     rule: 'no-such-file',
-    command: /^docker /,
+    docker: [],
     output: /(?:\bopen (?<path>[^\s/]+)|^bash: (?:line \d+: )?(?<read>[^\s/]+)): no such file or directory/im,
     values: ({ path, read = '' }, { host }) => ({ H: host, path: path ?? read }),
     message: text(
@@ -168,7 +168,7 @@ const rules: readonly Rule[] = [
   },
   {
     rule: 'registry-missing',
-    command: /\bpush\b/,
+    docker: ['push', 'compose push', 'build'],
     output: /repository \[docker\.io\/library\/(?<name>[\w.-]+)\][^]*(?:denied: |does not exist locally)/,
     message: text(
       '이미지 이름에 레지스트리 주소가 없어서 Docker Hub에 푸시하려고 했어요. `docker tag`로 `주소/{name}` 형태의 이름을 붙인 뒤 그 이름으로 푸시하세요.',
@@ -275,7 +275,8 @@ const rules: readonly Rule[] = [
   },
   {
     rule: 'volume-flag',
-    command: /service create\b.* -v /,
+    docker: ['service create'],
+    values: (_, { docker }) => (docker!.has('-v') ? {} : undefined),
     message: text('서비스에는 `-v` 대신 `--mount`를 써요.', 'Services use `--mount` instead of `-v`.'),
   },
   {
@@ -298,18 +299,10 @@ const causes: ReadonlySet<string> = new Set([
 
 export const tellsCause = ({ rule }: Diagnosis): boolean => causes.has(rule);
 
-/** The rules whose patterns match, each with their named groups. */
-const matching = ({ command, output }: FinishedCommand) =>
-  rules.flatMap((rule) => {
-    const [onCommand, onOutput] = [rule.command?.exec(command), rule.output?.exec(output)];
-    if (onCommand === null || onOutput === null) return [];
-    return { ...rule, groups: { ...onCommand?.groups, ...onOutput?.groups } };
-  });
-
 /** What to ask the lab before `diagnose`; undefined if the output says enough. */
 export function questionAbout(ran: FinishedCommand, view: View | undefined): WhyQuestion | undefined {
-  const situation = { ...ran, output: presentRows(ran.output), view };
-  return matching(situation).flatMap(({ question, groups }) => question?.(groups, situation) ?? [])[0];
+  const found = matching(rules, { ...ran, output: presentRows(ran.output), view });
+  return found.flatMap(({ question, groups, situation }) => question?.(groups, situation) ?? [])[0];
 }
 
 /**
@@ -318,12 +311,7 @@ export function questionAbout(ran: FinishedCommand, view: View | undefined): Why
  * @param chain the lab's answer to `questionAbout`. Without it, a tip may be less specific
  */
 export function diagnose(ran: FinishedCommand, view?: View, chain?: Chain): Diagnosis | undefined {
-  const situation = { ...ran, output: presentRows(ran.output), view, chain };
-  for (const { rule, message, values, groups } of matching(situation)) {
-    const filled = values ? values(groups, situation) : groups;
-    if (filled) return { rule, message: say(message, filled) };
-  }
-  return undefined;
+  return firstDiagnosis(rules, { ...ran, output: presentRows(ran.output), view, chain });
 }
 
 /** The messages of all rules, for tests of their wording. */

@@ -36,7 +36,7 @@ export function failedPull(chain: Chain | undefined) {
 
 /** A task's error, which may be cut off, or the client's warning before any node has tried. */
 const noImage = {
-  command: /\b(?:service (?:ps|create|update)|stack (?:ps|deploy|up))\b/,
+  docker: ['service ps', 'service create', 'service update', 'stack ps', 'stack deploy'],
   output:
     /(?:(?:Rejected .*|\d+\/\d+: )No such image:|image(?= \S+ could not be accessed on a registry(?![^]*converged))) (?<image>[\w./:-]+)/,
 };

@@ -1,14 +1,12 @@
 import type { HostView, NodeView, SwarmView, View } from '../../lab/index.ts';
 import type { Rule, Situation } from './diagnosis.ts';
-import type { Text } from '../../i18n/text.ts';
+import { text, type Text } from '../../i18n/text.ts';
 
 /*
  * Explains commands that ran on the wrong host, and failed attempts to join or leave a swarm. Docker's own errors often
  * suggest `docker swarm init` or `docker swarm leave` here, so these rules check what the host really is. In the
  * messages, H is the host on which the command ran.
  */
-
-const text = (ko: string, en: string): Text => ({ ko, en });
 
 const swarmsIn = (view: View | undefined): SwarmView[] =>
   view?.swarm ? [view.swarm, ...(view.otherSwarms ?? [])] : [];
@@ -69,15 +67,19 @@ const onWorker = text(
   '{H} is a worker, and this command only works on a manager. Run it in the {holder} tab.',
 );
 
+/** The IP address at the start of `ADDRESS[:PORT]`; empty for a name. */
+const addressIn = (value = ''): string => /^\d+(?:\.\d+){3}/.exec(value)?.[0] ?? '';
+
 export const membershipRules: readonly Rule[] = [
   {
     rule: 'wrong-advertised-address',
-    command: /\bswarm init .*--advertise-addr[ =](?<wrong>\d+(?:\.\d+){3})/,
+    docker: ['swarm init'],
     output: /Swarm initialized/,
-    values: ({ wrong = '' }, { host, view, command }) => {
+    values: (_, { host, view, docker }) => {
+      const wrong = addressIn(docker!.value('--advertise-addr'));
       const meant = view?.hosts[host]?.address ?? wrong;
       // Leaving would throw away the services of a swarm that is being recovered.
-      if (meant === wrong || command.includes('--force-new-cluster')) return undefined;
+      if (!wrong || meant === wrong || docker!.has('--force-new-cluster')) return undefined;
       return { H: host, meant, typed: `\`docker swarm init --advertise-addr ${meant}\`` };
     },
     message: text(
@@ -87,14 +89,15 @@ export const membershipRules: readonly Rule[] = [
   },
   {
     rule: 'join-address-unknown',
-    command: /\bswarm join .* (?<wrong>\d+(?:\.\d+){3})(?::\d+)?$/,
+    docker: ['swarm join'],
     output: /Timeout was reached before node joined/,
-    values: ({ wrong = '' }, situation) => {
-      const { host, view } = situation;
+    values: (_, situation) => {
+      const { host, view, docker } = situation;
+      const wrong = addressIn(docker!.operands[0]);
       const holder = managerOf(targetSwarm(situation), view);
       const meant = typeof holder === 'string' ? view?.hosts[holder]?.address : undefined;
       const isKnown = Object.values(view?.hosts ?? {}).some(({ address }) => address === wrong);
-      return meant === undefined || isKnown ? undefined : { H: host, holder, wrong, meant };
+      return !wrong || meant === undefined || isKnown ? undefined : { H: host, holder, wrong, meant };
     },
     message: text(
       '주소가 {wrong}인 호스트는 없어요. {H}에서 `docker swarm leave`를 실행한 뒤 {holder}의 주소({meant})로 다시 참가하세요. `swarm init`에도 틀린 주소를 입력했다면 스웜부터 다시 만들어야 해요.',
@@ -130,7 +133,7 @@ export const membershipRules: readonly Rule[] = [
   },
   {
     rule: 'in-separate-swarm',
-    command: /\bdocker (?:service|node|stack|secret|config) /,
+    docker: ['service', 'node', 'stack', 'secret', 'config'],
     output: /no such (?:task or )?service: |\b(?:service|node) \S+ not found|nothing found in stack/i,
     values: (_, situation) =>
       separateSwarm(situation) && { H: situation.host, holder: managerOf(situation.view?.swarm, situation.view) },
@@ -171,7 +174,7 @@ export const membershipRules: readonly Rule[] = [
   },
   {
     rule: 'role-missing',
-    command: /\bswarm join-token\b/,
+    docker: ['swarm join-token'],
     output: /requires 1 argument|unknown role/,
     message: text(
       '어떤 토큰이 필요한지 명령 끝에 `worker`나 `manager`를 붙여 알려 주세요.',
@@ -180,7 +183,7 @@ export const membershipRules: readonly Rule[] = [
   },
   {
     rule: 'swarm-exists',
-    command: /\bswarm init\b/,
+    docker: ['swarm init'],
     output: alreadyMember,
     values: (_, { host }) => ({ H: host }),
     message: text(

@@ -4,11 +4,9 @@ import { nearest } from '../../text/nearest.ts';
 import { failedPull } from './images.ts';
 import { imageMeant, knownImage } from './nearest-image.ts';
 import { serviceNamed, tagged, tasksOf } from '../predicates/lookup.ts';
-import type { Text } from '../../i18n/text.ts';
+import { text } from '../../i18n/text.ts';
 
 /* Explains names that do not exist, or are in use already. If the lab's view is given, it shows which names exist. */
-
-const text = (ko: string, en: string): Text => ({ ko, en });
 
 const namesOf = (things: Readonly<Record<string, { readonly name: string }>> | undefined): string[] =>
   Object.values(things ?? {}).map(({ name }) => name);
@@ -63,7 +61,7 @@ const taken = /(?:in use by service '|conflicts with an existing object: service
 export const nameRules: readonly Rule[] = [
   {
     rule: 'image-misspelt',
-    command: /\bservice (?:ps|create|update)\b/,
+    docker: ['service ps', 'service create', 'service update'],
     output: noImage,
     values: ({ image, other }, { view, chain }) => {
       if (chain && failedPull(chain)?.reason !== 'missing') return undefined;
@@ -113,10 +111,11 @@ export const nameRules: readonly Rule[] = [
   },
   {
     rule: 'name-taken',
-    command: /^(?=.*--mode[ =](?<mode>[\w-]+)).*--name[ =](?<name>[\w.-]+)/,
+    docker: ['service create'],
     output: taken,
-    values: ({ name = '', mode, holder }, { view }) => {
-      const have = view && name === holder ? serviceNamed(view, name)?.mode : undefined;
+    values: ({ holder }, { docker, view }) => {
+      const [name, mode] = [docker!.value('--name') ?? '', docker!.value('--mode')];
+      const have = view && mode && name === holder ? serviceNamed(view, name)?.mode : undefined;
       return have === undefined || have === mode ? undefined : { name, have };
     },
     message: text(
@@ -126,9 +125,9 @@ export const nameRules: readonly Rule[] = [
   },
   {
     rule: 'name-taken',
-    command: /--name[ =](?<name>[\w.-]+)/,
+    docker: [],
     output: taken,
-    values: ({ name, holder }) => (name === holder ? { name: name! } : undefined),
+    values: ({ holder = '' }, { docker }) => (docker!.value('--name') === holder ? { name: holder } : undefined),
     message: text(
       '{name|이라는/라는} 서비스가 이미 있어요. 설정을 바꾸려면 `docker service update`를 쓰고, 하나 더 만들려면 다른 이름을 쓰세요.',
       'A service named {name} already exists. Use `docker service update` to change it, or choose another name for a second one.',
@@ -155,7 +154,7 @@ export const nameRules: readonly Rule[] = [
   },
   {
     rule: 'stack-not-service',
-    command: /\bservice (?:rm|remove)\b/,
+    docker: ['service rm'],
     output: /(?:no such service: |\bservice (?=\S+ not found))(?<name>[\w.-]+)/,
     values: ({ name = '' }, { view }) => (isStack(name, view) ? { name } : undefined),
     message: text(
@@ -165,11 +164,11 @@ export const nameRules: readonly Rule[] = [
   },
   {
     rule: 'stack-not-service',
-    command: /\bservice (?<verb>\w+)/,
+    docker: ['service'],
     output: /(?:no such service: |\bservice (?=\S+ not found))(?<name>[\w.-]+)/,
-    values: ({ verb = '', name = '' }, { view }) => {
+    values: ({ name = '' }, { docker, view }) => {
       if (!isStack(name, view)) return undefined;
-      const same = verb === 'ps' ? verb : 'services';
+      const same = docker!.name === 'service ps' ? 'ps' : 'services';
       return { name, typed: `\`docker stack ${same} ${name}\`` };
     },
     message: text(
@@ -209,7 +208,7 @@ export const nameRules: readonly Rule[] = [
   },
   {
     rule: 'no-overlay',
-    command: /\bservice (?:create|update)\b/,
+    docker: ['service create', 'service update'],
     output: /\bnetwork (?<name>[\w.-]+) not found/,
     message: text(
       '스웜에 {name|이라는/라는} 네트워크가 없어요. 서비스가 쓸 네트워크는 `docker network create -d overlay {name}` 명령으로 만들어요.',

@@ -1,32 +1,21 @@
-import { dockerCommand } from './command-line.ts';
-import type { Rule } from './diagnosis.ts';
+import type { DockerCommand } from '../../shell/docker.ts';
+import { firstDiagnosis, type Rule } from './diagnosis.ts';
 import { knownImage } from './nearest-image.ts';
-import { say, type Text } from '../../i18n/text.ts';
+import { text, type Text } from '../../i18n/text.ts';
 
 /* Explains commands whose words are in the wrong order, or incomplete. */
-
-const text = (ko: string, en: string): Text => ({ ko, en });
 
 /** Docker's own options: after the image, Docker passes them to the container. */
 const ofDocker =
   /^(-[pd]|--(name|replicas|publish|network|mount|mode|constraint|detach|env|secret|config|(update|health|limit|reserve)-\w+)(=.*)?)$/;
 
-/**
- * The word that Docker takes for the image in a command that starts containers: the first one that belongs to no
- * option.
- */
-function imageIn(command: string): { image: string; before: string; after: readonly string[] } | undefined {
-  const typed = dockerCommand(command);
-  const [at] = typed?.arguments ?? [];
-  if (!typed || at === undefined || !/^(service create|run|create)$/.test(typed.name)) return undefined;
-  const { words } = typed;
-  return { image: words[at]!, before: words.slice(0, at).join(' '), after: words.slice(at + 1) };
-}
+/** In these, Docker takes the first word that belongs to no option for the image. */
+const starters = ['service create', 'run', 'create'];
 
 /** Finds a word that Docker takes for the image, although a known image follows it. */
-function takenForImage(command: string): { wrong: string; before: string; meant: string } | undefined {
-  const { image = '', before = '', after = [] } = imageIn(command) ?? {};
-  const meant = after.find((word) => knownImage(word));
+function takenForImage({ words, operands: [image = ''], process }: DockerCommand) {
+  const meant = process.find((word) => knownImage(word));
+  const before = words.slice(0, -process.length - 1).join(' ');
   return meant === undefined || knownImage(image) ? undefined : { wrong: image, before, meant };
 }
 
@@ -48,8 +37,9 @@ const nouns: Readonly<Record<string, Text>> = {
 export const orderRules: readonly Rule[] = [
   {
     rule: 'name-as-image',
-    values: (_, { command }) => {
-      const taken = takenForImage(command);
+    docker: starters,
+    values: (_, { docker }) => {
+      const taken = takenForImage(docker!);
       return taken && /^$|(?:^| )-\S*$|--name[ =]\S+$/.test(taken.before) ? taken : undefined;
     },
     message: text(
@@ -60,7 +50,8 @@ export const orderRules: readonly Rule[] = [
   {
     rule: 'blank-in-value',
     command: /^(?!.*, )/,
-    values: (_, { command }) => takenForImage(command),
+    docker: starters,
+    values: (_, { docker }) => takenForImage(docker!),
     message: text(
       '{wrong} 앞에 공백이 있어서 Docker는 이것을 이미지로 읽었어요. 옵션 값은 공백 없이 붙여 쓰세요.',
       "Docker read {wrong} as the image because of the space before it. Write the option's value without spaces.",
@@ -68,9 +59,10 @@ export const orderRules: readonly Rule[] = [
   },
   {
     rule: 'option-after-image',
-    values: (_, { command }) => {
-      const { image = '', after = [] } = imageIn(command) ?? {};
-      return ofDocker.test(after[0] ?? '') ? { image, wrong: `\`${after[0]}\`` } : undefined;
+    docker: starters,
+    values: (_, { docker }) => {
+      const [image = '', next = ''] = [...docker!.operands, ...docker!.process];
+      return ofDocker.test(next) ? { image, wrong: `\`${next}\`` } : undefined;
     },
     message: text(
       '{wrong|은/는} 이미지 이름 앞에 쓰세요. {image} 뒤에 쓴 것은 컨테이너가 실행할 명령이 돼요.',
@@ -89,7 +81,8 @@ export const orderRules: readonly Rule[] = [
   },
   {
     rule: 'driver-missing',
-    command: /\bservice (?:create|update)\b(?!.*--log-driver).*--log-opt\b/,
+    docker: ['service create', 'service update'],
+    values: (_, { docker }) => (docker!.has('--log-opt') && !docker!.has('--log-driver') ? {} : undefined),
     message: text(
       '`--log-opt`는 `--log-driver`와 함께 써야 적용돼요. 기본 드라이버라면 `--log-driver json-file`을 붙이세요.',
       '`--log-opt` has no effect without `--log-driver`. For the default driver, add `--log-driver json-file`.',
@@ -97,23 +90,25 @@ export const orderRules: readonly Rule[] = [
   },
   {
     rule: 'image-without-option',
-    command: /\bservice update\b(?!.*--image)/,
+    docker: ['service update'],
     output: /requires 1 argument/,
-    values: (_, { command }) => {
-      const { words = [], arguments: found = [] } = dockerCommand(command) ?? {};
-      const image = found.map((at) => words[at]!).find((word) => knownImage(word));
+    values: (_, { docker }) => {
+      const image = docker!.has('--image') ? undefined : docker!.operands.find((word) => knownImage(word));
       return image === undefined ? undefined : { meant: `\`--image ${image}\`` };
     },
     message: text('새 이미지는 {meant|으로/로} 지정하세요.', 'Pass the new image as {meant}.'),
   },
   {
     rule: 'swapped',
-    command:
-      /\b(?:service update\b.*--image[ =](?<service>[\w-]+) (?<image>\S+)|node update\b.*--label-add[ =](?<node>[\w-]+) (?<label>\S+))$/,
+    docker: ['service update', 'node update'],
     output: /\w+ \S+ not found/,
-    values: ({ service, image = '', node, label }) => {
-      if (node !== undefined) return { typed: `\`docker node update --label-add ${label} ${node}\`` };
-      return knownImage(image) ? { typed: `\`docker service update --image ${image} ${service}\`` } : undefined;
+    values: (_, { docker }) => {
+      const { name, operands, words, value } = docker!;
+      const flag = name === 'node update' ? '--label-add' : '--image';
+      const [given = '', last = ''] = [value(flag), operands[0]];
+      const isSwapped =
+        /^[\w-]+$/.test(given) && !!words.at(-2)?.endsWith(given) && (flag !== '--image' || knownImage(last));
+      return isSwapped ? { typed: `\`docker ${name} ${flag} ${last} ${given}\`` } : undefined;
     },
     message: text(
       '마지막 두 값의 순서가 바뀌었어요. {typed}처럼 쓰세요.',
@@ -130,12 +125,11 @@ export const orderRules: readonly Rule[] = [
   {
     rule: 'takes-no-name',
     output: /'docker (?<wrong>(?:service |node )?(?:ps|ls))' accepts no arguments/,
-    values: ({ wrong = '' }, { command }) => {
-      const { words = [], arguments: [at = -1] = [] } = dockerCommand(command) ?? {};
+    docker: ['ps', 'service ls', 'node ls'],
+    values: ({ wrong = '' }, { docker }) => {
+      const [name = ''] = docker!.operands;
       const [kind] = /^node/.exec(wrong) ?? ['service'];
-      return /^\w/.test(words[at] ?? '')
-        ? { wrong: `\`docker ${wrong}\``, typed: `\`docker ${kind} ps ${words[at]}\`` }
-        : undefined;
+      return /^\w/.test(name) ? { wrong: `\`docker ${wrong}\``, typed: `\`docker ${kind} ps ${name}\`` } : undefined;
     },
     message: text(
       '{wrong} 뒤에는 이름을 쓸 수 없어요. 태스크를 보려면 {typed|을/를} 실행하세요.',
@@ -145,9 +139,10 @@ export const orderRules: readonly Rule[] = [
   {
     rule: 'name-missing',
     output: /requires (?:at least |exactly )?1 argument[^]*?Usage: +docker [a-z -]+(?:\[OPTIONS\] )?(?<what>[A-Z:]+)/,
-    values: ({ what = '' }, { command }) => {
+    docker: [],
+    values: ({ what = '' }, { docker }) => {
       const noun = nouns[what];
-      return noun && dockerCommand(command)?.arguments.length === 0 ? { what: noun } : undefined;
+      return noun && docker!.operands.length === 0 ? { what: noun } : undefined;
     },
     message: text('명령 끝에 {what|이/가} 빠졌어요.', 'The command needs {what} at the end.'),
   },
@@ -167,10 +162,7 @@ export const orderRules: readonly Rule[] = [
 
 /** What is wrong with the order of a command's words, as far as the command alone tells. */
 export function wrongOrder(command: string): Text | undefined {
-  for (const { command: pattern = /^/, output, values, message } of orderRules) {
-    const match = output ? null : pattern.exec(command);
-    const found = match && values?.({ ...match.groups }, { command, host: '', output: '' });
-    if (found) return say(message, found);
-  }
-  return undefined;
+  // A missing driver is no reason for a service to fail.
+  const slips = orderRules.filter(({ rule, output }) => !output && rule !== 'driver-missing');
+  return firstDiagnosis(slips, { command, host: '', output: '' })?.message;
 }

@@ -1,14 +1,10 @@
-import type { View } from '../../lab/index.ts';
-import type { Rule } from './diagnosis.ts';
-import type { Text } from '../../i18n/text.ts';
+import type { Rule, Situation } from './diagnosis.ts';
+import { text } from '../../i18n/text.ts';
 
 /* Explains published ports that are in use, missing, or removed in the wrong way. */
 
-const text = (ko: string, en: string): Text => ({ ko, en });
-
-/** The service whose name ends the command. */
-const serviceIn = (command: string, view: View | undefined) =>
-  Object.values(view?.swarm?.services ?? {}).find(({ name }) => command.endsWith(` ${name}`));
+const updatedService = ({ docker, view }: Situation) =>
+  Object.values(view?.swarm?.services ?? {}).find(({ name }) => docker!.operands.includes(name));
 
 export const portRules: readonly Rule[] = [
   {
@@ -48,7 +44,8 @@ export const portRules: readonly Rule[] = [
   },
   {
     rule: 'random-port',
-    command: /\bservice create\b.* (?:-p|--publish)[ =](?<port>\d+) /,
+    docker: ['service create'],
+    values: (_, { docker }) => /^(?<port>\d+)$/.exec(docker!.value('-p', '--publish') ?? '')?.groups,
     message: text(
       '`-p {port}`만 쓰면 임의의 포트로 공개돼요. 포트를 정하려면 `-p {port}:{port}`처럼 쓰세요.',
       'With `-p {port}`, the swarm picks the published port for you. To choose it yourself, write `-p {port}:{port}`.',
@@ -56,10 +53,10 @@ export const portRules: readonly Rule[] = [
   },
   {
     rule: 'host-port-stays',
-    command: /--publish-(?:add|rm)[ =]/,
+    docker: ['service update'],
     output: /duplicate published ports provided/,
-    values: (_, { command, view }) => {
-      const port = serviceIn(command, view)?.ports.find(({ PublishMode }) => PublishMode === 'host');
+    values: (_, situation) => {
+      const port = updatedService(situation)?.ports.find(({ PublishMode }) => PublishMode === 'host');
       return port
         ? { typed: `\`--publish-rm published=${port.PublishedPort},target=${port.TargetPort},mode=host\`` }
         : undefined;
@@ -71,7 +68,7 @@ export const portRules: readonly Rule[] = [
   },
   {
     rule: 'published-already',
-    command: /--publish-(?:add|rm)[ =]/,
+    docker: ['service update'],
     output: /duplicate published ports provided/,
     message: text(
       '이 서비스가 이미 공개한 포트예요. 매핑을 바꾸려면 같은 명령에서 `--publish-rm`으로 기존 매핑을 빼세요.',
@@ -80,9 +77,9 @@ export const portRules: readonly Rule[] = [
   },
   {
     rule: 'target-port-wanted',
-    command: /--publish-rm[ =](?<wrong>\d+)(?: |$)/,
-    values: ({ wrong = '' }, { command, view }) => {
-      const service = serviceIn(command, view);
+    docker: ['service update'],
+    values: (_, situation) => {
+      const [wrong = '', service] = [situation.docker!.value('--publish-rm'), updatedService(situation)];
       const port = service?.ports.find(({ PublishedPort }) => String(PublishedPort) === wrong);
       const before = service?.previousSpec?.EndpointSpec?.Ports ?? [];
       if (!port || before.some(({ TargetPort }) => String(TargetPort) === wrong)) return undefined;

@@ -1,5 +1,6 @@
 import type { ServiceView, TaskView, View } from '../../lab/index.ts';
 import type { Chain, EventKind, WhyQuestion } from '../../lab/why/types.ts';
+import { leadingDocker } from '../../shell/invocations.ts';
 import { failedPull, pullTips } from './images.ts';
 import { wrongOrder } from './order.ts';
 import { imageMeant } from './nearest-image.ts';
@@ -21,9 +22,8 @@ const patience = 10_000_000;
 /** So many ended tasks without a running successor show that a service's containers can't run. */
 const crashes = 2;
 
-/** The commands that show progress until their services have converged, after `sudo` and the client's own options. */
-const waitingCommand =
-  /^(?:sudo )?docker (?:-\S+ (?:[^-]\S* )?)*(service (?:create|update|scale|rollback)|stack (?:deploy|up))\b/;
+/** The commands that show progress until their services have converged. */
+const waitingCommands = ['service create', 'service update', 'service scale', 'service rollback', 'stack deploy'];
 
 /**
  * Finds a command that waits forever, because the tasks of its service can't start or keep ending.
@@ -48,19 +48,19 @@ export function findStuckCommand(view: View, chain?: Chain): StuckCommand | unde
 
 /** Tells someone who enters a line too early why nothing happens, if the running command shows progress. */
 export function explainTypeAhead(command: string): Text | undefined {
-  const verb = waitingCommand.exec(command)?.[1];
-  return verb === undefined ? undefined : say(typedAhead, { command: `docker ${verb}` });
+  const docker = leadingDocker(command, ...waitingCommands);
+  return docker && say(typedAhead, { command: `docker ${docker.name}` });
 }
 
 function awaitedServices(command: string, { swarm }: View): ServiceView[] {
-  const verb = waitingCommand.exec(command)?.[1];
-  if (verb === undefined) return [];
+  const docker = leadingDocker(command, ...waitingCommands);
+  if (!docker) return [];
   const services = Object.values(swarm?.services ?? {});
-  const words = command.split(/[ =]/);
-  if (verb.startsWith('stack'))
-    return services.filter(({ spec }) => words.includes(spec.Labels['com.docker.stack.namespace'] ?? ' '));
-  if (verb !== 'service create') return services.filter(({ name }) => words.includes(name));
-  const given = / --name[ =](\S+)/.exec(command)?.[1];
+  const targets = docker.operands.map((operand) => operand.split('=')[0]);
+  if (docker.name === 'stack deploy')
+    return services.filter(({ spec }) => targets.includes(spec.Labels['com.docker.stack.namespace']));
+  if (docker.name !== 'service create') return services.filter(({ name }) => targets.includes(name));
+  const given = docker.value('--name');
   const named = services.filter(({ name }) => name === given);
   if (named.length > 0) return named;
   // Docker made up a name, so the service is the newest one, once that has the command's image.

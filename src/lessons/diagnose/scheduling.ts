@@ -75,7 +75,7 @@ function isBesideThePoint(rule: string, chain: Chain | undefined): boolean {
 
 export const schedulingRules: readonly Rule[] = messages.map(([rule, output, ko, en]) => ({
   rule,
-  command: /\b(service|node|stack) ps\b/,
+  docker: ['service ps', 'node ps', 'stack ps'],
   output,
   question,
   values: (_, { chain }) => (isBesideThePoint(rule, chain) ? undefined : {}),

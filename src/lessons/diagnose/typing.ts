@@ -156,7 +156,7 @@ export const typingRules: readonly Rule[] = [
   },
   {
     rule: 'update-adds',
-    command: /\bservice update\b/,
+    docker: ['service update'],
     output: /unknown flag: --(?<name>[\w-]+)$|unknown shorthand flag: '(?<short>\w)' in -\w(?: |$)/m,
     values: ({ name = '', short = '' }) => {
       const option = shortOptions[short] ?? name;
@@ -200,7 +200,8 @@ export const typingRules: readonly Rule[] = [
   },
   {
     rule: 'curly-quotes',
-    command: /^docker .*[“”‘’]/,
+    docker: [],
+    command: /[“”‘’]/,
     message: {
       ko: '명령에 둥근따옴표(“ ”)가 있어요. 셸은 곧은따옴표(`"`, `\'`)만 따옴표로 읽어요.',
       en: 'This command contains curly quotes (“ ”). The shell only understands straight ones: `"` and `\'`.',
@@ -208,7 +209,8 @@ export const typingRules: readonly Rule[] = [
   },
   {
     rule: 'long-dash',
-    command: /^docker .* -?[–—]-?(?<name>[a-z][\w-]*)/,
+    docker: [],
+    command: / -?[–—]-?(?<name>[a-z][\w-]*)/,
     message: {
       ko: '`{name}` 앞에 긴 줄표가 있어요. `--{name}`처럼 하이픈 두 개를 쓰세요.',
       en: "There's a long dash before `{name}`. Type two hyphens instead: `--{name}`.",
@@ -216,7 +218,8 @@ export const typingRules: readonly Rule[] = [
   },
   {
     rule: 'backslash-within-line',
-    command: /^docker .*\\ +-/,
+    docker: [],
+    command: /\\ +-/,
     message: {
       ko: '`\\`는 줄 맨 끝에서만 다음 줄로 이어 줘요. 한 줄에 쓸 때는 지우세요.',
       en: "A `\\` only continues a command when it's the last character on the line. If you type everything on one line, leave it out.",

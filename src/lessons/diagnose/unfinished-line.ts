@@ -1,4 +1,6 @@
 import { say, text, type Text } from '../../i18n/text.ts';
+import { simpleCommands } from '../../shell/simple-commands.ts';
+import { tokenize } from '../../shell/tokens.ts';
 
 /* Explains why a shell shows its second prompt, `>`, instead of running what was typed. */
 
@@ -17,31 +19,20 @@ const tips = {
   ),
 };
 
-/** An escaped character, a quoted text (which may not be closed), a comment, or the start of a here-document. */
-const tokens =
-  /\\[^]?|(?<quoted>'[^']*|"(?:\\[^]?|[^"\\])*|`[^`]*)(?<closed>['"`])?|(?<=^|\s)#.*|(?<!<)<<-?[ \t]*['"\\]?(?<delimiter>[\w.-]+)['"]?/g;
-
-/** A word that ends or divides a loop or a condition, but is read as an argument because no `;` precedes it. */
-const swallowedKeyword = /(?<![;&\s]|\b(?:done|fi|esac))[ \t]+(done|fi|do|then)(?![^\s;|&>)])/;
+const keyword = /^(?:done|fi|do|then)$/;
 
 /**
  * A tip for a shell that waits for more; undefined if it was told to, by a here-document or a `\` at the end of the line.
  * @param typed the lines that the shell has read so far
  */
 export function explainUnfinished(typed: string): Text | undefined {
-  let bare = '';
-  let end = 0;
-  for (const { 0: token, index, groups } of typed.matchAll(tokens)) {
-    const { quoted, closed, delimiter } = groups!;
-    if (token === '\\') return undefined;
-    if (quoted && !closed) return say(tips.quote, { quote: quoted[0] === '`' ? text('백틱', 'backtick') : quoted[0]! });
-    if (delimiter) {
-      const hasEnded = typed.split('\n').some((line) => line.trim() === delimiter);
-      return hasEnded ? tips.other : undefined;
-    }
-    bare += `${typed.slice(end, index)}_`;
-    end = index + token.length;
-  }
-  const word = swallowedKeyword.exec(bare + typed.slice(end))?.[1];
+  const tokens = [...tokenize(typed)];
+  const opening = tokens.find(({ kind }) => kind === 'unclosed')?.text ?? '';
+  if (opening === '\\' || opening === '<<') return undefined;
+  if (/['"`]/.test(opening)) return say(tips.quote, { quote: opening === '`' ? text('백틱', 'backtick') : opening });
+  // A keyword is read as an argument unless it begins a command, or follows the end of a loop or a condition.
+  const word = simpleCommands(tokens)
+    .flatMap(({ words }) => words.filter((_, i) => i > 0 && !/^(?:done|fi|esac)$/.test(words[i - 1]!.text)))
+    .find((each) => keyword.test(each.text))?.text;
   return word === undefined ? tips.other : say(tips.semicolon, { word });
 }

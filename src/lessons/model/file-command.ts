@@ -1,4 +1,4 @@
-import { shellWord } from '../../shell/shell-word.ts';
+import { quoted } from '../../shell/shell-word.ts';
 
 /*
  * A file that a lesson's text shows is saved by a command, so that it lands in the terminal's working directory and can
@@ -12,13 +12,14 @@ export interface SavedFile {
   readonly content: string;
 }
 
-const quoted = (name: string): string => (/^[\w./~-]+$/.test(name) ? name : shellWord(name));
+/** Unlike `shellWord`, this leaves `~` to the shell. */
+const pathWord = (name: string): string => (/^[\w./~-]+$/.test(name) ? name : quoted(name));
 
 export function commandToSave({ path, content }: SavedFile): string {
   let end = 'END_OF_FILE';
   while (content.split('\n').includes(end)) end += '_';
   const [, folder] = /^(?!\.\/[^/]*$)(.+)\//.exec(path) ?? [];
-  return `${folder ? `mkdir -p ${quoted(folder)} && ` : ''}cat > ${quoted(path)} <<'${end}'\n${content}${end}`;
+  return `${folder ? `mkdir -p ${pathWord(folder)} && ` : ''}cat > ${pathWord(path)} <<'${end}'\n${content}${end}`;
 }
 
 /** The reverse of `commandToSave`; undefined for any other command. */

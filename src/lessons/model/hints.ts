@@ -1,5 +1,7 @@
+import { invocationOf } from '../../shell/invocations.ts';
+import { simpleCommands, valuesOf } from '../../shell/simple-commands.ts';
+import { endOf, tokenize } from '../../shell/tokens.ts';
 import { asCommand } from './actions.ts';
-import { managementCommands } from '../diagnose/command-line.ts';
 import { describeMapAction } from './map-actions.ts';
 import type { Action, Command, Lesson, Step } from './schema.ts';
 import type { Text } from '../../i18n/text.ts';
@@ -32,18 +34,15 @@ const blank = '___';
 
 /** Replaces the arguments of a command line with blanks; command names and flag names stay. */
 export function blanked(line: string): string {
-  return line
-    .replace(/(?<=<<.*)\n[^]*/, '')
-    .replaceAll('\\\n', '')
-    .split(/( && |; | \| )/)
-    .map((part, i) => (i % 2 === 1 ? part : blankedCommand(part)))
-    .join('');
-}
-
-function blankedCommand(command: string): string {
-  const words = command.match(/(?:"[^"]*"|'[^']*'|\$\([^)]*\)|[^\s"'])+/g) ?? [];
-  const kept = words[0] === 'docker' ? (managementCommands.test(words[1] ?? '') ? 3 : 2) : 1;
-  return words.map((word, i) => (i < kept ? word : blankedWord(word))).join(' ');
+  const text = line.replace(/(?<=<<.*)\n[^]*/, '').replace(/ *\\\n\s*/g, ' ');
+  const tokens = [...tokenize(text)];
+  const names = simpleCommands(tokens).flatMap(({ words }) => {
+    const { args, docker } = invocationOf(valuesOf(words));
+    return words.slice(0, words.length - (docker?.words ?? args).length).filter((word) => !word.text.includes('='));
+  });
+  return tokens
+    .filter((token, i) => token.kind === 'word' && !names.includes(token) && !tokens[i - 1]?.text.endsWith('>&'))
+    .reduceRight((rest, word) => rest.slice(0, word.start) + blankedWord(word.text) + rest.slice(endOf(word)), text);
 }
 
 function blankedWord(word: string): string {

@@ -6,7 +6,7 @@ import type { HostSpec, Input, ScriptLine, Topology } from '../../../lab/index.t
 import { fileWrites, hostNames, type CourseLab } from '../../../lessons/model/course-lab.ts';
 import { starts } from '../../../lessons/model/starts.ts';
 import type { LinkedStack } from '../../../sharing/index.ts';
-import { shellWord } from '../../../shell/shell-word.ts';
+import { quoted } from '../../../shell/shell-word.ts';
 import { sampleApps, setupOf, type SampleAppName } from './sample-apps.ts';
 
 /* The states in which the playground's labs start. */
@@ -113,7 +113,7 @@ export function courseFiles({ files, start }: CourseLab): Input[] {
     type: 'exec',
     id: `file.${i}`,
     host,
-    command: `mkdir -p ${shellWord(path.replace(/[^/]*$/, ''))} && printf %s ${shellWord(content)} > ${shellWord(path)}`,
+    command: `mkdir -p ${quoted(path.replace(/[^/]*$/, ''))} && printf %s ${quoted(content)} > ${quoted(path)}`,
   }));
 }
 

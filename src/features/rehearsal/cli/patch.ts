@@ -2,12 +2,10 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import type { Fix, Rehearsal } from '../model/index.ts';
 import { terminalText } from '../../../text/escape.ts';
-import { quoted } from '../model/supply/index.ts';
 import { fail } from '../../../cli/options.ts';
+import { shellWord } from '../../../shell/shell-word.ts';
 
 /* `swarmbox rehearse --patch`: adapts the rehearsal's diff, which has only the names of files, to the files on disk. */
-
-const shellWord = (text: string): string => (/^[\w./][\w./-]*$/.test(text) ? text : quoted(text));
 
 function isInside(folder: string, file: string): boolean {
   const path = relative(folder, file);

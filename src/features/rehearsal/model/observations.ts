@@ -1,11 +1,11 @@
 import type { MountPoint, PortConfig, ServiceSpec } from '../../../emulator/api/index.ts';
 import type { Micros } from '../../../emulator/sim/index.ts';
 import type { SwarmNetworkView, View } from '../../../lab/index.ts';
+import { quoted } from '../../../shell/shell-word.ts';
 import { diagnose } from './diagnosis.ts';
 import { containersOf, hasTasks, isUnnamed, readyContainers, servicesOf, tasksByService } from './stack-view.ts';
 import type { Output, StackLab } from './stack-lab.ts';
 import { isBetweenCrashes } from './standing.ts';
-import { quoted } from './supply/index.ts';
 import type { Failure } from './unchecked.ts';
 
 /* What findings need to know about the release beyond the report's `Facts`. It has hidden values, so no report includes it. */

@@ -1,13 +1,13 @@
 import { mix, second, type Micros } from '../../../emulator/sim/index.ts';
 import { advanceTo, createLab, runCommand, type Lab, type LabHeader } from '../../../lab/index.ts';
 import { LabRecording } from '../../../lab/why/lab-recording.ts';
+import { quoted } from '../../../shell/shell-word.ts';
 import { dataOf } from './parse.ts';
 import type { StackContent } from './stack-content.ts';
 import { lastUpdateOf, unsettledIn } from './stack-view.ts';
 import {
   besideOf,
   folder,
-  quoted,
   supply,
   supplyNamedFile,
   withoutPlugins,

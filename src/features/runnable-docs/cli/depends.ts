@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { nearest } from '../../../text/nearest.ts';
-import { dockerArguments, joined, needsManager, opensEditor } from '../../../blocks/commands.ts';
+import { needsManager, opensEditor } from '../../../blocks/commands.ts';
 import type { Result } from '../model/runner.ts';
+import { invocationsIn, leadingDocker, runsDocker } from '../../../shell/invocations.ts';
 
 /* A command may fail only because the test lacks something that a reader would have. */
 
@@ -15,22 +16,29 @@ const pathsIn = (text: string): string[] =>
   text.match(/(?<=^|[\s=])[\w./-]+\.(?:ya?ml|sh|json|conf|toml|env)(?!\S)/g) ?? [];
 
 /** What a command may have named: its words without the program, Docker's subcommands and flags. */
-const namesIn = (text: string): string[] =>
-  wordsIn(joined(text).replace(/^(?:sudo +)?(?:docker +\S+(?: +[a-z]+(?!\S))?|\S+)|(?<!\S)--?[\w-]+|<[^>]*>/g, ''));
+function namesIn(text: string): string[] {
+  const words = invocationsIn(text.replace(/<[^>]*>/g, '')).flatMap(({ args, writes, docker }) => [
+    ...(docker?.words ?? args),
+    ...writes,
+  ]);
+  return wordsIn(words.map((word) => word.replace(/^--?[\w-]+/, '')).join(' '));
+}
 
 /** Whether a command may have failed only because an earlier one wasn't carried out. */
 export function mayDependOn({ typed, output }: Result, skipped: Result): boolean {
-  if (/does not have a previous spec/.test(output)) return /\bservice +update\b|\bstack +deploy\b/.test(skipped.typed);
-  if (/^login\b/.test(dockerArguments(skipped.typed))) return /denied|unauthorized|no basic auth/i.test(output);
-  const onlyUses = /^\w+ (?:rm|remove|ls|ps|inspect|logs|update|scale)\b|\bexec\b/.test(dockerArguments(skipped.typed));
-  if (onlyUses || (needsManager(typed) && dockerArguments(skipped.typed).startsWith('run '))) return false;
+  if (/does not have a previous spec/.test(output)) return runsDocker(skipped.typed, 'service update', 'stack deploy');
+  const name = leadingDocker(skipped.typed)?.name ?? '';
+  if (name === 'login') return /denied|unauthorized|no basic auth/i.test(output);
+  const onlyUses = /\b(?:rmi?|ls|ps|images|inspect|logs|update|scale|exec)$/.test(name);
+  if (onlyUses || (needsManager(typed) && name === 'run')) return false;
   const makesFiles = /\b(?:curl|wget)\b|(?<!\S)>/.test(skipped.typed) || opensEditor(skipped.typed);
   const sharesFile = pathsIn(typed).some((path) => skipped.typed.includes(path.replace(/^\.\//, '')));
   const makesFolders = /^(?:sudo +)?(?:git|cd|cp|scp|mkdir|mount)\b|\b(?:tar|unzip) /.test(skipped.typed);
   if ((makesFolders && missingFile.test(output)) || (makesFiles && sharesFile)) return true;
   // A script may have created anything.
   if (/^(?:sudo +)?(?:(?:ba)?sh +)?\S+\.sh\b/.test(skipped.typed) && missingObject.test(output)) return true;
-  if (/^curl: \(7\)|service:? \w+_\w/m.test(output) && /\bstack +deploy\b|\bcompose\b/.test(skipped.typed)) return true;
+  if (/^curl: \(7\)|service:? \w+_\w/m.test(output) && runsDocker(skipped.typed, 'stack deploy', 'compose'))
+    return true;
   const complaints = output.split('\n').filter((line) => missingFile.test(line) || missingObject.test(line));
   const missing = wordsIn(complaints.join(' ')).filter((word) => wordsIn(typed).includes(word));
   // The services of a stack begin with its name.

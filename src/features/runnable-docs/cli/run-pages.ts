@@ -5,7 +5,7 @@ import type { Cluster } from '../../../blocks/cluster.ts';
 import type { Page } from '../../../blocks/commands.ts';
 import { isDiscouraged } from '../../../blocks/prose.ts';
 import { BlockRunner, type Job, type Result } from '../model/runner.ts';
-import { shellWord } from '../../../shell/shell-word.ts';
+import { quoted } from '../../../shell/shell-word.ts';
 import type { HostFile } from './host-files.ts';
 import { second } from '../../../blocks/terminal/waiting.ts';
 
@@ -21,8 +21,7 @@ export async function runPages(
   for (const file of files) lab.input({ type: 'file.write', host, ...file });
   // A checkout on Windows doesn't say which files are executable.
   const scripts = files.filter(({ path, content }) => path.endsWith('.sh') || content.startsWith('#!'));
-  if (scripts.length > 0)
-    await runCommand(lab, host, `chmod +x ${scripts.map(({ path }) => shellWord(path)).join(' ')}`);
+  if (scripts.length > 0) await runCommand(lab, host, `chmod +x ${scripts.map(({ path }) => quoted(path)).join(' ')}`);
   const results = new Map<Block, readonly Result[]>();
   /** As in the dock, the view only changes when the lab advances. */
   let view: View | undefined;

@@ -1,5 +1,5 @@
 import { omission } from '../../../blocks/page.ts';
-import { dockerArguments } from '../../../blocks/commands.ts';
+import { leadingDocker } from '../../../shell/invocations.ts';
 
 /* Compares the output that a page shows with what a command has printed. */
 
@@ -9,8 +9,8 @@ import { dockerArguments } from '../../../blocks/commands.ts';
  */
 export const isComparable = (text: string): boolean =>
   /^(?:echo|printf|cat [^/]|hostname$)/.test(text) ||
-  /^(?:swarm|node|service(?! logs)|stack|secret|config|network (?:create|rm)|volume (?:create|rm)|ps|container ls)\b/.test(
-    dockerArguments(text),
+  /^(?:swarm|node|service(?! logs)|stack|secret|config|network (?:create|rm)|volume (?:create|rm)|ps)\b/.test(
+    leadingDocker(text)?.name ?? '',
   );
 
 /** Lines that depend on the moment at which the author copied them. */
@@ -29,7 +29,7 @@ const variableParts: readonly (readonly [RegExp, string])[] = [
 ];
 
 function comparableLines(lines: readonly string[], text: string, hosts: readonly string[]): string[] {
-  const command = dockerArguments(text);
+  const command = leadingDocker(text)?.name ?? '';
   const hasPlacement = /^(?:service|stack|node) ps\b/.test(command);
   const all = lines
     .join('\n')
@@ -38,9 +38,9 @@ function comparableLines(lines: readonly string[], text: string, hosts: readonly
     .map((line) => line.trim().replace(/\s+/g, ' '))
     .filter((line) => line !== '' && !progress.test(line))
     // An ID of twelve characters may happen to have no digit, but its column tells.
-    .map((line) => (/^\w+ (?:ls|list|ps|services)\b/.test(command) ? line.replace(/^[\da-z]{12}(?= )/, 'ID') : line))
+    .map((line) => (/^\w+ (?:ls|ps|services)$/.test(command) ? line.replace(/^[\da-z]{12}(?= )/, 'ID') : line))
     .map((line) => variableParts.reduce((rest, [pattern, name]) => rest.replace(pattern, name), line))
-    .map((line) => (/^node (?:ls|list)\b/.test(command) ? line.replace(/ \d+\.\d+\.\d+\S*$/, '') : line))
+    .map((line) => (command === 'node ls' ? line.replace(/ \d+\.\d+\.\d+\S*$/, '') : line))
     .map((line) => line.replace(/\S+/g, (word) => (hasPlacement && hosts.includes(word) ? 'NODE' : word)));
   // Which containers a node has is a matter of placement, so only the columns can be compared.
   return /^(?:ps|container ls|node ps)\b/.test(command)

@@ -1,11 +1,12 @@
 import { readOptions, type Block } from '../../../blocks/page.ts';
 import type { Micros } from '../../../emulator/sim/index.ts';
 import { clusterOf, type ClusterAttributes } from '../../../blocks/cluster.ts';
-import { commandsOf, joined, opensEditor } from '../../../blocks/commands.ts';
+import { commandsOf, opensEditor } from '../../../blocks/commands.ts';
 import { readPage } from '../../../blocks/machines.ts';
 import { isMistake, type Outcome } from '../../../blocks/outcome.ts';
 import { isDiscouraged, isOptional } from '../../../blocks/prose.ts';
 import type { Result } from '../model/runner.ts';
+import { runsDocker } from '../../../shell/invocations.ts';
 import { fenceProblem, optionProblem } from './block-problems.ts';
 import type { HostFile } from './host-files.ts';
 import { fileOnDisk, includedFile, mayDependOn, missedFiles, unsetVariable } from './depends.ts';
@@ -149,8 +150,7 @@ class Entries {
   #missingStack(result: Result, block: Block): string | undefined {
     const { command, typed, outcome, output } = result;
     const names = output.match(/(?<=^Nothing found in stack: )\S+/gm);
-    if (!names || !command || outcome !== 'passed' || !/\bstack +(?:rm|remove|down)\b/.test(joined(typed)))
-      return undefined;
+    if (!names || !command || outcome !== 'passed' || !runsDocker(typed, 'stack rm')) return undefined;
     const isExpected =
       typed.includes('||') || isOptional(block, command) || /Nothing found/.test(command.sample.join());
     const isExplained = [...this.#untested, ...this.#failures].some((each) => mayDependOn(result, each.result));
@@ -160,7 +160,7 @@ class Entries {
   /** Docker takes an empty password or setting without complaint. A script that the page loads may set anything. */
   #emptyVariable(result: Result): string | undefined {
     const mayBeSet = /(?:^|[;&] *)(?:source|eval|\.|export \$\S*) /m.test(this.#script);
-    if (result.outcome !== 'passed' || mayBeSet || !/\bdocker\b/.test(result.typed)) return undefined;
+    if (result.outcome !== 'passed' || mayBeSet || !runsDocker(result.typed)) return undefined;
     const variable = unsetVariable(result, this.#script);
     return variable && `It uses $${variable}, which the page doesn't set, so it ran with an empty value.`;
   }

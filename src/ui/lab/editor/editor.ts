@@ -2,6 +2,7 @@ import { signal } from '@preact/signals';
 import type { LabController } from '../../../client/controller.ts';
 import { readFile, readFolder, writeFile } from '../../../client/files.ts';
 import type { Text } from '../../../i18n/text.ts';
+import { runsDocker } from '../../../shell/invocations.ts';
 import { namesFile } from './yaml-fault.ts';
 import { fill, type Messages } from '../../words/index.ts';
 import type { Announcer } from '../accessibility/announcer.ts';
@@ -123,7 +124,7 @@ export class Editor {
 
   /** A tip for a command that has read a file with unsaved edits. */
   adviceOn({ host, command }: FinishedCommand): Text | undefined {
-    if (!/\bdocker (stack (deploy|up|config)|compose)\b/.test(command)) return undefined;
+    if (!runsDocker(command, 'stack deploy', 'stack config', 'compose')) return undefined;
     const file = [...this.unsaved.value.values()].find((each) => each.host === host && namesFile(command, each.path));
     const tip = file && fill(this.#t().readsSaved, { path: file.path });
     return tip === undefined ? undefined : { ko: tip, en: tip };

@@ -1,3 +1,5 @@
+import { runsDocker } from '../../../shell/invocations.ts';
+
 /** An error that Docker found in a YAML file. */
 export interface YamlFault {
   /** Counted from 1, as Docker does. */
@@ -21,7 +23,7 @@ export function namesFile(command: string, path: string): boolean {
 /** The error that the last command with this file reported for one of its lines; undefined where it reported none. */
 export function yamlFault(file: { host: string; path: string }, ran: readonly Command[]): YamlFault | undefined {
   const last = ran.findLast(
-    ({ host, command }) => host === file.host && /^docker\s/.test(command) && namesFile(command, file.path),
+    ({ host, command }) => host === file.host && runsDocker(command) && namesFile(command, file.path),
   );
   // A key that stands twice is reported below `yaml: unmarshal errors:`.
   const [, message, line] = /((?:yaml: )?\bline (\d+): .*)/.exec(last?.output ?? '') ?? [];

@@ -1,6 +1,7 @@
 import { rightAnswer } from '../../../lessons/model/answers.ts';
 import { hostAt } from '../../../lessons/model/places.ts';
 import type { LabPage } from '../../lab/lab-page.ts';
+import { dockerCommandsIn } from '../../../shell/invocations.ts';
 
 /** How far the learner has got with a prediction. */
 export interface PredictionState {
@@ -45,8 +46,11 @@ function commandHasRun({ lab, transcript }: LabPage, prediction: string): boolea
   const { run, host } = command?.dataset ?? {};
   if (run === undefined || host === undefined) return true;
   const on = lab.run?.view && hostAt(host, lab.run.view);
-  return commandsOfStep.some((ran) => (on === undefined || ran.host === on) && kindOf(ran.command) === kindOf(run));
+  return commandsOfStep.some(
+    (ran) => (on === undefined || ran.host === on) && purposeOf(ran.command) === purposeOf(run),
+  );
 }
 
-const kindOf = (line: string): string =>
-  /(?:^|[|;&] *)docker (\w+ (?:ls|ps|inspect|logs)\b|\w+)/.exec(line)?.[1] ?? 'another program';
+/** Looser than the kind of a command: all commands of a group that change something are alike. */
+const purposeOf = (line: string): string =>
+  dockerCommandsIn(line)[0]?.name.replace(/ (?!(?:ls|ps|inspect|logs)$).*/, '') ?? 'another program';

@@ -1,5 +1,6 @@
 import type { Moment } from '../../../client/moments.ts';
 import { kindOf, onOneLine } from '../../../shell/command-kind.ts';
+import { statementsIn } from '../../../shell/simple-commands.ts';
 
 /* A goal can be met before the learner has run all of a step's commands, since many of them only show something. */
 
@@ -23,7 +24,7 @@ export function unrunCommand(shown: readonly string[], entered: readonly string[
     const isSame = (line: string): boolean => onOneLine(line) === onOneLine(typed);
     // Repeating a command doesn't stand in for another one of its kind.
     if (shown.some(isSame)) run.add(firstUnrun(isSame));
-    else for (const part of typed.split(/;|&&/)) run.add(firstUnrun((line) => kindOf(line) === kindOf(part)));
+    else for (const part of statementsIn(typed)) run.add(firstUnrun((line) => kindOf(line) === kindOf(part)));
   }
   const next = Math.max(-1, ...run) + 1;
   return next === shown.length || (next === 0 && entered.length > 0) ? undefined : next;

@@ -2,6 +2,7 @@ import { shownLine } from '../../../lessons/model/actions.ts';
 import { fill } from '../../../i18n/text.ts';
 import { lookUp, type Locale } from '../../words/index.ts';
 import { recallWords } from '../../words/sections.ts';
+import { tokenize } from '../../../shell/tokens.ts';
 import type { Usage } from './taught-commands.ts';
 
 /* Asks for a command in sentences: what it does, and the values that the learner needs for it. */
@@ -14,7 +15,7 @@ interface Value {
 
 /** The words of a line, with their quotes. `--flag=value` are two. */
 const wordsOf = (line: string): string[] =>
-  line.replace(/(^|\s)(--[\w-]+)=/g, '$1$2 ').match(/(?:"[^"]*"|'[^']*'|[^\s"'\\])+/g) ?? [];
+  [...tokenize(line)].flatMap(({ text }) => /^(--[\w-]+)=([^]+)/.exec(text)?.slice(1) ?? text);
 
 /** Pairs each word that a line adds to its usage with the word of the usage that it replaces, if there is one. */
 function valuesOf(line: string, usage: string): Value[] {

@@ -1,5 +1,8 @@
 import { commandsOfStep, type LessonDocument } from '../../../lessons/model/document.ts';
 import type { Language, Text } from '../../../i18n/text.ts';
+import { simpleCommands, type SimpleCommand } from '../../../shell/simple-commands.ts';
+import { tokenize, type Token } from '../../../shell/tokens.ts';
+import { parseDocker } from '../../../shell/docker.ts';
 
 /* Matches the commands in a lesson's text with the usages that describe them. */
 
@@ -11,34 +14,30 @@ export interface Usage {
   readonly asks?: Readonly<Record<Language, string | undefined>>;
 }
 
-/** `$(…)` without another one inside. */
-const substitution = /\$\(([^()]*)\)/;
+/** A substitution or a quoted text stands for any value, like a placeholder. */
+function plainWord({ text, value, substitutions }: Token): string {
+  if (substitutions.length > 0) return value.replace(/\$\(.*\)/s, 'ID');
+  return text.replace(/"[^"]*"|'[^']*'/g, (quoted) => (/[\s;|&]/.test(quoted) ? 'TEXT' : quoted.slice(1, -1)));
+}
 
-/** Variables that are set for one command: `TAG=1 docker …`. */
-const assignments = /^\s*(?:\w+=\S*\s+)+/;
+/** Gives a `docker` command its usual name, and puts its context behind that, where all other options are. */
+function usualWords({ words, writes }: SimpleCommand): string[] {
+  const start = words.findIndex(({ text }) => !/^\w+=/.test(text));
+  const plain = start < 0 ? [] : words.slice(start).map(plainWord);
+  const docker = plain[0] === 'docker' ? parseDocker(plain.slice(1)) : undefined;
+  const context = docker?.value('--context');
+  const usual = docker ? ['docker', docker.name, ...docker.words, ...(context ? ['--context', context] : [])] : plain;
+  return [...usual, ...writes.map(() => '>')].flatMap((word) => word.match(/[^\s=,]+/g) ?? []);
+}
 
-/** Puts the option for the context behind the name of the command, where all other options are. */
-const contextLast = ([program = '', option, name, ...rest]: readonly string[]): string[] =>
-  option === '--context' && name !== undefined
-    ? [program, ...rest, option, name]
-    : [program, option, name, ...rest].filter((word) => word !== undefined);
+function commandsAmong(tokens: Iterable<Token>): string[][] {
+  const commands = simpleCommands(tokens);
+  const substituted = commands.flatMap(({ substitutions }) => substitutions.flatMap(commandsAmong));
+  return [...commands.map(usualWords).filter((words) => words.length > 0), ...substituted];
+}
 
 /** The commands of a shell line, those in `$(…)` included, each as its words: `--mode=host` are two. */
-export function commandsOf(line: string): string[][] {
-  const inner = substitution.exec(line);
-  if (inner) return [...commandsOf(line.replace(substitution, 'ID')), ...commandsOf(inner[1]!)];
-  return line
-    .replace(/"[^"]*"|'[^']*'/g, (quoted) => (/[\s;|&]/.test(quoted) ? 'TEXT' : quoted.slice(1, -1)))
-    .split(/[;|&]+/)
-    .map((command) =>
-      command
-        .replace(assignments, '')
-        .split(/[\s=,]+/)
-        .filter((word) => word !== ''),
-    )
-    .filter((words) => words.length > 0)
-    .map(contextLast);
-}
+export const commandsOf = (line: string): string[][] => commandsAmong(tokenize(line));
 
 /** The commands that a lesson's text runs. */
 export const commandsIn = ({ steps }: Pick<LessonDocument, 'steps'>): string[][] =>

@@ -1,6 +1,7 @@
 import { isImageName } from '../hiding/image-names.ts';
 import type { Suggestion } from '../types.ts';
-import { contentFor, linesFor, shellWord, type Context } from './context.ts';
+import { shellWord } from '../../../../shell/shell-word.ts';
+import { contentFor, linesFor, type Context } from './context.ts';
 
 /** The image of a service, or a placeholder if the file only says how to build it or the name may hold credentials. */
 export function imageFor(context: Context, service: string): string {

@@ -4,7 +4,7 @@ import { hideValuesIn } from '../hiding/messages.ts';
 import type { ReadFiles } from '../lines.ts';
 import type { Observations } from '../observations.ts';
 import type { ServiceContent, StackContent } from '../stack-content.ts';
-import { quoted, type Supplied } from '../supply/index.ts';
+import type { Supplied } from '../supply/index.ts';
 import type { Assumptions, Facts, Finding, ServiceChange, Severity, StackFile, Suggestion, Text } from '../types.ts';
 import type { FilledVariables } from '../variables.ts';
 import type { Kind } from './kinds.ts';
@@ -74,9 +74,6 @@ export const adding = (part: object, summary: Text): { suggestion: Suggestion; p
 /** Like `adding`, for the settings of one service. */
 export const setting = (service: string, settings: object, summary: Text): ReturnType<typeof adding> =>
   adding({ services: { [service]: settings } }, summary);
-
-/** A word in a suggested command, quoted where a shell needs that. */
-export const shellWord = (word: string): string => (/^[\w./:@=+,][\w./:@=+,-]*$/.test(word) ? word : quoted(word));
 
 /** A key in a service: `deploy.replicas`, or its parts where these may have dots. */
 type Key = string | readonly string[];

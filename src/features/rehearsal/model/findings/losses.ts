@@ -1,7 +1,8 @@
 import { say } from '../../../../i18n/text.ts';
 import { localVolumes } from '../stack-content.ts';
 import type { Availability, Loss, Suggestion } from '../types.ts';
-import { at, contentFor, hasChanged, linesFor, perService, shellWord } from './context.ts';
+import { shellWord } from '../../../../shell/shell-word.ts';
+import { at, contentFor, hasChanged, linesFor, perService } from './context.ts';
 import type { Context, Draft, Rule } from './context.ts';
 import { guessForPending } from './guesses.ts';
 import { constraintsOf, hasLocalData, isPinned, isSingle, mayBeDatabase, runsOnce } from './services.ts';

@@ -1,5 +1,5 @@
 import { advanceTo, runCommand, type Lab } from '../../../../lab/index.ts';
-import { shellWord as quoted } from '../../../../shell/shell-word.ts';
+import { quoted } from '../../../../shell/shell-word.ts';
 
 /* Writes files on all hosts of a lab, as inputs of its script. */
 

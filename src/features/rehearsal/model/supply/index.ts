@@ -1,4 +1,3 @@
-export { shellWord as quoted } from '../../../../shell/shell-word.ts';
 export { besideOf, type Beside } from './beside.ts';
 export { write } from './files.ts';
 export { hostsFor } from './nodes.ts';

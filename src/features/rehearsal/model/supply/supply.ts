@@ -1,5 +1,5 @@
 import { runCommand, type Lab } from '../../../../lab/index.ts';
-import { shellWord as quoted } from '../../../../shell/shell-word.ts';
+import { quoted } from '../../../../shell/shell-word.ts';
 import { isImageName } from '../hiding/image-names.ts';
 import { dataOf } from '../parse.ts';
 import type { ServiceContent, StackContent } from '../stack-content.ts';

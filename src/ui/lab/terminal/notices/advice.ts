@@ -10,6 +10,7 @@ import type { Locale } from '../../../words/index.ts';
 import type { Announcer } from '../../accessibility/announcer.ts';
 import type { Editor } from '../../editor/editor.ts';
 import type { FinishedCommand, Transcript } from '../transcript.ts';
+import { runsDocker } from '../../../../shell/invocations.ts';
 
 interface Sources {
   readonly locale: Locale;
@@ -153,7 +154,7 @@ export class Advice {
 }
 
 const hasServiceCommand = ({ terminals }: View): boolean =>
-  Object.values(terminals).some(({ idle, running }) => !idle && /\bdocker .*\b(service|stack) /.test(running));
+  Object.values(terminals).some(({ idle, running }) => !idle && runsDocker(running, 'service', 'stack'));
 
 export const isBusy = (view: View | undefined, host: string): boolean =>
   Object.values(view?.terminals ?? {}).some((terminal) => terminal.host === host && !terminal.idle);
