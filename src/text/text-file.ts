@@ -35,13 +35,33 @@ export class EncodingError extends Error {
   }
 }
 
-/** The encoding of a text with null bytes: in UTF-16, every second byte of most letters is null. */
-function wideName(bytes: Uint8Array): string | undefined {
-  const nulls = [0, 0];
-  for (const [i, byte] of bytes.entries()) if (byte === 0) nulls[i % 2]!++;
-  const [even = 0, odd = 0] = nulls;
-  const isWide = Math.max(even, odd) > 10 * Math.min(even, odd) && (even + odd) * 4 > bytes.length;
-  return isWide ? 'UTF-16 without a byte-order mark' : undefined;
+/** The encoding that a file's byte-order mark names, if it has one. */
+export function markedEncoding([first, second, third]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' | undefined {
+  if (first === 0xff && second === 0xfe) return 'utf-16le';
+  if (first === 0xfe && second === 0xff) return 'utf-16be';
+  return first === 0xef && second === 0xbb && third === 0xbf ? 'utf-8' : undefined;
+}
+
+/**
+ * The encoding of a Unicode text, with or without a mark: in UTF-16, every second byte of most letters is null. Only the
+ * start counts, because the two kinds of bytes change places after one that was lost.
+ */
+export function unicodeEncoding(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
+  const start = bytes.subarray(0, 2000);
+  const nullsAt = (parity: number): number => start.filter((byte, i) => byte === 0 && i % 2 === parity).length;
+  const [even, odd] = [nullsAt(0), nullsAt(1)];
+  const isWide = Math.max(even, odd) > 2 * Math.min(even, odd) && (even + odd) * 4 > start.length;
+  return markedEncoding(bytes) ?? (!isWide ? 'utf-8' : odd > even ? 'utf-16le' : 'utf-16be');
+}
+
+/** UTF-8, or UTF-16 with a byte-order mark, which is left out; undefined for anything else. */
+export function decodeText(bytes: Uint8Array): string | undefined {
+  try {
+    const text = new TextDecoder(markedEncoding(bytes), { fatal: true }).decode(bytes);
+    return text.includes('\0') ? undefined : text;
+  } catch {
+    return undefined;
+  }
 }
 
 /**
@@ -49,10 +69,9 @@ function wideName(bytes: Uint8Array): string | undefined {
  * a message that names it.
  */
 export function textOfFile(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  if (first === 0xff && second === 0xfe) return new TextDecoder('utf-16le').decode(bytes);
-  if (first === 0xfe && second === 0xff) return new TextDecoder('utf-16be').decode(bytes);
-  if (bytes.includes(0)) throw new EncodingError(wideName(bytes));
+  const encoding = unicodeEncoding(bytes);
+  if (encoding !== 'utf-8' && markedEncoding(bytes)) return new TextDecoder(encoding).decode(bytes);
+  if (bytes.includes(0)) throw new EncodingError(encoding === 'utf-8' ? undefined : 'UTF-16 without a byte-order mark');
   try {
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {

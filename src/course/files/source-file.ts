@@ -1,3 +1,4 @@
+import { decodeText } from '../../text/text-file.ts';
 import { hasFile, type Folder } from './folder.ts';
 import type { Mistakes } from '../mistakes.ts';
 
@@ -31,17 +32,5 @@ export class SourceFile {
     if (size > maxBytes) return this.report(1, `This file is larger than ${maxBytes / 1024} KB. Split it up.`);
     const text = decodeText(this.folder.read(this.name));
     return text ?? this.report(1, "This doesn't look like a text file. Save it as UTF-8 and try again.");
-  }
-}
-
-/** UTF-8, or UTF-16 with a byte order mark; undefined for anything else. */
-export function decodeText(bytes: Uint8Array): string | undefined {
-  const mark = ((bytes[0] ?? 0) << 8) | (bytes[1] ?? 0);
-  const encoding = mark === 0xfffe ? 'utf-16le' : mark === 0xfeff ? 'utf-16be' : 'utf-8';
-  try {
-    const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    return text.includes('\0') ? undefined : text;
-  } catch {
-    return undefined;
   }
 }

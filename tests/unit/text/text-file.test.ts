@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { textOfFile } from '../../../src/text/text-file.ts';
+import { textOfFile, unicodeEncoding } from '../../../src/text/text-file.ts';
 
 const bytes = (text: string): Uint8Array => Uint8Array.from(text, (c) => c.charCodeAt(0));
 
@@ -29,4 +29,14 @@ it.each([
 it('distinguishes UTF-16 without a byte order mark from a file that is not text', () => {
   expect(() => textOfFile(bytes('i\0m\0a\0g\0e\0'))).toThrow('saved in UTF-16 without a byte-order mark');
   expect(() => textOfFile(bytes('\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0'))).toThrow('This file is not text.');
+});
+
+it.each([
+  ['utf-16le', 'a\0'.repeat(1500) + 'a' + 'a\0'.repeat(3000)],
+  ['utf-16be', '\0a\0b'],
+  ['utf-16le', '\xff\xfe\x74\xc7'],
+  ['utf-8', `text${'\0'.repeat(500)}`],
+  ['utf-8', ''],
+])('recognizes %s by the start of a file, even if that is damaged', (encoding, text) => {
+  expect(unicodeEncoding(bytes(text))).toBe(encoding);
 });

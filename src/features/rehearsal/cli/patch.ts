@@ -4,6 +4,7 @@ import type { Fix, Rehearsal } from '../model/index.ts';
 import { terminalText } from '../../../text/escape.ts';
 import { fail } from '../../../cli/options.ts';
 import { shellWord } from '../../../shell/shell-word.ts';
+import { markedEncoding } from '../../../text/text-file.ts';
 
 /* `swarmbox rehearse --patch`: adapts the rehearsal's diff, which has only the names of files, to the files on disk. */
 
@@ -20,11 +21,7 @@ function folderFor(files: readonly string[]): string {
   return folder;
 }
 
-/** The byte-order mark of a file, in hexadecimal; empty if it has none. */
-function markOf(file: string): string {
-  const start = statSync(file).isFile() ? readFileSync(file).toString('hex', 0, 3) : '';
-  return /^(efbbbf|fffe|feff)/.exec(start)?.[0] ?? '';
-}
+const markOf = (file: string) => (statSync(file).isFile() ? markedEncoding(readFileSync(file)) : undefined);
 
 /** Restores the byte-order mark on both sides of a hunk that starts at the file's first line. */
 function withMark(hunks: string): string {
@@ -70,7 +67,7 @@ export function writePatch(
     const file = paths.get(name) ?? name;
     return { file, mark: markOf(file), hunks: diff.slice(header.length) };
   });
-  const wide = diffs.find(({ mark }) => mark === 'fffe' || mark === 'feff');
+  const wide = diffs.find(({ mark }) => mark !== undefined && mark !== 'utf-8');
   if (wide) return save('', `${target} is empty, because git can't patch UTF-16. Save ${wide.file} as UTF-8.`);
   const cr = diffs.find(({ file }) => statSync(file).isFile() && /\r(?!\n)/.test(readFileSync(file, 'utf8')));
   if (cr) return save('', `${target} is empty, because git can't patch lines that end in CR. Save ${cr.file} with LF.`);
@@ -79,7 +76,7 @@ export function writePatch(
     const path = relative(folder, file).replaceAll(sep, '/');
     // A tab ends a path that has spaces.
     const label = path.includes(' ') ? `${path}\t` : path;
-    return `--- a/${label}\n+++ b/${label}\n${mark === '' ? hunks : withMark(hunks)}`;
+    return `--- a/${label}\n+++ b/${label}\n${mark ? withMark(hunks) : hunks}`;
   });
   const apply = fix.needsUnidiffZero ? 'apply --unidiff-zero' : 'apply';
   const command =

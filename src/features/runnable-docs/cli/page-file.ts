@@ -1,6 +1,6 @@
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import type { BlockCommand } from '../../../blocks/page.ts';
-import { textOfFile } from '../../../text/text-file.ts';
+import { textOfFile, markedEncoding } from '../../../text/text-file.ts';
 import { readMarkdown, type MarkdownBlock, type MarkdownPage } from '../../../blocks/markdown/find-blocks.ts';
 
 /** Many times the longest page of Docker's manual. */
@@ -51,7 +51,7 @@ export class PageFile {
     if (this.#edits.size === 0) return;
     const text = this.#lines.map((line, i) => this.#edits.get(i) ?? line).join('');
     const wide = (): Buffer => Buffer.from(`\ufeff${text}`, 'utf16le');
-    const [mark] = this.#bytes;
-    writeFileSync(this.path, mark === 0xff ? wide() : mark === 0xfe ? wide().swap16() : text);
+    const encoding = markedEncoding(this.#bytes);
+    writeFileSync(this.path, encoding === 'utf-16le' ? wide() : encoding === 'utf-16be' ? wide().swap16() : text);
   }
 }

@@ -1,4 +1,4 @@
-import { EncodingError, textOfFile } from '../../../../text/text-file.ts';
+import { EncodingError, textOfFile, unicodeEncoding } from '../../../../text/text-file.ts';
 import { headerIn } from './columns.ts';
 import { RosterError } from './error.ts';
 
@@ -11,7 +11,7 @@ function decode(bytes: Uint8Array): string {
     const guess = error instanceof EncodingError ? error.encoding : undefined;
     if (guess === undefined) throw new RosterError('format');
     const as = (label: string): string => new TextDecoder(label).decode(bytes);
-    if (guess.startsWith('UTF-16')) return as(bytes.indexOf(0) % 2 === 1 ? 'utf-16le' : 'utf-16be');
+    if (unicodeEncoding(bytes) !== 'utf-8') return as(unicodeEncoding(bytes));
     // The guess relies on common words, which a list of names lacks. In browsers, `euc-kr` covers all of CP949.
     const korean = as('euc-kr');
     const count = (pattern: RegExp): number => korean.match(pattern)?.join('').length ?? 0;

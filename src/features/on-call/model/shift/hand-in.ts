@@ -1,3 +1,4 @@
+import { unicodeEncoding } from '../../../../text/text-file.ts';
 import type { AttemptOutcome } from './attempt.ts';
 import { formatShiftId, parseShiftId, shiftLengths, type ShiftId } from './id.ts';
 
@@ -50,11 +51,7 @@ export function writeShiftHandIn({ name, shift, sections }: ShiftHandIn): string
  * in some other encoding. The rest of the file is ASCII.
  */
 export function readShiftFile(bytes: Uint8Array): ReturnType<typeof readShiftHandIn> {
-  const nullsAt = (parity: number): number =>
-    bytes.subarray(0, 2000).filter((byte, i) => byte === 0 && i % 2 === parity).length;
-  const [even, odd] = [nullsAt(0), nullsAt(1)];
-  const encoding = odd > 2 * even + 10 ? 'utf-16le' : even > 2 * odd + 10 ? 'utf-16be' : 'utf-8';
-  return readShiftHandIn(new TextDecoder(encoding).decode(bytes));
+  return readShiftHandIn(new TextDecoder(unicodeEncoding(bytes)).decode(bytes));
 }
 
 /** A heading is still found if the line break before it was lost, but not inside the learner's name. */

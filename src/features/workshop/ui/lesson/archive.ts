@@ -1,7 +1,7 @@
 import { strToU8, unzipSync, zipSync, type UnzipFileInfo } from 'fflate';
 import { isClutter } from '../../../../course/files/folder.ts';
 import { isTextFile } from '../../../../course/files/names.ts';
-import { decodeText } from '../../../../course/files/source-file.ts';
+import { decodeText } from '../../../../text/text-file.ts';
 import { DraftError, isPicture, isPortable, lessonId, placeOf, type Draft } from './draft.ts';
 
 /* Drafts to and from the author's disk: a zip of a course folder, or single files. */
