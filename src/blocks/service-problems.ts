@@ -1,6 +1,7 @@
 import type { ServiceView, View } from '../lab/index.ts';
 import { dockerCommandsIn, runsDocker } from '../shell/invocations.ts';
-import { second, wait, type RunnerLab, type Waiting } from './terminal/waiting.ts';
+import { second } from '../lab/time.ts';
+import { wait, type RunnerLab, type Waiting } from './terminal/waiting.ts';
 
 /** Docker watches a new task for this long before it calls it stable. */
 const monitorTime = 5 * second;

@@ -1,11 +1,11 @@
 import { signal } from '@preact/signals-core';
 import type { View } from '../lab/index.ts';
 import { unsettled } from '../lessons/run/waiting.ts';
+import { second } from '../lab/time.ts';
 import type { LabController } from './controller.ts';
 import type { Micros } from './phase.ts';
 import type { LabRun } from './run.ts';
 
-const second: Micros = 1_000_000;
 /** Fast-forwarding ends when the cluster has been neither busy nor changing for `quietTime`, or at the limit. */
 const [quietTime, limit] = [2 * second, 120 * second];
 /** The page does not offer to skip a shorter wait. */

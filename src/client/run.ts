@@ -1,6 +1,7 @@
 import type { FromLab, Input, LabHeader, ScriptLine, ToLab, View } from '../lab/index.ts';
 import { apply } from '../lab/view/patch.ts';
 import type { ProbeRequest } from '../lessons/predicates/predicate.ts';
+import { second } from '../lab/time.ts';
 import type { Micros } from './phase.ts';
 import { isByLearner, sameInput } from './script.ts';
 import type { SavedLab } from './storage/saved-lab.ts';
@@ -34,7 +35,6 @@ interface Terminal extends TerminalSize {
   output: string;
 }
 
-const second: Micros = 1_000_000;
 /** The characters of a terminal's output that are kept for a screen that is attached later. */
 const scrollback = 200_000;
 /** A terminal that has printed no prompt after this time takes keys anyway: its host may be off. */

@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals-core';
 import type { View } from '../lab/index.ts';
+import { second } from '../lab/time.ts';
 import type { LabController } from './controller.ts';
 import { moments, undoTarget, type Moment, type UndoTarget } from './moments.ts';
 import { scriptEnd, type Micros } from './phase.ts';
@@ -15,7 +16,6 @@ interface Sample {
   marks: readonly TimelineMark[];
 }
 
-const second: Micros = 1_000_000;
 /** At one sample a second, these cover more than an hour of changes. */
 const maxSamples = 5000;
 

@@ -2,12 +2,12 @@ import { fail, readOptions, secondsOf } from '../../cli/options.ts';
 import { formatOptions, formatUsage, printReport, readFormat } from '../../cli/report-format.ts';
 import { terminalText } from '../../text/escape.ts';
 import { AttributeError } from '../../blocks/cluster.ts';
-import { second } from '../../blocks/terminal/waiting.ts';
 import { readHostFiles } from '../../features/runnable-docs/cli/host-files.ts';
 import { ignoredBlocks } from '../../features/runnable-docs/cli/ignored-blocks.ts';
 import { PageFile } from '../../features/runnable-docs/cli/page-file.ts';
 import { annotationsOf, jsonOf, markdownOf, textOf } from '../../features/runnable-docs/cli/report.ts';
 import { isFailure, testPages } from '../../features/runnable-docs/cli/test-pages.ts';
+import { second } from '../../lab/time.ts';
 
 const usage = `usage: swarmbox test [OPTIONS] PAGE.md …
   Runs the shell blocks of Markdown pages in order on one emulated swarm, and reports each command that fails or hangs.

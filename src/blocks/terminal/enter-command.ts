@@ -1,8 +1,9 @@
 import type { Micros } from '../../emulator/sim/index.ts';
 import { hasStarted, runsUntilStopped } from '../commands.ts';
 import type { Ending } from '../outcome.ts';
+import { second } from '../../lab/time.ts';
 import type { Typist } from './typist.ts';
-import { second, until, wait, type RunnerLab, type Waiting } from './waiting.ts';
+import { until, wait, type RunnerLab, type Waiting } from './waiting.ts';
 
 /** Enters one line, and waits for the next prompt. It returns an ending only if it had to stop the command. */
 export type EnterLine = (line: string) => Waiting<Ending | undefined>;

@@ -11,8 +11,6 @@ export interface RunnerLab {
 /** Work that yields whenever it has to wait for the lab. It looks again each time that it's resumed. */
 export type Waiting<T = void> = Generator<void, T>;
 
-export const second: Micros = 1_000_000;
-
 export function* until(holds: () => boolean): Waiting {
   while (!holds()) yield;
 }

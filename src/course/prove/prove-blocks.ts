@@ -4,7 +4,7 @@ import { serviceProblems } from '../../blocks/service-problems.ts';
 import { enterCommand, unattended } from '../../blocks/terminal/enter-command.ts';
 import { Shells } from '../../blocks/terminal/shells.ts';
 import { Typist } from '../../blocks/terminal/typist.ts';
-import { second, wait, type RunnerLab, type Waiting } from '../../blocks/terminal/waiting.ts';
+import { wait, type RunnerLab, type Waiting } from '../../blocks/terminal/waiting.ts';
 import { errorLine } from '../../lessons/formats/exercise/prove.ts';
 import { asCommand, fillLine, firstHost } from '../../lessons/model/actions.ts';
 import { hostAt } from '../../lessons/model/places.ts';
@@ -13,6 +13,7 @@ import type { StepLabs } from '../../lessons/run/checkpoints.ts';
 import type { LabWork, LocalLab } from '../../lessons/run/local-lab.ts';
 import { unsettled } from '../../lessons/run/waiting.ts';
 import { solve } from '../../lessons/run/walkthrough.ts';
+import { second } from '../../lab/time.ts';
 
 /* Presses the Run buttons of a step's text, and looks for the files that it names. */
 

@@ -1,11 +1,11 @@
 import type { Lab, View } from '../../lab/index.ts';
 import { runProbes } from '../../lab/run/probe.ts';
+import { second } from '../../lab/time.ts';
 import { interpret, type Driver, type Pause } from './interpreter.ts';
 import type { Walkthrough } from './walkthrough.ts';
 import { say, type Text } from '../../i18n/text.ts';
 import type { Tracker } from './tracker.ts';
 
-const second = 1_000_000;
 /** The longest virtual time that a command, or a step's checks after its solution, may take. */
 const timeout = 1800 * second;
 /**

@@ -2,14 +2,13 @@ import type { TaskView, View } from '../../../lab/index.ts';
 import { runningTasks, serviceNamed } from '../../../lessons/predicates/lookup.ts';
 import { met, stateless, unmet, type Predicate } from '../../../lessons/predicates/predicate.ts';
 import type { Text } from '../../../i18n/text.ts';
+import { second } from '../../../lab/time.ts';
 import type { App } from './app.ts';
 import { repairLasts } from './lasting.ts';
 import type { Neighbors } from './neighbors.ts';
 import { brokenAt, healthySeconds } from './timing.ts';
 
 /* When an incident is resolved. The conditions are the same for all causes, so they give none away and accept any repair. */
-
-const second = 1_000_000;
 
 const messages = {
   failing: { en: 'Requests are failing.', ko: '요청이 실패하고 있어요.' },

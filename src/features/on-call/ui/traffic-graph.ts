@@ -1,6 +1,7 @@
 import type { Micros } from '../../../client/phase.ts';
 import type { ActivityRecord } from '../model/debrief/activity.ts';
 import type { TrafficPeriod } from '../../../lab/index.ts';
+import { second } from '../../../lab/time.ts';
 
 /* The graph of an incident's failed requests. Positions are shares of its width, from 0 to 1. */
 
@@ -25,7 +26,6 @@ export interface TrafficChart {
   readonly markers: readonly { readonly x: number; readonly kind: MarkerKind }[];
 }
 
-const second: Micros = 1_000_000;
 const period = 5 * second;
 /** A longer incident gets bars that span several periods. */
 const maxBars = 90;

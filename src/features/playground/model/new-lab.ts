@@ -7,6 +7,7 @@ import { fileWrites, hostNames, type CourseLab } from '../../../lessons/model/co
 import { starts } from '../../../lessons/model/starts.ts';
 import type { LinkedStack } from '../../../sharing/index.ts';
 import { quoted } from '../../../shell/shell-word.ts';
+import { second } from '../../../lab/time.ts';
 import { sampleApps, setupOf, type SampleAppName } from './sample-apps.ts';
 
 /* The states in which the playground's labs start. */
@@ -38,7 +39,6 @@ export const defaultOptions: NewLabOptions = {
 export const maxPlaygroundHosts = 30;
 export const maxManagers = 7;
 
-const second = 1_000_000;
 const seed = 'lab';
 
 /** How many managers can fail before the swarm loses its quorum. */

@@ -6,8 +6,8 @@ import type { Page } from '../../../blocks/commands.ts';
 import { isDiscouraged } from '../../../blocks/prose.ts';
 import { BlockRunner, type Job, type Result } from '../model/runner.ts';
 import { quoted } from '../../../shell/shell-word.ts';
+import { second } from '../../../lab/time.ts';
 import type { HostFile } from './host-files.ts';
-import { second } from '../../../blocks/terminal/waiting.ts';
 
 /** Runs all blocks in order on a new lab, as fast as the machine can. */
 export async function runPages(

@@ -14,6 +14,7 @@ import {
 import { enterCommand, isAsking, unattended, type EnterLine } from '../../../blocks/terminal/enter-command.ts';
 import { fill, type Replacement } from '../../../blocks/fill.ts';
 import { leavingHosts, missingSwarm } from '../../../blocks/missing-swarm.ts';
+import { second } from '../../../lab/time.ts';
 import { Blanks } from './blanks.ts';
 import { History } from './history.ts';
 import { formingScript } from './form-swarm.ts';
@@ -31,7 +32,7 @@ import { serviceProblems, withLastingReplicas } from '../../../blocks/service-pr
 import { isAtRest } from './settling.ts';
 import { Typists } from './typists.ts';
 import type { Typist } from '../../../blocks/terminal/typist.ts';
-import { second, until, wait, type RunnerLab, type Waiting } from '../../../blocks/terminal/waiting.ts';
+import { until, wait, type RunnerLab, type Waiting } from '../../../blocks/terminal/waiting.ts';
 
 /** A request to run or save a block. */
 export interface Job {

@@ -1,12 +1,11 @@
 import type { LabController } from '../../../client/controller.ts';
 import type { CommandQueue } from '../terminal/command-queue.ts';
 import type { View } from '../../../lab/index.ts';
+import { hour, millisecond } from '../../../lab/time.ts';
 import { isCut, type LinkState, type RegistryState } from './model/faults.ts';
 import { fill, type Messages } from '../../words/index.ts';
 import type { Announcer } from '../accessibility/announcer.ts';
 
-const millisecond = 1_000;
-const hour = 3_600_000_000;
 /** The amount by which the buttons change a link or a clock: enough to notice, but the cluster keeps working. */
 const [slowLatency, lossShare, clockSkew] = [200 * millisecond, 0.2, -hour];
 /** The factor by which a slow registry takes longer. */

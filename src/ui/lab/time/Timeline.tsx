@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
+import { second } from '../../../lab/time.ts';
 import { elapsed } from './elapsed.ts';
 import { mergeMarks, scaleOf, type TimelineMark } from '../../../client/timeline-marks.ts';
 import { scriptEnd } from '../../../client/phase.ts';
@@ -37,7 +38,6 @@ function signOf({ kind, text }: TimelineMark): JSX.Element {
   return icon ? <Icon name={icon} size={12} /> : signs[kind];
 }
 
-const second = 1_000_000;
 /** In pixels: a mark with its margin, and the line until it has been measured. */
 const [markWidth, usualWidth] = [14, 200];
 

@@ -11,6 +11,7 @@ import { hintCount, mapMark, whyMark, type ActivityRecord } from '../../model/de
 import { debriefOf, type Debrief } from '../../model/debrief/debrief.ts';
 import { resolvedAt } from '../../model/end-time.ts';
 import type { TrafficView } from '../../../../lab/index.ts';
+import { second } from '../../../../lab/time.ts';
 import { SideEffectCheck } from './side-effect-check.ts';
 
 /** An attempt at the moment when it ended. Whatever happens in the lab afterwards doesn't change it. */
@@ -30,7 +31,6 @@ export interface EndedIncident extends IncidentOutcome {
 /** `opening`: the lab is being set up or restored. `ready`: the clock waits for the learner's first input. */
 export type IncidentStatus = 'opening' | 'ready' | 'working' | 'resolved' | 'gave up';
 
-const second: Micros = 1_000_000;
 const waitTime = 30 * second;
 /** The time that a shell gets to print its prompt while the lab is paused. */
 const promptTime = second / 10;

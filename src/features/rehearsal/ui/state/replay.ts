@@ -3,6 +3,7 @@ import { terminalOf } from '../../../../lab/script/tabs.ts';
 import type { SavedLab } from '../../../../client/storage/saved-lab.ts';
 import type { Input, ScriptLine, Topology } from '../../../../lab/index.ts';
 import type { Finding, Rehearsal } from '../../model/index.ts';
+import { second } from '../../../../lab/time.ts';
 
 /* Turns a trial's script into a lab for people to watch. */
 
@@ -16,7 +17,6 @@ export interface Replay {
 
 type Line = Pick<ScriptLine, 'at' | 'input'>;
 
-const second: Micros = 1_000_000;
 /** Time for the last command to print its output, and for a request to fail. It's shorter than the gap between requests. */
 const margin: Micros = 0.4 * second;
 /** A trial's commands start with a change of directory and with exports, whose quoted values may contain anything. */

@@ -3,7 +3,7 @@ import type { SavedLab } from '../../../../client/storage/saved-lab.ts';
 import { isPlain } from '../../../../lab/script/guards.ts';
 import { isHeader } from '../../../../lab/script/valid-header.ts';
 import { isLine } from '../../../../lab/script/valid-input.ts';
-import { second } from '../../../../blocks/terminal/waiting.ts';
+import { second } from '../../../../lab/time.ts';
 
 /* The lab as a site keeps it between its pages: JSON with `format: 1`, the script's `header` and `lines`, and the time, `now`. */
 
