@@ -28,24 +28,8 @@ const { swarmboxExercise } = self as unknown as { swarmboxExercise?: typeof Exer
 /** Only where the frame shows an incident. */
 const { swarmboxIncidentPoster } = self as unknown as { swarmboxIncidentPoster?: typeof showIncident };
 const isIncident = swarmboxIncidentPoster !== undefined;
-const query = new URLSearchParams(location.search);
-const showTheme = followTheme(query.get('theme') ?? 'auto');
-
-let script = packedIn(location.hash);
-let step = query.get('step') ?? undefined;
-/** The exercise of the embedding page; undefined until the page sends one. */
-let exercise: string | undefined;
-/** The IDs of its steps. */
-let exerciseSteps: readonly string[] | undefined;
-let giveExercise = (): void => undefined;
 /** Whether the address contains the exercise. */
 const inAddress = lesson === undefined && location.hash.startsWith('#exercise=');
-const given = query.has('own') || inAddress ? new Promise<void>((resolve) => (giveExercise = resolve)) : undefined;
-/** Why the incident in the address can't be opened. */
-let badIncident: string | undefined;
-let running: Promise<RunningLab | undefined> | undefined;
-let begin: (lab: RunningLab) => void;
-const begun = new Promise<RunningLab>((resolve) => (begin = resolve));
 
 const find = (selector: string): HTMLElement | null => document.querySelector(selector);
 const address = (file: string): string => new URL(`${file}?${files.version}`, base).href;
@@ -53,74 +37,6 @@ const address = (file: string): string => new URL(`${file}?${files.version}`, ba
 const onSite = (path?: string): string | undefined =>
   path && files.worker ? new URL(`../../${path}`, base).href : undefined;
 const lessonPage = onSite(framePage.page);
-
-/** Starts the lab for the embedding page. Anyone can write a script into an address: only the reader may start it. */
-function runForPage(): Promise<RunningLab | undefined> {
-  if (badIncident !== undefined) throw new Error(badIncident);
-  if (script !== undefined && !running) throw new Error('run: a recorded lab waits for the reader to press the button');
-  void run();
-  return running!;
-}
-
-async function runningLab(): Promise<RunningLab> {
-  const lab = await runForPage();
-  if (!lab) throw new Error('the lab could not be started');
-  return lab;
-}
-
-const { tell } = connect({
-  run: ({ line }) => {
-    const started = runForPage();
-    if (line !== undefined) void started.then((lab) => lab?.type(line));
-  },
-  exec: async (request) => (await runningLab()).exec(request),
-  read: async (request) => (await runningLab()).read(request),
-  write: async (request) => (await runningLab()).write(request),
-  goal: async (request) => (await begun).goal(request),
-  reset: async () => (await running)?.reset(),
-  goto: async (request) => {
-    if (running) (await running)?.goTo(request.step);
-    else if (!chooseStep(request.step)) throw new Error(`no step "${request.step.slice(0, 60)}"`);
-  },
-  theme: ({ theme }) => {
-    query.set('theme', theme);
-    showTheme(theme);
-  },
-  lang: async ({ lang }) => {
-    const wanted = /^ko\b/i.test(lang) ? 'ko' : 'en';
-    if (running) (await running)?.setLocale(wanted);
-    // The poster in the other language is a separate page.
-    else if (wanted !== locale) {
-      if (step !== undefined) query.set('step', step);
-      const page = location.pathname.slice(base.pathname.length).replace(locale, wanted);
-      location.replace(new URL(`${page}?${query}${location.hash}`, base));
-    }
-  },
-  script: (request) => {
-    if (running) throw new Error('script: the lab runs already');
-    const packed = packedIn(`#lab=${request.script}`);
-    if (packed === undefined) throw new Error('script: not a recorded lab');
-    script = packed;
-    showOrigin();
-  },
-  exercise: (request) => {
-    if (lesson !== undefined) throw new Error('exercise: this frame shows a lesson');
-    if (running && !(given && exercise === undefined)) throw new Error('exercise: the lab runs already');
-    takeExercise(request.exercise);
-  },
-});
-
-function takeExercise(source: string): void {
-  if (source.length > textLimit) {
-    const problem = `exercise: longer than ${textLimit / 1024} KB`;
-    refuse(`${w.mistakes}\n${problem}`);
-    throw new Error(problem);
-  }
-  exercise = source;
-  exerciseSteps = swarmboxExercise!.showExercise(source, framePage);
-  showFirstStep();
-  giveExercise();
-}
 
 /** Tells the reader why the lab cannot start. */
 function refuse(why: string): void {
@@ -130,153 +46,258 @@ function refuse(why: string): void {
 
 const posters = (): HTMLElement[] => [...document.querySelectorAll<HTMLElement>('[data-poster]')];
 
-/** Chooses the step to start at, and shows its poster; false where there is no such step. */
-function chooseStep(id: string): boolean {
-  if (lesson === undefined) {
-    // An exercise has one poster for all steps. If it hasn't arrived yet, the step is checked when it does.
-    if (exerciseSteps?.includes(id) === false) return false;
-  } else {
-    const chosen = posters().find(({ dataset }) =>
-      [dataset['poster'], ...(dataset['was']?.split(' ') ?? [])].includes(id),
-    );
-    if (!chosen) return false;
-    for (const poster of posters()) poster.hidden = poster !== chosen;
+/** Like `Promise.withResolvers`, which older browsers lack. */
+function deferred<T>(): { promise: Promise<T>; resolve: (value: T) => void } {
+  let resolve!: (value: T) => void;
+  return { promise: new Promise<T>((each) => (resolve = each)), resolve };
+}
+
+class Frame {
+  readonly #query = new URLSearchParams(location.search);
+  readonly #showTheme = followTheme(this.#query.get('theme') ?? 'auto');
+  #script = packedIn(location.hash);
+  #step = this.#query.get('step') ?? undefined;
+  /** The exercise of the embedding page; undefined until the page sends one. */
+  #exercise: string | undefined;
+  /** The IDs of its steps. */
+  #exerciseSteps: readonly string[] | undefined;
+  /** Resolves when the exercise has arrived; undefined if none is expected. */
+  readonly #given = this.#query.has('own') || inAddress ? deferred<void>() : undefined;
+  /** Why the incident in the address can't be opened. */
+  #badIncident: string | undefined;
+  #running: Promise<RunningLab | undefined> | undefined;
+  readonly #begun = deferred<RunningLab>();
+
+  readonly #tell = connect({
+    run: ({ line }) => {
+      const started = this.#runForPage();
+      if (line !== undefined) void started.then((lab) => lab?.type(line));
+    },
+    exec: async (request) => (await this.#runningLab()).exec(request),
+    read: async (request) => (await this.#runningLab()).read(request),
+    write: async (request) => (await this.#runningLab()).write(request),
+    goal: async (request) => (await this.#begun.promise).goal(request),
+    reset: async () => (await this.#running)?.reset(),
+    goto: async (request) => {
+      if (this.#running) (await this.#running)?.goTo(request.step);
+      else if (!this.#chooseStep(request.step)) throw new Error(`no step "${request.step.slice(0, 60)}"`);
+    },
+    theme: ({ theme }) => {
+      this.#query.set('theme', theme);
+      this.#showTheme(theme);
+    },
+    lang: async ({ lang }) => {
+      const wanted = /^ko\b/i.test(lang) ? 'ko' : 'en';
+      if (this.#running) (await this.#running)?.setLocale(wanted);
+      // The poster in the other language is a separate page.
+      else if (wanted !== locale) {
+        if (this.#step !== undefined) this.#query.set('step', this.#step);
+        const page = location.pathname.slice(base.pathname.length).replace(locale, wanted);
+        location.replace(new URL(`${page}?${this.#query}${location.hash}`, base));
+      }
+    },
+    script: (request) => {
+      if (this.#running) throw new Error('script: the lab runs already');
+      const packed = packedIn(`#lab=${request.script}`);
+      if (packed === undefined) throw new Error('script: not a recorded lab');
+      this.#script = packed;
+      this.#showOrigin();
+    },
+    exercise: (request) => {
+      if (lesson !== undefined) throw new Error('exercise: this frame shows a lesson');
+      if (this.#running && !(this.#given && this.#exercise === undefined))
+        throw new Error('exercise: the lab runs already');
+      this.#takeExercise(request.exercise);
+    },
+  }).tell;
+
+  /** Fills in the poster, once the page has been parsed. */
+  open(): void {
+    // These frames have a script of their own in place of the poster.
+    const other = ['missing', 'preview', 'dock'].find((name) => this.#query.has(name));
+    if (other) return void loadScript(address(`${other}.js`));
+    this.#badIncident = swarmboxIncidentPoster?.(locale);
+    if (this.#badIncident !== undefined) return this.#tell({ type: 'error', message: this.#badIncident });
+    this.#showFirstStep();
+    this.#showOrigin();
+    const [own, whole] = files.sizes;
+    find('#cost')!.textContent = fill(w.cost, { n: (isApart() ? whole : own) + (isIncident ? files.incidentSize : 0) });
+    find('#run')!.addEventListener('click', ({ detail }) => void this.#run(detail > 0));
+    const full = find('#full') as HTMLAnchorElement;
+    // Before the lab starts, the link leads to the lesson's page. An exercise has no such page, nor has a lesson in a course
+    // package: there the frame itself opens in a window.
+    const fragment = isIncident ? `incident=${encodeURIComponent(this.#query.get('incident')!)}` : (this.#step ?? '');
+    if (lessonPage && this.#script === undefined) full.href = `${lessonPage}#${fragment}`;
+    else if (parent !== self && (lesson !== undefined || inAddress)) full.href = location.href;
+    else full.hidden = true;
+    if (inAddress)
+      swarmboxExercise!
+        .exerciseIn(location.hash)
+        .then((source) => this.#takeExercise(source!))
+        .catch(() => refuse(w.damaged));
+    this.#reportHeight();
+    if (this.#query.get('run') === 'visible' && this.#script === undefined) this.#runWhenVisible();
   }
-  step = id;
-  return true;
-}
 
-/** Shows the step that the page asked for. If there is none of that name, tells both the reader and the page. */
-function showFirstStep(): void {
-  if (!step || chooseStep(step)) return;
-  const name = step.slice(0, 60);
-  const known = exerciseSteps ?? posters().map(({ dataset }) => dataset['poster']);
-  step = undefined;
-  find('#said')!.textContent = fill(w.noStep, { name });
-  tell({ type: 'error', message: `no step "${name}": ${known.join(', ')}` });
-}
+  #reportHeight(): void {
+    const tellWordPress = openToWordPress();
+    const heightNow = (): number => Math.ceil(document.body.scrollHeight);
+    new ResizeObserver(() => {
+      if (this.#running) return;
+      this.#tell({ type: 'size', height: heightNow() });
+      tellWordPress(heightNow());
+    }).observe(document.body);
+    // Browsers do not call the observer in a frame that is clipped away, as WordPress does until it knows the height.
+    addEventListener('load', () => tellWordPress(heightNow()));
+  }
 
-/** Tells the reader whose lab is in the address, if there is one, and shows its exercise on the poster. */
-function showOrigin(): void {
-  const packed = script;
-  if (packed === undefined) return;
-  find('#note')!.textContent = window.name === windowNameOf(packed) ? w.continues : w.recorded;
-  if (lesson !== undefined) return;
-  loadScript(address('recorded.js'))
-    .then(() => (self as unknown as { swarmboxRecorded: typeof exerciseOf }).swarmboxRecorded(packed))
-    .then((source) => source !== undefined && swarmboxExercise!.showExercise(source, framePage, true))
-    // Pressing the button reports a damaged lab.
-    .catch(() => undefined);
-}
+  #runWhenVisible(): void {
+    const watch = new IntersectionObserver((entries) => {
+      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+      watch.disconnect();
+      void this.#run();
+    });
+    watch.observe(find('#run')!);
+  }
 
-async function run(byPointer = false): Promise<void> {
-  if (running) return;
-  const button = find('#run') as HTMLButtonElement;
-  const said = find('#said')!;
-  const pressed = document.activeElement === button;
-  button.setAttribute('aria-busy', 'true');
-  said.textContent = w.loading;
-  running = load().catch(() => {
-    tell({ type: 'error', message: 'the lab could not be loaded' });
-    said.textContent = w.notLoaded;
+  /** Starts the lab for the embedding page. Anyone can write a script into an address: only the reader may start it. */
+  #runForPage(): Promise<RunningLab | undefined> {
+    if (this.#badIncident !== undefined) throw new Error(this.#badIncident);
+    if (this.#script !== undefined && !this.#running)
+      throw new Error('run: a recorded lab waits for the reader to press the button');
+    void this.#run();
+    return this.#running!;
+  }
+
+  async #runningLab(): Promise<RunningLab> {
+    const lab = await this.#runForPage();
+    if (!lab) throw new Error('the lab could not be started');
+    return lab;
+  }
+
+  #takeExercise(source: string): void {
+    if (source.length > textLimit) {
+      const problem = `exercise: longer than ${textLimit / 1024} KB`;
+      refuse(`${w.mistakes}\n${problem}`);
+      throw new Error(problem);
+    }
+    this.#exercise = source;
+    this.#exerciseSteps = swarmboxExercise!.showExercise(source, framePage);
+    this.#showFirstStep();
+    this.#given?.resolve();
+  }
+
+  /** Chooses the step to start at, and shows its poster; false where there is no such step. */
+  #chooseStep(id: string): boolean {
+    if (lesson === undefined) {
+      // An exercise has one poster for all steps. If it hasn't arrived yet, the step is checked when it does.
+      if (this.#exerciseSteps?.includes(id) === false) return false;
+    } else {
+      const chosen = posters().find(({ dataset }) =>
+        [dataset['poster'], ...(dataset['was']?.split(' ') ?? [])].includes(id),
+      );
+      if (!chosen) return false;
+      for (const poster of posters()) poster.hidden = poster !== chosen;
+    }
+    this.#step = id;
+    return true;
+  }
+
+  /** Shows the step that the page asked for. If there is none of that name, tells both the reader and the page. */
+  #showFirstStep(): void {
+    if (!this.#step || this.#chooseStep(this.#step)) return;
+    const name = this.#step.slice(0, 60);
+    const known = this.#exerciseSteps ?? posters().map(({ dataset }) => dataset['poster']);
+    this.#step = undefined;
+    find('#said')!.textContent = fill(w.noStep, { name });
+    this.#tell({ type: 'error', message: `no step "${name}": ${known.join(', ')}` });
+  }
+
+  /** Tells the reader whose lab is in the address, if there is one, and shows its exercise on the poster. */
+  #showOrigin(): void {
+    const packed = this.#script;
+    if (packed === undefined) return;
+    find('#note')!.textContent = window.name === windowNameOf(packed) ? w.continues : w.recorded;
+    if (lesson !== undefined) return;
+    loadScript(address('recorded.js'))
+      .then(() => (self as unknown as { swarmboxRecorded: typeof exerciseOf }).swarmboxRecorded(packed))
+      .then((source) => source !== undefined && swarmboxExercise!.showExercise(source, framePage, true))
+      // Pressing the button reports a damaged lab.
+      .catch(() => undefined);
+  }
+
+  async #run(byPointer = false): Promise<void> {
+    if (this.#running) return;
+    const button = find('#run') as HTMLButtonElement;
+    const said = find('#said')!;
+    const pressed = document.activeElement === button;
+    button.setAttribute('aria-busy', 'true');
+    said.textContent = w.loading;
+    this.#running = this.#load().catch(() => {
+      this.#tell({ type: 'error', message: 'the lab could not be loaded' });
+      said.textContent = w.notLoaded;
+      return undefined;
+    });
+    const lab = await this.#running;
+    if (!lab) {
+      this.#running = undefined;
+      button.removeAttribute('aria-busy');
+      return;
+    }
+    this.#begun.resolve(lab);
+    // The button had the focus and is gone. Give it to the lab, except on touch screens, where that would open the
+    // keyboard.
+    if (pressed && !matchMedia('(pointer: coarse)').matches) lab.focus(byPointer);
+  }
+
+  async #load(): Promise<RunningLab | undefined> {
+    const start = (): Promise<Worker> => startWorker(onSite(files.worker) ?? '', address('emulator.js'));
+    const worker = start();
+    worker.catch(() => undefined);
+    const hasLongText = this.#query.get('text') === 'full';
+    await Promise.all([
+      loadStyles(address('lab.css')),
+      // Sandboxed frames cannot load fonts, which need CORS headers: they use the system's.
+      isApart() || loadStyles(address('fonts.css')),
+      loadScript(address('lab.js')),
+      isIncident && loadStyles(address('incident.css')),
+      lesson && loadScript(address(isIncident ? 'incident.js' : `lessons/${lesson}.js`)),
+      (hasLongText ? framePage.text : framePage.text === 'always') && loadScript(address(`texts/${lesson}.js`)),
+      this.#script === undefined && this.#given?.promise,
+    ]);
+    const { swarmboxLab, swarmboxLesson, swarmboxChallenge, swarmboxText, swarmboxIncident } = self as unknown as {
+      swarmboxLab: StartLab;
+      swarmboxLesson?: Lesson;
+      swarmboxChallenge?: Challenge;
+      swarmboxText?: LessonText;
+      swarmboxIncident?: EmbeddedIncident;
+    };
+    const view = this.#query.get('view') ?? '';
+    const started = await swarmboxLab({
+      locale,
+      view: (/^(?:terminal|map)$/.test(view) ? view : 'split') as ViewName,
+      controls: this.#query.get('controls') !== '0',
+      lesson: swarmboxLesson,
+      challenge: swarmboxChallenge && { content: swarmboxChallenge, guidePage: onSite(framePage.guide), hasLongText },
+      incident: swarmboxIncident,
+      text: swarmboxText,
+      lessonPage,
+      exercise: this.#exercise,
+      step: this.#step,
+      script: this.#script,
+      worker,
+      startWorker: start,
+      tell: this.#tell,
+    });
+    if (!('why' in started)) return started;
+    void worker.then((refused) => refused.terminate());
+    const message = [w[started.why], ...started.mistakes].join('\n');
+    this.#tell({ type: 'error', message });
+    find('#said')!.textContent = message;
     return undefined;
-  });
-  const lab = await running;
-  if (!lab) {
-    running = undefined;
-    button.removeAttribute('aria-busy');
-    return;
   }
-  begin(lab);
-  // The button had the focus and is gone. Give it to the lab, except on touch screens, where that would open the
-  // keyboard.
-  if (pressed && !matchMedia('(pointer: coarse)').matches) lab.focus(byPointer);
 }
 
-async function load(): Promise<RunningLab | undefined> {
-  const start = (): Promise<Worker> => startWorker(onSite(files.worker) ?? '', address('emulator.js'));
-  const worker = start();
-  worker.catch(() => undefined);
-  const hasLongText = query.get('text') === 'full';
-  await Promise.all([
-    loadStyles(address('lab.css')),
-    // Sandboxed frames cannot load fonts, which need CORS headers: they use the system's.
-    isApart() || loadStyles(address('fonts.css')),
-    loadScript(address('lab.js')),
-    isIncident && loadStyles(address('incident.css')),
-    lesson && loadScript(address(isIncident ? 'incident.js' : `lessons/${lesson}.js`)),
-    (hasLongText ? framePage.text : framePage.text === 'always') && loadScript(address(`texts/${lesson}.js`)),
-    script === undefined && given,
-  ]);
-  const { swarmboxLab, swarmboxLesson, swarmboxChallenge, swarmboxText, swarmboxIncident } = self as unknown as {
-    swarmboxLab: StartLab;
-    swarmboxLesson?: Lesson;
-    swarmboxChallenge?: Challenge;
-    swarmboxText?: LessonText;
-    swarmboxIncident?: EmbeddedIncident;
-  };
-  const view = query.get('view') ?? '';
-  const started = await swarmboxLab({
-    locale,
-    view: (/^(?:terminal|map)$/.test(view) ? view : 'split') as ViewName,
-    controls: query.get('controls') !== '0',
-    lesson: swarmboxLesson,
-    challenge: swarmboxChallenge && { content: swarmboxChallenge, guidePage: onSite(framePage.guide), hasLongText },
-    incident: swarmboxIncident,
-    text: swarmboxText,
-    lessonPage,
-    exercise,
-    step,
-    script,
-    worker,
-    startWorker: start,
-    tell,
-  });
-  if (!('why' in started)) return started;
-  void worker.then((refused) => refused.terminate());
-  const message = [w[started.why], ...started.mistakes].join('\n');
-  tell({ type: 'error', message });
-  find('#said')!.textContent = message;
-  return undefined;
-}
-
-document.addEventListener('DOMContentLoaded', () => {
-  // These frames have a script of their own in place of the poster.
-  const other = ['missing', 'preview', 'dock'].find((name) => query.has(name));
-  if (other) return void loadScript(address(`${other}.js`));
-  badIncident = swarmboxIncidentPoster?.(locale);
-  if (badIncident !== undefined) return tell({ type: 'error', message: badIncident });
-  showFirstStep();
-  showOrigin();
-  const [own, whole] = files.sizes;
-  find('#cost')!.textContent = fill(w.cost, { n: (isApart() ? whole : own) + (isIncident ? files.incidentSize : 0) });
-  find('#run')!.addEventListener('click', ({ detail }) => void run(detail > 0));
-  const full = find('#full') as HTMLAnchorElement;
-  // Before the lab starts, the link leads to the lesson's page. An exercise has no such page, nor has a lesson in a course
-  // package: there the frame itself opens in a window.
-  const fragment = isIncident ? `incident=${encodeURIComponent(query.get('incident')!)}` : (step ?? '');
-  if (lessonPage && script === undefined) full.href = `${lessonPage}#${fragment}`;
-  else if (parent !== self && (lesson !== undefined || inAddress)) full.href = location.href;
-  else full.hidden = true;
-  if (inAddress)
-    swarmboxExercise!
-      .exerciseIn(location.hash)
-      .then((source) => takeExercise(source!))
-      .catch(() => refuse(w.damaged));
-  const tellWordPress = openToWordPress();
-  const heightNow = (): number => Math.ceil(document.body.scrollHeight);
-  new ResizeObserver(() => {
-    if (running) return;
-    tell({ type: 'size', height: heightNow() });
-    tellWordPress(heightNow());
-  }).observe(document.body);
-  // Browsers do not call the observer in a frame that is clipped away, as WordPress does until it knows the height.
-  addEventListener('load', () => tellWordPress(heightNow()));
-  if (query.get('run') !== 'visible' || script !== undefined) return;
-  const watch = new IntersectionObserver((entries) => {
-    if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
-    watch.disconnect();
-    void run();
-  });
-  watch.observe(find('#run')!);
-});
+// The embedding page may connect before this one has been parsed.
+const frame = new Frame();
+document.addEventListener('DOMContentLoaded', () => frame.open());
