@@ -1,4 +1,5 @@
 import { leadingDocker, dockerCommandsIn } from '../shell/invocations.ts';
+import { reportsLimit } from '../lab/rules/limits.ts';
 import type { Block, BlockCommand } from './page.ts';
 import type { RequestView } from '../lab/index.ts';
 import { programs } from './programs.ts';
@@ -75,7 +76,7 @@ export function isBeyondEmulator(typed: string, output: string): boolean {
   // A short name is too close to too many others to be called a typo.
   if (missing !== undefined) return missing.length < 4 || programs.includes(missing) || !nearest(missing, programs);
   return (
-    /Swarmbox|not emulated|: internal error: /.test(output) ||
+    reportsLimit(output, 'any') ||
     (usesInternet.test(typed) && !dockerError.test(output)) ||
     windowsImage.test(typed) ||
     lacking.some((pattern) => pattern.test(output)) ||
@@ -104,9 +105,9 @@ export interface Ending {
   readonly warning?: string | undefined;
 }
 
-/** Docker's other complaints, and ours about whatever isn't emulated. */
+/** Docker's other complaints. */
 const otherError =
-  /^(?:docker: (?:Error |'.*' (?:requires|accepts) )|invalid argument "|Cannot connect to the Docker daemon|failed to (?:create|update) |open \S+: no such file|no configuration file provided|\S+: .* not emulated by Swarmbox\.?$)/;
+  /^(?:docker: (?:Error |'.*' (?:requires|accepts) )|invalid argument "|Cannot connect to the Docker daemon|failed to (?:create|update) |open \S+: no such file|no configuration file provided)/;
 /** `cat: x: No such file or directory`, `bash: x: command not found` or `curl: (7) …`. It captures the program or file. */
 const programError =
   /^(?:\w*sh: (?:line \d+: )?)?([^\s:]+): (?:\(\d+\) |.*(?:command not found|No such file or directory|Permission denied|Connection refused)$)/;
@@ -123,7 +124,9 @@ function hidesError(text: string, output: string): boolean {
   return output.split('\n').some((line) => {
     // A log may have errors about other programs, and `echo` may print anything.
     const [, subject] = programError.exec(line) ?? [];
-    const isError = dockerError.test(line) || otherError.test(line) || (subject && words.includes(subject));
+    const isRefusal = /^\S+: /.test(line) && reportsLimit(line, 'refused');
+    const isError =
+      dockerError.test(line) || otherError.test(line) || isRefusal || (subject && words.includes(subject));
     return isError && !script.includes(line);
   });
 }

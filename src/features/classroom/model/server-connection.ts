@@ -47,8 +47,9 @@ export interface ClassConnection {
   }) => () => void;
 }
 
-const isFinal = (error: unknown): boolean =>
-  error instanceof RefusedByServer && /^(no such|not allowed)/.test(error.reason);
+const finalRefusals: readonly Refusal[] = ['no such class', 'no such learner', 'no such lesson', 'not allowed'];
+
+const isFinal = (error: unknown): boolean => error instanceof RefusedByServer && finalRefusals.includes(error.reason);
 
 /** Posts JSON and reads the answer. A large lab may take as long as it needs, provided that it keeps arriving. */
 async function exchange(address: URL, body: string): Promise<{ response: Response; text: string }> {

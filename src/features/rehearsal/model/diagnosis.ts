@@ -5,6 +5,7 @@ import { hasFailed, stepsOf, type Entry } from '../../../lab/why/entries.ts';
 import { Past } from '../../../lab/why/past.ts';
 import type { Recording } from '../../../lab/why/recording.ts';
 import type { EventKind } from '../../../lab/why/types.ts';
+import { reportsLimit } from '../../../lab/rules/limits.ts';
 import type { StackLab } from './stack-lab.ts';
 import type { Availability, LossCause, Requirement } from './types.ts';
 
@@ -93,7 +94,9 @@ const unreachedIn = (activity: Entry | undefined): string[] => [
 
 /** The line of a log that most likely says why a program exited. Nothing is recorded inside programs. */
 function reasonIn(log: string): string | undefined {
-  const lines = log.split('\n').filter((line) => !/^\s*$|^Swarmbox |^\*\*\* FATAL CONFIG|\.sh: info: /.test(line));
+  const lines = log
+    .split('\n')
+    .filter((line) => !/^\s*$|^\*\*\* FATAL CONFIG|\.sh: info: /.test(line) && !reportsLimit(line, 'remark'));
   const reason = lines.find((line) => /error|fatal|emerg|not found|not permitted|no such|does not/i.test(line));
   return (reason ?? lines.at(-1))?.trim();
 }

@@ -1,3 +1,4 @@
+import { reportsLimit } from '../../../lab/rules/limits.ts';
 import type { ServiceContent } from './stack-content.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { repositoryOf } from './supply/index.ts';
@@ -9,15 +10,9 @@ import { variablesAt, type AssumedVariable } from './variables.ts';
 /** A service whose tasks don't run. */
 export interface Failure extends NotUp, Diagnosis {}
 
-/** How an emulated program says that it cannot go on. */
-const givesUp = /not emulated by Swarmbox(?!(, so| and has no effect|: it acts))|Swarmbox has no .* cannot run here/;
-
-/** How a server says that it answers some requests differently from the real one. */
-const answersDifferently = /not emulated by Swarmbox, so |Swarmbox has no .* a stand-in answers/;
-
 /** Whether a response is a server's refusal of a request that depends on something that is not emulated. */
 export const isRefusal = (status: number, body: string): boolean =>
-  status === 501 && body.includes('not emulated by Swarmbox');
+  status === 501 && (reportsLimit(body, 'refused') || reportsLimit(body, 'differs'));
 
 /** Whether a text contains a value as a word, rather than as a part of a name, a path or a time. */
 export function mentions(text: string, value: string): boolean {
@@ -34,9 +29,9 @@ export const guessesIn = (service: string, variables: readonly AssumedVariable[]
 
 /** Whether a program stopped, or its health check failed, at something that is not emulated. Only its output can tell. */
 function hitsLimit({ cause, why, log }: Failure): boolean {
-  if (givesUp.test(why)) return true;
-  if (cause === 'exited') return givesUp.test(log.trim().split('\n').at(-1) ?? '');
-  return cause === 'unhealthy' && answersDifferently.test(log);
+  if (reportsLimit(why, 'refused')) return true;
+  if (cause === 'exited') return reportsLimit(log.trim().split('\n').at(-1) ?? '', 'refused');
+  return cause === 'unhealthy' && reportsLimit(log, 'differs');
 }
 
 /**

@@ -175,40 +175,61 @@ const wellEmulated =
 const runsScript = ({ entrypoint = [], command = [] }: ServiceContent): boolean =>
   [entrypoint, command].flat().some((word) => /(^|\/)(ba|a)?sh$|\.sh$/.test(word));
 
-function guessForProgram(context: Context, problem: Problem): Text | undefined {
-  const { service, why, log } = problem;
+/** Whether a database refuses to start for lack of a password, which neither its old data nor an `env_file` could supply. */
+function lacksPassword(context: Context, { service, log }: Problem): boolean {
   const content = contentFor(context, service);
-  const running = context.observed.before.get(service);
-  if (why.includes('failed to bind host port') && !running) return texts.port;
-  if (isStandIn(context, service) || running?.ready === 0) return texts.image;
-  if (wrongVersion.test(why)) return guessAt(context, service, 'image');
-  // Guesses with which the running version works are not the cause.
-  const old = JSON.stringify(running?.spec ?? '');
-  const files = inventedFiles(context, service).filter((name) => !old.includes(name));
-  const { volumes = [], secrets = [], environment = {} } = content;
-  const hasOldData = dataMounts(content).some(
-    ({ type }) => type === 'bind' || running !== undefined || context.swarm === 'imported',
+  const mayHaveRun = context.observed.before.has(service) || context.swarm === 'imported';
+  const hasOldData = dataMounts(content).some(({ type }) => type === 'bind' || mayHaveRun);
+  return missingPassword.test(log) && !hasOldData && !content.env_file;
+}
+
+function guessAboutPassword(context: Context, service: string): Text | undefined {
+  const passwords = Object.keys(contentFor(context, service).environment ?? {}).filter((key) =>
+    key.includes('PASSWORD'),
   );
-  if (missingPassword.test(log) && !hasOldData && !content.env_file) {
-    const passwords = Object.keys(environment).filter((key) => key.includes('PASSWORD'));
-    const isPassword = ({ path }: VariableUse): boolean =>
-      path[1] === service && passwords.includes(path[3]?.replace(/=.*/s, '') ?? '');
-    return aboutVariable(context.variables.assumed.find(({ uses }) => uses.some(isPassword)));
-  }
+  const isPassword = ({ path }: VariableUse): boolean =>
+    path[1] === service && passwords.includes(path[3]?.replace(/=.*/s, '') ?? '');
+  return aboutVariable(context.variables.assumed.find(({ uses }) => uses.some(isPassword)));
+}
+
+/** A variable or a file that was made up for a program. Those with which its running version works are not the cause. */
+function guessAboutInputs(context: Context, service: string): Text | undefined {
+  const running = context.observed.before.get(service);
+  const { volumes = [], secrets = [] } = contentFor(context, service);
   const changed = programSettings.filter((key) => !running || hasChanged(context, service, [key]));
-  const variable = guessAt(context, service, ...changed, 'image');
-  if (variable) return variable;
+  const old = JSON.stringify(running?.spec ?? '');
+  const newFile = inventedFiles(context, service).find((name) => !old.includes(name));
   const external = volumes.find(({ source = '' }) => !running && context.content.volumes?.[source]?.external);
-  if (files.length > 0 || external) return aboutFile(files[0] ?? external?.source);
-  const isImportedData = context.swarm === 'imported' && volumes.length + secrets.length > 0;
-  if (isImportedData && !hasChanged(context, service, startSettings))
-    return aboutFile(volumes[0]?.target ?? secrets[0]?.source);
-  if (problem.unreached.length > 0 && problem.cause !== 'unhealthy' && mayNeedOthers(context, problem))
-    return texts.outside;
-  const isCutShort = problem.cause === 'unhealthy' || /not found|no such file|can(no|')t|unable to/i.test(why);
-  if (isCutShort && runsScript(content)) return texts.image;
+  // An imported swarm comes without the contents of its volumes and secrets.
+  const lacksData = context.swarm === 'imported' && !hasChanged(context, service, startSettings);
+  const emptied = lacksData ? (volumes[0]?.target ?? secrets[0]?.source) : undefined;
+  return guessAt(context, service, ...changed, 'image') ?? aboutFile(newFile ?? external?.source ?? emptied);
+}
+
+/** Whether the real image would fail in the same way as its imitation. */
+function isFaithful(context: Context, { service, cause, why }: Problem): boolean {
+  const content = contentFor(context, service);
+  const isCutShort = cause === 'unhealthy' || /not found|no such file|can(no|')t|unable to/i.test(why);
+  if (isCutShort && runsScript(content)) return false;
   // A server that worked and now exits has been given something that it rejects.
-  return (running && problem.cause !== 'unhealthy') || wellEmulated.test(content.image ?? '') ? undefined : texts.image;
+  return (context.observed.before.has(service) && cause !== 'unhealthy') || wellEmulated.test(content.image ?? '');
+}
+
+/** The first case that applies decides. If it names no guess, the failure is certain. */
+function guessForProgram(context: Context, problem: Problem): Text | undefined {
+  const { service, cause, why, unreached } = problem;
+  const running = context.observed.before.get(service);
+  const input = guessAboutInputs(context, service);
+  const cases: readonly (readonly [applies: boolean, guess: Text | undefined])[] = [
+    [why.includes('failed to bind host port') && !running, texts.port],
+    [isStandIn(context, service) || running?.ready === 0, texts.image],
+    [wrongVersion.test(why), guessAt(context, service, 'image')],
+    [lacksPassword(context, problem), guessAboutPassword(context, service)],
+    [input !== undefined, input],
+    [unreached.length > 0 && cause !== 'unhealthy' && mayNeedOthers(context, problem), texts.outside],
+    [!isFaithful(context, problem), texts.image],
+  ];
+  return cases.find(([applies]) => applies)?.[1];
 }
 
 /** Whether the host that a service couldn't reach may belong to another stack, to the internet, or to a failing service. */

@@ -4,6 +4,7 @@ import { readFiles } from '../lines.ts';
 import { dataOf } from '../parse.ts';
 import type { Suggestion } from '../types.ts';
 import { shellWord } from '../../../../shell/shell-word.ts';
+import { reportsLimit } from '../../../../lab/rules/limits.ts';
 import { buildFor } from './build.ts';
 import { adding, at, contentFor, joined, linesFor, quote, whenDeployed } from './context.ts';
 import type { Context, Draft, Rule } from './context.ts';
@@ -199,6 +200,6 @@ export const refusal: Rule = (context) => {
   const variable = variableUsedIn(context, source) ?? variablesBehind(context, errorIn(message))[0];
   const name = /63 characters|only 64/.test(message) ? aboutName(context) : undefined;
   const guess = found.guess ?? name ?? (isCertain ? undefined : aboutVariable(variable));
-  const severity = message.includes('not emulated by Swarmbox') ? 'warning' : 'error';
+  const severity = reportsLimit(message, 'refused') ? 'warning' : 'error';
   return [{ ...found, severity, guess, weight: 'serious', ...whenDeployed(context) }];
 };

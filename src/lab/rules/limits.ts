@@ -1,0 +1,1 @@
+export { reportsLimit } from '../../emulator/text/limits.ts';
