@@ -1,4 +1,4 @@
-import { packedIn, windowNameOf } from '../../ui/embedded/fragment.ts';
+import { packedIn, windowNameOf } from '../../ui/embedded/lab-address.ts';
 import type { Challenge } from '../../lessons/model/challenge.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { fill } from '../../ui/words/index.ts';
@@ -291,7 +291,7 @@ class Frame {
     });
     if (!('why' in started)) return started;
     void worker.then((refused) => refused.terminate());
-    const message = [w[started.why], ...started.mistakes].join('\n');
+    const message = [started.why, ...started.mistakes].join('\n');
     this.#tell({ type: 'error', message });
     find('#said')!.textContent = message;
     return undefined;

@@ -6,6 +6,7 @@ import { SharingError } from '../../sharing/index.ts';
 import { mistakeInWords } from '../../ui/words/mistakes.ts';
 import { unpack } from '../../ui/embedded/fragment.ts';
 import type { LabOptions, Refusal, RunningLab } from '../../ui/embedded/options.ts';
+import { embedWords } from '../../ui/words/sections.ts';
 import { run } from './run.tsx';
 import * as shared from './shared.ts';
 
@@ -18,20 +19,20 @@ Object.assign(self, { swarmboxShared: shared });
 
 /** Replaces the poster of a frame with a running lab, or returns the reason why that is impossible. */
 export default async function start(options: LabOptions): Promise<RunningLab | Refusal> {
+  const w = embedWords[options.locale];
+  const refusalOf = (error: unknown): Refusal => ({
+    why: error instanceof SharingError && error.fault === 'large' ? w.large : w.damaged,
+    mistakes: [],
+  });
   const recorded = options.script === undefined ? undefined : await unpack(options.script).catch(refusalOf);
   if (recorded && 'why' in recorded) return recorded;
   const source = recorded?.exercise ?? options.exercise ?? '{}';
   const lesson = options.challenge ? asLesson(options.challenge.content) : (options.incident?.lesson ?? options.lesson);
   const exercise = lesson ? plain(lesson) : readExercise(source);
   if ('mistakes' in exercise)
-    return { why: 'mistakes', mistakes: exercise.mistakes.map((each) => mistakeInWords(each, options.locale)) };
+    return { why: w.mistakes, mistakes: exercise.mistakes.map((each) => mistakeInWords(each, options.locale)) };
   return run({ ...options, exercise, recorded, source: lesson ? undefined : source });
 }
-
-const refusalOf = (error: unknown): Refusal => ({
-  why: error instanceof SharingError && error.fault === 'large' ? 'large' : 'damaged',
-  mistakes: [],
-});
 
 const plain = (lesson: Exercise['lesson']): Exercise => ({
   lesson,

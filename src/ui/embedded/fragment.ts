@@ -7,17 +7,6 @@ import { fromText, type SharedLab } from '../../sharing/index.ts';
  * of the embedding page after a dot, as JSON in base64url.
  */
 
-const pattern = /^#lab=(\d[\w-]+(?:\.[\w-]+)?)$/;
-
-/** The packed lab in an address's fragment; undefined where there is none. */
-export const packedIn = (hash: string): string | undefined => pattern.exec(hash)?.[1];
-
-/**
- * The name of the window in which a frame opens its lab full size. A link doesn't carry a window's name, so the name tells
- * the reader's own lab from one that somebody sent.
- */
-export const windowNameOf = (packed: string): string => `swarmbox-${packed.slice(-32)}`;
-
 /**
  * Unpacks a lab. Its hosts are those of its lesson or exercise, whatever the packed lab contains.
  * @throws Error where it is damaged, too long, or of another version

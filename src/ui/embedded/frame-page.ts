@@ -10,7 +10,6 @@ export const frameWords = [
   'noStep',
   'notLoaded',
   'damaged',
-  'large',
   'mistakes',
 ] as const satisfies readonly (keyof EmbedWords)[];
 

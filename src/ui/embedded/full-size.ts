@@ -1,6 +1,6 @@
 import { copyText } from '../controls/clipboard.ts';
 import { toText } from '../../sharing/index.ts';
-import { windowNameOf } from './fragment.ts';
+import { windowNameOf } from './lab-address.ts';
 import { embedWords, type EmbedWords } from '../words/sections.ts';
 import type { LabPage } from '../lab/lab-page.ts';
 

@@ -76,7 +76,7 @@ export interface RunningLab extends PageRequests {
 
 /** The reason why a lab cannot start, in words for the readers and authors of the embedding page. */
 export interface Refusal {
-  why: 'damaged' | 'large' | 'mistakes';
+  why: string;
   /** One line for each mistake. */
   mistakes: readonly string[];
 }

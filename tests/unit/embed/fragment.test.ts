@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
-import { packedIn, unpack } from '../../../src/ui/embedded/fragment.ts';
+import { unpack } from '../../../src/ui/embedded/fragment.ts';
 import { headerFor } from '../../../src/lessons/index.ts';
 import { readExercise } from '../../../src/lessons/formats/exercise/index.ts';
 import { toBase64 } from '../../../src/sharing/base64.ts';
 import { exerciseFragment, exerciseIn } from '../../../src/sharing/exercise-address.ts';
 import { toText } from '../../../src/sharing/index.ts';
+import { packedIn } from '../../../src/ui/embedded/lab-address.ts';
 
 const step = {
   title: 'Run six tasks',
