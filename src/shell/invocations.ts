@@ -60,17 +60,20 @@ export function lineRunBy({ program, args }: Pick<Invocation, 'program' | 'args'
   return afterOptions(afterOptions(args.slice(isMachineTool ? 1 : 0), withValue).slice(1), withValue).join(' ');
 }
 
-function ofWords(words: readonly string[], writes: readonly string[], depth: number): Invocation[] {
+/** Each of the commands within this one gets its `input`, so that `ssh HOST bash <<EOF` finds the script. */
+function ofWords(words: readonly string[], writes: readonly string[], depth: number, input = ''): Invocation[] {
   if (depth > maxDepth) return [];
   const own = { ...invocationOf(words), writes, depth };
   const { name = '', process = [] } = own.docker ?? {};
-  if (/(run|exec)$/.test(name) && process.length > 0) return [own, ...ofWords(process, [], depth + 1)];
-  return [own, ...ofTokens(tokenize(lineRunBy(own) ?? ''), depth + 1)];
+  if (/(run|exec)$/.test(name) && process.length > 0) return [own, ...ofWords(process, [], depth + 1, input)];
+  const line = lineRunBy(own);
+  const script = /^(ssh|(ba|da|a)?sh)$/.test(own.program) ? input : '';
+  return [own, ...(line ? ofTokens(tokenize(line), depth + 1, input) : ofTokens(tokenize(script), depth + 1))];
 }
 
-const ofTokens = (tokens: Iterable<Token>, depth: number): Invocation[] =>
-  simpleCommands(depth > maxDepth ? [] : tokens).flatMap(({ words, writes, substitutions }) => [
-    ...ofWords(valuesOf(words), writes, depth),
+const ofTokens = (tokens: Iterable<Token>, depth: number, outerInput?: string): Invocation[] =>
+  simpleCommands(depth > maxDepth ? [] : tokens).flatMap(({ words, writes, substitutions, input = outerInput }) => [
+    ...ofWords(valuesOf(words), writes, depth, input),
     ...substitutions.flatMap((each) => ofTokens(each, depth + 1)),
   ]);
 

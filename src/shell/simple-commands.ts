@@ -7,12 +7,15 @@ export interface SimpleCommand {
   readonly writes: string[];
   /** The tokens of its command substitutions. */
   readonly substitutions: (readonly Token[])[];
+  /** The lines of its here-document, if it has one, with the delimiter. */
+  input?: string;
 }
 
 /** Groups tokens into the commands between their operators. */
 export function simpleCommands(tokens: Iterable<Token>): SimpleCommand[] {
   const commands: SimpleCommand[] = [];
   let previous: Token | undefined;
+  let reader: SimpleCommand | undefined;
   for (const token of tokens) {
     if (token.kind !== 'operator' && (!previous || previous.kind === 'operator'))
       commands.push({ words: [], writes: [], substitutions: [] });
@@ -22,6 +25,8 @@ export function simpleCommands(tokens: Iterable<Token>): SimpleCommand[] {
       else if (/>\|?$/.test(previous.text)) writes.push(token.value);
       substitutions.push(...token.substitutions);
     }
+    if (token.kind === 'redirection' && /^<<-?$/.test(token.text)) reader = commands.at(-1);
+    if (token.kind === 'operator' && token.value === '\n' && reader) reader.input ??= token.text;
     previous = token;
   }
   return commands;

@@ -71,6 +71,8 @@ test.each([
   'multipass exec worker -- docker swarm leave',
   "docker exec -it worker sh -c 'docker swarm leave'",
   'result=$(docker swarm leave)',
+  'ssh worker <<EOF | tail\ndocker swarm leave\nEOF',
+  "ssh worker sudo bash -s <<'EOF'\ndocker swarm leave\nEOF",
 ])('%j runs a command within another', (line) => {
   expect(leavesSwarm(line)).toBe(true);
   expect(effectOf(line)).toBe('changed');
