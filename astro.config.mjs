@@ -16,7 +16,7 @@ import { onlyWhatIsUsed } from './src/site/build/only-what-is-used.ts';
 import { retryImports } from './src/site/build/retry-imports.ts';
 import { translatableWords, wordSections } from './src/ui/words/plugin.ts';
 
-// The public address of the site, folder included: only for the sitemap, canonical and OG addresses (see docs/hosting.md).
+// The public address of the site, folder included: only for the sitemap, canonical and OG addresses (see docs/guides/hosting.md).
 const site = process.env['SITE']?.replace(/\/*$/, '/');
 
 export default defineConfig({

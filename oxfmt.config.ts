@@ -7,8 +7,8 @@ export default defineConfig({
   ignorePatterns: [
     // Generated or recorded.
     'data/images.json',
-    'docs/checks.md',
-    'docs/emulated.md',
+    'docs/reference/checks.md',
+    'docs/reference/emulator/emulated.md',
     'public/schemas',
     'src/emulator/images/hub/table.json',
     'tests/conformance/compare.mjs',

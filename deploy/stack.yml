@@ -1,4 +1,4 @@
-# The class server on a swarm. docs/class-server.md explains how to deploy, update and back it up.
+# The class server on a swarm. docs/guides/class-server.md explains how to deploy, update and back it up.
 services:
   server:
     image: ${CLASS_IMAGE:?set it to the image that you built from deploy/Dockerfile}

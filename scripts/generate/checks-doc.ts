@@ -6,10 +6,10 @@ import { equivalents } from './checks-equivalents.ts';
 import { withGeneratedParts } from './generated-parts.ts';
 import { code, table } from './markdown.ts';
 
-/* Writes docs/checks.md, and the tables in docs/other-formats.md, from the table of checks. */
+/* Writes docs/reference/checks.md, and the tables in docs/reference/other-formats.md, from the table of checks. */
 
-export const checksDocPath = new URL('../../docs/checks.md', import.meta.url);
-export const otherFormatsDocPath = new URL('../../docs/other-formats.md', import.meta.url);
+export const checksDocPath = new URL('../../docs/reference/checks.md', import.meta.url);
+export const otherFormatsDocPath = new URL('../../docs/reference/other-formats.md', import.meta.url);
 
 /** For each subject, the fields that only work with the set-up of one of our lessons. */
 const singleUse: Readonly<Record<string, readonly string[]>> = {
@@ -147,7 +147,7 @@ ${Object.entries(subjects)
 `;
 }
 
-/** docs/other-formats.md, with its tables as they are now. */
+/** docs/reference/other-formats.md, with its tables as they are now. */
 export function otherFormatsDoc(): Promise<string> {
   const positional = equivalents.map(([old, named]) => {
     const name = /\w+/.exec(old)![0];

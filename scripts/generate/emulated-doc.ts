@@ -2,9 +2,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import type { CommandRow } from 'virtual:emulated';
 import { families } from './emulated.ts';
 
-/* Writes docs/emulated.md from what the emulated `docker` says of its flags. */
+/* Writes docs/reference/emulator/emulated.md from what the emulated `docker` says of its flags. */
 
-const path = new URL('../../docs/emulated.md', import.meta.url);
+const path = new URL('../../docs/reference/emulator/emulated.md', import.meta.url);
 const code = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(' ');
 
 const PROGRAMS = `## Other programs

@@ -1,4 +1,4 @@
-/* `node scripts/generate/lessons-doc.ts`: updates the tables in docs/lessons.md from the components and the YAML schemas. */
+/* `node scripts/generate/lessons-doc.ts`: updates the tables in docs/reference/lessons.md from the components and the YAML schemas. */
 import { writeFileSync } from 'node:fs';
 import { jsonSchemas } from '../../src/course/json-schemas.ts';
 import { components, htmlTags, type ComponentSpec } from '../../src/course/text/components.ts';
@@ -6,7 +6,7 @@ import { withGeneratedParts } from './generated-parts.ts';
 import { code, table } from './markdown.ts';
 import { fieldsOf, type Schema } from './schema-fields.ts';
 
-export const lessonsDocPath = new URL('../../docs/lessons.md', import.meta.url);
+export const lessonsDocPath = new URL('../../docs/reference/lessons.md', import.meta.url);
 
 /** Descriptions mention tags without backticks, but Markdown would take those for HTML. */
 const prose = (text: string): string => text.replace(/`[^`]*`|<[A-Z]\w*>/g, (it) => (it[0] === '<' ? code(it) : it));

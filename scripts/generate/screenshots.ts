@@ -35,11 +35,11 @@ async function run(within: Locator, command?: string): Promise<void> {
   await expect(lastRow).toHaveText(/#\s*$/);
 }
 
-/** Shows the first example in docs/embedding.md that contains some text, in a page of another site. */
+/** Shows the first example in docs/guides/embedding.md that contains some text, in a page of another site. */
 const embedded =
   (text: string, width: number, use?: (frame: Locator) => Promise<void>): Scene =>
   async (page, later) => {
-    const examples = [...readFileSync('docs/embedding.md', 'utf8').matchAll(/```html\n([^]*?)```/g)];
+    const examples = [...readFileSync('docs/guides/embedding.md', 'utf8').matchAll(/```html\n([^]*?)```/g)];
     const element = /<swarm-lab[^]*<\/swarm-lab>/.exec(examples.find(([, html]) => html!.includes(text))![1]!)![0];
     const host = await openHost(
       `<script src="${site.origin}/embed/v1/embed.js"></script><div style="width: ${width}px">${element}</div>`,

@@ -3,7 +3,7 @@ import type { Explanation } from '../why/types.ts';
 
 export type { Explanation };
 
-/* The types of `import … from 'swarmbox'`. docs/library.md describes them for users. */
+/* The types of `import … from 'swarmbox'`. docs/guides/library.md describes them for users. */
 
 export type { OwnImage, Script, View };
 
@@ -25,7 +25,7 @@ export interface LabOptions {
   /** Whether the hosts form a swarm before the lab begins (true). */
   swarm?: boolean;
   /**
-   * A description of a swarm, as in docs/twin.md. The lab imports that swarm, and ignores `nodes` and `managers`.
+   * A description of a swarm, as in docs/guides/twin.md. The lab imports that swarm, and ignores `nodes` and `managers`.
    */
   twin?: string;
   /** Keeps the imported swarm's variables, arguments, labels and configs, and so its passwords (false). */

@@ -4,7 +4,7 @@ import { DamagedError, type Reader, type Writer } from './bytes.ts';
 import { SharingError } from './sharing-error.ts';
 
 /*
- * Encodes lines of a lab's script as bytes: docs/sharing.md describes the format. All inputs come first and all times
+ * Encodes lines of a lab's script as bytes: docs/reference/sharing.md describes the format. All inputs come first and all times
  * after them, because that compresses better.
  */
 

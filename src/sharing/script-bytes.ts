@@ -42,7 +42,7 @@ const head = record({
   poster: optional(anything),
 });
 
-/** Encodes a lab as bytes: docs/sharing.md describes the format. */
+/** Encodes a lab as bytes: docs/reference/sharing.md describes the format. */
 export function scriptToBytes({ script, until, name, lesson, exercise, poster }: SharedLab): Uint8Array<ArrayBuffer> {
   const { header, lines } = script;
   const out = new Writer();

@@ -1,6 +1,6 @@
 /**
  * Why a lab cannot be written or read. `damaged`: a part is missing, changed or invalid; `newer`: a later release wrote
- * it; `large`: it exceeds one of the limits in docs/sharing.md.
+ * it; `large`: it exceeds one of the limits in docs/reference/sharing.md.
  */
 export type SharingFault = 'damaged' | 'newer' | 'large';
 

@@ -22,7 +22,11 @@ import { User } from './user.ts';
  */
 
 const elsewhere = /^(needs .+|git \w+|in a page)$/;
-const pages = ['README.md', 'docs/library.md', ...globSync('docs/*.md').filter((page) => page !== 'docs/library.md')]
+const pages = [
+  'README.md',
+  'docs/guides/library.md',
+  ...globSync('docs/{start,guides,reference}/**/*.md').filter((page) => page !== 'docs/guides/library.md'),
+]
   .map((page) => ({
     page,
     blocks: blocksOf(page).filter(

@@ -7,7 +7,9 @@ import { User } from './user.ts';
 
 /* Runs the manual's GitHub workflow for rehearsals, in a repository with variables and packages of its own. */
 
-const { env, jobs } = parse(blocksOf('docs/rehearsal.md').find(({ text }) => text.includes('runs-on'))!.text) as {
+const { env, jobs } = parse(
+  blocksOf('docs/guides/rehearsal.md').find(({ text }) => text.includes('runs-on'))!.text,
+) as {
   env: Record<string, string>;
   jobs: { rehearse: { steps: { run?: string }[] } };
 };

@@ -20,7 +20,7 @@ const usage = `usage: swarmbox lab [OPTIONS] 'docker service ls' …
   --wait N      virtual seconds to wait after each command (default: 0)
   --why NAME    explain a service, task (web.1) or node, at least ${settlingSeconds} virtual seconds after the last command
   --no-swarm    start with hosts that haven't joined a swarm
-  --swarm FILE  import the swarm described in FILE (docs/twin.md)
+  --swarm FILE  import the swarm described in FILE (docs/guides/twin.md)
   --show-values keep its variables, arguments, labels and configs, and so its passwords
   --seed TEXT   random seed; a different one gives different IDs and timings`;
 

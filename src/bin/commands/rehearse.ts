@@ -18,7 +18,7 @@ import { trialThreads } from '../../features/rehearsal/cli/trial-threads.ts';
 
 const usage = `usage: swarmbox rehearse [OPTIONS] STACK.yml …
   A dry run of \`docker stack deploy\` on an emulated swarm: what changes, what that causes, and what a broken image or
-  a failed node would cost. Several files are merged, as with \`-c\`. See docs/rehearsal.md.
+  a failed node would cost. Several files are merged, as with \`-c\`. See docs/guides/rehearsal.md.
   --before OLD.yml   the version that is running now
   --swarm FILE       a description of your real swarm; without it, the swarm is empty
   --line             print the command that writes this description on a manager

@@ -13,14 +13,14 @@ const usage = `usage: swarmbox serve [OPTIONS]
   --nodes N        number of hosts in the swarm; the first is a manager (default: 3)
   --managers N     number of managers among them (default: 1)
   --no-swarm       start with hosts that haven't joined a swarm
-  --swarm FILE     import the swarm described in FILE (docs/twin.md)
+  --swarm FILE     import the swarm described in FILE (docs/guides/twin.md)
   --show-values    keep its variables, arguments, labels and configs, and so its passwords
   --port P         the first host listens on 127.0.0.1:P, the next on P+1, and so on (default: 23750)
   --address A      address to listen on; must be loopback unless you add --unsafe
   --sockets DIR    listen on Unix sockets (DIR/<host>.sock) instead of ports
   --no-publish     don't open published ports on this machine
   --rate R         virtual seconds per real second, from 0 to 1000 (default: 1)
-  --images FILE    a JSON file that describes your own images and private registries (docs/library.md)
+  --images FILE    a JSON file that describes your own images and private registries (docs/guides/library.md)
   --seed TEXT      random seed; a different one gives different IDs and timings`;
 
 const { values } = readOptions(usage, {

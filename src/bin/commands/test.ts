@@ -11,7 +11,7 @@ import { isFailure, testPages } from '../../features/runnable-docs/cli/test-page
 
 const usage = `usage: swarmbox test [OPTIONS] PAGE.md …
   Runs the shell blocks of Markdown pages in order on one emulated swarm, and reports each command that fails or hangs.
-  See docs/testing-docs.md.
+  See docs/guides/testing-docs.md.
   --outputs          also compare the sample output, apart from IDs, times and placement
   --update           rewrite the samples that are outdated
   --hosts LIST       the hosts, as in "manager1=192.168.99.100 worker1" (default: those that the pages name)

@@ -14,7 +14,7 @@ import { isSolutionKey, parseEarlierKey } from './saved-lab.ts';
  *   course    the storage prefix of another author's course; absent for ours
  *   saved     when it was written, ISO 8601
  *   stored    what the site keeps in localStorage, by key
- *   labs      name, when it was saved (milliseconds since the Unix epoch), and the lab as text (docs/sharing.md)
+ *   labs      name, when it was saved (milliseconds since the Unix epoch), and the lab as text (docs/reference/sharing.md)
  */
 
 const workFile = record({

@@ -5,7 +5,7 @@ import { imageFields } from './image-schemas.ts';
 
 /*
  * The shape of `course.yaml`, `lab.yaml` and `tests.yaml`. The JSON Schemas for editors and the tables in
- * docs/lessons.md are generated from it, so the descriptions are what authors read.
+ * docs/reference/lessons.md are generated from it, so the descriptions are what authors read.
  */
 
 export const identifier = z
@@ -254,7 +254,7 @@ export const courseFile = z.strictObject({
   features: z
     .array(z.enum(featureNames))
     .optional()
-    .describe('What the site offers besides the lessons: see [Features](courses.md#features).'),
+    .describe('What the site offers besides the lessons: see [Features](../start/courses.md#features).'),
   parts: z
     .array(
       z.strictObject({

@@ -86,7 +86,7 @@ class SwarmLab extends HTMLElement {
     return this.request({ type: 'script', script }) as Promise<void>;
   }
 
-  /** Sends any request of docs/embedding-api.md. */
+  /** Sends any request of docs/reference/embedding-api.md. */
   request(request: LabRequest): Promise<unknown> {
     this.#update();
     // A frame below the visible part of the page would not load before the reader scrolls there.

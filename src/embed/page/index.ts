@@ -2,7 +2,7 @@ import type { CommandResult, ReaderAnswer, ReaderProgress, SolvedStep } from '..
 import type { SwarmLabElement } from './element.ts';
 
 /*
- * `import … from 'swarmbox/embed'`: functions for a page that contains labs. docs/embedding-api.md describes them. Nothing
+ * `import … from 'swarmbox/embed'`: functions for a page that contains labs. docs/reference/embedding-api.md describes them. Nothing
  * here runs before a call, so that servers can import it too.
  */
 

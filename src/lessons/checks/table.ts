@@ -5,7 +5,7 @@ import { service, stack, tasks } from './subjects/services.ts';
 import { port, proxy, requests } from './subjects/traffic.ts';
 import { seconds, yes } from './values.ts';
 
-/* The table of all checks. The reader, the JSON Schema and docs/checks.md are made from it. */
+/* The table of all checks. The reader, the JSON Schema and docs/reference/checks.md are made from it. */
 
 export const subjects: Readonly<Record<string, Subject>> = {
   service,

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import sharp from 'sharp';
 import {
@@ -13,11 +13,12 @@ import { renderPage, type Picture } from './render-page.ts';
 
 /** Renders the manual from the Markdown files in a folder. */
 export async function readManual(folder = 'docs'): Promise<Manual> {
-  const files = readdirSync(folder);
-  const names = manualNames.filter((name) => files.includes(`${name}.md`));
-  const addresses = new Map(names.map((name) => [`${name}.md`, manualPath(name)]));
+  const paths = globSync('**/*.md', { cwd: folder }).map((path) => path.replaceAll('\\', '/'));
+  const files = new Map(paths.map((path) => [posix.basename(path, '.md'), path]));
+  const names = manualNames.filter((name) => files.has(name));
+  const addresses = new Map(names.map((name) => [files.get(name), manualPath(name)]));
   // The site has the same list as a page that can be filtered.
-  addresses.set('emulated.md', `/${manualLanguage}/emulated/`);
+  addresses.set(files.get('emulated'), `/${manualLanguage}/emulated/`);
 
   const pictures = new Map<string, Uint8Array<ArrayBuffer>>();
   const picture = async (file: string): Promise<Picture> => {
@@ -29,8 +30,9 @@ export async function readManual(folder = 'docs'): Promise<Manual> {
   };
   const pages = new Map<string, ManualPage>();
   for (const name of names) {
-    const markdown = readFileSync(join(folder, `${name}.md`), 'utf8');
-    pages.set(name, await renderPage(markdown, { address: (file) => addresses.get(posix.normalize(file)), picture }));
+    const path = files.get(name)!;
+    const targets = { folder: posix.dirname(path), address: (file: string) => addresses.get(file), picture };
+    pages.set(name, await renderPage(readFileSync(join(folder, path), 'utf8'), targets));
   }
   return { pages, pictures };
 }

@@ -16,6 +16,8 @@ export interface Picture {
 
 /** Finds what a page refers to, by its path from `docs/`. */
 export interface Targets {
+  /** The page's own folder. */
+  readonly folder: string;
   /** Undefined if the file isn't on the site. */
   address(file: string): string | undefined;
   picture(file: string): Promise<Picture>;
@@ -40,7 +42,7 @@ export async function renderPage(markdown: string, targets: Targets): Promise<Ma
 
   for (const link of page.querySelectorAll('a')) resolveLink(link, targets);
   for (const image of page.querySelectorAll('img')) {
-    const { src, width, height } = await targets.picture(image.getAttribute('src')!);
+    const { src, width, height } = await targets.picture(posix.join(targets.folder, image.getAttribute('src')!));
     image.setAttributes({ ...image.attributes, src, width: `${width}`, height: `${height}`, loading: 'lazy' });
     // On a phone, the picture is too small to read until it is opened.
     image.replaceWith(`<a href="${src}" data-astro-prefetch="false">${image.toString()}</a>`);
@@ -53,9 +55,12 @@ export async function renderPage(markdown: string, targets: Targets): Promise<Ma
 function resolveLink(link: HTMLElement, targets: Targets): void {
   const [, file, anchor = ''] = /^([^#:]+)(#.*)?$/.exec(link.getAttribute('href') ?? '') ?? [];
   if (file === undefined) return;
-  const address = targets.address(file);
+  const address = targets.address(posix.join(targets.folder, file));
   if (address) link.setAttribute('href', address + anchor);
-  else link.replaceWith(`<span>${link.innerHTML} (<code>${posix.join('docs', file)}</code> in the package)</span>`);
+  else
+    link.replaceWith(
+      `<span>${link.innerHTML} (<code>${posix.join('docs', targets.folder, file)}</code> in the package)</span>`,
+    );
 }
 
 /** Lets tables and code blocks scroll sideways, with the keyboard too, and keeps flags from breaking at their hyphens. */

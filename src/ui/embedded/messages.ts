@@ -1,7 +1,7 @@
 /*
  * The messages between a page and a lab embedded in it: plain objects with `swarmbox: 1`, the version. A frame sends
  * `hello` to its parent. The parent answers `connect` with one end of a MessageChannel, which carries all other
- * messages. Sandboxed frames have the origin "null", so both ends check `event.source` instead. docs/embedding-api.md
+ * messages. Sandboxed frames have the origin "null", so both ends check `event.source` instead. docs/reference/embedding-api.md
  * describes the messages.
  */
 

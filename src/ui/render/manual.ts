@@ -8,7 +8,7 @@ export interface ManualPage {
 
 /** The documentation for authors, teachers and hosts. */
 export interface Manual {
-  /** By their names: `hosting` for `docs/hosting.md`. */
+  /** By their names: `hosting` for `docs/guides/hosting.md`. */
   readonly pages: ReadonlyMap<string, ManualPage>;
   /** By their paths from the site's root. */
   readonly pictures: ReadonlyMap<string, Uint8Array<ArrayBuffer>>;

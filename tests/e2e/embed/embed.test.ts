@@ -232,13 +232,13 @@ test('only the page that contains a lab can control it', async ({ page, host, ba
   await expect(lab!.frame.locator('#run')).not.toHaveAttribute('aria-busy');
 });
 
-test('the Content-Security-Policy of docs/embedding.md lets the element work, and no more', async ({
+test('the Content-Security-Policy of docs/guides/embedding.md lets the element work, and no more', async ({
   page,
   host,
   baseURL,
 }) => {
   const [, policy = ''] =
-    /```\n(Content-Security-Policy: [^\n]+)\n/.exec(readFileSync('docs/embedding.md', 'utf8')) ?? [];
+    /```\n(Content-Security-Policy: [^\n]+)\n/.exec(readFileSync('docs/guides/embedding.md', 'utf8')) ?? [];
   expect(policy).toContain('https://swarmbox.example');
   const errors = errorsOf(page);
   await host(element(baseURL, '', 'lesson="nodes"'), {

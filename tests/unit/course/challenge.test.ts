@@ -29,7 +29,9 @@ test('a solution that fails is explained in words, once', async () => {
 });
 
 test("the manual's challenge can be solved", async () => {
-  const blocks = readFileSync('docs/lessons.md', 'utf8').matchAll(/^```\w+ file=(challenges\/\S+)\n([^]*?)^```/gm);
+  const blocks = readFileSync('docs/reference/lessons.md', 'utf8').matchAll(
+    /^```\w+ file=(challenges\/\S+)\n([^]*?)^```/gm,
+  );
   const files = Object.fromEntries([...blocks].map(([, name, content]) => [name!, content]));
   await expect(prove(files, 'stuck-shop')).resolves.toBeUndefined();
 });

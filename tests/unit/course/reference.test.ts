@@ -5,7 +5,7 @@ import { components } from '../../../src/course/text/components.ts';
 import { noteKinds } from '../../../src/lessons/model/document.ts';
 import { readSample, text } from './sample.ts';
 
-test('the tables in docs/lessons.md are current (npx node scripts/generate/lessons-doc.ts)', async () => {
+test('the tables in docs/reference/lessons.md are current (npx node scripts/generate/lessons-doc.ts)', async () => {
   expect(readFileSync(lessonsDocPath, 'utf8')).toBe(await lessonsDoc());
 });
 
@@ -13,8 +13,10 @@ test('the description of <Note> names every kind', () => {
   for (const kind of noteKinds) expect(components.Note.description).toContain(`\`${kind}\``);
 });
 
-test('the example of a question and of own wording in docs/checks.md is a valid step', async () => {
-  const blocks = readFileSync('docs/checks.md', 'utf8').matchAll(/^```\w+ (?:lab\.yaml|en\.mdx)\n([^]*?)^```/gm);
+test('the example of a question and of own wording in docs/reference/checks.md is a valid step', async () => {
+  const blocks = readFileSync('docs/reference/checks.md', 'utf8').matchAll(
+    /^```\w+ (?:lab\.yaml|en\.mdx)\n([^]*?)^```/gm,
+  );
   const [checks = '', tags = ''] = [...blocks].map(([, content]) => content);
   const { step } = await readSample({
     'scaling/en.mdx': text.replace('<Output of="tasks" />', tags),

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { renderPage, type Targets } from '../../../src/publish/manual/render-page.ts';
 
 const targets: Targets = {
+  folder: '.',
   address: (file) => (file === 'checks.md' ? '/en/docs/checks/' : undefined),
   picture: (file) => Promise.resolve({ src: `/en/docs/${file}`, width: 20, height: 10 }),
 };

@@ -18,7 +18,7 @@ test('a hand-in code goes on naming its lesson, wherever that is in the course',
 });
 
 test('a lesson keeps every list of steps that was published as one of its revisions', () => {
-  // If this fails, see "Changing a published lesson" in docs/lessons.md, and append the new list to the JSON file.
+  // If this fails, see "Changing a published lesson" in docs/reference/lessons.md, and append the new list to the JSON file.
   const revisions = course.lessons.map((lesson) => [lesson.id, allRevisions(lesson).map((steps) => steps.join(' '))]);
   expect(Object.fromEntries(revisions)).toMatchObject(publishedSteps);
 });

@@ -16,7 +16,7 @@ export interface Details {
 
 /**
  * The flags of a command, written as its help shows them, such as `-p, --publish port`. Beside each is its help; a text alone
- * belongs to a flag that works as in Docker. The site and docs/emulated.md say the same of it.
+ * belongs to a flag that works as in Docker. The site and docs/reference/emulator/emulated.md say the same of it.
  */
 export type FlagTable = Readonly<Record<string, string | Details>>;
 

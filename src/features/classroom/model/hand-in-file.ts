@@ -3,7 +3,7 @@ import { cleanName } from '../../../text/clean-name.ts';
 
 /*
  * What learners hand in as a file: a few lines that people can read, and after an empty line the labs in which the steps were
- * solved, one a line (docs/sharing.md). The board replays them.
+ * solved, one a line (docs/reference/sharing.md). The board replays them.
  */
 
 export interface HandInFile {

@@ -12,7 +12,7 @@ import { hostNames, mostHosts, type HostCounts } from './hosts.ts';
 import { quoted, Reader } from './reader.ts';
 import { syntaxMistake } from './syntax.ts';
 
-/* Translates a JSON exercise into lesson data. docs/exercises.md describes the format. */
+/* Translates a JSON exercise into lesson data. docs/reference/exercises.md describes the format. */
 
 /** An exercise as a lesson, with the things that only exercises have. */
 export interface ExerciseData {

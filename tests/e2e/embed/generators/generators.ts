@@ -1,11 +1,11 @@
-/** The lines that docs/embedding-generators.md tells authors to insert, with the address of the tested site. */
+/** The lines that docs/guides/embedding-generators.md tells authors to insert, with the address of the tested site. */
 export interface Lines {
   /** Address of the script. */
   readonly script: string;
   readonly element: string;
 }
 
-/** A generator of documentation sites, and the smallest site with a lab, built according to docs/embedding-generators.md. */
+/** A generator of documentation sites, and the smallest site with a lab, built according to docs/guides/embedding-generators.md. */
 export interface Generator {
   readonly name: string;
   /** The program and the Debian package that contains it; without it, npm provides the generator. */

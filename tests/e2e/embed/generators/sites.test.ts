@@ -12,9 +12,9 @@ import { errorsOf } from '../host-page.ts';
 import { generators, type Generator, type Lines } from './generators.ts';
 import { tutorial } from './tutorial.ts';
 
-/** The first example of docs/embedding.md, for the site at `address`. */
+/** The first example of docs/guides/embedding.md, for the site at `address`. */
 function linesFor(address: string): Lines {
-  const [, example] = /```html\n(.*?)```/s.exec(readFileSync('docs/embedding.md', 'utf8'))!;
+  const [, example] = /```html\n(.*?)```/s.exec(readFileSync('docs/guides/embedding.md', 'utf8'))!;
   const [script, element] = example!.replaceAll('https://swarmbox.example', address).split('\n\n');
   return { script: /src="(.*?)"/.exec(script!)![1]!, element: element!.trim() };
 }

@@ -14,7 +14,7 @@ import { parseScenario } from '../../../conformance/recorder/scenario.ts';
 
 const usage = `Usage: npx node tests/integration/classroom/swarm/run.ts PACKAGE.tgz
 
-Follows docs/class-server.md on the recorder's real swarm: deploys the class server, then backs it up, updates it and
+Follows docs/guides/class-server.md on the recorder's real swarm: deploys the class server, then backs it up, updates it and
 restores it while a class is typing. Exits with 1 if a command fails or an input is lost. Needs root.`;
 
 const packageFile = readOptions(usage, { allowPositionals: true }).positionals[0] ?? fail(usage);
@@ -45,7 +45,7 @@ const base: Image = {
 };
 
 /** The manual's blocks as files. The one marked "needs a swarm to back up" is `back-up.sh`. */
-const manual = blocksOf('docs/class-server.md').flatMap(({ language, where, text: content }) => {
+const manual = blocksOf('docs/guides/class-server.md').flatMap(({ language, where, text: content }) => {
   if (language === 'dockerfile') return { path: '/kit/Dockerfile', content };
   const purpose = /^needs a swarm to (.+)/.exec(where)?.[1];
   return purpose ? { path: `/kit/${purpose.replaceAll(' ', '-')}.sh`, content } : [];

@@ -252,8 +252,9 @@ it('knows every check of the lessons', async () => {
   ]);
 });
 
-it('reads the exercise that docs/embedding.md shows', async () => {
+it('reads the exercise that docs/guides/embedding.md shows', async () => {
   const [, example = ''] =
-    /<script type="application\/json">([\s\S]*?)<\/script>/.exec(readFileSync('docs/embedding.md', 'utf8')) ?? [];
+    /<script type="application\/json">([\s\S]*?)<\/script>/.exec(readFileSync('docs/guides/embedding.md', 'utf8')) ??
+    [];
   expect(await problems(example)).toEqual([]);
 });

@@ -44,7 +44,7 @@ export const classroom = {
     'door closed': 'Your teacher has locked this class, so nobody else can join.',
     'class full': 'This class is full.',
     'other host':
-      "The class server is behind a proxy that doesn't forward this page's address. See docs/class-server.md for the lines to add to the proxy's configuration.",
+      "The class server is behind a proxy that doesn't forward this page's address. See docs/guides/class-server.md for the lines to add to the proxy's configuration.",
     other: "The class server isn't responding. Try again in a moment.",
   },
   // Sharing a computer without a live class

@@ -45,7 +45,7 @@ export const classroom: typeof en.classroom = {
     'door closed': '강사가 클래스를 잠가서 더는 참여할 수 없어요.',
     'class full': '클래스 정원이 찼어요.',
     'other host':
-      '클래스 서버 앞의 프록시가 이 페이지의 주소를 전달하지 않아요. 프록시 설정에 넣을 줄은 docs/class-server.md에 있어요.',
+      '클래스 서버 앞의 프록시가 이 페이지의 주소를 전달하지 않아요. 프록시 설정에 넣을 줄은 docs/guides/class-server.md에 있어요.',
     other: '클래스 서버가 응답하지 않아요. 잠시 뒤에 다시 시도하세요.',
   },
   // Sharing a computer without a live class
