@@ -12,7 +12,7 @@ const core = ['course', 'client', 'why', 'lessons', 'lab', 'sharing', 'twin', 'b
  */
 export const layers = {
   bin: { may: ['publish', 'embed', 'features', 'library', 'cli', ...core, 'emulator/sim'], packages: 'any' },
-  publish: { may: ['site', 'embed', 'ui', ...core], packages: 'any' },
+  publish: { may: ['site', 'embed', 'ui', 'cli', ...core], packages: 'any' },
   site: { may: ['features', 'ui', ...core], packages: 'any' },
   embed: { may: ['features', 'ui', ...core], packages: 'any' },
   features: { may: ['ui', 'cli', ...core, 'emulator/api', 'emulator/sim'], packages: 'any' },

@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { nearest } from '../text/nearest.ts';
 import { serveCourse, usage } from './commands/start.ts';
 import { fail } from '../cli/options.ts';
+import { packageVersion } from '../cli/package-folder.ts';
 
 /* The command `swarmbox` of the package. */
 
@@ -27,7 +27,10 @@ const commands: Readonly<Record<string, { is: string; run: () => Promise<unknown
     is: 'Run the shell blocks of Markdown pages on an emulated swarm',
     run: () => import('./commands/test.ts'),
   },
-  replay: { is: 'Replay recordings of a real swarm', run: () => import('./commands/replay.ts') },
+  replay: {
+    is: 'For contributors: replay recordings of a real swarm in the emulator',
+    run: () => import('./commands/replay.ts'),
+  },
 };
 
 const list = Object.entries(commands).map(([name, { is }]) => `  swarmbox ${name.padEnd(10)}${is}`);
@@ -36,18 +39,12 @@ const help = `${usage}
 Other commands (add --help to see their options):
 ${list.join('\n')}`;
 
-/** The version from package.json, which is two folders above this file, both here and in the package. */
-function version(): string {
-  const manifest = readFileSync(new URL('../../package.json', import.meta.url), 'utf8');
-  return (JSON.parse(manifest) as { version: string }).version;
-}
-
 const [first = ''] = process.argv.slice(2);
 const command = Object.hasOwn(commands, first) ? commands[first] : undefined;
 if (command) {
   process.argv.splice(2, 1);
   await command.run();
-} else if (first === '--version' || first === '-v') process.stdout.write(`${version()}\n`);
+} else if (first === '--version' || first === '-v') process.stdout.write(`${packageVersion()}\n`);
 else if (first === '--help' || first === '-h' || first === 'help') process.stdout.write(`${help}\n`);
 else if (first !== '' && !first.startsWith('-')) {
   const meant = nearest(first, Object.keys(commands));

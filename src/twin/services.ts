@@ -18,7 +18,7 @@ export interface Surroundings {
   /** The IDs and names of the swarm's networks. */
   readonly networks: ReadonlySet<string>;
   readonly histories: ReadonlyMap<string, readonly History[]>;
-  /** Which tasks the description lists. The command of earlier versions printed only those that should run and have a node. */
+  /** Which tasks the description lists. Before 1.0.0, the command may have printed only those that should run and have a node. */
   readonly listed: 'all' | 'running' | 'none';
 }
 

@@ -93,7 +93,7 @@ export function twinOf(output: string, { keepConfigs = false, keepValues = false
   };
 }
 
-/** Which tasks a description lists. Unless it shows more than running ones, it may be from the command of earlier versions. */
+/** Which tasks a description lists. Unless it shows more than running ones, it may be from before 1.0.0. */
 function listedIn({ task, taskSpec }: Objects): Surroundings['listed'] {
   if (task.length === 0) return 'none';
   const isRunning = ({ DesiredState, Node }: Plain): boolean => DesiredState === 'Running' && Node !== '';

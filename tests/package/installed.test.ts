@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { join, resolve } from 'node:path';
 import { chromium, type Browser } from '@playwright/test';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
+import { packageVersion } from '../../src/cli/package-folder.ts';
 import { findShell } from '../../scripts/browser/find-browser.ts';
 import { missing } from '../support/missing.ts';
 import { siteFiles } from '../../src/bin/shared/site-files.ts';
@@ -46,7 +47,7 @@ it('weighs less than 21 MB packed and 60 MB installed, and brings no other packa
 
 describe('npx swarmbox', () => {
   it('runs, prints its version and refuses unknown commands', () => {
-    expect(user.run('npx', ['swarmbox', '--version']).stdout).toMatch(/^\d+\.\d+\.\d+\n$/);
+    expect(user.run('npx', ['swarmbox', '--version']).stdout).toBe(`${packageVersion()}\n`);
     expect(user.run('npx', ['swarmbox', 'sevre'])).toMatchObject({ status: 2, stdout: '' });
   });
 

@@ -1,6 +1,7 @@
 // @module-tag full
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
+import { packageVersion } from '../../src/cli/package-folder.ts';
 import { missing } from '../support/missing.ts';
 import { User } from './user.ts';
 
@@ -47,6 +48,7 @@ describe.runIf(published).each(oldest)('on Node %s', (node) => {
     } else {
       // The simulated learner has joined when the rehearsal prints its address.
       const said = await user.serve(command, args, /^Rehearsal {2}http/m, on(node));
+      expect(said).toContain(`Swarmbox   ${packageVersion()}\n`);
       expect(said).toMatch(/^Learners {3}http/m);
     }
   });

@@ -15,6 +15,7 @@ import { openBrowser } from './start.ts';
 import { serveSite } from '../shared/site-server.ts';
 import { endWhenTold } from '../../cli/shutdown.ts';
 import { fail, readOptions, wholeOf } from '../../cli/options.ts';
+import { packageVersion } from '../../cli/package-folder.ts';
 import { GradingThread } from '../../features/classroom/cli/grading-thread.ts';
 import { lessonFinder } from '../../features/classroom/cli/lesson-finder.ts';
 import { backUp, isPostgres, readAddress, readPassword } from '../../features/classroom/cli/server-options.ts';
@@ -141,6 +142,7 @@ const address = publicAddress ?? local;
 site.address = address;
 process.stdout.write(`${renderUnicodeCompact(address)}
 
+Swarmbox   ${packageVersion()}
 Learners   ${address}
 Teachers   ${languages.map((language) => `${address}/${language}/teach/`).join('   ')}
 (Ctrl-C ends it; learners' progress stays in the database)

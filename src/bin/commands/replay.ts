@@ -6,7 +6,8 @@ import { readJson } from '../../cli/read-text.ts';
 import { replay, transcriptProblem, type Transcript } from '../shared/transcript.ts';
 
 const usage = `usage: swarmbox replay [OPTIONS] FILE.json|DIR
-  Replays recordings of a real swarm in the emulator.
+  Replays recordings of a real swarm in the emulator, so that you can compare the two. See
+  docs/contributing/recording.md.
   FILE.json         prints {"scenario", "steps": [{"i", "stdout", "stderr", "exit", "took"}],
                     "waits": [{"i", "met", "took"}]}; a command that hangs has "cut_short"
   DIR               writes each recording's result to replay/<same name>

@@ -8,7 +8,7 @@ import { earlierKey, type SavedLab, type Snapshot } from './saved-lab.ts';
 const prefixes = {
   write: 'swarmbox unsaved ',
   inputs: 'swarmbox unsent ',
-  /** Earlier releases left a whole lab under this prefix and its name. */
+  /** Releases before 1.0.0 may have left a whole lab under this prefix and its name. */
   lab: 'swarmbox closed lab ',
 };
 

@@ -21,9 +21,9 @@ export interface Progress {
   readonly hints: Readonly<Record<string, number>>;
   /** Chosen options, by `step/prediction`. */
   readonly predictions: Readonly<Record<string, string>>;
-  /** Answers to the questions of checks, by `step/number of the check`. The first releases did not keep them. */
+  /** Answers to the questions of checks, by `step/number of the check`. Progress from before 1.0.0 may lack them. */
   readonly answers?: Readonly<Record<string, Answer>>;
-  /** The step where the learner is. The first releases did not keep it. */
+  /** The step where the learner is. Progress from before 1.0.0 may lack it. */
   readonly at?: string;
   /** Whether the last step counts as solved only because it has no checks, and the learner has yet to get through it. */
   readonly isEndUnread?: boolean;

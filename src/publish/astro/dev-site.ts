@@ -1,11 +1,13 @@
 /* Gives the pages of `npm run dev` our own course. Vite runs this module again whenever `content/` changes. */
 import { defineMiddleware } from 'astro:middleware';
+import { packageVersion } from '../../cli/package-folder.ts';
 import { course } from '../../course/built-in.ts';
 import { Site } from '../../ui/render/site.ts';
 import { readManual } from '../manual/read-manual.ts';
 import { LocalRecorder } from '../recordings/local.ts';
 
-const source = { course, translations: new Map(), recordings: new LocalRecorder('content').of(course) };
+const recordings = new LocalRecorder('content').of(course);
+const source = { course, translations: new Map(), recordings, version: packageVersion() };
 const site = new Site(source);
 
 export const onRequest = defineMiddleware(async ({ locals, url }, next) => {

@@ -3,7 +3,7 @@ import { fromBase64 } from '../../sharing/base64.ts';
 import { fromText, type SharedLab } from '../../sharing/index.ts';
 
 /*
- * Reads labs in the fragment of an address: `#lab=` and the text of docs/reference/sharing.md. The first release put the exercise
+ * Reads labs in the fragment of an address: `#lab=` and the text of docs/reference/sharing.md. Links from before 1.0.0 may have the exercise
  * of the embedding page after a dot, as JSON in base64url.
  */
 

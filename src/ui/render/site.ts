@@ -27,6 +27,8 @@ export interface SiteSource {
   /** The course's translations of the interface, by language. */
   readonly interfaces?: ReadonlyMap<string, OwnInterface>;
   readonly recordings: LabRecordings;
+  /** The release of Swarmbox that renders the site, for the footer. */
+  readonly version?: string;
   /** Only our own site has it. */
   readonly manual?: Manual;
   /** The site's public address, ending in a slash. Only metadata for other sites needs it. */

@@ -51,7 +51,7 @@ export const isSolved = (state: StepState | undefined): boolean => state === 'so
 export const ownTask = 'on-your-own';
 
 /**
- * The steps of a lesson that count. Earlier releases had no task at the end: a lesson that was finished without it
+ * The steps of a lesson that count. Lessons from before 1.0.0 may have had no task at the end: one finished without it
  * stays finished.
  */
 export function countedSteps(steps: readonly string[], states: LessonState['states']): readonly string[] {

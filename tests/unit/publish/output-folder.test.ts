@@ -53,11 +53,11 @@ test('the sitemap links a page only to the translations that exist', () => {
 test.each([
   ['git+ssh://git@git.example/a/swarmbox.git#1a2b', { address: 'git+ssh://git@git.example/a/swarmbox.git#1a2b' }],
   ['https://me:secret@files.example/swarmbox.tgz?token=1', { address: 'https://files.example/swarmbox.tgz' }],
-  ['file:swarmbox-0.1.0.tgz', { tarball: expect.stringMatching(/swarmbox-0\.1\.0\.tgz$/) as string }],
+  ['file:swarmbox-1.0.0.tgz', { tarball: expect.stringMatching(/swarmbox-1\.0\.0\.tgz$/) as string }],
   ['file:gone.tgz', undefined],
   ['../swarmbox', undefined],
 ])('a new course’s workflow installs the package that came from %s', (resolved, expected) => {
   const lock = JSON.stringify({ packages: { 'node_modules/swarmbox': { resolved } } });
-  const root = folderWith({ 'swarmbox-0.1.0.tgz': '', 'node_modules/.package-lock.json': lock });
+  const root = folderWith({ 'swarmbox-1.0.0.tgz': '', 'node_modules/.package-lock.json': lock });
   expect(installSource(join(root, 'node_modules'))).toEqual(expected);
 });

@@ -62,7 +62,7 @@ export function readHandIn(text: string): ReceivedFile | undefined {
   const revision = /^[1-9]\d?$/.test(field('Revision')) ? Number(field('Revision')) : 1;
   const file = { name: cleanName(field('Name')), lesson, ...(revision > 1 && { revision }), solved, labs };
   if (Number(version) > format) return { ...file, fault: 'newer' };
-  // Files of earlier releases have no count. The empty line shows that at least their head is complete.
+  // Files from before 1.0.0 may have no count. The empty line shows that at least their head is complete.
   const isComplete = field('Labs') === '' ? rest.length > 0 : field('Labs') === String(labs.length);
   return isComplete && (labs.length > 0 || solved.length === 0) ? file : { ...file, fault: 'damaged' };
 }

@@ -9,7 +9,7 @@ export type { HandedInLab, HandInClaim };
 
 /** The folder of the server's addresses, from the root of the site. */
 export const classPath = 'class/';
-/** The cookie in which boards of earlier releases send their class's key. */
+/** The cookie in which boards from before 1.0.0 may send their class's key. */
 export const keyCookie = (code: string): string => `swarmbox-key-${code}`;
 /** Raise this when a page of an older release could misread an answer. */
 export const protocolVersion = 1;
@@ -193,12 +193,12 @@ export interface BoardNews {
   readonly whole: boolean;
   readonly rows: readonly LearnerRow[];
   readonly gone: readonly string[];
-  /** Everyone who can be brought back, starting with the latest. Earlier releases leave this out. */
+  /** Everyone who can be brought back, starting with the latest. Servers before 1.0.0 may omit it. */
   readonly removed?: readonly RemovedLearner[];
   readonly doorOpen: boolean;
-  /** Earlier releases leave this out. */
+  /** Servers before 1.0.0 may omit it. */
   readonly settings?: ClassSettings;
-  /** When the class will be deleted, as things stand. Earlier releases leave this out. */
+  /** When the class will be deleted, as things stand. Servers before 1.0.0 may omit it. */
   readonly deleteAt?: number;
   /** The teacher's actions that are still in effect, such as a pause. */
   readonly lasting: readonly TeacherAction[];
@@ -212,9 +212,9 @@ export interface ServerInfo {
   readonly address?: string;
   /** Creating or importing a class takes a password. */
   readonly needsPassword?: boolean;
-  /** How many days ahead a class's last day can be. Earlier releases leave this out. */
+  /** How many days ahead a class's last day can be. Servers before 1.0.0 may omit it. */
   readonly maxDays?: number;
-  /** The server's time. Earlier releases leave this out. */
+  /** The server's time. Servers before 1.0.0 may omit it. */
   readonly now?: number;
 }
 
@@ -234,7 +234,7 @@ export interface JoinAnswer {
 export interface BatchAnswer {
   /** The highest number of a batch that the server has stored for this learner. */
   readonly batch: number;
-  /** The batch was not stored because its number was too low. Earlier releases leave this out. */
+  /** The batch was not stored because its number was too low. Servers before 1.0.0 may omit it. */
   readonly ignored?: boolean;
   readonly resend?: number;
   /** The number of the last action, if the page has heard later ones: the database was restored from a backup. */

@@ -146,7 +146,7 @@ export class Sender {
       upload.failed(slice);
       return 'failed';
     }
-    // Servers of earlier releases show only by the higher number that they have ignored a batch.
+    // Servers before 1.0.0 may show only by the higher number that they have ignored a batch.
     const isIgnored = answer.ignored === true || answer.batch > batch.batch;
     if (isIgnored) this.#batch = answer.batch;
     else {

@@ -25,7 +25,7 @@ const lifted: Partial<Record<TeacherAction['type'], TeacherAction>> = {
 const hasHomework = async (database: Database, code: string): Promise<boolean> =>
   (await assignmentsOf(database, code)).some(({ isExam, isWithdrawn }) => !isExam && !isWithdrawn);
 
-/** Reads actions as they apply now. Those of earlier releases have no time, and never lapse. */
+/** Reads actions as they apply now. Those from before 1.0.0 may have no time, and then never lapse. */
 async function actionsFrom(
   database: Database,
   code: string,

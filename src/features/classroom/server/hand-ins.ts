@@ -56,7 +56,7 @@ export function handInStatements(
       received: now,
       lab: { outcome, header, lines },
     }),
-    // An exam that an earlier release started has no column yet.
+    // An exam that was started before database version 5 has no column yet.
     examStatement(code, shift),
   ];
 }

@@ -172,7 +172,7 @@ function isSamePassword(given: string, expected: string): boolean {
   return timingSafeEqual(digest(given), digest(expected));
 }
 
-/** Pages of earlier releases use an EventSource, which has no body, so they send a query and a cookie. */
+/** Pages from before 1.0.0 may use an EventSource, which has no body, so they send a query and a cookie. */
 function eventSourceFields(request: IncomingMessage, query: string): Plain {
   const fields = Object.fromEntries(new URLSearchParams(query));
   return { key: cookieOf(request, keyCookie(fields['code'] ?? '')), ...fields };

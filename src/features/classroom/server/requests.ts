@@ -135,7 +135,7 @@ export const standingFields = {
   shift: optional(record({ id: shiftId, index: incident.index, seconds: count })),
 };
 
-/** Pages of earlier releases go on sending past the most lines that a board shows, and must not be refused for it. */
+/** Pages from before 1.0.0 may go on sending past the most lines that a board shows, and must not be refused for it. */
 const lines = whole(0, 1_000_000_000);
 
 const header = like<LabHeader>(isHeader, "a lab's header");

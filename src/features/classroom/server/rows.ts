@@ -72,7 +72,7 @@ function progressFields(stored: StoredLearner): Pick<LearnerRow, 'standing' | 'c
   return { standing, ...(commandSince === undefined ? {} : { commandSince }) };
 }
 
-/** @param names those of the whole class. Earlier releases didn't record real names, so a namesake has to reveal them. */
+/** @param names those of the whole class. Databases before version 6 have no real names, so a namesake has to reveal them. */
 export function realNameField(
   { name, real_name }: Pick<StoredLearner, 'name' | 'real_name'>,
   names: ReadonlySet<string>,

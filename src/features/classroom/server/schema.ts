@@ -118,7 +118,10 @@ export const versionTable = tables[0]!;
 export function upToDate(dialect: Dialect, stored: number | undefined, since = changes): readonly string[] {
   const version = since.length + 1;
   if (stored === version) return [];
-  if (stored !== undefined && stored > version) throw new Error('The database is of a newer release of Swarmbox.');
+  if (stored !== undefined && stored > version)
+    throw new Error(
+      `A newer release of Swarmbox has upgraded it to database version ${stored}. This one reads versions up to ${version}.`,
+    );
   return [
     ...(stored === undefined ? tables : []),
     ...since

@@ -24,7 +24,7 @@ function makePrivate(file: string): void {
   if (!statSync(file, { throwIfNoEntry: false })) closeSync(openSync(file, 'a', 0o600));
   for (const path of [file, `${file}-wal`, `${file}-shm`]) {
     const stats = statSync(path, { throwIfNoEntry: false });
-    // Earlier releases left these readable by everyone. An operator's own choice, such as 640, stays.
+    // Releases before 1.0.0 may have left these readable by everyone. An operator's own choice, such as 640, stays.
     if (!stats?.isFile() || (stats.mode & 0o007) === 0) continue;
     try {
       chmodSync(path, 0o600);

@@ -38,7 +38,7 @@ export const dailyIncident = (day: CalendarDay): IncidentId =>
     ? { version: 1, difficulty: difficultyOn(day), seed: seedOfVersion1(day) }
     : { version: 2, difficulty: difficultyOn(day), seed: scheduledSeed(day) };
 
-/** Version 1's choice counts too, because an offline copy of an older release doesn't know of the schedule. */
+/** Version 1's choice counts too, because an offline copy that has only that generator doesn't know of the schedule. */
 export function isDailyIncident({ version, difficulty, seed }: IncidentId, day: CalendarDay): boolean {
   const daily = dailyIncident(day);
   const isChosen = version === 1 ? seed === seedOfVersion1(day) : version === daily.version && seed === daily.seed;

@@ -12,7 +12,7 @@ const startKey = (name: string): string => `start ${name}`;
 export interface NamedLab {
   readonly name: string;
   readonly hostCount: number;
-  /** When it was last used, in milliseconds since the Unix epoch. Labs of the first releases lack it. */
+  /** When it was last used, in milliseconds since the Unix epoch. Labs from before 1.0.0 may lack it. */
   readonly saved: number | undefined;
 }
 

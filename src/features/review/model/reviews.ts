@@ -28,7 +28,7 @@ export function currentAgenda(tasks: readonly ListedTask[]): Agenda<ScheduledTas
     const wasSolved = isSolved(lesson.states?.[task.step]) || Object.values(history.days).some(({ solved }) => solved);
     if (!wasSolved && !isDone(lesson)) return [];
     const schedule = scheduleOf(history, today);
-    // Lessons that were finished in earlier releases have no history, but their progress has the hints.
+    // Lessons that were finished before 1.0.0 may have no history, but their progress has the hints.
     return { ...task, ...schedule, hints: schedule.hints ?? storedProgress(task.progress).hints?.[task.step] };
   });
   return agendaOf(scheduled);

@@ -56,7 +56,7 @@ const kit: Image = {
   name: 'kit:latest',
   files: [
     ...manual,
-    { path: '/kit/swarmbox-0.1.0.tgz', copy: resolve(packageFile) },
+    { path: '/kit/swarmbox-1.0.0.tgz', copy: resolve(packageFile) },
     { path: '/kit/my-course', copy: resolve('examples') },
     { path: '/kit/lesson.mjs', copy: join(folder, 'lesson.mjs') },
     { path: '/kit/browser.json', content: JSON.stringify(await findBrowser()) },

@@ -221,7 +221,7 @@ test('a database of a later release is refused, unchanged', async () => {
   const later = new DatabaseSync(file);
   later.exec('CREATE TABLE schema_version (version INTEGER NOT NULL); INSERT INTO schema_version VALUES (99)');
   later.close();
-  await expect(openSqlite(file)).rejects.toThrow('is of a newer release');
+  await expect(openSqlite(file)).rejects.toThrow(/newer release.* database version \d+\. .* up to \d+/);
   const again = new DatabaseSync(file);
   expect(again.prepare(`SELECT name FROM sqlite_master WHERE type = 'table'`).all()).toEqual([
     { name: 'schema_version' },

@@ -20,7 +20,7 @@ export interface Assignment {
   /** What earns a mark: the IDs that the steps had when it was assigned, or the positions of a shift's incidents. */
   readonly parts: readonly string[];
   readonly due?: number;
-  /** For pages of earlier releases: the IDs of the learners whose due date is waived. A learner only gets their own. */
+  /** For pages from before database version 6: the IDs of the learners whose due date is waived. A learner only gets their own. */
   readonly excused?: readonly string[];
   readonly isExam?: boolean;
   /** Only the teacher sees it, so that they can assign it again. */

@@ -62,7 +62,7 @@ export async function adjust(
   );
 }
 
-/** Waives the due date for exactly these learners. Pages and archives of earlier releases have such a list. */
+/** Waives the due date for exactly these learners. Archives in format 1, and pages of that time, have such a list. */
 export const waiverStatements = (code: string, item: string, learners: readonly string[]): Statement[] => [
   statement(
     'UPDATE adjustments SET due = NULL WHERE item = $2 AND due = $3 AND learner IN (SELECT id FROM learners WHERE class = $1)',

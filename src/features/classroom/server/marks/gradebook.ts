@@ -38,7 +38,7 @@ interface Work {
 /** The most learners that one mark names as having the same work. */
 const maxNames = 5;
 
-/** Lists an assignment's waivers where pages of earlier releases look for them. */
+/** Lists an assignment's waivers where pages from before database version 6 look for them. */
 function withWaivers<T extends Assignment>(
   assignment: T,
   rows: readonly Pick<GradebookRow, 'id' | 'adjustments'>[],

@@ -12,7 +12,7 @@ import { Places } from './Places.tsx';
 interface Props {
   readonly locale: Locale;
   readonly shift: string;
-  /** An exam that an earlier release started has no times, and so no clock. */
+  /** An exam that was started before 1.0.0 may have no times, and so no clock. */
   readonly exam: { readonly since?: number; readonly minutes?: number };
   readonly learners: readonly LearnerRow[];
   readonly now: number;

@@ -32,7 +32,7 @@ export function people(): Person[] {
     const person = { profile: member.profile ?? '', name: member.name, member };
     return [{ ...list.find((other) => isSame(other, person)), ...person }];
   };
-  // Earlier releases had no list, only the current membership and the last one that was left.
+  // A browser from before 1.0.0 may have no list, only the current membership and the last one that was left.
   const left = storedMembership(acrossProfiles('swarmbox:class-left'));
   const all = [...personOf(storedMembership()), ...list, ...personOf(left)];
   return all.filter((person, i) => all.findIndex((other) => isSame(other, person)) === i);
