@@ -1,7 +1,16 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-const sources = ['src', 'content', 'docs', 'public', 'scripts', 'astro.config.mjs', 'package-lock.json'];
+const sources = [
+  'src',
+  'content',
+  'docs',
+  'CONTRIBUTING.md',
+  'public',
+  'scripts',
+  'astro.config.mjs',
+  'package-lock.json',
+];
 
 /** The time of the latest change at or below a path, in milliseconds; 0 if the path does not exist. */
 const changed = (path) => {

@@ -9,7 +9,7 @@ export type Failure =
   /** A command or a condition of the preparation never ends. */
   | { readonly kind: 'endless-setup' };
 
-/** What a lab is doing. docs/design.md shows the state diagram. */
+/** What a lab is doing. docs/contributing/lab.md describes the phases. */
 export type Phase =
   /** Storage is being searched for a saved lab. */
   | { readonly is: 'opening' }

@@ -10,7 +10,7 @@ import { internalsOf, open } from './lab.ts';
 import type { Lab, LabOptions, Lenient, Script, Served, ServeOptions, SwarmLabView } from './types.ts';
 import { Warnings } from './warnings.ts';
 
-/* The exports of `import … from 'swarmbox'`. docs/guides/library.md describes them for users. */
+/* The exports of `import … from 'swarmbox'`. docs/reference/library-api.md describes them for users. */
 
 export type * from './types.ts';
 

@@ -3,7 +3,7 @@ import type { Explanation } from '../why/types.ts';
 
 export type { Explanation };
 
-/* The types of `import … from 'swarmbox'`. docs/guides/library.md describes them for users. */
+/* The types of `import … from 'swarmbox'`. docs/reference/library-api.md describes them for users. */
 
 export type { OwnImage, Script, View };
 

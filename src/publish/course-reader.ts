@@ -5,7 +5,8 @@ import { Mistakes } from '../course/mistakes.ts';
 import type { CourseOptions } from '../course/read/outline.ts';
 import { isRelevant } from '../course/read/relevant-mistakes.ts';
 import { languages as interfaceLanguages } from '../i18n/text.ts';
-import { manualPages, planPages } from '../site/render/built-in-pages.ts';
+import { manualPages } from './manual/manual-files.ts';
+import { planPages } from '../site/render/built-in-pages.ts';
 import { brokenReferences, withoutDeadLinks } from '../ui/render/references.ts';
 import type { SiteSource } from '../ui/render/site.ts';
 import { readInterfaces } from './interface/read.ts';
@@ -45,7 +46,7 @@ export class CourseReader {
     const load = async (folder: CourseFolder): Promise<Course | undefined> => {
       try {
         const course = await loadCourse(folder, builtIn);
-        const morePages = [...listed, ...(course.isBuiltIn ? [...planPages, ...manualPages] : [])];
+        const morePages = [...listed, ...(course.isBuiltIn ? [...planPages, ...manualPages()] : [])];
         for (const mistake of brokenReferences(course, morePages)) mistakes.add(mistake);
         return withoutDeadLinks(course);
       } catch (error) {

@@ -1,11 +1,11 @@
-/** Why recorded steps differ from the emulator. docs/contributing/conformance.md has a heading for each cause. */
+/** Why recorded steps differ from the emulator. docs/contributing/known-differences.md has a heading for each cause. */
 export type Cause = 'chance' | 'timing' | 'installation' | 'not emulated';
 
 export interface KnownDifference {
   cause: Cause;
   /** Step numbers by recording number, as `run.ts -v` prints them. */
   steps: Readonly<Record<string, readonly number[]>>;
-  /** In Markdown, for docs/contributing/conformance.md. */
+  /** In Markdown, for docs/contributing/known-differences.md. */
   reason: string;
 }
 

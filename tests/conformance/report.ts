@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { seedCount } from './gate.ts';
 import { knownDifferences, type Cause } from './known-differences.ts';
 
-/* Writes the results into docs/contributing/conformance.md, and the score that the site shows into score.json. */
+/* Writes the results into two pages of docs/contributing, and the score that the site shows into score.json. */
 
 /** The share of all steps, in percent, that must match with the first seed alone. */
 export const singleSeedMinimum = 95;
@@ -41,21 +41,22 @@ function differences(): string {
   return sections.join('\n\n');
 }
 
-/** Replaces the text between a pair of marker comments. */
-function fill(page: string, name: string, text: string): string {
+/** A page of docs/contributing, with new text between a pair of marker comments. */
+function filled(file: string, name: string, text: string): { path: string; content: string } {
+  const path = join(import.meta.dirname, '../../docs/contributing', file);
+  const page = readFileSync(path, 'utf8');
   const [start, end] = [`<!-- generated: ${name} -->`, `<!-- end of ${name} -->`];
   const [from, to] = [page.indexOf(start), page.indexOf(end)];
-  if (from < 0 || to < from) throw new Error(`docs/contributing/conformance.md needs the markers ${start} and ${end}`);
-  return `${page.slice(0, from)}${start}\n\n${text}\n\n${page.slice(to)}`;
+  if (from < 0 || to < from) throw new Error(`${path} needs the markers ${start} and ${end}`);
+  return { path, content: `${page.slice(0, from)}${start}\n\n${text}\n\n${page.slice(to)}` };
 }
 
 /** The files that don't show these results yet, with the content that they should have. */
 export function outdatedFiles(totals: Totals): { path: string; content: string }[] {
-  const pagePath = join(import.meta.dirname, '../../docs/contributing/conformance.md');
-  const figures = `**${summary(totals)}** The other ${totals.steps - totals.matching} are [known differences](#known-differences). With the first seed alone, at least ${singleSeedMinimum} % match.`;
-  const page = fill(fill(readFileSync(pagePath, 'utf8'), 'figures', figures), 'differences', differences());
+  const figures = `**${summary(totals)}** The other ${totals.steps - totals.matching} are [known differences](known-differences.md). With the first seed alone, at least ${singleSeedMinimum} % match.`;
   return [
-    { path: pagePath, content: page },
+    filled('conformance.md', 'figures', figures),
+    filled('known-differences.md', 'differences', differences()),
     { path: join(import.meta.dirname, 'score.json'), content: `{ "loose": ${score(totals)} }\n` },
   ].filter(({ path, content }) => readFileSync(path, 'utf8') !== content);
 }

@@ -16,7 +16,7 @@ import { outdatedFiles, singleSeedMinimum, summary, type Totals } from './report
  * baseline.json says, and when the published results are out of date.
  *   -v           prints every difference with the first seed, not only the unexplained ones
  *   --only TEXT  replays only the recordings whose name contains TEXT
- *   --update     rewrites the results in docs/contributing/conformance.md, score.json and baseline.json
+ *   --update     rewrites the results in docs/contributing, score.json and baseline.json
  *   --lower      with --update, accepts that fewer steps match with the first seed
  */
 

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { chromium, expect as baseExpect, type BrowserContext, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import { afterAll, afterEach, beforeAll, expect, inject, it } from 'vitest';
+import { packageVersion } from '../../src/cli/package-folder.ts';
 import { findShell } from '../../scripts/browser/find-browser.ts';
 import { siteFiles } from '../../src/bin/shared/site-files.ts';
 import { writeFiles } from '../../src/publish/write-site.ts';
@@ -125,6 +126,7 @@ it('builds a site without dead links, which keeps its own progress and works off
       .map(([, link]) => `${file}: ${link}`),
   );
   expect(dead).toEqual([]);
+  expect(readFileSync(inProject('site/de/index.html'), 'utf8')).toContain(`Swarmbox ${packageVersion()}`);
   expect(readFileSync(inProject('site/sitemap-0.xml'), 'utf8')).toContain('https://learn.example/kurs/de/first-stack/');
 
   const page = await open(`${origin}/site/`);

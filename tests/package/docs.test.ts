@@ -1,8 +1,9 @@
-import { cpSync, globSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { missing } from '../support/missing.ts';
 import { createLab } from '../../src/library/index.ts';
+import { manualFiles } from '../../src/publish/manual/manual-files.ts';
 import { writeFiles } from '../../src/publish/write-site.ts';
 import { blocksOf, type Block } from './blocks.ts';
 import { User } from './user.ts';
@@ -22,11 +23,9 @@ import { User } from './user.ts';
  */
 
 const elsewhere = /^(needs .+|git \w+|in a page)$/;
-const pages = [
-  'README.md',
-  'docs/guides/library.md',
-  ...globSync('docs/{start,guides,reference}/**/*.md').filter((page) => page !== 'docs/guides/library.md'),
-]
+/** In the manual's order, which begins with the installation. Contributors' commands need root, or take hours. */
+const manual = manualFiles().filter(({ section }) => !section.startsWith('contributing'));
+const pages = ['README.md', ...manual.map(({ path }) => path)]
   .map((page) => ({
     page,
     blocks: blocksOf(page).filter(

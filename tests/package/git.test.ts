@@ -26,7 +26,7 @@ beforeAll(() => {
 });
 afterAll(() => source.leave());
 
-/** The package managers in docs/guides/library.md: their packages on npm, and the command that runs an installed program. */
+/** The package managers in docs/start/install.md: their packages on npm, and the command that runs an installed program. */
 const managers: Readonly<Record<string, { from?: string; run: string }>> = {
   npm: { run: 'npx --no --' },
   npm12: { from: 'npm@12.2.3', run: 'npx --no --' },
@@ -34,7 +34,7 @@ const managers: Readonly<Record<string, { from?: string; run: string }>> = {
   yarn1: { from: 'yarn@1.22.22', run: 'yarn --silent' },
   yarn4: { from: '@yarnpkg/cli-dist@4.18.1', run: 'yarn' },
 };
-const ways = blocksOf('docs/guides/library.md').flatMap(({ where, text }) =>
+const ways = blocksOf('docs/start/install.md').flatMap(({ where, text }) =>
   where.startsWith('git ') ? [{ name: where.slice(4), text }] : [],
 );
 

@@ -24,7 +24,7 @@ import { lessonFinder } from '../../features/classroom/cli/lesson-finder.ts';
 
 const usage = `usage: swarmbox grade [OPTIONS] FILE …
   Grades the hand-in files of lessons, challenges and on-call shifts by replaying them. Each step or incident that the
-  replay solves earns one mark. See docs/guides/on-call.md.
+  replay solves earns one mark. See docs/reference/incidents.md.
   --shift ID       the shift that you set, as its ID (2-medium-3-4127) or its link; other shifts earn no marks
   --course FOLDER  the course that the lessons are from, if it's your own
   --json           print JSON instead of a table

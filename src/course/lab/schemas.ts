@@ -254,7 +254,7 @@ export const courseFile = z.strictObject({
   features: z
     .array(z.enum(featureNames))
     .optional()
-    .describe('What the site offers besides the lessons: see [Features](../start/courses.md#features).'),
+    .describe('What the site offers besides the lessons: see [Features](lessons.md#features).'),
   parts: z
     .array(
       z.strictObject({

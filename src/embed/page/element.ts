@@ -2,7 +2,7 @@ import type { LabRequest, ReaderProgress, SolvedStep, Theme } from '../../ui/emb
 
 /* The types of `<swarm-lab>` for the page around it. */
 
-/** The attributes of the element, which are its properties too: docs/guides/embedding.md describes them. */
+/** The attributes of the element, which are its properties too: docs/reference/embedding-api.md describes them. */
 export interface SwarmLabAttributes {
   lesson?: string | undefined;
   /** The ID of an on-call incident, such as `1-medium-4127`. It takes the place of a lesson. */

@@ -24,7 +24,7 @@ function checkRate(rate: number): void {
 /** Milliseconds between two comparisons of this machine's ports with those of the lab. */
 const often = 50;
 
-/** Implements `serve`, which docs/guides/library.md describes. */
+/** Implements `serve`, which docs/reference/library-api.md describes. */
 export async function serveLab(inside: LabInternals, options: ServeOptions, reports: Reports = {}): Promise<Served> {
   only('serve', options, ['port', 'address', 'sockets', 'rate', 'publish']);
   const { port = 0, address = '127.0.0.1', sockets, rate: first = 1, publish = true } = options;

@@ -14,7 +14,7 @@ export interface Picture {
   readonly height: number;
 }
 
-/** Finds what a page refers to, by its path from `docs/`. */
+/** Finds what a page refers to, by its path from the package's root. */
 export interface Targets {
   /** The page's own folder. */
   readonly folder: string;
@@ -29,7 +29,10 @@ const parser = unified().use(remarkParse).use(remarkGfm);
 const [shortCode, shortCell] = [28, 50];
 
 /** Renders one of our own Markdown files as GitHub would, with the same anchors. Its HTML is trusted. */
-export async function renderPage(markdown: string, targets: Targets): Promise<ManualPage> {
+export async function renderPage(
+  markdown: string,
+  targets: Targets,
+): Promise<Pick<ManualPage, 'title' | 'description' | 'html'>> {
   const html = toHtml(toHast(parser.parse(markdown), { allowDangerousHtml: true }), { allowDangerousHtml: true });
   const page = parse(html, { blockTextElements: { pre: true } });
 
@@ -59,7 +62,7 @@ function resolveLink(link: HTMLElement, targets: Targets): void {
   if (address) link.setAttribute('href', address + anchor);
   else
     link.replaceWith(
-      `<span>${link.innerHTML} (<code>${posix.join('docs', targets.folder, file)}</code> in the package)</span>`,
+      `<span>${link.innerHTML} (<code>${posix.join(targets.folder, file)}</code> in the package)</span>`,
     );
 }
 

@@ -19,6 +19,6 @@ export function pathsOf(site: Site): string[] {
   const previews = site.source.address
     ? site.languages.flatMap((language) => embeddable.map(({ id }) => `/oembed/${language}/${id}.json`))
     : [];
-  const manual = [...(site.source.manual?.pages.keys() ?? [])].map(manualPath);
+  const manual = site.source.manual?.pages.map(({ name }) => manualPath(name)) ?? [];
   return ['/', '/404', ...pages, ...manual, ...embedded, ...previews];
 }

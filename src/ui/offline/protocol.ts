@@ -1,4 +1,4 @@
-/* What the build, the service worker and the pages share. See "Offline use" in docs/guides/hosting.md. */
+/* What the build, the service worker and the pages share. See docs/reference/offline.md. */
 
 /** The service worker's script. It is in the site's first folder, which makes that folder its scope. */
 export const workerFile = 'service-worker.js';

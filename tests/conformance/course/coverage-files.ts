@@ -6,10 +6,10 @@ import { differences } from './differences.ts';
 import { plans } from './plan.ts';
 import { isRecorded } from './recordings.ts';
 
-/* The two files that list the checked steps: coverage.json, which the site shows, and a part of docs/contributing/conformance.md. */
+/* The two files that list the checked steps: coverage.json, which the site shows, and a part of docs/contributing/checked-steps.md. */
 
 const jsonPath = new URL('coverage.json', import.meta.url);
-const docPath = new URL('../../../docs/contributing/conformance.md', import.meta.url);
+const docPath = new URL('../../../docs/contributing/checked-steps.md', import.meta.url);
 
 /** The part of the page that is generated. */
 const generated = /(?<=<!-- course:start -->\n)[\s\S]*(?=<!-- course:end -->)/;
@@ -56,7 +56,7 @@ function contents(course: readonly Lesson[]): [URL, string][] {
     .map((lesson) => coverageOf(lesson, plans[lesson.id] ?? {}, differences[lesson.id] ?? [], isRecorded(lesson.id)));
   const doc = readFileSync(docPath, 'utf8');
   if (!generated.test(doc))
-    throw new Error('docs/contributing/conformance.md has lost its course:start or course:end comment');
+    throw new Error('docs/contributing/checked-steps.md has lost its course:start or course:end comment');
   return [
     [jsonPath, `${JSON.stringify(covered, null, 2)}\n`],
     [docPath, doc.replace(generated, () => section(course, covered))],

@@ -1,6 +1,8 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { parse, type HTMLElement } from 'node-html-parser';
+import { packageVersion } from '../../../src/cli/package-folder.ts';
+import { manualFiles } from '../../../src/publish/manual/manual-files.ts';
 import { createSearch, type SearchEntry } from '../../../src/ui/search/search.ts';
 import { violations } from '../../support/axe.ts';
 import { test } from '../fixtures.ts';
@@ -39,13 +41,30 @@ test('no link in the manual, or to it, is dead', () => {
 test('the index lists every page of the manual, in both languages', () => {
   const pages = pathsOf('en/docs/*');
   expect(pages).toContain('/en/docs/classroom/');
+  expect(pages).toHaveLength(manualFiles().length);
+  const linkedFrom = (...paths: string[]): string[] => paths.flatMap(targetsOf).map(({ pathname }) => pathname);
+  const records = pages.filter((path) => /\/\d+-/.test(path));
   for (const index of ['/en/docs/', '/ko/docs/'])
-    expect(targetsOf(index).map(({ pathname }) => pathname)).toEqual(expect.arrayContaining(pages));
+    expect([...linkedFrom(index), ...records]).toEqual(expect.arrayContaining(pages));
+  expect(linkedFrom('/en/docs/decisions/')).toEqual(expect.arrayContaining(records));
+});
+
+test('an old link leads to its section, and the sidebar to every other page', async ({ page }) => {
+  await page.goto('/en/docs/embedding/#grades-in-moodle');
+  await expect(page).toHaveURL('/en/docs/scorm/#grades-in-moodle');
+  const sidebar = page.getByRole('navigation', { name: 'Manual' });
+  await expect(sidebar.locator('[aria-current]')).toHaveText('SCORM packages');
+  await expect(sidebar.locator('a')).toHaveCount(manualFiles().length);
+  await sidebar.getByText('The emulator', { exact: true }).click();
+  await sidebar.getByRole('link', { name: 'Networks' }).click();
+  await expect(page).toHaveURL('/en/docs/networks/');
+  await expect(page.locator('footer.site')).toContainText(`Swarmbox ${packageVersion()}`);
+  expect(await violations(page)).toEqual([]);
 });
 
 test('the search leads to a section of the manual', () => {
   const find = createSearch(JSON.parse(readFileSync('dist/search/en.json', 'utf8')) as SearchEntry[]);
-  expect(find('SCORM packages')[0]?.entry.url).toBe('en/docs/embedding/#scorm-packages');
+  expect(find('Grades in Moodle')[0]?.entry.url).toBe('en/docs/scorm/#grades-in-moodle');
 });
 
 test(

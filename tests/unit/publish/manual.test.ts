@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { renderPage, type Targets } from '../../../src/publish/manual/render-page.ts';
 
 const targets: Targets = {
-  folder: '.',
-  address: (file) => (file === 'checks.md' ? '/en/docs/checks/' : undefined),
-  picture: (file) => Promise.resolve({ src: `/en/docs/${file}`, width: 20, height: 10 }),
+  folder: 'docs/reference',
+  address: (file) => (file === 'docs/reference/checks.md' ? '/en/docs/checks/' : undefined),
+  picture: (file) => Promise.resolve({ src: `/en/${file}`, width: 20, height: 10 }),
 };
 const render = async (text: string): Promise<string> => (await renderPage(`# Title\n\n${text}`, targets)).html;
 
@@ -24,9 +24,9 @@ test.each([
   ['[a](checks.md#values)', '<a href="/en/docs/checks/#values">a</a>'],
   ['[a](#values)', '<a href="#values">a</a>'],
   ['[a](https://example.com/b.md)', '<a href="https://example.com/b.md">a</a>'],
-  ['[a](design.md#layers)', 'a (<code class="w">docs/design.md</code> in the package)'],
-  ['[a](../examples/)', 'a (<code class="w">examples/</code> in the package)'],
-  ['![A "map"](images/a.webp)', 'src="/en/docs/images/a.webp" alt="A &quot;map&quot;" width="20" height="10"'],
+  ['[a](../../NOTICE)', 'a (<code class="w">NOTICE</code> in the package)'],
+  ['[a](../../examples/)', 'a (<code class="w">examples/</code> in the package)'],
+  ['![A "map"](../images/a.webp)', 'src="/en/docs/images/a.webp" alt="A &quot;map&quot;" width="20" height="10"'],
   [`| A | B | C |\n|-|-|-|\n| a | b | ${'long '.repeat(20)} |`, '<td data-label="B">b</td>'],
   ['Press <kbd>Esc</kbd>.', '<kbd>Esc</kbd>'],
   ['```html\n<script>\n  a\n</script>\n```', '&#x3C;script>\n  a\n&#x3C;/script>'],

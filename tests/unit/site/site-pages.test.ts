@@ -5,7 +5,8 @@ import { course } from '../../../src/course/built-in.ts';
 import type { Course } from '../../../src/course/index.ts';
 import { reservedNames, textPages } from '../../../src/course/site-pages.ts';
 import { reviewedStep } from '../../../src/lessons/model/review-task.ts';
-import { manualPages, planPages } from '../../../src/site/render/built-in-pages.ts';
+import { manualPages } from '../../../src/publish/manual/manual-files.ts';
+import { planPages } from '../../../src/site/render/built-in-pages.ts';
 import { brokenReferences } from '../../../src/ui/render/references.ts';
 import { pagesOf } from '../../../src/ui/render/optional-pages.ts';
 import { barEntries, linkGroups } from '../../../src/ui/render/site-links.ts';
@@ -22,7 +23,7 @@ test('the table of pages lists those written in MDX, and every route is reserved
 
 function problemWith(target: string): string | undefined {
   const references = new Map([['nodes', [{ kind: 'link' as const, target, file: 'en.mdx', line: 1 }]]]);
-  return brokenReferences({ ...course, references }, [...planPages, ...manualPages])[0]?.message;
+  return brokenReferences({ ...course, references }, [...planPages, ...manualPages()])[0]?.message;
 }
 
 test.each(['../lab/', '../real/', '../review/jobs/', '../teach/half-day/', '../docs/checks/', '../challenges/'])(

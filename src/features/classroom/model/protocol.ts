@@ -3,7 +3,7 @@ import type { Input, LabHeader } from '../../../lab/index.ts';
 import type { Agenda } from '../../plans/model/agenda.ts';
 import type { Text } from '../../../i18n/text.ts';
 
-/* Messages between the pages of a class and its server: JSON, described in docs/guides/class-server.md. */
+/* Messages between the pages of a class and its server: JSON, described in docs/reference/class-server-reference.md. */
 
 export type { HandedInLab, HandInClaim };
 

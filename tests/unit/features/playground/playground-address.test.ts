@@ -15,7 +15,7 @@ let store: LabStore;
 beforeEach(() => void (store = new LabStore(new MemoryBackend())));
 
 const go = (address: string) => destinationOf(new URL(address, 'https://example.com/en/lab/'), store);
-/** A stack link as docs/start/playground.md describes it. */
+/** A stack link as docs/reference/sharing.md describes it. */
 const linkTo = (content: string | Buffer): string => `#stack=1${deflateSync(content).toString('base64url')}`;
 
 test.each(['', '#text', '#map'])('the address "%s" opens the example without storing anything', async (address) => {

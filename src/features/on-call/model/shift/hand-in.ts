@@ -2,7 +2,7 @@ import type { AttemptOutcome } from './attempt.ts';
 import { formatShiftId, parseShiftId, shiftLengths, type ShiftId } from './id.ts';
 
 /*
- * The hand-in file of a shift (docs/guides/on-call.md). Each incident is a section that names its shift and position and has a checksum
+ * The hand-in file of a shift (docs/reference/incidents.md). Each incident is a section that names its shift and position and has a checksum
  * of its own, so damage to one part of the file never costs another.
  */
 

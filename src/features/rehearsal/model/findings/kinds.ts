@@ -1,6 +1,6 @@
 import { text, type Text } from '../../../../i18n/text.ts';
 
-/* All kinds of findings. docs/guides/rehearsal.md lists them too. */
+/* All kinds of findings. docs/reference/rehearsal-report.md lists them too. */
 
 interface Traits {
   /** Docker refuses the files, tasks don't start, an update interrupts a service, or data may get lost or corrupted. */
