@@ -6,6 +6,7 @@ import { EncodingError, textOfFile } from '../../text/text-file.ts';
 import { allRevisions } from '../../lessons/model/revisions.ts';
 import { cleanName } from '../../text/clean-name.ts';
 import { terminalText } from '../../text/escape.ts';
+import { generatorVersion } from '../../features/on-call/model/id.ts';
 import { maxShiftFile, readShiftFile, type ShiftHandIn } from '../../features/on-call/model/shift/hand-in.ts';
 import { formatShiftId, parseShiftId, type ShiftId } from '../../features/on-call/model/shift/id.ts';
 import type { ShiftMarks } from '../../features/on-call/model/shift/marks.ts';
@@ -48,7 +49,10 @@ const tools: GradingTools = { openLab: openLocalLab, loadLesson: await lessonsOf
 
 function shiftOption(text: string): ShiftId {
   const shift = parseShiftId(text.replace(/^.*#shift=/s, ''));
-  if (shift === 'newer') return fail(`--shift ${text} needs a newer release of Swarmbox.`);
+  if (shift === 'newer')
+    return fail(
+      `--shift ${text} needs a newer release of Swarmbox. This one has version ${generatorVersion} of the incident generator.`,
+    );
   if (shift !== 'malformed') return shift;
   return fail(`--shift must be a shift's ID, such as 2-medium-3-4127, or its link, not ${JSON.stringify(text)}`);
 }
