@@ -101,11 +101,11 @@ export const containerRules: readonly Rule[] = [
       const isForSwarm = leadingDocker(situation.command, 'service', 'stack', 'node', 'swarm');
       return isForSwarm || hosts.length === 0 || hosts.includes(situation.host)
         ? undefined
-        : { H: situation.host, holder: hosts[0]! };
+        : { host: situation.host, holder: hosts[0]! };
     },
     message: text(
-      '그 컨테이너는 {H|이/가} 아니라 {holder}에 있어요. {holder} 탭에서 실행해 보세요.',
-      'That container is on {holder}, not {H}. Run the command in the {holder} tab.',
+      '그 컨테이너는 {host|이/가} 아니라 {holder}에 있어요. {holder} 탭에서 실행해 보세요.',
+      'That container is on {holder}, not {host}. Run the command in the {holder} tab.',
     ),
   },
   {

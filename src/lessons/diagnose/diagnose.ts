@@ -23,10 +23,10 @@ const rules: readonly Rule[] = [
   {
     rule: 'engine-stopped',
     output: /^Cannot connect to the Docker daemon at unix:/m,
-    values: (_, { host }) => ({ H: host }),
+    values: (_, { host }) => ({ host }),
     message: text(
-      '{H}의 Docker가 멈춰 있어요. `systemctl start docker`로 시작하거나 다른 호스트의 탭에서 실행하세요.',
-      "Docker isn't running on {H}. Start it with `systemctl start docker`, or switch to another host's tab.",
+      '{host}의 Docker가 멈춰 있어요. `systemctl start docker`로 시작하거나 다른 호스트의 탭에서 실행하세요.',
+      "Docker isn't running on {host}. Start it with `systemctl start docker`, or switch to another host's tab.",
     ),
   },
   {
@@ -152,18 +152,18 @@ const rules: readonly Rule[] = [
     rule: 'no-such-file',
     docker: [],
     output: /(?:\bopen (?<path>[^\s/]+)|^bash: (?:line \d+: )?(?<read>[^\s/]+)): no such file or directory/im,
-    values: ({ path, read = '' }, { host }) => ({ H: host, path: path ?? read }),
+    values: ({ path, read = '' }, { host }) => ({ host, path: path ?? read }),
     message: text(
-      '{H}의 현재 디렉터리에는 {path} 파일이 없어요. 아직 저장하지 않았나요? 파일은 호스트마다 따로 있으니, 탭이 맞는지 보고 `ls`로 확인해 보세요.',
-      "There's no {path} in this directory on {H}. Have you saved it yet? Each host has its own files, so check that you're in the right tab, then look with `ls`.",
+      '{host}의 현재 디렉터리에는 {path} 파일이 없어요. 아직 저장하지 않았나요? 파일은 호스트마다 따로 있으니, 탭이 맞는지 보고 `ls`로 확인해 보세요.',
+      "There's no {path} in this directory on {host}. Have you saved it yet? Each host has its own files, so check that you're in the right tab, then look with `ls`.",
     ),
   },
   {
     rule: 'variable-missing',
-    output: /invalid image reference for service (?<S>\S+): invalid reference format/,
+    output: /invalid image reference for service (?<service>\S+): invalid reference format/,
     message: text(
-      '{S}의 이미지 이름이 올바르지 않아요. 파일에 `$TAG` 같은 변수가 있으면 `TAG=1.0 docker …`처럼 값을 주세요.',
-      "The image name for {S} isn't valid. If the file uses a variable such as `$TAG`, give it a value: `TAG=1.0 docker …`.",
+      '{service}의 이미지 이름이 올바르지 않아요. 파일에 `$TAG` 같은 변수가 있으면 `TAG=1.0 docker …`처럼 값을 주세요.',
+      "The image name for {service} isn't valid. If the file uses a variable such as `$TAG`, give it a value: `TAG=1.0 docker …`.",
     ),
   },
   {
@@ -179,10 +179,10 @@ const rules: readonly Rule[] = [
     rule: 'not-logged-in',
     command: /\b(?:push|pull|build|run) .*?(?<name>[\w.-]+:\d+|[\w-]+\.[\w.-]+)\//,
     output: /no basic auth credentials/,
-    values: ({ name = '' }, { host }) => ({ H: host, name }),
+    values: ({ name = '' }, { host }) => ({ host, name }),
     message: text(
-      '{H}에서는 아직 레지스트리에 로그인하지 않았어요. 먼저 `docker login {name}` 명령으로 로그인하세요.',
-      "You haven't logged in to the registry on {H}. Run `docker login {name}` first.",
+      '{host}에서는 아직 레지스트리에 로그인하지 않았어요. 먼저 `docker login {name}` 명령으로 로그인하세요.',
+      "You haven't logged in to the registry on {host}. Run `docker login {name}` first.",
     ),
   },
   {
@@ -226,10 +226,10 @@ const rules: readonly Rule[] = [
   },
   {
     rule: 'stack-build',
-    output: /Ignoring unsupported options: .*build[^]*service (?<S>\S+): no image specified/,
+    output: /Ignoring unsupported options: .*build[^]*service (?<service>\S+): no image specified/,
     message: text(
-      '`docker stack deploy`는 이미지를 빌드하지 않아요. 먼저 빌드해서 레지스트리에 푸시한 뒤, `{S}`의 `image`에 그 이름을 적으세요.',
-      "`docker stack deploy` doesn't build images. Build one and push it to a registry, then give `{S}` its name as `image`.",
+      '`docker stack deploy`는 이미지를 빌드하지 않아요. 먼저 빌드해서 레지스트리에 푸시한 뒤, `{service}`의 `image`에 그 이름을 적으세요.',
+      "`docker stack deploy` doesn't build images. Build one and push it to a registry, then give `{service}` its name as `image`.",
     ),
   },
   {

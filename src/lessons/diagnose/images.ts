@@ -22,7 +22,10 @@ export const pullTips = {
   },
   other: {
     rule: 'pull-failed',
-    message: text('{H}에서 `{image}` 이미지를 내려받지 못했어요: `{what}`', "{H} couldn't pull `{image}`: `{what}`"),
+    message: text(
+      '{host}에서 `{image}` 이미지를 내려받지 못했어요: `{what}`',
+      "{host} couldn't pull `{image}`: `{what}`",
+    ),
   },
 };
 
@@ -31,7 +34,7 @@ export function failedPull(chain: Chain | undefined) {
   const event = chain?.events.findLast(({ kind }) => kind === 'agent.no-image' || kind === 'agent.no-login');
   if (!event || event.facts['service'] !== chain?.question.facts['service']) return undefined;
   const { image, host, reason } = event.facts as { image: string; host: string; reason: keyof typeof pullTips };
-  return { reason, image, H: host, what: event.quote ?? '' };
+  return { reason, image, host, what: event.quote ?? '' };
 }
 
 /** A task's error, which may be cut off, or the client's warning before any node has tried. */

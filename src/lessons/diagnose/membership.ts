@@ -5,7 +5,7 @@ import { text, type Text } from '../../i18n/text.ts';
 /*
  * Explains commands that ran on the wrong host, and failed attempts to join or leave a swarm. Docker's own errors often
  * suggest `docker swarm init` or `docker swarm leave` here, so these rules check what the host really is. In the
- * messages, H is the host on which the command ran.
+ * messages, `host` is the host on which the command ran.
  */
 
 const swarmsIn = (view: View | undefined): SwarmView[] =>
@@ -49,7 +49,7 @@ function managerOf(swarm: SwarmView | undefined, view: View | undefined): string
 
 /** The command's host, and a manager of its swarm or of the main one. */
 const hostAndManager = (situation: Situation) => ({
-  H: situation.host,
+  host: situation.host,
   holder: managerOf(ownSwarm(situation) ?? situation.view?.swarm, situation.view),
 });
 
@@ -63,8 +63,8 @@ const nodeIsUp = /node (?<id>\S+) is not down and can't be removed/;
 const nodeWithId = (id: string, situation: Situation): NodeView | undefined => ownSwarm(situation)?.nodes[id];
 
 const onWorker = text(
-  '{H|은/는} 워커라서 이 명령을 실행할 수 없어요. {holder} 탭에서 실행하세요.',
-  '{H} is a worker, and this command only works on a manager. Run it in the {holder} tab.',
+  '{host|은/는} 워커라서 이 명령을 실행할 수 없어요. {holder} 탭에서 실행하세요.',
+  '{host} is a worker, and this command only works on a manager. Run it in the {holder} tab.',
 );
 
 /** The IP address at the start of `ADDRESS[:PORT]`; empty for a name. */
@@ -80,11 +80,11 @@ export const membershipRules: readonly Rule[] = [
       const meant = view?.hosts[host]?.address ?? wrong;
       // Leaving would throw away the services of a swarm that is being recovered.
       if (!wrong || meant === wrong || docker!.has('--force-new-cluster')) return undefined;
-      return { H: host, meant, typed: `\`docker swarm init --advertise-addr ${meant}\`` };
+      return { host, meant, typed: `\`docker swarm init --advertise-addr ${meant}\`` };
     },
     message: text(
-      '{H}의 주소({meant})와 다른 주소를 입력해서 다른 호스트가 참가할 수 없어요. `docker swarm leave --force`를 실행한 뒤 {typed} 명령으로 다시 만드세요.',
-      "That isn't the address of {H}, which is {meant}, so other hosts won't be able to join. Run `docker swarm leave --force`, then {typed}.",
+      '{host}의 주소({meant})와 다른 주소를 입력해서 다른 호스트가 참가할 수 없어요. `docker swarm leave --force`를 실행한 뒤 {typed} 명령으로 다시 만드세요.',
+      "That isn't the address of {host}, which is {meant}, so other hosts won't be able to join. Run `docker swarm leave --force`, then {typed}.",
     ),
   },
   {
@@ -97,11 +97,11 @@ export const membershipRules: readonly Rule[] = [
       const holder = managerOf(targetSwarm(situation), view);
       const meant = typeof holder === 'string' ? view?.hosts[holder]?.address : undefined;
       const isKnown = Object.values(view?.hosts ?? {}).some(({ address }) => address === wrong);
-      return !wrong || meant === undefined || isKnown ? undefined : { H: host, holder, wrong, meant };
+      return !wrong || meant === undefined || isKnown ? undefined : { host, holder, wrong, meant };
     },
     message: text(
-      '주소가 {wrong}인 호스트는 없어요. {H}에서 `docker swarm leave`를 실행한 뒤 {holder}의 주소({meant})로 다시 참가하세요. `swarm init`에도 틀린 주소를 입력했다면 스웜부터 다시 만들어야 해요.',
-      'No host has the address {wrong}, and {holder} is at {meant}. Run `docker swarm leave` on {H}, then join again. If you also gave `swarm init` the wrong address, first create the swarm again.',
+      '주소가 {wrong}인 호스트는 없어요. {host}에서 `docker swarm leave`를 실행한 뒤 {holder}의 주소({meant})로 다시 참가하세요. `swarm init`에도 틀린 주소를 입력했다면 스웜부터 다시 만들어야 해요.',
+      'No host has the address {wrong}, and {holder} is at {meant}. Run `docker swarm leave` on {host}, then join again. If you also gave `swarm init` the wrong address, first create the swarm again.',
     ),
   },
   { rule: 'on-a-worker', output: workerError, values: (_, situation) => hostAndManager(situation), message: onWorker },
@@ -119,8 +119,8 @@ export const membershipRules: readonly Rule[] = [
     output: noSwarmError,
     values: (_, situation) => (situation.view?.swarm ? hostAndManager(situation) : undefined),
     message: text(
-      '{H|은/는} 스웜에 속해 있지 않아요. 이 명령은 {holder} 탭에서 실행하세요.',
-      "{H} isn't in the swarm. Run this command in the {holder} tab.",
+      '{host|은/는} 스웜에 속해 있지 않아요. 이 명령은 {holder} 탭에서 실행하세요.',
+      "{host} isn't in the swarm. Run this command in the {holder} tab.",
     ),
   },
   {
@@ -136,10 +136,10 @@ export const membershipRules: readonly Rule[] = [
     docker: ['service', 'node', 'stack', 'secret', 'config'],
     output: /no such (?:task or )?service: |\b(?:service|node) \S+ not found|nothing found in stack/i,
     values: (_, situation) =>
-      separateSwarm(situation) && { H: situation.host, holder: managerOf(situation.view?.swarm, situation.view) },
+      separateSwarm(situation) && { host: situation.host, holder: managerOf(situation.view?.swarm, situation.view) },
     message: text(
-      '{H|은/는} 별도의 스웜에 속해 있어서 원래 스웜의 서비스와 노드가 보이지 않아요. {holder} 탭에서 실행해 보세요.',
-      "{H} is in a separate swarm, so it can't see the main swarm's services or nodes. Try the {holder} tab.",
+      '{host|은/는} 별도의 스웜에 속해 있어서 원래 스웜의 서비스와 노드가 보이지 않아요. {holder} 탭에서 실행해 보세요.',
+      "{host} is in a separate swarm, so it can't see the main swarm's services or nodes. Try the {holder} tab.",
     ),
   },
   {
@@ -150,8 +150,8 @@ export const membershipRules: readonly Rule[] = [
       return exists && !membershipOf(situation)?.manager ? { name, ...hostAndManager(situation) } : undefined;
     },
     message: text(
-      '{name} 네트워크는 스웜에 있지만 {H}에는 없어요. 오버레이 네트워크는 필요한 노드에만 생기거든요. {holder} 탭에서 확인하세요.',
-      '{name} exists in the swarm but not on {H}, because an overlay network only appears on nodes that need it. Check in the {holder} tab.',
+      '{name} 네트워크는 스웜에 있지만 {host}에는 없어요. 오버레이 네트워크는 필요한 노드에만 생기거든요. {holder} 탭에서 확인하세요.',
+      '{name} exists in the swarm but not on {host}, because an overlay network only appears on nodes that need it. Check in the {holder} tab.',
     ),
   },
   {
@@ -185,10 +185,10 @@ export const membershipRules: readonly Rule[] = [
     rule: 'swarm-exists',
     docker: ['swarm init'],
     output: alreadyMember,
-    values: (_, { host }) => ({ H: host }),
+    values: (_, { host }) => ({ host }),
     message: text(
-      '{H|은/는} 이미 스웜에 속해 있어서 스웜을 새로 만들 필요가 없어요.',
-      "{H} is already in a swarm, so you don't need to create one.",
+      '{host|은/는} 이미 스웜에 속해 있어서 스웜을 새로 만들 필요가 없어요.',
+      "{host} is already in a swarm, so you don't need to create one.",
     ),
   },
   {
@@ -199,11 +199,11 @@ export const membershipRules: readonly Rule[] = [
       const next = Object.values(situation.view?.hosts ?? {}).find(
         (host) => isUp(host) && host.swarm.state === 'inactive',
       );
-      return next && { H: situation.host, holder: next.name };
+      return next && { host: situation.host, holder: next.name };
     },
     message: text(
-      '여기는 매니저인 {H|이에요/예요}. 참가 명령은 {holder}처럼 새로 추가할 호스트의 탭에서 실행하세요.',
-      "You're on {H}, the manager. Run the join command in the tab of the host you want to add, such as {holder}.",
+      '여기는 매니저인 {host|이에요/예요}. 참가 명령은 {holder}처럼 새로 추가할 호스트의 탭에서 실행하세요.',
+      "You're on {host}, the manager. Run the join command in the tab of the host you want to add, such as {holder}.",
     ),
   },
   {
@@ -217,17 +217,17 @@ export const membershipRules: readonly Rule[] = [
         : undefined;
     },
     message: text(
-      '{H|은/는} 이미 워커로 참가했어요. 매니저로 바꾸려면 {holder} 탭에서 {typed} 명령을 실행하세요.',
-      '{H} has already joined as a worker. To make it a manager, run {typed} in the {holder} tab.',
+      '{host|은/는} 이미 워커로 참가했어요. 매니저로 바꾸려면 {holder} 탭에서 {typed} 명령을 실행하세요.',
+      '{host} has already joined as a worker. To make it a manager, run {typed} in the {holder} tab.',
     ),
   },
   {
     rule: 'joined-already',
     output: alreadyMember,
-    values: (_, situation) => (joinsOwnSwarm(situation) ? { H: situation.host } : undefined),
+    values: (_, situation) => (joinsOwnSwarm(situation) ? { host: situation.host } : undefined),
     message: text(
-      '{H|은/는} 이미 이 스웜에 속해 있어요. 다른 호스트를 추가하려면 그 호스트의 탭에서 실행하세요.',
-      "{H} is already in this swarm. To add another host, run the command in that host's tab.",
+      '{host|은/는} 이미 이 스웜에 속해 있어요. 다른 호스트를 추가하려면 그 호스트의 탭에서 실행하세요.',
+      "{host} is already in this swarm. To add another host, run the command in that host's tab.",
     ),
   },
   {
@@ -237,11 +237,11 @@ export const membershipRules: readonly Rule[] = [
       const separate = separateSwarm(situation);
       if (!separate || Object.keys(separate.services).length > 0) return undefined;
       const force = membershipOf(situation)?.manager ? ' --force' : '';
-      return { H: situation.host, typed: `\`docker swarm leave${force}\`` };
+      return { host: situation.host, typed: `\`docker swarm leave${force}\`` };
     },
     message: text(
-      '{H|은/는} 서비스가 하나도 없는 별도의 스웜에 속해 있어요. 실수로 만든 스웜이라면 {H}에서 {typed} 명령으로 나간 뒤 다시 참가하세요.',
-      '{H} is in a separate swarm that has no services. If you created it by mistake, run {typed} on {H}, then join again.',
+      '{host|은/는} 서비스가 하나도 없는 별도의 스웜에 속해 있어요. 실수로 만든 스웜이라면 {host}에서 {typed} 명령으로 나간 뒤 다시 참가하세요.',
+      '{host} is in a separate swarm that has no services. If you created it by mistake, run {typed} on {host}, then join again.',
     ),
   },
   {
@@ -251,29 +251,29 @@ export const membershipRules: readonly Rule[] = [
       // A locked engine is a manager too, although it doesn't say so.
       const { manager = true, state } = membershipOf(situation) ?? {};
       const isUnlisted = situation.view?.swarm && !ownSwarm(situation) && !manager && state !== 'locked';
-      return isUnlisted ? { H: situation.host } : undefined;
+      return isUnlisted ? { host: situation.host } : undefined;
     },
     message: text(
-      '{H|은/는} 노드 목록에 없는데도 예전 참가 정보가 남아 있어요. {H}에서 `docker swarm leave`로 정리한 뒤 다시 참가하세요.',
-      "{H} isn't in the node list, but it still remembers an earlier join. Clear that with `docker swarm leave` on {H}, then join again.",
+      '{host|은/는} 노드 목록에 없는데도 예전 참가 정보가 남아 있어요. {host}에서 `docker swarm leave`로 정리한 뒤 다시 참가하세요.',
+      "{host} isn't in the node list, but it still remembers an earlier join. Clear that with `docker swarm leave` on {host}, then join again.",
     ),
   },
   {
     rule: 'already-in-a-swarm',
     output: alreadyMember,
-    values: (_, { host }) => ({ H: host }),
+    values: (_, { host }) => ({ host }),
     message: text(
-      '{H|은/는} 이미 스웜에 속해 있고, 호스트는 한 스웜에만 속할 수 있어요. 참가시키려던 호스트의 탭이 맞는지 확인하세요.',
-      "{H} is already in a swarm, and a host can only be in one. Check that you're in the tab of the host you want to add.",
+      '{host|은/는} 이미 스웜에 속해 있고, 호스트는 한 스웜에만 속할 수 있어요. 참가시키려던 호스트의 탭이 맞는지 확인하세요.',
+      "{host} is already in a swarm, and a host can only be in one. Check that you're in the tab of the host you want to add.",
     ),
   },
   {
     rule: 'leave-on-manager',
     output: /attempting to leave the swarm on a node that is participating as a manager/,
-    values: (_, situation) => (separateSwarm(situation) ? undefined : { H: situation.host }),
+    values: (_, situation) => (separateSwarm(situation) ? undefined : { host: situation.host }),
     message: text(
-      '{H|은/는} 매니저라서 강제로 내보내면 스웜이 망가질 수 있어요. 워커를 내보내려던 거라면 그 워커의 탭에서 실행하세요.',
-      "{H} is a manager, so forcing it out can break the swarm. If you meant to take a worker out, run this in that worker's tab.",
+      '{host|은/는} 매니저라서 강제로 내보내면 스웜이 망가질 수 있어요. 워커를 내보내려던 거라면 그 워커의 탭에서 실행하세요.',
+      "{host} is a manager, so forcing it out can break the swarm. If you meant to take a worker out, run this in that worker's tab.",
     ),
   },
   {

@@ -136,10 +136,10 @@ export const nameRules: readonly Rule[] = [
   {
     rule: 'container-name-taken',
     output: /The container name "\/(?<name>[\w.-]+)" is already in use/,
-    values: ({ name = '' }, { host }) => ({ H: host, name }),
+    values: ({ name = '' }, { host }) => ({ host, name }),
     message: text(
-      '{H}에 {name|이라는/라는} 컨테이너가 이미 있어요. `docker ps -a`로 확인해 보고, 하나 더 띄우려면 다른 이름을 쓰세요.',
-      '{H} already has a container named {name}. Check on it with `docker ps -a`, or choose another name for a second one.',
+      '{host}에 {name|이라는/라는} 컨테이너가 이미 있어요. `docker ps -a`로 확인해 보고, 하나 더 띄우려면 다른 이름을 쓰세요.',
+      '{host} already has a container named {name}. Check on it with `docker ps -a`, or choose another name for a second one.',
     ),
   },
   {

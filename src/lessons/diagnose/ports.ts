@@ -18,10 +18,10 @@ export const portRules: readonly Rule[] = [
   {
     rule: 'port-busy',
     output: /:(?<port>\d+) failed: port is already allocated|:(?<other>\d+): bind: address already in use/,
-    values: ({ port, other }, { host }) => ({ H: host, port: port ?? other ?? '' }),
+    values: ({ port, other }, { host }) => ({ host, port: port ?? other ?? '' }),
     message: text(
-      '{H}에서 {port}번 포트를 이미 쓰고 있어요. 다른 포트를 고르세요.',
-      'Port {port} is already in use on {H}. Choose a different one.',
+      '{host}에서 {port}번 포트를 이미 쓰고 있어요. 다른 포트를 고르세요.',
+      'Port {port} is already in use on {host}. Choose a different one.',
     ),
   },
   {

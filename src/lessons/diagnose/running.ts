@@ -74,13 +74,14 @@ const currentTasks = (service: ServiceView, { swarm }: View): TaskView[] =>
 /** A program that exits by itself may have logged why. */
 const exits: ReadonlySet<EventKind> = new Set(['container.crashed', 'container.exited', 'container.finished']);
 
-function whyStuck(command: string, S: string, chain: Chain | undefined): Text {
-  if (chain?.events.some(({ kind, facts }) => exits.has(kind) && facts['service'] === S)) return say(crashing, { S });
+function whyStuck(command: string, service: string, chain: Chain | undefined): Text {
+  if (chain?.events.some(({ kind, facts }) => exits.has(kind) && facts['service'] === service))
+    return say(crashing, { service });
   const pull = failedPull(chain);
-  if (!pull || (pull.reason === 'missing' && !namesImage(command, pull.image))) return say(waiting, { S });
+  if (!pull || (pull.reason === 'missing' && !namesImage(command, pull.image))) return say(waiting, { service });
   const meant = pull.reason === 'missing' && imageMeant(pull.image);
   return meant
-    ? say(misspelt, { ...pull, meant, fix: `\`docker service update --image ${meant} ${S}\`` })
+    ? say(misspelt, { ...pull, meant, fix: `\`docker service update --image ${meant} ${service}\`` })
     : say(interrupt, { tip: say(pullTips[pull.reason].message, pull) });
 }
 
@@ -127,13 +128,13 @@ const interruptAndStartOver: Text = {
 };
 
 const crashing: Text = {
-  ko: '`{S}`의 컨테이너가 떴다가 금방 종료돼서 이 명령은 끝나지 않아요. Ctrl+C를 누르고 `docker service logs {S}` 명령으로 로그를 읽어 보세요.',
-  en: "The `{S}` containers don't stay up, so this command will never finish. Press Ctrl+C, then read the logs with `docker service logs {S}`.",
+  ko: '`{service}`의 컨테이너가 떴다가 금방 종료돼서 이 명령은 끝나지 않아요. Ctrl+C를 누르고 `docker service logs {service}` 명령으로 로그를 읽어 보세요.',
+  en: "The `{service}` containers don't stay up, so this command will never finish. Press Ctrl+C, then read the logs with `docker service logs {service}`.",
 };
 
 const waiting: Text = {
-  ko: '`{S}`의 태스크가 제대로 뜨지 않아서 이 명령이 끝나지 않아요. Ctrl+C를 누르고 `docker service ps --no-trunc {S}` 명령으로 이유를 확인해 보세요.',
-  en: "The `{S}` tasks aren't coming up, so this command keeps waiting. Press Ctrl+C, then find out why with `docker service ps --no-trunc {S}`.",
+  ko: '`{service}`의 태스크가 제대로 뜨지 않아서 이 명령이 끝나지 않아요. Ctrl+C를 누르고 `docker service ps --no-trunc {service}` 명령으로 이유를 확인해 보세요.',
+  en: "The `{service}` tasks aren't coming up, so this command keeps waiting. Press Ctrl+C, then find out why with `docker service ps --no-trunc {service}`.",
 };
 
 const typedAhead: Text = {

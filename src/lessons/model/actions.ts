@@ -37,7 +37,7 @@ type NodePlace = keyof typeof nodePlaces;
 export function fillLine(line: string, view: View): string {
   return line
     .replace(tokenSlot, (whole, name: string) => placeholders[name]?.(view) ?? whole)
-    .replace(nodeSlot, (whole, place: NodePlace, S: string) => nodePlaces[place].find(S, view) ?? whole);
+    .replace(nodeSlot, (whole, place: NodePlace, service: string) => nodePlaces[place].find(service, view) ?? whole);
 }
 
 /** Whether a line needs a join token that the lab doesn't have yet. */

@@ -10,22 +10,22 @@ import { say, type Text } from '../../i18n/text.ts';
 const ofService = /^@(before:)?(.+)$/;
 
 /** The host that runs the service's task with the lowest slot; undefined while no task runs. */
-export function hostRunning(S: string, view: View): string | undefined {
-  const [first] = runningTasks(view, S).sort((a, b) => a.slot - b.slot);
+export function hostRunning(service: string, view: View): string | undefined {
+  const [first] = runningTasks(view, service).sort((a, b) => a.slot - b.slot);
   return first && view.swarm?.nodes[first.nodeId]?.hostname;
 }
 
 /** The host of the service's task that was the last to be stopped or replaced; undefined when there is none. */
-export function hostBefore(S: string, view: View): string | undefined {
-  const [latest] = tasksOf(view, S)
+export function hostBefore(service: string, view: View): string | undefined {
+  const [latest] = tasksOf(view, service)
     .filter((task) => task.desiredState !== 'running' && task.nodeId !== '')
     .sort((a, b) => b.since - a.since);
   return latest && view.swarm?.nodes[latest.nodeId]?.hostname;
 }
 
 /** A host to which the service could move: it takes tasks, and neither runs the service nor, if there is a choice, ran it last. */
-export function hostBeside(S: string, view: View): string | undefined {
-  const [present, past] = [hostRunning(S, view), hostBefore(S, view)];
+export function hostBeside(service: string, view: View): string | undefined {
+  const [present, past] = [hostRunning(service, view), hostBefore(service, view)];
   const others = openNodes(view)
     .map(({ hostname }) => hostname)
     .filter((name) => name !== present);
@@ -41,9 +41,9 @@ export function hostAt(place: string, view: View): string | undefined {
 
 /** A description of a place, for pages that do not know yet which host it is. */
 export function placeName(place: string): Text {
-  const [, before, S] = ofService.exec(place) ?? [];
-  if (S === undefined) return { ko: place, en: place };
+  const [, before, service] = ofService.exec(place) ?? [];
+  if (service === undefined) return { ko: place, en: place };
   return before
-    ? say({ ko: '{S|이/가} 있던 호스트', en: 'the host that ran {S} before' }, { S })
-    : say({ ko: '{S|이/가} 실행 중인 호스트', en: 'the host that runs {S}' }, { S });
+    ? say({ ko: '{service|이/가} 있던 호스트', en: 'the host that ran {service} before' }, { service })
+    : say({ ko: '{service|이/가} 실행 중인 호스트', en: 'the host that runs {service}' }, { service });
 }

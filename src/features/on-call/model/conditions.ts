@@ -13,7 +13,7 @@ import { brokenAt, healthySeconds } from './timing.ts';
 const messages = {
   failing: { en: 'Requests are failing.', ko: '요청이 실패하고 있어요.' },
   recovering: { en: 'A request last failed {n} seconds ago.', ko: '{n}초 전에 마지막으로 요청이 실패했어요.' },
-  missing: { en: "{S} doesn't exist.", ko: '{S} 서비스가 없어요.' },
+  missing: { en: "{service} doesn't exist.", ko: '{service} 서비스가 없어요.' },
   tooFew: { en: '{have} of {n} tasks {have|is|are} running.', ko: '태스크 {n}개 중 {have}개가 실행 중이에요.' },
   tooMany: { en: 'A service runs more tasks than it should.', ko: '태스크가 지나치게 많은 서비스가 있어요.' },
   leaderless: { en: "The swarm isn't reporting its tasks.", ko: '스웜이 태스크 상태를 알려 주지 않아요.' },
@@ -51,9 +51,9 @@ const usualTasks = ({ name, tasks, services }: App, isStrict: boolean): Predicat
     if (isStrict && view.swarm?.leader === undefined) return unmet(messages.leaderless);
     let [have, n] = [0, 0];
     for (const [key, usual] of Object.entries(tasks)) {
-      const S = `${name}_${key}`;
-      if (!serviceNamed(view, S)) return unmet(messages.missing, { S });
-      have += Math.min(runningTasks(view, S).filter((task) => !isStrict || isAlive(task, view)).length, usual);
+      const service = `${name}_${key}`;
+      if (!serviceNamed(view, service)) return unmet(messages.missing, { service });
+      have += Math.min(runningTasks(view, service).filter((task) => !isStrict || isAlive(task, view)).length, usual);
       n += usual;
     }
     if (isStrict && runningTasks(view, `${name}_${services.db}`).length > 1) return unmet(messages.tooMany);

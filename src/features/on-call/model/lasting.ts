@@ -45,16 +45,16 @@ const messages = {
     ko: '아직이에요. 클러스터 사본에서 {host} 노드를 다시 활성화했더니 장애가 재발했어요. 드레인이나 일시 정지는 노드의 문제를 가릴 뿐이에요.',
   },
   avoided: {
-    en: "Not yet. In a copy of your cluster, {S} couldn't run a task on {host}. Every node has to be able to run it.",
-    ko: '아직이에요. 클러스터 사본에서 확인해 보니 {host}에서는 {S} 태스크가 실행되지 않아요. 어느 노드에서든 실행할 수 있어야 해요.',
+    en: "Not yet. In a copy of your cluster, {service} couldn't run a task on {host}. Every node has to be able to run it.",
+    ko: '아직이에요. 클러스터 사본에서 확인해 보니 {host}에서는 {service} 태스크가 실행되지 않아요. 어느 노드에서든 실행할 수 있어야 해요.',
   },
   bypassed: {
-    en: 'Not yet. Users have to reach port {port} through {S}, as they did before the outage.',
-    ko: '아직이에요. 장애 전처럼 {port}번 포트로 온 요청은 {S|이/가} 받아야 해요.',
+    en: 'Not yet. Users have to reach port {port} through {service}, as they did before the outage.',
+    ko: '아직이에요. 장애 전처럼 {port}번 포트로 온 요청은 {service|이/가} 받아야 해요.',
   },
   starved: {
-    en: 'Not yet. In a copy of your cluster, a task of {S} was stuck in the state `New`.',
-    ko: '아직이에요. 클러스터 사본에서 {S} 태스크 하나가 `New` 상태에서 넘어가지 못했어요.',
+    en: 'Not yet. In a copy of your cluster, a task of {service} was stuck in the state `New`.',
+    ko: '아직이에요. 클러스터 사본에서 {service} 태스크 하나가 `New` 상태에서 넘어가지 못했어요.',
   },
   harms: {
     en: 'Not yet. Another team needs {name} running again. To see how it was started, use `history` on {host}.',
@@ -98,16 +98,16 @@ function remainingHarm({ name: stack, services, port }: App, view: View): Judgem
   const [web, entry] = [`${stack}_${services.web}`, `${stack}_${services.proxy ?? services.web}`];
   // Otherwise anything with the proxy's name would do in its place.
   if (!serviceNamed(view, entry)?.ports.some(({ PublishedPort }) => PublishedPort === port))
-    return unmet(messages.bypassed, { S: entry, port });
+    return unmet(messages.bypassed, { service: entry, port });
   const running = runningTasks(view, web).map(({ containerId = '' }) => view.containers[containerId]?.host);
   const host = hosts.find((name) => !running.includes(name));
-  if (host) return unmet(messages.avoided, { S: web, host });
+  if (host) return unmet(messages.avoided, { service: web, host });
   // A restart can hand the last address of a full network to the application, and leave another task without one.
   const starved = Object.values(view.swarm?.tasks ?? {}).find(
     ({ state, desiredState, since }) =>
       state === 'new' && desiredState === 'running' && since < view.clock.now - healthySeconds * second,
   );
-  return starved && unmet(messages.starved, { S: starved.serviceName });
+  return starved && unmet(messages.starved, { service: starved.serviceName });
 }
 
 /**

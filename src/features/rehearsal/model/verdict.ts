@@ -105,7 +105,7 @@ function sentenceOf(facts: Facts, findings: readonly Finding[], hasGuessed: bool
   const [[worst] = [], ...others] = caused.filter(([{ severity }]) => severity === 'error');
   if (worst) {
     const { headline = worst.what, topic } = kinds.get(worst.kind) ?? {};
-    const values = { headline: say(headline, { S: worst.service ?? '' }), n: others.length };
+    const values = { headline: say(headline, { service: worst.service ?? '' }), n: others.length };
     return topic === 'refusal' ? texts.refused : say(others.length > 0 ? texts.failsMore : texts.fails, values);
   }
   if (refusal !== undefined) return texts.untried;

@@ -1,8 +1,9 @@
 import { text } from '../../../i18n/text.ts';
 import type { ServiceView, View } from '../../../lab/index.ts';
+import { second } from '../../../lab/time.ts';
 import { defineCheck, type ValueTypes } from '../define.ts';
 import { met, sentence, unmet, type Judgement, type Predicate } from '../predicate.ts';
-import { runningTasks, second, serviceNamed } from '../shared/lookup.ts';
+import { runningTasks, serviceNamed } from '../shared/lookup.ts';
 import { followRequests, isToItself } from '../shared/requests.ts';
 import { sharedMessages, withService } from '../shared/sentences.ts';
 

@@ -1,9 +1,10 @@
 import { text, type Text } from '../../../i18n/text.ts';
 import type { View } from '../../../lab/index.ts';
+import { second } from '../../../lab/time.ts';
 import { rightAnswer } from '../../model/answers.ts';
 import type { Question } from '../../model/question.ts';
 import { met, sentence, unmet, type Judgement, type Predicate } from '../predicate.ts';
-import { nodesOf, second } from '../shared/lookup.ts';
+import { nodesOf } from '../shared/lookup.ts';
 import { plain } from '../shared/sentences.ts';
 
 /* Checks that are made of other checks, and questions. Neither has a subject. */

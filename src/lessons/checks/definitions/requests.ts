@@ -1,7 +1,8 @@
 import { text } from '../../../i18n/text.ts';
+import { second } from '../../../lab/time.ts';
 import { defineCheck } from '../define.ts';
 import { met, sentence, unmet } from '../predicate.ts';
-import { countOnHost, runningTasks, second, serviceNamed } from '../shared/lookup.ts';
+import { countOnHost, runningTasks, serviceNamed } from '../shared/lookup.ts';
 import {
   collectFromRequests,
   entryHost,

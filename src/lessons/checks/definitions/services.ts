@@ -1,8 +1,9 @@
 import { text } from '../../../i18n/text.ts';
+import { second } from '../../../lab/time.ts';
 import { defineCheck } from '../define.ts';
 import { met, sentence, unmet } from '../predicate.ts';
 import { convergence, convergenceMessages } from '../shared/convergence.ts';
-import { second, serviceNamed, servicesOf, tasksOf } from '../shared/lookup.ts';
+import { serviceNamed, servicesOf, tasksOf } from '../shared/lookup.ts';
 import { countRunning, hasConverged, hasLine, lacksLine, listServices } from '../shared/real-swarm.ts';
 import { sharedMessages, withService } from '../shared/sentences.ts';
 import { tasksRunning } from './tasks.ts';

@@ -2,8 +2,6 @@ import type { ContainerView, NodeView, ServiceView, TaskView, View } from '../..
 
 /* Look-ups in the view, for checks, tips and the answers to questions. */
 
-export const second = 1_000_000;
-
 export const servicesOf = (view: View): ServiceView[] => Object.values(view.swarm?.services ?? {});
 
 export const serviceNamed = (view: View, name: string): ServiceView | undefined =>

@@ -1,6 +1,6 @@
 import { mayChangeResults } from '../../../lab/script/effective-input.ts';
 import type { Input, Probe, ProbeResult, View } from '../../../lab/index.ts';
-import { second } from './lookup.ts';
+import { second } from '../../../lab/time.ts';
 import { withParts, type Polling, type Predicate, type ProbeRequest, type Judgement } from '../predicate.ts';
 
 /*

@@ -1,8 +1,8 @@
 /*
  * The strings of the interface in English, one file for each section. ../ko has the same sections and keys.
  *
- * `{name}` stands for a value, and `{n|task|tasks}` for the singular or plural that fits the number n. In the section
- * `conditions`, `{name|이/가}` is a value followed by the Korean particle that fits it.
+ * `{name}` stands for a value, and `{n|task|tasks}` for the singular or plural that fits the number n. `{name|이/가}`
+ * is a value followed by the Korean particle that fits it.
  */
 
 export * from './answers.ts';

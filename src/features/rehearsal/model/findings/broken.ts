@@ -10,20 +10,20 @@ const texts = {
   exits: { ko: '시작하자마자 종료되면', en: 'crashes on start' },
   silent: { ko: '응답하지 않으면', en: 'never responds' },
   'broken-takes-down': {
-    ko: '새 이미지가 {fails} 누군가 롤백할 때까지 {S|이/가} 중단돼요.',
-    en: 'If a new image {fails}, {S} is down until someone rolls it back.',
+    ko: '새 이미지가 {fails} 누군가 롤백할 때까지 {service|이/가} 중단돼요.',
+    en: 'If a new image {fails}, {service} is down until someone rolls it back.',
   },
   'broken-stops': {
-    ko: '새 이미지에 문제가 있으면 업데이트가 중간에 멈추고, 누군가 롤백할 때까지 {S}의 태스크가 모자란 채로 남아요.',
-    en: 'If a new image is broken, the update pauses and {S} is short of tasks until someone rolls it back.',
+    ko: '새 이미지에 문제가 있으면 업데이트가 중간에 멈추고, 누군가 롤백할 때까지 {service}의 태스크가 모자란 채로 남아요.',
+    en: 'If a new image is broken, the update pauses and {service} is short of tasks until someone rolls it back.',
   },
   'broken-unnoticed': {
-    ko: '새 이미지가 {fails} 스웜이 알아채지 못하고 {S}의 정상 태스크를 모두 교체해요. 헬스 체크가 있어야 알아챌 수 있어요.',
-    en: "If a new image {fails}, Swarm doesn't notice and replaces every working task of {S}. It needs a health check for that.",
+    ko: '새 이미지가 {fails} 스웜이 알아채지 못하고 {service}의 정상 태스크를 모두 교체해요. 헬스 체크가 있어야 알아챌 수 있어요.',
+    en: "If a new image {fails}, Swarm doesn't notice and replaces every working task of {service}. It needs a health check for that.",
   },
   rollback: {
-    ko: '{S}의 업데이트가 실패하면 자동으로 롤백해요.',
-    en: 'Roll back failed updates of {S} automatically.',
+    ko: '{service}의 업데이트가 실패하면 자동으로 롤백해요.',
+    en: 'Roll back failed updates of {service} automatically.',
   },
 };
 
@@ -33,7 +33,7 @@ function brokenFinding(context: Context, release: BrokenRelease): Draft[] {
   const { service, outcome, left, before } = release;
   const [content, running = {}] = [contentFor(context, service), runningContent(context, service)];
   if (before === 0 || runsOnce(context, service) || !content.image) return [];
-  const values = { S: service, fails: texts[release.kind] };
+  const values = { service, fails: texts[release.kind] };
   const moment = { trial: release.kind, at: release.at };
   if (outcome === 'unnoticed')
     return [

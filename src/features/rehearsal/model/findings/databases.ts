@@ -8,27 +8,27 @@ import { databaseFolder, dataMounts, isDatabaseServer } from './services.ts';
 
 const texts = {
   readOnly: {
-    ko: '데이터 폴더 {path|이/가} 읽기 전용이라 {S|이/가} 시작하지 못해요.',
-    en: "{S} can't start, because its data folder {path} is mounted read-only.",
+    ko: '데이터 폴더 {path|이/가} 읽기 전용이라 {service|이/가} 시작하지 못해요.',
+    en: "{service} can't start, because its data folder {path} is mounted read-only.",
   },
   version: {
-    ko: '{S}의 메이저 버전이 {from}에서 {to|으로/로} 바뀌어요. 먼저 백업하고, 새 버전이 기존 데이터를 열 수 있는지 확인하세요.',
-    en: '{S} goes from version {from} to {to}. Back up first, and check that the new version can open the existing data.',
+    ko: '{service}의 메이저 버전이 {from}에서 {to|으로/로} 바뀌어요. 먼저 백업하고, 새 버전이 기존 데이터를 열 수 있는지 확인하세요.',
+    en: '{service} goes from version {from} to {to}. Back up first, and check that the new version can open the existing data.',
   },
   hostname: {
-    ko: 'RabbitMQ는 호스트 이름으로 데이터 폴더를 찾아서, hostname이 바뀌면 {S|이/가} 빈 상태로 시작해요.',
-    en: 'RabbitMQ names its data folder after its host name, so {S} starts empty with a different one.',
+    ko: 'RabbitMQ는 호스트 이름으로 데이터 폴더를 찾아서, hostname이 바뀌면 {service|이/가} 빈 상태로 시작해요.',
+    en: 'RabbitMQ names its data folder after its host name, so {service} starts empty with a different one.',
   },
   credentials: {
-    ko: '{S|은/는} 데이터 폴더가 비어 있을 때만 {key|을/를} 적용해요. 기존 데이터베이스에서는 직접 바꿔야 해요.',
-    en: '{S} only applies {key} when its data folder is empty. Make the same change inside the existing database.',
+    ko: '{service|은/는} 데이터 폴더가 비어 있을 때만 {key|을/를} 적용해요. 기존 데이터베이스에서는 직접 바꿔야 해요.',
+    en: '{service} only applies {key} when its data folder is empty. Make the same change inside the existing database.',
   },
 };
 
 export const readOnlyData = perService((context, service, content) => {
   const mount = content.volumes?.find(({ target, read_only: isReadOnly }) => isReadOnly && databaseFolder.test(target));
   if (!mount || !isDatabaseServer(content) || dataMounts(content).length > 0) return [];
-  const [place, what] = [at(context, service, 'volumes'), say(texts.readOnly, { S: service, path: mount.target })];
+  const [place, what] = [at(context, service, 'volumes'), say(texts.readOnly, { service, path: mount.target })];
   return { kind: 'not-up', severity: 'error', weight: 'serious', ...place, what, lesson: 'volumes#mount' };
 });
 
@@ -44,7 +44,7 @@ export const ignoredCredentials = perService((context, service, content) => {
   if (!key || !isKept || !hasChanged(context, service, ['environment'])) return [];
   if ([context, context.running].some((each) => each && guessAt(each, service, `environment.${key}`))) return [];
   const place = atVariable(context, service, key);
-  const what = say(texts.credentials, { S: service, key });
+  const what = say(texts.credentials, { service, key });
   return { kind: 'ignored-key', subject: key, weight: 'serious', ...place, what, lesson: 'volumes#mount' };
 });
 
@@ -60,10 +60,10 @@ export const unreadableData = perService((context, service, content) => {
     hasChanged(context, service, ['hostname']) &&
     !environment['RABBITMQ_NODENAME']
   ) {
-    const [what, guess] = [say(texts.hostname, { S: service }), guessAt(context, service, 'hostname', 'env_file')];
+    const [what, guess] = [say(texts.hostname, { service }), guessAt(context, service, 'hostname', 'env_file')];
     return { kind: 'replaced-volume', severity: 'error', guess, what, ...common };
   }
   const [from, to] = [old, image].map((each) => /:v?(\d+)[^/]*$/.exec(each.replace(/@.*/, ''))?.[1]);
   if (!from || !to || from === to || guessAt(context, service, 'image')) return [];
-  return { kind: 'database-version', what: say(texts.version, { S: service, from, to }), ...common };
+  return { kind: 'database-version', what: say(texts.version, { service, from, to }), ...common };
 });

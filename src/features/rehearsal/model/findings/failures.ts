@@ -25,8 +25,8 @@ const tooLarge: Reason = {
   kind: 'too-large',
   keys: ['deploy.resources.reservations', 'deploy.resources'],
   what: {
-    ko: '{S|이/가} 예약하는 만큼 CPU나 메모리가 남은 노드가 없어서 태스크가 Pending 상태로 남아요.',
-    en: 'Tasks of {S} stay pending, because no node has enough CPU or memory left for their reservations.',
+    ko: '{service|이/가} 예약하는 만큼 CPU나 메모리가 남은 노드가 없어서 태스크가 Pending 상태로 남아요.',
+    en: 'Tasks of {service} stay pending, because no node has enough CPU or memory left for their reservations.',
   },
   obstacle: { ko: '예약한 자원을 하나 더 내줄 노드가 없어요', en: 'no node has room for one more reservation' },
   lesson: 'placement#reserve',
@@ -37,8 +37,8 @@ const maxReplicas: Reason = {
   kind: 'no-place',
   keys: ['deploy.placement.max_replicas_per_node', 'deploy.replicas'],
   what: {
-    ko: '{S}의 레플리카 수가 max_replicas_per_node로 배치할 수 있는 수보다 많아서 태스크가 Pending 상태로 남아요.',
-    en: 'Tasks of {S} stay pending, because it has more replicas than max_replicas_per_node allows on these nodes.',
+    ko: '{service}의 레플리카 수가 max_replicas_per_node로 배치할 수 있는 수보다 많아서 태스크가 Pending 상태로 남아요.',
+    en: 'Tasks of {service} stay pending, because it has more replicas than max_replicas_per_node allows on these nodes.',
   },
   obstacle: {
     ko: '모든 노드가 이미 max_replicas_per_node만큼 차 있어요',
@@ -52,8 +52,8 @@ const hostPort: Reason = {
   kind: 'host-port-taken',
   keys: ['ports'],
   what: {
-    ko: '{S|이/가} host 모드로 공개하는 포트가 비어 있는 노드가 없어서 태스크가 Pending 상태로 남아요. 한 노드에서는 태스크 하나만 그 포트를 쓸 수 있어요.',
-    en: 'Tasks of {S} stay pending, because its host-mode port is taken on every node they could run on. Only one task per node can have that port.',
+    ko: '{service|이/가} host 모드로 공개하는 포트가 비어 있는 노드가 없어서 태스크가 Pending 상태로 남아요. 한 노드에서는 태스크 하나만 그 포트를 쓸 수 있어요.',
+    en: 'Tasks of {service} stay pending, because its host-mode port is taken on every node they could run on. Only one task per node can have that port.',
   },
   obstacle: { ko: '기존 태스크가 host 모드 포트를 쥐고 있어요', en: 'the old tasks still hold the host-mode port' },
   lesson: 'ingress#host-mode',
@@ -68,7 +68,10 @@ const reasons: readonly Reason[] = [
     matches: ({ cause }) => cause === 'pending',
     kind: 'no-node',
     keys: ['deploy.placement.constraints', 'deploy.placement'],
-    what: { ko: '{S}의 태스크를 실행할 수 있는 노드가 없어요: {why}.', en: 'No node can run the tasks of {S}: {why}.' },
+    what: {
+      ko: '{service}의 태스크를 실행할 수 있는 노드가 없어요: {why}.',
+      en: 'No node can run the tasks of {service}: {why}.',
+    },
     lesson: 'placement#label',
   },
   {
@@ -76,8 +79,8 @@ const reasons: readonly Reason[] = [
     kind: 'not-up',
     keys: ['deploy.replicas', 'networks'],
     what: {
-      ko: '{S}의 태스크 일부가 IP 주소를 받지 못해요. 네트워크의 서브넷이 가득 찼거나 다른 서브넷과 겹치는지 확인하세요.',
-      en: "Some tasks of {S} get no IP address. Check whether a network's subnet is full, or overlaps another.",
+      ko: '{service}의 태스크 일부가 IP 주소를 받지 못해요. 네트워크의 서브넷이 가득 찼거나 다른 서브넷과 겹치는지 확인하세요.',
+      en: "Some tasks of {service} get no IP address. Check whether a network's subnet is full, or overlaps another.",
     },
     lesson: 'stack-data#networks',
   },
@@ -85,14 +88,17 @@ const reasons: readonly Reason[] = [
     matches: ({ cause }) => cause === 'no-image',
     kind: 'no-image',
     keys: ['image'],
-    what: { ko: '{S}의 이미지를 받을 수 없어요: {why}.', en: "The image of {S} can't be pulled: {why}." },
+    what: { ko: '{service}의 이미지를 받을 수 없어요: {why}.', en: "The image of {service} can't be pulled: {why}." },
     lesson: 'failed-updates#paused',
   },
   {
     matches: ({ cause }) => cause === 'unhealthy',
     kind: 'unhealthy',
     keys: ['healthcheck', 'image'],
-    what: { ko: '{S}의 헬스 체크가 계속 실패해요: {why}.', en: 'The health check of {S} keeps failing: {why}.' },
+    what: {
+      ko: '{service}의 헬스 체크가 계속 실패해요: {why}.',
+      en: 'The health check of {service} keeps failing: {why}.',
+    },
     lesson: 'health-checks#add-check',
   },
   {
@@ -100,8 +106,8 @@ const reasons: readonly Reason[] = [
     kind: 'not-up',
     keys: ['deploy.resources.limits.memory', 'image'],
     what: {
-      ko: '{S}의 태스크가 메모리 부족으로 강제 종료돼요: {why}.',
-      en: 'The tasks of {S} run out of memory: {why}.',
+      ko: '{service}의 태스크가 메모리 부족으로 강제 종료돼요: {why}.',
+      en: 'The tasks of {service} run out of memory: {why}.',
     },
     lesson: 'self-healing#how-it-died',
   },
@@ -110,8 +116,8 @@ const reasons: readonly Reason[] = [
     kind: 'not-up',
     keys: ['volumes'],
     what: {
-      ko: '{S}의 마운트 설정 때문에 태스크가 거부돼요: {why}.',
-      en: 'Nodes reject the tasks of {S} because of a mount: {why}.',
+      ko: '{service}의 마운트 설정 때문에 태스크가 거부돼요: {why}.',
+      en: 'Nodes reject the tasks of {service} because of a mount: {why}.',
     },
     lesson: 'volumes#mount',
   },
@@ -120,8 +126,8 @@ const reasons: readonly Reason[] = [
     kind: 'not-up',
     keys: ['read_only', 'volumes', 'image'],
     what: {
-      ko: '{S}의 태스크가 읽기 전용 경로에 쓰려다 종료돼요: {why}. 그 경로에 볼륨이나 type: tmpfs 마운트를 연결하세요.',
-      en: 'The tasks of {S} exit, because they write to a read-only path: {why}. Mount a volume there, or one with type: tmpfs.',
+      ko: '{service}의 태스크가 읽기 전용 경로에 쓰려다 종료돼요: {why}. 그 경로에 볼륨이나 type: tmpfs 마운트를 연결하세요.',
+      en: 'The tasks of {service} exit, because they write to a read-only path: {why}. Mount a volume there, or one with type: tmpfs.',
     },
     lesson: 'self-healing#crash-loop',
   },
@@ -130,8 +136,8 @@ const reasons: readonly Reason[] = [
     kind: 'not-up',
     keys: ['image'],
     what: {
-      ko: '{S}의 이미지는 PostgreSQL 18 이상이라서 /var/lib/postgresql/data에 마운트가 있으면 시작하지 않아요. 데이터를 만든 메이저 버전으로 이미지를 고정하거나, 새 데이터베이스라면 /var/lib/postgresql에 마운트하세요.',
-      en: 'The image of {S} is PostgreSQL 18 or later, which refuses to start with a mount at /var/lib/postgresql/data. Pin the image to the major version that wrote your data, or mount /var/lib/postgresql for a new database.',
+      ko: '{service}의 이미지는 PostgreSQL 18 이상이라서 /var/lib/postgresql/data에 마운트가 있으면 시작하지 않아요. 데이터를 만든 메이저 버전으로 이미지를 고정하거나, 새 데이터베이스라면 /var/lib/postgresql에 마운트하세요.',
+      en: 'The image of {service} is PostgreSQL 18 or later, which refuses to start with a mount at /var/lib/postgresql/data. Pin the image to the major version that wrote your data, or mount /var/lib/postgresql for a new database.',
     },
     lesson: 'self-healing#crash-loop',
   },
@@ -140,8 +146,8 @@ const reasons: readonly Reason[] = [
     kind: 'not-up',
     keys: ['deploy.restart_policy.condition', 'command', 'image'],
     what: {
-      ko: '{S}의 태스크가 정상 종료되고 다시 시작되기를 반복해요. 한 번만 실행할 작업이라면 restart_policy.condition을 on-failure로 바꾸세요.',
-      en: "The tasks of {S} exit successfully and are restarted over and over. If it's meant to run once, set restart_policy.condition to on-failure.",
+      ko: '{service}의 태스크가 정상 종료되고 다시 시작되기를 반복해요. 한 번만 실행할 작업이라면 restart_policy.condition을 on-failure로 바꾸세요.',
+      en: "The tasks of {service} exit successfully and are restarted over and over. If it's meant to run once, set restart_policy.condition to on-failure.",
     },
     lesson: 'self-healing#exits-zero',
   },
@@ -150,7 +156,7 @@ const reasons: readonly Reason[] = [
 const crashing: Omit<Reason, 'matches'> = {
   kind: 'not-up',
   keys: ['image'],
-  what: { ko: '{S}의 태스크가 실행에 실패해요: {why}.', en: 'The tasks of {S} fail to run: {why}.' },
+  what: { ko: '{service}의 태스크가 실행에 실패해요: {why}.', en: 'The tasks of {service} fail to run: {why}.' },
   lesson: 'self-healing#crash-loop',
 };
 
@@ -171,8 +177,11 @@ export const stoppingFirst = (context: Context, service: string) =>
     service,
     { deploy: stopFirst(contentFor(context, service)) },
     say(
-      { ko: '{S}의 업데이트 순서를 stop-first로 바꿔요.', en: 'Change the update order of {S} to stop-first.' },
-      { S: service },
+      {
+        ko: '{service}의 업데이트 순서를 stop-first로 바꿔요.',
+        en: 'Change the update order of {service} to stop-first.',
+      },
+      { service },
     ),
   );
 
@@ -184,11 +193,11 @@ function deadlock(context: Context, service: string, { obstacle, lesson }: Parti
     ...at(context, service, 'deploy.update_config.order'),
     what: say(
       {
-        ko: '{S}의 {update} 끝나지 않아요. start-first는 새 태스크가 떠야 기존 태스크를 내리는데, {obstacle}.',
-        en: '{update} of {S} never finishes. With start-first, the old task keeps running until the new one has started, but {obstacle}.',
+        ko: '{service}의 {update} 끝나지 않아요. start-first는 새 태스크가 떠야 기존 태스크를 내리는데, {obstacle}.',
+        en: '{update} of {service} never finishes. With start-first, the old task keeps running until the new one has started, but {obstacle}.',
       },
       {
-        S: service,
+        service,
         obstacle: obstacle ?? '',
         update: isNow ? { ko: '업데이트가', en: 'The update' } : { ko: '다음 업데이트가', en: 'The next update' },
       },
@@ -232,7 +241,7 @@ function failure(context: Context, problem: Problem): Draft[] {
       weight: 'serious',
       ...at(context, service, ...(reason === crashing ? changed : []), ...reason.keys),
       what: joined(
-        say(reason.what, { S: service, why: quote(context, why) }),
+        say(reason.what, { service, why: quote(context, why) }),
         update && outcomes[update],
         lacksShell && useShell,
       ),

@@ -16,8 +16,8 @@ export const movingTags = perService((context, service, { image = '' }) => {
   if (context.lines.textOf(['services', service, 'image'])?.includes('$')) return [];
   if (image.includes('@') || (name.includes(':') && !name.endsWith(':latest'))) return [];
   const what = {
-    ko: '{S}의 이미지에 버전이 고정돼 있지 않아서, 파일이 그대로여도 배포할 때마다 버전이 바뀔 수 있어요.',
-    en: "The image of {S} isn't pinned to a version, so any deployment may upgrade it.",
+    ko: '{service}의 이미지에 버전이 고정돼 있지 않아서, 파일이 그대로여도 배포할 때마다 버전이 바뀔 수 있어요.',
+    en: "The image of {service} isn't pinned to a version, so any deployment may upgrade it.",
   };
   const { image: old = '' } = runningContent(context, service) ?? {};
   return {
@@ -25,7 +25,7 @@ export const movingTags = perService((context, service, { image = '' }) => {
     isGeneral: !/:v?\d[^/]*$/.test(old) || repositoryOf(old) !== repositoryOf(image),
     weight: 'note',
     ...at(context, service, 'image'),
-    what: say(what, { S: service }),
+    what: say(what, { service }),
     lesson: 'rolling-updates#update',
   };
 });
@@ -38,27 +38,27 @@ export const localImages = perService((context, service, content) => {
   // The one node that can run it may well be the one that built it.
   if (isPinned(content) || context.observed.roles.length === 1) return [];
   const what = {
-    ko: '{S}의 이미지({image})는 이름에 레지스트리나 계정이 없어서 빌드한 머신에만 있어요. 다른 노드는 이미지를 받지 못해 태스크를 거부해요. 레지스트리에 푸시하고 그 이름을 적으세요.',
-    en: "The image of {S}, {image}, names no registry or account, so it exists only where it was built. Other nodes can't pull it, and reject its tasks. Push it to a registry, and use that name.",
+    ko: '{service}의 이미지({image})는 이름에 레지스트리나 계정이 없어서 빌드한 머신에만 있어요. 다른 노드는 이미지를 받지 못해 태스크를 거부해요. 레지스트리에 푸시하고 그 이름을 적으세요.',
+    en: "The image of {service}, {image}, names no registry or account, so it exists only where it was built. Other nodes can't pull it, and reject its tasks. Push it to a registry, and use that name.",
   };
   return {
     kind: 'local-image',
     subject: image.replace(/@.*/, '').replace(/:latest$/, ''),
     weight: 'serious',
     ...at(context, service, 'image'),
-    what: say(what, { S: service, image }),
+    what: say(what, { service, image }),
     lesson: 'delivery#push',
   };
 });
 
 const mounted = {
   file: {
-    ko: '{S|이/가} 마운트하는 {path} 파일은 모든 노드의 같은 경로에 있어야 해요. 설정 파일이라면 이 줄 대신 컨피그를 쓰세요.',
-    en: '{S} mounts {path}, which must exist at the same path on every node. If it holds settings, use a config in place of this line.',
+    ko: '{service|이/가} 마운트하는 {path} 파일은 모든 노드의 같은 경로에 있어야 해요. 설정 파일이라면 이 줄 대신 컨피그를 쓰세요.',
+    en: '{service} mounts {path}, which must exist at the same path on every node. If it holds settings, use a config in place of this line.',
   },
   folder: {
-    ko: '{S|이/가} 마운트하는 {path} 폴더는 모든 노드의 같은 경로에 있어야 해요. 코드가 든 폴더라면 이미지에 넣으세요.',
-    en: '{S} mounts {path}, which must exist at the same path on every node. If it holds code, build that into the image.',
+    ko: '{service|이/가} 마운트하는 {path} 폴더는 모든 노드의 같은 경로에 있어야 해요. 코드가 든 폴더라면 이미지에 넣으세요.',
+    en: '{service} mounts {path}, which must exist at the same path on every node. If it holds code, build that into the image.',
   },
 } as const;
 
@@ -77,7 +77,7 @@ export const mountedFiles = perService((context, service, { volumes = [] }) => {
     kind: 'mounted-file',
     weight: 'note',
     ...at(context, service, ['volumes', `${path}:`], 'volumes'),
-    what: say(isFile ? mounted.file : mounted.folder, { S: service, path }),
+    what: say(isFile ? mounted.file : mounted.folder, { service, path }),
     ...(isFile ? { suggestion: { lines } } : {}),
     lesson: 'volumes#bind',
   };
@@ -90,14 +90,14 @@ export const quotedValues = perService((context, service, { environment = {} }) 
   // Only a list has entries with `=`.
   if (first === undefined || !context.lines.has(['services', service, 'environment', `${first}=`])) return [];
   const what = {
-    ko: '{S}의 환경 변수 값에 따옴표까지 들어가요: {names}. 목록 형식에서는 값을 따옴표 없이 쓰세요.',
-    en: 'The quotes become part of these variables of {S}: {names}. In a list, write values without quotes.',
+    ko: '{service}의 환경 변수 값에 따옴표까지 들어가요: {names}. 목록 형식에서는 값을 따옴표 없이 쓰세요.',
+    en: 'The quotes become part of these variables of {service}: {names}. In a list, write values without quotes.',
   };
   return {
     kind: 'quoted-value',
     weight: 'note',
     ...at(context, service, ['environment', `${first}=`]),
-    what: say(what, { S: service, names: names.join(', ') }),
+    what: say(what, { service, names: names.join(', ') }),
     lesson: 'stacks#compose-keys',
   };
 });
@@ -114,8 +114,8 @@ export const unmountedSecrets = perService((context, service, content) => {
     Object.entries(environment).find(([name, value]) => /^\w+_FILE$/.test(name) && isMissing(value ?? '')) ?? [];
   if (!key || !path || guessAt(context, service, `environment.${key}`, 'secrets')) return [];
   const what = {
-    ko: '{S}의 {key|이/가} 이 서비스에 마운트되지 않은 시크릿을 가리켜요. secrets에 추가하거나 target으로 이름을 맞추세요.',
-    en: "{key} in {S} points at a secret that the service doesn't mount. Add it under secrets, or set target to that name.",
+    ko: '{service}의 {key|이/가} 이 서비스에 마운트되지 않은 시크릿을 가리켜요. secrets에 추가하거나 target으로 이름을 맞추세요.',
+    en: "{key} in {service} points at a secret that the service doesn't mount. Add it under secrets, or set target to that name.",
   };
   const hasCrashed = context.observed.problems.some((each) => each.service === service && each.log.includes(path));
   return {
@@ -123,7 +123,7 @@ export const unmountedSecrets = perService((context, service, content) => {
     ...(hasCrashed && { severity: 'error', ...whenDeployed(context) }),
     weight: 'serious',
     ...atVariable(context, service, key),
-    what: say(what, { S: service, key }),
+    what: say(what, { service, key }),
     lesson: 'secrets',
   };
 });

@@ -10,20 +10,20 @@ import { shareNetwork } from './services.ts';
 
 const texts = {
   mistyped: {
-    ko: '{S}의 {key|이/가} 가리키는 호스트{host}는 이 스택에 없어요. {meant|을/를} 쓰려던 건가요?',
-    en: "{key} in {S} points at a host{host} that isn't in this stack. Did you mean {meant}?",
+    ko: '{service}의 {key|이/가} 가리키는 호스트{host}는 이 스택에 없어요. {meant|을/를} 쓰려던 건가요?',
+    en: "{key} in {service} points at a host{host} that isn't in this stack. Did you mean {meant}?",
   },
   container: {
-    ko: '{S}의 {key|이/가} {meant}의 container_name을 가리키는데, 스웜은 이 설정을 무시해요. 서비스 이름을 쓰세요.',
-    en: "{key} in {S} points at the container_name of {meant}, which Swarm ignores. Use the service's name.",
+    ko: '{service}의 {key|이/가} {meant}의 container_name을 가리키는데, 스웜은 이 설정을 무시해요. 서비스 이름을 쓰세요.',
+    en: "{key} in {service} points at the container_name of {meant}, which Swarm ignores. Use the service's name.",
   },
   apart: {
-    ko: '{S}의 {key|이/가} {meant|을/를} 가리키는데, 두 서비스가 함께 쓰는 네트워크가 없어요.',
-    en: '{key} in {S} points at {meant}, but the two services share no network.',
+    ko: '{service}의 {key|이/가} {meant|을/를} 가리키는데, 두 서비스가 함께 쓰는 네트워크가 없어요.',
+    en: '{key} in {service} points at {meant}, but the two services share no network.',
   },
   removed: {
-    ko: '{S}의 {key|이/가} 파일에서 빠진 {meant} 서비스를 아직 가리켜요.',
-    en: '{key} in {S} still points at {meant}, which is no longer in the file.',
+    ko: '{service}의 {key|이/가} 파일에서 빠진 {meant} 서비스를 아직 가리켜요.',
+    en: '{key} in {service} still points at {meant}, which is no longer in the file.',
   },
 };
 
@@ -88,7 +88,7 @@ export const unknownHosts: Rule = (context) => {
       );
       const { text, meant } = (host && mistakeIn(context, service, key, host)) || {};
       if (!text || !meant) return [];
-      const what = say(text, { S: service, key, meant, host: showValues ? { ko: `(${host})`, en: ` (${host})` } : '' });
+      const what = say(text, { service, key, meant, host: showValues ? { ko: `(${host})`, en: ` (${host})` } : '' });
       const place = atVariable(context, service, key);
       return [{ kind: 'unknown-host', subject: key, weight: 'serious', ...place, what, lesson: 'stack-data#networks' }];
     }),

@@ -13,32 +13,32 @@ import { ignoredAddress } from './ports.ts';
 
 const explanations: Readonly<Record<string, Text>> = {
   container_name: {
-    ko: '스웜은 {S}의 container_name을 무시해요. 다른 서비스에서는 서비스 이름으로 접속해야 해요.',
-    en: 'Swarm ignores container_name, so other services must reach {S} by its service name.',
+    ko: '스웜은 {service}의 container_name을 무시해요. 다른 서비스에서는 서비스 이름으로 접속해야 해요.',
+    en: 'Swarm ignores container_name, so other services must reach {service} by its service name.',
   },
   build: {
     ko: '스웜은 이미지를 빌드하지 않아요. 모든 노드가 접근할 수 있는 레지스트리에 {image} 이미지를 올리세요.',
     en: "Swarm doesn't build images. Push {image} to a registry that all nodes can reach.",
   },
   depends_on: {
-    ko: '스웜은 depends_on을 무시하고 모든 서비스를 동시에 시작해요. {S|은/는} 필요한 서비스가 뜰 때까지 재시도해야 해요.',
-    en: 'Swarm ignores depends_on and starts all services at once, so {S} has to retry until the others are up.',
+    ko: '스웜은 depends_on을 무시하고 모든 서비스를 동시에 시작해요. {service|은/는} 필요한 서비스가 뜰 때까지 재시도해야 해요.',
+    en: 'Swarm ignores depends_on and starts all services at once, so {service} has to retry until the others are up.',
   },
   tmpfs: {
-    ko: '스웜은 {S}의 tmpfs 키를 경고 없이 무시해요. volumes에 type: tmpfs로 써야 마운트돼요.',
-    en: 'Swarm silently ignores the tmpfs key of {S}. To mount one, list it under volumes with type: tmpfs.',
+    ko: '스웜은 {service}의 tmpfs 키를 경고 없이 무시해요. volumes에 type: tmpfs로 써야 마운트돼요.',
+    en: 'Swarm silently ignores the tmpfs key of {service}. To mount one, list it under volumes with type: tmpfs.',
   },
   network_mode: {
-    ko: '스웜은 {S}의 network_mode를 무시해요. 호스트 네트워크를 쓰려면 host라는 외부 네트워크에 연결하세요.',
-    en: "Swarm ignores the network_mode of {S}. To use the host's network, attach the service to the external network named host.",
+    ko: '스웜은 {service}의 network_mode를 무시해요. 호스트 네트워크를 쓰려면 host라는 외부 네트워크에 연결하세요.',
+    en: "Swarm ignores the network_mode of {service}. To use the host's network, attach the service to the external network named host.",
   },
   ipv4_address: {
-    ko: '스웜은 {S}의 고정 IP 주소를 경고 없이 무시해요. 태스크의 주소는 매번 바뀌니 서비스 이름으로 접속하세요.',
-    en: 'Swarm silently ignores the fixed IP address of {S}. Each task gets a new address, so connect by service name.',
+    ko: '스웜은 {service}의 고정 IP 주소를 경고 없이 무시해요. 태스크의 주소는 매번 바뀌니 서비스 이름으로 접속하세요.',
+    en: 'Swarm silently ignores the fixed IP address of {service}. Each task gets a new address, so connect by service name.',
   },
 };
 
-const other: Text = { ko: '스웜은 {S}의 {key} 설정을 무시해요.', en: 'Swarm ignores {key} in {S}.' };
+const other: Text = { ko: '스웜은 {service}의 {key} 설정을 무시해요.', en: 'Swarm ignores {key} in {service}.' };
 
 // `restart` is on Docker's list too, but has an effect. `expose` has none anywhere.
 const keys = ['depends_on', 'tmpfs', ...Object.keys(deprecated), ...unsupported].filter(
@@ -55,10 +55,10 @@ function tmpfsMounts(context: Context, service: string): Pick<Draft, 'suggestion
   const suggestion = linesFor(service, { volumes });
   // Options such as `size` and `mode` would get lost.
   if (tmpfs.some((entry) => entry.includes(':'))) return { suggestion };
-  const summary = { ko: '{S}의 tmpfs를 volumes로 옮겨요.', en: 'Move the tmpfs mounts of {S} to volumes.' };
+  const summary = { ko: '{service}의 tmpfs를 volumes로 옮겨요.', en: 'Move the tmpfs mounts of {service} to volumes.' };
   const removal = { path: ['services', service, 'tmpfs'], update: () => undefined };
   const edits = [...merging({ services: { [service]: { volumes } } }), removal];
-  return { suggestion, proposal: { summary: say(summary, { S: service }), edits } };
+  return { suggestion, proposal: { summary: say(summary, { service }), edits } };
 }
 
 export const ignoredKeys = perService((context, service, { networks = {} }) => {
@@ -74,7 +74,7 @@ export const ignoredKeys = perService((context, service, { networks = {} }) => {
       isGeneral: harmless.has(key),
       weight: 'note',
       ...at(context, service, path),
-      what: say(explanations[key] ?? other, { S: service, key, image: imageFor(context, service) }),
+      what: say(explanations[key] ?? other, { service, key, image: imageFor(context, service) }),
       ...(key === 'build' && { suggestion: buildFor(context, service) }),
       ...(key === 'tmpfs' && tmpfsMounts(context, service)),
       lesson: 'stacks#compose-keys',
@@ -172,14 +172,14 @@ export const unchangedVolumes = perService((context, service) => {
   );
   if (!changed) return [];
   const what = {
-    ko: '{volume} 볼륨이 이미 있는 노드에서는 새 드라이버 설정이 적용되지 않아서 {S|이/가} 기존 볼륨을 그대로 써요. 볼륨 이름을 바꾸세요.',
-    en: 'Nodes that already have the volume {volume} ignore its new driver settings, so {S} keeps using the old one there. Give the volume a new name.',
+    ko: '{volume} 볼륨이 이미 있는 노드에서는 새 드라이버 설정이 적용되지 않아서 {service|이/가} 기존 볼륨을 그대로 써요. 볼륨 이름을 바꾸세요.',
+    en: 'Nodes that already have the volume {volume} ignore its new driver settings, so {service} keeps using the old one there. Give the volume a new name.',
   };
   return {
     kind: 'unchanged-volume',
     weight: 'note',
     ...at(context, service, 'volumes'),
-    what: say(what, { S: service, volume: changed.Source ?? '' }),
+    what: say(what, { service, volume: changed.Source ?? '' }),
     lesson: 'volumes#mount',
   };
 });

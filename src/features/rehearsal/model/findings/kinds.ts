@@ -16,12 +16,15 @@ interface Traits {
 
 const refused: Traits = { topic: 'refusal' };
 const failure = (ko: string, en: string): Traits => ({ topic: 'failure', headline: { ko, en } });
-const pending = failure('{S}의 태스크를 받을 노드가 없어요', 'tasks of {S} stay pending');
-const failing = failure('{S}의 태스크가 실행되지 못해요', "tasks of {S} don't come up");
-const unreachable = { headline: text('{S}에 접속할 수 없게 돼요', '{S} becomes unreachable') };
+const pending = failure('{service}의 태스크를 받을 노드가 없어요', 'tasks of {service} stay pending');
+const failing = failure('{service}의 태스크가 실행되지 못해요', "tasks of {service} don't come up");
+const unreachable = { headline: text('{service}에 접속할 수 없게 돼요', '{service} becomes unreachable') };
 const data = (ko: string, en: string): Traits => ({ topic: 'data', headline: { ko, en } });
-const losesData = data('{S|이/가} 데이터를 잃어요', '{S} loses its data');
-const twoWriters = data('{S}의 태스크 여러 개가 같은 데이터에 써요', 'several tasks of {S} write to the same data');
+const losesData = data('{service|이/가} 데이터를 잃어요', '{service} loses its data');
+const twoWriters = data(
+  '{service}의 태스크 여러 개가 같은 데이터에 써요',
+  'several tasks of {service} write to the same data',
+);
 const general = { isGeneral: true } as const;
 const interruption: Traits = { ...general, topic: 'interruption' };
 const healthChecks = { ...general, advice: text('헬스 체크 추가', 'add health checks') };
@@ -36,13 +39,15 @@ const table = {
   'no-place': pending,
   'no-node': pending,
   'host-port-taken': pending,
-  'no-image': failure('{S}의 이미지를 받을 수 없어요', "the image of {S} can't be pulled"),
+  'no-image': failure('{service}의 이미지를 받을 수 없어요', "the image of {service} can't be pulled"),
   unhealthy: failing,
   'not-up': failing,
   'unmounted-secret': failing,
-  'update-hangs': failure('{S}의 업데이트가 끝나지 않아요', 'the update of {S} never finishes'),
+  'update-hangs': failure('{service}의 업데이트가 끝나지 않아요', 'the update of {service} never finishes'),
 
-  'exposed-port': { headline: text('{S}의 포트가 외부에 노출돼요', 'a local port of {S} is exposed to the network') },
+  'exposed-port': {
+    headline: text('{service}의 포트가 외부에 노출돼요', 'a local port of {service} is exposed to the network'),
+  },
   'silent-port': unreachable,
   'removed-port': {},
   'traefik-labels': unreachable,
@@ -50,13 +55,13 @@ const table = {
 
   gap: {
     ...interruption,
-    headline: text('업데이트 중에 {S|이/가} 중단돼요', 'the update takes {S} down'),
+    headline: text('업데이트 중에 {service|이/가} 중단돼요', 'the update takes {service} down'),
     advice: text('상태 없는 서비스는 start-first로 업데이트', 'update stateless services with start-first'),
   },
   'too-early': {
     ...interruption,
     ...healthChecks,
-    headline: text('업데이트 중에 {S}의 요청이 실패해요', 'requests to {S} fail during the update'),
+    headline: text('업데이트 중에 {service}의 요청이 실패해요', 'requests to {service} fail during the update'),
   },
   'pause-for-data': interruption,
   'pause-for-database': interruption,
@@ -69,14 +74,14 @@ const table = {
   'shared-folder': twoWriters,
   'update-leaves-data': losesData,
   'left-data': {
-    ...data('{S|이/가} 데이터를 잃을 수 있어요', '{S} can lose its data'),
+    ...data('{service|이/가} 데이터를 잃을 수 있어요', '{service} can lose its data'),
     label: text('노드에 고정되지 않은 데이터', 'data not pinned to a node'),
     advice: text('볼륨을 쓰는 서비스를 노드에 고정', 'pin services with volumes to a node'),
   },
   'replaced-volume': losesData,
   'unnamed-volume': losesData,
   'no-volume': losesData,
-  'divided-data': data('{S}의 데이터가 노드마다 달라져요', 'the data of {S} is split between nodes'),
+  'divided-data': data('{service}의 데이터가 노드마다 달라져요', 'the data of {service} is split between nodes'),
   'shared-volume': {},
   'database-version': {},
 

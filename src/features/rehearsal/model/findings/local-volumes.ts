@@ -12,29 +12,32 @@ import { isPinned, isSingle, isStartFirst, pinsOf, runsOnce, stopFirst, volumeNa
 
 const texts = {
   unpinned: {
-    ko: '{S|이/가} 데이터가 있는 노드에 고정돼 있지 않아요. 업데이트나 노드 장애로 다른 노드에 뜨면 빈 볼륨으로 시작해요.',
-    en: 'Nothing keeps {S} on the node that has its data. An update or a node failure can start it elsewhere with an empty volume.',
+    ko: '{service|이/가} 데이터가 있는 노드에 고정돼 있지 않아요. 업데이트나 노드 장애로 다른 노드에 뜨면 빈 볼륨으로 시작해요.',
+    en: 'Nothing keeps {service} on the node that has its data. An update or a node failure can start it elsewhere with an empty volume.',
   },
   order: {
-    ko: '업데이트하면 {S|이/가} 다른 노드에서 빈 볼륨으로 시작해요. start-first에서는 기존 태스크가 없는 노드를 먼저 고르거든요. 같은 노드에 뜨더라도 두 태스크가 한 볼륨에 동시에 쓰게 되니 stop-first를 쓰세요.',
-    en: 'An update starts {S} on another node with an empty volume. With start-first, Swarm prefers a node without the old task, and on the same node both tasks would write to the data. Use stop-first.',
+    ko: '업데이트하면 {service|이/가} 다른 노드에서 빈 볼륨으로 시작해요. start-first에서는 기존 태스크가 없는 노드를 먼저 고르거든요. 같은 노드에 뜨더라도 두 태스크가 한 볼륨에 동시에 쓰게 되니 stop-first를 쓰세요.',
+    en: 'An update starts {service} on another node with an empty volume. With start-first, Swarm prefers a node without the old task, and on the same node both tasks would write to the data. Use stop-first.',
   },
   port: {
-    ko: '업데이트하면 {S|이/가} 다른 노드에서 빈 볼륨으로 시작해요. 기존 태스크가 host 모드 포트를 쥐고 있거든요.',
-    en: 'An update starts {S} on another node with an empty volume, because the old task still holds the host-mode port.',
+    ko: '업데이트하면 {service|이/가} 다른 노드에서 빈 볼륨으로 시작해요. 기존 태스크가 host 모드 포트를 쥐고 있거든요.',
+    en: 'An update starts {service} on another node with an empty volume, because the old task still holds the host-mode port.',
   },
   placement: {
-    ko: '새 배치 조건에서는 {S|이/가} 다른 노드에서 시작할 수 있는데, {path}의 데이터는 따라가지 않아요. 데이터를 먼저 옮겨 두세요.',
-    en: 'Its new placement can start {S} on another node, but the data in {path} stays behind. Copy it there first.',
+    ko: '새 배치 조건에서는 {service|이/가} 다른 노드에서 시작할 수 있는데, {path}의 데이터는 따라가지 않아요. 데이터를 먼저 옮겨 두세요.',
+    en: 'Its new placement can start {service} on another node, but the data in {path} stays behind. Copy it there first.',
   },
   pin: {
     ko: 'node.hostname == NODE 같은 제약 조건으로 노드를 고정하세요.',
     en: 'Pin it with a constraint such as node.hostname == NODE.',
   },
-  pinTo: { ko: '{S|을/를} 데이터가 있는 {node} 노드에 고정해요.', en: 'Pin {S} to {node}, which has the data.' },
+  pinTo: {
+    ko: '{service|을/를} 데이터가 있는 {node} 노드에 고정해요.',
+    en: 'Pin {service} to {node}, which has the data.',
+  },
   divided: {
-    ko: '{volume} 볼륨은 노드마다 따로 있어서, {S|이/가} 직접 복제하지 않으면 태스크마다 데이터가 달라져요.',
-    en: 'Each node has its own {volume} volume, so the tasks of {S} see different data unless they replicate it themselves.',
+    ko: '{volume} 볼륨은 노드마다 따로 있어서, {service|이/가} 직접 복제하지 않으면 태스크마다 데이터가 달라져요.',
+    en: 'Each node has its own {volume} volume, so the tasks of {service} see different data unless they replicate it themselves.',
   },
   shared: {
     ko: '{names} 서비스가 {volume} 볼륨을 함께 쓰는데, 볼륨은 노드마다 따로 있어요. 서로의 파일을 보려면 같은 노드에 고정해야 해요.',
@@ -70,7 +73,7 @@ function pinning(context: Context, service: string): Pick<Draft, 'suggestion' | 
   const node = (context.swarm === 'imported' && hostOf(context.observed.before, service)) || 'NODE';
   const placement = { constraints: [`node.hostname == ${node}`] };
   const deploy = { ...stopFirst(contentFor(context, service)), placement };
-  const fix = setting(service, { deploy }, say(texts.pinTo, { S: service, node }));
+  const fix = setting(service, { deploy }, say(texts.pinTo, { service, node }));
   return node === 'NODE' ? { suggestion: fix.suggestion } : fix;
 }
 
@@ -108,7 +111,7 @@ export const unpinnedData = perService((context, service, content) => {
     happensNow: hasMoved && (cause !== 'unpinned' || swarm === 'imported'),
     weight: 'serious',
     ...at(context, service, cause === 'order' ? 'deploy.update_config.order' : 'volumes'),
-    what: joined(say(texts[cause], { S: service }), texts.pin),
+    what: joined(say(texts[cause], { service }), texts.pin),
     ...pinning(context, service),
     lesson: 'volumes#pin',
     ...(moment && { moment }),
@@ -136,7 +139,7 @@ export const movedData = perService((context, service, content) => {
     guess: excludesOldNode ? guessAt(context, service, 'deploy.placement') : guessAboutNodes(context, service, true),
     weight: 'serious',
     ...at(context, service, 'deploy.placement.constraints'),
-    what: say(texts.placement, { S: service, path: mount.target }),
+    what: say(texts.placement, { service, path: mount.target }),
     lesson: 'volumes#pin',
     ...whenDeployed(context),
   };
@@ -169,7 +172,7 @@ export const dividedData = perService((context, service, content) => {
     ...(isGeneral ? { isGeneral, weight: 'note' } : { severity: isSplit ? 'error' : 'warning', weight: 'serious' }),
     guess: isSpread ? guessAt(context, service, 'deploy.replicas') : guessAboutNodes(context, service),
     ...at(context, service, 'deploy.replicas', 'deploy.mode'),
-    what: say(texts.divided, { S: service, volume: mount.source }),
+    what: say(texts.divided, { service, volume: mount.source }),
     lesson: 'volumes#moved',
   };
 });

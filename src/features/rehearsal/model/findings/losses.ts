@@ -36,16 +36,16 @@ function spareNode(context: Context, service: string): Suggestion | undefined {
 
 const withoutNode = {
   pinned: {
-    ko: '{S|은/는} 제약 조건으로 데이터가 있는 노드에 고정돼 있어서, 그 노드에 장애가 나면 복구될 때까지 중단돼요.',
-    en: 'If its node fails, {S} is down until the node is back, because its constraints keep it with its data.',
+    ko: '{service|은/는} 제약 조건으로 데이터가 있는 노드에 고정돼 있어서, 그 노드에 장애가 나면 복구될 때까지 중단돼요.',
+    en: 'If its node fails, {service} is down until the node is back, because its constraints keep it with its data.',
   },
   down: {
-    ko: '노드에 장애가 나면 {S|을/를} 대신 실행할 노드가 없어서 복구될 때까지 중단돼요: {why}',
-    en: 'If its node fails, {S} is down until the node is back, because no other one can run it: {why}',
+    ko: '노드에 장애가 나면 {service|을/를} 대신 실행할 노드가 없어서 복구될 때까지 중단돼요: {why}',
+    en: 'If its node fails, {service} is down until the node is back, because no other one can run it: {why}',
   },
   short: {
-    ko: '노드에 장애가 나면 복구될 때까지 {S}의 태스크 일부가 Pending 상태로 남아요: {why}',
-    en: 'If a node fails, some tasks of {S} stay pending until it is back: {why}',
+    ko: '노드에 장애가 나면 복구될 때까지 {service}의 태스크 일부가 Pending 상태로 남아요: {why}',
+    en: 'If a node fails, some tasks of {service} stay pending until it is back: {why}',
   },
 } as const;
 
@@ -77,7 +77,7 @@ function withoutPlace(context: Context, service: string): Draft[] {
           'deploy.placement',
           'deploy',
         ),
-        what: say(withoutNode[state], { S: service, why }),
+        what: say(withoutNode[state], { service, why }),
         ...(suggestion ? { suggestion } : {}),
         lesson: isLimited ? 'placement#max' : hasData ? 'volumes#pin' : 'placement#label',
         moment: momentOf(loss),
@@ -102,14 +102,14 @@ function staysDown(context: Context, loss: Loss, { service, isRestartRefused }: 
       what: say(
         isRestarted
           ? {
-              ko: '노드에 장애가 나면 {S|이/가} 중단되고 다른 노드에서 복구되지 않아요.',
-              en: "If its node fails, {S} goes down and doesn't recover on another one.",
+              ko: '노드에 장애가 나면 {service|이/가} 중단되고 다른 노드에서 복구되지 않아요.',
+              en: "If its node fails, {service} goes down and doesn't recover on another one.",
             }
           : {
-              ko: '{S|은/는} 재시작 정책이 허용하지 않아서, 실행 중에 노드에 장애가 나도 새 태스크가 뜨지 않아요.',
-              en: "If its node fails while {S} is running, no new task starts, because its restart policy doesn't allow one.",
+              ko: '{service|은/는} 재시작 정책이 허용하지 않아서, 실행 중에 노드에 장애가 나도 새 태스크가 뜨지 않아요.',
+              en: "If its node fails while {service} is running, no new task starts, because its restart policy doesn't allow one.",
             },
-        { S: service },
+        { service },
       ),
       lesson: 'self-healing#exits-zero',
       moment: momentOf(loss),
@@ -132,7 +132,7 @@ function outage(context: Context, service: string): Draft[] {
   if (availability.isDown) return staysDown(context, loss, availability);
   const content = contentFor(context, service);
   const isStateless = !hasLocalData(context, service) && !writesToFolder(content) && !mayBeDatabase(context, service);
-  const values = { S: service };
+  const values = { service };
   return [
     {
       kind: 'one-replica',
@@ -140,8 +140,8 @@ function outage(context: Context, service: string): Draft[] {
       ...at(context, service, 'deploy.replicas', 'deploy'),
       what: say(
         {
-          ko: '노드에 장애가 나면 스웜이 새 태스크를 띄울 때까지 {S|이/가} 중단돼요.',
-          en: 'If its node fails, {S} is down until Swarm has started a new task.',
+          ko: '노드에 장애가 나면 스웜이 새 태스크를 띄울 때까지 {service|이/가} 중단돼요.',
+          en: 'If its node fails, {service} is down until Swarm has started a new task.',
         },
         values,
       ),

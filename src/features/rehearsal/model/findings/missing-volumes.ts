@@ -18,18 +18,21 @@ import { isCache, isDatabaseServer, oneTaskPerNode, seemsValuable } from './serv
 
 const texts = {
   unnamed: {
-    ko: '{S|은/는} {path}의 데이터를 익명 볼륨에 저장해서, 태스크가 바뀔 때마다 빈 상태로 시작해요. 그 경로에 이름 있는 볼륨을 마운트하세요.',
-    en: '{S} keeps {path} in an anonymous volume, so every new task starts with an empty one. Mount a named volume there.',
+    ko: '{service|은/는} {path}의 데이터를 익명 볼륨에 저장해서, 태스크가 바뀔 때마다 빈 상태로 시작해요. 그 경로에 이름 있는 볼륨을 마운트하세요.',
+    en: '{service} keeps {path} in an anonymous volume, so every new task starts with an empty one. Mount a named volume there.',
   },
   none: {
-    ko: '{S}의 데이터 폴더가 볼륨에 들어 있지 않아서, 태스크가 바뀔 때마다 저장한 데이터가 사라져요.',
-    en: "The data folder of {S} isn't on a volume, so it loses its data whenever its task is replaced.",
+    ko: '{service}의 데이터 폴더가 볼륨에 들어 있지 않아서, 태스크가 바뀔 때마다 저장한 데이터가 사라져요.',
+    en: "The data folder of {service} isn't on a volume, so it loses its data whenever its task is replaced.",
   },
   now: {
     ko: '이번 배포에서 태스크가 바뀌니 먼저 백업하세요.',
     en: 'This deployment replaces the task, so back up the data first.',
   },
-  mount: { ko: '{S}의 {path}에 {volume} 볼륨을 마운트해요.', en: 'Mount a volume named {volume} at {path} in {S}.' },
+  mount: {
+    ko: '{service}의 {path}에 {volume} 볼륨을 마운트해요.',
+    en: 'Mount a volume named {volume} at {path} in {service}.',
+  },
 };
 
 /** A name for a service's new volume that the stack file doesn't use yet. */
@@ -73,7 +76,7 @@ export const unnamedData: Rule = (context) =>
       service,
       all.slice(0, i).filter((each) => each.service === service && seemsValuable('', each.path)).length,
     );
-    const values = { S: service, path, volume };
+    const values = { service, path, volume };
     const deploy = oneTaskPerNode(content);
     const settings = { volumes: [`${volume}:${path}`], ...(Object.keys(deploy ?? {}).length > 0 && { deploy }) };
     const { suggestion, proposal } = adding(
@@ -119,7 +122,7 @@ export const withoutVolume = perService((context, service, content) => {
     happensNow,
     weight: 'serious',
     ...at(context, service, ...(folder ? ['environment.PGDATA', 'command', 'environment'] : ['image'])),
-    what: joined(say(texts.none, { S: service }), happensNow && texts.now),
+    what: joined(say(texts.none, { service }), happensNow && texts.now),
     lesson: 'volumes#mount',
   };
 });

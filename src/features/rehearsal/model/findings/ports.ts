@@ -28,10 +28,10 @@ function unpublishing(service: string, entry: string, port: string): Proposal {
   return {
     summary: say(
       {
-        ko: '{S}의 {port}번 포트를 공개하지 않아요. 같은 네트워크의 서비스는 계속 접속할 수 있지만, 호스트의 프로그램은 접속할 수 없게 돼요.',
-        en: 'Stop publishing port {port} of {S}. Services on its networks can still reach it, but programs on the host no longer can.',
+        ko: '{service}의 {port}번 포트를 공개하지 않아요. 같은 네트워크의 서비스는 계속 접속할 수 있지만, 호스트의 프로그램은 접속할 수 없게 돼요.',
+        en: 'Stop publishing port {port} of {service}. Services on its networks can still reach it, but programs on the host no longer can.',
       },
-      { S: service, port },
+      { service, port },
     ),
     edits: [{ path: ['services', service, 'ports'], update }],
   };
@@ -66,10 +66,10 @@ export const exposedPorts = perService((context, service, { ports = [] }) => {
         ...at(context, service, ['ports', entry], 'ports'),
         what: say(
           {
-            ko: '스웜은 {address} 주소를 무시하고 {S}의 {port}번 포트를 모든 노드의 모든 주소에 열어요. 포트를 공개하지 않거나 방화벽으로 막으세요.',
-            en: 'Swarm ignores the address {address} and opens port {port} of {S} on every address of every node. Stop publishing it, or block it with a firewall.',
+            ko: '스웜은 {address} 주소를 무시하고 {service}의 {port}번 포트를 모든 노드의 모든 주소에 열어요. 포트를 공개하지 않거나 방화벽으로 막으세요.',
+            en: 'Swarm ignores the address {address} and opens port {port} of {service} on every address of every node. Stop publishing it, or block it with a firewall.',
           },
-          { S: service, address, port },
+          { service, address, port },
         ),
         // Programs on the host may depend on a port that is open already.
         ...(!wasOpen && { proposal: unpublishing(service, entry, port) }),
@@ -91,33 +91,33 @@ export const removedPorts = perService((context, service) => {
   const ports = publishedBy(before, service).filter((port) => !open.has(port));
   if (ports.length === 0) return [];
   const what = {
-    ko: '{S|이/가} {ports}번 포트를 더는 공개하지 않아요. 이 포트로 접속하던 클라이언트는 연결할 수 없게 돼요.',
-    en: '{S} no longer publishes {noun} {ports}, so clients that still connect there will fail.',
+    ko: '{service|이/가} {ports}번 포트를 더는 공개하지 않아요. 이 포트로 접속하던 클라이언트는 연결할 수 없게 돼요.',
+    en: '{service} no longer publishes {noun} {ports}, so clients that still connect there will fail.',
   };
   return {
     kind: 'removed-port',
     severity: 'warning',
     weight: 'note',
     ...at(context, service, 'ports'),
-    what: say(what, { S: service, ports: ports.join(', '), noun: ports.length > 1 ? 'ports' : 'port' }),
+    what: say(what, { service, ports: ports.join(', '), noun: ports.length > 1 ? 'ports' : 'port' }),
     lesson: 'ingress#publish',
     ...whenDeployed(context),
   };
 });
 
 const silence: Text = {
-  ko: '{S|은/는} 실행 중인데 {port}번 포트가 응답하지 않아요. 프로그램이 컨테이너의 {target}번 포트에서 요청을 받는지 확인하세요.',
-  en: "{S} runs, but port {port} doesn't respond. Check that its program listens on port {target} in the container.",
+  ko: '{service|은/는} 실행 중인데 {port}번 포트가 응답하지 않아요. 프로그램이 컨테이너의 {target}번 포트에서 요청을 받는지 확인하세요.',
+  en: "{service} runs, but port {port} doesn't respond. Check that its program listens on port {target} in the container.",
 };
 
 const noTasks: Text = {
-  ko: '{S}의 레플리카가 0개라서 {port}번 포트가 응답하지 않아요.',
-  en: "{S} is scaled to 0 replicas, so port {port} doesn't respond.",
+  ko: '{service}의 레플리카가 0개라서 {port}번 포트가 응답하지 않아요.',
+  en: "{service} is scaled to 0 replicas, so port {port} doesn't respond.",
 };
 
 const serverError: Text = {
-  ko: '{S|은/는} 실행 중인데 {port}번 포트가 {status} 오류로 응답해요. 로그와 이 서비스가 의존하는 서비스를 확인하세요.',
-  en: '{S} runs, but port {port} responds with status {status}. Check its logs and the services that it depends on.',
+  ko: '{service|은/는} 실행 중인데 {port}번 포트가 {status} 오류로 응답해요. 로그와 이 서비스가 의존하는 서비스를 확인하세요.',
+  en: '{service} runs, but port {port} responds with status {status}. Check its logs and the services that it depends on.',
 };
 
 /** Published ports on which nothing responds although the service runs. */
@@ -145,7 +145,7 @@ export const silentPorts: Rule = (context) =>
         guess,
         weight: isGeneral ? 'note' : 'serious',
         ...at(context, service, `ports.${port}:`, 'ports'),
-        what: say(text, { S: service, port, target, status }),
+        what: say(text, { service, port, target, status }),
         lesson: 'ingress#publish',
         ...whenDeployed(context),
       },

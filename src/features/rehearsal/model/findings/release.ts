@@ -68,10 +68,10 @@ function restoring(
     .join(', ');
   if (list === '' || hasChanged(context, service, ['deploy.replicas'])) return undefined;
   const summary = {
-    ko: '{S}의 업데이트 설정을 원래대로({list}) 되돌려요.',
-    en: 'Update {S} with {list}, as the running version does.',
+    ko: '{service}의 업데이트 설정을 원래대로({list}) 되돌려요.',
+    en: 'Update {service} with {list}, as the running version does.',
   };
-  return setting(service, { deploy: { update_config: settings } }, say(summary, { S: service, list }));
+  return setting(service, { deploy: { update_config: settings } }, say(summary, { service, list }));
 }
 
 /** Web servers that are known to run beside a second copy. Another image may be a scheduler, or migrate a database. */
@@ -82,9 +82,9 @@ function overlapping(context: Context, service: string): Pick<Draft, 'suggestion
   const content = contentFor(context, service);
   if (!canOverlap(context, service) || isStartFirst(content) || hasReservations(content)) return {};
   const deploy = { update_config: { ...(isSingle(content) ? {} : { parallelism: 1 }), order: 'start-first' } };
-  const summary = { ko: '{S|을/를} start-first로 업데이트해요.', en: 'Update {S} with start-first.' };
+  const summary = { ko: '{service|을/를} start-first로 업데이트해요.', en: 'Update {service} with start-first.' };
   if (stateless.test(content.image ?? '') && !isStandIn(context, service))
-    return setting(service, { deploy }, say(summary, { S: service }));
+    return setting(service, { deploy }, say(summary, { service }));
   const check = !hasHealthCheck(content) && { healthcheck: healthCheckFor(context, service) };
   return { suggestion: linesFor(service, { ...check, deploy }) };
 }
@@ -93,11 +93,11 @@ function overlapping(context: Context, service: string): Pick<Draft, 'suggestion
 function downtime(context: Context, outcome: ReleaseOutcome): Explanation {
   const { service, availability, asked } = outcome;
   const content = contentFor(context, service);
-  const values = { S: service };
+  const values = { service };
   if (availability.hasCrashed) {
     const what = {
-      ko: '릴리스 도중에 {S}의 태스크가 스스로 종료돼요. 함께 업데이트되는 다른 서비스에 의존하기 때문일 수 있어요.',
-      en: "The tasks of {S} fail during the release, perhaps because they depend on another service that's being updated.",
+      ko: '릴리스 도중에 {service}의 태스크가 스스로 종료돼요. 함께 업데이트되는 다른 서비스에 의존하기 때문일 수 있어요.',
+      en: "The tasks of {service} fail during the release, perhaps because they depend on another service that's being updated.",
     };
     return {
       kind: 'ends-meanwhile',
@@ -113,8 +113,8 @@ function downtime(context: Context, outcome: ReleaseOutcome): Explanation {
   const isNew = wouldStayUp(context, outcome) && !(keepsData && isSingle(content));
   if (seemsStateful(context, service) && !isNew) {
     const what = {
-      ko: '{S|은/는} 데이터를 저장하는 서비스라서 기존 태스크를 먼저 내려야 하고, 업데이트 중에 잠시 멈춰요.',
-      en: '{S} pauses during an update, because it stores data and its old task has to stop first.',
+      ko: '{service|은/는} 데이터를 저장하는 서비스라서 기존 태스크를 먼저 내려야 하고, 업데이트 중에 잠시 멈춰요.',
+      en: '{service} pauses during an update, because it stores data and its old task has to stop first.',
     };
     return {
       kind: writesData(context, service) ? 'pause-for-data' : 'pause-for-database',
@@ -128,12 +128,12 @@ function downtime(context: Context, outcome: ReleaseOutcome): Explanation {
   const what =
     availability.before === 1 || isSingle(content)
       ? {
-          ko: '{S|은/는} 태스크가 하나뿐인데, 업데이트할 때 새 태스크가 뜨기 전에 먼저 내려가요.',
-          en: '{S} has a single task, and an update stops it before the new one starts.',
+          ko: '{service|은/는} 태스크가 하나뿐인데, 업데이트할 때 새 태스크가 뜨기 전에 먼저 내려가요.',
+          en: '{service} has a single task, and an update stops it before the new one starts.',
         }
       : {
-          ko: '업데이트할 때 {S}의 태스크가 한꺼번에 내려가요.',
-          en: 'An update stops all tasks of {S} at the same time.',
+          ko: '업데이트할 때 {service}의 태스크가 한꺼번에 내려가요.',
+          en: 'An update stops all tasks of {service} at the same time.',
         };
   const changed = ['deploy.update_config.parallelism', 'deploy.replicas'].filter((key) =>
     hasChanged(context, service, [key]),
@@ -162,7 +162,7 @@ function downtime(context: Context, outcome: ReleaseOutcome): Explanation {
 function failedRequests(context: Context, outcome: ReleaseOutcome): Explanation {
   const { service, availability, running } = outcome;
   const content = contentFor(context, service);
-  const told = (what: Text, port = 0): Text => joined(say(what, { S: service, port }), measured(outcome));
+  const told = (what: Text, port = 0): Text => joined(say(what, { service, port }), measured(outcome));
   const hostPort = tcpPorts(content).find(
     ({ mode, published }) =>
       mode === 'host' &&
@@ -170,8 +170,8 @@ function failedRequests(context: Context, outcome: ReleaseOutcome): Explanation 
   )?.published;
   if (hostPort !== undefined) {
     const what = {
-      ko: '{S|은/는} {port}번 포트를 host 모드로 공개해서, 태스크를 교체하는 동안 그 노드는 응답하지 않아요. 앞단의 로드 밸런서가 다른 노드로 재시도해야 해요.',
-      en: "{S} publishes port {port} in host mode, so a node doesn't respond there while its task is replaced. A load balancer in front has to retry on another node.",
+      ko: '{service|은/는} {port}번 포트를 host 모드로 공개해서, 태스크를 교체하는 동안 그 노드는 응답하지 않아요. 앞단의 로드 밸런서가 다른 노드로 재시도해야 해요.',
+      en: "{service} publishes port {port} in host mode, so a node doesn't respond there while its task is replaced. A load balancer in front has to retry on another node.",
     };
     const where = at(context, service, `ports.${hostPort}:`, 'ports');
     const severity = running ? 'warning' : 'risk';
@@ -187,8 +187,8 @@ function failedRequests(context: Context, outcome: ReleaseOutcome): Explanation 
   const lesson = 'health-checks#safe-release';
   if (hasHealthCheck(content) || !availability.ports.some(({ causes }) => causes?.includes('not-ready'))) {
     const what = told({
-      ko: '{S}의 태스크가 계속 실행 중인데도 릴리스 도중에 일부 요청이 실패해요.',
-      en: 'Some requests to {S} fail during the release, although it always has a running task.',
+      ko: '{service}의 태스크가 계속 실행 중인데도 릴리스 도중에 일부 요청이 실패해요.',
+      en: 'Some requests to {service} fail during the release, although it always has a running task.',
     });
     return {
       kind: 'lost-requests',
@@ -201,8 +201,8 @@ function failedRequests(context: Context, outcome: ReleaseOutcome): Explanation 
   }
   const [test = 'NONE'] = running?.spec.TaskTemplate.ContainerSpec?.Healthcheck?.Test ?? [];
   const what = told({
-    ko: '{S}에는 헬스 체크가 없어서, 업데이트할 때 새 태스크가 준비되기도 전에 요청을 받아요.',
-    en: "{S} has no health check, so in an update its new tasks get requests before they're ready.",
+    ko: '{service}에는 헬스 체크가 없어서, 업데이트할 때 새 태스크가 준비되기도 전에 요청을 받아요.',
+    en: "{service} has no health check, so in an update its new tasks get requests before they're ready.",
   });
   return {
     kind: 'too-early',
@@ -236,8 +236,11 @@ export const gaps: Rule = (context) => {
     if (contentFor(context, service).deploy?.replicas !== 0)
       return [{ ...(fewest === 0 ? downtime(context, outcome) : failedRequests(context, outcome)), moment }];
     const what = say(
-      { ko: '{S}의 레플리카가 0개가 돼서 서비스가 멈춰요.', en: '{S} is scaled to 0 replicas, so it stops.' },
-      { S: service },
+      {
+        ko: '{service}의 레플리카가 0개가 돼서 서비스가 멈춰요.',
+        en: '{service} is scaled to 0 replicas, so it stops.',
+      },
+      { service },
     );
     return [
       { kind: 'gap', isGeneral: false, weight: 'serious', ...at(context, service, 'deploy.replicas'), what, moment },
@@ -252,19 +255,19 @@ export const jobs = perService((context, service, { deploy }) => {
   const isNow = context.observed.before.has(service);
   const what = isNow
     ? {
-        ko: '이번 배포에서 {S} 잡이 다시 실행돼요. Docker는 바뀐 것이 없어도 배포할 때마다 잡을 실행해요.',
-        en: "The job {S} runs again. Docker runs jobs on every deployment, even if they haven't changed.",
+        ko: '이번 배포에서 {service} 잡이 다시 실행돼요. Docker는 바뀐 것이 없어도 배포할 때마다 잡을 실행해요.',
+        en: "The job {service} runs again. Docker runs jobs on every deployment, even if they haven't changed.",
       }
     : {
-        ko: '{S} 잡은 바뀐 것이 없어도 배포할 때마다 다시 실행돼요. 여러 번 실행해도 안전해야 해요.',
-        en: "The job {S} will run again on every deployment, even if it hasn't changed, so it must be safe to repeat.",
+        ko: '{service} 잡은 바뀐 것이 없어도 배포할 때마다 다시 실행돼요. 여러 번 실행해도 안전해야 해요.',
+        en: "The job {service} will run again on every deployment, even if it hasn't changed, so it must be safe to repeat.",
       };
   return {
     kind: 'job-runs-again',
     severity: isNow ? 'warning' : 'risk',
     weight: 'note',
     ...at(context, service, 'deploy.mode'),
-    what: say(what, { S: service }),
+    what: say(what, { service }),
     lesson: 'jobs#again',
     ...(isNow ? whenDeployed(context) : {}),
   };

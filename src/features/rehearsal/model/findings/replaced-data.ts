@@ -75,11 +75,11 @@ export const replacedVolumes = perService((context, service, content) => {
         ...at(context, service, 'volumes', 'image'),
         what: say(
           {
-            ko: '{S|이/가} {path}에 {volume|을/를} 더는 마운트하지 않아요. 데이터를 먼저 옮겨 두지 않으면 기존 데이터 없이 시작해요.',
-            en: '{S} no longer mounts {volume} at {path}, so it starts without that data unless you copy it over first.',
+            ko: '{service|이/가} {path}에 {volume|을/를} 더는 마운트하지 않아요. 데이터를 먼저 옮겨 두지 않으면 기존 데이터 없이 시작해요.',
+            en: '{service} no longer mounts {volume} at {path}, so it starts without that data unless you copy it over first.',
           },
           {
-            S: service,
+            service,
             path: Destination,
             volume:
               Type === 'bind'
@@ -125,10 +125,10 @@ export const changedDataFolders = perService((context, service, content) => {
     ...at(context, service, 'environment.PGDATA', 'command', 'environment'),
     what: say(
       {
-        ko: '{S|이/가} 데이터를 지금과 다른 폴더에서 찾아요. 데이터를 먼저 옮겨 두지 않으면 기존 데이터 없이 시작해요.',
-        en: '{S} looks for its data in a different folder than before, so it starts without that data unless you move it first.',
+        ko: '{service|이/가} 데이터를 지금과 다른 폴더에서 찾아요. 데이터를 먼저 옮겨 두지 않으면 기존 데이터 없이 시작해요.',
+        en: '{service} looks for its data in a different folder than before, so it starts without that data unless you move it first.',
       },
-      { S: service },
+      { service },
     ),
     lesson: 'volumes#mount',
     ...whenDeployed(context),

@@ -8,13 +8,16 @@ import { shareNetwork } from './services.ts';
 
 const texts = {
   misplaced: {
-    ko: '{S}의 traefik 라벨이 labels에 있어서 컨테이너에 붙어요. 스웜에서 Traefik은 deploy.labels만 읽기 때문에 이 서비스로 가는 요청에 404를 돌려줘요.',
-    en: 'The traefik labels of {S} are under labels, which puts them on its containers. In a swarm, Traefik only reads deploy.labels, so requests for it get a 404.',
+    ko: '{service}의 traefik 라벨이 labels에 있어서 컨테이너에 붙어요. 스웜에서 Traefik은 deploy.labels만 읽기 때문에 이 서비스로 가는 요청에 404를 돌려줘요.',
+    en: 'The traefik labels of {service} are under labels, which puts them on its containers. In a swarm, Traefik only reads deploy.labels, so requests for it get a 404.',
   },
-  move: text('{S}의 traefik 라벨을 deploy.labels로 옮겨요.', 'Move the traefik labels of {S} to deploy.labels.'),
+  move: text(
+    '{service}의 traefik 라벨을 deploy.labels로 옮겨요.',
+    'Move the traefik labels of {service} to deploy.labels.',
+  ),
   lost: {
-    ko: '{need|이/가} 빠져서 Traefik이 {S|으로/로} 요청을 전달하지 못할 수 있어요.',
-    en: 'Traefik may stop routing requests to {S}, because this change removes {need}.',
+    ko: '{need|이/가} 빠져서 Traefik이 {service|으로/로} 요청을 전달하지 못할 수 있어요.',
+    en: 'Traefik may stop routing requests to {service}, because this change removes {need}.',
   },
   enable: text('traefik.enable 라벨', 'the traefik.enable label'),
   port: text('서비스의 포트를 지정하는 라벨', "the label with the service's port"),
@@ -68,8 +71,8 @@ export const traefikLabels = perService((context, service, { labels, deploy }) =
     severity: hasRoute(runningContent(context, service)?.deploy?.labels) ? 'error' : 'warning',
     weight: 'serious',
     ...at(context, service, 'labels'),
-    what: say(texts.misplaced, { S: service }),
-    proposal: { summary: say(texts.move, { S: service }), edits: [movingLabels(context, service)] },
+    what: say(texts.misplaced, { service }),
+    proposal: { summary: say(texts.move, { service }), edits: [movingLabels(context, service)] },
     lesson: 'front-door#route',
   };
 });
@@ -98,6 +101,6 @@ export const brokenRoutes = perService((context, service, { deploy: { labels = {
   const need = lacksOf(context, service).find((each) => !lacksOf(running, service).includes(each));
   if (!need) return [];
   const place = at(context, service, need === 'network' ? 'networks' : 'deploy.labels');
-  const what = say(texts.lost, { S: service, need: texts[need] });
+  const what = say(texts.lost, { service, need: texts[need] });
   return { kind: 'traefik-labels', subject: need, weight: 'serious', ...place, what, lesson: 'front-door#route' };
 });

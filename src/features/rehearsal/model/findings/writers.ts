@@ -12,24 +12,24 @@ import { isStartFirst, pinsOf, volumeName } from './services.ts';
 
 const texts = {
   database: {
-    ko: 'start-first에서는 {S}의 기존 태스크와 새 태스크가 {path}에 동시에 써요. 데이터베이스가 손상될 수 있으니 stop-first를 쓰세요.',
-    en: 'With start-first, the old and the new task of {S} both write to {path}, which can corrupt a database. Use stop-first.',
+    ko: 'start-first에서는 {service}의 기존 태스크와 새 태스크가 {path}에 동시에 써요. 데이터베이스가 손상될 수 있으니 stop-first를 쓰세요.',
+    en: 'With start-first, the old and the new task of {service} both write to {path}, which can corrupt a database. Use stop-first.',
   },
   other: {
-    ko: 'start-first에서는 {S}의 기존 태스크와 새 태스크가 같은 데이터에 동시에 쓸 수 있어요. SQLite를 쓰는 프로그램처럼 동시 쓰기에 약하다면 stop-first를 쓰세요.',
-    en: "With start-first, the old and the new task of {S} can write to the same data. Use stop-first if the program can't handle that, as with an embedded database.",
+    ko: 'start-first에서는 {service}의 기존 태스크와 새 태스크가 같은 데이터에 동시에 쓸 수 있어요. SQLite를 쓰는 프로그램처럼 동시 쓰기에 약하다면 stop-first를 쓰세요.',
+    en: "With start-first, the old and the new task of {service} can write to the same data. Use stop-first if the program can't handle that, as with an embedded database.",
   },
   replicas: {
-    ko: '{S}의 태스크가 한 노드에 여러 개 뜨면 모두 {path}에 써서 데이터베이스가 손상될 수 있어요. 레플리카를 하나만 두거나, 클러스터라면 max_replicas_per_node: 1을 설정하세요.',
-    en: 'Tasks of {S} on the same node all write to {path}, which can corrupt a database. Run a single replica, or set max_replicas_per_node: 1 if they form a cluster.',
+    ko: '{service}의 태스크가 한 노드에 여러 개 뜨면 모두 {path}에 써서 데이터베이스가 손상될 수 있어요. 레플리카를 하나만 두거나, 클러스터라면 max_replicas_per_node: 1을 설정하세요.',
+    en: 'Tasks of {service} on the same node all write to {path}, which can corrupt a database. Run a single replica, or set max_replicas_per_node: 1 if they form a cluster.',
   },
   renamed: {
-    ko: '{other} 서비스는 파일에서 빠졌지만 {S}의 볼륨을 쓰면서 계속 실행돼요. 둘이 같은 데이터에 쓰면 데이터베이스가 손상될 수 있으니 {other} 서비스를 먼저 지우세요.',
-    en: '{other} is no longer in the file, but keeps running with the volume of {S}. Two servers on the same data can corrupt a database, so remove {other} first.',
+    ko: '{other} 서비스는 파일에서 빠졌지만 {service}의 볼륨을 쓰면서 계속 실행돼요. 둘이 같은 데이터에 쓰면 데이터베이스가 손상될 수 있으니 {other} 서비스를 먼저 지우세요.',
+    en: '{other} is no longer in the file, but keeps running with the volume of {service}. Two servers on the same data can corrupt a database, so remove {other} first.',
   },
   shared: {
-    ko: '{S|과/와} {other|이/가} 같은 곳에 데이터를 저장해요. 한 노드에 함께 뜨면 데이터베이스가 손상될 수 있으니 볼륨을 따로 쓰세요.',
-    en: '{S} and {other} keep their data in the same place. On one node, that can corrupt a database, so give each its own volume.',
+    ko: '{service|과/와} {other|이/가} 같은 곳에 데이터를 저장해요. 한 노드에 함께 뜨면 데이터베이스가 손상될 수 있으니 볼륨을 따로 쓰세요.',
+    en: '{service} and {other} keep their data in the same place. On one node, that can corrupt a database, so give each its own volume.',
   },
 };
 
@@ -55,7 +55,7 @@ export const twoWriters = perService((context, service, content) => {
     guess: guessAt(context, service, key),
     happensNow: isFragile && isStartFirst(content) && isRestarted(context, service),
     ...at(context, service, key),
-    what: say(isFragile ? texts.database : texts.other, { S: service, path: mount.target }),
+    what: say(isFragile ? texts.database : texts.other, { service, path: mount.target }),
     suggestion,
     lesson: 'rolling-updates#no-gap',
   };
@@ -74,7 +74,7 @@ export const sharedFolders = perService((context, service, content) => {
     guess: guessAt(context, service, 'deploy.replicas'),
     weight: 'serious',
     ...at(context, service, 'deploy.replicas'),
-    what: say(texts.replicas, { S: service, path: mount.target }),
+    what: say(texts.replicas, { service, path: mount.target }),
     suggestion: linesFor(service, { deploy: { replicas: 1 } }),
     lesson: 'placement#max',
   };
@@ -101,7 +101,7 @@ export const sharedDatabases: Rule = (context) => {
         guess: guessAt(context, service, 'volumes', 'deploy.placement'),
         weight: 'serious',
         ...at(context, service, 'volumes'),
-        what: say(isInFile(other) ? texts.shared : texts.renamed, { S: service, other }),
+        what: say(isInFile(other) ? texts.shared : texts.renamed, { service, other }),
         lesson: 'volumes#mount',
       },
     ];

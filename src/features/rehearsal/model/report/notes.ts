@@ -23,9 +23,12 @@ function listing(template: Text, items: readonly (string | Text)[]): Text[] {
 
 const kindsIn = (groups: readonly Group[]): Text[] =>
   grouped(groups.flat(), ({ kind }) => kind).map((group) => {
-    const [[{ kind }], S] = [group, servicesIn(group)];
+    const [[{ kind }], service] = [group, servicesIn(group)];
     const label = kinds.get(kind)?.label ?? kind;
-    return say(S ? text('{label}({S})', '{label} ({S})') : text('{label}', '{label}'), { label, S });
+    return say(service ? text('{label}({service})', '{label} ({service})') : text('{label}', '{label}'), {
+      label,
+      service,
+    });
   });
 
 /** One line for each group of findings that a short report leaves out. The page folds them instead. */
