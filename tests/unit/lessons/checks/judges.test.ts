@@ -33,9 +33,9 @@ import {
   upd,
   type Predicate,
   type Judgement,
-} from '../../../src/lessons/index.ts';
-import type { ContainerView, RequestView, View } from '../../../src/lab/index.ts';
-import { node, service, task, view } from './views.ts';
+} from '../../../../src/lessons/index.ts';
+import type { ContainerView, RequestView, View } from '../../../../src/lab/index.ts';
+import { node, service, task, view } from '../views.ts';
 
 const hosts = ['swarm-manager', 'swarm-worker1', 'swarm-worker2'];
 const tasksOn = (name: string, on: readonly string[]) => on.map((host, i) => task(name, i + 1, host));

@@ -10,10 +10,10 @@ import {
   rerun,
   rows,
   spec,
-} from '../../../src/lessons/index.ts';
-import type { Predicate } from '../../../src/lessons/index.ts';
-import type { View } from '../../../src/lab/index.ts';
-import { node, service, task, view } from './views.ts';
+} from '../../../../src/lessons/index.ts';
+import type { Predicate } from '../../../../src/lessons/index.ts';
+import type { View } from '../../../../src/lab/index.ts';
+import { node, service, task, view } from '../views.ts';
 
 const verdict = (predicate: Predicate, now: View, start = now) => predicate.begin(start)({ now, answers: new Map() });
 const en = (...of: Parameters<typeof verdict>) => verdict(...of).message?.en;

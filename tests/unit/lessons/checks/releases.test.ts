@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { RequestView, ServiceView, View } from '../../../src/lab/index.ts';
-import { released, underLoad, type Predicate } from '../../../src/lessons/index.ts';
-import { service, view } from './views.ts';
+import type { RequestView, ServiceView, View } from '../../../../src/lab/index.ts';
+import { released, underLoad, type Predicate } from '../../../../src/lessons/index.ts';
+import { service, view } from '../views.ts';
 
 const second = 1_000_000;
 type Update = NonNullable<ServiceView['update']>;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { evicted, fillLine, only, pinned, type Predicate, type Judgement } from '../../../src/lessons/index.ts';
-import type { ServiceView, View } from '../../../src/lab/index.ts';
-import { node, service, task, view } from './views.ts';
+import { evicted, fillLine, only, pinned, type Predicate, type Judgement } from '../../../../src/lessons/index.ts';
+import type { ServiceView, View } from '../../../../src/lab/index.ts';
+import { node, service, task, view } from '../views.ts';
 
 /* Checks on the nodes that a service's constraints allow, by the scheduler's rules. */
 

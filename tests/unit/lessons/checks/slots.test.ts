@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { bodies, both, quiet, running, slots, slotsOn, svc, type Predicate } from '../../../src/lessons/index.ts';
-import type { ContainerView, View } from '../../../src/lab/index.ts';
-import { service, task, view } from './views.ts';
+import { bodies, both, quiet, running, slots, slotsOn, svc, type Predicate } from '../../../../src/lessons/index.ts';
+import type { ContainerView, View } from '../../../../src/lab/index.ts';
+import { service, task, view } from '../views.ts';
 
 const crash = 'demo/web:2.0-crash';
 /** True if the predicate holds, otherwise its message. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createLab, headerOf, advanceTo } from '../../../src/lab/index.ts';
+import { createLab, headerOf, advanceTo } from '../../../../src/lab/index.ts';
 import {
   config,
   file,
@@ -11,9 +11,9 @@ import {
   shownLine,
   starts,
   stored,
-} from '../../../src/lessons/index.ts';
-import type { Predicate } from '../../../src/lessons/index.ts';
-import { service, task, view } from './views.ts';
+} from '../../../../src/lessons/index.ts';
+import type { Predicate } from '../../../../src/lessons/index.ts';
+import { service, task, view } from '../views.ts';
 
 const second = 1_000_000;
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ContainerView, View } from '../../../src/lab/index.ts';
+import type { ContainerView, View } from '../../../../src/lab/index.ts';
 import {
   apart,
   closed,
@@ -13,8 +13,8 @@ import {
   up,
   votes,
   type Predicate,
-} from '../../../src/lessons/index.ts';
-import { node, service, task, view } from './views.ts';
+} from '../../../../src/lessons/index.ts';
+import { node, service, task, view } from '../views.ts';
 
 /** True if the predicate holds, otherwise its message. */
 const evaluate = (predicate: Predicate, now: View) => {

@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { judgeAfterEach } from './in-lab.ts';
+
+test('service.mode', async () => {
+  expect(
+    await judgeAfterEach(
+      '{ service: web, mode: global }',
+      'true',
+      'docker service create -d --name web nginx',
+      'docker service rm web; docker service create -d --name web --mode global nginx',
+    ),
+  ).toEqual(["There's no service named `web`.", '`web` is in `replicated` mode, but it should be `global`.', 'met']);
+});
+
+test('swarm.engine-version names the first node that differs, unless it is excepted', async () => {
+  const check = 'swarm: { engine-version: 27.5.1, except: swarm-manager }';
+  expect(await judgeAfterEach(check, 'true')).toEqual(['`swarm-worker1` is still running Engine `28.2.2`.']);
+});
