@@ -1,7 +1,7 @@
 import path from 'node:path';
 
 /** Every layer above the emulator may use these. */
-const helpers = ['shell', 'i18n', 'text'];
+const helpers = ['shell', 'validation', 'i18n', 'text'];
 const core = ['course', 'client', 'why', 'lessons', 'lab', 'sharing', 'twin', 'blocks', ...helpers];
 
 /**
@@ -25,7 +25,7 @@ export const layers = {
     packages: ['@preact/signals-core', 'idb'],
   },
   why: { may: ['lab', ...helpers] },
-  lessons: { may: ['lab', ...helpers] },
+  lessons: { may: ['lab', ...helpers], packages: ['zod/mini'] },
   library: {
     may: ['why', 'lab', 'twin', ...helpers, 'emulator/sim'],
     packages: ['node:fs', 'node:http', 'node:net', 'node:path', 'node:timers'],
@@ -37,9 +37,13 @@ export const layers = {
     packages: ['mdast', 'remark-frontmatter', 'remark-parse', 'unified'],
   },
   shell: { may: ['text'] },
+  validation: { may: ['i18n', 'text'], packages: ['zod/mini', 'jsonc-parser'] },
   i18n: { may: [] },
   text: { may: [] },
-  lab: { may: emulator('internet images docker engine programs bash swarm text host api net sim') },
+  lab: {
+    may: ['validation', ...emulator('internet images docker engine programs bash swarm text host api net sim')],
+    packages: ['zod/mini'],
+  },
   'emulator/internet': { may: emulator('net sim') },
   'emulator/images': { may: emulator('programs bash text host api net sim') },
   'emulator/docker': { may: emulator('api text host sim'), packages: ['yaml'] },

@@ -19,6 +19,8 @@ await build({
   },
   plugins: [coursePlugin({ withOutputs: true })],
   platform: 'node',
+  // The `main` of jsonc-parser is a UMD module, whose `require` calls can't be bundled.
+  resolve: { alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' } },
   transform: { target: 'node20' },
   output: {
     dir: 'lib/esm',

@@ -4,6 +4,7 @@ import { advanceTo } from '../../lab/index.ts';
 import { readExercise } from '../../lessons/formats/exercise/index.ts';
 import { prove } from '../../lessons/formats/exercise/prove.ts';
 import { markdownWarnings } from '../../lessons/formats/exercise/warnings.ts';
+import { mistakeLine } from '../../validation/mistake.ts';
 import { fail } from '../../cli/options.ts';
 
 /* What `prove` and `scorm` both do with JSON exercises. */
@@ -33,7 +34,11 @@ export function exerciseFiles(path: string): string[] {
  */
 export async function proveExercise(file: string, json: string): Promise<boolean> {
   const exercise = readExercise(json);
-  if ('mistakes' in exercise) return report(file, exercise.mistakes);
+  if ('mistakes' in exercise)
+    return report(
+      file,
+      exercise.mistakes.map((each) => mistakeLine(each)),
+    );
   for (const { place, what } of markdownWarnings(exercise))
     process.stderr.write(`${file}: ${place}: warning: ${what.en}\n`);
   const work = prove(exercise);

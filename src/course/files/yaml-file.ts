@@ -9,8 +9,10 @@ import {
   type Pair,
   type YAMLError,
 } from 'yaml';
-import { z } from 'zod';
+import type { z } from 'zod';
 import { nearest } from '../../text/nearest.ts';
+import { explain, withPeriod } from '../../validation/mistake.ts';
+import { ownFlaw } from '../../validation/schemas.ts';
 import type { SourceFile } from './source-file.ts';
 import { suggest } from '../read/suggest.ts';
 
@@ -135,9 +137,11 @@ const typeNames: Readonly<Record<string, string>> = {
 /** Continues a sentence that begins with the field's name. For unknown fields, it lists the known ones instead. */
 function explainIssue(issue: z.core.$ZodRawIssue): string {
   if (issue.input === undefined) return 'is missing.';
+  const flaw = ownFlaw(issue);
+  if (flaw) return withPeriod(explain(flaw));
   switch (issue.code) {
     case 'unrecognized_keys':
-      return issue.inst instanceof z.ZodObject ? Object.keys(issue.inst.shape).join(' ') : '';
+      return Object.keys((issue.inst as z.ZodObject).shape).join(' ');
     case 'invalid_key':
       return issue.issues[0]!.message;
     case 'invalid_type':

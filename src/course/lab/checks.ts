@@ -3,6 +3,7 @@ import { isPlain } from '../../lab/script/guards.ts';
 import { allOf, callOf, readNamedCheck, type CheckCall } from '../../lessons/checks/index.ts';
 import type { QuestionData } from '../../lessons/formats/data.ts';
 import type { Text } from '../../i18n/text.ts';
+import { explain, withPeriod, type Flaw } from '../../validation/mistake.ts';
 import type { Path, YamlFile } from '../files/yaml-file.ts';
 
 /** The author's own words for a check. */
@@ -42,7 +43,7 @@ export class CheckReader {
     if (!isPlain(value) || !('custom' in value))
       return readNamedCheck(value, {
         hosts: this.#hosts,
-        report: (at, message) => this.#file.report([...path, ...at], message),
+        report: (at, flaw) => this.#file.report([...path, ...at], sentenceOf(at.at(-1), flaw)),
       });
     if (!this.#hasLogic) this.#file.report(path, 'A custom check needs a lab.ts that exports it in "checks".');
     const entry = this.#file.readAt(path, value, checkSchemas.custom);
@@ -71,6 +72,14 @@ export class CheckReader {
     if (!question) return this.#file.report(path, `Add <Question id="${name}">…</Question> to the text of this step.`);
     return { id: name, call: callOf('ask', name, question) };
   }
+}
+
+/** YAML's mistakes have a line instead of a path, so one about a value names its field. */
+function sentenceOf(key: string | number | undefined, flaw: Flaw): string {
+  const sentence = withPeriod(explain(flaw));
+  if (typeof key === 'string' && !flaw.code.startsWith('checks.')) return `"${key}" ${sentence}`;
+  if (flaw.code.startsWith('wanted.')) return `${typeof key === 'number' ? `Item ${key + 1}` : 'This'} ${sentence}`;
+  return sentence.replace(/^./, (first) => first.toUpperCase());
 }
 
 /** The page puts the label of `seen` and `never` into its own sentences. Any other label is shown as it is. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
+import { imageFields } from '../../lab/script/image-schemas.ts';
 import { controlNames } from '../../lessons/model/controls.ts';
 import { featureNames } from '../features.ts';
-import { imageFields } from './image-schemas.ts';
 
 /*
  * The shape of `course.yaml`, `lab.yaml` and `tests.yaml`. The JSON Schemas for editors and the tables in
@@ -68,7 +68,7 @@ const cluster = z.object({
     .describe(
       "The hosts that already form a swarm, or `[]` for none. By default, the course's `swarm`, or all hosts if this file lists its own.",
     ),
-  ...imageFields,
+  ...imageFields(),
 });
 export type ClusterEntry = z.infer<typeof cluster>;
 
@@ -278,5 +278,5 @@ export const courseFile = z.strictObject({
     .boolean()
     .optional()
     .describe('Puts the [files](#files) in the `files/` folder beside this file on the hosts of every lab.'),
-  ...imageFields,
+  ...imageFields(),
 });

@@ -3,7 +3,8 @@ import { readExercise, type Exercise } from '../../lessons/formats/exercise/inde
 import * as parts from '../../lessons/index.ts';
 import { asLesson } from '../../lessons/model/challenge.ts';
 import { SharingError } from '../../sharing/index.ts';
-import { mistakeInWords } from '../../ui/words/mistakes.ts';
+import { mistakeWords } from '../../ui/words/sections.ts';
+import { mistakeLine } from '../../validation/mistake.ts';
 import { unpack } from '../../ui/embedded/fragment.ts';
 import type { LabOptions, Refusal, RunningLab } from '../../ui/embedded/options.ts';
 import { run } from './run.tsx';
@@ -24,7 +25,10 @@ export default async function start(options: LabOptions): Promise<RunningLab | R
   const lesson = options.challenge ? asLesson(options.challenge.content) : (options.incident?.lesson ?? options.lesson);
   const exercise = lesson ? plain(lesson) : readExercise(source);
   if ('mistakes' in exercise)
-    return { why: 'mistakes', mistakes: exercise.mistakes.map((each) => mistakeInWords(each, options.locale)) };
+    return {
+      why: 'mistakes',
+      mistakes: exercise.mistakes.map((each) => mistakeLine(each, mistakeWords[options.locale])),
+    };
   return run({ ...options, exercise, recorded, source: lesson ? undefined : source });
 }
 

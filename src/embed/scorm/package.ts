@@ -1,6 +1,7 @@
 import { zipSync, type Zippable } from 'fflate';
 import { formerIds } from '../../lessons/model/revisions.ts';
 import { readExercise } from '../../lessons/formats/exercise/index.ts';
+import { mistakeLine } from '../../validation/mistake.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import type { Locale } from '../../ui/words/index.ts';
 import { scormWords } from '../../ui/words/sections.ts';
@@ -38,7 +39,7 @@ export type Packed = Lesson & { readonly exercise?: string };
  */
 export function packedExercise(json: string, name: string, others: readonly Packed[] = []): Packed {
   const read = readExercise(json);
-  if ('mistakes' in read) throw new Error(read.mistakes.join('\n'));
+  if ('mistakes' in read) throw new Error(read.mistakes.map((each) => mistakeLine(each)).join('\n'));
   const slug = slugOf(name) || 'exercise';
   let id = slug;
   for (let n = others.length + 1; others.some((other) => other.id === id); n++) id = `${slug}-${n}`;

@@ -1,8 +1,11 @@
 import { isNumber, isPlain, isText, isBoolean, isWhole, type Plain } from './guards.ts';
 
 /*
- * Reads what comes from outside: links, files, other people's pages and programs, the browser's storage. A schema returns what it
- * read, without fields that it does not know, and notes each mistake with its place.
+ * Reads data that programs wrote: links, scripts, the browser's storage, and requests from other pages and to the class server.
+ * A schema returns what it read, without fields that it doesn't know, and notes each mistake with its place.
+ *
+ * Authors' files are read with zod (`src/validation`). This file stays because every lesson page needs it before its first
+ * prompt: it takes 1.3 KB after gzip, and the same features of zod/mini 4.6 take 8.5 KB.
  *
  * `NO_SIDE_EFFECTS` lets the bundler leave out schemas that a script does not use.
  */
@@ -10,11 +13,11 @@ import { isNumber, isPlain, isText, isBoolean, isWhole, type Plain } from './gua
 export interface Mistake {
   /** Such as `steps[0].title`; empty for the whole value. */
   readonly place: string;
-  /** What follows the place in a sentence: `must be a text, "…", not 5`. */
+  /** What follows the place in a sentence: `must be a string, not 5`. */
   readonly what: string;
 }
 
-/** What it returns counts only where it noted no mistake. */
+/** Its result is only valid if it added nothing to `mistakes`. */
 export type Schema<T> = (value: unknown, place: string, mistakes: Mistake[]) => T;
 
 /** A schema for a field that may be missing. */
@@ -31,15 +34,17 @@ export type ReadFields<F extends Fields> = {
   [K in keyof F as F[K] extends Optional<unknown> ? never : K]: Read<F[K]>;
 } & { [K in keyof F as F[K] extends Optional<unknown> ? K : never]?: Read<F[K]> };
 
-export const quoted = (value: unknown): string => JSON.stringify(String(value).slice(0, 60));
+const quoted = (value: unknown): string => JSON.stringify(String(value).slice(0, 60));
 
 function kindOf(value: unknown): string {
-  if (value === undefined) return 'missing';
   if (Array.isArray(value)) return 'a list';
   if (isPlain(value)) return 'an object';
   if (isText(value)) return JSON.stringify(value).slice(0, 60);
   return value === null || typeof value === 'number' || isBoolean(value) ? String(value) : `a ${typeof value}`;
 }
+
+const mustBe = (should: string, value: unknown): string =>
+  value === undefined ? `is missing. It must be ${should}` : `must be ${should}, not ${kindOf(value)}`;
 
 export const anything: Schema<unknown> = (value) => value;
 
@@ -48,7 +53,7 @@ export const anything: Schema<unknown> = (value) => value;
 export const like =
   <T>(test: (value: unknown) => boolean, should: string): Schema<T> =>
   (value, place, mistakes) => {
-    if (!test(value)) mistakes.push({ place, what: `must be ${should}, not ${kindOf(value)}` });
+    if (!test(value)) mistakes.push({ place, what: mustBe(should, value) });
     return value as T;
   };
 
@@ -68,7 +73,7 @@ export const oneOf = <const T>(...all: readonly T[]): Schema<T> =>
 export const matching = (pattern: RegExp, should: string): Schema<string> =>
   like((value) => isText(value) && pattern.test(value), should);
 
-const anyText = like<string>(isText, 'a text, "…"');
+const anyText = like<string>(isText, 'a string');
 
 /** @param most characters */
 /* @__NO_SIDE_EFFECTS__ */
@@ -84,17 +89,17 @@ export const text =
 export const list =
   <T>(of: Schema<T>, most = Infinity): Schema<T[]> =>
   (value, place, mistakes) => {
-    if (!Array.isArray(value)) mistakes.push({ place, what: `must be a list, [ … ], not ${kindOf(value)}` });
+    if (!Array.isArray(value)) mistakes.push({ place, what: mustBe('a list', value) });
     else if (value.length > most)
-      mistakes.push({ place, what: `has ${value.length} entries, at most ${most} are possible` });
+      mistakes.push({ place, what: `has ${value.length} entries, but the limit is ${most}` });
     else return value.map((each, i) => of(each, `${place}[${i}]`, mistakes));
     return [];
   };
 
-/** The fields of an object; none where it is no object. */
-export function fieldsIn(value: unknown, place: string, mistakes: Mistake[]): Plain {
+/** The fields of an object; none if the value isn't one. */
+function fieldsIn(value: unknown, place: string, mistakes: Mistake[]): Plain {
   if (isPlain(value)) return value;
-  mistakes.push({ place, what: `must be an object, { … }, not ${kindOf(value)}` });
+  mistakes.push({ place, what: mustBe('an object', value) });
   return {};
 }
 
@@ -126,19 +131,14 @@ export const record =
     return Object.fromEntries(read) as ReadFields<F>;
   };
 
-/** Notes a field of any other name. */
-export function refuseOthers(value: Plain, names: readonly string[], place: string, mistakes: Mistake[]): void {
-  for (const name of Object.keys(value))
-    if (value[name] !== undefined && !names.includes(name))
-      mistakes.push({ place, what: `has no field ${quoted(name)}: there are ${names.join(', ')}` });
-}
-
 /** An object that has no other fields than these. */
 /* @__NO_SIDE_EFFECTS__ */
 export const exactly =
   <F extends Fields>(fields: F): Schema<ReadFields<F>> =>
   (value, place, mistakes) => {
-    if (isPlain(value)) refuseOthers(value, Object.keys(fields), place, mistakes);
+    for (const [name, each] of Object.entries(isPlain(value) ? value : {}))
+      if (each !== undefined && !Object.hasOwn(fields, name))
+        mistakes.push({ place, what: `has no field ${quoted(name)}` });
     return record(fields)(value, place, mistakes);
   };
 
@@ -152,7 +152,7 @@ export const variants =
     const { type } = fieldsIn(value, place, mistakes);
     const fields = typeof type === 'string' && Object.hasOwn(kinds, type) ? kinds[type] : undefined;
     if (fields) return { type, ...record(fields)(value, place, mistakes) } as never;
-    mistakes.push({ place, what: `has no type ${quoted(type)}: there are ${Object.keys(kinds).join(', ')}` });
+    mistakes.push({ place, what: `has no type ${quoted(type)}. The types are ${Object.keys(kinds).join(', ')}` });
     return {} as never;
   };
 

@@ -36,5 +36,4 @@ export const notFoundWords = { en: en.notFound, ko: ko.notFound };
 export const noticeWords = { en: en.notices, ko: ko.notices };
 export const revisionWords = { en: en.revisions, ko: ko.revisions };
 
-export type MistakeWords = typeof en.mistakes;
 export type EmbedWords = typeof en.embed;

@@ -64,7 +64,7 @@ describe('swarmbox', () => {
     [['replay', 'package.json'], "package.json isn't a swarm recording: it has no scenario"],
     [['replay', 'README.md'], "README.md isn't valid JSON: "],
     [['lab', '--wait', 'abc', 'ls'], '--wait must be a number of seconds, not "abc"'],
-    [['serve', '--images', 'package.json'], 'package.json: It has no field "name": there are images, logins.'],
+    [['serve', '--images', 'package.json'], 'package.json: It has no field "name". Its fields are images, logins.'],
   ])('says in its first line what is wrong with %j', (args, message) => {
     const { status, stdout, stderr } = swarmbox(...args);
     expect([status, stdout]).toEqual([2, '']);

@@ -7,8 +7,8 @@ it('reads the requests of pages, without other fields', () => {
 });
 
 it.each([
-  [{ type: 'stop' }, 'the request has no type "stop": there are run, reset, goto'],
-  [{ type: 'goto' }, 'goto: step must be a text, "…", not missing'],
+  [{ type: 'stop' }, 'the request has no type "stop". The types are run, reset, goto'],
+  [{ type: 'goto' }, 'goto: step is missing. It must be a string'],
   [{ type: 'theme', theme: 'blue' }, 'theme: theme must be one of auto, light, dark, not "blue"'],
   [{ type: 'script', script: 'a'.repeat(300_000) }, 'script: script is longer than 256 KB'],
 ])('says what is wrong with a request', (request, why) => {

@@ -25,19 +25,19 @@ describe('a schema', () => {
   });
 
   it.each([
-    [5, ['', 'must be an object, { … }, not 5']],
+    [5, ['', 'must be an object, not 5']],
     [{ name: 'trousers', sizes: [] }, ['name', 'is longer than 5 characters']],
-    [{ name: null, sizes: [] }, ['name', 'must be a text, "…", not null']],
+    [{ name: null, sizes: [] }, ['name', 'must be a string, not null']],
     [{ name: 'hats', sizes: [1, 10] }, ['sizes[1]', 'must be a whole number from 1 to 9, not 10']],
-    [{ name: 'hats', sizes: [1, 2, 3] }, ['sizes', 'has 3 entries, at most 2 are possible']],
-    [{ name: 'hats', sizes: {} }, ['sizes', 'must be a list, [ … ], not an object']],
+    [{ name: 'hats', sizes: [1, 2, 3] }, ['sizes', 'has 3 entries, but the limit is 2']],
+    [{ name: 'hats', sizes: {} }, ['sizes', 'must be a list, not an object']],
   ])('says where %j is wrong, and why', (value, [place, what]) => {
     expect(mistakesIn(shop, value)).toEqual([{ place, what }]);
   });
 
   it('may refuse other fields', () => {
     expect(mistakesIn(entries(exactly({ port: count })), { web: { port: 1, prot: 2 } })).toEqual([
-      { place: '["web"]', what: 'has no field "prot": there are port' },
+      { place: '["web"]', what: 'has no field "prot"' },
     ]);
   });
 
@@ -45,7 +45,7 @@ describe('a schema', () => {
     const shape = variants({ circle: { radius: count }, point: {} });
     expect(read(shape, { type: 'circle', radius: 2, side: 3 })).toEqual({ type: 'circle', radius: 2 });
     expect(mistakesIn(shape, { type: 'toString' })).toEqual([
-      { place: '', what: 'has no type "toString": there are circle, point' },
+      { place: '', what: 'has no type "toString". The types are circle, point' },
     ]);
   });
 

@@ -11,6 +11,8 @@ import { englishSections } from '../../../src/site/render/interface-strings.ts';
 import { interfaceTemplate } from '../../../src/publish/interface/template.ts';
 import { checkText } from '../../../src/ui/words/check-text.ts';
 import { condition } from '../../../src/ui/words/conditions.ts';
+import { readExercise } from '../../../src/lessons/formats/exercise/index.ts';
+import { mistakeLine, type MistakeWords } from '../../../src/validation/mistake.ts';
 import type { Translation } from '../../../src/ui/words/current-translation.ts';
 import { menuWords } from '../../../src/ui/words/sections.ts';
 import { translatable } from '../../../src/ui/words/translatable.ts';
@@ -83,6 +85,18 @@ test("every sentence of version 0.1.0's checks can still be translated under its
       .sort(),
   ).toEqual(['not {value}', 'the tmpfs', '{parts}']);
   for (const english of kept) expect(checks[english]).toBe(current[english]);
+});
+
+test("the mistakes of exercises keep version 0.1.0's keys, and show their translations", () => {
+  const released = readFileSync('tests/promises/stored/mistake-sentences-0.1.0.yaml', 'utf8');
+  const { translation, mistakes } = read(released.replace(/(?<=^[\w ]+): "/gm, ': "de '));
+  expect(mistakes).toEqual([]);
+  const words = translation!.sections['mistake'] as MistakeWords;
+  const exercise = readExercise('{ "hosts": 99, "run": {} }');
+  expect('mistakes' in exercise && exercise.mistakes.map((each) => mistakeLine(each, words))).toEqual([
+    'hosts: de de must be a whole number from 1 to 9, not 99',
+    'run: de de must be a list, [ … ], not de an object',
+  ]);
 });
 
 test('the file to start from has no mistakes, and changes nothing', () => {

@@ -1,11 +1,27 @@
+import * as z from 'zod/mini';
 import { combinators, modifiers, subjects, type SubjectWithFields } from './table.ts';
-import type { JsonSchema, ValueType } from './values.ts';
+import type { ValueType } from './values.ts';
+
+type JsonSchema = Readonly<Record<string, unknown>>;
+
+function schemaOf(type: ValueType<unknown>): JsonSchema {
+  const { $schema: _, ...schema } = z.toJSONSchema(type.schema([]), {
+    target: 'draft-7',
+    io: 'input',
+    override: ({ jsonSchema }) => {
+      // zod writes out JavaScript's own limits for every integer.
+      if (jsonSchema.minimum === Number.MIN_SAFE_INTEGER) delete jsonSchema.minimum;
+      if (jsonSchema.maximum === Number.MAX_SAFE_INTEGER) delete jsonSchema.maximum;
+    },
+  });
+  return schema;
+}
 
 const check = { $ref: '#/definitions/check' };
 
 const described = (fields: Readonly<Record<string, { type: ValueType<unknown>; description: string }>>) =>
   Object.fromEntries(
-    Object.entries(fields).map(([key, { type, description }]) => [key, { description, ...type.schema }]),
+    Object.entries(fields).map(([key, { type, description }]) => [key, { description, ...schemaOf(type) }]),
   );
 
 /**
@@ -23,7 +39,7 @@ export function checkSchema(extra: Readonly<Record<string, JsonSchema>> = {}): J
   });
   const ofSubject = (key: string, { type, description, fields }: SubjectWithFields): JsonSchema => {
     const properties = described(fields);
-    if (type) return mapping(key, { [key]: { description, ...type.schema }, ...properties });
+    if (type) return mapping(key, { [key]: { description, ...schemaOf(type) }, ...properties });
     return mapping(key, {
       [key]: { description, type: 'object', properties, minProperties: 1, additionalProperties: false },
     });

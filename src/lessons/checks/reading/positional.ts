@@ -1,13 +1,22 @@
-import { constraintFault } from '../../../lab/rules/constraints.ts';
+import * as z from 'zod/mini';
 import type { ServiceModeName } from '../../../lab/index.ts';
-import { oneOf } from '../../../lab/script/schema.ts';
 import { nearest } from '../../../text/nearest.ts';
+import { phrase, quoted, type Flaw } from '../../../validation/mistake.ts';
+import {
+  chosen,
+  dictionary,
+  mapped,
+  report,
+  string,
+  whole,
+  without,
+  type Schema,
+} from '../../../validation/schemas.ts';
 import type { Comparison, Predicate } from '../predicate.ts';
 import type { Question } from '../../model/question.ts';
-import type { Text } from '../../../i18n/text.ts';
-import { quoted, Reader } from '../../formats/exercise/reader.ts';
 import * as aliases from '../aliases.ts';
 import { callOf, type CheckCall } from '../call.ts';
+import { constraintFlaw, hostFlaw, readerText } from './shared.ts';
 
 /* The first notation for checks, which keeps working: a name and its arguments, such as `["conv", "web", 6]`. */
 
@@ -153,112 +162,80 @@ export const signatures: Readonly<Record<string, string>> = {
   ask: 'question',
 };
 
-/** Reads a check such as `["conv", "web", 6]`; undefined if it has a mistake. */
-export function readPositional(
-  value: readonly unknown[],
-  hosts: readonly string[],
-  report: (path: readonly (string | number)[], message: string) => void,
-): CheckCall | undefined {
-  const reader = new Reader();
-  const call = readCall(reader, '', value, hosts);
-  for (const { place, what } of reader.found) {
-    const steps = place.split(/[.[\]]/).filter(Boolean);
-    report(
-      steps.map((step) => (/^\d+$/.test(step) ? Number(step) : step)),
-      what,
-    );
-  }
-  return call;
-}
+const maxDepth = 2;
 
-function readCall(
-  reader: Reader,
-  place: string,
-  value: unknown,
-  hosts: readonly string[],
-  depth = 0,
-): CheckCall | undefined {
-  const [name, ...given] = Array.isArray(value) ? (value as unknown[]) : [value];
-  if (!Array.isArray(value) || typeof name !== 'string')
-    return reader.mistake(place, 'must be a list that begins with the name of a check: ["conv", "web", 6]');
-  const wanted = Object.hasOwn(signatures, name) ? signatures[name] : undefined;
-  if (wanted === undefined) {
-    const meant = nearest(name, Object.keys(signatures), { loose: true });
-    return reader.mistake(place, `there is no check ${quoted(name)}${meant ? `; there is ${meant}` : ''}`);
-  }
-  const names = wanted.split(' ').filter(Boolean);
-  const least = names.filter((each) => !each.endsWith('?')).length;
-  if (given.length < least || given.length > names.length || depth > 2)
-    return reader.mistake(place, `must be ${JSON.stringify([name, ...names]).replaceAll('"', '')}`);
-  const before = reader.mistakes.length;
-  const values = given.map((each, i) => {
-    const kind = names[i]!.replace('?', '') as keyof typeof kinds;
-    return readValue(reader, `${place}[${i + 1}]`, each, kind, hosts, depth);
+/** A check such as `["conv", "web", 6]`. */
+export const positionalCheck = (hosts: readonly string[], depth = 0): Schema<CheckCall> =>
+  chosen((value) => {
+    const flaw = flawOfForm(value, depth);
+    if (flaw) return z.transform((_, payload) => report(payload, flaw));
+    const [name, ...given] = value as [string, ...unknown[]];
+    const types = parametersOf(name).map((each) => each.replace('?', '') as keyof typeof kinds);
+    const schemas = given.map((_, i) => argument(types[i]!, hosts, depth));
+    return mapped(z.tuple([z.string(), ...schemas]), ([, ...values]) => toCall(name, values));
   });
-  if (name === 'spec') values[3] = asStored(String(values[1]), values[3]);
-  if (reader.mistakes.length > before) return undefined;
-  if (name === 'ask') return callOf(name, (values[0] as Question).question.en, ...values);
-  if (names.includes('check')) return callOf(name, ...values);
-  const alias = (aliases as Record<string, unknown>)[name] as Predicate | ((...args: unknown[]) => Predicate);
-  return (typeof alias === 'function' ? alias(...values) : alias).call;
+
+const parametersOf = (name: string): string[] => signatures[name]!.split(' ').filter(Boolean);
+
+/** What is wrong with a check's name, or with the number of its arguments. */
+function flawOfForm(value: unknown, depth: number): Flaw | undefined {
+  const [name, ...given] = Array.isArray(value) ? (value as unknown[]) : [];
+  if (typeof name !== 'string') return phrase('others.notACheck', { example: '["conv", "web", 6]' });
+  if (!Object.hasOwn(signatures, name)) {
+    const meant = nearest(name, Object.keys(signatures), { loose: true });
+    return phrase(meant ? 'others.similarCheck' : 'others.unknownCheck', { name: quoted(name), names: meant ?? '' });
+  }
+  if (depth > maxDepth) return phrase('checks.tooDeep', { max: maxDepth });
+  const parameters = parametersOf(name);
+  const least = parameters.filter((each) => !each.endsWith('?')).length;
+  if (given.length >= least && given.length <= parameters.length) return undefined;
+  return phrase('others.checkForm', { example: `[${[name, ...parameters].join(', ')}]` });
 }
 
-function readValue(
-  reader: Reader,
-  place: string,
-  value: unknown,
-  name: keyof typeof kinds,
-  hosts: readonly string[],
-  depth: number,
-): unknown {
+function toCall(name: string, values: unknown[]): CheckCall {
+  if (name === 'spec') values[3] = asStored(String(values[1]), values[3]);
+  if (name === 'ask') return callOf(name, (values[0] as Question).question.en, ...values);
+  if (parametersOf(name).includes('check')) return callOf(name, ...values);
+  const alias = (aliases as Record<string, unknown>)[name] as Predicate | ((...args: unknown[]) => Predicate);
+  return (typeof alias === 'function' ? alias(...values) : alias).call!;
+}
+
+function argument(name: keyof typeof kinds, hosts: readonly string[], depth: number): Schema {
   const kind = kinds[name];
-  if (typeof kind === 'object') return reader.read(place, value, oneOf<unknown>(...kind));
+  if (typeof kind === 'object') return z.literal(kind);
   switch (kind) {
     case 'host':
-      return hosts.includes(value as string)
-        ? value
-        : reader.mistake(place, `there is no host ${quoted(value)}: ${hosts.join(', ')}`);
+      return z.string().check(without((given: string) => hostFlaw(given, hosts)));
     case 'number':
-      return reader.whole(place, value, 0, 100_000);
+      return whole(0, 100_000);
     case 'value':
-      return typeof value === 'number' ? value : reader.string(place, value);
-    case 'constraint': {
-      const constraint = reader.string(place, value);
-      const fault = constraintFault(constraint);
-      return fault === undefined ? constraint : reader.mistake(place, `is no constraint: ${fault}`);
-    }
+      return chosen<unknown>((value) => (typeof value === 'number' ? z.unknown() : string()));
+    case 'constraint':
+      return string().check(without(constraintFlaw));
     case 'check':
-      return readCall(reader, place, value, hosts, depth + 1);
+      return positionalCheck(hosts, depth + 1);
     case 'what':
-      return reader.text(place, value);
+      return readerText;
     case 'question':
-      return readQuestion(reader, place, value);
+      return question;
     case 'text':
-      return reader.string(place, value);
+      return string();
   }
 }
 
-function readQuestion(reader: Reader, place: string, value: unknown): Question {
-  const { question, options, answer, reason } = reader.object(place, value, [
-    'question',
-    'options',
-    'answer',
-    'reason',
-  ]);
-  const names = Object.keys((options as object | undefined) ?? {});
-  const labels = reader.object(`${place}.options`, options, names);
-  const right = reader.string(`${place}.answer`, answer);
-  if (names.length < 2) reader.mistake(`${place}.options`, 'must have two options or more');
-  if (!names.includes(right)) reader.mistake(`${place}.answer`, `must be one of the options: ${names.join(', ')}`);
-  return {
-    question: reader.text(`${place}.question`, question),
-    options: Object.fromEntries(
-      names.map((id) => [id, reader.text(`${place}.options.${id}`, labels[id])] as [string, Text]),
-    ),
-    answer: right,
-    reason: reader.text(`${place}.reason`, reason),
-  };
-}
+const question: Schema<Question> = z
+  .strictObject({
+    question: readerText,
+    options: dictionary(z.string(), readerText),
+    answer: string(),
+    reason: readerText,
+  })
+  .check((payload) => {
+    const names = Object.keys(payload.value.options);
+    if (names.length < 2) report(payload, { code: 'others.fewOptions', path: ['options'] });
+    if (!names.includes(payload.value.answer))
+      report(payload, { ...phrase('others.notAnOption', { names: names.join(', ') }), path: ['answer'] });
+  });
 
 const units: Readonly<Record<string, number>> = {
   ms: 1e6,

@@ -1,20 +1,19 @@
 import { isPlain, type Plain } from '../../../lab/script/guards.ts';
+import { didYouMean, instead, phrase, quoted, type Flaw, type Path, type Phrase } from '../../../validation/mistake.ts';
+import { mustBe, validate } from '../../../validation/schemas.ts';
 import { allOf, callOf, type CheckCall } from '../call.ts';
 import * as library from '../definitions/index.ts';
 import { makeCheck } from '../make.ts';
 import { withParts } from '../predicate.ts';
-import { readPositional } from './positional.ts';
-import { suggestion } from './suggestion.ts';
+import { positionalCheck } from './positional.ts';
 import { combinators, modifiers, requiredBy, subjects, usersOf, type Check } from './table.ts';
 import type { ValueType } from './values.ts';
-
-type Path = readonly (string | number)[];
 
 export interface CheckContext {
   /** The lab's hosts, in their order. */
   readonly hosts: readonly string[];
   /** Receives each mistake, with the keys and indexes that lead to it from the check. */
-  readonly report: (path: Path, message: string) => void;
+  readonly report: (path: Path, flaw: Flaw) => void;
 }
 
 /** Also ends the reading of a YAML alias that contains itself. */
@@ -34,8 +33,10 @@ export function readNamedCheck(value: unknown, context: CheckContext): CheckCall
 }
 
 const has = (table: object, key: string): boolean => Object.hasOwn(table, key);
-const quote = (key: string): string => JSON.stringify(key.slice(0, 64));
-const alternatives = (keys: readonly string[]): string => keys.map(quote).join(' or ');
+const alternatives = (keys: readonly string[]): string | Phrase =>
+  keys.length > 1
+    ? phrase('checks.or', { first: quoted(keys[0]!), second: alternatives(keys.slice(1)) })
+    : quoted(keys[0]!);
 
 const together = (calls: readonly CheckCall[]): CheckCall[] => (calls.length > 0 ? [allOf(calls)!] : []);
 
@@ -50,13 +51,14 @@ class CheckReader {
 
   check(value: unknown, path: Path, depth: number): CheckCall[] {
     if (++this.#parts > maxParts)
-      return this.#parts > maxParts + 1 ? [] : this.#fail(path, `A check can have at most ${maxParts} parts.`);
-    if (depth > maxDepth) return this.#fail(path, `Checks can be nested at most ${maxDepth} levels deep.`);
+      return this.#parts > maxParts + 1 ? [] : this.#fail(path, phrase('checks.tooManyParts', { max: maxParts }));
+    if (depth > maxDepth) return this.#fail(path, phrase('checks.tooDeep', { max: maxDepth }));
     if (Array.isArray(value)) {
-      const call = readPositional(value, this.#context.hosts, (at, message) => this.#fail([...path, ...at], message));
-      return call ? [call] : [];
+      const { data, mistakes } = validate(positionalCheck(this.#context.hosts), value);
+      for (const { path: at, ...flaw } of mistakes) this.#fail([...path, ...at], flaw);
+      return data ? [data] : [];
     }
-    if (!isPlain(value)) return this.#fail(path, 'A check must be a mapping, such as { service: web, running: 3 }.');
+    if (!isPlain(value)) return this.#fail(path, instead(mustBe(phrase('types.check')), value));
 
     const fields = Object.fromEntries(Object.entries(value).filter(([key]) => !has(modifiers, key)));
     const combinator = Object.keys(fields).find((key) => has(combinators, key));
@@ -72,10 +74,10 @@ class CheckReader {
 
   #combination(key: string, fields: Plain, path: Path, depth: number): CheckCall[] {
     for (const other of Object.keys(fields).filter((each) => each !== key))
-      this.#fail([...path, other], `${quote(other)} can't be next to "${key}". Move it inside, or to its own check.`);
+      this.#fail([...path, other], phrase('checks.besideCombinator', { name: quoted(other), key }));
     const value = fields[key];
     const at = [...path, key];
-    if (Array.isArray(value) && value.length === 0) return this.#fail(at, `"${key}" needs at least one check.`);
+    if (Array.isArray(value) && value.length === 0) return this.#fail(at, phrase('checks.emptyCombinator', { key }));
     // A list that starts with a word is one positional check.
     const parts =
       Array.isArray(value) && typeof value[0] !== 'string'
@@ -87,11 +89,7 @@ class CheckReader {
   /** Joins the checks that `key` watches over time. Probes are only samples, so they would miss moments. */
   #overTime(key: string, calls: readonly CheckCall[], path: Path): CheckCall[] {
     if (!calls.some((call) => withParts(makeCheck(call, library)).some(({ probe }) => probe))) return together(calls);
-    const why = 'because commands and files on hosts are only checked from time to time';
-    return this.#fail(
-      [...path, key],
-      `"${key}" can't be used with this check, ${why}. Check the present state instead.`,
-    );
+    return this.#fail([...path, key], phrase('checks.sampled', { key }));
   }
 
   #subject(fields: Plain, path: Path): CheckCall[] {
@@ -101,20 +99,19 @@ class CheckReader {
     const [key] = keys.filter((each) => has(subjects, each)).sort((a, b) => known(b) - known(a));
     if (key === undefined) {
       const names = [...Object.keys(subjects), ...Object.keys(combinators)];
-      const mistyped = keys.find((each) => suggestion(each, names) !== '');
-      const message = `A check needs a subject: one of ${names.join(', ')}.${suggestion(mistyped, names)}`;
-      return this.#fail(mistyped === undefined ? path : [...path, mistyped], message);
+      const mistyped = keys.find((each) => didYouMean(each, names).length > 0);
+      const flaw = { ...phrase('checks.noSubject', { names: names.join(', ') }), advice: didYouMean(mistyped, names) };
+      return this.#fail(mistyped === undefined ? path : [...path, mistyped], flaw);
     }
 
-    const subject = subjects[key]!;
+    const { type, example } = subjects[key]!;
     const { [key]: value, ...others } = fields;
-    if (subject.type) {
-      if (isPlain(value))
-        return this.#fail([...path, key], `The fields of "${key}" go next to it, as in ${subject.example}.`);
-      return this.#conditions(key, [this.#value(subject.type, fields, key, path)], others, path);
+    if (type) {
+      if (isPlain(value)) return this.#fail([...path, key], phrase('checks.fieldsBeside', { key, example }));
+      return this.#conditions(key, [this.#value(type, fields, key, path)], others, path);
     }
     if (isPlain(value) && keys.length === 1) return this.#conditions(key, [], value, [...path, key]);
-    return this.#fail([...path, key], `The fields of "${key}" go inside it, as in ${subject.example}.`);
+    return this.#fail([...path, key], phrase('checks.fieldsInside', { key, example }));
   }
 
   /** @param name the subject's own value, if it has one */
@@ -130,8 +127,8 @@ class CheckReader {
 
     const conditions = [...values.keys()].filter((field) => fields[field]!.check);
     const options = [...values.keys()].filter((field) => !fields[field]!.check);
-    for (const [field, message] of combinationMistakes(key, conditions, options))
-      this.#fail(field === undefined ? path : [...path, field], message);
+    for (const [field, flaw] of combinationMistakes(key, conditions, options))
+      this.#fail(field === undefined ? path : [...path, field], flaw);
     if (this.mistakes > before) return [];
 
     if (name.includes(undefined)) return [];
@@ -149,30 +146,34 @@ class CheckReader {
   }
 
   #value<T>(type: ValueType<T>, mapping: Plain, key: string, path: Path): T | undefined {
-    let problem = `must be ${type.expected}`;
-    const value = type.read(mapping[key], { hosts: this.#context.hosts, fail: (why) => void (problem = why) });
-    if (value === undefined) this.#fail([...path, key], `"${key}" ${problem}${/[.?]$/.test(problem) ? '' : '.'}`);
-    return value;
+    const { hosts } = this.#context;
+    const value = mapping[key];
+    const { data } = type.schema(hosts).safeParse(value);
+    if (data === undefined)
+      this.#fail([...path, key], type.explain?.(value, hosts) ?? instead(mustBe(type.expected), value));
+    return data;
   }
 
-  #fail(path: Path, message: string): [] {
+  #fail(path: Path, flaw: Flaw): [] {
     this.mistakes++;
-    this.#context.report(path, message);
+    this.#context.report(path, flaw);
     return [];
   }
 }
 
-function unknownField(key: string, field: string): string {
-  const start = `"${key}" has no field ${quote(field)}.`;
-  if (/^\w+:\S/.test(field)) return `${start} Put a space after the colon.`;
-  if (has(modifiers, field)) return `${start} Put it next to "${key}", not inside it.`;
+const unknownField = (key: string, field: string): Flaw => ({
+  ...phrase('checks.unknownField', { key, name: quoted(field) }),
+  advice: adviceOnField(key, field),
+});
+
+function adviceOnField(key: string, field: string): Phrase[] {
+  if (/^\w+:\S/.test(field)) return [phrase('advice.space')];
+  if (has(modifiers, field)) return [phrase('advice.moveOut', { key })];
   const own = Object.keys(subjects[key]!.fields);
   const owners = Object.keys(subjects).filter((each) => has(subjects[each]!.fields, field));
-  const advice = [
-    suggestion(field, [...own, ...Object.keys(modifiers)]),
-    owners.length > 0 ? ` It is a field of ${alternatives(owners)}.` : '',
-  ].join('');
-  return start + (advice || ` Its fields are ${own.join(', ')}.`);
+  const advice = didYouMean(field, [...own, ...Object.keys(modifiers)]);
+  if (owners.length > 0) advice.push(phrase('advice.fieldOf', { names: alternatives(owners) }));
+  return advice.length > 0 ? advice : [phrase('advice.fields', { names: own.join(', ') })];
 }
 
 /** Options that are missing, have no effect or contradict each other, each with the field to report it at. */
@@ -180,18 +181,18 @@ function* combinationMistakes(
   key: string,
   conditions: readonly string[],
   options: readonly string[],
-): Generator<readonly [field: string | undefined, message: string]> {
+): Generator<readonly [field: string | undefined, flaw: Flaw]> {
   const subject = subjects[key]!;
   const { fields, alone, example } = subject;
   const checks = conditions.length > 0 ? conditions.map((field) => fields[field]!.check!) : alone ? [alone] : [];
   for (const field of conditions)
     for (const option of requiredBy(fields[field]!.check!))
-      if (!options.includes(option)) yield [field, `"${field}" also needs "${option}". ${fields[option]!.description}`];
+      if (!options.includes(option))
+        yield [field, phrase('checks.missingOption', { key: field, option, description: fields[option]!.description })];
   for (const option of options)
     if (!checks.some((check) => has(check.options, option)))
-      yield [option, `"${option}" only works together with ${alternatives(usersOf(subject, option))}.`];
+      yield [option, phrase('checks.unusedOption', { key: option, names: alternatives(usersOf(subject, option)) })];
   const rivals = options.filter((option) => checks.some(({ definition }) => definition.exclusive?.includes(option)));
-  if (rivals.length > 1) yield [rivals[1], `Use ${alternatives(rivals)}, but only one of them.`];
-  if (conditions.length + options.length === 0 && !alone)
-    yield [undefined, `Add a field that says what to check about "${key}", as in ${example}.`];
+  if (rivals.length > 1) yield [rivals[1], phrase('checks.rivalOptions', { names: alternatives(rivals) })];
+  if (conditions.length + options.length === 0 && !alone) yield [undefined, phrase('checks.noField', { key, example })];
 }

@@ -1,3 +1,4 @@
+import type { Mistake } from '../../../validation/mistake.ts';
 import * as library from '../../checks/definitions/index.ts';
 import type { Lesson } from '../../model/schema.ts';
 import { LessonBuilder } from '../data.ts';
@@ -9,7 +10,7 @@ export interface Exercise extends Omit<ExerciseData, 'lesson'> {
 }
 
 /** Builds the lesson of an exercise from its JSON text, or returns all of its mistakes. */
-export function readExercise(source: string): Exercise | { mistakes: readonly string[] } {
+export function readExercise(source: string): Exercise | { mistakes: readonly Mistake[] } {
   const data = readExerciseData(source);
   return 'mistakes' in data ? data : { ...data, lesson: new LessonBuilder(library).lesson(data.lesson) };
 }

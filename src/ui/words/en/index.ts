@@ -20,7 +20,7 @@ export * from './home.ts';
 export * from './import-errors.ts';
 export * from './map-layers.ts';
 export * from './menu.ts';
-export * from './mistakes.ts';
+export * from '../../../validation/words/en.ts';
 export * from './not-found.ts';
 export * from './notices.ts';
 export * from './offline.ts';

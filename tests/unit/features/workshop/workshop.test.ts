@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { signatures } from '../../../../src/lessons/checks/reading/positional.ts';
 import { readExercise } from '../../../../src/lessons/formats/exercise/index.ts';
+import { mistakeLine, type Mistake, type Path } from '../../../../src/validation/mistake.ts';
 import { checkChoices, checkInWords, sampleOf } from '../../../../src/features/workshop/ui/exercise/check-choices.ts';
 import {
   actionsFrom,
@@ -86,18 +87,24 @@ test('the JSON is written so that it can be read, and reads as the same', () => 
 test('a mistake stands at its field and at those around it', () => {
   const read = readExercise(JSON.stringify({ hosts: 99, steps: [{ title: 'a', checks: [['img', 'web']] }] }));
   const mistakes = 'mistakes' in read ? read.mistakes : [];
-  expect(mistakesAt(mistakes, 'hosts')).toEqual(['hosts: must be a whole number from 1 to 9, not 99']);
-  expect(mistakesAt(mistakes, 'steps[0].checks[0]')).toEqual(['steps[0].checks[0]: must be [img,name,text]']);
-  expect(mistakesAt(mistakes, 'steps[0].check')).toEqual([]);
+  const at = (place: string): string[] => mistakesAt(mistakes, place).map((each) => mistakeLine(each));
+  expect(at('hosts')).toEqual(['hosts: must be a whole number from 1 to 9, not 99']);
+  expect(at('steps[0].checks[0]')).toEqual(['steps[0].checks[0]: must be written as [img, name, text]']);
+  expect(at('steps[0]')).toEqual(at('steps[0].checks[0]'));
+  expect(at('steps[0].check')).toEqual([]);
 });
 
 test('places are told in words', () => {
+  const wrong = (...path: Path): Mistake => ({ path, code: 'others.unknownCheck', values: { name: 'x' } });
+  const placeOf = (mistake: Mistake): string => mistakeInForm(mistake, 'en').replace(': there is no check x', '');
   expect(placeInWords('steps[0].solution[1]', workshopWords.en)).toBe('Step 1, solution, item 2');
-  expect(mistakeInForm('steps[0].checks[1][2]: wrong', 'en')).toBe('Step 1, condition 2, value 2: wrong');
-  expect(mistakeInForm('steps[2].id: wrong', 'en')).toBe('Step 3, id: wrong');
-  for (const other of ['images.shop: wrong', 'line 1, column 3: wrong']) expect(mistakeInForm(other, 'en')).toBe(other);
+  expect(placeOf(wrong('steps', 0, 'checks', 1, 2))).toBe('Step 1, condition 2, value 2');
+  expect(placeOf(wrong('steps', 2, 'id'))).toBe('Step 3, id');
+  expect(placeOf(wrong('images', 'shop'))).toBe('images["shop"]');
+  expect(placeOf(wrong())).toBe('exercise');
+  expect(placeOf({ ...wrong(), position: { line: 1, column: 3 } })).toBe('line 1, column 3');
   expect(placeInWords('setup[0]', workshopWords.ko)).toBe('준비 명령, 1번째');
-  expect(mistakeInForm('setup[0]: there is no check "convv"', 'ko')).toMatch(/^준비 명령, 1번째: [^a-z]*convv[^a-z]*$/);
+  expect(mistakeInForm(wrong('setup', 0), 'ko')).toBe('준비 명령, 1번째: x 조건은 없어요');
 });
 
 test('named checks survive edits of the form', () => {

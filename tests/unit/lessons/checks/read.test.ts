@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
+import * as z from 'zod/mini';
 import {
   checksDoc,
   checksDocPath,
@@ -15,13 +16,17 @@ import * as library from '../../../../src/lessons/checks/definitions/index.ts';
 import { signatures } from '../../../../src/lessons/checks/reading/positional.ts';
 import { combinators, modifiers, requiredBy, subjects, usersOf } from '../../../../src/lessons/checks/reading/table.ts';
 import { condition } from '../../../../src/ui/words/conditions.ts';
+import { explain } from '../../../../src/validation/mistake.ts';
 import { view } from '../views.ts';
 
 const hosts = ['swarm-manager', 'swarm-worker1'];
 
 function read(value: unknown) {
   const mistakes: string[] = [];
-  const calls = readNamedCheck(value, { hosts, report: (path, why) => mistakes.push(`${path.join('.')}: ${why}`) });
+  const calls = readNamedCheck(value, {
+    hosts,
+    report: (path, flaw) => mistakes.push(`${path.join('.')}: ${explain(flaw)}`),
+  });
   return { calls, mistakes };
 }
 
@@ -56,13 +61,13 @@ describe('a named check', () => {
     ['{ service: web, healthy: 3 }', 'It is a field of "tasks".'],
     ['{ servce: web }', 'Did you mean "service"?'],
     ['{ node: swarm-worker, idle: true }', 'Did you mean "swarm-worker1"?'],
-    ['{ node: swarm-worker1 }', 'Add a field that says what to check'],
-    ['{ service: web, for: 15 }', 'for: "for" must be a duration with its unit'],
+    ['{ node: swarm-worker1 }', 'add a field that says what to check'],
+    ['{ service: web, for: 15 }', 'for: must be a duration with its unit'],
     ['{ service: web, volume: data }', '"volume" also needs "target".'],
     ['{ service: web, target: /a }', '"target" only works together with "bind" or "config" or "secret" or "volume"'],
     ['{ tasks: web, failed: 0 }', 'use "never"'],
     ['{ config: a, contains: 1.10 }', 'put it in quotes'],
-    ['{ swarm: true, managers: 3 }', 'The fields of "swarm" go inside it'],
+    ['{ swarm: true, managers: 3 }', 'the fields of "swarm" go inside it'],
     ['{ file: /a, contains: b, service: c, host: swarm-manager }', 'only one of them'],
     ['never: { run: ls }', 'never: "never" can\'t be used with this check'],
     ['all: [{ service: a }, [conv, web, x]]', 'all.1.2: must be a whole number'],
@@ -92,9 +97,10 @@ function* validChecks(): Generator<[field: string, checks: unknown[]]> {
   for (const [key, subject] of Object.entries(subjects)) {
     const { type, fields } = subject;
     const accepted = (of: NonNullable<typeof type> | (typeof fields)[string]['type']): unknown[] =>
-      [...((of.schema['enum'] as unknown[] | undefined) ?? samples)].filter(
-        (value) => of.read(value, { hosts, fail: () => undefined }) !== undefined,
-      );
+      [
+        ...((z.toJSONSchema(of.schema([]), { io: 'input' }).enum as unknown[] | undefined) ?? samples),
+        of.expected.values?.['first'],
+      ].filter((value) => of.schema(hosts).safeParse(value).success);
     const first = (name: string): [string, unknown] => [name, accepted(fields[name]!.type)[0]];
     for (const [name, field] of Object.entries(fields)) {
       const [user] = usersOf(subject, name);

@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { advanceTo } from '../../../../src/lab/index.ts';
 import { signatures } from '../../../../src/lessons/checks/reading/positional.ts';
 import { readExercise, type Exercise } from '../../../../src/lessons/formats/exercise/index.ts';
 import { prove } from '../../../../src/lessons/formats/exercise/prove.ts';
-import { syntaxMistake } from '../../../../src/lessons/formats/exercise/syntax.ts';
+import { mistakeLine } from '../../../../src/validation/mistake.ts';
 
 const scaling = {
   title: 'Scale the shop',
@@ -24,14 +25,22 @@ const scaling = {
 
 const read = (value: unknown): Exercise => {
   const exercise = readExercise(typeof value === 'string' ? value : JSON.stringify(value));
-  if ('mistakes' in exercise) throw new Error(exercise.mistakes.join('\n'));
+  if ('mistakes' in exercise) throw new Error(JSON.stringify(exercise.mistakes));
   return exercise;
 };
 
 const mistakes = (value: unknown): readonly string[] => {
   const exercise = readExercise(typeof value === 'string' ? value : JSON.stringify(value));
-  return 'mistakes' in exercise ? exercise.mistakes : [];
+  return 'mistakes' in exercise ? exercise.mistakes.map((each) => mistakeLine(each)) : [];
 };
+
+function isJson(text: string): boolean {
+  try {
+    return JSON.parse(text) !== undefined;
+  } catch {
+    return false;
+  }
+}
 
 async function problems(value: unknown): Promise<string[]> {
   const work = prove(read(value));
@@ -89,7 +98,7 @@ describe('an exercise', () => {
     const others = { 'registry.example/shop': { tags: ['2.0'] } };
     expect(await problems({ images: others, steps: [step] })).toEqual(['steps[0].solution[0]: does not end']);
     expect(mistakes({ images: { shop: { port: 'x' } } })).toEqual([
-      'images["shop"].port: must be a port, or a list of them, not "x"',
+      'images["shop"].port: must be a port or a list of ports, not "x"',
     ]);
   });
 
@@ -98,7 +107,7 @@ describe('an exercise', () => {
     expect(read({ steps: [{ ...six, hint: false }] }).lesson.steps[0]!.unaided).toBe(true);
     expect(read({ steps: [{ ...six, hint: 'Look.' }] }).lesson.steps[0]).toMatchObject({ hint: { en: 'Look.' } });
     expect(read(scaling).lesson.steps[0]!.unaided).toBeUndefined();
-    expect(mistakes({ steps: [{ ...six, hint: true }] })).toEqual(['steps[0].hint: must be a text, "…", not true']);
+    expect(mistakes({ steps: [{ ...six, hint: true }] })).toEqual(['steps[0].hint: must be a string ("…"), not true']);
   });
 
   it('is read with the byte order mark that Windows editors write', () => {
@@ -107,29 +116,29 @@ describe('an exercise', () => {
 
   it.each<[string, unknown, string]>([
     ['a list', [], 'exercise: must be an object'],
-    ['an unknown field', { step: [] }, 'exercise: has no field "step": there are swarmbox, title'],
+    ['an unknown field', { step: [] }, 'exercise: has no field "step". Its fields are swarmbox, title'],
     ['another version', { swarmbox: 2 }, 'swarmbox: must be 1'],
     ['too many hosts', { hosts: 500 }, 'hosts: must be a whole number from 1 to 9, not 500'],
     [
       'a fault that also waits',
       { setup: [{ type: 'disk', host: 'swarm-manager', full: true, until: 5 }] },
-      'setup[0]: is no fault',
+      'setup[0]: a fault can\'t have "until"',
     ],
     ['workers alone', { hosts: { workers: 2 } }, 'hosts: workers need a manager'],
     [
       'an unknown check',
       { steps: [{ title: 'a', checks: [['convv', 'web']] }] },
-      'steps[0].checks[0]: there is no check "convv"; there is conv',
+      'steps[0].checks[0]: there is no check "convv". Did you mean "conv"?',
     ],
     [
       'a check that lacks a value',
       { steps: [{ title: 'a', checks: [['img', 'web']] }] },
-      'steps[0].checks[0]: must be [img,name,text]',
+      'steps[0].checks[0]: must be written as [img, name, text]',
     ],
     [
       'a host that is not there',
       { steps: [{ title: 'a', checks: [['idle', 'w9']] }] },
-      'steps[0].checks[0][1]: there is no host "w9": swarm-manager',
+      'steps[0].checks[0][1]: there is no host "w9". The hosts are swarm-manager',
     ],
     [
       'a wrong comparison',
@@ -139,12 +148,12 @@ describe('an exercise', () => {
     [
       'a mistake in a check within a check',
       { steps: [{ title: 'a', checks: [['seen', ['conv'], 'it']] }] },
-      'steps[0].checks[0][1]: must be [conv,name,n?]',
+      'steps[0].checks[0][1]: must be written as [conv, name, n?]',
     ],
-    ['no title', { steps: [{}] }, 'steps[0].title: must be a text, "…", not missing'],
+    ['no title', { steps: [{}] }, 'steps[0].title: is missing. It must be a string'],
     ['no solution', { steps: [{ title: 'a', checks: [['svc', 'web']] }] }, 'steps[0].solution: is missing'],
     ['a command for no host', { setup: [{ host: 'x', line: 'ls' }] }, 'setup[0].host: there is no host "x"'],
-    ['a relative path', { setup: [{ file: 'a.yaml', content: '' }] }, 'setup[0].file: must be a path from the root'],
+    ['a relative path', { setup: [{ file: 'a.yaml', content: '' }] }, 'setup[0].file: must be an absolute path'],
     [
       'a fault of a host that is not there',
       { setup: [{ type: 'power', host: 'x', on: false }] },
@@ -160,28 +169,63 @@ describe('an exercise', () => {
   });
 
   it('is refused when it is 10 MB long', () => {
-    expect(mistakes(`{"title":"${'a'.repeat(10_000_000)}"}`)).toEqual(['exercise: longer than 256 KB']);
+    expect(mistakes(`{"title":"${'a'.repeat(10_000_000)}"}`)).toEqual(['exercise: is longer than 256 KB']);
   });
 
   it.each([
-    ['{\n  "hosts": 3,\n}', 'line 3, column 1: a comma before }'],
-    ['{ “hosts”: 3 }', 'line 1, column 3: “ is no quotation mark of JSON: use "'],
-    ["{ 'hosts': 3 }", `line 1, column 3: ' is no quotation mark of JSON: use "`],
-    ['{ // three\n "hosts": 3 }', 'line 1, column 3: JSON has no comments'],
-    ['{ "hosts": 3', 'line 1, column 13: the text ends too early'],
-    ['{ "text": "one\ntwo" }', 'line 1, column 11: a text must end in the line'],
+    ['{\n  "hosts": 3,\n}', 'line 3, column 1: remove the comma before }'],
+    ['{ “hosts”: 3 }', 'line 1, column 3: JSON needs straight double quotes ("), not “'],
+    ["{ 'hosts': 3 }", `line 1, column 3: JSON needs straight double quotes ("), not '`],
+    ['{ // three\n "hosts": 3 }', "line 1, column 3: JSON doesn't allow comments"],
+    ['{ "hosts": 3', 'line 1, column 13: the JSON ends unexpectedly'],
+    ['{ "text": "one\ntwo" }', "line 1, column 11: this string isn't closed on its line"],
+    ['{\r\n\u00a0"hosts": 3 }', "line 2, column 1: JSON doesn't allow this kind of space (U+00A0)"],
+    ['{ "title": "C:\\docs" }', 'line 1, column 12: this string has an invalid escape sequence'],
     ['{ "hosts" 3 }', 'line 1, column 11: unexpected "3 }"'],
     ['[1, 2}', 'line 1, column 6: unexpected "}"'],
     ['{} {}', 'line 1, column 4: unexpected "{}"'],
-    ['', 'line 1, column 1: the text ends too early'],
+    ['', 'line 1, column 1: the JSON ends unexpectedly'],
   ])('tells where the JSON is wrong: %j', (text, message) => {
     expect(mistakes(text)[0]).toContain(message);
   });
 
-  it('finds no mistake where JSON.parse finds none', () => {
-    for (const value of [scaling, [], {}, [[], {}, ''], 'a"\\\n\u0001', -1.5e-7, null, [true, { a: [1] }]])
-      for (const text of [JSON.stringify(value), JSON.stringify(value, null, '\t')])
-        expect(syntaxMistake(text)).toBeUndefined();
+  it('survives more open brackets than the stack has room for', () => {
+    expect(mistakes('['.repeat(200_000))).toEqual(['exercise: is nested too deeply']);
+  });
+
+  it('is told only the first of very many wrong tags', () => {
+    const tags = ['1', ...Array<number>(128_000).fill(0)];
+    expect(mistakes({ images: { a: { tags } } })).toEqual(['images["a"].tags[1]: must be a string ("…"), not 0']);
+  });
+
+  it('has a position for whatever JSON.parse refuses', () => {
+    const json = JSON.stringify(scaling, null, 1);
+    const typo = fc.constantFrom(...'",:{}[]\\/\'\n\t\u00a0\u2028-0.e'.split(''), '');
+    const property = fc.property(fc.nat(json.length), typo, fc.nat(2), (at, typed, lost) => {
+      const text = json.slice(0, at) + typed + json.slice(at + lost);
+      expect(/^line \d+, column \d+: /.test(mistakes(text)[0] ?? '')).toBe(!isJson(text));
+    });
+    fc.assert(property, { seed: 64, numRuns: 200 });
+  });
+
+  it('is told all of its mistakes at once', () => {
+    const steps = [{ id: 'a', titel: 'a', checks: [['svc', 'web'], ['svc']] }, { id: 'a', title: 'b' }, null];
+    expect(mistakes({ minutes: 0, steps }).map((each) => each.split(':')[0])).toEqual([
+      'minutes',
+      'steps[0].title',
+      'steps[0].checks[1]',
+      'steps[0]',
+      'steps[0].solution',
+      'steps[2]',
+      'steps[1].id',
+    ]);
+    expect(mistakes({ titel: 'a' })[0]).toMatch(/Did you mean "title"\?$/);
+  });
+
+  it('keeps images and faults as they are written, because saved labs depend on it', () => {
+    const [images, fault] = [{ shop: { tags: ['1'], port: 80 } }, { on: false, host: 'swarm-manager', type: 'power' }];
+    const { own, setup } = read({ images, setup: [fault] }).lesson;
+    expect(JSON.stringify([own, setup])).toBe(JSON.stringify([{ images }, [fault]]));
   });
 });
 

@@ -1,6 +1,7 @@
 import { useId } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
 import type { Locale } from '../../../../ui/words/index.ts';
+import type { Mistake } from '../../../../validation/mistake.ts';
 import type { WorkshopWords } from '../../words/index.ts';
 import { mistakesAt, textIn, withText, type Json } from './draft.ts';
 import { mistakeInForm } from './places.ts';
@@ -8,7 +9,7 @@ import { mistakeInForm } from './places.ts';
 /** What the parts of the form share. */
 export interface Form {
   readonly draft: Json;
-  readonly mistakes: readonly string[];
+  readonly mistakes: readonly Mistake[];
   readonly hosts: readonly string[];
   readonly locale: Locale;
   readonly w: WorkshopWords;
@@ -23,7 +24,7 @@ export function Mistakes({ form, place, id }: { form: Form; place: string; id?: 
   return (
     <small id={id} class="mistake">
       {found.map((each) => (
-        <span key={each}>{mistakeInForm(each, form.locale)}</span>
+        <span key={JSON.stringify(each)}>{mistakeInForm(each, form.locale)}</span>
       ))}
     </small>
   );

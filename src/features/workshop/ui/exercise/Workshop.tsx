@@ -107,7 +107,7 @@ export default function Workshop({ locale, copy }: Props): JSX.Element {
           {!sound && (
             <ul class="mistake">
               {mistakes.map((each) => (
-                <li key={each}>{mistakeInForm(each, locale)}</li>
+                <li key={JSON.stringify(each)}>{mistakeInForm(each, locale)}</li>
               ))}
             </ul>
           )}

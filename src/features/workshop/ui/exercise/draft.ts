@@ -1,3 +1,4 @@
+import { placeOf, type Mistake } from '../../../../validation/mistake.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 
 /* The exercise as the form changes it: plain JSON, in which fields that the form does not know stay as they are. */
@@ -96,8 +97,8 @@ export function actionsFrom(lines: string): unknown[] | undefined {
 }
 
 /** What is wrong at a place, or within it. `mistakes` are those of `readExercise`. */
-export const mistakesAt = (mistakes: readonly string[], place: string): string[] =>
-  mistakes.filter((each) => each.startsWith(place) && /[:.[]/.test(each.charAt(place.length)));
+export const mistakesAt = (mistakes: readonly Mistake[], place: string): Mistake[] =>
+  mistakes.filter(({ path }) => path.some((_, i) => placeOf(path.slice(0, i + 1)) === place));
 
 /** The longest line of the JSON text, where a list fits into one. */
 const width = 90;

@@ -1,5 +1,6 @@
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { mistakeInWords } from '../../../../ui/words/mistakes.ts';
+import { mistakeWords } from '../../../../ui/words/sections.ts';
+import { mistakeLine, type Mistake } from '../../../../validation/mistake.ts';
 import { workshopWords, type WorkshopWords } from '../../words/index.ts';
 
 /** A place in the JSON, such as `steps[0].solution[1]`, in the words of the form. What the form lacks keeps its name. */
@@ -23,5 +24,5 @@ export function placeInWords(place: string, w: WorkshopWords): string {
 }
 
 /** A mistake of `readExercise` in a language, with its place in words. */
-export const mistakeInForm = (mistake: string, locale: Locale): string =>
-  mistakeInWords(mistake, locale).replace(/^[\w.[\]]+(?=: )/, (place) => placeInWords(place, workshopWords[locale]));
+export const mistakeInForm = (mistake: Mistake, locale: Locale): string =>
+  mistakeLine(mistake, mistakeWords[locale], (place) => placeInWords(place, workshopWords[locale]));

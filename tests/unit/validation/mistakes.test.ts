@@ -1,19 +1,21 @@
 import { expect, test } from 'vitest';
-import { readExercise } from '../../../../src/lessons/formats/exercise/index.ts';
-import { mistakeInWords } from '../../../../src/ui/words/mistakes.ts';
+import { readExercise } from '../../../src/lessons/formats/exercise/index.ts';
+import { mistakeLine } from '../../../src/validation/mistake.ts';
+import { mistakes as korean } from '../../../src/validation/words/ko.ts';
 
 const inKorean = (source: string): string[] => {
   const read = readExercise(source);
-  return 'mistakes' in read ? read.mistakes.map((each) => mistakeInWords(each, 'ko')) : [];
+  return 'mistakes' in read ? read.mistakes.map((each) => mistakeLine(each, korean)) : [];
 };
 
 const step = (more: object): object => ({ steps: [{ title: 'a', ...more }] });
 const check = (...one: unknown[]): object => step({ checks: [one], solution: ['ls'] });
+const named = (one: object): object => step({ checks: [one], solution: ['ls'] });
 const question = (options: object, answer: string): object => ({ question: 'a', options, answer, reason: 'b' });
 
 test.each<[unknown, string]>([
-  [[], '실습: { … }처럼 쓴 객체여야 해요. 지금 값: 목록'],
-  [{ swarmbox: 2 }, 'swarmbox: 이 형식의 버전인 1이어야 해요. 지금 값: "2"'],
+  [[], '실습: { … }처럼 쓴 객체여야 해요. 지금 값: 빈 목록'],
+  [{ swarmbox: 2 }, 'swarmbox: 이 형식의 버전인 1이어야 해요. 지금 값: 2'],
   [{ hosts: 500 }, 'hosts: 1부터 9까지의 정수여야 해요. 지금 값: 500'],
   [{ hosts: { managers: 9, workers: 9 } }, 'hosts: 호스트는 모두 합해 1대부터 9대까지여야 해요. 지금 값: 18'],
   [{ hosts: { workers: 2 } }, 'hosts: 워커가 있으면 매니저도 있어야 해요'],
@@ -30,14 +32,22 @@ test.each<[unknown, string]>([
         { title: 'b', id: 'x' },
       ],
     },
-    'steps[1].id: "x" 이름이 두 번 나와요',
+    'steps[1].id: "x"는 앞 단계에서 이미 쓴 ID예요',
   ],
   [step({ checks: [['svc', 'web']] }), 'steps[0].solution: 풀이가 없어요'],
-  [step({ checks: ['svc'] }), 'steps[0].checks[0]: { … }처럼 쓴 객체여야 해요'],
+  [step({ checks: ['svc'] }), 'steps[0].checks[0]: { "service": "web", "running": 3 } 같은 조건이어야 해요'],
+  [named({ service: 'web', runing: 3 }), '.runing: "service"에는 "runing" 필드가 없어요. 혹시 "running" 아닌가요?'],
+  [named({ service: 'web', for: 15 }), '.for: 15s, 1m30s처럼 단위를 붙인 시간이어야 해요. 지금 값: 15'],
+  [
+    named({ node: 'w9', idle: true }),
+    '.node: 실습에 있는 호스트(swarm-manager, swarm-worker1, swarm-worker2) 중 하나여야 해요',
+  ],
+  [named({ never: { run: 'ls' } }), '.never: 명령과 호스트의 파일은 가끔씩만 확인하기 때문에'],
+  [{ setup: [{ type: 'power', host: 'swarm-manager', on: 'no' }] }, 'setup[0].on: true 또는 false여야 해요'],
   [check(1), '조건의 이름으로 시작하는 목록이어야 해요: ["conv", "web", 6]'],
   [check('convv', 'web'), 'steps[0].checks[0]: "convv" 조건은 없어요. 비슷한 조건: conv'],
   [check('zzz'), 'steps[0].checks[0]: "zzz" 조건은 없어요'],
-  [check('img', 'web'), 'steps[0].checks[0]: [img,name,text]처럼 써야 해요'],
+  [check('img', 'web'), 'steps[0].checks[0]: [img, name, text]처럼 써야 해요'],
   [check('running', 'web', '==', 2), 'steps[0].checks[0][2]: 다음 중 하나여야 해요: =, !='],
   [check('idle', 'w9'), 'steps[0].checks[0][1]: "w9" 호스트는 없어요. 쓸 수 있는 호스트: swarm-manager'],
   [check('only', 'web', 'zone'), '제약 조건이 아니에요: constraint expected one operator'],
@@ -48,7 +58,7 @@ test.each<[unknown, string]>([
   [{ images: { 'Shop: 1': {} } }, 'images["Shop: 1"]: 이미지 이름은 소문자로 적어야 해요'],
   [{ images: { shop: { port: 'x' } } }, 'images["shop"].port: 포트 번호나 포트 번호의 목록이어야 해요'],
   [{ images: { shop: { tags: 1 } } }, '태그의 목록이어야 해요'],
-  [{ images: { shop: { startsIn: -1 } } }, '0부터 86400까지의 초여야 해요'],
+  [{ images: { shop: { startsIn: -1 } } }, '0초부터 86400초 사이여야 해요'],
   [{ images: { shop: { answers: { x: 'a' } } } }, '/로 시작하거나'],
   [{ images: { shop: { answers: { '/': { status: 1 } } } } }, '200부터 599까지의 상태 코드여야 해요'],
   [{ logins: { hub: 'me' } }, '"name:password" 형식의 문자열이어야 해요'],
@@ -70,6 +80,15 @@ test.each([
   expect(inKorean(source).join()).toContain(words);
 });
 
-test('English pages show the words of the schema', () => {
-  expect(mistakeInWords('hosts: workers need a manager', 'en')).toBe('hosts: workers need a manager');
+test('a mistake is a path, a code and values', () => {
+  expect(readExercise('{ "steps": [{ "title": "a", "setup": [{ "visitors": 0 }] }] }')).toEqual({
+    mistakes: [
+      {
+        path: ['steps', 0, 'setup', 0, 'visitors'],
+        code: 'wanted.wholeNumber',
+        values: { min: 1, max: 65_535 },
+        given: '0',
+      },
+    ],
+  });
 });

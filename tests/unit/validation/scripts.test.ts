@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import * as z from 'zod/mini';
+import { imageFields, ownProblem } from '../../../src/lab/script/image-schemas.ts';
+import { ownSchema } from '../../../src/lab/script/own-images.ts';
+import { read } from '../../../src/lab/script/schema.ts';
+import { isInput } from '../../../src/lab/script/valid-input.ts';
+import { readExercise } from '../../../src/lessons/formats/exercise/index.ts';
+
+/* What an author writes ends up in scripts, which are checked without zod. Both must accept the same. */
+
+const numbers = [
+  -1, 0, 0.5, 1, 64, 65, 199, 200, 255, 256, 575, 576, 599, 600, 1_000, 1_001, 9_000, 9_001, 65_535, 65_536,
+];
+const large = [86_400, 86_401, 60e6, 60e6 + 1, 31_536e10, 31_536e10 + 1];
+const values = [...numbers, ...large, undefined, null, true, '', 'a b', 'a:b', [], [80], ['a'], {}, { A: {} }];
+
+/** Copies of an object in which one field, at any depth, has another value or is added. */
+function* variations(original: object): Generator<object> {
+  yield { ...original, other: 1 };
+  for (const [key, own] of Object.entries(original) as [string, unknown][]) {
+    const inner = typeof own === 'object' && own !== null && !Array.isArray(own) ? variations(own) : [];
+    for (const value of [...values, ...inner]) yield JSON.parse(JSON.stringify({ ...original, [key]: value }));
+  }
+}
+
+test('own images', () => {
+  const webApp = { title: 'a', table: 'b', records: 'c', fragilePool: true, requires: ['D'], megabytes: 1, bug: 'e' };
+  const answers = { '/': 'a', '*': { status: 500, type: 'b', body: 'c' } };
+  const shop = { port: 80, answers, log: 'a', startsIn: 1, exit: { status: 1, after: 2 }, tags: ['1'], webApp };
+  const schema = z.strictObject(imageFields());
+  const reserved = JSON.parse('{ "images": { "__proto__": 5 } }') as object;
+  for (const own of [reserved, ...variations({ images: { shop }, logins: { hub: 'a:b' } })])
+    expect(schema.safeParse(own).success, JSON.stringify(own)).toBe(read(ownSchema, own) !== undefined);
+});
+
+test('a program may describe its images with any kind of object', () => {
+  class Images {
+    shop = { port: 80, note: undefined };
+  }
+  expect(ownProblem({ images: new Images() })).toBeUndefined();
+});
+
+const [host, between] = ['swarm-manager', ['swarm-manager', 'swarm-worker1']];
+
+test.each([
+  [{ type: 'power', host }, { on: true }],
+  [{ type: 'engine', host }, { running: true }],
+  [{ type: 'disk', host }, { full: true }],
+  [{ type: 'clock', host }, { skew: 1 }],
+  [
+    { type: 'link', between },
+    { cut: true, oneWay: true },
+  ],
+  [
+    { type: 'link.quality', between },
+    { latency: 1, loss: 0, mtu: 1_400, oneWay: true },
+  ],
+  [{ type: 'registry' }, { reachable: true, slowness: 1 }],
+])('the fault %j', (fixed, fields) => {
+  for (const fault of [...variations(fields)].map((each) => ({ ...fixed, ...each })))
+    expect('lesson' in readExercise(JSON.stringify({ setup: [fault] })), JSON.stringify(fault)).toBe(isInput(fault));
+});
