@@ -3,10 +3,10 @@ import { readExercise, type Exercise } from '../../lessons/formats/exercise/inde
 import * as parts from '../../lessons/index.ts';
 import { asLesson } from '../../lessons/model/challenge.ts';
 import { SharingError } from '../../sharing/index.ts';
-import { mistakeWords } from '../../ui/words/sections.ts';
-import { mistakeLine } from '../../validation/mistake.ts';
 import { unpack } from '../../ui/embedded/fragment.ts';
 import type { LabOptions, Refusal, RunningLab } from '../../ui/embedded/options.ts';
+import { embedWords, mistakeWords } from '../../ui/words/sections.ts';
+import { mistakeLine } from '../../validation/mistake.ts';
 import { run } from './run.tsx';
 import * as shared from './shared.ts';
 
@@ -19,6 +19,11 @@ Object.assign(self, { swarmboxShared: shared });
 
 /** Replaces the poster of a frame with a running lab, or returns the reason why that is impossible. */
 export default async function start(options: LabOptions): Promise<RunningLab | Refusal> {
+  const w = embedWords[options.locale];
+  const refusalOf = (error: unknown): Refusal => ({
+    why: error instanceof SharingError && error.fault === 'large' ? w.large : w.damaged,
+    mistakes: [],
+  });
   const recorded = options.script === undefined ? undefined : await unpack(options.script).catch(refusalOf);
   if (recorded && 'why' in recorded) return recorded;
   const source = recorded?.exercise ?? options.exercise ?? '{}';
@@ -26,16 +31,11 @@ export default async function start(options: LabOptions): Promise<RunningLab | R
   const exercise = lesson ? plain(lesson) : readExercise(source);
   if ('mistakes' in exercise)
     return {
-      why: 'mistakes',
+      why: w.mistakes,
       mistakes: exercise.mistakes.map((each) => mistakeLine(each, mistakeWords[options.locale])),
     };
   return run({ ...options, exercise, recorded, source: lesson ? undefined : source });
 }
-
-const refusalOf = (error: unknown): Refusal => ({
-  why: error instanceof SharingError && error.fault === 'large' ? 'large' : 'damaged',
-  mistakes: [],
-});
 
 const plain = (lesson: Exercise['lesson']): Exercise => ({
   lesson,

@@ -7,8 +7,8 @@ import { nameRules } from './names.ts';
 import { orderRules } from './order.ts';
 import { portRules } from './ports.ts';
 import { presentRows, schedulingRules } from './scheduling.ts';
-import type { Diagnosis, FinishedCommand, Rule } from './diagnosis.ts';
-import { say, text, type Text } from '../../i18n/text.ts';
+import { firstDiagnosis, matching, type Diagnosis, type FinishedCommand, type Rule } from './diagnosis.ts';
+import { text, type Text } from '../../i18n/text.ts';
 import { typingRules } from './typing.ts';
 
 /**
@@ -23,10 +23,10 @@ const rules: readonly Rule[] = [
   {
     rule: 'engine-stopped',
     output: /^Cannot connect to the Docker daemon at unix:/m,
-    values: (_, { host }) => ({ H: host }),
+    values: (_, { host }) => ({ host }),
     message: text(
-      '{H}의 Docker가 멈춰 있어요. `systemctl start docker`로 시작하거나 다른 호스트의 탭에서 실행하세요.',
-      "Docker isn't running on {H}. Start it with `systemctl start docker`, or switch to another host's tab.",
+      '{host}의 Docker가 멈춰 있어요. `systemctl start docker`로 시작하거나 다른 호스트의 탭에서 실행하세요.',
+      "Docker isn't running on {host}. Start it with `systemctl start docker`, or switch to another host's tab.",
     ),
   },
   {
@@ -41,7 +41,7 @@ const rules: readonly Rule[] = [
   ...portRules,
   {
     rule: 'mode-is-fixed',
-    command: /service update\b.*--mode/,
+    docker: ['service update'],
     output: /unknown flag: --mode/,
     message: text(
       '모드는 서비스를 만들 때만 정할 수 있어요. 모드를 바꾸려면 서비스를 새로 만들어야 해요.',
@@ -75,7 +75,7 @@ const rules: readonly Rule[] = [
   },
   {
     rule: 'service-for-network',
-    command: /\bservice create\b/,
+    docker: ['service create'],
     output: /unknown flag: --(?:subnet|gateway|ip-range|attachable|ingress|internal)\b/,
     message: text(
       '네트워크를 만들 때 쓰는 옵션이에요. `docker network create`를 입력하려던 건가요?',
@@ -84,7 +84,7 @@ const rules: readonly Rule[] = [
   },
   {
     rule: 'no-such-driver',
-    command: /\bnetwork create\b/,
+    docker: ['network create'],
     output: /plugin "(?<wrong>[^"]+)" not found/,
     message: text(
       '`{wrong}` 드라이버는 없어요. 여러 노드에 걸친 네트워크에는 `overlay`를 쓰세요.',
@@ -109,9 +109,9 @@ const rules: readonly Rule[] = [
   },
   {
     rule: 'constraint-kept',
-    command: /--constraint-rm[ =](?<typed>"[^"]*"|'[^']*'|\S+)/,
-    values: ({ typed = '' }, { view }) => {
-      const given = typed.replace(/^["']|["']$/g, '');
+    docker: ['service update'],
+    values: (_, { docker, view }) => {
+      const given = docker!.value('--constraint-rm') ?? '';
       const bare = (line: string): string => line.replace(/\s/g, '').replace('==', '=');
       const kept = Object.values(view?.swarm?.services ?? {})
         .flatMap(({ spec }) => spec.TaskTemplate.Placement?.Constraints ?? [])
@@ -150,25 +150,25 @@ const rules: readonly Rule[] = [
   },
   {
     rule: 'no-such-file',
-    command: /^docker /,
+    docker: [],
     output: /(?:\bopen (?<path>[^\s/]+)|^bash: (?:line \d+: )?(?<read>[^\s/]+)): no such file or directory/im,
-    values: ({ path, read = '' }, { host }) => ({ H: host, path: path ?? read }),
+    values: ({ path, read = '' }, { host }) => ({ host, path: path ?? read }),
     message: text(
-      '{H}의 현재 디렉터리에는 {path} 파일이 없어요. 아직 저장하지 않았나요? 파일은 호스트마다 따로 있으니, 탭이 맞는지 보고 `ls`로 확인해 보세요.',
-      "There's no {path} in this directory on {H}. Have you saved it yet? Each host has its own files, so check that you're in the right tab, then look with `ls`.",
+      '{host}의 현재 디렉터리에는 {path} 파일이 없어요. 아직 저장하지 않았나요? 파일은 호스트마다 따로 있으니, 탭이 맞는지 보고 `ls`로 확인해 보세요.',
+      "There's no {path} in this directory on {host}. Have you saved it yet? Each host has its own files, so check that you're in the right tab, then look with `ls`.",
     ),
   },
   {
     rule: 'variable-missing',
-    output: /invalid image reference for service (?<S>\S+): invalid reference format/,
+    output: /invalid image reference for service (?<service>\S+): invalid reference format/,
     message: text(
-      '{S}의 이미지 이름이 올바르지 않아요. 파일에 `$TAG` 같은 변수가 있으면 `TAG=1.0 docker …`처럼 값을 주세요.',
-      "The image name for {S} isn't valid. If the file uses a variable such as `$TAG`, give it a value: `TAG=1.0 docker …`.",
+      '{service}의 이미지 이름이 올바르지 않아요. 파일에 `$TAG` 같은 변수가 있으면 `TAG=1.0 docker …`처럼 값을 주세요.',
+      "The image name for {service} isn't valid. If the file uses a variable such as `$TAG`, give it a value: `TAG=1.0 docker …`.",
     ),
   },
   {
     rule: 'registry-missing',
-    command: /\bpush\b/,
+    docker: ['push', 'compose push', 'build'],
     output: /repository \[docker\.io\/library\/(?<name>[\w.-]+)\][^]*(?:denied: |does not exist locally)/,
     message: text(
       '이미지 이름에 레지스트리 주소가 없어서 Docker Hub에 푸시하려고 했어요. `docker tag`로 `주소/{name}` 형태의 이름을 붙인 뒤 그 이름으로 푸시하세요.',
@@ -179,10 +179,10 @@ const rules: readonly Rule[] = [
     rule: 'not-logged-in',
     command: /\b(?:push|pull|build|run) .*?(?<name>[\w.-]+:\d+|[\w-]+\.[\w.-]+)\//,
     output: /no basic auth credentials/,
-    values: ({ name = '' }, { host }) => ({ H: host, name }),
+    values: ({ name = '' }, { host }) => ({ host, name }),
     message: text(
-      '{H}에서는 아직 레지스트리에 로그인하지 않았어요. 먼저 `docker login {name}` 명령으로 로그인하세요.',
-      "You haven't logged in to the registry on {H}. Run `docker login {name}` first.",
+      '{host}에서는 아직 레지스트리에 로그인하지 않았어요. 먼저 `docker login {name}` 명령으로 로그인하세요.',
+      "You haven't logged in to the registry on {host}. Run `docker login {name}` first.",
     ),
   },
   {
@@ -226,10 +226,10 @@ const rules: readonly Rule[] = [
   },
   {
     rule: 'stack-build',
-    output: /Ignoring unsupported options: .*build[^]*service (?<S>\S+): no image specified/,
+    output: /Ignoring unsupported options: .*build[^]*service (?<service>\S+): no image specified/,
     message: text(
-      '`docker stack deploy`는 이미지를 빌드하지 않아요. 먼저 빌드해서 레지스트리에 푸시한 뒤, `{S}`의 `image`에 그 이름을 적으세요.',
-      "`docker stack deploy` doesn't build images. Build one and push it to a registry, then give `{S}` its name as `image`.",
+      '`docker stack deploy`는 이미지를 빌드하지 않아요. 먼저 빌드해서 레지스트리에 푸시한 뒤, `{service}`의 `image`에 그 이름을 적으세요.',
+      "`docker stack deploy` doesn't build images. Build one and push it to a registry, then give `{service}` its name as `image`.",
     ),
   },
   {
@@ -275,7 +275,8 @@ const rules: readonly Rule[] = [
   },
   {
     rule: 'volume-flag',
-    command: /service create\b.* -v /,
+    docker: ['service create'],
+    values: (_, { docker }) => (docker!.has('-v') ? {} : undefined),
     message: text('서비스에는 `-v` 대신 `--mount`를 써요.', 'Services use `--mount` instead of `-v`.'),
   },
   {
@@ -298,18 +299,10 @@ const causes: ReadonlySet<string> = new Set([
 
 export const tellsCause = ({ rule }: Diagnosis): boolean => causes.has(rule);
 
-/** The rules whose patterns match, each with their named groups. */
-const matching = ({ command, output }: FinishedCommand) =>
-  rules.flatMap((rule) => {
-    const [onCommand, onOutput] = [rule.command?.exec(command), rule.output?.exec(output)];
-    if (onCommand === null || onOutput === null) return [];
-    return { ...rule, groups: { ...onCommand?.groups, ...onOutput?.groups } };
-  });
-
 /** What to ask the lab before `diagnose`; undefined if the output says enough. */
 export function questionAbout(ran: FinishedCommand, view: View | undefined): WhyQuestion | undefined {
-  const situation = { ...ran, output: presentRows(ran.output), view };
-  return matching(situation).flatMap(({ question, groups }) => question?.(groups, situation) ?? [])[0];
+  const found = matching(rules, { ...ran, output: presentRows(ran.output), view });
+  return found.flatMap(({ question, groups, situation }) => question?.(groups, situation) ?? [])[0];
 }
 
 /**
@@ -318,12 +311,7 @@ export function questionAbout(ran: FinishedCommand, view: View | undefined): Why
  * @param chain the lab's answer to `questionAbout`. Without it, a tip may be less specific
  */
 export function diagnose(ran: FinishedCommand, view?: View, chain?: Chain): Diagnosis | undefined {
-  const situation = { ...ran, output: presentRows(ran.output), view, chain };
-  for (const { rule, message, values, groups } of matching(situation)) {
-    const filled = values ? values(groups, situation) : groups;
-    if (filled) return { rule, message: say(message, filled) };
-  }
-  return undefined;
+  return firstDiagnosis(rules, { ...ran, output: presentRows(ran.output), view, chain });
 }
 
 /** The messages of all rules, for tests of their wording. */

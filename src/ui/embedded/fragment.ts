@@ -3,20 +3,9 @@ import { fromBase64 } from '../../sharing/base64.ts';
 import { fromText, type SharedLab } from '../../sharing/index.ts';
 
 /*
- * Reads labs in the fragment of an address: `#lab=` and the text of docs/sharing.md. The first release put the exercise
+ * Reads labs in the fragment of an address: `#lab=` and the text of docs/reference/sharing.md. Links from before 1.0.0 may have the exercise
  * of the embedding page after a dot, as JSON in base64url.
  */
-
-const pattern = /^#lab=(\d[\w-]+(?:\.[\w-]+)?)$/;
-
-/** The packed lab in an address's fragment; undefined where there is none. */
-export const packedIn = (hash: string): string | undefined => pattern.exec(hash)?.[1];
-
-/**
- * The name of the window in which a frame opens its lab full size. A link doesn't carry a window's name, so the name tells
- * the reader's own lab from one that somebody sent.
- */
-export const windowNameOf = (packed: string): string => `swarmbox-${packed.slice(-32)}`;
 
 /**
  * Unpacks a lab. Its hosts are those of its lesson or exercise, whatever the packed lab contains.

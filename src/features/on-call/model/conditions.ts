@@ -2,6 +2,7 @@ import type { TaskView, View } from '../../../lab/index.ts';
 import { runningTasks, serviceNamed } from '../../../lessons/checks/shared/lookup.ts';
 import { met, stateless, unmet, type Predicate } from '../../../lessons/checks/predicate.ts';
 import type { Text } from '../../../i18n/text.ts';
+import { second } from '../../../lab/time.ts';
 import type { App } from './app.ts';
 import { repairLasts } from './lasting.ts';
 import type { Neighbors } from './neighbors.ts';
@@ -9,12 +10,10 @@ import { brokenAt, healthySeconds } from './timing.ts';
 
 /* When an incident is resolved. The conditions are the same for all causes, so they give none away and accept any repair. */
 
-const second = 1_000_000;
-
 const messages = {
   failing: { en: 'Requests are failing.', ko: '요청이 실패하고 있어요.' },
   recovering: { en: 'A request last failed {n} seconds ago.', ko: '{n}초 전에 마지막으로 요청이 실패했어요.' },
-  missing: { en: "{S} doesn't exist.", ko: '{S} 서비스가 없어요.' },
+  missing: { en: "{service} doesn't exist.", ko: '{service} 서비스가 없어요.' },
   tooFew: { en: '{have} of {n} tasks {have|is|are} running.', ko: '태스크 {n}개 중 {have}개가 실행 중이에요.' },
   tooMany: { en: 'A service runs more tasks than it should.', ko: '태스크가 지나치게 많은 서비스가 있어요.' },
   leaderless: { en: "The swarm isn't reporting its tasks.", ko: '스웜이 태스크 상태를 알려 주지 않아요.' },
@@ -52,9 +51,9 @@ const usualTasks = ({ name, tasks, services }: App, isStrict: boolean): Predicat
     if (isStrict && view.swarm?.leader === undefined) return unmet(messages.leaderless);
     let [have, n] = [0, 0];
     for (const [key, usual] of Object.entries(tasks)) {
-      const S = `${name}_${key}`;
-      if (!serviceNamed(view, S)) return unmet(messages.missing, { S });
-      have += Math.min(runningTasks(view, S).filter((task) => !isStrict || isAlive(task, view)).length, usual);
+      const service = `${name}_${key}`;
+      if (!serviceNamed(view, service)) return unmet(messages.missing, { service });
+      have += Math.min(runningTasks(view, service).filter((task) => !isStrict || isAlive(task, view)).length, usual);
       n += usual;
     }
     if (isStrict && runningTasks(view, `${name}_${services.db}`).length > 1) return unmet(messages.tooMany);

@@ -9,7 +9,7 @@ import type { LessonData, StepData } from '../data.ts';
 import { hostNames, type HostCounts } from './hosts.ts';
 import { exerciseSchema, hostsSchema, limits, stepId, type StepEntry } from './schemas.ts';
 
-/* Translates a JSON exercise into lesson data. docs/exercises.md describes the format. */
+/* Translates a JSON exercise into lesson data. docs/reference/exercises.md describes the format. */
 
 /** An exercise as a lesson, with the things that only exercises have. */
 export interface ExerciseData {
