@@ -57,8 +57,15 @@ export class YamlFile {
    * as the field that was meant or else ignored, so that it doesn't hide the file's other mistakes.
    */
   readAt<T>(path: Path, value: unknown, schema: z.ZodType<T>): T | undefined {
-    const { data, error } = schema.safeParse(value, { error: explainIssue });
-    const issues = error?.issues ?? [];
+    // The known fields of each mapping that has others. Only the error map sees an issue's schema.
+    const known = new Map<unknown, string[]>();
+    const { data, error } = schema.safeParse(value, {
+      error: (issue) => {
+        if (issue.code === 'unrecognized_keys') known.set(issue.input, Object.keys((issue.inst as z.ZodObject).shape));
+        return explainIssue(issue);
+      },
+    });
+    const issues = error?.issues.flatMap(withinUnion) ?? [];
     const unknown = issues.filter((issue) => issue.code === 'unrecognized_keys');
     for (const issue of unknown) {
       const mapping = issue.path.reduce((parent, key) => (parent as Mapping)[key], value) as Mapping;
@@ -66,7 +73,7 @@ export class YamlFile {
       // YAML's tags, such as `!!binary`, make other kinds of object.
       if (Object.getPrototypeOf(mapping) !== Object.prototype)
         return this.report(at, `This must be ${typeNames['object']}.`);
-      for (const key of issue.keys) this.#correct(at, mapping, key, issue.message.split(' '));
+      for (const key of issue.keys) this.#correct(at, mapping, key, known.get(mapping)!);
     }
     if (unknown.length > 0) return this.readAt(path, value, schema);
     for (const issue of issues) {
@@ -119,6 +126,15 @@ export class YamlFile {
 const pairOf = (node: unknown, key: PropertyKey): Pair | undefined =>
   isMap(node) ? node.items.find((each) => isScalar(each.key) && String(each.key) === key) : undefined;
 
+/** If a value has the type of one of a union's alternatives, its mistakes are those inside it. */
+function withinUnion(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {
+  const alternatives = issue.code === 'invalid_union' ? issue.errors : [];
+  const meant = alternatives.find((all) =>
+    all.every(({ code, path }) => path.length > 0 || code === 'unrecognized_keys'),
+  );
+  return meant?.flatMap((each) => withinUnion({ ...each, path: [...issue.path, ...each.path] })) ?? [issue];
+}
+
 function explainSyntax({ code, message }: YAMLError): string {
   const needsQuotes = ['BLOCK_AS_IMPLICIT_KEY', 'BLOCK_IN_FLOW', 'BAD_SCALAR_START', 'UNEXPECTED_TOKEN'].includes(code);
   return `${message}.${needsQuotes ? ' If this is a command or other text, put it in quotes.' : ''}`;
@@ -134,14 +150,12 @@ const typeNames: Readonly<Record<string, string>> = {
   record: 'a mapping, with a "name: value" on each line',
 };
 
-/** Continues a sentence that begins with the field's name. For unknown fields, it lists the known ones instead. */
+/** Continues a sentence that begins with the field's name. */
 function explainIssue(issue: z.core.$ZodRawIssue): string {
   if (issue.input === undefined) return 'is missing.';
   const flaw = ownFlaw(issue);
   if (flaw) return withPeriod(explain(flaw));
   switch (issue.code) {
-    case 'unrecognized_keys':
-      return Object.keys((issue.inst as z.ZodObject).shape).join(' ');
     case 'invalid_key':
       return issue.issues[0]!.message;
     case 'invalid_type':

@@ -3,7 +3,7 @@ import { isPlain } from '../../lab/script/guards.ts';
 import { allOf, callOf, readNamedCheck, type CheckCall } from '../../lessons/checks/index.ts';
 import type { QuestionData } from '../../lessons/formats/data.ts';
 import type { Text } from '../../i18n/text.ts';
-import { explain, withPeriod, type Flaw } from '../../validation/mistake.ts';
+import { explain, withPeriod, type Code, type Flaw } from '../../validation/mistake.ts';
 import type { Path, YamlFile } from '../files/yaml-file.ts';
 
 /** The author's own words for a check. */
@@ -74,12 +74,15 @@ export class CheckReader {
   }
 }
 
-/** YAML's mistakes have a line instead of a path, so one about a value names its field. */
+/** These have a subject of their own, as do the codes of `checks`. */
+const statements: readonly Code[] = ['others.unknownCheck', 'others.similarCheck', 'others.unknownHost'];
+
+/** A mistake in YAML has a line instead of a path, so its sentence has to name the value that it's about. */
 function sentenceOf(key: string | number | undefined, flaw: Flaw): string {
   const sentence = withPeriod(explain(flaw));
-  if (typeof key === 'string' && !flaw.code.startsWith('checks.')) return `"${key}" ${sentence}`;
-  if (flaw.code.startsWith('wanted.')) return `${typeof key === 'number' ? `Item ${key + 1}` : 'This'} ${sentence}`;
-  return sentence.replace(/^./, (first) => first.toUpperCase());
+  if (flaw.code.startsWith('checks.') || statements.includes(flaw.code))
+    return sentence.replace(/^./, (first) => first.toUpperCase());
+  return `${key === undefined ? 'This' : typeof key === 'number' ? `Item ${key + 1}` : `"${key}"`} ${sentence}`;
 }
 
 /** The page puts the label of `seen` and `never` into its own sentences. Any other label is shown as it is. */

@@ -101,6 +101,10 @@ test.each([
   ['hosts: [a]\nswarm: [b]\n', 'course.yaml:6: There is no host "b". Choose from: a.'],
   ['images:\n  app:\n    prot: 80\n', 'course.yaml:7: There is no field "prot" here. Did you mean "port"?'],
   ['images:\n  app:\n    port: web\n', 'course.yaml:7: "port" must be a port or a list of ports, not "web".'],
+  [
+    'images:\n  app:\n    answers:\n      /:\n        status: ok\n',
+    'course.yaml:9: "status" must be an HTTP status from 200 to 599, not "ok".',
+  ],
   ['images:\n  App: {}\n', 'course.yaml:6: "App" must be a lowercase image name, with or without a tag.'],
   ['logins:\n  corp.example: ci\n', 'course.yaml:6: "corp.example" must be a string like "name:password", not "ci".'],
 ])('a mistake in the course is reported once, at its line: %j', async (more, mistake) => {

@@ -121,6 +121,16 @@ test('each misspelling in a file gets a message of its own', async () => {
   ]);
 });
 
+test.each([
+  ['{ service: web, for: 15 }', '"for" must be a duration with its unit, such as 15s or 1m30s, not 15.'],
+  ['[conv, web, many]', 'Item 3 must be a whole number from 0 to 100000, not "many".'],
+  ['[img, web]', 'This must be written as [img, name, text].'],
+  ['seen: [convv, web]', 'There is no check "convv". Did you mean "conv"?'],
+])('the mistake in the check %s is a whole sentence', async (check, sentence) => {
+  const yaml = `steps:\n  create:\n    checks:\n      - ${check}\n`;
+  expect(await mistakesOf({ 'scaling/lab.yaml': yaml })).toContain(`scaling/lab.yaml:4: ${sentence}`);
+});
+
 test.each(['__proto__: 1', '~: 1', '[a]: 1', 'x: &x { y: *x }'])('the odd field "%s" is a mistake', async (field) => {
   expect(await mistakesOf({ 'scaling/lab.yaml': `${lab}${field}\n` })).toEqual([expect.stringContaining('no field')]);
 });
