@@ -3,6 +3,7 @@ import { isPlain } from '../../lab/script/guards.ts';
 import { allOf, callOf, readNamedCheck, type CheckCall } from '../../lessons/checks/index.ts';
 import type { QuestionData } from '../../lessons/formats/data.ts';
 import type { Text } from '../../i18n/text.ts';
+import { explain, withPeriod, type Code, type Flaw } from '../../validation/mistake.ts';
 import type { Path, YamlFile } from '../files/yaml-file.ts';
 
 /** The author's own words for a check. */
@@ -42,7 +43,7 @@ export class CheckReader {
     if (!isPlain(value) || !('custom' in value))
       return readNamedCheck(value, {
         hosts: this.#hosts,
-        report: (at, message) => this.#file.report([...path, ...at], message),
+        report: (at, flaw) => this.#file.report([...path, ...at], sentenceOf(at.at(-1), flaw)),
       });
     if (!this.#hasLogic) this.#file.report(path, 'A custom check needs a lab.ts that exports it in "checks".');
     const entry = this.#file.readAt(path, value, checkSchemas.custom);
@@ -71,6 +72,17 @@ export class CheckReader {
     if (!question) return this.#file.report(path, `Add <Question id="${name}">…</Question> to the text of this step.`);
     return { id: name, call: callOf('ask', name, question) };
   }
+}
+
+/** These have a subject of their own, as do the codes of `checks`. */
+const statements: readonly Code[] = ['others.unknownCheck', 'others.similarCheck', 'others.unknownHost'];
+
+/** A mistake in YAML has a line instead of a path, so its sentence has to name the value that it's about. */
+function sentenceOf(key: string | number | undefined, flaw: Flaw): string {
+  const sentence = withPeriod(explain(flaw));
+  if (flaw.code.startsWith('checks.') || statements.includes(flaw.code))
+    return sentence.replace(/^./, (first) => first.toUpperCase());
+  return `${key === undefined ? 'This' : typeof key === 'number' ? `Item ${key + 1}` : `"${key}"`} ${sentence}`;
 }
 
 /** The page puts the label of `seen` and `never` into its own sentences. Any other label is shown as it is. */
