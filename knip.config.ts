@@ -6,6 +6,7 @@ export default {
       entry: [
         'src/{lab,lessons,features/rehearsal/model,emulator/*}/index.ts', // what other layers import
         'content/*/lab.ts',
+        'src/lessons/checks/reading/values.ts', // given to the definitions of checks as `is`
         'src/bin/{swarmbox,commands/*}.ts',
         '{content,src/features/*}/pages/**/*.{mdx,astro}',
         'src/lab/worker/worker.ts',

@@ -57,6 +57,7 @@ test('the checks that a lab.ts imports keep the names by which its near misses r
 });
 
 test('a lab.ts can still fill in the messages of checks, and write plurals as before', () => {
+  // oxlint-disable-next-line typescript/no-deprecated -- former names are promises too
   const { fill, messages, say } = lessons;
   expect(say(messages['bodies']!, { S: 'web', H: 'a', have: 1, want: 2 }).en).toBe(
     'a runs 1 web container, but it should run 2.',

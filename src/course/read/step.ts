@@ -65,6 +65,7 @@ export function mergeStep(
   const written = entry.solution && lab.actions.read([...path, 'solution'], entry.solution);
   // In MDX, published solutions rely on each command starting in /root.
   const given = written && files.en.isMarkdown ? inLearnersShell(written, shown.en, context.hosts[0]!) : written;
+  const hint = optionalText(texts, ({ hints }) => hints[0]);
   const data: StepData = {
     id,
     ...(entry.was !== undefined && { was: entry.was }),
@@ -76,7 +77,8 @@ export function mergeStep(
     goal: mapLanguages(texts, ({ goal, title }) => goal ?? title ?? ''),
     ...((entry.setup ?? setup[0]) && { setup }),
     checks: checks.map(({ call }) => call),
-    hint: optionalText(texts, ({ hints }) => hints[0]) ?? defaultHint,
+    hint: hint ?? defaultHint,
+    ...(!hint && { hasNoOwnHint: true }),
     ...(secondHint && { secondHint }),
     solution: given ?? shownSolution(texts, shown, hasChecks, context),
     ...(Object.keys(predictions).length > 0 && { predictions }),

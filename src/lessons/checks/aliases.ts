@@ -13,7 +13,8 @@ import type { MountKind } from './shared/lookup.ts';
 const alias =
   <Args extends unknown[]>(name: string, create: (...args: Args) => Predicate) =>
   (...args: Args): Predicate => {
-    const argument = (position: string): string => String(args[Number(position) - 1] ?? '');
+    const argument = (position: string): string =>
+      String((args[Number(position) - 1] as string | number | undefined) ?? '');
     const parts = name.replace(/\[(.*?\$(\d))\]/g, (_, part: string, position: string) =>
       argument(position) ? part : '',
     );

@@ -47,7 +47,10 @@ interface Definition<Kind extends string, Value, O extends Options, Defaults, Wo
 }
 
 /** What the reader, the JSON Schema, the reference and the translations need to know about any check. */
-export interface CheckDefinition extends Omit<Definition<string, unknown, Options, never, never>, 'create' | 'defaults'> {
+export interface CheckDefinition extends Omit<
+  Definition<string, unknown, Options, never, never>,
+  'create' | 'defaults'
+> {
   (...args: unknown[]): Predicate;
   readonly kind: string;
   readonly goals?: Sentences;
@@ -68,7 +71,7 @@ export interface CheckDefinition extends Omit<Definition<string, unknown, Option
 export function defineCheck<
   const Kind extends SubjectName | `${SubjectName}.${string}`,
   Value,
-  O extends Options = Record<never, never>,
+  O extends Options = Options,
   Defaults extends object = object,
   Goals extends Sentences = Sentences,
   Messages extends Sentences = Sentences,

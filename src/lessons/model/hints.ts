@@ -81,7 +81,7 @@ export function hintsOf(lesson: Lesson, step: Step, shown: readonly string[] = [
     (action) => typeof action === 'object' && 'type' in action && action.type === 'file.write',
   );
   const lines = commands.map(({ line }) => line);
-  const isAutomatic = step.hint.en === defaultHint.en && lines.length > 0;
+  const isAutomatic = step.hasNoOwnHint && lines.length > 0;
   // A solution adds the password to a login.
   const isShown = (line: string): boolean =>
     shown.some((each) => each === line || [each, line].every((one) => kindOf(one) === 'docker login'));

@@ -106,6 +106,8 @@ export interface Step {
   readonly checks: readonly Predicate[];
   /** The first hint: where to look. Hints are written in the Markdown of `exercise/markup.ts`. */
   readonly hint: Text;
+  /** The author wrote none, so the first hint is made from the solution where that's possible. */
+  readonly hasNoOwnHint?: true;
   /** Whether nothing helps before the solution is shown: no hints, and no advice on commands that fail. */
   readonly unaided?: true;
   /** The second hint; by default the solution with blanks. The third is the solution. */

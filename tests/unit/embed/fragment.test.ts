@@ -15,7 +15,7 @@ const step = {
 };
 const json = JSON.stringify({ title: 'Scale the shop', steps: [step, { ...step, id: 'again' }] });
 const exercise = readExercise(json);
-if ('mistakes' in exercise) throw new Error(exercise.mistakes.join());
+if ('mistakes' in exercise) throw new Error(JSON.stringify(exercise.mistakes));
 const header = headerFor(exercise.lesson);
 const lab = { script: { header, lines: [] }, until: header.start };
 

@@ -129,7 +129,7 @@ const settings = {
   'worker-token': (swarm: SwarmView) => swarm.workerToken,
   'manager-token': (swarm: SwarmView) => swarm.managerToken,
   'task-history-limit': (swarm: SwarmView) => swarm.spec.Orchestration.TaskHistoryRetentionLimit ?? 5,
-  autolock: (swarm: SwarmView) => !!swarm.spec.EncryptionConfig.AutoLockManagers,
+  autolock: (swarm: SwarmView) => swarm.spec.EncryptionConfig.AutoLockManagers,
 };
 
 const settingTerms = {

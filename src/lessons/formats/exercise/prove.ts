@@ -1,3 +1,4 @@
+import { second } from '../../../lab/time.ts';
 import { goalOf } from '../../checks/definitions/combinations.ts';
 import type { View } from '../../../lab/index.ts';
 import { UnendedError, type CommandResult, type LabWork } from '../../run/local-lab.ts';
@@ -7,7 +8,6 @@ import { say, type Text } from '../../../i18n/text.ts';
 import { begin, perform, solve, solvePrepared } from '../../run/walkthrough.ts';
 import type { Exercise } from './index.ts';
 
-const second = 1_000_000;
 /** The virtual time for which a step is left alone, to check that it does not solve itself. */
 const idle = 60 * second;
 

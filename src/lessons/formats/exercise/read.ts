@@ -96,6 +96,7 @@ function stepOf(step: StepEntry, i: number): StepData {
     setup,
     checks: checks.flat(),
     hint: hint || (solution.length > 0 ? defaultHint : lookHint),
+    ...(!hint && { hasNoOwnHint: true }),
     ...(hint === false && { unaided: true }),
     solution,
   };

@@ -18,7 +18,7 @@ async function finish<T>(work: LabWork<T>): Promise<T> {
 
 function exerciseOf(...steps: object[]): Exercise {
   const exercise = readExercise(JSON.stringify({ hosts: 1, steps: steps.map((step) => ({ title: 'a', ...step })) }));
-  if ('mistakes' in exercise) throw new Error(exercise.mistakes.join('\n'));
+  if ('mistakes' in exercise) throw new Error(JSON.stringify(exercise.mistakes));
   return exercise;
 }
 

@@ -3,13 +3,13 @@ import type { ContainerView, View } from '../../../../src/lab/index.ts';
 import {
   apart,
   closed,
-  common,
+  sharedNetwork,
   opens,
   outlived,
   redeployed,
-  spare,
+  faultTolerance,
   together,
-  undone,
+  rollbackChange,
   up,
   votes,
   type Predicate,
@@ -60,7 +60,7 @@ describe('services of a stack', () => {
   });
 
   it('share a network only if it is not the ingress network', () => {
-    expect(common(app, 'app_vote', 'app_db')).toBeUndefined();
+    expect(sharedNetwork(app, 'app_vote', 'app_db')).toBeUndefined();
     expect(evaluate(apart('app_vote', 'app_db'), app)).toBe(true);
     expect(evaluate(together('app_worker', 'app_db'), app)).toBe(true);
     expect(evaluate(together('app_vote', 'app_db'), app)).toBe("`app_vote` and `app_db` don't share a network yet.");
@@ -88,7 +88,7 @@ describe('answers computed from the lab', () => {
     const [one, two] = [service('web', { desired: 1 }).spec, service('web', { desired: 2 }).spec];
     const newer = { ...one, TaskTemplate: { ...one.TaskTemplate, ContainerSpec: { Image: 'nginx:2' } } };
     const after = (spec: typeof one, previousSpec?: typeof one) =>
-      undone('web', view({ services: [service('web', { spec, previousSpec })] }));
+      rollbackChange('web', view({ services: [service('web', { spec, previousSpec })] }));
     expect([after(one), after(one, one), after(two, one), after(newer, one)]).toEqual([
       'nothing',
       'nothing',
@@ -101,7 +101,7 @@ describe('answers computed from the lab', () => {
     const names = ['manager1', 'manager2', 'manager3'];
     const managers = (lost: number) =>
       view({ nodes: names.map((name, i) => node(name, i < lost ? { reachability: 'unreachable' } : {})) });
-    expect([0, 1, 2].map((lost) => spare(managers(lost)))).toEqual([1, 0, 0]);
+    expect([0, 1, 2].map((lost) => faultTolerance(managers(lost)))).toEqual([1, 0, 0]);
   });
 });
 

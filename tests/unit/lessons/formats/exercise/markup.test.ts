@@ -76,7 +76,7 @@ test('list items hold code blocks and other lists', () => {
 describe('warnings', () => {
   const warnings = (step: object): string[] => {
     const exercise = readExercise(JSON.stringify({ steps: [{ title: '1. Scale', ...step }] }));
-    if ('mistakes' in exercise) throw new Error(exercise.mistakes.join('\n'));
+    if ('mistakes' in exercise) throw new Error(JSON.stringify(exercise.mistakes));
     return markdownWarnings(exercise).map(({ place, what }) => `${place}: ${what.en}`);
   };
 
