@@ -28,9 +28,7 @@ export const swarmSpecs = {
       '--advertise-addr string': 'Advertised address (format: "<ip|interface>[:port]")',
       '--autolock': 'Enable manager autolocking (requiring an unlock key to start a stopped manager)',
       '--availability string': 'Availability of the node ("active", "pause", "drain") (default "active")',
-      '--cert-expiry duration': withoutEffect(
-        'Validity period for node certificates (ns|us|ms|s|m|h) (default 2160h0m0s)',
-      ),
+      '--cert-expiry duration': 'Validity period for node certificates (ns|us|ms|s|m|h) (default 2160h0m0s)',
       '--data-path-addr string': 'Address or interface to use for data path traffic (format: "<ip|interface>")',
       '--data-path-port uint32':
         'Port number to use for data path traffic (1024 - 49151). If no value is set or is set to 0, the default port (4789) is used.',
@@ -94,9 +92,7 @@ export const swarmSpecs = {
     types,
     flags: {
       '--autolock': 'Change manager autolocking setting (true|false)',
-      '--cert-expiry duration': withoutEffect(
-        'Validity period for node certificates (ns|us|ms|s|m|h) (default 2160h0m0s)',
-      ),
+      '--cert-expiry duration': 'Validity period for node certificates (ns|us|ms|s|m|h) (default 2160h0m0s)',
       '--dispatcher-heartbeat duration': 'Dispatcher heartbeat period (ns|us|ms|s|m|h) (default 5s)',
       '--external-ca external-ca': refused('Specifications of one or more certificate signing endpoints'),
       '--max-snapshots uint': withoutEffect('Number of additional Raft snapshots to retain'),

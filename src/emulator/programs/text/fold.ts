@@ -1,12 +1,15 @@
 import { eachInput } from '../shared/input.ts';
-import { program, readOptions } from '../shared/options.ts';
+import { Failure, program, readOptions } from '../shared/options.ts';
 
 /** Wraps long lines. */
 export const main = program(function* (self, name) {
   const options = yield* readOptions(self, 'w|width= s|spaces');
-  const width = Number(options.value('w') ?? 80);
+  const given = options.value('w') ?? '80';
+  const width = Number(given);
+  if (!/^\d+$/.test(given)) throw new Failure(`invalid number of columns: '${given}'`);
+  if (width === 0) throw new Failure(`invalid number of columns: '${given}': Numerical result out of range`);
   const pattern = new RegExp(
-    options.has('s') ? `.{1,${String(width - 1)}}\\s|.{1,${String(width)}}` : `.{1,${String(width)}}`,
+    options.has('s') && width > 1 ? `.{1,${String(width - 1)}}\\s|.{1,${String(width)}}` : `.{1,${String(width)}}`,
     'gu',
   );
   const folded = (line: string): string => (line.match(pattern) ?? ['']).join('\n');
