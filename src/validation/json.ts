@@ -40,5 +40,6 @@ function explainError(code: string, before: string, rest: string): Phrase {
       character: `U+${rest.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`,
     });
   if ('}]'.includes(character) && before.trimEnd().endsWith(',')) return phrase('others.trailingComma', { character });
+  if (code === 'CommaExpected' && !'}]'.includes(character)) return phrase('others.missingComma');
   return phrase('others.unexpected', { text: JSON.stringify(rest.slice(0, 12)) });
 }

@@ -83,6 +83,7 @@ export const mistakes = {
     badSpace: "JSON doesn't allow this kind of space ({character}). Replace it with an ordinary one",
     badEscape: 'this string has an invalid escape sequence. Write \\\\ for a backslash',
     comment: "JSON doesn't allow comments",
+    missingComma: 'add a comma before this',
     trailingComma: 'remove the comma before {character}',
     lineBreak: "this string isn't closed on its line. Write {example} for a line break",
     tooDeep: 'is nested too deeply',

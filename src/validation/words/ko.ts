@@ -79,6 +79,7 @@ export const mistakes: typeof en.mistakes = {
     badSpace: 'JSON에 쓸 수 없는 특수 공백({character})이 있어요. 일반 공백으로 바꾸세요',
     badEscape: '문자열에 잘못된 이스케이프가 있어요. 백슬래시는 \\\\처럼 두 번 쓰세요',
     comment: 'JSON에는 주석을 쓸 수 없어요',
+    missingComma: '이 앞에 쉼표가 빠졌어요',
     trailingComma: '{character} 앞에 쉼표가 있어요',
     lineBreak: '문자열은 한 줄에 써야 해요. 줄을 바꿀 곳에는 {example} 기호를 쓰세요',
     tooDeep: '중첩이 너무 깊어요',

@@ -128,9 +128,9 @@ test("test data reaches Node, but not the browser's module", async () => {
   const tests = 'create:\n  nearMisses:\n    - actions: [echo wrong]\n      unmet: { service: web, running: 2 }\n';
   const folder = writeCourse({ 'scaling/tests.yaml': tests });
   const [lesson] = (await loadCourse(folder)).lessons;
-  expect(lesson!.steps[0]!.nearMisses).toEqual([{ actions: ['echo wrong'], unmet: 'conv(web,2)' }]);
+  expect(lesson!.steps[0]!.nearMisses).toEqual([{ actions: ['echo wrong'], unmet: 'service.running(web,=,2)' }]);
   const code = lessonModule(folder.lesson('scaling'), false);
-  expect(code).toContain('import { conv } from');
+  expect(code).toContain('import { serviceRunning } from');
   expect(code).not.toMatch(/echo wrong|docker service ps web/);
 });
 

@@ -99,11 +99,11 @@ function* goThrough({ lesson, run, checkPlaces }: Provable, problems: Problem[])
     const unmet = [...verdicts.entries()].filter(([, verdict]) => !verdict.met);
     const telling = unmet.filter(([, { message, waitsForOthers }]) => message && !waitsForOthers);
     const taskError = taskErrorIn(lab.lab.view());
-    for (const [n, { message = goalOf(step.checks[n]!) }] of telling.length > 0 ? telling : unmet)
-      problems.push({
-        place: checkPlaces?.[i]?.[n] ?? `${place}.checks[${n}]`,
-        what: say(unsolved, { why: message }),
-        ...(taskError && { taskError }),
-      });
+    for (const [n, { message = goalOf(step.checks[n]!) }] of telling.length > 0 ? telling : unmet) {
+      const [at, what] = [checkPlaces?.[i]?.[n] ?? `${place}.checks[${n}]`, say(unsolved, { why: message })];
+      // The fields of one check may all fail for the same reason.
+      if (!problems.some((each) => each.place === at && each.what.en === what.en))
+        problems.push({ place: at, what, ...(taskError && { taskError }) });
+    }
   }
 }

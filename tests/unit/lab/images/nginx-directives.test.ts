@@ -44,9 +44,9 @@ beforeAll(async () => {
 });
 
 it('lists a directive as emulated only if the code names it', () => {
-  const folder = 'src/emulator/images';
+  const folder = 'src/emulator/images/nginx';
   const code = readdirSync(folder)
-    .filter((name) => /^nginx-(?!directives)/.test(name))
+    .filter((name) => name !== 'directives.ts')
     .map((name) => readFileSync(`${folder}/${name}`, 'utf8'))
     .join('');
   expect([...emulatedNames].filter((name) => !new RegExp(`'${name}'|^  ${name}:`, 'm').test(code))).toEqual([]);

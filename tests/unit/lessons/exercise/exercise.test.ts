@@ -184,6 +184,7 @@ describe('an exercise', () => {
     ['{ "hosts" 3 }', 'line 1, column 11: unexpected "3 }"'],
     ['[1, 2}', 'line 1, column 6: unexpected "}"'],
     ['{} {}', 'line 1, column 4: unexpected "{}"'],
+    ['{"a": 1 "b": 2}', 'line 1, column 9: add a comma before this'],
     ['', 'line 1, column 1: the JSON ends unexpectedly'],
   ])('tells where the JSON is wrong: %j', (text, message) => {
     expect(mistakes(text)[0]).toContain(message);
@@ -232,6 +233,11 @@ describe('an exercise', () => {
 describe('a proof', () => {
   it('finds nothing where the exercise starts unsolved and its solution solves it', async () => {
     expect(await problems(scaling)).toEqual([]);
+  });
+
+  it('gives a reason once, even if several fields of a check fail for it', async () => {
+    const step = { title: 'Run', checks: [{ service: 'wbe', mode: 'global', running: 1 }], solution: ['true'] };
+    expect(await problems({ steps: [step] })).toEqual([expect.stringContaining('no service named `wbe`')]);
   });
 
   it('names a command that does not end, and a condition that is never met', async () => {
