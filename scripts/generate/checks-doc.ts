@@ -139,7 +139,7 @@ Who decided where the tasks run?
 
 A \`run\` check never touches the learner's lab. The command runs as root in a second lab that replays everything the learner has done, so its side effects are discarded, and it doesn't appear in the terminal, the logs or the saved lab.
 
-- The replay takes time, so commands run only while the step's other checks hold, apart from questions. Add a check such as \`{ service: web, running: all }\` to say when trying is worthwhile.
+- The replay takes time, so commands run only while the step's other checks hold, apart from questions. Add a check such as \`{ service: web, running: all }\` so that they only run once they can succeed.
 - A command runs a second after each thing the learner does. While it fails, it is tried again at growing intervals.
 - A command that hasn't finished after 30 seconds of lab time fails. The commands of one step run in order in the same copy.
 - A hand-in is graded by running the command again, so choose one whose result doesn't depend on the exact moment.

@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { CommandRow, Family } from 'virtual:emulated';
+import { table, unemulated } from '../../src/emulator/programs/table.ts';
 import { families } from './emulated.ts';
 
 /* Writes docs/reference/emulator/emulated.md from what the emulated `docker` says of its flags. */
@@ -7,9 +8,17 @@ import { families } from './emulated.ts';
 const path = new URL('../../docs/reference/emulator/emulated.md', import.meta.url);
 const code = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(' ');
 
+function programNames(): string[] {
+  const refused = `${Object.values(unemulated).join(' ')} docker-compose docker-machine`.split(/\s+/);
+  const names = Object.values(table).flatMap((group) => Object.keys(group));
+  return [...new Set(names)].filter((name) => !refused.includes(name)).sort();
+}
+
 const PROGRAMS = `## Other programs
 
-The hosts have the Linux tools that Swarm operators use, but not all of their features. When you ask for one that's missing, the program says so and fails:
+Besides the shell and the package managers, the emulator has these programs: ${code(programNames())}.
+
+They don't have all of the real ones' features. When you ask for one that's missing, the program says so and fails:
 
 | You type | You get |
 | --- | --- |

@@ -28,7 +28,7 @@ export const actionSchemas = {
     visitors: z
       .union([z.int().min(1).max(65_535), z.literal('off')], 'must be a port, such as 8080, or off.')
       .describe('Sends [visitors](#visitors) to a port, in place of any earlier ones. `off` stops them.'),
-    hosts: z.array(host).min(1).optional().describe('The only hosts that they know.'),
+    hosts: z.array(host).min(1).optional().describe('Sends them only to these hosts.'),
     domain: z.string().min(1).optional().describe('The name that they ask for.'),
     trust: z
       .string()

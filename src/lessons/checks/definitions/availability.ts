@@ -42,7 +42,7 @@ function toPublishedPorts(requests: readonly PortRequest[], now: View, service: 
 
 export const requestsFailed = defineCheck('requests.failed', {
   description:
-    'No request to a published port has failed or got a 5xx status. One failure ends this for good, so use `zero-downtime` of `service` for updates.',
+    'No request to a published port has failed or got a 5xx status. After one failure it can never hold again, so use `zero-downtime` of `service` for updates.',
   value: (is) => is.oneOf(0),
   goals: {
     noFailedRequests: text('{service}에 보낸 요청이 하나도 실패하지 않음', 'No request to {service} has failed'),
