@@ -5,7 +5,7 @@ export { openLab } from './worker/open.ts';
 export { Lab, type LabOptions } from './lab.ts';
 export { createLab, headerOf, topologyOf, emulatorVersion } from './create.ts';
 export { advanceTo, Pace, runCommand } from './run/pace.ts';
-export { ownProblem } from './script/image-schemas.ts';
+export { ownProblem } from './script/own-problem.ts';
 export { inputProblem, isInput } from './script/valid-input.ts';
 export { isHeader } from './script/valid-header.ts';
 export { connects, openPorts, visit } from './traffic/outside-requests.ts';

@@ -1,9 +1,8 @@
 import * as z from 'zod/mini';
 import type { OwnImage, WebApp } from '../../emulator/host/image.ts';
-import { explain, phrase, placeOf, withPeriod, type Phrase } from '../../validation/mistake.ts';
-import { dictionary, expecting, mustBe, number, validate, whole, type Schema } from '../../validation/schemas.ts';
-import { isImageName, loginPattern, ownSchema, routePattern } from './own-images.ts';
-import { read } from './schema.ts';
+import { phrase, type Phrase } from '../../validation/mistake.ts';
+import { dictionary, expecting, mustBe, number, whole, type Schema } from '../../validation/schemas.ts';
+import { isImageName, loginPattern, routePattern } from './own-images.ts';
 
 /* An author's own images and registries, as courses, exercises, the library and `swarmbox serve` take them. */
 
@@ -85,12 +84,4 @@ export function imageFields() {
     ),
     logins: optional(dictionary(z.string(), login), 'For each private registry, its `name:password`.'),
   };
-}
-
-/** The first mistake in a lab's images and logins; undefined if there is none. */
-export function ownProblem(own: unknown): string | undefined {
-  // Programs may pass what zod refuses but a script can store, such as instances of a class.
-  if (read(ownSchema, own)) return undefined;
-  const [first] = validate(z.strictObject(imageFields()), own).mistakes;
-  return first && withPeriod(`${placeOf(first.path) || 'It'} ${explain(first)}`);
 }

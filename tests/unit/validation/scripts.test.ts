@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import * as z from 'zod/mini';
-import { imageFields, ownProblem } from '../../../src/lab/script/image-schemas.ts';
+import { imageFields } from '../../../src/lab/script/image-schemas.ts';
+import { ownProblem } from '../../../src/lab/script/own-problem.ts';
 import { ownSchema } from '../../../src/lab/script/own-images.ts';
 import { read } from '../../../src/lab/script/schema.ts';
 import { isInput } from '../../../src/lab/script/valid-input.ts';
