@@ -19,7 +19,6 @@ interface Invocation {
   command: string | undefined;
   script: string | undefined;
   interactive: boolean;
-  login: boolean;
   readsRc: boolean;
   version: boolean;
   args: string[];
@@ -29,18 +28,16 @@ function parseArguments(sh: Shell, argv: readonly string[]): Invocation {
   let command = false;
   let [readsRc, version] = [true, false];
   let [stdin, interactive] = [false, false];
-  let login = sh.name.startsWith('-');
   let words = argv.slice(1);
   const rest: string[] = [];
   while (/^[-+]./.test(words[0] ?? '')) {
     const [word = ''] = words.splice(0, 1);
     if (word === '--') break;
     if (word.startsWith('--')) {
-      if (word === '--login') login = true;
-      else if (word === '--norc') readsRc = false;
+      if (word === '--norc') readsRc = false;
       else if (word === '--version' && sh.flavour === 'bash') version = true;
       // No profile is read anyway.
-      else if (word !== '--noprofile') throw notEmulated(`option ${word}`);
+      else if (word !== '--login' && word !== '--noprofile') throw notEmulated(`option ${word}`);
       continue;
     }
     let letters = '';
@@ -48,9 +45,8 @@ function parseArguments(sh: Shell, argv: readonly string[]): Invocation {
       if (letter === 'c') command = true;
       else if (letter === 's') stdin = true;
       else if (letter === 'i') interactive = true;
-      else if (letter === 'l') login = true;
       else if ('rDO'.includes(letter)) throw notEmulated(`option -${letter}`);
-      else letters += letter;
+      else if (letter !== 'l') letters += letter;
     }
     if (letters) words = takeOptions(sh, [word.charAt(0) + letters, ...words]).rest;
   }
@@ -62,7 +58,6 @@ function parseArguments(sh: Shell, argv: readonly string[]): Invocation {
     command: command ? first : undefined,
     script: command ? undefined : first,
     interactive,
-    login,
     readsRc,
     version,
     args: rest,

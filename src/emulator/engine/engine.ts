@@ -1,5 +1,5 @@
 import { installService, standIn, type Host } from '../host/index.ts';
-import { Signal, type Co } from '../sim/index.ts';
+import type { Co } from '../sim/index.ts';
 import { createMember, type Control, type Member } from '../swarm/index.ts';
 import type { Logger } from '../swarm/logger.ts';
 import { PortTable } from './containers/ports.ts';
@@ -39,8 +39,6 @@ export interface Engine extends EngineView {
   readonly joinSwarm: (remote: string, token: string) => Co<void>;
   /** For `copySwarm`, which only labs with an imported swarm load. */
   readonly daemon: Daemon;
-  /** Emitted when any data in the views may have changed. */
-  readonly changed: Signal<void>;
 }
 
 /**
@@ -84,8 +82,6 @@ export function createEngine({ host, registry, cached }: EngineOptions): Engine 
     version: engineVersion,
   };
   events.imageLabels = (id) => daemon.images.find(id)?.remote.definition.config.Labels ?? {};
-  const changed = new Signal<void>();
-  events.subscribe(() => changed.emit());
   const store = new StoreWatch(member, events);
   const folder = new StateFolder(daemon);
   /** Called when the node may have joined or left a swarm, or changed its role. */
@@ -99,7 +95,6 @@ export function createEngine({ host, registry, cached }: EngineOptions): Engine 
   return {
     ...viewOf(daemon),
     member,
-    changed,
     *beginSwarm() {
       // Like the command line, this sends an empty list of address pools.
       yield* beginSwarm(daemon, { ...addresses, defaultAddressPool: [] });

@@ -1,4 +1,3 @@
-export { createEngine, type Engine, type EngineOptions } from './engine.ts';
+export { createEngine, type Engine } from './engine.ts';
 export { createRegistry, type Registry } from './images/registry.ts';
 export type { SwarmCopy } from '../swarm/index.ts';
-export type { ContainerFacts } from './view.ts';

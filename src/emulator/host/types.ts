@@ -83,8 +83,6 @@ export interface FileSystem {
   mountOf: (path: string) => MountEntry;
   /** The directory at a path as a tree, for a bind mount. */
   subtree: (path: string) => Tree;
-  /** An independent copy of everything below a path. */
-  snapshot: (path: string) => Tree;
 }
 
 export interface User {

@@ -26,8 +26,7 @@ const KEEPALIVE = 7200;
 
 /** The present state of one direction of a connection. */
 export interface Direction {
-  /** Address of the sending end, and of the other as the sender sees it. */
-  readonly address: string;
+  /** The address of the other end, as the sender sees it. */
   readonly peer: string;
   /** The open ends in the sender's namespace, including this one while it has anything to send. */
   readonly ends: Set<End>;
@@ -76,7 +75,6 @@ export type Parcel = { message: unknown } | 'close';
  * send (reset), as with TCP.
  */
 class Endpoint implements Connection, End {
-  readonly localAddress: string;
   readonly peerAddress: string;
   readonly path: readonly string[];
   readonly server: string;
@@ -105,7 +103,6 @@ class Endpoint implements Connection, End {
     this.#clock = clock;
     this.flow = shared.flow;
     this.#direction = direction;
-    this.localAddress = direction.address;
     this.peerAddress = direction.peer;
     this.path = path;
     this.server = server;

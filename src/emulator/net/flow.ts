@@ -103,8 +103,8 @@ export class Conversation extends Path implements Flow {
     const [near, far] = connect(
       clock,
       { path: this.names, server: last.to.name, flow: this },
-      this.#direction(false, legs[0]!.before.source, this.address),
-      this.#direction(true, last.after.address, last.after.source),
+      this.#direction(false, this.address),
+      this.#direction(true, last.after.source),
     );
     this.ends = [near, far];
     accept(far);
@@ -199,11 +199,10 @@ export class Conversation extends Path implements Flow {
     path.trip(true).send(single('R', 0, acknowledged), now + trip.delay);
   }
 
-  #direction(back: boolean, address: string, peer: string): Direction {
+  #direction(back: boolean, peer: string): Direction {
     const { fabric } = this.from;
     const { ends, sysctls } = back ? (this.last.to as PathNode) : this.from;
     return {
-      address,
       peer,
       ends,
       sysctls,

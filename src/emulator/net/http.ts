@@ -1,4 +1,4 @@
-import type { Channel, Co, Source } from '../sim/index.ts';
+import type { Co, Source } from '../sim/index.ts';
 
 /** An HTTP request that crosses a unix socket or the network: a typed object, never encoded bytes. */
 export interface HttpRequest {
@@ -39,6 +39,3 @@ export function opening({ body }: HttpResponse): string | undefined {
  * is the client's address ('' over a unix socket).
  */
 export type HttpHandler = (request: HttpRequest, from: string) => Co<HttpResponse>;
-
-/** A stream that a handler fills after it has returned its response. */
-export type HttpStream = Channel<unknown>;

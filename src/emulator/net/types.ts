@@ -39,7 +39,6 @@ export class PortTaken extends NetError {
  * links.
  */
 export interface Connection {
-  readonly localAddress: string;
   readonly peerAddress: string;
   readonly open: boolean;
   /** After how long without a packet this end sends a TCP keepalive probe. Infinite unless keepalive is on. */

@@ -32,10 +32,6 @@ export class Channel<T> implements Source<T> {
     this.#capacity = capacity;
   }
 
-  get closed(): boolean {
-    return this.#closed;
-  }
-
   /** True once the reader has stopped reading. */
   get broken(): boolean {
     return this.#broken;

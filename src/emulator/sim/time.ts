@@ -1,7 +1,6 @@
 /** An instant (microseconds since the Unix epoch) or a span (microseconds). Always an integer. */
 export type Micros = number;
 
-export const microsecond: Micros = 1;
 export const millisecond: Micros = 1_000;
 export const second: Micros = 1_000_000;
 export const minute: Micros = 60 * second;

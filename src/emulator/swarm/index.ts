@@ -3,6 +3,6 @@ export type * from './copied.ts';
 export * from './executor.ts';
 export * from './member.ts';
 export * from './objects.ts';
-export { createMember, type MemberOptions } from './node/node.ts';
+export { createMember } from './node/node.ts';
 export { isOutdated } from './orchestrator/task.ts';
 export type { Backup } from './node/disk.ts';

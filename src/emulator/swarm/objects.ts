@@ -99,8 +99,6 @@ export interface Service extends StoreObject {
   readonly endpoint: Endpoint | undefined;
   readonly updateStatus: UpdateStatus | undefined;
   readonly jobStatus: { readonly iteration: number; readonly lastExecution: Micros } | undefined;
-  /** Set if the service was removed but still has tasks. Such a service is not shown. */
-  readonly pendingDelete?: boolean;
   /** Fields of an imported service for which it is unknown whether the original spells out their defaults. */
   readonly uncertain?: readonly DefaultedField[];
 }

@@ -133,10 +133,7 @@ export class SwarmChanges {
 
   #service(id: string): Patch[] {
     const service = this.#services.get(id);
-    const view =
-      service && !service.pendingDelete
-        ? present.serviceView(service, [...(this.#tasks.get(id)?.values() ?? [])])
-        : undefined;
+    const view = service && present.serviceView(service, [...(this.#tasks.get(id)?.values() ?? [])]);
     return replaced(this.#serviceViews, id, view, ['swarm', 'services', id]);
   }
 

@@ -53,10 +53,7 @@ export function swarm({ cluster, nodes, services, tasks, networks, secrets, conf
     ...clusterView(cluster),
     leader: leaderOf(nodes),
     nodes: nodesView(nodes),
-    services: keyed(
-      born(services).filter(({ pendingDelete }) => !pendingDelete),
-      (service) => serviceView(service, byService.get(service.id) ?? []),
-    ),
+    services: keyed(born(services), (service) => serviceView(service, byService.get(service.id) ?? [])),
     // Tasks without a service are network attachments of plain containers.
     tasks: keyed(
       tasks.filter(({ serviceId }) => serviceId !== ''),

@@ -8,7 +8,7 @@ import { pathOf } from '../service/find.ts';
 import type { Call, Command } from '../command.ts';
 
 interface CpuStats {
-  cpu_usage: { total_usage: number; percpu_usage?: number[] };
+  cpu_usage: { total_usage: number };
   system_cpu_usage?: number;
   online_cpus?: number;
 }

@@ -112,7 +112,6 @@ export interface TaskFile {
   readonly path: string;
   readonly content: () => string;
   readonly target: FileTarget;
-  readonly secret: boolean;
 }
 
 /** One container: its configuration, its state, and while it runs its space and first process. */

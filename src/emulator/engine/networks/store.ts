@@ -2,7 +2,7 @@ import { ApiError, type NetworkCreate } from '../../api/index.ts';
 import type { Host } from '../../host/index.ts';
 import { RoundRobin, type Device, type Station } from '../../net/index.ts';
 import type { Cancel } from '../../sim/index.ts';
-import { formatIp, formatSubnet, overlaps, parseSubnet, sizeOf, type Subnet } from '../../swarm/allocator/subnet.ts';
+import { formatIp, overlaps, parseSubnet, sizeOf, type Subnet } from '../../swarm/allocator/subnet.ts';
 import type { Network as SwarmNetwork } from '../../swarm/objects.ts';
 import { withBridges } from './bridges.ts';
 import { bridgeRules, DockerFirewall } from './firewall.ts';
@@ -300,9 +300,5 @@ export class NetworkStore {
   abandon(id: string): void {
     const network = this.#networks.get(id);
     if (network?.scope === 'swarm' && network.endpoints.size === 0 && !network.spec.Ingress) this.delete(network);
-  }
-
-  subnetText(network: NodeNetwork): string | undefined {
-    return network.subnet && formatSubnet(network.subnet);
   }
 }

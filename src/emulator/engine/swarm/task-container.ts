@@ -173,9 +173,7 @@ export function filesOf(task: Task, { secrets, configs }: Dependencies, env: rea
 
   const files = (kind: Kind, base: string): TaskFile[] =>
     references[kind].flatMap(({ File: target, id }) =>
-      target
-        ? { id, path: pathOf(base, target), content: () => contentOf(kind, id), target, secret: kind === 'secret' }
-        : [],
+      target ? { id, path: pathOf(base, target), content: () => contentOf(kind, id), target } : [],
     );
   return [...files('secret', '/run/secrets'), ...files('config', '')];
 }

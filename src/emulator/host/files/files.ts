@@ -281,10 +281,6 @@ export class Files implements FileSystem {
     return treeOf(this.node(path));
   }
 
-  snapshot(path: string): Tree {
-    return treeOf(this.disk.copy(this.node(path)));
-  }
-
   /** The server of a unix socket. Throws ENOENT, ECONNREFUSED. */
   socket(path: string): HttpHandler {
     const node = this.node(path);

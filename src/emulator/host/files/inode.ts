@@ -101,13 +101,6 @@ export class Disk {
   directory(mode?: number): Directory {
     return this.make({ kind: 'directory', entries: new Map() }, mode);
   }
-
-  /** An independent copy of a file, or of a directory with everything in it. */
-  copy(node: Inode): Inode {
-    const copy: Inode = { ...node, inode: ++this.#last };
-    if (node.kind !== 'directory') return copy;
-    return { ...copy, entries: new Map([...node.entries].map(([name, child]) => [name, this.copy(child)])) } as Inode;
-  }
 }
 
 /** A directory whose entries are created when they are first needed. */

@@ -144,7 +144,7 @@ function isWord(text: string, words: readonly string[]): boolean {
   });
 }
 
-const wordsIn = (text = '', mark: string | RegExp = ' '): string[] => text.split(mark).filter((word) => word !== '');
+const wordsIn = (text = ''): string[] => text.split(' ').filter((word) => word !== '');
 
 /** Whether a suffix has at most one word of each group, in their order. */
 function fits(suffix: string, groups: readonly string[]): boolean {

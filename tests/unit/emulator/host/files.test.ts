@@ -129,10 +129,9 @@ describe('files', () => {
     expect(code(() => files.remove('/dir'))).toBe('EBUSY');
   });
 
-  it('are shared by a bind mount, and not by a snapshot', () => {
+  it('are shared by a bind mount', () => {
     const { host } = testHost();
     host.root.files.writeFile('/data/one', '1', { parents: true });
-    const copy = host.root.files.snapshot('/data');
     const { files } = host.createSpace({ id: 'c', hostname: 'c', root: host.emptyTree() });
     files.mount({
       target: '/mnt',
@@ -148,12 +147,10 @@ describe('files', () => {
       readOnly: true,
       tree: host.root.files.subtree('/data/one'),
     });
-    files.mount({ target: '/copy', source: 'overlay', type: 'overlay', readOnly: false, tree: copy });
     files.writeFile('/mnt/one', '2');
     expect(host.root.files.readFile('/data/one')).toBe('2');
     expect(files.readFile('/etc/one')).toBe('2');
     expect(code(() => files.writeFile('/etc/one', '3'))).toBe('EROFS');
-    expect(files.readFile('/copy/one')).toBe('1');
   });
 
   it('can be created from a list of contents, programs, links and directories in any order', () => {
