@@ -7,8 +7,6 @@ export interface Screen extends TerminalScreen {
   readonly terminal: Terminal;
   focus: () => void;
   paste: (text: string) => void;
-  /** Fits it to its element. */
-  fit: () => void;
   setFontSize: (pixels: number) => void;
   setWrap: (wrap: boolean) => void;
   /** Marks the cursor's line as the beginning of a command; `textSince` then gives that, its output and the cursor's line. */

@@ -186,7 +186,6 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
     follow: () => terminal.scrollToBottom(),
     paste: (text) => terminal.paste(text),
     size: () => ({ cols: terminal.cols, rows: terminal.rows }),
-    fit,
     setFontSize: (pixels) => {
       if (pixels === terminal.options.fontSize) return;
       terminal.options.fontSize = pixels;

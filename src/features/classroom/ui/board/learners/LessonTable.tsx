@@ -8,16 +8,14 @@ export function LessonTable(props: {
   w: ClassWords;
   /** Absent: a free lab. */
   lesson: LessonChoice | undefined;
-  /** Replaces the lesson's title. */
-  caption?: string | undefined;
   last: string;
   children: ComponentChildren;
 }): JSX.Element {
-  const { w, lesson, caption, last, children } = props;
+  const { w, lesson, last, children } = props;
   return (
     <div class="scroll">
       <table class="board">
-        <caption>{caption ?? lesson?.title ?? w.freeLab}</caption>
+        <caption>{lesson?.title ?? w.freeLab}</caption>
         <thead>
           <tr>
             <th scope="col">{w.learner}</th>
