@@ -10,6 +10,8 @@ const common: FlagTable = {
   '--profile stringArray': '',
   '--progress string': '',
 };
+/** The same, for commands on which `--progress` has no effect. */
+const withoutProgress: FlagTable = { ...common, '--progress string': withoutEffect('') };
 const timeout = 'Specify a shutdown timeout in seconds';
 
 /** `docker compose`: the commands of Compose 2.36.2. */
@@ -18,7 +20,7 @@ export const composeSpecs: Specs = {
     about: "Attach local standard input, output, and error streams to a service's running container",
     use: '[OPTIONS] SERVICE',
     args: [0],
-    flags: { ...common },
+    flags: common,
   },
   build: {
     about: 'Build or rebuild services',
@@ -44,7 +46,7 @@ export const composeSpecs: Specs = {
     about: "Create a new image from a service container's changes",
     use: '[OPTIONS] SERVICE [REPOSITORY[:TAG]]',
     args: [0],
-    flags: { ...common },
+    flags: common,
   },
   config: {
     about: 'Parse, resolve and render compose file in canonical format',
@@ -75,7 +77,7 @@ export const composeSpecs: Specs = {
     about: 'Copy files/folders between a service container and the local filesystem',
     use: '[OPTIONS] SERVICE:SRC_PATH DEST_PATH|-\n\tdocker compose cp [OPTIONS] SRC_PATH|- SERVICE:DEST_PATH',
     args: [0],
-    flags: { ...common },
+    flags: common,
   },
   create: {
     about: 'Creates containers for a service',
@@ -106,15 +108,14 @@ export const composeSpecs: Specs = {
       '-t, --timeout int': timeout,
       '-v, --volumes':
         'Remove named volumes declared in the "volumes" section of the Compose file and anonymous volumes attached to containers',
-      ...common,
-      '--progress string': withoutEffect(''),
+      ...withoutProgress,
     },
   },
   events: {
     about: 'Receive real time events from containers',
     use: '[OPTIONS] [SERVICE...]',
     args: [0],
-    flags: { ...common },
+    flags: common,
   },
   exec: {
     about: 'Execute a command in a running container',
@@ -129,15 +130,14 @@ export const composeSpecs: Specs = {
       '--privileged': withoutEffect('Give extended privileges to the process'),
       '-u, --user string': 'Run the command as this user',
       '-w, --workdir string': 'Path to workdir directory for this command',
-      ...common,
-      '--progress string': withoutEffect(''),
+      ...withoutProgress,
     },
   },
   export: {
     about: "Export a service container's filesystem as a tar archive",
     use: '[OPTIONS] SERVICE',
     args: [0],
-    flags: { ...common },
+    flags: common,
   },
   images: {
     about: 'List images used by the created containers',
@@ -146,8 +146,7 @@ export const composeSpecs: Specs = {
     flags: {
       '--format string': 'Format the output. Values: [table | json] (default "table")',
       '-q, --quiet': 'Only display IDs',
-      ...common,
-      '--progress string': withoutEffect(''),
+      ...withoutProgress,
     },
   },
   kill: {
@@ -157,8 +156,7 @@ export const composeSpecs: Specs = {
     flags: {
       '--remove-orphans': withoutEffect('Remove containers for services not defined in the Compose file'),
       '-s, --signal string': 'SIGNAL to send to the container (default "SIGKILL")',
-      ...common,
-      '--progress string': withoutEffect(''),
+      ...withoutProgress,
     },
   },
   logs: {
@@ -175,8 +173,7 @@ export const composeSpecs: Specs = {
       '-t, --timestamps': 'Show timestamps',
       '--until string':
         'Show logs before a timestamp (e.g. 2013-01-02T13:23:37Z) or relative (e.g. 42m for 42 minutes)',
-      ...common,
-      '--progress string': withoutEffect(''),
+      ...withoutProgress,
     },
   },
   ls: {
@@ -188,24 +185,20 @@ export const composeSpecs: Specs = {
       '--filter filter': withoutEffect('Filter output based on conditions provided'),
       '--format string': 'Format the output. Values: [table | json] (default "table")',
       '-q, --quiet': 'Only display project names',
-      ...common,
-      '--progress string': withoutEffect(''),
+      ...withoutProgress,
     },
   },
   pause: {
     about: 'Pause services',
     use: '[SERVICE...]',
     args: [0],
-    flags: {
-      ...common,
-      '--progress string': withoutEffect(''),
-    },
+    flags: withoutProgress,
   },
   port: {
     about: 'Print the public port for a port binding',
     use: '[OPTIONS] SERVICE PRIVATE_PORT',
     args: [0],
-    flags: { ...common },
+    flags: common,
   },
   ps: {
     about: 'List containers',
@@ -221,15 +214,14 @@ export const composeSpecs: Specs = {
       '--services': 'Display services',
       '--status stringArray':
         'Filter services by status. Values: [paused | restarting | removing | running | dead | created | exited]',
-      ...common,
-      '--progress string': withoutEffect(''),
+      ...withoutProgress,
     },
   },
   publish: {
     about: 'Publish compose application',
     use: '[OPTIONS] REPOSITORY[:TAG]',
     args: [0],
-    flags: { ...common },
+    flags: common,
   },
   pull: {
     about: 'Pull service images',
@@ -241,8 +233,7 @@ export const composeSpecs: Specs = {
       '--include-deps': withoutEffect('Also pull services declared as dependencies'),
       '--policy string': withoutEffect('Apply pull policy ("missing"|"always")'),
       '-q, --quiet': withoutEffect('Pull without printing progress information'),
-      ...common,
-      '--progress string': withoutEffect(''),
+      ...withoutProgress,
     },
   },
   push: {
@@ -253,8 +244,7 @@ export const composeSpecs: Specs = {
       '--ignore-push-failures': withoutEffect('Push what it can and ignores images with push failures'),
       '--include-deps': withoutEffect('Also push images of services declared as dependencies'),
       '-q, --quiet': withoutEffect('Push without printing progress information'),
-      ...common,
-      '--progress string': withoutEffect(''),
+      ...withoutProgress,
     },
   },
   restart: {
@@ -264,8 +254,7 @@ export const composeSpecs: Specs = {
     flags: {
       '--no-deps': withoutEffect("Don't restart dependent services"),
       '-t, --timeout int': timeout,
-      ...common,
-      '--progress string': withoutEffect(''),
+      ...withoutProgress,
     },
   },
   rm: {
@@ -276,8 +265,7 @@ export const composeSpecs: Specs = {
       '-f, --force': "Don't ask to confirm removal",
       '-s, --stop': 'Stop the containers, if required, before removing',
       '-v, --volumes': 'Remove any anonymous volumes attached to containers',
-      ...common,
-      '--progress string': withoutEffect(''),
+      ...withoutProgress,
     },
   },
   run: {
@@ -316,16 +304,13 @@ export const composeSpecs: Specs = {
     about: 'Start services',
     use: '[SERVICE...]',
     args: [0],
-    flags: {
-      ...common,
-      '--progress string': withoutEffect(''),
-    },
+    flags: withoutProgress,
   },
   stats: {
     about: 'Display a live stream of container(s) resource usage statistics',
     use: '[OPTIONS] [SERVICE]',
     args: [0],
-    flags: { ...common },
+    flags: common,
   },
   stop: {
     about: 'Stop services',
@@ -333,24 +318,20 @@ export const composeSpecs: Specs = {
     args: [0],
     flags: {
       '-t, --timeout int': timeout,
-      ...common,
-      '--progress string': withoutEffect(''),
+      ...withoutProgress,
     },
   },
   top: {
     about: 'Display the running processes',
     use: '[SERVICES...]',
     args: [0],
-    flags: { ...common },
+    flags: common,
   },
   unpause: {
     about: 'Unpause services',
     use: '[SERVICE...]',
     args: [0],
-    flags: {
-      ...common,
-      '--progress string': withoutEffect(''),
-    },
+    flags: withoutProgress,
   },
   up: {
     about: 'Create and start containers',
@@ -383,20 +364,19 @@ export const composeSpecs: Specs = {
     flags: {
       '-f, --format string': withoutEffect('Format the output. Values: [pretty | json]. (Default: pretty)'),
       '--short': "Shows only Compose's version number",
-      ...common,
-      '--progress string': withoutEffect(''),
+      ...withoutProgress,
     },
   },
   wait: {
     about: 'Block until containers of all (or specified) services stop.',
     use: 'SERVICE [SERVICE...] [OPTIONS]',
     args: [0],
-    flags: { ...common },
+    flags: common,
   },
   watch: {
     about: 'Watch build context for service and rebuild/refresh containers when files are updated',
     use: '[SERVICE...]',
     args: [0],
-    flags: { ...common },
+    flags: common,
   },
 };

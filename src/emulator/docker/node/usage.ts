@@ -1,5 +1,5 @@
 import type { Specs } from '../command.ts';
-import { format, listFormat } from '../flags/formats.ts';
+import { inspectFlags, listFlags } from '../flags/formats.ts';
 
 /** `docker node`: its commands and their flags as Docker 28.2.2 has them. */
 export const nodeSpecs: Specs = {
@@ -12,21 +12,14 @@ export const nodeSpecs: Specs = {
     about: 'Display detailed information on one or more nodes',
     use: '[OPTIONS] self|NODE [NODE...]',
     args: [1],
-    flags: {
-      '-f, --format string': format,
-      '--pretty': 'Print the information in a human friendly format',
-    },
+    flags: inspectFlags,
   },
   ls: {
     about: 'List nodes in the swarm',
     use: '[OPTIONS]',
     args: [0, 0],
     aliases: ['list'],
-    flags: {
-      '-f, --filter filter': 'Filter output based on conditions provided',
-      '--format string': listFormat,
-      '-q, --quiet': 'Only display IDs',
-    },
+    flags: listFlags,
   },
   promote: {
     about: 'Promote one or more nodes to manager in the swarm',

@@ -1,5 +1,5 @@
 import type { Specs } from '../command.ts';
-import { format, listFormat } from '../flags/formats.ts';
+import { inspectFlags, listFlags } from '../flags/formats.ts';
 
 /** `docker secret`: its commands and their flags as Docker 28.2.2 has them. */
 export const secretSpecs: Specs = {
@@ -17,21 +17,14 @@ export const secretSpecs: Specs = {
     about: 'Display detailed information on one or more secrets',
     use: '[OPTIONS] SECRET [SECRET...]',
     args: [1],
-    flags: {
-      '-f, --format string': format,
-      '--pretty': 'Print the information in a human friendly format',
-    },
+    flags: inspectFlags,
   },
   ls: {
     about: 'List secrets',
     use: '[OPTIONS]',
     args: [0, 0],
     aliases: ['list'],
-    flags: {
-      '-f, --filter filter': 'Filter output based on conditions provided',
-      '--format string': listFormat,
-      '-q, --quiet': 'Only display IDs',
-    },
+    flags: listFlags,
   },
   rm: {
     about: 'Remove one or more secrets',

@@ -1,5 +1,5 @@
 import type { Specs } from '../command.ts';
-import { format, listFormat } from '../flags/formats.ts';
+import { inspectFlags, listFlags } from '../flags/formats.ts';
 
 /** `docker service`: its commands and their flags as Docker 28.2.2 has them. */
 export const serviceSpecs: Specs = {
@@ -14,10 +14,7 @@ export const serviceSpecs: Specs = {
     about: 'Display detailed information on one or more services',
     use: '[OPTIONS] SERVICE [SERVICE...]',
     args: [1],
-    flags: {
-      '-f, --format string': format,
-      '--pretty': 'Print the information in a human friendly format',
-    },
+    flags: inspectFlags,
   },
   logs: {
     about: 'Fetch the logs of a service or task',
@@ -41,11 +38,7 @@ export const serviceSpecs: Specs = {
     use: '[OPTIONS]',
     args: [0, 0],
     aliases: ['list'],
-    flags: {
-      '-f, --filter filter': 'Filter output based on conditions provided',
-      '--format string': listFormat,
-      '-q, --quiet': 'Only display IDs',
-    },
+    flags: listFlags,
   },
   ps: {
     about: 'List the tasks of one or more services',

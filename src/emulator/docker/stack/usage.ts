@@ -1,6 +1,6 @@
 import type { Specs } from '../command.ts';
 import { hidden } from '../flags/declare.ts';
-import { listFormat } from '../flags/formats.ts';
+import { listFlags, listFormat } from '../flags/formats.ts';
 
 /** `docker stack`: its commands and their flags as Docker 28.2.2 has them. */
 export const stackSpecs: Specs = {
@@ -68,9 +68,7 @@ export const stackSpecs: Specs = {
     use: '[OPTIONS] STACK',
     args: [1, 1],
     flags: {
-      '-f, --filter filter': 'Filter output based on conditions provided',
-      '--format string': listFormat,
-      '-q, --quiet': 'Only display IDs',
+      ...listFlags,
       '--orchestrator string': hidden('~'),
     },
   },
