@@ -1,23 +1,19 @@
 import { shellOf } from '../../bash/main.ts';
 import type { Program } from '../../host/index.ts';
 import { unemulatedIn } from '../../programs/index.ts';
+import { lazyProgram } from '../shared/lazy-program.ts';
 import { mysqlOptions } from './mysql.ts';
 import type { Repository } from './repository.ts';
-import { lazy, load } from '../../sim/index.ts';
+import { lazy } from '../../sim/index.ts';
 
 const clients = () => import('../sql/psql.ts');
+const postgresServer = () => import('../sql/postgres-server.ts');
+const traefikServer = () => import('../traefik/server.ts');
 
-const postgres = (version: string): Program =>
-  function* (self) {
-    const { server } = yield* load(() => import('../sql/postgres-server.ts'));
-    return yield* server(version)(self);
-  };
+const postgres = (version: string): Program => lazyProgram(postgresServer, (code) => code.server(version));
 
 const router = (name: 'entrypoint' | 'traefik', version: string): Program =>
-  function* (self) {
-    const code = yield* load(() => import('../traefik/server.ts'));
-    return yield* code[name](version)(self);
-  };
+  lazyProgram(traefikServer, (code) => code[name](version));
 
 /** Servers whose programs are emulated. */
 export const servers: readonly Repository[] = [

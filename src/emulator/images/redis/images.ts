@@ -1,16 +1,14 @@
 import type { ImageDefinition, Program } from '../../host/index.ts';
 import { unemulatedIn } from '../../programs/index.ts';
 import { image, type ImageOptions } from '../define.ts';
-import { lazy, load } from '../../sim/index.ts';
+import { lazy } from '../../sim/index.ts';
+import { lazyProgram } from '../shared/lazy-program.ts';
 
 const code = () => import('./server.ts');
 
 /** A program of `server.ts` for a version. */
 const later = (name: 'server' | 'configured', version: string): Program =>
-  function* (self) {
-    const programs = yield* load(code);
-    return yield* programs[name](version)(self);
-  };
+  lazyProgram(code, (programs) => programs[name](version));
 
 /** The common options of all versions' images. */
 export const redisOptions = (
