@@ -20,6 +20,7 @@ import { builtinError } from './dialect.ts';
 import { expandWords } from './expand.ts';
 import { Exit, Return, ShellError } from './flow.ts';
 import { runInForeground } from './foreground.ts';
+import { isDirectory } from './glob.ts';
 import { complain } from './io.ts';
 import { addJob } from './jobs.ts';
 import { fork, forwardSignal, runPending, runTrap } from './process.ts';
@@ -371,7 +372,7 @@ function* start(
   let code: string;
   try {
     if (name.includes('/') || sh.self.which(name) !== undefined) {
-      if (name.includes('/') && isDirectory(sh, name)) throw new Errno('EISDIR');
+      if (name.includes('/') && isDirectory(sh.self.space.files, sh.self.resolve(name))) throw new Errno('EISDIR');
       return sh.self.spawn({ argv: words, env, files: io, newGroup: sh.interactive });
     }
     code = 'ENOENT';
@@ -399,14 +400,6 @@ function* start(
   const missing = sh.flavour === 'bash' && by === '' ? 'command not found' : 'not found';
   yield* complain(sh, io, `${by}${name}: ${missing}`);
   return 127;
-}
-
-function isDirectory(sh: Shell, path: string): boolean {
-  try {
-    return sh.self.space.files.stat(sh.self.resolve(path)).kind === 'directory';
-  } catch {
-    return false;
-  }
 }
 
 /** `exec`: runs a command and ends the shell with its status. Without a command, its redirections remain in effect. */

@@ -11,6 +11,7 @@ import { byName } from './format/sort.ts';
 import { labelsText } from './format/text.ts';
 import { ago } from './format/units.ts';
 import type { Call, Command } from './command.ts';
+import { inspect } from './inspect.ts';
 import { pathOf } from './service/find.ts';
 
 /* What `docker secret` and `docker config` have in common: both store named data that services mount. */
@@ -72,3 +73,19 @@ export const removePayloads = (kind: 'secrets' | 'configs'): Command =>
   function* (call) {
     yield* forEach(call, (name) => call.api.delete(pathOf(kind, name)));
   };
+
+/** `docker secret inspect`, `docker config inspect`. `pretty` returns the lines that `--pretty` prints. */
+export const inspectPayloads = (kind: 'secrets' | 'configs', pretty: (payload: Secret & Config) => string[]): Command =>
+  function* (call) {
+    const { self, api, flags, args } = call;
+    const get = (name: string) => api.get<Secret & Config>(pathOf(kind, name));
+    if (!flags.is('pretty') && flags.text('format') !== 'pretty')
+      return yield* inspect(call, get, { struct: kind === 'secrets' ? 'swarm.Secret' : 'swarm.Config', raw: true });
+    for (const name of args) yield* self.print(`${pretty(yield* get(name)).join('\n')}\n`);
+  };
+
+/** The section of `--pretty` with the labels, if there are any. */
+export function labelLines(labels: Readonly<Record<string, string>> | null | undefined): string[] {
+  const sorted = Object.entries(labels ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
+  return sorted.length > 0 ? ['Labels:', ...sorted.map(([key, value]) => ` - ${key}${value ? `=${value}` : ''}`)] : [];
+}

@@ -36,7 +36,8 @@ export function headOf(response: HttpResponse, text: string): string {
   return `HTTP/1.1 ${response.status} ${reasonOf(response.status)}\r\n${lines.join('')}\r\n`;
 }
 
-const headersOf = (lines: readonly string[]): Record<string, string> =>
+/** Headers from lines such as `Host: shop.test`. */
+export const headersIn = (lines: readonly string[]): Record<string, string> =>
   Object.fromEntries(
     lines.flatMap((line) => {
       const at = line.indexOf(':');
@@ -52,13 +53,13 @@ export function encode(text: string): object {
   const [, method, target] = /^([A-Z]+) (\S+) HTTP\/\d/.exec(first) ?? [];
   if (method !== undefined && target !== undefined)
     return {
-      request: { method, target, headers: headersOf(lines), body: body || undefined },
+      request: { method, target, headers: headersIn(lines), body: body || undefined },
       streaming: false,
       keep: false,
     };
   const [, status] = /^HTTP\/\S+ (\d+)/.exec(first) ?? [];
   if (status !== undefined)
-    return { response: { status: Number(status), headers: headersOf(lines), body }, streaming: false };
+    return { response: { status: Number(status), headers: headersIn(lines), body }, streaming: false };
   return { text };
 }
 

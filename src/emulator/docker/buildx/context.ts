@@ -1,6 +1,6 @@
 import { Errno, type FileSystem, type Process } from '../../host/index.ts';
 import { entriesOf } from '../../host/archives/tar-files.ts';
-import { packArchive, unpackArchive, type ArchiveEntry } from '../../host/archives/tar.ts';
+import { fileEntry, packArchive, unpackArchive, type ArchiveEntry } from '../../host/archives/tar.ts';
 import type { Co } from '../../sim/index.ts';
 import { Failure } from '../failure.ts';
 
@@ -11,17 +11,6 @@ export interface Inputs {
   /** Identifies the context, so that only changes are sent the next time. */
   readonly key: string;
 }
-
-const textFile = (name: string, content: string): ArchiveEntry => ({
-  name,
-  kind: 'file',
-  mode: 0o644,
-  uid: 0,
-  gid: 0,
-  mtime: 0,
-  content,
-  target: '',
-});
 
 /**
  * Collects the context and the Dockerfile (models docker/buildx build loadInputs).
@@ -42,7 +31,11 @@ export function* inputsOf(self: Process, path: string, file: string): Co<Inputs>
   const key = directory.split('/').at(-1) ?? '';
   if (file === '-') {
     const text = yield* self.readAll(self.stdin);
-    return { archive: packArchive([...context, textFile('dockerfile/Dockerfile', text)]), filename: 'Dockerfile', key };
+    return {
+      archive: packArchive([...context, fileEntry('dockerfile/Dockerfile', text)]),
+      filename: 'Dockerfile',
+      key,
+    };
   }
   const whole = file === '' ? `${directory}/Dockerfile` : self.resolve(file);
   const [, folder = '', filename = ''] = /^(.*)\/([^/]*)$/.exec(whole) ?? [];
@@ -60,7 +53,7 @@ function* fromInput(self: Process, file: string): Co<Inputs> {
   const entries = unpackArchive(text);
   if (!entries || entries.length === 0) {
     if (file !== '') throw new Failure('ambiguous Dockerfile source: both stdin and flag correspond to Dockerfiles');
-    return { archive: packArchive([textFile('dockerfile/Dockerfile', text)]), filename: 'Dockerfile', key: '' };
+    return { archive: packArchive([fileEntry('dockerfile/Dockerfile', text)]), filename: 'Dockerfile', key: '' };
   }
   const named = (folder: string): ArchiveEntry[] =>
     entries.map((entry) => ({ ...entry, name: `${folder}/${entry.name.replace(/^\.\//, '')}` }));

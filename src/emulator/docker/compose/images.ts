@@ -8,16 +8,18 @@ import type { Call, Command } from '../command.ts';
 import { eventsOf, type Events } from './events.ts';
 import { projectOf, selected, type Building, type Project, type ProjectService } from './file.ts';
 
-/** Whether the engine has an image. */
-export function* hasImage({ api }: Call, image: string): Co<boolean> {
+/** Whether the engine has the object at a path of its API. */
+export function* exists({ api }: Call, path: string): Co<boolean> {
   try {
-    yield* api.get(`/images/${encodeURI(image)}/json`);
+    yield* api.get(path);
     return true;
   } catch (error) {
     if (error instanceof DaemonError && error.status === 404) return false;
     throw error;
   }
 }
+
+export const hasImage = (call: Call, image: string): Co<boolean> => exists(call, `/images/${encodeURI(image)}/json`);
 
 /** Builds the images of services one after the other, with one display for all. */
 export function* buildServices(call: Call, services: readonly ProjectService[]): Co<void> {

@@ -1,10 +1,10 @@
 import type { LogFrame } from '../../api/index.ts';
 import { second, type Co, type Micros } from '../../sim/index.ts';
+import { humanDuration } from '../../text/duration.ts';
 import { containerPorts } from '../container/list.ts';
 import { Failure } from '../failure.ts';
 import { list, type Listing } from '../format/listing.ts';
 import { ellipsis, shortId } from '../format/text.ts';
-import { humanDuration } from '../format/units.ts';
 import { pathOf } from '../service/find.ts';
 import { since } from '../flags/since.ts';
 import type { Call, Command } from '../command.ts';

@@ -9,7 +9,7 @@ import { containerOf, fullName, label, usedNetworks, version } from './create.ts
 import { eventsOf, silent, type Events } from './events.ts';
 import { projectOf, selected, type Project, type ProjectService } from './file.ts';
 import { warn } from './sources.ts';
-import { buildServices, hasImage, pullServices } from './images.ts';
+import { buildServices, exists, hasImage, pullServices } from './images.ts';
 import { followLogs, shortName } from './list.ts';
 import { together } from './together.ts';
 import { waitFor, waitForAll } from './wait.ts';
@@ -143,16 +143,6 @@ function* without(call: Call, services: readonly ProjectService[]): Co<ProjectSe
   return missing;
 }
 
-function* exists({ api }: Call, kind: 'networks' | 'volumes', name: string): Co<boolean> {
-  try {
-    yield* api.get(pathOf(kind, name));
-    return true;
-  } catch (error) {
-    if (error instanceof DaemonError && error.status === 404) return false;
-    throw error;
-  }
-}
-
 /** Creates an object unless it exists. */
 function* ensure(
   call: Call,
@@ -162,7 +152,7 @@ function* ensure(
   body: Record<string, unknown>,
   events: Events,
 ): Co<void> {
-  if (yield* exists(call, kind, name)) return;
+  if (yield* exists(call, pathOf(kind, name))) return;
   yield* events.report({ id: shown, status: 'working', state: 'Creating' });
   try {
     yield* call.api.post(`/${kind}/create`, { Name: name, ...body });
@@ -186,7 +176,7 @@ function* networks(call: Call, project: Project, events: Events): Co<void> {
     if (!spec && key !== 'default')
       throw new Failure(`service refers to undefined network ${key}: invalid compose project`);
     if (spec?.external) {
-      if ((yield* exists(call, 'networks', name)) || (yield* isInSwarm(call))) continue;
+      if ((yield* exists(call, pathOf('networks', name))) || (yield* isInSwarm(call))) continue;
       throw new Failure(`network ${name} declared as external, but could not be found`);
     }
     const config = spec?.ipam?.config?.map(({ subnet }) => ({ Subnet: subnet }));
@@ -212,7 +202,7 @@ function* volumes(call: Call, project: Project, events: Events): Co<void> {
   for (const [key, spec] of Object.entries(project.compose.volumes)) {
     const name = fullName(project, 'volumes', key);
     if (spec.external) {
-      if (yield* exists(call, 'volumes', name)) continue;
+      if (yield* exists(call, pathOf('volumes', name))) continue;
       throw new Failure(`external volume ${JSON.stringify(name)} not found`);
     }
     const body = {

@@ -1,9 +1,6 @@
-import type { Config } from '../../api/index.ts';
 import { fromBase64 } from '../../text/base64.ts';
 import { goTime } from '../format/units.ts';
-import { inspect } from '../inspect.ts';
-import { content, createPayload, listPayloads, removePayloads } from '../payload.ts';
-import { pathOf } from '../service/find.ts';
+import { content, createPayload, inspectPayloads, labelLines, listPayloads, removePayloads } from '../payload.ts';
 import { configSpecs } from './usage.ts';
 import type { Command, Group } from '../command.ts';
 
@@ -14,29 +11,15 @@ const create: Command = function* (call) {
   yield* createPayload(call, 'configs', data);
 };
 
-const inspectConfigs: Command = function* (call) {
-  const { self, api, flags, args } = call;
-  if (!flags.is('pretty') && flags.text('format') !== 'pretty')
-    return yield* inspect(call, (name) => api.get(pathOf('configs', name)), { struct: 'swarm.Config', raw: true });
-  for (const name of args) {
-    const { ID, Spec, CreatedAt, UpdatedAt } = yield* api.get<Config>(pathOf('configs', name));
-    const labels = Object.entries(Spec.Labels ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
-    yield* self.print(
-      [
-        `ID:\t\t\t${ID}`,
-        `Name:\t\t\t${Spec.Name}`,
-        ...(labels.length > 0
-          ? ['Labels:', ...labels.map(([key, value]) => ` - ${key}${value ? `=${value}` : ''}`)]
-          : []),
-        `Created at:            \t${goTime(CreatedAt, 'utc')}`,
-        `Updated at:            \t${goTime(UpdatedAt, 'utc')}`,
-        'Data:',
-        fromBase64(Spec.Data ?? ''),
-        '',
-      ].join('\n'),
-    );
-  }
-};
+const inspectConfigs = inspectPayloads('configs', ({ ID, Spec, CreatedAt, UpdatedAt }) => [
+  `ID:\t\t\t${ID}`,
+  `Name:\t\t\t${Spec.Name}`,
+  ...labelLines(Spec.Labels),
+  `Created at:            \t${goTime(CreatedAt, 'utc')}`,
+  `Updated at:            \t${goTime(UpdatedAt, 'utc')}`,
+  'Data:',
+  fromBase64(Spec.Data ?? ''),
+]);
 
 export const group: Group = {
   about: 'Manage Swarm configs',

@@ -1,10 +1,11 @@
 import type { ContainerSummary, Port } from '../../api/index.ts';
 import { load, type Co, type Micros } from '../../sim/index.ts';
+import { humanDuration } from '../../text/duration.ts';
 import { Failure } from '../failure.ts';
 import { filtersOf } from '../flags/filters.ts';
 import { list, type Listing, type Row } from '../format/listing.ts';
 import { ellipsis, shortId, withoutDigest, labelsText } from '../format/text.ts';
-import { goTime, humanDuration, humanSize } from '../format/units.ts';
+import { goTime, humanSize } from '../format/units.ts';
 import { rfc3339, second } from '../../sim/index.ts';
 import type { Command } from '../command.ts';
 

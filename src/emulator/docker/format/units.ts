@@ -1,28 +1,5 @@
 import { parseRfc3339, type Micros } from '../../sim/index.ts';
-
-const steps: readonly [limit: number, text: (seconds: number) => string][] = [
-  [1, () => 'Less than a second'],
-  [2, () => '1 second'],
-  [60, (s) => `${Math.floor(s)} seconds`],
-  [120, () => 'About a minute'],
-  [3600, (s) => `${Math.floor(s / 60)} minutes`],
-];
-const longSteps: readonly [limit: number, text: (hours: number) => string][] = [
-  [2, () => 'About an hour'],
-  [48, (h) => `${h} hours`],
-  [24 * 7 * 2, (h) => `${Math.floor(h / 24)} days`],
-  [24 * 30 * 2, (h) => `${Math.floor(h / 24 / 7)} weeks`],
-  [24 * 365 * 2, (h) => `${Math.floor(h / 24 / 30)} months`],
-  [Infinity, (h) => `${Math.floor(h / 24 / 365)} years`],
-];
-
-/** A span of seconds in docker's words: `About a minute`, `3 hours`; models docker/go-units HumanDuration. */
-export function humanDuration(seconds: number): string {
-  for (const [limit, text] of steps) if (seconds < limit) return text(seconds);
-  const hours = Math.floor(seconds / 3600 + 0.5);
-  for (const [limit, text] of longSteps) if (hours < limit) return text(hours);
-  return '';
-}
+import { humanDuration } from '../../text/duration.ts';
 
 /** The age of an RFC 3339 time: `5 minutes ago`. Without a time, that of Go's zero time. */
 export function ago(now: Micros, time: string | undefined): string {

@@ -1,6 +1,7 @@
+import { humanDuration } from '../../text/duration.ts';
 import { list, type Listing } from '../format/listing.ts';
 import { ellipsis, shortId } from '../format/text.ts';
-import { humanDuration, humanSize } from '../format/units.ts';
+import { humanSize } from '../format/units.ts';
 import { rfc3339, second } from '../../sim/index.ts';
 import { checkPlatform } from '../flags/platform.ts';
 import type { Command } from '../command.ts';

@@ -1,7 +1,8 @@
+import { humanDuration } from '../../text/duration.ts';
 import { filtersOf, withFilter } from '../flags/filters.ts';
 import { list, type Listing, type Row } from '../format/listing.ts';
 import { shortId } from '../format/text.ts';
-import { goTime, humanDuration, humanSize } from '../format/units.ts';
+import { goTime, humanSize } from '../format/units.ts';
 import { load, rfc3339, second } from '../../sim/index.ts';
 import { Failure } from '../failure.ts';
 import type { Command } from '../command.ts';

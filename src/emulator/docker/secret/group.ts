@@ -1,9 +1,6 @@
-import type { Secret } from '../../api/index.ts';
 import { Failure } from '../failure.ts';
 import { goTime } from '../format/units.ts';
-import { inspect } from '../inspect.ts';
-import { content, createPayload, listPayloads, removePayloads } from '../payload.ts';
-import { pathOf } from '../service/find.ts';
+import { content, createPayload, inspectPayloads, labelLines, listPayloads, removePayloads } from '../payload.ts';
 import { secretSpecs } from './usage.ts';
 import type { Command, Group } from '../command.ts';
 
@@ -18,28 +15,14 @@ const create: Command = function* (call) {
   yield* createPayload(call, 'secrets', data);
 };
 
-const inspectSecrets: Command = function* (call) {
-  const { self, api, flags, args } = call;
-  if (!flags.is('pretty') && flags.text('format') !== 'pretty')
-    return yield* inspect(call, (name) => api.get(pathOf('secrets', name)), { struct: 'swarm.Secret', raw: true });
-  for (const name of args) {
-    const { ID, Spec, CreatedAt, UpdatedAt } = yield* api.get<Secret>(pathOf('secrets', name));
-    const labels = Object.entries(Spec.Labels ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
-    yield* self.print(
-      [
-        `ID:              ${ID}`,
-        `Name:              ${Spec.Name}`,
-        ...(labels.length > 0
-          ? ['Labels:', ...labels.map(([key, value]) => ` - ${key}${value ? `=${value}` : ''}`)]
-          : []),
-        `Driver:            ${Spec.Driver?.Name ?? ''}`,
-        `Created at:        ${goTime(CreatedAt, 'utc')}`,
-        `Updated at:        ${goTime(UpdatedAt, 'utc')}`,
-        '',
-      ].join('\n'),
-    );
-  }
-};
+const inspectSecrets = inspectPayloads('secrets', ({ ID, Spec, CreatedAt, UpdatedAt }) => [
+  `ID:              ${ID}`,
+  `Name:              ${Spec.Name}`,
+  ...labelLines(Spec.Labels),
+  `Driver:            ${Spec.Driver?.Name ?? ''}`,
+  `Created at:        ${goTime(CreatedAt, 'utc')}`,
+  `Updated at:        ${goTime(UpdatedAt, 'utc')}`,
+]);
 
 export const group: Group = {
   about: 'Manage Swarm secrets',

@@ -1,10 +1,11 @@
 import type { ContainerSummary } from '../../api/index.ts';
 import { parseRfc3339, second, type Co } from '../../sim/index.ts';
+import { humanDuration } from '../../text/duration.ts';
 import { containerListing, containerRow } from '../container/list.ts';
 import { Failure } from '../failure.ts';
 import { list, type Listing, type Row } from '../format/listing.ts';
 import { shortId } from '../format/text.ts';
-import { humanDuration, humanSize } from '../format/units.ts';
+import { humanSize } from '../format/units.ts';
 import { imageListing, imageRows } from '../image/list.ts';
 import type { ImageSummary } from '../image/summary.ts';
 import type { Call } from '../command.ts';

@@ -1,7 +1,8 @@
 import type { Swarm } from '../../api/index.ts';
+import { humanDuration } from '../../text/duration.ts';
 import { Failure, messageOf } from '../failure.ts';
 import { compactJson } from '../format/json.ts';
-import { bytesSize, humanDuration } from '../format/units.ts';
+import { bytesSize } from '../format/units.ts';
 import type { Command } from '../command.ts';
 import { clientFacts, type ClientFacts } from '../top/client.ts';
 import { answerTemplate, printAnswer } from '../format/answer.ts';

@@ -1,7 +1,8 @@
+import { strftime } from '../../text/strftime.ts';
 import { compactJson } from '../format/json.ts';
 import { Failure } from '../failure.ts';
 import { answerTemplate, printAnswer } from '../format/answer.ts';
-import { civil, parseRfc3339 } from '../../sim/index.ts';
+import { parseRfc3339 } from '../../sim/index.ts';
 import type { Command } from '../command.ts';
 import { clientFacts, type ClientFacts } from './client.ts';
 
@@ -115,13 +116,8 @@ function serverText(server: ServerVersion): string {
   return `\nServer:${platform}\n${parts.join('')}`;
 }
 
-const weekdays = 'Sun Mon Tue Wed Thu Fri Sat'.split(' ');
-const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
-
 /** `2025-05-30T12:07:14.000000000+00:00` as `Fri May 30 12:07:14 2025`. */
 function builtText(time: string): string {
   const at = parseRfc3339(time);
-  if (at === undefined) return time;
-  const { year, month, day, weekday } = civil(at);
-  return `${weekdays[weekday]} ${months[month - 1]} ${String(day).padStart(2)} ${time.slice(11, 19)} ${year}`;
+  return at === undefined ? time : strftime('%c', at);
 }

@@ -1,12 +1,12 @@
 import type { ContainerSummary, EndpointSettings, HostConfig } from '../../api/index.ts';
-import { rfc3339, type Micros } from '../../sim/index.ts';
+import { rfc3339, second, type Micros } from '../../sim/index.ts';
+import { humanDuration } from '../../text/duration.ts';
 import type { Daemon } from '../daemon.ts';
 import { networkMode } from '../networks/attach.ts';
 import { ownNames } from '../networks/names.ts';
 import { predefined, type Endpoint } from '../networks/network.ts';
 import { sizesOf } from './changes.ts';
 import { sandboxId, type Container } from './container.ts';
-import { humanDuration } from './duration.ts';
 import { defaultShmSize } from './mounts.ts';
 import { portList, portMap } from './port-lists.ts';
 
@@ -15,7 +15,7 @@ const time = (at: Micros | undefined): string => (at === undefined ? zeroTime : 
 
 /** The STATUS column: `Up 3 seconds (healthy)`, `Exited (137) 2 minutes ago` (models moby container/state.go). */
 function statusText(container: Container, now: Micros): string {
-  const since = (at: Micros | undefined): string => humanDuration(now - (at ?? now));
+  const since = (at: Micros | undefined): string => humanDuration((now - (at ?? now)) / second);
   const health =
     container.health &&
     { starting: ' (health: starting)', healthy: ' (healthy)', unhealthy: ' (unhealthy)' }[container.health.status];
@@ -188,48 +188,27 @@ function runningExecs(container: Container): string[] | null {
 }
 
 function orderedConfig({ config }: Container): Record<string, unknown> {
-  const {
-    Hostname,
-    Domainname,
-    User,
-    AttachStdin,
-    AttachStdout,
-    AttachStderr,
-    ExposedPorts,
-    Tty,
-    OpenStdin,
-    StdinOnce,
-    Env,
-    Cmd,
-    Healthcheck,
-    Image,
-    Volumes,
-    WorkingDir,
-    Entrypoint,
-    Labels,
-    StopSignal,
-    StopTimeout,
-  } = config;
+  const { ExposedPorts, Healthcheck, StopSignal, StopTimeout } = config;
   return {
-    Hostname,
-    Domainname,
-    User,
-    AttachStdin,
-    AttachStdout,
-    AttachStderr,
+    Hostname: config.Hostname,
+    Domainname: config.Domainname,
+    User: config.User,
+    AttachStdin: config.AttachStdin,
+    AttachStdout: config.AttachStdout,
+    AttachStderr: config.AttachStderr,
     ...(Object.keys(ExposedPorts).length > 0 ? { ExposedPorts } : {}),
-    Tty,
-    OpenStdin,
-    StdinOnce,
-    Env,
-    Cmd,
+    Tty: config.Tty,
+    OpenStdin: config.OpenStdin,
+    StdinOnce: config.StdinOnce,
+    Env: config.Env,
+    Cmd: config.Cmd,
     ...(Healthcheck ? { Healthcheck } : {}),
-    Image,
-    Volumes,
-    WorkingDir,
-    Entrypoint,
+    Image: config.Image,
+    Volumes: config.Volumes,
+    WorkingDir: config.WorkingDir,
+    Entrypoint: config.Entrypoint,
     OnBuild: null,
-    Labels,
+    Labels: config.Labels,
     ...(StopSignal ? { StopSignal } : {}),
     ...(StopTimeout === undefined ? {} : { StopTimeout }),
   };

@@ -2,7 +2,7 @@ import { layerText } from '../../api/distribution.ts';
 import { ApiError } from '../../api/index.ts';
 import type { ImageConfig, Program, TreeSource } from '../../host/index.ts';
 import { isGzip } from '../../host/archives/gzip.ts';
-import { packArchive, unpackArchive, type ArchiveEntry } from '../../host/archives/tar.ts';
+import { fileEntry, packArchive, unpackArchive, type ArchiveEntry } from '../../host/archives/tar.ts';
 import { sleep, type Co } from '../../sim/index.ts';
 import { durationOf, type Daemon } from '../daemon.ts';
 import { changed } from './commit.ts';
@@ -26,17 +26,6 @@ interface Item {
 }
 
 const blob = (digest: string): string => `blobs/${digest.replace(':', '/')}`;
-
-const entry = (name: string, content: string): ArchiveEntry => ({
-  name,
-  kind: 'file',
-  mode: 0o644,
-  uid: 0,
-  gid: 0,
-  mtime: 0,
-  content,
-  target: '',
-});
 
 /** The images with these names, each with the names that were requested. */
 function wanted(daemon: Daemon, names: readonly string[]): Map<Image, string[]> {
@@ -109,19 +98,19 @@ export function saveImages(daemon: Daemon, names: readonly string[]): string {
     daemon.registry.contents.set(image.id, image.remote);
     daemon.events.emit('image', 'save', image.id, { name: image.id });
   }
-  const directory = (name: string): ArchiveEntry => ({ ...entry(name, ''), kind: 'directory', mode: 0o755 });
+  const directory = (name: string): ArchiveEntry => ({ ...fileEntry(name, ''), kind: 'directory', mode: 0o755 });
   const sorted = [...repositories].sort(([a], [b]) => (a < b ? -1 : 1));
   return packArchive([
     directory('blobs'),
     directory('blobs/sha256'),
-    ...[...blobs].sort(([a], [b]) => (a < b ? -1 : 1)).map(([digest, text]) => entry(blob(digest), text)),
-    entry(
+    ...[...blobs].sort(([a], [b]) => (a < b ? -1 : 1)).map(([digest, text]) => fileEntry(blob(digest), text)),
+    fileEntry(
       'index.json',
       JSON.stringify({ schemaVersion: 2, mediaType: 'application/vnd.oci.image.index.v1+json', manifests: index }),
     ),
-    entry('manifest.json', `${JSON.stringify(items)}\n`),
-    entry('oci-layout', '{"imageLayoutVersion": "1.0.0"}'),
-    ...(sorted.length > 0 ? [entry('repositories', `${JSON.stringify(Object.fromEntries(sorted))}\n`)] : []),
+    fileEntry('manifest.json', `${JSON.stringify(items)}\n`),
+    fileEntry('oci-layout', '{"imageLayoutVersion": "1.0.0"}'),
+    ...(sorted.length > 0 ? [fileEntry('repositories', `${JSON.stringify(Object.fromEntries(sorted))}\n`)] : []),
   ]);
 }
 

@@ -19,6 +19,18 @@ export interface ArchiveEntry {
   readonly target: string;
 }
 
+/** A file that belongs to root and has no date. */
+export const fileEntry = (name: string, content: string): ArchiveEntry => ({
+  name,
+  kind: 'file',
+  mode: 0o644,
+  uid: 0,
+  gid: 0,
+  mtime: 0,
+  content,
+  target: '',
+});
+
 const block = 512;
 const types = { file: '0', symlink: '2', directory: '5' } as const;
 

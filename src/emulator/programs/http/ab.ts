@@ -1,6 +1,7 @@
 import { millisecond, second, type Co } from '../../sim/index.ts';
+import { headersIn } from '../../text/http.ts';
 import { Failure, program, readOptions } from '../shared/options.ts';
-import { headersIn, parseUrl, type Address } from './client.ts';
+import { parseUrl, type Address } from './client.ts';
 import { mean, percentile, sendAll, type Result } from './load.ts';
 
 const TITLE = `This is ApacheBench, Version 2.3 <$Revision: 1903618 $>

@@ -86,12 +86,3 @@ function* bodyText(response: HttpResponse): Co<string> {
 }
 
 const asText = (value: unknown): string => (typeof value === 'string' ? value : `${JSON.stringify(value)}\n`);
-
-/** Headers from options such as `-H 'Host: shop.test'`. */
-export const headersIn = (lines: readonly string[]): Record<string, string> =>
-  Object.fromEntries(
-    lines.flatMap((line) => {
-      const at = line.indexOf(':');
-      return at > 0 ? [[line.slice(0, at).toLowerCase(), line.slice(at + 1).trim()]] : [];
-    }),
-  );

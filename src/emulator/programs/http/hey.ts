@@ -1,7 +1,8 @@
 import { second, type Co } from '../../sim/index.ts';
+import { headersIn } from '../../text/http.ts';
 import { parseDuration } from '../shared/duration.ts';
 import { Failure, program, readOptions } from '../shared/options.ts';
-import { headersIn, parseUrl } from './client.ts';
+import { parseUrl } from './client.ts';
 import { mean, percentile, sendAll } from './load.ts';
 
 /** `hey [-n REQUESTS] [-c WORKERS] [-z DURATION] URL`: sends many requests and prints a summary. */

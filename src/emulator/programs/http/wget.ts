@@ -1,11 +1,11 @@
 import { utf8Length, type Process } from '../../host/index.ts';
 import { second, type Co } from '../../sim/index.ts';
-import { headOf, reasonOf } from '../../text/http.ts';
+import { headersIn, headOf, reasonOf } from '../../text/http.ts';
 import { strftime } from '../../text/strftime.ts';
 import { isBusybox } from '../shared/busybox.ts';
 import { Failure, NotEmulated, program, readOptions } from '../shared/options.ts';
 import { below } from '../shared/paths.ts';
-import { headersIn, parseUrl, sendRequest, withTimeout, type Address, type Answer } from './client.ts';
+import { parseUrl, sendRequest, withTimeout, type Address, type Answer } from './client.ts';
 import { authoritiesIn, distrust, greet, mismatch } from './tls.ts';
 
 /** wget's message for a network error, in which BusyBox and GNU differ. */

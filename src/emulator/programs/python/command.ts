@@ -1,6 +1,7 @@
 import type { Process, Program } from '../../host/index.ts';
-import { civil, load, type Co } from '../../sim/index.ts';
+import { load, type Co } from '../../sim/index.ts';
 import { shellQuote } from '../../text/quote.ts';
+import { strftime } from '../../text/strftime.ts';
 import { helping } from '../languages/help.ts';
 import { main as pip } from '../languages/pip.ts';
 import { serve, standIn, textOf } from '../languages/stand-in.ts';
@@ -79,10 +80,6 @@ PATH=$VIRTUAL_ENV/bin:$PATH
   return 0;
 }
 
-const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-
-const two = (n: number): string => String(n).padStart(2, '0');
-
 /** `python -m http.server`: serves the files of a directory. */
 function* fileServer(self: Process, args: readonly string[]): Co<number> {
   const { value, operands } = yield* readOptions(self, 'b|bind= d|directory=', {
@@ -102,8 +99,7 @@ function* fileServer(self: Process, args: readonly string[]): Co<number> {
     const file = isDirectory ? `${place}/index.html` : place;
     const found = files.exists(file);
     const status = found || isDirectory ? 200 : 404;
-    const t = civil(self.clock.now);
-    const time = `${two(t.day)}/${months[t.month - 1] ?? ''}/${t.year} ${two(t.hour)}:${two(t.minute)}:${two(t.second)}`;
+    const time = strftime('%d/%b/%Y %T', self.clock.now);
     if (status === 404) yield* self.printError(`${from} - - [${time}] code 404, message File not found\n`);
     yield* self.printError(`${from} - - [${time}] "${method} ${target} HTTP/1.1" ${status} -\n`);
     const body = found ? files.readFile(file) : isDirectory ? listing(path, files.list(place)) : missing;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseTarget } from '../../../../src/emulator/engine/api/query.ts';
 import { Filters } from '../../../../src/emulator/engine/api/parameters.ts';
-import { humanDuration } from '../../../../src/emulator/engine/containers/duration.ts';
+import { humanDuration } from '../../../../src/emulator/text/duration.ts';
 import { shaped } from '../../../../src/emulator/engine/swarm/shape.ts';
 import { Bench } from './bench.ts';
 
@@ -109,5 +109,5 @@ describe('durations', () => {
     [14 * 86400, '2 weeks'],
     [60 * 86400, '2 months'],
     [730 * 86400, '2 years'],
-  ])('%d seconds: %s', (seconds, text) => expect(humanDuration(seconds * 1e6)).toBe(text));
+  ])('%d seconds: %s', (seconds, text) => expect(humanDuration(seconds)).toBe(text));
 });
