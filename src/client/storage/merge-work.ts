@@ -1,5 +1,6 @@
 import { anything, count, list, read, record, type Read } from '../../lab/script/schema.ts';
 import { mergeProgress } from '../../lessons/model/progress.ts';
+import { jsonIn } from '../../text/json.ts';
 import { startsWith, stepsIn } from '../script.ts';
 import type { KeyValueStore, LabTransaction } from './backend.ts';
 import { applyWrite } from './lab-write.ts';
@@ -11,14 +12,7 @@ import { isSolutionKey, parseEarlierKey, type SavedLab } from './saved-lab.ts';
 
 const shift = record({ opened: count, finished: list(anything) });
 
-function storedShift(text: string): Read<typeof shift> {
-  const unopened = { opened: 0, finished: [] };
-  try {
-    return read(shift, JSON.parse(text)) ?? unopened;
-  } catch {
-    return unopened;
-  }
-}
+const storedShift = (text: string): Read<typeof shift> => read(shift, jsonIn(text)) ?? { opened: 0, finished: [] };
 
 /** Unites two values of a key. Progress, reviews and shifts only move forward, and in all else `preferred` stays. */
 export function mergeValues(key: string, preferred: string, other: string): string {

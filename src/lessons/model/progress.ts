@@ -1,3 +1,4 @@
+import { jsonIn } from '../../text/json.ts';
 import { allRevisions, revisionOf, stepFor } from './revisions.ts';
 import type { Question } from './question.ts';
 import type { Lesson } from './schema.ts';
@@ -95,7 +96,7 @@ export function serialize(progress: Progress): string {
  * that a learner keeps the rest.
  */
 export function parseProgress(text: string | null | undefined, lesson: Lesson): Progress {
-  const stored = object(parsed(text));
+  const stored = object(jsonIn(text));
   const isValid = stored.version === 1 && stored.lesson === lesson.id;
   const revision = isValid && Object.keys(object(stored.steps)).length > 0 ? stored.revision : revisionOf(lesson);
   const empty = {
@@ -133,14 +134,6 @@ export function parseProgress(text: string | null | undefined, lesson: Lesson): 
     hints: keep(stored.hints, (id, value): value is number => hintIds.has(id) && [1, 2, 3].includes(value as number)),
     predictions: keep(stored.predictions, isOption(options)),
   };
-}
-
-function parsed(text: string | null | undefined): unknown {
-  try {
-    return JSON.parse(text ?? '');
-  } catch {
-    return undefined;
-  }
 }
 
 function object(value: unknown): Record<string, unknown> {

@@ -1,4 +1,5 @@
 import { isPlain } from '../../../lab/script/guards.ts';
+import { jsonIn } from '../../../text/json.ts';
 import type { ClassSettings } from './protocol.ts';
 import { RefusedByServer, type ClassConnection } from './server-connection.ts';
 
@@ -85,12 +86,8 @@ async function* linesOf(file: Blob): AsyncGenerator<string> {
 }
 
 function parse(line: string): Record<string, unknown> {
-  try {
-    const value: unknown = JSON.parse(line);
-    if (isPlain(value)) return value;
-  } catch {
-    // Refused below.
-  }
+  const value = jsonIn(line);
+  if (isPlain(value)) return value;
   throw new ArchiveError('damaged archive');
 }
 

@@ -1,4 +1,5 @@
 import type { IncomingMessage } from 'node:http';
+import { jsonIn } from '../../../text/json.ts';
 import { outcomes } from '../../on-call/model/shift/attempt.ts';
 import { formatShiftId, parseShiftId, shiftLengths } from '../../on-call/model/shift/id.ts';
 import { isPlain, type Plain } from '../../../lab/script/guards.ts';
@@ -48,12 +49,8 @@ export async function readBody(request: IncomingMessage, limit = maxBody): Promi
     if (size > limit) throw new Refused('too large');
     parts.push(part);
   }
-  try {
-    const body: unknown = JSON.parse(Buffer.concat(parts).toString('utf8'));
-    if (isPlain(body)) return body;
-  } catch {
-    // Refused below.
-  }
+  const body = jsonIn(Buffer.concat(parts).toString('utf8'));
+  if (isPlain(body)) return body;
   throw new Refused('not understood');
 }
 

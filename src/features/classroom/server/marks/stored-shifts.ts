@@ -1,5 +1,6 @@
 import { list, read, record, text } from '../../../../lab/script/schema.ts';
 import { SharingError } from '../../../../sharing/index.ts';
+import { jsonIn } from '../../../../text/json.ts';
 import { shiftLengths } from '../../../on-call/model/shift/id.ts';
 import { incidentHandIn } from '../../model/incident-hand-in.ts';
 import type { WorkEntry } from '../../model/work/entries.ts';
@@ -13,13 +14,7 @@ const progress = record({
   finished: list(record({ outcome: handIn.outcome, seconds: handIn.seconds, lab: text() }), shiftLengths.max),
 });
 
-function finishedIn(body: string) {
-  try {
-    return read(progress, JSON.parse(body))?.finished ?? [];
-  } catch {
-    return [];
-  }
-}
+const finishedIn = (body: string) => read(progress, jsonIn(body))?.finished ?? [];
 
 /** Hands in the finished incidents among a learner's work, in case the shift's own page was closed before it could. */
 export async function handInStoredShifts(

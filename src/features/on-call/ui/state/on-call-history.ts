@@ -1,4 +1,5 @@
 import type { KeyValueStore } from '../../../../client/storage/backend.ts';
+import { jsonIn } from '../../../../text/json.ts';
 import type { CalendarDay } from '../../model/daily.ts';
 import { formatIncidentId, parseIncidentId, type IncidentId } from '../../model/id.ts';
 import type { IncidentResult, IncidentOutcome } from '../../model/result.ts';
@@ -149,12 +150,7 @@ export class OnCallHistory {
   }
 
   #get<T>(key: string, schema: Schema<T>): T | undefined {
-    const text = this.#values.get(key);
-    try {
-      return read(schema, JSON.parse(text ?? 'null'));
-    } catch {
-      return undefined;
-    }
+    return read(schema, jsonIn(this.#values.get(key)));
   }
 }
 

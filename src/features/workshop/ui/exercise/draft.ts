@@ -1,3 +1,4 @@
+import { jsonIn } from '../../../../text/json.ts';
 import { placeOf, type Mistake } from '../../../../validation/mistake.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 
@@ -8,12 +9,8 @@ type Path = readonly (string | number)[];
 
 /** The exercise in a JSON text; undefined where it cannot be read yet. */
 export function draftFrom(source: string): Json | undefined {
-  try {
-    const value = JSON.parse(source.replace(/^\ufeff/, '')) as unknown;
-    return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Json) : undefined;
-  } catch {
-    return undefined;
-  }
+  const value = jsonIn(source.replace(/^\ufeff/, ''));
+  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Json) : undefined;
 }
 
 export const objects = (value: unknown): Json[] =>
@@ -86,14 +83,7 @@ export const tidied = (lines: string): string =>
 
 export function actionsFrom(lines: string): unknown[] | undefined {
   if (lines === '') return undefined;
-  return lines.split(commandEnd).map((line) => {
-    if (!/^\s*["{]/.test(line)) return line;
-    try {
-      return JSON.parse(line) as unknown;
-    } catch {
-      return line;
-    }
-  });
+  return lines.split(commandEnd).map((line) => (/^\s*["{]/.test(line) ? (jsonIn(line) ?? line) : line));
 }
 
 /** What is wrong at a place, or within it. `mistakes` are those of `readExercise`. */
