@@ -5,13 +5,13 @@ import type { Challenge } from '../lessons/model/challenge.ts';
 import type { PublishedLesson } from '../lessons/formats/data.ts';
 import type { LessonDocument } from '../lessons/model/document.ts';
 import type { Lesson } from '../lessons/model/schema.ts';
+import { suggest } from '../text/nearest.ts';
 import { CourseFolder } from './read/course-folder.ts';
 import { loadChallenge, loadLesson } from './read/load.ts';
 import { CourseError, type Mistake } from './mistakes.ts';
 import { brokenMoves } from './read/moved-steps.ts';
 import type { Outline } from './read/outline.ts';
 import { isRelevant } from './read/relevant-mistakes.ts';
-import { suggest } from './read/suggest.ts';
 import type { Reference } from './text/mdx-file.ts';
 import type { Translations } from './text/translations.ts';
 

@@ -50,3 +50,9 @@ export function nearest(typed: string, known: readonly string[], { loose = false
   if (!loose) return best?.distance === second?.distance ? undefined : best?.name;
   return (best ?? ranked.find(({ name }) => hasPartOf(name, typed) || hasPartOf(typed, name)))?.name;
 }
+
+/** A sentence that helps with a mistyped name: the most similar of the known names, or else all of them. */
+export function suggest(typed: string, known: readonly string[]): string {
+  const meant = nearest(typed, known);
+  return meant === undefined ? `Choose from: ${known.join(', ')}.` : `Did you mean "${meant}"?`;
+}

@@ -10,11 +10,10 @@ import {
   type YAMLError,
 } from 'yaml';
 import type { z } from 'zod';
-import { nearest } from '../../text/nearest.ts';
+import { nearest, suggest } from '../../text/nearest.ts';
 import { explain, withPeriod } from '../../validation/mistake.ts';
 import { ownFlaw } from '../../validation/schemas.ts';
 import type { SourceFile } from './source-file.ts';
-import { suggest } from '../read/suggest.ts';
 
 /** The keys and indexes that lead to a value. */
 export type Path = readonly PropertyKey[];

@@ -3,7 +3,7 @@ import { isPlain } from '../../lab/script/guards.ts';
 import { isInput } from '../../lab/script/valid-input.ts';
 import type { ActionData } from '../../lessons/formats/data.ts';
 import type { Command } from '../../lessons/model/schema.ts';
-import { suggest } from '../read/suggest.ts';
+import { suggest } from '../../text/nearest.ts';
 import type { Path, YamlFile } from '../files/yaml-file.ts';
 import { actionSchemas } from './action-schemas.ts';
 import { allOf } from '../../lessons/checks/index.ts';

@@ -1,6 +1,6 @@
 import type { HostSpec, Topology } from '../../lab/index.ts';
 import { starts } from '../../lessons/model/starts.ts';
-import { suggest } from '../read/suggest.ts';
+import { suggest } from '../../text/nearest.ts';
 import type { YamlFile } from '../files/yaml-file.ts';
 import type { ClusterEntry, HostEntry } from './schemas.ts';
 

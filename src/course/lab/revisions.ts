@@ -1,5 +1,5 @@
 import type { LessonData } from '../../lessons/formats/data.ts';
-import { suggest } from '../read/suggest.ts';
+import { suggest } from '../../text/nearest.ts';
 import type { LabFile } from './lab-file.ts';
 import type { LessonEntry } from './schemas.ts';
 import { textOf } from './text-entry.ts';

@@ -1,10 +1,10 @@
 import type { LessonBuilder } from '../../lessons/formats/data.ts';
 import type { Lesson, Step } from '../../lessons/model/schema.ts';
 import { startOf } from '../../lessons/model/starts.ts';
+import { suggest } from '../../text/nearest.ts';
 import type { Folder } from '../files/folder.ts';
 import { lessonTests } from '../lab/schemas.ts';
 import type { StepSource } from './step.ts';
-import { suggest } from './suggest.ts';
 import { TestFile } from './test-file.ts';
 
 /**

@@ -6,7 +6,7 @@ import type { BlockCommand } from '../../blocks/page.ts';
 import { hasCertainPrompt } from '../../blocks/prompt.ts';
 import { readCommands } from '../../blocks/shell-block.ts';
 import type { DocumentNode, ListingNode } from '../../lessons/model/document.ts';
-import { suggest } from '../read/suggest.ts';
+import { suggest } from '../../text/nearest.ts';
 import type { MdxFile } from './mdx-file.ts';
 
 const optionNames = ['run', 'host', 'file', 'fails'];

@@ -9,10 +9,10 @@ import { fencedLines } from '../../blocks/markdown/fences.ts';
 import { findBlocks, type MarkdownBlock } from '../../blocks/markdown/find-blocks.ts';
 import { parseMarkdown } from '../../blocks/markdown/parse.ts';
 import type { DocumentNode } from '../../lessons/model/document.ts';
+import { suggest } from '../../text/nearest.ts';
 import { readHtml, withKoreanEmphasis } from '../markdown/html.ts';
 import type { Mistake } from '../mistakes.ts';
 import type { SourceFile } from '../files/source-file.ts';
-import { suggest } from '../read/suggest.ts';
 import { YamlFile } from '../files/yaml-file.ts';
 import { components, foldingTags, type Attributes } from './components.ts';
 

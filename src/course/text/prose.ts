@@ -3,7 +3,7 @@ import remarkSmartypants from 'remark-smartypants';
 import { unified } from 'unified';
 import type { HostSpec } from '../../lab/index.ts';
 import { noteKinds, type DocumentNode, type ElementNode } from '../../lessons/model/document.ts';
-import { suggest } from '../read/suggest.ts';
+import { suggest } from '../../text/nearest.ts';
 import { readCallout } from './callout.ts';
 import { components, htmlTags, type ComponentSpec } from './components.ts';
 import { blocksOf, isComponent, type Component, type MdxFile } from './mdx-file.ts';

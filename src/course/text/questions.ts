@@ -1,4 +1,4 @@
-import { suggest } from '../read/suggest.ts';
+import { suggest } from '../../text/nearest.ts';
 import { components } from './components.ts';
 import { blocksOf, type Component, type MdxFile } from './mdx-file.ts';
 import { plainText } from './plain-text.ts';

@@ -1,6 +1,7 @@
 import { folderOf } from '../../lessons/model/folder.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { localeOf } from '../../i18n/text.ts';
+import { attributeText } from '../../text/html-text.ts';
 import { frameHeights } from '../../ui/sharing/frame-heights.ts';
 
 /**
@@ -14,7 +15,7 @@ export function oembed(lesson: Pick<Lesson, 'id' | 'title' | 'kind'>, language: 
   const size = { width: 720, height: frameHeights[hasText ? 'text' : 'goals'] };
   const locale = localeOf(language);
   const frame = new URL(`embed/v1/${locale}/${id}/${hasText ? '?text=full' : ''}`, site).href;
-  const name = title[locale].replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
+  const name = attributeText(title[locale]);
   const link = `<blockquote><a href="${new URL(`${language}/${folderOf(lesson)}/`, site).href}">${name}</a></blockquote>`;
   return {
     version: '1.0',

@@ -1,11 +1,11 @@
 import { featureNames, featureOf } from '../../course/features.ts';
 import type { Course } from '../../course/index.ts';
 import type { Mistake } from '../../course/mistakes.ts';
-import { suggest } from '../../course/read/suggest.ts';
 import { mapLanguages } from '../../course/text/translations.ts';
 import type { DocumentNode, LessonDocument } from '../../lessons/model/document.ts';
 import { folderOf } from '../../lessons/model/folder.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
+import { suggest } from '../../text/nearest.ts';
 import { pagesOf, type CoursePages } from './optional-pages.ts';
 import { glossary } from '../words/glossary.ts';
 

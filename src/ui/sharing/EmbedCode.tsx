@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { folderOf } from '../../lessons/model/folder.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
+import { attributeText } from '../../text/html-text.ts';
 import { pageAddress, siteRoot } from '../layout/site-root.ts';
 import { useLesson } from '../lab/context.tsx';
 import type { Locale, Messages } from '../words/index.ts';
@@ -10,9 +11,6 @@ import { saveFile } from '../controls/save-file.ts';
 import { CodeToCopy } from './CodeToCopy.tsx';
 import { frameHeights } from './frame-heights.ts';
 import { packageMaker } from './package-maker.ts';
-
-const escape = (text: string): string =>
-  text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
 
 /** The HTML with which other sites embed this lesson or challenge. */
 export function EmbedCode({ locale, lesson, t }: { locale: Locale; lesson: Lesson; t: Messages }): JSX.Element {
@@ -24,7 +22,7 @@ export function EmbedCode({ locale, lesson, t }: { locale: Locale; lesson: Lesso
   const root = siteRoot().href;
   const embed = `${root}embed/v1/`;
   const { id } = lesson;
-  const title = escape(lesson.title[locale]);
+  const title = attributeText(lesson.title[locale]);
   const shownStep = useLesson()?.shownStep ?? '';
   const step = shownStep === lesson.steps[0]!.id ? '' : shownStep;
   const query = new URLSearchParams({ ...(step && { step }), ...(hasText && { text: 'full' }) }).toString();
@@ -33,7 +31,7 @@ export function EmbedCode({ locale, lesson, t }: { locale: Locale; lesson: Lesso
 <swarm-lab lesson="${id}"${step && ` step="${step}"`}${hasText ? ' text="full"' : ''} lang="${locale}">
   <a href="${pageAddress(`${folderOf(lesson)}/`)}">${title}</a>
 </swarm-lab>`,
-    frame: `<iframe src="${embed}${locale}/${id}/${query && escape(`?${query}`)}" title="${title}"
+    frame: `<iframe src="${embed}${locale}/${id}/${query && attributeText(`?${query}`)}" title="${title}"
   width="100%" height="${frameHeights[hasText ? 'text' : 'goals']}" style="border: 0" loading="lazy" allow="clipboard-write"></iframe>`,
   };
   const save = async (): Promise<void> => {

@@ -1,18 +1,14 @@
 import type { MarkdownBlock } from '../../../blocks/markdown/find-blocks.ts';
 import { optionNames, readOptions } from '../../../blocks/page.ts';
-import { nearest } from '../../../text/nearest.ts';
+import { nearest, suggest } from '../../../text/nearest.ts';
 
 /** What is wrong with the options of a block; undefined if nothing is. */
 export function optionProblem({ options: text }: MarkdownBlock, hosts: readonly string[]): string | undefined {
   const options = readOptions(text);
-  const help = (word: string, known: readonly string[]): string => {
-    const meant = nearest(word, known);
-    return meant === undefined ? `Choose from: ${known.join(', ')}.` : `Did you mean "${meant}"?`;
-  };
   const unknown = Object.keys(options).find((name) => !optionNames.some((known) => known === name));
-  if (unknown !== undefined) return `A block has no option "${unknown}". ${help(unknown, optionNames)}`;
+  if (unknown !== undefined) return `A block has no option "${unknown}". ${suggest(unknown, optionNames)}`;
   const { host } = options;
-  return host === undefined || hosts.includes(host) ? undefined : `There is no host "${host}". ${help(host, hosts)}`;
+  return host === undefined || hosts.includes(host) ? undefined : `There is no host "${host}". ${suggest(host, hosts)}`;
 }
 
 /** What is wrong with the fence of a block, so that commands would go untested; undefined if nothing is. */

@@ -1,13 +1,11 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
+import { attributeText } from '../../../../text/html-text.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import type { WorkshopWords } from '../../words/index.ts';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 import { CodeToCopy } from '../../../../ui/sharing/CodeToCopy.tsx';
 import { packageMaker } from '../../../../ui/sharing/package-maker.ts';
-
-const escape = (text: string): string =>
-  text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
 
 interface Props {
   readonly source: string;
@@ -34,7 +32,7 @@ export function TakeAway({ source, title, address, embed, locale, w, copy }: Pro
 ${json}
 </script>
 </swarm-lab>`,
-    frame: `<iframe src="${escape(address)}" title="${escape(title)}"
+    frame: `<iframe src="${attributeText(address)}" title="${attributeText(title)}"
   width="100%" height="420" style="border: 0" loading="lazy" allow="clipboard-write"></iframe>`,
     link: address,
   };
