@@ -63,6 +63,7 @@ test('a lab.ts can still fill in the messages of checks, and write plurals as be
     'a runs 1 web container, but it should run 2.',
   );
   expect(fill('{n|task/tasks} {n:is/are} up', { n: 2 }, 'en')).toBe('2 tasks are up');
+  expect(fill('{n:변수가/변수들이} {name|을/를}', { n: 2, name: 'web' }, 'ko')).toBe('변수들이 web을');
 });
 
 test('the class server keeps its routes', async () => {

@@ -95,7 +95,7 @@ const letters: Readonly<Record<string, readonly string[]>> = {
 /** `{n:is/are}` chose a word, and `{n|task/tasks}` put the number before it. Korean particles look the same, and stay. */
 export const withCurrentPlurals = (template: string): string =>
   template.replace(
-    /\{(\w+)([|:])(?![가-힣])([^/|}]+)\/([^|}]+)\}/g,
+    /\{(\w+)(:|\|(?![가-힣]))([^/|}]+)\/([^|}]+)\}/g,
     (_, name: string, sign: string, one: string, many: string) =>
       `${sign === '|' ? `{${name}} ` : ''}{${name}|${one}|${many}}`,
   );

@@ -31,7 +31,7 @@ export const deliveryWords = {
     rank: 'reason',
     topic: 'variables',
     en: "{names} {n|wasn't|weren't} exported in the shell, so the stack file got an empty string instead.",
-    ko: '셸에 export된 {names} {n:변수가/변수들이} 없어서 스택 파일의 그 자리에 빈 문자열이 들어갔어요.',
+    ko: '셸에 export된 {names} {n|변수가|변수들이} 없어서 스택 파일의 그 자리에 빈 문자열이 들어갔어요.',
     detail: {
       en: "Unlike `docker compose`, `docker stack deploy` doesn't read `.env`, only exported variables. Write `$$` for a literal dollar sign.",
       ko: '`docker stack deploy`는 `docker compose`와 달리 `.env`를 읽지 않고, export한 변수만 봐요. 달러 기호 자체는 `$$`로 써요.',

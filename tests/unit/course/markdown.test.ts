@@ -192,7 +192,7 @@ describe('a check that is added later', () => {
 
   test('has the heading as its goal, or else a <Goal>', () => {
     expect(read(text, { 'lab.yaml': lab }).steps).toMatchObject([
-      { goal: { en: 'Create' }, checks: [[expect.any(String), 'web', 1]] },
+      { goal: { en: 'Create' }, checks: [{ kind: 'service.running', args: ['web', ['=', 1], {}] }] },
       { checks: [] },
     ]);
     const withGoal = text.replace('## Look', '<Goal>Run `web`.</Goal>\n<Hint>\nLook up.\n</Hint>\n\n## Look');

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { readLessonFolder } from '../../../../src/course/read/lesson-folder.ts';
 import { MemoryFolder } from '../../../../src/course/files/memory-folder.ts';
+import { readExercise, type Exercise } from '../../../../src/lessons/formats/exercise/index.ts';
 import { fullBuilder } from '../../../../src/lessons/formats/full-builder.ts';
 import { commandsOfStep } from '../../../../src/lessons/model/document.ts';
 import { hintsOf } from '../../../../src/lessons/model/hints.ts';
@@ -35,5 +36,6 @@ test('other commands are named first, and then have blanks', () => {
 
 test("an author's hint stays", () => {
   const hint = { en: 'Look.', ko: '보세요.' };
-  expect(hintsOf(lesson, { ...step, hint }, shown)[0]).toEqual({ level: 1, text: hint });
+  const exercise = readExercise(JSON.stringify({ steps: [{ title: 'A', hint, solution: [deploy] }] })) as Exercise;
+  expect(hintsOf(exercise.lesson, exercise.lesson.steps[0]!, shown)[0]).toEqual({ level: 1, text: hint });
 });
