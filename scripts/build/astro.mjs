@@ -2,4 +2,4 @@
 import '../setup/node-version.mjs';
 
 process.env.ASTRO_TELEMETRY_DISABLED = '1';
-await import('../node_modules/astro/bin/astro.mjs');
+await import('../../node_modules/astro/bin/astro.mjs');
