@@ -204,9 +204,9 @@ const nearMiss = z.strictObject({
     .meta({ anyOf: [{ type: 'string' }, { $ref: 'common.json#/definitions/check' }] })
     .describe('The check that must never hold, or its id.'),
   message: z
-    .strictObject({ ko: z.string(), en: z.string() })
+    .strictObject({ en: z.string(), ko: z.string().optional() })
     .optional()
-    .describe('What that check must then say, as `{ en: …, ko: … }`. Backticks are ignored.'),
+    .describe('What that check must then say, as `{ en: … }`. Backticks are ignored, and so is a `ko` beside it.'),
   diagnosis: z.string().optional().describe('The tip that must explain the failed command.'),
 });
 export type NearMissEntry = z.infer<typeof nearMiss>;

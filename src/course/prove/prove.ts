@@ -1,4 +1,4 @@
-import { runsUntilStopped } from '../../blocks/commands.ts';
+import { restartsHost, runsUntilStopped } from '../../blocks/commands.ts';
 import { advanceTo } from '../../lab/index.ts';
 import { StepLabs } from '../../lessons/run/checkpoints.ts';
 import { prove, solvedBefore, type Problem } from '../../lessons/formats/exercise/prove.ts';
@@ -100,6 +100,8 @@ function adviceOnHanging(command: string): string {
   if (waitsFor('service create', 'service update', 'service scale', 'service rollback'))
     return ". It waits until the service's tasks are running. If they aren't meant to start, add -d.";
   if (waitsFor('run', 'compose up')) return '. Add -d to run it in the background.';
+  if (restartsHost(command))
+    return '. Its shell goes down with the host, so use the actions "power: off" and "power: on".';
   return runsUntilStopped(command)
     ? '. Nobody is there to press Ctrl+C, so remove it, or put "timeout 10" before it.'
     : '';

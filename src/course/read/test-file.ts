@@ -72,7 +72,7 @@ export class TestFile {
       return {
         actions: this.actions([...path, i, 'actions'], actions),
         unmet: name,
-        ...(message && { message }),
+        ...(message && { message: { en: message.en, ko: message.ko ?? message.en } }),
         ...(diagnosis !== undefined && { diagnosis }),
       };
     });

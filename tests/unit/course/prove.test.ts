@@ -41,6 +41,7 @@ test('a set-up that fails is reported at its line', async () => {
 test.each([
   ['docker run --name db redis', /does not end\. Add -d/],
   ['docker service create --constraint node.labels.a==b nginx', /does not end\. .*tasks.*add -d/],
+  ['reboot', /does not end\. .*power: off/],
   ['watch docker ps', /does not end\. .*Ctrl\+C/],
 ])('the set-up `%s` is reported with the reason why it hangs', async (line, message) => {
   await expect(prove({ 'scaling/lab.yaml': `${lab}setup:\n  - ${line}\n` })).rejects.toThrow(message);
