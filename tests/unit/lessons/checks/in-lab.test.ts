@@ -16,3 +16,12 @@ test('swarm.engine-version names the first node that differs, unless it is excep
   const check = 'swarm: { engine-version: 27.5.1, except: swarm-manager }';
   expect(await judgeAfterEach(check, 'true')).toEqual(['`swarm-worker1` is still running Engine `28.2.2`.']);
 });
+
+test('service.stable-for holds once the service has had time to settle', async () => {
+  const commands = ['true', 'docker service create -d --name web nginx', 'docker service update -d --force web'];
+  expect(await judgeAfterEach('{ service: web, stable-for: 10s }', ...commands)).toEqual([
+    "There's no service named `web`.",
+    'met',
+    'met',
+  ]);
+});

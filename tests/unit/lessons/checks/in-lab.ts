@@ -1,4 +1,4 @@
-import { createLab, headerOf, runCommand } from '../../../../src/lab/index.ts';
+import { advanceTo, createLab, headerOf, runCommand } from '../../../../src/lab/index.ts';
 import { second } from '../../../../src/lab/time.ts';
 import { starts } from '../../../../src/lessons/index.ts';
 import { checkOf } from '../../../support/checks.ts';
@@ -16,7 +16,7 @@ export async function judgeAfterEach(yaml: string, ...commands: string[]): Promi
   const results = [];
   for (const command of commands) {
     await runCommand(lab, 'swarm-manager', command);
-    lab.advance(30 * second);
+    await advanceTo(lab, lab.now + 30 * second);
     const { met, message } = judgeNow();
     results.push(met ? 'met' : message?.en);
   }
