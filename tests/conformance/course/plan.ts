@@ -2,7 +2,7 @@ import type { Text } from '../../../src/lessons/index.ts';
 
 /*
  * Which lessons and challenges are recorded on a real swarm, what their recordings leave out, and why. The reasons are
- * shown in docs/contributing/checked-steps.md and on the site. A lesson without a plan counts as not recorded yet.
+ * shown on the site. A lesson without a plan counts as not recorded yet.
  */
 
 export interface Omission {
