@@ -1,14 +1,16 @@
+import type { Program } from '../../host/index.ts';
 import { unemulatedIn } from '../../programs/index.ts';
 import type { ImageOptions } from '../define.ts';
-import { lazy } from '../../sim/index.ts';
-import { lazyProgram } from '../shared/lazy-program.ts';
+import { lazy, load } from '../../sim/index.ts';
 
-const server = () => import('../sql/mysqld.ts');
 const clients = () => import('../sql/mysql.ts');
 
 /** The common options of the images of MySQL and MariaDB. */
 export function mysqlOptions(version: string, maria = false): Omit<ImageOptions, 'tags' | 'created'> {
-  const program = lazyProgram(server, ({ mysqld }) => mysqld({ version, maria }));
+  const program: Program = function* (self) {
+    const { mysqld } = yield* load(() => import('../sql/mysqld.ts'));
+    return yield* mysqld({ version, maria })(self);
+  };
   const major = version.split('.').slice(0, 2).join('.');
   const name = maria ? 'mariadb' : 'mysql';
   const renamed = maria && Number(version.split('.')[0]) >= 11;

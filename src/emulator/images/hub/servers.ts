@@ -1,19 +1,23 @@
 import { shellOf } from '../../bash/main.ts';
 import type { Program } from '../../host/index.ts';
 import { unemulatedIn } from '../../programs/index.ts';
-import { lazyProgram } from '../shared/lazy-program.ts';
 import { mysqlOptions } from './mysql.ts';
 import type { Repository } from './repository.ts';
-import { lazy } from '../../sim/index.ts';
+import { lazy, load } from '../../sim/index.ts';
 
 const clients = () => import('../sql/psql.ts');
-const postgresServer = () => import('../sql/postgres-server.ts');
-const traefikServer = () => import('../traefik/server.ts');
 
-const postgres = (version: string): Program => lazyProgram(postgresServer, (code) => code.server(version));
+const postgres = (version: string): Program =>
+  function* (self) {
+    const { server } = yield* load(() => import('../sql/postgres-server.ts'));
+    return yield* server(version)(self);
+  };
 
 const router = (name: 'entrypoint' | 'traefik', version: string): Program =>
-  lazyProgram(traefikServer, (code) => code[name](version));
+  function* (self) {
+    const code = yield* load(() => import('../traefik/server.ts'));
+    return yield* code[name](version)(self);
+  };
 
 /** Servers whose programs are emulated. */
 export const servers: readonly Repository[] = [

@@ -1,8 +1,8 @@
 import type { ImageDefinition, Program, TreeSource } from '../../host/index.ts';
 import { curl, envsubst } from '../../programs/index.ts';
 import { image, type ImageOptions } from '../define.ts';
-import { lazyProgram } from '../shared/lazy-program.ts';
 import { packaged, welcome } from './files.ts';
+import { load } from '../../sim/index.ts';
 
 const root = '/usr/share/nginx/html';
 
@@ -10,7 +10,10 @@ const server = () => import('./server.ts');
 
 /** A program of `server.ts` for a version. */
 const later = (name: 'nginx' | 'configured', version: string): Program =>
-  lazyProgram(server, (code) => code[name](version));
+  function* (self) {
+    const code = yield* load(server);
+    return yield* code[name](version)(self);
+  };
 
 /** The options of an nginx image. From 1.19 on it has an entrypoint that prepares the configuration. */
 export function nginxOptions(

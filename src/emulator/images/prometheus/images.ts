@@ -1,14 +1,25 @@
 import type { Program } from '../../host/index.ts';
+import { load } from '../../sim/index.ts';
 import { catalogue } from '../hub/facts.ts';
 import { imageOf } from '../hub/facts-image.ts';
 import type { Repository } from '../hub/repository.ts';
-import { lazyProgram } from '../shared/lazy-program.ts';
 
 /* The images of Prometheus and of its exporter: configuration as in the table, with programs of their own. */
 
-const server = () => import('./server.ts');
-const tool = () => import('./promtool.ts');
-const exporter = () => import('./node-exporter.ts');
+const server = (version: string): Program =>
+  function* (self) {
+    return yield* (yield* load(() => import('./server.ts'))).prometheus(version)(self);
+  };
+
+const tool = (version: string): Program =>
+  function* (self) {
+    return yield* (yield* load(() => import('./promtool.ts'))).promtool(version)(self);
+  };
+
+const exporter = (version: string): Program =>
+  function* (self) {
+    return yield* (yield* load(() => import('./node-exporter.ts'))).nodeExporter(version)(self);
+  };
 
 /** The configuration in the image: the server watches itself. */
 const usual = `global:
@@ -25,13 +36,11 @@ type Programs = (version: string) => Readonly<Record<string, Program | string>>;
 
 const programs: Readonly<Record<string, Programs>> = {
   'prom/prometheus': (version) => ({
-    '/bin/prometheus': lazyProgram(server, (code) => code.prometheus(version)),
-    '/bin/promtool': lazyProgram(tool, (code) => code.promtool(version)),
+    '/bin/prometheus': server(version),
+    '/bin/promtool': tool(version),
     '/etc/prometheus/prometheus.yml': usual,
   }),
-  'prom/node-exporter': (version) => ({
-    '/bin/node_exporter': lazyProgram(exporter, (code) => code.nodeExporter(version)),
-  }),
+  'prom/node-exporter': (version) => ({ '/bin/node_exporter': exporter(version) }),
 };
 
 const baseOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);

@@ -1,14 +1,16 @@
 import type { ImageDefinition, Program } from '../../host/index.ts';
 import { unemulatedIn } from '../../programs/index.ts';
 import { image, type ImageOptions } from '../define.ts';
-import { lazy } from '../../sim/index.ts';
-import { lazyProgram } from '../shared/lazy-program.ts';
+import { lazy, load } from '../../sim/index.ts';
 
 const code = () => import('./server.ts');
 
 /** A program of `server.ts` for a version. */
 const later = (name: 'server' | 'configured', version: string): Program =>
-  lazyProgram(code, (programs) => programs[name](version));
+  function* (self) {
+    const programs = yield* load(code);
+    return yield* programs[name](version)(self);
+  };
 
 /** The common options of all versions' images. */
 export const redisOptions = (

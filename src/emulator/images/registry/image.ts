@@ -1,12 +1,13 @@
 import type { ImageDefinition, Program } from '../../host/index.ts';
 import { htpasswd } from '../../programs/index.ts';
 import { image, type ImageOptions } from '../define.ts';
-import { lazyProgram } from '../shared/lazy-program.ts';
-
-const server = () => import('./server.ts');
+import { load } from '../../sim/index.ts';
 
 const later = (name: 'registry' | 'entrypoint', version: string): Program =>
-  lazyProgram(server, (code) => code[name](version));
+  function* (self) {
+    const code = yield* load(() => import('./server.ts'));
+    return yield* code[name](version)(self);
+  };
 
 const config = 'version: 0.1\nstorage:\n  filesystem:\n    rootdirectory: /var/lib/registry\nhttp:\n  addr: :5000\n';
 
