@@ -1,3 +1,7 @@
+import type { Text } from '../i18n/text.ts';
+import { withLetters } from './checks/older-sentences.ts';
+import { tipMessages } from './diagnose/diagnose.ts';
+
 /* Earlier names of exports, for code outside this project that still uses them. */
 
 export {
@@ -42,3 +46,8 @@ export {
   /** @deprecated Each check has its own messages. */
   messages,
 } from './checks/older-sentences.ts';
+
+/** @deprecated Use `tipMessages`, whose placeholders are `{service}` and `{host}` rather than `{S}` and `{H}`. */
+export const diagnosisMessages: readonly Text[] = /* @__PURE__ */ tipMessages.map((each) =>
+  withLetters(each, ['S', 'H']),
+);

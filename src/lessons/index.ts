@@ -1,7 +1,8 @@
 export * from './model/actions.ts';
-export { LessonBuilder, type LessonLogic } from './formats/data.ts';
+export type { LessonLogic } from './formats/data.ts';
+export { LessonBuilder } from './older-builder.ts';
 export * from './deprecated.ts';
-export { diagnose, diagnosisMessages, tellsCause } from './diagnose/diagnose.ts';
+export { diagnose, tellsCause, tipMessages } from './diagnose/diagnose.ts';
 export * from './diagnose/diagnosis.ts';
 export * from './model/hints.ts';
 export * from './model/map-actions.ts';

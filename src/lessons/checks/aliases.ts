@@ -1,6 +1,7 @@
 import type { ContainerView } from '../../lab/index.ts';
+import { callOf } from './call.ts';
 import * as is from './definitions/index.ts';
-import { met, satisfies, unmet, type Comparison, type Predicate } from './predicate.ts';
+import { met, satisfies, unmet, type Compared, type Comparison, type Predicate } from './predicate.ts';
 import type { MountKind } from './shared/lookup.ts';
 
 /*
@@ -165,8 +166,18 @@ export const noLeader = /* @__PURE__ */ renamed('!leader', is.swarmLeader(false)
 export const ready = alias('ready=$1', is.swarmReady);
 export const managers = (n: number, operator: Comparison = '='): Predicate =>
   renamed(`mgrs${operator}${n}`, is.swarmManagers([operator, n]));
+
+/** Autolock counts as 1 when it's on and 0 when it's off, so a comparison can also allow both states, or neither. */
+function autolock(wanted: Compared): Predicate {
+  const [allowsOff, allowsOn] = [satisfies(0, wanted), satisfies(1, wanted)];
+  if (allowsOff !== allowsOn) return is.swarmAutolock(allowsOn);
+  if (allowsOn) return is.swarmLeader(true);
+  const [on, off] = [is.swarmAutolock(true), is.swarmAutolock(false)];
+  return { ...is.both(on, off), call: callOf('both', on.call, off.call) };
+}
+
 export const cluster = alias('cluster($1$2$3)', (field: 'taskHistory' | 'autolock', operator: Comparison, n: number) =>
-  field === 'autolock' ? is.swarmAutolock(satisfies(1, [operator, n])) : is.taskHistoryLimit([operator, n]),
+  field === 'autolock' ? autolock([operator, n]) : is.taskHistoryLimit([operator, n]),
 );
 
 const swarmSettings = {

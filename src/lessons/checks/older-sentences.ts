@@ -112,18 +112,20 @@ export function upgradeTranslation(own: string, english: string): string {
   );
 }
 
+/** @param used the letters that this kind of sentence had */
+export function withLetters({ ko, en }: Text, used = Object.keys(letters)): Text {
+  const shorten = (template: string): string =>
+    template.replace(/(?<=\{)\w+/g, (name) => used.find((each) => letters[each]!.includes(name)) ?? name);
+  return { ko: shorten(ko), en: shorten(en) };
+}
+
 function olderMessages(): Readonly<Record<string, Text>> {
-  const withLetters = (template: string): string =>
-    template.replace(
-      /(?<=\{)\w+/g,
-      (name) => Object.keys(letters).find((each) => letters[each]!.includes(name)) ?? name,
-    );
   const renamed = movedSentences().filter(({ path }) => path[1] === 'messages');
   const all = [
     ...Object.entries(allSentences('messages')),
     ...renamed.map(({ path, sentence }) => [path[2]!, sentence] as const),
   ];
-  return Object.fromEntries(all.map(([key, { ko, en }]) => [key, { ko: withLetters(ko), en: withLetters(en) }]));
+  return Object.fromEntries(all.map(([key, sentence]) => [key, withLetters(sentence)]));
 }
 
 export const messages = /* @__PURE__ */ olderMessages();

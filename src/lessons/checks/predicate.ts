@@ -31,6 +31,8 @@ export interface Predicate {
   readonly begin: (start: View) => Judge;
   /** The goal that the learner reads. */
   readonly words?: Text;
+  /** Set for `seen` and `never`, if their author has described what is to happen, or not. `words` includes it. */
+  readonly what?: Text;
   /** Set for the checks that have a subject: the data from which it can be created again. */
   readonly call?: CheckCall;
   /** Absent if no command can tell whether it holds, as for checks that watch requests or the past. */
@@ -55,6 +57,8 @@ export interface RealCondition {
   readonly command: string;
   /** For how many seconds it has to hold. */
   readonly lasting?: number;
+  /** It also succeeds in some states in which the check doesn't hold. So a solution can wait for it, but it proves nothing. */
+  readonly isPartial?: true;
 }
 
 /** Probes that are due. The caller has the lab carry them out, and passes on the results, or undefined if that failed. */

@@ -315,4 +315,4 @@ export function diagnose(ran: FinishedCommand, view?: View, chain?: Chain): Diag
 }
 
 /** The messages of all rules, for tests of their wording. */
-export const diagnosisMessages: readonly Text[] = rules.map((rule) => rule.message);
+export const tipMessages: readonly Text[] = rules.map((rule) => rule.message);

@@ -87,9 +87,7 @@ class Generator {
     const command = this.#writer.entries.slice(first).find(({ kind }) => kind === 'cmd');
     command?.claims?.push(...this.#openingClaims(step));
     const checks = step.checks.filter(({ name }) => this.#keeps(name));
-    // A constraint is in place as soon as its command returns, so there's nothing to wait for.
-    const slow = checks.filter(({ call }) => call?.kind !== 'service.pinned');
-    const conditions = slow.flatMap(({ onRealSwarm }) => onRealSwarm ?? []);
+    const conditions = checks.flatMap(({ onRealSwarm }) => onRealSwarm ?? []).filter(({ isPartial }) => !isPartial);
     if (!endsWithoutLeader(step)) conditions.push({ command: updatesOver });
     for (const condition of conditions) this.#writer.wait(condition);
     // A challenge is only solved when the swarm stays healthy.

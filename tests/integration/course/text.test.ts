@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import {
   asCommand,
-  diagnosisMessages,
+  tipMessages,
   validateLesson,
   languages,
   say,
@@ -175,7 +175,7 @@ describeLessons(({ lesson, texts: documents }) => {
       'tag',
     ];
     for (const name of namesOf(lesson))
-      for (const message of [...Object.values(allSentences('messages')), ...diagnosisMessages]) {
+      for (const message of [...Object.values(allSentences('messages')), ...tipMessages]) {
         const { ko, en } = say(message, Object.fromEntries(fields.map((field) => [field, name])));
         expect(ko + en).not.toMatch(/[{}|]|undefined|\([이을은]\)|[이을은]\([가를는]\)/);
         expect(wrongParticles(ko), ko).toEqual([]);

@@ -3,7 +3,7 @@ import type { View } from '../../../lab/index.ts';
 import { second } from '../../../lab/time.ts';
 import { rightAnswer } from '../../model/answers.ts';
 import type { Question } from '../../model/question.ts';
-import { met, sentence, unmet, type Judgement, type Predicate } from '../predicate.ts';
+import { met, sentence, unmet, type Judgement, type Predicate, type RealCondition } from '../predicate.ts';
 import { nodesOf } from '../shared/lookup.ts';
 import { plain } from '../shared/sentences.ts';
 
@@ -51,17 +51,25 @@ export const combinationWords = { goals, messages };
 /** A check's goal. One that a `lab.ts` has written may have only its name. */
 export const goalOf = ({ name, words }: Predicate): Text => words ?? plain(`\`${name}\``);
 
+function bothConditions(one: RealCondition, two: RealCondition): RealCondition {
+  const lasting = Math.max(one.lasting ?? 0, two.lasting ?? 0);
+  const isPartial = one.isPartial ?? two.isPartial;
+  return {
+    command: `${one.command} && ${two.command}`,
+    ...(lasting > 0 && { lasting }),
+    ...(isPartial && { isPartial }),
+  };
+}
+
 /** Both hold at the same moment. */
 export function both(first: Predicate, other: Predicate): Predicate {
   const [one, two] = [first.onRealSwarm, other.onRealSwarm];
-  const lasting = Math.max(one?.lasting ?? 0, two?.lasting ?? 0);
   const parts = { first: goalOf(first), separator: sentence(goals.separator), other: goalOf(other) };
   return {
     name: `${first.name}&${other.name}`,
     words: sentence(plain('{first}{separator}{other}'), parts),
     combination: { type: 'both', parts: [first, other] },
-    ...(one &&
-      two && { onRealSwarm: { command: `${one.command} && ${two.command}`, ...(lasting > 0 && { lasting }) } }),
+    ...(one && two && { onRealSwarm: bothConditions(one, two) }),
     begin: (start) => {
       const judges = [first.begin(start), other.begin(start)];
       return (moment) => judges.map((judge) => judge(moment)).find((each) => !each.met) ?? met;
@@ -77,6 +85,7 @@ export function seen(check: Predicate, what?: Text): Predicate {
   return {
     name: `seen(${check.name})`,
     words: what ? sentence(goals.see, { what }) : sentence(goals.seen, { parts: goalOf(check) }),
+    ...(what && { what }),
     combination: { type: 'seen', parts: [check] },
     begin: (start) => {
       const judge = check.begin(start);
@@ -99,6 +108,7 @@ export function never(check: Predicate, what?: Text): Predicate {
   return {
     name: `never(${check.name})`,
     words: what ? sentence(goals.avoid, { what }) : sentence(goals.never, { parts: goalOf(check) }),
+    ...(what && { what }),
     combination: { type: 'never', parts: [check] },
     begin: (start) => {
       const judge = check.begin(start);

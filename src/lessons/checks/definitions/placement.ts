@@ -56,7 +56,11 @@ export const servicePinned = defineCheck('service.pinned', {
       const runsThere = nodesRunning(now, service).every((id) => id === nodes[0]?.id);
       return nodes.length === 1 && runsThere ? met : unmet(messages.notPinned, { service });
     }),
-    onRealSwarm: hasLine(inspectService(service, '{{json .Spec.TaskTemplate.Placement.Constraints}}'), '=='),
+    onRealSwarm: {
+      // No command tells how many nodes a constraint allows.
+      command: hasLine(inspectService(service, '{{json .Spec.TaskTemplate.Placement.Constraints}}'), '=='),
+      isPartial: true,
+    },
   }),
 });
 
