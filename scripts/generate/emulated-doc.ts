@@ -9,7 +9,7 @@ const path = new URL('../../docs/reference/emulator/emulated.md', import.meta.ur
 const code = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(' ');
 
 function programNames(): string[] {
-  const refused = `${Object.values(unemulated).join(' ')} docker-compose docker-machine`.split(/\s+/);
+  const refused = Object.values(unemulated).join(' ').split(/\s+/);
   const names = Object.values(table).flatMap((group) => Object.keys(group));
   return [...new Set(names)].filter((name) => !refused.includes(name)).sort();
 }

@@ -27,7 +27,7 @@ export const unemulated = {
     ssh-add ssh-agent ssh-keyscan sshd swapoff swapon systemd-analyze systemd-cgls systemd-cgtop systemd-detect-virt
     systemd-run taskset tc tune2fs update-alternatives users visudo vmstat w wall xz zless
     dumpe2fs e2fsck fstrim ifdown ifup ip6tables ip6tables-restore ip6tables-save iptables-legacy iptables-nft lsmem lspci
-    resolvectl slabtop systemd-cat tracepath udevadm`,
+    resolvectl slabtop systemd-cat tracepath udevadm docker-compose docker-machine`,
 };
 
 /** Files for an image's programs that aren't emulated. @param names separated by white space */
@@ -171,7 +171,6 @@ export const table = {
     curl: () => import('./http/curl.ts'),
     dig: () => import('./network/dig.ts'),
     dmesg: () => import('./system/dmesg.ts'),
-    'docker-compose docker-machine': () => import('./not-emulated.ts'),
     dockerd: () => import('./system/dockerd.ts'),
     'emacs nano vim': () => import('./files/editor.ts'),
     ethtool: () => import('./network/ethtool.ts'),
