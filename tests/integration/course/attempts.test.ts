@@ -8,6 +8,10 @@ import { allHold, rulesFor, runWork, second, sharedLabs, solveStep, checkResults
 
 /* Checks that alternatives solve a step, near misses do not at any moment, and claims about outputs are true. */
 
+/** Shows each wait by the name of its check, rather than with everything in it. */
+const titleOf = (actions: unknown): string =>
+  JSON.stringify(actions, (key, value: { name?: string }) => (key === 'until' ? value.name : value));
+
 describeLessons(({ lesson }) => {
   const labAt = sharedLabs(lesson);
   /** Recorded once for all steps, as the site's build does. */
@@ -30,7 +34,7 @@ describeLessons(({ lesson }) => {
     });
 
     for (const [n, { actions, unmet, message, diagnosis }] of (step.nearMisses ?? []).entries())
-      it(`is not solved by the near miss ${JSON.stringify(actions)}`, { tags: n === 0 ? 'slow' : 'full' }, async () => {
+      it(`is not solved by the near miss ${titleOf(actions)}`, { tags: n === 0 ? 'slow' : 'full' }, async () => {
         const lab = await labAt(step);
         const { results, solved } = await attempt(lab, lesson, actions, 20);
         expect(solved, 'solved at some moment').toBe(false);
