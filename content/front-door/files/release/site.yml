@@ -3,6 +3,7 @@ services:
     image: demo/web:1.0
     hostname: shop
     networks: [edge]
+    healthcheck: {test: wget -qO- http://127.0.0.1/health, interval: 2s}
     deploy:
       replicas: 2
       update_config: {order: start-first}
