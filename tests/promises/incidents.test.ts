@@ -23,11 +23,11 @@ test('incidents of version 1 keep their IDs and their timing', async () => {
   expect(fingerprints).toMatchInlineSnapshot(`
     [
       "a4b7015f after 153 s",
-      "cfbd3755 after 130 s",
-      "4d1f63fc after 126 s",
+      "cfbd3755 after 131 s",
+      "4d1f63fc after 127 s",
       "e0d74f7e after 121 s",
       "ebeb8b24 after 152 s",
-      "4a72fe5f after 130 s",
+      "4a72fe5f after 131 s",
     ]
   `);
 });

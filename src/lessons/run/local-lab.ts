@@ -93,8 +93,9 @@ export class LocalLab {
     while (this.lab.now < end) {
       if (probed) yield* this.probe(probed);
       if (stop()) return;
-      const reached = this.lab.advance(Math.min(end, this.lab.now + second), stop);
-      if (reached === 'held') yield this.lab;
+      // Whether code has to be loaded depends on what ran before, so that mustn't move the next update.
+      const nextUpdate = Math.min(end, this.lab.now + second);
+      while (this.lab.advance(nextUpdate, stop) === 'held') yield this.lab;
       this.#driver.tracker?.update(this.view);
     }
   }
