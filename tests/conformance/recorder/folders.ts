@@ -4,6 +4,8 @@ import { join, resolve } from 'node:path';
 export interface Folders {
   /** The unpacked engine, and the other programs of the hosts. */
   engine: string;
+  /** Programs that take the place of the installed engine's and of the client, such as Docker's static binaries. */
+  ownEngine?: string;
   /** Image sets that are ready for use. */
   images: string;
   /** One folder for each recording in progress. */

@@ -3,13 +3,15 @@ import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Folders } from './folders.ts';
 import { ImageBuilder, type Descriptor, type Image } from './image.ts';
+import { dockerdIn } from './requirements.ts';
 import type { Run } from './run.ts';
 import { runInSandbox } from './sandbox.ts';
 import { busyBoxFiles } from './stand-ins.ts';
 
 /*
  * A prepared image set is a folder with `registry`, the storage of the lab's Docker Hub, and `docker`, the
- * /var/lib/docker of an engine that has pulled the preloaded images. It is kept for later recordings.
+ * /var/lib/docker of an engine that has pulled the preloaded images. Engine 29 leaves that empty, and keeps its images in
+ * `containerd` instead. A set is kept for later recordings.
  */
 
 const keepUnusedFor = 24 * 60 * 60 * 1000;
@@ -17,7 +19,7 @@ const keepUnusedFor = 24 * 60 * 60 * 1000;
 /** Returns the folder of the prepared set, after preparing it if the images or the engine have changed. */
 export async function prepareImages(run: Run, folders: Folders, images: readonly Image[]): Promise<string> {
   const busybox = join(folders.engine, 'usr/bin/busybox');
-  const kept = join(folders.images, fingerprint(images, [busybox, join(folders.engine, 'usr/bin/dockerd')]));
+  const kept = join(folders.images, fingerprint(images, [busybox, dockerdIn(folders.engine, folders.ownEngine)]));
   if (!fs.existsSync(kept)) {
     console.log(`Preparing ${images.length} images`);
     const folder = join(run.folder, 'images');
@@ -27,7 +29,7 @@ export async function prepareImages(run: Run, folders: Folders, images: readonly
     fs.mkdirSync(join(folder, 'docker'));
     const preload = images.filter(({ preloaded = true }) => preloaded).map(({ name }) => name);
     const { error } = await runInSandbox(run, {
-      engine: folders.engine,
+      ...folders,
       images: folder,
       task: { preload },
       uml: false,

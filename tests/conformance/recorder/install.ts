@@ -20,7 +20,7 @@ const hostPackages = [
 /** Debian 12 has only Engine 20.10. */
 const engineSuite = 'forky';
 const enginePackages = ['docker.io', 'containerd', 'runc', 'tini-static', 'libc6', 'libseccomp2'];
-const enginePrograms = {
+export const enginePrograms = {
   dockerd: 'sbin/dockerd',
   'docker-proxy': 'sbin/docker-proxy',
   'docker-init': 'bin/tini-static',

@@ -1,12 +1,12 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { fail, readOptions, wholeOf } from '../../../src/cli/options.ts';
 import { collectDifferences, describeDifferences, warningsAbout } from './differences.ts';
 import { recorderFolders } from './folders.ts';
 import { install } from './install.ts';
 import { record } from './record.ts';
-import { clientProblem, engineProblem, machineProblem } from './requirements.ts';
+import { clientPath, clientProblem, engineProblem, machineProblem } from './requirements.ts';
 import { Interrupted, removeLeftovers } from './run.ts';
 import { parseScenario, type Scenario } from './scenario.ts';
 import type { RecordedTranscript } from './transcript.ts';
@@ -18,6 +18,7 @@ Records scenarios on a real Docker Swarm, replays them in the emulator, and show
   -o, --out FOLDER  where to write the transcripts (default: beside each scenario)
   --seeds N         how many seeds to replay with (default: 5; 0 only records)
   --no-durations    don't compare how long steps take, now or when the transcript is replayed
+  --engine FOLDER   run the dockerd in this folder, and the client, containerd and runc if it has them
   --install         download and unpack the engine first
   --clean           remove what killed runs have left behind, without recording
 
@@ -29,12 +30,13 @@ const { values, positionals: files } = readOptions(usage, {
     out: { type: 'string', short: 'o' },
     seeds: { type: 'string', default: '5' },
     'no-durations': { type: 'boolean' },
+    engine: { type: 'string' },
     install: { type: 'boolean' },
     clean: { type: 'boolean' },
   },
 });
 const seeds = wholeOf('seeds', values.seeds, 0, 1000);
-const folders = recorderFolders();
+const folders = { ...recorderFolders(), ...(values.engine && { ownEngine: resolve(values.engine) }) };
 if (files.length === 0 && !values.install && !values.clean) fail(usage);
 
 try {
@@ -47,7 +49,8 @@ try {
     await install(folders);
     console.log(`Installed the engine in ${folders.engine}`);
   }
-  if (scenarios.length > 0) refuse(engineProblem(folders.engine), clientProblem());
+  if (scenarios.length > 0)
+    refuse(engineProblem(folders.engine, folders.ownEngine), clientProblem(clientPath(folders.ownEngine)));
   let status = 0;
   for (const scenario of scenarios) status = Math.max(status, await recordAndCompare(scenario).catch(report));
   process.exitCode = status;

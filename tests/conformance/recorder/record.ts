@@ -26,7 +26,7 @@ export function record(
     );
     const uml = scenario.mesh && !hasIpvs();
     console.log(`Recording ${scenario.name}${uml ? ' in User-mode Linux, because this kernel has no IPVS' : ''}`);
-    const { transcript, error } = await runInSandbox(run, { engine: folders.engine, images, task: { scenario }, uml });
+    const { transcript, error } = await runInSandbox(run, { ...folders, images, task: { scenario }, uml });
     if (!transcript) throw new Error(error);
     return transcript;
   });

@@ -2,9 +2,6 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-/** The major version of Docker Engine that Swarmbox emulates. */
-const emulatedMajor = 28;
-
 /** Why this machine or this user can't create hosts at all. */
 export function machineProblem(): string | undefined {
   if (process.platform !== 'linux' || process.arch !== 'x64') return 'The recorder needs Linux on x86-64.';
@@ -12,16 +9,28 @@ export function machineProblem(): string | undefined {
   return undefined;
 }
 
-/** Why the engine in this folder can't be used. */
-export function engineProblem(folder: string): string | undefined {
-  const dockerd = join(folder, 'usr/bin/dockerd');
-  if (!existsSync(dockerd)) return `There is no engine in ${folder}. Install it with: npm run record -- --install`;
+/** The daemon that the hosts run. @param own a folder whose programs replace the installed ones */
+export const dockerdIn = (installed: string, own?: string): string =>
+  join(own ?? join(installed, 'usr/bin'), 'dockerd');
+
+/** Why the engine can't be used. Even with one of your own, the hosts' other programs have to be installed. */
+export function engineProblem(installed: string, own?: string): string | undefined {
+  if (!existsSync(dockerdIn(installed)))
+    return `There is no engine in ${installed}. Install it with: npm run record -- --install`;
+  const [folder, dockerd] = [own ?? installed, dockerdIn(installed, own)];
+  if (!existsSync(dockerd)) return `There is no dockerd in ${folder}.`;
+  // The committed recordings come from the installed engine, so a newer one mustn't take its place unnoticed.
+  const majors = own === undefined ? [28] : [28, 29];
   const version = /version (\d+[\d.]*)/.exec(execFileSync(dockerd, ['--version'], { encoding: 'utf8' }))?.[1];
-  if (version !== undefined && parseInt(version) === emulatedMajor) return undefined;
-  return `The engine in ${folder} has version ${version ?? 'unknown'}, but recordings need Docker Engine ${emulatedMajor}.`;
+  if (version !== undefined && majors.includes(parseInt(version))) return undefined;
+  return `The engine in ${folder} has version ${version ?? 'unknown'}, but recordings need Docker Engine ${majors.join(' or ')}.`;
 }
 
-export const findClient = (path = process.env['PATH'] ?? ''): string | undefined =>
+/** Where to look for the client: beside an engine of your own, and then on the PATH. */
+export const clientPath = (ownEngine?: string): string =>
+  [ownEngine, process.env['PATH']].filter(Boolean).join(delimiter);
+
+export const findClient = (path = clientPath()): string | undefined =>
   path
     .split(delimiter)
     .map((folder) => join(folder, 'docker'))

@@ -4,10 +4,11 @@ import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { removeCgroups } from './cgroups.ts';
 import { defaultPath } from './image.ts';
+import { enginePrograms } from './install.ts';
 import { quote } from './lab/command.ts';
 import type { Job, JobResult, Task } from './lab/job.ts';
 import { firstChildOf, signalIfRunning } from './processes.ts';
-import { findClient } from './requirements.ts';
+import { clientPath, findClient } from './requirements.ts';
 import type { Run } from './run.ts';
 
 /*
@@ -24,6 +25,7 @@ const overlayUsr = 'mount -t overlay -o "ro,lowerdir=$0" overlay /usr && exec "$
 
 export interface SandboxOptions {
   engine: string;
+  ownEngine?: string | undefined;
   /** The folder of the image set. */
   images: string;
   task: Task;
@@ -32,12 +34,13 @@ export interface SandboxOptions {
 }
 
 /** Carries out a task in a lab of its own, and returns when no process of that lab is left. */
-export async function runInSandbox(run: Run, { engine, images, task, uml }: SandboxOptions): Promise<JobResult> {
+export async function runInSandbox(run: Run, options: SandboxOptions): Promise<JobResult> {
+  const { engine, images, task, uml } = options;
   run.signal.throwIfAborted();
   const folder = fs.mkdtempSync(join(run.folder, 'lab-'));
   const job: Job = { engine, images, task, ...(uml ? { disks: '/run/lab' } : { disks: folder, cgroups: run.cgroups }) };
   fs.writeFileSync(join(folder, 'job.json'), JSON.stringify(job));
-  const layers = [programLayer(join(folder, 'usr'), uml), join(engine, 'usr'), '/usr'];
+  const layers = [programLayer(join(folder, 'usr'), options), join(engine, 'usr'), '/usr'];
   const lab = [process.execPath, join(labFolder, 'main.ts'), folder];
   // Node doesn't reap orphans, and a host can't be switched off while one of its processes is a zombie.
   const init = ['docker-init', '--', ...(uml ? inUml(lab, folder) : lab)];
@@ -62,10 +65,14 @@ export async function runInSandbox(run: Run, { engine, images, task, uml }: Sand
   return { error: `The lab ended unexpectedly:\n${fs.readFileSync(join(folder, 'log'), 'utf8').slice(-3000)}` };
 }
 
-/** The programs that depend on the machine or on the kernel. */
-function programLayer(usr: string, uml: boolean): string {
+/** The programs that depend on the machine, the kernel or the choice of an engine. */
+function programLayer(usr: string, { ownEngine, uml }: SandboxOptions): string {
   for (const name of ['bin', 'sbin']) fs.mkdirSync(join(usr, name), { recursive: true });
-  fs.copyFileSync(findClient()!, join(usr, 'bin/docker'));
+  fs.copyFileSync(findClient(clientPath(ownEngine))!, join(usr, 'bin/docker'));
+  for (const name of ownEngine === undefined ? [] : Object.keys(enginePrograms)) {
+    const program = join(ownEngine!, name);
+    if (fs.existsSync(program)) fs.copyFileSync(program, join(usr, 'bin', name));
+  }
   // Debian's User-mode Linux has no nftables.
   const xtables = uml ? 'xtables-legacy-multi' : 'xtables-nft-multi';
   for (const name of ['iptables', 'ip6tables'])

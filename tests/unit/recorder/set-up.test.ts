@@ -23,6 +23,15 @@ test('only an engine of version 28 is accepted', () => {
   expect(engineProblem(folder)).toContain('npm run record -- --install');
 });
 
+test('an engine from a folder may be 28 or 29', () => {
+  const installed = engine('28.5.2+dfsg4');
+  const problemWith = (version: string): string | undefined =>
+    engineProblem(installed, join(engine(version), 'usr/bin'));
+  expect(problemWith('29.7.2')).toBeUndefined();
+  expect(problemWith('27.5.1')).toContain('has version 27.5.1, but recordings need Docker Engine 28 or 29');
+  expect(engineProblem(installed, folder)).toBe(`There is no dockerd in ${folder}.`);
+});
+
 test('the client is looked for on the PATH', () => {
   expect(clientProblem(folder)).toContain('needs a docker client');
   writeFileSync(join(folder, 'docker'), '');

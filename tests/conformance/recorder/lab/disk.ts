@@ -41,14 +41,15 @@ export async function createTemplate(root: string, engine: string, hubCertificat
 
 export interface DiskContent {
   template: string;
-  /** A /var/lib/docker with the preloaded images. */
-  docker: string;
+  /** The image set, whose preloaded images go into /var/lib. */
+  images: string;
   nodes: readonly HostAddress[];
 }
 
-export async function createDisk(root: string, name: string, { template, docker, nodes }: DiskContent): Promise<void> {
+export async function createDisk(root: string, name: string, { template, images, nodes }: DiskContent): Promise<void> {
   await system('cp', '--archive', template, root);
-  await system('cp', '--archive', docker, join(root, 'var/lib/docker'));
+  const stores = ['docker', 'containerd'].map((store) => join(images, store)).filter((store) => fs.existsSync(store));
+  await system('cp', '--archive', ...stores, join(root, 'var/lib'));
   const names = nodes.map(({ host, addr }) => `${addr}\t${host}\n`).join('');
   fs.writeFileSync(join(root, 'etc/hosts'), `127.0.0.1\tlocalhost\n\n${names}`);
   fs.writeFileSync(join(root, 'etc/hostname'), `${name}\n`);

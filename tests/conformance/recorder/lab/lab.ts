@@ -30,7 +30,7 @@ export class Lab {
 
     const hosts = nodes.map((node) => new Host(node, join(disks, 'hosts', node.host), cgroups));
     const boot = async (host: Host): Promise<void> => {
-      await createDisk(host.disk, host.name, { template, docker: join(images, 'docker'), nodes });
+      await createDisk(host.disk, host.name, { template, images, nodes });
       await host.powerOn();
       await host.output('systemctl is-active docker || { journalctl --lines=30; false; }');
       // systemd limits how often a unit starts in a minute, and a real host wouldn't have booted just now.

@@ -31,8 +31,11 @@ async function carryOut(job: Job): Promise<JobResult> {
   const lab = await Lab.start(job, [{ host: 'preload', addr: '192.168.99.2' }]);
   const host = lab.host('preload');
   for (const image of task.preload) await host.output(`docker pull -q ${image}`);
+  const usesContainerd = (await host.output("docker info -f '{{.Driver}}'")) === 'overlayfs';
   await host.stopEngine();
-  const stores = ['image', 'overlay2'].map((name) => join(host.disk, 'var/lib/docker', name));
-  await system('mv', ...stores, join(job.images, 'docker'));
+  await host.output('systemctl stop containerd');
+  const onDisk = (path: string): string => join(host.disk, 'var/lib', path);
+  if (usesContainerd) await system('mv', onDisk('containerd'), job.images);
+  else await system('mv', onDisk('docker/image'), onDisk('docker/overlay2'), join(job.images, 'docker'));
   return {};
 }
