@@ -1,4 +1,7 @@
 import type { ContainerSpec } from '../api/index.ts';
+import type { Functions } from '../template/functions.ts';
+import { parseTemplate } from '../template/index.ts';
+import { Pointer, Struct } from '../template/values.ts';
 
 /** The data that templates in a spec can refer to (models moby/swarmkit template/context.go). */
 export interface TemplateContext {
@@ -11,102 +14,45 @@ export interface TemplateContext {
   readonly Task: { readonly ID: string; readonly Name: string; readonly Slot: string };
 }
 
-/** Additional functions for secrets and configs: `secret "target"`, `env "NAME"`. */
-export type Functions = Readonly<Record<string, (...args: readonly string[]) => string>>;
-
-/** The Go types that appear in errors if a field does not exist. */
-const types: Readonly<Record<string, string>> = {
-  '': '*template.Context',
-  Service: 'struct { ID string; Name string; Labels map[string]string }',
-  Node: 'struct { ID string; Hostname string; Platform template.Platform }',
-  'Node.Platform': 'template.Platform',
-  Task: 'struct { ID string; Name string; Slot string }',
-};
-
-/**
- * Keywords and functions of Go's templates that are not emulated. An action that contains one of them stays in the
- * text.
- */
-const others = new Set(
-  'and call eq ge gt html js le len lt ne not or println slice urlquery true false nil if else end range with define template block break continue'.split(
-    ' ',
-  ),
-);
-
-type Value = string | Readonly<Record<string, unknown>>;
-
-/**
- * Fills in the actions of a text: fields of the context, `index`, `join`, `print`, `printf` and the functions given.
- * Throws an Error with the message of Go's text/template.
- */
-export function expandTemplate(text: string, context: TemplateContext, functions: Functions = {}): string {
-  const problem = (at: number | undefined, message: string): never => {
-    const before = text.slice(0, at).split('\n');
-    const column = at === undefined ? '' : `:${before.at(-1)?.length}`;
-    throw new Error(`template: expansion:${at === undefined ? 1 : before.length}${column}: ${message}`);
-  };
-
-  function field(path: string, at: number): Value {
-    const names = path.slice(1).split('.');
-    // Errors give the position of the second field of a chain.
-    const place = at + (names.length > 1 ? (names[0] as string).length + 1 : 0);
-    const failed = (message: string): never => problem(place, `executing "expansion" at <${path}>: ${message}`);
-    let value: Value = context as unknown as Value;
-    for (const [i, name] of names.entries()) {
-      const parent = names.slice(0, i).join('.');
-      if (typeof value === 'object' && Object.hasOwn(value, name)) value = value[name] as Value;
-      else if (parent === 'Service.Labels') failed(`map has no entry for key ${JSON.stringify(name)}`);
-      else failed(`can't evaluate field ${name} in type ${types[parent] ?? 'string'}`);
-    }
-    return value;
-  }
-
-  function action(whole: string, body: string, at: number): string {
-    const words = [...body.matchAll(/"(?:[^"\\]|\\.)*"|[^\s"]+/g)];
-    const [head = '', ...rest] = words.map(([word]) => word);
-    if (head === '') return problem(undefined, 'missing value for command');
-    const values = words.map(({ 0: word, index }) =>
-      word.startsWith('"')
-        ? (JSON.parse(word) as string)
-        : /^(\.\w+)+$/.test(word)
-          ? field(word, at + index)
-          : undefined,
-    );
-    if (values[0] !== undefined && rest.length === 0) return show(values[0]);
-    if (!/^[a-z]\w*$/.test(head) || others.has(head)) return whole;
-    const call = { ...builtins, ...functions }[head];
-    if (!call) return problem(undefined, `function ${JSON.stringify(head)} not defined`);
-    const given = values.slice(1);
-    if (given.includes(undefined)) return whole;
-    if (head === 'index') return (given[0] as Readonly<Record<string, string>>)[given[1] as string] ?? '';
-    return call(...given.map((value) => show(value as Value)));
-  }
-
-  const unclosed = text.lastIndexOf('{{');
-  if (unclosed >= 0 && !text.includes('}}', unclosed)) problem(undefined, 'unclosed action');
-  return text.replace(/\{\{(-?\s*)([^}]*?)\s*-?\}\}/g, (whole, open: string, body: string, index: number) =>
-    action(whole, body, index + 2 + open.length),
-  );
-}
-
-const builtins: Functions = {
-  index: () => '',
-  join: (separator = '', ...parts) => parts.join(separator),
-  print: (...parts) => parts.join(''),
-  printf: (format = '', ...parts) => {
-    const left = [...parts];
-    return format.replace(/%[sv]/g, () => left.shift() ?? '');
+const join: Functions[string] = {
+  takes: [],
+  more: 'string',
+  call: (separator, ...parts) => {
+    if (separator === undefined) throw new Error('runtime error: slice bounds out of range [1:0]');
+    return parts.join(separator as string);
   },
 };
 
-/** A map as Go prints it. */
-const show = (value: Value): string =>
-  typeof value === 'string'
-    ? value
-    : `map[${Object.entries(value)
-        .sort(([a], [b]) => (a < b ? -1 : 1))
-        .map(([key, each]) => `${key}:${String(each)}`)
-        .join(' ')}]`;
+const struct = (type: string, fields: object): Struct => new Struct(type, new Map(Object.entries(fields)), fields);
+
+/** The context with its Go types, which errors name. */
+function typed({ Service, Node, Task }: TemplateContext, type: string): Pointer {
+  const Platform = struct('template.Platform', Node.Platform);
+  const context = struct(type, {
+    Service: struct('struct { ID string; Name string; Labels map[string]string }', Service),
+    Node: struct('struct { ID string; Hostname string; Platform template.Platform }', { ...Node, Platform }),
+    Task: struct('struct { ID string; Name string; Slot string }', Task),
+  });
+  return new Pointer(`*${type}`, context);
+}
+
+/**
+ * Executes a text as a template. Throws an Error with the message of Go's text/template.
+ *
+ * @param lookups the functions that only secrets and configs have, such as `env "NAME"`
+ */
+export function expandTemplate(
+  text: string,
+  context: TemplateContext,
+  lookups?: Readonly<Record<string, (name: string) => string>>,
+): string {
+  if (!text.includes('{{')) return text;
+  const functions: Record<string, Functions[string]> = { join };
+  for (const [name, lookUp] of Object.entries(lookups ?? {}))
+    functions[name] = { takes: ['string'], call: (key) => lookUp(key as string) };
+  const data = typed(context, lookups ? 'template.PayloadContext' : 'template.Context');
+  return parseTemplate(text, 'expansion', functions)(data, { functions, missingKey: 'error' });
+}
 
 /** A text of a spec in which templates are filled in. */
 interface Place {

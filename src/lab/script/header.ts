@@ -8,13 +8,10 @@ import type { LabHeader, Topology } from '../port.ts';
  * The version of the emulator's rules. Raise it when a script may replay differently. Scripts of another version are still
  * replayed, with a notice.
  */
-export const emulatorVersion = '0.5.0';
-
-/** The versions whose rules are all kept, by `older-rules.ts` where they have changed. */
-const replayedExactly = [emulatorVersion, '0.4.0'];
+export const emulatorVersion = '0.6.0';
 
 /** Whether a script was recorded under other rules. Its digests cannot rule out a difference: none follows its last inputs. */
-export const isOfOtherVersion = ({ emulator }: LabHeader): boolean => !replayedExactly.includes(emulator);
+export const isOfOtherVersion = ({ emulator }: LabHeader): boolean => emulator !== emulatorVersion;
 
 /** Whether a script was recorded by an emulator older than 0.`minor`.0. */
 export const isRecordedBefore = ({ emulator }: Pick<LabHeader, 'emulator'>, minor: number): boolean =>

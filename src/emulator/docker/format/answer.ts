@@ -1,7 +1,7 @@
 import { Failure, messageOf } from '../failure.ts';
 import { load, type Co } from '../../sim/index.ts';
 import type { Call } from '../command.ts';
-import { TemplateError } from '../template/error.ts';
+import { FormatError } from '../template/error.ts';
 import type { Template } from '../template/index.ts';
 
 const template = () => import('../template/index.ts');
@@ -28,7 +28,7 @@ export function* printAnswer(
   try {
     yield* self.print(`${parsed.execute(data, how)}\n`);
   } catch (error) {
-    if (!(error instanceof TemplateError)) throw error;
+    if (!(error instanceof FormatError)) throw error;
     yield* self.print(`${error.printed}\n`);
     throw new Failure(error.message.replace(/^template parsing error: /, ''));
   }

@@ -1,11 +1,11 @@
 import { Failure } from '../failure.ts';
 
-/** An error in reading or executing a template, worded as the client does. */
-export class TemplateError extends Failure {
+/** An error in a `--format` template, worded as the client does. */
+export class FormatError extends Failure {
   /** What the template printed before it failed. */
   readonly printed: string;
 
-  constructor(message: string, printed = '') {
+  constructor(message: string, printed: string) {
     super(`template parsing error: ${message}`);
     this.printed = printed;
   }

@@ -1,42 +1,65 @@
-import { build, type Defined } from './blocks.ts';
-import { TemplateError } from './error.ts';
-import { Run, type Data } from './run.ts';
+import { TemplateError } from '../../template/error.ts';
+import { parseTemplate, type Execute } from '../../template/index.ts';
+import { Pointer, Struct, untyped } from '../../template/values.ts';
+import { fieldsOfAnswer } from './answers.ts';
+import { FormatError } from './error.ts';
+import { functions, headerFunctions } from './functions.ts';
 import { typedValue } from './schema.ts';
-import { Pointer, Struct, untyped } from './values.ts';
 
-/** A template, as `--format` takes it: https://pkg.go.dev/text/template with the functions of docker. */
+/** What kind of data a template is applied to. */
+interface Data {
+  /** The Go type of the data, if it is a row. */
+  readonly type?: string;
+  /** The row as plain JSON, for `{{json .}}`. */
+  readonly plain?: unknown;
+  /** Whether the data are table headers, which docker's functions return unchanged. */
+  readonly header?: boolean;
+  /** Whether the data are plain JSON, where a missing key is an error. */
+  readonly json?: boolean;
+  /** The Go type into which the client decodes the data, if they are an answer of the engine. */
+  readonly struct?: string;
+}
+
+/** A template as `--format` takes it, with the client's functions and types. */
 export class Template {
-  readonly #source: string;
-  readonly #name: string;
-  readonly #defined: Defined;
+  readonly #execute: Execute;
 
-  constructor(source: string, name: string, defined: Defined) {
-    this.#source = source;
-    this.#name = name;
-    this.#defined = defined;
+  constructor(execute: Execute) {
+    this.#execute = execute;
   }
 
   /**
-   * Throws TemplateError.
+   * Throws FormatError.
    *
    * @param name the template's name in messages
    */
   static parse(source: string, name = ''): Template {
-    return new Template(source, name, build(source, name));
+    try {
+      return new Template(parseTemplate(source, name, functions));
+    } catch (error) {
+      throw worded(error);
+    }
   }
 
-  /** Returns the template's output for `data`; throws TemplateError. */
+  /** Returns the template's output for `data`; throws FormatError. */
   execute(data: unknown, how: Data = {}): string {
-    const run = new Run(this.#source, this.#name, this.#defined, how);
     try {
-      run.invoke(this.#name, run.stepsOf(this.#name), rootOf(data, how));
+      return this.#execute(rootOf(data, how), {
+        functions: how.header ? headerFunctions : functions,
+        missingKey: how.json ? 'error' : how.header || how.struct !== undefined ? 'zero' : 'field',
+        isUntyped: how.json,
+        hasField: (type, name) => fieldsOfAnswer(type).some((field) => field.name === name),
+      });
     } catch (error) {
       // If the header of a table fails, the part that was printed before the error is used.
-      if (!how.header || !(error instanceof TemplateError)) throw error;
+      if (how.header && error instanceof TemplateError) return error.printed;
+      throw worded(error);
     }
-    return run.out;
   }
 }
+
+const worded = (error: unknown): unknown =>
+  error instanceof TemplateError ? new FormatError(error.message, error.printed) : error;
 
 function rootOf(data: unknown, how: Data): unknown {
   if (how.struct !== undefined) return typedValue(data, how.type ?? how.struct);

@@ -1,6 +1,16 @@
 import { goDuration, goTime } from '../format/units.ts';
 import { fieldsOfAnswer } from './answers.ts';
-import { bytes, floatText, nilMap, nilSlice, Pointer, Struct, Typed, untyped, withType } from './values.ts';
+import {
+  bytes,
+  floatText,
+  nilMap,
+  nilSlice,
+  Pointer,
+  Struct,
+  Typed,
+  untyped,
+  withType,
+} from '../../template/values.ts';
 
 /** Types by their letter in the notation of src/emulator/api/structs.ts. */
 const numbers: Readonly<Record<string, string>> = { n: 'int64', u: 'uint64', w: 'uint32', f: 'float32' };

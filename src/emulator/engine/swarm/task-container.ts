@@ -2,7 +2,7 @@ import type { ConfigSpec, ContainerCreate, ContainerSpec, FileTarget, HostConfig
 import { decodeUtf8 } from '../../sim/utf8.ts';
 import { ControllerError, type Dependencies } from '../../swarm/executor.ts';
 import type { Task } from '../../swarm/objects.ts';
-import { expandContainer, expandTemplate, type Functions, type TemplateContext } from '../../swarm/template.ts';
+import { expandContainer, expandTemplate, type TemplateContext } from '../../swarm/template.ts';
 import type { TaskFile } from '../containers/container.ts';
 import { predefined } from '../networks/network.ts';
 import { taskName } from './membership.ts';
@@ -119,8 +119,8 @@ function templateContext(task: Task, hostname: string): TemplateContext {
  * `{{env "NAME"}}` of the same task. The agent does not pass the node's description here (models moby/swarmkit
  * template/getter.go and moby daemon/cluster/executor/container/executor.go).
  */
-const expandPayload = (text: string, task: Task, functions: Functions): string =>
-  expandTemplate(text, templateContext(task, ''), functions);
+const expandPayload = (text: string, task: Task, lookups: Parameters<typeof expandTemplate>[2]): string =>
+  expandTemplate(text, templateContext(task, ''), lookups);
 
 type Kind = 'secret' | 'config';
 
@@ -144,7 +144,7 @@ export function filesOf(task: Task, { secrets, configs }: Dependencies, env: rea
     (kind: Kind) =>
     (target = ''): string => {
       const spec = specOf(kind, references[kind].find(({ File }) => File?.Name === target)?.id ?? '');
-      if (!spec) throw new Error(`error calling ${kind}: ${kind} target ${target} not found`);
+      if (!spec) throw new Error(`${kind} target ${target} not found`);
       return plain(spec);
     };
   const functions = {

@@ -1,4 +1,5 @@
 import { TemplateError } from './error.ts';
+import { builtins, type Functions } from './functions.ts';
 
 export type WordKind =
   | 'name'
@@ -74,6 +75,7 @@ const codeOf = (character: string): string =>
 export class Words {
   readonly source: string;
   readonly #name: string;
+  readonly #functions: Functions;
   #at = 0;
   /** The token that `look` has read but `take` has not consumed. */
   #next: Word | undefined;
@@ -87,9 +89,14 @@ export class Words {
   ended = false;
 
   /** @param name the template's name in messages */
-  constructor(source: string, name: string) {
+  constructor(source: string, name: string, functions: Functions) {
     this.source = source;
     this.#name = name;
+    this.#functions = functions;
+  }
+
+  isFunction(name: string): boolean {
+    return Object.hasOwn(builtins, name) || Object.hasOwn(this.#functions, name);
   }
 
   #line(at: number): number {

@@ -1,5 +1,5 @@
-import { formatScientific } from '../../text/numbers.ts';
-import { encodeUtf8 } from '../../sim/utf8.ts';
+import { formatScientific } from '../text/numbers.ts';
+import { encodeUtf8 } from '../sim/utf8.ts';
 import { kindOf, plain } from './comparison.ts';
 import { addressOf, bare, floatText, Pointer, target, textOf, Typed, typeOf } from './values.ts';
 

@@ -1,6 +1,5 @@
 import { nothing, type Part } from './arguments.ts';
 import { characterCode, numberOf, unquoted } from './constants.ts';
-import { isFunction } from './functions.ts';
 import { bracketed, constant, dot, fieldsOfPart, functionCall, path, variable } from './parts.ts';
 import type { TemplatePosition, Run, Variable } from './run.ts';
 import type { Word, Words } from './words.ts';
@@ -124,7 +123,7 @@ function operand(words: Words, known: Known, where: string): Part {
       return path(at, [text.slice(1), ...fieldNames(words)]);
     case 'name':
       if (text === 'true' || text === 'false') return withoutFields(words, constant(at, text, text === 'true'));
-      if (!isFunction(text)) return words.fail(`function ${JSON.stringify(text)} not defined`);
+      if (!words.isFunction(text)) return words.fail(`function ${JSON.stringify(text)} not defined`);
       return withFields(words, functionCall(at, text));
     case 'dot':
       return withoutFields(words, dot(at));

@@ -1,4 +1,4 @@
-import { decodeUtf8, encodeUtf8 } from '../../sim/utf8.ts';
+import { decodeUtf8, encodeUtf8 } from '../sim/utf8.ts';
 import { floatText, Typed } from './values.ts';
 
 const escapes: Readonly<Record<string, number>> = { a: 7, b: 8, f: 12, n: 10, r: 13, t: 9, v: 11, '\\': 92 };

@@ -1,7 +1,6 @@
-import { messageOf } from '../failure.ts';
 import { accepted, argument, nothing, type Part } from './arguments.ts';
 import { fieldOf } from './fields.ts';
-import { functionOf, type Type } from './functions.ts';
+import { builtins, type Type } from './functions.ts';
 import type { TemplatePosition, Run, Variable } from './run.ts';
 import { textOf, truth, typeOf } from './values.ts';
 
@@ -93,7 +92,7 @@ export function functionCall(at: number, name: string): Part {
     shown: name,
     value: (run, rest, piped) => {
       run.reach(part);
-      const { takes, more, call } = functionOf(name, run.how.header ?? false);
+      const { takes, more, call } = run.options.functions[name] ?? builtins[name]!;
       const count = rest.length + (piped === nothing ? 0 : 1);
       if (more === undefined ? count !== takes.length : count < takes.length) {
         const [least, got] = more === undefined ? ['', count] : ['at least ', rest.length];
@@ -113,14 +112,14 @@ export function functionCall(at: number, name: string): Part {
         return call(...values);
       } catch (error) {
         run.reach({ at, shown: [part, ...rest].map((each) => each.shown).join(' ') });
-        return run.fail(`error calling ${name}: ${messageOf(error)}`);
+        return run.fail(`error calling ${name}: ${(error as Error).message}`);
       }
     },
   };
   return part;
 }
 
-/** Why `call` fails: the client has no values that are functions. */
+/** Why `call` fails: no value is a function. */
 const uncallable = (shown: string, value: unknown): string =>
   value === undefined || value === null ? 'call of nil' : `non-function ${shown} of type ${typeOf(value)}`;
 

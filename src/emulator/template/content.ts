@@ -1,4 +1,4 @@
-import { decodeUtf8, encodeUtf8 } from '../../sim/utf8.ts';
+import { decodeUtf8, encodeUtf8 } from '../sim/utf8.ts';
 import { isNothing, kindOf, plain } from './comparison.ts';
 import { Struct, target, Typed, typeOf, withType } from './values.ts';
 

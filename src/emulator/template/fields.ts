@@ -1,4 +1,3 @@
-import { fieldsOfAnswer } from './answers.ts';
 import { accepted, argument, nothing, type Part } from './arguments.ts';
 import type { Run } from './run.ts';
 import { Pointer, Struct, Typed, typeOf } from './values.ts';
@@ -16,14 +15,12 @@ const isMap = (value: unknown): value is Readonly<Record<string, unknown>> =>
  * @param piped the value of the stage before, which is an argument too
  */
 export function fieldOf(run: Run, owner: unknown, name: string, rest: readonly Part[], piped: unknown): unknown {
-  const { how } = run;
+  const { missingKey, isUntyped, hasField } = run.options;
   if (owner === undefined || owner === null)
-    return how.json ? run.fail(`nil data; no entry for key ${JSON.stringify(name)}`) : undefined;
+    return missingKey === 'error' ? run.fail(`nil data; no entry for key ${JSON.stringify(name)}`) : undefined;
   const value = owner instanceof Pointer ? owner.to : owner;
-  if (owner instanceof Pointer && value === undefined) {
-    const known = fieldsOfAnswer(owner.type.slice(1)).some((field) => field.name === name);
-    if (known) run.fail(`nil pointer evaluating ${owner.type}.${name}`);
-  }
+  if (owner instanceof Pointer && value === undefined && hasField?.(owner.type.slice(1), name))
+    run.fail(`nil pointer evaluating ${owner.type}.${name}`);
   const count = rest.length + (piped === nothing ? 0 : 1);
   if (value instanceof Struct ? value.fields.has(name) : isMap(value) && Object.hasOwn(value, name)) {
     const found = value instanceof Struct ? value.fields.get(name) : (value as Readonly<Record<string, unknown>>)[name];
@@ -41,7 +38,7 @@ export function fieldOf(run: Run, owner: unknown, name: string, rest: readonly P
     );
   }
   const inMap = isMap(value) && !(value instanceof Struct);
-  if (inMap && how.json) run.fail(`map has no entry for key ${JSON.stringify(name)}`);
-  if (inMap && (how.header || how.struct !== undefined)) return undefined;
-  return run.fail(`can't evaluate field ${name} in type ${how.json ? 'interface {}' : typeOf(owner)}`);
+  if (inMap && missingKey === 'error') run.fail(`map has no entry for key ${JSON.stringify(name)}`);
+  if (inMap && missingKey === 'zero') return undefined;
+  return run.fail(`can't evaluate field ${name} in type ${isUntyped ? 'interface {}' : typeOf(owner)}`);
 }

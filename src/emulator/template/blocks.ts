@@ -1,4 +1,5 @@
 import { unquoted } from './constants.ts';
+import type { Functions } from './functions.ts';
 import { rangeOver } from './loops.ts';
 import { readPipeline, type Known } from './pipelines.ts';
 import { dollar, perform, type Run, type TemplateStep } from './run.ts';
@@ -23,7 +24,8 @@ interface Block {
 export type Defined = ReadonlyMap<string, readonly TemplateStep[]>;
 
 /** Reads a template; throws TemplateError. */
-export const build = (source: string, name: string): Defined => new Builder(source, name).read();
+export const build = (source: string, name: string, functions: Functions): Defined =>
+  new Builder(source, name, functions).read();
 
 /**
  * Steps that print only white space. A definition that consists of them does not replace an earlier one of the same
@@ -37,8 +39,8 @@ class Builder {
   readonly #defined = new Map<string, readonly TemplateStep[]>();
   readonly #open: Block[] = [];
 
-  constructor(source: string, name: string) {
-    this.#words = new Words(source, name);
+  constructor(source: string, name: string, functions: Functions) {
+    this.#words = new Words(source, name, functions);
     this.#name = name;
   }
 

@@ -1,18 +1,16 @@
-import { encodeUtf8 } from '../../sim/utf8.ts';
+import { encodeUtf8 } from '../sim/utf8.ts';
 import { TemplateError } from './error.ts';
+import type { Functions } from './functions.ts';
 
-/** What kind of data a template is applied to. */
-export interface Data {
-  /** The Go type of the data, if it is a row. */
-  readonly type?: string;
-  /** The row as plain JSON, for `{{json .}}`. */
-  readonly plain?: unknown;
-  /** Whether the data are table headers, which docker's functions return unchanged. */
-  readonly header?: boolean;
-  /** Whether the data are plain JSON, where a missing key is an error. */
-  readonly json?: boolean;
-  /** The Go type into which the client decodes the data, if they are an answer of the engine. */
-  readonly struct?: string;
+export interface RunOptions {
+  /** The code of the functions that the template was parsed with. */
+  readonly functions: Functions;
+  /** What a key that a map lacks gives. With `field`, the error is that for a struct's missing field. */
+  readonly missingKey: 'error' | 'zero' | 'field';
+  /** Whether the data is JSON without Go types. */
+  readonly isUntyped?: boolean | undefined;
+  /** Whether a struct has a field. Only the error for a nil pointer depends on it. */
+  readonly hasField?: (type: string, name: string) => boolean;
 }
 
 /** A part of a template as errors name it. */
@@ -49,7 +47,7 @@ const mostRounds = 1_000_000;
 
 /** One execution of a template: its output, the values of its variables, and its position. */
 export class Run {
-  readonly how: Data;
+  readonly options: RunOptions;
   readonly #source: string;
   readonly #name: string;
   readonly #defined: ReadonlyMap<string, readonly TemplateStep[]>;
@@ -63,11 +61,16 @@ export class Run {
   #depth = 0;
   #rounds = 0;
 
-  constructor(source: string, name: string, defined: ReadonlyMap<string, readonly TemplateStep[]>, how: Data) {
+  constructor(
+    source: string,
+    name: string,
+    defined: ReadonlyMap<string, readonly TemplateStep[]>,
+    options: RunOptions,
+  ) {
     this.#source = source;
     this.#name = this.#running = name;
     this.#defined = defined;
-    this.how = how;
+    this.options = options;
   }
 
   reach(position: TemplatePosition): void {

@@ -1,5 +1,5 @@
-import { mix } from '../../sim/index.ts';
-import { fromBase64 } from '../../text/base64.ts';
+import { mix } from '../sim/index.ts';
+import { fromBase64 } from '../text/base64.ts';
 
 /*
  * The values that templates work with. Texts, Booleans and the integers of Go's type int are those of JavaScript, lists
