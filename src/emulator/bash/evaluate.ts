@@ -9,8 +9,9 @@ import {
   type PipelineNode,
   type Statement,
 } from 'unbash';
-import { Errno, type OpenFile, type Process, type Signal } from '../host/index.ts';
+import { Errno, ScriptError, type OpenFile, type Process, type Signal } from '../host/index.ts';
 import type { Co } from '../sim/index.ts';
+import { printable } from '../text/quote.ts';
 import { shellQuote } from '../text/quote.ts';
 import { assign, assignDeclared } from './assign.ts';
 import { readFlags } from './builtins/flags.ts';
@@ -387,9 +388,17 @@ function* start(
         files: io,
         newGroup: sh.interactive,
       });
+    if (error instanceof ScriptError && sh.flavour === 'bash') {
+      const broken = `${error.interpreter}: bad interpreter: ${error.message}`;
+      yield* complain(
+        sh,
+        io,
+        `${error.path}: ${code === 'ENOENT' ? 'cannot execute: required file not found' : broken}`,
+      );
+      return code === 'ENOENT' ? 127 : 126;
+    }
     if (name.includes('/') && sh.flavour === 'bash') {
-      const lacks = code === 'ENOENT' && sh.self.space.files.exists(sh.self.resolve(name));
-      yield* complain(sh, io, `${name}: ${lacks ? 'cannot execute: required file not found' : error.message}`);
+      yield* complain(sh, io, `${name}: ${error.message}`);
       return code === 'ENOENT' ? 127 : 126;
     }
     if (code !== 'ENOENT') {
@@ -397,8 +406,8 @@ function* start(
       return 126;
     }
   }
-  const missing = sh.flavour === 'bash' && by === '' ? 'command not found' : 'not found';
-  yield* complain(sh, io, `${by}${name}: ${missing}`);
+  const missing = sh.flavour === 'bash' && by === '' ? `${printable(name)}: command not found` : `${name}: not found`;
+  yield* complain(sh, io, by + missing);
   return 127;
 }
 

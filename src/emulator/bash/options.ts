@@ -49,6 +49,21 @@ function setOption(sh: Shell, name: string, on: boolean): void {
   else sh.options.delete(name);
 }
 
+/** The first option that doesn't exist. Bash's `set` looks for it before it changes anything. */
+export function unknownOption(args: readonly string[]): string | undefined {
+  for (let i = 0; /^[-+][^]/.test(args[i] ?? '') && args[i] !== '--'; i++)
+    for (const letter of args[i]!.slice(1))
+      if (letter === 'o') i++;
+      else if (!letters[letter]) return letter;
+  return undefined;
+}
+
+const invalid = {
+  bash: (option: string) => `${option}: invalid option`,
+  ash: (option: string) => `illegal option ${option}`,
+  dash: (option: string) => `Illegal option ${option}`,
+} as const;
+
 /** Parses and sets options of `set` or the shell's command line; returns the words after them. */
 export function takeOptions(sh: Shell, args: readonly string[]): { rest: string[]; ended: boolean } {
   let i = 0;
@@ -61,7 +76,7 @@ export function takeOptions(sh: Shell, args: readonly string[]): { rest: string[
       if (letter === 'o') setOption(sh, args[++i] ?? '', on);
       else {
         const name = letters[letter];
-        if (!name) throw new ShellError(`${word.charAt(0)}${letter}: invalid option`, 2);
+        if (!name) throw new ShellError(invalid[sh.flavour](word.charAt(0) + letter), 2);
         setOption(sh, name, on);
       }
     }

@@ -26,7 +26,9 @@ export function* runScript(sh: Shell, text: string, where: string, io: Io): Co<n
   const error = malformed(text, script, sh.flavour);
   sh.source = text;
   if (!error || (error.incomplete && !script.errors)) return yield* evaluate(sh, script.commands, io);
-  const line = text.lastIndexOf('\n', error.pos - 1);
+  // If the text ends too early, its last statement is the broken one, however many lines it has.
+  const start = error.incomplete ? Math.min(error.pos, script.commands.at(-1)?.pos ?? 0) : error.pos;
+  const line = text.lastIndexOf('\n', start - 1);
   const before = script.commands.filter((statement) => statement.end <= line);
   if (before.length > 0) yield* evaluate(sh, before, io);
   yield* write(io, 2, explain(text, error, where, sh.flavour));

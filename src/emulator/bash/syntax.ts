@@ -1,4 +1,5 @@
 import { forEachChild, parse, type ParsedScript, type SyntaxNode } from 'unbash';
+import { printable } from '../text/quote.ts';
 import type { Flavour } from './state.ts';
 
 /** A syntax error. */
@@ -62,7 +63,7 @@ export function malformed(text: string, script: ParsedScript, flavour: Flavour =
   const token = /^unexpected token '(.*)'$/s.exec(error.message)?.[1] ?? nextToken(rest);
   if (token === undefined)
     return { incomplete: true, message: 'syntax error: unexpected end of file', pos: text.length };
-  return { incomplete: false, message: `syntax error near unexpected token \`${token}'`, pos: error.pos };
+  return { incomplete: false, message: `syntax error near unexpected token \`${printable(token)}'`, pos: error.pos };
 }
 
 /** The missing delimiter of a text's last here-document, if the text is complete otherwise. */
@@ -73,7 +74,7 @@ export function endOfFile(text: string): string | undefined {
 
 /** The first token of a text after comments and blanks; undefined at the end. */
 function nextToken(text: string): string | undefined {
-  const m = /^(?:[ \t]|\\\n|#[^\n]*)*(\n(?=\s*\S)|&&|\|\||;;|<<|>>|[;&|()<>]|[^\s;&|()<>]+)/.exec(text);
+  const m = /^(?:[ \t]|\\\n|#[^\n]*)*(\n(?=\s*\S)|&&|\|\||;;|<<|>>|[;&|()<>]|[^ \t\n;&|()<>]+)/.exec(text);
   if (m?.[1] === '\n') return 'newline';
   return m?.[1];
 }

@@ -5,6 +5,9 @@ export function shellQuote(text: string, always = false): string {
   return `'${text.replace(/'/g, `'\\''`)}'`;
 }
 
+/** A word as bash's errors show it: quoted only if it has a control character, such as that of a Windows line ending. */
+export const printable = (text: string): string => (/[\0-\x1f\x7f]/.test(text) ? shellQuote(text) : text);
+
 const names: Readonly<Record<string, string>> = { '\n': 'n', '\t': 't', '\r': 'r', '\x1b': 'E', '\\': '\\', "'": "'" };
 
 function ansi(text: string): string {

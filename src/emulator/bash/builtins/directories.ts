@@ -1,4 +1,5 @@
 import { Errno } from '../../host/index.ts';
+import { printable } from '../../text/quote.ts';
 import type { Co } from '../../sim/index.ts';
 import { notEmulated, ShellError } from '../flow.ts';
 import { write } from '../io.ts';
@@ -15,7 +16,7 @@ function change(sh: Shell, path: string, physical: boolean): void {
     if (kind !== 'directory') throw new Errno('ENOTDIR');
   } catch (error) {
     if (!(error instanceof Errno)) throw error;
-    if (sh.flavour === 'bash') throw new ShellError(`${path}: ${error.message}`);
+    if (sh.flavour === 'bash') throw new ShellError(`${printable(path)}: ${error.message}`);
     const reason = sh.flavour === 'ash' ? `: ${error.message}` : '';
     throw new ShellError(`can't cd to ${path}${reason}`, 2);
   }

@@ -3,7 +3,6 @@ import { notEmulated, ShellError } from '../flow.ts';
 
 const texts = () => import('./synopses.ts');
 
-/** Refuses something that the real shell can do. */
 /**
  * Reads a builtin's options. One that isn't declared is refused if bash's synopsis has it, and invalid otherwise.
  *
@@ -35,7 +34,7 @@ export function* readFlags(
   return { flags, operands };
 }
 
-function* undeclared(name: string, rest: string): Co<ShellError> {
+export function* undeclared(name: string, rest: string): Co<ShellError> {
   const synopsis = (yield* load(texts)).synopses.get(name === 'local' ? 'declare' : name) ?? '';
   if (rest === '-help') return new ShellError(synopsis, 2);
   const letter = rest.charAt(0);

@@ -1,8 +1,8 @@
 import { shellQuote } from '../../text/quote.ts';
 import { notEmulated } from '../flow.ts';
 import { write } from '../io.ts';
-import { alwaysOn, known, takeOptions } from '../options.ts';
-import { readFlags } from './flags.ts';
+import { alwaysOn, known, takeOptions, unknownOption } from '../options.ts';
+import { readFlags, undeclared } from './flags.ts';
 import type { Builtin } from './table.ts';
 
 /** Options of `shopt` that describe what this shell always does. */
@@ -22,6 +22,8 @@ export const options: Readonly<Record<string, Builtin>> = {
         yield* write(io, 1, `${name.padEnd(15)}\t${sh.options.has(name) || alwaysOn.test(name) ? 'on' : 'off'}\n`);
       return 0;
     }
+    const unknown = sh.flavour === 'bash' ? unknownOption(args) : undefined;
+    if (unknown !== undefined) throw yield* undeclared('set', unknown);
     const { rest, ended } = takeOptions(sh, args);
     if (ended || rest.length > 0) sh.args = rest;
     return 0;

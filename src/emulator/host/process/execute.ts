@@ -1,5 +1,5 @@
 import type { Files } from '../files/files.ts';
-import { Errno } from '../errno.ts';
+import { Errno, type ErrnoCode } from '../errno.ts';
 import type { Program, User } from '../types.ts';
 
 /** The process that looks for a program: its files, user and PATH. */
@@ -41,21 +41,48 @@ export function which(name: string, caller: Caller): string | undefined {
   return undefined;
 }
 
-/** Finds the program that execve would run, through `#!` lines too. Throws ENOENT, EACCES, ENOEXEC, ELOOP. */
-export function findProgram(argv: readonly string[], caller: Caller): { program: Program; argv: readonly string[] } {
-  let words = argv;
+/** A program, with the arguments that it gets. */
+export interface Executable {
+  readonly program: Program;
+  readonly argv: readonly string[];
+}
+
+/** The file exists and is executable, but the kernel can't run it. */
+export class ScriptError extends Errno {
+  readonly path: string;
+  /** What its `#!` line names; undefined if it has none. */
+  readonly interpreter: string | undefined;
+
+  constructor(code: ErrnoCode, path: string, interpreter?: string) {
+    super(code);
+    this.path = path;
+    this.interpreter = interpreter;
+  }
+}
+
+/** Only spaces and tabs separate words here, so a Windows line ending becomes part of the last one. */
+const shebang = /^#![ \t]*([^ \t\n]+)(?:[ \t]+([^\n]*[^ \t\n]))?/;
+
+/**
+ * Finds the program that execve would run, through `#!` lines too.
+ * @throws Errno ENOENT or EACCES for the command itself, and ScriptError if its interpreter is the problem
+ */
+export function findProgram(argv: readonly string[], caller: Caller): Executable {
+  const command = which(argv[0] ?? '', caller);
+  if (command === undefined) throw new Errno('ENOENT');
+  let [path, words] = [command, argv];
   for (let depth = 0; depth < MAX_INTERPRETERS; depth++) {
-    const [name = '', ...rest] = words;
-    const found = which(name, caller);
-    if (found === undefined) throw new Errno('ENOENT');
-    const node = caller.files.node(caller.resolve(found));
+    const node = caller.files.node(caller.resolve(path));
     if (node.kind === 'program') return { program: node.program, argv: words };
-    const [, interpreter, argument] =
-      /^#![ \t]*(\S+)(?:[ \t]+([^\n]*\S))?/.exec(node.kind === 'file' ? node.content : '') ?? [];
-    if (interpreter === undefined) throw new Errno('ENOEXEC');
-    words = [interpreter, ...(argument === undefined ? [] : [argument]), found, ...rest];
+    const [, interpreter, argument] = shebang.exec(node.kind === 'file' ? node.content : '') ?? [];
+    if (interpreter === undefined) throw new ScriptError('ENOEXEC', command);
+    // The kernel doesn't search PATH.
+    if (!caller.files.exists(caller.resolve(interpreter))) throw new ScriptError('ENOENT', command, interpreter);
+    if (!executable(caller.resolve(interpreter), caller)) throw new ScriptError('EACCES', command, interpreter);
+    words = [interpreter, ...(argument === undefined ? [] : [argument]), path, ...words.slice(1)];
     // env replaces itself with the interpreter, which renames the process.
     if (!interpreter.endsWith('/env')) Object.assign(words, { script: argv[0] });
+    path = interpreter;
   }
-  throw new Errno('ELOOP');
+  throw new ScriptError('ELOOP', command, path);
 }

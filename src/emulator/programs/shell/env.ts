@@ -16,9 +16,13 @@ export const main = program(function* (self) {
     yield* self.print([...vars].map(([name, value]) => `${name}=${value}\n`).join(''));
     return 0;
   }
-  if (self.which(words[0] ?? '') === undefined) {
-    const what = isBusybox(self) ? `can't execute '${words[0] ?? ''}'` : `‘${words[0] ?? ''}’`;
-    throw new Failure(`${what}: No such file or directory`, 127);
+  const [command = ''] = words;
+  if (self.which(command) === undefined) {
+    if (isBusybox(self)) throw new Failure(`can't execute '${command}': No such file or directory`, 127);
+    const name = self.argv[0]!;
+    yield* self.printError(`${name}: ‘${command.replaceAll('\r', '\\r')}’: No such file or directory\n`);
+    if (/\s/.test(command)) yield* self.printError(`${name}: use -[v]S to pass options in shebang lines\n`);
+    return 127;
   }
   return (yield* waitForReplacement(self, self.spawn({ argv: words, env: vars }))).code;
 });
