@@ -7,6 +7,7 @@ import { readFlags } from './flags.ts';
 import { readSettings } from './settings-file.ts';
 import { isDefaultSocket, listed, SETTINGS_FILE, TCP_HOST, type Settings } from './settings.ts';
 import { texts } from './swarm/membership.ts';
+import { unemulatedSettings } from './unemulated-settings.ts';
 
 /* Combines dockerd's flags, environment and daemon.json. This code is fetched only if one of them has been changed. */
 
@@ -41,11 +42,11 @@ export function* validate(...args: Parameters<typeof merged>): Co<string | undef
   return typeof settings === 'string' ? settings : undefined;
 }
 
-/** The settings that a daemon starts with, or the reason why it can't start. */
+/** The settings that a daemon starts with, and a line about each that has no effect; or the reason why it can't start. */
 export function* configure(
   { host, swarm }: Daemon,
   { argv: [program = '', ...args], env }: Launch,
-): Co<Settings | string> {
+): Co<{ settings: Settings; notices: string[] } | string> {
   if (!/^((\/usr)?\/bin\/)?dockerd$/.test(program))
     return `Running ${program} as the engine is not emulated by Swarmbox.`;
   const settings = merged(host.root.files, args);
@@ -65,7 +66,11 @@ export function* configure(
   const proxies = [...env]
     .filter(([name]) => /^(https?|no)_proxy$/i.test(name))
     .map(([name, value]) => [name.toLowerCase().replace('_', '-'), value] as const);
-  return { ...Object.fromEntries(proxies), ...(settings['proxies'] as Settings | undefined), ...settings };
+  const all = { ...Object.fromEntries(proxies), ...(settings['proxies'] as Settings | undefined), ...settings };
+  const notices = unemulatedSettings(all).map(
+    (name) => `The setting ${name} is not emulated by Swarmbox and has no effect.`,
+  );
+  return { settings: all, notices };
 }
 
 /** Handles SIGHUP. Containers keep running, and a file with a mistake changes nothing. */

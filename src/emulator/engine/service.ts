@@ -48,6 +48,7 @@ export class DockerService implements Service {
   readonly unitFile = dockerUnit;
   readonly checkConfiguration = lazy(daemonParts.configuration, 'validate');
   active = false;
+  notices: readonly string[] = [];
   readonly socket: DockerSocket;
   readonly #daemon: Daemon;
   readonly #folder: StateFolder;
@@ -75,20 +76,24 @@ export class DockerService implements Service {
     const { host, clock, log } = daemon;
     const { files, processes } = host.root;
     const isUsual = launch.argv.join(' ') === USUAL_COMMAND && launch.env.size === 0 && !files.exists(SETTINGS_FILE);
-    const settings = isUsual ? {} : yield* configure(daemon, launch);
-    if (typeof settings === 'string') {
+    const configured = isUsual ? { settings: {}, notices: [] } : yield* configure(daemon, launch);
+    if (typeof configured === 'string') {
       // This daemon ends before anybody could see its process, so it only needs a number for the journal.
       daemon.pid = Math.max(daemon.pid, ...processes.keys()) + 1;
-      printLine(daemon, settings);
-      this.#trace('misconfigured', settings);
+      printLine(daemon, configured);
+      this.#trace('misconfigured', configured);
       return 1;
     }
     for (const [name, mode] of Object.entries(folders)) files.mkdir(`/var/lib/docker/${name}`, { parents: true, mode });
+    files.writeFile('/var/lib/docker/engine-id', daemon.id, { mode: 0o600 });
+    const { settings, notices } = configured;
     daemon.settings = settings;
+    this.notices = notices;
     const installed = listedVersion(files, 'docker-ce');
     daemon.version = installed?.replace(/^5:|-.*/g, '') ?? engineVersion;
     const process = this.#spawn(launch);
     log('info', 'Starting up');
+    for (const notice of notices) printLine(daemon, notice);
     const hosts = listed(settings, 'hosts');
     this.#usesSocket = hosts.length === 0 || hosts.some(isDefaultSocket);
     const others = hosts.every(isDefaultSocket) ? [] : yield* listen(daemon, process, this.#api, () => this.active);

@@ -339,6 +339,8 @@ export interface Service {
   readonly active: boolean;
   /** That of its latest process. Only a service with a process follows its `Launch`. */
   readonly pid?: number;
+  /** What its latest start had to say about the emulation's limits. `systemctl` passes that on to whoever started it. */
+  readonly notices?: readonly string[];
   /** Returns 0, or the exit status of a failed start. */
   start: (launch: Launch) => Co<number>;
   stop: () => Co<void>;

@@ -5,6 +5,7 @@ import { toApiError } from '../api/errors.ts';
 import { apiOf, minApiVersion, type Daemon } from '../daemon.ts';
 import { registryConfig } from '../images/remote/insecure.ts';
 import { listed, tcpAddresses, type Settings } from '../settings.ts';
+import { unemulatedSettings } from '../unemulated-settings.ts';
 import { plugins } from '../swarm/executor.ts';
 import { texts } from '../swarm/membership.ts';
 import { presentCluster } from '../swarm/present.ts';
@@ -147,50 +148,8 @@ export function* info(daemon: Daemon): Co<Record<string, unknown>> {
   };
 }
 
-/** Settings that would change what one sees, if they were emulated, with their defaults. */
-const unemulated: Readonly<Record<string, unknown>> = {
-  'authorization-plugins': [],
-  'allow-direct-routing': false,
-  'cgroup-parent': '',
-  'data-root': '/var/lib/docker',
-  'default-address-pools': [],
-  'default-gateway': '',
-  'default-network-opts': {},
-  'default-runtime': 'runc',
-  'exec-opts': ['native.cgroupdriver=systemd'],
-  'fixed-cidr': '',
-  'host-gateway-ip': '',
-  'http-proxy': '',
-  'https-proxy': '',
-  'ip-forward': true,
-  'ip-masq': true,
-  'no-new-privileges': false,
-  'node-generic-resources': [],
-  'seccomp-profile': 'builtin',
-  'shutdown-timeout': 15,
-  'storage-driver': 'overlay2',
-  'storage-opts': [],
-  'swarm-default-advertise-addr': '',
-  'userland-proxy': true,
-  'userns-remap': '',
-  bip: '',
-  bridge: 'docker0',
-  dns: [],
-  'dns-opts': [],
-  'dns-search': [],
-  icc: true,
-  init: false,
-  ip: '0.0.0.0',
-  ipv6: false,
-  mtu: 1500,
-  runtimes: {},
-};
-
 /** A warning for each unprotected address of the API, and each setting that has no effect. */
 function warnings(settings: Settings): string[] | null {
-  const names = Object.keys(settings).filter(
-    (name) => name in unemulated && JSON.stringify(settings[name]) !== JSON.stringify(unemulated[name]),
-  );
   const all = [
     ...tcpAddresses(settings).map(
       ([ip, port]) => `[DEPRECATION NOTICE]: API is accessible on http://${ip}:${port} without encryption.
@@ -199,7 +158,7 @@ function warnings(settings: Settings): string[] | null {
          more information: https://docs.docker.com/go/attack-surface/
 In future versions this will be a hard failure preventing the daemon from starting! Learn more at: https://docs.docker.com/go/api-security/`,
     ),
-    ...names.map((name) => `WARNING: ${name} is not emulated by Swarmbox`),
+    ...unemulatedSettings(settings).map((name) => `WARNING: ${name} is not emulated by Swarmbox`),
   ];
   return all.length > 0 ? all : null;
 }

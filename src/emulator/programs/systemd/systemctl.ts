@@ -36,7 +36,11 @@ const starting = (verb: 'start' | 'restart'): Action =>
       if (!unit.active) yield* (dependent ?? unit).start();
     }
     yield* runJob(self, unit, options, job());
-    if (unit.result === 'success' || options.has('no-block')) return 0;
+    if (options.has('no-block')) return 0;
+    if (unit.result === 'success') {
+      for (const notice of unit.service.notices ?? []) yield* self.printError(`${id}: ${notice}\n`);
+      return 0;
+    }
     const reason =
       unit.result === 'resources'
         ? 'of unavailable resources or another system error'

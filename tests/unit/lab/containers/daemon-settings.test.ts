@@ -55,10 +55,14 @@ describe('daemon.json', () => {
     expect(await typed('docker ps -q')).toBe('');
   });
 
-  it('may hold settings that are not emulated: docker info says which', async () => {
-    expect(await restartWith('{"userns-remap": "default", "icc": true, "log-opts": {"max-size": "10m"}}')).toBe('');
-    expect(await typed('docker info')).toMatch(/\nWARNING: userns-remap is not emulated by Swarmbox\n$/);
-    await restartWith('{"log-driver": "json-file"}');
+  it('may hold settings that are not emulated: the restart, the journal and docker info say which', async () => {
+    const notice = 'The setting data-root is not emulated by Swarmbox and has no effect.\n';
+    expect(await restartWith('{"data-root": "/srv/docker", "icc": true, "log-opts": {"max-size": "10m"}}')).toBe(
+      `docker.service: ${notice}`,
+    );
+    expect(await typed('journalctl -u docker')).toContain(notice);
+    expect(await typed('docker info')).toMatch(/\nWARNING: data-root is not emulated by Swarmbox\n$/);
+    expect(await restartWith('{"log-driver": "json-file"}')).toBe('');
     expect(await typed('docker info')).not.toContain('WARNING');
   });
 
