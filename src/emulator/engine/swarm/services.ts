@@ -76,7 +76,8 @@ export function routes(daemon: Daemon): Route[] {
     const known = before?.TaskTemplate.ContainerSpec?.PullOptions?.RegistryAuth;
     const spec = pullingAs(call.headers['x-registry-auth'] ?? known, prepared);
     const rollback = call.query.get('rollback') ?? '';
-    if (rollback !== '' && rollback !== 'previous') throw new ApiError(400, 'unrecognized rollback option ' + rollback);
+    if (!['', 'none', 'previous'].includes(rollback))
+      throw new ApiError(400, 'unrecognized rollback option ' + rollback);
     yield* control.updateService(current.id, version, spec, rollback === 'previous' ? { rollback } : {});
     return { body: { Warnings: null } };
   }
