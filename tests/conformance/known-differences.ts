@@ -41,6 +41,17 @@ export const knownDifferences: readonly KnownDifference[] = [
       '`docker stack rm --detach=false` hung, which is a [bug in the client](#bugs-of-docker-28-that-are-not-emulated).',
   },
   {
+    cause: 'not emulated',
+    steps: { '170': [32, 41, 42], '172': [26] },
+    reason:
+      "A few errors of the shells and of BusyBox's `cat` have the right status, but name another line or token, or are worded differently.",
+  },
+  {
+    cause: 'not emulated',
+    steps: { '137': [15] },
+    reason: "The engine doesn't use a proxy, and `systemctl restart docker` says so.",
+  },
+  {
     cause: 'installation',
     steps: { '42': [43] },
     reason: 'The recording machine has no buildx plugin, so `docker builder prune` uses the legacy builder.',

@@ -114,12 +114,11 @@ function* sendService(target: Target, wanted: ServiceSpec, old: Service | undefi
   const { spec, warning } = yield* pinImage(target.call, next, target.resolve !== 'never' && !keeps);
   // The nodes pull the image with the client's login.
   const login = flags.is('with-registry-auth') ? yield* api.authFor(spec.TaskTemplate.ContainerSpec?.Image ?? '') : {};
-  const warnings = [warning];
-  let id = old?.ID;
-  if (old) warnings.unshift(...(yield* send('update', object, putService(api, { ...old, Spec: spec }, {}, login))));
-  else id = (yield* send('create', object, api.post<{ ID: string }>('/services/create', spec, {}, login))).ID;
-  for (const line of warnings) if (line) yield* self.printError(`${line}\n`);
-  return id as string;
+  // The client drops the warnings about a service that it creates (recording 172).
+  if (!old) return (yield* send('create', object, api.post<{ ID: string }>('/services/create', spec, {}, login))).ID;
+  const warnings = yield* send('update', object, putService(api, { ...old, Spec: spec }, {}, login));
+  for (const line of [...warnings, warning]) if (line) yield* self.printError(`${line}\n`);
+  return old.ID;
 }
 
 /** Whether the service stays at the digest of its last deployment, because the file still names the same image. */

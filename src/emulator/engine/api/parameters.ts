@@ -36,9 +36,8 @@ export function versionOf(query: Query, kind: 'swarm' | 'service' | 'node' | 'se
  * `since` and `until`: seconds since the epoch with a fraction, or RFC 3339; undefined when absent or 0. The CLI
  * converts all other notations into one of these.
  */
-export const instant = (query: Query, name: string): Micros | undefined => instantOf(query.get(name) ?? '');
-
-export function instantOf(text: string): Micros | undefined {
+export function instant(query: Query, name: string): Micros | undefined {
+  const text = query.get(name) ?? '';
   if (text === '' || text === '0') return undefined;
   const m = /^(\d+)(?:\.(\d+))?$/.exec(text);
   if (m) return Number(m[1]) * 1_000_000 + Number((m[2] ?? '').padEnd(6, '0').slice(0, 6));

@@ -92,6 +92,11 @@ function writeArchive(daemon: Daemon, container: Container, call: Call): Answer 
     if (!files.exists(path)) throw notFound(asked, call.id);
     if (files.stat(path).kind !== 'directory') throw new ApiError(400, 'extraction point is not a directory');
     if (!entries) throw new ApiError(400, 'Error processing tar file(exit status 1): archive/tar: invalid tar header');
+    // The daemon removes a file before it writes the new one, and a mount point can't be removed.
+    const isMounted = (name: string): boolean =>
+      files.mounts.some(({ target }) => target === `${files.realpath(path).replace(/\/$/, '')}/${name}`);
+    const busy = entries.find(({ kind, name }) => kind !== 'directory' && isMounted(name));
+    if (busy) throw new ApiError(500, `RemoveAll ${busy.name}: device or resource busy`);
     const owned = flag(call.query, 'copyUIDGID');
     try {
       extract(files, path, owned ? entries : entries.map((entry) => ({ ...entry, uid: 0, gid: 0 })));

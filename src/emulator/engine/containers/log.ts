@@ -14,7 +14,7 @@ import {
 interface LogLine {
   readonly at: Micros;
   readonly stream: 'stdout' | 'stderr';
-  /** The text with its newline, which only the last line of a program can lack. */
+  /** The text with its newline, which only a program's last line and the parts of a long one lack. */
   readonly text: string;
 }
 
@@ -42,6 +42,8 @@ interface LogFile {
 
 /** How many characters are kept per container. The files of a real one have all, but a lab's memory is limited. */
 const capacity = 4_000_000;
+/** Bytes after which the daemon splits a line. Unlike the real one, we don't split a character. */
+const longestRecord = 16 * 1024;
 /** The most characters of repeated lines that are read at once. */
 const flood = 200_000;
 /** The most copies of a repeated line that `docker logs -f` gets. */
@@ -94,8 +96,24 @@ export class Log {
   /** @param times how often the program writes the text at this moment */
   write(stream: LogLine['stream'], data: string, times = 1): void {
     const pieces = (this.#partial[stream] + data).split('\n');
-    this.#partial[stream] = pieces.pop() ?? '';
-    for (const piece of pieces) this.#add(stream, `${piece}\n`, times);
+    const unfinished = pieces.pop() ?? '';
+    for (const piece of pieces) this.#add(stream, `${this.#addFullRecords(stream, piece, times)}\n`, times);
+    this.#partial[stream] = this.#addFullRecords(stream, unfinished, times);
+  }
+
+  /** Logs the beginning of a line that is too long for one record, and returns the rest. */
+  #addFullRecords(stream: LogLine['stream'], line: string, times: number): string {
+    // A character has at most three bytes for each of its code units.
+    if (line.length * 3 < longestRecord) return line;
+    let [start, end, bytes] = [0, 0, 0];
+    for (const character of line) {
+      end += character.length;
+      bytes += utf8Length(character);
+      if (bytes < longestRecord) continue;
+      this.#add(stream, line.slice(start, end), times);
+      [start, bytes] = [end, 0];
+    }
+    return line.slice(start);
   }
 
   /** Handles the stop of the container: logs an unfinished line, and ends the followers' streams. */

@@ -221,6 +221,7 @@ export class Files implements FileSystem {
     if (spot.node.kind === 'directory' && spot.node.entries.size > 0 && !options.recursive)
       throw new Errno('ENOTEMPTY');
     this.#leave(spot, spot.directory);
+    discard(spot.node);
   }
 
   chmod(path: string, mode: number): void {
@@ -302,6 +303,7 @@ export class Files implements FileSystem {
   #enter(spot: ResolvedPath, node: Inode): void {
     if (spot.mount.readOnly) throw new Errno('EROFS');
     if (!spot.directory) throw new Errno('EBUSY');
+    if (spot.directory.isRemoved) throw new Errno('ENOENT');
     spot.directory.entries.set(spot.name, node);
     spot.directory.mtime = spot.directory.ctime = node.ctime = this.disk.now;
   }
@@ -324,6 +326,14 @@ export class Files implements FileSystem {
     node.ctime = this.disk.now;
     return node;
   }
+}
+
+/** Empties a removed directory and all those inside it, as a container that has one of them mounted then sees. */
+function discard(node: Inode): void {
+  if (node.kind !== 'directory') return;
+  node.entries.forEach(discard);
+  node.entries.clear();
+  (node as Directory).isRemoved = true;
 }
 
 /** The function that takes what is written to a file in /proc/sys; undefined for other files. Throws EROFS. */

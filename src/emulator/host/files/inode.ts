@@ -13,7 +13,12 @@ export interface Attributes {
   ctime: Micros;
 }
 
-export type Directory = Attributes & { readonly kind: 'directory'; readonly entries: Map<string, Inode> };
+export type Directory = Attributes & {
+  readonly kind: 'directory';
+  readonly entries: Map<string, Inode>;
+  /** It has no name any more, but a mount may still lead to it. Nothing can be created in it. */
+  isRemoved?: true;
+};
 
 /** The rest of an inode, by kind of file. `generated` is a file as in /proc: its content is computed when it is read. */
 export type Body =
