@@ -1,6 +1,5 @@
 import {
   Errno,
-  NetError,
   type HttpRequest,
   type HttpResponse,
   type OwnAnswer,
@@ -14,10 +13,13 @@ import { rfc3339, second, within, type Co } from '../../sim/index.ts';
 import { answerAbout, baseOf, questionIn } from '../shared/about.ts';
 import { execRest, untilSignal } from '../shared/daemon.ts';
 import { clockTime, dateOf, millis } from '../shared/dates.ts';
+import { claimMemory } from '../shared/memory.ts';
 import { answers } from './answers.ts';
-import { answerOf } from './clients.ts';
-import type { Facts } from './facts.ts';
+import { isTool } from './clients.ts';
+import { STAND_IN, type Facts } from './facts.ts';
 import type { Ports } from './ports.ts';
+import { probe, refuse } from './probe.ts';
+import { callerOf, isOfFirst, isOneOff, isPreparing } from './purpose.ts';
 
 /*
  * The programs of images of which only the start is emulated, and of unknown images. They are loaded when the first one
@@ -43,6 +45,10 @@ export interface App {
   readonly needs: NonNullable<Facts['needs']>;
   /** The image's configuration is not known either. */
   readonly isStandIn: boolean;
+  /** The command of the container's health check; '' if it has none, and undefined if that isn't known. */
+  readonly healthCheck: string | undefined;
+  /** The container belongs to no service and has no health check, so it may be meant for a single command. */
+  readonly isByHand: boolean;
   /** What the lab's maker says of it. */
   readonly own: OwnImage;
 }
@@ -140,17 +146,6 @@ function introduction({ name, version, ports, isStandIn }: App): string {
     : `Swarmbox emulates only the start of ${what}: a stand-in answers on ${where}.\n`;
 }
 
-/** Whether a process descends from the container's first one, instead of a health check or `docker exec`. */
-function isOfFirst(self: Process): boolean {
-  let process: Process | undefined = self;
-  while (process && process.pid !== 1) process = self.space.processes.get(process.ppid);
-  return process !== undefined;
-}
-
-/** Steps of a start script that end by themselves, and prepare the server after them. */
-const preparing =
-  /(^|[\s:/_-])(migrat\w*|upgrade|install|build|compile|collectstatic|seed\w*|init\w*|setup|prepare|deploy|generate|test|lint|wait\w*|create\w*|cache|clear|link|optimize|version|download|sync|push)([\s:/_.-]|$)/;
-
 /**
  * Whether the container satisfies a requirement: the variable `NAME` (or `NAME=value`) is set, or the file that it
  * names instead exists; for `file /path`, that the path exists.
@@ -183,12 +178,20 @@ function* serve(self: Process, app: App): Co<number> {
     return yield* execRest(self);
   }
   if (ends !== undefined && !self.stdin.terminal && usual.join(' ') === self.argv.join(' ')) return ends;
+  const [first = name] = command;
+  const given = self.argv.slice(self.pid === 1 || self.argv[0] === (usual[0] ?? STAND_IN) ? lead : 0);
+  if (isTool(baseOf(first)) && isOther && self.pid === 1) {
+    self.argv = command;
+    return yield* probe(self, app, 'user');
+  }
+  if (app.isByHand && isOneOff(given, usual, app.ports)) return yield* refuse(self, baseOf(given[0] ?? name), name);
   const missing = needs.find(({ anyOf }) => !anyOf.some((need) => isSet(self, need)));
   if (missing) {
     const one = missing.anyOf.length > 1 ? `one of ${missing.anyOf.join(', ')}` : missing.anyOf.join('');
     yield* self.printError(`Swarmbox: ${name} does not start without ${one} (${missing.says}).\n`);
     return missing.exit;
   }
+  yield* claimMemory(self, name, version);
   const signals = ['SIGINT', 'SIGTERM', stop] as const;
   const told = (seconds: number): Co<Signal | undefined> =>
     within(self.clock, untilSignal(self, signals), seconds * second, () => undefined);
@@ -199,43 +202,6 @@ function* serve(self: Process, app: App): Co<number> {
   if (own.exit) return (yield* told(own.exit.after ?? 0)) === undefined ? own.exit.status : exit;
   yield* untilSignal(self, signals);
   return exit;
-}
-
-/** Connects to the address in a command line; undefined if there is none. */
-function* reach(self: Process, line: string): Co<boolean | undefined> {
-  const [, scheme, port, path = ''] =
-    /(https?):\/\/(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?::(\d+))?([^\s'"`)]*)/.exec(line) ?? [];
-  if (scheme === undefined) return undefined;
-  const tls = scheme === 'https';
-  try {
-    const request = { method: 'GET', target: path || '/', headers: {}, ...(tls ? { tls: 'localhost' } : {}) };
-    const { status } = yield* self.request(`tcp://127.0.0.1:${port ?? (tls ? 443 : 80)}`, request);
-    return status > 0 && status < 400;
-  } catch (error) {
-    if (error instanceof NetError) return false;
-    throw error;
-  }
-}
-
-/** Checks whether the server runs, for a program that health checks call. */
-function* ask(self: Process, app: App): Co<number> {
-  const name = self.argv[0]?.split('/').pop() ?? '';
-  const words = self.argv.slice(1).join(' ');
-  const reached = yield* reach(self, words);
-  const { http, https, other, any } = app.ports;
-  const ports = [...http, ...https, ...other];
-  const runs = any || ports.length === 0 || ports.some((port) => self.space.plug.listening.includes(port));
-  if (!(reached ?? runs)) {
-    yield* self.printError(`${name}: ${app.name} does not answer\n`);
-    return 1;
-  }
-  const said = answerOf(name, words);
-  if (said === false || (said === undefined && self.stdin.terminal)) {
-    yield* self.printError(`${name} is not emulated by Swarmbox: it only tells whether ${app.name} runs\n`);
-    return 1;
-  }
-  yield* self.print(filled(self, said ?? ''));
-  return 0;
 }
 
 /** The program that a command line is meant for, and its arguments. An entrypoint script passes them on. */
@@ -264,8 +230,11 @@ export function* run(self: Process, app: App): Co<number> {
     self.argv = [self.argv[0] ?? name, program, ...args];
     return yield* execRest(self);
   }
-  if (!isOfFirst(self)) return yield* ask(self, app);
-  const parent = self.space.processes.get(self.ppid);
-  if (/(^|\/)(ba|da|a)?sh$/.test(parent?.argv[0] ?? '') && preparing.test(self.argv.join(' '))) return 0;
+  if (isTool(baseOf(self.argv[0] ?? '')) || !isOfFirst(self))
+    return yield* probe(self, app, callerOf(self, app.healthCheck));
+  if (isPreparing(self)) {
+    yield* self.printError(`Swarmbox skips a step that it can't run: ${baseOf(self.argv[0] ?? name)}\n`);
+    return 0;
+  }
   return yield* serve(self, app);
 }

@@ -40,6 +40,11 @@ export function appOf(
     ends: facts?.ends,
     needs: facts?.needs ?? [],
     isStandIn,
+    healthCheck: use?.health.slice(1).join(' '),
+    isByHand:
+      use?.health.length === 0 &&
+      Object.keys(own).length === 0 &&
+      !Object.keys(use.labels).some((label) => /^com\.docker\.(swarm|compose)\./.test(label)),
     own,
   };
 }

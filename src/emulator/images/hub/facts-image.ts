@@ -6,7 +6,7 @@ import type { ImageOptions } from '../define.ts';
 import type { App } from './app-programs.ts';
 import { appOf, programOf } from './app.ts';
 import { checkedWith, scriptOf, wantedBy } from './commands.ts';
-import { factsOf, type Facts, type HealthCheck } from './facts.ts';
+import { factsOf, STAND_IN, type Facts, type HealthCheck } from './facts.ts';
 import { logs } from './logs.ts';
 import { placesOf } from './places.ts';
 import type { Release } from './tags.ts';
@@ -53,9 +53,6 @@ const placeOf = (name: string, workdir = '/'): string => {
     : `/usr/local/bin/${name}`;
 };
 
-/** The stand-in's own program, which is the entrypoint of images with an unknown configuration. */
-const standIn = '/stand-in';
-
 /** Inserts the version where the table has a placeholder. */
 function filledIn(text: string, version: string): string {
   const [major = '', minor = ''] = version.split('.');
@@ -65,7 +62,7 @@ function filledIn(text: string, version: string): string {
 function filesOf(app: App, facts: Facts | undefined, image: string, use: ImageUse | undefined): TreeSource {
   const own = programOf(app);
   const { entrypoint, cmd, workdir, tools = [], healthcheck } = facts ?? {};
-  const main = filledIn((entrypoint ?? cmd ?? [])[0] ?? standIn, app.version);
+  const main = filledIn((entrypoint ?? cmd ?? [])[0] ?? STAND_IN, app.version);
   // After an entrypoint, the command may be a folder for its data.
   const isFolder = (word: string): boolean =>
     [workdir, ...(facts?.volumes ?? [])].some((path) => `${path ?? ''}/`.startsWith(`${word}/`));
@@ -158,7 +155,7 @@ export function imageOf(
     base,
     layers: base === 'scratch' ? [size] : [bases[base], size - bases[base]],
     config: {
-      ...(isStandIn ? { Entrypoint: [standIn], WorkingDir: '/app' } : {}),
+      ...(isStandIn ? { Entrypoint: [STAND_IN], WorkingDir: '/app' } : {}),
       ...(entrypoint ? { Entrypoint: entrypoint.map(fill) } : {}),
       ...(cmd ? { Cmd: cmd.map(fill) } : {}),
       ...(Object.keys(env).length > 0

@@ -50,6 +50,9 @@ export interface Difference extends Partial<
   readonly without?: readonly string[];
 }
 
+/** The stand-in's own program, which is the entrypoint of images with an unknown configuration. */
+export const STAND_IN = '/stand-in';
+
 const entries = Object.entries(table as unknown as Readonly<Record<string, Facts>>);
 
 /**

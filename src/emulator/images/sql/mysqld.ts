@@ -2,6 +2,7 @@ import type { Process, Program } from '../../host/index.ts';
 import { second, type Co } from '../../sim/index.ts';
 import { execRest, untilSignal } from '../shared/daemon.ts';
 import { clockTime, dateOf } from '../shared/dates.ts';
+import { claimMemory } from '../shared/memory.ts';
 import { orTaken } from '../shared/port-taken.ts';
 import { isReadOnly } from '../shared/read-only.ts';
 import type { Databases } from './engine.ts';
@@ -129,6 +130,7 @@ function* serve(self: Process, flavour: Flavour): Co<number> {
         files.writeFile(users, JSON.stringify(given === undefined ? others : { ...others, [name]: given }));
       },
     });
+  yield* claimMemory(self, maria ? 'mariadb' : 'mysql', version);
   const lastWords = unwritable(self, flavour);
   if (lastWords !== undefined) {
     yield* self.printError(lastWords);

@@ -2,6 +2,7 @@ import type { Process, Program } from '../../host/index.ts';
 import { second, type Co, type Micros } from '../../sim/index.ts';
 import { execRest, untilSignal } from '../shared/daemon.ts';
 import { clockTime, dateOf, millis } from '../shared/dates.ts';
+import { claimMemory } from '../shared/memory.ts';
 import { orTaken } from '../shared/port-taken.ts';
 import { isReadOnly } from '../shared/read-only.ts';
 import type { Databases } from './engine.ts';
@@ -193,6 +194,7 @@ function* serve(self: Process, version: string): Co<number> {
     sockets.startsWith('/') && isReadOnly(self, lock)
       ? `${stamp(self.clock.now)} [1] FATAL:  could not create lock file "${lock}": Read-only file system\n${say('database system is shut down')}`
       : undefined;
+  yield* claimMemory(self, 'postgres', version);
   if (files.exists(`${data}/PG_VERSION`)) {
     const major = files.readFile(`${data}/PG_VERSION`).trim();
     yield* self.print('\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n');

@@ -54,7 +54,7 @@ describe('a stand-in', () => {
     const typed = desk();
     const script = 'python manage.py migrate && echo migrated && exec gunicorn app -b 0.0.0.0:8000';
     await typed(`docker run -d --name one somebody/site sh -c '${script}'; sleep 1`);
-    expect(await typed('docker logs one')).toMatch(/^migrated\n.*answers on port 8000\.\n$/);
+    expect(await typed('docker logs one')).toMatch(/^migrated\n.*answers on port 8000\.\nSwarmbox skips .*: python\n$/);
     expect(await typed("docker ps --format '{{.Status}}'")).toMatch(/^Up/);
   });
 
