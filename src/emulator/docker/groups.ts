@@ -33,7 +33,7 @@ export const groups: Readonly<Record<string, GroupEntry>> = {
 export const top: GroupEntry = () => import('./top/group.ts');
 
 /** Commands of the real client and its usual plugins that are not emulated. */
-export const refused: readonly string[] = 'checkpoint manifest model sbom scout trust'.split(' ');
+export const refused: readonly string[] = 'bake checkpoint completion manifest model sbom scout trust'.split(' ');
 
 /**
  * The command line after it has been forwarded to plugins: `build` and `builder` go to buildx unless DOCKER_BUILDKIT is

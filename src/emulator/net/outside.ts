@@ -26,15 +26,27 @@ const names: Readonly<Record<string, readonly string[]>> = {
   '203.0.113.50': ['example.com', 'www.example.com', 'example.org', 'yahoo.com', 'www.yahoo.com'],
   '203.0.113.60': ['mirror.lab'],
   '8.8.8.8': ['dns.google'],
-  '8.8.4.4': [],
+  '8.8.4.4': ['dns.google'],
   '1.1.1.1': ['one.one.one.one'],
 };
 
-const addresses = new Map(Object.entries(names).flatMap(([address, all]) => all.map((name) => [name, address])));
+/** A name with several addresses resolves to the first. */
+const addresses = new Map(
+  Object.entries(names)
+    .flatMap(([address, all]) => all.map((name) => [name, address] as const))
+    .reverse(),
+);
 
 /** The address of a name outside the lab; undefined for one that does not exist. */
 export const outsideAddress = (name: string): string | undefined =>
   addresses.get(name.toLowerCase().replace(/\.$/, ''));
+
+/** The name of an address outside the lab, for reverse look-ups. */
+export const outsideName = (address: string): string | undefined =>
+  isOutside(address) ? names[address]?.[0] : undefined;
+
+/** Whether a name server on the Internet has this address. */
+export const isPublicNameServer = (address: string): boolean => ['8.8.8.8', '8.8.4.4', '1.1.1.1'].includes(address);
 
 export const isOutside = (address: string): boolean => Object.hasOwn(names, address);
 

@@ -1,4 +1,4 @@
-import { fetched, table, type Programs } from './table.ts';
+import { fetched, table, unemulated, type Programs } from './table.ts';
 
 /** What only packages and images bring: loaded with the first of them. */
 const brought = fetched({
@@ -9,7 +9,7 @@ const brought = fetched({
   go: () => import('./languages/go.ts'),
   'gosu su-exec': () => import('./users/gosu.ts'),
   hey: () => import('./http/hey.ts'),
-  'figlet htop': () => import('./not-emulated.ts'),
+  [unemulated.packages]: () => import('./not-emulated.ts'),
   htpasswd: () => import('./users/htpasswd.ts'),
   'ncat netcat': () => import('./network/nc.ts'),
   'node nodejs': () => import('./languages/node.ts'),

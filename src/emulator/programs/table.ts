@@ -28,6 +28,7 @@ export const unemulated = {
     systemd-run taskset tc tune2fs update-alternatives users visudo vmstat w wall xz zless
     dumpe2fs e2fsck fstrim ifdown ifup ip6tables ip6tables-restore ip6tables-save iptables-legacy iptables-nft lsmem lspci
     resolvectl slabtop systemd-cat tracepath udevadm docker-compose docker-machine`,
+  packages: 'figlet htop',
 };
 
 /** Files for an image's programs that aren't emulated. @param names separated by white space */

@@ -1,6 +1,7 @@
 import { NetError, type Process, type Program } from '../../host/index.ts';
 import { oneOf, program, readOptions } from '../../programs/shared/options.ts';
 import type { Co, Source } from '../../sim/index.ts';
+import { reportsLimit } from '../../text/limits.ts';
 import type { Reply } from './values.ts';
 
 /**
@@ -77,7 +78,9 @@ export const client: Program = program(function* (self) {
       if (command[0]?.toUpperCase() === 'AUTH' && typeof reply === 'object' && reply && 'ok' in reply)
         password = command.at(-1) ?? '';
       yield* self.print(`${shown(reply, human)}\n`);
-      return Number(options.has('e') && typeof reply === 'object' && reply !== null && 'error' in reply);
+      if (typeof reply !== 'object' || reply === null || !('error' in reply)) return 0;
+      // The real client exits with 0 after an error, but a script must not take a refusal for success.
+      return Number(options.has('e') || reportsLimit(reply.error, 'refused'));
     } catch (error) {
       if (!(error instanceof NetError)) throw error;
       const why = error.fault === 'no such host' ? 'Name or service not known' : error.fault.replace(/^c/, 'C');
@@ -92,7 +95,9 @@ export const client: Program = program(function* (self) {
     if (text === '') return 0;
     for (const line of text.split('\n').map((each) => each.trim())) {
       if (/^(exit|quit)$/i.test(line)) return 0;
-      if (line !== '') yield* run(wordsOf(line));
+      if (/^(help|clear|connect)\b/i.test(line))
+        yield* self.printError(`redis-cli: ${line} is not emulated by Swarmbox.\n`);
+      else if (line !== '') yield* run(wordsOf(line));
     }
   }
 });

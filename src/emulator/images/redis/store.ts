@@ -1,5 +1,6 @@
 import { second, wait, type Clock, type Co, type Micros } from '../../sim/index.ts';
 import { hashes } from './hash.ts';
+import { isUnemulated, notEmulated } from './unemulated.ts';
 import { noInteger, wrongType, type RunCommand, type Command, type Keys, type Reply, type Server } from './values.ts';
 
 /** The keys of one redis server, with the commands that tutorials use. */
@@ -36,6 +37,7 @@ export class RedisStore {
     const command = name.toUpperCase();
     if (command === 'BLPOP' || command === 'BRPOP') return yield* this.#pop(command.slice(1), args);
     const entry = Object.hasOwn(commands, command) ? commands[command as keyof typeof commands] : undefined;
+    if (!entry && isUnemulated(command)) return notEmulated(command);
     if (!entry) {
       const shown = args.map((arg) => `'${arg}' `).join('');
       return { error: `ERR unknown command '${name}', with args beginning with: ${shown}` };
@@ -99,7 +101,8 @@ const push =
 
 const pop =
   (front: boolean): RunCommand =>
-  (keys, [key = '']) => {
+  (keys, [key = '', count]) => {
+    if (count !== undefined) return notEmulated('popping several elements');
     const list = listOf(keys, key);
     if (!list) return wrongType;
     const item = front ? list.shift() : list.pop();
@@ -123,15 +126,22 @@ const about: Readonly<Record<string, (keys: Keys, server: Server) => string>> = 
   Keyspace: (keys) => (keys.size > 0 ? `db0:keys=${keys.size},expires=0,avg_ttl=0\r\n` : ''),
 };
 
+const otherSections = /^(clients|memory|persistence|(command|latency|error)?stats|cpu|modules|cluster|sentinel)$/;
+
 const commands = {
   ...hashes,
   PING: [0, 1, (_, [text]) => text ?? { ok: 'PONG' }],
   ECHO: [1, 1, (_, [text = '']) => text],
-  SELECT: [1, 1, () => ({ ok: 'OK' })],
+  SELECT: [1, 1, (_, [index]) => (index === '0' ? { ok: 'OK' } : notEmulated('a database other than 0'))],
   SET: [
     2,
-    6,
-    (keys, [key = '', value = '']) => {
+    Infinity,
+    (keys, [key = '', value = '', ...words]) => {
+      const options = words.map((word) => word.toUpperCase());
+      const refused = options.find((word) => /^([EP]X(AT)?|KEEPTTL|GET|IF\w+)$/.test(word));
+      if (refused !== undefined) return notEmulated(`SET with ${refused}`);
+      if (!/^(NX|XX|)$/.test(options.join(' '))) return { error: 'ERR syntax error' };
+      if (options[0] === (keys.has(key) ? 'NX' : 'XX')) return null;
       keys.set(key, value);
       return { ok: 'OK' };
     },
@@ -153,8 +163,8 @@ const commands = {
   INCRBY: [2, 2, (keys, [key = '', by = '']) => (/^-?\d+$/.test(by) ? add(keys, key, Number(by)) : noInteger)],
   LPUSH: [2, Infinity, push(true)],
   RPUSH: [2, Infinity, push(false)],
-  LPOP: [1, 1, pop(true)],
-  RPOP: [1, 1, pop(false)],
+  LPOP: [1, 2, pop(true)],
+  RPOP: [1, 2, pop(false)],
   LLEN: [1, 1, (keys, [key = '']) => listOf(keys, key)?.length ?? wrongType],
   LRANGE: [
     3,
@@ -175,11 +185,16 @@ const commands = {
   ],
   INFO: [
     0,
-    1,
-    (keys, [section = ''], server) =>
-      Object.entries(about)
-        .filter(([name]) => section === '' || name.toLowerCase() === section.toLowerCase())
+    Infinity,
+    (keys, sections, server) => {
+      const wanted = sections.map((name) => name.toLowerCase());
+      const refused = wanted.find((name) => otherSections.test(name));
+      if (refused !== undefined) return notEmulated(`INFO ${refused}`);
+      const isAll = wanted.length === 0 || wanted.some((name) => /^(all|default|everything)$/.test(name));
+      return Object.entries(about)
+        .filter(([name]) => isAll || wanted.includes(name.toLowerCase()))
         .map(([name, text]) => `# ${name}\r\n${text(keys, server)}`)
-        .join('\r\n'),
+        .join('\r\n');
+    },
   ],
 } as const satisfies Readonly<Record<string, Command>>;

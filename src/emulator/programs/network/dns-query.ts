@@ -1,7 +1,7 @@
 import type { Process } from '../../host/index.ts';
 import { millisecond, second, type Co } from '../../sim/index.ts';
 import { NotEmulated } from '../shared/options.ts';
-import { askNameServer, clientOfServer, nameServer, reverseName } from './name-server.ts';
+import { askNameServer, explainUnknown, nameServer, outsideRecords, reverseName } from './name-server.ts';
 
 /** The seconds for which clients may cache answers of Docker's name server (moby libnetwork/resolver respTTL). */
 export const TTL = 600;
@@ -36,13 +36,16 @@ export function readQuestion(self: Process, words: readonly string[], isReverse:
 /** Asks a name server; undefined if there is none at the address. */
 export function* query(self: Process, { name, type, at }: DnsQuestion, patience = 15 * second): Co<Answer | undefined> {
   const [address = at] = self.space.lookup(at) ?? [];
-  if (!clientOfServer(self, address)) {
+  const found = askNameServer(self, name, address);
+  if (!found) {
     yield* self.sleep(patience);
     return undefined;
   }
   yield* self.sleep(0.2 * millisecond);
-  const found = askNameServer(self, name, address);
   const kind = name.includes('.in-addr.arpa') ? 'PTR' : 'A';
+  if (found.length === 0) yield* explainUnknown(self, name);
+  else if (type !== kind && type !== 'ANY' && outsideRecords(name).length > 0)
+    throw new NotEmulated(`the ${type} record of a name outside the lab`);
   const records = type === kind || type === 'ANY' ? found.map((each) => (kind === 'PTR' ? `${each}.` : each)) : [];
   return { known: found.length > 0, type: kind, records, id: self.chance.integer('dns-id', name, 65_536) };
 }

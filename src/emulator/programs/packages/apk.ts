@@ -4,7 +4,7 @@ import { strftime } from '../../text/strftime.ts';
 import { NotEmulated, program, readOptions } from '../shared/options.ts';
 import { alpine } from './alpine.ts';
 import { FEW_PACKAGES, withNeeds } from './catalogue.ts';
-import { installPrograms } from './install.ts';
+import { installPrograms, warnOfUnemulated } from './install.ts';
 import { fetchTime, reachesMirror } from './mirror.ts';
 import { alpineRepositories } from './sources.ts';
 
@@ -132,6 +132,10 @@ function* add(call: Call): Co<number> {
       all.map((entry) => ({ ...entry, members: entry.members.filter((name) => !names.includes(name)) })),
     );
   yield* finish(call, fresh.length > 0);
+  yield* warnOfUnemulated(
+    self,
+    names.filter((name) => !has.has(name)),
+  );
   return 0;
 }
 

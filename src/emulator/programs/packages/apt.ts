@@ -8,6 +8,7 @@ import { sizeText, wrapNames } from './apt-words.ts';
 import { FEW_PACKAGES, withNeeds, type Package } from './catalogue.ts';
 import { debian } from './debian.ts';
 import { dpkgInstall, dpkgRemove, installedOn } from './dpkg-database.ts';
+import { warnOfUnemulated } from './install.ts';
 import { LISTS, sourcesOf } from './lists.ts';
 import { withHistory } from './logs.ts';
 import { fetchTime, reachesMirror } from './mirror.ts';
@@ -135,7 +136,9 @@ function* install(call: Call, names: readonly string[]): Co<number> {
   );
   const also = added.filter((each) => !changes.added.includes(each));
   yield* print(call, wrapNames('The following additional packages will be installed:', namesOf(also)));
-  return yield* change(call, { ...changes, added }, also.length > 0);
+  const status = yield* change(call, { ...changes, added }, also.length > 0);
+  if (status === 0) yield* warnOfUnemulated(call.self, namesOf(changes.added));
+  return status;
 }
 
 const namesOf = (packages: readonly Package[]): string[] => packages.map(({ name }) => name);

@@ -39,6 +39,7 @@ export const contents: Readonly<Record<string, string>> = {
   expect: 'expect',
   figlet: 'figlet',
   file: 'file',
+  'fortune-mod': 'fortune',
   'g++': 'g++',
   gettext: 'envsubst',
   'gettext-base': 'envsubst',
@@ -168,3 +169,10 @@ export const contents: Readonly<Record<string, string>> = {
   'xz-utils': 'xz unxz',
   zip: 'zip',
 };
+
+/** Packages with a server, which Debian starts as soon as it is installed. */
+export const servers: ReadonlySet<string> = new Set(
+  `apache2 bind9 chrony cron dnsmasq glusterfs-server haproxy keepalived mariadb mariadb-server memcached mysql-server
+  nfs-kernel-server nginx ntp openssh-server php-fpm postgresql postgresql17 rabbitmq-server redis redis-server rsyslog
+  socklog squid stunnel stunnel4 supervisor`.split(/\s+/),
+);

@@ -1,7 +1,8 @@
 import type { FileSystem, Process, Program } from '../../host/index.ts';
-import { lazy } from '../../sim/index.ts';
+import { lazy, type Co } from '../../sim/index.ts';
 import { installable } from '../installable.ts';
-import { contents } from './contents.ts';
+import { unemulated } from '../table.ts';
+import { contents, servers } from './contents.ts';
 
 /* Installs the programs of packages on a disk. */
 
@@ -38,4 +39,24 @@ export function installPrograms(self: Process, name: string): string[] {
     if (program !== notEmulated || added.includes(path)) files.writeProgram(path, program);
   }
   return added;
+}
+
+const refusing = new Set(Object.values(unemulated).join(' ').split(/\s+/));
+
+/** Whether the main program of a package would only say that it isn't emulated. */
+function isRefused(self: Process, name: string): boolean {
+  const main = programPaths(name)[0]?.split('/').pop();
+  return main !== undefined && main !== 'docker' && (refusing.has(main) || programOf(self, main) === notEmulated);
+}
+
+/** Says which of the packages that have just been installed won't work. */
+export function* warnOfUnemulated(self: Process, names: readonly string[]): Co<void> {
+  const idle = names.filter((name) => servers.has(name));
+  const refused = names.filter((name) => !servers.has(name) && isRefused(self, name));
+  for (const name of idle)
+    yield* self.printError(
+      `The package ${name} is not emulated by Swarmbox, so it has no service and nothing listens. Run servers from their images.\n`,
+    );
+  if (refused.length > 0)
+    yield* self.printError(`Swarmbox installs these packages, but can't run their programs: ${refused.join(' ')}\n`);
 }

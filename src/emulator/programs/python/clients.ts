@@ -5,6 +5,7 @@ import { natives } from './builtins.ts';
 import { dumps, loads } from './json.ts';
 import { decoded, encoded } from './methods.ts';
 import { thing } from './standard.ts';
+import { Unsupported } from './syntax.ts';
 import {
   Bytes,
   Class,
@@ -68,6 +69,8 @@ const client = (host: string, port: number, asText: boolean): Value => {
   };
   const method = (name: string): Call =>
     function* (args, named, py) {
+      const option = Object.keys(named).find((key) => key !== 'mapping');
+      if (option !== undefined) throw new Unsupported(`Redis.${name}(${option}=…)`);
       const mapping = named['mapping'] instanceof Dict ? [...named['mapping'].entries.values()].flat() : [];
       const words = [...args, ...mapping].map((arg) => (arg instanceof Bytes ? arg.text : textOf(arg)));
       if (name === 'incr' && words.length === 2) return value(yield* command(py, host, port, ['INCRBY', ...words]));

@@ -1,5 +1,14 @@
+import type { Process } from '../../host/index.ts';
+import { askNameServer, explainUnknown, nameServer, reverseName } from '../network/name-server.ts';
+import { hostName, isAddress } from '../network/names.ts';
 import { rowsOf } from '../shared/accounts.ts';
 import { Failure, NotEmulated, oneOf, program, readOptions } from '../shared/options.ts';
+
+/** The name of an address, from /etc/hosts or the name server. */
+function nameOf(self: Process, address: string): string | undefined {
+  const listed = hostName(self, address);
+  return listed === address ? askNameServer(self, reverseName(address), nameServer(self))?.[0] : listed;
+}
 
 /** Looks up accounts, or host names in the order in which programs do: /etc/hosts first. */
 export const main = program(function* (self) {
@@ -15,9 +24,11 @@ export const main = program(function* (self) {
     return found.every(Boolean) ? 0 : 2;
   }
   if (names.length === 0) throw new NotEmulated('listing all hosts', 'Read /etc/hosts.');
-  for (const name of names) {
-    const found = self.space.lookup(name);
-    if (!found) return 2;
+  for (const key of names) {
+    const found = self.space.lookup(key);
+    const name = database === 'hosts' && isAddress(key) ? nameOf(self, key) : key;
+    if (!found) yield* explainUnknown(self, key);
+    if (!found || name === undefined) return 2;
     const shown = database === 'hosts' ? found : found.slice(0, 1);
     for (const address of shown)
       yield* self.print(
