@@ -4,7 +4,7 @@ import { untilSignal } from '../shared/daemon.ts';
 import { accessTime, clockTime, dateOf } from '../shared/dates.ts';
 import { askRedis } from '../redis/client.ts';
 import { askSql } from '../sql/client.ts';
-import type { Result } from '../sql/engine.ts';
+import type { Result } from '../sql/model.ts';
 
 /* The example voting app: vote → redis → worker → db → result. The parts find each other by these names. */
 

@@ -1,6 +1,7 @@
 import { NetError, type Process } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
-import type { Cell, Result } from './engine.ts';
+import type { Cell, Dialect, Result } from './model.ts';
+import { split } from './script.ts';
 import type { SqlAnswer, SqlRequest } from './server.ts';
 
 /** Sends SQL to a database server. Returns the text of the network error if it cannot be reached. */
@@ -19,27 +20,41 @@ export function* askSql(
   }
 }
 
-/** Reads statements from a prompt or a pipe, one by one, until the end of the input. */
-export function* converse(
-  self: Process,
-  prompts: readonly [first: string, more: string],
-  run: (text: string) => Co<boolean>,
-): Co<void> {
-  let text = '';
+/** What a client does with its input. Each function returns whether to go on. */
+export interface Conversation {
+  readonly dialect: Dialect;
+  /** @param isContinued whether a statement has been begun */
+  readonly prompt: (isContinued: boolean) => string;
+  /** Sends statements to the server. */
+  readonly sql: (text: string) => Co<boolean>;
+  /** Runs a command of the client's own, such as `\dt`. */
+  readonly command: (line: string) => Co<boolean>;
+}
+
+function* runPieces(pieces: readonly string[], { sql, command }: Conversation): Co<boolean> {
+  let batch: string[] = [];
+  for (const [i, piece] of pieces.entries()) {
+    if (piece.startsWith('\\')) {
+      if (!(yield* command(piece.replace(/\s*;$/, '')))) return false;
+      continue;
+    }
+    batch.push(piece);
+    if (pieces[i + 1]?.startsWith('\\') === false) continue;
+    if (!(yield* sql(batch.join(';\n')))) return false;
+    batch = [];
+  }
+  return true;
+}
+
+/** Runs a script, or else standard input as it arrives, with prompts on a terminal. */
+export function* converse(self: Process, conversation: Conversation, script?: string): Co<void> {
+  let text = script ?? '';
   for (;;) {
-    if (self.stdin.terminal) yield* self.print(text === '' ? prompts[0] : prompts[1]);
-    const typed = yield* self.stdin.read();
-    if (typed === '') {
-      if (text.trim() !== '') yield* run(text.trim());
-      return;
-    }
-    text += typed;
-    const whole = /;\s*$/.test(text) || /^\s*(\\|exit|quit)/i.test(text);
-    if (text.trim() === '') text = '';
-    else if (whole) {
-      if (!(yield* run(text.trim()))) return;
-      text = '';
-    }
+    if (script === undefined && self.stdin.terminal) yield* self.print(conversation.prompt(text !== ''));
+    const typed = script === undefined ? yield* self.stdin.read() : '';
+    const { pieces, rest } = split((text + typed).replace(/^\uFEFF/, ''), conversation.dialect, typed === '');
+    if (!(yield* runPieces(pieces, conversation)) || typed === '') return;
+    text = rest.trim() === '' ? '' : rest;
   }
 }
 
@@ -49,7 +64,10 @@ export const isRows = (result: Result): result is Extract<Result, { columns: unk
 
 export const NO_ROLLBACK = 'ROLLBACK is not emulated by Swarmbox, so a transaction that is sent with it is not run';
 
-export function* warnOfTransactions(self: Process, name: string, results: readonly Result[]): Co<void> {
+/** Says which parts of the statements had no effect, or another one than on a real server. */
+export function* warnOfLimits(self: Process, name: string, results: readonly Result[]): Co<void> {
+  for (const what of new Set(results.flatMap((result) => (isRows(result) ? [] : (result.ignored ?? [])))))
+    yield* self.printError(`${name}: ${what} is not emulated by Swarmbox and has no effect.\n`);
   if (results.some((result) => !isRows(result) && /^(BEGIN|START)/.test(result.done)))
     yield* self.printError(
       `${name}: transactions are not emulated by Swarmbox, so each statement takes effect at once.\n`,

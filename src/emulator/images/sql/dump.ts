@@ -1,53 +1,17 @@
 import type { Process, Program } from '../../host/index.ts';
-import { Failure, NotEmulated, oneOf, program, readOptions } from '../../programs/shared/options.ts';
+import { Exit, Failure, NotEmulated, oneOf, program, readOptions } from '../../programs/shared/options.ts';
 import type { Co } from '../../sim/index.ts';
 import { wholePattern } from '../../text/pattern.ts';
-import { askSql, isRows } from './client.ts';
-import type { Cell, Result } from './engine.ts';
+import { askSql } from './client.ts';
+import { mysqlTable, postgresDump, type PostgresOptions, type Tables } from './dump-text.ts';
 import { LOGIN_OPTIONS, loginOf, refusal, unreachable } from './login.ts';
+import type { Databases } from './model.ts';
 import { clientOf, MYSQL_LOGIN, MYSQL_TRANSPORT } from './mysql.ts';
-import type { SqlAnswer } from './server.ts';
 
-/* Writes backups as SQL text, which the emulated servers can read again. */
+/* The programs that write backups as SQL text. */
 
-type Ask = (text: string) => Co<SqlAnswer | string>;
-
-const literal = (cell: Cell): string =>
-  cell === null ? 'NULL' : typeof cell === 'number' ? String(cell) : `'${cell.replaceAll("'", "''")}'`;
-
-/** The rows of a statement, or the server's error as text. */
-function* rowsOf(ask: Ask, text: string): Co<Extract<Result, { rows: unknown }> | string> {
-  const answer = yield* ask(text);
-  if (typeof answer === 'string') return answer;
-  if ('refused' in answer) return answer.refused;
-  const [result] = answer.results;
-  return result && isRows(result) ? result : { columns: [], rows: [] };
-}
-
-/** The statements that create the tables of a database. @returns the server's error in `failed`, if there is one */
-function* tablesOf(
-  ask: Ask,
-  patterns: readonly string[] = [],
-  isDataOnly = false,
-): Co<{ text: string; failed?: string }> {
-  const names = yield* rowsOf(ask, 'show tables');
-  if (typeof names === 'string') return { text: '', failed: names };
-  let text = '';
-  const wanted = patterns.map((word) => wholePattern(word.toLowerCase().replace(/^public\.|"/g, '')));
-  const chosen = names.rows.filter(([name]) => wanted.length === 0 || wanted.some((each) => each.test(String(name))));
-  if (wanted.length > 0 && chosen.length === 0) throw new Failure('error: no matching tables were found');
-  for (const [name = ''] of chosen) {
-    const table = yield* rowsOf(ask, `select * from ${name ?? ''}`);
-    if (typeof table === 'string') continue;
-    const definitions = [
-      ...table.columns.map((column) => `${column} text`),
-      ...(table.keys ?? []).map((key) => `CONSTRAINT ${key.name} ${key.kind} (${key.columns.join(', ')})`),
-    ];
-    text += isDataOnly ? '\n' : `\nCREATE TABLE ${name ?? ''} (\n    ${definitions.join(',\n    ')}\n);\n`;
-    for (const row of table.rows) text += `INSERT INTO ${name ?? ''} VALUES (${row.map(literal).join(', ')});\n`;
-  }
-  return { text };
-}
+const tablesOf = (all: Databases, database: string): Tables =>
+  Object.entries(all[database] ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
 
 /** Writes to the file of a flag, or to standard output. */
 function* write(self: Process, path: string | undefined, text: string): Co<void> {
@@ -57,83 +21,96 @@ function* write(self: Process, path: string | undefined, text: string): Co<void>
 
 /** `pg_dump` and `pg_dumpall`. */
 export const postgres: Program = program(function* (self, name) {
-  const options = yield* readOptions(self, `${LOGIN_OPTIONS} f|file= F|format= c|clean a|data-only t|table=`, {
-    // A dump always has INSERT statements, and no owners or privileges.
-    inert: 'inserts O|no-owner x|no-privileges|no-acl if-exists w|no-password',
-  });
-  oneOf(options.value('F') ?? 'p', ['p', 'plain'], '--format=');
-  const login = loginOf(self, options);
-  const { host, port } = login;
-  const asking =
-    (database: string): Ask =>
-    (text) =>
-      askSql(self, host ?? '127.0.0.1', port, { ...login, database, text });
-  const isAll = name === 'pg_dumpall';
-  if (isAll && options.has('t')) throw new NotEmulated('option -t');
-  if (options.has('a') && options.has('c'))
-    throw new Failure('error: options -c/--clean and -a/--data-only cannot be used together');
-  let databases = [login.database];
-  if (isAll) {
-    const all = yield* rowsOf(asking('postgres'), 'show databases');
-    if (typeof all !== 'string') databases = all.rows.map(([database]) => String(database));
-  }
-  let text = `--\n-- PostgreSQL database ${isAll ? 'cluster ' : ''}dump\n--\n`;
-  for (const database of databases) {
-    const { text: tables, failed } = yield* tablesOf(
-      asking(isAll && database === login.user ? 'postgres' : database),
-      options.values('t'),
-      options.has('a'),
-    );
-    if (failed !== undefined) {
-      const why = /^(password|database)$/.test(failed)
-        ? refusal(login, failed)
-        : unreachable(host, port, failed as Parameters<typeof unreachable>[2]);
-      yield* self.printError(`${name}: error: ${why}\n`);
-      return 1;
-    }
-    text += `${isAll ? `\n\\connect ${database}\n` : ''}${options.has('c') ? tables.replace(/^CREATE TABLE (\S+)/gm, 'DROP TABLE IF EXISTS $1;\n$&') : tables}`;
-  }
-  yield* write(
+  const options = yield* readOptions(
     self,
-    options.value('f'),
-    `${text}\n--\n-- PostgreSQL database ${isAll ? 'cluster ' : ''}dump complete\n--\n\n`,
+    `${LOGIN_OPTIONS} f|file= F|format= c|clean if-exists a|data-only s|schema-only t|table= inserts column-inserts
+    O|no-owner`,
+    // The server has no privileges, and never asks for a password.
+    { inert: 'x|no-privileges|no-acl w|no-password' },
+  );
+  const { has } = options;
+  oneOf(options.value('F') ?? 'p', ['p', 'plain'], '--format=');
+  const isAll = name === 'pg_dumpall';
+  if (isAll && has('t')) throw new NotEmulated('option -t');
+  if (has('a') && has('c')) throw new Failure('error: options -c/--clean and -a/--data-only cannot be used together');
+  const login = { ...loginOf(self, options), ...(isAll && { database: 'postgres' }) };
+  const { host, port, user } = login;
+  const answer = yield* askSql(self, host ?? '127.0.0.1', port, { ...login, text: '', readsAll: true });
+  if (typeof answer === 'string') throw new Failure(`error: ${unreachable(host, port, answer)}`);
+  if ('refused' in answer) throw new Failure(`error: ${refusal(login, answer.refused)}`);
+
+  const { all = {}, version = '' } = answer;
+  const form: PostgresOptions = {
+    hasSchema: !has('a'),
+    hasData: !has('s'),
+    owner: has('O') ? undefined : user,
+    rows: has('column-inserts') ? 'column inserts' : has('inserts') ? 'inserts' : 'copy',
+    clean: !has('c') ? 'no' : has('if-exists') ? 'if exists' : 'always',
+  };
+  const wanted = options.values('t').map((word) => wholePattern(word.toLowerCase().replace(/^public\.|"/g, '')));
+  const dumpOf = (database: string): string => {
+    const tables = tablesOf(all, database).filter(([table]) => !has('t') || wanted.some((each) => each.test(table)));
+    if (has('t') && tables.length === 0) throw new Failure('error: no matching tables were found');
+    return postgresDump(tables, /[\d.]+/.exec(version)?.[0] ?? '', form);
+  };
+  if (!isAll) {
+    yield* write(self, options.value('f'), dumpOf(login.database));
+    return 0;
+  }
+  const dumps = Object.keys(all).map(
+    (each) => `${each === 'postgres' ? '' : `CREATE DATABASE ${each};\n\n`}\\connect ${each}\n\n${dumpOf(each)}`,
+  );
+  const title = (end: string): string => `--\n-- PostgreSQL database cluster dump${end}\n--\n\n`;
+  yield* write(self, options.value('f'), title('') + dumps.join('') + title(' complete'));
+  yield* self.printError(
+    'pg_dumpall: dumping roles is not emulated by Swarmbox, so the dump has only the databases.\n',
   );
   return 0;
 });
 
 /** `mysqldump` and `mariadb-dump`. */
 export const mysql: Program = program(function* (self, name) {
-  const options = yield* readOptions(self, `${MYSQL_LOGIN} A|all-databases B|databases r|result-file=`, {
-    // The server has only tables, and no locks or transactions.
-    inert: `${MYSQL_TRANSPORT} single-transaction q|quick opt l|lock-tables=? skip-lock-tables R|routines triggers E|events
+  const options = yield* readOptions(
+    self,
+    `${MYSQL_LOGIN} A|all-databases B|databases r|result-file= d|no-data t|no-create-info`,
+    {
+      // The server has only tables, and no locks or transactions.
+      inert: `${MYSQL_TRANSPORT} single-transaction q|quick opt l|lock-tables=? skip-lock-tables R|routines triggers E|events
       no-tablespaces`,
-  });
+    },
+  );
+  const { has, operands } = options;
+  if (operands.length === 0 && !has('A')) throw new Exit(`Usage: ${name} [OPTIONS] database [tables]\n`);
   const { ask, refusal: why } = yield* clientOf(self, options);
-  const [rest, all] = [options.operands, options.has('A')];
-  const several = all || options.has('B');
-  if (!several && rest.length > 1) throw new NotEmulated('dumping single tables');
-  let databases = several ? rest : rest.slice(0, 1);
-  if (all) {
-    const found = yield* rowsOf((text) => ask(text, ''), 'show databases');
-    if (typeof found !== 'string')
-      databases = found.rows.map(([database]) => String(database)).filter((each) => !/_schema$|^sys$/.test(each));
+  const answer = yield* ask('', '', true);
+  if (typeof answer === 'string' || 'refused' in answer) {
+    const error = why(typeof answer === 'string' ? answer : answer.refused).replace(' (', ': (');
+    throw new Failure(`Got error: ${error} when trying to connect`, 2);
   }
-  if (databases.length === 0 && !all) {
-    yield* self.printError(`Usage: ${name} [OPTIONS] database [tables]\n`);
-    return 1;
+
+  const { all = {}, version = '' } = answer;
+  const several = has('A') || has('B');
+  const own = Object.keys(all).filter((each) => !/_schema$|^(sys|mysql)$/.test(each));
+  const [databases, wanted] = several ? [has('A') ? own : operands, []] : [operands.slice(0, 1), operands.slice(1)];
+  let text = `-- MySQL dump 10.13  Distrib ${version}, for Linux (x86_64)
+--
+-- Host: ${options.value('h') ?? 'localhost'}    Database: ${has('A') ? '' : databases[0]}
+-- ------------------------------------------------------
+-- Server version\t${version}
+
+/*!40014 SET @OLD_FOREIGN_KEY_CHECKS=@@FOREIGN_KEY_CHECKS, FOREIGN_KEY_CHECKS=0 */;
+`;
+  for (const database of databases) {
+    if (!Object.hasOwn(all, database))
+      throw new Failure(`Got error: 1049: Unknown database '${database}' when selecting the database`, 2);
+    const tables = tablesOf(all, database).filter(([table]) => wanted.length === 0 || wanted.includes(table));
+    const missing = wanted.find((each) => !tables.some(([table]) => table === each));
+    if (missing !== undefined) throw new Failure(`Couldn't find table: "${missing}"`, 6);
+    if (several) text += `\nCREATE DATABASE /*!32312 IF NOT EXISTS*/ \`${database}\`;\n\nUSE \`${database}\`;\n`;
+    for (const [table, content] of tables)
+      text += mysqlTable(table, content, { hasSchema: !has('t'), hasData: !has('d') });
   }
-  let text = `-- MySQL dump 10.13\n--\n-- Host: ${options.value('h') ?? 'localhost'}\n-- ------------------------------------------------------\n`;
-  for (const database of databases.length > 0 ? databases : ['']) {
-    const { text: tables, failed } = yield* tablesOf((statement) => ask(statement, database));
-    if (failed !== undefined) {
-      const error = failed === 'database' ? `1049: Unknown database '${database}'` : why(failed).replace(' (', ': (');
-      yield* self.printError(
-        `${name}: Got error: ${error} when ${failed === 'database' ? 'selecting the database' : 'trying to connect'}\n`,
-      );
-      return 2;
-    }
-    text += `${several ? `\nCREATE DATABASE IF NOT EXISTS ${database};\nUSE ${database};\n` : ''}${tables}`;
-  }
-  yield* write(self, options.value('r'), `${text}\n-- Dump completed\n`);
+  text += '\n/*!40014 SET FOREIGN_KEY_CHECKS=@OLD_FOREIGN_KEY_CHECKS */;\n\n-- Dump completed\n';
+  yield* write(self, options.value('r'), text);
   return 0;
 });

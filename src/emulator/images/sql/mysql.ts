@@ -1,8 +1,8 @@
 import type { Process, Program } from '../../host/index.ts';
 import { program, readOptions, type Declared, type Options } from '../../programs/shared/options.ts';
 import { second, within, type Co } from '../../sim/index.ts';
-import { askSql, cellText, converse, isRows, NO_ROLLBACK, warnOfTransactions } from './client.ts';
-import type { Result, SqlError } from './engine.ts';
+import { askSql, cellText, converse, isRows, NO_ROLLBACK, warnOfLimits } from './client.ts';
+import type { Result, SqlError } from './model.ts';
 
 const socket = '/var/run/mysqld/mysqld.sock';
 export const MYSQL_LOGIN = 'h|host= P|port= u|user= p|password=? connect-timeout|connect_timeout=';
@@ -12,7 +12,8 @@ export const MYSQL_TRANSPORT = 'S|socket= protocol= skip-ssl ssl-mode= default-c
 
 /** Formats rows as a framed table on a terminal, and with tabs elsewhere. @param named whether the columns' names come first */
 function table(result: Result, human: boolean, named: boolean): string {
-  if (!isRows(result)) return human ? `Query OK, ${result.count} rows affected\n\n` : '';
+  if (!isRows(result) && result.done === 'USE') return human ? 'Database changed\n' : '';
+  if (!isRows(result)) return human ? `Query OK, ${result.count} row${result.count === 1 ? '' : 's'} affected\n\n` : '';
   const { expressions, rows } = result;
   const columns = expressions?.map((text) => text.replace(/^'(.*)'$/, '$1')) ?? result.columns;
   const texts = [columns, ...rows.map((row) => row.map((cell) => cellText(cell, 'NULL')))];
@@ -37,12 +38,13 @@ export const errorText = ({ kind, subject }: Pick<SqlError, 'kind' | 'subject'>,
     table: `ERROR 1146 (42S02) at line 1: Table '${database}.${subject}' doesn't exist`,
     exists: `ERROR 1050 (42S01) at line 1: Table '${subject}' already exists`,
     database:
-      database === ''
+      subject === ''
         ? 'ERROR 1046 (3D000) at line 1: No database selected'
         : `ERROR 1049 (42000) at line 1: Unknown database '${subject}'`,
     column: `ERROR 1054 (42S22) at line 1: Unknown column '${subject}' in 'field list'`,
     beyond: 'ERROR: this statement is not emulated by Swarmbox',
     duplicate: `ERROR 1062 (23000) at line 1: Duplicate entry for key '${subject.replace(/_pkey$/, '.PRIMARY')}'`,
+    invalid: `ERROR ${subject.replace(':', ' at line 1:')}`,
     rollback: `ERROR: ${NO_ROLLBACK}`,
     standby:
       'ERROR 1290 (HY000) at line 1: The MySQL server is running with the --read-only option so it cannot execute this statement',
@@ -63,7 +65,10 @@ const insecure = (self: Process): string =>
 export function* clientOf(
   self: Process,
   options: Pick<Options<Declared<typeof MYSQL_LOGIN>>, 'value'>,
-): Co<{ ask: (text: string, database: string) => ReturnType<typeof askSql>; refusal: (fault: string) => string }> {
+): Co<{
+  ask: (text: string, database: string, readsAll?: boolean) => ReturnType<typeof askSql>;
+  refusal: (fault: string) => string;
+}> {
   const host = options.value('h') ?? self.env.get('MYSQL_HOST');
   const port = Number(options.value('P') ?? 3306);
   const user = options.value('u') ?? self.user.name;
@@ -80,8 +85,8 @@ export function* clientOf(
   const from = host === undefined || host === 'localhost' ? 'localhost' : (host ?? '');
   const limit = Number(options.value('connect-timeout')) * second;
   return {
-    ask(text, database) {
-      const asking = askSql(self, host ?? '127.0.0.1', port, { user, password, database, text });
+    ask(text, database, readsAll = false) {
+      const asking = askSql(self, host ?? '127.0.0.1', port, { user, password, database, text, readsAll });
       return limit > 0 ? within(self.clock, asking, limit, () => 'connection timed out' as const) : asking;
     },
     refusal: (fault) =>
@@ -125,28 +130,43 @@ export const mysql: Program = program(function* (self) {
       );
       return false;
     }
+    database = answer.database ?? database;
     yield* self.print(
       answer.results.map((result) => table(result, human || options.has('t'), !options.has('N'))).join(''),
     );
     if (answer.error) yield* self.printError(`${errorText(answer.error, database)}\n`);
-    yield* warnOfTransactions(self, 'mysql', answer.results);
+    yield* warnOfLimits(self, 'mysql', answer.results);
     return !answer.error;
   }
-  const command = options.has('e') ? options.values('e').join(';\n') : undefined;
-  if (command !== undefined) return (yield* run(command)) ? 0 : 1;
-  if (!(yield* run(''))) return 1;
-  if (human) yield* self.print('Welcome to the MySQL monitor.  Commands end with ; or \\g.\n\n');
-  yield* converse(self, ['mysql> ', '    -> '], function* (text) {
-    if (/^(\\q|exit|quit)/i.test(text)) return false;
-    const [, next] = /^use\s+`?(\w+)/i.exec(text) ?? [];
-    if ((yield* run(text)) && next !== undefined) {
-      database = next;
-      yield* self.print('Database changed\n');
-    }
-    return true;
-  });
-  if (human) yield* self.print('Bye\n');
-  return 0;
+  const script = options.has('e') ? options.values('e').join(';\n') : undefined;
+  const isPrompt = script === undefined && self.stdin.terminal !== undefined;
+  if (script === undefined && !(yield* run(''))) return 1;
+  let status = 0;
+  /** A script ends at its first error. */
+  const goesOn = (hasWorked: boolean): boolean => {
+    status = Number(!hasWorked && !isPrompt);
+    return status === 0;
+  };
+  function* sql(text: string): Co<boolean> {
+    return goesOn(yield* run(text));
+  }
+  function* command(line: string): Co<boolean> {
+    if (/^\\(q|quit|exit)$/i.test(line)) return false;
+    if (/^\\u(se)? /i.test(line)) return yield* sql(line.replace(/^\S+/, 'use'));
+    const [word] = /^\\(status|help|source|delimiter|system|pager|tee)\b/i.exec(line)?.slice(1) ?? [];
+    const name = word ?? line.slice(0, 2);
+    yield* self.printError(
+      word !== undefined || /^\\[?cCdeGghnPpRrsTtWwx#.!]/.test(name)
+        ? `mysql: ${name} is not emulated by Swarmbox.\n`
+        : `ERROR at line 1: Unknown command '${name}'.\n`,
+    );
+    return goesOn(false);
+  }
+  if (isPrompt && human) yield* self.print('Welcome to the MySQL monitor.  Commands end with ;\n\n');
+  const prompt = (isContinued: boolean): string => (isContinued ? '    -> ' : 'mysql> ');
+  yield* converse(self, { dialect: 'mysql', prompt, sql, command }, script);
+  if (isPrompt && human) yield* self.print('Bye\n');
+  return status;
 });
 
 /** `mysqladmin`: `ping`, which needs no login, `status`, and changes of passwords and databases. */
@@ -191,6 +211,7 @@ export const admin: Program = program(function* (self) {
   }
   if (command === 'status') {
     yield* self.print('Uptime: 60  Threads: 2  Questions: 5  Slow queries: 0  Opens: 119  Open tables: 38\n');
+    yield* self.printError(`Swarmbox doesn't keep statistics, so these figures are made up.\n`);
     return 0;
   }
   if (statement === undefined && !/^(flush-\w+|reload|refresh)$/.test(command)) {

@@ -5,7 +5,7 @@ import { clockTime, dateOf } from '../shared/dates.ts';
 import { claimMemory } from '../shared/memory.ts';
 import { orTaken } from '../shared/port-taken.ts';
 import { isReadOnly } from '../shared/read-only.ts';
-import type { Databases } from './engine.ts';
+import type { Databases } from './model.ts';
 import { askSql } from './client.ts';
 import { errorText } from './mysql.ts';
 import { serveSql } from './server.ts';
@@ -115,6 +115,7 @@ function* serve(self: Process, flavour: Flavour): Co<number> {
   const known = (): Record<string, string> => JSON.parse(files.readFile(users)) as Record<string, string>;
   const listen = (): void =>
     serveSql(self, {
+      dialect: 'mysql',
       port: 3306,
       file,
       fresh: {},

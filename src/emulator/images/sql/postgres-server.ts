@@ -5,7 +5,7 @@ import { clockTime, dateOf, millis } from '../shared/dates.ts';
 import { claimMemory } from '../shared/memory.ts';
 import { orTaken } from '../shared/port-taken.ts';
 import { isReadOnly } from '../shared/read-only.ts';
-import type { Databases } from './engine.ts';
+import type { Databases } from './model.ts';
 import { askSql } from './client.ts';
 import { errorText, table } from './psql.ts';
 import { copyFor, filesOf, follow, ownRules, primaryOf } from './replication.ts';
@@ -154,6 +154,7 @@ function* serve(self: Process, version: string): Co<number> {
     const trustsAll =
       files.exists(rules) && /^host\s+all\s+all\s+all\s+(\S+)/m.exec(files.readFile(rules))?.[1] === 'trust';
     serveSql(self, {
+      dialect: 'postgres',
       port,
       file,
       fresh: {},

@@ -1,9 +1,10 @@
 import type { Program } from '../../host/index.ts';
-import { oneOf, program, readOptions } from '../../programs/shared/options.ts';
+import { Failure, oneOf, program, readOptions } from '../../programs/shared/options.ts';
 import { second, within, type Co } from '../../sim/index.ts';
-import { askSql, cellText, converse, isRows, NO_ROLLBACK, warnOfTransactions } from './client.ts';
-import type { Cell, Result, SqlError } from './engine.ts';
+import { askSql, cellText, converse, isRows, NO_ROLLBACK, warnOfLimits, type Conversation } from './client.ts';
+import type { Cell, Databases, Result, SqlError } from './model.ts';
 import { LOGIN_OPTIONS, loginOf, refusal, unreachable } from './login.ts';
+import type { SqlAnswer } from './server.ts';
 
 const socket = '/var/run/postgresql';
 
@@ -17,15 +18,15 @@ interface Layout {
 /** Formats a result as psql does, with numbers aligned to the right. */
 export function table(result: Result, { bare, loose, mark }: Layout): string {
   if (!isRows(result))
-    return `${result.done}${/^(INSERT|UPDATE|DELETE)/.test(result.done) ? ` ${result.count}` : ''}\n`;
-  const { columns, rows } = result;
+    return `${result.done}${/^(INSERT|UPDATE|DELETE|COPY)/.test(result.done) ? ` ${result.count}` : ''}\n`;
+  const { columns, rows, numbers } = result;
   const widths = columns.map((name, i) =>
     Math.max(name.length, ...rows.map((row) => cellText(row[i] ?? null, '').length)),
   );
   const center = (text: string, width: number): string =>
     text.padStart(text.length + Math.floor((width - text.length) / 2)).padEnd(width);
-  const cell = (value: Cell, width: number): string =>
-    typeof value === 'number' ? String(value).padStart(width) : cellText(value, '').padEnd(width);
+  const cell = (value: Cell, i: number): string =>
+    cellText(value, '')[typeof value === 'number' || numbers?.[i] ? 'padStart' : 'padEnd'](widths[i] ?? 0);
   const line = (cells: readonly string[]): string => ` ${cells.join(' | ')}`;
   const last = columns.length - 1;
   const count = `(${rows.length} row${rows.length === 1 ? '' : 's'})`;
@@ -35,14 +36,11 @@ export function table(result: Result, { bare, loose, mark }: Layout): string {
       .map((text) => `${text}\n`)
       .join('');
   }
-  if (bare)
-    return `${rows.map((row) => `${line(row.map((value, i) => cell(value, widths[i] ?? 0))).trimEnd()}\n`).join('')}\n`;
+  if (bare) return `${rows.map((row) => `${line(row.map(cell)).trimEnd()}\n`).join('')}\n`;
   return `${[
     `${line(columns.map((name, i) => center(name, widths[i] ?? 0)))} `,
     widths.map((width) => '-'.repeat(width + 2)).join('+'),
-    ...rows.map((row) =>
-      line(row.map((value, i) => cell(value, widths[i] ?? 0))).replace(last >= 0 ? / +$/ : /$^/, ''),
-    ),
+    ...rows.map((row) => line(row.map(cell)).replace(last >= 0 ? / +$/ : /$^/, '')),
     count,
   ].join('\n')}\n\n`;
 }
@@ -57,47 +55,30 @@ export const errorText = ({ kind, subject }: Pick<SqlError, 'kind' | 'subject'>)
     column: `column "${subject}" does not exist`,
     beyond: `this statement is not emulated by Swarmbox`,
     duplicate: `duplicate key value violates unique constraint "${subject}"`,
+    invalid: subject,
     rollback: NO_ROLLBACK,
     standby: `cannot execute ${subject.toUpperCase()} in a read-only transaction`,
   })[kind];
 
-/** psql's backslash commands: the names that each lists, the table's title, and the columns of a name. */
-const shorthands: readonly (readonly [
-  pattern: RegExp,
-  text: string,
-  title: string,
-  columns: readonly string[],
-  row: (name: Cell, owner: string) => readonly Cell[],
-])[] = [
-  [
-    /^\\l\+?$/,
-    'show databases',
-    'List of databases',
-    ['Name', 'Owner', 'Encoding', 'Collate', 'Ctype'],
-    (name, owner) => [name, owner, 'UTF8', 'en_US.utf8', 'en_US.utf8'],
-  ],
-  [
-    /^\\dt?\+?$/,
-    'show tables',
-    'List of relations',
-    ['Schema', 'Name', 'Type', 'Owner'],
-    (name, owner) => ['public', name, 'table', owner],
-  ],
-];
+/** The backslash commands in the help of psql 15, and those added up to 18. */
+const realCommands =
+  /^\\(d([aAbcCdDeEfFgilLmnoOpPrRsStTuvxXy]\w*)?|[aCcefgHhiloprstTwxz?!]|c(d|onnect|onninfo|opy(right)?|rosstabview|lose_prepared)|e(cho|dit|f|v|lif|lse|ncoding|ndif|rrverbose)|g(desc|etenv|exec|set|x)|help|i[fr]|include\w*|list|lo_\w+|out|p(assword|rint|rompt|set|arse)|qecho|reset|s(et|etenv|f|v)|timing|unset|w(arn|atch|rite)|bind\w*|\w*pipeline)\+?$/;
 
-function titled(
-  [found]: readonly Result[],
-  [, , title, columns, row]: (typeof shorthands)[number],
-  owner: string,
-): string {
-  if (!found || !isRows(found)) return '';
-  if (found.rows.length === 0) return 'Did not find any relations.\n';
-  const text = table(
-    { columns, rows: found.rows.map(([name]) => row(name ?? null, owner)) },
-    { bare: false, loose: false, mark: '|' },
-  );
-  const width = text.indexOf('\n');
-  return `${' '.repeat(Math.max(0, Math.floor((width - title.length) / 2)))}${title}\n${text}`;
+/** The output of `\l` or `\dt`. */
+function listing(all: Databases, database: string | undefined, owner: string, layout: Layout): string {
+  const names = Object.keys(database === undefined ? all : (all[database] ?? {})).sort();
+  if (names.length === 0) return 'Did not find any relations.\n';
+  const [title, columns, row] =
+    database === undefined
+      ? [
+          'List of databases',
+          'Name Owner Encoding Collate Ctype',
+          (name: string) => [name, owner, 'UTF8', 'en_US.utf8', 'en_US.utf8'],
+        ]
+      : ['List of relations', 'Schema Name Type Owner', (name: string) => ['public', name, 'table', owner]];
+  const text = table({ columns: columns.split(' '), rows: names.map(row) }, layout);
+  const indent = layout.loose ? 0 : Math.max(0, Math.floor((text.indexOf('\n') - title.length) / 2));
+  return layout.bare ? text : `${' '.repeat(indent)}${title}\n${text}`;
 }
 
 /** `psql`: runs `-c`, `-f` or standard input, or reads from a prompt. */
@@ -126,56 +107,84 @@ export const psql: Program = program(function* (self) {
   const { host, port, user } = login;
   let { database } = login;
 
-  /** @param goesOn whether to run the statements after one that fails, as psql does in a script */
-  function* run(text: string, goesOn = !stopsOnError): Co<boolean> {
-    let outcome = yield* send(text);
-    while (goesOn && outcome.rest) outcome = yield* send(outcome.rest);
-    return outcome.ok;
+  let hasFailed = false;
+
+  function* ask(text: string, readsAll = false): Co<Exclude<SqlAnswer, { refused: unknown }>> {
+    const answer = yield* askSql(self, host ?? '127.0.0.1', port, { ...login, database, text, readsAll });
+    if (typeof answer === 'string') throw new Failure(`error: ${unreachable(host, port, answer)}`, 2);
+    if ('refused' in answer) throw new Failure(`error: ${refusal({ ...login, database }, answer.refused)}`, 2);
+    return answer;
   }
 
-  function* send(text: string): Co<{ ok: boolean; rest?: string | undefined }> {
-    const own = shorthands.find(([pattern]) => pattern.test(text.replace(/;$/, '')));
-    const unknown = own ? undefined : /^\\.*$/.exec(text.trim())?.[0];
-    const query = own?.[1] ?? (unknown === undefined ? text : '');
-    const answer = yield* askSql(self, host ?? '127.0.0.1', port, { ...login, database, text: query });
-    if (typeof answer === 'string' || 'refused' in answer) {
-      const why =
-        typeof answer === 'string' ? unreachable(host, port, answer) : refusal({ ...login, database }, answer.refused);
-      yield* self.printError(`psql: error: ${why}\n`);
-      return { ok: false };
-    }
-    if (unknown !== undefined) {
-      yield* self.printError(`psql: ${unknown} is not emulated by Swarmbox. \\l and \\dt are.\n`);
-      return { ok: false };
-    }
-    yield* self.print(
-      own
-        ? titled(answer.results, own, user)
-        : answer.results.map((result) => (options.has('q') && !isRows(result) ? '' : table(result, layout))).join(''),
-    );
-    if (answer.error) yield* self.printError(`ERROR:  ${errorText(answer.error)}\n`);
-    yield* warnOfTransactions(self, 'psql', answer.results);
-    return { ok: !answer.error, rest: answer.rest };
+  /** Reports an error, and returns whether to go on. */
+  function* fail(message: string): Co<boolean> {
+    yield* self.printError(`${message}\n`);
+    hasFailed = true;
+    return !stopsOnError;
   }
 
-  const file = options.value('f');
-  const text =
-    file === undefined ? undefined : yield* self.readAll(file === '-' ? self.stdin : yield* self.open(file, 'r'));
-  const command = options.has('l') ? '\\l' : options.has('c') ? options.values('c').join(';\n') : text;
-  if (command !== undefined) return (yield* run(command, command === text && !stopsOnError)) ? 0 : 1;
-  if (!(yield* run(''))) return 2;
-  if (self.stdin.terminal) yield* self.print('psql\nType "help" for help.\n\n');
-  let status = 0;
-  yield* converse(self, [`${database}=# `, `${database}-# `], function* (text) {
-    if (/^(\\q|exit|quit)/i.test(text)) return false;
-    const [, next] = /^\\c\s+(\w+)/.exec(text) ?? [];
-    if (next !== undefined) {
-      database = next;
-      yield* self.print(`You are now connected to database "${next}" as user "${user}".\n`);
-    } else if (!(yield* run(text)) && stopsOnError && !self.stdin.terminal) status = 3;
-    return status === 0;
-  });
-  return status;
+  /** @param isScript whether the statements after one that fails are run too */
+  function* sql(text: string, isScript = true): Co<boolean> {
+    hasFailed = false;
+    for (let left: string | undefined = text; left !== undefined;) {
+      const { results, error, rest }: Exclude<SqlAnswer, { refused: unknown }> = yield* ask(left);
+      yield* self.print(results.map((each) => (options.has('q') && !isRows(each) ? '' : table(each, layout))).join(''));
+      const goesOn = !error || (yield* fail(`ERROR:  ${errorText(error)}`));
+      yield* warnOfLimits(self, 'psql', results);
+      if (!goesOn) return false;
+      left = isScript ? rest : undefined;
+    }
+    return true;
+  }
+
+  function* command(line: string): Co<boolean> {
+    const [name = '', ...args] = line.split(/\s+/);
+    hasFailed = false;
+    if (/^\\(q|quit|exit)$/i.test(name)) return false;
+    // Newer dumps forbid other commands between these two, and have none.
+    if (/^\\(un)?restrict$/.test(name)) return true;
+    const isConnect = /^\\c(onnect)?$/.test(name) && args.length < 2;
+    if (!isConnect && !/^\\(l|list|dt?)\+?$/.test(line))
+      return yield* fail(
+        realCommands.test(name)
+          ? `psql: ${line} is not emulated by Swarmbox. \\l, \\dt and \\c are.`
+          : `invalid command ${name}`,
+      );
+    const { all = {} } = yield* ask('', true);
+    if (!isConnect) {
+      yield* self.print(listing(all, name.startsWith('\\l') ? undefined : database, user, layout));
+      return true;
+    }
+    const next = args[0]?.replaceAll('"', '') ?? database;
+    // A script must not go on in the wrong database.
+    if (!Object.hasOwn(all, next))
+      return (yield* fail(`\\connect: ${refusal({ ...login, database: next }, 'database')}`)) && !!self.stdin.terminal;
+    database = next;
+    if (!options.has('q')) yield* self.print(`You are now connected to database "${next}" as user "${user}".\n`);
+    return true;
+  }
+
+  const commands = options.has('l') ? ['\\l'] : options.values('c').map((text) => text.trim());
+  const files = options.values('f');
+  for (const text of commands) {
+    // Even \q needs a connection, which is why scripts use it to wait for the server.
+    if (text === '\\q') yield* ask('');
+    if (!(yield* text.startsWith('\\') ? command(text.replace(/;$/, '')) : sql(text, false))) return Number(hasFailed);
+  }
+  if (commands.length > 0 && files.length === 0) return Number(hasFailed);
+  yield* ask('');
+  const conversation: Conversation = {
+    dialect: 'postgres',
+    prompt: (isContinued) => `${database}${isContinued ? '-' : '='}# `,
+    sql,
+    command,
+  };
+  if (files.length === 0 && self.stdin.terminal) yield* self.print('psql\nType "help" for help.\n\n');
+  for (const file of files.length > 0 ? files : ['-']) {
+    yield* converse(self, conversation, file === '-' ? undefined : yield* self.readAll(yield* self.open(file, 'r')));
+    if (hasFailed && stopsOnError) return 3;
+  }
+  return 0;
 });
 
 /** `pg_isready`: whether the server accepts connections. It needs no login. */

@@ -1,7 +1,7 @@
 import { NetError, type FileSystem, type HttpRequest, type Process, type Program } from '../../host/index.ts';
 import { oneOf, program, readOptions } from '../../programs/shared/options.ts';
 import { second, type Co } from '../../sim/index.ts';
-import type { Databases } from './engine.ts';
+import type { Databases } from './model.ts';
 import { LOGIN_OPTIONS, loginOf, refusal, unreachable } from './login.ts';
 
 /*

@@ -113,7 +113,7 @@ it('enforces and dumps the keys of SQL tables', async () => {
     [sql('begin; delete from t; rollback; select count(*) from t'), /Swarmbox.*\n3\n$/],
     [sql('create table u (a int); create unique index i on u (a); insert into u values (1), (1)'), /"i"/],
     [sql('drop index i; insert into u values (1), (1); alter table u add primary key (a)'), /^[^\n]*"u_pkey"/],
-    [`${dump} -a -t 'public.u*' | grep '^[A-Z]'`, /^(INSERT INTO u .*\n){2}$/],
+    [`${dump} -a --inserts -t 'public.u*' | grep '^INSERT'`, /^(INSERT INTO public\.u .*\n){2}$/],
     [`${dump} -t t; ${dump} -t nope`, /t_pkey PRIMARY KEY \(id\)[^]*no matching tables/],
   ];
   for (const [line, expected] of steps) expect(await typed(line), line).toMatch(expected);
