@@ -95,11 +95,17 @@ function ownAnswer(self: Process, app: App, answer: OwnAnswer): HttpResponse {
   };
 }
 
-function answer(self: Process, app: App, { target, headers }: HttpRequest): HttpResponse {
+function answer(self: Process, app: App, { method, target, headers }: HttpRequest): HttpResponse {
   const path = target.replace(/\?.*$/, '');
   const { answers: wanted = {} } = app.own;
   const own = Object.hasOwn(wanted, path) ? wanted[path] : wanted['*'];
   if (own !== undefined) return ownAnswer(self, app, own);
+  if (!app.isStandIn && (/^(PUT|PATCH|DELETE)$/.test(method) || (method === 'POST' && !asksHealth.test(path))))
+    return {
+      status: 501,
+      headers: { 'content-type': 'text/plain; charset=utf-8' },
+      body: `A ${method} request to ${app.name} is not emulated by Swarmbox.\n`,
+    };
   const known = answers[app.name.split('/').pop() ?? '']?.[path] ?? (asksHealth.test(path) ? well : undefined);
   const reply = (type: string, body: string): HttpResponse => ({
     status: 200,
@@ -175,6 +181,12 @@ function* serve(self: Process, app: App): Co<number> {
   const isOther = command[0] !== undefined && command[0] !== usual[lead] && !command[0].startsWith('-');
   if (self.pid === 1 && isOther && isProgram(self, command[0] ?? '')) {
     self.argv = [self.argv[0] ?? name, ...command];
+    return yield* execRest(self);
+  }
+  // The entrypoint script of a command-line tool passes options and URLs on to it: `docker run curlimages/curl -s …`.
+  const tool = ends !== undefined && /entrypoint/.test(usual[0] ?? '') ? usual[lead] : undefined;
+  if (self.pid === 1 && tool !== undefined && /^(-|https?:)/.test(command[0] ?? '') && isProgram(self, tool)) {
+    self.argv = [self.argv[0] ?? name, tool, ...command];
     return yield* execRest(self);
   }
   if (ends !== undefined && !self.stdin.terminal && usual.join(' ') === self.argv.join(' ')) return ends;

@@ -94,14 +94,18 @@ export function server(version: string): Program {
     const store = new RedisStore(self.clock, version, port);
     const { files } = self.space;
     const dump = self.resolve('dump.rdb');
-    if (files.exists(dump)) store.restore(files.readFile(dump));
+    // The append-only file is up to date after every command, so it survives a crash.
+    const journal = settings.get('appendonly') === 'yes' ? self.resolve('appendonly.aof') : undefined;
+    if (files.exists(journal ?? dump)) store.restore(files.readFile(journal ?? dump));
     self.serve(port, function* ({ method, headers, body }) {
       if (method !== 'REDIS') return { status: 400, headers: {}, body: "-ERR unknown command 'GET'\r\n" };
       const command = body as string[];
       const reply = (answer: Reply) => ({ status: 200, headers: {}, body: answer });
       if (command[0]?.toUpperCase() === 'AUTH') return reply(admit(secret, command.at(-1) ?? ''));
       if (secret !== '' && headers['auth'] !== secret) return reply({ error: 'NOAUTH Authentication required.' });
-      return reply(yield* store.run(command));
+      const answer = yield* store.run(command);
+      if (journal !== undefined && !/^(ping|get|info)$/i.test(command[0] ?? '')) files.writeFile(journal, store.dump());
+      return reply(answer);
     });
     const signal = yield* untilSignal(self, ['SIGTERM', 'SIGINT']);
     const end = self.clock.now;

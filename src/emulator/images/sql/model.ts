@@ -91,7 +91,7 @@ export function parts(text: string): string[] {
   let depth = 0;
   for (const char of text) {
     depth += Number(char === '(') - Number(char === ')');
-    found.push(char === ',' && depth === 0 ? '' : found.pop() + char);
+    found.push(char === ',' && depth === 0 ? '' : (found.pop() ?? '') + char);
   }
   return found.map((part) => part.trim());
 }

@@ -33,8 +33,10 @@ function whereOf(session: Session, table: Table, text: string | undefined): (row
     const given = operandOf(session, table, value);
     const wanted = column.type === 'boolean' ? converted(session, column, given) : given;
     const signs = sign.replace('!=', '<>');
-    return ({ [at]: cell = null }: Row) =>
-      cell !== null && wanted !== null && signs.includes('<=>'.charAt(compare(column, cell, wanted) + 1));
+    return (row: Row) => {
+      const cell = row[at] ?? null;
+      return cell !== null && wanted !== null && signs.includes('<=>'.charAt(compare(column, cell, wanted) + 1));
+    };
   });
   return (row) => tests.every((test) => test(row));
 }

@@ -27,6 +27,16 @@ test.each([
 test.each([
   [`${redis} zad a`, /^ERR unknown command 'zad'/],
   [`${redis} set b 1 nx; ${redis} set b 2 nx; ${redis} get b`, /^OK\n\n1\n$/],
+  [
+    `docker run -d --name safe redis --appendonly yes; sleep 1; docker exec safe redis-cli set a kept
+    docker kill safe; docker start safe; sleep 1; docker exec safe redis-cli get a`,
+    /\nkept\n$/,
+  ],
+  [
+    'docker run -d -p 9200:9200 elasticsearch:7.17.9; sleep 1; curl -si -X PUT localhost:9200/shop',
+    / 501 [^]*not emulated/,
+  ],
+  ['docker run --rm curlimages/curl -sS localhost:1', /\ncurl: \(7\) .*\n$/],
   ['dig +short google.com; dig +short @8.8.8.8 google.com', /^(203\.0\.113\.20\n){2}$/],
   ['host google.com; host 8.8.8.8', /has address 203\.0\.113\.20\n.*pointer dns\.google\.\n$/],
   ['getent hosts google.com 1.1.1.1', /^203\.0\.113\.20 +google\.com\n1\.1\.1\.1 +one\.one\.one\.one\n$/],
