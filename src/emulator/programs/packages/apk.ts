@@ -135,6 +135,7 @@ function* add(call: Call): Co<number> {
   yield* warnOfUnemulated(
     self,
     names.filter((name) => !has.has(name)),
+    quiet,
   );
   return 0;
 }

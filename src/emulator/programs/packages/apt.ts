@@ -137,7 +137,7 @@ function* install(call: Call, names: readonly string[]): Co<number> {
   const also = added.filter((each) => !changes.added.includes(each));
   yield* print(call, wrapNames('The following additional packages will be installed:', namesOf(also)));
   const status = yield* change(call, { ...changes, added }, also.length > 0);
-  if (status === 0) yield* warnOfUnemulated(call.self, namesOf(changes.added));
+  if (status === 0) yield* warnOfUnemulated(call.self, namesOf(changes.added), call.quiet > 1);
   return status;
 }
 

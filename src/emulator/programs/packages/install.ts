@@ -49,14 +49,18 @@ function isRefused(self: Process, name: string): boolean {
   return main !== undefined && main !== 'docker' && (refusing.has(main) || programOf(self, main) === notEmulated);
 }
 
-/** Says which of the packages that have just been installed won't work. */
-export function* warnOfUnemulated(self: Process, names: readonly string[]): Co<void> {
+/**
+ * Says which of the packages that have just been installed won't work.
+ *
+ * @param isQuiet leaves out the programs that will say so themselves
+ */
+export function* warnOfUnemulated(self: Process, names: readonly string[], isQuiet = false): Co<void> {
   const idle = names.filter((name) => servers.has(name));
   const refused = names.filter((name) => !servers.has(name) && isRefused(self, name));
   for (const name of idle)
     yield* self.printError(
       `The package ${name} is not emulated by Swarmbox, so it has no service and nothing listens. Run servers from their images.\n`,
     );
-  if (refused.length > 0)
+  if (refused.length > 0 && !isQuiet)
     yield* self.printError(`Swarmbox installs these packages, but can't run their programs: ${refused.join(' ')}\n`);
 }
