@@ -218,9 +218,9 @@ export const faults: readonly Fault[] = [
   // Client
   fault(
     'ages are in seconds up to a minute',
-    'docker/format/units.ts',
-    '[60, (s) => `${Math.floor(s)} seconds`]',
-    '[60, (s) => `${Math.floor(s / 2)} seconds`]',
+    'text/duration.ts',
+    '`${Math.floor(seconds)} seconds`',
+    '`${Math.floor(seconds / 2)} seconds`',
     '04',
   ),
   fault(
