@@ -75,7 +75,13 @@ function* dispatch(self: Process, words: readonly string[]): Co<number> {
     return name === undefined && !flags.has('help', 'h') ? yield* complain(self, text) : yield* print(self, text);
   }
   if (name === 'help') {
-    const known = rest[0] === undefined || Object.hasOwn(groups, rest[0]) || shortcuts.has(rest[0]);
+    const [topic] = rest;
+    const known =
+      topic === undefined ||
+      Object.hasOwn(groups, topic) ||
+      shortcuts.has(topic) ||
+      refused.includes(topic) ||
+      Object.hasOwn((yield* openGroup(top)).specs, topic);
     if (!known) throw new Failure(`unknown help topic: ${rest.join(' ')}`);
     return yield* dispatch(self, [...rest, '--help']);
   }
