@@ -367,8 +367,8 @@ export interface Host {
   clockSkew: Micros;
   /** Whether the disk is full: files cannot grow, and no image or container can be added. */
   diskFull: boolean;
-  /** Set for older scripts, in which the `search/indexer` image logs at its top speed for good. */
-  hasLegacyIndexer?: boolean;
+  /** The behavior of its programs that an older script depends on. */
+  olderRules?: ReadonlySet<'indexer never slows down' | 'dumps are lists of INSERTs'>;
   /** Bytes of the disk. Whoever stores data other than files changes `used`. */
   readonly storage: {
     readonly size: number;

@@ -5,12 +5,14 @@ import type { LabHeader } from '../port.ts';
 /**
  * Marks come from replays, so a repair that worked when a script was recorded has to keep working. Before 0.4.0,
  * `iptables -F` didn't cut off containers, and `docker ps` or `systemctl reload docker` started a failed engine. Before
- * 0.5.0, the indexer of incidents never slowed down.
+ * 0.5.0, the indexer of incidents never slowed down. Before 0.6.0, `pg_dump` had a simpler layout, from which learners
+ * picked their rows with `grep`.
  */
 export function applyOlderRules({ machines, hostAdded }: Cluster, header: LabHeader): void {
-  if (!isRecordedBefore(header, 5)) return;
+  if (!isRecordedBefore(header, 6)) return;
   const apply = ({ host, engine }: Machine): void => {
-    host.hasLegacyIndexer = true;
+    const indexer = isRecordedBefore(header, 5) ? (['indexer never slows down'] as const) : [];
+    host.olderRules = new Set(['dumps are lists of INSERTs', ...indexer] as const);
     if (!isRecordedBefore(header, 4)) return;
     engine.daemon.networks.firewall.forwardPolicy = 'ACCEPT';
     for (const unit of host.services.values()) unit.isLegacy = true;

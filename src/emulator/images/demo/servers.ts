@@ -139,7 +139,7 @@ export const indexer: Program = function* (self) {
   yield* self.print('INFO waiting for documents\n');
   return yield* serveAndLog(self, 'DEBUG queue is empty, polling again\n', (seconds) => {
     if (self.env.get('LOG_LEVEL') !== 'debug') return 0;
-    return seconds < 10 || self.host.hasLegacyIndexer ? 1000 : 35;
+    return seconds < 10 || self.host.olderRules?.has('indexer never slows down') ? 1000 : 35;
   });
 };
 

@@ -142,6 +142,22 @@ export function postgresDump(tables: Tables, version: string, options: PostgresO
   ].join('');
 }
 
+/** The layout of emulator 0.5.0 and earlier: no types, no schema in the names, and always one INSERT for each row. */
+export function olderPostgresDump(tables: Tables, { hasSchema, clean }: PostgresOptions): string {
+  const texts = tables.map(([name, { columns, keys, rows }]) => {
+    const definitions = [
+      ...columns.map((column) => `${column.name} text`),
+      ...keys
+        .filter(({ kind }) => kind === 'PRIMARY KEY' || kind === 'UNIQUE')
+        .map((key) => `CONSTRAINT ${key.name} ${key.kind} (${key.columns.join(', ')})`),
+    ];
+    const drop = clean === 'no' ? '' : `DROP TABLE IF EXISTS ${name};\n`;
+    const schema = hasSchema ? `${drop}CREATE TABLE ${name} (\n    ${definitions.join(',\n    ')}\n);\n` : '';
+    return `\n${schema}${postgresRows(name, { columns, keys, rows }, 'inserts')}${rows.length > 0 ? '\n' : ''}`;
+  });
+  return `--\n-- PostgreSQL database dump\n--\n${texts.join('')}\n--\n-- PostgreSQL database dump complete\n--\n\n`;
+}
+
 function mysqlColumn({ name, type, required, fallback, sequence }: Column): string {
   const usual = required || /text|blob/.test(type) ? '' : ' DEFAULT NULL';
   return `\`${name}\` ${type}${required ? ' NOT NULL' : ''}${fallback ? ` DEFAULT ${fallback}` : usual}${sequence ? ' AUTO_INCREMENT' : ''}`;

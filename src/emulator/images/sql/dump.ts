@@ -3,7 +3,7 @@ import { Exit, Failure, NotEmulated, oneOf, program, readOptions } from '../../p
 import type { Co } from '../../sim/index.ts';
 import { wholePattern } from '../../text/pattern.ts';
 import { askSql } from './client.ts';
-import { mysqlTable, postgresDump, type PostgresOptions, type Tables } from './dump-text.ts';
+import { mysqlTable, olderPostgresDump, postgresDump, type PostgresOptions, type Tables } from './dump-text.ts';
 import { LOGIN_OPTIONS, loginOf, refusal, unreachable } from './login.ts';
 import type { Databases } from './model.ts';
 import { clientOf, MYSQL_LOGIN, MYSQL_TRANSPORT } from './mysql.ts';
@@ -51,6 +51,7 @@ export const postgres: Program = program(function* (self, name) {
   const dumpOf = (database: string): string => {
     const tables = tablesOf(all, database).filter(([table]) => !has('t') || wanted.some((each) => each.test(table)));
     if (has('t') && tables.length === 0) throw new Failure('error: no matching tables were found');
+    if (self.host.olderRules?.has('dumps are lists of INSERTs')) return olderPostgresDump(tables, form);
     return postgresDump(tables, /[\d.]+/.exec(version)?.[0] ?? '', form);
   };
   if (!isAll) {
