@@ -8,7 +8,7 @@ import {
 } from '../net/index.ts';
 import { COSTS } from './costs.ts';
 import { openDevice } from './files/device.ts';
-import { withInit, withRunc } from './process/container-command.ts';
+import { dockerInit, findForInit, findForRunc } from './process/container-command.ts';
 import { findProgram } from './process/execute.ts';
 import type { Files } from './files/files.ts';
 import { rootOf, treeOf, type Directory } from './files/inode.ts';
@@ -174,10 +174,9 @@ export class LinuxSpace implements SpaceOfProcess {
     const user = options.user ?? root;
     const resolve = (path: string): string => (path.startsWith('/') ? path : `${cwd}/${path}`);
     const caller = { files: this.files, user, path: env.get('PATH'), resolve };
-    const find = this.isRoot ? findProgram : options.init ? withInit : withRunc;
-    const { program, argv } = options.program
-      ? { program: options.program, argv: options.argv }
-      : find(options.argv, caller);
+    const find = this.isRoot ? findProgram : options.init ? findForInit : findForRunc;
+    const found = options.program ? { program: options.program, argv: options.argv } : find(options.argv, caller);
+    const { program, argv } = options.init ? dockerInit(found, options.argv) : found;
     const nothing = openDevice('null', this.host.chance);
     const files = options.files ?? new Map([0, 1, 2].map((fd) => [fd, nothing]));
     const cost = COSTS.program;

@@ -26,7 +26,7 @@ const failing = (argv: readonly string[], status: number, message: (self: Proces
  * A command as runc starts it. runc only checks that the file is executable, so a broken script starts and then exits.
  * @throws Errno if that check fails
  */
-export function withRunc(argv: readonly string[], caller: Caller): Executable {
+export function findForRunc(argv: readonly string[], caller: Caller): Executable {
   try {
     return findProgram(argv, caller);
   } catch (error) {
@@ -36,20 +36,20 @@ export function withRunc(argv: readonly string[], caller: Caller): Executable {
 }
 
 /** A pid 1 that runs a command as its child, forwards signals and ends with its status (`docker run --init`, tini). */
-export function withInit(argv: readonly string[], caller: Caller): Executable {
-  const child = childOfInit(argv, caller);
+export function dockerInit(child: Executable, typed: readonly string[]): Executable {
   const program: Program = (self) => superviseChild(self, self.spawn(child));
-  return { program, argv: ['/sbin/docker-init', '--', ...argv] };
+  return { program, argv: ['/sbin/docker-init', '--', ...typed] };
 }
 
-function childOfInit(argv: readonly string[], caller: Caller): Executable {
+/** A command as tini starts it. One that can't run becomes a process that says so. */
+export function findForInit(argv: readonly string[], caller: Caller): Executable {
   try {
     return findProgram(argv, caller);
   } catch (error) {
     if (!(error instanceof Errno)) throw error;
     // Unlike runc, tini gives a script without `#!` to the shell.
     if (error instanceof ScriptError && error.code === 'ENOEXEC' && caller.files.exists('/bin/sh'))
-      return childOfInit(['/bin/sh', error.path, ...argv.slice(1)], caller);
+      return findForInit(['/bin/sh', error.path, ...argv.slice(1)], caller);
     const status = { ENOENT: 127, EACCES: 126 }[error.code as string] ?? 1;
     return failing(argv, status, ({ pid }) => `[FATAL tini (${pid})] exec ${argv[0]} failed: ${error.message}`);
   }

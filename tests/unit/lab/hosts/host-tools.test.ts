@@ -29,7 +29,7 @@ it.each([
   ['dpkg -l | grep -c docker.io', /^0\n$/],
   [
     'keepalived; apt-get install -y keepalived; keepalived',
-    /command not found\nkeepalived is not emulated by Swarmbox/,
+    /command not found\nThe package keepalived is not emulated.*\nkeepalived is not emulated by Swarmbox/,
   ],
   ["echo '$HOME' | envsubst", /^\/root\n$/],
   ['touch key; chmod 600 key; scp key two:; ssh two -q stat -c %a key', /^600\n$/],

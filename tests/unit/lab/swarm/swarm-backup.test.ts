@@ -21,7 +21,7 @@ const folder = '/var/lib/docker/swarm';
 describe('the state of a swarm', () => {
   it('is in a folder while the swarm exists', async () => {
     expect(await typed(`ls ${folder}; ls /var/lib/docker`)).toBe(
-      'buildkit\ncontainers\nimage\nnetwork\noverlay2\nplugins\nruntimes\nswarm\ntmp\nvolumes\n',
+      'buildkit\ncontainers\nengine-id\nimage\nnetwork\noverlay2\nplugins\nruntimes\nswarm\ntmp\nvolumes\n',
     );
     await typed('docker swarm init');
     expect(await typed(`ls ${folder}`)).toBe('certificates\ndocker-state.json\nraft\nstate.json\nworker\n');
