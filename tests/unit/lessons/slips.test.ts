@@ -221,6 +221,8 @@ test('after a login, whatever starts tasks without passing it on names the flag'
   const image = 'registry.acme.io/shop:1';
   await tipFor(`docker login -u ci -p s3cret registry.acme.io; docker pull nginx; docker tag nginx ${image}`);
   await tipFor(`docker push ${image}; docker rmi ${image}; echo "services: {web: {image: '${image}'}}" > a.yml`);
+  // Docker only warns about the image when a deployment updates the service.
+  expect(await tipFor('docker stack deploy -c a.yml shop')).toBe('');
   for (const command of [
     'docker stack deploy -c a.yml shop; sleep 5',
     'docker stack ps shop',
