@@ -1,5 +1,5 @@
 import { second } from '../../emulator/sim/index.ts';
-import { isOfOtherVersion } from '../../lab/script/header.ts';
+import { mayLoseMarks } from '../../lab/script/header.ts';
 import type { Input, LabPort, ScriptLine, View } from '../../lab/index.ts';
 import { gradedStep } from '../../lessons/model/revisions.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
@@ -83,6 +83,6 @@ export async function checkScript(lesson: Lesson, lab: SharedLab, port: LabPort)
     ...(judge && { step: judge.step.id }),
     ...(unmet && { unmet }),
     view,
-    diverged: diverged || isOfOtherVersion(script.header),
+    diverged: diverged || mayLoseMarks(script.header),
   };
 }

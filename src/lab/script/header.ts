@@ -13,6 +13,12 @@ export const emulatorVersion = '0.6.0';
 /** Whether a script was recorded under other rules. Its digests cannot rule out a difference: none follows its last inputs. */
 export const isOfOtherVersion = ({ emulator }: LabHeader): boolean => emulator !== emulatorVersion;
 
+/** The versions whose marks still stand, because `older-rules.ts` keeps the rules that solutions are known to rely on. */
+const gradedAsBefore = [emulatorVersion, '0.5.0', '0.4.0'];
+
+/** Whether honest work may miss its goal in a replay, so that a miss proves nothing. */
+export const mayLoseMarks = ({ emulator }: LabHeader): boolean => !gradedAsBefore.includes(emulator);
+
 /** Whether a script was recorded by an emulator older than 0.`minor`.0. */
 export const isRecordedBefore = ({ emulator }: Pick<LabHeader, 'emulator'>, minor: number): boolean =>
   Number(/^0\.(\d+)\./.exec(emulator)?.[1]) < minor;

@@ -1,5 +1,5 @@
 import { gradeLab } from '../../../../client/grading/grade-lab.ts';
-import { isOfOtherVersion } from '../../../../lab/script/header.ts';
+import { mayLoseMarks } from '../../../../lab/script/header.ts';
 import type { LabPort, Script } from '../../../../lab/index.ts';
 import { fromText, linesFromText, type SharedLab } from '../../../../sharing/index.ts';
 import { generateIncident } from '../generate.ts';
@@ -33,7 +33,7 @@ export async function gradeIncident(
   const judge = async ({ script }: SharedLab, port: LabPort): Promise<IncidentGrade> => {
     const grade = await judgeAttempt(id, claim, script, port);
     // An honest attempt can get these two if the emulator's rules have changed since it was recorded.
-    const isInDoubt = isOfOtherVersion(script.header) && ['changedSetup', 'notReached'].includes(grade.verdict);
+    const isInDoubt = mayLoseMarks(script.header) && ['changedSetup', 'notReached'].includes(grade.verdict);
     return isInDoubt ? { verdict: 'otherEmulator' } : grade;
   };
   return gradeLab(() => ('lab' in attempt ? fromText(attempt.lab) : labOf(attempt)), judge, openLab);
