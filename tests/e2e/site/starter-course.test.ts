@@ -29,7 +29,7 @@ test('the pages of the starter course show whole sentences in both languages', {
     expect(lines).toEqual(expect.arrayContaining([honest.replaceAll('`', ''), course, tools]));
   }
   // The laptop kit is only for our own course.
-  expect(globSync(['swarmbox-kit*', '*/laptop'], { cwd: site })).toEqual([]);
+  expect(globSync(['swarmbox-kit*', '*/real/laptop'], { cwd: site })).toEqual([]);
   expect(globSync('**/*.html', { cwd: site }).filter((file) => read(file).includes('class="box kit-ending'))).toEqual(
     [],
   );
