@@ -49,7 +49,7 @@ export function IncidentPanel({ attempt, eyebrow, time, hasHints, children }: Pr
         </div>
         <Report incident={incident} />
         <Traffic attempt={attempt} legend={hasHints ? ['looked', 'changed', 'hint'] : ['looked', 'changed']} />
-        <details class="box briefing">
+        <details class="box folding briefing">
           <summary>
             <span class="grow">{w.briefing}</span>
             <Icon name="down" size={14} />
