@@ -184,11 +184,10 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
     },
     {
       steps: ['release'],
-      matching: /docker service logs|^\$ sort -u /,
-      outcome: true,
+      matching: /docker service logs|^\$ sort -u statuses$/,
       reason: {
-        en: 'How many requests fail depends on timing, and in this recording none did. The real Traefik also logs HTTP/2, and calls the router websecure-shop rather than shop.',
-        ko: '실패하는 요청 수는 타이밍에 따라 다른데, 이 기록에서는 하나도 실패하지 않았어요. 또 실제 Traefik은 로그에 HTTP/2를 남기고, 라우터 이름을 shop이 아니라 websecure-shop으로 적어요.',
+        en: 'How many requests fail during the first release depends on timing. On the real swarm, some got a 504 instead of a 502. The real Traefik also logs HTTP/2, and calls the router websecure-shop rather than shop.',
+        ko: '첫 배포에서 실패하는 요청 수는 타이밍에 따라 달라요. 실제 스웜에서는 502 대신 504를 받은 요청도 있었어요. 또 실제 Traefik은 로그에 HTTP/2를 남기고, 라우터 이름을 shop이 아니라 websecure-shop으로 적어요.',
       },
     },
     {

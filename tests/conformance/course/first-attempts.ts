@@ -25,10 +25,11 @@ export const firstAttempts: Readonly<Record<string, Readonly<Record<string, Atte
       { until: stable('front_proxy', 16) },
       {
         host: 'swarm-worker1',
-        line: `for i in $(seq 60); do curl -s -o /dev/null -w '%{http_code} ' --cacert site.crt https://shop.lab.test; sleep 0.5; done; echo &`,
+        line: String.raw`for i in $(seq 60); do curl -s -o /dev/null -w '%{http_code}\n' --cacert site.crt https://shop.lab.test; sleep 0.5; done > statuses &`,
       },
       'docker service update --image demo/web:1.1 site_shop',
       { until: stable('site_shop', 30) },
+      { host: 'swarm-worker1', line: 'sort -u statuses' },
       'docker service ps site_shop',
       "docker service logs --raw front_proxy 2>&1 | grep ' 502 '",
       'docker exec $(docker ps -q -f name=front_proxy) nslookup tasks.site_shop',
