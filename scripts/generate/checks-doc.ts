@@ -101,7 +101,7 @@ ${table(
 
 ## Questions and your own wording
 
-In a lesson, two more keys connect a check to the step's text:
+In a lesson, two more keys connect a check to the step's text. A JSON exercise [writes these differently](exercises.md#checks).
 
 ${table(
   ['key', 'meaning'],
