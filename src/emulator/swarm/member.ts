@@ -2,6 +2,7 @@ import type { ClusterSpec } from '../api/index.ts';
 import { second, type Co } from '../sim/index.ts';
 import type { Control } from './control.ts';
 import type { Backup } from './node/disk.ts';
+import type { Internals } from './node/internals.ts';
 import type { Cluster } from './objects.ts';
 
 export type MembershipState = 'inactive' | 'pending' | 'active' | 'error' | 'locked';
@@ -50,6 +51,8 @@ export interface Member {
   readonly cluster: Cluster | undefined;
   /** Managers that this node knows: node ID and `IP:port`. */
   readonly managers: readonly { nodeId: string; addr: string }[];
+  readonly internals: Internals;
+
   /** Creates a swarm with one manager; returns the node's ID. */
   init: (options: InitOptions) => Co<string>;
   /** Joins a swarm; ends when the node is ready in its role. Wrong tokens are refused after about 10 s. */

@@ -93,6 +93,10 @@ export class Manager {
     return this.#control.api;
   }
 
+  get dispatcher(): Dispatcher | undefined {
+    return this.#dispatcher;
+  }
+
   /** Whether this manager can answer requests. */
   get ready(): boolean {
     return this.#dispatcher !== undefined || (this.raft.leader !== undefined && !this.raft.leading);

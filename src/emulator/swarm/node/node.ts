@@ -140,6 +140,11 @@ class SwarmNode implements Member {
     return known.length > 0 ? known : (this.#applied?.managers ?? []);
   }
 
+  get internals(): Member['internals'] {
+    const manager = this.#manager?.manager;
+    return { disk: this.#disk, raft: manager?.raft, dispatcher: manager?.dispatcher };
+  }
+
   #peers(): readonly Peer[] {
     return this.#manager ? [...this.#manager.manager.raft.members.values()] : (this.#disk?.managers ?? []);
   }

@@ -40,6 +40,17 @@ interface Proposal {
   readonly done: Done;
 }
 
+/** The latest election in which a member was a candidate. */
+export interface Candidacy {
+  readonly at: Micros;
+  /** The leader that the candidate had last followed. */
+  readonly predecessor: string | undefined;
+  /** Whether that leader asked for the election, in order to hand over. */
+  readonly isHandover: boolean;
+  /** The members at the time. */
+  readonly voters: readonly string[];
+}
+
 interface RaftOptions {
   readonly scope: Scope;
   readonly chance: Chance;
@@ -79,6 +90,11 @@ export class Raft implements Proposer {
    */
   #transfer: { readonly successor: string; ticks: number; readonly held: Proposal[] } | undefined;
 
+  #lastLeader: string | undefined;
+  #candidacy: Candidacy | undefined;
+  /** When a message was last sent to each member, and when one last came from it. */
+  readonly #contact = { sent: new Map<string, Micros>(), heard: new Map<string, Micros>() };
+
   constructor(options: RaftOptions) {
     this.#o = options;
     this.#commit = options.log.applied;
@@ -113,6 +129,19 @@ export class Raft implements Proposer {
     const { id, log } = this.#o;
     const others = this.leading ? [...this.#progress].map(([peer, { match }]) => [peer, match] as const) : [];
     return { nodeId: id, log: new Map(others).set(id, log.lastIndex) };
+  }
+
+  /** What this member knows and is waiting for, to be shown. `silence` and `timeout` are in seconds. */
+  get status() {
+    const { sent, heard } = this.#contact;
+    return {
+      state: this.#state,
+      silence: this.#silence,
+      timeout: this.#timeout,
+      candidacy: this.#candidacy,
+      sent: sent as ReadonlyMap<string, Micros>,
+      heard: heard as ReadonlyMap<string, Micros>,
+    };
   }
 
   /** Whether a message comes from a removed member. */
@@ -184,6 +213,7 @@ export class Raft implements Proposer {
     if (this.#o.scope.ended) return;
     const { log } = this.#o;
     this.#senders.set(message.from, { id: message.from, addr: message.addr });
+    this.#contact.heard.set(message.from, this.#o.scope.clock.now);
     if (message.term > log.term) {
       // A member that receives messages from its leader ignores candidates (CheckQuorum), unless the leader asked for
       // the election.
@@ -300,6 +330,8 @@ export class Raft implements Proposer {
   #campaign(transfer: boolean): void {
     const { id, log, members } = this.#o;
     if (this.leading || !members.has(id)) return;
+    const at = this.#o.scope.clock.now;
+    this.#candidacy = { at, predecessor: this.#lastLeader, isHandover: transfer, voters: [...members.keys()] };
     this.#note('is starting a new election');
     this.#become('candidate', log.term + 1);
     this.#note('became candidate');
@@ -313,7 +345,7 @@ export class Raft implements Proposer {
   #win(): void {
     const { id, log, members, scope } = this.#o;
     this.#state = 'leader';
-    this.#leader = id;
+    this.#leader = this.#lastLeader = id;
     this.#note('became leader');
     this.#noteLeader('elected', id);
     log.forced = false;
@@ -465,7 +497,7 @@ export class Raft implements Proposer {
   #follow(leader: string): void {
     if (this.#state === 'candidate') this.#state = 'follower';
     if (this.#leader !== leader) this.#noteLeader('elected', leader);
-    this.#leader = leader;
+    this.#leader = this.#lastLeader = leader;
     this.#silence = 0;
   }
 
@@ -491,6 +523,7 @@ export class Raft implements Proposer {
   #send(to: string, body: Body): void {
     const { id, log, members } = this.#o;
     const peer = members.get(to) ?? this.#senders.get(to);
+    this.#contact.sent.set(to, this.#o.scope.clock.now);
     if (peer)
       this.#o.send(peer, { ...body, from: id, addr: members.get(id)?.addr ?? '', since: this.#since, term: log.term });
   }
