@@ -11,6 +11,7 @@ setup:
 
 steps:
   three:
+    diagram: managers
     checks:
       - { node: swarm-manager2, role: manager }
       - { node: swarm-manager3, role: manager }
@@ -41,6 +42,7 @@ steps:
         mark: Leader|Unreachable
 
   no-quorum:
+    diagram: managers
     checks:
       - { host: swarm-manager3, power: off }
       - { id: noticed, swarm: { leader: false } }
@@ -62,6 +64,7 @@ steps:
         run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' localhost; done
 
   back:
+    diagram: managers
     checks:
       - { swarm: { leader: true, managers: '>= 2' } }
     solution:
@@ -78,6 +81,7 @@ steps:
         mark: Leader
 
   two-are-worse:
+    diagram: managers
     setup:
       - { power: on, host: swarm-manager3 }
       - { power: off, host: swarm-manager }
@@ -104,6 +108,7 @@ steps:
         mark: Leader
 
   rebuild:
+    diagram: managers
     setup:
       - { power: on, host: swarm-manager }
       - { power: on, host: swarm-manager3 }
@@ -127,6 +132,7 @@ steps:
         mark: Leader|Reachable
 
   on-your-own:
+    diagram: managers
     own: true
     variants:
       - { swarm-manager3: swarm-manager, swarm-manager: swarm-manager3 }

@@ -1,4 +1,4 @@
-import type { FromLab, Input, LabHeader, ScriptLine, ToLab, View } from '../lab/index.ts';
+import type { DiagramName, FromLab, Input, LabHeader, ScriptLine, ToLab, View, Still } from '../lab/index.ts';
 import { apply } from '../lab/view/patch.ts';
 import type { ProbeRequest } from '../lessons/checks/predicate.ts';
 import { second } from '../lab/time.ts';
@@ -129,6 +129,23 @@ export class LabRun {
       },
     );
     this.#post({ type: 'probe', id, probes });
+  }
+
+  /** Has the emulator send the details of a diagram, or stop sending any. */
+  watch(diagram: DiagramName | undefined): void {
+    this.#post({ type: 'watch', diagram });
+  }
+
+  /** A diagram at an earlier moment. Resolves to undefined if that fails, or if the run ends first. */
+  still(diagram: DiagramName, at: Micros): Promise<Still | undefined> {
+    const id = ++this.#probeCount;
+    return new Promise((resolve) => {
+      this.await(
+        (message) => message.type === 'still' && message.id === id,
+        (message) => resolve(message?.type === 'still' ? message.still : undefined),
+      );
+      this.#post({ type: 'still.get', id, diagram, at });
+    });
   }
 
   /** The size of a terminal; undefined if it was never opened. */

@@ -149,6 +149,10 @@ export class Lab {
     return new Lab(this.header, { ...this.#options, publishes: false, recorder });
   }
 
+  get lineCount(): number {
+    return this.#lines.length;
+  }
+
   script(): Script {
     return { header: this.header, lines: [...this.#lines] };
   }

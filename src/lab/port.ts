@@ -3,9 +3,11 @@ import type { SwarmCopy } from '../emulator/engine/index.ts';
 import type { OwnImage, OwnRegistries } from '../emulator/host/index.ts';
 import type { NetFault } from '../emulator/net/index.ts';
 import type { Micros } from '../emulator/sim/index.ts';
+import type { DiagramName } from './details/names.ts';
 import type { Patch, View } from './view/view.ts';
 import type { Chain, Claim, Experiment, WhyQuestion } from './why/types.ts';
 
+export { diagramNames, isDiagramName, type DiagramName } from './details/names.ts';
 export type { EngineChoice } from '../emulator/api/releases.ts';
 export type { OwnAnswer, OwnImage, OwnRegistries, WebApp } from '../emulator/host/index.ts';
 
@@ -198,6 +200,13 @@ export interface ProbeMoment {
   readonly lines: number;
 }
 
+/** All that a diagram needs to draw one moment of a lab. */
+export interface Still {
+  readonly diagram: DiagramName;
+  readonly view: View;
+  readonly details: object;
+}
+
 /** Options of the messages that start a lab. */
 interface Start {
   /** Any number. `ready` and `failed` repeat it, so that messages of this lab can be told from those of earlier ones. */
@@ -246,6 +255,10 @@ export type ToLab =
   | { type: 'explain'; id: number; question: WhyQuestion }
   /** Tests an answer of this lab by replaying it; answered by `experiment.done`. A later one cancels it. */
   | { type: 'experiment'; id: number; claim: Claim }
+  /** Says which diagram the page shows, if any. The lab then sends its `details`, in this run and in later ones. */
+  | { type: 'watch'; diagram: DiagramName | undefined }
+  /** Requests a diagram at an earlier moment; answered by `still`. */
+  | { type: 'still.get'; id: number; diagram: DiagramName; at: Micros }
   /** Requests the script so far, answered by `script`. */
   | { type: 'script.get' };
 
@@ -296,6 +309,10 @@ export type FromLab =
   /** Undefined: the explanation could not be worked out. */
   | { type: 'explain.done'; id: number; chain: Chain | undefined }
   | { type: 'experiment.done'; id: number; experiments: readonly Experiment[] | undefined }
+  /** What the watched diagram needs besides the view: see `details`. Sent when it has changed, at most once a slice. */
+  | { type: 'details'; diagram: DiagramName; details: object }
+  /** Undefined: it could not be worked out. */
+  | { type: 'still'; id: number; still: Still | undefined }
   | { type: 'script.line'; line: ScriptLine }
   /** A replayed script has led to another state than when it was recorded, by another version of the emulator. */
   | { type: 'diverged'; seq: number }

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { imageFields } from '../../lab/script/image-schemas.ts';
+import { diagramNames } from '../../lab/details/names.ts';
 import { controlNames } from '../../lessons/model/controls.ts';
 import { featureNames } from '../features.ts';
 
@@ -125,6 +126,16 @@ const step = z.strictObject({
     .optional()
     .describe('Other names and numbers for its [review task](#review-tasks), such as `{ shop: forum, 8000: 9000 }`.'),
   unaided: z.boolean().optional().describe('Turns off hints, Why?, and the advice after a failed command.'),
+  diagram: z
+    .enum(diagramNames)
+    .optional()
+    .describe('The [diagram](diagrams.md) that it shows. By default, one that fits what the lab is doing.'),
+  diagnosis: z
+    .boolean()
+    .optional()
+    .describe(
+      "The learner has to find a cause, so the diagram doesn't show it until they've solved the step or asked why.",
+    ),
   introduces: z
     .array(z.enum(controlNames))
     .optional()

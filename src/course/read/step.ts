@@ -72,6 +72,8 @@ export function mergeStep(
     ...(entry.own && { own: true }),
     ...(entry.review !== undefined && { review: entry.review }),
     ...(entry.unaided && { unaided: true }),
+    ...(entry.diagram && { diagram: entry.diagram }),
+    ...(entry.diagnosis && { diagnosis: true }),
     ...(entry.introduces && { introduces: entry.introduces }),
     title: mapLanguages(texts, ({ title }) => title ?? ''),
     goal: mapLanguages(texts, ({ goal, title }) => goal ?? title ?? ''),

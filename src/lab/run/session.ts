@@ -1,5 +1,6 @@
 import type { Micros } from '../../emulator/sim/index.ts';
 import { Lab, type LabOptions } from '../lab.ts';
+import { DetailFeed, stillOf } from './detail-feed.ts';
 import { probeInSlices } from './pace.ts';
 import type { FromLab, LabHeader, Script, ToLab } from '../port.ts';
 import { QuestionQueue } from './question-queue.ts';
@@ -41,6 +42,7 @@ export class LabSession {
   checkpoints: Checkpoints | undefined;
   readonly #send: (message: FromLab) => void;
   readonly #createLab: (header: LabHeader) => Lab;
+  readonly #details: DetailFeed;
   #run: Run | undefined;
   /** Belongs to the lab that was last asked, so its recorded copy outlasts a visit to the past. */
   #questions: QuestionQueue | undefined;
@@ -61,6 +63,7 @@ export class LabSession {
     createLab = (header: LabHeader) => new Lab(header, options),
   ) {
     this.#createLab = createLab;
+    this.#details = new DetailFeed(send);
     this.#send = (message) => {
       if (message.type === 'terminal.output') this.#output.sent += message.data.length;
       send(message);
@@ -147,6 +150,18 @@ export class LabSession {
       case 'experiment':
         if (this.#run) this.#answer(this.#run.lab, message);
         return;
+      case 'watch':
+        void this.#details.watch(message.diagram).then(() => this.receive({ type: 'clock.get' }));
+        return;
+      case 'still.get': {
+        const run = this.#run;
+        const isWanted = (): boolean => this.#run === run;
+        if (!run) return;
+        void stillOf(run.lab, message.diagram, message.at, isWanted).then((still) => {
+          if (isWanted()) this.#send({ type: 'still', id: message.id, still });
+        });
+        return;
+      }
       case 'script.get':
         if (this.#run) this.#send({ type: 'script', script: this.#run.lab.script() });
         return;
@@ -226,11 +241,13 @@ export class LabSession {
     run.pace.setRate(rate);
     this.#send({ type: 'ready', ...this.#id });
     run.send(this.#send, true);
+    this.#details.report(run);
     this.#throttle();
   }
 
   #flush(): void {
     this.#run?.send(this.#send);
+    if (this.#run) this.#details.report(this.#run);
     this.#throttle();
   }
 
