@@ -64,6 +64,9 @@ function readTranslation(yaml: YamlFile): Translation {
   };
 }
 
+/** Strings that the interface once had. Authors' files may still translate them. */
+const retired: ReadonlySet<string> = new Set(['mapLayer', 'common.layers']);
+
 /** The author's strings, and the English ones for those that are left out, empty or wrong. */
 function merge(yaml: YamlFile, path: readonly string[], own: unknown, english: WordTree[string]): WordTree[string] {
   if (own === undefined || own === null || own === '') return english;
@@ -76,6 +79,7 @@ function merge(yaml: YamlFile, path: readonly string[], own: unknown, english: W
   }
   if (!isPlain(own)) return yaml.report(path, `${name} must be a mapping, with a "key: text" on each line.`) ?? english;
   for (const key of Object.keys(own).filter((each) => !Object.hasOwn(english, each))) {
+    if (retired.has([...path, key].join('.'))) continue;
     const meant = nearest(key, Object.keys(english));
     const help = meant === undefined ? 'Check its indentation, or remove it.' : `Did you mean "${meant}"?`;
     yaml.report([...path, key], `The interface has no string "${[...path, key].join('.')}". ${help}`);

@@ -61,7 +61,6 @@ export function FrameLayout(props: Props): JSX.Element {
   const roomy = useMedia('(min-width: 1000px) and (min-height: 600px)');
   const { view, palette } = page.drawn;
   const now = view && page.asShown(view);
-  if (now) palette.learn(now);
   // A small frame summarizes the cluster in cards. The reader opens the map for its details and faults.
   const [isMapOpen, setMapOpen] = useState(false);
   const cover = page.layout.mapCover.value;

@@ -26,7 +26,7 @@ export function HostCards(props: {
   palette.learn(view);
   return (
     <div class="cards" role="group" aria-label={w.cluster}>
-      {hostRows(view, t).map(({ name, host, status, availability, manager, tasks }) => {
+      {hostRows(view, t).map(({ name, host, node, status, availability, manager, tasks }) => {
         const live = tasks.filter(({ look }) => look !== 'past');
         return (
           <div key={name} class={`card ${status?.glyph === 'down' ? 'down' : ''}`} role="group" aria-label={name}>
@@ -45,7 +45,7 @@ export function HostCards(props: {
               ) : status ? (
                 <Status {...status} />
               ) : (
-                <span class="faint clip">{t.notInSwarm}</span>
+                !node && <span class="faint clip">{t.notInSwarm}</span>
               )}
             </div>
             <ul>

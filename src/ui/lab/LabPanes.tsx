@@ -5,6 +5,8 @@ import { Shortcuts } from './accessibility/Shortcuts.tsx';
 import { PhoneInput } from './terminal/PhoneInput.tsx';
 import { Terminals } from './terminal/Terminals.tsx';
 import { UpperPanes } from './UpperPanes.tsx';
+import { HostStrip } from './diagrams/HostStrip.tsx';
+import { useLab } from './context.tsx';
 
 interface Props {
   t: Messages;
@@ -24,10 +26,12 @@ const usualHeight = { property: '--term-h', min: 180, initial: 352 };
 
 /** The layout of every lab on the site: the map and its sibling panes, with the terminals below them. */
 export function LabPanes({ t, height = usualHeight, tools, notices, suggestions, children }: Props): JSX.Element {
+  const { layout } = useLab();
   return (
     <>
       <UpperPanes t={t}>{tools}</UpperPanes>
       <Splitter label={t.mapAndTerminal} orientation="horizontal" max={720} {...height} />
+      {layout.phoneView.value === 'terminal' && !layout.mapCover.value && <HostStrip t={t} />}
       <Terminals t={t}>
         {notices}
         {suggestions}

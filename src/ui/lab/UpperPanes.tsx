@@ -5,7 +5,9 @@ import type { UpperView } from './layout.ts';
 import { useLab } from './context.tsx';
 import { lazy } from '../controls/lazy.tsx';
 import { MoreMenu } from '../controls/MoreMenu.tsx';
-import { LayerButtons } from './map/layers/LayerButtons.tsx';
+import { DiagramView } from './diagrams/DiagramView.tsx';
+import { loadDiagram } from './diagrams/load.ts';
+import { RegistryControl } from './map/RegistryControl.tsx';
 import { MapView } from './map/MapView.tsx';
 import { Tabs } from '../controls/Tabs.tsx';
 
@@ -24,18 +26,17 @@ interface Props {
 /** The panes above the terminal: the cluster, as a map or as a table with the same words; a browser; an editor. */
 export function UpperPanes({ t, picture, children }: Props): JSX.Element {
   const page = useLab();
-  const { lab, hosts, layers, layout } = page;
+  const { lab, hosts, layout } = page;
   const { view, palette } = page.drawn;
   const { upperView, showTable } = layout;
   const isPictured = Boolean(picture) && (lab.phase.is === 'opening' || lab.phase.is === 'preparing');
   const now = view && !isPictured ? page.asShown(view) : undefined;
-  if (now) palette.learn(now);
   const shown = now ? upperView.value : 'map';
   const table = showTable.value && now !== undefined;
   const cover = layout.mapCover.value;
   return (
     <section
-      class={layers.shown.value.length > 0 ? 'upper layered' : 'upper'}
+      class="upper"
       id="map"
       tabIndex={-1}
       aria-label={t[shown]}
@@ -56,13 +57,12 @@ export function UpperPanes({ t, picture, children }: Props): JSX.Element {
         />
         {shown === 'map' && !cover && (
           <span class="end needs-js">
-            {/* The front page has a map that nothing is added to. */}
-            {!table && !picture && <LayerButtons t={t} />}
             <MoreMenu id="map-menu" label={t.mapMenu}>
               <button type="button" class="btn quiet" onClick={() => (showTable.value = !showTable.value)}>
                 <Icon name={table ? 'map' : 'table'} />
                 {table ? t.asMap : t.asTable}
               </button>
+              {now && <RegistryControl view={now} t={t} />}
               {children}
             </MoreMenu>
           </span>
@@ -82,11 +82,14 @@ export function UpperPanes({ t, picture, children }: Props): JSX.Element {
           cover
         ) : table ? (
           <ClusterTable view={now} palette={palette} t={t} />
-        ) : (
+        ) : picture ? (
+          // The front page has a caption of its own.
           <>
             {isPictured && picture}
             <MapView hosts={hosts} view={now} palette={palette} t={t} />
           </>
+        ) : (
+          <DiagramView view={now} load={loadDiagram} t={t} />
         )}
       </div>
     </section>

@@ -1,8 +1,10 @@
-import { signal } from '@preact/signals';
+import { batch, signal } from '@preact/signals';
 import type { LabController } from '../../client/controller.ts';
-import type { View } from '../../lab/index.ts';
+import type { FromLab, View } from '../../lab/index.ts';
 import { createPalette } from './map/model/services.ts';
 import { build } from './snapshot.ts';
+
+type Details = Extract<FromLab, { type: 'details' }>;
 
 /** Milliseconds that fit into a frame. */
 const quickFrame = 12;
@@ -18,16 +20,36 @@ export class DrawnView {
   /** The colours of the services. */
   palette = createPalette();
   readonly #view = signal<View | undefined>(undefined);
+  readonly #details = signal<Details | undefined>(undefined);
   readonly #lab: LabController;
+  #latestPalette = this.palette;
+  #latestDetails: Details | undefined;
   #isScheduled = false;
 
   constructor(lab: LabController) {
     this.#lab = lab;
     lab.eachRun((run) => {
-      this.palette = createPalette();
+      const palette = createPalette();
+      // The view of the previous run stays on the page until this one is ready, and so do its colors.
+      this.#latestPalette = palette;
       // The view of another build may lack fields that the map needs.
-      if (lab.snapshot?.view && lab.snapshot.build === build) this.#view.value = lab.snapshot.view;
-      run.on('view', () => this.#drawSoon());
+      if (lab.snapshot?.view && lab.snapshot.build === build) {
+        this.palette.learn(lab.snapshot.view);
+        this.#view.value = lab.snapshot.view;
+      }
+      let services: unknown;
+      run.on('view', (view) => {
+        // Services that come and go during a replay count too, so that colors are the same on every visit.
+        if (services !== view.swarm?.services || view.otherSwarms) palette.learn(view);
+        services = view.swarm?.services;
+        this.#drawSoon();
+      });
+      this.#latestDetails = undefined;
+      run.on('message', (message) => {
+        if (message.type !== 'details') return;
+        this.#latestDetails = message;
+        this.#drawSoon();
+      });
       run.on('ready', () => this.drawNow());
     });
   }
@@ -36,21 +58,33 @@ export class DrawnView {
     return this.#view.value;
   }
 
-  /** Draws the latest view together with whatever else changes at this moment. */
-  drawNow(): void {
-    this.#view.value = this.#next() ?? this.#view.peek();
+  /** What the lab has sent for the diagram that is shown. It changes together with the view. */
+  get details(): Details | undefined {
+    return this.#details.value;
   }
 
-  /** The view that waits to be drawn, if there is one. */
-  #next(): View | undefined {
+  /** Draws the latest view together with whatever else changes at this moment. */
+  drawNow(): void {
+    if (!this.#isBehind()) return;
+    this.palette = this.#latestPalette;
+    batch(() => {
+      this.#view.value = this.#lab.run!.view;
+      this.#details.value = this.#latestDetails;
+    });
+  }
+
+  /** Whether something waits to be drawn. */
+  #isBehind(): boolean {
     const { phase, run } = this.#lab;
     const drawn = this.#view.peek();
     const isOnTheWay = phase.is === 'replaying' || (phase.is === 'preparing' && drawn !== undefined);
-    return isOnTheWay || run?.view === drawn ? undefined : run?.view;
+    return (
+      !isOnTheWay && run?.view !== undefined && (run.view !== drawn || this.#latestDetails !== this.#details.peek())
+    );
   }
 
   #drawSoon(): void {
-    if (this.#isScheduled || !this.#next()) return;
+    if (this.#isScheduled || !this.#isBehind()) return;
     this.#isScheduled = true;
     requestAnimationFrame((began) => {
       this.drawNow();

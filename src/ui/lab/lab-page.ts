@@ -9,7 +9,7 @@ import type { LabStore } from '../../client/storage/lab-store.ts';
 import { ProgressStore } from '../../client/storage/progress-store.ts';
 import { Terminals } from '../../client/terminals.ts';
 import { Timeline } from '../../client/timeline.ts';
-import type { HostSpec, Input, View } from '../../lab/index.ts';
+import type { DiagramName, HostSpec, Input, View } from '../../lab/index.ts';
 import type { Challenge } from '../../lessons/model/challenge.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import type { Walkthrough } from '../../lessons/run/walkthrough.ts';
@@ -23,8 +23,7 @@ import { DrawnView } from './drawn-view.ts';
 import { Editor } from './editor/editor.ts';
 import { Faults } from './map/faults.ts';
 import { Layout } from './layout.ts';
-import { MapLayers } from './map/layers/map-layers.ts';
-import { RequestTrace } from './map/request-trace.ts';
+import { DiagramState } from './diagrams/diagram-state.ts';
 import type { Screen } from './terminal/screen/screen.ts';
 import { SafeStore } from '../storage/safe-store.ts';
 import { takeSnapshot } from './snapshot.ts';
@@ -58,6 +57,8 @@ export interface LabPageOptions extends LabOptions {
   /** Where the lesson's progress is kept, if not with the labs. */
   readonly progress?: ProgressStore | undefined;
   readonly capabilities?: LabCapabilities | undefined;
+  /** The diagram to show at first, whatever the step asks for. */
+  readonly diagram?: DiagramName | undefined;
 }
 
 /**
@@ -76,16 +77,15 @@ export class LabPage {
   readonly lesson: LessonRunner | undefined;
   readonly challenge: ChallengeAttempt | undefined;
   readonly layout = new Layout();
-  readonly layers = new MapLayers();
   readonly drawn: DrawnView;
   readonly announcer: Announcer;
   readonly transcript: Transcript;
   readonly advice: Advice;
   readonly editor: Editor;
   readonly browser: BrowserPane;
-  readonly trace: RequestTrace;
   readonly faults: Faults;
   readonly why: WhyState;
+  readonly diagrams: DiagramState;
   readonly lastCommands: LastCommands;
   /** The checks of each step in words. They are written when the site is built, and the goal boxes enter them here. */
   readonly checkTexts = new Map<string, readonly string[]>();
@@ -99,7 +99,7 @@ export class LabPage {
   readonly #setup: readonly Input[];
   #isOpen = false;
 
-  constructor({ locale, lesson, setup = [], progress, capabilities, ...options }: LabPageOptions) {
+  constructor({ locale, lesson, setup = [], progress, capabilities, diagram, ...options }: LabPageOptions) {
     const lab = (this.lab = new LabController(options));
     const t = (): Messages => this.t;
     this.locale = locale;
@@ -139,9 +139,9 @@ export class LabPage {
     this.editor = new Editor(lab, this.layout, this.announcer, t);
     this.advice = new Advice(this);
     this.browser = new BrowserPane(lab);
-    this.trace = new RequestTrace(lab);
     this.faults = new Faults(lab, this.commands, this.announcer, t);
     this.why = new WhyState(lab, this.timeline, this.lesson, this.capabilities.canExplain);
+    this.diagrams = new DiagramState(lab, this.lesson, this.why, diagram);
     this.lastCommands = new LastCommands(lab);
     lab.eachRun((run) => this.layout.watchMap(run));
     if (this.lesson) sendMissingVisitors(lab, this.lesson);

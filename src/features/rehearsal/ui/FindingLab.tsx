@@ -12,6 +12,7 @@ import type { LabPage } from '../../../ui/lab/lab-page.ts';
 import { fill, type Messages } from '../../../ui/words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { LabContext } from '../../../ui/lab/context.tsx';
+import { requestSubject } from '../../../ui/lab/diagrams/diagram.ts';
 import { keepFocus } from '../../../ui/lab/accessibility/keep-focus.ts';
 import { LiveRegion } from '../../../ui/lab/accessibility/LiveRegion.tsx';
 import { startShortcuts } from '../../../ui/lab/accessibility/shortcuts.ts';
@@ -60,9 +61,8 @@ export default function FindingLab({ rehearsal, hidden, finding, t, onClose }: P
     heading.current!.focus();
     return open(page, lab.current!);
   }, [page]);
-  // This runs after the map has restored the visitor's own layers.
   useEffect(() => {
-    if (isAboutPorts(finding)) page.layers.shown.value = ['ports'];
+    if (isAboutPorts(finding)) page.diagrams.choose('networks');
   }, [page, finding]);
   const { headline, rest } = splitHeadline(finding.what[locale]);
   const { layout } = page;
@@ -133,7 +133,7 @@ function FailedRequests({ page, replay }: { page: LabPage; replay: Replay }): JS
           setCount({ asked, lost });
         });
         run.on('ready', () => {
-          if (lastFailed?.id === lastId) page.trace.pin(lastFailed);
+          if (lastFailed?.id === lastId) page.diagrams.subject.value = requestSubject(lastId);
         });
       }),
     [page, replay],

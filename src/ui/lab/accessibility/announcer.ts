@@ -18,6 +18,9 @@ export class Announcer {
   /** The view whose changes were announced last, and the newest one. */
   #views: { announced: View; latest: View } | undefined;
 
+  /** The sentence of the diagram that is shown, and the one that was announced last. */
+  #sentence: { shown?: string | undefined; announced?: string | undefined } = {};
+
   constructor(lab: LabController, lesson: LessonRunner | undefined, t: () => Messages, isMapClosed = () => false) {
     this.#t = t;
     lab.eachRun((run) => {
@@ -40,6 +43,24 @@ export class Announcer {
     this.#schedule();
   }
 
+  /** Announces a diagram's sentence in place of the changes of the cluster, until the returned function is called. */
+  describe(sentence: string): () => void {
+    const text = sentence.replace(/\.$/, '');
+    // The first one describes how things are rather than a change.
+    this.#sentence = { shown: text, announced: this.#sentence.announced ?? text };
+    this.#schedule();
+    return () => {
+      if (this.#sentence.shown === text) this.#sentence.shown = undefined;
+    };
+  }
+
+  #changes(): string[] {
+    const [views, { shown, announced }] = [this.#views, this.#sentence];
+    if (shown === undefined) return views ? changesBetween(views.announced, views.latest, this.#t()) : [];
+    this.#sentence.announced = shown;
+    return shown === announced ? [] : [shown];
+  }
+
   #sayProgress(results: StepResults): void {
     const { allMet, goals } = this.#t().said;
     this.say(results.met ? allMet : fill(goals, { done: countMet(results), all: results.verdicts.length }));
@@ -57,7 +78,7 @@ export class Announcer {
     this.#isScheduled = true;
     setTimeout(() => {
       const views = this.#views;
-      const all = [...(views ? changesBetween(views.announced, views.latest, this.#t()) : []), ...this.#pending];
+      const all = [...this.#changes(), ...this.#pending];
       if (views) views.announced = views.latest;
       this.#pending = [];
       this.#isScheduled = false;

@@ -3,22 +3,23 @@ import type { JSX } from 'preact';
 import { fill, lookUp, type Messages } from '../../words/index.ts';
 import type { RequestView, View } from '../../../lab/index.ts';
 import { Icon } from '../../controls/icons.tsx';
-import { answeredBy, pathOf } from '../map/model/request-path.ts';
+import { requestSubject } from '../diagrams/diagram.ts';
+import { answeredBy, pathOf } from './request-path.ts';
 import { insteadOfLocalhost, type NodeAddress } from './localhost.ts';
 import { publishedPages } from './published-pages.ts';
 import { useLab } from '../context.tsx';
 import { PageFrame } from './PageFrame.tsx';
-import PathList from '../map/PathList.tsx';
+import PathList from './PathList.tsx';
 
 const manyTimes = 10;
 const requestsListed = 10;
 
 /** A browser outside the cluster: address bar, page, and once it has made requests, their path and who answered. */
 export default function BrowserPane({ view, t }: { view: View; t: Messages }): JSX.Element {
-  const { lab, browser, trace, lesson: runner } = useLab();
+  const { lab, browser, diagrams, lesson: runner } = useLab();
   const { page, pending, isPreview } = browser;
   const own = view.requests.filter(({ from }) => from === 'browser');
-  const shown = own.find(({ id }) => id === trace.pinned.value) ?? own.at(-1);
+  const shown = own.find(({ id }) => requestSubject(id) === diagrams.subject.value) ?? own.at(-1);
   const onNode = page.value?.fault ? insteadOfLocalhost(page.value.url, view) : undefined;
   // An incident's goal only counts the requests of its simulated users.
   const step = runner?.lesson.kind === 'incident' ? undefined : runner?.lesson.steps[runner.indexOf(runner.labStep)];
@@ -67,7 +68,7 @@ export default function BrowserPane({ view, t }: { view: View; t: Messages }): J
         {shown && (
           <aside>
             <h3>{t.requestPath}</h3>
-            <PathList view={view} request={shown} path={pathOf(view, shown)} t={t} />
+            <PathList request={shown} path={pathOf(view, shown)} t={t} />
             <Answers view={view} requests={own.slice(-requestsListed)} shown={shown} t={t} />
           </aside>
         )}
@@ -164,7 +165,7 @@ function Answers(props: {
   t: Messages;
 }): JSX.Element {
   const { view, requests, shown, t } = props;
-  const { trace } = useLab();
+  const { subject } = useLab().diagrams;
   const rows = requests.map((request) => ({ request, by: answeredBy(view, request) }));
   const counts = new Map<string, number>();
   for (const { by } of rows) if (by) counts.set(by.name, (counts.get(by.name) ?? 0) + 1);
@@ -200,9 +201,12 @@ function Answers(props: {
                   <button
                     type="button"
                     class="btn s quiet"
-                    aria-pressed={request.id === trace.pinned.value}
+                    aria-pressed={requestSubject(request.id) === subject.value}
                     aria-label={fill(t.showPath, { n: request.id + 1 })}
-                    onClick={() => trace.pin(request.id === trace.pinned.value ? undefined : request)}
+                    onClick={() =>
+                      (subject.value =
+                        subject.value === requestSubject(request.id) ? undefined : requestSubject(request.id))
+                    }
                   >
                     {request.id + 1}
                   </button>

@@ -1,5 +1,5 @@
 import type { View } from '../../../lab/index.ts';
-import { publishedPorts } from '../map/layers/published-ports.ts';
+import { publishedPorts } from '../map/model/published-ports.ts';
 
 /** Where to go instead of `localhost`, which is the browser's own machine and not a node. */
 export interface NodeAddress {

@@ -1,5 +1,5 @@
 import type { View } from '../../../lab/index.ts';
-import { publishedPorts } from '../map/layers/published-ports.ts';
+import { publishedPorts } from '../map/model/published-ports.ts';
 
 /** The addresses of published ports with a running task, in the order of the services. */
 export const publishedPages = (view: View): string[] =>

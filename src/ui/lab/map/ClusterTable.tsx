@@ -3,18 +3,18 @@ import type { ComponentChildren, JSX } from 'preact';
 import type { Messages } from '../../words/index.ts';
 import type { View } from '../../../lab/index.ts';
 import { Status } from '../../controls/status.tsx';
-import { faultWords, isCut } from './model/faults.ts';
+import { faultWords } from './model/faults.ts';
 import { hostRows, viewsBySwarm, type HostRow } from './model/hosts.ts';
 import { fold, followsReplacement, stateWord, withoutNode, type TaskRow } from './model/tasks.ts';
-import { RegistryControl } from './RegistryControl.tsx';
 import { Containers } from './Containers.tsx';
-import { HostControls } from './HostControls.tsx';
+import { HostAction, HostMenu } from './HostControls.tsx';
 import { PastTasks } from './PastTasks.tsx';
 import { QuorumStrip } from './Strips.tsx';
 import { useFoldClock } from './fold-clock.ts';
 import type { Palette } from './model/services.ts';
 import { VisitorStrip } from './visitors/VisitorStrip.tsx';
-import { aboutHost, aboutTask, WhyButton } from '../why/WhyButton.tsx';
+import { aboutTask } from '../why/subjects.ts';
+import { WhyButton } from '../why/WhyButton.tsx';
 import { useLab } from '../context.tsx';
 import { WhyPins } from '../why/WhyPins.tsx';
 
@@ -43,8 +43,8 @@ export default function ClusterTable({ view, palette, t }: { view: View; palette
           <Group key={row.name} name={row.name} state={wordsOf(view, row, t)} tasks={row.tasks} view={view} t={t}>
             <Containers list={row.containers} t={t} />
             <div class="controls">
-              <HostControls row={row} view={row.view} t={t} />
-              <WhyButton {...aboutHost(row)} />
+              <HostAction row={row} t={t} />
+              <HostMenu row={row} t={t} />
               <WhyPins host={row.name} />
             </div>
           </Group>
@@ -60,20 +60,23 @@ export default function ClusterTable({ view, palette, t }: { view: View; palette
           ))}
         </p>
       )}
-      <RegistryControl view={view} t={t} />
     </div>
   );
 }
 
 /** A host's state and faults, in the words of the map. */
-function wordsOf(view: View, { name, apart, manager, status, availability, trouble }: HostRow, t: Messages): string {
+function wordsOf(
+  view: View,
+  { name, node, apart, manager, status, availability, trouble }: HostRow,
+  t: Messages,
+): string {
   return [
     apart && t.separateSwarm,
     manager?.word,
-    status?.word ?? t.notInSwarm,
+    status?.word ?? (!node && t.notInSwarm),
     availability?.word,
     trouble && t[trouble],
-    ...faultWords(view, name, isCut(view, name), t),
+    ...faultWords(view, name, t),
   ]
     .filter(Boolean)
     .join(' · ');

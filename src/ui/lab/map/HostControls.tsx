@@ -1,106 +1,81 @@
-import { useId, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { fill, type Messages } from '../../words/index.ts';
-import type { View } from '../../../lab/index.ts';
 import { Icon } from '../../controls/icons.tsx';
-import type { HostRow } from './model/hosts.ts';
-import { isCut } from './model/faults.ts';
-import { useLab } from '../context.tsx';
 import { lazy } from '../../controls/lazy.tsx';
-import { Popover } from '../../controls/Popover.tsx';
+import { MoreMenu } from '../../controls/MoreMenu.tsx';
+import { useLab } from '../context.tsx';
+import { aboutHost } from '../why/subjects.ts';
+import { WhyButton } from '../why/WhyButton.tsx';
+import { isCut } from './model/faults.ts';
+import type { HostRow } from './model/hosts.ts';
+import { neededAction } from './needed-action.ts';
 
 const HostTools = lazy(() => import('./HostTools.tsx'));
 
 interface Props {
   row: HostRow;
-  view: View;
   t: Messages;
 }
 
-/**
- * The buttons of a host: power, cable, availability, and a menu of tools for its parts. A narrow host has a “⋯” button
- * instead of the last two, and its availability in the menu: map.css chooses.
- */
-export function HostControls({ row, view, t }: Props): JSX.Element {
-  const { faults, capabilities } = useLab();
-  const { canInjectFaults } = capabilities;
-  const [open, setOpen] = useState(false);
-  const menu = useId();
-  const { name, node } = row;
-  const powered = row.host?.powered ?? false;
-  const cut = isCut(view, name);
-  const active = node?.availability === 'active';
-  const availability = node && (
-    <Control
-      icon="drain"
-      word={active ? t.buttons.drain : t.buttons.activate}
-      label={fill(active ? t.drain : t.activate, { host: name })}
-      onClick={() => faults.setAvailability(view, name, active ? 'drain' : 'active')}
-    />
-  );
-  const opener = (label: string) =>
-    ({
-      'aria-label': fill(label, { host: name }),
-      title: fill(label, { host: name }),
-      'aria-expanded': open,
-      'aria-controls': menu,
-      popovertarget: menu,
-    }) as const;
+/** The one button that a host shows: whatever undoes its fault, or else what the step needs. */
+export function HostAction({ row, t }: Props): JSX.Element | null {
+  const page = useLab();
+  const action = !row.host.powered ? 'power' : isCut(row.view, row.name) ? 'cable' : neededAction(page.lesson);
+  return action && !page.lab.isReadOnly ? <Control kind={action} {...{ row, t }} /> : null;
+}
+
+/** Everything that can be done with a host. */
+export function HostMenu({ row, t }: Props): JSX.Element {
+  const { capabilities } = useLab();
+  const { name, address, node, view } = row;
   return (
-    <>
-      <Control
-        icon="power"
-        word={t.power}
-        label={fill(powered ? t.powerOff : t.powerOn, { host: name })}
-        onClick={() => faults.setPower(name, !powered)}
-      />
-      <Control
-        icon="cable"
-        word={cut ? t.buttons.plugIn : t.buttons.unplug}
-        label={fill(cut ? t.plugIn : t.unplug, { host: name })}
-        onClick={() => faults.setCable(view, name, !cut)}
-      />
-      {availability}
-      {canInjectFaults && (
-        <button type="button" class="btn s quiet" data-control="tools" {...opener(t.toolsOf)}>
-          <Icon name="tools" size={14} />
-          <span aria-hidden="true">{t.tools}</span>
-        </button>
-      )}
-      {(node !== undefined || canInjectFaults) && (
-        <button type="button" class="btn s quiet more-actions" {...opener(t.moreActions)}>
-          <Icon name="more" size={16} />
-        </button>
-      )}
-      <Popover id={menu} class="faults" isOpen={open} onToggle={setOpen}>
-        {availability}
-        {canInjectFaults && (
-          <div class="tools" data-control="tools">
-            <HostTools row={row} view={view} t={t} />
+    <MoreMenu id={`actions-of-${name}`} label={fill(t.moreActions, { host: name })}>
+      <div class="faults">
+        <p class="row">
+          <span class="mono grow">{address}</span>
+          <WhyButton {...aboutHost(row)} />
+        </p>
+        <Control kind="power" {...{ row, t }} />
+        <Control kind="cable" {...{ row, t }} />
+        {node && <Control kind="drain" {...{ row, t }} />}
+        {capabilities.canInjectFaults && (
+          <div class="tools" data-control="tools" data-stays-open>
+            <HostTools {...{ row, view, t }} />
           </div>
         )}
-      </Popover>
-    </>
+      </div>
+    </MoreMenu>
   );
 }
 
-function Control(props: {
-  icon: 'power' | 'cable' | 'drain';
-  word: string;
-  label: string;
-  onClick: () => void;
-}): JSX.Element {
+function Control({
+  kind,
+  row: { name, host, node, view },
+  t,
+}: Props & { kind: 'power' | 'cable' | 'drain' }): JSX.Element {
+  const { faults } = useLab();
+  const cut = isCut(view, name);
+  const active = node?.availability === 'active';
+  const [word, label, act] = (
+    {
+      power: [t.power, host.powered ? t.powerOff : t.powerOn, () => faults.setPower(name, !host.powered)],
+      cable: [
+        cut ? t.buttons.plugIn : t.buttons.unplug,
+        cut ? t.plugIn : t.unplug,
+        () => faults.setCable(view, name, !cut),
+      ],
+      drain: [
+        active ? t.buttons.drain : t.buttons.activate,
+        active ? t.drain : t.activate,
+        () => faults.setAvailability(view, name, active ? 'drain' : 'active'),
+      ],
+    } as const
+  )[kind];
+  const purpose = fill(label, { host: name });
   return (
-    <button
-      type="button"
-      class="btn s quiet"
-      data-control={props.icon}
-      aria-label={props.label}
-      title={props.label}
-      onClick={props.onClick}
-    >
-      <Icon name={props.icon} size={14} />
-      <span aria-hidden="true">{props.word}</span>
+    <button type="button" class="btn s" data-control={kind} aria-label={purpose} title={purpose} onClick={act}>
+      <Icon name={kind} size={14} />
+      <span aria-hidden="true">{word}</span>
     </button>
   );
 }

@@ -1,32 +1,27 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { fill, type Messages } from '../../words/index.ts';
+import type { Messages } from '../../words/index.ts';
 import type { HostSpec, View } from '../../../lab/index.ts';
-import { useLab } from '../context.tsx';
-import { hostRows, viewsBySwarm, type HostRow } from './model/hosts.ts';
-import { fold, withoutNode } from './model/tasks.ts';
-import { keep } from './model/keep.ts';
-import { isUpdating, type Palette } from './model/services.ts';
 import { lazy } from '../../controls/lazy.tsx';
 import { HostPanel } from './HostPanel.tsx';
-import { Legend } from './Legend.tsx';
-import { marksOf } from './layers/marks.tsx';
-import { RegistryControl } from './RegistryControl.tsx';
-import { shownPath } from './RequestPath.tsx';
-import type { PathStop } from './model/request-path.ts';
 import { createKeyboardTargets } from './keyboard.ts';
+import { hostRows, viewsBySwarm, type HostRow } from './model/hosts.ts';
+import { keep } from './model/keep.ts';
+import type { Picture, Shape, TaskSize } from './model/picture.ts';
+import { plainPicture } from './model/plain-picture.ts';
+import type { Palette } from './model/services.ts';
+import { fold } from './model/tasks.ts';
+import type { Drawing } from './shapes/drawing.ts';
+import { Shapes } from './shapes/Shapes.tsx';
 import { StartingHosts } from './StartingHosts.tsx';
-import { QuorumStrip, UnassignedTasks } from './Strips.tsx';
 import { VisitorPaths } from './visitors/VisitorPaths.tsx';
 import { VisitorStrip } from './visitors/VisitorStrip.tsx';
+import { Wires } from './wires/Wires.tsx';
 
-const DenseHosts = lazy(() => import('./dense/DenseHosts.tsx'));
-const LayerList = lazy(() => import('./layers/LayerList.tsx'));
-const PathList = lazy(() => import('./PathList.tsx'));
-const UpdateStrips = lazy(() => import('./UpdateStrips.tsx'));
+const DenseMap = lazy(() => import('./dense/DenseMap.tsx'));
 
-/** The most hosts that get a panel each. More are shown as tiles. */
-const mostPanels = 8;
+/** The most hosts that get a panel each. More are shown as tiles, whatever the diagram. */
+export const mostPanels = 8;
 
 interface Props {
   hosts: readonly HostSpec[];
@@ -34,111 +29,106 @@ interface Props {
   view: View | undefined;
   palette: Palette;
   t: Messages;
+  /** What to show of the view. By default, the hosts and their tasks. */
+  picture?: Picture | undefined;
+  /** The view's hosts, if the caller has them already. */
+  rows?: readonly HostRow[] | undefined;
+  /** The step of the picture's event that is being played. */
+  step?: number | undefined;
 }
 
-/** The cluster as a map: hosts with their tasks, connected to one network. */
-export function MapView({ hosts, view, palette, t }: Props): JSX.Element {
-  const { layers, trace } = useLab();
+/** The layout of every picture: the hosts in a row or below each other, with shapes in and around them, and links on top. */
+export function MapView({ hosts, view, palette, t, step, ...given }: Props): JSX.Element {
   const [targets] = useState(() => createKeyboardTargets(hosts[0]?.name ?? ''));
   const map = useRef<HTMLDivElement>(null);
-  useEffect(() => targets.repair(map.current!), [targets, view]);
+  useEffect(() => targets.repair(map.current!));
   const known = useRef<ReadonlySet<string>>();
   const before = known.current;
-  const swarms = view ? viewsBySwarm(view) : [];
-  // The tasks and the path as they were last drawn: objects that have not changed are kept, so that only changed tasks
-  // are drawn again.
-  const drawn = useRef<{ tasks: Record<string, HostRow['tasks']>; path: readonly PathStop[] }>();
-  const rows = (view ? hostRows(view, t) : []).map((row) => ({
+  known.current = view && new Set(viewsBySwarm(view).flatMap(({ swarm }) => Object.keys(swarm?.tasks ?? {})));
+  const isNew = (id: string): boolean => before !== undefined && !before.has(id);
+  // Objects that haven't changed are kept, so that only changed tasks are drawn again.
+  const drawn = useRef<Record<string, HostRow['tasks']>>({});
+  const rows = (given.rows ?? (view ? hostRows(view, t) : [])).map((row) => ({
     ...row,
-    tasks: keep(drawn.current?.tasks[row.name], row.tasks),
+    tasks: keep(drawn.current[row.name], row.tasks),
   }));
+  drawn.current = Object.fromEntries(rows.map(({ name, tasks }) => [name, tasks]));
   const count = view ? rows.length : hosts.length;
   const isDense = count > mostPanels;
-  // Tiles have no cables that a path could follow.
-  const path = keep(drawn.current?.path, view && !isDense ? shownPath(view, trace) : []);
-  const marks = view && layers.shown.value.length > 0 ? marksOf(layers, view, palette, t) : undefined;
-  drawn.current = { tasks: Object.fromEntries(rows.map((row) => [row.name, row.tasks])), path };
-  known.current = new Set(swarms.flatMap(({ swarm }) => Object.keys(swarm?.tasks ?? {})));
-  const isNew = (id: string): boolean => before !== undefined && !before.has(id);
-  const waiting = swarms.flatMap((each) => withoutNode(each, t));
-  const network = hosts[0]?.address.replace(/\.\d+$/, '.0/24') ?? '';
-  const ingress = Object.values(view?.swarm?.networks ?? {}).find((each) => each.ingress);
-  const hasVisitors = view?.visitors !== undefined && view.visitors.state !== 'waiting';
-  const hasPaths = hasVisitors && !isDense;
-  const registry = view && <RegistryControl view={view} t={t} />;
-  const updates = swarms.some(({ swarm }) => Object.values(swarm?.services ?? {}).some(isUpdating)) && (
-    <UpdateStrips {...{ swarms, palette, t }} />
-  );
-  const layerList = (layer: 'networks' | 'ports'): JSX.Element | false =>
-    view !== undefined && layers.shown.value.includes(layer) && <LayerList {...{ layer, view, palette, t }} />;
+  const picture = view && !isDense ? (given.picture ?? plainPicture(view, rows, t)) : undefined;
   return (
     // The arrow keys move between the elements inside; the map itself takes no focus.
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
-    <div
-      class={isDense ? 'map many' : 'map'}
-      data-path-fading={trace.isFading.value || undefined}
-      style={{ '--n': count, '--per-row': count > 3 ? Math.ceil(count / 2) : count }}
-      ref={map}
-      onKeyDown={targets.onKeyDown}
-    >
+    <div class={isDense ? 'map many' : 'map'} style={{ '--n': count }} ref={map} onKeyDown={targets.onKeyDown}>
       <h2 class="vh">{t.map}</h2>
       <p class="vh">{t.mapHelp}</p>
-      {view && !view.swarm && (
-        <p class="note-line">
-          {t.noSwarm} <code>{t.noSwarmDo}</code>
-        </p>
-      )}
-      {rows.map(
-        ({ name, apart, node }) =>
-          apart && (
-            <p key={name} class="note-line">
-              {fill(t.ownSwarm, { host: name })}{' '}
-              <code>{node?.role === 'manager' ? 'docker swarm leave --force' : 'docker swarm leave'}</code>
-            </p>
-          ),
-      )}
-      {!hasVisitors && updates}
-      {view && <QuorumStrip view={view} t={t} />}
-      <UnassignedTasks rows={waiting} palette={palette} t={t} />
-      {layerList('networks')}
-      {view && <VisitorStrip {...{ view, palette, t }} />}
-      {hasPaths && <VisitorPaths {...{ view, hosts: rows, t }} />}
       {!view ? (
         <StartingHosts {...{ hosts, isDense, t }} />
-      ) : isDense ? (
-        <DenseHosts {...{ rows, swarms, waiting, palette, targets, t, isNew, marks }} />
+      ) : picture ? (
+        <Drawn
+          {...{ picture, rows, step }}
+          drawing={{ view, palette, targets, t, isNew, taskSize: taskSizeOf(picture, view) }}
+        />
       ) : (
-        <div class="hosts">
-          {rows.map((row) => (
-            <HostPanel key={row.name} {...{ row, view: row.view, palette, targets, t, isNew, path, marks }} />
-          ))}
-        </div>
-      )}
-      <div class="bus">
-        <span>{network}</span>
-        {ingress && (
-          <span>
-            {t.overlay} {ingress.name} {ingress.subnet}
-          </span>
-        )}
-        {!hasPaths && registry}
-      </div>
-      {/* Above the hosts, these would move the visitors' paths, or push the hosts out of sight. */}
-      {hasVisitors && updates}
-      {layerList('ports')}
-      {view && trace.request.value && path.length > 0 && (
-        <PathList view={view} request={trace.request.value} path={path} t={t} />
-      )}
-      {view && !isDense && (
-        <Legend
-          view={view}
-          tasks={[...waiting, ...rows.flatMap(({ tasks }) => fold(tasks, view.clock.now).rows)]}
-          palette={palette}
-          t={t}
-        >
-          {hasPaths && registry}
-        </Legend>
+        <DenseMap {...{ view, rows, palette, targets, t, isNew }} />
       )}
     </div>
   );
+}
+
+function Drawn(props: {
+  picture: Picture;
+  rows: readonly HostRow[];
+  step: number | undefined;
+  drawing: Drawing;
+}): JSX.Element {
+  const { picture, rows, step, drawing } = props;
+  const { above = [], below = [], tiers = [{}], columns, hasArcs, enclosure } = picture;
+  const { view, palette, t } = drawing;
+  const across = (shapes: readonly Shape[], place: string): JSX.Element | false =>
+    shapes.length > 0 && (
+      <div class={`across ${place}`}>
+        <Shapes {...{ shapes, drawing }} />
+      </div>
+    );
+  const hasPaths = hasVisitorPaths(picture, view);
+  return (
+    <>
+      <VisitorStrip {...{ view, palette, t }} />
+      {/* Above the hosts, shapes that come and go would move the visitors' paths. */}
+      {!hasPaths && across(above, 'above')}
+      {hasPaths && <VisitorPaths {...{ view, hosts: rows, t }} />}
+      {columns ? (
+        <div class="columns">
+          {columns.map((shapes, i) => (
+            <div key={i} class="shape-column">
+              <Shapes {...{ shapes, drawing }} />
+            </div>
+          ))}
+        </div>
+      ) : (
+        <div class="hosts" data-arcs={hasArcs} data-enclosed={enclosure && ''} style={{ '--tiers': tiers.length }}>
+          {rows.map((row) => (
+            <HostPanel key={row.name} picture={picture.hosts?.[row.name]} {...{ row, tiers, drawing }} />
+          ))}
+        </div>
+      )}
+      {across(hasPaths ? [...above, ...below] : below, 'below')}
+      <Wires picture={picture} step={step} />
+    </>
+  );
+}
+
+const hasVisitorPaths = (picture: Picture, { visitors }: View): boolean =>
+  picture.hasVisitorPaths === true && visitors !== undefined && visitors.state !== 'waiting';
+
+/** The largest size at which the fullest host's tasks fit into a window that is 720 pixels high. */
+function taskSizeOf(picture: Picture, view: View): TaskSize {
+  const count = (shape: Shape): number =>
+    shape.is === 'tasks' && !shape.size ? fold(shape.tasks, view.clock.now).rows.length : 0;
+  const counts = Object.values(picture.hosts ?? {}).map(({ tiers }) =>
+    tiers.flat().reduce((n, each) => n + count(each), 0),
+  );
+  const most = Math.max(0, ...counts) + (hasVisitorPaths(picture, view) ? 1 : 0) + (counts.length > 3 ? 1 : 0);
+  return most <= 3 ? 'large' : most <= 5 ? 'medium' : 'small';
 }

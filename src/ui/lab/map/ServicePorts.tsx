@@ -4,7 +4,7 @@ import type { View } from '../../../lab/index.ts';
 import { fill, type Messages } from '../../words/index.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { useLab } from '../context.tsx';
-import type { PublishedPort } from './layers/published-ports.ts';
+import type { PublishedPort } from './model/published-ports.ts';
 import { PortLink } from './PortLink.tsx';
 
 /** A service's published TCP ports, each with a button that sends visitors to it where the learner may do that. */

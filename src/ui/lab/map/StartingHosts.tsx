@@ -2,7 +2,6 @@ import type { JSX } from 'preact';
 import type { HostSpec } from '../../../lab/index.ts';
 import { sharedPrefixes } from './model/names.ts';
 import type { Messages } from '../../words/index.ts';
-import { HostAddress } from './HostAddress.tsx';
 import { ShortName } from './ShortName.tsx';
 
 /** The hosts while the emulator is starting. */
@@ -11,7 +10,7 @@ export function StartingHosts(props: { hosts: readonly HostSpec[]; isDense: bool
   const prefixes = sharedPrefixes(hosts.map(({ name }) => name));
   return (
     <div class={isDense ? 'tiles' : 'hosts'}>
-      {hosts.map(({ name, address }) =>
+      {hosts.map(({ name }) =>
         isDense ? (
           <div class="tile starting" key={name}>
             <span class="name">
@@ -20,19 +19,16 @@ export function StartingHosts(props: { hosts: readonly HostSpec[]; isDense: bool
             {t.starting}
           </div>
         ) : (
-          <div class="cable" key={name}>
-            <section class="host" aria-label={name}>
+          <section class="host" key={name} aria-label={name}>
+            <div class="host-top">
               <header>
                 <h3 aria-label={name}>
                   <ShortName name={name} prefix={prefixes.get(name)} />
                 </h3>
               </header>
-              <p class="none grow">{t.starting}</p>
-              <footer>
-                <HostAddress address={address} />
-              </footer>
-            </section>
-          </div>
+            </div>
+            <p class="tier faint">{t.starting}</p>
+          </section>
         ),
       )}
     </div>

@@ -7,7 +7,8 @@ import { Glyph, Hex, Status } from '../../controls/status.tsx';
 import { atQuorumLimit, hostRows, withoutLeader } from './model/hosts.ts';
 import { groupWaiting, type TaskRow } from './model/tasks.ts';
 import type { Palette } from './model/services.ts';
-import { aboutHost, aboutTask, WhyButton } from '../why/WhyButton.tsx';
+import { aboutHost, aboutTask } from '../why/subjects.ts';
+import { WhyButton } from '../why/WhyButton.tsx';
 
 /** A swarm that has lost its leader, or would lose it with the next manager: which of its managers are connected. */
 export function QuorumStrip({ view, t }: { view: View; t: Messages }): JSX.Element | null {

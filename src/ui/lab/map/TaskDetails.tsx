@@ -35,7 +35,7 @@ export default function TaskDetails(props: {
       )}
       {task.networks.length > 0 && (
         <>
-          <dt>{t.layers.networks}</dt>
+          <dt>{t.diagrams.names.networks}</dt>
           {task.networks.map(({ networkId, addresses: [address = ''] }) => (
             <dd key={networkId}>
               {networks[networkId]?.name} {address.replace(/\/.*/, '')}

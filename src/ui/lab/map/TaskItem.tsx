@@ -1,14 +1,13 @@
-import { Fragment, type JSX } from 'preact';
+import { Fragment, type ComponentChildren, type JSX } from 'preact';
 import type { Messages } from '../../words/index.ts';
 import type { SwarmNetworkView } from '../../../lab/index.ts';
 import { lazy } from '../../controls/lazy.tsx';
 import { Hex, Status } from '../../controls/status.tsx';
 import { shortImageName } from './model/services.ts';
 import type { TaskRow } from './model/tasks.ts';
-import type { PathStop } from './model/request-path.ts';
-import { Pins } from './RequestPath.tsx';
 import type { KeyboardTargets } from './keyboard.ts';
-import { aboutTask, WhyButton } from '../why/WhyButton.tsx';
+import { aboutTask } from '../why/subjects.ts';
+import { WhyButton } from '../why/WhyButton.tsx';
 import { briefError } from './brief-error.ts';
 
 const TaskDetails = lazy(() => import('./TaskDetails.tsx'));
@@ -22,24 +21,26 @@ export function TaskItem(props: {
   isNew: boolean;
   /** Whether it's a past task directly below the one that replaced it. */
   isReplacedAbove: boolean;
-  path: readonly PathStop[];
+  /** Takes the place of the image. */
+  note: string | undefined;
   /** The networks of its swarm, by ID. */
   networks: Readonly<Record<string, SwarmNetworkView>> | undefined;
-  /** Its class while the tasks of a network stand out. */
-  place: string | undefined;
+  children: ComponentChildren;
 }): JSX.Element {
-  const { row, colour, t, targets, isNew, isReplacedAbove, path, networks, place = '' } = props;
+  const { row, colour, t, targets, isNew, isReplacedAbove, note, networks, children } = props;
   const { task } = row;
   // A task that is being replaced may still be answering requests.
   const look = row.glyph === 'stopping' ? 'old' : row.look;
   const open = targets.open.value === row.id;
   const { repository, tag } = shortImageName(row.image);
   return (
-    <li class={`${isNew ? 'arrived' : ''} ${place}`} style={{ '--t': `var(--svc-${colour}-tint)` }}>
+    <li class={isNew ? 'arrived' : undefined} style={{ '--t': `var(--svc-${colour}-tint)` }}>
       <button
         type="button"
         class={look === 'past' ? 'cell past' : 'cell'}
-        aria-label={`${row.name} ${row.image} ${row.word}`}
+        aria-label={`${row.name} ${note ?? row.image} ${row.word}`}
+        title={`${row.name} ${row.word}`}
+        data-anchor={row.id}
         style={{
           '--letters':
             Math.max(row.name.length + (isReplacedAbove ? 3 : 0), Math.min(row.image.length, 14)) + row.word.length,
@@ -58,16 +59,20 @@ export function TaskItem(props: {
                 {part}
               </Fragment>
             ))}
-            <Pins path={path} of={(stop) => stop.taskId === row.id} />
           </b>
-          <i title={row.image}>
-            <span class="clip">{repository}</span>
-            <span class="clip tag">{tag}</span>
-          </i>
+          {note === undefined ? (
+            <i title={row.image}>
+              <span class="clip">{repository}</span>
+              <span class="clip tag">{tag}</span>
+            </i>
+          ) : (
+            <i class="note">{note}</i>
+          )}
         </span>
         <Status glyph={row.glyph} word={row.word} />
       </button>
       {task && task.error !== '' && !open && <p class="why">{briefError(task.error)}</p>}
+      {children}
       {open && <WhyButton {...aboutTask(row)} isExpected />}
       {task && open && <TaskDetails task={task} networks={networks} t={t} />}
     </li>

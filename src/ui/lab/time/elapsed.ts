@@ -5,3 +5,6 @@ export function elapsed(micros: number): string {
   const s = Math.floor(tenths / 10);
   return `T+${pad(Math.floor(s / 3600))}:${pad(Math.floor(s / 60) % 60)}:${pad(s % 60)}.${tenths % 10}`;
 }
+
+/** The same without what is usually zero: `0:11.6`. */
+export const shortElapsed = (micros: number): string => elapsed(Math.max(0, micros)).replace(/^T\+(00:)?0?/, '');

@@ -5,7 +5,7 @@ import { Icon } from '../../controls/icons.tsx';
 import { fill } from '../../words/index.ts';
 import { whyWords } from '../../words/sections.ts';
 import { useLab } from '../context.tsx';
-import { elapsed } from '../time/elapsed.ts';
+import { shortElapsed } from '../time/elapsed.ts';
 import { Sentence } from './Sentence.tsx';
 import type { Walk } from './use-walk.ts';
 
@@ -25,7 +25,7 @@ export function EventChain({ events, walk }: Props): JSX.Element {
   return (
     <ol class="why-chain">
       {events.map(({ at, role, text, detail, quote }, i) => {
-        const time = at < start ? w.earlier : elapsed(at - origin).replace(/^T\+(00:)?0?/, '');
+        const time = at < start ? w.earlier : shortElapsed(at - origin);
         return (
           <li key={i} data-role={role} aria-current={i === why.shownEvent.value ? 'step' : undefined}>
             <i class="pin" data-role={role} aria-hidden="true">

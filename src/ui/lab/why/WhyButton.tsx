@@ -3,25 +3,7 @@ import { useContext, useEffect, useRef } from 'preact/hooks';
 import type { WhyQuestion } from '../../../lab/why/types.ts';
 import { fill } from '../../words/index.ts';
 import { LabContext } from '../context.tsx';
-import type { HostRow } from '../map/model/hosts.ts';
-import type { TaskRow } from '../map/model/tasks.ts';
-
-interface Subject {
-  question: WhyQuestion;
-  /** What is asked about, for screen readers. */
-  name?: string;
-}
-
-/** A slot that has no task is its service's matter. */
-export const aboutTask = ({ task, serviceId, name }: TaskRow): Subject => ({
-  question: task ? { about: 'task', id: task.id } : { about: 'service', id: serviceId },
-  name: task ? name : name.replace(/\..*/, ''),
-});
-
-export const aboutHost = ({ node, name }: HostRow): Subject => ({
-  question: node ? { about: 'node', id: node.id } : { about: 'name', name },
-  name,
-});
+import type { Subject } from './subjects.ts';
 
 /** Finds a question's button again after the map has been redrawn. */
 export const keyOf = (question: WhyQuestion): string => Object.values(question).join(' ');

@@ -1,3 +1,6 @@
+import { kindOf } from '../../../shell/command-kind.ts';
+import { isBusy } from '../terminal/notices/advice.ts';
+import type { View } from '../../../lab/index.ts';
 import type { Micros } from '../../../client/phase.ts';
 import { invocationsIn, type Invocation } from '../../../shell/invocations.ts';
 import { statementsIn } from '../../../shell/simple-commands.ts';
@@ -23,7 +26,7 @@ const timedOut = 124;
 
 /** What makes a command worth asking about, if anything does. */
 export function troubleOf(
-  { text, at, exit, isInterrupted }: LastCommand,
+  { text, at, exit, isInterrupted }: Omit<LastCommand, 'host'>,
   now: Micros,
 ): 'failed' | 'waiting' | 'interrupted' | undefined {
   const invocations = invocationsIn(text);
@@ -35,4 +38,12 @@ export function troubleOf(
   const last = invocations.findLast(({ depth }) => depth === 0)?.program ?? '';
   const meansNo = exit === 1 && /^(grep|diff|cmp|test|\[+)$/.test(last);
   return exit === 0 || selfEvident.has(exit) || meansNo ? undefined : 'failed';
+}
+
+/** A command as the subject of a question, if it has failed or hangs. */
+export function commandSubject(command: LastCommand, view: View | undefined) {
+  // A command never reports its end if its host loses power.
+  const isRunning = command.exit === undefined && isBusy(view, command.host);
+  const trouble = troubleOf(command, isRunning ? view!.clock.now : command.at);
+  return trouble && { trouble, question: { about: 'command', id: command.id } as const, name: kindOf(command.text) };
 }

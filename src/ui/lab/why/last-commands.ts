@@ -8,7 +8,12 @@ export interface LastCommand {
   readonly id: number;
   readonly at: Micros;
   readonly text: string;
+  /** The host whose terminal it was typed in. */
+  readonly host: string;
+  /** The host name of the container whose shell ran it. */
+  readonly container?: string;
   readonly exit?: number;
+  readonly endedAt?: Micros;
   /** Whether Ctrl-C was pressed while it ran. Some programs then exit with 0. */
   readonly isInterrupted?: boolean;
 }
@@ -31,14 +36,20 @@ export class LastCommands {
         if (command && command.exit === undefined) commands.set(host, { ...command, isInterrupted: true });
       });
       run.on('message', (message) => {
-        if (message.type === 'command') commands.set(hostOf(message.terminal), message);
+        if (message.type === 'command')
+          commands.set(hostOf(message.terminal), { ...message, host: hostOf(message.terminal) });
         else if (message.type !== 'command.done') return;
         else
           for (const [host, each] of commands)
-            if (each.id === message.id) commands.set(host, { ...each, exit: message.exit });
+            if (each.id === message.id) commands.set(host, { ...each, exit: message.exit, endedAt: message.at });
         if (!lab.isReplaying) publish();
       });
     });
+  }
+
+  /** The latest of all. */
+  get latest(): LastCommand | undefined {
+    return [...this.#byHost.value.values()].sort((a, b) => a.id - b.id).at(-1);
   }
 
   on(host: string): LastCommand | undefined {

@@ -1,3 +1,4 @@
+import { isByLearner, markedStep } from '../../../client/script.ts';
 import { rightAnswer } from '../../../lessons/model/answers.ts';
 import { hostAt } from '../../../lessons/model/places.ts';
 import type { LabPage } from '../../lab/lab-page.ts';
@@ -32,6 +33,19 @@ export function predictionState(page: LabPage | undefined, step: string, id: str
   };
 }
 
+/** Whether a prediction is on the page, and the learner has neither made it nor gone ahead without it. */
+export function awaitsPrediction(page: LabPage, step: string, id: string): boolean {
+  const { picked, isTested } = predictionState(page, step, id);
+  if (picked !== undefined || isTested || !boxOf(`${step}/${id}`)) return false;
+  // Some predictions are settled with a host's button rather than a command.
+  const { lines } = page.lab;
+  const began = lines.findLastIndex(({ input }) => markedStep(input, 'step') !== undefined);
+  return !lines.slice(began + 1).some((line) => isByLearner(line) && ['power', 'link'].includes(line.input.type));
+}
+
+const boxOf = (prediction: string): Element | null =>
+  document.querySelector(`[data-prediction="${CSS.escape(prediction)}"]`);
+
 /**
  * Whether the first command below a prediction has run since the step began, or there is none. There are several ways
  * to a result, so a command of the same kind counts too.
@@ -39,7 +53,7 @@ export function predictionState(page: LabPage | undefined, step: string, id: str
 function commandHasRun({ lab, transcript }: LabPage, prediction: string): boolean {
   // Read first, so that components follow the transcript even before their elements exist.
   const { commandsOfStep } = transcript;
-  const box = document.querySelector(`[data-prediction="${CSS.escape(prediction)}"]`);
+  const box = boxOf(prediction);
   if (!box) return false;
   const commands = box.closest('.step')!.querySelectorAll<HTMLElement>('[data-run]:not(.goal *, .afterwards *)');
   const command = [...commands].find((each) => box.compareDocumentPosition(each) & Node.DOCUMENT_POSITION_FOLLOWING);

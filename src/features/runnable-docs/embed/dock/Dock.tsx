@@ -38,7 +38,6 @@ export function Dock({ blocks, isKept, enter, leave, hide, startOver }: Props): 
   const w = dockWords[locale];
   const [isMapOpen, setMapOpen] = useState(false);
   const { view, palette } = drawn;
-  if (view) palette.learn(view);
   const menu = (
     <>
       <UndoButton t={t} />

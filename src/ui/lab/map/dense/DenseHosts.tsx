@@ -13,12 +13,11 @@ import { Status } from '../../../controls/status.tsx';
 import { useLab } from '../../context.tsx';
 import { HostPanel } from '../HostPanel.tsx';
 import { createKeyboardTargets, type KeyboardTargets } from '../keyboard.ts';
-import type { MapMarks } from '../layers/marks.tsx';
+import { workloadOf } from '../model/plain-picture.ts';
 import { Overview } from './Overview.tsx';
 import { Tile } from './Tile.tsx';
-import { aboutTask, WhyButton } from '../../why/WhyButton.tsx';
-
-const noPath = [] as const;
+import { aboutTask } from '../../why/subjects.ts';
+import { WhyButton } from '../../why/WhyButton.tsx';
 
 interface Props {
   rows: readonly HostRow[];
@@ -29,15 +28,14 @@ interface Props {
   targets: KeyboardTargets;
   t: Messages;
   isNew: (taskId: string) => boolean;
-  marks: MapMarks | undefined;
 }
 
 /**
  * Many hosts as tiles, with a hexagon for each task, so that all are in view. Beside them are the services, and the
  * whole panel of the host that had the focus last.
  */
-export default function DenseHosts(props: Props): JSX.Element {
-  const { rows, swarms, waiting, palette, targets, t, marks } = props;
+export function DenseHosts(props: Props): JSX.Element {
+  const { rows, swarms, waiting, palette, targets, t } = props;
   const { locale, terminals } = useLab();
   const w = denseMapWords[locale];
   const tiles = useRef<HTMLDivElement>(null);
@@ -140,7 +138,7 @@ export default function DenseHosts(props: Props): JSX.Element {
           {shown.hosts.map((each) => (
             <Tile
               key={each.name}
-              {...{ row: each, errors, matching: shown.tasks, palette, targets, t, marks, isStateOnly }}
+              {...{ row: each, errors, matching: shown.tasks, palette, targets, t, isStateOnly }}
               label={w.tasks}
               isChosen={each === row}
               onChoose={(taskId) => setChosen({ host: each.name, taskId })}
@@ -165,7 +163,7 @@ export default function DenseHosts(props: Props): JSX.Element {
 
 /** The panel of one host. It's a tab stop of its own, in which the arrow keys stay. */
 function ChosenHost(props: Props & { row: HostRow; isPicked: boolean }): JSX.Element {
-  const { row, palette, t, isNew, marks, isPicked } = props;
+  const { row, palette, t, isNew, isPicked } = props;
   const [targets] = useState(() => createKeyboardTargets(row.name));
   const panel = useRef<HTMLDivElement>(null);
   useEffect(() => targets.repair(panel.current!), [targets, row]);
@@ -180,7 +178,12 @@ function ChosenHost(props: Props & { row: HostRow; isPicked: boolean }): JSX.Ele
         if (/^(Arrow|Home$|End$)/.test(event.key) && !event.altKey) event.stopPropagation();
       }}
     >
-      <HostPanel {...{ row, view: row.view, palette, targets, t, isNew, marks }} path={noPath} />
+      <HostPanel
+        row={row}
+        picture={{ tiers: [workloadOf(row, t)] }}
+        tiers={[{}]}
+        drawing={{ view: row.view, palette, targets, t, isNew, taskSize: 'large' }}
+      />
     </div>
   );
 }

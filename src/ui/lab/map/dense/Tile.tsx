@@ -7,7 +7,6 @@ import { fill, type Messages } from '../../../words/index.ts';
 import { Glyph, Hex, Status } from '../../../controls/status.tsx';
 import { ShortName } from '../ShortName.tsx';
 import type { KeyboardTargets } from '../keyboard.ts';
-import type { MapMarks } from '../layers/marks.tsx';
 import { WhyPins } from '../../why/WhyPins.tsx';
 
 interface Props {
@@ -19,7 +18,6 @@ interface Props {
   palette: Palette;
   targets: KeyboardTargets;
   t: Messages;
-  marks: MapMarks | undefined;
   /** The host's name for screen readers, with `{host}` and the number of tasks `{n}`. */
   label: string;
   isChosen: boolean;
@@ -33,7 +31,7 @@ interface Props {
 
 /** A host among many: its name, a hexagon for each task, and a word for each unusual state. */
 export function Tile(props: Props): JSX.Element {
-  const { row, errors, matching, palette, targets, t, marks, label, isChosen, isStateOnly, onChoose, onOpen } = props;
+  const { row, errors, matching, palette, targets, t, label, isChosen, isStateOnly, onChoose, onOpen } = props;
   const { name, status, availability, manager, trouble } = row;
   const tasks = presentTasks([row]);
   const troubled = isTroubled(row);
@@ -73,7 +71,7 @@ export function Tile(props: Props): JSX.Element {
             <button
               type="button"
               key={task.id}
-              class={`task ${matching.has(task.id) ? (marks?.taskClass(task) ?? '') : 'aside'}`}
+              class={`task ${matching.has(task.id) ? '' : 'aside'}`}
               title={about}
               aria-label={about}
               data-problem={fails || undefined}
@@ -102,7 +100,6 @@ export function Tile(props: Props): JSX.Element {
         </span>
       )}
       <WhyPins host={name} />
-      {marks?.portNumbers(name)}
     </div>
   );
 }

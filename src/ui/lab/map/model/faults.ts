@@ -28,8 +28,9 @@ export function linkState(view: View, from: string, to: string): LinkState {
   return forth && !forth.cut ? 'slow' : 'good';
 }
 
-/** A host's faults in words. If its cable is pulled, its cut links are not listed. */
-export function faultWords(view: View, host: string, unplugged: boolean, t: Messages): string[] {
+/** A host's faults in words. Links that are cut because a cable is pulled at either end aren't listed. */
+export function faultWords(view: View, host: string, t: Messages, listsCuts = true): string[] {
+  const unplugged = isCut(view, host);
   const skew = view.faults.clocks[host];
   const peers = Object.keys(view.hosts).filter((name) => name !== host);
   return [
@@ -37,7 +38,7 @@ export function faultWords(view: View, host: string, unplugged: boolean, t: Mess
     ...(skew === undefined ? [] : [fill(t.clockWrong, { n: Math.round(skew / 60_000_000) })]),
     ...peers.flatMap((peer) => {
       const state = linkState(view, host, peer);
-      if (state === 'good' || (unplugged && state === 'cut')) return [];
+      if (state === 'good' || (state === 'cut' && (!listsCuts || unplugged || isCut(view, peer)))) return [];
       return [`→ ${peer} ${t.links[state]}`];
     }),
   ];

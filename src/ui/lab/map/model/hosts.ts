@@ -6,7 +6,7 @@ import { stateWord, taskRows, type TaskRow, type TaskWords } from './tasks.ts';
 
 /*
  * The hosts as the site shows them: on the map and in its table, in announcements, in embedded labs. Nodes have the
- * state that the swarm's managers see; without a leader, the state that their hosts see (src/lab/view/leaderless.ts).
+ * state that the swarm's leader reports. Without a leader, nobody reports any.
  */
 
 interface Mark {
@@ -25,7 +25,7 @@ export interface HostRow {
   view: View;
   /** The host has left the main swarm for one of its own, or never joined the main one. */
   apart: boolean;
-  /** `Ready`, `Down`, `Unknown`, `Locked`; undefined outside a swarm. */
+  /** `Ready`, `Down`, `Unknown`, `Locked`; undefined outside a swarm, and in one without a leader. */
   status: Mark | undefined;
   availability: { glyph: GlyphName | undefined; word: string } | undefined;
   manager: Mark | undefined;
@@ -88,7 +88,9 @@ export function hostRows(view: View, words: TaskWords): HostRow[] {
       status:
         state === 'locked'
           ? { glyph: 'locked', word: 'Locked' }
-          : node && { glyph: nodeGlyphs[node.state], word: stateWord(node.state) },
+          : node && own.swarm!.leader !== undefined
+            ? { glyph: nodeGlyphs[node.state], word: stateWord(node.state) }
+            : undefined,
       availability: availability && {
         glyph: availability === 'active' ? undefined : availability,
         word: stateWord(availability),

@@ -3,20 +3,23 @@ import type { ServiceView, View } from '../../../../lab/index.ts';
 /** The number of service colours; the ninth service has the first colour again. */
 const colours = 8;
 
-/** Gives each service of a lab a colour, in order of creation. A service keeps its colour when others are removed. */
+/**
+ * Gives each service of a lab a color, in order of creation. The color goes with the name, so a service keeps it when
+ * others are removed, and when it's created again.
+ */
 export function createPalette(): { of: (serviceId: string) => number; learn: (view: View) => void } {
-  const known = new Map<string, number>();
-  const of = (id: string): number => {
-    const have = known.get(id);
-    if (have !== undefined) return have;
-    const next = (known.size % colours) + 1;
-    known.set(id, next);
-    return next;
+  const byName = new Map<string, number>();
+  const byId = new Map<string, number>();
+  const assign = (id: string, name: string): number => {
+    if (!byName.has(name)) byName.set(name, (byName.size % colours) + 1);
+    byId.set(id, byName.get(name)!);
+    return byName.get(name)!;
   };
   return {
-    of,
-    learn: (view) => {
-      for (const id of Object.keys(view.swarm?.services ?? {})) of(id);
+    of: (id) => byId.get(id) ?? assign(id, id),
+    learn: ({ swarm, otherSwarms = [] }) => {
+      for (const each of [swarm, ...otherSwarms])
+        for (const { id, name } of Object.values(each?.services ?? {})) assign(id, name);
     },
   };
 }

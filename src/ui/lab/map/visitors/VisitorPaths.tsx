@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import type { View, VisitView } from '../../../../lab/index.ts';
 import type { Messages } from '../../../words/index.ts';
 import { useLab } from '../../context.tsx';
-import { publishedPorts } from '../layers/published-ports.ts';
+import { publishedPorts } from '../model/published-ports.ts';
 import type { HostRow } from '../model/hosts.ts';
 import { PortLink } from '../PortLink.tsx';
 import { Dots } from './dots.ts';

@@ -5,7 +5,6 @@ import { fill, type Messages } from '../../../words/index.ts';
 import { useLab } from '../../context.tsx';
 import type { Palette } from '../model/services.ts';
 import { marksShown, sentenceOf, summarize, versionName, type Version, type VisitSummary } from './visits.ts';
-import { WhyButton } from '../../why/WhyButton.tsx';
 
 interface Props {
   view: View;
@@ -51,7 +50,6 @@ export function VisitorMarks(props: Props & { summary?: VisitSummary }): JSX.Ele
             {fill(visitors.failed > 0 ? w.failedEarlier : w.failed, { n: visitors.failed })}
           </span>
         )}
-        {visitors.failed > 0 && <WhyButton question={{ about: 'visit' }} />}
         {versions.map((version, i) => (
           <span key={i} aria-hidden="true">
             <i {...look(version)} />

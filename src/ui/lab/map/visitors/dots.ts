@@ -1,12 +1,11 @@
 import type { VisitView } from '../../../../lab/index.ts';
+import { prefersStill, watchableSpeed } from '../../motion.ts';
 import { sharesOf, type Point } from './routes.ts';
 
 /** Milliseconds of the lab's time for which a request is drawn. The real one takes about one. */
 const lifetime = 2000;
 /** The share of that time in which it travels. After that it fades, or stays as a cross if it failed. */
 const travelShare = 0.75;
-/** Above this speed, dots would only flicker. */
-const fastestShown = 10;
 /** The lab's clock reaches the page late and in steps, so a dot that is off by fewer milliseconds is left alone. */
 const tolerance = 250;
 
@@ -25,7 +24,7 @@ export class Dots {
 
   /** Shows the requests that are under way at the lab's time `now`, which passes at `rate` times the real time. */
   show(visits: readonly VisitView[], now: number, rate: number, routeOf: (visit: VisitView) => Point[]): void {
-    const isShown = rate <= fastestShown && !matchMedia('(prefers-reduced-motion: reduce)').matches;
+    const isShown = rate <= watchableSpeed && !prefersStill();
     const ageOf = ({ at }: VisitView): number => Math.max(0, now - at) / 1000;
     const wanted = isShown ? visits.filter((visit) => ageOf(visit) < lifetime) : [];
     for (const [at, { element }] of this.#flying) {

@@ -1,0 +1,67 @@
+import type { JSX } from 'preact';
+import { useRef } from 'preact/hooks';
+import type { Messages } from '../../words/index.ts';
+import { Glyph, Hex } from '../../controls/status.tsx';
+import { useLab } from '../context.tsx';
+import { mostPanels } from '../map/MapView.tsx';
+import type { HostRow } from '../map/model/hosts.ts';
+import { Caption } from './Caption.tsx';
+import { loadDiagram } from './load.ts';
+import { useDiagram } from './use-diagram.ts';
+
+/** The most hexagons that a host of the strip shows. */
+const mostTasks = 6;
+
+/** On a phone, the hosts and the diagram's sentence, above the terminal. */
+export function HostStrip({ t }: { t: Messages }): JSX.Element {
+  const page = useLab();
+  const { view } = page.drawn;
+  const element = useRef<HTMLDivElement>(null);
+  const shown = useDiagram(element, view && page.asShown(view), loadDiagram);
+  return (
+    <div class="host-strip" ref={element}>
+      {shown && shown.hosts.length <= mostPanels && (
+        <button
+          type="button"
+          class="small-hosts"
+          aria-label={t.diagrams.open}
+          onClick={() => page.layout.showView('map')}
+        >
+          {shown.hosts.map((row) => (
+            <SmallHost key={row.name} row={row} />
+          ))}
+        </button>
+      )}
+      <div class="diagram-caption">{shown && <Caption shown={shown} t={t} isAlone />}</div>
+    </div>
+  );
+}
+
+function SmallHost({ row }: { row: HostRow }): JSX.Element {
+  const { palette } = useLab().drawn;
+  const { name, prefix, trouble, manager, status, availability } = row;
+  const tasks = row.tasks.filter(({ look, glyph }) => look !== 'past' || glyph === 'stopping');
+  const warning = status && status.glyph !== 'ready' ? status.glyph : availability?.glyph;
+  return (
+    <span class={trouble ? 'small-host off' : 'small-host'}>
+      <span class="mono clip">{name.slice(prefix.length)}</span>
+      <span class="marks">
+        {manager?.glyph === 'leader' && <Glyph name="leader" />}
+        {warning && (
+          <span class={`st st-${warning}`}>
+            <Glyph name={warning} />
+          </span>
+        )}
+        {tasks.slice(0, mostTasks).map(({ id, serviceId, label, look, glyph }) => (
+          <Hex
+            key={id}
+            colour={palette.of(serviceId)}
+            label={label}
+            look={glyph === 'stopping' ? 'old' : glyph === 'orphaned' ? 'pending' : look}
+          />
+        ))}
+        {tasks.length > mostTasks && `+${tasks.length - mostTasks}`}
+      </span>
+    </span>
+  );
+}

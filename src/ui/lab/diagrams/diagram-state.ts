@@ -1,0 +1,102 @@
+import { batch, computed, effect, signal, untracked } from '@preact/signals';
+import type { LabController } from '../../../client/controller.ts';
+import type { LessonRunner } from '../../../client/lesson-runner.ts';
+import type { DiagramName, Still } from '../../../lab/index.ts';
+import type { Step } from '../../../lessons/model/schema.ts';
+import type { WhyState } from '../why/why-state.ts';
+import { Playback } from './playback.ts';
+
+/** What an answer to "Why?" shows in place of the step's diagram. Without a still, it's the lab's own moment. */
+export interface Illustration {
+  readonly diagram: DiagramName;
+  readonly subject: string | undefined;
+  readonly still?: Still | undefined;
+}
+
+/** Which diagram a page shows of its lab, and how much of it. */
+export class DiagramState {
+  /** The learner's own choice, which lasts until the next step. */
+  readonly chosen = signal<DiagramName | undefined>(undefined);
+  /** What the learner has picked in the diagram, until their next command. See `Scene.subject`. */
+  readonly subject = signal<string | undefined>(undefined);
+  readonly illustration = signal<Illustration | undefined>(undefined);
+  /** Whether the learner has asked to see the diagram before making the step's prediction. */
+  readonly isUnveiled = signal(false);
+  /** How many places show a diagram with its sentence now. */
+  readonly viewers = signal(0);
+  readonly playback = new Playback();
+  /** Whether the learner has yet to find a cause that a diagram would give away. */
+  readonly hidesCause;
+
+  readonly #lesson: LessonRunner | undefined;
+  readonly #preset: DiagramName | undefined;
+  readonly #watched = signal<{ diagram: DiagramName } | undefined>(undefined);
+
+  /** @param preset the diagram that the page's author has asked for, whatever the step */
+  constructor(lab: LabController, lesson: LessonRunner | undefined, why: WhyState, preset: DiagramName | undefined) {
+    this.#lesson = lesson;
+    this.#preset = preset;
+    const hasAsked = signal(false);
+    this.hidesCause = computed(() => {
+      const { step } = this;
+      if (!lesson || !step || hasAsked.value || lesson.progress.isSolved(step.id)) return false;
+      return lesson.lesson.kind === 'challenge' || step.diagnosis === true || step.unaided === true;
+    });
+
+    effect(() => {
+      void lesson?.shownStep;
+      batch(() => {
+        this.chosen.value = this.subject.value = undefined;
+        this.isUnveiled.value = hasAsked.value = false;
+      });
+    });
+    effect(() => {
+      if (why.inquiry.value) hasAsked.value = true;
+      else this.illustration.value = undefined;
+    });
+    effect(() => {
+      const diagram = this.#watched.value?.diagram;
+      untracked(() => lab.run?.watch(diagram));
+    });
+    lab.eachRun((run) => {
+      this.playback.stop();
+      // The worker may be a new one.
+      const stop = run.on('view', () => {
+        stop();
+        if (this.#watched.peek()) run.watch(this.#watched.peek()!.diagram);
+      });
+      run.on('message', ({ type }) => {
+        if (type !== 'command' || lab.isReplaying) return;
+        this.subject.value = this.illustration.value = undefined;
+      });
+    });
+  }
+
+  get step(): Step | undefined {
+    const runner = this.#lesson;
+    return runner?.lesson.steps[runner.indexOf(runner.shownStep)];
+  }
+
+  /** The diagram that someone has asked for. If nobody has, the page goes by what the lab is doing. */
+  get wanted(): DiagramName | undefined {
+    const { step } = this;
+    // Even without details, a diagram of the learner's choice could show what is wrong.
+    if (this.hidesCause.value) return step?.diagram ?? 'replicas';
+    return this.illustration.value?.diagram ?? this.chosen.value ?? this.#preset ?? step?.diagram;
+  }
+
+  choose(diagram: DiagramName): void {
+    batch(() => {
+      this.illustration.value = undefined;
+      this.chosen.value = diagram;
+    });
+  }
+
+  /** Has the lab send a diagram's details until the returned function is called. */
+  watch(diagram: DiagramName): () => void {
+    const own = (this.#watched.value = { diagram });
+    return () => {
+      if (this.#watched.peek() === own) this.#watched.value = undefined;
+    };
+  }
+}

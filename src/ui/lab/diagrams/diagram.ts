@@ -1,0 +1,32 @@
+import type { DiagramName, View } from '../../../lab/index.ts';
+import type { Locale, Messages } from '../../words/index.ts';
+import type { HostRow } from '../map/model/hosts.ts';
+import type { Picture } from '../map/model/picture.ts';
+
+/** All that a diagram is drawn from. */
+export interface Scene<Details = object> {
+  /** Without the causes that the learner has to find. Its clock moves on at least once a second. */
+  readonly view: View;
+  readonly hosts: readonly HostRow[];
+  /**
+   * From the diagram's reader in `src/lab/details`. They're absent until they arrive, and while they would give an
+   * answer away. Without them, a diagram must show nothing that explains a problem or foretells a result.
+   */
+  readonly details: Details | undefined;
+  /** What the learner or an explanation has picked: a service's or network's name, or `request ID`. It may be gone. */
+  readonly subject: string | undefined;
+  /** The step of the picture's event to draw, counted from 1. Undefined: the event is over. */
+  readonly step: number | undefined;
+  readonly colourOf: (serviceId: string) => number;
+  readonly locale: Locale;
+  readonly t: Messages;
+}
+
+/** A pure function. Each folder beside this file has one in its `draw.ts`. */
+export type Diagram<Details = object> = (scene: Scene<Details>) => Picture;
+
+/** How a page gets a diagram's code. The site and frames do that in different ways. */
+export type LoadDiagram = (name: DiagramName) => Promise<Diagram>;
+
+/** One of the view's requests as a subject. No name has a space. */
+export const requestSubject = (id: number): string => `request ${id}`;

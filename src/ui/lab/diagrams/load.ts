@@ -1,0 +1,15 @@
+import type { DiagramName } from '../../../lab/index.ts';
+import type { Diagram, LoadDiagram } from './diagram.ts';
+
+const modules: Record<DiagramName, () => Promise<{ draw: Diagram<never> }>> = {
+  swarm: () => import('./swarm/draw.ts'),
+  replicas: () => import('./replicas/draw.ts'),
+  placement: () => import('./placement/draw.ts'),
+  managers: () => import('./managers/draw.ts'),
+  networks: () => import('./networks/draw.ts'),
+  routes: () => import('./routes/draw.ts'),
+  data: () => import('./data/draw.ts'),
+};
+
+/** The lab sends a diagram's details under its name, so they have the type that it expects. */
+export const loadDiagram: LoadDiagram = async (name) => (await modules[name]()).draw as Diagram;

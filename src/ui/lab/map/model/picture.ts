@@ -1,0 +1,156 @@
+import type { Micros } from '../../../../emulator/sim/index.ts';
+import type { ContainerView } from '../../../../lab/index.ts';
+import type { IconName } from '../../../controls/icons.tsx';
+import type { HexProps } from '../../../controls/status.tsx';
+import type { Subject } from '../../why/subjects.ts';
+import type { HostRow } from './hosts.ts';
+import type { PublishedPort } from './published-ports.ts';
+import type { TaskRow } from './tasks.ts';
+
+/*
+ * A picture of a lab, as plain data. A diagram says what to show, and `MapView` lays it out for the room that it has.
+ * In every text, names are marked with `code`.
+ */
+
+/** `accent` is for messages and paths. Red and amber mean that something is wrong. */
+export type Tone = 'good' | 'warn' | 'bad' | 'accent' | 'quiet';
+
+/** A service's number in the palette. */
+type Colour = number;
+
+export interface Cell {
+  readonly look: 'solid' | 'dashed' | 'empty' | 'pass' | 'fail';
+  readonly tone?: Tone | undefined;
+  readonly colour?: Colour | undefined;
+  readonly text?: string | undefined;
+  /** Its width, relative to the others. Cells that have one fill their row. */
+  readonly weight?: number;
+}
+
+export type Shape = {
+  /** Makes it an end for links. A task's ID and a host's name work without this. */
+  readonly id?: string | undefined;
+} & (
+  | {
+      readonly is: 'text';
+      readonly text: string;
+      readonly tone?: Tone | undefined;
+      readonly icon?: IconName;
+      readonly isBold?: boolean;
+    }
+  /** Tasks that open their details. `notes` replace the images, by task ID. */
+  | {
+      readonly is: 'tasks';
+      readonly tasks: readonly TaskRow[];
+      readonly notes?: Readonly<Record<string, string>>;
+      /** Further shapes below some of them, by task ID. */
+      readonly below?: Readonly<Record<string, readonly Shape[]>>;
+      /** By default, the size depends on how many tasks the fullest host has. */
+      readonly size?: TaskSize;
+    }
+  | { readonly is: 'containers'; readonly containers: readonly ContainerView[] }
+  | ({ readonly is: 'hex' } & HexProps)
+  /** A small labeled thing, such as a token, an address or a volume. */
+  | {
+      readonly is: 'tag';
+      readonly text: string;
+      readonly note?: string | undefined;
+      readonly icon?: IconName;
+      readonly tone?: Tone | undefined;
+      readonly colour?: Colour | undefined;
+      readonly isDashed?: boolean;
+    }
+  /** A wait. `share` is the part that has passed, from 0 to 1. */
+  | { readonly is: 'meter'; readonly text: string; readonly end?: string; readonly share: number; readonly tone?: Tone }
+  /** `label` says the same in words. `line` is the number of cells before a threshold. */
+  | { readonly is: 'cells'; readonly cells: readonly Cell[]; readonly label: string; readonly line?: number }
+  /** A service's published ports, which open in the browser pane and take visitors. */
+  | { readonly is: 'ports'; readonly ports: readonly PublishedPort[] }
+  /** A button that makes something the diagram's subject. */
+  | {
+      readonly is: 'choice';
+      readonly subject: string;
+      readonly text: string;
+      readonly isChosen: boolean;
+      readonly colour?: Colour;
+      readonly tone?: Tone | undefined;
+    }
+  /** A `row` wraps, and with `spread` pushes its shapes apart. With a tone, a color or `isDashed`, it has a frame. */
+  | {
+      readonly is: 'row' | 'column';
+      readonly shapes: readonly Shape[];
+      readonly spread?: boolean;
+      readonly tone?: Tone | undefined;
+      readonly colour?: Colour | undefined;
+      readonly isDashed?: boolean;
+    }
+);
+
+/** Two lines with the image, one line, or only the hexagon. */
+export type TaskSize = 'large' | 'medium' | 'small';
+
+export interface Link {
+  readonly from: string;
+  readonly to: string;
+  /** Between two hosts it's an arc. Others leave at the top or bottom if there's room, or with `side`, at the sides. */
+  readonly route?: 'side';
+  readonly tone?: Tone | undefined;
+  readonly colour?: Colour | undefined;
+  readonly isDashed?: boolean;
+  /** A word or two, at its middle. */
+  readonly label?: string | undefined;
+  /** Whether it ends in an arrowhead. */
+  readonly isArrow?: boolean;
+  /** Where it ends in a cross. Midway is at the first break that it meets, if there is one. */
+  readonly stops?: 'midway' | 'at end' | undefined;
+  /** A dot travels along it whenever this changes. Use the time of the latest message. */
+  readonly pulse?: number | undefined;
+  /** The step of the event that it belongs to, counted from 1. It appears with that step, and carries a dot during it. */
+  readonly step?: number | undefined;
+}
+
+export interface HostPicture {
+  /** The shapes in each of the picture's tiers. */
+  readonly tiers: readonly (readonly Shape[])[];
+  /** Replaces the crown that the swarm reports for it. */
+  readonly crown?: HostRow['manager'] | 'none';
+  /** Whether the picture shows its cut links, so that they needn't be listed. */
+  readonly drawsCuts?: boolean;
+  /** Leaves out the node's status, unless it's `Down` or `Locked`. */
+  readonly isTerse?: boolean;
+}
+
+/** Something that was over too quickly to see. The page plays it one step at a time. */
+export interface FastEvent {
+  /** Differs for each occurrence. */
+  readonly id: string;
+  readonly at: Micros;
+  /** One short sentence for each step. */
+  readonly steps: readonly string[];
+}
+
+export interface Picture {
+  /** Across the whole width, above and below the hosts. */
+  readonly above?: readonly Shape[];
+  readonly below?: readonly Shape[];
+  /** By name. All hosts are drawn, in their usual order. */
+  readonly hosts?: Readonly<Record<string, HostPicture>>;
+  /** Tiers line up across the hosts. One with a tone is a band that runs through them all, such as a network. */
+  readonly tiers?: readonly { readonly label?: string; readonly tone?: Tone }[];
+  /** Take the place of the hosts, where it doesn't matter on which one something runs. */
+  readonly columns?: readonly (readonly Shape[])[];
+  /** An outline around these hosts. */
+  readonly enclosure?: { readonly hosts: readonly string[]; readonly label: string } | undefined;
+  /** A break in the network between each of these hosts and the next. */
+  readonly breaks?: readonly string[];
+  readonly links?: readonly Link[];
+  /** Whether it keeps room for arcs between hosts, even while it has none. */
+  readonly hasArcs?: boolean;
+  /** Whether visitors travel to the tasks, if the lab has any. Otherwise only their strip is shown. */
+  readonly hasVisitorPaths?: boolean;
+  /** What has just happened. Screen readers announce each change, so it mustn't count seconds. */
+  readonly sentence: string;
+  /** What Why? explains, unless something more urgent is wrong. */
+  readonly question?: Subject | undefined;
+  readonly event?: FastEvent | undefined;
+}

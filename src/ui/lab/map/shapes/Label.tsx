@@ -1,0 +1,17 @@
+import type { JSX } from 'preact';
+import { partsOf } from '../model/code.ts';
+
+/** A text in a picture. What is between backticks is a name, which users may have chosen. */
+export const Label = ({ text }: { text: string }): JSX.Element => (
+  <span>
+    {partsOf(text).map((part, i) =>
+      i % 2 === 1 ? (
+        <b key={i} class="mono">
+          {part}
+        </b>
+      ) : (
+        part
+      ),
+    )}
+  </span>
+);

@@ -1,0 +1,118 @@
+import type { JSX } from 'preact';
+import { Icon } from '../../../controls/icons.tsx';
+import { Hex } from '../../../controls/status.tsx';
+import { useLab } from '../../context.tsx';
+import { Containers } from '../Containers.tsx';
+import type { Cell, Shape } from '../model/picture.ts';
+import { ServicePorts } from '../ServicePorts.tsx';
+import type { Drawing } from './drawing.ts';
+import { Label } from './Label.tsx';
+import { paintOf } from './paint.ts';
+import { TaskList } from './TaskList.tsx';
+
+export function Shapes({ shapes, drawing }: { shapes: readonly Shape[]; drawing: Drawing }): JSX.Element {
+  // A list of tasks keeps its focus and what is unfolded in it when other kinds of shape come and go.
+  const keys = shapes.map(
+    ({ id, is }, i) => id ?? `${is} ${shapes.slice(0, i).filter((other) => other.is === is).length}`,
+  );
+  return (
+    <>
+      {shapes.map((shape, i) => (
+        <OneShape key={keys[i]} {...{ shape, drawing }} />
+      ))}
+    </>
+  );
+}
+
+function OneShape({ shape, drawing }: { shape: Shape; drawing: Drawing }): JSX.Element | null {
+  const { diagrams } = useLab();
+  const anchor = { 'data-anchor': shape.id };
+  switch (shape.is) {
+    case 'text':
+      return (
+        <p class={shape.isBold ? 'shape-text bold' : 'shape-text'} {...anchor} {...paintOf(shape)}>
+          {shape.icon && <Icon name={shape.icon} size={13} />}
+          <Label text={shape.text} />
+        </p>
+      );
+    case 'tasks':
+      return <TaskList {...{ shape, drawing }} draw={(shapes) => <Shapes {...{ shapes, drawing }} />} />;
+    case 'containers':
+      return <Containers list={shape.containers} t={drawing.t} />;
+    case 'hex':
+      return (
+        <span class="shape-hex" {...anchor}>
+          <Hex {...shape} />
+        </span>
+      );
+    case 'tag':
+      return (
+        <p class={shape.isDashed ? 'shape-tag dashed' : 'shape-tag'} {...anchor} {...paintOf(shape)}>
+          {shape.icon && <Icon name={shape.icon} size={14} />}
+          <span>
+            <Label text={shape.text} />
+            {shape.note && (
+              <small>
+                <Label text={shape.note} />
+              </small>
+            )}
+          </span>
+        </p>
+      );
+    case 'meter':
+      return (
+        <p class="shape-meter" {...anchor} {...paintOf(shape)}>
+          <Label text={shape.text} />
+          {shape.end && <small>{shape.end}</small>}
+          <i style={{ '--share': Math.min(1, Math.max(0, shape.share)).toFixed(2) }} />
+        </p>
+      );
+    case 'cells':
+      return (
+        <p class="shape-cells" role="img" aria-label={shape.label} title={shape.label} {...anchor}>
+          {shape.cells.map((cell, i) => (
+            <OneCell key={i} cell={cell} isBeforeLine={i + 1 === shape.line} />
+          ))}
+        </p>
+      );
+    case 'ports':
+      return <ServicePorts ports={shape.ports} view={drawing.view} t={drawing.t} />;
+    case 'choice':
+      return (
+        <button
+          type="button"
+          class="shape-choice"
+          aria-pressed={shape.isChosen}
+          data-tone={shape.tone}
+          onClick={() => (diagrams.subject.value = shape.subject)}
+          {...anchor}
+        >
+          {shape.colour !== undefined && <Hex colour={shape.colour} />}
+          <Label text={shape.text} />
+        </button>
+      );
+    default: {
+      const isFramed = shape.tone !== undefined || shape.colour !== undefined || shape.isDashed;
+      const classes = [`shape-${shape.is}`, isFramed && 'framed', shape.isDashed && 'dashed', shape.spread && 'spread'];
+      return (
+        <div class={classes.filter(Boolean).join(' ')} {...anchor} {...paintOf(shape)}>
+          <Shapes shapes={shape.shapes} drawing={drawing} />
+        </div>
+      );
+    }
+  }
+}
+
+function OneCell({ cell, isBeforeLine }: { cell: Cell; isBeforeLine: boolean }): JSX.Element {
+  const { look, text, weight } = cell;
+  const { style, ...paint } = { style: {}, ...paintOf(cell) };
+  return (
+    <i
+      class={isBeforeLine ? `${look} before-line` : look}
+      style={weight === undefined ? style : { ...style, flex: `${weight} 1 0`, minWidth: 0 }}
+      {...paint}
+    >
+      {look === 'pass' || look === 'fail' ? <Icon name={look === 'pass' ? 'check' : 'cross'} size={11} /> : text}
+    </i>
+  );
+}

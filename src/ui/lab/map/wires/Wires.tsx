@@ -1,0 +1,131 @@
+import type { JSX } from 'preact';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { Icon } from '../../../controls/icons.tsx';
+import { useLab } from '../../context.tsx';
+import { prefersStill, watchableSpeed } from '../../motion.ts';
+import type { Link, Picture } from '../model/picture.ts';
+import { Label } from '../shapes/Label.tsx';
+import { paintOf } from '../shapes/paint.ts';
+import { pathData, sharesOf, type Point } from '../visitors/routes.ts';
+import { arrowheadOf, breakAfter, breakLabelAt, lineOf, outlinesOf, type Measures } from './geometry.ts';
+import { measure } from './measure.ts';
+
+/** Milliseconds that a dot takes along a link. */
+const travelTime = 700;
+
+const at = ({ x, y }: Point) => ({ left: `${x.toFixed(1)}px`, top: `${y.toFixed(1)}px` });
+
+/** Everything in a picture that depends on where its shapes are: links, outlines and breaks. It must be a child of the map. */
+export function Wires({ picture, step }: { picture: Picture; step: number | undefined }): JSX.Element {
+  const { links = [], breaks = [], enclosure, tiers } = picture;
+  const { t } = useLab();
+  const layer = useRef<HTMLDivElement>(null);
+  const [measures, setMeasures] = useState<Measures>();
+  const isNeeded = links.length + breaks.length > 0 || enclosure !== undefined || tiers !== undefined;
+
+  // An observer reports the size once at first, when the browser has just done the layout, so measuring forces none.
+  useLayoutEffect(() => {
+    if (!isNeeded) return undefined;
+    const map = layer.current!.parentElement!;
+    const observer = new ResizeObserver(() => {
+      const now = measure(map);
+      map.toggleAttribute('data-stacked', now.isStacked);
+      setMeasures((old) => (old && keyOf(old) === keyOf(now) ? old : now));
+    });
+    for (const each of [map, ...map.querySelectorAll('.cells')]) observer.observe(each);
+    return () => observer.disconnect();
+  }, [isNeeded, picture]);
+
+  const shown = measures
+    ? links.flatMap((link) => {
+        const line = (link.step ?? 0) <= (step ?? Infinity) && lineOf(link, measures, breaks);
+        return line ? { link, line } : [];
+      })
+    : [];
+  return (
+    <div class="wires" ref={layer} aria-hidden="true">
+      {measures &&
+        enclosure &&
+        outlinesOf(enclosure.hosts, measures).map(({ left, top, right, bottom }, i) => (
+          <p key={i} class="enclosure" style={{ left, top, width: right - left, height: bottom - top }}>
+            {i === 0 && <Label text={enclosure.label} />}
+          </p>
+        ))}
+      <svg>
+        {measures && breaks.length > 0 && (
+          <path class="dashed" data-tone="bad" d={pathData(breaks.map((host) => breakAfter(host, measures)))} />
+        )}
+        {shown.map(({ link, line }) => (
+          <path
+            key={nameOf(link)}
+            class={link.isDashed ? 'dashed' : undefined}
+            d={pathData([line])}
+            {...paintOf(link)}
+          />
+        ))}
+        {shown.map(
+          ({ link, line }) =>
+            link.isArrow &&
+            !link.stops && <path key={`${nameOf(link)} head`} d={pathData([arrowheadOf(line)])} {...paintOf(link)} />,
+        )}
+      </svg>
+      {measures && breaks.length > 0 && (
+        <span class="wire-label" data-tone="bad" style={at(breakLabelAt(breaks[0]!, measures))}>
+          {t.diagrams.noConnection}
+        </span>
+      )}
+      {shown.map(({ link, line }) => (
+        <Marks key={nameOf(link)} {...{ link, line, step }} />
+      ))}
+    </div>
+  );
+}
+
+const keyOf = (measures: Measures): string => JSON.stringify({ ...measures, anchors: [...measures.anchors] });
+const nameOf = ({ from, to, step }: Link): string => `${from} ${to} ${step}`;
+
+/** What stands on a link: its label, the number of its step, the cross where it stops, and a dot on its way. */
+function Marks({ link, line, step }: { link: Link; line: readonly Point[]; step: number | undefined }): JSX.Element {
+  const { label, stops, pulse } = link;
+  const isPlayed = step !== undefined && link.step === step;
+  const number = prefersStill() ? link.step : undefined;
+  return (
+    <>
+      {(isPlayed || (pulse !== undefined && step === undefined)) && (
+        <Dot key={isPlayed ? 'step' : pulse} line={line} link={link} isPlayed={isPlayed} />
+      )}
+      {(label !== undefined || number !== undefined) && (
+        <span class="wire-label" style={at(line[line.length >> 1]!)} {...paintOf(link)}>
+          {number !== undefined && <i class="pin">{number}</i>}
+          {label && <Label text={label} />}
+        </span>
+      )}
+      {stops && (
+        <span class="wire-stop" style={at(line.at(-1)!)}>
+          <Icon name="cross" size={11} />
+        </span>
+      )}
+    </>
+  );
+}
+
+/** Travels once. The browser moves it without any script. */
+function Dot({ line, link, isPlayed }: { line: readonly Point[]; link: Link; isPlayed: boolean }): JSX.Element {
+  const { lab, diagrams } = useLab();
+  const dot = useRef<HTMLElement>(null);
+  const first = useRef({ line, pulse: link.pulse ?? 0 });
+  useEffect(() => {
+    const { line: way, pulse } = first.current;
+    const { now = 0, rate = 0 } = lab.clock.peek() ?? {};
+    const isFresh = rate > 0 && rate <= watchableSpeed && Math.abs(now - pulse) < rate * 1_000_000;
+    if (prefersStill() || !(isPlayed || isFresh)) return;
+    const shares = sharesOf(way);
+    const frames = way.map(({ x, y }, i) => ({
+      transform: `translate(${x}px, ${y}px)`,
+      offset: shares[i]!,
+      opacity: 1,
+    }));
+    dot.current!.animate(frames, isPlayed ? 0.75 * diagrams.playback.stepTime : travelTime);
+  }, [lab, diagrams, isPlayed]);
+  return <i class={isPlayed ? 'wire-dot played' : 'wire-dot'} ref={dot} />;
+}

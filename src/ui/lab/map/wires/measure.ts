@@ -1,0 +1,24 @@
+import type { Box, Measures } from './geometry.ts';
+
+/** Reads where the browser has put a map's hosts and shapes. Texts wrap, so only it knows. */
+export function measure(map: HTMLElement): Measures {
+  const origin = map.getBoundingClientRect();
+  // Slides enlarge the map.
+  const zoom = origin.width / map.offsetWidth || 1;
+  const boxOf = (element: Element): Box => {
+    const { left, top, right, bottom } = element.getBoundingClientRect();
+    const [x, y] = [
+      (at: number) => Math.round((at - origin.left) / zoom),
+      (at: number) => Math.round((at - origin.top) / zoom),
+    ];
+    return { left: x(left), top: y(top), right: x(right), bottom: y(bottom) };
+  };
+  const anchors = new Map(
+    [...map.querySelectorAll<HTMLElement>('[data-anchor]')].map((each) => [each.dataset['anchor']!, boxOf(each)]),
+  );
+  const hosts = [...map.querySelectorAll<HTMLElement>('.host')].map(({ dataset }) => dataset['anchor']!);
+  const [first, second] = hosts.map((name) => anchors.get(name)!);
+  const isStacked = first !== undefined && second !== undefined && second.top >= first.bottom;
+  const frame = first && boxOf(map.querySelector('.hosts')!);
+  return { anchors, hosts, isStacked, lane: frame ? (isStacked ? first.left - frame.left : first.top - frame.top) : 0 };
+}

@@ -1,0 +1,57 @@
+import type { RequestView, View } from '../../../lab/index.ts';
+import type { HostRow } from '../map/model/hosts.ts';
+import type { LastCommand } from './last-commands.ts';
+import { aboutHost, type Subject } from './subjects.ts';
+
+export const hasFailed = ({ outcome, status = 0 }: RequestView): boolean => outcome !== 'answered' || status >= 400;
+
+/**
+ * The latest request that the learner has sent with their last command, or from the browser pane since. If several
+ * were sent, a failed one comes first. Apps poll each other all the time, so theirs only count for `exec` and `run`.
+ */
+export function ownRequest(view: View, command: LastCommand | undefined): RequestView | undefined {
+  const { at: began = view.clock.start, endedAt = Infinity, text = '', container } = command ?? {};
+  const isInContainer = container !== undefined || /\b(exec|run)\b/.test(text);
+  const isOwn = ({ from, at, hops }: RequestView): boolean =>
+    from === 'browser' ||
+    (command !== undefined && at <= endedAt && (from in view.hosts || (isInContainer && hops.length > 0)));
+  const own = view.requests.filter((request) => request.at >= began && isOwn(request));
+  const last = own.at(-1);
+  return last?.from === 'browser' ? last : (own.findLast(hasFailed) ?? last);
+}
+
+/** A task that has waited or been failing for less than this many microseconds may just be starting. */
+const patience = 3_000_000;
+
+/** The most urgent thing that is wrong with the cluster. Visitors' failures count if they came after `since`. */
+export function clusterProblem(view: View, hosts: readonly HostRow[], since: number): Subject | undefined {
+  const { swarm, visitors, clock } = view;
+  if (swarm && swarm.leader === undefined) {
+    const managers = hosts.filter(({ node, apart }) => node?.role === 'manager' && !apart);
+    const asked = managers.find(({ trouble }) => !trouble) ?? managers[0];
+    if (asked) return aboutHost(asked);
+  }
+  if (visitors?.recent.some(({ failure, at }) => failure && at >= since)) return { question: { about: 'visit' } };
+  const services = Object.values(swarm?.services ?? {}).reverse();
+  const stalled = services.find(
+    ({ update }) =>
+      /paused|rollback/.test(update?.state ?? '') && (update!.state.endsWith('paused') || update!.startedAt! >= since),
+  );
+  if (stalled) return { question: { about: 'update', id: stalled.id }, name: stalled.name };
+  const tasks = Object.values(swarm?.tasks ?? {});
+  const short = services.find(
+    ({ id, running, desired, mode }) =>
+      (running < desired || mode === 'global') &&
+      tasks.some(
+        ({ serviceId, state, desiredState, since: reached }) =>
+          serviceId === id &&
+          ((state === 'pending' && desiredState === 'running' && clock.now - reached > patience) ||
+            (running < desired && ['failed', 'rejected', 'complete'].includes(state) && !mode.endsWith('job'))),
+      ),
+  );
+  if (short) return { question: { about: 'service', id: short.id }, name: short.name };
+  const lost = hosts.find(
+    ({ node, trouble, status }) => node && (trouble || status?.glyph === 'down' || status?.glyph === 'locked'),
+  );
+  return lost && aboutHost(lost);
+}

@@ -1,0 +1,84 @@
+import { readDetails } from '../../../../../src/lab/details/index.ts';
+import {
+  advanceTo,
+  createLab,
+  headerOf,
+  runCommand,
+  topologyOf,
+  type DiagramName,
+  type Input,
+  type Lab,
+} from '../../../../../src/lab/index.ts';
+import type { Scene } from '../../../../../src/ui/lab/diagrams/diagram.ts';
+import { loadDiagram } from '../../../../../src/ui/lab/diagrams/load.ts';
+import { hostRows } from '../../../../../src/ui/lab/map/model/hosts.ts';
+import type { Picture, Shape } from '../../../../../src/ui/lab/map/model/picture.ts';
+import { createPalette } from '../../../../../src/ui/lab/map/model/services.ts';
+import { commonWords } from '../../../../../src/ui/words/sections.ts';
+
+export type SceneOptions = Partial<Pick<Scene, 'locale' | 'subject' | 'step'>> & { readonly withheld?: boolean };
+
+/** A lab, and the pictures that a page would draw of it. */
+export class DrawnLab {
+  readonly lab: Lab;
+  readonly #palette = createPalette();
+
+  constructor(lab: Lab) {
+    this.lab = lab;
+  }
+
+  static of(nodes: number, managers = 1, swarm = true): DrawnLab {
+    return new DrawnLab(createLab(headerOf({ ...topologyOf({ nodes, managers, swarm }), engine: 29 }, 'diagrams')));
+  }
+
+  /** @returns what the line printed */
+  async run(line: string, host = 'swarm-manager'): Promise<string> {
+    const { stdout, stderr } = await runCommand(this.lab, host, line);
+    return stdout + stderr;
+  }
+
+  /** Applies some inputs, and lets time pass. */
+  async wait(seconds: number, ...inputs: Input[]): Promise<void> {
+    for (const input of inputs) this.lab.input(input);
+    await advanceTo(this.lab, this.lab.now + seconds * 1_000_000);
+  }
+
+  async picture(name: DiagramName, { locale = 'en', subject, step, withheld }: SceneOptions = {}): Promise<Picture> {
+    const [view, t] = [this.lab.view(), commonWords[locale]];
+    this.#palette.learn(view);
+    // Details reach the page as a copy.
+    const details = withheld ? undefined : structuredClone(readDetails(this.lab.cluster, name));
+    const draw = await loadDiagram(name);
+    return draw({ view, hosts: hostRows(view, t), details, subject, step, colourOf: this.#palette.of, locale, t });
+  }
+}
+
+/** Some shapes, and all that are inside them. */
+export const flattened = (shapes: readonly Shape[] = []): Shape[] =>
+  shapes.flatMap((shape) => [
+    shape,
+    ...flattened(
+      'shapes' in shape ? shape.shapes : shape.is === 'tasks' ? Object.values(shape.below ?? {}).flat() : [],
+    ),
+  ]);
+
+export const shapesIn = ({ hosts = {} }: Picture, host: string): Shape[] => flattened(hosts[host]?.tiers.flat());
+
+export const allShapes = (picture: Picture): Shape[] => [
+  ...flattened([...(picture.above ?? []), ...(picture.below ?? []), ...(picture.columns ?? []).flat()]),
+  ...Object.keys(picture.hosts ?? {}).flatMap((host) => shapesIn(picture, host)),
+];
+
+/** The words of some shapes, without the marks around names. */
+export const wordsOf = (shapes: readonly Shape[] = []): string[] =>
+  flattened(shapes)
+    .flatMap((shape) => [
+      'text' in shape && shape.text,
+      'note' in shape && shape.note,
+      'end' in shape && shape.end,
+      shape.is === 'cells' && shape.label,
+      ...(shape.is === 'tasks' ? Object.values(shape.notes ?? {}) : []),
+    ])
+    .flatMap((text) => (text ? text.replaceAll('`', '') : []));
+
+export const wordsIn = ({ hosts = {} }: Picture, host: string): string[] => wordsOf(hosts[host]?.tiers.flat());

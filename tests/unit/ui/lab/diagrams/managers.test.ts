@@ -1,0 +1,85 @@
+import { beforeEach, expect, test } from 'vitest';
+import type { Input } from '../../../../../src/lab/index.ts';
+import { DrawnLab, wordsIn, wordsOf } from './drawn-lab.ts';
+
+const [first, second, third] = ['swarm-manager', 'swarm-manager2', 'swarm-manager3'];
+const power = (host: string, on: boolean): Input => ({ type: 'power', host, on });
+const isolate = (cut: boolean): Input[] =>
+  [second, third].map((other) => ({ type: 'link', between: [first, other], cut }));
+
+let swarm: DrawnLab;
+beforeEach(async () => {
+  swarm = DrawnLab.of(4, 3);
+  await swarm.run('docker service create -q --name web nginx');
+});
+
+const leaderOf = async (host: string): Promise<string> =>
+  /(\S+) Leader/.exec(await swarm.run("docker node ls --format '{{.Hostname}} {{.ManagerStatus}}'", host))![1]!;
+
+test('a change is played as it spreads from the leader to a majority', async () => {
+  await swarm.run('docker service scale -d web=2; sleep 2');
+  const picture = await swarm.picture('managers');
+  expect(picture.sentence).toMatch(/stored on 3 of 3 managers.*committed/);
+  expect(wordsOf(picture.below).join()).toContain('scale web to 2');
+  expect(wordsIn(picture, 'swarm-worker1')).toContain('Worker, has no vote');
+  expect(picture.event?.steps).toHaveLength(3);
+  const sent = await swarm.picture('managers', { step: 1 });
+  expect(wordsOf(sent.above)).toContain('Copies so far: 1');
+  expect(wordsIn(sent, second).join()).toContain('1 missing');
+});
+
+test('the followers count down to an election, and its winner is the leader that Docker reports', async () => {
+  await swarm.wait(5, power(first, false));
+  const waiting = await swarm.picture('managers');
+  expect(waiting.sentence).toContain('The leader has gone silent');
+  expect(wordsIn(waiting, second).join()).toMatch(/Election in \d+ s/);
+
+  await swarm.wait(25);
+  const winner = await leaderOf(second);
+  const voter = winner === second ? third : second;
+  const elected = await swarm.picture('managers');
+  expect(elected.sentence).toBe(`\`${winner}\` was elected leader with 2 of 3 votes.`);
+  expect(elected.links).toContainEqual(expect.objectContaining({ from: voter, to: winner, label: 'vote' }));
+  expect(elected.hosts![winner]!.crown).toMatchObject({ glyph: 'leader' });
+  expect((await swarm.picture('managers', { step: 1 })).hosts![winner]!.crown).toBe('none');
+});
+
+test('a leader that is cut off stores a change that is never committed, and loses it when it is back', async () => {
+  await swarm.wait(2, ...isolate(true), {
+    type: 'exec',
+    id: 'scale',
+    host: first,
+    command: 'docker service scale -d web=9',
+  });
+  const apart = await swarm.picture('managers');
+  expect(apart.breaks).toEqual([first]);
+  expect(wordsOf(apart.above)).toEqual(expect.arrayContaining(['1 of 3: no majority', '2 of 3: a majority']));
+  expect(wordsIn(apart, first)).toContain('Still thinks it leads');
+  expect(apart.sentence).toMatch(/only 1 of 3 managers.*isn’t committed/);
+
+  await swarm.wait(40);
+  expect(wordsOf((await swarm.picture('managers')).below).join()).toContain('will be discarded');
+  await swarm.wait(60, ...isolate(false));
+  expect(wordsOf((await swarm.picture('managers')).below).join()).not.toContain('to 9');
+  expect(await swarm.run('docker service ls --format {{.Replicas}}')).toBe('1/1\n');
+});
+
+test('a firewall divides the managers as a cut link does', async () => {
+  await swarm.run(
+    'sleep 2; for chain in INPUT OUTPUT; do iptables -A $chain -p tcp --dport 2377 -j DROP; iptables -A $chain -p tcp --sport 2377 -j DROP; done; sleep 8',
+    third,
+  );
+  expect((await swarm.picture('managers')).sentence).toMatch(/`swarm-manager3` is out of reach, but 2 of 3/);
+});
+
+test('without a majority, nobody has the crown and nobody reports a node as Down', async () => {
+  await swarm.wait(40, power(first, false), power(third, false));
+  const picture = await swarm.picture('managers');
+  expect(picture.sentence).toContain('Only 1 of 3 managers');
+  expect(Object.values(picture.hosts!).map(({ crown }) => crown)).toEqual(['none', 'none', 'none', 'none']);
+  expect(wordsIn(picture, second)).toContain('Asks for votes');
+});
+
+test('while its details are withheld, it says nothing about a majority', async () => {
+  expect(JSON.stringify(await swarm.picture('managers', { withheld: true }))).not.toMatch(/majority|needed/);
+});
