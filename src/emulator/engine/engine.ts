@@ -38,7 +38,7 @@ export interface Engine extends EngineView {
   /** Creates a swarm with this node as its first manager, or joins one, without an API request. */
   readonly beginSwarm: () => Co<void>;
   readonly joinSwarm: (remote: string, token: string) => Co<void>;
-  /** For `copySwarm`, which only labs with an imported swarm load. */
+  /** For code that only some labs load: `copySwarm`, and the readers of diagrams. */
   readonly daemon: Daemon;
 }
 

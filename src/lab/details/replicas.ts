@@ -1,7 +1,85 @@
+import type { Container } from '../../emulator/engine/containers/container.ts';
+import { planOf } from '../../emulator/engine/containers/health.ts';
+import type { Micros } from '../../emulator/sim/index.ts';
+import type { Task } from '../../emulator/swarm/index.ts';
+import { updatingOf, type Updating } from '../../emulator/swarm/orchestrator/updating.ts';
+import { restartOf } from '../../emulator/swarm/service.ts';
+import type { Wait } from '../../emulator/swarm/wait.ts';
 import type { Cluster } from '../cluster.ts';
 
-export interface ReplicasDetails {}
+export interface HealthDetails {
+  readonly status: 'starting' | 'healthy' | 'unhealthy';
+  /** Whether each of the latest checks passed, oldest first. */
+  readonly results: readonly boolean[];
+  /** The failures in a row that count, and how many make it unhealthy. */
+  readonly failures: number;
+  readonly retries: number;
+  readonly interval: Micros;
+  readonly startPeriod: Wait;
+}
 
-export function readReplicas(_cluster: Cluster): ReplicasDetails {
-  return {};
+export interface ServiceDetails {
+  readonly changedAt: Micros;
+  /** The settings of its update, or of its rollback during one. */
+  readonly updating: Updating;
+  /** Undefined if it has never had a task. */
+  readonly restart: ReturnType<typeof restartOf> | undefined;
+}
+
+/** All keys are IDs, and all waits are on the view's clock. */
+export interface ReplicasDetails {
+  readonly services: Readonly<Record<string, ServiceDetails>>;
+  /** From each node's last heartbeat until the leader will mark it as down. */
+  readonly heartbeats: Readonly<Record<string, Wait>>;
+  /** The restart delays of the tasks that may not start yet. */
+  readonly delays: Readonly<Record<string, Wait>>;
+  /** For the tasks whose running containers have a health check. */
+  readonly health: Readonly<Record<string, HealthDetails>>;
+}
+
+export function readReplicas({ machines, clock }: Cluster): ReplicasDetails {
+  const running = [...machines.values()].filter(({ host }) => host.powered).map(({ engine }) => engine);
+  // A leader that was cut off may not have noticed that there is a newer one, whose entries must win.
+  const leaders = running
+    .map(({ member }) => member.internals)
+    .filter(({ dispatcher }) => dispatcher)
+    .sort((a, b) => a.disk!.manager!.log.term - b.disk!.manager!.log.term);
+  const skipped = clock.now - clock.steady;
+  const byId = (waits: (ReadonlyMap<string, Wait> | undefined)[]): Record<string, Wait> =>
+    Object.fromEntries(
+      waits.flatMap((each = new Map<string, Wait>()) =>
+        [...each].map(([id, { from, until }]) => [id, { from: from + skipped, until: until + skipped }]),
+      ),
+    );
+  const services = leaders.flatMap(({ disk }) => {
+    const { store } = disk!.manager!;
+    return store.all('service').map(({ id, meta, spec, updateStatus }) => {
+      const task: Task | undefined = store.tasksOf(id).at(-1);
+      const config = updateStatus?.state.startsWith('rollback') ? spec.RollbackConfig : spec.UpdateConfig;
+      return [
+        id,
+        { changedAt: meta.updatedAt, updating: updatingOf(config), restart: task && restartOf(task) },
+      ] as const;
+    });
+  });
+  return {
+    services: Object.fromEntries(services),
+    heartbeats: byId(leaders.map(({ dispatcher }) => dispatcher!.heartbeatWaits)),
+    delays: byId(leaders.map(({ starts }) => starts?.delays)),
+    health: Object.fromEntries(running.flatMap(({ daemon }) => daemon.containers.all.flatMap(healthOf))),
+  };
+}
+
+function healthOf({ task, health, config, running, startedAt = 0 }: Container): [string, HealthDetails][] {
+  const plan = planOf(config.Healthcheck);
+  if (!task || !health || !plan || !running) return [];
+  const details = {
+    status: health.status,
+    results: health.log.map(({ ExitCode }) => ExitCode === 0),
+    failures: health.failingStreak,
+    retries: plan.retries,
+    interval: plan.interval,
+    startPeriod: { from: startedAt, until: startedAt + plan.startPeriod },
+  };
+  return [[task.taskId, details]];
 }

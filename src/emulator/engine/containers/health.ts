@@ -21,7 +21,7 @@ interface Plan {
 }
 
 /** The health check of a configuration; undefined if there is none or it is `NONE`. */
-function planOf(config: HealthConfig | undefined): Plan | undefined {
+export function planOf(config: HealthConfig | undefined): Plan | undefined {
   const [kind = '', ...rest] = config?.Test ?? [];
   // For any other kind, the daemon only logs that the kind is unknown.
   if (!config || !['CMD', 'CMD-SHELL'].includes(kind)) return undefined;

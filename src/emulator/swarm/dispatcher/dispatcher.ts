@@ -10,6 +10,7 @@ import type { Scope } from '../scope.ts';
 import { before } from '../states.ts';
 import { watch, type Leader } from '../store/store.ts';
 import type { Transaction } from '../store/transaction.ts';
+import type { Wait } from '../wait.ts';
 import { Liveness } from './liveness.ts';
 import type { LogBroker } from './logs.ts';
 import type { Assignment, FromAgent, Registration, ToAgent } from './messages.ts';
@@ -114,6 +115,11 @@ export class Dispatcher {
     beat();
     session.describe();
     session.assign();
+  }
+
+  /** See `Liveness.waits`. */
+  get heartbeatWaits(): ReadonlyMap<string, Wait> {
+    return this.#liveness.waits;
   }
 
   /** Informs all nodes that the set of managers has changed. */

@@ -2,6 +2,7 @@ import { fromNanoseconds, hour, millisecond, second, type Cancel, type Chance, t
 import type { Node } from '../objects.ts';
 import { before, moved, terminal } from '../states.ts';
 import type { Leader } from '../store/store.ts';
+import { waitOf, type Wait } from '../wait.ts';
 import type { SwarmEvent } from '../trace-events.ts';
 
 const DEFAULT_PERIOD = 5 * second;
@@ -22,6 +23,8 @@ export class Liveness {
   readonly #leader: Leader;
   readonly #onDown: (nodeId: string) => void;
   #timers = new Map<string, Cancel>();
+  /** For each node that isn't down, the time from its last heartbeat until it will be. */
+  readonly waits = new Map<string, Wait>();
 
   constructor(leader: Leader, onDown: (nodeId: string) => void) {
     this.#leader = leader;
@@ -40,6 +43,7 @@ export class Liveness {
       }
       this.#mark(node.id, 'unknown', 'Node moved to "unknown" state due to leadership change in cluster');
       const silence = 2 * GRACE * this.#choose(node.id);
+      this.waits.set(node.id, waitOf(this.#leader.scope.clock, silence));
       this.#set(node.id, silence, () => {
         this.#leader.scope.log('info', `heartbeat expiration for node ${node.id} in state "unknown"`, {
           method: '(*Dispatcher).markNodesUnknown',
@@ -54,6 +58,7 @@ export class Liveness {
   /** Called when a heartbeat has arrived; returns the time until the next one is due. */
   beat(nodeId: string): Micros {
     const period = this.#choose(nodeId);
+    this.waits.set(nodeId, waitOf(this.#leader.scope.clock, GRACE * period));
     this.#set(nodeId, GRACE * period, () => this.#down(nodeId, GRACE * period, 'heartbeat failure'));
     return period;
   }
@@ -61,6 +66,7 @@ export class Liveness {
   forget(nodeId: string): void {
     this.#timers.get(nodeId)?.();
     this.#timers.delete(nodeId);
+    this.waits.delete(nodeId);
   }
 
   /** The heartbeat period of the cluster, changed at random. */
@@ -78,6 +84,7 @@ export class Liveness {
 
   #down(nodeId: string, silence: Micros, message: string): void {
     this.#leader.scope.clock.trace?.record<SwarmEvent>({ kind: 'silent', about: nodeId, silence });
+    this.waits.delete(nodeId);
     this.#set(nodeId, ORPHAN_AFTER, () => this.#orphan(nodeId));
     const timer = this.#timers.get(nodeId);
     // While there is no quorum, the write waits. The node may report before it is done.

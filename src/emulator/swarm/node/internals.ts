@@ -1,4 +1,5 @@
 import type { Dispatcher } from '../dispatcher/dispatcher.ts';
+import type { Starts } from '../orchestrator/starts.ts';
 import type { Raft } from '../raft/raft.ts';
 import type { NodeDisk } from './disk.ts';
 
@@ -8,6 +9,7 @@ export interface Internals {
   readonly disk: NodeDisk | undefined;
   /** Undefined unless it's running as a manager. */
   readonly raft: Raft | undefined;
-  /** Undefined unless it leads. */
+  /** Both are undefined unless it leads. */
   readonly dispatcher: Dispatcher | undefined;
+  readonly starts: Starts | undefined;
 }

@@ -14,6 +14,7 @@ import type { Registration } from '../dispatcher/messages.ts';
 import { enforceConstraints } from '../orchestrator/enforcer.ts';
 import { orchestrate } from '../orchestrator/orchestrator.ts';
 import { reap } from '../orchestrator/reaper.ts';
+import type { Starts } from '../orchestrator/starts.ts';
 import type { Message, Peer, Voter } from '../raft/messages.ts';
 import { Raft } from '../raft/raft.ts';
 import { REMOVED, Transport } from '../raft/transport.ts';
@@ -56,6 +57,7 @@ export class Manager {
   readonly #control: ControlServer;
   /** Undefined unless this manager leads. */
   #dispatcher: Dispatcher | undefined;
+  #starts: Starts | undefined;
   #leadership: Scope | undefined;
   /** When the last message arrived from each other manager, by node ID. */
   readonly #heard = new Map<string, Micros>();
@@ -95,6 +97,10 @@ export class Manager {
 
   get dispatcher(): Dispatcher | undefined {
     return this.#dispatcher;
+  }
+
+  get starts(): Starts | undefined {
+    return this.#starts;
   }
 
   /** Whether this manager can answer requests. */
@@ -248,7 +254,7 @@ export class Manager {
       this.#control.lead(new LeaderControl(leader, this.raft, this.#dispatcher));
       allocate(leader);
       schedule(leader);
-      orchestrate(leader);
+      this.#starts = orchestrate(leader);
       enforceConstraints(leader);
       reap(leader);
       manageRoles(leader, this.raft);
@@ -265,7 +271,7 @@ export class Manager {
 
   #follow(): void {
     this.#leadership?.end();
-    this.#leadership = this.#dispatcher = undefined;
+    this.#leadership = this.#dispatcher = this.#starts = undefined;
     this.#control.lead(undefined);
     this.#o.disk.store.lead(undefined);
   }

@@ -142,7 +142,7 @@ class SwarmNode implements Member {
 
   get internals(): Member['internals'] {
     const manager = this.#manager?.manager;
-    return { disk: this.#disk, raft: manager?.raft, dispatcher: manager?.dispatcher };
+    return { disk: this.#disk, raft: manager?.raft, dispatcher: manager?.dispatcher, starts: manager?.starts };
   }
 
   #peers(): readonly Peer[] {

@@ -14,7 +14,7 @@ import { isLost } from './task.ts';
 const isNoJob = ({ jobIteration }: Task): boolean => jobIteration === undefined;
 
 /** Keeps the tasks of every service as its spec wants them, until the leadership ends. */
-export function orchestrate(leader: Leader): void {
+export function orchestrate(leader: Leader): Starts {
   const { store } = leader;
   const attempts = new Attempts();
   const starts = new Starts(leader);
@@ -87,6 +87,7 @@ export function orchestrate(leader: Leader): void {
   store.update((tx) => takeOver(tx, attempts, starts));
   for (const { id } of store.all('service')) services(id);
   for (const task of store.all('task')) inspect(task);
+  return starts;
 }
 
 /** Deletes the tasks that a node which has left had for global services: they belong nowhere else. Jobs keep theirs. */

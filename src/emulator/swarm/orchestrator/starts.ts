@@ -3,12 +3,14 @@ import type { Task } from '../objects.ts';
 import { restartOf } from '../service.ts';
 import { before, terminal } from '../states.ts';
 import type { Leader } from '../store/store.ts';
+import { waitOf, type Wait } from '../wait.ts';
 
 /** How long a task waits for one that does not stop. */
 const PATIENCE: Micros = minute;
 
 interface Start {
   readonly cancel: Cancel;
+  readonly delay: Wait;
   /** Called when the task no longer waits. */
   readonly over: (() => void)[];
 }
@@ -22,12 +24,17 @@ export class Starts {
     this.#leader = leader;
   }
 
+  /** The delay of each task that may not run yet. */
+  get delays(): ReadonlyMap<string, Wait> {
+    return new Map([...this.#pending].map(([id, { delay }]) => [id, delay]));
+  }
+
   /** Lets a task run after a delay, and once the one before it has stopped. Replaces what was planned for it. */
   plan(id: string, previous: Task | undefined, delay: Micros): void {
     this.cancel(id);
     const { store, scope } = this.#leader;
     const life = scope.child();
-    const start: Start = { cancel: () => life.end(), over: [] };
+    const start: Start = { cancel: () => life.end(), delay: waitOf(scope.clock, delay), over: [] };
     this.#pending.set(id, start);
     const end = (): void => {
       if (this.#pending.get(id) === start) this.cancel(id);

@@ -43,7 +43,8 @@ export function TaskItem(props: {
         data-anchor={row.id}
         style={{
           '--letters':
-            Math.max(row.name.length + (isReplacedAbove ? 3 : 0), Math.min(row.image.length, 14)) + row.word.length,
+            Math.max(row.name.length + (isReplacedAbove ? 3 : 0), Math.min((note ?? row.image).length, 14)) +
+            row.word.length,
         }}
         aria-expanded={open}
         {...targets.target(row.id)}

@@ -1,5 +1,67 @@
 import type { ReplicasDetails } from '../../../../lab/details/replicas.ts';
-import { plainPicture } from '../../map/model/plain-picture.ts';
+import { replicasDiagramWords } from '../../../words/sections.ts';
+import type { HostRow } from '../../map/model/hosts.ts';
+import type { HostPicture } from '../../map/model/picture.ts';
+import { plainPicture, separateSwarms } from '../../map/model/plain-picture.ts';
+import type { TaskRow } from '../../map/model/tasks.ts';
 import type { Diagram } from '../diagram.ts';
+import { bannerOf, isJob, serviceChoices, slotLinks } from './banner.ts';
+import { focusOf, type Focus } from './focus.ts';
+import { detailOf, heartbeatOf, isSilent, tasksOn } from './host.ts';
+import { ruleOf } from './rules.ts';
+import { batchOf, sentenceOf } from './story.ts';
 
-export const draw: Diagram<ReplicasDetails> = ({ view, hosts, t }) => plainPicture(view, hosts, t);
+/** The pixels that a window 720 high has for a host's tasks, and what each other part takes from them. */
+const space = { tasks: 172, line: 28, secondHeader: 24, visitors: 84 };
+
+/** What the spec wants, what the manager believes, and what really runs. */
+export const draw: Diagram<ReplicasDetails> = (scene) => {
+  const { view, hosts, step, locale, t } = scene;
+  const w = replicasDiagramWords[locale];
+  const services = Object.values(view.swarm?.services ?? {});
+  if (services.length === 0)
+    return { ...plainPicture(view, hosts, t), sentence: view.swarm ? w.says.noServices : t.noSwarm };
+
+  const present = focusOf(scene, services, w);
+  // Visitors take the room of the lines, and can only be drawn to the tasks that really are there.
+  const hasVisitors = view.visitors !== undefined && view.visitors.state !== 'waiting';
+  const batch = hasVisitors ? undefined : batchOf(present);
+  const early = step !== undefined && step < 3 ? (batch?.tasks ?? []) : [];
+  const focus = beforeStart(present, early);
+  const [above, rule] = [[...separateSwarms(hosts, t), ...serviceChoices(focus, services)], ruleOf(focus)];
+  const room =
+    space.tasks -
+    (above.length + rule.length) * space.line -
+    (hosts.length > 3 || hosts.some(({ trouble, availability }) => trouble ?? availability?.glyph)
+      ? space.secondHeader
+      : 0) -
+    (hasVisitors ? space.visitors : 0);
+  const detail = detailOf(focus, room);
+  const isCompared = detail.isRoomy && !hasVisitors && hosts.length <= 3 && hosts.some((host) => isSilent(focus, host));
+  const hostOf = (host: HostRow): HostPicture => ({
+    tiers: [tasksOn(focus, host, detail, early), heartbeatOf(focus, host, isCompared)],
+  });
+  const { id, name } = focus.service;
+  const assigning =
+    step === undefined ? [] : focus.wanted.filter((row) => batch?.tasks.some((each) => each.id === row.id));
+  return {
+    above: [...above, bannerOf(focus)],
+    below: rule,
+    hosts: Object.fromEntries(hosts.map((host) => [host.name, hostOf(host)])),
+    tiers: [{}, {}],
+    links: hasVisitors || isJob(focus.service) ? [] : slotLinks(focus, assigning),
+    hasLinksAbove: !hasVisitors,
+    hasVisitorPaths: true,
+    sentence: sentenceOf(present),
+    question: { question: { about: 'service', id }, name },
+    event: batch?.event,
+  };
+};
+
+/** The service as it was before some of its tasks had started. */
+const beforeStart = (focus: Focus, tasks: readonly TaskRow[]): Focus => ({
+  ...focus,
+  wanted: focus.wanted.map((row) =>
+    tasks.includes(row) ? { ...row, glyph: 'pending', task: { ...row.task!, state: 'pending' } } : row,
+  ),
+});

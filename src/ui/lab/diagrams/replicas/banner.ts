@@ -1,0 +1,136 @@
+import type { ServiceView } from '../../../../lab/index.ts';
+import { fill } from '../../../words/index.ts';
+import { code } from '../../map/model/code.ts';
+import type { Cell, Link, Shape } from '../../map/model/picture.ts';
+import { publishedPorts } from '../../map/model/published-ports.ts';
+import { isUpdating } from '../../map/model/services.ts';
+import type { TaskRow } from '../../map/model/tasks.ts';
+import { hostOf, reallyRuns, type Focus } from './focus.ts';
+
+/* What a service's spec asks for, and what the manager believes it has. */
+
+const mostSlots = 10;
+/** With more services, only those that are short of tasks show their numbers. */
+const mostCounted = 4;
+
+export const isJob = ({ mode }: ServiceView): boolean => mode.endsWith('job');
+
+/** The number of tasks that complete a job. */
+export const runsOf = ({ service: { spec }, wanted }: Focus): number =>
+  spec.Mode.ReplicatedJob
+    ? (spec.Mode.ReplicatedJob.TotalCompletions ?? spec.Mode.ReplicatedJob.MaxConcurrent ?? 1)
+    : wanted.length;
+
+export const believedOf = ({ wanted }: Focus): TaskRow[] => wanted.filter(({ task }) => task?.state === 'running');
+
+/** A button for each service, with how many of its tasks are running. */
+export function serviceChoices({ service: chosen, view, colourOf }: Focus, services: readonly ServiceView[]): Shape[] {
+  const tasks = Object.values(view.swarm!.tasks).filter(
+    ({ state, desiredState }) => state === 'running' && desiredState === 'running',
+  );
+  const choices = services.map((service): Shape => {
+    const { id, name, desired } = service;
+    const running = tasks.filter(({ serviceId }) => serviceId === id).length;
+    const count =
+      isJob(service) || (running === desired && services.length > mostCounted) ? '' : ` ${running}/${desired}`;
+    const tone = count && running < desired ? 'warn' : undefined;
+    return {
+      is: 'choice',
+      subject: name,
+      text: code(name) + count,
+      isChosen: id === chosen.id,
+      colour: colourOf(id),
+      tone,
+    };
+  });
+  return choices.length > 1 ? [{ is: 'row', shapes: choices }] : [];
+}
+
+export function bannerOf(focus: Focus): Shape {
+  const { service, view, colourOf, w } = focus;
+  const { id, name, mode, desired, spec } = service;
+  const values = {
+    service: code(name),
+    n: isJob(service) ? runsOf(focus) : desired,
+    most: spec.Mode.ReplicatedJob?.MaxConcurrent ?? 1,
+  };
+  const ports = publishedPorts(view).filter((port) => port.service.id === id);
+  return {
+    is: 'row',
+    spread: true,
+    colour: colourOf(id),
+    shapes: [
+      {
+        is: 'row',
+        shapes: [
+          { is: 'text', text: fill(w.wants[mode], values) },
+          { is: 'ports', ports },
+        ],
+      },
+      isJob(service) ? runCells(focus) : slotsOf(focus),
+      beliefOf(focus),
+    ],
+  };
+}
+
+function slotsOf({ wanted, service, colourOf }: Focus): Shape {
+  const slots = wanted.slice(0, mostSlots).map(({ id, label, task }): Shape => {
+    const look = task?.state !== 'running' ? 'pending' : isUpdating(service) && !task.upToDate ? 'old' : 'new';
+    return { is: 'hex', id: `slot ${id}`, colour: colourOf(service.id), label, look };
+  });
+  const more: Shape[] = wanted.length > mostSlots ? [{ is: 'text', text: `+${wanted.length - mostSlots}` }] : [];
+  return { is: 'row', shapes: [...slots, ...more] };
+}
+
+function runCells(focus: Focus): Shape {
+  const { service, wanted, colourOf, w } = focus;
+  const [all, done] = [runsOf(focus), service.completed];
+  const active = wanted.filter(({ task }) => task?.state !== 'complete').length;
+  const first = Math.max(0, Math.min(done - 2, all - mostSlots));
+  const cells = Array.from({ length: Math.min(all, mostSlots) }, (_, i): Cell =>
+    first + i < done
+      ? { look: 'pass', tone: 'good' }
+      : first + i < done + active
+        ? { look: 'solid', colour: colourOf(service.id) }
+        : { look: 'empty' },
+  );
+  return { is: 'cells', cells, label: fill(w.has.completed, { n: done, all }) };
+}
+
+function beliefOf(focus: Focus): Shape {
+  const {
+    service,
+    past,
+    details,
+    w: { has },
+  } = focus;
+  const believed = believedOf(focus);
+  const n = believed.length;
+  const said = (text: string, values: Record<string, number>, tone?: 'warn'): Shape => ({
+    is: 'text',
+    text: fill(text, values),
+    tone,
+    isBold: true,
+  });
+  if (isJob(service)) return said(has.completed, { n: service.completed, all: runsOf(focus) });
+  // A node reports a container's end within a fraction of a second, which isn't worth showing.
+  const real = believed.filter((row) => reallyRuns(focus, row.task) || row.glyph === 'running').length;
+  const abandoned = past.filter(
+    (row) => reallyRuns(focus, row.task) && hostOf(focus, row)?.status?.glyph === 'down',
+  ).length;
+  if (details && real + abandoned !== n) return said(has.mistaken, { n, real: real + abandoned }, 'warn');
+  if (isUpdating(service))
+    return said(has.updated, { n: believed.filter(({ task }) => task!.upToDate).length, all: service.desired });
+  return said(has.running, { n }, n < service.desired ? 'warn' : undefined);
+}
+
+/** A line from each slot to the host of its task. It's dashed unless the task is running there. */
+export function slotLinks(focus: Focus, assigning: readonly TaskRow[]): Link[] {
+  const { wanted, service, colourOf } = focus;
+  return wanted.slice(0, mostSlots).flatMap((row): Link[] => {
+    const to = hostOf(focus, row)?.name;
+    const paint = row.glyph === 'orphaned' ? ({ tone: 'quiet' } as const) : { colour: colourOf(service.id) };
+    const step = assigning.includes(row) ? 2 : undefined;
+    return to ? [{ from: `slot ${row.id}`, to, isDashed: row.glyph !== 'running', step, ...paint }] : [];
+  });
+}

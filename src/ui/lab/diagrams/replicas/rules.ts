@@ -1,0 +1,104 @@
+import { fill } from '../../../words/index.ts';
+import { code } from '../../map/model/code.ts';
+import type { Shape } from '../../map/model/picture.ts';
+import { imageName, isUpdating, shortImageName } from '../../map/model/services.ts';
+import { seconds, type Focus } from './focus.ts';
+import { shareOf } from './host.ts';
+
+/** One line about the setting that is at work now, or about the tasks that aren't on any host. */
+export function ruleOf(focus: Focus): Shape[] {
+  const { service, wanted, details, w } = focus;
+  const waiting = wanted.find(({ task }) => task?.nodeId === '' && task.error);
+  if (waiting)
+    return [
+      {
+        is: 'text',
+        text: `${code(waiting.name)} ${waiting.word}: ${waiting.task!.error.replaceAll('`', '')}`,
+        tone: 'warn',
+      },
+    ];
+  if (isUpdating(service)) return [updateOf(focus)];
+  const restart = details?.services[service.id]?.restart;
+  if (restart && wanted.some(({ task }) => !task) && (restart.condition !== 'any' || restart.maxAttempts > 0)) {
+    const text = fill(restart.maxAttempts > 0 ? w.restart.limited : w.restart.policy, {
+      condition: code(restart.condition),
+      n: restart.maxAttempts,
+    });
+    return [{ is: 'text', text, tone: 'warn' }];
+  }
+  const health = wanted.flatMap(({ id }) => details?.health[id] ?? [])[0];
+  if (!health) return [];
+  return [
+    { is: 'text', text: fill(w.health.rule, { interval: seconds(health.interval), n: health.retries }), tone: 'quiet' },
+  ];
+}
+
+function updateOf(focus: Focus): Shape {
+  const {
+    service,
+    details,
+    colourOf,
+    w: { update: w },
+  } = focus;
+  const { id, spec, previousSpec, update } = service;
+  const [from, to] = [previousSpec, spec].map((each) =>
+    shortImageName(imageName(each?.TaskTemplate.ContainerSpec?.Image ?? '')),
+  );
+  const isSameName = from!.repository === to!.repository;
+  const named = (word: string, { repository, tag }: NonNullable<typeof from>): string =>
+    !previousSpec || (isSameName && from!.tag === to!.tag)
+      ? word
+      : code(isSameName ? tag.slice(1) || 'latest' : repository + tag);
+  const isRollback = update!.state.startsWith('rollback');
+  const isPaused = update!.state.endsWith('paused');
+  const settings = details?.services[id]?.updating;
+  const pace = settings && [
+    settings.parallelism > 0 ? fill(w.parallel, { n: settings.parallelism }) : w.allAtOnce,
+    settings.order === 'start-first' ? w.startFirst : w.stopFirst,
+  ];
+  return {
+    is: 'row',
+    spread: true,
+    shapes: [
+      {
+        is: 'row',
+        shapes: [
+          {
+            is: 'text',
+            text: isPaused ? w.paused : isRollback ? w.rollback : w.title,
+            isBold: true,
+            tone: isPaused ? 'bad' : undefined,
+          },
+          { is: 'hex', colour: colourOf(id), look: 'old' },
+          { is: 'text', text: `${named(isRollback ? w.abandoned : w.old, from!)} →` },
+          { is: 'hex', colour: colourOf(id) },
+          { is: 'text', text: named(isRollback ? w.previous : w.new, to!) },
+        ],
+      },
+      ...(isPaused ? [] : waitOf(focus)),
+      ...(pace && !isPaused ? [{ is: 'text', text: pace.join(', '), tone: 'quiet' } as const] : []),
+    ],
+  };
+}
+
+/** The delay after a slot's turn, or the watch over the new tasks after the last one. */
+function waitOf({ service, wanted, details, view, w }: Focus): Shape[] {
+  const { delay = 0, monitor = 0 } = details?.services[service.id]?.updating ?? {};
+  const renewed = wanted.flatMap(({ task }) => (task?.upToDate ? task : []));
+  if (!details || renewed.length === 0 || renewed.some(({ state }) => state !== 'running')) return [];
+  const { now } = view.clock;
+  const from = Math.max(...renewed.map(({ since }) => since));
+  if (renewed.length === wanted.length)
+    return monitor > 0 ? [{ is: 'text', text: w.update.watching, tone: 'accent' }] : [];
+  const until = from + delay;
+  return until > now
+    ? [
+        {
+          is: 'meter',
+          text: fill(w.update.nextIn, { n: seconds(until - now) }),
+          share: shareOf({ from, until }, now),
+          tone: 'accent',
+        },
+      ]
+    : [];
+}

@@ -1,0 +1,175 @@
+import { fill } from '../../../words/index.ts';
+import { code } from '../../map/model/code.ts';
+import type { FastEvent } from '../../map/model/picture.ts';
+import { isUpdating } from '../../map/model/services.ts';
+import type { TaskRow } from '../../map/model/tasks.ts';
+import { believedOf, isJob, runsOf } from './banner.ts';
+import { hostOf, predecessorOf, reallyRuns, type Focus } from './focus.ts';
+import { isInStartPeriod, isSilent } from './host.ts';
+
+type Teller = (focus: Focus) => string | undefined;
+
+const hasFailed = (row: TaskRow | undefined): boolean => row?.glyph === 'failed' || row?.glyph === 'rejected';
+
+const aboutNodes: Teller = (focus) => {
+  const {
+    view,
+    hosts,
+    past,
+    w: { says },
+  } = focus;
+  if (view.swarm!.leader === undefined) return says.noLeader;
+  const silent = hosts.find((host) => isSilent(focus, host));
+  if (silent) return fill(silent.trouble === 'poweredOff' ? says.unnoticed : says.silent, { host: code(silent.name) });
+  const abandoned = past.find((row) => reallyRuns(focus, row.task) && hostOf(focus, row)?.status?.glyph === 'down');
+  return abandoned && fill(says.abandoned, { task: code(abandoned.name), host: code(hostOf(focus, abandoned)!.name) });
+};
+
+const aboutHealth: Teller = ({ wanted, details, view, w: { says } }) => {
+  const checked = wanted.flatMap(({ id, name }) =>
+    details!.health[id] ? { task: code(name), health: details!.health[id] } : [],
+  );
+  const failing = checked.find(({ health }) => health.failures > 0);
+  if (failing) {
+    const text = { healthy: says.failing, starting: says.neverPassed, unhealthy: says.unhealthy }[
+      failing.health.status
+    ];
+    return fill(text, { task: failing.task });
+  }
+  const starting = checked.find(({ health }) => health.status === 'starting');
+  if (!starting) return undefined;
+  const isExcused = isInStartPeriod(starting.health, view.clock.now) && starting.health.results.length > 0;
+  return fill(isExcused ? says.excused : says.unproven, { task: starting.task });
+};
+
+const aboutUpdate: Teller = ({ service, w: { says } }) => {
+  const texts: Partial<Record<string, string>> = {
+    updating: says.updating,
+    paused: says.paused,
+    rollback_started: says.rollingBack,
+    rollback_paused: says.rollbackPaused,
+  };
+  const text = texts[service.update?.state ?? ''];
+  return text && fill(text, { service: code(service.name) });
+};
+
+const aboutShortage: Teller = (focus) => {
+  const {
+    service,
+    wanted,
+    w: { says },
+  } = focus;
+  const pending = wanted.find(({ task }) => task?.state === 'pending' && task.error);
+  if (pending) return fill(says.pending, { task: code(pending.name) });
+  const starting = wanted.filter(({ task }) => task && task.state !== 'running' && task.state !== 'complete');
+  const [first] = starting;
+  if (!first) {
+    const missing = wanted.find(({ task }) => !task);
+    return missing && predecessorsIn(focus, missing) ? fill(says.notReplaced, { task: code(missing.name) }) : undefined;
+  }
+  const old = predecessorOf(focus, first);
+  const lost = old && hostOf(focus, old);
+  if (lost?.status?.glyph === 'down')
+    return fill(says.replacingLost, { task: code(first.name), host: code(lost.name) });
+  if (hasFailed(old) || old?.glyph === 'complete')
+    return fill(hasFailed(old) ? says.replacingFailed : says.replacingEnded, { task: code(first.name) });
+  return isJob(service) ? undefined : fill(says.starting, { service: code(service.name) });
+};
+
+const predecessorsIn = ({ past }: Focus, { label }: TaskRow): boolean => past.some((row) => row.label === label);
+
+const aboutJob: Teller = (focus) => {
+  const {
+    service,
+    wanted,
+    w: { says },
+  } = focus;
+  if (!isJob(service)) return undefined;
+  const isActive = wanted.some(({ task }) => task?.state !== 'complete');
+  const text =
+    service.completed >= runsOf(focus)
+      ? says.jobDone
+      : isActive || !focus.past.some(hasFailed)
+        ? says.jobRunning
+        : says.jobFailed;
+  return fill(text, { service: code(service.name) });
+};
+
+/** The latest change of a service that has all its tasks. */
+const aboutLatest: Teller = (focus) => {
+  const {
+    service,
+    details,
+    w: { says },
+  } = focus;
+  const [newest] = believedOf(focus).sort((a, b) => b.task!.createdAt - a.task!.createdAt);
+  const { update, name } = service;
+  const changedAt = details!.services[service.id]?.changedAt ?? 0;
+  if (update?.completedAt !== undefined && update.completedAt >= Math.max(changedAt, newest?.task!.createdAt ?? 0))
+    return fill(update.state === 'completed' ? says.updated : says.rolledBack, { service: code(name) });
+  const old = newest && newest.task!.createdAt > changedAt ? predecessorOf(focus, newest) : undefined;
+  const [from, to] = [old, newest].map((row) => row && hostOf(focus, row)?.name);
+  if (!newest || !from || !to) return undefined;
+  return fill(from === to ? says.replaced : says.replacedElsewhere, {
+    task: code(newest.name),
+    from: code(from),
+    to: code(to),
+  });
+};
+
+export function sentenceOf(focus: Focus): string {
+  const {
+    service,
+    details,
+    w: { says },
+  } = focus;
+  const isPaused = service.update?.state.endsWith('paused');
+  const tellers = [
+    aboutNodes,
+    ...(isPaused ? [aboutUpdate] : []),
+    ...(isUpdating(service) ? [] : [aboutHealth]),
+    aboutUpdate,
+    aboutShortage,
+    aboutJob,
+    aboutLatest,
+  ];
+  const told = details && tellers.reduce<string | undefined>((text, tell) => text ?? tell(focus), undefined);
+  const values = { service: code(service.name), n: believedOf(focus).length, all: service.desired };
+  return (
+    told ??
+    (isJob(service)
+      ? fill(says.jobCount, { ...values, n: service.completed })
+      : fill(values.n === values.all ? says.steady : says.count, values))
+  );
+}
+
+/** Tasks that were created together, a moment after a command. */
+export interface Batch {
+  readonly tasks: readonly TaskRow[];
+  readonly event: FastEvent;
+}
+
+/** The tasks of one reconciliation are created within this many microseconds. */
+const sameMoment = 200_000;
+
+/** The newest tasks, if they were created and assigned at once. Restarts and updates are slow enough to watch. */
+export function batchOf(focus: Focus): Batch | undefined {
+  const {
+    service,
+    wanted,
+    details,
+    w: { event: w },
+  } = focus;
+  if (!details || isJob(service) || isUpdating(service)) return undefined;
+  const at = Math.max(...wanted.map(({ task }) => task?.createdAt ?? 0));
+  const tasks = wanted.filter(({ task }) => task && task.createdAt > at - sameMoment);
+  const [first] = tasks;
+  const isLatest = at > (details.services[service.id]?.changedAt ?? 0) - sameMoment;
+  if (!first || !isLatest || tasks.some((row) => !hostOf(focus, row) || row.glyph === 'orphaned')) return undefined;
+  const old = predecessorOf(focus, first);
+  const left = old && hostOf(focus, old);
+  if (old && (left?.node?.availability !== 'drain' || hasFailed(old))) return undefined;
+  const values = { n: tasks.length, service: code(service.name), host: code(left?.name ?? '') };
+  const steps = [left ? w.drained : w.created, w.assigned, w.started].map((text) => fill(text, values));
+  return { tasks, event: { id: first.id, at, steps } };
+}

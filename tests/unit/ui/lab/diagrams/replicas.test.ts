@@ -1,0 +1,113 @@
+import { beforeEach, expect, test } from 'vitest';
+import { DrawnLab, shapesIn, wordsIn, wordsOf } from './drawn-lab.ts';
+
+const worker = 'swarm-worker1';
+let swarm: DrawnLab;
+beforeEach(() => void (swarm = DrawnLab.of(3)));
+
+const web = (options = '', image = 'nginx:1.27') =>
+  swarm.run(`docker service create -q --name web --replicas 3 ${options} ${image}`);
+const statusOf = async (host: string) => (await swarm.run(`docker node inspect -f {{.Status.State}} ${host}`)).trim();
+const numberIn = (words: string[], pattern: RegExp): number => Number(pattern.exec(words.join())![1]);
+
+test('each slot has a line to the host that Docker lists for it', async () => {
+  await web();
+  const { links = [], sentence } = await swarm.picture('replicas');
+  const listed = await swarm.run('docker service ps web --format {{.Node}}');
+  expect(links.map(({ to }) => to)).toEqual(listed.trim().split('\n'));
+  expect(sentence).toBe('`web` has 3 tasks running, just as its spec says.');
+});
+
+test('new tasks are played from their creation to their start, and the others stay', async () => {
+  await web();
+  await swarm.run('sleep 2; docker service scale web=5');
+  expect((await swarm.picture('replicas')).event?.steps[0]).toContain('is 2 tasks short');
+  const first = await swarm.picture('replicas', { step: 1 });
+  expect(wordsOf(first.above)).toContain('3 running');
+  expect(first.links!.map(({ step }) => step)).toEqual([undefined, undefined, undefined, 2, 2]);
+});
+
+test('the manager counts a dead task until the second at which the meter says its node will be Down', async () => {
+  await web();
+  await swarm.wait(3, { type: 'power', host: worker, on: false });
+  const picture = await swarm.picture('replicas');
+  expect(wordsOf(picture.above)).toContain('The manager counts 3, but 2 really run');
+  const words = wordsIn(picture, worker);
+  expect(words).toContain('gone');
+  const left = numberIn(words, /Down at (\d+)/) - numberIn(words, /No heartbeat for (\d+)/);
+  await swarm.wait(left - 2.2);
+  expect(await statusOf(worker)).toBe('ready');
+  await swarm.wait(2.5);
+  expect(await statusOf(worker)).toBe('down');
+  const replacing = await swarm.picture('replicas');
+  expect(replacing.sentence).toContain('is Down, so the manager is replacing');
+  expect(
+    Object.keys(replacing.hosts!)
+      .flatMap((host) => wordsIn(replacing, host))
+      .join(),
+  ).toMatch(/Restart delay: [1-5] s/);
+  await swarm.wait(10);
+  expect((await swarm.picture('replicas')).sentence).toMatch(/has replaced the one on `swarm-worker1`/);
+});
+
+test('a task on a host that is cut off still runs after the manager has replaced it', async () => {
+  await web();
+  await swarm.wait(40, { type: 'link', between: ['swarm-manager', worker], cut: true });
+  const picture = await swarm.picture('replicas');
+  expect(wordsOf(picture.above)).toContain('The manager counts 3, but 4 really run');
+  expect(wordsIn(picture, worker)).toContain('still running');
+  const withheld = await swarm.picture('replicas', { withheld: true });
+  expect([...wordsOf(withheld.above), ...wordsIn(withheld, worker), withheld.sentence].join()).not.toMatch(
+    /really|still running|heartbeat|given up/i,
+  );
+});
+
+test('health checks are drawn as they pass and fail, and those of the start period do not count', async () => {
+  const check = '--health-cmd "test -e /ok" --health-interval 5s --health-start-period 30s';
+  await swarm.run(`docker service create -d --name api --constraint node.role==manager ${check} nginx; sleep 13`);
+  const cells = async () =>
+    shapesIn(await swarm.picture('replicas'), 'swarm-manager').flatMap((shape) =>
+      shape.is === 'cells' ? shape.cells.map(({ look, tone }) => `${look} ${tone}`) : [],
+    );
+  expect(await cells()).toEqual(['fail quiet', 'fail quiet']);
+  await swarm.run('docker exec $(docker ps -q) touch /ok; sleep 5; docker exec $(docker ps -q) rm /ok; sleep 10');
+  expect((await cells()).slice(-3)).toEqual(['pass good', 'fail bad', 'fail bad']);
+  expect(await swarm.run('docker inspect -f {{.State.Health.FailingStreak}} $(docker ps -q)')).toBe('2\n');
+  expect(wordsIn(await swarm.picture('replicas'), 'swarm-manager')).toContain('1 more failure ends it');
+});
+
+test('an update shows its progress and its delay, and a failed one that it has paused', async () => {
+  await web('--update-delay 20s');
+  await swarm.run('docker service update -d --image nginx:1.28 web; sleep 12');
+  const picture = await swarm.picture('replicas');
+  expect(wordsOf(picture.above)).toContain('1 of 3 replaced');
+  expect(wordsOf(picture.below).join()).toMatch(/1\.27 →,1\.28,Delay: next in \d+ s/);
+  await swarm.run('sleep 90; docker service update -d --image nginx:none web; sleep 15');
+  expect((await swarm.picture('replicas')).sentence).toContain('has paused');
+});
+
+test('a job counts its completed runs', async () => {
+  await swarm.run(
+    'docker service create -d --name job --mode replicated-job --replicas 5 --max-concurrent 2 alpine sleep 10; sleep 17',
+  );
+  expect(await swarm.run('docker service ls --format {{.Replicas}}')).toContain('2/5 completed');
+  expect(wordsOf((await swarm.picture('replicas')).above)).toContain('2 of 5 completed');
+  await swarm.wait(60);
+  expect((await swarm.picture('replicas')).sentence).toContain('is complete');
+});
+
+test('a slot that its restart policy leaves empty says so', async () => {
+  await swarm.run('docker service create -d --name once --restart-condition none alpine false; sleep 15');
+  const picture = await swarm.picture('replicas');
+  expect(picture.sentence).toContain('allows no replacement');
+  expect(wordsOf(picture.below)).toEqual(['The restart condition is none.']);
+});
+
+test('it is about the service that was changed last, unless the learner picks another', async () => {
+  await web();
+  await swarm.run('docker service create -q --name db redis');
+  expect((await swarm.picture('replicas')).question?.name).toBe('db');
+  await swarm.run('docker service scale -d web=2; sleep 1');
+  expect((await swarm.picture('replicas')).question?.name).toBe('web');
+  expect((await swarm.picture('replicas', { subject: 'db' })).question?.name).toBe('db');
+});
