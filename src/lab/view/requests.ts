@@ -3,7 +3,7 @@ import type { RequestView } from './view.ts';
 import type { Cluster } from '../cluster.ts';
 
 /** Old requests are dropped in blocks, so that the list is seldom copied: above `most`, only `least` are kept. */
-const KEPT = { least: 200, most: 400 };
+export const KEPT = { least: 200, most: 400 };
 
 const outcomes: Readonly<Record<NetFault, RequestView['outcome']>> = {
   'connection refused': 'refused',

@@ -18,6 +18,8 @@ export interface Cause {
   /** Also applies to the causes. */
   readonly role?: Role;
   readonly lead?: Lead;
+  /** The request that this explains. Also applies to the causes. */
+  readonly call?: Entry | undefined;
 }
 
 export const term = (kind: TermKind, facts: Facts = {}): Phrase<TermKind> => ({ kind, facts });

@@ -1,3 +1,4 @@
+import { lastChangeIn, requestOf, serviceOf } from './bearings.ts';
 import type { Cause } from './cause.ts';
 import type { Past } from './past.ts';
 import { inquire } from './questions.ts';
@@ -11,9 +12,9 @@ const maxLeads = 3;
 const maxBlamed = 32;
 const roles: readonly Role[] = ['cause', 'suspect', 'context'];
 
-/** Follows the leads in a tree, and passes its roles down. */
+/** Follows the leads in a tree, and passes its roles and requests down. */
 function expand(past: Past, cause: Cause, inherited: Role, leadsLeft: number): Cause {
-  const { lead } = cause;
+  const { lead, call } = cause;
   const role = roles.findLast((each) => each === inherited || each === cause.role)!;
   let { causes } = cause;
   if (lead && leadsLeft > 0) {
@@ -21,7 +22,11 @@ function expand(past: Past, cause: Cause, inherited: Role, leadsLeft: number): C
     causes =
       'endOf' in lead ? [whyEnded(then, then.known('task', lead.endOf)!)] : whyRequestsFailed(then, lead.requestsOf);
   }
-  return { ...cause, role, causes: causes.map((each) => expand(past, each, role, leadsLeft - (lead ? 1 : 0))) };
+  return {
+    ...cause,
+    role,
+    causes: causes.map((each) => expand(past, { call, ...each }, role, leadsLeft - (lead ? 1 : 0))),
+  };
 }
 
 /** The events of a tree, each after its causes. */
@@ -98,17 +103,27 @@ export function chainFor(past: Past, asked: WhyQuestion): Chain {
   return {
     question,
     events: keys.map((key) => {
-      const { event, role } = byKey.get(key)!;
+      const { event, role, call } = byKey.get(key)!;
       const { order: _order, host, quote: own, ...rest } = event!;
       const quote = /^service\.(created|changed)/.test(rest.kind)
         ? settingsIn(all.filter((each) => keyOf(each) === key))
         : own;
-      return { ...rest, role: role!, ...(host && past.machines.has(host) && { host }), ...(quote && { quote }) };
+      const [service, request] = [serviceOf(past, rest), call && requestOf(past, call)];
+      return {
+        ...rest,
+        role: role!,
+        ...(host && past.machines.has(host) && { host }),
+        ...(quote && { quote }),
+        ...(service && { service }),
+        ...(request && { request }),
+      };
     }),
     mainLine: mainLine.map((each) => keys.indexOf(keyOf(each))),
     secondRoot: secondRoot && keys.indexOf(keyOf(secondRoot)),
     table,
     blamed: cutSetsOf(tree),
+    askedAt: past.moment.at,
+    changedAt: lastChangeIn(past),
     ...reachOf(past),
   };
 }

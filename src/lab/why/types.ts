@@ -92,6 +92,10 @@ export interface ChainEvent extends Phrase<EventKind> {
   readonly quote?: string | undefined;
   /** The `seq` of the script line, if the event is an input. For a typed command, that of its Enter key. */
   readonly input?: number | undefined;
+  /** The name of the service that it's about. */
+  readonly service?: string | undefined;
+  /** The request that it explains, by its ID in the view. The view lists a request once it has ended, but not forever. */
+  readonly request?: { readonly id: number; readonly endedAt: Micros; readonly isInView: boolean } | undefined;
 }
 
 /** The facts behind one decision. */
@@ -154,6 +158,9 @@ export interface Chain {
   readonly blamed: readonly (readonly number[])[];
   /** Absent if nothing is blamed, or if the question isn't about the swarm's state. */
   readonly claim?: Claim;
+  readonly askedAt: Micros;
+  /** When the swarm's objects, a host or a link last changed. Any later moment looks like the present. */
+  readonly changedAt: Micros;
   /** The host on which to run commands that need a manager. */
   readonly manager: string;
   /** No manager can answer such commands now. */

@@ -2,15 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { lessonIds } from '../../../scripts/test/subjects.ts';
-import { second } from '../../../src/emulator/sim/index.ts';
-import { advanceTo, createLab, headerOf, topologyOf, type LabHeader, type View } from '../../../src/lab/index.ts';
-import type { WhyQuestion } from '../../../src/lab/why/types.ts';
+import { createLab, type LabHeader } from '../../../src/lab/index.ts';
 import * as library from '../../../src/library/index.ts';
 import { startImportedSwarm } from '../../../src/twin/start.ts';
 import { topics } from '../../../src/why/topics.ts';
 import { eventWords, questionWords, termWords } from '../../../src/why/words/index.ts';
 import { commandCases } from './cases/commands.ts';
 import { nodeCases } from './cases/nodes.ts';
+import { play } from './cases/play.ts';
 import { requestCases } from './cases/requests.ts';
 import { serviceCases } from './cases/services.ts';
 import { taskCases } from './cases/tasks.ts';
@@ -19,34 +18,9 @@ import { outcomesIn } from './outcomes.ts';
 
 const cases = { ...commandCases, ...nodeCases, ...requestCases, ...serviceCases, ...taskCases };
 
-function questionFor(subject: string, { swarm, requests }: View, command: number): WhyQuestion {
-  if (subject === 'command') return { about: subject, id: command };
-  if (subject === 'request') return { about: subject, id: requests.at(-1)!.id };
-  if (subject === 'visit') return { about: subject };
-  if (subject === 'first task') return { about: 'task', id: Object.keys(swarm!.tasks)[0]! };
-  const updated = Object.values(swarm?.services ?? {}).find(({ name }) => subject === `update ${name}`);
-  return updated ? { about: 'update', id: updated.id } : { about: 'name', name: subject };
-}
-
 it.each(Object.entries(cases))('explains %s', async (_, [steps, subject, says, blamed]) => {
-  const lab = createLab(headerOf(topologyOf({ nodes: 3, managers: 1, swarm: true }), 'why'), { publishes: false });
-  const wait = (seconds: number) => advanceTo(lab, lab.now + seconds * second);
-  let command = 0;
-  lab.output.subscribe((message) => {
-    if (message.type === 'command') command = message.id;
-  });
-  const seqs: number[] = [];
-  for (const [n, step] of steps.entries()) {
-    if (typeof step === 'string') {
-      const [, host = 'manager', line] = /^(?:(\w+)# )?(.*)/.exec(step)!;
-      lab.input({ type: 'terminal.open', terminal: `t${n}`, host: `swarm-${host}`, cols: 200, rows: 40 });
-      await wait(0.5);
-      lab.input({ type: 'terminal.input', terminal: `t${n}`, data: `${line}\r` });
-    } else if (typeof step === 'object') lab.input(step);
-    await wait(typeof step === 'number' ? step : typeof step === 'string' ? 2 : 0);
-    seqs.push(lab.script().lines.length - 1);
-  }
-  const explanation = await checked(lab, questionFor(subject, lab.view(), command));
+  const { lab, seqs, question } = await play(steps, subject);
+  const explanation = await checked(lab, question);
   const sets = explanation.blamed.map((set) =>
     set
       .map((seq) => String(seqs.indexOf(seq)))

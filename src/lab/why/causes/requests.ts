@@ -1,6 +1,6 @@
 import type { Task } from '../../../emulator/swarm/objects.ts';
 import { browserName } from '../../traffic/browser-name.ts';
-import { allOf, inRole, type Cause } from '../cause.ts';
+import { inRole, type Cause } from '../cause.ts';
 import { factsOf, whyPaused } from './containers.ts';
 import { whyJustEnded, whyNoRoute, whyPortClosed, whyUnresolved } from './discovery.ts';
 import { hasFailed, isProbe, stepsOf, type Entry } from '../entries.ts';
@@ -213,9 +213,9 @@ export function whyCall(now: Past, call: Entry<'call'>, isWrong = false): Cause 
     networkFailure(now, call) ??
     (sent ? whyAnswered(now, call, sent, isWrong) : past.event('unknown.cause', {}));
   const isFine = !isWrong && !hasFailed(call) && /answered|relayed/.test(end.event?.kind ?? '');
-  if (!isFine) return allOf([end, ...inRole('context', isProbe(call) ? hops : [start, ...hops])]);
+  if (!isFine) return { call, causes: [end, ...inRole('context', isProbe(call) ? hops : [start, ...hops])] };
   const asides = inRole('context', [...maskingOf(past, sent!.flow), ...missingBackends(past, sent!.flow)]);
-  return allOf([...inRole('context', [start]), { ...end, causes: [...end.causes, ...hops, ...asides] }]);
+  return { call, causes: [...inRole('context', [start]), { ...end, causes: [...end.causes, ...hops, ...asides] }] };
 }
 
 /** Why the last request of a program failed; empty if it didn't. */
