@@ -82,7 +82,7 @@ const sharedModules = {
   fileEditor: /\/src\/ui\/embedded\/FileEditor\.tsx$/,
   connectPage: /\/src\/ui\/lab\/connect-page\.ts$/,
   liveRegion: /\/src\/ui\/lab\/accessibility\/LiveRegion\.tsx$/,
-  mapView: /\/src\/ui\/lab\/map\/MapView\.tsx$/,
+  diagram: /\/src\/ui\/embedded\/FramedDiagram\.tsx$/,
   phoneInput: /\/src\/ui\/lab\/terminal\/PhoneInput\.tsx$/,
   terminals: /\/src\/ui\/lab\/terminal\/Terminals\.tsx$/,
   tip: /\/src\/ui\/lab\/terminal\/notices\/Tip\.tsx$/,
@@ -116,6 +116,7 @@ export async function buildScripts(): Promise<BuiltFiles> {
   );
   const asWhy = { ...asIncident, name: 'swarmboxWhy' };
   files.set('why.js', await script(`${root}src/ui/lab/why/WhyAnswer.tsx`, asWhy, Object.values(sharedModules)));
+  files.set('diagrams.js', await script(`${root}src/ui/lab/diagrams/load.ts`, { name: 'swarmboxDiagrams' }));
   const inDocs = (file: string): string => inFeatures(`runnable-docs/embed/${file}`);
   files.set('blocks.js', await script(inDocs('buttons/index.ts'), { name: 'swarmboxBlocks', exports: 'default' }));
   files.set('panel.js', await script(inDocs('panel/index.ts')));

@@ -17,6 +17,7 @@ export const attributes = [
   'visitors',
   'run',
   'view',
+  'diagram',
   'height',
   'theme',
   'controls',

@@ -1,4 +1,5 @@
 import { packedIn, windowNameOf } from '../../ui/embedded/lab-address.ts';
+import { diagramNames } from '../../lab/details/names.ts';
 import type { Challenge } from '../../lessons/model/challenge.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { fill } from '../../ui/words/index.ts';
@@ -276,6 +277,7 @@ class Frame {
     const started = await swarmboxLab({
       locale,
       view: (/^(?:terminal|map)$/.test(view) ? view : 'split') as ViewName,
+      diagram: diagramNames.find((name) => name === this.#query.get('diagram')?.trim().toLowerCase()),
       controls: this.#query.get('controls') !== '0',
       lesson: swarmboxLesson,
       challenge: swarmboxChallenge && { content: swarmboxChallenge, guidePage: onSite(framePage.guide), hasLongText },

@@ -109,6 +109,7 @@ function createPage({
   recorded,
   step,
   locale,
+  diagram,
   worker,
   startWorker,
 }: Prepared): LabPage {
@@ -116,7 +117,7 @@ function createPage({
   const wanted = stepsIn(recorded?.script.lines ?? []).at(-1) ?? step;
   const first = stepFor(lesson, wanted) ?? lesson.steps[0]!;
   return createFramedPage({
-    ...{ locale, header, worker, startWorker },
+    ...{ locale, diagram, header, worker, startWorker },
     name: lesson.id,
     capabilities: incident?.capabilities,
     lesson: {

@@ -14,7 +14,7 @@ export * as framedPage from '../../ui/embedded/framed-page.ts';
 export * as fileEditor from '../../ui/embedded/FileEditor.tsx';
 export * as connectPage from '../../ui/lab/connect-page.ts';
 export * as liveRegion from '../../ui/lab/accessibility/LiveRegion.tsx';
-export * as mapView from '../../ui/lab/map/MapView.tsx';
+export * as diagram from '../../ui/embedded/FramedDiagram.tsx';
 export * as phoneInput from '../../ui/lab/terminal/PhoneInput.tsx';
 export * as terminals from '../../ui/lab/terminal/Terminals.tsx';
 export * as tip from '../../ui/lab/terminal/notices/Tip.tsx';

@@ -1,3 +1,4 @@
+import type { DiagramName } from '../../lab/details/names.ts';
 import type { LabRequest, ReaderProgress, SolvedStep, Theme } from '../../ui/embedded/messages.ts';
 
 /* The types of `<swarm-lab>` for the page around it. */
@@ -25,6 +26,8 @@ export interface SwarmLabAttributes {
   /** Commands, one a line. */
   run?: string | readonly string[] | undefined;
   view?: 'split' | 'terminal' | 'map' | undefined;
+  /** The diagram to show, whatever the step asks for. */
+  diagram?: DiagramName | undefined;
   height?: number | string | undefined;
   lang?: string | undefined;
   theme?: Exclude<Theme, 'auto'> | undefined;
@@ -50,6 +53,7 @@ export interface SwarmLabElement extends HTMLElement {
   text: string;
   src: string;
   view: string;
+  diagram: string;
   theme: string;
   /** Starts the lab, and types a command into its terminal where one is given. A text or list that is assigned becomes the attribute. */
   get run(): (line?: string) => Promise<void>;

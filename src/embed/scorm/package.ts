@@ -19,7 +19,7 @@ import type { PackagePage } from './player.ts';
 /** The folder of embedded labs, both on the site and in a package. */
 const folder = 'embed/v1/';
 /** The files that all lessons need. */
-const shared = ['emulator.js', 'frame.js', 'lab.js', 'why.js', 'frame.css', 'lab.css', 'player.js'];
+const shared = ['emulator.js', 'frame.js', 'lab.js', 'why.js', 'diagrams.js', 'frame.css', 'lab.css', 'player.js'];
 /** The files that exercises need besides. */
 const forExercises = ['exercise.js', 'recorded.js'];
 /** Packages contain no fonts: the reader's system has some. */

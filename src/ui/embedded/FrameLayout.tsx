@@ -3,7 +3,6 @@ import type { ComponentChildren, JSX } from 'preact';
 import { Icon } from '../controls/icons.tsx';
 import { useLab } from '../lab/context.tsx';
 import { LiveRegion } from '../lab/accessibility/LiveRegion.tsx';
-import { MapView } from '../lab/map/MapView.tsx';
 import { VisitorStrip } from '../lab/map/visitors/VisitorStrip.tsx';
 import { PhoneInput } from '../lab/terminal/PhoneInput.tsx';
 import { LeaveHint, Terminals } from '../lab/terminal/Terminals.tsx';
@@ -14,6 +13,7 @@ import { commonWords, embedWords } from '../words/sections.ts';
 import { Header } from './Header.tsx';
 import { HostCards } from './HostCards.tsx';
 import { FileEditor } from './FileEditor.tsx';
+import { FramedDiagram } from './FramedDiagram.tsx';
 import { openFullSize } from './full-size.ts';
 import type { ViewName } from './options.ts';
 import { WhySlot } from './why-slot.ts';
@@ -53,7 +53,6 @@ export function FrameLayout(props: Props): JSX.Element {
   const t = commonWords[locale];
   const w = embedWords[locale];
   const page = useLab();
-  const { hosts } = page;
   const onFullSize = (event: MouseEvent): void => {
     event.preventDefault();
     void openFullSize(page, source);
@@ -61,8 +60,8 @@ export function FrameLayout(props: Props): JSX.Element {
   const roomy = useMedia('(min-width: 1000px) and (min-height: 600px)');
   const { view, palette } = page.drawn;
   const now = view && page.asShown(view);
-  // A small frame summarizes the cluster in cards. The reader opens the map for its details and faults.
-  const [isMapOpen, setMapOpen] = useState(false);
+  // A small frame summarizes the cluster in cards, unless its page has asked for a diagram.
+  const [isMapOpen, setMapOpen] = useState(page.diagrams.preset !== undefined);
   const cover = page.layout.mapCover.value;
   const hasPins = shown === 'split' && page.why.inquiry.value !== undefined;
   const map = !cover && (shown === 'map' || roomy || isMapOpen || hasPins);
@@ -82,7 +81,7 @@ export function FrameLayout(props: Props): JSX.Element {
         {cover ? (
           <div class="summary">{cover}</div>
         ) : map ? (
-          <MapView hosts={hosts} view={now} palette={palette} t={t} />
+          <FramedDiagram />
         ) : (
           <div class="summary">
             {now && <VisitorStrip view={now} palette={palette} t={t} />}

@@ -1,4 +1,5 @@
 import type { ComponentType } from 'preact';
+import type { DiagramName } from '../../lab/index.ts';
 import type { Challenge } from '../../lessons/model/challenge.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import type { LabCapabilities, LabPage } from '../lab/lab-page.ts';
@@ -13,6 +14,7 @@ export type ViewName = 'split' | 'terminal' | 'map';
 export interface LabOptions {
   locale: Locale;
   view: ViewName;
+  diagram?: DiagramName | undefined;
   /** Whether pause, speed and undo are shown. */
   controls: boolean;
   /** Whether the lesson exists only in the workshop, so that no address can lead to it. */

@@ -89,7 +89,7 @@ function topologyOf(all: HostCounts): Topology {
 }
 
 function stepOf(step: StepEntry, i: number): StepData {
-  const { title, goal = title, setup, checks, hint, solution } = step;
+  const { title, goal = title, setup, checks, hint, diagram, solution } = step;
   return {
     id: stepId(step, i),
     title,
@@ -99,6 +99,7 @@ function stepOf(step: StepEntry, i: number): StepData {
     hint: hint || (solution.length > 0 ? defaultHint : lookHint),
     ...(!hint && { hasNoOwnHint: true }),
     ...(hint === false && { unaided: true }),
+    ...(diagram && { diagram }),
     solution,
   };
 }

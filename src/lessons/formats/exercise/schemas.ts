@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { diagramNames } from '../../../lab/details/names.ts';
 import { isPlain, type Plain } from '../../../lab/script/guards.ts';
 import { imageFields } from '../../../lab/script/image-schemas.ts';
 import { instead, phrase, quoted } from '../../../validation/mistake.ts';
@@ -145,6 +146,7 @@ function step(hosts: Hosts) {
     hint: z.optional(
       chosen<z.output<typeof readerText> | false>((value) => (value === false ? z.literal(false) : readerText)),
     ),
+    diagram: z.optional(z.enum(diagramNames)),
     solution: actions,
   });
   return fields.check(

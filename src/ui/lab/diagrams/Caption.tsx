@@ -23,7 +23,7 @@ export function Caption({ shown, t, isAlone = false, children }: Props): JSX.Ele
   const { picture, step, withheld, isPast, view, hosts } = shown;
   const w = t.diagrams;
   const event = isAlone ? undefined : picture?.event;
-  const subject = useCurrentProblem(view, hosts) ?? picture?.question;
+  const subject = useCurrentProblem(view, hosts, isPast) ?? picture?.question;
   const isPlaying = event !== undefined && step !== undefined;
   const isListed = event !== undefined && prefersStill();
   const backToNow = (): void =>

@@ -22,7 +22,12 @@ export function DiagramView({ view, load, t }: Props): JSX.Element {
   const element = useRef<HTMLDivElement>(null);
   const shown = useDiagram(element, view, load);
   return (
-    <div class="diagram" ref={element} data-diagram={shown?.picture && shown.name}>
+    <div
+      class="diagram"
+      ref={element}
+      data-diagram={shown?.picture && shown.name}
+      data-past={shown?.isPast || undefined}
+    >
       <MapView
         {...{ hosts, t }}
         view={shown?.view ?? view}

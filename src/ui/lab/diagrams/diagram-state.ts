@@ -2,16 +2,13 @@ import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import type { LabController } from '../../../client/controller.ts';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import type { DiagramName, Still } from '../../../lab/index.ts';
+import type { Illustration } from '../../../lab/why/illustration.ts';
 import type { Step } from '../../../lessons/model/schema.ts';
 import type { WhyState } from '../why/why-state.ts';
 import { Playback } from './playback.ts';
 
 /** What an answer to "Why?" shows in place of the step's diagram. Without a still, it's the lab's own moment. */
-export interface Illustration {
-  readonly diagram: DiagramName;
-  readonly subject: string | undefined;
-  readonly still?: Still | undefined;
-}
+type ShownIllustration = Omit<Illustration, 'at'> & { readonly still?: Still | undefined };
 
 /** Which diagram a page shows of its lab, and how much of it. */
 export class DiagramState {
@@ -19,7 +16,7 @@ export class DiagramState {
   readonly chosen = signal<DiagramName | undefined>(undefined);
   /** What the learner has picked in the diagram, until their next command. See `Scene.subject`. */
   readonly subject = signal<string | undefined>(undefined);
-  readonly illustration = signal<Illustration | undefined>(undefined);
+  readonly illustration = signal<ShownIllustration | undefined>(undefined);
   /** Whether the learner has asked to see the diagram before making the step's prediction. */
   readonly isUnveiled = signal(false);
   /** How many places show a diagram with its sentence now. */
@@ -27,18 +24,19 @@ export class DiagramState {
   readonly playback = new Playback();
   /** Whether the learner has yet to find a cause that a diagram would give away. */
   readonly hidesCause;
+  /** The diagram that the page's author has asked for, whatever the step. */
+  readonly preset: DiagramName | undefined;
 
   readonly #lesson: LessonRunner | undefined;
-  readonly #preset: DiagramName | undefined;
   readonly #watched = signal<{ diagram: DiagramName } | undefined>(undefined);
 
-  /** @param preset the diagram that the page's author has asked for, whatever the step */
   constructor(lab: LabController, lesson: LessonRunner | undefined, why: WhyState, preset: DiagramName | undefined) {
     this.#lesson = lesson;
-    this.#preset = preset;
+    this.preset = preset;
     const hasAsked = signal(false);
     this.hidesCause = computed(() => {
-      const { step } = this;
+      const [{ step }, access] = [this, why.access.value];
+      if (typeof access === 'boolean') return !access;
       if (!lesson || !step || hasAsked.value || lesson.progress.isSolved(step.id)) return false;
       return lesson.lesson.kind === 'challenge' || step.diagnosis === true || step.unaided === true;
     });
@@ -82,7 +80,7 @@ export class DiagramState {
     const { step } = this;
     // Even without details, a diagram of the learner's choice could show what is wrong.
     if (this.hidesCause.value) return step?.diagram ?? 'replicas';
-    return this.illustration.value?.diagram ?? this.chosen.value ?? this.#preset ?? step?.diagram;
+    return this.illustration.value?.diagram ?? this.chosen.value ?? this.preset ?? step?.diagram;
   }
 
   choose(diagram: DiagramName): void {

@@ -11,6 +11,7 @@ import { Experiments } from './Experiments.tsx';
 import { lessonLink } from './lesson-links.ts';
 import { Sentence } from './Sentence.tsx';
 import { StaleNotice } from './StaleNotice.tsx';
+import { useIllustration } from './use-illustration.ts';
 import { useWalk } from './use-walk.ts';
 import type { AnswerProps } from './WhySlot.tsx';
 
@@ -48,6 +49,7 @@ function Explained({
   const explanation = useMemo(() => describe(chain, locale), [chain, locale]);
   const { events, table, commands, lesson } = explanation;
   const walk = useWalk(events);
+  useIllustration(chain);
   const link = lesson && lesson !== runner?.lesson.id && lessonLink(lesson, siteRoot());
   const hasEvents = !events.every(({ kind }) => mereOutcomes.test(kind));
   // A mistake in the command line itself is no decision of the cluster, but the terminal's tip may know it.

@@ -7,15 +7,16 @@ import { clusterProblem, hasFailed, ownRequest } from './problems.ts';
 import type { Subject } from './subjects.ts';
 
 /** What the learner most likely wants explained. It stays until their next command, even if it mends itself. */
-export function useCurrentProblem(view: View, hosts: readonly HostRow[]): Subject | undefined {
+export function useCurrentProblem(view: View, hosts: readonly HostRow[], isPast: boolean): Subject | undefined {
   const { lastCommands, lab } = useLab();
+  const kept = useRef<{ after: unknown; run: unknown; problem: Subject | undefined }>();
+  if (isPast || lab.isVisiting) return kept.current?.problem;
   const command = lastCommands.latest;
   const request = ownRequest(view, command);
   const problem: Subject | undefined =
     request && hasFailed(request)
       ? { question: { about: 'request', id: request.id } }
       : ((command && commandSubject(command, view)) ?? clusterProblem(view, hosts, command?.at ?? 0));
-  const kept = useRef<{ after: unknown; run: unknown; problem: Subject | undefined }>();
   const isCurrent = kept.current?.after === command?.id && kept.current?.run === lab.run;
   // A command that was only slow is no problem once it has succeeded.
   const earlier = isCurrent && kept.current?.problem?.question.about !== 'command' ? kept.current?.problem : undefined;

@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { FileEditor } from '../../../../ui/embedded/FileEditor.tsx';
+import { FramedDiagram } from '../../../../ui/embedded/FramedDiagram.tsx';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { useLab } from '../../../../ui/lab/context.tsx';
 import { LiveRegion } from '../../../../ui/lab/accessibility/LiveRegion.tsx';
-import { MapView } from '../../../../ui/lab/map/MapView.tsx';
 import { PhoneInput } from '../../../../ui/lab/terminal/PhoneInput.tsx';
 import { Terminals } from '../../../../ui/lab/terminal/Terminals.tsx';
 import { Tip } from '../../../../ui/lab/terminal/notices/Tip.tsx';
@@ -30,14 +30,13 @@ const StartOver = ({ label, onClick }: { label: string; onClick: () => void }): 
   </button>
 );
 
-/** The terminals beside a small map. A narrow dock shows one or the other. */
+/** The terminals beside a small diagram. A narrow dock shows one or the other. */
 export function Dock({ blocks, isKept, enter, leave, hide, startOver }: Props): JSX.Element {
-  const { t, locale, hosts, drawn, editor, layout } = useLab();
+  const { t, locale, editor, layout } = useLab();
   const isEditing = layout.upperView.value === 'editor' && editor.opened.value !== undefined;
   useEffect(() => void (isEditing && enter()), [isEditing, enter]);
   const w = dockWords[locale];
   const [isMapOpen, setMapOpen] = useState(false);
-  const { view, palette } = drawn;
   const menu = (
     <>
       <UndoButton t={t} />
@@ -85,7 +84,7 @@ export function Dock({ blocks, isKept, enter, leave, hide, startOver }: Props): 
         </div>
         <PhoneInput t={t} />
       </Terminals>
-      <MapView hosts={hosts} view={view} palette={palette} t={t} />
+      <FramedDiagram />
       <FileEditor t={t} />
       <LiveRegion />
     </main>
