@@ -5,7 +5,7 @@ highlights: [--publish, curl]
 
 steps:
   publish:
-    introduces: [browser, layers]
+    introduces: [browser]
     checks:
       - { service: hostname, running: 4, publish: 80:80 }
     outputs:

@@ -70,6 +70,10 @@ export const components = {
   },
   Term: { required: ['id'], description: "Marks the first use of a term, and shows the glossary's definition." },
   Solution: { description: 'Text that stays folded until the learner opens it.' },
+  Still: {
+    description:
+      "A picture of what the step's [diagram](diagrams.md) shows. It only appears in print, without JavaScript, and on pages without a lab.",
+  },
   Run: { required: ['line'], optional: ['host'], description: 'A command, like a block marked `sh run`.' },
   Recap: { place: topLevel, description: 'A summary, which appears once the last step is solved.' },
   Usage: {

@@ -141,6 +141,9 @@ export class Prose {
       case 'Solution':
         file.attributes(tag);
         return { type: 'folded', kind: 'solution', children: this.convert(blocksOf(tag)) };
+      case 'Still':
+        file.attributes(tag);
+        return element('div', this.convert(blocksOf(tag)), { class: 'still' });
       case 'Run':
         return file.note(
           { type: 'command', ...file.attributes(tag, components.Run) },

@@ -27,3 +27,10 @@ test.each(['\n', '\n\n'])('a task list keeps its boxes, with %j between its item
 test('a footnote has its number in its first paragraph', () => {
   expect(nodesOf('a[^1]\n\n[^1]: Note').at(-2)).toMatchObject({ tag: 'p', children: [{ tag: 'sup' }, ' ', 'Note'] });
 });
+
+test('a still keeps its content, and is marked so that a page with a diagram can hide it', () => {
+  expect(nodesOf('<Still>\n\nA picture\n\n</Still>')[0]).toMatchObject({
+    attributes: { class: 'still' },
+    children: [{ tag: 'p', children: ['A picture'] }],
+  });
+});

@@ -12,7 +12,6 @@ export const why = {
     failed: 'Command failed',
     waiting: 'Still waiting',
     interrupted: 'Didn’t finish',
-    unlocked:
-      'You can now ask the cluster. Press Why? on a service, task or node on the map, or after a command fails.',
+    unlocked: 'You can now ask the cluster. Press Why? below the diagram.',
   },
 };

@@ -13,6 +13,6 @@ export const why: typeof en.why = {
     failed: '명령 실패',
     waiting: '아직 대기 중',
     interrupted: '끝나지 않은 명령',
-    unlocked: '이제 클러스터에 이유를 물어볼 수 있어요. 서비스, 태스크, 노드나 실패한 명령에서 ‘왜?’를 눌러 보세요.',
+    unlocked: '이제 클러스터에 이유를 물어볼 수 있어요. 다이어그램 아래의 ‘왜?’를 눌러 보세요.',
   },
 };
