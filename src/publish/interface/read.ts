@@ -65,7 +65,12 @@ function readTranslation(yaml: YamlFile): Translation {
 }
 
 /** Strings that the interface once had. Authors' files may still translate them. */
-const retired: ReadonlySet<string> = new Set(['mapLayer', 'common.layers']);
+const retired: ReadonlySet<string> = new Set([
+  'mapLayer',
+  ...'layers noSwarmDo tools toolsOf newVersion oldVersion pastTask replicated global job overlay'
+    .split(' ')
+    .map((key) => `common.${key}`),
+]);
 
 /** The author's strings, and the English ones for those that are left out, empty or wrong. */
 function merge(yaml: YamlFile, path: readonly string[], own: unknown, english: WordTree[string]): WordTree[string] {

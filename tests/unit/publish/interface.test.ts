@@ -99,6 +99,14 @@ test("the mistakes of exercises keep version 0.1.0's keys, and show their transl
   ]);
 });
 
+test('a file that translates strings which the interface no longer has still works', () => {
+  const { translation, mistakes } = read(
+    'mapLayer:\n  network: Netz\ncommon:\n  layers: { ports: Ports }\n  tools: Werkzeuge\n  run: Los\n',
+  );
+  expect(mistakes).toEqual([]);
+  expect(translation?.sections['common']?.['run']).toBe('Los');
+});
+
 test('the file to start from has no mistakes, and changes nothing', () => {
   expect(read(interfaceTemplate())).toMatchObject({ mistakes: [] });
   expect(read(interfaceTemplate()).translation).toEqual({ sections: {}, checks: {} });

@@ -34,8 +34,6 @@ test('no step of the course hides a control that its solution or its text uses',
     'Fast-forward': 'fast-forward',
     Speed: 'speed',
     Browser: 'browser',
-    Ports: 'layers',
-    Networks: 'layers',
   });
   for (const { id, steps } of course.lessons)
     for (const [i, step] of steps.entries()) {

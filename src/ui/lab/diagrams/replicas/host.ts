@@ -20,6 +20,9 @@ export interface Detail {
 /** The heights of a task at each size, and of the shapes below one, in pixels. */
 const heights = { large: 32, medium: 25, hexagons: 28, below: 26 };
 
+/** More hosts are too narrow for the names of images. */
+const mostWithImages = 4;
+
 /** The most detail with which the fullest host needs no more than `room` pixels. */
 export function detailOf(focus: Focus, room: number): Detail {
   const { hosts, view, service, details } = focus;
@@ -43,8 +46,9 @@ export function detailOf(focus: Focus, room: number): Detail {
     ['medium', true, true],
     ['medium', true, false],
   ] as const;
+  const fitting = options.filter(([size]) => size !== 'large' || hosts.length <= mostWithImages);
   const [size, isSplit, isRoomy] =
-    options.find((option) => need(option[0], option[1], option[2]) <= room) ?? (['small', false, false] as const);
+    fitting.find((option) => need(option[0], option[1], option[2]) <= room) ?? (['small', false, false] as const);
   return { size, isSplit, isRoomy };
 }
 

@@ -1,4 +1,4 @@
-import type { Micros } from '../../../../emulator/sim/index.ts';
+import type { Micros } from '../../../../client/phase.ts';
 import type { ContainerView } from '../../../../lab/index.ts';
 import type { IconName } from '../../../controls/icons.tsx';
 import type { HexProps } from '../../../controls/status.tsx';

@@ -1,0 +1,163 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+import { diagramNames, type DiagramName } from '../../../src/lab/details/names.ts';
+import { common as en } from '../../../src/ui/words/en/index.ts';
+import { fill } from '../../../src/ui/words/index.ts';
+import { commonWords } from '../../../src/ui/words/sections.ts';
+import { violations } from '../../support/axe.ts';
+import { EmbeddedLab, openHost } from '../embed-host.ts';
+import { labTime, test } from '../fixtures.ts';
+import { HostTerminal, languages, type Language } from '../host-terminal.ts';
+import { setSpeed } from '../lab-menus.ts';
+import { layoutFaults } from '../layout-faults.ts';
+
+const full = { tag: '@full' };
+test.use({ viewport: { width: 1280, height: 720 } });
+
+const diagramOf = (page: Page): Locator => page.locator('.diagram');
+const sentenceOf = (page: Page): Locator => page.locator('.diagram .diagram-caption > .sentence');
+const powerButton = (page: Page, host: string, t = en): Locator =>
+  page.locator('.host-state').getByRole('button', { name: fill(t.powerOff, { host }) });
+
+async function choose(page: Page, name: DiagramName): Promise<void> {
+  await page.locator('[popovertarget="diagram-menu"]').click();
+  await page.locator('.diagram-choice').nth(diagramNames.indexOf(name)).click();
+  await expect(diagramOf(page)).toHaveAttribute('data-diagram', name);
+}
+
+/** Three managers and two workers. */
+async function openFiveHosts(page: Page, language: Language = 'en'): Promise<HostTerminal> {
+  await page.goto(`/${language}/playground/?lab=M3%2B2`);
+  const terminal = new HostTerminal(page, 'swarm-manager');
+  await terminal.enter();
+  return terminal;
+}
+
+const sixServices = [
+  'docker network create -d overlay front; docker network create -d overlay back; echo x | docker secret create key -',
+  'c() { docker service create -d --name shop_"$@"; }',
+  'c db --network back --secret key --mount source=orders,target=/data --reserve-memory 512M redis',
+  'c cache --network back redis; c worker --network back --replicas 3 alpine sleep 1d; c agent --mode global nginx',
+  'c api --network front --network back --replicas 4 -p 81:80 --health-cmd true --health-interval 2s nginx',
+  'c web --network front --replicas 5 -p 80:80 --constraint node.role==worker --reserve-memory 64M nginx',
+  'sleep 20; curl -so /dev/null localhost',
+];
+
+for (const language of languages)
+  test(`${language}: with five hosts and six services, nothing overlaps or is cut off`, async ({ page }) => {
+    const terminal = await openFiveHosts(page, language);
+    await setSpeed(page, 10);
+    for (const line of sixServices) await terminal.run(line, labTime.timeout);
+    const expectAllToFit = async (): Promise<void> => {
+      for (const name of diagramNames) {
+        await choose(page, name);
+        await expect.poll(() => layoutFaults(page.locator('#upper-pane')), { message: name }).toEqual([]);
+      }
+    };
+    await expectAllToFit();
+    await powerButton(page, 'swarm-worker2', commonWords[language]).click();
+    await terminal.enter();
+    await terminal.run('sleep 30; curl -m 2 -so /dev/null swarm-worker2', labTime.timeout);
+    await expectAllToFit();
+  });
+
+test('an election is announced, can be watched again, and is undone', async ({ page }) => {
+  await openFiveHosts(page);
+  await choose(page, 'managers');
+  await setSpeed(page, 10);
+  await powerButton(page, 'swarm-manager').click();
+  await expect(sentenceOf(page)).toContainText('was elected leader with 2 of 3 votes', labTime);
+  await expect(page.locator('[aria-live]').filter({ hasText: 'was elected leader' })).toHaveCount(1);
+  expect(await violations(page, { within: '#map' })).toEqual([]);
+  await page.getByRole('button', { name: en.diagrams.again }).click();
+  await expect(sentenceOf(page)).toContainText('asks the others for their votes');
+  await expect(page.locator('.wire-dot.played')).toHaveCount(1);
+  await page.locator('.time .undo').click();
+  await expect(diagramOf(page)).toContainText('3 of 3: a majority');
+});
+
+test('with reduced motion, the steps of an event are a numbered list', full, async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const terminal = await openFiveHosts(page);
+  await terminal.run('docker service create -q --name web --replicas 2 nginx');
+  await expect(page.locator('.event-steps li')).toHaveText([/^1.*creates/, /^2.*assigns/, /^3.*start/]);
+  await expect(page.getByRole('button', { name: en.diagrams.again })).toBeHidden();
+});
+
+test('Why? stays until the next command, and shows the moment of the cause', async ({ page }) => {
+  const terminal = await openFiveHosts(page);
+  await setSpeed(page, 10);
+  await terminal.run('docker service create -q --name web --constraint node.role==worker --replicas 2 nginx');
+  await terminal.run('curl localhost:81; sleep 30', labTime.timeout);
+  const buttons = page.locator('.ask-why:visible');
+  await expect(buttons).toHaveAccessibleName(/this request/);
+  await terminal.run('ssh swarm-worker1 "docker kill \\$(docker ps -q)"; sleep 30', labTime.timeout);
+  await expect(buttons).toHaveAccessibleName(/service web/);
+
+  await page.getByRole('button', { name: fill(en.pastTasks, { n: 1 }) }).click();
+  await page.getByRole('button', { name: /Failed$/ }).click();
+  await page.locator('.cells .ask-why').click();
+  await expect(diagramOf(page)).toHaveAttribute('data-past');
+  await expect(sentenceOf(page)).toContainText('failed, so the manager is replacing it');
+  await page.getByRole('button', { name: en.diagrams.backToNow }).first().click();
+  await expect(sentenceOf(page)).toContainText('has replaced');
+});
+
+test(
+  'a step chooses the diagram, which holds back its details until the prediction is made',
+  full,
+  async ({ page }) => {
+    await page.goto('/en/quorum/#no-quorum');
+    await expect(diagramOf(page)).toHaveAttribute('data-diagram', 'managers', labTime);
+    await expect(page.getByRole('button', { name: en.diagrams.unveil })).toBeVisible();
+    await expect(diagramOf(page)).not.toContainText('majority');
+    await page.locator('#no-quorum .predict').getByRole('radio').first().check();
+    await expect(diagramOf(page)).toContainText('2 of 3: a majority');
+  },
+);
+
+test('a diagnosis is not given away until the learner asks why', full, async ({ page }) => {
+  await page.goto('/en/network-faults/');
+  const terminal = new HostTerminal(page, 'swarm-worker1');
+  await page.getByRole('tab', { name: 'swarm-worker1' }).click();
+  await terminal.enter();
+  await terminal.run('docker exec $(docker ps -q -f name=client) wget -qO- -T 3 api', labTime.timeout);
+  await expect(diagramOf(page)).toHaveAttribute('data-diagram', 'networks');
+  await expect(diagramOf(page)).not.toContainText(/firewall/i);
+  await page.locator('[popovertarget="diagram-menu"]').click();
+  await expect(page.locator('.diagram-choice:enabled')).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await page.locator('.diagram-caption .ask-why:visible').click();
+  await expect(diagramOf(page)).toContainText(/firewall/i);
+});
+
+test("a lesson's still is only for print", full, async ({ page }) => {
+  await page.goto('/en/placement/');
+  await expect(page.locator('.still img')).toBeHidden();
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.locator('.still img')).toBeVisible();
+});
+
+test('an embedded lab shows the diagram that its attribute names', full, async ({ page, baseURL }) => {
+  const host = await openHost(
+    `<script src="${baseURL}/embed/v1/embed.js"></script><swarm-lab hosts="3" diagram="managers"></swarm-lab>`,
+  );
+  await page.goto(host.address).finally(host.close);
+  const lab = (await EmbeddedLab.all(page))[0]!;
+  await lab.start();
+  await expect(lab.frame.locator('.diagram')).toContainText('swarm-manager is the only manager');
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test('the hosts and the sentence stay above the terminal', async ({ page }) => {
+    await page.goto('/en/self-healing/');
+    await page.locator('.mbar').getByRole('button', { name: en.terminal }).tap();
+    const strip = page.locator('.host-strip');
+    await expect(strip.locator('.small-host .hexg')).toHaveCount(3, labTime);
+    await expect(strip.locator('.sentence')).toContainText('web has 3 tasks running');
+    await expect(page.locator('.screen:not([hidden])')).toBeInViewport();
+    await strip.getByRole('button', { name: en.diagrams.open }).tap();
+    await expect(diagramOf(page)).toBeInViewport();
+  });
+});

@@ -1,0 +1,52 @@
+import type { Locator } from '@playwright/test';
+
+/** The texts and shapes inside an element that overlap each other, are cut off, or lie outside what it shows. */
+export const layoutFaults = (pane: Locator): Promise<string[]> =>
+  pane.evaluate((root) => {
+    const isSeen = (element: Element): boolean =>
+      element.checkVisibility({ visibilityProperty: true }) &&
+      !element.closest('.vh, .prefix, .dots, .visits > .sentence');
+    const parts = [...root.querySelectorAll('.hexg, .shape-cells, .shape-meter > i, .wire-stop')]
+      .filter(isSeen)
+      .map((element) => ({
+        element,
+        name: element.getAttribute('class') ?? 'meter',
+        box: element.getBoundingClientRect(),
+      }));
+    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+    while (walker.nextNode()) {
+      const { parentElement: element, textContent } = walker.currentNode;
+      const name = textContent!.trim();
+      // The word for a task's state is left out where it has no room.
+      if (!name || !isSeen(element!) || element!.closest('.word')?.clientWidth === 0) continue;
+      const range = document.createRange();
+      range.selectNode(walker.currentNode);
+      for (const box of range.getClientRects()) parts.push({ element: element!, name, box });
+    }
+
+    // The boxes of two lines of text overlap a little.
+    const slack = 3;
+    const encloses = (outer: DOMRect, { left, right, top, bottom }: DOMRect): boolean =>
+      left > outer.left - slack &&
+      right < outer.right + slack &&
+      top > outer.top - slack &&
+      bottom < outer.bottom + slack;
+    return parts.flatMap(({ element, name, box }, i) => {
+      const frames = [root, element.closest('.host'), element.closest('.clip')].flatMap((frame) => frame ?? []);
+      const isCut =
+        !element.closest('.band > .tier-label') &&
+        frames.some((frame) => !encloses(frame.getBoundingClientRect(), box));
+      const overlapping = parts
+        .slice(0, i)
+        .filter(
+          (other) =>
+            !other.element.contains(element) &&
+            Math.min(box.right, other.box.right) - Math.max(box.left, other.box.left) > slack &&
+            Math.min(box.bottom, other.box.bottom) - Math.max(box.top, other.box.top) > slack,
+        );
+      return [
+        ...(isCut ? [`"${name}" is cut off`] : []),
+        ...overlapping.map((other) => `"${name}" overlaps "${other.name}"`),
+      ];
+    });
+  });

@@ -1,0 +1,53 @@
+// @module-tag slow
+import { expect, it } from 'vitest';
+import { diagramNames } from '../../../src/lab/details/names.ts';
+import { begin, perform } from '../../../src/lessons/index.ts';
+import { localLabFor } from '../../../src/lessons/run/outputs.ts';
+import { allShapes, DrawnLab, wordsOf } from '../../unit/ui/lab/diagrams/drawn-lab.ts';
+import { runWork, solveStep } from './lesson-lab.ts';
+import { describeLessons } from './lessons.ts';
+
+/** Draws every diagram in every way, and expects complete texts and links that end somewhere. */
+async function expectWellDrawn(drawn: DrawnLab, moment: string): Promise<void> {
+  for (const name of diagramNames) {
+    const steps = (await drawn.picture(name)).event?.steps.map((_, i) => ({ step: i + 1 })) ?? [];
+    for (const options of [{}, { locale: 'ko' } as const, { withheld: true }, ...steps]) {
+      const picture = await drawn.picture(name, options);
+      const { sentence, event, links = [] } = picture;
+      const shapes = allShapes(picture);
+      const where = `${moment}, ${name} ${JSON.stringify(options)}`;
+      expect(sentence, where).not.toBe('');
+      const texts = [sentence, ...(event?.steps ?? []), ...wordsOf(shapes), ...links.map(({ label = '' }) => label)];
+      expect(
+        texts.filter((text) => /undefined|NaN|Infinity|\{\w+[|}]/.test(text)),
+        where,
+      ).toEqual([]);
+      const anchors = [
+        ...Object.keys(drawn.lab.view().hosts),
+        ...shapes.flatMap((shape) => [shape.id, ...(shape.is === 'tasks' ? shape.tasks.map(({ id }) => id) : [])]),
+      ];
+      expect(
+        links.flatMap(({ from, to }) => [from, to]).filter((end) => !anchors.includes(end)),
+        where,
+      ).toEqual([]);
+    }
+  }
+}
+
+describeLessons(({ lesson }) => {
+  it('has a diagram for every step', () => {
+    expect(lesson.steps.filter(({ diagram }) => !diagram).map(({ id }) => id)).toEqual([]);
+  });
+
+  it('can be drawn as any diagram, before and after each step', async () => {
+    const local = localLabFor(lesson, 'proof');
+    const drawn = new DrawnLab(local.lab);
+    await runWork(local.run(perform(lesson, lesson.setup ?? [], 'setup', local.view)));
+    for (const step of lesson.steps) {
+      await runWork(local.run(begin(lesson, step, local.view)));
+      await expectWellDrawn(drawn, `before ${step.id}`);
+      await solveStep(local, lesson, step);
+      await expectWellDrawn(drawn, `after ${step.id}`);
+    }
+  });
+});
