@@ -51,6 +51,8 @@ export class Agent {
   #described: { readonly description: NodeDescription; checked: Micros } | undefined;
   /** How long the managers make certificates valid. Undefined without a session. */
   certificateExpiry: Micros | undefined;
+  /** When a manager last answered a registration or a heartbeat. */
+  answeredAt: Micros | undefined;
 
   constructor(options: AgentOptions) {
     this.#o = options;
@@ -128,6 +130,7 @@ export class Agent {
       this.#session = new Session(scope, connection, {
         onAnswer: () => {
           this.#manager = address;
+          this.answeredAt = scope.clock.now;
           this.#checkDescription();
         },
         onOrder: (order) => this.#follow(order),

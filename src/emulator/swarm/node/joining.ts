@@ -1,5 +1,5 @@
 import { NetError } from '../../net/index.ts';
-import { second, sleep, type Cancel, type Co } from '../../sim/index.ts';
+import { second, sleep, type Cancel, type Co, type Micros } from '../../sim/index.ts';
 import type { Admission, Application } from '../ca/server.ts';
 import { SwarmError } from '../control.ts';
 import { fail } from '../errors.ts';
@@ -15,6 +15,22 @@ const PAUSE = 2 * second;
 const CALL_LIMIT = 5 * second;
 /** How long a new manager waits for an answer (models raft joinCluster). */
 const ENLIST_LIMIT = 10 * second;
+
+/** An attempt to join a swarm. */
+export interface JoinRecord {
+  /** `IP:port` of the first manager that it asks. */
+  readonly address: string;
+  /** The role that it got, or why it failed. */
+  readonly outcome: 'pending' | 'worker' | 'manager' | 'refused' | 'unanswered' | 'failed';
+  /** When it ended, or while it's pending, when it began. */
+  readonly at: Micros;
+}
+
+export function outcomeOf(error: unknown): JoinRecord['outcome'] {
+  const code = error instanceof SwarmError ? error.code : '';
+  if (code === 'InvalidArgument') return 'refused';
+  return code === 'Unavailable' || code === 'DeadlineExceeded' ? 'unanswered' : 'failed';
+}
 
 /** Asks the managers, one after another, for a certificate. Throws the SwarmError of the last attempt. */
 export function* apply(caller: Caller, addresses: readonly string[], application: Application): Co<Admission> {

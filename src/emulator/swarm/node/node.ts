@@ -21,7 +21,7 @@ import { Scope } from '../scope.ts';
 import type { Transaction } from '../store/transaction.ts';
 import { bootstrapSwarm } from './bootstrap.ts';
 import { blankDisk, copyDisk, type Backup, type NodeDisk } from './disk.ts';
-import { apply, enlist, HEALTH_CHECK } from './joining.ts';
+import { apply, enlist, HEALTH_CHECK, outcomeOf, type JoinRecord } from './joining.ts';
 import { Manager } from './manager.ts';
 import type { SwarmEvent } from '../trace-events.ts';
 
@@ -95,6 +95,7 @@ class SwarmNode implements Member {
   #joinAddress: string | undefined;
   /** The addresses of a join in progress, which `docker info` shows. */
   #applied: { readonly address: string; readonly managers: Member['managers'] } | undefined;
+  #join: JoinRecord | undefined;
   /** Identifies the join in progress, which leaving the swarm cancels. */
   #attempt: object | undefined;
   /** The lifetime of a change of role in progress. */
@@ -142,7 +143,13 @@ class SwarmNode implements Member {
 
   get internals(): Member['internals'] {
     const manager = this.#manager?.manager;
-    return { disk: this.#disk, raft: manager?.raft, dispatcher: manager?.dispatcher };
+    return {
+      disk: this.#disk,
+      join: this.#join,
+      agent: this.#agent,
+      raft: manager?.raft,
+      dispatcher: manager?.dispatcher,
+    };
   }
 
   #peers(): readonly Peer[] {
@@ -155,6 +162,7 @@ class SwarmNode implements Member {
     const address = withPort(options.advertiseAddress);
     const listen = portOf(options.listenAddress);
     this.#state = 'joining';
+    this.#join = undefined;
     if (old?.manager) {
       yield* this.finish();
       if (this.#manager) yield* this.#manager.manager.drain();
@@ -189,10 +197,14 @@ class SwarmNode implements Member {
     const { clock, hostname } = this.#o;
     const began = clock.now;
     const attempt = (this.#attempt = {});
+    const addresses = options.remoteAddresses.map(withPort);
+    const record = (outcome: JoinRecord['outcome']): void => {
+      if (this.#attempt === attempt) this.#join = { address: addresses[0] ?? '', outcome, at: clock.now };
+    };
     this.#state = 'joining';
+    record('pending');
     try {
       yield* sleep(clock, KEYS.join);
-      const addresses = options.remoteAddresses.map(withPort);
       this.#joinAddress = addresses[0];
       const managers = addresses.map((addr) => ({ nodeId: '', addr }));
       this.#applied = { address: options.advertiseAddress, managers };
@@ -209,9 +221,11 @@ class SwarmNode implements Member {
       if (this.#attempt !== attempt) return fail('Unknown', 'context canceled');
       this.#run();
       yield* this.#until(() => this.#attempt !== attempt || this.#isUp());
+      record(role);
       return role;
     } catch (error) {
       if (this.#attempt !== attempt) throw error;
+      record(outcomeOf(error));
       if (this.#agent) {
         yield* this.finish();
         yield* this.#o.executor.leave();
@@ -238,7 +252,7 @@ class SwarmNode implements Member {
   /** This machine is in no swarm. */
   #forget(): void {
     if (this.#disk) this.#trace('left');
-    this.#attempt = this.#disk = this.#applied = undefined;
+    this.#attempt = this.#disk = this.#applied = this.#join = undefined;
     this.#state = 'inactive';
     this.#error = '';
   }
