@@ -1,5 +1,107 @@
-import type { SwarmDetails } from '../../../../lab/details/swarm.ts';
-import { plainPicture } from '../../map/model/plain-picture.ts';
-import type { Diagram } from '../diagram.ts';
+import type { Join, SwarmDetails } from '../../../../lab/details/swarm.ts';
+import { fill } from '../../../words/index.ts';
+import { swarmDiagramWords } from '../../../words/sections.ts';
+import { listOf } from '../../map/model/brief.ts';
+import { code } from '../../map/model/code.ts';
+import type { HostRow } from '../../map/model/hosts.ts';
+import type { HostPicture, Shape, Tone } from '../../map/model/picture.ts';
+import { separateSwarms } from '../../map/model/plain-picture.ts';
+import { aboutHost } from '../../why/subjects.ts';
+import type { Diagram, Scene } from '../diagram.ts';
+import { heartbeatsOf, joinLink } from './links.ts';
+import { isMember, membersOf, versionOf } from './membership.ts';
+import { isAdmitted, storyOf, type Words } from './story.ts';
+import { briefWorkload } from './workload.ts';
 
-export const draw: Diagram<SwarmDetails> = ({ view, hosts, t }) => plainPicture(view, hosts, t);
+/** Who belongs to the swarm, how a host joins it, the nodes' roles, and their heartbeats. */
+export const draw: Diagram<SwarmDetails> = (scene) => {
+  const { view, hosts, details, step, locale, t } = scene;
+  const w = swarmDiagramWords[locale];
+  const { sentence, host, join, event } = storyOf(scene, w);
+  // A host is only a node at the last step of its join.
+  const applicant = join && (!isAdmitted(join) || (step !== undefined && step < 3)) ? join : undefined;
+  const settled = hosts.filter(({ name }) => name !== applicant?.host);
+  const members = membersOf(settled).map(({ name }) => name);
+  const request = applicant && joinLink(applicant, step, w);
+  const heartbeats = details ? heartbeatsOf(settled, details, w) : [];
+  const label = fill(view.otherSwarms ? w.firstSwarm : w.swarm, { n: members.length });
+  return {
+    above: separateSwarms(hosts, t),
+    hosts: Object.fromEntries(
+      hosts.map((row) => [
+        row.name,
+        row.name === applicant?.host ? applicantOf(row, applicant, scene, w) : hostOf(row, scene, w),
+      ]),
+    ),
+    tiers: [{}, {}],
+    below: details ? formerNodes(scene, w) : [],
+    enclosure: members.length > 0 ? { hosts: members, label } : undefined,
+    links: request ? [...heartbeats, request] : heartbeats,
+    hasArcs: true,
+    sentence,
+    question: host && aboutHost(host),
+    event,
+  };
+};
+
+const text = (words: string, tone?: Tone): Shape => ({ is: 'text', text: words, tone });
+const title = (words: string, tone?: Tone): Shape => ({ is: 'text', text: words, tone, isBold: true });
+
+function applicantOf(row: HostRow, { outcome }: Join, scene: Scene<SwarmDetails>, w: Words): HostPicture {
+  const { step } = scene;
+  const hasFailed = step !== 1 && (outcome === 'refused' || outcome === 'unanswered' || outcome === 'failed');
+  const role = hasFailed
+    ? [title(w.roles.failed, 'bad'), text(w.failures[outcome], 'quiet')]
+    : [title(w.roles.joining, 'accent'), text(step === 2 ? w.duties.certified : w.duties.joining, 'quiet')];
+  return { tiers: [role, briefWorkload({ ...row, tasks: [] }, scene)], crown: 'none', isTerse: true };
+}
+
+function hostOf(row: HostRow, scene: Scene<SwarmDetails>, w: Words): HostPicture {
+  const { hosts, view, details, t } = scene;
+  const facts = details && isMember(row) ? factsOf(row, hosts, w) : [];
+  const work = briefWorkload(row, scene);
+  const idle = isMember(row) ? (Object.keys(view.swarm?.services ?? {}).length > 0 ? t.noTasks : '') : w.noContainers;
+  return {
+    tiers: [[...roleOf(row, scene, w), ...facts], work.length > 0 || !idle ? work : [text(idle, 'quiet')]],
+  };
+}
+
+/** What a host is, and what that means. */
+function roleOf(row: HostRow, { details }: Scene<SwarmDetails>, { roles, duties }: Words): Shape[] {
+  const { node, host, apart } = row;
+  if (host.swarm.state === 'locked') return [title(roles.locked, 'warn'), text(duties.locked, 'quiet')];
+  if (!isMember(row)) {
+    if (node && details) return [title(roles.alone), text(duties.left, 'quiet')];
+    if (host.swarm.nodeId !== '') return [title(roles.unlisted)];
+    return [title(roles.alone), text(duties.alone, 'quiet')];
+  }
+  const { role, desiredRole, availability, state } = node!;
+  const name = title(role === desiredRole ? roles[role] : roles.becoming[desiredRole]);
+  if (apart) return [name, text(duties.apart, 'warn')];
+  if (!details) return [name];
+  if (!(row.name in details.sessions) && host.swarm.state !== 'pending')
+    return [name, text(state === 'down' && row.status ? duties.down : duties.silent, 'warn')];
+  return [name, availability === 'active' ? text(duties[role], 'quiet') : text(duties[availability], 'warn')];
+}
+
+/** A node's labels, and its engine's version if the nodes differ in that. */
+function factsOf({ node }: HostRow, hosts: readonly HostRow[], w: Words): Shape[] {
+  const versions = hosts.filter(isMember).map((row) => versionOf(row.node!));
+  const newest = versions.toSorted((a, b) => b.localeCompare(a, 'en', { numeric: true }))[0];
+  const version = versionOf(node!);
+  const labels = Object.entries(node!.labels).map(([key, value]) => code(value ? `${key}=${value}` : key));
+  return [
+    ...(new Set(versions).size > 1
+      ? [{ is: 'tag', text: `Docker ${version}`, tone: version === newest ? 'good' : undefined } as const]
+      : []),
+    ...(labels.length > 0 ? [text(fill(w.labels, { n: labels.length, labels: listOf(labels, 1) }))] : []),
+  ];
+}
+
+/** Nodes that the swarm still lists, but that no host stands for. */
+function formerNodes({ view, hosts }: Scene<SwarmDetails>, w: Words): Shape[] {
+  const names = Object.values(view.swarm?.nodes ?? {})
+    .filter(({ id, hostname }) => hostname !== '' && !hosts.some(({ node }) => node?.id === id))
+    .map(({ hostname }) => code(hostname));
+  return names.length > 0 ? [text(fill(w.former, { n: names.length, names: listOf(names, 3) }), 'quiet')] : [];
+}

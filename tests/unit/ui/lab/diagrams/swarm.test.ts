@@ -1,0 +1,95 @@
+import { expect, test } from 'vitest';
+import { DrawnLab, shapesIn, wordsIn, wordsOf } from './drawn-lab.ts';
+
+const [manager, first, second] = ['swarm-manager', 'swarm-worker1', 'swarm-worker2'];
+
+async function startedSwarm(): Promise<DrawnLab> {
+  const lab = DrawnLab.of(3, 1, false);
+  await lab.run('docker swarm init --advertise-addr 192.168.99.101');
+  return lab;
+}
+
+const tokenOf = async (lab: DrawnLab, role: string): Promise<string> =>
+  (await lab.run(`docker swarm join-token -q ${role}`)).trim();
+const join = (lab: DrawnLab, host: string, token: string, address = '192.168.99.101'): Promise<string> =>
+  lab.run(`docker swarm join --token ${token} ${address}:2377`, host);
+
+test('hosts without a swarm show their own containers', async () => {
+  const lab = DrawnLab.of(3, 1, false);
+  await lab.run('docker run -d --name site nginx', first);
+  const picture = await lab.picture('swarm');
+  expect(picture.enclosure).toBeUndefined();
+  expect(wordsIn(picture, second)).toContain('On its own');
+  expect(shapesIn(picture, first).at(-1)).toMatchObject({ containers: [{ name: 'site' }] });
+});
+
+test.each(['worker', 'manager'])(
+  'a host with the %s token is a node only after it has its certificate',
+  async (role) => {
+    const lab = await startedSwarm();
+    expect(await join(lab, first, await tokenOf(lab, role))).toContain(`as a ${role}`);
+    const [sent, answered] = [await lab.picture('swarm', { step: 1 }), await lab.picture('swarm', { step: 2 })];
+    expect(sent.links).toMatchObject([{ from: first, to: manager, label: `${role} token` }]);
+    expect(answered.links).toMatchObject([{ from: manager, to: first, label: 'certificate' }]);
+    expect(answered.enclosure?.hosts).toEqual([manager]);
+    const joined = await lab.picture('swarm');
+    expect(joined.enclosure?.hosts).toEqual([manager, first]);
+    expect(joined.sentence).toContain(`joined as a ${role}`);
+  },
+);
+
+test('an old token is refused, and a wrong address gets no answer', async () => {
+  const lab = await startedSwarm();
+  const token = await tokenOf(lab, 'worker');
+  await lab.run('docker swarm join-token --rotate worker');
+  expect(await join(lab, first, token)).toContain('A valid join token is necessary');
+  const refused = await lab.picture('swarm');
+  expect(refused.links).toMatchObject([{ from: first, to: manager, stops: 'at end' }]);
+  expect(refused.enclosure?.hosts).toEqual([manager]);
+  await join(lab, first, token, '192.168.99.103');
+  expect((await lab.picture('swarm')).sentence).toContain('No manager answered at `192.168.99.103:2377`');
+});
+
+test('heartbeats pulse until a host goes silent, which the manager takes a while to notice', async () => {
+  const lab = DrawnLab.of(3);
+  const heartbeat = async () => (await lab.picture('swarm')).links!.find(({ from }) => from === first)!;
+  const { pulse } = await heartbeat();
+  await lab.wait(6);
+  expect((await heartbeat()).pulse).toBeGreaterThan(pulse!);
+  await lab.wait(1, { type: 'power', host: first, on: false });
+  expect(await heartbeat()).toMatchObject({ to: manager, stops: 'midway' });
+  expect((await lab.picture('swarm')).sentence).toContain('still counts as Ready');
+  const withheld = await lab.picture('swarm', { withheld: true });
+  expect([withheld.sentence, ...wordsIn(withheld, first), ...withheld.links!].join()).not.toMatch(/heartbeat|object/i);
+  await lab.wait(20);
+  expect(await lab.run(`docker node inspect -f {{.Status.State}} ${first}`)).toBe('down\n');
+  expect((await lab.picture('swarm')).sentence).toContain('marked it Down');
+});
+
+test.each([
+  [`update --availability drain ${first}`, 'is drained'],
+  [`update --availability pause ${first}`, 'is paused'],
+  [`update --label-add disk=ssd ${first}`, 'labels'],
+  [`promote ${first}`, 'was promoted'],
+  [`promote ${first}; sleep 5; docker node demote ${first}`, 'was demoted'],
+])('the sentence follows docker node %s', async (command, words) => {
+  const lab = DrawnLab.of(3);
+  await lab.run(`docker node ${command}; sleep 8`);
+  expect((await lab.picture('swarm')).sentence).toContain(words);
+});
+
+test('a host that leaves and joins again leaves its old node behind', async () => {
+  const lab = DrawnLab.of(3);
+  await lab.run('docker swarm leave; sleep 25', first);
+  const left = await lab.picture('swarm');
+  expect(left.enclosure?.hosts).toEqual([manager, second]);
+  expect(left.sentence).toContain('has left');
+  await join(lab, first, await tokenOf(lab, 'worker'));
+  expect(wordsOf((await lab.picture('swarm')).below).join()).toMatch(/1 old node.*swarm-worker1/);
+});
+
+test('a locked manager waits for its key', async () => {
+  const lab = DrawnLab.of(3);
+  await lab.run('docker swarm update --autolock=true; systemctl restart docker');
+  expect(wordsIn(await lab.picture('swarm'), manager)).toContain('Waits for the unlock key');
+});
