@@ -83,7 +83,7 @@ function Drawn(props: {
   drawing: Drawing;
 }): JSX.Element {
   const { picture, rows, step, drawing } = props;
-  const { above = [], below = [], tiers = [{}], columns, hasArcs, enclosure } = picture;
+  const { above = [], below = [], tiers = [{}], columns, hasArcs, hasLinksAbove, enclosure } = picture;
   const { view, palette, t } = drawing;
   const across = (shapes: readonly Shape[], place: string): JSX.Element | false =>
     shapes.length > 0 && (
@@ -107,7 +107,13 @@ function Drawn(props: {
           ))}
         </div>
       ) : (
-        <div class="hosts" data-arcs={hasArcs} data-enclosed={enclosure && ''} style={{ '--tiers': tiers.length }}>
+        <div
+          class="hosts"
+          data-arcs={hasArcs}
+          data-links-above={hasLinksAbove || undefined}
+          data-enclosed={enclosure && ''}
+          style={{ '--tiers': tiers.length }}
+        >
           {rows.map((row) => (
             <HostPanel key={row.name} picture={picture.hosts?.[row.name]} {...{ row, tiers, drawing }} />
           ))}

@@ -146,6 +146,8 @@ export interface Picture {
   readonly links?: readonly Link[];
   /** Whether it keeps room for arcs between hosts, even while it has none. */
   readonly hasArcs?: boolean;
+  /** Whether it keeps room for links from the shapes above to the hosts. Stacked hosts have none. */
+  readonly hasLinksAbove?: boolean;
   /** Whether visitors travel to the tasks, if the lab has any. Otherwise only their strip is shown. */
   readonly hasVisitorPaths?: boolean;
   /** What has just happened. Screen readers announce each change, so it mustn't count seconds. */

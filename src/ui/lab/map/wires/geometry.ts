@@ -71,7 +71,7 @@ function curve(from: Box, to: Box, prefersSides: boolean): Point[] {
   const isDownward = to.top > from.top;
   // A line meets a much wider box, such as a banner, straight on.
   const meet = (box: Box, other: Box): number =>
-    box.left < other.left && other.right < box.right ? middleX(other) : middleX(box);
+    box.left <= other.left && other.right <= box.right ? middleX(other) : middleX(box);
   const a = { x: meet(from, to), y: isDownward ? from.bottom : from.top };
   const d = { x: meet(to, from), y: isDownward ? to.top : to.bottom };
   const y = (a.y + d.y) / 2;
