@@ -1,6 +1,7 @@
 import type { Agent } from '../agent/agent.ts';
 import type { Dispatcher } from '../dispatcher/dispatcher.ts';
 import type { Raft } from '../raft/raft.ts';
+import type { Choices } from '../scheduler/choice.ts';
 import type { NodeDisk } from './disk.ts';
 import type { JoinRecord } from './joining.ts';
 
@@ -12,6 +13,8 @@ export interface Internals {
   readonly join: JoinRecord | undefined;
   /** Undefined unless it's running as a node. */
   readonly agent: Pick<Agent, 'manager' | 'answeredAt'> | undefined;
+  /** What its scheduler has decided. Undefined unless it leads. */
+  readonly choices: Choices | undefined;
   /** Undefined unless it's running as a manager. */
   readonly raft: Raft | undefined;
   /** Undefined unless it leads. */

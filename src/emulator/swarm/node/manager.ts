@@ -18,6 +18,7 @@ import type { Message, Peer, Voter } from '../raft/messages.ts';
 import { Raft } from '../raft/raft.ts';
 import { REMOVED, Transport } from '../raft/transport.ts';
 import { ask, endpoint, open, relay, serve, type Caller, type Method, type Stream } from '../rpc.ts';
+import type { Choices } from '../scheduler/choice.ts';
 import { schedule } from '../scheduler/scheduler.ts';
 import type { Scope } from '../scope.ts';
 import type { Leader } from '../store/store.ts';
@@ -57,6 +58,7 @@ export class Manager {
   /** Undefined unless this manager leads. */
   #dispatcher: Dispatcher | undefined;
   #leadership: Scope | undefined;
+  #choices: Choices | undefined;
   /** When the last message arrived from each other manager, by node ID. */
   readonly #heard = new Map<string, Micros>();
 
@@ -87,6 +89,10 @@ export class Manager {
       forward: (call, limit) => this.#forward('control', call, limit),
     });
     this.#serve();
+  }
+
+  get choices(): Choices | undefined {
+    return this.#dispatcher && this.#choices;
   }
 
   get control(): Control {
@@ -247,7 +253,7 @@ export class Manager {
       this.#dispatcher = new Dispatcher(leader, () => [...this.raft.members.values()]);
       this.#control.lead(new LeaderControl(leader, this.raft, this.#dispatcher));
       allocate(leader);
-      schedule(leader);
+      this.#choices = schedule(leader);
       orchestrate(leader);
       enforceConstraints(leader);
       reap(leader);

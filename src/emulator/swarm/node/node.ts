@@ -147,6 +147,7 @@ class SwarmNode implements Member {
       disk: this.#disk,
       join: this.#join,
       agent: this.#agent,
+      choices: manager?.choices,
       raft: manager?.raft,
       dispatcher: manager?.dispatcher,
     };

@@ -65,6 +65,12 @@ export function labelNamed(key: string): ((node: NodeFacts) => string) | undefin
   return prefix && name ? (node) => node[labels[prefix]!]?.[name] ?? '' : undefined;
 }
 
+/** A node's value for a key. It's empty for a label that the node lacks, and for a key that no node has. */
+export function valueOf(key: string, node: NodeFacts): string {
+  if (!isKnownKey(key)) return '';
+  return (labelNamed(key) ?? facts[key.toLowerCase()])?.(node) ?? node.address;
+}
+
 /** Whether nodes can have a value for a key at all. */
 export const isKnownKey = (key: string): boolean =>
   key.toLowerCase() === 'node.ip' || Object.hasOwn(facts, key.toLowerCase()) || labelNamed(key) !== undefined;

@@ -21,7 +21,7 @@ export const amountsOf = (resources: readonly GenericResource[] = []): Amount[] 
     discrete?.Value ?? 1,
   ]);
 
-export function claimOf({ spec, endpoint }: Task): Claim {
+export function claimOf({ spec, endpoint }: Pick<Task, 'spec' | 'endpoint'>): Claim {
   const { MemoryBytes = 0, NanoCPUs = 0, GenericResources } = spec.Resources?.Reservations ?? {};
   const ports = (endpoint?.spec.Ports ?? []).flatMap(({ PublishMode, PublishedPort, Protocol = 'tcp' }) =>
     PublishMode === 'host' && PublishedPort ? [`${Protocol}/${String(PublishedPort)}`] : [],
@@ -85,7 +85,7 @@ export class Load {
 }
 
 /** A task claims something from when it is assigned until it has ended. */
-const claims = (task: Task): boolean =>
+export const claims = (task: Task): boolean =>
   task.status.state !== 'new' && task.status.state !== 'pending' && !terminal(task);
 
 /** The load of every node, kept up to date with each commit so that no round has to add up all tasks. */

@@ -1,6 +1,7 @@
 import type { Trace } from '../../sim/index.ts';
 import { groupBy } from '../group.ts';
 import type { Task } from '../objects.ts';
+import type { Choice } from './choice.ts';
 import { factsOf, labelNamed } from './constraint.ts';
 import { examine, explain, unmetBy, type Requirement, type Site } from './requirements.ts';
 import { spread } from './spread.ts';
@@ -23,12 +24,14 @@ interface Candidate extends Site {
  * The loads of the sites grow with the plan.
  *
  * @param sites by the ID of the node; among equal ones the first is chosen
+ * @param onChoice called for the last task of each version that gets a node
  */
 export function place(
   waiting: readonly Task[],
   sites: ReadonlyMap<string, Site>,
   against: Against,
   trace?: Trace,
+  onChoice?: (choice: Choice) => void,
 ): Placement[] {
   const plan: Placement[] = [];
   for (const task of waiting) {
@@ -37,8 +40,20 @@ export function place(
   }
   const free = waiting.filter(({ nodeId }) => !nodeId);
   const groups = groupBy(free, ({ serviceId, specVersion }) => `${serviceId}/${String(specVersion)}`);
-  for (const group of groups.values()) plan.push(...placeGroup(group, [...sites.values()], against, trace));
+  for (const group of groups.values()) {
+    const placements = placeGroup(group, [...sites.values()], against, trace);
+    const last = placements.findLast((each) => 'nodeId' in each);
+    if (last) onChoice?.(choiceOf(last.task, last.nodeId, sites, against));
+    plan.push(...placements);
+  }
   return plan;
+}
+
+/** @param sites with the task as the last one that was booked */
+function choiceOf(task: Task, chosen: string, sites: ReadonlyMap<string, Site>, against: Against): Choice {
+  const before = [...sites.values()].map(({ node, load }) => ({ node, load: load.copy() }));
+  before.find(({ node }) => node.id === chosen)!.load.book(task, -1);
+  return { task, chosen, nodes: assess(task, before, against).map((each, i) => ({ ...each, load: before[i]!.load })) };
 }
 
 const assess = (task: Task, sites: readonly Site[], against: Against): Assessment[] =>

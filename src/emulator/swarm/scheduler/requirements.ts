@@ -8,10 +8,13 @@ export interface Site {
   readonly load: Load;
 }
 
+/** The parts of a task that decide where it can run. */
+export type Applicant = Pick<Task, 'serviceId' | 'spec' | 'networks' | 'endpoint'>;
+
 /** `Volume/nfs` and the like; the tag `latest` may be left out. */
 const plugin = (type: string, name: string): string => `${type}/${name.replace(/:latest$/, '')}`;
 
-function pluginsFor({ spec, networks }: Task): string[] {
+function pluginsFor({ spec, networks }: Applicant): string[] {
   const volumes = (spec.ContainerSpec?.Mounts ?? []).map((mount) => mount.VolumeOptions?.DriverConfig?.Name);
   const log = spec.LogDriver?.Name;
   return [
@@ -25,7 +28,7 @@ function pluginsFor({ spec, networks }: Task): string[] {
 const architecture = (name = ''): string => ({ x86_64: 'amd64', aarch64: 'arm64' })[name] ?? name;
 
 /** All that a task asks of its node. */
-const wishesOf = (task: Task) => ({
+const wishesOf = (task: Applicant) => ({
   ...claimOf(task),
   serviceId: task.serviceId,
   plugins: pluginsFor(task),
@@ -118,7 +121,7 @@ export function examine(task: Task): (site: Site) => Requirement | undefined {
 }
 
 /** All requirements of a task that a node doesn't meet. */
-export function unmetBy(task: Task, site: Site): RequirementName[] {
+export function unmetBy(task: Applicant, site: Site): RequirementName[] {
   const wishes = wishesOf(task);
   return requirements.filter(({ met }) => !met(wishes, site)).map(({ name }) => name);
 }

@@ -3,6 +3,7 @@ import type { Task } from '../objects.ts';
 import { active, before, moved } from '../states.ts';
 import { watch, type Leader } from '../store/store.ts';
 import type { Transaction, View } from '../store/transaction.ts';
+import type { Choice, Choices } from './choice.ts';
 import { Failures } from './failures.ts';
 import { Loads } from './load.ts';
 import { place, type Placement } from './placement.ts';
@@ -13,10 +14,11 @@ const PAUSE = 50 * millisecond;
 const PATIENCE = second;
 
 /** Plans and writes a round whenever the store has changed, for as long as this manager leads. */
-export function schedule(leader: Leader): void {
+export function schedule(leader: Leader): Choices {
   const { scope, store } = leader;
   const loads = new Loads(store.all('task'));
   const failures = new Failures();
+  const choices = new Map<string, Choice & { readonly at: Micros }>();
   /** Pending tasks that this leader or a former one has given up: they are left alone while nothing changes them. */
   const left = new Set(store.tasksIn('pending').flatMap((task) => (active(task) ? [] : [task.id])));
   const waiting = (view: View): Task[] => view.tasksIn('pending').filter(({ id }) => !left.has(id));
@@ -25,7 +27,9 @@ export function schedule(leader: Leader): void {
     const sites = new Map(tx.all('node').map((node) => [node.id, { node, load: loads.of(node.id) }]));
     // Only an agent can report the end of a task, so even one that is given up needs a node, unless it is to be deleted.
     const tasks = waiting(tx).filter(({ desiredState }) => desiredState !== 'remove');
-    for (const placement of place(tasks, sites, (nodeId, task) => failures.against(nodeId, task, tx.now), tx.trace))
+    const against = (nodeId: string, task: Task): number => failures.against(nodeId, task, tx.now);
+    const remember = (choice: Choice): void => void choices.set(choice.task.serviceId, { ...choice, at: tx.now });
+    for (const placement of place(tasks, sites, against, tx.trace, remember))
       if (!write(tx, placement)) left.add(placement.task.id);
   };
 
@@ -46,9 +50,11 @@ export function schedule(leader: Leader): void {
     loads.follow(change);
     failures.follow(change, scope.clock.now);
     left.delete((change.after ?? change.before)?.id ?? '');
+    if (change.kind === 'service' && !change.after) choices.delete(change.before!.id);
   });
   scope.adopt(store.changes.subscribe(ask));
   ask();
+  return choices;
 }
 
 /** Returns false if the scheduler gives up on the task. */

@@ -1,5 +1,6 @@
 import { groupBy } from '../../../emulator/swarm/group.ts';
 import type { Node, Service, Task } from '../../../emulator/swarm/objects.ts';
+import { criterionOf } from '../../../emulator/swarm/scheduler/choice.ts';
 import {
   factsOf,
   isKnownKey,
@@ -16,7 +17,7 @@ import type { Entry } from '../entries.ts';
 import { whoChangedMatch, whyAvailable, whyUnavailable } from './nodes.ts';
 import type { Past } from '../past.ts';
 import { memorySize, whoSet } from './settings.ts';
-import type { DecisionTable, EventKind, Fact, Phrase, TermKind } from '../types.ts';
+import type { DecisionTable, Fact, Phrase, TermKind } from '../types.ts';
 
 const reservations = /^Resources\.Reservations/;
 
@@ -186,19 +187,6 @@ export function whyNowhere(past: Past, { id: serviceId, spec }: Service, nodes: 
   return causes.length > 0 ? [past.event('service.nowhere', { service: spec.Name, reasons }, causes)] : [];
 }
 
-/** The criterion by which the chosen node beat its closest rival. */
-function criterionOf({ task, nodes, chosen }: Entry<'placement'>): EventKind {
-  const winner = nodes.find(({ node }) => node.id === chosen)!;
-  const rivals = nodes.filter((each) => each !== winner && each.unmet.length === 0);
-  if (rivals.length === 0) return 'scheduler.only';
-  if (task.spec.Placement?.Preferences?.length) return 'scheduler.spread';
-  const deciding = rivals.map(({ ranking }) => ranking.findIndex((value, n) => value !== winner.ranking[n]));
-  if (rivals.some(({ ranking }, n) => ranking[deciding[n]!]! < winner.ranking[deciding[n]!]!))
-    return 'scheduler.in-turn';
-  if (deciding.includes(-1)) return 'scheduler.tie';
-  return (['scheduler.failures', 'scheduler.fewest', 'scheduler.least-busy'] as const)[Math.max(...deciding)]!;
-}
-
 /** What made the chosen node eligible, if that happened after the task was created. */
 function whyNoLongerPending(past: Past, { task, chosen, nodes }: Entry<'placement'>): Cause[] {
   const refusal = past.all('placement', task.id).findLast((each) => !each.chosen);
@@ -223,6 +211,7 @@ export function whyPlaced(past: Past, task: Task, creation: readonly Cause[]): r
   const then = past.at(decision);
   const verdicts = verdictsOf(then, decision);
   const name = past.nameOf(task);
+  const criterion = criterionOf(decision.task, decision.nodes, decision.chosen);
   const facts = {
     task: past.last('successor', task.id) ? term('replacement', { task: name }) : name,
     service: task.serviceName,
@@ -230,7 +219,7 @@ export function whyPlaced(past: Past, task: Task, creation: readonly Cause[]): r
     labels: (task.spec.Placement?.Preferences ?? []).map(({ Spread }) => Spread.SpreadDescriptor),
   };
   return [
-    then.event(criterionOf(decision), facts, [...whyNoLongerPending(then, decision), ...creation], {
+    then.event(`scheduler.${criterion}`, facts, [...whyNoLongerPending(then, decision), ...creation], {
       host: then.leaderOf(task),
       table: tableOf(verdicts, decision.chosen),
     }),
