@@ -1,5 +1,122 @@
-import type { PlacementDetails } from '../../../../lab/details/placement.ts';
-import { plainPicture } from '../../map/model/plain-picture.ts';
-import type { Diagram } from '../diagram.ts';
+import type { PlacementDetails, SwarmPlacement } from '../../../../lab/details/placement.ts';
+import type { ServiceView } from '../../../../lab/index.ts';
+import { fill } from '../../../words/index.ts';
+import { placementDiagramWords } from '../../../words/sections.ts';
+import { choicesOf, listOf } from '../../map/model/brief.ts';
+import { code } from '../../map/model/code.ts';
+import type { Link, Picture, Shape } from '../../map/model/picture.ts';
+import { separateSwarms } from '../../map/model/plain-picture.ts';
+import type { Diagram, Scene } from '../diagram.ts';
+import { briefWorkload } from '../swarm/workload.ts';
+import { demandOf, shortKey } from './checks.ts';
+import { nodeOf } from './node.ts';
+import { nameOf, situationOf, subjectOf, type Situation, type Words } from './situation.ts';
+import { eventOf, sentenceOf } from './story.ts';
 
-export const draw: Diagram<PlacementDetails> = ({ view, hosts, t }) => plainPicture(view, hosts, t);
+/** No host's name has a space. */
+const banner = 'the requirements';
+
+/** Each node against each requirement of one service, and where its latest task went. */
+export const draw: Diagram<PlacementDetails> = (scene) => {
+  const { view, hosts, details, locale, t } = scene;
+  const w = placementDiagramWords[locale];
+  const swarm = details?.[view.swarm?.clusterId ?? ''];
+  const service = swarm && subjectOf(scene, swarm);
+  if (!service) return withoutVerdicts(scene, w);
+
+  const situation = situationOf(scene, service, swarm.services[service.id]!);
+  const { candidates, pending, decision } = situation;
+  const taskId = pending[0]?.id ?? decision?.taskId;
+  return {
+    above: [...separateSwarms(hosts, t), ...servicesOf(service, swarm, scene), bannerOf(situation, scene, w)],
+    hosts: Object.fromEntries(candidates.map((each) => [each.row.name, nodeOf(each, situation, swarm, scene, w)])),
+    tiers: [{}, {}, {}],
+    links: linksOf(situation),
+    hasLinksAbove: true,
+    sentence: sentenceOf(situation, scene, w),
+    question: {
+      question: taskId === undefined ? { about: 'service', id: service.id } : { about: 'task', id: taskId },
+      name: taskId === undefined ? service.name : nameOf(view.swarm!.tasks[taskId]!),
+    },
+    event: eventOf(situation, scene, w),
+  };
+};
+
+function withoutVerdicts(scene: Scene, { says }: Words): Picture {
+  const { view, hosts, t } = scene;
+  const hasServices = Object.keys(view.swarm?.services ?? {}).length > 0;
+  const inSwarm = view.swarm?.leader === undefined ? `${t.noLeader}.` : hasServices ? says.neutral : says.noService;
+  return {
+    above: separateSwarms(hosts, t),
+    hosts: Object.fromEntries(
+      hosts.map((row) => {
+        const work = briefWorkload(row, scene);
+        return [
+          row.name,
+          { tiers: [work.length > 0 || !row.node ? work : [{ is: 'text', text: t.noTasks, tone: 'quiet' }]] },
+        ];
+      }),
+    ),
+    sentence: view.swarm ? inSwarm : t.noSwarm,
+  };
+}
+
+const servicesOf = (chosen: ServiceView, { services }: SwarmPlacement, { view, colourOf }: Scene): Shape[] =>
+  choicesOf(
+    Object.values(view.swarm!.services).map(({ id, name }) => ({
+      is: 'choice',
+      subject: name,
+      text: code(name),
+      isChosen: id === chosen.id,
+      colour: colourOf(id),
+      tone: services[id]?.pending.length ? 'warn' : undefined,
+    })),
+  );
+
+/** The service, or the task that is looking for a node, and what it asks for. */
+function bannerOf(situation: Situation, { view, colourOf }: Scene, w: Words): Shape {
+  const { service, isGlobal, pending, candidates, decision, step } = situation;
+  const task = step === undefined ? pending[0] : view.swarm!.tasks[decision!.taskId];
+  const { checks = [], group } = candidates[0] ?? {};
+  const demands = checks.flatMap((check) => demandOf(check, w) ?? []);
+  const wording = isGlobal ? w.banner.global : task ? w.banner.task : w.banner.service;
+  const text = fill(demands.length > 0 ? wording.some : wording.any, {
+    name: code(task ? nameOf(task) : service.name),
+    demands: listOf(demands, 3),
+  });
+  const colour = colourOf(service.id);
+  const label = isGlobal ? 'G' : task ? String(task.slot) : '';
+  const end =
+    pending.length > 0
+      ? fill(w.pending, { n: pending.length })
+      : group && fill(w.spread, { label: code(shortKey(group.key)) });
+  return {
+    is: 'row',
+    id: banner,
+    spread: true,
+    ...(pending.length > 0 ? { tone: 'warn' } : { colour }),
+    shapes: [
+      {
+        is: 'row',
+        shapes: [
+          { is: 'hex', colour, label, look: task && step !== 3 ? 'pending' : 'new' },
+          { is: 'text', text },
+        ],
+      },
+      ...(end ? [{ is: 'text', text: end, tone: pending.length > 0 ? 'warn' : undefined, isBold: true } as const] : []),
+    ],
+  };
+}
+
+function linksOf({ candidates, pending, isGlobal, decision, step }: Situation): Link[] {
+  return candidates.flatMap(({ row, passes }): Link[] => {
+    const link = { from: banner, to: row.name, isArrow: true };
+    const isChosen = row.node!.id === decision?.nodeId;
+    if (step === 1) return [{ ...link, step, tone: 'accent', isDashed: true }];
+    if (step === 3) return isChosen ? [{ ...link, step, tone: 'accent' }] : [];
+    const isAsked = isGlobal ? pending.some(({ nodeId }) => nodeId === row.node!.id) : pending.length > 0 || step === 2;
+    if (isAsked)
+      return [{ ...link, isDashed: true, ...(passes ? { tone: 'accent' } : { tone: 'quiet', stops: 'at end' }) }];
+    return isGlobal && passes ? [{ ...link, tone: 'accent' }] : [];
+  });
+}

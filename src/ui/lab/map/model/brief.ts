@@ -25,3 +25,23 @@ export const hexagonsOf = (tasks: readonly TaskRow[], most: number): Shape => ({
     ...(tasks.length > most ? [{ is: 'text', text: `+${tasks.length - most + 1}` } as const] : []),
   ],
 });
+
+export type Choice = Extract<Shape, { is: 'choice' }>;
+
+/** About as many letters fit into a row of choices. Each choice's hexagon and padding count as six. */
+const lettersInRow = 100;
+
+/** One row of choices, if there's anything to choose. Too many are cut down to the chosen one and its neighbors. */
+export function choicesOf(choices: readonly Choice[]): Shape[] {
+  if (choices.length < 2) return [];
+  const chosen = choices.findIndex(({ isChosen }) => isChosen);
+  const widthOf = (some: readonly Choice[]): number => some.reduce((sum, { text }) => sum + text.length + 4, 0);
+  let [from, to] = [0, choices.length];
+  while (to - from > 3 && widthOf(choices.slice(from, to)) > lettersInRow) {
+    if (chosen - from >= to - chosen) from++;
+    else to--;
+  }
+  const hidden = choices.length - (to - from);
+  const more: Shape[] = hidden > 0 ? [{ is: 'text', text: `+${hidden}`, tone: 'quiet' }] : [];
+  return [{ is: 'row', shapes: [...choices.slice(from, to), ...more] }];
+}

@@ -1,0 +1,75 @@
+import type { Check } from '../../../../lab/details/placement-checks.ts';
+import { fill } from '../../../words/index.ts';
+import { code } from '../../map/model/code.ts';
+import type { Candidate, Words } from './situation.ts';
+
+/** Without the prefix that nearly every key has. */
+export const shortKey = (key: string): string => key.replace(/^node\.(?:labels\.)?/i, '');
+
+const rounded = (n: number): number => Math.round(n * 100) / 100;
+
+function amountOf(is: Check['is'], n: number): string {
+  if (is === 'cpus') return `${rounded(n / 1e9)}\u00a0CPU`;
+  if (is !== 'memory') return String(n);
+  return n >= 2 ** 30 ? `${rounded(n / 2 ** 30)}\u00a0GiB` : `${Math.round(n / 2 ** 20)}\u00a0MiB`;
+}
+
+/** What a requirement asks for. Undefined for those that every task has. */
+export function demandOf(check: Check, { needs }: Words): string | undefined {
+  switch (check.is) {
+    case 'constraint':
+      return code(shortKey(check.text));
+    case 'memory':
+    case 'cpus':
+    case 'device':
+      return fill(needs[check.is], { amount: amountOf(check.is, check.wanted), kind: code(check.kind) });
+    case 'ports':
+      return fill(needs.ports, { ports: check.ports.join(', ') });
+    case 'max-replicas':
+      return fill(needs.most, { n: check.most });
+    default:
+      return undefined;
+  }
+}
+
+/** How a node stands on a requirement. */
+export function findingOf(check: Check, { has }: Words, isBrief: boolean): string {
+  switch (check.is) {
+    case 'available':
+      return has[check.state];
+    case 'constraint': {
+      const key = shortKey(check.key);
+      if (check.actual) return code(`${key}=${check.actual}`);
+      return fill(check.actual === undefined ? has.unknownKey : has.noLabel, {
+        key: code(check.actual === undefined ? check.key : key),
+      });
+    }
+    case 'memory':
+    case 'cpus':
+    case 'device': {
+      const [free, total] = [check.free, check.total].map((n) => amountOf(check.is, n));
+      return fill(check.is === 'device' ? has.devices : isBrief ? has.onlyFree : has.free, {
+        free: free!,
+        total: total!,
+        kind: code(check.kind),
+      });
+    }
+    case 'ports':
+      return fill(check.isMet ? has.freePorts : has.usedPorts, { ports: check.ports.join(', ') });
+    case 'max-replicas':
+      return fill(check.isMet ? has.belowMost : has.atMost, { n: check.count, most: check.most });
+    case 'platform':
+      return fill(check.isMet ? has.platform : has.otherPlatform, { platform: code(check.actual) });
+    case 'plugins':
+      return check.isMet ? has.plugins : has.noPlugin;
+  }
+}
+
+/** The positions of the requirements that are worth a line, those that rule a node out first. */
+export function relevantChecks(candidates: readonly Candidate[], w: Words): number[] {
+  const checks = candidates[0]?.checks ?? [];
+  const positions = checks.map((_, i) => i);
+  const decisive = positions.filter((i) => candidates.some((each) => !each.checks[i]!.isMet));
+  const stated = positions.filter((i) => !decisive.includes(i) && demandOf(checks[i]!, w) !== undefined);
+  return decisive.length + stated.length > 0 ? [...decisive, ...stated] : [0];
+}
