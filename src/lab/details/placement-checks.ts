@@ -67,7 +67,7 @@ function resourceChecks(task: Applicant, site: Site): Check[] {
   const { MemoryBytes = 0, NanoCPUs = 0, GenericResources } = site.node.description?.Resources ?? {};
   // The scheduler has one verdict for all reservations, so it's asked about each alone.
   const fits = (Reservations: Reservations): boolean =>
-    !unmetBy({ ...task, spec: { Resources: { Reservations } } }, site).includes('resources');
+    !unmetBy({ ...task, spec: { ...task.spec, Resources: { Reservations } } }, site).includes('resources');
   const amount = (wanted: number, total: number, used: number) => ({
     kind: '',
     wanted,

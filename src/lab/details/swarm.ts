@@ -38,6 +38,8 @@ export interface SwarmDetails {
   readonly sessions: Readonly<Record<string, { readonly manager: string; readonly at: Micros }>>;
   /** The latest in each swarm, by its ID. It's absent once a user has changed a service. */
   readonly news: Readonly<Record<string, NodeNews | undefined>>;
+  /** Each node's engine version as its leader knows it, by the node's ID. */
+  readonly versions: Readonly<Record<string, string | undefined>>;
 }
 
 /** News is over after this many further entries in the log. */
@@ -57,8 +59,14 @@ export function readSwarm(cluster: Cluster): SwarmDetails {
     if (peer?.engine.member.isManager && !cluster.fabric.lane(spec.name, peer.spec.name).cut)
       sessions[spec.name] = { manager: peer.spec.name, at: agent!.answeredAt! };
   }
-  const news = Object.fromEntries([...leadersOf(cluster)].map(([id, { log }]) => [id, latestNews(log)]));
-  return { joins: joins.sort((a, b) => a.at - b.at), sessions, news };
+  const leaders = [...leadersOf(cluster)];
+  const nodes = leaders.flatMap(([, { store }]) => store.all('node'));
+  return {
+    joins: joins.sort((a, b) => a.at - b.at),
+    sessions,
+    news: Object.fromEntries(leaders.map(([id, { log }]) => [id, latestNews(log)])),
+    versions: Object.fromEntries(nodes.map(({ id, description }) => [id, description?.Engine.EngineVersion])),
+  };
 }
 
 function latestNews(log: RaftLog): NodeNews | undefined {

@@ -7,7 +7,7 @@ import { code } from '../../map/model/code.ts';
 import type { Link, Picture, Shape } from '../../map/model/picture.ts';
 import { separateSwarms } from '../../map/model/plain-picture.ts';
 import type { Diagram, Scene } from '../diagram.ts';
-import { briefWorkload } from '../swarm/workload.ts';
+import { workloadPicture } from '../swarm/workload.ts';
 import { demandOf, shortKey } from './checks.ts';
 import { nodeOf } from './node.ts';
 import { nameOf, situationOf, subjectOf, type Situation, type Words } from './situation.ts';
@@ -43,22 +43,13 @@ export const draw: Diagram<PlacementDetails> = (scene) => {
 };
 
 function withoutVerdicts(scene: Scene, { says }: Words): Picture {
-  const { view, hosts, t } = scene;
-  const hasServices = Object.keys(view.swarm?.services ?? {}).length > 0;
-  const inSwarm = view.swarm?.leader === undefined ? `${t.noLeader}.` : hasServices ? says.neutral : says.noService;
-  return {
-    above: separateSwarms(hosts, t),
-    hosts: Object.fromEntries(
-      hosts.map((row) => {
-        const work = briefWorkload(row, scene);
-        return [
-          row.name,
-          { tiers: [work.length > 0 || !row.node ? work : [{ is: 'text', text: t.noTasks, tone: 'quiet' }]] },
-        ];
-      }),
-    ),
-    sentence: view.swarm ? inSwarm : t.noSwarm,
-  };
+  const {
+    view: { swarm },
+    t,
+  } = scene;
+  if (!swarm) return workloadPicture(scene, t.noSwarm);
+  if (swarm.leader === undefined) return workloadPicture(scene, `${t.noLeader}.`);
+  return workloadPicture(scene, Object.keys(swarm.services).length > 0 ? says.neutral : says.noService);
 }
 
 const servicesOf = (chosen: ServiceView, { services }: SwarmPlacement, { view, colourOf }: Scene): Shape[] =>

@@ -9,7 +9,7 @@ import { separateSwarms } from '../../map/model/plain-picture.ts';
 import { aboutHost } from '../../why/subjects.ts';
 import type { Diagram, Scene } from '../diagram.ts';
 import { heartbeatsOf, joinLink } from './links.ts';
-import { isMember, membersOf, versionOf } from './membership.ts';
+import { isMember, membersOf } from './membership.ts';
 import { isAdmitted, storyOf, type Words } from './story.ts';
 import { briefWorkload } from './workload.ts';
 
@@ -58,7 +58,7 @@ function applicantOf(row: HostRow, { outcome }: Join, scene: Scene<SwarmDetails>
 
 function hostOf(row: HostRow, scene: Scene<SwarmDetails>, w: Words): HostPicture {
   const { hosts, view, details, t } = scene;
-  const facts = details && isMember(row) ? factsOf(row, hosts, w) : [];
+  const facts = details && isMember(row) ? factsOf(row, hosts, details, w) : [];
   const work = briefWorkload(row, scene);
   const idle = isMember(row) ? (Object.keys(view.swarm?.services ?? {}).length > 0 ? t.noTasks : '') : w.noContainers;
   return {
@@ -85,13 +85,13 @@ function roleOf(row: HostRow, { details }: Scene<SwarmDetails>, { roles, duties 
 }
 
 /** A node's labels, and its engine's version if the nodes differ in that. */
-function factsOf({ node }: HostRow, hosts: readonly HostRow[], w: Words): Shape[] {
-  const versions = hosts.filter(isMember).map((row) => versionOf(row.node!));
+function factsOf({ node }: HostRow, hosts: readonly HostRow[], details: SwarmDetails, w: Words): Shape[] {
+  const versions = hosts.filter(isMember).flatMap((row) => details.versions[row.node!.id] ?? []);
   const newest = versions.toSorted((a, b) => b.localeCompare(a, 'en', { numeric: true }))[0];
-  const version = versionOf(node!);
+  const version = details.versions[node!.id];
   const labels = Object.entries(node!.labels).map(([key, value]) => code(value ? `${key}=${value}` : key));
   return [
-    ...(new Set(versions).size > 1
+    ...(version !== undefined && new Set(versions).size > 1
       ? [{ is: 'tag', text: `Docker ${version}`, tone: version === newest ? 'good' : undefined } as const]
       : []),
     ...(labels.length > 0 ? [text(fill(w.labels, { n: labels.length, labels: listOf(labels, 1) }))] : []),

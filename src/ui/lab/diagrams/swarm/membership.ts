@@ -1,5 +1,3 @@
-import { releasesFor } from '../../../../emulator/api/releases.ts';
-import type { NodeView } from '../../../../lab/index.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 
 /** A host that has left still has a node of its name, until someone removes that. */
@@ -7,5 +5,3 @@ export const isMember = ({ node, host }: HostRow): boolean => node !== undefined
 
 /** The hosts of the main swarm. */
 export const membersOf = (hosts: readonly HostRow[]): HostRow[] => hosts.filter((row) => isMember(row) && !row.apart);
-
-export const versionOf = ({ engineVersion }: NodeView): string => engineVersion ?? releasesFor()[0].version;

@@ -5,7 +5,7 @@ import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { FastEvent } from '../../map/model/picture.ts';
 import type { Scene } from '../diagram.ts';
-import { isMember, membersOf, versionOf } from './membership.ts';
+import { isMember, membersOf } from './membership.ts';
 
 export type Words = (typeof swarmDiagramWords)['en'];
 
@@ -64,10 +64,9 @@ function troubleOf(row: HostRow, { sessions }: SwarmDetails, { says }: Words): S
 
 function newsStory({ is, hostname, nodeId }: NodeNews, scene: Scene<SwarmDetails>, w: Words): Story {
   const host = scene.hosts.find(({ name }) => name === hostname);
-  const node = scene.view.swarm?.nodes[nodeId];
   if (is === 'joined') return { sentence: summaryOf(scene, w), host };
   const hasLeft = is === 'down' && host !== undefined && host.host.swarm.nodeId !== nodeId;
-  const values = { host: code(hostname), version: node ? versionOf(node) : '' };
+  const values = { host: code(hostname), version: scene.details?.versions[nodeId] ?? '' };
   return { sentence: fill(hasLeft ? w.says.left : w.says.news[is], values), host };
 }
 

@@ -2,7 +2,8 @@ import { fill } from '../../../words/index.ts';
 import { swarmDiagramWords } from '../../../words/sections.ts';
 import { hexagonsOf, tallyOf } from '../../map/model/brief.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
-import type { Shape } from '../../map/model/picture.ts';
+import type { HostPicture, Picture, Shape } from '../../map/model/picture.ts';
+import { separateSwarms } from '../../map/model/plain-picture.ts';
 import { fold, type TaskRow } from '../../map/model/tasks.ts';
 import type { Scene } from '../diagram.ts';
 
@@ -26,4 +27,15 @@ export function briefWorkload(row: HostRow, { hosts, view, locale }: Scene): Sha
     unlisted > 0 && { is: 'text', text: fill(w.containers, { n: unlisted }), tone: 'quiet' },
   ];
   return shapes.filter((shape) => shape !== false);
+}
+
+/** Only what runs where, for a diagram that has nothing else to show. */
+export function workloadPicture(scene: Scene, sentence: string): Picture {
+  const { hosts, t } = scene;
+  const hostOf = (row: HostRow): HostPicture => {
+    const work = briefWorkload(row, scene);
+    return { tiers: [work.length > 0 || !row.node ? work : [{ is: 'text', text: t.noTasks, tone: 'quiet' }]] };
+  };
+  const drawn = Object.fromEntries(hosts.map((row) => [row.name, hostOf(row)]));
+  return { above: separateSwarms(hosts, t), hosts: drawn, sentence };
 }

@@ -60,7 +60,8 @@ test('heartbeats pulse until a host goes silent, which the manager takes a while
   expect(await heartbeat()).toMatchObject({ to: manager, stops: 'midway' });
   expect((await lab.picture('swarm')).sentence).toContain('still counts as Ready');
   const withheld = await lab.picture('swarm', { withheld: true });
-  expect([withheld.sentence, ...wordsIn(withheld, first), ...withheld.links!].join()).not.toMatch(/heartbeat|object/i);
+  expect([withheld.sentence, ...wordsIn(withheld, first)].join()).not.toMatch(/heartbeat/i);
+  expect(withheld.links).toEqual([]);
   await lab.wait(20);
   expect(await lab.run(`docker node inspect -f {{.Status.State}} ${first}`)).toBe('down\n');
   expect((await lab.picture('swarm')).sentence).toContain('marked it Down');
