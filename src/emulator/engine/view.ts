@@ -2,6 +2,7 @@ import type { MountPoint } from '../api/index.ts';
 import type { Container, ContainerStatus, HealthState } from './containers/container.ts';
 import type { Daemon } from './daemon.ts';
 import type { NodeNetwork } from './networks/network.ts';
+import { boundTo, type Volume } from './volumes/store.ts';
 import { textsIn } from './volumes/texts.ts';
 
 /** The state of a container as the lab's view contains it. */
@@ -35,6 +36,8 @@ export interface EngineView {
   networks: () => NetworkFacts[];
   /** The names of the volumes. */
   volumes: () => string[];
+  /** The volumes, each with the directory that has its files. */
+  volumeDirectories: () => (readonly [Volume, string])[];
   /** Text files in the volumes, as pairs of `volume/path` and content; see `textsIn`. */
   volumeFiles: () => (readonly [string, string])[];
 }
@@ -82,6 +85,8 @@ export function viewOf(daemon: Daemon): EngineView {
     },
     networks: () => daemon.networks.all.map(network),
     volumes: () => daemon.volumes.all.map(({ name }) => name),
+    volumeDirectories: () =>
+      daemon.volumes.all.map((volume) => [volume, boundTo(volume) ?? daemon.volumes.mountpoint(volume)]),
     volumeFiles: () =>
       daemon.volumes.all.flatMap((volume) =>
         textsIn(daemon.host.root.files, daemon.volumes.mountpoint(volume), volume.labels).map(

@@ -1,0 +1,113 @@
+import type { Content } from '../../../../lab/details/data.ts';
+import type { ContainerView } from '../../../../lab/index.ts';
+import { fill } from '../../../words/index.ts';
+import { code } from '../../map/model/code.ts';
+import type { HostRow } from '../../map/model/hosts.ts';
+import type { Shape } from '../../map/model/picture.ts';
+import { mountsOf, type DataScene, type Owner, type Words } from './owners.ts';
+
+/** A volume or a bound path of one host. */
+export interface Stored {
+  readonly host: string;
+  readonly kind: 'volume' | 'unnamed' | 'remote' | 'folder' | 'file' | 'missing';
+  readonly name: string;
+  readonly content: Content | undefined;
+  /** Whether the owner has, or has had, a mount of this name. */
+  readonly isOwn: boolean;
+  /** The running containers that have mounted it. */
+  readonly users: readonly ContainerView[];
+}
+
+export const sourceOf = ({ Name, Source }: ContainerView['mounts'][number]): string => Name ?? Source;
+
+/** What is on a host's disk, the most telling first. */
+export function storedOn(
+  { name: host, tasks }: HostRow,
+  owner: Owner | undefined,
+  { view, details }: DataScene,
+): Stored[] {
+  const { volumes = [], paths = {} } = details[host] ?? {};
+  const running = Object.values(view.containers).filter((each) => each.host === host && each.state === 'running');
+  const mounted = owner?.containers.flatMap(({ mounts }) => mounts) ?? [];
+  const declared = mountsOf(owner?.service);
+  const own = new Set([...declared.map(({ Source }) => Source), ...mounted.map(sourceOf)]);
+  const item = (kind: Stored['kind'], name: string, content?: Content): Stored => ({
+    host,
+    kind,
+    name,
+    content,
+    isOwn: own.has(name),
+    users: running.filter(({ mounts }) => mounts.some((mount) => sourceOf(mount) === name)),
+  });
+  const wasTried = tasks.some(({ serviceId, task }) => serviceId === owner?.service?.id && task!.upToDate);
+  const bound = [...declared, ...mounted].flatMap(({ Type, Source }) => (Type === 'bind' && Source ? Source : []));
+  const all = [
+    ...volumes.map(({ name, isAnonymous, remote, content }) =>
+      remote ? item('remote', name) : item(isAnonymous ? 'unnamed' : 'volume', name, content),
+    ),
+    ...[...new Set(bound)].flatMap((path) => {
+      const found = paths[path];
+      if (found) return found === 'file' ? item('file', path) : item('folder', path, found);
+      // A path that is a template isn't known before a task has filled it in.
+      return wasTried && !path.includes('{{') && declared.some(({ Source }) => Source === path)
+        ? item('missing', path)
+        : [];
+    }),
+  ];
+  const rank = ({ isOwn, kind, users }: Stored): number =>
+    4 * Number(!isOwn) + 2 * Number(kind === 'unnamed') + Number(users.length === 0);
+  return all.sort((a, b) => rank(a) - rank(b));
+}
+
+/** Whether its files are out of the owner's reach, because the owner now uses another volume in its place. */
+export const isLeftBehind = (item: Stored, all: readonly Stored[]): boolean =>
+  item.isOwn && item.users.length === 0 && all.some((other) => isSuccessor(other, item));
+
+export const isSuccessor = (other: Stored, { kind, name }: Stored): boolean =>
+  other.isOwn &&
+  other.users.length > 0 &&
+  other.kind === kind &&
+  (kind === 'unnamed' || (kind === 'volume' && other.name === name));
+
+export const anchorOf = ({ host, name }: Pick<Stored, 'host' | 'name'>): string => `${host} ${name}`;
+
+/** Shortens a name that would take several lines, keeping its end. */
+export const tail = (name: string, most: number): string =>
+  name.length > most ? `…\u2060${name.slice(1 - most)}` : name;
+
+interface Look {
+  readonly colour: number | undefined;
+  readonly isNarrow: boolean;
+  /** Whether its note has to fit on one line. */
+  readonly isLow: boolean;
+}
+
+export function tagOf(item: Stored, all: readonly Stored[], { colour, isNarrow, isLow }: Look, w: Words): Shape {
+  const { kind, name, content, users, isOwn } = item;
+  const isLeft = isLeftBehind(item, all);
+  const isIdle = users.length === 0 && (kind === 'volume' || kind === 'unnamed');
+  const holds = content
+    ? [holdingsOf(content, isNarrow, w)]
+    : kind === 'missing' || kind === 'remote'
+      ? [w.notes[kind]]
+      : [];
+  const notes = [...(isIdle ? [isLeft ? w.notes.left : w.notes.unused] : []), ...holds];
+  const shown = code(tail(name, isNarrow ? 12 : 18));
+  return {
+    is: 'tag',
+    id: anchorOf(item),
+    icon: kind === 'folder' || kind === 'missing' ? 'folder' : kind === 'file' ? 'file' : 'volume',
+    text: isNarrow && kind !== 'unnamed' ? shown : fill(w.kinds[kind], { name: shown }),
+    note: isLow ? notes[0] : notes.join(', '),
+    isDashed: users.length === 0,
+    tone: kind === 'missing' ? 'bad' : isLeft && content!.count > 0 ? 'warn' : undefined,
+    colour: isOwn && users.length > 0 ? colour : undefined,
+  };
+}
+
+function holdingsOf({ first, count }: Content, isNarrow: boolean, w: Words): string {
+  if (first === undefined) return w.empty;
+  return count === 1 && first.length <= (isNarrow ? 7 : 9)
+    ? fill(w.holds, { name: code(first) })
+    : fill(w.holdsMany, { n: count });
+}

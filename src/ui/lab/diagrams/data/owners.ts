@@ -1,0 +1,78 @@
+import type { DataDetails, DeliveredFile } from '../../../../lab/details/data.ts';
+import type { ContainerView, ServiceView } from '../../../../lab/index.ts';
+import type { dataDiagramWords } from '../../../words/sections.ts';
+import type { Scene } from '../diagram.ts';
+
+export type Words = (typeof dataDiagramWords)['en'];
+
+/** A scene whose details are there. */
+export type DataScene = Scene & { readonly details: DataDetails };
+
+export type Reference = Pick<DeliveredFile, 'kind' | 'name'>;
+
+/** Whose data is shown: a service, or the standalone containers. */
+export interface Owner {
+  readonly subject: string;
+  readonly service: ServiceView | undefined;
+  /** Those that have ended too, because they show which volumes it has used. */
+  readonly containers: readonly ContainerView[];
+  readonly references: readonly Reference[];
+}
+
+/** No service's name has a space. */
+const standalone = 'standalone containers';
+
+export function referencesOf(spec: ServiceView['previousSpec']): Reference[] {
+  const { Secrets = [], Configs = [] } = spec?.TaskTemplate.ContainerSpec ?? {};
+  const named = (kind: Reference['kind'], names: readonly string[]): Reference[] =>
+    [...new Set(names)].map((name) => ({ kind, name }));
+  return [
+    ...named(
+      'secret',
+      Secrets.map(({ SecretName }) => SecretName),
+    ),
+    ...named(
+      'config',
+      Configs.map(({ ConfigName }) => ConfigName),
+    ),
+  ];
+}
+
+export const isSame = (a: Reference, b: Reference): boolean => a.kind === b.kind && a.name === b.name;
+
+export const mountsOf = (service: ServiceView | undefined) => service?.spec.TaskTemplate.ContainerSpec?.Mounts ?? [];
+
+/** All that have any data, and the service that was asked for. */
+export function ownersOf({ view, hosts, subject }: Scene): Owner[] {
+  const services = Object.values(view.swarm?.services ?? {}).map((service): Owner => ({
+    subject: service.name,
+    service,
+    containers: Object.values(view.containers).filter(
+      ({ taskId = '' }) => view.swarm!.tasks[taskId]?.serviceId === service.id,
+    ),
+    references: referencesOf(service.spec),
+  }));
+  const containers = hosts.flatMap((row) => row.containers).filter(({ mounts }) => mounts.length > 0);
+  return [{ subject: standalone, service: undefined, containers, references: [] }, ...services].filter(
+    (owner) =>
+      (owner.service && owner.subject === subject) ||
+      isDeclared(owner) ||
+      owner.containers.some(({ mounts }) => mounts.length > 0),
+  );
+}
+
+/** Otherwise it only has the unnamed volumes that its image asks for. */
+const isDeclared = ({ service, references }: Owner): boolean => references.length + mountsOf(service).length > 0;
+
+/** The one that was asked for, or else the one with the newest task. */
+export function chosenOf(owners: readonly Owner[], { view, subject }: Scene): Owner | undefined {
+  const tasks = Object.values(view.swarm?.tasks ?? {});
+  // Restarts don't count, or a failing service would keep taking the picture over.
+  const timeOf = ({ service }: Owner): number => {
+    const current = tasks.filter(
+      ({ serviceId, specVersion }) => serviceId === service?.id && specVersion === service.specVersion,
+    );
+    return current.length > 0 ? Math.min(...current.map(({ createdAt }) => createdAt)) : (service?.createdAt ?? 0);
+  };
+  return owners.find((owner) => owner.subject === subject) ?? owners.toSorted((a, b) => timeOf(b) - timeOf(a))[0];
+}

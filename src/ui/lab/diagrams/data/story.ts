@@ -1,0 +1,109 @@
+import type { DeliveredFile } from '../../../../lab/details/data.ts';
+import type { TaskView } from '../../../../lab/index.ts';
+import { fill } from '../../../words/index.ts';
+import { code } from '../../map/model/code.ts';
+import type { FastEvent } from '../../map/model/picture.ts';
+import { isLeftBehind, isSuccessor, type Stored } from './disk.ts';
+import { isSame, referencesOf, type DataScene, type Owner, type Words } from './owners.ts';
+
+export interface Delivery extends DeliveredFile {
+  readonly host: string;
+  readonly task: TaskView;
+}
+
+/** The owner's secrets and configs in its running tasks, those of the newest task first. */
+export const deliveriesOf = (owner: Owner | undefined, { view, details }: DataScene): Delivery[] =>
+  Object.entries(details)
+    .flatMap(([host, { files }]) =>
+      files.flatMap((file) => {
+        const task = view.swarm?.tasks[file.taskId];
+        return task && task.serviceId === owner?.service?.id ? { ...file, host, task } : [];
+      }),
+    )
+    .sort((a, b) => b.task.createdAt - a.task.createdAt);
+
+/** The task before this one in its slot, if that was on another node. */
+export function formerOf(task: TaskView, { view }: DataScene): TaskView | undefined {
+  const [former] = Object.values(view.swarm!.tasks)
+    .filter(
+      ({ serviceId, slot, createdAt }) =>
+        serviceId === task.serviceId && slot === task.slot && createdAt < task.createdAt,
+    )
+    .sort((a, b) => b.createdAt - a.createdAt);
+  return task.slot > 0 && former?.nodeId && former.nodeId !== task.nodeId ? former : undefined;
+}
+
+export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], scene: DataScene, w: Words): string {
+  const { says } = w;
+  const { secrets = {}, configs = {} } = scene.view.swarm ?? {};
+  if (!owner) {
+    if (Object.keys({ ...secrets, ...configs }).length > 0) return says.storedOnly;
+    return stored.length > 0 ? says.unused : says.nothing;
+  }
+  const service = code(owner.subject);
+  const deliveries = deliveriesOf(owner, scene);
+  const [newest] = deliveries;
+  const own = stored.filter(({ isOwn }) => isOwn);
+  const missing = own.filter(({ kind }) => kind === 'missing');
+  if (missing[0])
+    return fill(says.missing, { path: code(missing[0].name), n: new Set(missing.map(({ host }) => host)).size });
+
+  const rotation = newest && rotationOf(owner, deliveries, w);
+  if (rotation) return rotation;
+  const left = own.find((item) => isLeftBehind(item, stored) && item.content!.count > 0);
+  const successor = left && stored.find((other) => isSuccessor(other, left));
+  if (newest && formerOf(newest.task, scene))
+    return fill(left ? says.followedAlone[newest.kind] : says.followed[newest.kind], {
+      service,
+      host: code(newest.host),
+    });
+  if (left?.kind === 'unnamed') return fill(says.leftUnnamed, { service });
+  if (left && successor) {
+    const values = { name: code(left.name), host: code(left.host), other: code(successor.host) };
+    return fill(successor.content!.count === 0 ? says.leftForEmpty : says.left, values);
+  }
+  if (newest) {
+    const n = new Set(deliveries.filter((each) => isSame(each, newest)).map(({ host }) => host)).size;
+    return fill(n > 1 ? says.sentToMany : says.sentToOne, {
+      name: code(newest.name),
+      host: code(newest.host),
+      service,
+      n,
+    });
+  }
+  if (owner.references.length > 0) return fill(says.notSent, { service });
+  return usageOf(own, w) ?? fill(says.noData, { service });
+}
+
+/** Whether the latest update has put one secret or config in the place of another. */
+function rotationOf(
+  { service, references }: Owner,
+  deliveries: readonly Delivery[],
+  { says }: Words,
+): string | undefined {
+  const before = referencesOf(service!.previousSpec);
+  const old = before.find((each) => !references.some((other) => isSame(each, other)));
+  const next = references.find((each) => each.kind === old?.kind && !before.some((other) => isSame(each, other)));
+  if (!old || !next) return undefined;
+  const values = { old: code(old.name), name: code(next.name), service: code(service!.name) };
+  return fill(deliveries.some((each) => isSame(each, old)) ? says.rotating : says.rotated, values);
+}
+
+function usageOf(own: readonly Stored[], { says }: Words): string | undefined {
+  const used = own.filter(({ users }) => users.length > 0);
+  const item = used.find(({ kind }) => kind === 'volume') ?? used[0];
+  if (!item) return own.some(({ kind }) => kind === 'remote') ? says.remote : own.length > 0 ? says.unused : undefined;
+  const n = used.filter(({ name }) => name === item.name).length;
+  const values = { name: code(item.name), host: code(item.host), n };
+  if (item.kind === 'volume') return fill(n > 1 ? says.volumes : says.volume, values);
+  return fill(item.kind === 'unnamed' ? says.unnamed : says.bound, values);
+}
+
+/** The latest delivery, in three steps: a task gets a node, the manager sends its files there, and they're mounted. */
+export function eventOf([newest]: readonly Delivery[], { event }: Words): FastEvent | undefined {
+  if (!newest) return undefined;
+  const { task, kind, name, path, host } = newest;
+  const values = { service: code(task.serviceName), name: code(name), path: code(path), host: code(host) };
+  const steps = [event.assigned, event.sent, event.mounted[kind]].map((words) => fill(words, values));
+  return { id: `delivery ${task.serviceId} ${task.createdAt}`, at: task.since, steps };
+}

@@ -1,0 +1,74 @@
+import { beforeEach, expect, test } from 'vitest';
+import { readDetails } from '../../../../../src/lab/details/index.ts';
+import { DrawnLab, wordsIn, wordsOf } from './drawn-lab.ts';
+
+const [manager, first, second] = ['swarm-manager', 'swarm-worker1', 'swarm-worker2'];
+const on = (host: string): string => `node.hostname==${host}`;
+const move = `docker service update -q --constraint-rm ${on(first)} --constraint-add ${on(second)} db`;
+
+let swarm: DrawnLab;
+beforeEach(async () => {
+  swarm = DrawnLab.of(3);
+  await swarm.run('printf hunter2 | docker secret create password -');
+});
+
+const create = (options: string): Promise<string> =>
+  swarm.run(`docker service create -q --name db --init --constraint ${on(first)} ${options} alpine sleep 9999`);
+
+test('a secret follows its task to another node, and a volume stays behind', async () => {
+  await create('--secret password --mount source=orders,target=/data');
+  await swarm.run('docker exec $(docker ps -q) touch /data/memo', first);
+  expect(wordsIn(await swarm.picture('data'), first)).toEqual(
+    expect.arrayContaining(['/run/secrets/password', 'holds memo']),
+  );
+  await swarm.run(move);
+  expect(await swarm.run('docker exec $(docker ps -q) ls /data /run/secrets', second)).toBe(
+    '/data:\n\n/run/secrets:\npassword\n',
+  );
+  const picture = await swarm.picture('data');
+  expect(picture.sentence).toBe(`The secret followed \`db\` to \`${second}\`. The volume didn’t.`);
+  expect(wordsIn(picture, first)).toContain('left behind, holds memo');
+  expect(wordsIn(picture, first)).not.toContain('password');
+  expect(wordsIn(picture, second)).toEqual(expect.arrayContaining(['password', 'Volume orders', 'empty']));
+  const withheld = await swarm.picture('data', { withheld: true });
+  expect([withheld.sentence, ...wordsIn(withheld, first), ...wordsIn(withheld, second)].join()).not.toMatch(
+    /orders|password|volume/i,
+  );
+});
+
+test('a secret goes only to the node that needs it, and its value is never read', async () => {
+  expect(wordsOf((await swarm.picture('data')).above)).toContain('Secret password, unused');
+  await create('--secret source=password,target=/etc/key');
+  expect((await swarm.picture('data', { step: 2 })).links).toMatchObject([{ to: first, step: 2 }]);
+  expect(wordsIn(await swarm.picture('data', { step: 2 }), first)).not.toContain('/etc/key');
+  expect(wordsIn(await swarm.picture('data', { step: 3 }), first)).toContain('/etc/key');
+  expect(JSON.stringify(readDetails(swarm.lab.cluster, 'data'))).not.toMatch(new RegExp(`hunter2|${btoa('hunter')}`));
+});
+
+test('a rotation names both secrets, and leaves the old one unused', async () => {
+  await create('--secret password');
+  await swarm.run(
+    'printf new | docker secret create v2 -; docker service update -q --secret-rm password --secret-add v2 db',
+  );
+  const picture = await swarm.picture('data');
+  expect(picture.sentence).toBe('`db` now gets `v2` instead of `password`.');
+  expect(wordsOf(picture.above)).toEqual(expect.arrayContaining(['Secret v2', 'Secret password, unused']));
+});
+
+test('a bound path is looked for on each host', async () => {
+  await swarm.run(
+    'mkdir -p /srv/conf; docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf nginx; sleep 9',
+  );
+  const picture = await swarm.picture('data');
+  expect(picture.sentence).toContain('missing on 2 hosts');
+  expect(wordsIn(picture, manager)).toContain('Sees /srv/conf at /conf');
+  expect(wordsIn(picture, first)).toContain('not on this host');
+});
+
+test('a standalone container’s volume outlives it', async () => {
+  const lab = DrawnLab.of(1, 1, false);
+  await lab.run('docker run -d --name site -v pages:/pages nginx; docker exec site touch /pages/a /pages/b');
+  expect(wordsIn(await lab.picture('data'), manager)).toContain('Sees pages at /pages');
+  await lab.run('docker rm -f site');
+  expect(wordsIn(await lab.picture('data'), manager)).toContain('unused, holds 2 items');
+});
