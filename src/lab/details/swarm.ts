@@ -36,7 +36,7 @@ export interface SwarmDetails {
   readonly joins: readonly Join[];
   /** For each host whose heartbeats get through, the manager that it sends them to, and when one was last answered. */
   readonly sessions: Readonly<Record<string, { readonly manager: string; readonly at: Micros }>>;
-  /** The latest in each swarm, by its ID. It's absent once a user has changed a service. */
+  /** The latest in each swarm, by its ID. It's absent once a user has changed a service, or the leader has changed. */
   readonly news: Readonly<Record<string, NodeNews | undefined>>;
   /** Each node's engine version as its leader knows it, by the node's ID. */
   readonly versions: Readonly<Record<string, string | undefined>>;
@@ -74,6 +74,7 @@ function latestNews(log: RaftLog): NodeNews | undefined {
     for (const change of log.entry(index)?.changes ?? []) {
       if (change.kind === 'service' && change.before?.specVersion !== change.after?.specVersion) return undefined;
       if (change.kind !== 'node' || !change.before) continue;
+      if (change.after?.status.state === 'unknown' && change.before.status.state === 'ready') return undefined;
       const is = kindOf(change.before, change.after);
       const { id, description, meta } = change.after ?? change.before;
       if (is && description) return { is, nodeId: id, hostname: description.Hostname, at: meta.updatedAt };

@@ -88,8 +88,12 @@ const keptIn = ({ view: { swarm } }: Scene): Reference[] => [
 ];
 
 /** The managers' secrets and configs: the owner's, then those that nothing uses, then the rest. */
-function storeOf(kept: readonly Reference[], owner: Owner | undefined, { view }: Scene, w: Words): Shape {
-  const used = Object.values(view.swarm?.services ?? {}).flatMap(({ spec }) => referencesOf(spec));
+function storeOf(kept: readonly Reference[], owner: Owner | undefined, { view, details }: DataScene, w: Words): Shape {
+  const used = [
+    ...Object.values(view.swarm?.services ?? {}).flatMap(({ spec }) => referencesOf(spec)),
+    // During an update, old tasks still have what the service no longer names.
+    ...Object.values(details).flatMap(({ files }) => files),
+  ];
   const rank = (each: Reference): number =>
     owner?.references.some((other) => isSame(each, other)) ? 0 : used.some((other) => isSame(each, other)) ? 2 : 1;
   const tags = kept

@@ -36,7 +36,7 @@ export function hostOf(row: HostRow, plan: Plan): { tiers: Shape[][]; links: Lin
     .filter(({ isOwn, kind }) => isOwn || (kind !== 'unnamed' && !isNarrow) || !owner)
     .slice(0, hasStore ? 1 : 2);
   const running = owner?.containers.filter(({ host, state }) => host === row.name && state === 'running') ?? [];
-  const mounts = hasDisks && !(hasStore && isNarrow) ? mountLines(running, items, plan) : [];
+  const mounts = hasDisks && !(hasStore && plan.isCrowded) ? mountLines(running, items, plan) : [];
   const top = owner?.service
     ? [...tasksOf(row, owner.service.id, plan), ...fileTags(row, plan), ...mounts]
     : [...running.slice(0, isNarrow ? 1 : 2).flatMap((each) => standaloneOf(each, plan)), ...fileTags(row, plan)];
@@ -76,7 +76,8 @@ function tasksOf(row: HostRow, serviceId: string, { scene, isNarrow, hasStore }:
   const former = own(row).find(({ id, glyph, task }) => moved.includes(id) || (glyph === 'rejected' && task!.upToDate));
   const task = present[0] ?? (former && { ...former, foldsAt: Infinity });
   if (!task) return [];
-  return [{ is: 'tasks', tasks: [task], size: isNarrow && hasStore && task.name.length > 10 ? 'small' : 'medium' }];
+  const isCramped = scene.hosts.length > 6 || (isNarrow && hasStore && task.name.length > 10);
+  return [{ is: 'tasks', tasks: [task], size: isCramped ? 'small' : 'medium' }];
 }
 
 function standaloneOf(container: ContainerView, plan: Plan): Shape[] {

@@ -64,7 +64,9 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
   }
   if (newest) {
     const n = new Set(deliveries.filter((each) => isSame(each, newest)).map(({ host }) => host)).size;
-    return fill(n > 1 ? says.sentToMany : says.sentToOne, {
+    // Another service may use it too.
+    const holders = Object.values(scene.details).filter(({ files }) => files.some((each) => isSame(each, newest)));
+    return fill(holders.length > 1 ? says.sentToMany : says.sentToOne, {
       name: code(newest.name),
       host: code(newest.host),
       service,

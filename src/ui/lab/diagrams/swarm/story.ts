@@ -50,6 +50,8 @@ function summaryOf({ view, hosts, details, t }: Scene<SwarmDetails>, { says }: W
   const workers = members.length - managers;
   const down = details && members.find(({ node }) => node!.state === 'down');
   if (down) return fill(says.news.down, { host: code(down.name) });
+  const resting = details && members.find(({ node }) => node!.availability !== 'active');
+  if (resting) return fill(says.news[resting.node!.availability], { host: code(resting.name) });
   return fill(workers > 0 ? says.members : says.onlyManagers, { managers, workers });
 }
 
@@ -57,6 +59,7 @@ function summaryOf({ view, hosts, details, t }: Scene<SwarmDetails>, { says }: W
 function troubleOf(row: HostRow, { sessions }: SwarmDetails, { says }: Words): Story | undefined {
   const story = (words: string): Story => ({ sentence: fill(words, { host: code(row.name) }), host: row });
   if (row.host.swarm.state === 'locked') return story(says.locked);
+  if (row.status?.glyph === 'unknown') return story(says.unknown);
   if (row.status?.glyph !== 'ready' || row.host.swarm.state === 'pending') return undefined;
   if (!isMember(row)) return story(says.leftUnnoticed);
   return row.name in sessions ? undefined : story(says.silent);
@@ -65,7 +68,7 @@ function troubleOf(row: HostRow, { sessions }: SwarmDetails, { says }: Words): S
 function newsStory({ is, hostname, nodeId }: NodeNews, scene: Scene<SwarmDetails>, w: Words): Story {
   const host = scene.hosts.find(({ name }) => name === hostname);
   if (is === 'joined') return { sentence: summaryOf(scene, w), host };
-  const hasLeft = is === 'down' && host !== undefined && host.host.swarm.nodeId !== nodeId;
+  const hasLeft = is === 'down' && host?.trouble === 'leftSwarm';
   const values = { host: code(hostname), version: scene.details?.versions[nodeId] ?? '' };
   return { sentence: fill(hasLeft ? w.says.left : w.says.news[is], values), host };
 }

@@ -44,7 +44,7 @@ export const dataDiagram = {
     leftUnnamed: 'Each task of {service} gets a new unnamed volume. The old files are left behind.',
     notSent: 'No task of {service} is running, so no container has its secrets or configs.',
     sentToOne: '{name} went only to {host}, where {service} runs.',
-    sentToMany: '{name} went to the {n} nodes where {service} runs.',
+    sentToMany: '{name} went to the {n} {n|node|nodes} where {service} runs.',
     followed: {
       secret: 'The secret followed {service} to {host}.',
       config: 'The config followed {service} to {host}.',

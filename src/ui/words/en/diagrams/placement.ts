@@ -21,8 +21,8 @@ export const placementDiagram = {
   },
   has: {
     active: 'Takes new tasks',
-    pause: 'Paused',
-    drain: 'Drained',
+    pause: 'Takes no new tasks',
+    drain: 'Takes no tasks',
     down: 'Not Ready',
     noLabel: 'No {key} label',
     unknownKey: 'No such key: {key}',

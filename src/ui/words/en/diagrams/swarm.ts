@@ -48,6 +48,7 @@ export const swarmDiagram = {
     separate: 'There are {n} separate swarms, which know nothing about each other.',
     locked: '{host} is locked. It can’t read the swarm’s data without the unlock key.',
     silent: 'The heartbeats from {host} have stopped, but it still counts as Ready.',
+    unknown: 'The leader has just taken over, and is waiting to hear from {host}.',
     leftUnnoticed: '{host} has left the swarm, but the manager hasn’t noticed yet.',
     left: '{host} has left. The swarm lists it as Down until you remove it.',
     join: {

@@ -23,8 +23,8 @@ export const placementDiagram: typeof en.placementDiagram = {
   },
   has: {
     active: '새 태스크 받음',
-    pause: '일시 정지됨',
-    drain: '드레인됨',
+    pause: '새 태스크 안 받음',
+    drain: '태스크 안 받음',
     down: 'Ready 아님',
     noLabel: '{key} 라벨 없음',
     unknownKey: '없는 키: {key}',

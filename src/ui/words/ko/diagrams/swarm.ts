@@ -50,6 +50,7 @@ export const swarmDiagram: typeof en.swarmDiagram = {
     separate: '서로를 모르는 별개의 스웜이 {n}개 있어요.',
     locked: '{host|이/가} 잠겼어요. 잠금 해제 키가 있어야 스웜의 데이터를 읽을 수 있어요.',
     silent: '{host}의 하트비트가 끊겼지만 상태는 아직 Ready예요.',
+    unknown: '방금 리더가 된 매니저가 {host}의 소식을 기다리고 있어요.',
     leftUnnoticed: '{host|이/가} 스웜에서 나갔지만 매니저는 아직 몰라요.',
     left: '{host|이/가} 나갔어요. 지우기 전까지는 목록에 Down으로 남아요.',
     join: {

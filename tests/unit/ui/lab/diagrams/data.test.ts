@@ -72,3 +72,11 @@ test('a standalone container’s volume outlives it', async () => {
   await lab.run('docker rm -f site');
   expect(wordsIn(await lab.picture('data'), manager)).toContain('unused, holds 2 items');
 });
+
+test('a secret is in use while any container has it, and isn’t said to be on one node only if it’s on two', async () => {
+  await create('--secret password');
+  await swarm.run(`docker service create -q --name api --constraint ${on(second)} --secret password nginx`);
+  expect((await swarm.picture('data')).sentence).toBe('`password` went to the 1 node where `api` runs.');
+  await swarm.run('docker service rm api; docker service update -d --update-order start-first --secret-rm password db');
+  expect(wordsOf((await swarm.picture('data')).above)).toContain('Secret password');
+});
