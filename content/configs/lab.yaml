@@ -9,6 +9,7 @@ setup:
 
 steps:
   make:
+    diagram: data
     checks:
       - { config: registry-config, contains: 'level: debug' }
       - { config: registry-config, contains: 'storage:' }
@@ -18,6 +19,7 @@ steps:
       - docker config create registry-config config.yml
 
   decode:
+    diagram: data
     checks:
       - question: addr
     outputs:
@@ -27,6 +29,7 @@ steps:
         mark: addr
 
   use:
+    diagram: data
     checks:
       - { service: yml_registry, config: registry-config, target: /etc/docker/registry/config.yml }
       - { service: yml_registry, running: 1 }
@@ -37,6 +40,7 @@ steps:
         mark: level
 
   replace:
+    diagram: data
     setup:
       # Learners may have deleted the file, since the swarm has its content. They need it again for this edit.
       - test -e config.yml || docker config inspect -f "{{json .Spec.Data}}" registry-config | tr -d \" | base64 -d > config.yml
@@ -52,6 +56,7 @@ steps:
       - docker service update --config-rm registry-config --config-add source=registry-config-v2,target=/etc/docker/registry/config.yml yml_registry
 
   everywhere:
+    diagram: data
     checks:
       - { service: site, config: page, target: /usr/share/nginx/html/index.html }
       - { file: /usr/share/nginx/html/index.html, service: site, contains: hello }
@@ -59,6 +64,7 @@ steps:
       - { requests: site, answered-by: 3 }
 
   on-your-own:
+    diagram: data
     own: true
     variants:
       - { bye: sorry }

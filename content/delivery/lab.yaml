@@ -24,6 +24,7 @@ setup:
 
 steps:
   push:
+    diagram: replicas
     checks:
       - { volume: tags, pushed: shop:7c1f }
     solution:
@@ -35,6 +36,7 @@ steps:
         run: docker push swarm-manager:5000/shop:7c1f
 
   who-pulls:
+    diagram: replicas
     setup:
       - echo s3cret > password; docker login -u ci --password-stdin swarm-manager:5000 < password
     checks:
@@ -50,6 +52,7 @@ steps:
         mark: denied
 
   remote:
+    diagram: replicas
     checks:
       - { service: shop_web, running: 3, image: swarm-manager:5000/shop:7c1f }
     solution:
@@ -59,6 +62,7 @@ steps:
         run: TAG=7c1f docker --context prod stack deploy --with-registry-auth -c shop.yml shop
 
   verdict:
+    diagram: replicas
     setup:
       # The step before can be solved without the context.
       - host: builder
@@ -78,6 +82,7 @@ steps:
         run: docker --context prod service inspect -f '{{json .UpdateStatus}}' shop_web | grep -v rollback; echo status $?
 
   same-tag:
+    diagram: replicas
     setup:
       - file: /root/Dockerfile
         host: builder
@@ -96,6 +101,7 @@ steps:
         run: curl swarm-manager:8080
 
   on-your-own:
+    diagram: replicas
     own: true
     variants:
       - { e52d: 7c4a }

@@ -10,6 +10,7 @@ setup:
 
 steps:
   paused:
+    diagram: replicas
     checks:
       - { service: web, update: paused }
       - question: reached
@@ -20,6 +21,7 @@ steps:
         columns: [NAME, IMAGE, CURRENT STATE]
 
   rollback:
+    diagram: replicas
     checks:
       - { service: web, image: demo/web:1.0, running: 3 }
     solution:
@@ -31,6 +33,7 @@ steps:
         columns: [NAME, IMAGE, CURRENT STATE]
 
   rollback-twice:
+    diagram: replicas
     checks:
       - id: web-back-2
         seen: { service: web, spec-image: demo/web:2.0-crash }
@@ -42,6 +45,7 @@ steps:
         columns: [NAME, IMAGE]
 
   automatic:
+    diagram: replicas
     setup:
       - docker service update -d --image demo/web:1.0 web
       - until: { service: web, image: demo/web:1.0, running: 3 }
@@ -60,6 +64,7 @@ steps:
         mark: rollback_
 
   canary:
+    diagram: replicas
     checks:
       - id: web-paused-one
         seen:
@@ -73,6 +78,7 @@ steps:
         columns: [NAME, IMAGE, CURRENT STATE]
 
   continue:
+    diagram: replicas
     checks:
       - id: every-slot-web
         seen: { tasks: web, image: demo/web:2.0-crash, slots: 3 }
@@ -90,6 +96,7 @@ steps:
         mark: completed
 
   on-your-own:
+    diagram: replicas
     own: true
     variants:
       - { demo/web:3.0: demo/web:1.9, demo/web:1.1: demo/web:1.0 }

@@ -6,15 +6,18 @@ swarm: []
 
 steps:
   init:
+    diagram: swarm
     checks:
       - { node: swarm-manager, role: manager }
 
   join-one:
+    diagram: swarm
     checks:
       - { node: swarm-worker1, role: worker }
       - { node: swarm-worker1, status: ready }
 
   join-two:
+    diagram: swarm
     checks:
       - { swarm: { ready: 3 } }
     solution:
@@ -28,6 +31,7 @@ steps:
         columns: [ID, HOSTNAME, STATUS, MANAGER STATUS]
 
   first-service:
+    diagram: replicas
     review: true
     variants:
       - { web: site, demo/web:1.0: demo/web:1.1, 3: 2, three: two, 8080: 8000 }
@@ -40,6 +44,7 @@ steps:
         columns: [NAME, NODE, CURRENT STATE]
 
   requests:
+    diagram: networks
     checks:
       - { port: 8080, answered: 6 }
     outputs:
@@ -48,6 +53,7 @@ steps:
         run: for i in $(seq 6); do curl -s -m 2 192.168.99.101:8080; done
 
   power-off:
+    diagram: replicas
     introduces: [power, fast-forward]
     setup:
       - visitors: 8080

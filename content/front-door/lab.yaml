@@ -16,6 +16,8 @@ setup:
 
 steps:
   proxy:
+    diagram: routes
+    diagnosis: true
     checks:
       - { service: front_proxy, running: 1 }
       - { service: front_proxy, constraint: node.role==manager, id: on-a-manager }
@@ -29,6 +31,8 @@ steps:
         mark: node.role
 
   route:
+    diagram: routes
+    diagnosis: true
     checks:
       - { proxy: front_proxy, forwards-to: site_shop }
     solution:
@@ -44,6 +48,8 @@ steps:
         mark: labels
 
   port-missing:
+    diagram: routes
+    diagnosis: true
     checks:
       - { proxy: front_proxy, forwards-to: site_blog }
     solution:
@@ -64,6 +70,7 @@ steps:
         run: sed -n '/^  blog/,$p' site.yml | grep -A 2 labels
 
   tls:
+    diagram: routes
     setup:
       - file: /root/secure.yml
         from: secure.yml
@@ -79,6 +86,7 @@ steps:
       - curl -iL --cacert site.crt http://shop.lab.test
 
   caller:
+    diagram: networks
     setup:
       - host: swarm-worker1
         run: ssh swarm-manager 'cat *.crt' > site.crt
@@ -99,6 +107,7 @@ steps:
         mark: host
 
   release:
+    diagram: replicas
     setup:
       - { visitors: 443, domain: shop.lab.test, trust: /root/site.crt }
     checks:
@@ -120,6 +129,7 @@ steps:
         run: grep lbswarm site.yml
 
   on-your-own:
+    diagram: routes
     own: true
     variants:
       - { docs: manual, docs.lab.test: docs.lab.test }

@@ -5,6 +5,7 @@ highlights: [--health-cmd]
 
 steps:
   too-early:
+    diagram: replicas
     setup:
       - visitors: 8081
     checks:
@@ -17,6 +18,7 @@ steps:
         columns: [NAME, DESIRED STATE, CURRENT STATE]
 
   add-check:
+    diagram: replicas
     checks:
       - { service: slow, health-check: true, running: all }
       - { tasks: slow, healthy: 1 }
@@ -36,6 +38,7 @@ steps:
         mark: healthy
 
   safe-release:
+    diagram: replicas
     setup:
       - docker service create -d --name web --replicas 2 -p 8080:80 --health-cmd 'wget -qO- http://localhost/health || exit 1' --health-interval 2s --health-retries 2 demo/web:1.0
       - until: { all: [{ service: web, running: 2 }, { tasks: web, healthy: 2 }] }
@@ -53,6 +56,7 @@ steps:
         mark: rollback_
 
   falls-ill:
+    diagram: replicas
     checks:
       - { tasks: web, unhealthy: 1 }
       - { service: web, running: 2 }
@@ -74,6 +78,7 @@ steps:
         mark: unhealthy
 
   on-your-own:
+    diagram: replicas
     own: true
     variants:
       - { shop: store, 2: 3, two: three, both: all three }

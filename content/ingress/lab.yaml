@@ -5,6 +5,7 @@ highlights: [--publish, curl]
 
 steps:
   publish:
+    diagram: networks
     introduces: [browser]
     checks:
       - { service: hostname, running: 4, publish: 80:80 }
@@ -14,6 +15,7 @@ steps:
         mark: :80->80
 
   any-door:
+    diagram: networks
     checks:
       - { port: 80, host: swarm-manager, answered: 1 }
       - { port: 80, host: swarm-worker1, answered: 1 }
@@ -21,6 +23,7 @@ steps:
       - { requests: hostname, answered-by: 4 }
 
   empty-node:
+    diagram: networks
     setup:
       - visitors: 80
     checks:
@@ -29,6 +32,7 @@ steps:
       - { id: tried-empty-node, requests: hostname, routing-mesh: true }
 
   busy-port:
+    diagram: networks
     checks:
       - { service: hostname, publish: 8080:80 }
       - { port: 8080, answered: 1 }
@@ -38,6 +42,7 @@ steps:
       - curl -s 192.168.99.102:8080; echo
 
   host-mode:
+    diagram: networks
     setup:
       - visitors: 9090
     checks:
@@ -53,6 +58,7 @@ steps:
         mark: from
 
   on-your-own:
+    diagram: networks
     own: true
     variants:
       - { shop: forum, 쇼핑몰: 게시판, 8000: 9000 }

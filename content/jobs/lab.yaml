@@ -5,6 +5,7 @@ highlights: [--mode replicated-job]
 
 steps:
   once:
+    diagram: replicas
     checks:
       - { service: migrate, mode: replicated-job, completed: 1 }
     solution:
@@ -16,6 +17,7 @@ steps:
         mark: completed
 
   batch:
+    diagram: replicas
     checks:
       - { service: batch, completed: 5 }
       - id: more-than-two
@@ -27,6 +29,7 @@ steps:
         mark: batch
 
   per-node:
+    diagram: replicas
     checks:
       - { service: sweep, mode: global-job, completed: 3 }
     outputs:
@@ -36,6 +39,7 @@ steps:
         columns: [NODE, DESIRED STATE, CURRENT STATE]
 
   again:
+    diagram: replicas
     checks:
       - { service: migrate, reruns: '>= 1', completed: 1 }
     solution:
@@ -48,6 +52,7 @@ steps:
         columns: [NAME, CURRENT STATE]
 
   on-your-own:
+    diagram: replicas
     own: true
     variants:
       - { load: import, 4: 6, four: six, 네 번: 여섯 번 }

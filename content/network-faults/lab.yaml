@@ -15,6 +15,8 @@ setup:
 
 steps:
   blocked:
+    diagram: networks
+    diagnosis: true
     setup:
       - host: swarm-worker2
         run: iptables -A INPUT -p udp --dport 4789 -j DROP
@@ -37,6 +39,8 @@ steps:
         mark: '4789'
 
   large:
+    diagram: networks
+    diagnosis: true
     setup:
       - { degrade: [swarm-worker1, swarm-worker2], mtu: 1400 }
     checks:
@@ -52,6 +56,8 @@ steps:
         run: docker exec $(docker ps -q -f name=client) sh -c 'wget -qO- -T 3 api/list.txt | tail -1'
 
   idle:
+    diagram: networks
+    diagnosis: true
     setup:
       - docker service create -d --name pool --network narrow -e EVERY=1200 demo/pool:1
       - until: { service: pool, running: 1 }
@@ -68,6 +74,8 @@ steps:
         mark: error
 
   dns:
+    diagram: networks
+    diagnosis: true
     setup:
       - docker service create -d --name old --network name=narrow,alias=api demo/web:1.0
       - until: { service: old, running: 1 }
@@ -89,6 +97,8 @@ steps:
         mark: '^Address: 10'
 
   on-your-own:
+    diagram: networks
+    diagnosis: true
     own: true
     variants:
       - { swarm-worker2: swarm-worker1 }

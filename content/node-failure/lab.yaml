@@ -13,6 +13,7 @@ setup:
 
 steps:
   power-off:
+    diagram: replicas
     checks:
       - { node: swarm-worker1, status: down }
       - { host: swarm-worker1, power: off }
@@ -25,6 +26,7 @@ steps:
         mark: Down
 
   replaced:
+    diagram: replicas
     checks:
       - { service: web, running: 6 }
       - question: replicas
@@ -39,6 +41,7 @@ steps:
         columns: [NAME, DESIRED STATE, CURRENT STATE]
 
   comes-back:
+    diagram: replicas
     checks:
       - { node: swarm-worker1, status: ready }
       - { id: back-at-work, tasks: agent, node: swarm-worker1, running: 1 }
@@ -54,6 +57,7 @@ steps:
         columns: [NAME, CURRENT STATE, ERROR]
 
   stop-engine:
+    diagram: replicas
     introduces: [tools]
     checks:
       - id: swarm-worker2-down
@@ -71,6 +75,7 @@ steps:
         run: systemctl start docker
 
   cut-cable:
+    diagram: replicas
     introduces: [cable]
     setup:
       - docker service update --force web
@@ -90,6 +95,7 @@ steps:
         mark: web\.
 
   on-your-own:
+    diagram: replicas
     own: true
     checks:
       - { swarm: { ready: 3 } }

@@ -12,6 +12,7 @@ setup:
 
 steps:
   label:
+    diagram: swarm
     checks:
       - { node: swarm-worker1, label: disk=ssd }
     solution:
@@ -24,6 +25,7 @@ steps:
         mark: disk
 
   pause:
+    diagram: placement
     checks:
       - { node: swarm-worker2, availability: pause }
       - { service: web, running: 9 }
@@ -37,6 +39,7 @@ steps:
         mark: Pause
 
   drain:
+    diagram: swarm
     introduces: [drain]
     setup:
       - visitors: 8080
@@ -50,6 +53,7 @@ steps:
         mark: legacy
 
   return:
+    diagram: swarm
     checks:
       - { node: swarm-worker1, availability: active }
       - { node: swarm-worker2, availability: active }
@@ -61,6 +65,7 @@ steps:
         columns: [NAME, CURRENT STATE]
 
   leave:
+    diagram: swarm
     checks:
       - { node: swarm-worker2, rejoined: true, listed: 1 }
       - { swarm: { ready: 3 } }
@@ -78,6 +83,7 @@ steps:
         columns: [ID, HOSTNAME, STATUS]
 
   on-your-own:
+    diagram: swarm
     own: true
     variants:
       - { swarm-worker1: swarm-worker2 }

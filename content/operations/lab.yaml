@@ -19,6 +19,7 @@ setup:
 
 steps:
   events:
+    diagram: replicas
     checks:
       - question: which
       - question: howMany
@@ -31,6 +32,8 @@ steps:
         mark: replicas\.old
 
   logs:
+    diagram: replicas
+    diagnosis: true
     checks:
       - { tasks: web, replaced-on: swarm-manager, kept: true, except: swarm-manager }
       - { service: web, running: 3 }
@@ -48,6 +51,8 @@ steps:
         mark: Failed
 
   why:
+    diagram: placement
+    diagnosis: true
     checks:
       - { service: report, running: 1 }
     solution:
@@ -66,6 +71,7 @@ steps:
         mark: Pause
 
   history:
+    diagram: replicas
     checks:
       - { swarm: { task-history-limit: 2 } }
     outputs:
@@ -75,6 +81,7 @@ steps:
         mark: Task History
 
   autolock:
+    diagram: swarm
     checks:
       - { swarm: { autolock: true } }
       - id: swarm-manager-locked
@@ -92,6 +99,8 @@ steps:
         mark: needs to be unlocked
 
   on-your-own:
+    diagram: placement
+    diagnosis: true
     own: true
     variants:
       - { mail: email, zone: region, b: east }

@@ -9,6 +9,7 @@ setup:
 
 steps:
   list:
+    diagram: networks
     checks:
       - question: spanning
       - question: gateway
@@ -18,6 +19,7 @@ steps:
         mark: docker_gwbridge|ingress
 
   cards:
+    diagram: networks
     checks:
       - question: card
       - question: twice
@@ -28,6 +30,7 @@ steps:
         mark: inet
 
   create:
+    diagram: networks
     checks:
       - { network: myoverlay, driver: overlay, subnet: 10.0.9.0/24 }
     solution:
@@ -35,6 +38,7 @@ steps:
       - docker network ls --filter driver=overlay
 
   attach:
+    diagram: networks
     checks:
       - { service: api, network: myoverlay, running: 2 }
     solution:
@@ -48,6 +52,7 @@ steps:
         mark: IPv4Address
 
   two-networks:
+    diagram: networks
     setup:
       - docker network create -d overlay other
       - docker service create -d --name client --network other --constraint node.role==manager --init alpine sleep 10000
@@ -63,6 +68,7 @@ steps:
         mark: web
 
   attachable:
+    diagram: networks
     checks:
       - { container: probe, on-overlay: true }
     solution:
@@ -70,6 +76,7 @@ steps:
       - docker run -d --name probe --network lab alpine sleep 10000
 
   on-your-own:
+    diagram: networks
     own: true
     variants:
       - { backend: private, store: sessions }

@@ -5,6 +5,7 @@ highlights: [--constraint]
 
 steps:
   role:
+    diagram: placement
     # With a task on the manager already, the scheduler would choose a worker.
     setup:
       - docker service create -d --name monitor --constraint node.role==manager demo/web:1.0
@@ -17,6 +18,7 @@ steps:
         mark: swarm-manager
 
   label:
+    diagram: placement
     checks:
       - id: cache-waiting-pending
         seen: { tasks: cache, pending: true }
@@ -34,6 +36,7 @@ steps:
         columns: [ERROR]
 
   label-moves:
+    diagram: placement
     checks:
       - { service: cache, running: 1, evicted: true }
       - { id: settled, tasks: cache, moved: true }
@@ -44,6 +47,7 @@ steps:
         columns: [NAME, NODE, CURRENT STATE]
 
   spread:
+    diagram: placement
     setup:
       - docker node update --label-add rack=r1 swarm-manager
       - docker node update --label-add rack=r1 swarm-worker1
@@ -58,6 +62,7 @@ steps:
         mark: swarm-worker2
 
   max:
+    diagram: placement
     checks:
       - id: one-three-four
         seen: { tasks: one, pending: true, running: 3 }
@@ -75,6 +80,8 @@ steps:
         mark: max 1 per node
 
   reserve:
+    diagram: placement
+    diagnosis: true
     setup:
       - docker service create -d --name mem --reserve-memory 900G nginx
       - until: { tasks: mem, pending: true }
@@ -91,6 +98,7 @@ steps:
         columns: [ERROR]
 
   on-your-own:
+    diagram: placement
     own: true
     variants:
       - { report: backup, 4: 2, four: two, r1: r2, r2: r1, swarm-worker2: swarm-worker1 }

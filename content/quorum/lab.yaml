@@ -22,6 +22,7 @@ steps:
         mark: Leader|Reachable
 
   leader-dies:
+    diagram: managers
     # If the leader failed while it adds a manager, the others would not learn of the new one, so wait.
     setup:
       - sleep 3

@@ -14,6 +14,7 @@ setup:
 
 steps:
   scale-trick:
+    diagram: placement
     checks:
       - { service: web, running: 6 }
       - { tasks: web, balanced: true }
@@ -30,6 +31,7 @@ steps:
         columns: [NAME, NODE, CURRENT STATE]
 
   force:
+    diagram: replicas
     setup:
       - docker node update --availability drain swarm-worker1
       - until: { tasks: web, node: swarm-worker1, running: 0 }
@@ -49,6 +51,7 @@ steps:
         columns: [NAME, NODE, CURRENT STATE]
 
   grow-into:
+    diagram: placement
     checks:
       - { tasks: web, node: swarm-worker3, running: '>= 2', kept: true }
     solution:
@@ -62,6 +65,7 @@ steps:
         columns: [NAME, NODE, CURRENT STATE]
 
   shrink:
+    diagram: placement
     checks:
       - { service: web, running: 4 }
       - { id: survivors, tasks: web, balanced: true }
@@ -71,6 +75,7 @@ steps:
         columns: [NAME, NODE, CURRENT STATE]
 
   on-your-own:
+    diagram: replicas
     own: true
     variants:
       - { swarm-worker2: swarm-worker1 }

@@ -5,6 +5,7 @@ highlights: [service update --image]
 
 steps:
   before:
+    diagram: replicas
     checks:
       - { service: myweb2, running: 3, image: nginx:1.10 }
     solution:
@@ -16,6 +17,7 @@ steps:
         mark: sha256
 
   update:
+    diagram: replicas
     checks:
       - { service: myweb2, image: nginx:1.11, update: completed }
     outputs:
@@ -25,6 +27,7 @@ steps:
         columns: [NAME, IMAGE, CURRENT STATE]
 
   policy:
+    diagram: replicas
     checks:
       - { service: myweb3, update-delay: 10s, update-parallelism: 2, running: 4 }
     outputs:
@@ -34,6 +37,7 @@ steps:
         mark: Parallelism|Delay
 
   timed:
+    diagram: replicas
     introduces: [speed, timeline]
     checks:
       - { service: myweb3, image: nginx:1.11, update: completed }
@@ -48,6 +52,7 @@ steps:
         mark: completed
 
   no-gap:
+    diagram: replicas
     # Nodes learn of a published port a moment after its task has started.
     setup:
       - docker service create -d --name solo -p 8080:80 demo/web:1.0
@@ -60,6 +65,7 @@ steps:
       - { service: solo, zero-downtime: true }
 
   what-replaces:
+    diagram: replicas
     checks:
       - { service: solo, label: team=a, env: A=1 }
       - question: keeper
@@ -70,6 +76,7 @@ steps:
         mark: Running
 
   on-your-own:
+    diagram: replicas
     own: true
     variants:
       - { nginx:1.25: nginx:1.26, 5: 3, five: three }

@@ -12,6 +12,7 @@ setup:
 
 steps:
   make:
+    diagram: data
     checks:
       - { secret: my_mysql_password }
     outputs:
@@ -21,6 +22,7 @@ steps:
         mark: '"Name"'
 
   use:
+    diagram: data
     # The learner would wait for the download.
     setup:
       - docker pull -q mysql:8.4 &
@@ -39,6 +41,7 @@ steps:
         mark: _FILE
 
   inside:
+    diagram: data
     checks:
       - question: where
     solution:
@@ -52,6 +55,7 @@ steps:
         mark: r--r--r--
 
   rotate:
+    diagram: data
     checks:
       - { service: mysql, secret: my_mysql_password_v2, target: /run/secrets/mysql_root_password }
       - { service: mysql, secret: my_mysql_password_v2, target: /run/secrets/mysql_password }
@@ -65,6 +69,7 @@ steps:
         mark: Shutdown
 
   clean:
+    diagram: data
     checks:
       - { secret: my_mysql_password, exists: false }
       - { service: mysql, running: 1 }
@@ -73,6 +78,7 @@ steps:
       - docker secret ls
 
   fix-reports:
+    diagram: data
     checks:
       - { service: reports, password-in-env: false }
       - { service: reports, secret: my_mysql_password_v2, target: /run/secrets/db_password }
@@ -83,6 +89,7 @@ steps:
         mark: _FILE
 
   on-your-own:
+    diagram: data
     own: true
     variants:
       - { api_key: payment_key, app: checkout }

@@ -9,6 +9,7 @@ setup:
 
 steps:
   kill-one:
+    diagram: replicas
     checks:
       - { tasks: web, failed: 1, exited: true }
       - { service: web, running: 3 }
@@ -20,6 +21,7 @@ steps:
         columns: [NAME, DESIRED STATE, CURRENT STATE]
 
   how-it-died:
+    diagram: replicas
     checks:
       - { id: stopped, tasks: web, complete: 1, exited: true }
       - { tasks: web, failed: 1, exited: true }
@@ -32,6 +34,7 @@ steps:
         columns: [NAME, CURRENT STATE, ERROR]
 
   slower:
+    diagram: replicas
     checks:
       - { service: web, restart-delay: 15s }
       # With the default delay, a new task waits for five seconds.
@@ -40,6 +43,7 @@ steps:
       - { service: web, running: 3 }
 
   crash-loop:
+    diagram: replicas
     checks:
       - { tasks: loop, failed: 2, stopped: true }
     solution:
@@ -53,6 +57,7 @@ steps:
         columns: [NAME, CURRENT STATE, ERROR]
 
   exits-zero:
+    diagram: replicas
     checks:
       - { tasks: shell, complete: 1 }
       - { service: shell, stable-for: 10s }
@@ -69,6 +74,7 @@ steps:
         columns: [NAME, CURRENT STATE, ERROR]
 
   on-your-own:
+    diagram: replicas
     own: true
     variants:
       - { flaky: cart, 20: 45 }

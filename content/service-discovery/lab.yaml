@@ -10,6 +10,7 @@ setup:
 
 steps:
   by-name:
+    diagram: networks
     checks:
       - { requests: api, from: client, answered-by: 2 }
     outputs:
@@ -20,21 +21,25 @@ steps:
         mark: '^Address: 10'
 
   grow-b:
+    diagram: networks
     checks:
       - { service: api, running: 3 }
       - { requests: api, from: client, answered-by: 3 }
       - { tasks: client, kept: true }
 
   tasks-name:
+    diagram: networks
     checks:
       - question: listed
 
   two-vips:
+    diagram: networks
     checks:
       - { service: api, vip-on: extra }
       - { service: api, vip-on: app, running: 3 }
 
   dnsrr:
+    diagram: networks
     checks:
       - { service: direct, endpoint-mode: dnsrr, network: app, running: 3 }
     solution:
@@ -47,6 +52,7 @@ steps:
         mark: '^Address: 10'
 
   on-your-own:
+    diagram: networks
     own: true
     variants:
       - { shop: cart }

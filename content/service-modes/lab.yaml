@@ -7,6 +7,7 @@ swarm: [swarm-manager, swarm-worker1, swarm-worker2]
 
 steps:
   replicated:
+    diagram: replicas
     checks:
       - { service: myweb, mode: replicated, running: 2 }
     solution:
@@ -17,6 +18,7 @@ steps:
         mark: 2/2
 
   scale-up:
+    diagram: replicas
     checks:
       - { service: myweb, running: 4 }
     solution:
@@ -27,6 +29,7 @@ steps:
         mark: myweb\.[34]
 
   to-zero:
+    diagram: replicas
     checks:
       - id: myweb-no-tasks
         seen: { service: myweb, scaled-to-zero: true }
@@ -38,6 +41,7 @@ steps:
         mark: 4/0
 
   global:
+    diagram: replicas
     checks:
       - { service: global_web, mode: global, running: 3 }
     solution:
@@ -48,6 +52,7 @@ steps:
         run: docker service ps global_web
 
   new-node:
+    diagram: replicas
     checks:
       # Their usual words would answer the prediction.
       - { id: new-node-works, tasks: global_web, node: swarm-worker3, running: 1 }
@@ -62,6 +67,7 @@ steps:
         mark: 4/4
 
   switch-mode:
+    diagram: replicas
     checks:
       - { service: myweb, mode: global, running: 4 }
     solution:
@@ -76,6 +82,7 @@ steps:
         mark: myweb
 
   on-your-own:
+    diagram: replicas
     own: true
     variants:
       - { agent: monitor, api: orders, 5: 4, five: four }

@@ -5,6 +5,7 @@ highlights: [service create, service ps]
 
 steps:
   create:
+    diagram: replicas
     introduces: [why]
     checks:
       - { service: myweb, running: 2, publish: 80:80 }
@@ -14,6 +15,7 @@ steps:
         mark: 2/2
 
   find-it:
+    diagram: replicas
     checks:
       - question: where
       - question: named
@@ -25,6 +27,7 @@ steps:
         columns: [IMAGE, PORTS, NAMES]
 
   mark-one:
+    diagram: replicas
     checks:
       - { requests: myweb, answered-by: 2 }
       - { id: edited, requests: myweb, responses-differ: true }
@@ -34,6 +37,7 @@ steps:
         mark: hi
 
   bad-image:
+    diagram: replicas
     checks:
       - { tasks: typo, rejected: 1 }
       - { service: typo, running: 1 }
@@ -56,6 +60,7 @@ steps:
         columns: [ERROR]
 
   remove:
+    diagram: replicas
     checks:
       - { service: myweb, exists: false }
       - { service: typo, exists: false }
@@ -66,6 +71,7 @@ steps:
         run: docker service ls
 
   on-your-own:
+    diagram: replicas
     own: true
     variants:
       - { shop: store, '1.25': '1.27', 3: 2, three: two, 8080: 8090 }

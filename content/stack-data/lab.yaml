@@ -11,6 +11,7 @@ setup:
 
 steps:
   deploy:
+    diagram: data
     checks:
       - { service: shop_web, running: 1 }
       - { service: shop_api, running: 1 }
@@ -18,6 +19,7 @@ steps:
       - { volume: shop_data, hosts: '>= 1' }
 
   new-config:
+    diagram: data
     checks:
       - { file: /usr/share/nginx/html/index.html, service: shop_web, contains: on sale }
       - { service: shop_web, running: 1 }
@@ -33,6 +35,7 @@ steps:
         mark: page_v2
 
   networks:
+    diagram: networks
     setup:
       - file: /root/shop.yml
         from: new-config/shop.yml
@@ -54,6 +57,7 @@ steps:
         mark: networks
 
   remove:
+    diagram: data
     checks:
       - { service: shop_web, exists: false }
       - { service: shop_api, exists: false }
@@ -61,6 +65,7 @@ steps:
       - { volume: shop_data, hosts: '>= 1' }
 
   on-your-own:
+    diagram: data
     own: true
     variants:
       - { notes: drafts, 메모: 초안 }

@@ -9,6 +9,7 @@ setup:
 
 steps:
   deploy:
+    diagram: replicas
     introduces: [editor]
     checks:
       - { service: shop_web, running: 2 }
@@ -19,6 +20,7 @@ steps:
         mark: shop_redis
 
   edit:
+    diagram: replicas
     checks:
       # docker stack deploy also updates unchanged services, but commands for shop_web don't touch redis.
       - { stack: shop, redeployed: redis }
@@ -30,6 +32,7 @@ steps:
       - docker stack deploy -c shop.yml shop
 
   drift:
+    diagram: replicas
     # The previous step can be solved with another file.
     setup:
       - file: /root/shop.yml
@@ -41,6 +44,7 @@ steps:
       - { service: shop_web, running: 4 }
 
   compose-keys:
+    diagram: replicas
     setup:
       - file: /root/shop.yml
         from: compose-keys/shop.yml
@@ -60,6 +64,7 @@ steps:
         mark: mem_limit
 
   release:
+    diagram: replicas
     was: new-config
     setup:
       - file: /root/shop.yml
@@ -75,6 +80,7 @@ steps:
       - docker service ps shop_web
 
   tear-down:
+    diagram: replicas
     checks:
       # This must last for a moment, because removing the whole stack also removes redis just before web.
       - id: stack-without-shop
@@ -89,6 +95,7 @@ steps:
       - docker stack rm shop
 
   on-your-own:
+    diagram: replicas
     own: true
     variants:
       - { blog: wiki, 블로그: 위키, 2: 3, two: three }

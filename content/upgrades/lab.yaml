@@ -24,6 +24,7 @@ setup:
 
 steps:
   backup:
+    diagram: managers
     checks:
       - { volume: backups, swarm-backup: /swarm.tgz, shown-as: /backup/swarm.tgz }
       - { swarm: { managers: 3 }, confirmed: true }
@@ -32,6 +33,7 @@ steps:
         never: { swarm: { stopped-managers: 2, among: [swarm-manager, swarm-manager2, swarm-manager3] } }
 
   disaster:
+    diagram: managers
     setup:
       # The learner's archive may have other paths than the text's, which is unpacked in /var/lib/docker. Repack it.
       - host: swarm-worker1
@@ -58,6 +60,7 @@ steps:
       - docker swarm init --force-new-cluster --advertise-addr 192.168.99.101
 
   roll:
+    diagram: swarm
     setup:
       - { power: on, host: swarm-manager2 }
       - { power: on, host: swarm-manager3 }
@@ -82,6 +85,7 @@ steps:
       - docker node update --availability active swarm-manager2
 
   on-your-own:
+    diagram: swarm
     own: true
     review: false # It continues the upgrade of the steps before, with a script that the text shows.
     setup:

@@ -5,6 +5,7 @@ highlights: [--mount type=volume]
 
 steps:
   run-v:
+    diagram: data
     checks:
       - { volume: myvolume, in-use-on: swarm-manager }
       - { host: swarm-manager, bind: /root, target: /root }
@@ -14,12 +15,14 @@ steps:
         mark: myvolume
 
   mount:
+    diagram: data
     checks:
       - { service: store, volume: notes, target: /data }
       - { file: /data/memo, service: store, contains: memo }
       - { service: store, running: 1 }
 
   moved:
+    diagram: data
     checks:
       - { tasks: store, moved: true }
       - { service: store, running: 1 }
@@ -27,6 +30,7 @@ steps:
       - { file: /memo, volume: notes, contains: memo }
 
   pin:
+    diagram: data
     # In the previous step, the learner may have drained the node.
     setup:
       - docker node update --availability active {before:store}
@@ -35,6 +39,8 @@ steps:
       - { service: store, pinned: true, running: 1 }
 
   bind:
+    diagram: data
+    diagnosis: true
     setup:
       - mkdir -p /srv/conf; echo on > /srv/conf/mode
     checks:
@@ -58,6 +64,7 @@ steps:
         columns: [ERROR]
 
   on-your-own:
+    diagram: data
     own: true
     variants:
       - { cache: cart, cachedata: cartdata, swarm-worker1: swarm-worker2 }

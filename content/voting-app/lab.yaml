@@ -13,6 +13,7 @@ setup:
 
 steps:
   write:
+    diagram: replicas
     checks:
       - { stack: app, services: 5 }
       - { service: app_db, publish: none }
@@ -30,6 +31,7 @@ steps:
         mark: app_db
 
   vote:
+    diagram: networks
     checks:
       - { database: app_db, votes: 1 }
       - { port: 5001, opened-in-browser: true }
@@ -46,6 +48,7 @@ steps:
         mark: ' 1$'
 
   secret:
+    diagram: data
     checks:
       - { service: app_db, secret: db_password, password-in-env: false }
       - { database: app_db, password: postgres }
@@ -63,6 +66,7 @@ steps:
         mark: does not exist
 
   data:
+    diagram: data
     checks:
       - { service: app_db, pinned: true }
       - { database: app_db, votes-survived: true }
@@ -78,6 +82,7 @@ steps:
         run: docker rm -f $(docker ps -q -f name=app_db)
 
   release:
+    diagram: replicas
     setup:
       - visitors: 5000
     checks:
@@ -92,6 +97,7 @@ steps:
       - curl -s localhost:5000 | grep title
 
   storm:
+    diagram: managers
     setup:
       - { power: off, host: swarm-manager }
       - { power: off, host: swarm-worker1 }
@@ -129,6 +135,7 @@ steps:
         mark: Down|Leader
 
   hand-over:
+    diagram: swarm
     setup:
       - visitors: off
     checks:

@@ -21,6 +21,8 @@ setup:
 
 steps:
   full:
+    diagram: replicas
+    diagnosis: true
     checks:
       - { host: swarm-worker1, disk-full: false }
       - { service: api, log-rotation: true, running: 1 }
@@ -32,6 +34,7 @@ steps:
       - docker service update -q --log-driver json-file --log-opt max-size=10m --log-opt max-file=3 api
 
   metrics:
+    diagram: networks
     checks:
       - { service: mon_exporter, running: 3 }
       - { requests: mon_exporter, from: mon_prometheus, every-task: true }
@@ -48,6 +51,7 @@ steps:
         mark: tasks
 
   alerts:
+    diagram: replicas
     checks:
       - { service: mon_prometheus, alert-firing: NodeDown }
     solution:
@@ -61,6 +65,7 @@ steps:
         run: grep -A 1 NodeDown prometheus/rules.yml
 
   clean:
+    diagram: replicas
     setup:
       - { power: on, host: swarm-worker2 }
       - until: { swarm: { ready: 3 } }
@@ -73,6 +78,8 @@ steps:
       - docker service logs --raw clean | grep reclaimed
 
   on-your-own:
+    diagram: replicas
+    diagnosis: true
     own: true
     variants:
       - { audit: tracker, swarm-worker2: swarm-worker1 }

@@ -5,6 +5,7 @@ minutes: 20
 # step before. None leaves a task restarting: the learner creates those services.
 steps:
   not-a-manager:
+    diagram: swarm
     setup:
       - docker service create -d --name web nginx
       - until: { service: web, running: 1 }
@@ -20,6 +21,7 @@ steps:
         mark: not a swarm manager
 
   no-suitable-node:
+    diagram: placement
     setup:
       - docker service ls -q | xargs -r docker service rm; sleep 1
       - docker service create -d --name cache --constraint node.labels.disk==ssd redis:7
@@ -36,6 +38,7 @@ steps:
         columns: [NAME, ERROR]
 
   port-in-use:
+    diagram: networks
     setup:
       - docker service ls -q | xargs -r docker service rm; sleep 1
       - docker service create -d --name web -p 8080:80 nginx
@@ -52,6 +55,7 @@ steps:
         mark: already in use
 
   no-such-image:
+    diagram: replicas
     setup:
       - docker service ls -q | xargs -r docker service rm; sleep 1
       - docker service create -d --name registry -p 5000:5000 registry:2
@@ -73,6 +77,7 @@ steps:
         columns: [NODE, ERROR]
 
   non-zero-exit:
+    diagram: replicas
     setup:
       - docker service ls -q | xargs -r docker service rm; sleep 1
       - printf swordfish | docker secret create db_password -
@@ -94,6 +99,7 @@ steps:
         keep: 'Error:'
 
   bind-source:
+    diagram: data
     setup:
       - docker service ls -q | xargs -r docker service rm; sleep 1
       - mkdir -p /srv/uploads
@@ -111,6 +117,7 @@ steps:
         columns: [NODE, ERROR]
 
   not-attachable:
+    diagram: networks
     setup:
       - docker service ls -q | xargs -r docker service rm; sleep 1
       - docker network create -d overlay backend
@@ -131,6 +138,7 @@ steps:
         mark: attachable
 
   only-labels:
+    diagram: data
     setup:
       - docker service ls -q | xargs -r docker service rm; sleep 1
       - echo hello > index.html; docker stack deploy -d -c site.yml site
@@ -148,6 +156,7 @@ steps:
         mark: only updates to Labels
 
   out-of-sequence:
+    diagram: replicas
     setup:
       - docker service ls -q | xargs -r docker service rm; sleep 1
       - docker service create -d --name web nginx
@@ -164,6 +173,7 @@ steps:
         mark: out of sequence
 
   no-leader:
+    diagram: managers
     setup:
       - docker service ls -q | xargs -r docker service rm; sleep 1
       - docker node promote swarm-worker1

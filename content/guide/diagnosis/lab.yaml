@@ -11,14 +11,19 @@ setup:
 
 steps:
   outside:
+    diagram: replicas
+    diagnosis: true
     checks:
       - question: outside
 
   inside:
+    diagram: replicas
+    diagnosis: true
     checks:
       - question: inside
 
   one-change:
+    diagram: replicas
     checks:
       - { service: api, running: 1 }
       - { port: 8080, status: 200 }
