@@ -6,6 +6,7 @@ import { updatingOf, type Updating } from '../../emulator/swarm/orchestrator/upd
 import { restartOf } from '../../emulator/swarm/service.ts';
 import type { Wait } from '../../emulator/swarm/wait.ts';
 import type { Cluster } from '../cluster.ts';
+import { leadersOf } from './leaders.ts';
 
 export interface HealthDetails {
   readonly status: 'starting' | 'healthy' | 'unhealthy';
@@ -37,13 +38,10 @@ export interface ReplicasDetails {
   readonly health: Readonly<Record<string, HealthDetails>>;
 }
 
-export function readReplicas({ machines, clock }: Cluster): ReplicasDetails {
+export function readReplicas(cluster: Cluster): ReplicasDetails {
+  const { machines, clock } = cluster;
   const running = [...machines.values()].filter(({ host }) => host.powered).map(({ engine }) => engine);
-  // A leader that was cut off may not have noticed that there is a newer one, whose entries must win.
-  const leaders = running
-    .map(({ member }) => member.internals)
-    .filter(({ dispatcher }) => dispatcher)
-    .sort((a, b) => a.disk!.manager!.log.term - b.disk!.manager!.log.term);
+  const leaders = [...leadersOf(cluster).values()];
   const skipped = clock.now - clock.steady;
   const byId = (waits: (ReadonlyMap<string, Wait> | undefined)[]): Record<string, Wait> =>
     Object.fromEntries(
@@ -51,17 +49,16 @@ export function readReplicas({ machines, clock }: Cluster): ReplicasDetails {
         [...each].map(([id, { from, until }]) => [id, { from: from + skipped, until: until + skipped }]),
       ),
     );
-  const services = leaders.flatMap(({ disk }) => {
-    const { store } = disk!.manager!;
-    return store.all('service').map(({ id, meta, spec, updateStatus }) => {
+  const services = leaders.flatMap(({ store }) =>
+    store.all('service').map(({ id, meta, spec, updateStatus }) => {
       const task: Task | undefined = store.tasksOf(id).at(-1);
       const config = updateStatus?.state.startsWith('rollback') ? spec.RollbackConfig : spec.UpdateConfig;
       return [
         id,
         { changedAt: meta.updatedAt, updating: updatingOf(config), restart: task && restartOf(task) },
       ] as const;
-    });
-  });
+    }),
+  );
   return {
     services: Object.fromEntries(services),
     heartbeats: byId(leaders.map(({ dispatcher }) => dispatcher!.heartbeatWaits)),

@@ -12,6 +12,8 @@ import type { SwarmEvent } from '../trace-events.ts';
 /** A round begins after a pause without commits, and is put off no more once the first is this long ago. */
 const PAUSE = 50 * millisecond;
 const PATIENCE = second;
+/** A choice has a copy of every node's load, so none are kept for swarms that are too large for a diagram. */
+const MOST_DRAWN = 16;
 
 /** Plans and writes a round whenever the store has changed, for as long as this manager leads. */
 export function schedule(leader: Leader): Choices {
@@ -29,7 +31,7 @@ export function schedule(leader: Leader): Choices {
     const tasks = waiting(tx).filter(({ desiredState }) => desiredState !== 'remove');
     const against = (nodeId: string, task: Task): number => failures.against(nodeId, task, tx.now);
     const remember = (choice: Choice): void => void choices.set(choice.task.serviceId, { ...choice, at: tx.now });
-    for (const placement of place(tasks, sites, against, tx.trace, remember))
+    for (const placement of place(tasks, sites, against, tx.trace, sites.size <= MOST_DRAWN ? remember : undefined))
       if (!write(tx, placement)) left.add(placement.task.id);
   };
 

@@ -1,11 +1,11 @@
-import { fill } from '../../../words/index.ts';
-import { swarmDiagramWords } from '../../../words/sections.ts';
-import { hexagonsOf, tallyOf } from '../../map/model/brief.ts';
-import type { HostRow } from '../../map/model/hosts.ts';
-import type { HostPicture, Picture, Shape } from '../../map/model/picture.ts';
-import { separateSwarms } from '../../map/model/plain-picture.ts';
-import { fold, type TaskRow } from '../../map/model/tasks.ts';
-import type { Scene } from '../diagram.ts';
+import { fill } from '../../words/index.ts';
+import { swarmDiagramWords } from '../../words/sections.ts';
+import { hexagonsOf, tallyOf } from '../map/model/brief.ts';
+import type { HostRow } from '../map/model/hosts.ts';
+import type { HostPicture, Picture, Shape } from '../map/model/picture.ts';
+import { separateSwarms } from '../map/model/plain-picture.ts';
+import { fold, type TaskRow } from '../map/model/tasks.ts';
+import type { Scene } from './diagram.ts';
 
 const presentTasks = ({ tasks, view }: HostRow): TaskRow[] => fold(tasks, view.clock.now).rows;
 

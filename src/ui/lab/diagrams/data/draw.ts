@@ -6,7 +6,7 @@ import { code } from '../../map/model/code.ts';
 import type { Link, Picture, Shape } from '../../map/model/picture.ts';
 import { separateSwarms } from '../../map/model/plain-picture.ts';
 import type { Diagram, Scene } from '../diagram.ts';
-import { workloadPicture } from '../swarm/workload.ts';
+import { workloadPicture } from '../workload.ts';
 import { storedOn, tail } from './disk.ts';
 import { hostOf, type Plan } from './host.ts';
 import {

@@ -7,7 +7,7 @@ import { code } from '../../map/model/code.ts';
 import type { Link, Picture, Shape } from '../../map/model/picture.ts';
 import { separateSwarms } from '../../map/model/plain-picture.ts';
 import type { Diagram, Scene } from '../diagram.ts';
-import { workloadPicture } from '../swarm/workload.ts';
+import { workloadPicture } from '../workload.ts';
 import { demandOf, shortKey } from './checks.ts';
 import { nodeOf } from './node.ts';
 import { nameOf, situationOf, subjectOf, type Situation, type Words } from './situation.ts';

@@ -1,5 +1,6 @@
 import type { ServiceView } from '../../../../lab/index.ts';
 import { fill } from '../../../words/index.ts';
+import { choicesOf, type Choice } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { Cell, Link, Shape } from '../../map/model/picture.ts';
 import { publishedPorts } from '../../map/model/published-ports.ts';
@@ -28,7 +29,7 @@ export function serviceChoices({ service: chosen, view, colourOf }: Focus, servi
   const tasks = Object.values(view.swarm!.tasks).filter(
     ({ state, desiredState }) => state === 'running' && desiredState === 'running',
   );
-  const choices = services.map((service): Shape => {
+  const choices = services.map((service): Choice => {
     const { id, name, desired } = service;
     const running = tasks.filter(({ serviceId }) => serviceId === id).length;
     const count =
@@ -43,7 +44,7 @@ export function serviceChoices({ service: chosen, view, colourOf }: Focus, servi
       tone,
     };
   });
-  return choices.length > 1 ? [{ is: 'row', shapes: choices }] : [];
+  return choicesOf(choices);
 }
 
 export function bannerOf(focus: Focus): Shape {

@@ -11,7 +11,7 @@ import type { Diagram, Scene } from '../diagram.ts';
 import { heartbeatsOf, joinLink } from './links.ts';
 import { isMember, membersOf } from './membership.ts';
 import { isAdmitted, storyOf, type Words } from './story.ts';
-import { briefWorkload } from './workload.ts';
+import { briefWorkload } from '../workload.ts';
 
 /** Who belongs to the swarm, how a host joins it, the nodes' roles, and their heartbeats. */
 export const draw: Diagram<SwarmDetails> = (scene) => {
