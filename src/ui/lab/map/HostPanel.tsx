@@ -27,6 +27,7 @@ export function HostPanel({ row, picture, tiers, drawing: shared }: Props): JSX.
   const { crown = row.manager } = picture ?? {};
   const faults = faultWords(view, name, t, !picture?.drawsCuts);
   const showsStatus = !picture?.isTerse || status?.glyph === 'down' || status?.glyph === 'locked';
+  const isOutdated = trouble !== undefined && status?.glyph === 'ready';
   const kind = [
     'host',
     status?.glyph === 'down' && 'down',
@@ -47,7 +48,7 @@ export function HostPanel({ row, picture, tiers, drawing: shared }: Props): JSX.
             </span>
           )}
           <div class="host-state">
-            {status && showsStatus && <Status {...status} />}
+            {status && showsStatus && <Status {...status} {...(isOutdated && { word: t.stillReady })} />}
             {!node && !status && (
               <span class="faint">{host.swarm.state === 'active' ? t.separateSwarm : t.notInSwarm}</span>
             )}

@@ -48,7 +48,8 @@ export function findingOf(check: Check, { has }: Words, isBrief: boolean): strin
     case 'cpus':
     case 'device': {
       const [free, total] = [check.free, check.total].map((n) => amountOf(check.is, n));
-      return fill(check.is === 'device' ? has.devices : isBrief ? has.onlyFree : has.free, {
+      const long = check.is === 'memory' ? has.freeMemory : has.free;
+      return fill(check.is === 'device' ? has.devices : isBrief ? has.onlyFree : long, {
         free: free!,
         total: total!,
         kind: code(check.kind),

@@ -80,7 +80,9 @@ function bannerOf(situation: Situation, { view, colourOf }: Scene, w: Words): Sh
   const end =
     pending.length > 0
       ? fill(w.pending, { n: pending.length })
-      : group && fill(w.spread, { label: code(shortKey(group.key)) });
+      : step === 3
+        ? fill(w.placed, { host: code(view.swarm!.nodes[decision!.nodeId]?.hostname ?? '') })
+        : group && fill(w.spread, { label: code(shortKey(group.key)) });
   return {
     is: 'row',
     id: banner,

@@ -120,9 +120,10 @@ function beliefOf(focus: Focus): Shape {
     (row) => reallyRuns(focus, row.task) && hostOf(focus, row)?.status?.glyph === 'down',
   ).length;
   if (details && real + abandoned !== n) return said(has.mistaken, { n, real: real + abandoned }, 'warn');
+  const shortage = n < service.desired ? 'warn' : undefined;
   if (isUpdating(service))
-    return said(has.updated, { n: believed.filter(({ task }) => task!.upToDate).length, all: service.desired });
-  return said(has.running, { n }, n < service.desired ? 'warn' : undefined);
+    return said(has.updated, { n, new: believed.filter(({ task }) => task!.upToDate).length }, shortage);
+  return said(has.running, { n }, shortage);
 }
 
 /** A line from each slot to the host of its task. It's dashed unless the task is running there. */

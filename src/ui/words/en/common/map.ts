@@ -47,6 +47,7 @@ export const map = {
   notInSwarm: 'not in a swarm',
   separateSwarm: 'separate swarm',
   ownSwarm: '{host} is in a separate swarm. To leave it, run this on that host:',
+  stillReady: 'Listed as Ready',
   poweredOff: 'Powered off',
   engineStopped: 'Engine stopped',
   unplugged: 'Unplugged',

@@ -10,6 +10,7 @@ export const placementDiagram = {
       some: '{name} is global: one task on every node with {demands}',
     },
   },
+  placed: 'Assigned to {host}',
   pending: '{n} {n|task|tasks} Pending',
   spread: 'Spread evenly by {label}',
   needs: {
@@ -27,6 +28,7 @@ export const placementDiagram = {
     noLabel: 'No {key} label',
     unknownKey: 'No such key: {key}',
     free: '{free} free of {total}',
+    freeMemory: '{free} of memory free',
     onlyFree: '{free} free',
     devices: '{kind}: {free} free of {total}',
     freePorts: 'Port {ports} free',

@@ -8,7 +8,7 @@ export const replicasDiagram = {
   has: {
     running: '{n} running',
     mistaken: 'The manager counts {n}, but {real} really {real|runs|run}',
-    updated: '{n} of {all} replaced',
+    updated: '{n} running, {new} of them new',
     completed: '{n} of {all} completed',
   },
   notes: { gone: 'gone', stillRunning: 'still running' },

@@ -12,6 +12,7 @@ export const placementDiagram: typeof en.placementDiagram = {
       some: '{name|은/는} 글로벌 모드: {demands} 조건에 맞는 노드마다 하나씩',
     },
   },
+  placed: '{host}에 배치됨',
   pending: '태스크 {n}개 Pending',
   spread: '{label} 기준으로 고르게 분산',
   needs: {
@@ -29,6 +30,7 @@ export const placementDiagram: typeof en.placementDiagram = {
     noLabel: '{key} 라벨 없음',
     unknownKey: '없는 키: {key}',
     free: '{total} 중 {free} 남음',
+    freeMemory: '메모리 {free} 남음',
     onlyFree: '{free} 남음',
     devices: '{kind} {total}개 중 {free}개 남음',
     freePorts: '{ports} 포트 비어 있음',

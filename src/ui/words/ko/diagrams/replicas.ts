@@ -10,7 +10,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
   has: {
     running: '{n}개 실행 중',
     mistaken: '매니저가 알기로는 {n}개, 실제로는 {real}개',
-    updated: '{all}개 중 {n}개 교체',
+    updated: '{n}개 실행 중, 그중 새 태스크 {new}개',
     completed: '{all}번 중 {n}번 완료',
   },
   notes: { gone: '사라짐', stillRunning: '아직 실행 중' },

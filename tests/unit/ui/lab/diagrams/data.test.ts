@@ -61,14 +61,14 @@ test('a bound path is looked for on each host', async () => {
   );
   const picture = await swarm.picture('data');
   expect(picture.sentence).toContain('missing on 2 hosts');
-  expect(wordsIn(picture, manager)).toContain('Sees /srv/conf at /conf');
+  expect(wordsIn(picture, manager)).toContain('/srv/conf mounted at /conf');
   expect(wordsIn(picture, first)).toContain('not on this host');
 });
 
 test('a standalone container’s volume outlives it', async () => {
   const lab = DrawnLab.of(1, 1, false);
   await lab.run('docker run -d --name site -v pages:/pages nginx; docker exec site touch /pages/a /pages/b');
-  expect(wordsIn(await lab.picture('data'), manager)).toContain('Sees pages at /pages');
+  expect(wordsIn(await lab.picture('data'), manager)).toContain('pages mounted at /pages');
   await lab.run('docker rm -f site');
   expect(wordsIn(await lab.picture('data'), manager)).toContain('unused, holds 2 items');
 });

@@ -80,7 +80,7 @@ test('an update shows its progress and its delay, and a failed one that it has p
   await web('--update-delay 20s');
   await swarm.run('docker service update -d --image nginx:1.28 web; sleep 12');
   const picture = await swarm.picture('replicas');
-  expect(wordsOf(picture.above)).toContain('1 of 3 replaced');
+  expect(wordsOf(picture.above)).toContain('3 running, 1 of them new');
   expect(wordsOf(picture.below).join()).toMatch(/1\.27 →,1\.28,Delay: next in \d+ s/);
   await swarm.run('sleep 90; docker service update -d --image nginx:none web; sleep 15');
   expect((await swarm.picture('replicas')).sentence).toContain('has paused');
