@@ -25,7 +25,7 @@ function doubtfulAnswer(certain: readonly ChainEvent[], doubt: ChainEvent): Chai
  * The one or two events that answer the question, in the order in which to tell them. That's the first decision on the
  * main line with its deepest reason, or else the two deepest reasons.
  */
-export function answerOf({ events, mainLine }: Chain): ChainEvent[] {
+function reasonsIn({ events, mainLine }: Chain): ChainEvent[] {
   const line = mainLine.map((index) => events[index]!);
   const doubt = line.findIndex(({ kind, role }) => role === 'suspect' || kind.startsWith('unknown.'));
   if (doubt >= 0) return doubtfulAnswer(line.slice(0, doubt), line[doubt]!);
@@ -43,4 +43,11 @@ export function answerOf({ events, mainLine }: Chain): ChainEvent[] {
   // A change to a node only makes sense together with what the scheduler made of it.
   const pending = find(deeper, /scheduler\.pending/);
   return [reason, pending && pending !== reason ? pending : ranked[decision]!];
+}
+
+/** The events to tell. Errors that a program keeps logging are told even if they're not the main reason. */
+export function answerOf(chain: Chain): ChainEvent[] {
+  const reasons = reasonsIn(chain);
+  const errors = chain.events.find(({ kind, role }) => kind === 'program.failing' && role === 'cause');
+  return errors && !find(reasons, /^program\.failing/) ? [...reasons, errors] : reasons;
 }

@@ -3,7 +3,7 @@ import type { ChainEvent, Experiment } from '../lab/why/types.ts';
 /** Texts mark `code` with backticks, and **who acted** with asterisks. Quotes and commands are plain text. */
 export interface Explanation {
   readonly question: string;
-  /** One or two sentences. */
+  /** One to three sentences. */
   readonly answer: string;
   /** In the order in which they happened. `at` is in microseconds since the Unix epoch. */
   readonly events: readonly (ChainEvent & { readonly text: string; readonly detail?: string })[];

@@ -43,6 +43,8 @@ type Observation = { readonly about: string } &
     /** About a container. */
     | { readonly kind: 'died'; readonly exit: number }
     | { readonly kind: 'oom' }
+    /** A line of its log, unless it's about a request that the container was answering. */
+    | { readonly kind: 'logged-error'; readonly line: string }
   );
 
 export type Recorded = SwarmEvent | EngineEvent | HostEvent | NetEvent | LabEvent | Observation;

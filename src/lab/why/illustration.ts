@@ -63,6 +63,7 @@ const depictions: Readonly<Record<EventKind, Depiction>> = {
     'updater.done', 'updater.none', 'updater.delay', 'agent.preparing', 'agent.delay', 'agent.predecessor',
     'agent.started', 'agent.imported', 'image.pinned', 'image.kept', 'image.unpushed', 'stack.unset',
     'orchestrator.no-restart', 'orchestrator.gave-up', 'health.waiting', 'health.late', 'health.none',
+    'program.failing',
   ]),
   ...drawn('replicas', 'state', 'telling', ['container.paused']),
   ...drawn('replicas', 'state', 'decisive', ['service.overcounted', 'health.failing']),
@@ -122,7 +123,8 @@ const settings: Readonly<Record<QuestionKind, { readonly diagram?: DiagramName; 
   ...all({ diagram: 'managers' } as const, ['node.leaderless']),
   ...all({ diagram: 'replicas' } as const, [
     'task.waiting', 'task.troubled', 'service.replicas', 'service.restarting', 'service.looping', 'service.overcounted',
-    'service.stale', 'running.build', 'running.setting', 'update.running', 'update.paused', 'update.done',
+    'service.stale', 'running.errors', 'running.build', 'running.setting', 'update.running', 'update.paused',
+    'update.done',
   ]),
   ...all({ diagram: 'replicas', isOver: true } as const, ['task.ended', 'service.gone', 'update.rolled-back']),
   ...all({ diagram: 'placement' } as const, ['task.placed', 'service.uneven', 'node.tasks']),

@@ -18,6 +18,7 @@ import type { Past } from './past.ts';
 import { stateName, whyNowhere, whyPlaced } from './causes/placement.ts';
 import { managersOf, whyFrozen, whyNoLeader, whyUnreachable } from './causes/quorum.ts';
 import { whyCall } from './causes/requests.ts';
+import { aboutFailures } from './running-questions.ts';
 import { aboutService, aboutUpdate } from './service-questions.ts';
 import { isRunning, whyPassedOver } from './causes/services.ts';
 import { whoCreated } from './causes/settings.ts';
@@ -31,7 +32,9 @@ function aboutTask(past: Past, task: Task): Inquiry {
   const cause = whyTask(past, task);
   const ifRunning = cause.event?.kind === 'agent.started' ? 'task.placed' : 'task.troubled';
   const kind = isOver(task) ? 'task.ended' : isRunning(task) ? ifRunning : 'task.waiting';
-  return inquiry(kind, { ...factsOf(past, task), state: stateName(task.status.state) }, cause);
+  const facts = { ...factsOf(past, task), state: stateName(task.status.state) };
+  const service = kind === 'task.placed' ? past.get('service', task.serviceId) : undefined;
+  return (service && aboutFailures(past, service, [task], facts)) ?? inquiry(kind, facts, cause);
 }
 
 /** Why a node has a task. Unless it came from a lost node, that seldom depends on the task that it replaced. */

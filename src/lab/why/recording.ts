@@ -2,6 +2,7 @@ import type { Clock, Trace, TraceEvent } from '../../emulator/sim/index.ts';
 import type { Task } from '../../emulator/swarm/objects.ts';
 import type { Kind, StoreChange } from '../../emulator/swarm/store/tables.ts';
 import { isProbe, originOf, type Entry, type EntryKind, type Moment, type Recorded } from './entries.ts';
+import { errorLinesIn } from './error-lines.ts';
 
 /** How many steps of an activity are kept, at least. Requests that nothing refers to any more are then freed. */
 const keptSteps = 100;
@@ -11,6 +12,7 @@ const keptEntries: Readonly<Partial<Record<EntryKind, number>>> = {
   call: 100,
   visited: 1,
   health: 20,
+  'logged-error': 20,
   placement: 20,
   'no-address': 20,
   file: 1000,
@@ -72,8 +74,10 @@ export class Recording implements Trace {
       }
       case 'output':
         this.logs.set(event.containerId, ((this.logs.get(event.containerId) ?? '') + event.text).slice(-keptOutput));
-        if (this.current?.kind !== 'call') return;
-        break;
+        if (this.current?.kind === 'call') break;
+        for (const line of errorLinesIn(event.text.slice(-keptOutput)))
+          this.add({ kind: 'logged-error', about: event.containerId, line });
+        return;
       case 'raft':
         this.#managers.set(event.store, event.about);
         break;

@@ -7,8 +7,8 @@ import { repeatedFailure } from './causes/loops.ts';
 import { whyPartitioned } from './causes/partitions.ts';
 import type { Past } from './past.ts';
 import { whyFrozen } from './causes/quorum.ts';
-import { lastFailedCall, wrongTarget } from './causes/reachability.ts';
-import { whyCall } from './causes/requests.ts';
+import { wrongTarget } from './causes/reachability.ts';
+import { aboutFailures } from './running-questions.ts';
 import {
   currentTasks,
   isRunning,
@@ -80,7 +80,6 @@ function aboutSurprise(past: Past, service: Service, facts: Facts): Inquiry | un
     .sort((a, b) => b.meta.createdAt - a.meta.createdAt);
   const ask = (kind: QuestionKind, [cause]: readonly Cause[], more?: Facts): Inquiry | undefined =>
     cause && inquiry(kind, { ...facts, ...more }, cause);
-  const call = lastFailedCall(past, service, tasks);
   const networkedHosts = tasks.flatMap(({ networks, nodeId }) => (networks.length > 0 ? past.hostOf(nodeId) : []));
   const isCrowded = new Set(tasks.map(({ nodeId }) => nodeId)).size < tasks.length;
   const started = past.tasksOf(service.id).filter(({ id }) => past.last('container', id));
@@ -92,7 +91,7 @@ function aboutSurprise(past: Past, service: Service, facts: Facts): Inquiry | un
       'running.port',
       tasks.slice(0, 1).flatMap((task) => wrongTarget(past, service, task)),
     ) ??
-    (call && ask('running.request', [whyCall(past, call)], { target: `${call.to}:${call.port}` })) ??
+    aboutFailures(past, service, tasks, facts) ??
     ask('running.network', whyPartitioned(past, networkedHosts), { name: service.spec.Name }) ??
     (service.updateStatus?.state === 'rollback_completed' ? aboutUpdate(past, service) : undefined) ??
     ask(

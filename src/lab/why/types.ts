@@ -17,7 +17,7 @@ export type WhyQuestion =
 export type QuestionKind =
   | `task.${'placed' | 'waiting' | 'ended' | 'troubled'}`
   | `service.${'replicas' | 'restarting' | 'looping' | 'overcounted' | 'stale' | 'gone' | 'uneven'}`
-  | `running.${'port' | 'request' | 'build' | 'data' | 'setting' | 'network'}`
+  | `running.${'port' | 'request' | 'errors' | 'build' | 'data' | 'setting' | 'network'}`
   | `update.${'running' | 'paused' | 'rolled-back' | 'done'}`
   | `node.${'state' | 'tasks' | 'outside' | 'leaderless' | 'duplicate' | 'silent'}`
   | `request.${'failed' | 'answered' | 'unsent'}`
@@ -47,7 +47,7 @@ export type EventKind =
   | `firewall.${'rule' | 'policy' | 'forwarding'}`
   | `net.${'sent' | 'visited' | 'tunnel' | 'lost' | 'too-large' | 'checksum' | 'no-route' | 'stale' | 'untrusted' | 'unreached' | 'partitioned' | 'unattachable' | 'bad-address' | 'own-machine'}`
   | `port.${'wrong' | 'mistargeted' | 'misdialed' | 'closed' | 'loopback' | 'unpublished' | 'no-manager' | 'host-mode' | 'no-mesh' | 'taken'}`
-  | `program.${'answered' | 'unexpected' | 'error' | 'logged' | 'silent' | 'exited' | 'running' | 'waiting' | 'complained' | 'succeeded' | 'interrupted' | 'relayed'}`
+  | `program.${'answered' | 'unexpected' | 'error' | 'logged' | 'failing' | 'silent' | 'exited' | 'running' | 'waiting' | 'complained' | 'succeeded' | 'interrupted' | 'relayed'}`
   | `unknown.${'cause' | 'subject' | 'local'}`;
 
 /** Parts of sentences, and cells of tables. */

@@ -239,6 +239,16 @@ export const containerWords = {
     en: '{container} answered with status {status}, and logged {line}.',
     ko: '{container|이/가} 상태 코드 {status|으로/로} 응답하면서 {line} 로그를 남겼어요.',
   },
+  'program.failing': {
+    rank: 'reason',
+    topic: 'log',
+    en: 'The **program** in {container} keeps logging errors, most recently {line}.',
+    ko: '{container}의 **프로그램**이 오류 로그를 계속 남기고 있고, 마지막은 {line} 메시지예요.',
+    detail: {
+      en: "Swarm doesn't read logs. A task counts as running until its program exits or its health check fails.",
+      ko: '스웜은 로그를 읽지 않아요. 프로그램이 종료되거나 헬스 체크가 실패하기 전까지는 태스크가 실행 중이라고 봐요.',
+    },
+  },
   'program.silent': {
     rank: 'reason',
     topic: 'log',

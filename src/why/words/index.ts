@@ -51,6 +51,10 @@ export const questionWords: Readonly<Record<QuestionKind, Text>> = {
     en: '{service} is running, so why did a request to {target} fail?',
     ko: '{service|은/는} 실행 중인데 {target} 요청은 왜 실패했나요?',
   },
+  'running.errors': {
+    en: '{service} is running, so why is it logging errors?',
+    ko: '{service|은/는} 실행 중인데 왜 오류 로그가 쌓이나요?',
+  },
   'running.build': { en: 'Why does {service} run an older build?', ko: '{service|은/는} 왜 이전 빌드를 실행하나요?' },
   'running.data': {
     en: "Why doesn't {service} see its earlier data?",

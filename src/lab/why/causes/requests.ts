@@ -8,8 +8,9 @@ import { linkFaults, whyOff } from './hosts.ts';
 import { hopsOf, maskingOf, missingBackends, whyDropped } from './packets.ts';
 import { seconds, type Past } from '../past.ts';
 import { keyLineOf, tailOf } from '../quotes.ts';
+import { whyUnrouted } from './routes.ts';
 import { whoSet } from './settings.ts';
-import { ignoredAddress, misplacedLabels } from './spec-mistakes.ts';
+import { ignoredAddress } from './spec-mistakes.ts';
 import { expiredConnection, suspects } from './suspects.ts';
 import { whyCreated } from './tasks.ts';
 
@@ -141,7 +142,7 @@ function whyAnswered(now: Past, call: Entry<'call'>, sent: Entry<'flow'>, isWron
   if (distrust) return past.event('net.untrusted', { ...facts, reason: distrust.reason }, suspects(past, [id]));
   const [unrouted] = stepsOf(call, 'unrouted');
   if (unrouted)
-    return past.event('proxy.unrouted', { ...facts, url: unrouted.url }, inRole('suspect', misplacedLabels(past)), {
+    return past.event('proxy.unrouted', { ...facts, url: unrouted.url }, whyUnrouted(past, id, unrouted.url), {
       ...details,
       quote: tailOf(past.recording.logs.get(id) ?? ''),
     });
