@@ -2,12 +2,12 @@ import type { JSX } from 'preact';
 import type { Locale } from '../../ui/words/index.ts';
 import { challengeWords } from '../../ui/words/sections.ts';
 
-/** What counts as repairing a challenge, and a link to the troubleshooting guide. */
+/** Where a challenge's fault can be, what counts as repairing it, and a link to the troubleshooting guide. */
 export function ChallengeRules({ guidePage, locale }: { guidePage: string | undefined; locale: Locale }): JSX.Element {
   const w = challengeWords[locale];
   return (
     <p class="mute">
-      {w.rules}
+      {w.hardware} {w.rules}
       {guidePage !== undefined && (
         <>
           {` ${w.stuck} `}

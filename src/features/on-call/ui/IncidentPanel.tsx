@@ -56,6 +56,7 @@ export function IncidentPanel({ attempt, eyebrow, time, hasHints, children }: Pr
           </summary>
           <div class="in">{paragraphs(incident.briefing[locale])}</div>
         </details>
+        <p class="mute">{w.hardware}</p>
         {children}
       </div>
     </>

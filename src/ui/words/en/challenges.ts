@@ -7,6 +7,8 @@ export const challenges = {
   stars: 'Difficulty {n} of 3',
   colleague: 'A colleague says',
   rules: "Removing the service doesn't count. You're done once the swarm has stayed healthy for 15 seconds.",
+  hardware:
+    'In any challenge, the fault could be in the hardware, such as a loose cable that no command can fix. You’ll find each host’s power, disk and cables in its ⋯ menu in the cluster view.',
   stuck: 'Not sure where to start?',
   solved: 'Fixed',
   took: 'Time taken: {time}',

@@ -8,6 +8,8 @@ export const challenges: typeof en.challenges = {
   stars: '난이도 {n}/3',
   colleague: '동료가 보낸 메시지',
   rules: '서비스를 지우면 고친 것으로 치지 않아요. 고친 상태가 15초 동안 유지되면 끝나요.',
+  hardware:
+    '어느 챌린지든 명령으로는 고칠 수 없는 하드웨어나 케이블 고장이 원인일 수 있어요. 전원, 디스크, 케이블은 클러스터 화면에서 각 호스트의 ⋯ 메뉴로 다뤄요.',
   stuck: '어디서부터 볼지 모르겠다면:',
   solved: '고쳤어요',
   took: '걸린 시간 {time}',

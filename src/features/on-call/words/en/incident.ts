@@ -18,6 +18,8 @@ export const incident = {
   elapsed: 'Elapsed',
   report: 'Report',
   briefing: 'About this application',
+  hardware:
+    'In any incident, hardware could be at fault too: a disk, a network card, or the link between two hosts. You can find and fix those problems from the terminals as well.',
   traffic: {
     lastFailure: 'Latest failed request',
     title: 'Failed requests',

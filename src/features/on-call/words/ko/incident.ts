@@ -18,6 +18,8 @@ export const incident: typeof en.incident = {
   elapsed: '경과 시간',
   report: '제보',
   briefing: '애플리케이션 구성',
+  hardware:
+    '어떤 장애든 디스크, 네트워크 카드, 호스트 사이의 회선 같은 하드웨어가 원인일 수 있어요. 이런 문제도 터미널에서 찾아 고칠 수 있어요.',
   traffic: {
     lastFailure: '최근 실패한 요청',
     title: '실패한 요청',
