@@ -51,6 +51,23 @@ test('a challenge from the front page to the next one, by typing', async ({ page
   await expect(page.getByRole('link', { name: 'Stuck at 0/3' })).toContainText(/✓ \d min/);
 });
 
+for (const language of ['en', 'ko'] as const)
+  test(`a challenge without a hardware fault still points to the cables, which are explained: ${language}`, async ({
+    page,
+  }) => {
+    const t = words[language];
+    await (await openChallenge(page, 'stuck-at-zero', language)).expectPrompt();
+    await expect(page.getByText(challengeWords[language].hardware)).toBeInViewport();
+    await page.getByRole('button', { name: t.moreActions.replace('{host}', 'swarm-worker1') }).click();
+    const cables = page.getByRole('group', { name: t.linksTitle });
+    await expect(cables).toHaveAccessibleDescription(new RegExp(t.links.unknown));
+    for (const peer of ['swarm-manager', 'swarm-worker2'])
+      await cables
+        .getByRole('button', { name: t.plugAgainOf.replace('{host}', 'swarm-worker1').replace('{peer}', peer) })
+        .click();
+    await expect(cables).toHaveAccessibleDescription(t.linksAbout);
+  });
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
 

@@ -3,6 +3,7 @@ import { fill, type Messages } from '../../words/index.ts';
 import type { View } from '../../../lab/index.ts';
 import { linkState, linkStates, type LinkState } from './model/faults.ts';
 import type { HostRow } from './model/hosts.ts';
+import { richText } from '../../controls/RichText.tsx';
 import { useLab } from '../context.tsx';
 
 interface Props {
@@ -13,7 +14,9 @@ interface Props {
 
 /** Buttons that break and repair a host's engine, disk and clock, and its links to the other hosts. */
 export default function HostTools({ row: { name, host }, view, t }: Props): JSX.Element {
-  const { faults } = useLab();
+  const { faults, challenge } = useLab();
+  const peers = Object.keys(view.hosts).filter((peer) => peer !== name);
+  const hasUnknown = peers.some((peer) => challenge?.isLinkKnown(name, peer) === false);
   const running = host?.engine === 'running';
   const full = view.faults.fullDisks.includes(name);
   const wrong = view.faults.clocks[name] !== undefined;
@@ -29,11 +32,15 @@ export default function HostTools({ row: { name, host }, view, t }: Props): JSX.
           {label}
         </button>
       ))}
-      {Object.keys(view.hosts)
-        .filter((peer) => peer !== name)
-        .map((peer) => (
-          <LinkTools key={peer} {...{ name, peer, view, t }} />
-        ))}
+      {peers.length > 0 && (
+        <fieldset class="cables" aria-describedby={`cables-of-${name}`}>
+          <legend>{t.linksTitle}</legend>
+          <p id={`cables-of-${name}`}>{hasUnknown ? richText(t.linksHidden) : t.linksAbout}</p>
+          {peers.map((peer) => (
+            <LinkTools key={peer} {...{ name, peer, view, t }} />
+          ))}
+        </fieldset>
+      )}
     </>
   );
 }
@@ -45,7 +52,7 @@ function LinkTools({ name, peer, view, t }: { name: string; peer: string; view: 
   return (
     <div class="link">
       <label>
-        <span class="clip mono">→ {peer}</span>
+        <span class="clip">{fill(t.linkPeer, { peer })}</span>
         <select
           aria-label={fill(t.linkTo, { host: name, peer })}
           value={state}

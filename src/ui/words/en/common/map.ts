@@ -79,6 +79,11 @@ export const map = {
   clockWrong: 'Clock off by {n} min',
   clockBehind: 'Clock an hour behind',
   clockRight: 'Clock corrected',
+  linksTitle: 'Cables to other hosts',
+  linksAbout: 'Choose how well each one carries traffic.',
+  linksHidden:
+    'A cable says “unknown” until you change it, so that this menu doesn’t give the fault away. Test it with `ping`, and plug it in again if it’s bad.',
+  linkPeer: 'To {peer}',
   linkTo: 'Link from {host} to {peer}',
   links: { good: 'normal', cut: 'cut', oneWay: 'cut one way', slow: 'slow', lossy: 'lossy', unknown: 'unknown' },
   plugAgain: 'Plug in again',

@@ -81,6 +81,11 @@ export const map: typeof en.map = {
   clockWrong: '시계 오차 {n}분',
   clockBehind: '시계가 한 시간 늦음',
   clockRight: '시계 맞춰짐',
+  linksTitle: '다른 호스트와 연결된 케이블',
+  linksAbout: '케이블마다 통신 상태를 고를 수 있어요.',
+  linksHidden:
+    '답이 미리 드러나지 않도록, 직접 바꾸기 전에는 ‘알 수 없음’으로 나와요. `ping`으로 확인해 보고 문제가 있으면 다시 꽂으세요.',
+  linkPeer: '{peer} 쪽',
   linkTo: '{host} → {peer} 연결',
   links: {
     good: '정상',
