@@ -29,8 +29,8 @@ interface Props {
 }
 
 /**
- * The bar below a lesson's text. It has one line of the goal and the first check that fails, and opens to show both in
- * full. Once the goal is met, it has the way forward instead.
+ * The bar below a lesson's text. It has the goal and the first check that fails, and opens to show all
+ * checks. Once the goal is met, it has the way forward instead.
  */
 function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.Element {
   const t = commonWords[locale];
@@ -55,9 +55,9 @@ function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.Element {
     <section ref={dock} class={`dock ${way && hasGoal ? 'met' : ''}`} aria-label={t.stepProgress}>
       {problem && <p class="dock-note">{problem === 'full' ? t.storageFull : t.progressLost}</p>}
       {runner && <SkippedNotice />}
-      <div class="dock-bar">
+      <div class={`dock-bar ${status ? '' : 'with-goal'}`}>
         <div class="dock-text">
-          <b class="clip">{status?.title ?? goal}</b>
+          <b>{status?.title ?? goal}</b>
           <small>
             {status ? status.detail : failing && richText(statusOf(failing, t).replace(/\.$/, ''))}
             {failing && (!status || status.detail) && ' · '}
