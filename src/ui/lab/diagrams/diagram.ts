@@ -1,7 +1,9 @@
-import type { DiagramName, View } from '../../../lab/index.ts';
+import type { DiagramName, RequestView, View } from '../../../lab/index.ts';
 import type { Locale, Messages } from '../../words/index.ts';
 import type { HostRow } from '../map/model/hosts.ts';
 import type { Picture } from '../map/model/picture.ts';
+import type { LastCommand } from '../why/last-commands.ts';
+import { ownRequest } from '../why/problems.ts';
 
 /** All that a diagram is drawn from. */
 export interface Scene<Details = object> {
@@ -15,6 +17,10 @@ export interface Scene<Details = object> {
   readonly details: Details | undefined;
   /** What the learner or an explanation has picked: a service's or network's name, or `request ID`. It may be gone. */
   readonly subject: string | undefined;
+  /** The request that `subject` names, or else the learner's own latest one. */
+  readonly request: RequestView | undefined;
+  /** The learner's latest command. The view lists neither its lookups nor the requests that it gave up on. */
+  readonly command: LastCommand | undefined;
   /** The step of the picture's event to draw, counted from 1. Undefined: the event is over. */
   readonly step: number | undefined;
   readonly colourOf: (serviceId: string) => number;
@@ -30,3 +36,6 @@ export type LoadDiagram = (name: DiagramName) => Promise<Diagram>;
 
 /** One of the view's requests as a subject. No name has a space. */
 export const requestSubject = (id: number): string => `request ${id}`;
+
+export const requestOf = (view: View, subject: Scene['subject'], command: Scene['command']): Scene['request'] =>
+  view.requests.find(({ id }) => requestSubject(id) === subject) ?? ownRequest(view, command);

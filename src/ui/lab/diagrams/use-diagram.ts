@@ -11,7 +11,7 @@ import { hostRows, type HostRow } from '../map/model/hosts.ts';
 import type { FastEvent, Picture } from '../map/model/picture.ts';
 import { prefersStill, watchableSpeed } from '../motion.ts';
 import { ownRequest } from '../why/problems.ts';
-import type { Diagram, LoadDiagram } from './diagram.ts';
+import { requestOf, type Diagram, type LoadDiagram } from './diagram.ts';
 
 /** A diagram as a component shows it. */
 export interface ShownDiagram {
@@ -52,11 +52,23 @@ export function useDiagram(
 
   const sent = still ?? drawn.details;
   const details = !withheld && sent?.diagram === name ? sent.details : undefined;
+  const command = page.lastCommands.latest;
   const scene = useMemo(() => {
     if (!isShown) return undefined;
     const view = still ? page.asShown(still.view) : withheld === 'cause' ? withoutTaskErrors(present) : present;
-    return { view, hosts: hostRows(view, t), details, subject, colourOf: drawn.palette.of, locale, t };
-  }, [isShown, still, page, withheld, present, details, subject, drawn.palette, locale, t]);
+    const request = requestOf(view, subject, command);
+    return {
+      view,
+      hosts: hostRows(view, t),
+      details,
+      subject,
+      request,
+      command,
+      colourOf: drawn.palette.of,
+      locale,
+      t,
+    };
+  }, [isShown, still, page, withheld, present, details, subject, command, drawn.palette, locale, t]);
   const atRest = useMemo(() => scene && draw?.({ ...scene, step: undefined }), [draw, scene]);
   usePlayOnce(still ? undefined : atRest?.event);
   const step = diagrams.playback.stepOf(atRest?.event);

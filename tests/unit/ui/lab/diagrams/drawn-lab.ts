@@ -9,7 +9,7 @@ import {
   type Input,
   type Lab,
 } from '../../../../../src/lab/index.ts';
-import type { Scene } from '../../../../../src/ui/lab/diagrams/diagram.ts';
+import { requestOf, type Scene } from '../../../../../src/ui/lab/diagrams/diagram.ts';
 import { loadDiagram } from '../../../../../src/ui/lab/diagrams/load.ts';
 import { hostRows } from '../../../../../src/ui/lab/map/model/hosts.ts';
 import type { Picture, Shape } from '../../../../../src/ui/lab/map/model/picture.ts';
@@ -22,6 +22,7 @@ export type SceneOptions = Partial<Pick<Scene, 'locale' | 'subject' | 'step'>> &
 export class DrawnLab {
   readonly lab: Lab;
   readonly #palette = createPalette();
+  #command: Scene['command'];
 
   constructor(lab: Lab) {
     this.lab = lab;
@@ -33,7 +34,9 @@ export class DrawnLab {
 
   /** @returns what the line printed */
   async run(line: string, host = 'swarm-manager'): Promise<string> {
-    const { stdout, stderr } = await runCommand(this.lab, host, line);
+    const at = this.lab.now;
+    const { stdout, stderr, exit } = await runCommand(this.lab, host, line);
+    this.#command = { id: this.lab.lineCount, at, text: line, host, exit, endedAt: this.lab.now };
     return stdout + stderr;
   }
 
@@ -49,7 +52,8 @@ export class DrawnLab {
     // Details reach the page as a copy.
     const details = withheld ? undefined : structuredClone(readDetails(this.lab.cluster, name));
     const draw = await loadDiagram(name);
-    return draw({ view, hosts: hostRows(view, t), details, subject, step, colourOf: this.#palette.of, locale, t });
+    const asked = { subject, request: requestOf(view, subject, this.#command), command: this.#command };
+    return draw({ view, hosts: hostRows(view, t), details, ...asked, step, colourOf: this.#palette.of, locale, t });
   }
 }
 
