@@ -15,6 +15,7 @@ import { packageList, packageListFor } from '../emulator/host/packages.ts';
 import { Fabric } from '../emulator/net/index.ts';
 import { userland } from '../emulator/programs/index.ts';
 import { Chance, Clock, lazy, load, second, Signal, type Micros, type Trace } from '../emulator/sim/index.ts';
+import { Journal } from './journeys/journal.ts';
 import type { HostSpec, LabHeader } from './port.ts';
 
 /** A machine with its engine. */
@@ -29,6 +30,8 @@ export interface Cluster {
   readonly clock: Clock;
   readonly fabric: Fabric;
   readonly registry: Registry;
+  /** The ways that the latest requests and lookups took. */
+  readonly journal: Journal;
   /** By host name, in the order of the topology, followed by the hosts that were added later. */
   readonly machines: ReadonlyMap<string, Machine>;
   /** Adds a host with a free name and address, and switches it on. */
@@ -107,7 +110,8 @@ export function createCluster(
       fabric.impair([fabric.lane(name, spec.name), fabric.lane(spec.name, name)], { cut: true });
     hostAdded.emit(machine);
   };
-  const cluster = { clock, fabric, registry, machines, addHost, hostAdded, powerChanged, shellReports };
+  const journal = new Journal(fabric, machines);
+  const cluster = { clock, fabric, registry, journal, machines, addHost, hostAdded, powerChanged, shellReports };
   recorder?.watch(cluster);
   for (const spec of header.topology.hosts) hostAdded.emit(startMachine(spec));
   return cluster;

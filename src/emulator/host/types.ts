@@ -203,6 +203,8 @@ export interface Process {
   connect: (name: string, port: number) => Co<Connection>;
   /** Sends one ICMP echo to a name or address: see Netns.ping. Throws NetError. */
   ping: (name: string, echo?: Echo) => ReturnType<Netns['ping']>;
+  /** Tells the lab of a lookup that no connection follows. */
+  reportLookup: (name: string, found: readonly string[]) => void;
   /**
    * Sends an HTTP request. `endpoint` is `unix:///var/run/docker.sock`, `tcp://HOST:PORT` or `ssh://USER@HOST:PORT`, which
    * means the other host's `/var/run/docker.sock`. Throws Errno ENOENT (no such

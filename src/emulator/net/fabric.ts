@@ -1,4 +1,5 @@
 import { Chance, Signal, type Clock, type Micros } from '../sim/index.ts';
+import type { Attempt } from './attempt.ts';
 import { RETRANSMIT, serveHttp } from './connection.ts';
 import { Gossip } from './gossip.ts';
 import { Namespace } from './namespace.ts';
@@ -34,6 +35,8 @@ export class Fabric {
   readonly changed = new Signal<void>();
   /** A program has finished an exchange over the network. */
   readonly exchanged = new Signal<Exchange>();
+  /** A program's attempt to use the network has ended, in whatever way. */
+  readonly attempted = new Signal<Attempt>();
   /** The knowledge that machines have of each other. */
   readonly gossip: Gossip;
   /** Answers requests to addresses outside the lab. */

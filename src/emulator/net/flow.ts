@@ -44,6 +44,7 @@ export class Conversation extends Path implements Flow {
         const accept = (this.last.to as PathNode).accepting(this.last.after.port);
         const reply = this.tripWith(true, this.#isLost);
         reply.send(single(accept ? 'S.' : 'R.', 0, 0, 1), clock.now);
+        this.noteLoss(reply);
         if (reply.verdict === 'allow') return yield* this.#connect(accept);
       } else if (verdict !== 'deny') {
         this.state = 'CLOSE';
@@ -65,6 +66,7 @@ export class Conversation extends Path implements Flow {
     if (this.last.to.sysctls.get('net.ipv4.icmp_echo_ignore_all') === '1') return undefined;
     const reply = this.tripWith(true, isLost);
     reply.send(single('reply', size, sequence), clock.now);
+    this.noteLoss(reply);
     if (reply.verdict !== 'allow') return undefined;
     this.state = 'ESTABLISHED';
     yield* sleep(clock, this.backLatency);
@@ -85,6 +87,7 @@ export class Conversation extends Path implements Flow {
   *#connect(accept: ((connection: Connection) => void) | undefined): Co<Connection> {
     const { last, backLatency, legs, from } = this;
     const { clock } = from;
+    this.loss = undefined;
     this.state = accept ? 'ESTABLISHED' : 'CLOSE';
     if (!accept) {
       clock.trace?.record<NetEvent>({
@@ -158,6 +161,7 @@ export class Conversation extends Path implements Flow {
       { flags: isFinal ? 'F.' : 'P.', packets, size, segment, sequence, acknowledged, message },
       now - trip.delay,
     );
+    this.noteLoss(trip);
     if (trip.verdict !== 'allow') return false;
     const next = (this.#sequence[own] += isFinal ? 1 : size);
     const reply = this.trip(!back);

@@ -1,3 +1,4 @@
+export { attempting, type Attempt } from './attempt.ts';
 export * from './http.ts';
 export * from './types.ts';
 export * from './fabric.ts';

@@ -1,5 +1,6 @@
 import { Signal, type Cancel, type Clock, type Co } from '../sim/index.ts';
 import { inNetwork, macFrom } from './address.ts';
+import type { Attempt } from './attempt.ts';
 import type { Counter } from './rule.ts';
 import type { End } from './connection.ts';
 import { Conversation } from './flow.ts';
@@ -46,6 +47,7 @@ interface Network extends Lanes {
   readonly flows: readonly Flow[];
   track: (flow: Flow) => void;
   readonly exchanged: Signal<Exchange>;
+  readonly attempted: Signal<Attempt>;
   /** The machine at an address. */
   at: (address: string) => Netns | undefined;
   /** The Internet, if a machine reaches it. */
@@ -239,6 +241,10 @@ export class Namespace implements PathNode {
     this.fabric.exchanged.emit(exchanged);
   }
 
+  reportAttempt(attempt: Attempt): void {
+    this.fabric.attempted.emit(attempt);
+  }
+
   close(): void {
     if (this.closed || !this.#outer) return;
     for (const end of [...this.ends]) end.detach();
@@ -282,9 +288,10 @@ export class Namespace implements PathNode {
     return { to: this, address: '127.0.0.1', port, source: '127.0.0.1' };
   }
 
-  *dial(address: string, port: number, { unfiltered = false, onPath, pid }: DialOptions = {}): Co<Connection> {
+  *dial(address: string, port: number, { unfiltered = false, onPath, onFlow, pid }: DialOptions = {}): Co<Connection> {
     const flow = new Conversation(this, 'tcp', address, port, unfiltered);
     onPath?.(flow.names);
+    onFlow?.(flow);
     if (!unfiltered) this.fabric.track(flow);
     flow.pid = pid;
     flow.isDialling = true;
@@ -295,8 +302,13 @@ export class Namespace implements PathNode {
     }
   }
 
-  ping(address: string, echo: Echo = { size: 56, sequence: 1, id: 1 }): ReturnType<Netns['ping']> {
+  ping(
+    address: string,
+    echo: Echo = { size: 56, sequence: 1, id: 1 },
+    onFlow?: DialOptions['onFlow'],
+  ): ReturnType<Netns['ping']> {
     const flow = new Conversation(this, 'icmp', address, 0);
+    onFlow?.(flow);
     if (echo.sequence <= 1) this.fabric.track(flow);
     return flow.ping(echo);
   }

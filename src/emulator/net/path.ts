@@ -7,6 +7,7 @@ import {
   type Burst,
   type Connection,
   type Device,
+  type Flow,
   type Hop,
   type Lane,
   type Leg,
@@ -71,6 +72,7 @@ export class Path {
   readonly address: string;
   /** How many legs the first packet has completed. */
   reached = 0;
+  loss: Flow['loss'];
   /** The client's port, unless it takes the next free one. */
   protected sourcePort: number | undefined;
   readonly #port: number;
@@ -116,8 +118,13 @@ export class Path {
       }
       return 'deny';
     } finally {
+      if (trip) this.noteLoss(trip);
       trip?.send(packet, start);
     }
+  }
+
+  protected noteLoss({ blocker, isReply }: Trip): void {
+    if (blocker) this.loss = { blocker, isReply };
   }
 
   /** The way of the packets after the first, in one direction. It's reused until the network changes. */

@@ -1,6 +1,8 @@
 import type { Cancel, Clock, Co, Micros, Signal } from '../sim/index.ts';
+import type { Attempt } from './attempt.ts';
 import type { Netfilter } from './netfilter.ts';
 import type { Counter, Header, Protocol } from './rule.ts';
+import type { Blocker } from './trace-events.ts';
 
 /** Why a connection could not be made, or has ended, in the words that programs print. */
 export type NetFault =
@@ -49,6 +51,7 @@ export interface Connection {
   readonly path: readonly string[];
   /** The namespace that accepted: a host's name, or a container's ID. */
   readonly server: string;
+  readonly flow?: Flow;
   /** Sends a message, which is dropped if the connection is no longer open. */
   send: (message: unknown) => void;
   /** Sets the only listener, which first gets the earlier messages. */
@@ -121,6 +124,8 @@ export interface DialOptions {
   readonly pid?: number;
   /** Gets the list that becomes `Connection.path`, and grows as packets travel. It's for callers that may give up early. */
   readonly onPath?: (path: readonly string[]) => void;
+  /** Gets the flow before its first packet is sent. */
+  readonly onFlow?: (flow: Flow) => void;
 }
 
 /** The settings of a VXLAN interface. */
@@ -217,6 +222,10 @@ export interface Leg {
 /** A connection, ping or datagram, as the kernels on its way track it. */
 export interface Flow {
   readonly protocol: Protocol;
+  /** The address that the client dialed. */
+  readonly address: string;
+  /** What stopped its latest lost packet. A completed handshake clears it. */
+  readonly loss: { readonly blocker: Blocker; readonly isReply: boolean } | undefined;
   readonly legs: readonly Leg[];
   /** It stands for a Unix socket. */
   readonly isUnfiltered: boolean;
@@ -342,7 +351,11 @@ export interface Netns extends Plug {
    * One ICMP echo: its round-trip time (µs) and TTL; undefined, at once, when it was lost. Throws NetError for errors that
    * the kernel finds itself.
    */
-  ping: (address: string, echo?: Echo) => Co<{ readonly time: Micros; readonly ttl: number } | undefined>;
+  ping: (
+    address: string,
+    echo?: Echo,
+    onFlow?: DialOptions['onFlow'],
+  ) => Co<{ readonly time: Micros; readonly ttl: number } | undefined>;
   /**
    * Sends a datagram. Returns true if the answer says that the port has no listener. A port that accepts the datagram
    * is as silent as a cut link.
@@ -354,6 +367,8 @@ export interface Netns extends Plug {
   segment: (id: string) => Segment;
   /** Reports a program's request and its outcome to the lab. */
   report: (exchanged: Exchange) => void;
+  /** Reports an attempt that has ended. */
+  reportAttempt: (attempt: Attempt) => void;
   /** Removes a container's namespace, with all of its connections. */
   close: () => void;
 }

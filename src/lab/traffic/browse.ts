@@ -1,4 +1,13 @@
-import { exchange, NetError, opening, type HttpResponse, type NetEvent, type Netns } from '../../emulator/net/index.ts';
+import {
+  attempting,
+  exchange,
+  NetError,
+  opening,
+  type Attempt,
+  type HttpResponse,
+  type NetEvent,
+  type Netns,
+} from '../../emulator/net/index.ts';
 import { run, second, sleep, type Co, type Signal } from '../../emulator/sim/index.ts';
 import { browserName } from './browser-name.ts';
 import type { FromLab, Input } from '../port.ts';
@@ -59,7 +68,15 @@ function* follow(cluster: Cluster, first: Pick<Request, 'url' | 'form' | 'redire
   let { url, form: body } = first;
   for (let n = 0; ; n++) {
     const [, name = '', port = '80'] = ADDRESS.exec(url) ?? [];
-    const response = yield* asCall(cluster, name, Number(port), ask(cluster, url, body, listed));
+    const attempt: Attempt = {
+      kind: 'request',
+      began: cluster.clock.now,
+      from: browserOf(cluster),
+      to: name,
+      port: Number(port),
+    };
+    const asking = listed ? attempting(attempt, ask(cluster, url, body, attempt)) : ask(cluster, url, body);
+    const response = yield* asCall(cluster, name, Number(port), asking);
     const { status, headers } = response;
     const to = headers['location'];
     if (status >= 301 && status <= 308 && to && n < REDIRECTS && first.redirects !== false) {
@@ -73,7 +90,8 @@ function* follow(cluster: Cluster, first: Pick<Request, 'url' | 'form' | 'redire
   }
 }
 
-function* ask(cluster: Cluster, url: string, form: string | undefined, listed: boolean): Co<HttpResponse> {
+/** @param listed the attempt, if the view lists it */
+function* ask(cluster: Cluster, url: string, form: string | undefined, listed?: Attempt): Co<HttpResponse> {
   const [, name = '', port = '80', target = '/'] = ADDRESS.exec(url) ?? [];
   const machine = browserOf(cluster);
   const report = {
@@ -87,7 +105,9 @@ function* ask(cluster: Cluster, url: string, form: string | undefined, listed: b
   let path: readonly string[] = [];
   let server: string | undefined;
   try {
-    const connection = yield* machine.dial(resolve(cluster, name), Number(port));
+    const connection = yield* machine.dial(resolve(cluster, name), Number(port), {
+      onFlow: (flow) => listed && (listed.flow = flow),
+    });
     ({ path, server } = connection);
     const headers = { host: port === '80' ? name : `${name}:${port}`, 'user-agent': 'Mozilla/5.0', accept: '*/*' };
     const response = yield* exchange(

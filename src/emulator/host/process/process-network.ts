@@ -1,13 +1,16 @@
 import {
   answer,
+  attempting,
   exchange,
   failed,
   NetError,
   opening,
   HELLO,
   withTls,
+  type Attempt,
   type Certified,
   type Connection,
+  type DialOptions,
   type Echo,
   type Exchange,
   type HttpHandler,
@@ -37,6 +40,8 @@ export interface SpaceOfNetwork extends Space {
 /** The network connections of a process, and the ports that it serves. */
 export class NetworkOfProcess {
   readonly pid: number;
+  /** The host's PID of the process's oldest ancestor. */
+  readonly ancestor: number;
   connectedAt = 0;
   configure: ((connection: Connection) => void) | undefined;
   readonly #space: SpaceOfNetwork;
@@ -46,26 +51,40 @@ export class NetworkOfProcess {
   readonly #cleanups = new Set<() => void>();
   /** Idle connections, kept for the next request to the same name and port. */
   readonly #idle = new Map<string, Connection>();
+  /** The latest attempt, while it's under way. A client with a time limit is killed in the middle of one. */
+  #unfinished: Attempt | undefined;
 
-  constructor(space: SpaceOfNetwork, pid: number, thread: (co: Co<void>) => () => void) {
+  constructor(space: SpaceOfNetwork, pid: number, ancestor: number, thread: (co: Co<void>) => () => void) {
     this.#space = space;
     this.pid = pid;
+    this.ancestor = ancestor;
     this.#thread = thread;
   }
 
   close(): void {
+    this.#unfinished?.from.reportAttempt(this.#unfinished);
+    this.#unfinished = undefined;
     for (const cleanup of [...this.#cleanups]) cleanup();
     for (const connection of this.#idle.values()) connection.close();
   }
 
   *connect(name: string, port: number): Co<Connection> {
-    const connection = yield* this.#call(name, port, this.#dial(name, port));
+    const attempt = this.#attempt('connection', name, port);
+    const connection = yield* this.#call(attempt, this.#dial(attempt));
     this.#cleanups.add(() => connection.close());
     return connection;
   }
 
   *ping(name: string, echo?: Echo): ReturnType<Process['ping']> {
-    return yield* this.#space.plug.ping(this.#addressOf(name), echo);
+    const { plug } = this.#space;
+    const attempt = this.#attempt('ping', name, 0);
+    const echoing = plug.ping(this.#addressOf(name), echo, (flow) => (attempt.flow = flow));
+    return yield* this.#attempting(attempt, echoing);
+  }
+
+  reportLookup(name: string, found: readonly string[]): void {
+    const outcome = found.length > 0 ? 'answered' : 'no such host';
+    this.#space.plug.reportAttempt({ ...this.#attempt('lookup', name, 0), found, outcome });
   }
 
   *request(endpoint: string, head: HttpRequest, keep = false, address?: string): Co<HttpResponse> {
@@ -75,7 +94,7 @@ export class NetworkOfProcess {
       ? this.#askSocket(place, head)
       : scheme === 'ssh'
         ? this.#askOverSsh(endpoint, head)
-        : this.#call(place, Number(port), this.#askHost(place, Number(port), head, keep, address));
+        : this.#callHost(place, Number(port), head, keep, address);
     const { stream } = response;
     if (stream) this.#cleanups.add(() => stream.cancel());
     return response;
@@ -107,15 +126,37 @@ export class NetworkOfProcess {
     cleanups.add(this.#space.listen(port, resettable, this));
   }
 
-  #call<T>(to: string, port: number, co: Co<T>): Co<T> {
-    const space = this.#space;
+  #attempt(kind: Attempt['kind'], to: string, port: number): Attempt {
+    const { host, plug, base } = this.#space;
+    return { kind, began: host.clock.now, from: plug, program: { space: base.id, ancestor: this.ancestor }, to, port };
+  }
+
+  *#attempting<T extends object | undefined>(attempt: Attempt, work: Co<T>): Co<T> {
+    this.#unfinished = attempt;
+    try {
+      return yield* attempting(attempt, work);
+    } finally {
+      if (this.#unfinished === attempt) this.#unfinished = undefined;
+    }
+  }
+
+  #callHost(name: string, port: number, head: HttpRequest, keep: boolean, address?: string): Co<HttpResponse> {
+    // The clients of databases use the same messages, without the headers of HTTP.
+    const attempt = this.#attempt('host' in head.headers ? 'request' : 'connection', name, port);
+    return this.#call(attempt, this.#askHost(attempt, head, keep, address));
+  }
+
+  #call<T extends object>(attempt: Attempt, work: Co<T>): Co<T> {
+    const [space, { to, port }, co] = [this.#space, attempt, this.#attempting(attempt, work)];
     return space.host.clock.trace?.activity<NetEvent>({ kind: 'call', from: space.plug, to, port })(co) ?? co;
   }
 
   /** Connects, and reports a failed attempt, for which there is no exchange. Throws NetError. */
-  *#dial(name: string, port: number, address?: string): Co<Connection> {
+  *#dial(attempt: Attempt, address?: string): Co<Connection> {
+    const { to: name, port } = attempt;
+    const options: DialOptions = { pid: this.pid, onFlow: (flow) => (attempt.flow = flow) };
     try {
-      return yield* this.#space.plug.dial(address ?? this.#addressOf(name), port, { pid: this.pid });
+      return yield* this.#space.plug.dial(address ?? this.#addressOf(name), port, options);
     } catch (error) {
       if (error instanceof NetError) this.#report(name, port, { fault: error.fault, path: error.path });
       throw error;
@@ -144,18 +185,20 @@ export class NetworkOfProcess {
     return yield* requestOverSsh(this.#space.host.clock, connection, head, path);
   }
 
-  *#askHost(name: string, port: number, head: HttpRequest, keep: boolean, address?: string): Co<HttpResponse> {
+  *#askHost(attempt: Attempt, head: HttpRequest, keep: boolean, address?: string): Co<HttpResponse> {
+    const { to: name, port } = attempt;
     const peer = `${name}:${String(port)}`;
     const idle = this.#idle.get(peer);
     this.#idle.delete(peer);
     if (idle?.open)
       try {
+        attempt.flow = idle.flow;
         return yield* this.#exchange(idle, name, port, head, keep);
       } catch (error) {
         // The server has closed the idle connection: make a new one.
         if (!(error instanceof NetError)) throw error;
       }
-    const connection = yield* this.#dial(name, port, address);
+    const connection = yield* this.#dial(attempt, address);
     this.connectedAt = this.#space.host.clock.now;
     try {
       return yield* this.#exchange(connection, name, port, head, keep);

@@ -104,7 +104,8 @@ export class LinuxProcess implements Process, Owner {
     this.limits = parent?.limits;
     this.umask = parent?.umask ?? USUAL_UMASK;
     this.startedAt = this.clock.now;
-    this.#network = new NetworkOfProcess(space, this.hostPid, (co) => this.thread(co));
+    const ancestor = parent ? parent.#network.ancestor : this.hostPid;
+    this.#network = new NetworkOfProcess(space, this.hostPid, ancestor, (co) => this.thread(co));
     this.#onExit = start.onExit;
     for (const [fd, file] of start.files) this.#files.set(fd, adopt(file, this));
     this.terminal = parent?.terminal ?? [...this.#files.values()].find((file) => file.terminal)?.terminal;
@@ -306,6 +307,10 @@ export class LinuxProcess implements Process, Owner {
 
   ping(name: string, echo?: Echo): ReturnType<Process['ping']> {
     return this.#network.ping(name, echo);
+  }
+
+  reportLookup(name: string, found: readonly string[]): void {
+    this.#network.reportLookup(name, found);
   }
 
   *request(endpoint: string, head: HttpRequest, keep = false, address?: string): Co<HttpResponse> {

@@ -44,7 +44,10 @@ function reachesUpstream({ space, host }: Process, at: string): boolean {
 export function askNameServer(self: Process, name: string, at: string): readonly string[] | undefined {
   const client = clientOfServer(self, at);
   if (!client && !reachesUpstream(self, at)) return undefined;
-  return client?.space.resolver?.(name.replace(/\.$/, '')) ?? outsideRecords(name);
+  const asked = name.replace(/\.$/, '');
+  const found = client?.space.resolver?.(asked) ?? outsideRecords(name);
+  if (!asked.endsWith('.in-addr.arpa')) self.reportLookup(asked, found);
+  return found;
 }
 
 /** Explains why a name that may well exist on the Internet wasn't found. */

@@ -109,6 +109,7 @@ export const main = program(function* (self) {
   const strategy = oneOf(options.value('M') ?? 'want', ['do', 'want', 'dont'], '-M ');
   const [address] = self.space.lookup(name) ?? [];
   if (address === undefined) {
+    self.reportLookup(name, []);
     yield* self.printError(words.unknown(name));
     return words.failed.unknown;
   }

@@ -26,6 +26,7 @@ export const main = program(function* (self) {
   if (names.length === 0) throw new NotEmulated('listing all hosts', 'Read /etc/hosts.');
   for (const key of names) {
     const found = self.space.lookup(key);
+    if (!isAddress(key)) self.reportLookup(key, found ?? []);
     const name = database === 'hosts' && isAddress(key) ? nameOf(self, key) : key;
     if (!found) yield* explainUnknown(self, key);
     if (!found || name === undefined) return 2;

@@ -1,0 +1,107 @@
+import type { Container } from '../../emulator/engine/containers/container.ts';
+import type { Attempt, Fabric, Netns } from '../../emulator/net/index.ts';
+import { tunnelOf } from '../../emulator/net/trip.ts';
+import type { Machine } from '../cluster.ts';
+import type { Journey, Party } from './journey.ts';
+import { stopOf } from './stops.ts';
+
+/** How many journeys are kept of each origin, so that apps that poll don't push the learner's out. */
+const kept: Readonly<Record<Journey['origin'], number>> = { browser: 10, host: 4, exec: 4, run: 4, app: 6 };
+
+/** SSH and the engine's API carry commands, which aren't what those commands are about. */
+const commandPorts: ReadonlySet<number> = new Set([22, 2375, 2376]);
+
+/** Notes the way of each attempt as it ends, while its containers still exist. It changes nothing in the cluster. */
+export class Journal {
+  readonly #machines: ReadonlyMap<string, Machine>;
+  readonly #lists: Record<Journey['origin'], Journey[]> = { browser: [], host: [], exec: [], run: [], app: [] };
+  #count = 0;
+
+  constructor(fabric: Fabric, machines: ReadonlyMap<string, Machine>) {
+    this.#machines = machines;
+    fabric.attempted.subscribe((attempt) => this.#add(attempt));
+  }
+
+  /** Oldest first. */
+  get recent(): Journey[] {
+    return Object.values(this.#lists)
+      .flat()
+      .sort((a, b) => a.id - b.id);
+  }
+
+  #add(attempt: Attempt): void {
+    if (commandPorts.has(attempt.port)) return;
+    const origin = this.#originOf(attempt);
+    // Health checks and database shells talk to their own container, where the loopback address may stand for a socket.
+    const isLocal = attempt.from !== attempt.from.root && attempt.flow?.address.startsWith('127.');
+    if (isLocal && (origin === 'app' ? attempt.outcome === 'answered' : attempt.kind !== 'request')) return;
+    const list = this.#lists[origin];
+    if (list.push(this.#describe(attempt, origin)) > kept[origin]) list.shift();
+  }
+
+  #originOf({ from, program }: Attempt): Journey['origin'] {
+    if (!program) return 'browser';
+    const { daemon } = this.#machines.get(from.machine)!.engine;
+    const container = daemon.containers.byId(program.space);
+    if (!container) return program.ancestor === daemon.pid ? 'app' : 'host';
+    if (container.main?.hostPid === program.ancestor) return container.task ? 'app' : 'run';
+    return [...container.execs.values()].some(({ process }) => process?.hostPid === program.ancestor) ? 'exec' : 'app';
+  }
+
+  #describe(attempt: Attempt, origin: Journey['origin']): Journey {
+    const { kind, began, from, to, port, flow, found, status } = attempt;
+    const legs = flow?.legs ?? [];
+    const [last, crossing] = [legs.at(-1), legs.find(tunnelOf)];
+    const balancer = legs.findLast((leg) => leg.to.balancer)?.to;
+    const candidates = legs.findLast(({ hop }) => hop.candidates)?.hop.candidates ?? [];
+    const target = last && this.#partyAt(last.to);
+    const way = {
+      entry: flow && this.#hostAt(flow.address, from),
+      tunnel: crossing && {
+        from: crossing.from.machine,
+        to: crossing.to.machine,
+        isEncrypted: tunnelOf(crossing)!.isEncrypted,
+      },
+      target,
+    };
+    const isOnward = (other: Journey): boolean =>
+      other.client?.id === target?.id && other.began >= began && other.stop !== undefined;
+    return {
+      ...{ id: this.#count++, kind, began, at: from.clock.now, origin, to, port, status, ...way },
+      host: from.machine,
+      client: this.#partyAt(from),
+      addresses: found ?? (flow ? [flow.address] : []),
+      balancer: balancer && {
+        host: balancer.machine,
+        candidates: candidates.flatMap(({ plug }) => this.#partyAt(plug) ?? []),
+      },
+      network: Object.entries(target?.networks ?? {}).find(([, address]) => address === last!.hop.address)?.[0],
+      stop: stopOf(attempt, way),
+      onward: target && (status ?? 0) >= 500 ? this.recent.findLast(isOnward) : undefined,
+    };
+  }
+
+  #hostAt(address: string, from: Netns): string | undefined {
+    if (/^(127\.|localhost$)/.test(address))
+      return from === from.root && this.#machines.has(from.name) ? from.name : undefined;
+    for (const [name, { host }] of this.#machines) if (host.address === address) return name;
+    return undefined;
+  }
+
+  #partyAt({ name, machine }: Netns): Party | undefined {
+    const container = this.#machines.get(machine)?.engine.daemon.containers.byId(name);
+    return container && partyOf(container, machine);
+  }
+}
+
+export function partyOf({ id, name, task, endpoints }: Container, host: string): Party {
+  // A task's container is named SERVICE.SLOT.ID, or SERVICE.NODE.ID if the service is global.
+  const slot = task && /\.\d{1,9}(?=\.\w+$)/.exec(name)?.[0];
+  return {
+    id,
+    host,
+    name: task ? task.serviceName + (slot ?? '') : name,
+    serviceId: task?.serviceId,
+    networks: Object.fromEntries([...endpoints].map(([network, { address }]) => [network, address])),
+  };
+}
