@@ -29,6 +29,15 @@ interface OpenPort {
 /** The published ports of all swarms, by service in order of creation. */
 export const publishedPorts = (view: View): PublishedPort[] => viewsBySwarm(view).flatMap(portsOfSwarm);
 
+/** The services that publish any ports, each with them. */
+export function portsByService(view: View): [ServiceView, PublishedPort[]][] {
+  const all = publishedPorts(view);
+  return [...new Set(all.map(({ service }) => service))].map((one) => [
+    one,
+    all.filter(({ service }) => service === one),
+  ]);
+}
+
 /** A port that is open on a host, as the map shows it there. */
 export interface HostPort extends Pick<OpenPort, 'number' | 'hasTask'>, Pick<PublishedPort, 'isServed'> {
   serviceId: string;

@@ -7,7 +7,7 @@ import type { Link, Picture } from '../model/picture.ts';
 import { Label } from '../shapes/Label.tsx';
 import { paintOf } from '../shapes/paint.ts';
 import { pathData, sharesOf, type Point } from '../visitors/routes.ts';
-import { arrowheadOf, breakAfter, breakLabelAt, lineOf, outlinesOf, type Measures } from './geometry.ts';
+import { arrowheadOf, breakAfter, breakLabelAt, lineOf, outlinesOf, shortOf, type Measures } from './geometry.ts';
 import { measure } from './measure.ts';
 
 /** Milliseconds that a dot takes along a link. */
@@ -101,7 +101,7 @@ function Marks({ link, line, step }: { link: Link; line: readonly Point[]; step:
         </span>
       )}
       {stops && (
-        <span class="wire-stop" style={at(line.at(-1)!)}>
+        <span class="wire-stop" style={at(stops === 'at end' ? shortOf(line) : line.at(-1)!)}>
           <Icon name="cross" size={11} />
         </span>
       )}

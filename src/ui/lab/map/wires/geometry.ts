@@ -109,10 +109,15 @@ function gapAfter(host: string, { anchors, hosts, isStacked }: Measures): number
   return one && next && (isStacked ? (one.bottom + next.top) / 2 : (one.right + next.left) / 2);
 }
 
+/** A point just before the end of a line, where a mark doesn't cover what the line leads to. */
+export function shortOf(line: readonly Point[]): Point {
+  const tip = line.at(-1)!;
+  return line.findLast(({ x, y }) => Math.hypot(tip.x - x, tip.y - y) >= 6) ?? line[0]!;
+}
+
 /** The two strokes of an arrowhead at the end of a line. */
 export function arrowheadOf(line: readonly Point[]): Point[] {
-  const tip = line.at(-1)!;
-  const from = line.findLast(({ x, y }) => Math.hypot(tip.x - x, tip.y - y) >= 6) ?? line[0]!;
+  const [tip, from] = [line.at(-1)!, shortOf(line)];
   const angle = Math.atan2(from.y - tip.y, from.x - tip.x);
   const barb = (turn: number): Point => ({
     x: tip.x + 8 * Math.cos(angle + turn),
