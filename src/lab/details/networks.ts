@@ -1,7 +1,9 @@
 import type { Cluster } from '../cluster.ts';
+import type { Journey } from '../journeys/journey.ts';
 
-export interface NetworksDetails {}
-
-export function readNetworks(_cluster: Cluster): NetworksDetails {
-  return {};
+export interface NetworksDetails {
+  /** The latest requests, pings and lookups, oldest first. */
+  readonly journeys: readonly Journey[];
 }
+
+export const readNetworks = ({ journal }: Cluster): NetworksDetails => ({ journeys: journal.recent });

@@ -1,5 +1,68 @@
 import type { NetworksDetails } from '../../../../lab/details/networks.ts';
-import { plainPicture } from '../../map/model/plain-picture.ts';
-import type { Diagram } from '../diagram.ts';
+import type { Journey } from '../../../../lab/journeys/journey.ts';
+import { fill } from '../../../words/index.ts';
+import { networksDiagramWords } from '../../../words/sections.ts';
+import { code } from '../../map/model/code.ts';
+import type { Picture } from '../../map/model/picture.ts';
+import { plainPicture, separateSwarms } from '../../map/model/plain-picture.ts';
+import { neutralPicture } from '../neutral-picture.ts';
+import type { Diagram, Scene } from '../diagram.ts';
+import { ownJourney } from '../own-journey.ts';
+import { drawLookup } from './lookup.ts';
+import { drawOverlays } from './overlays.ts';
+import { drawPath } from './path.ts';
+import { drawPorts } from './ports.ts';
+import { choicesOf, latestTopic, topicNamed, topicsOf } from './topics.ts';
+import type { Words } from './words.ts';
 
-export const draw: Diagram<NetworksDetails> = ({ view, hosts, t }) => plainPicture(view, hosts, t);
+/** Overlays across hosts, published ports, and the way of the learner's latest request or lookup. */
+export const draw: Diagram<NetworksDetails> = (scene) => {
+  const { view, hosts, details, subject, locale, t } = scene;
+  const w = networksDiagramWords[locale];
+  if (!details) return neutralPicture(scene);
+  const topics = topicsOf(scene);
+  const named = topicNamed(subject, topics, view);
+  const journey = ownJourney(details.journeys, scene);
+  const topic = named ?? latestTopic(topics, scene);
+  if (journey && !named) return drawJourney(journey, topic?.name, scene, w);
+  if (!topic) return { ...plainPicture(view, hosts, t), sentence: view.swarm ? w.says.nothing : t.noSwarm };
+
+  const picture = topic.is === 'ports' ? drawPorts(topic, scene, w) : drawOverlays(topic, topics, scene, w);
+  const choices = choicesOf(topics, topic, journey !== undefined, scene, w);
+  return { ...withRoomBelow(picture), above: [...separateSwarms(hosts, t), choices] };
+};
+
+/** The last tier takes the height that is left, which a band shouldn't. */
+const withRoomBelow = (picture: Picture): Picture =>
+  picture.tiers?.at(-1)?.tone ? { ...picture, tiers: [...picture.tiers, {}] } : picture;
+
+/** If an app answered with an error because a request of its own failed, that one is drawn. */
+function drawJourney(own: Journey, overview: string | undefined, scene: Scene, w: Words): Picture {
+  const journey = own.onward ?? own;
+  const { kind, client, host, origin, to, port, stop } = journey;
+  const isLookup = kind === 'lookup' || stop?.obstacle.is === 'unknown name';
+  const picture = isLookup ? drawLookup(journey, scene, w) : drawPath(journey, scene, w);
+  const who = client ? code(client.name) : origin === 'browser' ? w.browser : code(host);
+  const heading = fill(own.onward ? w.headings.onward : w.headings[kind], {
+    who,
+    target: code(port === 0 ? to : `${to}:${port}`),
+    status: own.status ?? 0,
+  });
+  const { request } = scene;
+  return {
+    ...withRoomBelow(picture),
+    above: [
+      {
+        is: 'row',
+        spread: true,
+        shapes: [
+          { is: 'text', text: heading, isBold: true },
+          ...(overview === undefined
+            ? []
+            : [{ is: 'choice', subject: overview, text: w.overview, isChosen: false } as const]),
+        ],
+      },
+    ],
+    question: request?.at === own.at ? { question: { about: 'request', id: request.id } } : undefined,
+  };
+}

@@ -1,0 +1,83 @@
+import type { View } from '../../../../lab/index.ts';
+import type { Journey, Place } from '../../../../lab/journeys/journey.ts';
+import { fill } from '../../../words/index.ts';
+import { code } from '../../map/model/code.ts';
+import { publishedPorts } from '../../map/model/published-ports.ts';
+import { virtualAt } from './lookup.ts';
+import type { Words } from './words.ts';
+
+const order: readonly Place[] = ['client', 'entry', 'balancer', 'departure', 'link', 'arrival', 'target'];
+
+/** Whether the request itself got as far as a place. */
+export const reaches = ({ stop }: Journey, place: Place): boolean =>
+  !stop || stop.isReply === true || order.indexOf(place) <= order.indexOf(stop.place);
+
+/** Whether the client gave a name, and not an address. */
+export const isByName = ({ to, addresses }: Journey): boolean => to !== addresses[0] && to !== 'localhost';
+
+/** How a journey ended: a few words for the place where it did, and a sentence. */
+export function endingOf(journey: Journey, view: View, w: Words): { readonly note: string; readonly says: string } {
+  const { stop, status, target, entry, to, port, addresses, kind, balancer } = journey;
+  const facts = { who: code(target?.name ?? entry ?? to), address: addresses[0] ?? to, status: status ?? 0, port };
+  const filled = ({ note, says }: Words['endings']['answered'], more: object = {}) => {
+    const all = { ...facts, ...more };
+    return { note: fill(note, all), says: fill(says, all) };
+  };
+  const { endings } = w;
+  if (!stop) {
+    if (kind === 'ping' && balancer) return filled(endings.echoed);
+    const ending = filled(status === undefined ? endings.reached : endings.answered);
+    if (!balancer || !target || (status ?? 0) >= 400) return ending;
+    const where = { ...facts, entry: code(entry ?? ''), host: code(target.host), name: code(to) };
+    return { ...ending, says: fill(entry ? w.says.viaMesh : w.says.viaVirtual, where) };
+  }
+  const { obstacle, isReply } = stop;
+  switch (obstacle.is) {
+    case 'closed': {
+      const { listening } = obstacle;
+      if (target)
+        return filled(listening.length > 0 ? endings.otherPort : endings.closed, {
+          port: obstacle.port,
+          listening: listening.join(', '),
+        });
+      const published = publishedPorts(view).find(
+        ({ number, service }) => number === port && service.createdAt <= journey.at,
+      );
+      if (published?.mode === 'host') return filled(endings.hostMode);
+      return filled(published && !published.isServed ? endings['no task'] : endings.closed);
+    }
+    case 'no route':
+      return filled(virtualAt(addresses[0], view)?.[0].running === 0 ? endings['no task'] : endings['no route']);
+    case 'firewall':
+      return filled(isReply ? endings.replyFiltered : endings.firewall, {
+        host: code(obstacle.host),
+        port: obstacle.port,
+      });
+    case 'mtu':
+      return filled(endings.mtu, { mtu: obstacle.mtu });
+    case 'unknown name':
+      return filled(endings['no route']);
+    default:
+      return filled(endings[obstacle.is], 'host' in obstacle ? { host: code(obstacle.host) } : {});
+  }
+}
+
+/** The steps that a journey is played in, by what happens in each. */
+export function stepsOf(journey: Journey, ending: string, w: Words): Map<'send' | 'pick' | 'cross' | 'end', string> {
+  const { to, port, addresses, entry, balancer, tunnel, target } = journey;
+  const facts = {
+    name: code(to),
+    address: addresses[0] ?? '',
+    port,
+    entry: code(entry ?? ''),
+    task: code(target?.name ?? ''),
+    n: balancer?.candidates.length ?? 0,
+    host: code(tunnel?.to ?? ''),
+  };
+  const first = entry ? w.steps.enter : isByName(journey) ? w.steps.resolve : w.steps.dial;
+  const steps: ReturnType<typeof stepsOf> = new Map([['send', fill(first, facts)]]);
+  if (balancer && target && reaches(journey, 'departure'))
+    steps.set('pick', fill(entry ? w.steps.mesh : w.steps.virtual, facts));
+  if (tunnel && reaches(journey, 'link')) steps.set('cross', fill(w.steps.cross, facts));
+  return steps.set('end', ending);
+}
