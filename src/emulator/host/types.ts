@@ -8,6 +8,7 @@ import type {
   HttpRequest,
   HttpResponse,
   Netns,
+  ProxyTable,
 } from '../net/index.ts';
 import type { Chance, Clock, Co, Micros } from '../sim/index.ts';
 import type { Generated, MountEntry, OpenFile, Stat, Terminal, TerminalMaster, Tree } from './files/file-types.ts';
@@ -250,6 +251,8 @@ export interface Space {
   lookup: (name: string) => string[] | undefined;
   /** The name server; the engine sets that of a container. */
   resolver?: ((name: string) => string[] | undefined) | undefined;
+  /** Set by a reverse proxy that runs in it. */
+  proxy?: ProxyTable;
   /** Soft and hard limits of its processes, by ulimit name; the engine sets those of a container. */
   limits?: Readonly<Record<string, Limit>>;
   /** `capabilities` as bits. */

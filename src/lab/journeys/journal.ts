@@ -55,6 +55,7 @@ export class Journal {
     const balancer = legs.findLast((leg) => leg.to.balancer)?.to;
     const candidates = legs.findLast(({ hop }) => hop.candidates)?.hop.candidates ?? [];
     const target = last && this.#partyAt(last.to);
+    const decisions = last && this.#containerAt(last.to)?.space?.proxy?.decisions;
     const way = {
       entry: flow && this.#hostAt(flow.address, from),
       tunnel: crossing && {
@@ -76,6 +77,7 @@ export class Journal {
         candidates: candidates.flatMap(({ plug }) => this.#partyAt(plug) ?? []),
       },
       network: Object.entries(target?.networks ?? {}).find(([, address]) => address === last!.hop.address)?.[0],
+      decision: decisions?.findLast((each) => each.at >= began && each.status === status),
       stop: stopOf(attempt, way),
       onward: target && (status ?? 0) >= 500 ? this.recent.findLast(isOnward) : undefined,
     };
@@ -88,9 +90,13 @@ export class Journal {
     return undefined;
   }
 
-  #partyAt({ name, machine }: Netns): Party | undefined {
-    const container = this.#machines.get(machine)?.engine.daemon.containers.byId(name);
-    return container && partyOf(container, machine);
+  #containerAt({ name, machine }: Netns): Container | undefined {
+    return this.#machines.get(machine)?.engine.daemon.containers.byId(name);
+  }
+
+  #partyAt(plug: Netns): Party | undefined {
+    const container = this.#containerAt(plug);
+    return container && partyOf(container, plug.machine);
   }
 }
 

@@ -1,4 +1,4 @@
-import type { Attempt } from '../../emulator/net/index.ts';
+import type { Attempt, ProxyDecision } from '../../emulator/net/index.ts';
 import type { Micros } from '../../emulator/sim/index.ts';
 
 /** A container as it was at the time, since it may be gone by now. */
@@ -53,6 +53,8 @@ export interface Journey extends Pick<Attempt, 'kind' | 'began' | 'to' | 'port'>
   readonly network: string | undefined;
   readonly status: number | undefined;
   readonly stop: Stop | undefined;
+  /** If the target is a reverse proxy: what it did with the request. */
+  readonly decision: ProxyDecision | undefined;
   /** If the target answered with an error: a request of its own that failed meanwhile. */
   readonly onward?: Journey | undefined;
 }

@@ -3,7 +3,7 @@ import type { Co } from '../../sim/index.ts';
 import { parseRange } from '../shared/address-ranges.ts';
 import { all } from './config.ts';
 import { page, type Reply } from './pages.ts';
-import { targetOf, Upstream, type Configuration } from './sites.ts';
+import { originOf, targetOf, Upstream, type Configuration } from './sites.ts';
 import type { Visit } from './variables.ts';
 
 const errorNumbers: Readonly<Record<string, number>> = {
@@ -32,11 +32,11 @@ function resolve(visit: Visit, target: string, defaultPort: number): Upstream | 
 
 /** Forwards a request as `proxy_pass` says, and tries the next server if one cannot be reached. */
 export function* proxied(visit: Visit, { upstreams }: Configuration, template: string): Co<Reply> {
+  visit.proxiedBy ??= visit.blocks;
   const url = visit.expand(template);
   const isSecure = url.startsWith('https:');
   const target = targetOf(url);
-  const upstream =
-    upstreams.get(url.replace(/^(\w+:\/\/[^/]*).*/s, '$1')) ?? resolve(visit, target, isSecure ? 443 : 80);
+  const upstream = upstreams.get(originOf(url)) ?? resolve(visit, target, isSecure ? 443 : 80);
   if (typeof upstream === 'string') return page(502, upstream);
   visit.upstream.host = target;
   const { method, body } = visit.request;

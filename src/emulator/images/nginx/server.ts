@@ -1,5 +1,5 @@
 import type { Process, Program } from '../../host/index.ts';
-import type { HttpRequest, HttpResponse } from '../../net/index.ts';
+import { ProxyTable, type HttpRequest, type HttpResponse, type ProxyRule } from '../../net/index.ts';
 import { second, type Co, type Micros } from '../../sim/index.ts';
 import { entrypoint, untilSignal } from '../shared/daemon.ts';
 import { clockTime, dateOf } from '../shared/dates.ts';
@@ -17,6 +17,7 @@ import {
 import { packaged } from './files.ts';
 import { parseOptions, USAGE, type Options } from './options.ts';
 import { page, plainRequest } from './pages.ts';
+import { proxyRulesOf } from './proxy-rules.ts';
 import { configurationOf, siteFor, type Configuration } from './sites.ts';
 import { Visit, type Traffic } from './variables.ts';
 import { checkWrites, whyUnwritable } from './writes.ts';
@@ -162,7 +163,12 @@ export function nginx(version: string, talks = false): Program {
     if (talks) yield* self.printError(started(self, version));
     const traffic = { active: 0, total: 0 };
     const ports = new Set<number>();
+    const table = new ProxyTable(self.pid);
+    let rules = new Map<Block, ProxyRule>();
     const listen = (): void => {
+      rules = proxyRulesOf(configuration);
+      table.replaceRules([...rules.values()]);
+      if (rules.size > 0) self.space.proxy = table;
       for (const port of configuration.sites.flatMap((site) => site.ports))
         if (!ports.has(port)) {
           ports.add(port);
@@ -187,6 +193,15 @@ export function nginx(version: string, talks = false): Program {
       const visit = new Visit(self, version, { request, from, port }, site.blocks, traffic);
       const count = ++traffic.total;
       const { response, error } = yield* counted(traffic, answer(visit, configuration, site));
+      if (rules.size > 0) {
+        const [rule] = (visit.proxiedBy ?? visit.blocks).flatMap((block) => rules.get(block)?.id ?? []);
+        table.note(request, {
+          at: self.clock.now,
+          rule,
+          server: visit.upstream.address || undefined,
+          status: response.status,
+        });
+      }
       if (error !== undefined)
         yield* self.printError(
           `${errorTime(self.clock.now)} [error] 29#29: *${count} ${error.text}, client: ${from}, server: ${site.names[0] ?? ''}, request: "${request.method} ${request.target} HTTP/1.1"${error.upstream ?? ''}, host: "${host}"\n`,

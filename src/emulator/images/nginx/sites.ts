@@ -37,6 +37,11 @@ export class Upstream {
     this.#credit = new Map(backends.map((backend) => [backend, 0]));
   }
 
+  /** `10.0.1.5:80`. */
+  get servers(): string[] {
+    return [...this.#credit.keys()].map(({ address, port }) => `${address}:${port}`);
+  }
+
   /** The servers to try for one request, in weighted turns. Backup servers come last. */
   *attempts(): Generator<Backend> {
     const credit = (backend: Backend): number => this.#credit.get(backend) ?? 0;
@@ -83,6 +88,9 @@ function siteOf(files: FileSystem, server: Directive, http: Block): Site {
 
 /** `HOST[:PORT]` of a `proxy_pass`. */
 export const targetOf = (url: string): string => /^https?:\/\/([^/]+)/.exec(url)?.[1] ?? '';
+
+/** The scheme and name of a `proxy_pass`, by which its upstream is known. */
+export const originOf = (url: string): string => url.replace(/^(\w+:\/\/[^/]*).*/s, '$1');
 
 function upstreamsOf({ space }: Process, http: Block): Map<string, Upstream> {
   const backendsOf = ([name = '', ...words]: readonly string[], place: string, defaultPort = 80): Backend[] => {

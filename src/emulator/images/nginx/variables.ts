@@ -96,6 +96,8 @@ export class Visit implements Received {
   isInternal = false;
   /** The blocks whose directives apply, the innermost first. */
   blocks: readonly Block[];
+  /** Those that applied when it was passed on. An error page may have replaced them since. */
+  proxiedBy: readonly Block[] | undefined;
   /** The start of the URI that the location matched; undefined for a regular expression. */
   prefix: string | undefined = '';
   readonly upstream: { host?: string; address?: string } = {};

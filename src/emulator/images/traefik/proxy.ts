@@ -1,5 +1,5 @@
 import { utf8Length, type HttpRequest, type HttpResponse, type Process } from '../../host/index.ts';
-import type { NetEvent } from '../../net/trace-events.ts';
+import { ProxyTable, type NetEvent } from '../../net/index.ts';
 import type { Co } from '../../sim/index.ts';
 import type { AddressRange } from '../shared/address-ranges.ts';
 import { accessTime, httpDate } from '../shared/dates.ts';
@@ -11,11 +11,13 @@ import { notFound, type Call } from './handler.ts';
 import { notEmulated, type Log } from './log.ts';
 import { Routing } from './routers.ts';
 import type { Settings } from './settings.ts';
+import { hostAndPort } from './transport.ts';
 
 const FORWARDED = /^(x-forwarded-(for|host|method|port|prefix|proto|server|uri|tls-client-cert(-info)?)|x-real-ip)$/;
 
 /** A running Traefik: it holds the current dynamic configuration, and answers requests by it. */
 export class ReverseProxy {
+  readonly #table: ProxyTable;
   readonly #self: Process;
   readonly #settings: Settings;
   readonly #points: readonly EntryPoint[];
@@ -29,6 +31,7 @@ export class ReverseProxy {
 
   constructor(self: Process, settings: Settings, points: readonly EntryPoint[], log: Log) {
     this.#self = self;
+    this.#table = self.space.proxy = new ProxyTable(self.pid);
     this.#settings = settings;
     this.#points = points;
     this.#log = log;
@@ -44,10 +47,16 @@ export class ReverseProxy {
       ([name, { fingerprint }]) => this.#providers.get(name)?.fingerprint !== fingerprint,
     );
     const problems = Object.values(updates).flatMap((definitions) => definitions.problems);
+    for (const [name, definitions] of Object.entries(updates))
+      this.#table.problems.set(
+        name,
+        definitions.problems.flatMap(({ level, error, message }) => (level ? [] : (error ?? message ?? []))),
+      );
     if (changed.length > 0) {
       for (const [name, definitions] of changed) this.#providers.set(name, definitions);
       const tls = [...this.#providers.values()].flatMap((definitions) => definitions.tls);
       this.#routing = new Routing(this.#self, this.#settings, this.#points, this.#providers);
+      this.#table.replaceRules(this.#routing.rules);
       this.#certificates = new Certificates(this.#self, tls, this.#generated);
       problems.push(...this.#certificates.problems, ...this.#routing.problems);
     }
@@ -77,6 +86,8 @@ export class ReverseProxy {
     if (!route)
       clock.trace?.record<NetEvent>({ kind: 'unrouted', url: `${request.headers['host'] ?? ''}${request.target}` });
     const response = route ? yield* route.handler(call) : notFound;
+    const server = call.outcome.server && hostAndPort(call.outcome.server);
+    this.#table.note(request, { at: clock.now, rule: route?.name, server, status: response.status });
     const isHidden = release >= 300 && route?.name.endsWith('@internal') && !options.flag('accessLog.addInternals');
     if (options.has('accessLog') && !isHidden) {
       const spent = Math.round((clock.now - started) / 1000);

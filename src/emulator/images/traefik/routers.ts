@@ -1,4 +1,5 @@
 import type { HttpResponse, Process } from '../../host/index.ts';
+import type { ProxyRule } from '../../net/index.ts';
 import { dashboard, type Overview, type RouterStatus } from './dashboard.ts';
 import type { Definitions, RouterDefinition } from './definitions.ts';
 import type { EntryPoint } from './entry-points.ts';
@@ -9,6 +10,7 @@ import { middlewareTypes } from './middlewares/index.ts';
 import { BadOption, type Options, type Unsupported } from './options.ts';
 import { parseRule, type Match } from './rules.ts';
 import type { Settings } from './settings.ts';
+import { hostAndPort } from './transport.ts';
 
 /** A router on one entry point. */
 interface Route {
@@ -63,6 +65,21 @@ export class Routing implements Overview {
     }
     this.routers.sort((a, b) => (a.name < b.name ? -1 : 1));
     this.#routes.sort((a, b) => b.priority - a.priority);
+  }
+
+  /** The routers in the lab's terms. */
+  get rules(): ProxyRule[] {
+    return this.routers.map(({ name, rule, service, provider, status, error }) => {
+      const full = qualified(service, provider);
+      return {
+        id: name,
+        match: rule,
+        destination: full.endsWith('@internal') ? undefined : split(full)[0],
+        servers: (this.servers.get(full) ?? []).map(hostAndPort),
+        error: status === 'disabled' ? error?.[0] : undefined,
+        isBuiltIn: provider === 'internal',
+      };
+    });
   }
 
   /** The matching route with the highest priority. */

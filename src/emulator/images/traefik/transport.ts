@@ -2,6 +2,17 @@ import { HELLO, type HttpRequest, type HttpResponse, type Process } from '../../
 import type { Co } from '../../sim/index.ts';
 import { text } from './handler.ts';
 
+function partsOf(origin: string): { scheme: string | undefined; host: string; port: string | number } {
+  const [, scheme, host = '', port] = /^(\w+):\/\/([^/:]*)(?::(\d+))?/.exec(origin) ?? [];
+  return { scheme, host, port: port ?? (scheme === 'https' ? 443 : 80) };
+}
+
+/** `10.0.1.5:80` for a server's URL. */
+export function hostAndPort(origin: string): string {
+  const { host, port } = partsOf(origin);
+  return `${host}:${port}`;
+}
+
 /**
  * Sends a request to a server. Throws NetError. No certificate in a lab comes from a public authority, so HTTPS works
  * only without verification.
@@ -9,8 +20,8 @@ import { text } from './handler.ts';
  * @param origin `http://10.0.1.5:80`; anything after the port is ignored
  */
 export function* send(self: Process, origin: string, request: HttpRequest, skipVerify: boolean): Co<HttpResponse> {
-  const [, scheme, host = '', port] = /^(\w+):\/\/([^/:]*)(?::(\d+))?/.exec(origin) ?? [];
-  const endpoint = `tcp://${host}:${port ?? (scheme === 'https' ? 443 : 80)}`;
+  const { scheme, host, port } = partsOf(origin);
+  const endpoint = `tcp://${host}:${port}`;
   const { method, target, headers, body } = request;
   const plain = { method, target, headers, ...(body === undefined ? {} : { body }) };
   if (scheme !== 'https') return yield* self.request(endpoint, plain);

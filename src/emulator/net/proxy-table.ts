@@ -1,0 +1,67 @@
+import type { Micros } from '../sim/index.ts';
+import type { HttpRequest } from './http.ts';
+
+export interface ProxyRule {
+  readonly id: string;
+  /** In the proxy's own notation. */
+  readonly match: string;
+  /** The proxy's name for where it sends the requests. Undefined if it answers them itself. */
+  readonly destination: string | undefined;
+  /** `10.0.1.5:80`. Undefined if it only looks them up for each request. */
+  readonly servers: readonly string[] | undefined;
+  /** Why the proxy doesn't use it. */
+  readonly error?: string | undefined;
+  /** Whether the proxy has added it by itself. */
+  readonly isBuiltIn?: boolean;
+}
+
+/** What a proxy did with one request. */
+export interface ProxyDecision {
+  readonly at: Micros;
+  /** The request's host name and path, after `https://` if it came over TLS. */
+  readonly asked: string;
+  /** The ID of the rule that matched. */
+  readonly rule: string | undefined;
+  readonly server: string | undefined;
+  readonly status: number;
+}
+
+const keptDecisions = 6;
+
+/** What a running reverse proxy holds and has decided, for the lab to read. The proxy never reads it back. */
+export class ProxyTable {
+  /** The proxy's process, in its own space. */
+  readonly pid: number;
+  /** By the source of rules: what the proxy logged when it last tried to read that. */
+  readonly problems = new Map<string, readonly string[]>();
+  #rules: readonly ProxyRule[] = [];
+  #decisions: readonly ProxyDecision[] = [];
+
+  constructor(pid: number) {
+    this.pid = pid;
+  }
+
+  get rules(): readonly ProxyRule[] {
+    return this.#rules;
+  }
+
+  /** The latest for each address, oldest first. */
+  get decisions(): readonly ProxyDecision[] {
+    return this.#decisions;
+  }
+
+  /** Forgets the decisions that the new rules may have overturned. */
+  replaceRules(rules: readonly ProxyRule[]): void {
+    const remains = (id: string | undefined): boolean =>
+      rules.find((rule) => rule.id === id)?.match === this.#rules.find((rule) => rule.id === id)?.match;
+    this.#decisions = this.#decisions.filter(({ rule, status }) => status < 400 && remains(rule));
+    this.#rules = rules;
+  }
+
+  note({ headers, target, tls }: HttpRequest, outcome: Omit<ProxyDecision, 'asked'>): void {
+    const path = target.replace(/\?.*/s, '').replace(/^\/$/, '');
+    const asked = `${tls === undefined ? '' : 'https://'}${headers['host'] ?? ''}${path}`;
+    const others = this.#decisions.filter((each) => each.asked !== asked);
+    this.#decisions = [...others.slice(1 - keptDecisions), { asked, ...outcome }];
+  }
+}
