@@ -1,5 +1,82 @@
-import type { RoutesDetails } from '../../../../lab/details/routes.ts';
-import { plainPicture } from '../../map/model/plain-picture.ts';
-import type { Diagram } from '../diagram.ts';
+import type { ProxyDetails, RoutesDetails } from '../../../../lab/details/routes.ts';
+import type { Journey } from '../../../../lab/journeys/journey.ts';
+import { fill } from '../../../words/index.ts';
+import { networksDiagramWords, routesDiagramWords } from '../../../words/sections.ts';
+import { code } from '../../map/model/code.ts';
+import type { Shape } from '../../map/model/picture.ts';
+import type { Diagram, Scene } from '../diagram.ts';
+import { endingOf } from '../networks/story.ts';
+import { neutralPicture } from '../neutral-picture.ts';
+import { ownJourney } from '../own-journey.ts';
+import { columnsOf, linksOf } from './columns.ts';
+import { ownerOf, select } from './selection.ts';
+import { outcomeOf, stepsOf, summaryOf } from './story.ts';
 
-export const draw: Diagram<RoutesDetails> = ({ view, hosts, t }) => plainPicture(view, hosts, t);
+const mostChoices = 4;
+
+/** A reverse proxy's rules, and which request takes which, or none. */
+export const draw: Diagram<RoutesDetails> = (scene) => {
+  const { view, details, step, request, locale } = scene;
+  const w = routesDiagramWords[locale];
+  if (!details) return neutralPicture(scene);
+  const journey = ownJourney(details.journeys, scene);
+  const proxy = chosenProxy(details.proxies, journey, scene);
+  if (!proxy) return { ...neutralPicture(scene), sentence: w.says.noProxy };
+
+  const own = journey?.target?.id === proxy.party.id ? journey.decision : undefined;
+  const replicas = details.proxies.filter(({ party }) => ownerOf(party) === ownerOf(proxy.party));
+  const made = replicas.flatMap(({ decisions }) => decisions).sort((a, b) => a.at - b.at);
+  const selection = select(proxy, made, own, scene);
+  const steps = own && stepsOf(own, proxy, w);
+  const obstacle = journey?.onward && endingOf(journey.onward, view, networksDiagramWords[locale]).note;
+  const routing = {
+    ...selection,
+    proxy,
+    own,
+    obstacle,
+    isOver: step === undefined || step === steps?.length,
+    scene,
+    w,
+  };
+
+  // Visitors get another task each time, which isn't worth announcing.
+  const told = own ?? selection.decisions.find(({ status }) => status >= 400);
+  const isLost = journey?.kind === 'request' && journey.stop !== undefined && journey.target?.id !== proxy.party.id;
+  const lost = isLost && fill(w.says.lost, { target: code(`${journey.to}:${journey.port}`) });
+  return {
+    above: choicesOf(details.proxies, proxy),
+    columns: columnsOf(routing),
+    links: linksOf(routing),
+    sentence: lost || (told ? outcomeOf(told, proxy, w) : summaryOf(proxy, w)),
+    question: request && { question: { about: 'request', id: request.id } },
+    event: journey && steps && { id: `route ${journey.id} ${journey.at}`, at: journey.at, steps },
+  };
+};
+
+/** The subject, the one that the learner's request went to, one in front of the subject, or else the newest. */
+function chosenProxy(
+  proxies: readonly ProxyDetails[],
+  journey: Journey | undefined,
+  { subject }: Scene,
+): ProxyDetails | undefined {
+  const named = proxies.filter(({ party }) => ownerOf(party) === subject);
+  const among = named.length > 0 ? named : proxies;
+  return (
+    among.find(({ party }) => party.id === journey?.target?.id) ??
+    among.findLast(({ backends }) =>
+      backends.some(({ parties }) => parties.some((each) => ownerOf(each) === subject)),
+    ) ??
+    among.at(-1)
+  );
+}
+
+function choicesOf(proxies: readonly ProxyDetails[], chosen: ProxyDetails): Shape[] {
+  const names = [...new Set(proxies.map(({ party }) => ownerOf(party)))];
+  const current = ownerOf(chosen.party);
+  // The list is centered on the chosen one, so that all can be reached.
+  const start = Math.max(0, Math.min(names.indexOf(current) - 1, names.length - mostChoices));
+  const shapes = names
+    .slice(start, start + mostChoices)
+    .map((name): Shape => ({ is: 'choice', subject: name, text: code(name), isChosen: name === current }));
+  return names.length > 1 ? [{ is: 'row', shapes }] : [];
+}

@@ -1,0 +1,148 @@
+import type { ProxyDecision } from '../../../../emulator/net/index.ts';
+import type { Backend, ProxyDetails } from '../../../../lab/details/routes.ts';
+import { fill } from '../../../words/index.ts';
+import { code } from '../../map/model/code.ts';
+import type { Link, Shape, Tone } from '../../map/model/picture.ts';
+import type { Scene } from '../diagram.ts';
+import { partyRow } from '../parties.ts';
+import type { Route, Selection } from './selection.ts';
+import { isUndelivered, troubleOf } from './story.ts';
+import { shortened, type Words } from './words.ts';
+
+/** What the columns are drawn from. */
+export interface Routing extends Selection {
+  readonly proxy: ProxyDetails;
+  /** The learner's own request, and whether its event has got to its end. */
+  readonly own: ProxyDecision | undefined;
+  readonly isOver: boolean;
+  /** What stopped the proxy's request for it. */
+  readonly obstacle: string | undefined;
+  readonly scene: Scene;
+  readonly w: Words;
+}
+
+const line = (text: string, tone?: Tone): Shape => ({ is: 'text', text, tone });
+const idOfRequest = ({ asked }: ProxyDecision): string => `asked ${asked}`;
+const idOfRule = (id: string | undefined): string => (id === undefined ? 'no rule' : `rule ${id}`);
+const idOfBackend = (rule: string, server: string): string => `backend ${rule} ${server}`;
+
+function requestOf(decision: ProxyDecision, { own, isOver, w }: Routing): Shape {
+  const { asked, status } = decision;
+  const isPending = decision === own && !isOver;
+  const note = isPending ? w.yours : fill(decision === own ? w.youGot : w.got, { status });
+  const shapes = [line(code(shortened(asked, 46))), line(note, isPending ? 'quiet' : status < 400 ? 'good' : 'bad')];
+  return { is: 'column', id: idOfRequest(decision), tone: decision === own ? 'accent' : 'quiet', shapes };
+}
+
+function ruleOf({ rule }: Route, { own, w }: Routing): Shape {
+  const { id, match, destination, servers, error } = rule;
+  const port = servers?.[0]?.split(':')[1];
+  const template =
+    destination === undefined
+      ? w.answersItself
+      : servers?.length === 0
+        ? w.noServers
+        : port
+          ? w.sendsToPort
+          : w.sendsTo;
+  const note =
+    error === undefined
+      ? line(
+          fill(template, { name: code(shortened(destination?.replace(/:\d+$/, '') ?? '', 24)), port: port ?? '' }),
+          'quiet',
+        )
+      : line(shortened(error, 46), 'bad');
+  const tone = error !== undefined ? 'bad' : id === own?.rule ? 'accent' : 'quiet';
+  return {
+    is: 'column',
+    id: idOfRule(id),
+    tone,
+    isDashed: error !== undefined,
+    shapes: [line(code(shortened(match, 38))), note],
+  };
+}
+
+function proxyOf(routing: Routing): Shape {
+  const { proxy, routes, decisions, hiddenRules, scene, w } = routing;
+  const [problem, ...more] = proxy.problems;
+  const unmatched = decisions.findLast(({ rule }) => rule === undefined);
+  const shapes: Shape[] = [
+    partyRow(proxy.party, hiddenRules > 0 ? fill(w.someRules, { n: hiddenRules }) : w.rules, scene),
+    ...routes.map((route) => ruleOf(route, routing)),
+  ];
+  if (problem !== undefined)
+    shapes.push(
+      line(
+        fill(w.problem, { problem: shortened(problem, routes.length > 0 ? 70 : 170) }) +
+          (more.length > 0 ? ` +${more.length}` : ''),
+        'bad',
+      ),
+    );
+  else if (routes.length === 0) shapes.push(line(w.noRules, 'quiet'));
+  if (unmatched)
+    shapes.push({
+      is: 'column',
+      id: idOfRule(undefined),
+      tone: 'bad',
+      isDashed: true,
+      shapes: [line(fill(w.unmatched, { status: unmatched.status }), 'bad')],
+    });
+  return { is: 'column', tone: 'accent', shapes };
+}
+
+function backendOf(
+  backend: Backend,
+  { rule, hiddenBackends, backends }: Route,
+  { own, isOver, obstacle, scene, w }: Routing,
+): Shape {
+  const { server, parties, virtual } = backend;
+  const [first] = parties;
+  const isChosen = own?.rule === rule.id && own.server === server && isOver;
+  const trouble =
+    troubleOf(backend, w) ?? (isChosen && isUndelivered(own) ? (obstacle ?? w.troubles.silent) : undefined);
+  const more = backend === backends.at(-1) && hiddenBackends > 0 ? fill(w.more, { n: hiddenBackends }) : undefined;
+  const name =
+    first && !virtual ? partyRow(first, more, scene) : line(`${code(virtual ?? server)} ${more ?? ''}`.trim());
+  const where = virtual ? fill(w.virtual, { n: parties.length }) : first && fill(w.onHost, { host: first.host });
+  const note = trouble ?? where;
+  const tone = trouble ? 'bad' : isChosen ? 'good' : 'quiet';
+  return {
+    is: 'column',
+    id: idOfBackend(rule.id, server),
+    tone,
+    shapes: [name, ...(note ? [line(note, trouble ? 'bad' : 'quiet')] : [])],
+  };
+}
+
+/** The requests, the proxy with its rules, and where those lead. */
+export function columnsOf(routing: Routing): Shape[][] {
+  const { routes, decisions, w } = routing;
+  const requests = decisions.map((decision) => requestOf(decision, routing));
+  const backends = routes.flatMap((route) => route.backends.map((backend) => backendOf(backend, route, routing)));
+  const column = (heading: string, shapes: readonly Shape[], none: string): Shape[] => [
+    { is: 'text', text: heading, isBold: true },
+    { is: 'column', shapes: shapes.length > 0 ? shapes : [line(none, 'quiet')] },
+  ];
+  return [column(w.requests, requests, w.noRequests), [proxyOf(routing)], column(w.backends, backends, w.noBackends)];
+}
+
+/** From each request to its rule, and from each rule to its backends. Other clients' requests are pulses. */
+export function linksOf({ routes, decisions, own, isOver }: Routing): Link[] {
+  const incoming = decisions.map((decision): Link => ({
+    from: idOfRequest(decision),
+    to: idOfRule(decision.rule),
+    stops: decision.rule === undefined && (isOver || decision !== own) ? 'at end' : undefined,
+    ...(decision === own ? { step: 1, tone: 'accent' } : { pulse: decision.at }),
+  }));
+  const outgoing = routes.flatMap(({ rule, backends }) =>
+    backends.map(({ server, trouble }): Link => {
+      const ends = { from: idOfRule(rule.id), to: idOfBackend(rule.id, server) };
+      const used = decisions.filter((each) => each.rule === rule.id && each.server === server);
+      const latest = used.find((each) => each === own) ?? used.sort((a, b) => a.at - b.at).at(-1);
+      if (!latest) return { ...ends, isDashed: trouble !== undefined || rule.error !== undefined };
+      const stops = isUndelivered(latest) && (isOver || latest !== own) ? 'at end' : undefined;
+      return { ...ends, stops, ...(latest === own ? { step: 2, tone: 'accent' } : { pulse: latest.at }) };
+    }),
+  );
+  return [...incoming, ...outgoing].map((link) => ({ ...link, route: 'side', isArrow: true }));
+}

@@ -1,0 +1,57 @@
+import type { ProxyDecision } from '../../../../emulator/net/index.ts';
+import type { Backend, ProxyDetails } from '../../../../lab/details/routes.ts';
+import { fill } from '../../../words/index.ts';
+import { code } from '../../map/model/code.ts';
+import { shortened, type Words } from './words.ts';
+
+/** Whether the proxy says that it couldn't get an answer from the server that it chose. */
+export const isUndelivered = ({ server, status }: ProxyDecision): boolean =>
+  server !== undefined && (status === 502 || status === 504);
+
+const nameOf = (backend: Backend | undefined, server = ''): string =>
+  code(backend?.virtual ?? backend?.parties[0]?.name ?? server);
+
+/** What is wrong with a backend, in a few words. */
+export function troubleOf({ trouble, listening, server }: Backend, w: Words): string | undefined {
+  const facts = { port: server.split(':')[1] ?? '', listening: listening.join(', ') };
+  return trouble && fill(w.troubles[trouble === 'closed' && listening.length > 0 ? 'otherPort' : trouble], facts);
+}
+
+/** What became of a request. */
+export function outcomeOf(decision: ProxyDecision, { rules, backends }: ProxyDetails, { says }: Words): string {
+  const { asked, server, status } = decision;
+  const rule = rules.find(({ id }) => id === decision.rule);
+  const backend = backends.find((each) => each.server === server);
+  const facts = {
+    asked: code(shortened(asked, 30)),
+    status,
+    target: nameOf(backend, server),
+    port: server?.split(':')[1] ?? '',
+    listening: backend?.listening.join(', ') ?? '',
+  };
+  if (decision.rule === undefined) return fill(says.unmatched, facts);
+  if (server === undefined)
+    return fill(status === 503 && rule?.servers?.length === 0 ? says.noServer : says.itself, facts);
+  if (!isUndelivered(decision)) return fill(says.passed, facts);
+  if (backend?.trouble === 'closed' && backend.listening.length > 0) return fill(says.otherPort, facts);
+  return fill(backend?.trouble === 'apart' ? says.apart : says.undelivered, facts);
+}
+
+/** The steps of a request: it arrives, a rule matches, and it ends. */
+export function stepsOf(decision: ProxyDecision, proxy: ProxyDetails, w: Words): string[] {
+  const rule = proxy.rules.find(({ id }) => id === decision.rule);
+  const facts = {
+    asked: code(shortened(decision.asked, 30)),
+    rule: code(shortened(rule?.match ?? '', 36)),
+    proxy: code(proxy.party.name),
+  };
+  const matched = rule && decision.server !== undefined ? [fill(w.steps.matched, facts)] : [];
+  return [fill(w.steps.arrives, facts), ...matched, outcomeOf(decision, proxy, w)];
+}
+
+/** For a proxy that hasn't been asked anything. */
+export function summaryOf({ rules, problems, party }: ProxyDetails, { says }: Words): string {
+  const n = rules.filter(({ isBuiltIn, error }) => !isBuiltIn && error === undefined).length;
+  const template = problems.length === 0 ? says.rules : n === 0 ? says.unread : says.partlyRead;
+  return fill(template, { proxy: code(party.name), n });
+}
