@@ -14,7 +14,7 @@ export function ownJourney(journeys: readonly Journey[], { subject, request, com
         at === request.at && port === request.port && (client?.id ?? host) === request.from,
     );
   const { at = 0, endedAt = Infinity, text = '', container } = command ?? {};
-  const isRun = container !== undefined || /\b(run|attach|start)\b/.test(text);
+  const isRun = container !== undefined || /\s(run|attach|start)\s/.test(text);
   const isOwn = ({ origin, began }: Journey): boolean =>
     origin === 'browser' ||
     (command !== undefined && began <= endedAt && origin !== 'app' && (origin !== 'run' || isRun));

@@ -11,10 +11,16 @@ export const hasFailed = ({ outcome, status = 0 }: RequestView): boolean => outc
  */
 export function ownRequest(view: View, command: LastCommand | undefined): RequestView | undefined {
   const { at: began = view.clock.start, endedAt = Infinity, text = '', container } = command ?? {};
-  const isInContainer = container !== undefined || /\b(exec|run)\b/.test(text);
-  const isOwn = ({ from, at, hops }: RequestView): boolean =>
-    from === 'browser' ||
-    (command !== undefined && at <= endedAt && (from in view.hosts || (isInContainer && hops.length > 0)));
+  const words = text.split(/[\s'"]+/);
+  const isExec = container !== undefined || words.includes('exec');
+  // A container that asks the same again after the command has ended does so by itself.
+  const isPolled = ({ from, to, port }: RequestView): boolean =>
+    view.requests.some((later) => later.at > endedAt && later.from === from && later.to === to && later.port === port);
+  const isFromCommand = (request: RequestView): boolean =>
+    request.from in view.hosts ||
+    ((isExec || (words.includes('run') && !view.containers[request.from]?.taskId)) && !isPolled(request));
+  const isOwn = (request: RequestView): boolean =>
+    request.from === 'browser' || (command !== undefined && request.at <= endedAt && isFromCommand(request));
   const own = view.requests.filter((request) => request.at >= began && isOwn(request));
   const last = own.at(-1);
   return last?.from === 'browser' ? last : (own.findLast(hasFailed) ?? last);
