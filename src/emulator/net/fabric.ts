@@ -1,12 +1,11 @@
 import { Chance, Signal, type Clock, type Micros } from '../sim/index.ts';
-import type { Attempt } from './attempt.ts';
 import { RETRANSMIT, serveHttp } from './connection.ts';
 import { Gossip } from './gossip.ts';
 import { Namespace } from './namespace.ts';
 import type { HttpHandler } from './http.ts';
 import { noPage, OUTSIDE } from './outside.ts';
 import { ContainerNetwork } from './segment.ts';
-import type { Exchange, Flow, Lane, Link, Netns, Segment } from './types.ts';
+import type { Attempt, Exchange, Flow, Lane, Link, Netns, Segment } from './types.ts';
 
 /** Microseconds in one direction: between two hosts, within one, and to the Internet. */
 const LATENCY = { between: 300, loopback: 20, outside: 6_000 };

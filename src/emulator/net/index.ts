@@ -1,4 +1,4 @@
-export { attempting, type Attempt } from './attempt.ts';
+export { attempting } from './attempt.ts';
 export * from './http.ts';
 export * from './types.ts';
 export * from './fabric.ts';

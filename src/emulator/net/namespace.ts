@@ -1,6 +1,5 @@
 import { Signal, type Cancel, type Clock, type Co } from '../sim/index.ts';
 import { inNetwork, macFrom } from './address.ts';
-import type { Attempt } from './attempt.ts';
 import type { Counter } from './rule.ts';
 import type { End } from './connection.ts';
 import { Conversation } from './flow.ts';
@@ -9,6 +8,7 @@ import { isOutside } from './outside.ts';
 import type { Lanes, PathNode } from './path.ts';
 import {
   PortTaken,
+  type Attempt,
   type Card,
   type Connection,
   type Device,

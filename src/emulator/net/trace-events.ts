@@ -1,13 +1,4 @@
-import type { Hook, TableName } from './netfilter.ts';
-import type { Packet } from './rule.ts';
-import type { Flow, Netns } from './types.ts';
-
-/** What stopped a packet, and in which namespace. */
-export type Blocker = { readonly at: Netns } & (
-  | { readonly by: 'firewall'; readonly table: TableName; readonly hook: Hook; readonly packet: Packet }
-  | { readonly by: 'link'; readonly to: Netns }
-  | { readonly by: 'forwarding' | 'checksum' }
-);
+import type { Blocker, Flow, Netns } from './types.ts';
 
 export type NetEvent =
   /** An activity: a program's request, from looking up the name to the response. */

@@ -1,8 +1,8 @@
 import type { Micros } from '../sim/index.ts';
 import { decide, type Hook, type LogEntry, type Table, type TableName } from './netfilter.ts';
 import type { Counter, Header, Packet, Protocol, Rule } from './rule.ts';
-import type { Burst, Device, Leg, Netns, Sighting, Tunnel, FirewallVerdict } from './types.ts';
-import type { Blocker, NetEvent } from './trace-events.ts';
+import type { Blocker, Burst, Device, Leg, Netns, Sighting, Tunnel, FirewallVerdict } from './types.ts';
+import type { NetEvent } from './trace-events.ts';
 
 /** The UDP port of overlay networks. */
 const VXLAN_PORT = 4789;

@@ -1,8 +1,6 @@
 import type { Cancel, Clock, Co, Micros, Signal } from '../sim/index.ts';
-import type { Attempt } from './attempt.ts';
-import type { Netfilter } from './netfilter.ts';
-import type { Counter, Header, Protocol } from './rule.ts';
-import type { Blocker } from './trace-events.ts';
+import type { Hook, Netfilter, TableName } from './netfilter.ts';
+import type { Counter, Header, Packet, Protocol } from './rule.ts';
 
 /** Why a connection could not be made, or has ended, in the words that programs print. */
 export type NetFault =
@@ -218,6 +216,13 @@ export interface Leg {
   /** The packets are for the receiver itself. */
   isDelivered: boolean;
 }
+
+/** What stopped a packet, and in which namespace. */
+export type Blocker = { readonly at: Netns } & (
+  | { readonly by: 'firewall'; readonly table: TableName; readonly hook: Hook; readonly packet: Packet }
+  | { readonly by: 'link'; readonly to: Netns }
+  | { readonly by: 'forwarding' | 'checksum' }
+);
 
 /** A connection, ping or datagram, as the kernels on its way track it. */
 export interface Flow {
@@ -450,6 +455,25 @@ export interface Exchange {
   /** The server's namespace. */
   readonly server: string | undefined;
   readonly path: readonly string[];
+}
+
+/** A program's use of the network. Unlike an exchange, it's also reported if the program gave up. */
+export interface Attempt {
+  /** Only HTTP counts as a request. */
+  readonly kind: 'request' | 'connection' | 'ping' | 'lookup';
+  readonly began: Micros;
+  readonly from: Netns;
+  /** The ID of the program's space, and the host's PID of its oldest ancestor. The browser has neither. */
+  readonly program?: { readonly space: string; readonly ancestor: number };
+  /** The name or address as the program gave it. */
+  readonly to: string;
+  readonly port: number;
+  /** The addresses that a lookup found. */
+  found?: readonly string[];
+  flow?: Flow | undefined;
+  /** Undefined if the program gave up. */
+  outcome?: 'answered' | NetFault;
+  status?: number;
 }
 
 /** The state of a link. */

@@ -5,6 +5,8 @@ import type { Cluster } from '../cluster.ts';
 import { partyOf } from '../journeys/journal.ts';
 import type { Journey, Party } from '../journeys/journey.ts';
 
+export type { ProxyDecision, ProxyRule };
+
 /** What is at an address that a proxy sends requests to. */
 export interface Backend {
   /** `10.0.1.5:80`. */

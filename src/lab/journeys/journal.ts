@@ -1,9 +1,15 @@
 import type { Container } from '../../emulator/engine/containers/container.ts';
+import type { Engine } from '../../emulator/engine/index.ts';
+import type { Host } from '../../emulator/host/index.ts';
 import type { Attempt, Fabric, Netns } from '../../emulator/net/index.ts';
 import { tunnelOf } from '../../emulator/net/trip.ts';
-import type { Machine } from '../cluster.ts';
 import type { Journey, Party } from './journey.ts';
 import { stopOf } from './stops.ts';
+
+interface Machine {
+  readonly host: Host;
+  readonly engine: Engine;
+}
 
 /** How many journeys are kept of each origin, so that apps that poll don't push the learner's out. */
 const kept: Readonly<Record<Journey['origin'], number>> = { browser: 10, host: 4, exec: 4, run: 4, app: 6 };
@@ -56,6 +62,7 @@ export class Journal {
     const candidates = legs.findLast(({ hop }) => hop.candidates)?.hop.candidates ?? [];
     const target = last && this.#partyAt(last.to);
     const decisions = last && this.#containerAt(last.to)?.space?.proxy?.decisions;
+    const client = this.#partyAt(from);
     const way = {
       entry: flow && this.#hostAt(flow.address, from),
       tunnel: crossing && {
@@ -70,13 +77,13 @@ export class Journal {
     return {
       ...{ id: this.#count++, kind, began, at: from.clock.now, origin, to, port, status, ...way },
       host: from.machine,
-      client: this.#partyAt(from),
+      client,
       addresses: found ?? (flow ? [flow.address] : []),
       balancer: balancer && {
         host: balancer.machine,
         candidates: candidates.flatMap(({ plug }) => this.#partyAt(plug) ?? []),
       },
-      network: Object.entries(target?.networks ?? {}).find(([, address]) => address === last!.hop.address)?.[0],
+      network: networkOf(target, last?.hop.address) ?? networkOf(client, crossing?.out.ip),
       decision: decisions?.findLast((each) => each.at >= began && each.status === status),
       stop: stopOf(attempt, way),
       onward: target && (status ?? 0) >= 500 ? this.recent.findLast(isOnward) : undefined,
@@ -99,6 +106,9 @@ export class Journal {
     return container && partyOf(container, plug.machine);
   }
 }
+
+const networkOf = (party: Party | undefined, address: string | undefined): string | undefined =>
+  Object.entries(party?.networks ?? {}).find(([, own]) => own === address)?.[0];
 
 export function partyOf({ id, name, task, endpoints }: Container, host: string): Party {
   // A task's container is named SERVICE.SLOT.ID, or SERVICE.NODE.ID if the service is global.

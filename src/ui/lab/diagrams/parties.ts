@@ -14,6 +14,15 @@ export const partiesOn = ({ name: host, view, tasks }: HostRow): Party[] =>
     })
     .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
 
+/** With more than three hosts in a row, a name and its address no longer fit on one line. */
+export const isNarrow = ({ hosts }: Scene): boolean => hosts.length > 3;
+
+/** A name for inside a host. Its end is kept, since a stack's services all begin alike. */
+export function nameInHost(name: string, scene: Scene): string {
+  const most = isNarrow(scene) ? 11 : 24;
+  return name.length > most ? `…${name.slice(1 - most)}` : name;
+}
+
 /** A task's hexagon. A standalone container has none. */
 const hexOf = ({ name, serviceId }: Party, { colourOf }: Scene): Shape[] =>
   serviceId === undefined ? [] : [{ is: 'hex', colour: colourOf(serviceId), label: /\.(\d+)$/.exec(name)?.[1] ?? 'G' }];
@@ -31,9 +40,11 @@ const mostHexes = 3;
 export function partyList(parties: readonly Party[], network: string, lines: number, scene: Scene): Shape[] {
   const named = parties.length <= lines ? parties : parties.slice(0, Math.max(0, lines - 1));
   const rest = parties.slice(named.length);
-  const rows = named.map((party) => partyRow(party, party.networks[network], scene));
+  const rows = named.map((party) =>
+    partyRow({ ...party, name: nameInHost(party.name, scene) }, party.networks[network], scene),
+  );
   if (rest.length === 0) return rows;
-  const hexes = rest.flatMap((party) => hexOf(party, scene)).slice(0, mostHexes * (scene.hosts.length > 3 ? 1 : 2));
+  const hexes = rest.flatMap((party) => hexOf(party, scene)).slice(0, mostHexes * (isNarrow(scene) ? 1 : 2));
   const more: Shape[] = rest.length > hexes.length ? [{ is: 'text', text: `+${rest.length - hexes.length}` }] : [];
   return [...rows, { is: 'row', shapes: [...hexes, ...more] }];
 }

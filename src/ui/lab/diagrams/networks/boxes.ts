@@ -2,7 +2,7 @@ import type { Journey } from '../../../../lab/journeys/journey.ts';
 import { fill } from '../../../words/index.ts';
 import type { Shape, Tone } from '../../map/model/picture.ts';
 import type { Scene } from '../diagram.ts';
-import { partyRow } from '../parties.ts';
+import { isNarrow, nameInHost, partyRow } from '../parties.ts';
 import type { Words } from './words.ts';
 
 export const line = (text: string, tone?: Tone): Shape => ({ is: 'text', text, tone });
@@ -24,7 +24,8 @@ export const openPort = (mode: 'ingress' | 'host', port: string, w: Words): Shap
 
 /** Who asks. */
 export function clientOf({ client, origin }: Journey, scene: Scene, w: Words): Shape {
-  if (client) return partyRow(client, scene.hosts.length > 3 ? undefined : w.asks, scene);
+  if (client)
+    return partyRow({ ...client, name: nameInHost(client.name, scene) }, isNarrow(scene) ? undefined : w.asks, scene);
   return origin === 'browser'
     ? { is: 'text', icon: 'browser', text: w.fromBrowser }
     : { is: 'text', icon: 'terminal', text: w.fromHost };

@@ -4,7 +4,7 @@ import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostPicture, Picture, Shape } from '../../map/model/picture.ts';
 import type { Scene } from '../diagram.ts';
-import { partiesOn, partyList } from '../parties.ts';
+import { isNarrow, nameInHost, partiesOn, partyList } from '../parties.ts';
 import { box, clientOf, line } from './boxes.ts';
 import { bandLabel } from './overlays.ts';
 import { answersTo, isOn, overlaysOf } from './topics.ts';
@@ -17,8 +17,6 @@ interface Finding {
   readonly parties: readonly Party[];
   readonly network: string | undefined;
 }
-
-const mostAddresses = 3;
 
 /** The service whose virtual IP an address is, and the name of that network. */
 export function virtualAt(address: string | undefined, { swarm }: View): [ServiceView, string | undefined] | undefined {
@@ -52,7 +50,13 @@ function findingOf({ addresses, client, to, at }: Journey, { view, hosts }: Scen
       .filter((each) => isOn(service, each))
       .map(({ name }) => name);
   const service = named.findLast((each) => networksOf(each).some((name) => own.includes(name))) ?? named.at(-1);
-  if (!service) return { is: 'unknown', parties: [], network: undefined };
+  if (!service) {
+    const container = all.find(
+      ({ name, serviceId, networks }) => name === to && !serviceId && !own.some((each) => each in networks),
+    );
+    if (!container || !client) return { is: 'unknown', parties: [], network: undefined };
+    return { is: 'apart', parties: [container], network: Object.keys(container.networks)[0] };
+  }
   const shared = networksOf(service).find((name) => own.includes(name));
   const parties = tasksOf(service);
   if (shared === undefined) return { is: client ? 'apart' : 'outside', parties, network: networksOf(service)[0] };
@@ -75,6 +79,7 @@ export function drawLookup(journey: Journey, scene: Scene, w: Words): Picture {
   const isShared = client !== undefined && finding.network !== undefined && finding.network in client.networks;
   const home = isShared ? finding.network : own[0];
   const bands = isShared || finding.parties.length === 0 ? [home] : [home, finding.network];
+  const mostAddresses = isNarrow(scene) ? 2 : 3;
   const extra = addresses.length > mostAddresses ? ` +${addresses.length - mostAddresses}` : '';
   const facts = {
     name: code(to),
@@ -83,17 +88,18 @@ export function drawLookup(journey: Journey, scene: Scene, w: Words): Picture {
     address: addresses[0] ?? '',
   };
 
+  const inBox = { ...facts, name: code(nameInHost(to, scene)) };
   const answer = isFound
-    ? [line(fill(w.resolved, facts)), line(fill(words.note, facts), 'quiet')]
-    : [line(fill(w.notFound, facts), 'bad'), line(fill(words.note, facts))];
+    ? [line(fill(w.resolved, inBox)), line(fill(words.note, facts), 'quiet')]
+    : [line(fill(w.notFound, inBox), 'bad'), line(fill(words.note, facts))];
   const asking = [
     box('client', [clientOf(journey, scene, w)]),
-    step === 1 ? box('answer', [line(fill(w.whoIs, facts))]) : box('answer', answer, isFound ? 'accent' : 'bad'),
+    step === 1 ? box('answer', [line(fill(w.whoIs, inBox))]) : box('answer', answer, isFound ? 'accent' : 'bad'),
   ];
   const hostOf = (name: string): HostPicture => {
     const isClient = name === host;
     const here = finding.parties.filter((party) => party.host === name && party.id !== client?.id);
-    const lines = isClient || bands.length > 1 ? 1 : 3;
+    const lines = isClient && isNarrow(scene) ? 0 : isClient || bands.length > 1 ? 1 : 3;
     const listed = partyList(here, finding.network ?? '', lines, scene);
     const first: Shape[] = isClient ? asking : [];
     return { tiers: bands.length > 1 ? [first, listed] : [[...first, ...listed]], isTerse: true };

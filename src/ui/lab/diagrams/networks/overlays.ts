@@ -1,13 +1,14 @@
 import type { View } from '../../../../lab/index.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
-import type { Picture } from '../../map/model/picture.ts';
+import type { Picture, Shape } from '../../map/model/picture.ts';
 import type { Scene } from '../diagram.ts';
-import { partiesOn, partyList } from '../parties.ts';
+import { isNarrow, partiesOn, partyList } from '../parties.ts';
 import type { NetworkTopic, Topic } from './topics.ts';
 import type { Words } from './words.ts';
 
-const mostVirtual = 3;
+/** The characters that fit into the line of virtual IPs. */
+const lineLength = 80;
 
 /** A band's label. Networks that only one host has aren't the swarm's. */
 export function bandLabel(name: string, { swarm }: View, w: Words): string {
@@ -27,7 +28,7 @@ export function drawOverlays(chosen: NetworkTopic, topics: readonly Topic[], sce
   const membersOf = (name: string) => parties.map((list) => list.filter(({ networks }) => name in networks));
 
   // In a narrow host, a name and its address take two lines.
-  const allLines = (hosts.length > 3 ? 4 : 6) - (shown.length - 1) - (view.visitors ? 1 : 0);
+  const allLines = (isNarrow(scene) ? 4 : 7 - shown.length) - (view.visitors ? 1 : 0);
   const fullest = (name: string): number => Math.max(1, ...membersOf(name).map(({ length }) => length));
   const otherLines = neighbor
     ? Math.min(fullest(neighbor.name), Math.max(allLines >> 1, allLines - fullest(chosen.name)))
@@ -40,14 +41,8 @@ export function drawOverlays(chosen: NetworkTopic, topics: readonly Topic[], sce
     n: members.flat().length,
     hosts: members.filter((list) => list.length > 0).length,
   };
-  const virtual = chosen.services.flatMap(({ name, virtualIps }) => {
-    const address = virtualIps[chosen.network.id]?.split('/')[0];
-    return address ? `${code(name)} ${address}` : [];
-  });
-  const list =
-    virtual.slice(-mostVirtual).join(', ') + (virtual.length > mostVirtual ? ` +${virtual.length - mostVirtual}` : '');
   return {
-    below: virtual.length > 0 ? [{ is: 'text', text: fill(w.virtualIps, { ...facts, list }), tone: 'quiet' }] : [],
+    below: virtualIpsOf(chosen, scene, w),
     tiers: shown.map((name) => ({ label: bandLabel(name, view, w), tone: 'accent' })),
     hosts: Object.fromEntries(
       hosts.map(({ name: host }, i) => [
@@ -57,4 +52,21 @@ export function drawOverlays(chosen: NetworkTopic, topics: readonly Topic[], sce
     ),
     sentence: fill(facts.n === 0 ? w.says.empty : w.says.overlay, facts),
   };
+}
+
+/** The newest services' virtual IPs on a network. They also say which color is which service's. */
+function virtualIpsOf({ name, network, services }: NetworkTopic, { colourOf }: Scene, w: Words): Shape[] {
+  const all = services.filter(({ virtualIps }) => network.id in virtualIps);
+  let room = lineLength - name.length;
+  const shown = all
+    .toReversed()
+    .filter((service) => (room -= service.name.length + 14) >= 0)
+    .reverse();
+  const shapes = shown.flatMap((service): Shape[] => [
+    { is: 'hex', colour: colourOf(service.id) },
+    { is: 'text', text: `${code(service.name)} ${service.virtualIps[network.id]!.split('/')[0]!}` },
+  ]);
+  const more: Shape[] = all.length > shown.length ? [{ is: 'text', text: `+${all.length - shown.length}` }] : [];
+  const heading: Shape = { is: 'text', text: fill(w.virtualIps, { name: code(name) }), tone: 'quiet' };
+  return shown.length > 0 ? [{ is: 'row', shapes: [heading, ...shapes, ...more] }] : [];
 }

@@ -1,14 +1,15 @@
+import type { View } from '../../../../lab/index.ts';
 import type { Journey, Place } from '../../../../lab/journeys/journey.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostPicture, Link, Picture, Shape, Tone } from '../../map/model/picture.ts';
 import { publishedPorts } from '../../map/model/published-ports.ts';
 import type { Scene } from '../diagram.ts';
-import { partyList, partyRow } from '../parties.ts';
+import { isNarrow, nameInHost, partyList, partyRow } from '../parties.ts';
 import { box, clientOf, line, openPort } from './boxes.ts';
 import { virtualAt } from './lookup.ts';
 import { bandLabel } from './overlays.ts';
-import { endingOf, isByName, reaches, stepsOf } from './story.ts';
+import { endingOf, isByName, stepsOf } from './story.ts';
 import type { Words } from './words.ts';
 
 /** From top to bottom: a host's own side, the containers' network, and the network between the hosts. */
@@ -31,7 +32,9 @@ function stationsOf(journey: Journey, network: string | undefined, scene: Scene,
   const add = (place: Place, at: string, where: Layer, step: Station['step'], ...shapes: Shape[]): void =>
     void stations.push({ place, host: at, layer: where, step, shapes });
   const resolved = line(
-    isByName(journey) ? fill(w.resolved, { name: code(to), addresses: addresses[0] ?? '' }) : (addresses[0] ?? to),
+    isByName(journey)
+      ? fill(w.resolved, { name: code(nameInHost(to, scene)), addresses: addresses[0] ?? '' })
+      : (addresses[0] ?? to),
   );
   const picks = balancer && balancer.candidates.length > 0 ? { n: balancer.candidates.length } : undefined;
   const addressOf = (name: string): string => scene.view.hosts[name]?.address ?? '';
@@ -67,9 +70,21 @@ function stationsOf(journey: Journey, network: string | undefined, scene: Scene,
       target.host,
       layer,
       'end',
-      partyRow(target, scene.hosts.length > 3 && !tunnel ? undefined : target.networks[network ?? ''], scene),
+      partyRow(
+        { ...target, name: nameInHost(target.name, scene) },
+        isNarrow(scene) && !tunnel ? undefined : target.networks[network ?? ''],
+        scene,
+      ),
     );
   return stations;
+}
+
+/** The overlay that a journey used. A bridge is on one host, so it isn't drawn as a band through all of them. */
+function overlayOf({ network, entry, balancer, addresses }: Journey, view: View): string | undefined {
+  const used = network ?? virtualAt(addresses[0], view)?.[1];
+  return Object.values(view.swarm?.networks ?? {}).find(({ name, driver, ingress }) =>
+    entry && balancer ? ingress : name === used && driver === 'overlay',
+  )?.name;
 }
 
 /** The station at which a journey ended. What is lost on a link is noted where it should have arrived. */
@@ -82,14 +97,8 @@ function lastOf({ stop }: Journey, stations: readonly Station[]): Station {
 /** A request's way from its client to the container that answered, or to where it stopped. */
 export function drawPath(journey: Journey, scene: Scene, w: Words): Picture {
   const { view, hosts, step } = scene;
-  const { id, at, stop, status = 0, balancer, target, client, addresses, tunnel } = journey;
-  const overlay = journey.network ?? virtualAt(addresses[0], view)?.[1];
-  // A bridge is on one host, so it isn't drawn as a band through all of them.
-  const network = Object.values(view.swarm?.networks ?? {}).some(
-    ({ name, driver }) => name === overlay && driver === 'overlay',
-  )
-    ? overlay
-    : undefined;
+  const { id, at, stop, status = 0, balancer, target, client, tunnel } = journey;
+  const network = overlayOf(journey, view);
   const stations = stationsOf(journey, network, scene, w);
   const ending = endingOf(journey, view, w);
   const steps = stepsOf(journey, ending.says, w);
@@ -125,7 +134,7 @@ export function drawPath(journey: Journey, scene: Scene, w: Words): Picture {
         const listed = partyList(
           waiting,
           network ?? '',
-          here.length === 0 ? 2 : name === journey.entry || hosts.length > 3 ? 0 : 1,
+          here.length === 0 ? 2 : name === journey.entry || isNarrow(scene) ? 0 : 1,
           scene,
         );
         // A tunnel's links leave and arrive at the bottom, so the other tasks make way for them.
@@ -158,12 +167,9 @@ export function drawPath(journey: Journey, scene: Scene, w: Words): Picture {
         stops: stop.place === 'link' ? 'midway' : 'at end',
         step: steps.size,
       };
-    const stops =
-      stop && !isReplyInTunnel && to === last && isOver
-        ? reaches(journey, to.place)
-          ? 'at end'
-          : 'midway'
-        : undefined;
+    const isMidway = stop?.place === 'link' && stop.obstacle.is !== 'off';
+    const isStopped = stop !== undefined && !isReplyInTunnel && to === last && isOver;
+    const stops = !isStopped ? undefined : isMidway ? 'midway' : 'at end';
     return { ...link, tone: 'accent', isArrow: true, stops };
   });
   const labels = {

@@ -31,7 +31,7 @@ export function drawPorts({ service, ports }: PortsTopic, { view, hosts }: Scene
     const notes = Object.fromEntries(tasks.map(({ id }) => [id, fill(w.ports.target, { port: target })]));
     const behind: Shape =
       tasks.length > 0
-        ? { is: 'tasks', tasks, notes, size: most <= 3 ? 'large' : 'small' }
+        ? { is: 'tasks', tasks, notes, size: most <= 3 && hosts.length <= 5 ? 'large' : 'small' }
         : { is: 'text', text: open ? w.ports.passesOn : w.ports.noTask, tone: 'quiet' };
     return { tiers: isVisited ? [[behind]] : [[door], [behind]], isTerse: true };
   };

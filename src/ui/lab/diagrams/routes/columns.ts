@@ -1,9 +1,9 @@
-import type { ProxyDecision } from '../../../../emulator/net/index.ts';
-import type { Backend, ProxyDetails } from '../../../../lab/details/routes.ts';
+import type { Backend, ProxyDecision, ProxyDetails } from '../../../../lab/details/routes.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { Link, Shape, Tone } from '../../map/model/picture.ts';
 import type { Scene } from '../diagram.ts';
+import { virtualAt } from '../networks/lookup.ts';
 import { partyRow } from '../parties.ts';
 import type { Route, Selection } from './selection.ts';
 import { isUndelivered, troubleOf } from './story.ts';
@@ -95,11 +95,15 @@ function backendOf(
   { rule, hiddenBackends, backends }: Route,
   { own, isOver, obstacle, scene, w }: Routing,
 ): Shape {
-  const { server, parties, virtual } = backend;
+  const { server, parties } = backend;
+  // A virtual IP stays when its last task has gone.
+  const idle = backend.trouble === 'gone' ? virtualAt(server.split(':')[0], scene.view)?.[0].name : undefined;
+  const virtual = backend.virtual ?? idle;
   const [first] = parties;
   const isChosen = own?.rule === rule.id && own.server === server && isOver;
   const trouble =
-    troubleOf(backend, w) ?? (isChosen && isUndelivered(own) ? (obstacle ?? w.troubles.silent) : undefined);
+    (idle ? w.troubles.idle : troubleOf(backend, w)) ??
+    (isChosen && isUndelivered(own) ? (obstacle ?? w.troubles.silent) : undefined);
   const more = backend === backends.at(-1) && hiddenBackends > 0 ? fill(w.more, { n: hiddenBackends }) : undefined;
   const name =
     first && !virtual ? partyRow(first, more, scene) : line(`${code(virtual ?? server)} ${more ?? ''}`.trim());

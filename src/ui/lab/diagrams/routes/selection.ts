@@ -1,5 +1,4 @@
-import type { ProxyDecision, ProxyRule } from '../../../../emulator/net/index.ts';
-import type { Backend, ProxyDetails } from '../../../../lab/details/routes.ts';
+import type { Backend, ProxyDecision, ProxyDetails, ProxyRule } from '../../../../lab/details/routes.ts';
 import type { Party } from '../../../../lab/journeys/journey.ts';
 import type { Scene } from '../diagram.ts';
 

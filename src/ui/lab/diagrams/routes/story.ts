@@ -1,5 +1,4 @@
-import type { ProxyDecision } from '../../../../emulator/net/index.ts';
-import type { Backend, ProxyDetails } from '../../../../lab/details/routes.ts';
+import type { Backend, ProxyDecision, ProxyDetails } from '../../../../lab/details/routes.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import { shortened, type Words } from './words.ts';

@@ -25,7 +25,7 @@ export const networksDiagram = {
     passesOn: 'No task here: passes requests on',
     noTask: 'No task here',
   },
-  virtualIps: 'Virtual IPs on {name}: {list}',
+  virtualIps: 'Virtual IPs on {name}:',
   asks: 'asks',
   fromBrowser: 'Your browser',
   fromHost: 'Your terminal',
@@ -47,7 +47,7 @@ export const networksDiagram = {
     },
     direct: {
       note: '{n|a container’s own address|the containers’ own addresses}',
-      says: '{name} resolves straight to {n} {n|container|containers}, with no virtual IP in between.',
+      says: '{name} resolves straight to {n} {n|container|containers}, without a virtual IP.',
     },
     several: {
       note: 'several services have this name',
@@ -125,6 +125,6 @@ export const networksDiagram = {
     hostMode: 'Port {port} is in host mode, so it’s only open where a task of {service} runs.',
     unserved: '{service} publishes port {port}, but has no running task to answer.',
     viaMesh: 'The mesh on {entry} passed it to {who}, which answered.',
-    viaVirtual: 'The virtual IP {address} passed the request to {who}, which answered.',
+    viaVirtual: 'The virtual IP passed the request to {who}, which answered.',
   },
 };

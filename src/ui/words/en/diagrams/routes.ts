@@ -19,6 +19,7 @@ export const routesDiagram = {
   virtual: 'virtual IP for {n} {n|task|tasks}',
   more: '+{n} more',
   troubles: {
+    idle: 'Has no running task',
     gone: 'No container has this address',
     apart: 'Not on the proxy’s network',
     closed: 'Nothing listens on {port}',

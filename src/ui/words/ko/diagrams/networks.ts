@@ -27,7 +27,7 @@ export const networksDiagram: typeof en.networksDiagram = {
     passesOn: '태스크 없음: 요청을 넘겨줌',
     noTask: '태스크 없음',
   },
-  virtualIps: '{name}의 가상 IP: {list}',
+  virtualIps: '{name}의 가상 IP:',
   asks: '요청',
   fromBrowser: '내 브라우저',
   fromHost: '내 터미널',

@@ -21,6 +21,7 @@ export const routesDiagram: typeof en.routesDiagram = {
   virtual: '태스크 {n}개의 가상 IP',
   more: '외 {n}개',
   troubles: {
+    idle: '실행 중인 태스크 없음',
     gone: '이 주소의 컨테이너 없음',
     apart: '프록시와 다른 네트워크',
     closed: '{port}번 포트가 닫힘',

@@ -34,7 +34,7 @@ test('an overlay has its tasks and standalone containers, with the addresses tha
   const picture = await swarm.picture('networks', { subject: 'app' });
   expect(wordsIn(picture, far)).toEqual([`api.1 ${api}`]);
   expect(wordsIn(picture, manager)).toEqual([`probe ${probe}`]);
-  expect(wordsOf(picture.below)[0]).toContain(`api ${await virtualIp()}`);
+  expect(wordsOf(picture.below)).toContain(`api ${await virtualIp()}`);
 });
 
 test('a request goes from the name to the virtual IP, through the tunnel, to the task', async () => {

@@ -111,4 +111,6 @@ test('the locations of an nginx that passes requests on are its rules', async ()
   expect(picture.links![0]).toMatchObject({ from: 'asked any.test/api/', to: 'rule 1' });
   await statusOf('any', '/about');
   expect((await drawn()).sentence).toContain('itself');
+  await swarm.run('docker service scale api=0; sleep 15');
+  expect(column(await drawn(), 2).slice(1)).toEqual(['api', 'Has no running task']);
 });
