@@ -8,6 +8,7 @@ import type {
   HttpRequest,
   HttpResponse,
   Netns,
+  ProxyTable,
 } from '../net/index.ts';
 import type { Chance, Clock, Co, Micros } from '../sim/index.ts';
 import type { Generated, MountEntry, OpenFile, Stat, Terminal, TerminalMaster, Tree } from './files/file-types.ts';
@@ -203,6 +204,8 @@ export interface Process {
   connect: (name: string, port: number) => Co<Connection>;
   /** Sends one ICMP echo to a name or address: see Netns.ping. Throws NetError. */
   ping: (name: string, echo?: Echo) => ReturnType<Netns['ping']>;
+  /** Tells the lab of a lookup that no connection follows. */
+  reportLookup: (name: string, found: readonly string[]) => void;
   /**
    * Sends an HTTP request. `endpoint` is `unix:///var/run/docker.sock`, `tcp://HOST:PORT` or `ssh://USER@HOST:PORT`, which
    * means the other host's `/var/run/docker.sock`. Throws Errno ENOENT (no such
@@ -248,6 +251,8 @@ export interface Space {
   lookup: (name: string) => string[] | undefined;
   /** The name server; the engine sets that of a container. */
   resolver?: ((name: string) => string[] | undefined) | undefined;
+  /** Set by a reverse proxy that runs in it. */
+  proxy?: ProxyTable;
   /** Soft and hard limits of its processes, by ulimit name; the engine sets those of a container. */
   limits?: Readonly<Record<string, Limit>>;
   /** `capabilities` as bits. */

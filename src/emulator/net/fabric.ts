@@ -5,7 +5,7 @@ import { Namespace } from './namespace.ts';
 import type { HttpHandler } from './http.ts';
 import { noPage, OUTSIDE } from './outside.ts';
 import { ContainerNetwork } from './segment.ts';
-import type { Exchange, Flow, Lane, Link, Netns, Segment } from './types.ts';
+import type { Attempt, Exchange, Flow, Lane, Link, Netns, Segment } from './types.ts';
 
 /** Microseconds in one direction: between two hosts, within one, and to the Internet. */
 const LATENCY = { between: 300, loopback: 20, outside: 6_000 };
@@ -34,6 +34,8 @@ export class Fabric {
   readonly changed = new Signal<void>();
   /** A program has finished an exchange over the network. */
   readonly exchanged = new Signal<Exchange>();
+  /** A program's attempt to use the network has ended, in whatever way. */
+  readonly attempted = new Signal<Attempt>();
   /** The knowledge that machines have of each other. */
   readonly gossip: Gossip;
   /** Answers requests to addresses outside the lab. */

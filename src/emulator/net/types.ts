@@ -1,6 +1,6 @@
 import type { Cancel, Clock, Co, Micros, Signal } from '../sim/index.ts';
-import type { Netfilter } from './netfilter.ts';
-import type { Counter, Header, Protocol } from './rule.ts';
+import type { Hook, Netfilter, TableName } from './netfilter.ts';
+import type { Counter, Header, Packet, Protocol } from './rule.ts';
 
 /** Why a connection could not be made, or has ended, in the words that programs print. */
 export type NetFault =
@@ -49,6 +49,7 @@ export interface Connection {
   readonly path: readonly string[];
   /** The namespace that accepted: a host's name, or a container's ID. */
   readonly server: string;
+  readonly flow?: Flow;
   /** Sends a message, which is dropped if the connection is no longer open. */
   send: (message: unknown) => void;
   /** Sets the only listener, which first gets the earlier messages. */
@@ -121,6 +122,8 @@ export interface DialOptions {
   readonly pid?: number;
   /** Gets the list that becomes `Connection.path`, and grows as packets travel. It's for callers that may give up early. */
   readonly onPath?: (path: readonly string[]) => void;
+  /** Gets the flow before its first packet is sent. */
+  readonly onFlow?: (flow: Flow) => void;
 }
 
 /** The settings of a VXLAN interface. */
@@ -214,9 +217,20 @@ export interface Leg {
   isDelivered: boolean;
 }
 
+/** What stopped a packet, and in which namespace. */
+export type Blocker = { readonly at: Netns } & (
+  | { readonly by: 'firewall'; readonly table: TableName; readonly hook: Hook; readonly packet: Packet }
+  | { readonly by: 'link'; readonly to: Netns }
+  | { readonly by: 'forwarding' | 'checksum' }
+);
+
 /** A connection, ping or datagram, as the kernels on its way track it. */
 export interface Flow {
   readonly protocol: Protocol;
+  /** The address that the client dialed. */
+  readonly address: string;
+  /** What stopped its latest lost packet. A completed handshake clears it. */
+  readonly loss: { readonly blocker: Blocker; readonly isReply: boolean } | undefined;
   readonly legs: readonly Leg[];
   /** It stands for a Unix socket. */
   readonly isUnfiltered: boolean;
@@ -342,7 +356,11 @@ export interface Netns extends Plug {
    * One ICMP echo: its round-trip time (µs) and TTL; undefined, at once, when it was lost. Throws NetError for errors that
    * the kernel finds itself.
    */
-  ping: (address: string, echo?: Echo) => Co<{ readonly time: Micros; readonly ttl: number } | undefined>;
+  ping: (
+    address: string,
+    echo?: Echo,
+    onFlow?: DialOptions['onFlow'],
+  ) => Co<{ readonly time: Micros; readonly ttl: number } | undefined>;
   /**
    * Sends a datagram. Returns true if the answer says that the port has no listener. A port that accepts the datagram
    * is as silent as a cut link.
@@ -354,6 +372,8 @@ export interface Netns extends Plug {
   segment: (id: string) => Segment;
   /** Reports a program's request and its outcome to the lab. */
   report: (exchanged: Exchange) => void;
+  /** Reports an attempt that has ended. */
+  reportAttempt: (attempt: Attempt) => void;
   /** Removes a container's namespace, with all of its connections. */
   close: () => void;
 }
@@ -435,6 +455,25 @@ export interface Exchange {
   /** The server's namespace. */
   readonly server: string | undefined;
   readonly path: readonly string[];
+}
+
+/** A program's use of the network. Unlike an exchange, it's also reported if the program gave up. */
+export interface Attempt {
+  /** Only HTTP counts as a request. */
+  readonly kind: 'request' | 'connection' | 'ping' | 'lookup';
+  readonly began: Micros;
+  readonly from: Netns;
+  /** The ID of the program's space, and the host's PID of its oldest ancestor. The browser has neither. */
+  readonly program?: { readonly space: string; readonly ancestor: number };
+  /** The name or address as the program gave it. */
+  readonly to: string;
+  readonly port: number;
+  /** The addresses that a lookup found. */
+  found?: readonly string[];
+  flow?: Flow | undefined;
+  /** Undefined if the program gave up. */
+  outcome?: 'answered' | NetFault;
+  status?: number;
 }
 
 /** The state of a link. */
