@@ -175,7 +175,6 @@ class Parser {
     this.#skip(/[ \t]/);
     if (this.#text[this.#i] === '\\') {
       this.#i++;
-      this.#skip(/[ \t]/);
       if (this.#text[this.#i] === '\n') this.#i++;
     }
     let out = '';
