@@ -25,7 +25,7 @@ const timed = (page: Page, action: 'why' | 'undo'): Promise<number> =>
         : screen.includes('~#') && !screen.includes('undo-me');
     };
     const began = performance.now();
-    document.querySelector<HTMLElement>(kind === 'why' ? '.legend .ask-why' : '.time .undo')!.click();
+    document.querySelector<HTMLElement>(kind === 'why' ? '.diagram-caption .ask-why' : '.time .undo')!.click();
     do await new Promise(requestAnimationFrame);
     while (!isDone());
     await new Promise((resolve) => setTimeout(resolve));

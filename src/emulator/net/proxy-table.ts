@@ -32,7 +32,8 @@ const keptDecisions = 6;
 export class ProxyTable {
   /** The proxy's process, in its own space. */
   readonly pid: number;
-  /** By the source of rules: what the proxy logged when it last tried to read that. */
+  /** By the source of rules: why the proxy couldn't read it, and what it logged about single rules when it last could. */
+  readonly failures = new Map<string, string>();
   readonly problems = new Map<string, readonly string[]>();
   #rules: readonly ProxyRule[] = [];
   #decisions: readonly ProxyDecision[] = [];

@@ -57,15 +57,17 @@ export function readRoutes({ machines, journal }: Cluster): RoutesDetails {
 
 function readProxy(
   own: Running,
-  { rules, problems, decisions }: ProxyTable,
+  { rules, failures, problems, decisions }: ProxyTable,
   running: readonly Running[],
 ): ProxyDetails {
   const servers = [...rules.flatMap((rule) => rule.servers ?? []), ...decisions.flatMap(({ server }) => server ?? [])];
+  const isMissed = decisions.some(({ rule }) => rule === undefined);
   return {
     party: partyOf(own.container, own.host),
     rules,
     backends: [...new Set(servers)].map((server) => backendAt(server, own, running)),
-    problems: [...new Set([...problems.values()].flat())],
+    // A complaint about one rule is a distraction until a request has found none.
+    problems: [...new Set([...failures.values(), ...(isMissed ? [...problems.values()].flat() : [])])],
     decisions,
   };
 }

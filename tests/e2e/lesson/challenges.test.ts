@@ -82,7 +82,7 @@ test.describe('on a phone', () => {
       const worker = page.getByRole('region', { name: 'swarm-worker1' });
       await expect(worker).toContainText('Ready');
       await expect(worker.locator('.faulty')).toHaveCount(0);
-      await worker.getByRole('button', { name: t.toolsOf.replace('{host}', 'swarm-worker1') }).tap();
+      await worker.getByRole('button', { name: t.moreActions.replace('{host}', 'swarm-worker1') }).tap();
       const link = worker.getByRole('combobox', { name: /swarm-worker2/ });
       await expect(link).toHaveValue('unknown');
       await worker.getByRole('button', { name: /swarm-worker2.*꽂기/ }).tap();

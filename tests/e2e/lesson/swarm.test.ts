@@ -120,7 +120,7 @@ test.describe('in Korean', () => {
     await pressInMapMenu(page, t.asTable);
     const table = page.getByRole('table', { name: t.tableCaption });
     await expect(table).toContainText(t.diskFull);
-    await press(table.getByRole('button', { name: onHost(t.toolsOf, 'swarm-worker1') }));
+    await press(table.getByRole('button', { name: onHost(t.moreActions, 'swarm-worker1') }));
     await press(table.getByRole('button', { name: t.freeDisk }));
     await expect(table).not.toContainText(t.diskFull);
     expect(await violations(page, { within: '#map' })).toEqual([]);

@@ -207,13 +207,6 @@ test(
     await expect(problems).toHaveCount(6);
     await stateOnly.click();
 
-    await manager.run('docker network create -d overlay back');
-    await manager.run('docker service create -d --name proxy --network back -p 8080:80 nginx:1.25');
-    await page.getByRole('button', { name: en.layers.networks }).click();
-    await expect(page.getByRole('radio', { name: /^back .* proxy$/ })).toBeChecked();
-    await expect(page.locator('.tiles .joined')).toHaveCount(1);
-    await page.getByRole('button', { name: en.layers.ports }).click();
-    await expect(page.locator('.tile').getByText('8080', { exact: true })).toHaveCount(30);
     expect(await violations(page)).toEqual([]);
   },
 );

@@ -59,7 +59,7 @@ export function* follow(
     } catch (error) {
       if (!(error instanceof NoAnswer)) throw error;
       const why = error.message;
-      self.space.proxy?.problems.set(name, [why]);
+      self.space.proxy?.failures.set(name, why);
       const task = /^Cannot connect|is too old/.test(why)
         ? 'Failed to retrieve information of the docker client and server host'
         : `Failed to list ${swarm ? 'services for docker swarm mode' : 'containers for docker'}`;

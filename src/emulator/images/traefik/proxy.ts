@@ -47,11 +47,13 @@ export class ReverseProxy {
       ([name, { fingerprint }]) => this.#providers.get(name)?.fingerprint !== fingerprint,
     );
     const problems = Object.values(updates).flatMap((definitions) => definitions.problems);
-    for (const [name, definitions] of Object.entries(updates))
+    for (const [name, definitions] of Object.entries(updates)) {
+      this.#table.failures.delete(name);
       this.#table.problems.set(
         name,
         definitions.problems.flatMap(({ level, error, message }) => (level ? [] : (error ?? message ?? []))),
       );
+    }
     if (changed.length > 0) {
       for (const [name, definitions] of changed) this.#providers.set(name, definitions);
       const tls = [...this.#providers.values()].flatMap((definitions) => definitions.tls);

@@ -11,7 +11,7 @@ const mostServices = 3;
 
 /**
  * What the diagrams about requests show without their details: the tasks, the ports to try, and the outcome that the
- * learner has seen anyway. Which networks the tasks are on, or where a port is open, could be the answer.
+ * learner has seen anyway. Where a port is open, or where visitors go, could be the answer.
  */
 export function neutralPicture({ view, hosts, request, locale, t }: Scene): Picture {
   const w = networksDiagramWords[locale];
@@ -24,6 +24,7 @@ export function neutralPicture({ view, hosts, request, locale, t }: Scene): Pict
   const target = request && code(`${request.from === request.to ? 'localhost' : request.to}:${request.port}`);
   return {
     ...plain,
+    hasVisitorPaths: false,
     above: [
       ...(plain.above ?? []),
       ...(byService.length > 0 ? [{ is: 'row', shapes: byService.flatMap(portsOf) } as const] : []),

@@ -19,7 +19,7 @@ import type { Words } from './words.ts';
 export const draw: Diagram<NetworksDetails> = (scene) => {
   const { view, hosts, details, subject, locale, t } = scene;
   const w = networksDiagramWords[locale];
-  if (!details) return neutralPicture(scene);
+  if (!details) return withoutJourneys(scene, w);
   const topics = topicsOf(scene);
   const named = topicNamed(subject, topics, view);
   const journey = ownJourney(details.journeys, scene);
@@ -36,12 +36,32 @@ export const draw: Diagram<NetworksDetails> = (scene) => {
 const withRoomBelow = (picture: Picture): Picture =>
   picture.tiers?.at(-1)?.tone ? { ...picture, tiers: [...picture.tiers, {}] } : picture;
 
+/** How the mesh wraps its packets only matters when one of them is lost. */
+function wordsFor({ entry, stop }: Journey, w: Words): Words {
+  if (entry === undefined || stop) return w;
+  const { wire, packed, unpacked, cross } = w.plainTunnel;
+  return { ...w, packed, unpacked, bands: { ...w.bands, wire }, steps: { ...w.steps, cross } };
+}
+
+/** The overlays are no secret, but what becomes of a request is. */
+function withoutJourneys(scene: Scene, w: Words): Picture {
+  const neutral = neutralPicture(scene);
+  const topics = topicsOf(scene).filter(({ is }) => is === 'network');
+  const topic = topicNamed(scene.subject, topics, scene.view) ?? latestTopic(topics, scene);
+  if (topic?.is !== 'network') return neutral;
+  return {
+    ...withRoomBelow(drawOverlays(topic, topics, scene, w)),
+    above: [choicesOf(topics, topic, false, scene, w)],
+    ...(scene.request && { sentence: neutral.sentence }),
+  };
+}
+
 /** If an app answered with an error because a request of its own failed, that one is drawn. */
 function drawJourney(own: Journey, overview: string | undefined, scene: Scene, w: Words): Picture {
   const journey = own.onward ?? own;
   const { kind, client, host, origin, to, port, stop } = journey;
   const isLookup = kind === 'lookup' || stop?.obstacle.is === 'unknown name';
-  const picture = isLookup ? drawLookup(journey, scene, w) : drawPath(journey, scene, w);
+  const picture = isLookup ? drawLookup(journey, scene, w) : drawPath(journey, scene, wordsFor(journey, w));
   const who = client ? code(client.name) : origin === 'browser' ? w.browser : code(host);
   const heading = fill(own.onward ? w.headings.onward : w.headings[kind], {
     who,

@@ -67,7 +67,11 @@ function proxyOf(routing: Routing): Shape {
   const [problem, ...more] = proxy.problems;
   const unmatched = decisions.findLast(({ rule }) => rule === undefined);
   const shapes: Shape[] = [
-    partyRow(proxy.party, hiddenRules > 0 ? fill(w.someRules, { n: hiddenRules }) : w.rules, scene),
+    partyRow(
+      proxy.party,
+      fill(hiddenRules > 0 ? w.someRules : w.rules, { n: hiddenRules, host: proxy.party.host }),
+      scene,
+    ),
     ...routes.map((route) => ruleOf(route, routing)),
   ];
   if (problem !== undefined)
@@ -93,7 +97,7 @@ function proxyOf(routing: Routing): Shape {
 function backendOf(
   backend: Backend,
   { rule, hiddenBackends, backends }: Route,
-  { own, isOver, obstacle, scene, w }: Routing,
+  { own, decisions, isOver, obstacle, scene, w }: Routing,
 ): Shape {
   const { server, parties } = backend;
   // A virtual IP stays when its last task has gone.
@@ -109,12 +113,13 @@ function backendOf(
     first && !virtual ? partyRow(first, more, scene) : line(`${code(virtual ?? server)} ${more ?? ''}`.trim());
   const where = virtual ? fill(w.virtual, { n: parties.length }) : first && fill(w.onHost, { host: first.host });
   const note = trouble ?? where;
-  const tone = trouble ? 'bad' : isChosen ? 'good' : 'quiet';
+  const alarm = decisions.some((each) => each.server === server) ? 'bad' : 'warn';
+  const tone = trouble ? alarm : isChosen ? 'good' : 'quiet';
   return {
     is: 'column',
     id: idOfBackend(rule.id, server),
     tone,
-    shapes: [name, ...(note ? [line(note, trouble ? 'bad' : 'quiet')] : [])],
+    shapes: [name, ...(note ? [line(note, trouble ? alarm : 'quiet')] : [])],
   };
 }
 

@@ -2,6 +2,7 @@ import type { ProxyDetails, RoutesDetails } from '../../../../lab/details/routes
 import type { Journey } from '../../../../lab/journeys/journey.ts';
 import { fill } from '../../../words/index.ts';
 import { networksDiagramWords, routesDiagramWords } from '../../../words/sections.ts';
+import { choicesOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { Shape } from '../../map/model/picture.ts';
 import type { Diagram, Scene } from '../diagram.ts';
@@ -11,8 +12,6 @@ import { ownJourney } from '../own-journey.ts';
 import { columnsOf, linksOf } from './columns.ts';
 import { ownerOf, select } from './selection.ts';
 import { outcomeOf, stepsOf, summaryOf } from './story.ts';
-
-const mostChoices = 4;
 
 /** A reverse proxy's rules, and which request takes which, or none. */
 export const draw: Diagram<RoutesDetails> = (scene) => {
@@ -44,7 +43,7 @@ export const draw: Diagram<RoutesDetails> = (scene) => {
   const isLost = journey?.kind === 'request' && journey.stop !== undefined && journey.target?.id !== proxy.party.id;
   const lost = isLost && fill(w.says.lost, { target: code(`${journey.to}:${journey.port}`) });
   return {
-    above: choicesOf(details.proxies, proxy),
+    above: proxyChoices(details.proxies, proxy),
     columns: columnsOf(routing),
     links: linksOf(routing),
     sentence: lost || (told ? outcomeOf(told, proxy, w) : summaryOf(proxy, w)),
@@ -70,13 +69,12 @@ function chosenProxy(
   );
 }
 
-function choicesOf(proxies: readonly ProxyDetails[], chosen: ProxyDetails): Shape[] {
-  const names = [...new Set(proxies.map(({ party }) => ownerOf(party)))];
-  const current = ownerOf(chosen.party);
-  // The list is centered on the chosen one, so that all can be reached.
-  const start = Math.max(0, Math.min(names.indexOf(current) - 1, names.length - mostChoices));
-  const shapes = names
-    .slice(start, start + mostChoices)
-    .map((name): Shape => ({ is: 'choice', subject: name, text: code(name), isChosen: name === current }));
-  return names.length > 1 ? [{ is: 'row', shapes }] : [];
-}
+const proxyChoices = (proxies: readonly ProxyDetails[], chosen: ProxyDetails): Shape[] =>
+  choicesOf(
+    [...new Set(proxies.map(({ party }) => ownerOf(party)))].map((name) => ({
+      is: 'choice',
+      subject: name,
+      text: code(name),
+      isChosen: name === ownerOf(chosen.party),
+    })),
+  );

@@ -12,14 +12,14 @@ export const networksDiagram = {
   },
   bands: {
     overlay: 'Overlay network {name} {subnet}',
-    ingress: 'Routing mesh, on the network {name}',
+    ingress: 'Routing mesh',
     local: 'Network {name}',
     mesh: 'Routing mesh: takes a request from any host to any of these tasks',
     wire: 'The real network between the hosts, where the packet travels wrapped in another (VXLAN)',
   },
   ports: {
     ingress: '{port} open, to the mesh',
-    host: '{port} open, to its own task',
+    host: '{port} open, in host mode',
     closed: '{port} closed',
     target: 'on port {port}',
     passesOn: 'No task here: passes requests on',
@@ -36,10 +36,16 @@ export const networksDiagram = {
   virtual: 'virtual IP',
   virtualPicks: 'virtual IP: {n} {n|task|tasks}',
   mesh: 'Routing mesh',
-  meshPicks: 'Mesh picks 1 of {n}',
+  meshPicks: 'Picks 1 of {n} {n|task|tasks}',
   packed: 'Out: 4789/udp',
   packedEncrypted: 'Out, encrypted',
   unpacked: 'In: unwrapped',
+  plainTunnel: {
+    wire: 'The network between the hosts',
+    packed: 'Passed on',
+    unpacked: 'Arrives',
+    cross: 'That task runs on {host}, so the request is passed on.',
+  },
   lookups: {
     virtual: {
       note: 'one virtual IP for all its tasks',

@@ -14,14 +14,14 @@ export const networksDiagram: typeof en.networksDiagram = {
   },
   bands: {
     overlay: '오버레이 네트워크 {name} {subnet}',
-    ingress: '라우팅 메시({name} 네트워크)',
+    ingress: '라우팅 메시',
     local: '네트워크 {name}',
     mesh: '라우팅 메시: 어느 호스트로 온 요청이든 이 태스크 중 하나로 전달',
     wire: '호스트 사이의 실제 네트워크: 패킷을 다른 패킷에 담아 전달(VXLAN)',
   },
   ports: {
     ingress: '{port} 열림, 메시로',
-    host: '{port} 열림, 이 호스트의 태스크로',
+    host: '{port} 열림, 호스트 모드',
     closed: '{port} 닫힘',
     target: '{port}번 포트',
     passesOn: '태스크 없음: 요청을 넘겨줌',
@@ -38,10 +38,16 @@ export const networksDiagram: typeof en.networksDiagram = {
   virtual: '가상 IP',
   virtualPicks: '가상 IP: 태스크 {n}개',
   mesh: '라우팅 메시',
-  meshPicks: '메시: {n}개 중 선택',
+  meshPicks: '태스크 {n}개 중 선택',
   packed: '송신: 4789/udp',
   packedEncrypted: '암호화해서 송신',
   unpacked: '수신: 포장 풀기',
+  plainTunnel: {
+    wire: '호스트 사이의 네트워크',
+    packed: '전달',
+    unpacked: '도착',
+    cross: '그 태스크는 {host}에 있어서 요청을 그쪽으로 넘겨줘요.',
+  },
   lookups: {
     virtual: {
       note: '모든 태스크를 대표하는 가상 IP',

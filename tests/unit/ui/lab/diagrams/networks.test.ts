@@ -65,9 +65,7 @@ test.each([
   expect(crosses(picture)).toEqual([cross]);
   expect(wordsIn(picture, host)).toContain(note);
   const neutral = await swarm.picture('networks', { withheld: true });
-  expect(JSON.stringify([wordsOf(allShapes(neutral)), neutral.sentence, neutral.tiers])).not.toMatch(
-    /firewall|4789|overlay/i,
-  );
+  expect(JSON.stringify([wordsOf(allShapes(neutral)), neutral.sentence, neutral.tiers])).not.toMatch(/firewall|4789/i);
 });
 
 test('a cut link and a small MTU stop a packet between the hosts', async () => {

@@ -36,7 +36,7 @@ test('a rule only appears once Traefik has read it, and then a request takes it 
   await site('shop', 80, '--network edge --replicas 2 --hostname "shop.{{.Task.Slot}}" -d');
   expect(await statusOf('shop')).toBe('404');
   expect(column(await drawn(), 1)).toEqual([
-    'proxy.1 is the proxy. Its rules:',
+    'proxy.1 is the proxy, on swarm-manager',
     'It has no rules yet.',
     'No rule matches: answers 404',
   ]);
