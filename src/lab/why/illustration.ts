@@ -180,7 +180,10 @@ function illustrateAnswer(chain: Chain): Illustration | undefined {
   const key = chosen ?? certain[0];
   if (!key) return undefined;
   const { diagram: own, timing } = depictionOf(key);
-  const diagram = chosen ? own! : (setting.diagram ?? own!);
+  const fitting = chosen ? own! : (setting.diagram ?? own!);
+  // A visitor's packet isn't drawn, but the dead host that it went to is.
+  const isVisit = showsRequests(fitting) && !key.request && line.some(({ kind }) => kind === 'host.off');
+  const diagram = isVisit ? 'replicas' : fitting;
   if (timing === 'aftermath') return illustration(chain, key, diagram, certain.at(-1)!.at);
   if (timing !== 'state') return illustration(chain, key, diagram, ownTimeOf(key));
   // A state holds now if it explains the present through other states alone. Otherwise it held when it had its effect.

@@ -39,6 +39,11 @@ const situations: Readonly<Record<string, Situation>> = {
   'a wrong target port': known('a running service with the wrong target port', /^networks web now/),
   'a pinned service whose node is down': [[web(pinned), 3, power('worker1'), 40], 'web', /^placement web now/],
   'a mistyped constraint': [[web('--constraint node.label.env==prod')], 'web', /^placement web now/],
+  'a visitor who was sent to a dead host': [
+    [web('-p 80:80 --replicas 3'), 3, { type: 'visitors', port: 80 }, 3, power('worker1'), 30],
+    'visit',
+    /^replicas \S+ running,running,running$/,
+  ],
   'a restart loop': [[web('', 'ubuntu'), 30], 'web', /^replicas web .*complete/],
   'a host-mode port': known('a host-mode port', /^networks request \d+ now/),
   'an image that only one node has': known('an image that only one node has', /^replicas web .*rejected/),

@@ -12,7 +12,7 @@ import { ruleOf } from './rules.ts';
 import { batchOf, sentenceOf } from './story.ts';
 
 /** The pixels that a window 720 high has for a host's tasks, and what each other part takes from them. */
-const space = { tasks: 172, line: 28, secondHeader: 24, visitors: 84 };
+const space = { tasks: 172, line: 28, secondHeader: 24, paths: 84 };
 
 /** What the spec wants, what the manager believes, and what really runs. */
 export const draw: Diagram<ReplicasDetails> = (scene) => {
@@ -23,9 +23,10 @@ export const draw: Diagram<ReplicasDetails> = (scene) => {
     return { ...plainPicture(view, hosts, t), sentence: view.swarm ? w.says.noServices : t.noSwarm };
 
   const present = focusOf(scene, services, w);
-  // Visitors take the room of the lines, and can only be drawn to the tasks that really are there.
-  const hasVisitors = view.visitors !== undefined && view.visitors.state !== 'waiting';
-  const batch = hasVisitors ? undefined : batchOf(present);
+  const hasStrip = view.visitors !== undefined && view.visitors.state !== 'waiting';
+  // The visitors' paths take the room of the slots' lines, and would hide more tasks than these.
+  const hasPaths = hasStrip && services.reduce((n, { desired }) => n + desired, 0) <= 2 * hosts.length;
+  const batch = hasPaths ? undefined : batchOf(present);
   const early = step !== undefined && step < 3 ? (batch?.tasks ?? []) : [];
   const focus = beforeStart(present, early);
   const [above, rule] = [[...separateSwarms(hosts, t), ...serviceChoices(focus, services)], ruleOf(focus)];
@@ -35,9 +36,9 @@ export const draw: Diagram<ReplicasDetails> = (scene) => {
     (hosts.length > 3 || hosts.some(({ trouble, availability }) => trouble ?? availability?.glyph)
       ? space.secondHeader
       : 0) -
-    (hasVisitors ? space.visitors : 0);
+    (hasPaths ? space.paths : hasStrip ? space.line : 0);
   const detail = detailOf(focus, room);
-  const isCompared = detail.isRoomy && !hasVisitors && hosts.length <= 3 && hosts.some((host) => isSilent(focus, host));
+  const isCompared = detail.isRoomy && !hasStrip && hosts.length <= 3 && hosts.some((host) => isSilent(focus, host));
   const hostOf = (host: HostRow): HostPicture => ({
     tiers: [tasksOn(focus, host, detail, early), heartbeatOf(focus, host, isCompared)],
   });
@@ -49,9 +50,9 @@ export const draw: Diagram<ReplicasDetails> = (scene) => {
     below: rule,
     hosts: Object.fromEntries(hosts.map((host) => [host.name, hostOf(host)])),
     tiers: [{}, {}],
-    links: hasVisitors || isJob(focus.service) ? [] : slotLinks(focus, assigning),
-    hasLinksAbove: !hasVisitors,
-    hasVisitorPaths: true,
+    links: hasPaths || isJob(focus.service) ? [] : slotLinks(focus, assigning),
+    hasLinksAbove: !hasPaths,
+    hasVisitorPaths: hasPaths,
     sentence: sentenceOf(present),
     question: { question: { about: 'service', id }, name },
     event: batch?.event,

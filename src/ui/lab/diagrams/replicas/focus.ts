@@ -19,6 +19,8 @@ export interface Focus extends Scene<ReplicasDetails> {
 
 /** For this long after a service was changed, it stays in focus whatever the others do. */
 const attention = 30_000_000;
+/** A stack's services are changed within this time of each other. */
+const sameCommand = 1_000_000;
 
 export const seconds = (span: number): number => Math.ceil(span / 1_000_000);
 
@@ -38,21 +40,25 @@ export function focusOf(scene: Scene<ReplicasDetails>, services: readonly Servic
   const { view, hosts, details, subject, t } = scene;
   const rows = taskRows(view, t);
   const troubled = hosts.filter(({ trouble, name }) => trouble ?? name === subject).flatMap(({ tasks }) => tasks);
-  const rankOf = ({ id, name, createdAt, update, ports }: ServiceView): number[] => {
-    const changedAt = details?.services[id]?.changedAt ?? update?.startedAt ?? createdAt;
-    const isAffected = troubled.some(({ serviceId, look }) => serviceId === id && look !== 'past');
-    return [
-      Number(name === subject),
-      Number(isAffected) * (ports.length > 0 ? 2 : 1),
-      view.clock.now - changedAt < attention ? changedAt : 0,
-      Math.max(changedAt, ...rows.flatMap(({ serviceId, task }) => (serviceId === id ? task!.createdAt : []))),
-    ];
-  };
-  const [{ service }] = services
-    .map((each) => ({ service: each, rank: rankOf(each) }))
-    .sort((a, b) => b.rank.map((n, i) => n - a.rank[i]!).find(Boolean) ?? 0) as [
-    { service: ServiceView; rank: number[] },
+  const changedAt = ({ id, createdAt, update }: ServiceView): number =>
+    details?.services[id]?.changedAt ?? update?.startedAt ?? createdAt;
+  const activeAt = (each: ServiceView): number =>
+    Math.max(changedAt(each), ...rows.flatMap(({ serviceId, task }) => (serviceId === each.id ? task!.createdAt : [])));
+  const isLatest = (timeOf: typeof changedAt, each: ServiceView, among: readonly ServiceView[]): boolean =>
+    timeOf(each) > Math.max(...among.map(timeOf)) - sameCommand;
+  const preferences: ((each: ServiceView, among: readonly ServiceView[]) => boolean)[] = [
+    ({ name }) => name === subject,
+    ({ id }) => troubled.some(({ serviceId, look }) => serviceId === id && look !== 'past'),
+    (each, among) => view.clock.now - changedAt(each) < attention && isLatest(changedAt, each, among),
+    (each, among) => isLatest(activeAt, each, among),
+    ({ ports }) => ports.length > 0,
   ];
+  const service = preferences
+    .reduce((among, isPreferred) => {
+      const preferred = among.filter((each) => isPreferred(each, among));
+      return preferred.length > 0 ? preferred : among;
+    }, services)
+    .reduce((one, other) => (changedAt(other) >= changedAt(one) ? other : one));
 
   const own = rows.filter(
     ({ serviceId, task }) => serviceId === service.id && task!.jobIteration === service.jobIteration,
