@@ -16,7 +16,7 @@ test.use({ viewport: { width: 1280, height: 720 } });
 const diagramOf = (page: Page): Locator => page.locator('.diagram');
 const sentenceOf = (page: Page): Locator => page.locator('.diagram .diagram-caption > .sentence');
 const powerButton = (page: Page, host: string, t = en): Locator =>
-  page.locator('.host-state').getByRole('button', { name: fill(t.powerOff, { host }) });
+  page.locator('.host-state').getByRole('button', { name: fill(t.powerOff, { host }), exact: true });
 
 async function choose(page: Page, name: DiagramName): Promise<void> {
   await page.locator('[popovertarget="diagram-menu"]').click();
@@ -110,7 +110,7 @@ test(
     await expect(diagramOf(page)).toHaveAttribute('data-diagram', 'managers', labTime);
     await expect(page.getByRole('button', { name: en.diagrams.unveil })).toBeVisible();
     await expect(diagramOf(page)).not.toContainText('majority');
-    await page.locator('#no-quorum .predict').getByRole('radio').first().check();
+    await page.locator('#no-quorum label:has([type=radio])').first().click();
     await expect(diagramOf(page)).toContainText('2 of 3: a majority');
   },
 );
