@@ -31,6 +31,8 @@ export const layoutFaults = (pane: Locator): Promise<string[]> =>
       right < outer.right + slack &&
       top > outer.top - slack &&
       bottom < outer.bottom + slack;
+    const overflow = root.scrollHeight - root.clientHeight + root.scrollWidth - root.clientWidth;
+    if (overflow > 1) return [`it has to be scrolled by ${overflow} pixels`];
     return parts.flatMap(({ element, name, box }, i) => {
       const frames = [root, element.closest('.host'), element.closest('.clip')].flatMap((frame) => frame ?? []);
       const isCut =

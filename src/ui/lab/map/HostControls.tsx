@@ -18,9 +18,17 @@ interface Props {
 }
 
 /** The one button that a host shows: whatever undoes its fault, or else what the step needs. */
-export function HostAction({ row, t }: Props): JSX.Element | null {
+export function HostAction({
+  row,
+  t,
+  invitesPowerCut = true,
+}: Props & { invitesPowerCut?: boolean }): JSX.Element | null {
   const page = useLab();
-  const action = !row.host.powered ? 'power' : isCut(row.view, row.name) ? 'cable' : neededAction(page.lesson);
+  const action = !row.host.powered
+    ? 'power'
+    : isCut(row.view, row.name)
+      ? 'cable'
+      : neededAction(page.lesson, invitesPowerCut);
   return action && !page.lab.isReadOnly ? <Control kind={action} {...{ row, t }} /> : null;
 }
 

@@ -54,7 +54,7 @@ export function HostPanel({ row, picture, tiers, drawing: shared }: Props): JSX.
             )}
             {availability?.glyph && <Status glyph={availability.glyph} word={availability.word} />}
             {trouble && <span class="trouble">{t[trouble]}</span>}
-            <HostAction row={row} t={t} />
+            <HostAction {...{ row, t }} invitesPowerCut={picture?.invitesPowerCut ?? !picture?.isTerse} />
           </div>
           <HostMenu row={row} t={t} />
         </header>

@@ -64,7 +64,7 @@ export function ownersOf({ view, hosts, subject }: Scene): Owner[] {
 /** Otherwise it only has the unnamed volumes that its image asks for. */
 const isDeclared = ({ service, references }: Owner): boolean => references.length + mountsOf(service).length > 0;
 
-/** The one that was asked for, or else the one with the newest task. */
+/** The one that was asked for, or else the one with the newest task. Data that only an image asks for comes last. */
 export function chosenOf(owners: readonly Owner[], { view, subject }: Scene): Owner | undefined {
   const tasks = Object.values(view.swarm?.tasks ?? {});
   // Restarts don't count, or a failing service would keep taking the picture over.
@@ -74,5 +74,7 @@ export function chosenOf(owners: readonly Owner[], { view, subject }: Scene): Ow
     );
     return current.length > 0 ? Math.min(...current.map(({ createdAt }) => createdAt)) : (service?.createdAt ?? 0);
   };
-  return owners.find((owner) => owner.subject === subject) ?? owners.toSorted((a, b) => timeOf(b) - timeOf(a))[0];
+  const isMeant = (owner: Owner): number => Number(!owner.service || isDeclared(owner));
+  const [latest] = owners.toSorted((a, b) => isMeant(b) - isMeant(a) || timeOf(b) - timeOf(a));
+  return owners.find((owner) => owner.subject === subject) ?? latest;
 }

@@ -80,9 +80,8 @@ function tasksOf({ tasks, view }: HostRow, { colourOf, locale }: Scene<ManagersD
     ({ task }) => task!.createdAt < before && view.containers[task!.containerId ?? '']?.state === 'running',
   );
   if (!first) return [];
-  const text = fill(managersDiagramWords[locale].runs, {
-    tasks: code(first.name) + (others.length > 0 ? ` +${others.length}` : ''),
-  });
+  const { runs, runsMany } = managersDiagramWords[locale];
+  const text = others.length > 0 ? fill(runsMany, { n: others.length + 1 }) : fill(runs, { task: code(first.name) });
   return [
     {
       is: 'row',
@@ -140,6 +139,7 @@ function hostOf(row: HostRow, raft: Raft, tasks: Shape[]): HostPicture {
     tiers: [[{ is: 'text', text, tone, isBold: leads }, ...waitOf(manager, raft)], logOf(manager, raft), tasks],
     drawsCuts: true,
     isTerse: true,
+    invitesPowerCut: true,
     crown: leads ? { glyph: 'leader', word: 'Leader' } : 'none',
   };
 }

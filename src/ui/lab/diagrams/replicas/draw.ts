@@ -12,7 +12,7 @@ import { ruleOf } from './rules.ts';
 import { batchOf, sentenceOf } from './story.ts';
 
 /** The pixels that a window 720 high has for a host's tasks, and what each other part takes from them. */
-const space = { tasks: 172, line: 28, secondHeader: 24, paths: 84 };
+const space = { tasks: 172, line: 28, secondHeader: 36, paths: 84 };
 
 /** What the spec wants, what the manager believes, and what really runs. */
 export const draw: Diagram<ReplicasDetails> = (scene) => {

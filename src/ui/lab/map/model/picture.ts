@@ -118,6 +118,8 @@ export interface HostPicture {
   readonly drawsCuts?: boolean;
   /** Leaves out the node's status, unless it's `Down` or `Locked`. */
   readonly isTerse?: boolean;
+  /** Whether it has a Power button in a lab without a task. By default, it does unless it's terse. */
+  readonly invitesPowerCut?: boolean;
 }
 
 /** Something that was over too quickly to see. The page plays it one step at a time. */
