@@ -6,7 +6,7 @@ import { factsOf, labelNamed } from '../../emulator/swarm/scheduler/constraint.t
 import { claimOf, claims, Loads } from '../../emulator/swarm/scheduler/load.ts';
 import type { Applicant, Site } from '../../emulator/swarm/scheduler/requirements.ts';
 import { modeOf } from '../../emulator/swarm/service.ts';
-import { active } from '../../emulator/swarm/states.ts';
+import { active, terminal } from '../../emulator/swarm/states.ts';
 import type { Cluster } from '../cluster.ts';
 import { leadersOf, type LeaderInternals } from './leaders.ts';
 import { checksOf, type Check } from './placement-checks.ts';
@@ -105,7 +105,7 @@ function decisionOf({ id }: Service, { store, choices }: LeaderInternals): Decis
   const { task, chosen, nodes, at } = choice;
   // The choice may not be committed yet, or the task may have been replaced.
   const stored = store.get('task', task.id);
-  if (stored?.nodeId !== chosen || !active(stored)) return undefined;
+  if (stored?.nodeId !== chosen || !active(stored) || terminal(stored)) return undefined;
   const criterion = criterionOf(task, nodes, chosen);
   return { taskId: task.id, nodeId: chosen, at, criterion, nodes: standingsOf(task, nodes) };
 }

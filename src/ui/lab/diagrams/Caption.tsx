@@ -1,4 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact';
+import type { View } from '../../../lab/index.ts';
 import { fill, type Messages } from '../../words/index.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { useLab } from '../context.tsx';
@@ -6,6 +7,7 @@ import { Label } from '../map/shapes/Label.tsx';
 import { prefersStill } from '../motion.ts';
 import { shortElapsed } from '../time/elapsed.ts';
 import { useCurrentProblem } from '../why/current-problem.ts';
+import type { Subject } from '../why/subjects.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
 import type { ShownDiagram } from './use-diagram.ts';
 
@@ -17,13 +19,22 @@ interface Props {
   children?: ComponentChildren;
 }
 
+/** Asking why is the way to see what a diagram holds back, so there has to be something to ask about. */
+function anySubject({ swarm }: View): Subject | undefined {
+  const service = Object.values(swarm?.services ?? {}).at(-1);
+  return service && { question: { about: 'service', id: service.id }, name: service.name };
+}
+
 /** The sentence below a picture, and the one Why? button. While an event plays, the sentence is that of its step. */
 export function Caption({ shown, t, isAlone = false, children }: Props): JSX.Element {
   const { diagrams, timeline } = useLab();
   const { picture, step, withheld, isPast, view, hosts } = shown;
   const w = t.diagrams;
   const event = isAlone ? undefined : picture?.event;
-  const subject = useCurrentProblem(view, hosts, isPast) ?? picture?.question;
+  const subject =
+    useCurrentProblem(view, hosts, isPast) ??
+    picture?.question ??
+    (withheld === 'cause' ? anySubject(view) : undefined);
   const isPlaying = event !== undefined && step !== undefined;
   const isListed = event !== undefined && prefersStill();
   const backToNow = (): void =>

@@ -8,7 +8,7 @@ import type { ShownDiagram } from './use-diagram.ts';
 
 /** Chooses another diagram. */
 export function DiagramMenu({ shown, t }: { shown: ShownDiagram; t: Messages }): JSX.Element {
-  const { diagrams } = useLab();
+  const { diagrams, why } = useLab();
   const w = t.diagrams;
   const isLocked = shown.withheld === 'cause';
   const content = (
@@ -24,7 +24,7 @@ export function DiagramMenu({ shown, t }: { shown: ShownDiagram; t: Messages }):
         label={fill(w.menu, { name: w.names[shown.name] })}
         button={{ class: 'btn s quiet', content }}
       >
-        {isLocked && <p class="diagram-locked">{w.locked}</p>}
+        {isLocked && <p class="diagram-locked">{why.isOffered.value ? w.locked : w.lockedWithoutWhy}</p>}
         {diagramNames.map((name) => (
           <button
             type="button"

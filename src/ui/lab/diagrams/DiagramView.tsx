@@ -8,6 +8,7 @@ import { Caption } from './Caption.tsx';
 import type { LoadDiagram } from './diagram.ts';
 import { DiagramMenu } from './DiagramMenu.tsx';
 import { useDiagram } from './use-diagram.ts';
+import { useFollow } from './use-follow.ts';
 
 interface Props {
   /** Absent while the emulator starts. */
@@ -21,6 +22,7 @@ export function DiagramView({ view, load, t }: Props): JSX.Element {
   const { hosts, drawn } = useLab();
   const element = useRef<HTMLDivElement>(null);
   const shown = useDiagram(element, view, load);
+  useFollow(element, shown);
   return (
     <div
       class="diagram"

@@ -5,15 +5,26 @@ import { code } from '../map/model/code.ts';
 import type { Picture, Shape } from '../map/model/picture.ts';
 import { plainPicture } from '../map/model/plain-picture.ts';
 import { portsByService, type PublishedPort } from '../map/model/published-ports.ts';
+import { hasGivenUp } from '../why/problems.ts';
 import type { Scene } from './diagram.ts';
 
 const mostServices = 3;
+
+/** How the learner's request ended, which their terminal has told them already. */
+export function outcomeOf({ view, request, command, locale }: Scene): string | undefined {
+  const { says } = networksDiagramWords[locale];
+  if (!request) return hasGivenUp(view, command) ? says.givenUp : undefined;
+  const { from, to, port, status } = request;
+  const target = code(`${from === to ? 'localhost' : to}:${port}`);
+  return status === undefined ? fill(says.unanswered, { target }) : fill(says.status, { target, status });
+}
 
 /**
  * What the diagrams about requests show without their details: the tasks, the ports to try, and the outcome that the
  * learner has seen anyway. Where a port is open, or where visitors go, could be the answer.
  */
-export function neutralPicture({ view, hosts, request, locale, t }: Scene): Picture {
+export function neutralPicture(scene: Scene): Picture {
+  const { view, hosts, request, locale, t } = scene;
   const w = networksDiagramWords[locale];
   const plain = plainPicture(view, hosts, t);
   const byService = portsByService(view).slice(-mostServices);
@@ -21,7 +32,6 @@ export function neutralPicture({ view, hosts, request, locale, t }: Scene): Pict
     { is: 'text', text: code(name) },
     { is: 'ports', ports },
   ];
-  const target = request && code(`${request.from === request.to ? 'localhost' : request.to}:${request.port}`);
   return {
     ...plain,
     hasVisitorPaths: false,
@@ -29,8 +39,7 @@ export function neutralPicture({ view, hosts, request, locale, t }: Scene): Pict
       ...(plain.above ?? []),
       ...(byService.length > 0 ? [{ is: 'row', shapes: byService.flatMap(portsOf) } as const] : []),
     ],
-    sentence: target
-      ? fill(request.status === undefined ? w.says.unanswered : w.says.status, { target, status: request.status ?? 0 })
-      : plain.sentence || w.says.neutral,
+    sentence: outcomeOf(scene) ?? (plain.sentence || w.says.neutral),
+    question: request && { question: { about: 'request', id: request.id } },
   };
 }

@@ -1,10 +1,10 @@
-import { kindOf } from '../../../shell/command-kind.ts';
 import { isBusy } from '../terminal/notices/advice.ts';
 import type { View } from '../../../lab/index.ts';
 import type { Micros } from '../../../client/phase.ts';
 import { invocationsIn, type Invocation } from '../../../shell/invocations.ts';
 import { statementsIn } from '../../../shell/simple-commands.ts';
 import type { LastCommand } from './last-commands.ts';
+import { aboutCommand } from './subjects.ts';
 
 /** Commands that are meant to go on until they're stopped, or to take their time. */
 const longRunning =
@@ -45,5 +45,5 @@ export function commandSubject(command: LastCommand, view: View | undefined) {
   // A command never reports its end if its host loses power.
   const isRunning = command.exit === undefined && isBusy(view, command.host);
   const trouble = troubleOf(command, isRunning ? view!.clock.now : command.at);
-  return trouble && { trouble, question: { about: 'command', id: command.id } as const, name: kindOf(command.text) };
+  return trouble && { trouble, ...aboutCommand(command) };
 }

@@ -3,8 +3,8 @@ import type { View } from '../../../lab/index.ts';
 import { useLab } from '../context.tsx';
 import type { HostRow } from '../map/model/hosts.ts';
 import { commandSubject } from './command-trouble.ts';
-import { clusterProblem, hasFailed, ownRequest } from './problems.ts';
-import type { Subject } from './subjects.ts';
+import { clusterProblem, hasFailed, hasGivenUp, ownRequest } from './problems.ts';
+import { aboutCommand, type Subject } from './subjects.ts';
 
 /** What the learner most likely wants explained. It stays until their next command, even if it mends itself. */
 export function useCurrentProblem(view: View, hosts: readonly HostRow[], isPast: boolean): Subject | undefined {
@@ -16,7 +16,9 @@ export function useCurrentProblem(view: View, hosts: readonly HostRow[], isPast:
   const problem: Subject | undefined =
     request && hasFailed(request)
       ? { question: { about: 'request', id: request.id } }
-      : ((command && commandSubject(command, view)) ?? clusterProblem(view, hosts, command?.at ?? 0));
+      : hasGivenUp(view, command)
+        ? aboutCommand(command!)
+        : ((command && commandSubject(command, view)) ?? clusterProblem(view, hosts, command?.at ?? 0));
   const isCurrent = kept.current?.after === command?.id && kept.current?.run === lab.run;
   // A command that was only slow is no problem once it has succeeded.
   const earlier = isCurrent && kept.current?.problem?.question.about !== 'command' ? kept.current?.problem : undefined;

@@ -1,4 +1,5 @@
 import type { RequestView, View } from '../../../lab/index.ts';
+import { invocationsIn, type Invocation } from '../../../shell/invocations.ts';
 import type { HostRow } from '../map/model/hosts.ts';
 import type { LastCommand } from './last-commands.ts';
 import { aboutHost, type Subject } from './subjects.ts';
@@ -24,6 +25,14 @@ export function ownRequest(view: View, command: LastCommand | undefined): Reques
   const own = view.requests.filter((request) => request.at >= began && isOwn(request));
   const last = own.at(-1);
   return last?.from === 'browser' ? last : (own.findLast(hasFailed) ?? last);
+}
+
+/** Whether a command's `curl` or `wget` has given up. The view only lists the requests that were seen through. */
+export function hasGivenUp(view: View, command: LastCommand | undefined): boolean {
+  if (command?.endedAt === undefined || command.endedAt - command.at < 1_000_000) return false;
+  const isClient = ({ program, args }: Invocation): boolean =>
+    /^(curl|wget)$/.test(program) && args.some((arg) => /^(-\w*[mT]\d*|--max-time|--timeout.*)$/.test(arg));
+  return invocationsIn(command.text).some(isClient) && !ownRequest(view, command);
 }
 
 /** A task that has waited or been failing for less than this many microseconds may just be starting. */

@@ -1,6 +1,8 @@
 import type { WhyQuestion } from '../../../lab/why/types.ts';
+import { kindOf } from '../../../shell/command-kind.ts';
 import type { HostRow } from '../map/model/hosts.ts';
 import type { TaskRow } from '../map/model/tasks.ts';
+import type { LastCommand } from './last-commands.ts';
 
 export interface Subject {
   question: WhyQuestion;
@@ -17,4 +19,9 @@ export const aboutTask = ({ task, serviceId, name }: TaskRow): Subject => ({
 export const aboutHost = ({ node, name }: HostRow): Subject => ({
   question: node ? { about: 'node', id: node.id } : { about: 'name', name },
   name,
+});
+
+export const aboutCommand = ({ id, text }: LastCommand): Subject => ({
+  question: { about: 'command', id },
+  name: kindOf(text),
 });

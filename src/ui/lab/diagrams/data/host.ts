@@ -51,11 +51,12 @@ export function hostOf(row: HostRow, plan: Plan): { tiers: Shape[][]; links: Lin
 
 function diskOf(items: readonly Stored[], unlisted: number, colour: number | undefined, plan: Plan): Shape[] {
   const { stored, isNarrow, hasStore, w } = plan;
-  const more = unlisted > 0 ? [quiet(isNarrow ? `+${unlisted}` : fill(w.more, { n: unlisted }))] : [];
+  const more =
+    unlisted > 0 && items.length > 0 ? [quiet(isNarrow ? `+${unlisted}` : fill(w.more, { n: unlisted }))] : [];
   const shapes: Shape[] = [
     { is: 'row', spread: true, shapes: [{ is: 'text', text: w.disk }, ...more] },
     ...items.map((item) => tagOf(item, stored, { colour, isNarrow, isLow: isNarrow && hasStore }, w)),
-    ...(items.length + unlisted === 0 ? [quiet(w.noVolumes)] : []),
+    ...(items.length === 0 ? [quiet(unlisted > 0 ? fill(w.otherVolumes, { n: unlisted }) : w.noVolumes)] : []),
   ];
   return isNarrow ? shapes : [{ is: 'column', tone: 'quiet', shapes }];
 }

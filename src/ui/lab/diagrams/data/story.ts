@@ -73,6 +73,11 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
       n,
     });
   }
+  const idle = own.find(({ kind }) => kind === 'volume');
+  if (idle && owner.service && own.every(({ users }) => users.length === 0)) {
+    const text = scene.view.hosts[idle.host]?.powered ? says.notRunning : says.outOfReach;
+    return fill(text, { service, name: code(idle.name), host: code(idle.host) });
+  }
   if (owner.references.length > 0) return fill(says.notSent, { service });
   return usageOf(own, w) ?? fill(says.noData, { service });
 }

@@ -5,9 +5,10 @@ import { networksDiagramWords } from '../../../words/sections.ts';
 import { code } from '../../map/model/code.ts';
 import type { Picture } from '../../map/model/picture.ts';
 import { plainPicture, separateSwarms } from '../../map/model/plain-picture.ts';
-import { neutralPicture } from '../neutral-picture.ts';
+import { neutralPicture, outcomeOf } from '../neutral-picture.ts';
 import type { Diagram, Scene } from '../diagram.ts';
 import { ownJourney } from '../own-journey.ts';
+import { answersOf } from './answers.ts';
 import { drawLookup } from './lookup.ts';
 import { drawOverlays } from './overlays.ts';
 import { drawPath } from './path.ts';
@@ -49,10 +50,12 @@ function withoutJourneys(scene: Scene, w: Words): Picture {
   const topics = topicsOf(scene).filter(({ is }) => is === 'network');
   const topic = topicNamed(scene.subject, topics, scene.view) ?? latestTopic(topics, scene);
   if (topic?.is !== 'network') return neutral;
+  const picture = withRoomBelow(drawOverlays(topic, topics, scene, w));
   return {
-    ...withRoomBelow(drawOverlays(topic, topics, scene, w)),
+    ...picture,
     above: [choicesOf(topics, topic, false, scene, w)],
-    ...(scene.request && { sentence: neutral.sentence }),
+    sentence: outcomeOf(scene) ?? picture.sentence,
+    question: neutral.question,
   };
 }
 
@@ -63,7 +66,10 @@ function drawJourney(own: Journey, overview: string | undefined, scene: Scene, w
   const isLookup = kind === 'lookup' || stop?.obstacle.is === 'unknown name';
   const picture = isLookup ? drawLookup(journey, scene, w) : drawPath(journey, scene, wordsFor(journey, w));
   const who = client ? code(client.name) : origin === 'browser' ? w.browser : code(host);
-  const heading = fill(own.onward ? w.headings.onward : w.headings[kind], {
+  const answers = kind === 'request' ? answersOf(scene, w) : undefined;
+  const isFailure = stop !== undefined || (own.status ?? 0) >= 400;
+  const usual = answers ? w.headings[isFailure ? 'failedOne' : 'lastOne'] : w.headings[kind];
+  const heading = fill(own.onward ? w.headings.onward : usual, {
     who,
     target: code(port === 0 ? to : `${to}:${port}`),
     status: own.status ?? 0,
@@ -83,6 +89,8 @@ function drawJourney(own: Journey, overview: string | undefined, scene: Scene, w
         ],
       },
     ],
+    ...(answers && { below: [answers.row] }),
+    ...(answers && !isFailure && { sentence: answers.sentence }),
     question: request?.at === own.at ? { question: { about: 'request', id: request.id } } : undefined,
   };
 }

@@ -62,10 +62,13 @@ function virtualIpsOf({ name, network, services }: NetworkTopic, { colourOf }: S
     .toReversed()
     .filter((service) => (room -= service.name.length + 14) >= 0)
     .reverse();
-  const shapes = shown.flatMap((service): Shape[] => [
-    { is: 'hex', colour: colourOf(service.id) },
-    { is: 'text', text: `${code(service.name)} ${service.virtualIps[network.id]!.split('/')[0]!}` },
-  ]);
+  const shapes = shown.map((service): Shape => ({
+    is: 'row',
+    shapes: [
+      { is: 'hex', colour: colourOf(service.id) },
+      { is: 'text', text: `${code(service.name)} ${service.virtualIps[network.id]!.split('/')[0]!}` },
+    ],
+  }));
   const more: Shape[] = all.length > shown.length ? [{ is: 'text', text: `+${all.length - shown.length}` }] : [];
   const heading: Shape = { is: 'text', text: fill(w.virtualIps, { name: code(name) }), tone: 'quiet' };
   return shown.length > 0 ? [{ is: 'row', shapes: [heading, ...shapes, ...more] }] : [];

@@ -9,7 +9,7 @@ import { isNarrow, nameInHost, partyList, partyRow } from '../parties.ts';
 import { box, clientOf, line, openPort } from './boxes.ts';
 import { virtualAt } from './lookup.ts';
 import { bandLabel } from './overlays.ts';
-import { endingOf, isByName, stepsOf } from './story.ts';
+import { endingOf, isByName, reaches, stepsOf } from './story.ts';
 import type { Words } from './words.ts';
 
 /** From top to bottom: a host's own side, the containers' network, and the network between the hosts. */
@@ -62,7 +62,7 @@ function stationsOf(journey: Journey, network: string | undefined, scene: Scene,
   else if (!entry && (isByName(journey) || !target)) add('balancer', start, client ? layer : 'host', 'send', resolved);
   if (tunnel) {
     add('departure', tunnel.from, 'wire', 'cross', line(tunnel.isEncrypted ? w.packedEncrypted : w.packed));
-    add('arrival', tunnel.to, 'wire', 'cross', line(w.unpacked));
+    add('arrival', tunnel.to, 'wire', 'cross', line(reaches(journey, 'target') ? w.unpacked : w.incoming));
   }
   if (target && target.id !== client?.id)
     add(
@@ -110,7 +110,7 @@ export function drawPath(journey: Journey, scene: Scene, w: Words): Picture {
 
   const boxOf = (station: Station): Shape => {
     const { place, shapes, layer } = station;
-    if (station !== last || !isOver) return box(place, shapes, isPassed(station) || !isOver ? 'accent' : 'quiet');
+    if (station !== last || !isOver) return box(place, shapes, isPassed(station) ? 'accent' : 'quiet');
     return box(place, [...(layer === 'wire' ? [] : shapes), line(ending.note, endTone)], endTone);
   };
   const layers = (['host', 'network', 'wire'] as const).filter((layer) =>

@@ -9,7 +9,7 @@ import type { Words } from './words.ts';
 const order: readonly Place[] = ['client', 'entry', 'balancer', 'departure', 'link', 'arrival', 'target'];
 
 /** Whether the request itself got as far as a place. */
-const reaches = ({ stop }: Journey, place: Place): boolean =>
+export const reaches = ({ stop }: Journey, place: Place): boolean =>
   !stop || stop.isReply === true || order.indexOf(place) <= order.indexOf(stop.place);
 
 /** Whether the client gave a name, and not an address. */

@@ -29,10 +29,10 @@ export const draw: Diagram<ReplicasDetails> = (scene) => {
   const batch = hasPaths ? undefined : batchOf(present);
   const early = step !== undefined && step < 3 ? (batch?.tasks ?? []) : [];
   const focus = beforeStart(present, early);
-  const [above, rule] = [[...separateSwarms(hosts, t), ...serviceChoices(focus, services)], ruleOf(focus)];
+  const above = [...separateSwarms(hosts, t), ...serviceChoices(focus, services)];
   const room =
     space.tasks -
-    (above.length + rule.length) * space.line -
+    (above.length + ruleOf(focus, false).length) * space.line -
     (hosts.length > 3 || hosts.some(({ trouble, availability }) => trouble ?? availability?.glyph)
       ? space.secondHeader
       : 0) -
@@ -47,7 +47,7 @@ export const draw: Diagram<ReplicasDetails> = (scene) => {
     step === undefined ? [] : focus.wanted.filter((row) => batch?.tasks.some((each) => each.id === row.id));
   return {
     above: [...above, bannerOf(focus)],
-    below: rule,
+    below: ruleOf(focus, detail.size === 'large'),
     hosts: Object.fromEntries(hosts.map((host) => [host.name, hostOf(host)])),
     tiers: [{}, {}],
     links: hasPaths || isJob(focus.service) ? [] : slotLinks(focus, assigning),

@@ -18,7 +18,7 @@ export interface Detail {
 }
 
 /** The heights of a task at each size, and of the shapes below one, in pixels. */
-const heights = { large: 32, medium: 25, hexagons: 28, below: 26 };
+const heights = { large: 32, medium: 25, note: 16, hexagons: 28, below: 26 };
 
 /** More hosts are too narrow for the names of images. */
 const mostWithImages = 4;
@@ -35,8 +35,14 @@ export function detailOf(focus: Focus, room: number): Detail {
         const errors = size === 'large' ? listed.filter(({ task }) => task!.error).length : 0;
         const lines =
           Number(listed.length < rows.length) + Number(history.length > 0) + host.containers.length + errors;
+        const notes = size === 'large' ? 0 : listed.filter((row) => noteOf(focus, host, row)).length;
         const hasMeter = details !== undefined && isSilent(focus, host);
-        return listed.length * heights[size] + (below + Number(hasMeter)) * heights.below + lines * heights.hexagons;
+        return (
+          listed.length * heights[size] +
+          notes * heights.note +
+          (below + Number(hasMeter)) * heights.below +
+          lines * heights.hexagons
+        );
       }),
     );
   const options = [

@@ -1,23 +1,30 @@
 import { fill } from '../../../words/index.ts';
+import { briefError } from '../../map/brief-error.ts';
 import { code } from '../../map/model/code.ts';
 import type { Shape } from '../../map/model/picture.ts';
 import { imageName, isUpdating, shortImageName } from '../../map/model/services.ts';
+import { fold, type TaskRow } from '../../map/model/tasks.ts';
 import { seconds, type Focus } from './focus.ts';
 import { shareOf } from './host.ts';
 
+function errorOf({ name, word, task }: TaskRow, letters: number): Shape {
+  const error = briefError(task!.error).replaceAll('`', '');
+  const text = `${code(name)} ${word}: ${error.length > letters ? `${error.slice(0, letters - 1)}…` : error}`;
+  return { is: 'text', text, tone: task!.nodeId === '' ? 'warn' : 'bad' };
+}
+
+/** A failed task whose slot hasn't recovered. */
+const failureOf = ({ past, view }: Focus): TaskRow | undefined =>
+  fold(past, view.clock.now).rows.find(({ task }) => task!.error !== '');
+
 /** One line about the setting that is at work now, or about the tasks that aren't on any host. */
-export function ruleOf(focus: Focus): Shape[] {
+export function ruleOf(focus: Focus, hasErrorsOnHosts: boolean): Shape[] {
   const { service, wanted, details, w } = focus;
   const waiting = wanted.find(({ task }) => task?.nodeId === '' && task.error);
-  if (waiting)
-    return [
-      {
-        is: 'text',
-        text: `${code(waiting.name)} ${waiting.word}: ${waiting.task!.error.replaceAll('`', '')}`,
-        tone: 'warn',
-      },
-    ];
+  if (waiting) return [errorOf(waiting, 140)];
   if (isUpdating(service)) return [updateOf(focus)];
+  const failure = failureOf(focus);
+  if (failure && !hasErrorsOnHosts) return [errorOf(failure, 110)];
   const restart = details?.services[service.id]?.restart;
   if (restart && wanted.some(({ task }) => !task) && (restart.condition !== 'any' || restart.maxAttempts > 0)) {
     const text = fill(restart.maxAttempts > 0 ? w.restart.limited : w.restart.policy, {
@@ -51,6 +58,7 @@ function updateOf(focus: Focus): Shape {
       : code(isSameName ? tag.slice(1) || 'latest' : repository + tag);
   const isRollback = update!.state.startsWith('rollback');
   const isPaused = update!.state.endsWith('paused');
+  const failure = failureOf(focus);
   const settings = details?.services[id]?.updating;
   const pace = settings && [
     settings.parallelism > 0 ? fill(w.parallel, { n: settings.parallelism }) : w.allAtOnce,
@@ -75,7 +83,7 @@ function updateOf(focus: Focus): Shape {
           { is: 'text', text: named(isRollback ? w.previous : w.new, to!) },
         ],
       },
-      ...(isPaused ? [] : waitOf(focus)),
+      ...(!isPaused ? waitOf(focus) : failure ? [errorOf(failure, 48)] : []),
       ...(pace && !isPaused ? [{ is: 'text', text: pace.join(', '), tone: 'quiet' } as const] : []),
     ],
   };

@@ -8,13 +8,14 @@ import type { TaskRow } from './tasks.ts';
 export const listOf = (names: readonly string[], most: number): string =>
   names.slice(0, most).join(', ') + (names.length > most ? ` +${names.length - most}` : '');
 
-/** How many of some tasks each service has: `web` ×3, `db` ×1. */
+/** How many of some tasks each service has: `web` ×3, `db`. */
 export function tallyOf(tasks: readonly TaskRow[], most: number): string {
   const names = tasks.map(({ task }) => task!.serviceName);
-  return listOf(
-    [...new Set(names)].map((name) => `${code(name)}\u00a0×${names.filter((each) => each === name).length}`),
-    most,
-  );
+  const counted = (name: string): string => {
+    const n = names.filter((each) => each === name).length;
+    return n > 1 ? `${code(name)}\u00a0×${n}` : code(name);
+  };
+  return listOf([...new Set(names)].map(counted), most);
 }
 
 /** Some tasks as hexagons, up to a number. */

@@ -27,6 +27,7 @@ export const map = {
       data: 'volumes, secrets and configs',
     },
     locked: "The diagrams would give the cause away. They open once you've solved this or asked why.",
+    lockedWithoutWhy: "The diagrams would give the cause away, so they open once you've solved this.",
     unveil: 'Show details',
     unveilHelp: 'The details are hidden until you make your prediction, because they may give the answer away.',
     again: 'Watch again',

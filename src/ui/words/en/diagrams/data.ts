@@ -9,6 +9,7 @@ export const dataDiagram = {
   inMemory: '{path} is only in memory',
   disk: 'The host’s disk',
   noVolumes: 'No volumes',
+  otherVolumes: '{n} other {n|volume|volumes}',
   more: '+{n} more',
   kinds: {
     volume: 'Volume {name}',
@@ -23,7 +24,7 @@ export const dataDiagram = {
   holdsMany: 'holds {n} {n|item|items}',
   notes: {
     left: 'left behind',
-    unused: 'unused',
+    unused: 'not mounted',
     missing: 'not on this host',
     remote: 'on a file server',
   },
@@ -32,6 +33,8 @@ export const dataDiagram = {
     nothing: 'There are no volumes, secrets or configs yet.',
     storedOnly: 'Secrets and configs stay in the managers’ store until a task needs them.',
     unused: 'A volume stays on its host, even when no container uses it.',
+    notRunning: '{service} isn’t running. Its volume {name} is still on {host}.',
+    outOfReach: '{service} isn’t running. Its volume {name} is on {host}, which is off.',
     noData: 'No volume, secret or config is in use by {service}.',
     missing: '{path} is missing on {n} {n|host|hosts}, so the tasks there can’t start.',
     remote: 'This volume’s files are on a file server, which each host has to mount.',

@@ -29,6 +29,7 @@ export const map: typeof en.map = {
       data: '볼륨과 시크릿, 컨피그',
     },
     locked: '다이어그램을 보면 원인이 드러나요. 문제를 해결하거나 ‘왜?’를 누르면 열려요.',
+    lockedWithoutWhy: '원인이 드러나지 않도록, 다른 다이어그램은 문제를 푼 뒤에 열려요.',
     unveil: '자세히 보기',
     unveilHelp: '답이 드러날 수 있어서, 예측을 고를 때까지 자세한 내용은 가려 뒀어요.',
     again: '다시 보기',

@@ -11,6 +11,7 @@ export const dataDiagram: typeof en.dataDiagram = {
   inMemory: '{path|은/는} 메모리에만 있음',
   disk: '호스트의 디스크',
   noVolumes: '볼륨 없음',
+  otherVolumes: '다른 볼륨 {n}개',
   more: '외 {n}개',
   kinds: {
     volume: '볼륨 {name}',
@@ -23,12 +24,14 @@ export const dataDiagram: typeof en.dataDiagram = {
   empty: '비어 있음',
   holds: '{name} 있음',
   holdsMany: '항목 {n}개',
-  notes: { left: '남겨짐', unused: '미사용', missing: '이 호스트에 없음', remote: '파일 서버에 있음' },
+  notes: { left: '남겨짐', unused: '마운트 안 됨', missing: '이 호스트에 없음', remote: '파일 서버에 있음' },
   says: {
     neutral: '지금 각 호스트에서 실행 중인 것들이에요.',
     nothing: '아직 볼륨도, 시크릿도, 컨피그도 없어요.',
     storedOnly: '시크릿과 컨피그는 필요한 태스크가 생길 때까지 매니저의 저장소에만 있어요.',
     unused: '볼륨은 쓰는 컨테이너가 없어도 그 호스트에 남아 있어요.',
+    notRunning: '{service|이/가} 실행 중이 아니에요. {name} 볼륨은 {host}에 그대로 있어요.',
+    outOfReach: '{service|이/가} 실행 중이 아니에요. {name} 볼륨은 꺼져 있는 {host}에 있어요.',
     noData: '{service|이/가} 지금 쓰는 볼륨, 시크릿, 컨피그가 없어요.',
     missing: '호스트 {n}대에 {path} 경로가 없어서 그곳의 태스크는 시작하지 못해요.',
     remote: '이 볼륨의 파일은 파일 서버에 있어서 호스트마다 따로 마운트해야 해요.',

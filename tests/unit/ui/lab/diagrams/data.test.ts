@@ -70,7 +70,7 @@ test('a standalone container’s volume outlives it', async () => {
   await lab.run('docker run -d --name site -v pages:/pages nginx; docker exec site touch /pages/a /pages/b');
   expect(wordsIn(await lab.picture('data'), manager)).toContain('pages mounted at /pages');
   await lab.run('docker rm -f site');
-  expect(wordsIn(await lab.picture('data'), manager)).toContain('unused, holds 2 items');
+  expect(wordsIn(await lab.picture('data'), manager)).toContain('not mounted, holds 2 items');
 });
 
 test('a secret is in use while any container has it, and isn’t said to be on one node only if it’s on two', async () => {
@@ -79,4 +79,16 @@ test('a secret is in use while any container has it, and isn’t said to be on o
   expect((await swarm.picture('data')).sentence).toBe('`password` went to the 1 node where `api` runs.');
   await swarm.run('docker service rm api; docker service update -d --update-order start-first --secret-rm password db');
   expect(wordsOf((await swarm.picture('data')).above)).toContain('Secret password');
+});
+
+test('a service whose volume is on a dead host is said not to be running', async () => {
+  const swarm = DrawnLab.of(3);
+  await swarm.run(
+    'docker service create -q --name db --constraint node.hostname==swarm-worker1 --mount source=rows,target=/data redis',
+  );
+  await swarm.wait(40, { type: 'power', host: 'swarm-worker1', on: false });
+  expect((await swarm.picture('data')).sentence).toBe(
+    '`db` isn’t running. Its volume `rows` is on `swarm-worker1`, which is off.',
+  );
+  expect(wordsOf((await swarm.picture('data', { withheld: true })).below)).toEqual(['Unassigned tasks: db.1 Pending']);
 });

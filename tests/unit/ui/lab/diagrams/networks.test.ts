@@ -124,3 +124,18 @@ test('what a task asks by itself isn’t taken for the learner’s request', asy
   expect(crosses(await drawn())).toEqual([]);
   expect(wordsIn(await drawn(), far)).toContain('Answered: 200');
 });
+
+test('a request that its client gave up on is mentioned, but not explained, during a diagnosis', async () => {
+  await swarm.run('iptables -A INPUT -p udp --dport 4789 -j DROP', far);
+  await inClient('wget -qO- -T 3 api');
+  expect((await swarm.picture('networks', { withheld: true })).sentence).toContain('didn’t get a complete answer');
+  expect(wordsIn(await swarm.picture('networks', { step: 1 }), far)).toContain('In: 4789/udp');
+});
+
+test('the requests of a loop are counted for each container that answered', async () => {
+  await swarm.run('docker service create -q --name web --replicas 3 -p 80:80 nginx; sleep 3');
+  await swarm.run('for i in $(seq 6); do curl -s localhost; done');
+  const { below, sentence } = await swarm.picture('networks');
+  expect(wordsOf(below).join()).toMatch(/web\.1 \(\w{12}\) ×2,web\.2 .* ×2,web\.3 .* ×2/);
+  expect(sentence).toBe('Your 6 requests were answered by 3 different containers.');
+});
