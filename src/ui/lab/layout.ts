@@ -8,6 +8,9 @@ export type PhoneView = 'text' | 'terminal' | 'map';
 /** The pane above the terminal. */
 export type UpperView = 'map' | 'browser' | 'editor';
 
+/** The name of a preference, and of the class that LessonPage.astro gives the document before anything is drawn. */
+export const allControls = 'all-controls';
+
 /** Which parts of a lab's page are shown, and how. */
 export class Layout {
   readonly upperView = signal<UpperView>('map');
@@ -17,6 +20,7 @@ export class Layout {
   /** The font size of the terminals, in pixels. */
   readonly fontSize = signal(12);
   readonly wrapLines = signal(false);
+  readonly showAllControls = signal(globalThis.document?.documentElement?.classList.contains(allControls) ?? false);
   readonly showTable = signal(false);
   readonly showTranscript = signal(false);
   readonly showShortcuts = signal(false);

@@ -66,7 +66,7 @@ test('an election is announced, can be watched again, and is undone', async ({ p
   await setSpeed(page, 10);
   await powerButton(page, 'swarm-manager').click();
   await expect(sentenceOf(page)).toContainText('was elected leader with 2 of 3 votes', labTime);
-  await expect(page.locator('[aria-live]').filter({ hasText: 'was elected leader' })).toHaveCount(1);
+  await expect(page.getByRole('status').filter({ hasText: 'was elected leader' })).toHaveCount(1);
   expect(await violations(page, { within: '#map' })).toEqual([]);
   await page.getByRole('button', { name: en.diagrams.again }).click();
   await expect(sentenceOf(page)).toContainText('asks the others for their votes');

@@ -43,12 +43,14 @@ test.describe('in Korean', () => {
     expect(await violations(page, { within: '#map', without: '.browser iframe' })).toEqual([]);
 
     await page.getByRole('button', { name: fill(t.showPath, { n: 11 }) }).click();
-    await page.getByRole('tab', { name: t.cluster, exact: true }).click();
     const path = page.getByRole('list', { name: t.requestPath });
     await expect(path).toContainText(t.client);
     await expect(path).toContainText('swarm-worker1:80');
     await expect(path).toContainText(t.balanced);
     await expect(path).toContainText(/web\.\d @ swarm-/);
+    await page.getByRole('tab', { name: t.cluster, exact: true }).click();
+    await page.evaluate(() => document.labPage!.diagrams.choose('networks'));
+    await expect(page.locator('.diagram')).toContainText('swarm-worker1:80');
 
     await page.getByRole('tab', { name: t.browser, exact: true }).click();
     await address.fill('http://192.168.99.101:81/');

@@ -1,10 +1,12 @@
 import { expect, type Frame, type Locator, type Page } from '@playwright/test';
 import { incidentWords } from '../../../src/features/on-call/words/index.ts';
 import { common as en, why as w } from '../../../src/ui/words/en/index.ts';
+import { fill } from '../../../src/ui/words/index.ts';
 import { violations } from '../../support/axe.ts';
 import { EmbeddedLab, openHost } from '../embed-host.ts';
 import { labTime, test } from '../fixtures.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';
+import { pressInMapMenu } from '../lab-menus.ts';
 
 const full = { tag: '@full' };
 const unplaceable = 'docker service create --name db --constraint node.labels.disk==ssd nginx';
@@ -13,7 +15,7 @@ const detached = unplaceable.replace('create', 'create -d');
 const panelOf = (page: Page | Frame): Locator => page.getByRole('dialog', { name: en.why.label });
 const button = (within: Page | Frame | Locator, name: string): Locator =>
   within.getByRole('button', { name, exact: true });
-const why = (page: Page | Frame, subject: string): Locator => button(page, `Why? Explain ${subject}`);
+const why = (page: Page | Frame | Locator, subject: string): Locator => button(page, `Why? Explain ${subject}`);
 
 test('a pending task is explained by keyboard, and a visit to its past loses nothing', async ({ page }) => {
   const terminal = await openLesson(page);
@@ -36,7 +38,7 @@ test('a pending task is explained by keyboard, and a visit to its past loses not
   await expect(button(panel, w.back)).toBeHidden();
 
   await panel.getByRole('button', { name: /event 1$/ }).press('Enter');
-  await expect(why(page, 'task db.1')).toBeHidden();
+  await expect(page.locator('.map')).not.toContainText('db.1');
   await page.keyboard.press('Escape');
   await expect(why(page, 'task db.1')).toBeFocused();
 });
@@ -49,13 +51,20 @@ test('commands and requests are explained, and a stale answer is refreshed', ful
   await terminal.enter();
   expect(loaded.filter((url) => /WhyAnswer|explainer/.test(url))).toEqual([]);
   await terminal.start(`${unplaceable} # <b>**x**</b>`);
-  await expect(page.locator('.command-why')).toContainText(en.why.waiting, labTime);
+  await expect(why(page, 'the command docker service create')).toBeVisible(labTime);
+  // Without a diagram, the button is in the terminal's corner.
+  await pressInMapMenu(page, en.asTable);
+  await expect(page.locator('.command-why')).toContainText(en.why.waiting);
+  await terminal.enter();
   await terminal.press('Control+c');
   await expect(page.locator('.command-why')).toContainText(en.why.interrupted);
+  await pressInMapMenu(page, en.asMap);
   await why(page, 'the command docker service create').click();
   await expect(panel).toContainText('node.labels.disk');
 
-  await why(page, 'service db').click();
+  await terminal.enter();
+  await terminal.run('docker service ls');
+  await why(page, 'task db.1').click();
   await button(panel, w.replay).click();
   await expect(panel.getByRole('listitem').last()).toHaveAttribute('aria-current', 'step');
   await button(panel, w.back).click();
@@ -65,7 +74,7 @@ test('commands and requests are explained, and a stale answer is refreshed', ful
   await page.getByRole('button', { name: /^db\.1 .* Running/ }).click();
   await button(panel, w.askAgain).click();
   await expect(panel).not.toContainText(w.stale);
-  await why(page, 'task db.1').click();
+  await why(page.locator('.cells'), 'task db.1').click();
   await expect(panel).toContainText('<b>**x**</b>');
   await button(panel, w.test).press('Enter');
   await expect(panel.getByRole('list').filter({ hasText: 'db.1 would be Pending' })).toBeFocused();
@@ -92,7 +101,7 @@ test("a mistake in a command is answered with the terminal's tip", full, async (
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test("a tap on a service's button doesn't land on the one below", full, async ({ page }) => {
+  test('a tap on Why? explains the service that is shown', full, async ({ page }) => {
     await page.goto('/en/node-failure/');
     await expect(page.locator('html')).toHaveAttribute('data-prompt');
     await page.locator('.mbar').getByText(en.map).tap();
@@ -105,6 +114,7 @@ test('the lab goes on if the explainer cannot be loaded', full, async ({ page })
   await page.context().route(/\/why-[^/]*\.js/, (route) => route.abort());
   const terminal = await openLesson(page);
   await terminal.enter();
+  await button(page, fill(en.moreActions, { host: 'swarm-worker1' })).click();
   await why(page, 'node swarm-worker1').click();
   await expect(panelOf(page)).toContainText(w.failed);
   expect(await terminal.output('hostname')).toBe('swarm-manager');
@@ -128,7 +138,7 @@ test(
     await button(page, en.nextHint).press('Enter');
     await expect(page.locator('.hints')).toContainText(en.why.unlocked);
     await page.reload();
-    await why(page, 'service api').click();
+    await page.locator('.ask-why:visible').click();
     await expect(panelOf(page)).toContainText('node.rule');
   },
 );

@@ -87,6 +87,8 @@ test.describe('on a phone', () => {
       await expect(link).toHaveValue('unknown');
       await worker.getByRole('button', { name: /swarm-worker2.*꽂기/ }).tap();
       await expect(link).toHaveValue('good');
+      await page.locator('.top').tap({ position: { x: 2, y: 2 } });
+      await expect(link).toBeHidden();
       await expect(page.locator('.sticky-step')).toContainText(t.goalMet, labTime);
       await page.locator('.mbar').getByRole('button', { name: t.text }).tap();
       await expect(page.locator('.ending')).toContainText(challengeWords.ko.noCommands);

@@ -107,7 +107,7 @@ test.describe('in Korean', () => {
     const host = page.getByRole('region', { name: 'swarm-worker1', exact: true });
     const menu = host.getByRole('button', { name: onHost(t.moreActions, 'swarm-worker1') });
     await press(menu);
-    await expect(menu).toHaveAttribute('aria-expanded', 'true');
+    await expect(host.locator(':popover-open')).toBeVisible();
     await press(host.getByRole('button', { name: t.fillDisk }));
     const link = host.getByRole('combobox', { name: fill(t.linkTo, { host: 'swarm-worker1', peer: 'swarm-manager' }) });
     await link.selectOption(t.links.oneWay);

@@ -150,9 +150,9 @@ test('the map shows a swarm that was made by mistake, and how to leave it', { ta
   await worker.run('docker service create -d --name lost nginx');
   await expect(panel).toContainText('lost.1');
   await expect(map).toContainText('swarm-worker1 is in a separate swarm.');
-  await worker.run((await map.locator('.note-line code').textContent())!);
+  await worker.run((await map.locator('.above b.mono').textContent())!);
   await expect(panel).toContainText(en.notInSwarm);
-  await expect(map.locator('.note-line')).toHaveCount(0);
+  await expect(map).not.toContainText('separate swarm');
 });
 
 test('the command in a hint runs on its host', async ({ page }) => {

@@ -51,10 +51,10 @@ export default function ClusterTable({ view, palette, t }: { view: View; palette
         ))}
       </table>
       {why.isOffered.value && (
-        <p class="legend" data-control="why">
+        <p class="table-services" data-control="why">
           {services.map(({ id, name }) => (
-            <span class="svc" key={id}>
-              <b>{name}</b>
+            <span key={id}>
+              <b class="mono">{name}</b>
               <WhyButton question={{ about: 'service', id }} name={name} />
             </span>
           ))}

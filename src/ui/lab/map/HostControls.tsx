@@ -28,7 +28,7 @@ export function HostAction({
     ? 'power'
     : isCut(row.view, row.name)
       ? 'cable'
-      : neededAction(page.lesson, invitesPowerCut);
+      : neededAction(page, invitesPowerCut);
   return action && !page.lab.isReadOnly ? <Control kind={action} {...{ row, t }} /> : null;
 }
 

@@ -1,17 +1,19 @@
-import type { LessonRunner } from '../../../client/lesson-runner.ts';
+import type { LabPage } from '../lab-page.ts';
 
 /**
  * The button that hosts show outside their menus. In a lesson, it's the one that the step's solution presses, unless
  * that would tell the learner what to do.
- * @param invitesPowerCut whether a lab without a task shows the Power button
+ * @param invitesPowerCut whether to show Power in a lab without a task, or to a learner who wants all controls
  */
 export function neededAction(
-  runner: LessonRunner | undefined,
+  { lesson, diagrams: { step }, layout }: LabPage,
   invitesPowerCut: boolean,
 ): 'power' | 'cable' | undefined {
-  const step = runner?.lesson.steps[runner.indexOf(runner.shownStep)];
-  if (!step || step.checks.length + step.solution.length === 0) return invitesPowerCut ? 'power' : undefined;
-  if (runner!.lesson.kind === 'challenge' || step.diagnosis) return undefined;
-  const types = step.solution.map((action) => typeof action === 'object' && 'type' in action && action.type);
-  return types.includes('power') ? 'power' : types.includes('link') ? 'cable' : undefined;
+  const { solution = [], checks = [], diagnosis } = step ?? {};
+  const isSecret = lesson?.lesson.kind === 'challenge' || diagnosis;
+  const types = isSecret ? [] : solution.map((action) => typeof action === 'object' && 'type' in action && action.type);
+  if (types.includes('power')) return 'power';
+  if (types.includes('link')) return 'cable';
+  const isFree = checks.length + solution.length === 0 || layout.showAllControls.value;
+  return isFree && invitesPowerCut ? 'power' : undefined;
 }

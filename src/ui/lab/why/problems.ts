@@ -35,7 +35,7 @@ export function hasGivenUp(view: View, command: LastCommand | undefined): boolea
   return invocationsIn(command.text).some(isClient) && !ownRequest(view, command);
 }
 
-/** A task that has waited or been failing for less than this many microseconds may just be starting. */
+/** A task that has waited for less than this many microseconds may just be starting. */
 const patience = 3_000_000;
 
 /** The most urgent thing that is wrong with the cluster. Visitors' failures count if they came after `since`. */
@@ -54,15 +54,19 @@ export function clusterProblem(view: View, hosts: readonly HostRow[], since: num
   );
   if (stalled) return { question: { about: 'update', id: stalled.id }, name: stalled.name };
   const tasks = Object.values(swarm?.tasks ?? {});
+  const pending = tasks.findLast(
+    ({ state, desiredState, since: reached }) =>
+      state === 'pending' && desiredState === 'running' && clock.now - reached > patience,
+  );
+  if (pending) {
+    const { id, serviceName, slot } = pending;
+    return { question: { about: 'task', id }, name: slot ? `${serviceName}.${slot}` : serviceName };
+  }
   const short = services.find(
     ({ id, running, desired, mode }) =>
-      (running < desired || mode === 'global') &&
-      tasks.some(
-        ({ serviceId, state, desiredState, since: reached }) =>
-          serviceId === id &&
-          ((state === 'pending' && desiredState === 'running' && clock.now - reached > patience) ||
-            (running < desired && ['failed', 'rejected', 'complete'].includes(state) && !mode.endsWith('job'))),
-      ),
+      running < desired &&
+      !mode.endsWith('job') &&
+      tasks.some(({ serviceId, state }) => serviceId === id && ['failed', 'rejected', 'complete'].includes(state)),
   );
   if (short) return { question: { about: 'service', id: short.id }, name: short.name };
   const lost = hosts.find(

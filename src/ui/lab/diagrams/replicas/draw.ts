@@ -4,6 +4,7 @@ import type { HostRow } from '../../map/model/hosts.ts';
 import type { HostPicture } from '../../map/model/picture.ts';
 import { plainPicture, separateSwarms } from '../../map/model/plain-picture.ts';
 import type { TaskRow } from '../../map/model/tasks.ts';
+import { aboutTask } from '../../why/subjects.ts';
 import type { Diagram } from '../diagram.ts';
 import { bannerOf, isJob, serviceChoices, slotLinks } from './banner.ts';
 import { focusOf, type Focus } from './focus.ts';
@@ -43,6 +44,7 @@ export const draw: Diagram<ReplicasDetails> = (scene) => {
     tiers: [tasksOn(focus, host, detail, early), heartbeatOf(focus, host, isCompared)],
   });
   const { id, name } = focus.service;
+  const pending = present.wanted.find(({ task }) => task?.state === 'pending');
   const assigning =
     step === undefined ? [] : focus.wanted.filter((row) => batch?.tasks.some((each) => each.id === row.id));
   return {
@@ -54,7 +56,7 @@ export const draw: Diagram<ReplicasDetails> = (scene) => {
     hasLinksAbove: !hasPaths,
     hasVisitorPaths: hasPaths,
     sentence: sentenceOf(present),
-    question: { question: { about: 'service', id }, name },
+    question: pending ? aboutTask(pending) : { question: { about: 'service', id }, name },
     event: batch?.event,
   };
 };

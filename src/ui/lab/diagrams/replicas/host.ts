@@ -70,7 +70,7 @@ export function tasksOn(
     .map((row): TaskRow => (isGone(focus, host, row) && row.look !== 'past' ? { ...row, look: 'pending' } : row));
   const others = isSplit ? fold(tasks, view.clock.now).rows.filter(({ serviceId }) => serviceId !== service.id) : [];
   const listed = tasks.filter((row) => !others.includes(row));
-  const notes = listed.flatMap((row) => (noteOf(focus, host, row) ?? []).map((note) => [row.id, note]));
+  const notes = listed.flatMap((row) => (noteOf(focus, host, row) ?? []).map((note) => [row.id, note] as const));
   const below = size === 'small' ? [] : listed.map((row) => [row.id, belowTask(focus, row, isRoomy)] as const);
   const shapes: (Shape | false)[] = [
     listed.length > 0 && {

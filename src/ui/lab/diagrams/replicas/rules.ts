@@ -1,5 +1,6 @@
 import { fill } from '../../../words/index.ts';
 import { briefError } from '../../map/brief-error.ts';
+import { listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { Shape } from '../../map/model/picture.ts';
 import { imageName, isUpdating, shortImageName } from '../../map/model/services.ts';
@@ -20,8 +21,19 @@ const failureOf = ({ past, view }: Focus): TaskRow | undefined =>
 /** One line about the setting that is at work now, or about the tasks that aren't on any host. */
 export function ruleOf(focus: Focus, hasErrorsOnHosts: boolean): Shape[] {
   const { service, wanted, details, w } = focus;
-  const waiting = wanted.find(({ task }) => task?.nodeId === '' && task.error);
-  if (waiting) return [errorOf(waiting, 140)];
+  const waiting = wanted.find(({ task }) => task?.nodeId === '' && task.state === 'pending');
+  if (waiting?.task!.error) return [errorOf(waiting, 140)];
+  if (waiting && !details)
+    return [
+      {
+        is: 'text',
+        text: `${listOf(
+          wanted.filter(({ task }) => task?.nodeId === '').map(({ name }) => code(name)),
+          5,
+        )} ${waiting.word}`,
+        tone: 'warn',
+      },
+    ];
   if (isUpdating(service)) return [updateOf(focus)];
   const failure = failureOf(focus);
   if (failure && !hasErrorsOnHosts) return [errorOf(failure, 110)];

@@ -38,21 +38,6 @@ export function portsByService(view: View): [ServiceView, PublishedPort[]][] {
   ]);
 }
 
-/** A port that is open on a host, as the map shows it there. */
-export interface HostPort extends Pick<OpenPort, 'number' | 'hasTask'>, Pick<PublishedPort, 'isServed'> {
-  serviceId: string;
-  name: string;
-}
-
-/** The open ports of each host, by its name. Those of `host` mode come first, since they differ between hosts. */
-export function portsByHost(view: View): Record<string, HostPort[]> {
-  const found: Record<string, HostPort[]> = {};
-  for (const { service, isServed, at } of publishedPorts(view).sort((a, b) => a.mode.localeCompare(b.mode)))
-    for (const { host, number, hasTask } of at)
-      (found[host.name] ??= []).push({ serviceId: service.id, name: service.name, number, hasTask, isServed });
-  return found;
-}
-
 function portsOfSwarm(view: View): PublishedPort[] {
   const { swarm } = view;
   if (!swarm) return [];
