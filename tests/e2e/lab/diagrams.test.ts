@@ -54,6 +54,7 @@ for (const language of languages)
       }
     };
     await expectAllToFit();
+    await choose(page, 'replicas');
     await powerButton(page, 'swarm-worker2', commonWords[language]).click();
     await terminal.enter();
     await terminal.run('sleep 30; curl -m 2 -so /dev/null swarm-worker2', labTime.timeout);
@@ -67,12 +68,12 @@ test('an election is announced, can be watched again, and is undone', async ({ p
   await powerButton(page, 'swarm-manager').click();
   await expect(sentenceOf(page)).toContainText('was elected leader with 2 of 3 votes', labTime);
   await expect(page.getByRole('status').filter({ hasText: 'was elected leader' })).toHaveCount(1);
-  expect(await violations(page, { within: '#map' })).toEqual([]);
   await page.getByRole('button', { name: en.diagrams.again }).click();
   await expect(sentenceOf(page)).toContainText('asks the others for their votes');
   await expect(page.locator('.wire-dot.played')).toHaveCount(1);
   await page.locator('.time .undo').click();
   await expect(diagramOf(page)).toContainText('3 of 3: a majority');
+  expect(await violations(page, { within: '#map' })).toEqual([]);
 });
 
 test('with reduced motion, the steps of an event are a numbered list', full, async ({ page }) => {

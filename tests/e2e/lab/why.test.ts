@@ -15,7 +15,7 @@ const detached = unplaceable.replace('create', 'create -d');
 const panelOf = (page: Page | Frame): Locator => page.getByRole('dialog', { name: en.why.label });
 const button = (within: Page | Frame | Locator, name: string): Locator =>
   within.getByRole('button', { name, exact: true });
-const why = (page: Page | Frame | Locator, subject: string): Locator => button(page, `Why? Explain ${subject}`);
+const why = (page: Page | Frame, subject: string): Locator => button(page, `Why? Explain ${subject}`);
 
 test('a pending task is explained by keyboard, and a visit to its past loses nothing', async ({ page }) => {
   const terminal = await openLesson(page);
@@ -55,10 +55,11 @@ test('commands and requests are explained, and a stale answer is refreshed', ful
   // Without a diagram, the button is in the terminal's corner.
   await pressInMapMenu(page, en.asTable);
   await expect(page.locator('.command-why')).toContainText(en.why.waiting);
-  await terminal.enter();
+  await terminal.screen.click();
   await terminal.press('Control+c');
   await expect(page.locator('.command-why')).toContainText(en.why.interrupted);
   await pressInMapMenu(page, en.asMap);
+  await expect(page.locator('.command-why')).toBeHidden();
   await why(page, 'the command docker service create').click();
   await expect(panel).toContainText('node.labels.disk');
 
@@ -71,10 +72,9 @@ test('commands and requests are explained, and a stale answer is refreshed', ful
   await terminal.expectPrompt();
   await expect(panel).not.toContainText(w.stale);
   await terminal.run('docker node update --label-add disk=ssd swarm-worker1');
-  await page.getByRole('button', { name: /^db\.1 .* Running/ }).click();
+  await terminal.run('sleep 3');
   await button(panel, w.askAgain).click();
   await expect(panel).not.toContainText(w.stale);
-  await why(page.locator('.cells'), 'task db.1').click();
   await expect(panel).toContainText('<b>**x**</b>');
   await button(panel, w.test).press('Enter');
   await expect(panel.getByRole('list').filter({ hasText: 'db.1 would be Pending' })).toBeFocused();
@@ -133,7 +133,9 @@ test(
       await expect(buttons).toHaveCount(0);
     }
     await button(page, en.hint).press('Enter');
+    await expect(page.locator('.hints > li').first()).toBeFocused();
     await button(page, en.nextHint).press('Enter');
+    await expect(page.locator('.hints > li').nth(1)).toBeFocused();
     await expect(buttons).toHaveCount(0);
     await button(page, en.nextHint).press('Enter');
     await expect(page.locator('.hints')).toContainText(en.why.unlocked);

@@ -27,7 +27,7 @@ export function DiagramView({ view, load, t }: Props): JSX.Element {
     <div
       class="diagram"
       ref={element}
-      data-diagram={shown?.picture && shown.name}
+      data-diagram={shown?.isComplete ? shown.name : undefined}
       data-past={shown?.isPast || undefined}
     >
       <MapView

@@ -20,6 +20,8 @@ export interface ShownDiagram {
   readonly hosts: readonly HostRow[];
   /** Undefined until its code has loaded, and for a cluster that is too large. */
   readonly picture: Picture | undefined;
+  /** False while its code or its details are on their way. */
+  readonly isComplete: boolean;
   /** The step of the picture's event that is being played. */
   readonly step: number | undefined;
   /** Why it's drawn without its details. */
@@ -77,9 +79,21 @@ export function useDiagram(
     [atRest, draw, scene, step],
   );
 
-  const sentence = atRest?.sentence;
+  const isComplete = atRest !== undefined && (details ?? withheld) !== undefined;
+  const sentence = isComplete ? atRest.sentence : undefined;
   useEffect(() => (sentence ? page.announcer.describe(partsOf(sentence).join('')) : undefined), [page, sentence]);
-  return scene && { name, view: scene.view, hosts: scene.hosts, picture, step, withheld, isPast: still !== undefined };
+  return (
+    scene && {
+      name,
+      view: scene.view,
+      hosts: scene.hosts,
+      picture,
+      isComplete,
+      step,
+      withheld,
+      isPast: still !== undefined,
+    }
+  );
 }
 
 /** For a lab whose step names no diagram. */
