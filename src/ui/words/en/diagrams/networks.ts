@@ -137,6 +137,6 @@ export const networksDiagram = {
     unserved: '{service} publishes port {port}, but has no running task to answer.',
     shared: 'Your {all} requests were answered by {n} {n|container|different containers}.',
     viaMesh: 'The mesh on {entry} passed it to {who}, which answered.',
-    viaVirtual: 'The virtual IP passed the request to {who}, which answered.',
+    viaVirtual: 'The virtual IP {address} passed the request to {who}, which answered.',
   },
 };

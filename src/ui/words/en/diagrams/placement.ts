@@ -33,7 +33,7 @@ export const placementDiagram = {
     devices: '{kind}: {free} free of {total}',
     freePorts: 'Port {ports} free',
     usedPorts: 'Port {ports} taken',
-    belowMost: 'Below the limit of {most}',
+    belowMost: 'Has {n}, and may have {most}',
     atMost: 'At the limit of {most}',
     platform: 'Image runs on {platform}',
     otherPlatform: 'No image for {platform}',

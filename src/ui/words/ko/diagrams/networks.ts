@@ -58,7 +58,7 @@ export const networksDiagram: typeof en.networksDiagram = {
       says: '{name}의 주소는 가상 IP {address} 하나예요. 이 주소가 모든 태스크를 대표해요.',
     },
     direct: {
-      note: '컨테이너 자신의 주소',
+      note: '컨테이너 {n}개의 실제 주소',
       says: '{name|을/를} 조회하면 가상 IP 없이 컨테이너 {n}개의 주소가 바로 나와요.',
     },
     several: { note: '여러 서비스가 쓰는 이름', says: '여러 서비스가 {name} 이름을 써서 주소가 {n}개 나와요.' },

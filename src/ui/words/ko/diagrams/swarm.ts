@@ -6,7 +6,7 @@ export const swarmDiagram: typeof en.swarmDiagram = {
   tasks: '태스크 {n}개',
   containers: '+일반 컨테이너 {n}개',
   noContainers: '컨테이너 없음',
-  labels: '라벨: {labels}',
+  labels: '라벨 {n}개: {labels}',
   former: '호스트 없이 목록에만 남은 노드 {n}대: {names}',
   roles: {
     alone: '단독 호스트',
