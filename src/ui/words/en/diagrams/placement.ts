@@ -33,7 +33,7 @@ export const placementDiagram = {
     devices: '{kind}: {free} free of {total}',
     freePorts: 'Port {ports} free',
     usedPorts: 'Port {ports} taken',
-    belowMost: 'Has {n}, and may have {most}',
+    belowMost: 'Below the limit: {n} of {most}',
     atMost: 'At the limit of {most}',
     platform: 'Image runs on {platform}',
     otherPlatform: 'No image for {platform}',
