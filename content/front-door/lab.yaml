@@ -107,7 +107,7 @@ steps:
         mark: host
 
   release:
-    diagram: replicas
+    diagram: routes
     setup:
       - { visitors: 443, domain: shop.lab.test, trust: /root/site.crt }
     checks:

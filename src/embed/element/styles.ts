@@ -9,9 +9,9 @@
 export const styles = new CSSStyleSheet();
 styles.replaceSync(`:host { display: block; margin: 1em 0; container-type: inline-size; min-width: min(100%, 300px) }
 iframe { display: block; box-sizing: border-box; width: 100%; border: 1px solid #768389; border-radius: 6px; color-scheme: normal; height: 420px }
-:host(:is([text=full], [incident])) iframe { height: 580px }
+:host(:is([text=full], [incident], [diagram])) iframe { height: 580px }
 @container (max-width: 1001px) { :host([text=full]) iframe { height: 680px } }
-@container (max-width: 560px) { iframe { height: 560px } :host(:is([text=full], [incident])) iframe { height: 680px } }
+@container (max-width: 560px) { iframe { height: 560px } :host(:is([text=full], [incident], [diagram])) iframe { height: 680px } }
 slot, pre { display: none }
 slot.shown { display: contents }
 pre { white-space: pre-wrap }

@@ -1,5 +1,6 @@
 import { filesOf } from '../../emulator/engine/swarm/task-container.ts';
 import type { FileSystem } from '../../emulator/host/index.ts';
+import type { Micros } from '../../emulator/sim/index.ts';
 import type { Cluster, Machine } from '../cluster.ts';
 import { leadersOf } from './leaders.ts';
 
@@ -11,6 +12,7 @@ export interface Content {
 
 export interface VolumeDetails {
   readonly name: string;
+  readonly createdAt: Micros;
   readonly isAnonymous: boolean;
   /** The type of the network file system that it mounts, if it does. */
   readonly remote: string | undefined;
@@ -52,8 +54,9 @@ function readHost(machine: Machine, bound: readonly string[]): HostData {
   );
   const paths = [...new Set([...bound, ...sources])].filter((path) => files.exists(path));
   return {
-    volumes: engine.volumeDirectories().map(([{ name, anonymous, options }, directory]) => ({
+    volumes: engine.volumeDirectories().map(([{ name, createdAt, anonymous, options }, directory]) => ({
       name,
+      createdAt,
       isAnonymous: anonymous,
       remote: /^(?:nfs4?|cifs)$/.exec(options?.['type'] ?? '')?.[0],
       content: contentOf(files, directory) ?? { first: undefined, count: 0 },

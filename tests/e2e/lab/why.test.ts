@@ -26,12 +26,12 @@ test('a pending task is explained by keyboard, and a visit to its past loses not
   const panel = panelOf(page);
   await expect(panel.getByRole('group', { name: /db\.1.*disk/ })).toBeFocused();
   await expect(panel.getByRole('link')).toHaveAttribute('href', /\/en\/placement\/$/);
-  await expect(page.locator('.why-pins .pin').first()).toHaveText('1');
   await expect(button(panel, w.test)).toBeHidden();
   expect(await violations(page)).toEqual([]);
 
   await button(panel, w.replay).press('Enter');
   await expect(panel).toContainText(w.past);
+  await expect(page.locator('.why-pins .pin').first()).toHaveText('1');
   await expect.poll(() => terminal.text()).not.toContain('later');
   await button(panel, en.run).first().press('Enter');
   await expect.poll(() => terminal.text()).toMatch(/later[^]*no suitable node/);

@@ -3,6 +3,9 @@ import { useEffect } from 'preact/hooks';
 import { prefersStill } from '../motion.ts';
 import type { ShownDiagram } from './use-diagram.ts';
 
+/** Milliseconds in which a diagram that has just appeared finds its layout. */
+const settleTime = 150;
+
 /** Where a diagram has to be scrolled, as on a phone, keeps the place in sight that its event has got to. */
 export function useFollow(diagram: RefObject<HTMLElement>, shown: ShownDiagram | undefined): void {
   const { picture, step = Infinity } = shown ?? {};
@@ -10,16 +13,21 @@ export function useFollow(diagram: RefObject<HTMLElement>, shown: ShownDiagram |
   const anchor = passed?.toSorted((a, b) => a.step! - b.step!).at(-1)?.to;
   const id = picture?.event?.id;
   useEffect(() => {
-    const element = diagram.current!;
-    const target = anchor === undefined ? null : element.querySelector(`[data-anchor="${CSS.escape(anchor)}"]`);
-    const scroller = [element, element.parentElement!].find((each) => each.scrollHeight > each.clientHeight);
-    if (!target || !scroller) return;
-    // `scrollIntoView` would also scroll the page around a frame.
-    const { top, bottom } = target.getBoundingClientRect();
-    const above = top - scroller.getBoundingClientRect().top;
-    const below = bottom - element.querySelector('.diagram-caption')!.getBoundingClientRect().top;
-    const margin = 12;
-    const distance = above < 0 ? above - margin : below > 0 ? Math.min(below + margin, above) : 0;
-    scroller.scrollBy({ top: distance, behavior: prefersStill() ? 'instant' : 'smooth' });
+    if (anchor === undefined) return undefined;
+    const timer = setTimeout(() => reveal(diagram.current!, anchor), settleTime);
+    return () => clearTimeout(timer);
   }, [diagram, anchor, id]);
+}
+
+function reveal(element: HTMLElement, anchor: string): void {
+  const target = element.querySelector(`[data-anchor="${CSS.escape(anchor)}"]`);
+  const scroller = [element, element.parentElement!].find((each) => each.scrollHeight > each.clientHeight);
+  if (!target || !scroller) return;
+  // `scrollIntoView` would also scroll the page around a frame.
+  const { top, bottom } = target.getBoundingClientRect();
+  const above = top - scroller.getBoundingClientRect().top;
+  const below = bottom - element.querySelector('.diagram-caption')!.getBoundingClientRect().top;
+  const margin = 12;
+  const distance = above < 0 ? above - margin : below > 0 ? Math.min(below + margin, above) : 0;
+  scroller.scrollBy({ top: distance, behavior: prefersStill() ? 'instant' : 'smooth' });
 }

@@ -71,7 +71,12 @@ export function HostPanel({ row, picture, tiers, drawing: shared }: Props): JSX.
         )}
       </div>
       {tiers.map(({ label, tone }, i) => (
-        <div key={i} class={tone ? 'tier band' : 'tier'} data-tone={tone}>
+        <div
+          key={i}
+          class={tone ? 'tier band' : 'tier'}
+          data-tone={tone}
+          data-outside={(tone === 'accent' && (!node || row.apart)) || undefined}
+        >
           {label !== undefined && (
             <p class="tier-label">
               <Label text={label} />

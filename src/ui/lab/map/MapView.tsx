@@ -110,6 +110,7 @@ function Drawn(props: {
         <div
           class="hosts"
           data-arcs={hasArcs}
+          data-broken={Boolean(picture.breaks?.length) || undefined}
           data-links-above={hasLinksAbove || undefined}
           data-enclosed={enclosure && ''}
           style={{ '--tiers': tiers.length }}

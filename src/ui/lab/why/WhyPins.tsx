@@ -1,14 +1,14 @@
 import type { JSX } from 'preact';
 import { useLab } from '../context.tsx';
 
-/** The numbers of the answer's events that happened on a host, up to the one that the learner is looking at. */
+/** While the learner walks through an answer's events, the numbers of those that have happened on a host so far. */
 export function WhyPins({ host }: { host: string }): JSX.Element | null {
   const { inquiry, shownEvent } = useLab().why;
   const answer = inquiry.value?.answer;
-  if (typeof answer !== 'object') return null;
   const shown = shownEvent.value;
+  if (typeof answer !== 'object' || shown === undefined) return null;
   const pins = answer.events.flatMap((event, i) =>
-    event.host === host && i <= (shown ?? i) ? (
+    event.host === host && i <= shown ? (
       <i key={i} class="pin" data-role={event.role} data-shown={i === shown || undefined}>
         {i + 1}
       </i>

@@ -12,6 +12,8 @@ export interface Stored {
   readonly kind: 'volume' | 'unnamed' | 'remote' | 'folder' | 'file' | 'missing';
   readonly name: string;
   readonly content: Content | undefined;
+  /** For a volume. */
+  readonly createdAt?: number;
   /** Whether the owner has, or has had, a mount of this name. */
   readonly isOwn: boolean;
   /** The running containers that have mounted it. */
@@ -42,8 +44,8 @@ export function storedOn(
   const wasTried = tasks.some(({ serviceId, task }) => serviceId === owner?.service?.id && task!.upToDate);
   const bound = [...declared, ...mounted].flatMap(({ Type, Source }) => (Type === 'bind' && Source ? Source : []));
   const all = [
-    ...volumes.map(({ name, isAnonymous, remote, content }) =>
-      remote ? item('remote', name) : item(isAnonymous ? 'unnamed' : 'volume', name, content),
+    ...volumes.map(({ name, createdAt, isAnonymous, remote, content }) =>
+      remote ? item('remote', name) : { ...item(isAnonymous ? 'unnamed' : 'volume', name, content), createdAt },
     ),
     ...[...new Set(bound)].flatMap((path) => {
       const found = paths[path];
@@ -69,6 +71,10 @@ export const isSuccessor = (other: Stored, { kind, name }: Stored): boolean =>
   other.kind === kind &&
   (kind === 'unnamed' || (kind === 'volume' && other.name === name));
 
+/** Whether it was created in place of one that stayed behind. Whatever it holds was then written since. */
+export const isFresh = (item: Stored, all: readonly Stored[]): boolean =>
+  all.some((old) => isLeftBehind(old, all) && isSuccessor(item, old) && old.createdAt! < item.createdAt!);
+
 export const anchorOf = ({ host, name }: Pick<Stored, 'host' | 'name'>): string => `${host} ${name}`;
 
 /** Shortens a name that would take several lines, keeping its end. */
@@ -91,7 +97,10 @@ export function tagOf(item: Stored, all: readonly Stored[], { colour, isNarrow, 
     : kind === 'missing' || kind === 'remote'
       ? [w.notes[kind]]
       : [];
-  const notes = [...(isIdle ? [isLeft ? w.notes.left : w.notes.unused] : []), ...holds];
+  const notes =
+    isFresh(item, all) && content!.count > 0
+      ? [w.notes.fresh]
+      : [...(isIdle ? [isLeft ? w.notes.left : w.notes.unused] : []), ...holds];
   const shown = code(tail(name, isNarrow ? 12 : 18));
   return {
     is: 'tag',

@@ -3,7 +3,7 @@ import type { TaskView } from '../../../../lab/index.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { FastEvent } from '../../map/model/picture.ts';
-import { isLeftBehind, isSuccessor, type Stored } from './disk.ts';
+import { isFresh, isLeftBehind, isSuccessor, type Stored } from './disk.ts';
 import { isSame, referencesOf, type DataScene, type Owner, type Words } from './owners.ts';
 
 export interface Delivery extends DeliveredFile {
@@ -60,7 +60,10 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
   if (left?.kind === 'unnamed') return fill(says.leftUnnamed, { service });
   if (left && successor) {
     const values = { name: code(left.name), host: code(left.host), other: code(successor.host) };
-    return fill(successor.content!.count === 0 ? says.leftForEmpty : says.left, values);
+    return fill(
+      successor.content!.count === 0 ? says.leftForEmpty : isFresh(successor, stored) ? says.leftForNew : says.left,
+      values,
+    );
   }
   if (newest) {
     const n = new Set(deliveries.filter((each) => isSame(each, newest)).map(({ host }) => host)).size;

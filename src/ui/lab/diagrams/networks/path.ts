@@ -61,7 +61,13 @@ function stationsOf(journey: Journey, network: string | undefined, scene: Scene,
     );
   else if (!entry && (isByName(journey) || !target)) add('balancer', start, client ? layer : 'host', 'send', resolved);
   if (tunnel) {
-    add('departure', tunnel.from, 'wire', 'cross', line(tunnel.isEncrypted ? w.packedEncrypted : w.packed));
+    add(
+      'departure',
+      tunnel.from,
+      'wire',
+      balancer && !entry ? 'pick' : 'cross',
+      line(tunnel.isEncrypted ? w.packedEncrypted : w.packed),
+    );
     add('arrival', tunnel.to, 'wire', 'cross', line(reaches(journey, 'target') ? w.unpacked : w.incoming));
   }
   if (target && target.id !== client?.id)

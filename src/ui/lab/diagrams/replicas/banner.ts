@@ -24,14 +24,10 @@ export const runsOf = ({ service: { spec }, wanted }: Focus): number =>
 
 export const believedOf = ({ wanted }: Focus): TaskRow[] => wanted.filter(({ task }) => task?.state === 'running');
 
-/** A button for each service, with how many of its tasks are running. */
-export function serviceChoices({ service: chosen, view, colourOf }: Focus, services: readonly ServiceView[]): Shape[] {
-  const tasks = Object.values(view.swarm!.tasks).filter(
-    ({ state, desiredState }) => state === 'running' && desiredState === 'running',
-  );
+/** A button for each service, with its numbers from `docker service ls`. */
+export function serviceChoices({ service: chosen, colourOf }: Focus, services: readonly ServiceView[]): Shape[] {
   const choices = services.map((service): Choice => {
-    const { id, name, desired } = service;
-    const running = tasks.filter(({ serviceId }) => serviceId === id).length;
+    const { id, name, running, desired } = service;
     const count =
       isJob(service) || (running === desired && services.length > mostCounted) ? '' : ` ${running}/${desired}`;
     const tone = count && running < desired ? 'warn' : undefined;
@@ -115,13 +111,17 @@ function beliefOf(focus: Focus): Shape {
   });
   if (isJob(service)) return said(has.completed, { n: service.completed, all: runsOf(focus) });
   // A node reports a container's end within a fraction of a second, which isn't worth showing.
-  const real = believed.filter((row) => reallyRuns(focus, row.task) || row.glyph === 'running').length;
-  const abandoned = past.filter(
-    (row) => reallyRuns(focus, row.task) && hostOf(focus, row)?.status?.glyph === 'down',
-  ).length;
-  if (details && real + abandoned !== n) return said(has.mistaken, { n, real: real + abandoned }, 'warn');
+  const isReal = (row: TaskRow): boolean =>
+    row.task?.state === 'running' &&
+    (reallyRuns(focus, row.task) || row.glyph === 'running' || row.glyph === 'stopping');
+  const real = [...focus.wanted, ...past].filter(isReal).length;
+  if (focus.view.swarm!.leader === undefined) return said(has.unmanaged, { n: real }, 'warn');
+  if (details && real !== service.running) return said(has.mistaken, { n: service.running, real }, 'warn');
+  const isAbandoned = (row: TaskRow): boolean => isReal(row) && hostOf(focus, row)?.status?.glyph === 'down';
+  if (details && past.some(isAbandoned))
+    return said(has.surplus, { n: real, lost: past.filter(isAbandoned).length }, 'warn');
   const shortage = n < service.desired ? 'warn' : undefined;
-  if (isUpdating(service))
+  if (isUpdating(service) && n > 0)
     return said(has.updated, { n, new: believed.filter(({ task }) => task!.upToDate).length }, shortage);
   return said(has.running, { n }, shortage);
 }

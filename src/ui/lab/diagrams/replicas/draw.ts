@@ -13,7 +13,7 @@ import { ruleOf } from './rules.ts';
 import { batchOf, sentenceOf } from './story.ts';
 
 /** The pixels that a window 720 high has for a host's tasks, and what each other part takes from them. */
-const space = { tasks: 172, line: 28, secondHeader: 36, paths: 84 };
+const space = { tasks: 196, line: 28, secondHeader: 24, narrow: 60, paths: 84 };
 
 /** What the spec wants, what the manager believes, and what really runs. */
 export const draw: Diagram<ReplicasDetails> = (scene) => {
@@ -25,18 +25,20 @@ export const draw: Diagram<ReplicasDetails> = (scene) => {
 
   const present = focusOf(scene, services, w);
   const hasStrip = view.visitors !== undefined && view.visitors.state !== 'waiting';
-  // The visitors' paths take the room of the slots' lines, and would hide more tasks than these.
-  const hasPaths = hasStrip && services.reduce((n, { desired }) => n + desired, 0) <= 2 * hosts.length;
+  // The visitors' paths take so much room that they would hide more tasks than these, or their health checks.
+  const hasPaths =
+    hasStrip &&
+    services.reduce((n, { desired }) => n + desired, 0) <= 2 * hosts.length &&
+    !Object.values(view.containers).some(({ health }) => health);
   const batch = hasPaths ? undefined : batchOf(present);
   const early = step !== undefined && step < 3 ? (batch?.tasks ?? []) : [];
   const focus = beforeStart(present, early);
   const above = [...separateSwarms(hosts, t), ...serviceChoices(focus, services)];
+  const hasSecondHeader = hosts.some(({ trouble, availability }) => trouble ?? availability?.glyph);
   const room =
     space.tasks -
     (above.length + ruleOf(focus, false).length) * space.line -
-    (hosts.length > 3 || hosts.some(({ trouble, availability }) => trouble ?? availability?.glyph)
-      ? space.secondHeader
-      : 0) -
+    (hosts.length > 3 ? space.narrow : hasSecondHeader ? space.secondHeader : 0) -
     (hasPaths ? space.paths : hasStrip ? space.line : 0);
   const detail = detailOf(focus, room);
   const isCompared = detail.isRoomy && !hasStrip && hosts.length <= 3 && hosts.some((host) => isSilent(focus, host));
@@ -64,6 +66,10 @@ export const draw: Diagram<ReplicasDetails> = (scene) => {
 /** The service as it was before some of its tasks had started. */
 const beforeStart = (focus: Focus, tasks: readonly TaskRow[]): Focus => ({
   ...focus,
+  service: {
+    ...focus.service,
+    running: focus.service.running - tasks.filter(({ task }) => task!.state === 'running').length,
+  },
   wanted: focus.wanted.map((row) =>
     tasks.includes(row) ? { ...row, glyph: 'pending', task: { ...row.task!, state: 'pending' } } : row,
   ),

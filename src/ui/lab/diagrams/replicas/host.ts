@@ -11,8 +11,8 @@ import { reallyRuns, seconds, type Focus } from './focus.ts';
 /** How much of each task there is room for. */
 export interface Detail {
   readonly size: TaskSize;
-  /** Whether the other services' tasks are only hexagons. */
-  readonly isSplit: boolean;
+  /** The tasks that have a line. The others are only hexagons. */
+  readonly named: 'all' | 'own' | 'troubled';
   /** Whether there is room for checks that all pass. */
   readonly isRoomy: boolean;
 }
@@ -23,14 +23,24 @@ const heights = { large: 32, medium: 25, note: 16, hexagons: 28, below: 26 };
 /** More hosts are too narrow for the names of images. */
 const mostWithImages = 4;
 
+function isNamed(
+  { service, details }: Focus,
+  { id, serviceId, glyph, look }: TaskRow,
+  named: Detail['named'],
+): boolean {
+  if (named === 'all') return true;
+  const isTroubled = look !== 'past' && (glyph !== 'running' || Boolean(details?.health[id]?.failures));
+  return serviceId === service.id && (named === 'own' || isTroubled);
+}
+
 /** The most detail with which the fullest host needs no more than `room` pixels. */
 export function detailOf(focus: Focus, room: number): Detail {
-  const { hosts, view, service, details } = focus;
-  const need = (size: 'large' | 'medium', isSplit: boolean, isRoomy: boolean): number =>
+  const { hosts, view, details } = focus;
+  const need = (size: 'large' | 'medium', named: Detail['named'], isRoomy: boolean): number =>
     Math.max(
       ...hosts.map((host) => {
         const { rows, history } = fold(host.tasks, view.clock.now);
-        const listed = rows.filter(({ serviceId }) => !isSplit || serviceId === service.id);
+        const listed = rows.filter((row) => isNamed(focus, row, named));
         const below = listed.flatMap((row) => belowTask(focus, row, isRoomy)).length;
         const errors = size === 'large' ? listed.filter(({ task }) => task!.error).length : 0;
         const lines =
@@ -46,29 +56,30 @@ export function detailOf(focus: Focus, room: number): Detail {
       }),
     );
   const options = [
-    ['large', false, true],
-    ['large', true, true],
-    ['medium', false, true],
-    ['medium', true, true],
-    ['medium', true, false],
+    ['large', 'all', true],
+    ['large', 'own', true],
+    ['medium', 'all', true],
+    ['medium', 'own', true],
+    ['medium', 'own', false],
+    ['medium', 'troubled', false],
   ] as const;
   const fitting = options.filter(([size]) => size !== 'large' || hosts.length <= mostWithImages);
-  const [size, isSplit, isRoomy] =
-    fitting.find((option) => need(option[0], option[1], option[2]) <= room) ?? (['small', false, false] as const);
-  return { size, isSplit, isRoomy };
+  const [size, named, isRoomy] =
+    fitting.find((option) => need(option[0], option[1], option[2]) <= room) ?? (['small', 'all', false] as const);
+  return { size, named, isRoomy };
 }
 
 export function tasksOn(
   focus: Focus,
   host: HostRow,
-  { size, isSplit, isRoomy }: Detail,
+  { size, named, isRoomy }: Detail,
   hidden: readonly TaskRow[],
 ): Shape[] {
-  const { service, view, t } = focus;
+  const { view, t } = focus;
   const tasks = host.tasks
     .filter((row) => !hidden.some(({ id }) => id === row.id))
     .map((row): TaskRow => (isGone(focus, host, row) && row.look !== 'past' ? { ...row, look: 'pending' } : row));
-  const others = isSplit ? fold(tasks, view.clock.now).rows.filter(({ serviceId }) => serviceId !== service.id) : [];
+  const others = fold(tasks, view.clock.now).rows.filter((row) => !isNamed(focus, row, named));
   const listed = tasks.filter((row) => !others.includes(row));
   const notes = listed.flatMap((row) => (noteOf(focus, host, row) ?? []).map((note) => [row.id, note] as const));
   const below = size === 'small' ? [] : listed.map((row) => [row.id, belowTask(focus, row, isRoomy)] as const);

@@ -139,7 +139,7 @@ export function sentenceOf(focus: Focus): string {
     told ??
     (isJob(service)
       ? fill(says.jobCount, { ...values, n: service.completed })
-      : fill(values.n === values.all ? says.steady : says.count, values))
+      : fill(details && values.n === values.all ? says.steady : says.count, values))
   );
 }
 

@@ -8,6 +8,8 @@ export const replicasDiagram = {
   has: {
     running: '{n} running',
     mistaken: 'The manager counts {n}, but {real} really {real|runs|run}',
+    surplus: '{n} running, {lost} of them on a lost node',
+    unmanaged: '{n} running, with no leader in charge',
     updated: '{n} running, {new} of them new',
     completed: '{n} of {all} completed',
   },

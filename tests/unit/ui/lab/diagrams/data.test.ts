@@ -92,3 +92,14 @@ test('a service whose volume is on a dead host is said not to be running', async
   );
   expect(wordsOf((await swarm.picture('data', { withheld: true })).below)).toEqual(['Unassigned tasks: db.1 Pending']);
 });
+
+test("a database's new volume isn't mistaken for a copy, although the database fills it", async () => {
+  const swarm = DrawnLab.of(3);
+  await swarm.run(
+    'docker service create -q --name db -e POSTGRES_PASSWORD=x --mount source=rows,target=/var/lib/postgresql/data postgres:16',
+  );
+  await swarm.run(
+    'sleep 10; docker node update --availability drain $(docker service ps db --format {{.Node}}); sleep 40',
+  );
+  expect((await swarm.picture('data')).sentence).toContain('is a new volume that started empty');
+});

@@ -45,7 +45,7 @@ test('a request goes from the name to the virtual IP, through the tunnel, to the
   expect(wordsIn(picture, far)).toEqual([`api.1 ${address}`, 'Answered: 200', 'In: unwrapped']);
   expect(picture.links!.map(({ to, step }) => `${step} ${to}`)).toEqual([
     '1 balancer',
-    '3 departure',
+    '2 departure',
     '3 arrival',
     '4 target',
   ]);

@@ -47,14 +47,17 @@ test('the manager counts a dead task until the second at which the meter says it
       .join(),
   ).toMatch(/Restart delay: [1-5] s/);
   await swarm.wait(10);
-  expect((await swarm.picture('replicas')).sentence).toMatch(/has replaced the one on `swarm-worker1`/);
+  const { sentence, above } = await swarm.picture('replicas');
+  expect(sentence).toMatch(/has replaced the one on `swarm-worker1`/);
+  expect(await swarm.run('docker service ls --format {{.Replicas}}')).toBe('4/3\n');
+  expect(wordsOf(above)).toContain('The manager counts 4, but 3 really run');
 });
 
 test('a task on a host that is cut off still runs after the manager has replaced it', async () => {
   await web();
   await swarm.wait(40, { type: 'link', between: ['swarm-manager', worker], cut: true });
   const picture = await swarm.picture('replicas');
-  expect(wordsOf(picture.above)).toContain('The manager counts 3, but 4 really run');
+  expect(wordsOf(picture.above)).toContain('4 running, 1 of them on a lost node');
   expect(wordsIn(picture, worker)).toContain('still running');
   const withheld = await swarm.picture('replicas', { withheld: true });
   expect([...wordsOf(withheld.above), ...wordsIn(withheld, worker), withheld.sentence].join()).not.toMatch(
@@ -82,6 +85,7 @@ test('an update shows its progress and its delay, and a failed one that it has p
   const picture = await swarm.picture('replicas');
   expect(wordsOf(picture.above)).toContain('3 running, 1 of them new');
   expect(wordsOf(picture.below).join()).toMatch(/1\.27 →,1\.28,Delay: next in \d+ s/);
+  expect((await swarm.picture('replicas', { withheld: true })).sentence).not.toContain('as its spec says');
   await swarm.run('sleep 90; docker service update -d --image nginx:none web; sleep 15');
   expect((await swarm.picture('replicas')).sentence).toContain('has paused');
 });
