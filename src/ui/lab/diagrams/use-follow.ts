@@ -21,7 +21,7 @@ export function useFollow(diagram: RefObject<HTMLElement>, shown: ShownDiagram |
 
 function reveal(element: HTMLElement, anchor: string): void {
   const target = element.querySelector(`[data-anchor="${CSS.escape(anchor)}"]`);
-  const scroller = [element, element.parentElement!].find((each) => each.scrollHeight > each.clientHeight);
+  const scroller = [element, element.parentElement!].find((each) => getComputedStyle(each).overflowY !== 'visible');
   if (!target || !scroller) return;
   // `scrollIntoView` would also scroll the page around a frame.
   const { top, bottom } = target.getBoundingClientRect();
