@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { course } from '../../../src/course/built-in.ts';
 import { demoImages as emulated } from '../../../src/emulator/images/demo/images.ts';
+import { shopImages } from '../../../src/emulator/images/demo/shop-images.ts';
 import { startOf } from '../../../src/lessons/model/starts.ts';
 import { demoImages } from '../../conformance/recorder/demo-images.ts';
 
@@ -37,7 +38,9 @@ function forwarded({ ports = [] }: Service): Map<number, number> {
 }
 
 test("every demo/ image of the emulator is built from the kit's Dockerfile", () => {
-  const names = emulated.flatMap(({ repository, tags }) => tags.map((tag) => `${repository}:${tag}`));
+  const names = [...emulated, ...shopImages].flatMap(({ repository, tags }) =>
+    tags.map((tag) => `${repository}:${tag}`),
+  );
   const built = demoImages().map(({ name }) => name);
   expect(built.sort()).toEqual(names.filter((name) => name.startsWith('demo/')).sort());
 });

@@ -6,7 +6,7 @@ import { lazy } from '../../sim/index.ts';
 
 const layers = [3_640_000, 1_200_000];
 
-const demo = (repository: string, tag: string, program: Program, owner = 'demo'): ImageDefinition =>
+export const demo = (repository: string, tag: string, program: Program, owner = 'demo'): ImageDefinition =>
   image(`${owner}/${repository}`, {
     tags: [tag],
     base: 'alpine',

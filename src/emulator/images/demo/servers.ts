@@ -43,6 +43,12 @@ function web(version: string, well: (self: Process) => boolean): Program {
 /** `touch /tmp/sick` in the container makes its health check fail. */
 const unlessSick = (self: Process): boolean => !self.space.files.exists('/tmp/sick');
 
+/** Approves every payment of `demo/shop`. */
+export const pay: Program = (self) =>
+  serving(self, function* () {
+    return text(200, `approved by ${self.space.hostname}`);
+  });
+
 /** Crashes after 2 s. */
 export const crash: Program = function* (self) {
   yield* self.sleep(2 * second);

@@ -1,6 +1,7 @@
 import type { ImageHub } from '../../host/index.ts';
 import { programs } from '../../programs/all.ts';
 import { image, type ImageOptions } from '../define.ts';
+import { shopImages } from '../demo/shop-images.ts';
 import { monitoring } from '../prometheus/images.ts';
 import { bases } from './bases.ts';
 import { catalogue, factsOf, type Facts } from './facts.ts';
@@ -55,9 +56,14 @@ function withTools(
   };
 }
 
+const shopImagesOf = (name: string) => shopImages.filter(({ repository }) => repository === name);
+
 /** Whether a stand-in takes an image's place: its name may exist, but nothing else is known of it. */
 export const isStandIn = (name: string): boolean =>
-  !repositories.has(name) && !catalogue.has(name) && couldExist(name, repositories.keys());
+  !repositories.has(name) &&
+  !catalogue.has(name) &&
+  shopImagesOf(name).length === 0 &&
+  couldExist(name, repositories.keys());
 
 /** The images of Docker Hub and other public registries. */
 export const hub: ImageHub = {
@@ -74,6 +80,8 @@ export const hub: ImageHub = {
       const options = imageOf(name, namesake(name), { version, variant: '' }, own);
       return image(name, { ...options, tags: [tag], created: '2026-06-15T00:00:00Z' });
     }
+    const ofShop = shopImagesOf(name);
+    if (ofShop.length > 0) return ofShop.find(({ tags }) => tags.includes(tag));
     const found = tagged(name, tag);
     const facts = catalogue.get(name);
     const known = repositories.get(name) ?? (facts && relativeOf(facts));
@@ -91,6 +99,8 @@ export const hub: ImageHub = {
     });
   },
   tags(name) {
+    const ofShop = shopImagesOf(name).flatMap(({ tags }) => tags);
+    if (ofShop.length > 0) return ofShop;
     const own = repositories.get(name);
     const facts = catalogue.get(name);
     if (own?.releases !== undefined) return tagsOf(own, own.latest === null ? null : 'latest');

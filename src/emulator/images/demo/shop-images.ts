@@ -1,0 +1,14 @@
+import type { ImageDefinition } from '../../host/index.ts';
+import { lazy } from '../../sim/index.ts';
+import { demo } from './images.ts';
+
+const shop = () => import('./shop.ts');
+const servers = () => import('./servers.ts');
+
+/** The images of the course's projects. Hosts have to pull them: having them already would change stored labs. */
+export const shopImages: readonly ImageDefinition[] = [
+  demo('shop', '1.0', lazy(shop, 'shop10')),
+  demo('shop', '1.1', lazy(shop, 'shop11')),
+  demo('shop', '2.0', lazy(shop, 'shop20')),
+  demo('pay', '1', lazy(servers, 'pay')),
+];

@@ -1,0 +1,137 @@
+import type { HttpRequest, HttpResponse, Process, Program } from '../../host/index.ts';
+import { second, type Co } from '../../sim/index.ts';
+import { AppError, AppServer, text } from '../shared/app-server.ts';
+import { errorPage, frontPage, ordersPage, type Product, type Signature } from './shop-pages.ts';
+
+/* `demo/shop`, the shop of the course's projects. `kit/demo/bin/shop` is the same program for real Docker. */
+
+const catalogPath = '/etc/shop/products.txt';
+const defaultCatalog = 'Kettle,39\nTeapot,28\nMug,12';
+const warmUpSeconds = 5;
+const brokenVersion = '2.0';
+
+const html = (status: number, body: string): HttpResponse => ({
+  status,
+  headers: { 'content-type': 'text/html; charset=utf-8' },
+  body,
+});
+
+/** One product on each line: its name, a comma and its price. */
+const productsIn = (catalog: string): Product[] =>
+  catalog
+    .split('\n')
+    .map((line) => line.split(',').map((part) => part.trim()))
+    .flatMap(([name, price = '']) => (name ? { name, price } : []));
+
+class Shop extends AppServer {
+  readonly #signature: Signature;
+  #products: readonly Product[] = [];
+  /** The orders of a shop that has no database. */
+  readonly #inMemory: string[] = [];
+
+  constructor(self: Process, version: string) {
+    super(self);
+    this.#signature = { version, instance: self.space.hostname };
+  }
+
+  protected override *configure(): Co<void> {
+    const { env, space } = this.self;
+    yield* super.configure();
+    this.#products = productsIn(space.files.exists(catalogPath) ? yield* this.read(catalogPath) : defaultCatalog);
+    if (!env.get('DB_HOST')) yield* this.log('INFO', 'DB_HOST is not set, so orders stay in this container');
+  }
+
+  protected *answer(request: HttpRequest): Co<HttpResponse> {
+    const path = request.target.replace(/\?.*/, '');
+    const isBrowser = request.headers['user-agent']?.startsWith('Mozilla') ?? false;
+    try {
+      if (this.#signature.version === brokenVersion) throw new AppError('template "checkout" not found');
+      if (path === '/') return yield* this.#front(isBrowser);
+      if (path === '/orders') return yield* this.#ordersPage(request);
+      if (path === '/api/orders') return yield* this.#ordersApi(request);
+      if (path === '/metrics') return yield* this.#metrics();
+      return path === '/health' ? text(200, 'ok') : text(404, 'Not Found');
+    } catch (error) {
+      if (!(error instanceof AppError)) throw error;
+      yield* this.log('ERROR', `${request.method} ${path} failed: ${error.message}`);
+      return isBrowser ? html(500, errorPage(this.#signature, error.message)) : text(500, error.message);
+    }
+  }
+
+  *#front(isBrowser: boolean): Co<HttpResponse> {
+    const orders = yield* this.#count();
+    const payment = (yield* this.#takesCards()) ? 'Pay by card' : 'Pay on delivery';
+    if (isBrowser) return html(200, frontPage(this.#signature, this.#products, payment, orders));
+    const { version, instance } = this.#signature;
+    const names = this.#products.map(({ name }) => name).join(', ');
+    return text(200, `Little Teapot ${version} (${instance}): ${names}. ${payment}. Orders: ${orders}`);
+  }
+
+  *#ordersPage({ method, body }: HttpRequest): Co<HttpResponse> {
+    if (method !== 'POST') return html(200, ordersPage(this.#signature, yield* this.#list()));
+    const product = this.#products[Number(/^product=(\d+)$/.exec(typeof body === 'string' ? body : '')?.[1])];
+    if (!product) return text(400, 'No such product');
+    yield* this.#save(`No. ${(yield* this.#count()) + 1}: ${product.name}`);
+    return { status: 303, headers: { location: '/orders' }, body: '' };
+  }
+
+  *#ordersApi({ method, body }: HttpRequest): Co<HttpResponse> {
+    if (method !== 'POST') return text(200, (yield* this.#list()).join('\n'));
+    const order = typeof body === 'string' ? body.trim() : '';
+    if (!/^.{1,80}$/.test(order)) return text(400, 'Send an order: one line of up to 80 characters');
+    yield* this.#save(order);
+    return text(201, `Saved ${order}`);
+  }
+
+  *#metrics(): Co<HttpResponse> {
+    try {
+      return text(200, `shop_database_up 1\nshop_orders ${yield* this.#count()}`);
+    } catch (error) {
+      if (!(error instanceof AppError)) throw error;
+      return text(200, 'shop_database_up 0');
+    }
+  }
+
+  *#takesCards(): Co<boolean> {
+    const answer = yield* this.callPayments();
+    if (answer === undefined) return false;
+    if (typeof answer === 'string' && answer.startsWith('approved')) return true;
+    throw new AppError('PAYMENTS_URL does not lead to a payment service');
+  }
+
+  *#save(order: string): Co<void> {
+    yield* this.#takesCards();
+    const saved = yield* this.#onOrders(`INSERT INTO orders (reference) VALUES ('${order.replaceAll("'", "''")}')`);
+    if (!saved) this.#inMemory.push(order);
+  }
+
+  *#list(): Co<readonly string[]> {
+    return (yield* this.#onOrders('SELECT reference FROM orders')) ?? this.#inMemory;
+  }
+
+  *#count(): Co<number> {
+    return (yield* this.#list()).length;
+  }
+
+  /** The database may be replaced with an empty one at any time, so the table is created whenever it's missing. */
+  *#onOrders(sql: string): Co<string[] | undefined> {
+    try {
+      return yield* this.query(sql);
+    } catch (error) {
+      if (!(error instanceof AppError) || !error.message.endsWith('relation "orders" does not exist')) throw error;
+      return yield* this.query(`CREATE TABLE IF NOT EXISTS orders (reference text); ${sql}`);
+    }
+  }
+}
+
+const release = (version: string): Program =>
+  function* (self) {
+    const status = yield* new Shop(self, version).run(`Little Teapot ${version}`, 80, warmUpSeconds);
+    // Requests that are under way get their answers.
+    if (status === 0) yield* self.sleep(second / 2);
+    return status;
+  };
+
+export const shop10 = release('1.0');
+export const shop11 = release('1.1');
+export const shop20 = release(brokenVersion);
