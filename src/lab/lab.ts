@@ -7,6 +7,7 @@ import { Observer } from './view/observe.ts';
 import type { FromLab, Input, LabHeader, Script, ScriptLine } from './port.ts';
 import { formSwarm } from './script/form-swarm.ts';
 import { createCluster, type Cluster, type Recorder } from './cluster.ts';
+import type { DrillRun } from './drill/drill-run.ts';
 import type { Traffic } from './traffic/traffic.ts';
 import { isInput, isLine } from './script/valid-input.ts';
 import type { View } from './view/view.ts';
@@ -52,6 +53,7 @@ export class Lab {
   /** The simulated users, once an input has started them. */
   traffic: Traffic | undefined;
   visitors: Visitors | undefined;
+  drill: DrillRun | undefined;
   readonly #options: LabOptions;
   readonly #observer: Observer;
   /** Inputs that wait for the current event or a hold to end, with the digest of a recorded one. */
@@ -77,6 +79,7 @@ export class Lab {
       terminals: () => this.terminals.view(),
       traffic: () => this.traffic?.view,
       visitors: () => this.visitors?.view,
+      drill: () => this.drill?.view,
     });
     this.#boot();
   }
@@ -110,7 +113,8 @@ export class Lab {
    * the view after the first scripts with digests were saved.
    */
   digest(): string {
-    const known = (key: string, value: unknown) => (/^(otherSwarms|hostPorts)$/.test(key) ? undefined : value);
+    const known = (key: string, value: unknown) =>
+      /^(otherSwarms|hostPorts|isOfStack)$/.test(key) ? undefined : value;
     return [...mix('view', JSON.stringify(this.view(), known))]
       .map((word) => word.toString(16).padStart(8, '0'))
       .join('');

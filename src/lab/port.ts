@@ -4,10 +4,12 @@ import type { OwnImage, OwnRegistries } from '../emulator/host/index.ts';
 import type { NetFault } from '../emulator/net/index.ts';
 import type { Micros } from '../emulator/sim/index.ts';
 import type { DiagramName } from './details/names.ts';
+import type { Drill, DrillView } from './drill/types.ts';
 import type { Patch, View } from './view/view.ts';
 import type { Chain, Claim, Experiment, WhyQuestion } from './why/types.ts';
 
 export { diagramNames, isDiagramName, type DiagramName } from './details/names.ts';
+export type { Drill, DrillEvent, DrillView } from './drill/types.ts';
 export type { EngineChoice } from '../emulator/api/releases.ts';
 export type { OwnAnswer, OwnImage, OwnRegistries, WebApp } from '../emulator/host/index.ts';
 
@@ -148,6 +150,10 @@ export type Input =
    * HTTPS, and trust what this file on the first host lists now. `manual`: the learner sent them, not a set-up.
    */
   | { type: 'visitors'; port?: number; hosts?: readonly string[]; domain?: string; caFile?: string; manual?: boolean }
+  /** The learner asks for a step's drills. It has no effect, except that they start from here in copies of the lab. */
+  | { type: 'drill.request' }
+  /** Carries out a drill in this lab. The view's `drill` shows how it goes. */
+  | { type: 'drill'; drill: Drill }
   /** A label in the script, without an effect: a step was begun, solved or reset. */
   | { type: 'mark'; name: string };
 
@@ -171,7 +177,9 @@ export interface Script {
 /** A question about a lab that its view doesn't answer. Asking it has no effect on the lab or its script. */
 export type Probe =
   | { readonly type: 'file'; readonly host: string; readonly path: string }
-  | { readonly type: 'command'; readonly host: string; readonly command: string; readonly trial?: Trial };
+  | { readonly type: 'command'; readonly host: string; readonly command: string; readonly trial?: Trial }
+  /** Starts at the script's latest `drill.request`, so a grader gets the same result as the page. */
+  | { readonly type: 'drill'; readonly drill: Drill };
 
 /**
  * Makes a command a test of the cluster's future. It starts once the lab has been left alone, with no input and no failed
@@ -192,6 +200,15 @@ export interface ProbeResult {
   readonly exit?: number;
   /** For a trial: when its command began, and the cluster when it ended. */
   readonly trial?: { readonly began: Micros; readonly view: View };
+  readonly drill?: DrillReport;
+}
+
+/** How a drill went. It has no `end` if it took too much work. */
+export interface DrillReport extends DrillView {
+  /** Where its copy parted from the lab. */
+  readonly start: ProbeMoment;
+  /** See `designOf`. */
+  readonly design: string;
 }
 
 /** An earlier moment of a lab: its time, and the number of script lines that had been applied. */

@@ -1,12 +1,14 @@
 import { second, type Micros } from '../../emulator/sim/index.ts';
 import { mayChangeResults } from '../script/effective-input.ts';
+import { designOf } from '../drill/design.ts';
 import type { Lab } from '../lab.ts';
-import type { Probe, ProbeMoment, ProbeResult, Trial } from '../port.ts';
+import type { Drill, Probe, ProbeMoment, ProbeResult, Trial } from '../port.ts';
 
 /* Reads files and runs commands for checks, without any effect on the lab or its script. */
 
 /** A command is given up after this much virtual time, or after this many events if it computes without end. */
 const timeout: Micros = 30 * second;
+const drillTimeout: Micros = 3600 * second;
 const maxEvents = { command: 100_000, trial: 1_000_000 };
 /** The characters of a file or an output that are kept. */
 const maxLength = 1_000_000;
@@ -20,8 +22,50 @@ function startOf({ after }: Trial, lab: Lab): ProbeMoment {
   return { now: lab.traffic?.lullAfter(disturbed + after) ?? disturbed + after, lines: last + 1 };
 }
 
+/** A lab cannot be copied, so this is a second one that will replay the first lines of its script. */
+function copyOf(lab: Lab, lines: number | undefined): Lab {
+  const copy = lab.blankCopy();
+  copy.replay(lab.script().lines.slice(0, lines));
+  return copy;
+}
+
+function* advance(
+  lab: Lab,
+  until: Micros,
+  isDone: () => boolean,
+  shouldPause: () => boolean,
+  isWanted = () => true,
+): Generator<Lab, void> {
+  while (isWanted() && lab.advance(until, () => isDone() || shouldPause()) !== 'reached' && !isDone()) yield lab;
+}
+
+/** Each drill gets a copy of its own, since it may leave the cluster in ruins. */
+function* runDrill(
+  lab: Lab,
+  drill: Drill,
+  at: ProbeMoment | undefined,
+  shouldPause: () => boolean,
+): Generator<Lab, ProbeResult> {
+  const lines = lab.script().lines.slice(0, at?.lines);
+  const request = lines.findLastIndex(({ input }) => input.type === 'drill.request');
+  if (request < 0) return {};
+  const start = { now: lines[request]!.at, lines: request + 1 };
+  const copy = copyOf(lab, start.lines);
+  yield* advance(copy, start.now, () => false, shouldPause);
+  const design = designOf(copy.view());
+  const { clock } = copy.cluster;
+  const lastEvent = clock.steps + maxEvents.trial;
+  const report = () => copy.drill?.view;
+  // The script may have had a drill of its own.
+  copy.drill = undefined;
+  copy.input({ type: 'drill', drill });
+  const isOver = (): boolean => report()?.end !== undefined || clock.steps > lastEvent;
+  yield* advance(copy, start.now + drillTimeout, isOver, shouldPause);
+  return { drill: { ...report()!, start, design } };
+}
+
 /**
- * Carries out probes in order. A lab cannot be copied, so commands run in a second lab that replays the script of the first.
+ * Carries out probes in order. Commands run in a copy of the lab.
  * The generator yields that lab whenever it holds for an import or `shouldPause` returns true: settle its holds, then go on.
  * A trial ends without results once an input has made it obsolete, so that the next one needn't wait for it.
  * @param at an earlier moment of the lab; by default the present
@@ -36,15 +80,12 @@ export function* runProbes(
   const start = trial ? startOf(trial, lab) : { lines: at?.lines, now: Math.min(at?.now ?? Infinity, lab.now) };
   const isObsolete = (): boolean => trial !== undefined && startOf(trial, lab).lines !== start.lines;
   let probed = lab;
-  function* advance(until: Micros, isDone: () => boolean = () => false): Generator<Lab, void> {
-    while (!isObsolete() && probed.advance(until, () => isDone() || shouldPause()) !== 'reached' && !isDone())
-      yield probed;
-  }
+  const advanceProbed = (until: Micros, isDone = () => false) =>
+    advance(probed, until, isDone, shouldPause, () => !isObsolete());
 
-  if (at || probes.some(({ type }) => type === 'command')) {
-    probed = lab.blankCopy();
-    probed.replay(lab.script().lines.slice(0, start.lines));
-    yield* advance(start.now);
+  if (probes.some(({ type }) => type === 'command' || (at && type === 'file'))) {
+    probed = copyOf(lab, start.lines);
+    yield* advanceProbed(start.now);
   }
 
   // Files are read first, so that no command can change them.
@@ -53,6 +94,7 @@ export function* runProbes(
     return text === undefined ? {} : { text: text.slice(0, maxLength) };
   });
   for (const [i, probe] of probes.entries()) {
+    if (probe.type === 'drill') results[i] = yield* runDrill(lab, probe.drill, at, shouldPause);
     if (probe.type !== 'command') continue;
     const id = probed.commands.newId();
     let result: ProbeResult | undefined;
@@ -65,7 +107,7 @@ export function* runProbes(
     if (trial) probed.input({ type: 'skip', span: trial.skip });
     const began = probed.now;
     probed.input({ type: 'exec', id, host: probe.host, command: probe.command });
-    yield* advance(began + (trial?.timeout ?? timeout), () => result !== undefined || clock.steps > lastEvent);
+    yield* advanceProbed(began + (trial?.timeout ?? timeout), () => result !== undefined || clock.steps > lastEvent);
     unsubscribe();
     if (isObsolete()) return [];
     if (result) results[i] = result;

@@ -4,7 +4,8 @@ import { load, run, type Co, type Signal } from '../../emulator/sim/index.ts';
 import { addedHost } from './added-hosts.ts';
 import type { Cluster, Machine } from '../cluster.ts';
 import type { Commands } from '../run/exec.ts';
-import type { FromLab, Input } from '../port.ts';
+import type { DrillRun } from '../drill/drill-run.ts';
+import type { Drill, FromLab, Input } from '../port.ts';
 import type { Traffic } from '../traffic/traffic.ts';
 import type { Visitors } from '../traffic/visitors.ts';
 
@@ -16,6 +17,7 @@ interface Changed {
   readonly output: Signal<FromLab>;
   traffic: Traffic | undefined;
   visitors: Visitors | undefined;
+  drill: DrillRun | undefined;
   /** Sends what has changed in the view since the last time. */
   publish: () => void;
 }
@@ -98,6 +100,8 @@ const effects: Effects = {
   request: (lab, request) => run(lab.cluster.clock, ask(lab, request), () => undefined),
   traffic: (lab, site) => run(lab.cluster.clock, startTraffic(lab, site), () => undefined),
   visitors: (lab, input) => run(lab.cluster.clock, sendVisitors(lab, input), () => undefined),
+  'drill.request': () => undefined,
+  drill: (lab, { drill }) => run(lab.cluster.clock, startDrill(lab, drill), () => undefined),
   mark: () => undefined,
 };
 
@@ -122,6 +126,14 @@ const visitors = () => import('../traffic/visitors.ts');
 function* sendVisitors(lab: Changed, input: Extract<Input, { type: 'visitors' }>): Co<void> {
   const { Visitors } = yield* load(visitors);
   (lab.visitors ??= new Visitors(lab.cluster)).send(input);
+}
+
+const drills = () => import('../drill/drill-run.ts');
+
+function* startDrill(lab: Changed, drill: Drill): Co<void> {
+  yield* sendVisitors(lab, { type: 'visitors' });
+  const { DrillRun } = yield* load(drills);
+  lab.drill = new DrillRun(lab.cluster, lab.visitors!, drill, (input) => applyInput(lab, input));
 }
 
 /** Applies an input at the present instant. */

@@ -1,4 +1,5 @@
 import { hostNamePattern, isAddress } from './added-hosts.ts';
+import { drillLimits } from '../drill/types.ts';
 import { isPlain, isText } from './guards.ts';
 import { imageSchema, isImageName } from './own-images.ts';
 import type { Input, ScriptLine } from '../port.ts';
@@ -27,6 +28,17 @@ const oneWay = optional(boolean);
 const cells = whole(1, 1_000);
 /** Upper limits for a link's latency and a clock's skew. */
 const [minute, decade] = [60_000_000, 315_360_000_000_000];
+
+const drillSpan = optional(whole(0, drillLimits.span));
+const drillEvents = list(
+  record({
+    title: record({ en: string, ko: string }),
+    power: optional(record({ host: string, on: boolean })),
+    run: optional(string),
+    within: drillSpan,
+    wait: drillSpan,
+  }),
+);
 
 const fields: { readonly [K in Input['type']]: Fields } = {
   'terminal.open': { terminal: string, host: string, cols: cells, rows: cells },
@@ -76,6 +88,10 @@ const fields: { readonly [K in Input['type']]: Fields } = {
     domain: optional(string),
     caFile: optional(string),
     manual: optional(boolean),
+  },
+  'drill.request': {},
+  drill: {
+    drill: record({ port: whole(1, 65_535), expect: string, orders: string, before: drillEvents, events: drillEvents }),
   },
   mark: { name: string },
 };

@@ -31,6 +31,10 @@ export interface Reply {
   server?: string;
 }
 
+/** How a request failed, if it did, for someone who expects a text in the page. */
+export const failureOf = ({ failure, response }: Reply, expected: string): TrafficFailure | undefined =>
+  failure ?? (typeof response?.body === 'string' && response.body.includes(expected) ? undefined : 'wrong page');
+
 /** The browser of simulated users. Like the browser pane, it's outside the cluster, but the view doesn't list its requests. */
 export class SiteClient {
   readonly #cluster: Cluster;

@@ -2,7 +2,7 @@ import { run, second, sleep, type Co, type Micros } from '../../emulator/sim/ind
 import type { Cluster } from '../cluster.ts';
 import { Ledger } from './stored-records.ts';
 import type { Input } from '../port.ts';
-import { rethrow, SiteClient } from './site-client.ts';
+import { failureOf, rethrow, SiteClient } from './site-client.ts';
 import type { TrafficFailure, TrafficPeriod, TrafficView } from '../view/view.ts';
 import type { LabEvent } from '../trace-events.ts';
 
@@ -11,8 +11,6 @@ type TrafficInput = Extract<Input, { type: 'traffic' }>;
 const requestEvery: Micros = second / 2;
 /** A user gives up on a request after this long. */
 const patience: Micros = 5 * second;
-/** One in this many users stores a record. It's coprime with three, so they use each of the usual hosts. */
-const storeEvery = 4;
 const periodLength: Micros = 5 * second;
 /** Old periods are dropped in blocks, so that most changes of the list are one new item. */
 const keptPeriods = { least: 1440, most: 2160 };
@@ -25,8 +23,7 @@ export class Traffic {
   readonly #cluster: Cluster;
   readonly #site: TrafficInput;
   readonly #client: SiteClient;
-  readonly #ledger = new Ledger();
-  #visits = 0;
+  readonly #ledger: Ledger | undefined;
   #view: TrafficView;
   #period: TrafficPeriod;
 
@@ -36,6 +33,7 @@ export class Traffic {
     this.#site = site;
     const caFile = site.caFile === undefined ? undefined : { host: site.hosts[0] ?? '', path: site.caFile };
     this.#client = new SiteClient(cluster, { port: site.port, caFile });
+    this.#ledger = site.records === undefined ? undefined : new Ledger(clock, site.records);
     this.#view = { since: clock.now, periods: [] };
     this.#period = { from: clock.now, requests: 0, failed: 0 };
     run(clock, this.#keepRequesting(), rethrow);
@@ -75,11 +73,9 @@ export class Traffic {
     const { clock } = this.#cluster;
     const { port, expect, caFile, records } = this.#site;
     clock.trace?.begin<LabEvent>({ kind: 'visit' });
-    const stores = records !== undefined && this.#visits++ % storeEvery === 0;
-    const { failure, response } = yield* this.#client.get(address, patience);
-    const isExpected = typeof response?.body === 'string' && response.body.includes(expect);
-    const onFrontPage = failure ?? (isExpected ? undefined : 'wrong page');
-    const kind = onFrontPage ?? (stores ? yield* this.#storeAndRead(address, records) : undefined);
+    const ledger = this.#ledger?.takeTurn() ? this.#ledger : undefined;
+    const onFrontPage = failureOf(yield* this.#client.get(address, patience), expect);
+    const kind = onFrontPage ?? (ledger && (yield* this.#store(ledger, address)));
     const { from, requests, failed } = this.#period;
     this.#period = { from, requests: requests + 1, failed: failed + (kind ? 1 : 0) };
     if (!kind) return;
@@ -88,24 +84,14 @@ export class Traffic {
     this.#view = { ...this.#view, lastFailure: { at: clock.now, kind, url } };
   }
 
-  /** Stores a record, and looks for it and the earlier ones in the site's list. Returns how that failed, if it did. */
-  *#storeAndRead(address: string, target: string): Co<TrafficFailure | undefined> {
-    const { clock } = this.#cluster;
-    const record = Ledger.referenceAt(clock.now);
-    const stored = yield* this.#client.get(address, patience, { target, body: record });
-    if (stored.failure) return stored.failure;
-    if (stored.response?.status !== 201) return 'wrong page';
-    const storedAt = clock.now;
-    this.#ledger.add(record, storedAt);
-    const { failure, response } = yield* this.#client.get(address, patience, { target });
-    if (failure) return failure;
-    const lines = typeof response?.body === 'string' ? response.body.trim().split('\n') : [];
-    const listed = new Set(lines);
-    const duplicates = lines.length - listed.size;
-    const { lost, hasOriginal } = this.#ledger.audit(listed, storedAt);
+  /** Returns how it failed, if it did. */
+  *#store(ledger: Ledger, address: string): Co<TrafficFailure | undefined> {
+    const audit = yield* ledger.storeAndRead(this.#client, address, patience);
+    if (typeof audit === 'string') return audit;
+    const { lost, duplicates, isPlausible } = audit;
     const { lost: before, duplicates: duplicatesBefore = 0, ...rest } = this.#view;
     if (lost?.count !== before?.count || lost?.oldest !== before?.oldest || duplicates !== duplicatesBefore)
       this.#view = { ...rest, ...(lost && { lost }), ...(duplicates > 0 && { duplicates }) };
-    return hasOriginal && listed.has(record) ? undefined : 'wrong page';
+    return isPlausible ? undefined : 'wrong page';
   }
 }

@@ -2,6 +2,7 @@ import type { Exchange } from '../../emulator/net/index.ts';
 import { run, second, sleep, type Co, type Micros, type Routine } from '../../emulator/sim/index.ts';
 import { isUnplugged } from './browse.ts';
 import type { Cluster } from '../cluster.ts';
+import type { Customers } from './customers.ts';
 import type { Input } from '../port.ts';
 import { rethrow, SiteClient } from './site-client.ts';
 import type { VisitorsView, VisitView } from '../view/view.ts';
@@ -23,6 +24,7 @@ interface Crowd {
   readonly client: SiteClient;
   /** The only hosts that they know; undefined if they come through a load balancer. */
   readonly hosts: readonly string[] | undefined;
+  readonly customers: Customers | undefined;
   view: VisitorsView;
   turn: number;
 }
@@ -46,7 +48,7 @@ export class Visitors {
   }
 
   /** Replaces the visitors with those that the input describes, or with none. */
-  send({ port, hosts, domain, caFile }: VisitorsInput): void {
+  send({ port, hosts, domain, caFile }: VisitorsInput, customers?: Customers): void {
     const { machines } = this.#cluster;
     const [firstHost = ''] = machines.keys();
     this.#arrivals?.kill();
@@ -56,6 +58,7 @@ export class Visitors {
     this.#crowd = {
       client: new SiteClient(this.#cluster, { port, domain, caFile: trusted }),
       hosts: hosts?.filter((name) => machines.has(name)),
+      customers,
       view: { port, state: 'waiting', entries: [], recent: [], failed: 0 },
       turn: 0,
     };
@@ -101,10 +104,12 @@ export class Visitors {
     clock.trace?.begin<LabEvent>({ kind: 'visit' });
     const meanwhile: Exchange[] = [];
     const stopListening = fabric.exchanged.subscribe((each) => meanwhile.push(each));
-    const reply = yield* crowd.client.get(machines.get(entry)!.host.address, patience);
+    const { client, customers } = crowd;
+    const { address } = machines.get(entry)!.host;
+    const reply = yield* client.get(address, patience);
     stopListening();
-    const { failure } = reply;
     const stops = stopsOf(this.#cluster, reply, meanwhile);
+    const failure = customers ? yield* customers.shop(reply, client, address, patience) : reply.failure;
     const visit: VisitView = { id: this.#count++, at: clock.now, entry, stops, ...(failure && { failure }) };
     if (failure) clock.trace?.record<LabEvent>({ kind: 'visited', about: 'visitors', failure });
     const { recent, failed } = crowd.view;

@@ -22,6 +22,7 @@ interface Outside {
   readonly terminals: () => View['terminals'];
   readonly traffic: () => View['traffic'];
   readonly visitors: () => View['visitors'];
+  readonly drill: () => View['drill'];
 }
 
 const viewDiffer = () => import('./view-differ.ts');
@@ -101,6 +102,7 @@ export class Observer {
     const otherSwarms = this.#others([...machines.values()], swarm);
     const traffic = this.#outside.traffic();
     const visitors = this.#outside.visitors();
+    const drill = this.#outside.drill();
     return {
       version: 1,
       clock: { now: clock.now, start: this.#header.start },
@@ -112,6 +114,7 @@ export class Observer {
       requests: this.#requests(),
       ...(traffic ? { traffic } : {}),
       ...(visitors ? { visitors } : {}),
+      ...(drill ? { drill } : {}),
       terminals: this.#outside.terminals(),
     };
   }

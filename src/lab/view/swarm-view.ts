@@ -192,6 +192,7 @@ const networkView = cached<Network, SwarmNetworkView>(({ id, spec, ipam }) => ({
   attachable: spec.Attachable ?? false,
   internal: spec.Internal ?? false,
   ingress: spec.Ingress ?? false,
+  ...(spec.Labels?.['com.docker.stack.namespace'] !== undefined && { isOfStack: true }),
 }));
 
 const secretView = cached<Secret, SwarmView['secrets'][string]>(({ id, spec }) => ({

@@ -8,6 +8,7 @@ import type {
   UpdateState,
 } from '../../emulator/api/index.ts';
 import type { Micros } from '../../emulator/sim/index.ts';
+import type { DrillView } from '../drill/types.ts';
 
 /*
  * The published view: one value with all data that the map and the lessons' checks use. It is sent once as a whole,
@@ -42,6 +43,8 @@ export interface View {
   readonly traffic?: TrafficView;
   /** The visitors of a published port; absent unless a `visitors` input has sent some. */
   readonly visitors?: VisitorsView;
+  /** Absent unless a `drill` input has started one. */
+  readonly drill?: DrillView;
   /** By terminal ID. */
   readonly terminals: Readonly<
     Record<string, { readonly host: string; readonly running: string; readonly idle: boolean }>
@@ -205,6 +208,8 @@ export interface SwarmNetworkView {
   readonly attachable: boolean;
   readonly internal: boolean;
   readonly ingress: boolean;
+  /** Set if `docker stack deploy` has created it. */
+  readonly isOfStack?: true;
 }
 
 export interface ContainerView {

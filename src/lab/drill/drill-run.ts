@@ -1,0 +1,116 @@
+import { run, second, sleep, type Co, type Micros } from '../../emulator/sim/index.ts';
+import type { Cluster } from '../cluster.ts';
+import type { Input } from '../port.ts';
+import { execute } from '../run/exec.ts';
+import { Customers } from '../traffic/customers.ts';
+import { rethrow } from '../traffic/site-client.ts';
+import type { Visitors } from '../traffic/visitors.ts';
+import type { Drill, DrillEvent, DrillView } from './types.ts';
+
+/** A site works if it serves everyone for this long, which is enough for an order to reach each of several replicas. */
+const proofTime: Micros = 10 * second;
+/** How often it gets that chance, before the first event and after the last. */
+const chances = { opening: 4, closing: 2 };
+/** Shows the site at work before the first event, and makes events fall between two customers. */
+const leadIn: Micros = 5.25 * second;
+const commandTimeout: Micros = 180 * second;
+const retryEvery: Micros = 5 * second;
+
+/** Carries out a drill in a lab. Its customers take the place of the lab's visitors. */
+export class DrillRun {
+  readonly #cluster: Cluster;
+  readonly #visitors: Visitors;
+  readonly #apply: (input: Input) => void;
+  #view: DrillView = { customers: 0, noticed: 0, orders: 0, lost: 0 };
+
+  /** @param apply gives an input its effect, without adding it to the script */
+  constructor(cluster: Cluster, visitors: Visitors, drill: Drill, apply: (input: Input) => void) {
+    this.#cluster = cluster;
+    this.#visitors = visitors;
+    this.#apply = apply;
+    run(cluster.clock, this.#carryOut(drill), rethrow);
+  }
+
+  /** The same object until something changes. */
+  get view(): DrillView {
+    return this.#view;
+  }
+
+  #update(change: Partial<DrillView>): void {
+    if (!this.#view.end) this.#view = { ...this.#view, ...change };
+  }
+
+  *#carryOut(drill: Drill): Co<void> {
+    const { clock } = this.#cluster;
+    const end = (failure?: string): void => this.#update({ end: { at: clock.now, ...(failure && { failure }) } });
+    const send = (customers: Customers): Customers => {
+      this.#visitors.send({ type: 'visitors', port: drill.port }, customers);
+      return customers;
+    };
+
+    for (const event of drill.before) if (!(yield* this.#stage(event))) return end();
+    const failure = yield* this.#lastingFailure(send(new Customers(clock, drill)), chances.opening);
+    if (failure) return end(failure);
+
+    const customers = send(new Customers(clock, drill, (tally) => this.#update(tally)));
+    this.#update({ openedAt: clock.now });
+    yield* sleep(clock, leadIn);
+    for (const event of drill.events) {
+      this.#update({ event: event.title });
+      if (!(yield* this.#stage(event))) break;
+    }
+    end(yield* this.#lastingFailure(customers, chances.closing));
+  }
+
+  /** Waits until the site works. If it doesn't in time, returns how it fails. */
+  *#lastingFailure(customers: Customers, attempts: number): Co<string | undefined> {
+    for (let i = 0; i < attempts; i++) {
+      const before = customers.tally;
+      yield* this.#wait(proofTime);
+      const after = customers.tally;
+      if (after.customers > before.customers && after.noticed === before.noticed) return undefined;
+    }
+    // Nobody comes to a port that was never open.
+    return customers.lastFailure ?? 'refused';
+  }
+
+  /** Returns false if the event's command has failed. */
+  *#stage({ title, power, run: command, within = 0, wait = 0 }: DrillEvent): Co<boolean> {
+    if (power) this.#apply({ type: 'power', ...power });
+    const output = command === undefined ? undefined : yield* this.#keepTrying(command, within);
+    if (output === undefined) yield* this.#wait(wait);
+    else this.#update({ failed: { title, output } });
+    return output === undefined;
+  }
+
+  *#keepTrying(command: string, span: Micros): Co<string | undefined> {
+    const { clock } = this.#cluster;
+    const deadline = clock.now + span;
+    for (;;) {
+      const output = yield* this.#errorOf(command);
+      if (output === undefined || clock.now >= deadline) return output;
+      yield* this.#wait(retryEvery);
+    }
+  }
+
+  /** Runs a command. Returns undefined if it succeeds, and otherwise its last line of output. */
+  *#errorOf(command: string): Co<string | undefined> {
+    const { clock, machines } = this.#cluster;
+    const up = [...machines.values()].filter(({ host }) => host.powered);
+    const machine = up.find(({ engine }) => engine.running && engine.member.isManager) ?? up[0];
+    if (!machine) return '';
+    const execution = execute(machine.host, command);
+    const deadline = clock.now + commandTimeout;
+    while (execution.exit === undefined && clock.now < deadline) yield* this.#wait(second);
+    const { exit, stdout, stderr } = execution;
+    if (exit === 0) return undefined;
+    if (exit === undefined) execution.signal('SIGKILL');
+    return (stderr.trim() || stdout.trim()).split('\n').at(-1)!.slice(0, 300);
+  }
+
+  /** Visitors would otherwise go to rest during a long drill. */
+  #wait(span: Micros): Co<void> {
+    this.#visitors.noteInput();
+    return sleep(this.#cluster.clock, span);
+  }
+}

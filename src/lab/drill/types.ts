@@ -1,0 +1,49 @@
+import type { Micros } from '../../emulator/sim/index.ts';
+
+/** A test of a site's design: things go wrong, one after another, while its customers keep shopping. */
+export interface Drill {
+  readonly port: number;
+  /** A text that the front page must contain. */
+  readonly expect: string;
+  /** The path to which every fourth customer posts an order, as one line of text, and which lists all of them. */
+  readonly orders: string;
+  /** What happens before the customers arrive. */
+  readonly before: readonly DrillEvent[];
+  readonly events: readonly DrillEvent[];
+}
+
+export interface DrillEvent {
+  readonly title: { readonly en: string; readonly ko: string };
+  readonly power?: { readonly host: string; readonly on: boolean };
+  /** A command that has to succeed. It runs on the first manager that is up, or else on the first host that is. */
+  readonly run?: string;
+  /** For how long a command that fails is tried again. */
+  readonly within?: Micros;
+  /** The time until the next event. */
+  readonly wait?: Micros;
+}
+
+/** The most events in each of a drill's lists, and the longest `within` and `wait`. */
+export const drillLimits = { events: 12, span: 300_000_000 };
+
+/** What has become of a drill's customers and their orders. */
+export interface Tally {
+  readonly customers: number;
+  /** Those whose page or order failed. */
+  readonly noticed: number;
+  /** The orders that the site has confirmed, or had listed at the start. */
+  readonly orders: number;
+  /** Those of them that it no longer lists. */
+  readonly lost: number;
+}
+
+export interface DrillView extends Tally {
+  /** When the counting began. Absent until the site has shown that it works. */
+  readonly openedAt?: Micros;
+  /** The title of the latest event since then. */
+  readonly event?: DrillEvent['title'];
+  /** The event whose command failed, with the last line that it printed. No later event takes place. */
+  readonly failed?: { readonly title: DrillEvent['title']; readonly output: string };
+  /** Set once the drill is over. `failure` is what customers still ran into, if anything. */
+  readonly end?: { readonly at: Micros; readonly failure?: string };
+}

@@ -1,0 +1,43 @@
+import type { Clock, Co, Micros } from '../../emulator/sim/index.ts';
+import type { Drill, Tally } from '../drill/types.ts';
+import type { TrafficFailure } from '../view/view.ts';
+import { failureOf, type Reply, type SiteClient } from './site-client.ts';
+import { Ledger } from './stored-records.ts';
+
+/** Replicas may each list other orders, so the loss is the greatest in this many lists. */
+const listsCompared = 4;
+
+/** Visitors who have come to buy. They mind which page they get, and some of them place an order. */
+export class Customers {
+  tally: Tally = { customers: 0, noticed: 0, orders: 0, lost: 0 };
+  lastFailure: TrafficFailure | undefined;
+  readonly #expect: string;
+  readonly #ledger: Ledger;
+  readonly #onChange: ((tally: Tally) => void) | undefined;
+  #losses: readonly number[] = [];
+
+  constructor(clock: Clock, { expect, orders }: Drill, onChange?: (tally: Tally) => void) {
+    this.#expect = expect;
+    this.#ledger = new Ledger(clock, orders);
+    this.#onChange = onChange;
+  }
+
+  /** Finishes a visit that has requested the front page. Returns how it failed, if it did. */
+  *shop(frontPage: Reply, client: SiteClient, address: string, patience: Micros): Co<TrafficFailure | undefined> {
+    let failure = failureOf(frontPage, this.#expect);
+    if (this.#ledger.takeTurn() && !failure) {
+      const audit = yield* this.#ledger.storeAndRead(client, address, patience);
+      if (typeof audit === 'string') failure = audit;
+      else this.#losses = [...this.#losses, audit.lost?.count ?? 0].slice(-listsCompared);
+    }
+    this.lastFailure = failure ?? this.lastFailure;
+    this.tally = {
+      customers: this.tally.customers + 1,
+      noticed: this.tally.noticed + (failure ? 1 : 0),
+      orders: this.#ledger.size,
+      lost: Math.max(0, ...this.#losses),
+    };
+    this.#onChange?.(this.tally);
+    return failure;
+  }
+}
