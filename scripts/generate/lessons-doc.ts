@@ -44,7 +44,9 @@ function tables(): Record<string, string> {
   const challenge = schemas['challenge.json']!;
   const own = Object.entries(challenge.properties!).filter(([name]) => !(name in lesson.properties!));
   const actions = schemas['common.json']!.definitions!['action']!.anyOf!.filter(({ properties }) => properties);
+  const drill = schemas['common.json']!.definitions!['check']!.anyOf!.at(-1)!.properties!['drill']!;
   return {
+    drill: fieldTable(drill, ['before', 'events[].title']),
     course: fieldTable(schemas['course.json']!, ['hosts', 'images']),
     image: fieldTable(lesson.properties!['images']!.additionalProperties as Schema, ['answers']),
     components: table(['Tag', 'Where', 'Meaning'], Object.entries(components).map(componentRow)),

@@ -128,9 +128,13 @@ export class LessonRunner {
     );
   }
 
-  /** Brings a new lab to the step that is shown. */
-  setUp(view: View): Walkthrough<View> {
-    return walkthroughTo(this.lesson, this.shownStep, view);
+  /**
+   * Brings a new lab to the step that is shown.
+   * @param ownSetup replaces the lesson's, unless steps are skipped, whose solutions may rely on the original
+   */
+  setUp(view: View, ownSetup?: Lesson['setup']): Walkthrough<View> {
+    const isOwn = ownSetup && this.indexOf(this.shownStep) === 0;
+    return walkthroughTo(isOwn ? { ...this.lesson, setup: ownSetup } : this.lesson, this.shownStep, view);
   }
 
   /** Goes to a step. The lab stays as it is if it has already been there, and continues if it has solved the one before. */
@@ -224,7 +228,8 @@ export class LessonRunner {
       this.#attempt?.tracker.polling?.noteInput(line.input);
       this.#readMark(run, line);
       this.#probe();
-      if (line.input.type === 'mark' && line.input.name === ignoreMark) this.#publish();
+      const { input } = line;
+      if (input.type === 'drill.request' || (input.type === 'mark' && input.name === ignoreMark)) this.#publish();
     });
     run.on('view', (view) => {
       this.#attempt?.tracker.update(view);

@@ -11,6 +11,7 @@ import { loadChallenge, loadLesson } from './read/load.ts';
 import { CourseError, type Mistake } from './mistakes.ts';
 import { brokenMoves } from './read/moved-steps.ts';
 import type { Outline } from './read/outline.ts';
+import { brokenProjectLinks } from './read/project-links.ts';
 import { isRelevant } from './read/relevant-mistakes.ts';
 import type { Reference } from './text/mdx-file.ts';
 import type { Translations } from './text/translations.ts';
@@ -71,8 +72,10 @@ export async function loadCourse(folder = contentFolder, builtIn?: Course): Prom
   );
   const guides = await loadAll(outline.guides, (id) => loadLesson(folder.lesson(id, outline)));
   const challenges = await loadAll(outline.challenges, (id) => loadChallenge(folder.challenge(id, outline)));
-  // A lesson that has mistakes isn't loaded, so a move to it would look broken.
-  if (mistakes.length === 0) mistakes.push(...brokenMoves(lessons, folder.root, outline.included));
+  // A lesson that has mistakes isn't loaded, so a link to it would look broken.
+  if (mistakes.length === 0)
+    for (const find of [brokenMoves, brokenProjectLinks])
+      mistakes.push(...find(lessons, folder.root, outline.included));
   mistakes.push(
     ...sharedNumbers(lessons, folder.root, outline.included),
     ...sharedNumbers(challenges, join(folder.root, 'challenges')),

@@ -1,9 +1,9 @@
 import { z } from 'zod';
+import { duration } from './duration.ts';
 
 const host = z.string().describe('The name of a host.');
 const between = z.array(host).length(2, 'must name two hosts.').describe('The hosts at the two ends.');
 const oneWay = z.boolean().optional().describe('Only from the first host to the second.');
-const duration = z.string().regex(/^-?\d+(\.\d+)?(ms|s|m|h)$/, 'must be a duration with its unit, such as 50ms or 2h.');
 
 /** The kinds of action, by the field that identifies each. A plain string is a command on the first host. */
 export const actionSchemas = {
@@ -35,6 +35,9 @@ export const actionSchemas = {
       .startsWith('/', 'must be an absolute path, such as /root/site.crt.')
       .optional()
       .describe('Makes them use HTTPS, and trust the certificates in this file on the first host.'),
+  }),
+  drills: z.strictObject({
+    drills: z.literal('run').describe("Runs the step's [drills](#drills), like the button **Run the test**."),
   }),
   power: z.strictObject({ power: z.enum(['on', 'off']).describe("Switches a host's power."), host }),
   engine: z.strictObject({ engine: z.enum(['start', 'stop']).describe("Starts or stops a host's engine."), host }),

@@ -8,6 +8,7 @@ import type { Path, YamlFile } from '../files/yaml-file.ts';
 import { actionSchemas } from './action-schemas.ts';
 import { allOf } from '../../lessons/checks/index.ts';
 import type { CheckReader } from './checks.ts';
+import { microseconds } from './duration.ts';
 import type { HostFiles } from './host-files.ts';
 import { hostProblem } from './hosts.ts';
 
@@ -15,10 +16,6 @@ type Kind = keyof typeof actionSchemas;
 type Entry = z.infer<(typeof actionSchemas)[Kind]>;
 
 const kinds = Object.keys(actionSchemas) as Kind[];
-const microsecondsIn: Readonly<Record<string, number>> = { ms: 1e3, s: 1e6, m: 60e6, h: 3600e6 };
-
-const microseconds = (duration: string): number =>
-  Math.round(parseFloat(duration) * microsecondsIn[/[a-z]+/.exec(duration)![0]]!);
 
 /** Reads the set-ups and solutions of one YAML file. */
 export class ActionReader {
@@ -85,6 +82,7 @@ export class ActionReader {
       const site = { ...(hosts && { hosts }), ...(domain && { domain }), ...(trust && { caFile: trust }) };
       return port === 'off' ? { type: 'visitors' } : { type: 'visitors', port, ...site };
     }
+    if ('drills' in entry) return { type: 'drill.request' };
     if ('power' in entry) return { type: 'power', host: entry.host, on: entry.power === 'on' };
     if ('engine' in entry) return { type: 'engine', host: entry.host, running: entry.engine === 'start' };
     if ('disk' in entry) return { type: 'disk', host: entry.host, full: entry.disk === 'full' };

@@ -5,6 +5,8 @@ import type { QuestionData } from '../../lessons/formats/data.ts';
 import type { Text } from '../../i18n/text.ts';
 import { explain, withPeriod, type Code, type Flaw } from '../../validation/mistake.ts';
 import type { Path, YamlFile } from '../files/yaml-file.ts';
+import { drillCall, drillSchema } from './drills.ts';
+import { identifier } from './schemas.ts';
 
 /** The author's own words for a check. */
 export interface CheckWords {
@@ -20,10 +22,21 @@ export interface CheckTexts {
 
 const id = z.string().optional().describe('Gives the check the words of the <Check> with this ID.');
 
+const taughtIn = z
+  .array(identifier)
+  .min(1)
+  .optional()
+  .describe('The lessons that a step with drills points to while this check fails.');
+
 /** The kinds of check that only lessons have. The others are in `src/lessons/checks`. */
 export const checkSchemas = {
   question: z.strictObject({ question: z.string().describe('The learner has answered the <Question> with this ID.') }),
-  custom: z.strictObject({ custom: z.string().describe('A check that lab.ts exports in "checks".'), id }),
+  custom: z.strictObject({ custom: z.string().describe('A check that lab.ts exports in "checks".'), id, taughtIn }),
+  drill: z.strictObject({
+    drill: drillSchema.describe('A test of the design, in a copy of the lab.'),
+    id: id.unwrap().describe('The <Check> that says what it tests.'),
+    taughtIn,
+  }),
 };
 
 /** Reads the checks of one YAML file. */
@@ -31,8 +44,10 @@ export class CheckReader {
   readonly #file: YamlFile;
   readonly #hosts: readonly string[];
   readonly #hasLogic: boolean;
+  readonly #edition: string | undefined;
 
-  constructor(file: YamlFile, hosts: readonly string[], hasLogic: boolean) {
+  constructor(file: YamlFile, hosts: readonly string[], hasLogic: boolean, edition?: string) {
+    this.#edition = edition;
     this.#file = file;
     this.#hosts = hosts;
     this.#hasLogic = hasLogic;
@@ -54,15 +69,32 @@ export class CheckReader {
   readGoal(path: Path, values: readonly unknown[], texts: CheckTexts): { id?: string; call: CheckCall }[] {
     return values.flatMap((value, i) => {
       const at = [...path, i];
-      if (isPlain(value) && 'question' in value) return this.#question(at, value, texts) ?? [];
-      if (!isPlain(value) || !('id' in value)) return this.read(at, value).map((call) => ({ call }));
-      const { id: given, ...check } = value;
-      const name = String(given);
-      const call = allOf(this.read(at, check));
-      const words = texts.words(name);
-      if (!words) this.#file.report([...at, 'id'], `Add <Check id="${name}">…</Check> to the text, or remove this id.`);
-      return call && words ? { id: name, call: withWords(call, words) } : [];
+      if (!isPlain(value) || !('taughtIn' in value)) return this.#goalEntry(at, value, texts);
+      const { taughtIn: given, ...check } = value;
+      const lessons = this.#file.readAt([...at, 'taughtIn'], given, taughtIn) ?? [];
+      return this.#goalEntry(at, check, texts).map((each) => ({
+        ...each,
+        call: callOf('taughtIn', each.call, lessons),
+      }));
     });
+  }
+
+  #goalEntry(at: Path, value: unknown, texts: CheckTexts): { id?: string; call: CheckCall }[] {
+    if (isPlain(value) && 'question' in value) return [this.#question(at, value, texts) ?? []].flat();
+    if (!isPlain(value) || !('id' in value || 'drill' in value)) return this.read(at, value).map((call) => ({ call }));
+    const { id: given, ...check } = value;
+    const name = String(given);
+    const call = 'drill' in value ? this.#drill(at, value) : allOf(this.read(at, check));
+    const words = texts.words(name);
+    if (!words && 'id' in value)
+      this.#file.report([...at, 'id'], `Add <Check id="${name}">…</Check> to the text, or remove this id.`);
+    return call && words ? [{ id: name, call: withWords(call, words) }] : [];
+  }
+
+  #drill(path: Path, value: unknown): CheckCall | undefined {
+    const entry = this.#file.readAt(path, value, checkSchemas.drill);
+    const context = { file: this.#file, hosts: this.#hosts, edition: this.#edition };
+    return entry && drillCall(entry.id, [...path, 'drill'], entry.drill, context);
   }
 
   #question(path: Path, value: unknown, texts: CheckTexts): { id: string; call: CheckCall } | undefined {

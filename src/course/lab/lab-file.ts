@@ -23,8 +23,14 @@ export function openOptionalYaml(folder: Folder, name: string, mistakes: Mistake
   return new YamlFile(source, /^\s*[^\s#]/m.test(source.text) ? source.text : '{}');
 }
 
-export function labFile(yaml: YamlFile, folder: Folder, hosts: readonly string[], mistakes: Mistakes): LabFile {
-  const checks = new CheckReader(yaml, hosts, hasFile(folder, 'lab.ts'));
+export function labFile(
+  yaml: YamlFile,
+  folder: Folder,
+  hosts: readonly string[],
+  mistakes: Mistakes,
+  edition?: string,
+): LabFile {
+  const checks = new CheckReader(yaml, hosts, hasFile(folder, 'lab.ts'), edition);
   const files = new HostFiles(folder, mistakes);
   return { yaml, checks, files, actions: new ActionReader(yaml, hosts, checks, files) };
 }

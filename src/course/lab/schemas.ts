@@ -30,7 +30,7 @@ function isPattern(source: string): boolean {
   }
 }
 
-const text = z.union(
+export const text = z.union(
   [z.string().min(1), z.record(z.string(), z.string().min(1))],
   'must be text, or { en: …, ko: … }.',
 );
@@ -173,6 +173,23 @@ export const lessonLab = z.strictObject({
     .optional()
     .describe('How long the lesson takes. By default, three minutes per step.'),
   capstone: z.boolean().optional().describe('Marks the final, longer lesson of a course.'),
+  primer: z
+    .boolean()
+    .optional()
+    .describe(
+      'Makes it lesson 0: an optional one, which comes first and leaves the numbers of the others as they are.',
+    ),
+  project: z
+    .strictObject({
+      folder: z
+        .string()
+        .regex(/^(\/[\w.-]+){2,}$/, 'must be a folder such as /root/shop.')
+        .optional()
+        .describe("The folder on the first host that holds the learner's own files."),
+      continues: identifier.optional().describe('The earlier project whose files the learner starts with.'),
+    })
+    .optional()
+    .describe('Makes it a [project](#projects). Write `{}` if it has no files.'),
   highlights: z.array(z.string()).optional().describe('A few commands to show in the list of lessons.'),
   steps: z
     .record(z.string(), step)

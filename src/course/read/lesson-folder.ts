@@ -3,6 +3,7 @@ import type { LessonData } from '../../lessons/formats/data.ts';
 import type { Topology } from '../../lab/index.ts';
 import { fileWrites, hostNames, type CourseLab } from '../../lessons/model/course-lab.ts';
 import type { LessonDocument } from '../../lessons/model/document.ts';
+import type { Project } from '../../lessons/model/schema.ts';
 import { suggest } from '../../text/nearest.ts';
 import { hasFile, type Folder } from '../files/folder.ts';
 import { readRegistries } from '../lab/course-lab.ts';
@@ -76,8 +77,8 @@ export function readLessonFolder(folder: Folder, place: LessonPlace): LessonSour
     );
   if (mistakes.all.length > harmless) mistakes.throwIfAny();
 
-  const { number = place.number, minutes = texts.en.minutes, capstone, highlights } = entry!;
-  const lab = labFile(yaml, folder, hosts!, mistakes);
+  const { number = place.number, minutes = texts.en.minutes, capstone, primer, project, highlights } = entry!;
+  const lab = labFile(yaml, folder, hosts!, mistakes, place.edition);
   const setup = lab.actions.read(['setup'], entry!.setup);
   const own = readRegistries(yaml, place.courseLab?.own);
   const steps = mergeSteps(texts, entry!.steps ?? {}, { files, lab, hasLogic, hosts: hosts!, logins: own?.logins });
@@ -91,6 +92,8 @@ export function readLessonFolder(folder: Folder, place: LessonPlace): LessonSour
     title: mapLanguages(texts, ({ title }) => title),
     minutes: minutes ?? minutesPerStep * steps.length,
     ...(capstone && { capstone }),
+    ...(primer && { primer }),
+    ...(project && { project: project as Project }),
     ...(place.kind && { kind: place.kind }),
     start: start!,
     ...(own && { own }),

@@ -1,5 +1,6 @@
 import type { CheckDefinition, Sentences } from './define.ts';
 import { combinationWords } from './definitions/combinations.ts';
+import { drillWords } from './definitions/drills.ts';
 import * as library from './definitions/index.ts';
 import { sharedMessages, sharedTerms } from './shared/sentences.ts';
 
@@ -12,7 +13,7 @@ type Group = 'goals' | 'messages' | 'terms';
 
 /** The sentences of one group, in one table for each place that defines some. */
 export const sentenceTables = (group: Group): Sentences[] =>
-  [{ messages: sharedMessages, terms: sharedTerms }, combinationWords, ...definitions].map(
+  [{ messages: sharedMessages, terms: sharedTerms }, combinationWords, drillWords, ...definitions].map(
     (each: Partial<Record<Group, Sentences>>) => each[group] ?? {},
   );
 

@@ -10,6 +10,10 @@ export interface Judgement {
   readonly message?: Text;
   /** It isn't tried until the step's other checks hold, so it says nothing about what is wrong. */
   readonly waitsForOthers?: true;
+  /** For a drill that the learner has asked for. It's empty while the drill is under way. */
+  readonly result?: ProbeResult | undefined;
+  /** That result is of an earlier design. */
+  readonly isOutdated?: boolean;
 }
 
 /** What a check is evaluated on: the lab's present view, and the learner's answers by question. */
@@ -37,6 +41,8 @@ export interface Predicate {
   readonly call?: CheckCall;
   /** Absent if no command can tell whether it holds, as for checks that watch requests or the past. */
   readonly onRealSwarm?: RealCondition;
+  /** The IDs of the lessons that teach what it takes. */
+  readonly taughtIn?: readonly string[];
   /** Set for `ask`: the question to the learner. */
   readonly question?: Question;
   /** Set for predicates that are made of others. */

@@ -1,10 +1,12 @@
 import { asCommand } from './actions.ts';
+import { hasDrills } from './drills.ts';
 import type { Lesson, Step } from './schema.ts';
 
 /** The step that a learner repeats to review a lesson: by default the last one that they solve alone, in the terminal. */
 export const reviewedStep = (lesson: Lesson): Step | undefined =>
   lesson.steps.findLast(
-    ({ own, review = own, solution }) => review && solution.some((action) => asCommand(lesson, action)),
+    ({ own, review = own, solution, checks }) =>
+      review && !hasDrills({ checks }) && solution.some((action) => asCommand(lesson, action)),
   );
 
 /** A lesson's review task in each of its variants, as lessons of one step. Empty if the lesson has none. */

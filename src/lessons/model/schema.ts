@@ -142,6 +142,14 @@ export interface RemovedStep extends Pick<Step, 'id' | 'title' | 'checks'> {
   readonly movedTo?: { readonly lesson: string; readonly step: string };
 }
 
+/** A lesson that has no instructions, and tests what the learner builds. */
+export interface Project {
+  /** The folder on the first host that holds the learner's own files. */
+  readonly folder?: string;
+  /** The project whose files take the place of the author's in that folder, if the learner has passed it. */
+  readonly continues?: string;
+}
+
 export interface Lesson {
   /** Name of its folder, and last part of its page's address. */
   readonly id: string;
@@ -154,6 +162,9 @@ export interface Lesson {
   readonly minutes: number;
   /** The final lesson of the course, which may take longer than the others. */
   readonly capstone?: true;
+  /** An optional lesson before the first one, which readers know as lesson 0. */
+  readonly primer?: true;
+  readonly project?: Project;
   /** Absent in the lessons of the course. A challenge is made into a lesson by `asLesson`, a review task by `reviewTasks`. */
   readonly kind?: 'challenge' | 'guide' | 'review' | 'incident';
   readonly start: StartName | Topology;

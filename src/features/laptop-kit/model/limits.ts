@@ -68,6 +68,7 @@ export function limitOfAction(lesson: Lesson, action: Action, files?: ReadonlyMa
     case 'file.write':
     case 'request':
     case 'visitors':
+    case 'drill.request':
     case 'power':
     case 'engine':
       return undefined;

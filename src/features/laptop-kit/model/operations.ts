@@ -107,7 +107,7 @@ export abstract class OperationWriter {
       return this.observe(`curl -s -o /dev/null -w '%{http_code}' ${form}${action.url}`);
     }
     // Real hosts have no visitors. Where their requests matter, the caller adds a `curl` loop.
-    if (action.type === 'visitors') return;
+    if (action.type === 'visitors' || action.type === 'drill.request') return;
     if (action.type === 'power') return this.#power(action.host, action.on);
     if (action.type === 'engine') {
       this.#noteEngine(action.host, action.running);

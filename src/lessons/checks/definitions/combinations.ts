@@ -186,7 +186,11 @@ export const confirmed = (check: Predicate): Predicate =>
 
 /** Gives a check another goal, and optionally another message, where its own say too much or too little. */
 export const worded = (check: Predicate, words: Text, message?: Text): Predicate =>
-  amended({ ...check, words }, (judgement) => (judgement.met || !message ? judgement : { met: false, message }));
+  amended({ ...check, words }, (judgement) =>
+    judgement.met || !message ? judgement : { ...(judgement.result && judgement), met: false, message },
+  );
+
+export const taughtIn = (check: Predicate, lessons: readonly string[]): Predicate => ({ ...check, taughtIn: lessons });
 
 /** The learner has answered a question about the lab correctly. The correct option is computed when the answer is given. */
 export function ask(id: string, question: Question): Predicate {

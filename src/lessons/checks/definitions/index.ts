@@ -1,8 +1,9 @@
 /* Every check. A new one in any of these files needs no entry here, or anywhere else. */
 
 export * from './availability.ts';
-export { ask, both, confirmed, lasting, never, seen, worded } from './combinations.ts';
+export { ask, both, confirmed, lasting, never, seen, taughtIn, worded } from './combinations.ts';
 export * from './databases.ts';
+export { survives } from './drills.ts';
 export * from './files.ts';
 export * from './health.ts';
 export * from './hosts.ts';

@@ -28,7 +28,7 @@ class Batch {
   }
 
   get isTrial(): boolean {
-    return this.probes.some((probe) => 'trial' in probe);
+    return this.probes.some((probe) => 'trial' in probe || probe.type === 'drill');
   }
 
   invalidate(): void {
@@ -58,13 +58,16 @@ class Batch {
 
 /**
  * Files are read after each input and once a second. Commands cost a replay of the lab, so they run only while the step's other
- * checks hold: a second after each input, and then at growing intervals until they pass.
+ * checks hold: a second after each input, and then at growing intervals until they pass. Drills run when the learner
+ * asks for them, and their results stay until the next time.
  */
 export class StepPolling implements Polling {
   readonly #checks: readonly Predicate[];
   readonly #onResults: () => void;
   readonly #files: Batch;
   readonly #commands: Batch;
+  readonly #drills: Batch;
+  #isDrillRequested = false;
   /** For each check, whether it runs a command. */
   readonly #runsCommand: readonly boolean[];
   #view: View;
@@ -82,6 +85,7 @@ export class StepPolling implements Polling {
     this.#onResults = onResults;
     this.#files = new Batch(checks, 'file');
     this.#commands = new Batch(checks, 'command');
+    this.#drills = new Batch(checks, 'drill');
     this.#runsCommand = checks.map((check) => probesIn(check, 'command').length > 0);
     this.#view = start;
     this.#quietSince = start.clock.now;
@@ -92,7 +96,9 @@ export class StepPolling implements Polling {
   }
 
   resultOf(probe: Probe): ProbeResult | undefined {
-    const { probes, results } = probe.type === 'file' ? this.#files : this.#commands;
+    const { probes, results } = { file: this.#files, command: this.#commands, drill: this.#drills }[probe.type];
+    // A drill that is under way has a result without a report.
+    if (probe.type === 'drill' && !results && this.#isDrillRequested) return {};
     return results?.[probes.indexOf(probe)];
   }
 
@@ -101,7 +107,8 @@ export class StepPolling implements Polling {
     this.#view = view;
     const othersHeld = this.#othersHold;
     this.#othersHold = this.#checks.every(
-      ({ question }, i) => question !== undefined || this.#runsCommand[i] || verdicts[i]?.met,
+      ({ question, probe }, i) =>
+        question !== undefined || probe?.type === 'drill' || this.#runsCommand[i] || verdicts[i]?.met,
     );
     this.#commandsPass = verdicts.every(({ met }, i) => met || !this.#runsCommand[i]);
     if (this.#othersHold !== othersHeld) {
@@ -117,6 +124,11 @@ export class StepPolling implements Polling {
   }
 
   noteInput(input?: Input): void {
+    if (input?.type === 'drill.request') {
+      this.#isDrillRequested = true;
+      this.#drills.invalidate();
+      return this.#onResults();
+    }
     if (input && !mayChangeResults(input)) return;
     this.#files.invalidate();
     this.#commands.invalidate();
@@ -130,7 +142,9 @@ export class StepPolling implements Polling {
     const files = now >= (this.#files.startedAt ?? -Infinity) + second ? this.#files.start(now, this.#onResults) : [];
     const commands = this.#areCommandsDue(now) ? this.#commands.start(now, this.#onResults) : [];
     if (commands.length > 0) this.#probedView = this.#view;
-    return [...files, ...commands];
+    const { results, startedAt = -Infinity } = this.#drills;
+    const areDrillsDue = this.#isDrillRequested && !results && now >= startedAt + second;
+    return [...files, ...commands, ...(areDrillsDue ? this.#drills.start(now, this.#onResults) : [])];
   }
 
   #areCommandsDue(now: number): boolean {

@@ -1,0 +1,95 @@
+import { text, type Text } from '../../../i18n/text.ts';
+import { designOf } from '../../../lab/drill/design.ts';
+import type { Drill, DrillView, Probe } from '../../../lab/index.ts';
+import { met, unmet, type Judgement, type Predicate } from '../predicate.ts';
+import { StepPolling } from '../shared/polling.ts';
+
+/** The most customers who may notice, and the most orders that may be lost. */
+export interface Allowance {
+  readonly noticed?: number | undefined;
+  readonly lost: number;
+}
+
+const messages = {
+  drillNotRun: text('준비되면 테스트를 실행하세요.', "Run the test when you're ready."),
+  drillRunning: text('클러스터 사본에서 테스트하고 있어요…', 'Testing a copy of your cluster…'),
+  drillOutdated: text(
+    '테스트한 뒤에 서비스가 바뀌었어요. 테스트를 다시 실행하세요.',
+    "You've changed a service since the test, so run it again.",
+  ),
+  drillEndless: text(
+    '클러스터가 너무 바빠서 테스트를 끝내지 못했어요. 쉬지 않고 도는 반복문이 있는지 확인하세요.',
+    'The cluster was too busy for the test to finish. Look for a loop that never pauses.',
+  ),
+  drillStopped: text('이 항목에서 실패했어요: “{event}”', 'This part failed: “{event}”.'),
+  drillStoppedWith: text('이 항목에서 실패했어요: “{event}” {have}', 'This part failed: “{event}”. {have}'),
+  drillNoAnswer: text(
+    '장애를 일으키기도 전에 {port}번 포트에서 응답을 받지 못한 고객이 있었어요.',
+    'Even before anything went wrong, customers got no answer on port {port}.',
+  ),
+  drillErrors: text(
+    '장애를 일으키기도 전에 고객에게 오류가 났어요. 브라우저에서 페이지를 열거나 로그를 읽어 보세요.',
+    'Even before anything went wrong, customers got errors. Open the page in the browser, or read the logs.',
+  ),
+  drillWrongPage: text(
+    '{port}번 포트가 응답은 하지만, 페이지에 {want} 문구가 없거나 주문을 받지 않아요.',
+    "Port {port} answers, but the page doesn't show {want}, or doesn't take orders.",
+  ),
+  drillStillDown: text(
+    '테스트가 끝날 때까지 서비스가 정상으로 돌아오지 않았어요.',
+    'Customers were still being turned away when the test ended.',
+  ),
+  drillLostAny: text('주문 {n}건이 사라졌어요.', '{n} {n|order was|orders were} lost.'),
+  drillLost: text(
+    '주문 {n}건이 사라졌어요. {want}건 이하여야 해요.',
+    '{n} {n|order was|orders were} lost, and the limit is {want}.',
+  ),
+  drillNoticedAny: text('고객 {n}명이 오류를 겪었어요.', '{n} {n|customer|customers} noticed.'),
+  drillNoticed: text(
+    '고객 {n}명이 오류를 겪었어요. {want}명 이하여야 해요.',
+    '{n} {n|customer|customers} noticed, and the limit is {want}.',
+  ),
+};
+
+export const drillWords = { messages };
+
+function verdictOn(report: DrillView, { port, expect }: Drill, allowed: Allowance): Judgement {
+  const { end, failed, openedAt, lost, noticed } = report;
+  if (!end) return unmet(messages.drillEndless);
+  if (failed)
+    return unmet(failed.output ? messages.drillStoppedWith : messages.drillStopped, {
+      event: failed.title,
+      have: failed.output,
+    });
+  if (openedAt === undefined) {
+    if (end.failure === 'wrong page') return unmet(messages.drillWrongPage, { port, want: expect });
+    return unmet(end.failure === 'error' ? messages.drillErrors : messages.drillNoAnswer, { port });
+  }
+  if (end.failure) return unmet(messages.drillStillDown);
+  const tooMany = (n: number, want: number, any: Text, some: Text) => unmet(want === 0 ? any : some, { n, want });
+  if (lost > allowed.lost) return tooMany(lost, allowed.lost, messages.drillLostAny, messages.drillLost);
+  if (allowed.noticed === undefined || noticed <= allowed.noticed) return met;
+  return tooMany(noticed, allowed.noticed, messages.drillNoticedAny, messages.drillNoticed);
+}
+
+/** The cluster has passed a drill, and no service has been changed since. */
+export function survives(id: string, drill: Drill, allowed: Allowance): Predicate {
+  const probe: Probe = { type: 'drill', drill };
+  return {
+    name: `survives(${id})`,
+    probe,
+    createPolling: (...parts) => new StepPolling(...parts),
+    begin:
+      () =>
+      ({ now, resultOf }) => {
+        const result = resultOf?.(probe);
+        if (!result?.drill) return { ...unmet(result ? messages.drillRunning : messages.drillNotRun), result };
+        const isOutdated = result.drill.design !== designOf(now);
+        return {
+          ...(isOutdated ? unmet(messages.drillOutdated) : verdictOn(result.drill, drill, allowed)),
+          result,
+          isOutdated,
+        };
+      },
+  };
+}
