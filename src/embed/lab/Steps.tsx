@@ -13,6 +13,9 @@ import { GoalBox } from '../../ui/lesson/goal/GoalBox.tsx';
 import { textColumn } from '../../ui/lesson/steps/reading.ts';
 import { StepHelp } from '../../ui/lesson/goal/StepHelp.tsx';
 import { useWayForward } from '../../ui/lesson/steps/way-forward.ts';
+import { hasDrills } from '../../lessons/model/drills.ts';
+import { FramedDiagram } from '../../ui/embedded/FramedDiagram.tsx';
+import { DrillPanel } from '../../ui/project/DrillPanel.tsx';
 import { richText } from '../../ui/controls/RichText.tsx';
 import { conditions } from '../../ui/words/conditions.ts';
 import { fill } from '../../ui/words/index.ts';
@@ -76,7 +79,7 @@ function StepSection(props: Omit<Props, 'exercise'> & { step: Step; runner: Less
       </h2>
       {challenge && <Symptom by={challengeWords[locale].colleague} text={challenge.content.symptom[locale]} />}
       {own && <TextNodes nodes={own.body} scope={inStep} />}
-      {own && step.own && <p class="mute">{recallWords[locale].own}</p>}
+      {own && step.own && !lesson.project && <p class="mute">{recallWords[locale].own}</p>}
       {step.checks.length === 0 ? (
         step.predictions && <GoalBox locale={locale} step={step.id} goal={undefined} />
       ) : (
@@ -85,7 +88,11 @@ function StepSection(props: Omit<Props, 'exercise'> & { step: Step; runner: Less
           step={step.id}
           goal={step.goal[locale] === step.title[locale] ? '' : step.goal[locale]}
         >
-          <Checks rows={checksOf(page, step.id, checks)} t={t} />
+          {hasDrills(step) ? (
+            <DrillPanel step={step} words={checks} Diagram={FramedDiagram} />
+          ) : (
+            <Checks rows={checksOf(page, step.id, checks)} t={t} />
+          )}
           <div class="row step-help">
             <StepHelp step={step.id} menuId={`${step.id}-menu`} t={t} />
           </div>

@@ -25,6 +25,7 @@ import { Faults } from './map/faults.ts';
 import { Layout } from './layout.ts';
 import { DiagramState } from './diagrams/diagram-state.ts';
 import type { Screen } from './terminal/screen/screen.ts';
+import { OwnFiles } from '../project/own-files.ts';
 import { SafeStore } from '../storage/safe-store.ts';
 import { takeSnapshot } from './snapshot.ts';
 import { Transcript } from './terminal/transcript.ts';
@@ -76,6 +77,8 @@ export class LabPage {
   readonly fastForward: FastForward;
   readonly lesson: LessonRunner | undefined;
   readonly challenge: ChallengeAttempt | undefined;
+  /** Only in a project. */
+  readonly ownFiles: OwnFiles | undefined;
   readonly layout = new Layout();
   readonly drawn: DrawnView;
   readonly announcer: Announcer;
@@ -136,6 +139,7 @@ export class LabPage {
     this.challenge =
       lesson?.challenge &&
       new ChallengeAttempt(lesson.challenge, lab, this.lesson!, this.transcript, new SafeStore(this.store.values));
+    this.ownFiles = lesson?.content.project && new OwnFiles(lesson.content, new SafeStore(this.store.values));
     this.editor = new Editor(lab, this.layout, this.announcer, t);
     this.advice = new Advice(this);
     this.browser = new BrowserPane(lab);
@@ -180,6 +184,6 @@ export class LabPage {
   *#setUp(view: View): Walkthrough {
     let now = view;
     for (const input of this.#setup) now = yield { type: 'send', input };
-    if (this.lesson) yield* this.lesson.setUp(now);
+    if (this.lesson) yield* this.lesson.setUp(now, this.ownFiles?.setup(this.lesson.lesson.setup ?? []));
   }
 }

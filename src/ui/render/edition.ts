@@ -19,6 +19,9 @@ export interface OwnInterface {
   readonly script: { readonly file: string; readonly content: string };
 }
 
+/** A project has these, whichever lesson introduces them. */
+const projectControls: readonly Control[] = ['browser', 'editor'];
+
 /** A course in one language, as its pages show it. */
 export class Edition {
   /** The language of the lessons, and the first folder of their addresses. */
@@ -102,9 +105,9 @@ export class Edition {
   }
 
   /** The controls that a step hides. Where another course includes our lessons, they neither hide nor introduce any. */
-  hiddenControls({ id }: Lesson, step: string): Control[] {
+  hiddenControls({ id, project }: Lesson, step: string): Control[] {
     const lessons = this.lessons.filter((lesson) => this.#course.isBuiltIn || this.isOwn(lesson));
-    return hiddenControls(lessons, id, step);
+    return hiddenControls(lessons, id, step).filter((control) => !project || !projectControls.includes(control));
   }
 
   documentOf({ id }: Lesson): LessonDocument {

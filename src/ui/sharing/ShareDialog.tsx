@@ -17,13 +17,15 @@ import { isEmbeddable } from './is-embeddable.ts';
 /** The longest link that chat and mail programs do not cut. */
 const longestLink = 8192;
 
-/** What is shared in place of a lab whose own script and output have to stay private. */
+/** What is shared in place of the lab on the screen: a drill's replay, or a lab without its private parts. */
 export interface PublicCopy {
   readonly script: Script;
   /** The moment at which it opens, in microseconds since the Unix epoch. */
   readonly until: number;
   /** Tells the user how it differs from the lab on their screen. */
   readonly about: string;
+  /** Whether it still has what the user has typed, which may include secrets. */
+  readonly hasOwnInput?: boolean;
 }
 
 /** Makes a link or a file of the lab, in its present state or at an earlier moment. */
@@ -128,7 +130,7 @@ export default function ShareDialog(props: {
           onFocus={(event) => event.currentTarget.select()}
         />
       </label>
-      {!publicCopy && <SecretsWarning script={script} moments={moments} />}
+      {(!publicCopy || publicCopy.hasOwnInput) && <SecretsWarning script={script} moments={moments} />}
       {isTooLarge && <p role="alert">{w.tooLarge}</p>}
       {isLong && <p class="mute">{fill(w.tooLong, { n: size })}</p>}
       <div class="row">

@@ -30,6 +30,7 @@ export const importErrorWords = { en: en.importErrors, ko: ko.importErrors };
 export const answerWords = { en: en.answers, ko: ko.answers };
 export const recallWords = { en: en.recall, ko: ko.recall };
 export const finishWords = { en: en.finish, ko: ko.finish };
+export const projectWords = { en: en.project, ko: ko.project };
 export const cheatSheetWords = { en: en.cheatSheet, ko: ko.cheatSheet };
 export const challengeWords = { en: en.challenges, ko: ko.challenges };
 export const savedWorkWords = { en: en.savedWork, ko: ko.savedWork };

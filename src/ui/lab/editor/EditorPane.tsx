@@ -32,7 +32,9 @@ const home = '/root';
 /** Opens the lesson's own file, if there is one and the learner has not opened another. */
 function openFirst({ editor, lesson: runner, terminals }: LabPage): void {
   if (editor.opened.value || editor.folder.value.host !== '') return;
-  const own = runner?.lesson.setup?.find((action) => typeof action === 'object' && 'path' in action);
+  const { setup = [], project } = runner?.lesson ?? {};
+  const files = setup.filter((action) => typeof action === 'object' && 'path' in action);
+  const own = (project && files.find(({ path }) => /\.ya?ml$/.test(path))) ?? files[0];
   if (own) editor.open(own.host, own.path);
   else editor.showFolder(terminals.active, home);
 }

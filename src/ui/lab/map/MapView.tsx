@@ -14,6 +14,7 @@ import { fold } from './model/tasks.ts';
 import type { Drawing } from './shapes/drawing.ts';
 import { Shapes } from './shapes/Shapes.tsx';
 import { StartingHosts } from './StartingHosts.tsx';
+import { DrillStrip } from './visitors/DrillStrip.tsx';
 import { VisitorPaths } from './visitors/VisitorPaths.tsx';
 import { VisitorStrip } from './visitors/VisitorStrip.tsx';
 import { Wires } from './wires/Wires.tsx';
@@ -62,6 +63,7 @@ export function MapView({ hosts, view, palette, t, step, ...given }: Props): JSX
     <div class={isDense ? 'map many' : 'map'} style={{ '--n': count }} ref={map} onKeyDown={targets.onKeyDown}>
       <h2 class="vh">{t.map}</h2>
       <p class="vh">{t.mapHelp}</p>
+      {view?.drill && <DrillStrip drill={view.drill} />}
       {!view ? (
         <StartingHosts {...{ hosts, isDense, t }} />
       ) : picture ? (

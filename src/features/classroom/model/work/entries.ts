@@ -33,7 +33,7 @@ export const sumOfVersions = (entries: readonly { readonly version: number }[]):
 
 /** Whether a key belongs to a value that is copied. Settings, memberships and teachers' keys never are. */
 export const isValueName = (key: string): boolean =>
-  /^swarmbox:((progress|review|challenge|shift|on-call):|last-(lesson|day)$)/.test(key);
+  /^swarmbox:((progress|project|review|challenge|shift|on-call):|last-(lesson|day)$)/.test(key);
 
 /** Whether a key belongs to a lab that is copied. Earlier labs stay on their device. */
 export const isLabName = (key: string): boolean => !/^(swarmbox:|earlier\/)/.test(key);

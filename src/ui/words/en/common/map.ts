@@ -113,6 +113,15 @@ export const map = {
   message: 'Message',
   mapHelp: 'Use the arrow keys to move between hosts and tasks, Enter to show details and Esc to close them.',
   openPort: 'Open {address} in the browser',
+  drill: {
+    run: 'Run the test',
+    running: 'Testing…',
+    calm: 'Customers are shopping',
+    over: 'The test is over',
+    noticed: '{n} of {all} {all|customer|customers} noticed',
+    lost: '{n} of {all} {all|order|orders} lost',
+    unknown: 'orders out of reach',
+  },
   visitors: {
     title: 'Visitors',
     mesh: 'routing mesh',

@@ -122,6 +122,15 @@ export const map: typeof en.map = {
   message: '메시지',
   mapHelp: '방향키로 호스트와 태스크 사이를 이동해요. Enter를 누르면 자세한 정보가 열리고, Esc를 누르면 닫혀요.',
   openPort: '브라우저에서 {address} 열기',
+  drill: {
+    run: '테스트 실행',
+    running: '테스트 중…',
+    calm: '고객들이 쇼핑하고 있어요',
+    over: '테스트가 끝났어요',
+    noticed: '고객 {all}명 중 {n}명 오류',
+    lost: '주문 {all}건 중 {n}건 유실',
+    unknown: '주문 조회 불가',
+  },
   visitors: {
     title: '방문자',
     mesh: '라우팅 메시',

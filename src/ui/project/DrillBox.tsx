@@ -1,0 +1,64 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { SavedLab } from '../../client/storage/saved-lab.ts';
+import { Icon } from '../controls/icons.tsx';
+import { lazy } from '../controls/lazy.tsx';
+import { island, useLab, useLesson } from '../lab/context.tsx';
+import { DiagramView } from '../lab/diagrams/DiagramView.tsx';
+import { loadDiagram } from '../lab/diagrams/load.ts';
+import { pageAddress } from '../layout/site-root.ts';
+import { Checks } from '../lesson/goal/Checks.tsx';
+import type { Locale } from '../words/index.ts';
+import { commonWords, projectWords } from '../words/sections.ts';
+import { DrillPanel } from './DrillPanel.tsx';
+
+const ShareDialog = lazy(() => import('../sharing/ShareDialog.tsx'));
+
+/** A step's `DrillPanel` on the site. Until the page has its lab, it only lists the checks. */
+function DrillBox(props: {
+  locale: Locale;
+  step: string;
+  words: string[];
+  titles: Record<string, string>;
+}): JSX.Element {
+  const { locale, words, titles } = props;
+  const step = useLesson()?.lesson.steps.find(({ id }) => id === props.step);
+  const linkTo = (id: string) =>
+    titles[id] === undefined ? undefined : { title: titles[id], href: pageAddress(`${id}/`) };
+  if (step) return <DrillPanel {...{ step, words, linkTo, Diagram, Share }} />;
+  return (
+    <section class="box drills">
+      <header>{projectWords[locale].title}</header>
+      <div class="in">
+        <Checks
+          rows={words.map((each) => ({ words: each, isMet: false, isQuestion: false }))}
+          t={commonWords[locale]}
+        />
+      </div>
+    </section>
+  );
+}
+
+export default island(DrillBox);
+
+function Diagram(): JSX.Element {
+  const { drawn, t } = useLab();
+  return <DiagramView view={drawn.view} load={loadDiagram} t={t} />;
+}
+
+function Share({ replay }: { replay: SavedLab }): JSX.Element {
+  const { locale, t } = useLab();
+  const w = projectWords[locale];
+  const [isOpen, setOpen] = useState(false);
+  const { header, lines, now: until } = replay;
+  const [publicCopy] = useState({ script: { header, lines }, until, about: w.shared, hasOwnInput: true });
+  return (
+    <>
+      <button type="button" class="btn" onClick={() => setOpen(true)}>
+        <Icon name="link" size={14} />
+        {w.share}
+      </button>
+      {isOpen && <ShareDialog {...{ t, publicCopy }} name={undefined} onClose={() => setOpen(false)} />}
+    </>
+  );
+}

@@ -1,0 +1,114 @@
+import { render, type ComponentType, type JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { LabStore } from '../../client/storage/lab-store.ts';
+import { MemoryBackend } from '../../client/storage/memory.ts';
+import type { SavedLab } from '../../client/storage/saved-lab.ts';
+import type { DiagramName } from '../../lab/index.ts';
+import { second } from '../../lab/time.ts';
+import { Dialog } from '../controls/Dialog.tsx';
+import { Icon } from '../controls/icons.tsx';
+import { richText } from '../controls/RichText.tsx';
+import { LabContext } from '../lab/context.tsx';
+import { LabPage } from '../lab/lab-page.ts';
+import { projectWords } from '../words/sections.ts';
+import type { Requirement } from './requirements.ts';
+
+/** What differs between the site and an embed. Both are rendered with the replay's lab. */
+export interface ReplayParts {
+  Diagram: ComponentType;
+  Share?: ComponentType<{ replay: SavedLab }>;
+}
+
+interface Props extends ReplayParts {
+  requirement: Requirement;
+  diagram: DiagramName | undefined;
+  /** The page of the learner's own lab. */
+  own: LabPage;
+}
+
+/** A replay is sped up to take about this long. */
+const playTime = 20 * second;
+
+/** A drill is deterministic, so a lab that is opened where its counting began goes on just as it did. */
+function replayOf({ lab }: LabPage, { drill, report }: NonNullable<Requirement['run']>): SavedLab {
+  const { now: at, lines: seq } = report.start;
+  const lines = [...lab.lines.slice(0, seq), { at, seq, input: { type: 'drill', drill } as const }];
+  return { header: lab.header, lines, now: report.openedAt! };
+}
+
+/** Plays a drill in a lab of its own, in front of the learner's. */
+export function showReplay(props: Props): void {
+  // Inside the lesson's text, the diagram would get the styles of prose.
+  const container = document.body.appendChild(document.createElement('div'));
+  const close = (): void => {
+    render(null, container);
+    container.remove();
+  };
+  render(<DrillReplay {...props} onClose={close} />, container);
+}
+
+function DrillReplay({
+  own,
+  requirement,
+  diagram,
+  onClose,
+  Diagram,
+  Share,
+}: Props & { onClose: () => void }): JSX.Element {
+  const { locale, t } = own;
+  const w = projectWords[locale];
+  const { words, state, reason, run } = requirement;
+  const [start] = useState(() => replayOf(own, run!));
+  const [page] = useState(
+    () =>
+      new LabPage({
+        ...{ locale, start, diagram },
+        name: 'drill',
+        header: start.header,
+        connect: own.lab.connect,
+        store: new LabStore(new MemoryBackend()),
+        isReadOnly: true,
+        capabilities: { canInjectFaults: false },
+      }),
+  );
+  const { lab } = page;
+  const length = run!.report.end!.at - start.now;
+  useEffect(() => {
+    // Two diagrams would share the IDs of their menus.
+    own.layout.mapCover.value = <div />;
+    lab.time.setSpeed(Math.max(1, Math.round(length / playTime)));
+    void page.open();
+    return () => {
+      lab.close();
+      own.layout.mapCover.value = undefined;
+    };
+  }, [own, page, lab, length]);
+  const { view } = page.drawn;
+  const isOver = view?.drill?.end !== undefined;
+  useEffect(() => lab.time.setPaused(isOver), [lab, isOver]);
+  const { isPaused } = lab.time;
+  return (
+    <Dialog locale={locale} title={words.replaceAll('`', '')} onClose={onClose}>
+      <LabContext.Provider value={page}>
+        <div class="drill-replay">
+          <p class="drill-verdict" data-state={state}>
+            <b>{{ met: w.passed, failed: w.failed, open: '' }[state]}</b> {richText(reason ?? w.replay)}
+          </p>
+          <div class="drill-picture">{lab.phase.is === 'failed' ? <p role="alert">{t.failed}</p> : <Diagram />}</div>
+          <div class="row">
+            <button
+              type="button"
+              class="btn"
+              onClick={() => (isOver ? lab.show(start) : lab.time.setPaused(!isPaused))}
+            >
+              <Icon name={isOver ? 'reset' : isPaused ? 'play' : 'pause'} size={14} />
+              {isOver ? w.again : isPaused ? t.resume : t.pause}
+            </button>
+            <progress class="grow" aria-label={w.progress} max={length} value={(view?.clock.now ?? 0) - start.now} />
+            {Share && <Share replay={start} />}
+          </div>
+        </div>
+      </LabContext.Provider>
+    </Dialog>
+  );
+}

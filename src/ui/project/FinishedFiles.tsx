@@ -1,0 +1,49 @@
+import type { JSX } from 'preact';
+import { useContext, useEffect, useState } from 'preact/hooks';
+import { Icon } from '../controls/icons.tsx';
+import { richText } from '../controls/RichText.tsx';
+import { saveFile } from '../controls/save-file.ts';
+import { island, LabContext } from '../lab/context.tsx';
+import { fill, type Locale } from '../words/index.ts';
+import { projectWords } from '../words/sections.ts';
+import { collectFiles, folderLimits } from './collect-files.ts';
+import type { ProjectFiles } from './own-files.ts';
+
+async function saveZip(name: string, files: ProjectFiles): Promise<void> {
+  const { strToU8, zipSync } = await import('fflate');
+  const entries = Object.entries(files).map(([path, content]) => [`${name}/${path}`, strToU8(content)] as const);
+  saveFile(`${name}.zip`, zipSync(Object.fromEntries(entries)), 'application/zip');
+}
+
+/** Keeps a project's files for the next one whenever its last goal is met, and offers them as a download. */
+function FinishedFiles({ locale, folder }: { locale: Locale; folder: string }): JSX.Element {
+  const { lab, ownFiles, lesson: runner } = useContext(LabContext) ?? {};
+  const [problem, setProblem] = useState<'tooLarge' | 'notKept' | 'notSaved'>();
+  const w = projectWords[locale].files;
+  const isPassed = lab?.phase.is === 'live' && runner?.resultsOf(runner.lesson.steps.at(-1)!.id)?.met === true;
+  useEffect(() => {
+    if (!isPassed) return;
+    void collectFiles(lab, folder).then((files) => {
+      if (files) setProblem(files === 'too large' ? 'tooLarge' : ownFiles!.keep(files) ? undefined : 'notKept');
+    });
+  }, [isPassed, lab, folder, ownFiles]);
+  const download = async (): Promise<void> => {
+    const files = lab && (await collectFiles(lab, folder));
+    setProblem(files === 'too large' ? 'tooLarge' : files ? undefined : 'notSaved');
+    if (typeof files === 'object') await saveZip(folder.split('/').at(-1)!, files);
+  };
+  return (
+    <div class="finished-files needs-js">
+      <button type="button" class="btn" onClick={() => void download().catch(() => setProblem('notSaved'))}>
+        <Icon name="save" size={14} />
+        {w.download}
+      </button>
+      <p role="alert">
+        {problem &&
+          richText(fill(w[problem], { folder, n: folderLimits.entries, size: folderLimits.characters / 1000 }))}
+      </p>
+    </div>
+  );
+}
+
+export default island(FinishedFiles);

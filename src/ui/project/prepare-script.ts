@@ -1,0 +1,72 @@
+import type { NodeView, SwarmView, View } from '../../lab/index.ts';
+import { shellWord } from '../../shell/shell-word.ts';
+
+export const prepareScriptName = 'prepare-swarm.sh';
+
+const command = (...words: string[]): string => words.map(shellWord).join(' ');
+
+const isByHand = ({ labels }: { labels: Readonly<Record<string, string>> }): boolean =>
+  !Object.hasOwn(labels, 'com.docker.stack.namespace');
+
+function formSwarm(nodes: readonly NodeView[], { name, address }: View['hosts'][string]): string[] {
+  const join = ({ hostname, role }: NodeView): string =>
+    `  ${command('ssh', hostname)} docker swarm join --token "$(docker swarm join-token -q ${role})" ${address}:2377`;
+  return [
+    'if ! docker node ls >/dev/null 2>&1; then',
+    `  docker swarm init --advertise-addr ${address}`,
+    ...nodes.filter(({ hostname }) => hostname !== name).map(join),
+    'fi',
+  ];
+}
+
+function nodeSettings({ hostname, labels, availability }: NodeView): string[] {
+  const options = Object.entries(labels).map(([key, value]) => `--label-add ${shellWord(`${key}=${value}`)}`);
+  if (availability !== 'active') options.push(`--availability ${availability}`);
+  return options.length > 0 ? [`docker node update ${options.join(' ')} ${shellWord(hostname)}`] : [];
+}
+
+function objects({ networks, configs, secrets }: SwarmView): string[] {
+  const ownSecrets = Object.values(secrets).filter(isByHand);
+  return [
+    ...Object.values(networks)
+      .filter(({ driver, ingress, isOfStack }) => driver === 'overlay' && !ingress && !isOfStack)
+      .map(
+        ({ name, attachable, internal }) =>
+          `docker network create -d overlay ${attachable ? '--attachable ' : ''}${internal ? '--internal ' : ''}${shellWord(name)}`,
+      ),
+    ...Object.values(configs)
+      .filter(isByHand)
+      .map(({ name, data }) => `echo ${data} | base64 -d | docker config create ${shellWord(name)} -`),
+    ...(ownSecrets.length > 0
+      ? ["# A secret can't be read back, so these get a new value.", 'value=$(openssl rand -hex 16)']
+      : []),
+    ...ownSecrets.map(({ name }) => `printf %s "$value" | docker secret create ${shellWord(name)} -`),
+  ];
+}
+
+/** Swarm rejects a task if the source of a bind mount doesn't exist. */
+function bindSources({ containers }: View): string[] {
+  const lines = Object.values(containers)
+    .filter(({ taskId, state }) => taskId !== undefined && state === 'running')
+    .flatMap(({ host, mounts }) =>
+      mounts
+        .filter(({ Type, Source }) => Type === 'bind' && !Source.endsWith('docker.sock'))
+        .map(({ Source }) => command('ssh', host, `test -e ${shellWord(Source)} || mkdir -p ${shellWord(Source)}`)),
+    );
+  return [...new Set(lines)];
+}
+
+/** A script for the first host, which gives new hosts whatever a stack file may rely on in this lab, but doesn't describe. */
+export function prepareScript(view: View, swarm: SwarmView): string {
+  const nodes = Object.values(swarm.nodes)
+    .filter(({ state }) => state === 'ready')
+    .sort((a, b) => a.createdAt - b.createdAt);
+  const parts = [
+    ['# Prepares new hosts for your stack. Swarmbox writes this file from what you have set up by hand.'],
+    formSwarm(nodes, Object.values(view.hosts)[0]!),
+    nodes.flatMap(nodeSettings),
+    objects(swarm),
+    bindSources(view),
+  ];
+  return `${parts.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n')}\n`;
+}

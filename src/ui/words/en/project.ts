@@ -1,0 +1,31 @@
+/** Projects: their tests, the replays of those, and the learner's files. */
+export const project = {
+  title: 'What the test checks',
+  about: 'It runs on a copy of your cluster, so try as often as you like.',
+  unsaved: 'The editor has unsaved changes, which the test won’t see.',
+  tested: 'The test is over: {n} of {all} checks passed.',
+  passed: 'Passed.',
+  failed: 'Failed.',
+  taughtIn: 'Lessons that help:',
+  watch: 'Watch',
+  replay: 'This is what happened to the copy of your cluster.',
+  again: 'Play again',
+  progress: 'Progress of the replay',
+  share: 'Share the replay',
+  shared: 'Whoever opens this link watches the same test on your cluster. They can also see your commands and files.',
+  files: {
+    startedWith: {
+      own: 'These are new servers, set up with your own files from the last project.',
+      provided: 'You’re starting from the sample solution to the last project.',
+    },
+    startWith: { own: 'Use my files instead', provided: 'Use the sample solution instead' },
+    confirm:
+      'The project starts over on new servers. Your files from the last project are kept, so you can switch back.',
+    startOver: 'Start over',
+    download: 'Download your files',
+    tooLarge:
+      '`{folder}` has more than {n} files or {size} KB, so it can’t be downloaded or kept for the next project. Move out what you don’t need, and run the test again.',
+    notKept: 'This browser couldn’t store your files for the next project. Download them to keep a copy.',
+    notSaved: 'The download didn’t work. Please try again.',
+  },
+};

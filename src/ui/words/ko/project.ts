@@ -1,0 +1,32 @@
+import type * as en from '../en/project.ts';
+
+export const project: typeof en.project = {
+  title: '테스트 항목',
+  about: '클러스터의 사본에서 실행하니 몇 번이든 해 보세요.',
+  unsaved: '편집기에 저장하지 않은 내용은 테스트에 반영되지 않아요.',
+  tested: '테스트가 끝났어요. {all}개 항목 중 {n}개를 통과했어요.',
+  passed: '통과했어요.',
+  failed: '실패했어요.',
+  taughtIn: '도움이 되는 수업:',
+  watch: '리플레이 보기',
+  replay: '클러스터 사본에서 일어난 일을 보여 드려요.',
+  again: '다시 재생',
+  progress: '리플레이 진행률',
+  share: '리플레이 공유',
+  shared: '링크를 여는 사람은 같은 클러스터에서 같은 테스트를 보게 돼요. 입력한 명령과 파일도 함께 공유돼요.',
+  files: {
+    startedWith: {
+      own: '지난 프로젝트에서 직접 만든 파일로 새 서버를 준비했어요.',
+      provided: '지난 프로젝트의 예시 답안에서 시작해요.',
+    },
+    startWith: { own: '내 파일로 시작하기', provided: '예시 답안으로 시작하기' },
+    confirm:
+      '새 서버에서 프로젝트를 처음부터 시작해요. 지난 프로젝트의 내 파일은 남아 있어서 언제든 다시 바꿀 수 있어요.',
+    startOver: '처음부터 시작',
+    download: '내 파일 내려받기',
+    tooLarge:
+      '`{folder}` 폴더가 파일 {n}개 또는 {size}KB를 넘어서 내려받거나 다음 프로젝트로 가져갈 수 없어요. 필요 없는 파일을 옮기고 테스트를 다시 실행하세요.',
+    notKept: '다음 프로젝트에서 쓸 파일을 브라우저에 저장하지 못했어요. 내려받아서 보관하세요.',
+    notSaved: '내려받지 못했어요. 다시 시도해 주세요.',
+  },
+};
