@@ -17,6 +17,7 @@ parts:
       - first-swarm
       - services-and-tasks
       - service-modes
+      - shop-servers
   - title:
       en: Part 2 · Failure and change
       ko: 2부 장애와 변화
@@ -31,6 +32,7 @@ parts:
       - failed-updates
       - health-checks
       - stacks
+      - shop-releases
   - title:
       en: Part 3 · Configuration and data
       ko: 3부 설정과 데이터
@@ -41,6 +43,7 @@ parts:
       - secrets
       - configs
       - volumes
+      - shop-orders
   - title:
       en: Part 4 · Networks
       ko: 4부 네트워크
@@ -51,6 +54,7 @@ parts:
       - ingress
       - overlay-networks
       - service-discovery
+      - shop-payments
   - title:
       en: Part 5 · Operating
       ko: 5부 운영
@@ -64,6 +68,7 @@ parts:
       - jobs
       - quorum
       - operations
+      - shop-vacation
   - title:
       en: Part 6 · At work
       ko: 6부 실무
@@ -76,6 +81,7 @@ parts:
       - upgrades
       - watching
       - network-faults
+      - shop-production
   - title:
       en: Capstone
       ko: 마무리

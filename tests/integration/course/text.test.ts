@@ -149,6 +149,7 @@ describeLessons(({ lesson, texts: documents }) => {
 
   it('ends in a task of its own', () => {
     // The first lesson ends with the swarm's recovery, which the learner only has to watch.
+    if (lesson.project) return expect(lesson.steps.filter(({ own }) => !own)).toEqual([]);
     if (lesson.kind || lesson.capstone || lesson.id === 'first-swarm') return;
     expect(lesson.steps.filter((step) => step.own).map(({ id }) => id)).toEqual(['on-your-own']);
     expect(lesson.steps.at(-1)?.id).toBe('on-your-own');

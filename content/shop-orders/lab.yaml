@@ -1,0 +1,72 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 32
+minutes: 20
+project: { folder: /root/shop, continues: shop-releases }
+hosts: [swarm-manager, swarm-worker1, swarm-worker2, { name: office, address: 192.168.99.107 }]
+swarm: [swarm-manager, swarm-worker1, swarm-worker2]
+setup:
+  - host: office
+    run: docker run -d --name orders --restart always -p 5432:5432 -e POSTGRES_HOST_AUTH_METHOD=trust postgres:16
+  # These may be the learner's files, so nothing here waits for them to work.
+  - test ! -e shop/prepare-swarm.sh || sh shop/prepare-swarm.sh
+  - docker stack deploy -d -c shop/stack.yml shop
+  - sleep 30
+  - visitors: 80
+
+steps:
+  move:
+    own: true
+    diagram: data
+    setup:
+      - { file: /root/shop/products.txt, from: products.txt }
+    checks:
+      - { id: database, tasks: shop_db, node: swarm-worker2, running: 1, taughtIn: [volumes] }
+      - id: hidden
+        taughtIn: [secrets]
+        all:
+          - { service: shop_db, password-in-env: false }
+          - { service: shop_web, password-in-env: false }
+      - id: office
+        taughtIn: [secrets, configs]
+        drill:
+          expect: Green tea
+          orders: /api/orders
+          noticed: 0
+          before: &deploy
+            - title:
+                {
+                  en: '`stack.yml` deploys and all its services start',
+                  ko: '`stack.yml`을 배포하면 모든 서비스가 시작돼요',
+                }
+              run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
+          events:
+            - title: { en: '`office` loses power', ko: '`office`의 전원이 꺼져요' }
+              power: off
+              host: office
+              wait: 10s
+            - title: { en: The database turns away a wrong password, ko: 데이터베이스가 틀린 비밀번호를 거부해요 }
+              run: |
+                export DOCKER_HOST=ssh://$(docker service ps -f desired-state=running --format '{{.Node}}' shop_db)
+                docker exec -e PGPASSWORD=a-wrong-guess $(docker ps -qf name=shop_db) psql -h db -U postgres -c 'SELECT 1' 2>&1 | grep -q 'authentication failed'
+            - title: { en: Its password is kept in a secret, ko: 비밀번호가 시크릿에 들어 있어요 }
+              run: docker service inspect shop_db | grep -q SecretName
+      - id: reboot
+        taughtIn: [volumes]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          before: *deploy
+          events:
+            - title: { en: '`swarm-worker2` loses power', ko: '`swarm-worker2`의 전원이 꺼져요' }
+              power: off
+              host: swarm-worker2
+              wait: 30s
+            - title: { en: '`swarm-worker2` starts again', ko: '`swarm-worker2`의 전원이 다시 켜져요' }
+              power: on
+              host: swarm-worker2
+              wait: 30s
+    solution:
+      - { file: /root/shop/stack.yml, from: solution/stack.yml }
+      - { file: /root/shop/db_password.txt, from: solution/db_password.txt }
+      - docker stack deploy --detach=false --prune -c shop/stack.yml shop
+      - drills: run

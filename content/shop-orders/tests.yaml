@@ -1,0 +1,86 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+move:
+  alternatives:
+    # A bind mount, a node label, and a secret and a config made by hand
+    - - echo oolong-at-five | docker secret create pw -
+      - docker config create catalog shop/products.txt
+      - docker node update --label-add disk=mirrored swarm-worker2
+      - ssh swarm-worker2 mkdir -p /srv/orders
+      - file: /root/shop/stack.yml
+        content: |
+          services:
+            web:
+              image: demo/shop:1.1
+              ports: ['80:80']
+              environment: [DB_HOST=shop_db, DB_USER=shop, DB_PASSWORD_FILE=/run/secrets/pw]
+              secrets: [pw]
+              configs: [{ source: catalog, target: /etc/shop/products.txt }]
+              deploy: { replicas: 2 }
+            db:
+              image: postgres:15-alpine
+              environment: [POSTGRES_USER=shop, POSTGRES_PASSWORD_FILE=/run/secrets/pw]
+              secrets: [pw]
+              volumes: ['/srv/orders:/var/lib/postgresql/data']
+              deploy: { placement: { constraints: [node.labels.disk == mirrored] } }
+          secrets: { pw: { external: true } }
+          configs: { catalog: { external: true } }
+      - docker stack deploy -d --prune -c shop/stack.yml shop
+      - drills: run
+  nearMisses:
+    # No volume
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - { file: /root/shop/db_password.txt, from: solution/db_password.txt }
+        - sed -i '/postgresql.data/d' shop/stack.yml
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: reboot
+    # The database may move away from its volume
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - { file: /root/shop/db_password.txt, from: solution/db_password.txt }
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - sleep 30
+        - sed -i 's/node.hostname == swarm-worker2/node.role == worker/' shop/stack.yml
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: reboot
+    # The shop still uses the office PC
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - { file: /root/shop/db_password.txt, from: solution/db_password.txt }
+        - "sed -i 's/DB_HOST: db/DB_HOST: 192.168.99.107/' shop/stack.yml"
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: office
+    # The password is in a variable
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - { file: /root/shop/db_password.txt, from: solution/db_password.txt }
+        - "sed -i 's/PASSWORD_FILE: .*/PASSWORD: oolong/' shop/stack.yml"
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: hidden
+    # No password at all
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - { file: /root/shop/db_password.txt, from: solution/db_password.txt }
+        - "sed -i 's/POSTGRES_PASSWORD_FILE: .*/POSTGRES_HOST_AUTH_METHOD: trust/' shop/stack.yml"
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: office
+    # The shop doesn't find its list of products
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - { file: /root/shop/db_password.txt, from: solution/db_password.txt }
+        - "sed -i 's,/etc/shop/,/,' shop/stack.yml"
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: office
+  expects:
+    - run: curl -s -d Mug 192.168.99.101/api/orders
+      stdout: Saved Mug
+    - run: curl -s 192.168.99.103/api/orders
+      stdout: Mug
+    - run: curl -s 192.168.99.101
+      stdout: Green tea

@@ -1,0 +1,4 @@
+groups:
+  - name: shop
+    rules:
+      # When should it raise an alert?

@@ -1,0 +1,107 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 35
+minutes: 40
+project: { folder: /root/shop, continues: shop-vacation }
+hosts: [swarm-manager, swarm-worker1, swarm-worker2, swarm-manager2, swarm-manager3]
+setup:
+  # These may be the learner's files, so nothing here waits for them to work.
+  - test ! -e shop/prepare-swarm.sh || sh shop/prepare-swarm.sh
+  - docker stack deploy -d -c shop/stack.yml shop
+  - sleep 30
+  - visitors: 80
+
+steps:
+  proxy:
+    own: true
+    diagram: routes
+    checks:
+      - { id: private, service: shop_web, publish: none, taughtIn: [front-door] }
+      - id: release
+        taughtIn: [front-door, delivery]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          noticed: 0
+          before: &deploy
+            - title:
+                {
+                  en: '`stack.yml` deploys and all its services start',
+                  ko: '`stack.yml`을 배포하면 모든 서비스가 시작돼요',
+                }
+              run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
+          events:
+            - title: { en: The blog answers at `/blog`, ko: '`/blog`에서 블로그가 응답해요' }
+              run: for n in 1 2 3; do curl -sL -m 3 192.168.99.10$n/blog; done | grep -q '^web 1\.'
+              within: 30s
+            - title: { en: Version 1.1 goes out, ko: 1.1 버전을 배포해요 }
+              run: docker service update --quiet --force --image demo/shop:1.1 shop_web
+    solution:
+      - { file: /root/shop/stack.yml, from: proxy/stack.yml }
+      - docker service update -d --publish-rm 80 shop_web
+      - docker stack deploy --detach=false --prune -c shop/stack.yml shop
+      - drills: run
+
+  alert:
+    own: true
+    diagram: replicas
+    setup:
+      - { file: /root/shop/prometheus/prometheus.yml, from: prometheus.yml }
+      - { file: /root/shop/prometheus/rules.yml, from: rules.yml }
+    checks:
+      - { id: running, service: shop_prometheus, running: all, taughtIn: [watching] }
+      - id: alert
+        taughtIn: [watching]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          before: *deploy
+          events:
+            - title: { en: No alert fires while all is well, ko: 정상일 때는 알림이 울리지 않아요 }
+              run: sleep 20; curl -sS -m 5 127.0.0.1:9090/api/v1/alerts | grep success | grep -qv '"state":"firing"'
+              within: 1m
+            - title: { en: The database stops, ko: 데이터베이스가 멈춰요 }
+              run: docker service scale --detach shop_db=0
+              wait: 5s
+            - title: { en: An alert fires within two minutes, ko: 2분 안에 알림이 울려요 }
+              run: curl -sS -m 5 127.0.0.1:9090/api/v1/alerts | grep -q '"state":"firing"'
+              within: 2m
+            - title: { en: The database starts again, ko: 데이터베이스가 다시 시작돼요 }
+              run: docker service scale shop_db=1
+            - title: { en: The alert clears, ko: 알림이 해제돼요 }
+              run: curl -sS -m 5 127.0.0.1:9090/api/v1/alerts | grep success | grep -qv '"state":"firing"'
+              within: 3m
+    solution:
+      - { file: /root/shop/stack.yml, from: alert/stack.yml }
+      - { file: /root/shop/prometheus/prometheus.yml, from: alert/prometheus.yml }
+      - { file: /root/shop/prometheus/rules.yml, from: alert/rules.yml }
+      - docker stack deploy --detach=false --prune -c shop/stack.yml shop
+      - drills: run
+
+  backup:
+    own: true
+    diagram: data
+    checks:
+      - { id: script, file: /root/shop/restore.sh, taughtIn: [upgrades] }
+      - id: fire
+        taughtIn: [volumes, stack-data, upgrades]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          lost: 40
+          before: *deploy
+          events:
+            - title: { en: Customers shop for two minutes, ko: 고객들이 2분 동안 주문해요 }
+              wait: 2m
+            - title: { en: '`swarm-worker2` is lost along with its disk', ko: '`swarm-worker2`를 디스크와 함께 잃어요' }
+              power: off
+              host: swarm-worker2
+              wait: 70s
+            - title: { en: '`restore.sh` runs without an error', ko: '`restore.sh`가 오류 없이 끝나요' }
+              run: cd shop && bash restore.sh
+              wait: 20s
+    solution:
+      - { file: /root/shop/stack.yml, from: backup/stack.yml }
+      - { file: /root/shop/backup.sh, from: backup/backup.sh }
+      - { file: /root/shop/restore.sh, from: backup/restore.sh }
+      - docker stack deploy --detach=false --prune -c shop/stack.yml shop
+      - drills: run

@@ -1,0 +1,144 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+proxy:
+  alternatives:
+    # nginx with a config
+    - - file: /root/shop/proxy.conf
+        content: |
+          server {
+            location / { proxy_pass http://web; }
+            location /blog { proxy_pass http://blog; }
+          }
+      - { file: /root/shop/stack.yml, from: proxy/stack.yml }
+      - sed -i '/labels:/d; /traefik\./d; /command:/d; /- --/d; s/traefik:v3.6/nginx:1.27/' shop/stack.yml
+      - "sed -i 's,volumes: .*docker.sock.*,configs: [{ source: proxy\\, target: /etc/nginx/conf.d/default.conf }],' shop/stack.yml"
+      - "sed -i '/demo.web/,/deploy/{/deploy/d}' shop/stack.yml"
+      - "echo '  proxy: { file: proxy.conf }' >> shop/stack.yml"
+      - docker service update -d --publish-rm 80 shop_web
+      - docker stack deploy -d --prune -c shop/stack.yml shop
+      - drills: run
+  nearMisses:
+    # The proxy keeps sending requests to tasks that are gone
+    - actions:
+        - { file: /root/shop/stack.yml, from: proxy/stack.yml }
+        - sed -i '/lbswarm/d' shop/stack.yml
+        - docker service update -d --publish-rm 80 shop_web
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: release
+    # No proxy
+    - actions:
+        - drills: run
+      unmet: private
+    # No route to the blog
+    - actions:
+        - { file: /root/shop/stack.yml, from: proxy/stack.yml }
+        - "sed -i 's,`/blog`,`/news`,' shop/stack.yml"
+        - docker service update -d --publish-rm 80 shop_web
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: release
+  expects:
+    - run: curl -s -d Mug 192.168.99.101/api/orders
+      stdout: Saved Mug
+    - run: curl -s 192.168.99.103/api/orders
+      stdout: Mug
+    - run: curl -s 192.168.99.101/blog
+      stdout: web 1.0
+
+alert:
+  alternatives:
+    # Through the virtual IP, and by the metric that goes missing
+    - - { file: /root/shop/stack.yml, from: alert/stack.yml }
+      - { file: /root/shop/prometheus/prometheus.yml, from: alert/prometheus.yml }
+      - { file: /root/shop/prometheus/rules.yml, from: alert/rules.yml }
+      - file: /root/shop/prometheus/prometheus.yml
+        content: |
+          global: { scrape_interval: 15s, evaluation_interval: 15s }
+          rule_files: [rules.yml]
+          scrape_configs:
+            - job_name: shop
+              static_configs: [{ targets: ['web:80'] }]
+      - "sed -i 's/expr: .*/expr: absent(shop_orders)/' shop/prometheus/rules.yml"
+      - docker stack deploy -d --prune -c shop/stack.yml shop
+      - drills: run
+  nearMisses:
+    # The shop's tasks stay up without their database
+    - actions:
+        - { file: /root/shop/stack.yml, from: alert/stack.yml }
+        - { file: /root/shop/prometheus/prometheus.yml, from: alert/prometheus.yml }
+        - { file: /root/shop/prometheus/rules.yml, from: alert/rules.yml }
+        - "sed -i 's/expr: .*/expr: up == 0/' shop/prometheus/rules.yml"
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: alert
+    # An alert that always fires
+    - actions:
+        - { file: /root/shop/stack.yml, from: alert/stack.yml }
+        - { file: /root/shop/prometheus/prometheus.yml, from: alert/prometheus.yml }
+        - { file: /root/shop/prometheus/rules.yml, from: alert/rules.yml }
+        - "sed -i 's/expr: .*/expr: shop_database_up/' shop/prometheus/rules.yml"
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: alert
+    # An alert that comes too late
+    - actions:
+        - { file: /root/shop/stack.yml, from: alert/stack.yml }
+        - { file: /root/shop/prometheus/prometheus.yml, from: alert/prometheus.yml }
+        - { file: /root/shop/prometheus/rules.yml, from: alert/rules.yml }
+        - "sed -i 's/for: .*/for: 5m/' shop/prometheus/rules.yml"
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: alert
+
+backup:
+  alternatives:
+    # Dumps in a folder of the manager, from which a new database initializes itself
+    - - { file: /root/shop/stack.yml, from: backup/stack.yml }
+      - { file: /root/shop/backup.sh, from: backup/backup.sh }
+      - { file: /root/shop/restore.sh, from: backup/restore.sh }
+      - mkdir /srv/backups
+      - "sed -i 's,backups:/backups,/srv/backups:/backups,' shop/stack.yml"
+      - file: /root/shop/restore.sh
+        content: |
+          docker config create orders /srv/backups/shop.sql
+          docker service update --config-add source=orders,target=/docker-entrypoint-initdb.d/orders.sql \
+            --constraint-rm 'node.hostname == swarm-worker2' --constraint-add node.hostname==swarm-manager shop_db
+      - docker stack deploy -d --prune -c shop/stack.yml shop
+      - drills: run
+  nearMisses:
+    # A failed dump overwrites the last good one
+    - actions:
+        - { file: /root/shop/stack.yml, from: backup/stack.yml }
+        - { file: /root/shop/backup.sh, from: backup/backup.sh }
+        - { file: /root/shop/restore.sh, from: backup/restore.sh }
+        - "sed -i 's,> .*,> /backups/shop.sql,' shop/backup.sh"
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: fire
+    # One backup an hour
+    - actions:
+        - { file: /root/shop/stack.yml, from: backup/stack.yml }
+        - { file: /root/shop/backup.sh, from: backup/backup.sh }
+        - { file: /root/shop/restore.sh, from: backup/restore.sh }
+        - sed -i 's/sleep .*/sleep 3600/' shop/backup.sh
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: fire
+    # The backups are on the same server
+    - actions:
+        - { file: /root/shop/stack.yml, from: backup/stack.yml }
+        - { file: /root/shop/backup.sh, from: backup/backup.sh }
+        - { file: /root/shop/restore.sh, from: backup/restore.sh }
+        - "sed -i '/backups:.backups/,$s/swarm-manager/swarm-worker2/' shop/stack.yml"
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: fire
+    # The shop reopens without its orders
+    - actions:
+        - { file: /root/shop/stack.yml, from: backup/stack.yml }
+        - { file: /root/shop/backup.sh, from: backup/backup.sh }
+        - { file: /root/shop/restore.sh, from: backup/restore.sh }
+        - sed -i '/psql/d' shop/restore.sh
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: fire

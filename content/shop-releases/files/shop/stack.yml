@@ -1,0 +1,4 @@
+# The stack file of Little Teapot.
+services:
+  web:
+    image: demo/shop:1.0

@@ -1,0 +1,68 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 31
+minutes: 15
+project: { folder: /root/shop }
+hosts: [swarm-manager, swarm-worker1, swarm-worker2, { name: office, address: 192.168.99.107 }]
+swarm: [swarm-manager, swarm-worker1, swarm-worker2]
+setup:
+  - host: office
+    run: docker run -d --name orders --restart always -p 5432:5432 -e POSTGRES_HOST_AUTH_METHOD=trust postgres:16
+  - docker service create --name shop --replicas 3 -p 80:80 -e DB_HOST=192.168.99.107 demo/shop:1.0
+  - sleep 10
+  - visitors: 80
+
+steps:
+  release:
+    own: true
+    diagram: replicas
+    checks:
+      - { id: stack, service: shop_web, stack: shop, taughtIn: [stacks] }
+      - id: good
+        taughtIn: [rolling-updates, health-checks]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          noticed: 0
+          before: &deploy
+            - title:
+                {
+                  en: '`stack.yml` deploys and all its services start',
+                  ko: '`stack.yml`을 배포하면 모든 서비스가 시작돼요',
+                }
+              run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
+          events:
+            - title: { en: Version 1.1 goes out, ko: 1.1 버전을 배포해요 }
+              run: docker service update --quiet --force --image demo/shop:1.1 shop_web
+            - title: { en: Every task runs 1.1, ko: 모든 태스크가 1.1 버전이에요 }
+              run: test "$(docker service ps -f desired-state=running --format '{{.Image}}' shop_web | sort -u)" = demo/shop:1.1
+      - id: bad
+        taughtIn: [health-checks, failed-updates]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          noticed: 0
+          before: *deploy
+          events:
+            - title: { en: The broken version 2.0 goes out, ko: 고장 난 2.0 버전을 배포해요 }
+              run: docker service update --detach --image demo/shop:2.0 shop_web
+              wait: 15s
+            - title: { en: Swarm rolls it back by itself, ko: 스웜이 알아서 롤백해요 }
+              run: docker service inspect -f '{{.UpdateStatus.State}}' shop_web | grep rollback_completed
+              within: 4m
+      - id: power
+        taughtIn: [self-healing, node-failure]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          noticed: 20
+          before: *deploy
+          events:
+            - title: { en: '`swarm-worker1` loses power', ko: '`swarm-worker1`의 전원이 꺼져요' }
+              power: off
+              host: swarm-worker1
+              wait: 25s
+    solution:
+      - { file: /root/shop/stack.yml, from: solution/stack.yml }
+      - docker service rm shop
+      - docker stack deploy --detach=false --prune -c shop/stack.yml shop
+      - drills: run

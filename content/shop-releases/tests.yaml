@@ -1,0 +1,70 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+release:
+  alternatives:
+    # A global service that stops each task first, with the default intervals of a health check
+    - - file: /root/shop/stack.yml
+        content: |
+          services:
+            web:
+              image: demo/shop:1.0
+              ports: ['80:80']
+              environment: [DB_HOST=192.168.99.107]
+              healthcheck: { test: [CMD, wget, --spider, 'http://localhost/'] }
+              deploy:
+                mode: global
+                update_config: { failure_action: rollback }
+      - docker service rm shop
+      - docker stack deploy -d --prune -c shop/stack.yml shop
+      - drills: run
+  nearMisses:
+    # No health check
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - "sed -i '/healthcheck/,/start_period/d' shop/stack.yml"
+        - docker service rm shop
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: good
+    # The failed update only pauses
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - sed -i '/failure_action/d' shop/stack.yml
+        - docker service rm shop
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: bad
+    # A health check that only waits
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - "sed -i 's/test: .*/test: sleep 6/' shop/stack.yml"
+        - docker service rm shop
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: bad
+    # All tasks stop at once
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - "sed -i 's/order: start-first/parallelism: 0/' shop/stack.yml"
+        - docker service rm shop
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: good
+    # No database
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - "sed -i '/environment/,/DB_HOST/d' shop/stack.yml"
+        - docker service rm shop
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: power
+    # The old service still has the port
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: stack
+  expects:
+    - run: curl -s -d Mug 192.168.99.101/api/orders
+      stdout: Saved Mug
+    - run: curl -s 192.168.99.103/api/orders
+      stdout: Mug

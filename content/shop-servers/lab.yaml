@@ -1,0 +1,59 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 30
+minutes: 10
+project: {}
+hosts: [swarm-manager, swarm-worker1, swarm-worker2, { name: office, address: 192.168.99.107 }]
+swarm: []
+setup:
+  - host: office
+    run: docker run -d --name orders --restart always -p 5432:5432 -e POSTGRES_HOST_AUTH_METHOD=trust postgres:16
+  - docker run -d --name shop -p 80:80 -e DB_HOST=192.168.99.107 demo/shop:1.0
+  - sleep 15
+  - visitors: 80
+
+steps:
+  survive:
+    own: true
+    diagram: replicas
+    checks:
+      - { id: service, service: shop, running: all, taughtIn: [first-swarm, services-and-tasks] }
+      - id: manager
+        taughtIn: [first-swarm, service-modes]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          noticed: 20
+          events:
+            - title: { en: '`swarm-manager` loses power', ko: '`swarm-manager`의 전원이 꺼져요' }
+              power: off
+              host: swarm-manager
+              wait: 25s
+      - id: worker1
+        taughtIn: [first-swarm, service-modes]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          noticed: 20
+          events:
+            - title: { en: '`swarm-worker1` loses power', ko: '`swarm-worker1`의 전원이 꺼져요' }
+              power: off
+              host: swarm-worker1
+              wait: 25s
+      - id: worker2
+        taughtIn: [first-swarm, service-modes]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          noticed: 20
+          events:
+            - title: { en: '`swarm-worker2` loses power', ko: '`swarm-worker2`의 전원이 꺼져요' }
+              power: off
+              host: swarm-worker2
+              wait: 25s
+    solution:
+      - docker swarm init --advertise-addr 192.168.99.101
+      - { host: swarm-worker1, run: 'docker swarm join --token {worker-token} 192.168.99.101:2377' }
+      - { host: swarm-worker2, run: 'docker swarm join --token {worker-token} 192.168.99.101:2377' }
+      - docker rm -f shop
+      - docker service create --name shop --replicas 3 -p 80:80 -e DB_HOST=192.168.99.107 demo/shop:1.0
+      - drills: run

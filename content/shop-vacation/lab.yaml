@@ -1,0 +1,75 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 34
+minutes: 15
+project: { folder: /root/shop, continues: shop-payments }
+hosts: [swarm-manager, swarm-worker1, swarm-worker2, swarm-manager2, swarm-manager3]
+swarm: [swarm-manager, swarm-worker1, swarm-worker2]
+setup:
+  # These may be the learner's files, so nothing here waits for them to work.
+  - test ! -e shop/prepare-swarm.sh || sh shop/prepare-swarm.sh
+  - docker stack deploy -d -c shop/stack.yml shop
+  - sleep 30
+  - visitors: 80
+
+steps:
+  prepare:
+    own: true
+    diagram: managers
+    checks:
+      - id: limits
+        taughtIn: [placement]
+        all:
+          - { service: shop_web, limit-memory: '> 0' }
+          - { service: shop_pay, limit-memory: '> 0' }
+      - id: manager
+        taughtIn: [quorum]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          noticed: 25
+          before: &deploy
+            - title:
+                {
+                  en: '`stack.yml` deploys and all its services start',
+                  ko: '`stack.yml`을 배포하면 모든 서비스가 시작돼요',
+                }
+              run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
+          events:
+            - title: { en: '`swarm-manager` loses power', ko: '`swarm-manager`의 전원이 꺼져요' }
+              power: off
+              host: swarm-manager
+              wait: 40s
+            - title: { en: Version 1.1 goes out, ko: 1.1 버전을 배포해요 }
+              run: docker service update --quiet --force --image demo/shop:1.1 shop_web
+            - title: { en: Every task runs 1.1, ko: 모든 태스크가 1.1 버전이에요 }
+              run: test "$(docker service ps -f desired-state=running --format '{{.Image}}' shop_web | sort -u)" = demo/shop:1.1
+      - id: patch
+        taughtIn: [nodes, placement]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          noticed: 0
+          before: *deploy
+          events:
+            - title: { en: '`swarm-worker1` is drained', ko: '`swarm-worker1`을 드레인해요' }
+              run: docker node update --availability drain swarm-worker1
+              wait: 20s
+            - title: { en: '`swarm-worker1` loses power', ko: '`swarm-worker1`의 전원이 꺼져요' }
+              power: off
+              host: swarm-worker1
+              wait: 10s
+            - title:
+                { en: The two small servers run no part of the shop, ko: 작은 서버 두 대에는 쇼핑몰의 태스크가 없어요 }
+              run: "! docker stack ps -f desired-state=running --format '{{.Name}} {{.Node}}' shop | grep 'manager[23]'"
+    solution:
+      - { file: /root/shop/stack.yml, from: solution/stack.yml }
+      - {
+          host: swarm-manager2,
+          run: 'docker swarm join --availability drain --token {manager-token} 192.168.99.101:2377',
+        }
+      - {
+          host: swarm-manager3,
+          run: 'docker swarm join --availability drain --token {manager-token} 192.168.99.101:2377',
+        }
+      - docker stack deploy --detach=false --prune -c shop/stack.yml shop
+      - drills: run

@@ -1,0 +1,69 @@
+# yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+prepare:
+  alternatives:
+    # The workers become managers, and the small servers stay unused
+    - - { file: /root/shop/stack.yml, from: solution/stack.yml }
+      - docker node promote swarm-worker1 swarm-worker2
+      - docker stack deploy -d --prune -c shop/stack.yml shop
+      - drills: run
+    # A label keeps the shop off the small servers
+    - - { file: /root/shop/stack.yml, from: solution/stack.yml }
+      - { host: swarm-manager2, run: 'docker swarm join --token {manager-token} 192.168.99.101:2377' }
+      - { host: swarm-manager3, run: 'docker swarm join --token {manager-token} 192.168.99.101:2377' }
+      - for n in 2 3; do docker node update --label-add size=small swarm-manager$n; done
+      - "sed -i 's/^      replicas: 3/&\\n      placement: { constraints: [node.labels.size != small] }/' shop/stack.yml"
+      - docker stack deploy -d --prune -c shop/stack.yml shop
+      - drills: run
+  nearMisses:
+    # Two managers, which is no better than one
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - {
+            host: swarm-manager2,
+            run: 'docker swarm join --availability drain --token {manager-token} 192.168.99.101:2377',
+          }
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: manager
+    # The small servers take tasks
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - { host: swarm-manager2, run: 'docker swarm join --token {manager-token} 192.168.99.101:2377' }
+        - { host: swarm-manager3, run: 'docker swarm join --token {manager-token} 192.168.99.101:2377' }
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: patch
+    # They join as workers
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - {
+            host: swarm-manager2,
+            run: 'docker swarm join --availability drain --token {worker-token} 192.168.99.101:2377',
+          }
+        - {
+            host: swarm-manager3,
+            run: 'docker swarm join --availability drain --token {worker-token} 192.168.99.101:2377',
+          }
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: manager
+    # Reservations instead of limits
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - sed -i 's/limits/reservations/' shop/stack.yml
+        - {
+            host: swarm-manager2,
+            run: 'docker swarm join --availability drain --token {manager-token} 192.168.99.101:2377',
+          }
+        - {
+            host: swarm-manager3,
+            run: 'docker swarm join --availability drain --token {manager-token} 192.168.99.101:2377',
+          }
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: limits
+  expects:
+    - run: curl -s -d Mug 192.168.99.101/api/orders
+      stdout: Saved Mug
+    - run: curl -s 192.168.99.103/api/orders
+      stdout: Mug
