@@ -1,7 +1,9 @@
+import { isFirewalled, type Netns } from '../../emulator/net/index.ts';
 import { second, type Micros } from '../../emulator/sim/index.ts';
 import type { RaftLog } from '../../emulator/swarm/raft/log.ts';
 import type { Entry } from '../../emulator/swarm/raft/messages.ts';
 import type { Candidacy, Raft } from '../../emulator/swarm/raft/raft.ts';
+import { endpoint } from '../../emulator/swarm/rpc.ts';
 import type { StoreChange } from '../../emulator/swarm/store/tables.ts';
 import type { Cluster } from '../cluster.ts';
 
@@ -56,6 +58,7 @@ const lostAfter = 3 * second;
 interface Seat {
   readonly host: string;
   readonly id: string;
+  readonly plug: Netns;
   readonly log: RaftLog;
   readonly members: readonly string[];
   readonly raft: Raft | undefined;
@@ -64,13 +67,14 @@ interface Seat {
 export function readManagers(cluster: Cluster): ManagersDetails {
   const groups = new Map<string, Seat[]>();
   const hosts = new Map<string, string>();
-  for (const [host, { engine }] of cluster.machines) {
-    const { disk, raft } = engine.member.internals;
+  for (const [host, machine] of cluster.machines) {
+    const { disk, raft } = machine.engine.member.internals;
     if (!disk) continue;
     const { nodeId: id, clusterId } = disk.identity;
     hosts.set(id, host);
     if (!disk.manager) continue;
-    const seat = { host, id, log: disk.manager.log, members: [...disk.manager.members.keys()], raft };
+    const { log, members } = disk.manager;
+    const seat = { host, id, plug: machine.host.plug, log, members: [...members.keys()], raft };
     groups.set(clusterId, [...(groups.get(clusterId) ?? []), seat]);
   }
   const name = (id: string): string => hosts.get(id) ?? id.slice(0, 12);
@@ -78,10 +82,12 @@ export function readManagers(cluster: Cluster): ManagersDetails {
 }
 
 function readGroup({ fabric, clock }: Cluster, seats: readonly Seat[], name: (id: string) => string): RaftGroup {
-  // A firewall shows only in its effect.
   const loses = (from: Seat, to: Seat): boolean => {
-    const [sent, heard] = [from.raft!.status.sent.get(to.id), to.raft!.status.heard.get(from.id)];
     if (fabric.lane(from.host, to.host).cut) return true;
+    const address = from.raft!.members.get(to.id)?.addr;
+    if (address && isFirewalled(from.plug, to.plug, endpoint(address)[1])) return true;
+    // Other faults, such as a rule against new connections, show only in their effect.
+    const [sent, heard] = [from.raft!.status.sent.get(to.id), to.raft!.status.heard.get(from.id)];
     if (sent === undefined || heard === undefined || sent - heard <= lostAfter) return false;
     // Only a leader sends all the time. Another member's first message in a while may still be on its way.
     return from.raft!.leading || clock.now - sent > second / 2;

@@ -72,6 +72,26 @@ test('a firewall divides the managers as a cut link does', async () => {
   expect((await swarm.picture('managers')).sentence).toMatch(/`swarm-manager3` is out of reach, but 2 of 3/);
 });
 
+test.each([
+  'iptables -A INPUT -p tcp --dport 2377 -j DROP',
+  'iptables -A OUTPUT -p tcp --dport 2377 -j REJECT',
+  'iptables -P INPUT DROP',
+])('`%s` shows as a split at once, before any manager has noticed', async (rule) => {
+  await swarm.run(`sleep 2; ${rule}`, third);
+  const picture = await swarm.picture('managers');
+  expect(picture.breaks).toEqual([second]);
+  expect(wordsOf(picture.above)).toEqual(expect.arrayContaining(['2 of 3: a majority', '1 of 3: no majority']));
+  expect(wordsIn(picture, third)).toContain('Follower');
+});
+
+test.each([
+  'iptables -A INPUT -p tcp --dport 80 -j DROP',
+  'iptables -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT; iptables -P INPUT DROP',
+])('`%s` lets the heartbeats through, so it is no split', async (rule) => {
+  await swarm.run(`${rule}; sleep 5`, third);
+  expect(wordsOf((await swarm.picture('managers')).above)).toContain('3 of 3: a majority');
+});
+
 test('without a majority, nobody has the crown and nobody reports a node as Down', async () => {
   await swarm.wait(40, power(first, false), power(third, false));
   const picture = await swarm.picture('managers');
