@@ -110,7 +110,8 @@ export class Lab {
    * the view after the first scripts with digests were saved.
    */
   digest(): string {
-    const known = (key: string, value: unknown) => (/^(otherSwarms|hostPorts)$/.test(key) ? undefined : value);
+    const known = (key: string, value: unknown) =>
+      /^(otherSwarms|hostPorts|abandonedRequests)$/.test(key) ? undefined : value;
     return [...mix('view', JSON.stringify(this.view(), known))]
       .map((word) => word.toString(16).padStart(8, '0'))
       .join('');

@@ -46,7 +46,7 @@ export class Observer {
   );
   readonly #containersOf: (() => readonly ContainerView[])[];
   readonly #faults: () => View['faults'];
-  readonly #requests: () => View['requests'];
+  readonly #requests: ReturnType<typeof requestsOf>;
   readonly #swarmOf = readSwarm();
   /** Readers of the other swarms, by the host that leads them. */
   readonly #otherSwarmOf = new Map<string, ReturnType<typeof readSwarm>>();
@@ -109,7 +109,7 @@ export class Observer {
       ...(otherSwarms.length > 0 ? { otherSwarms } : {}),
       containers,
       faults: this.#faults(),
-      requests: this.#requests(),
+      ...this.#requests(),
       ...(traffic ? { traffic } : {}),
       ...(visitors ? { visitors } : {}),
       terminals: this.#outside.terminals(),

@@ -1,5 +1,5 @@
 import type { Exchange, NetFault } from '../../emulator/net/index.ts';
-import type { RequestView } from './view.ts';
+import type { RequestView, View } from './view.ts';
 import type { Cluster } from '../cluster.ts';
 
 /** Old requests are dropped in blocks, so that the list is seldom copied: above `most`, only `least` are kept. */
@@ -15,16 +15,29 @@ const outcomes: Readonly<Record<NetFault, RequestView['outcome']>> = {
   'address already in use': 'refused',
 };
 
-/** Records the requests of programs. Returns a function that reads them; it returns the same list until there is a new one. */
-export function requestsOf(cluster: Cluster): () => readonly RequestView[] {
-  let requests: readonly RequestView[] = [];
-  let count = 0;
+type Requests = Pick<View, 'requests' | 'abandonedRequests'>;
+
+/** Records the requests of programs. Returns a function that reads them; a list stays the same until it has a new one. */
+export function requestsOf(cluster: Cluster): () => Requests {
+  let lists: Requests = { requests: [] };
   cluster.fabric.exchanged.subscribe((exchanged) => {
-    const kept = requests.length < KEPT.most ? requests : requests.slice(1 - KEPT.least);
-    requests = [...kept, present(cluster, exchanged, count++)];
+    lists = { ...lists, requests: appended(lists.requests, (id) => present(cluster, exchanged, id)) };
   });
-  return () => requests;
+  cluster.fabric.attempted.subscribe(({ kind, program, outcome, from: { name: from }, to, port }) => {
+    if (!program || outcome !== undefined || kind === 'ping') return;
+    const request = { at: cluster.clock.now, from, to: shownAddress(from, to), port };
+    lists = { ...lists, abandonedRequests: appended(lists.abandonedRequests ?? [], (id) => ({ id, ...request })) };
+  });
+  return () => lists;
 }
+
+function appended<T extends { readonly id: number }>(list: readonly T[], create: (id: number) => T): T[] {
+  const kept = list.length < KEPT.most ? list : list.slice(1 - KEPT.least);
+  return [...kept, create((list.at(-1)?.id ?? -1) + 1)];
+}
+
+/** Requests to localhost show the machine's own name. */
+const shownAddress = (from: string, to: string): string => (/^(localhost|127\..*)$/.test(to) ? from : to);
 
 function present({ clock, machines }: Cluster, exchanged: Exchange, id: number): RequestView {
   const { from, to, port, fault, status, answer, server, path } = exchanged;
@@ -33,8 +46,7 @@ function present({ clock, machines }: Cluster, exchanged: Exchange, id: number):
     id,
     at: clock.now,
     from,
-    // Requests to localhost show the machine's own name.
-    to: /^(localhost|127\..*)$/.test(to) ? from : to,
+    to: shownAddress(from, to),
     port,
     outcome: fault ? outcomes[fault] : 'answered',
     status,

@@ -38,6 +38,8 @@ export interface View {
   readonly faults: FaultsView;
   /** Requests of programs, oldest first: the latest 200 at least. */
   readonly requests: readonly RequestView[];
+  /** The same for those that their programs gave up on, which aren't among `requests`; absent until there is one. */
+  readonly abandonedRequests?: readonly AbandonedRequestView[];
   /** What became of the simulated users' requests; absent until a `traffic` input has started them. */
   readonly traffic?: TrafficView;
   /** The visitors of a published port; absent unless a `visitors` input has sent some. */
@@ -240,6 +242,12 @@ export interface RequestView {
   /** The names of hosts, and the addresses of load balancers and of the last container, in the order of the path. */
   readonly hops: readonly string[];
 }
+
+/**
+ * A request whose program reached its own time limit, or was killed, before an answer or an error came. `at` is when
+ * that happened. These have their own series of IDs.
+ */
+export type AbandonedRequestView = Pick<RequestView, 'id' | 'at' | 'from' | 'to' | 'port'>;
 
 /** How a simulated user's request failed. `error` is a status of 400 or more; `wrong page` lacks the expected text. */
 export type TrafficFailure = 'refused' | 'timed out' | 'certificate' | 'error' | 'wrong page';

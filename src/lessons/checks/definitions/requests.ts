@@ -1,4 +1,5 @@
 import { text } from '../../../i18n/text.ts';
+import type { RequestView } from '../../../lab/index.ts';
 import { second } from '../../../lab/time.ts';
 import { defineCheck } from '../define.ts';
 import { met, sentence, unmet } from '../predicate.ts';
@@ -6,6 +7,8 @@ import { countOnHost, runningTasks, serviceNamed } from '../shared/lookup.ts';
 import {
   collectFromRequests,
   entryHost,
+  followAbandoned,
+  followRequests,
   receiverOf,
   responderOf,
   senderOf,
@@ -16,9 +19,6 @@ import { sharedMessages, tooFewAnswered } from '../shared/sentences.ts';
 /* Checks on which tasks have answered requests during the step, and with what. Visitors don't count. */
 
 const senderDescription = "Counts only requests that this service's containers sent.";
-
-/** Stands for the task of a request that got no answer. */
-const noTask = '';
 
 export const requestsAnsweredBy = defineCheck('requests.answered-by', {
   description: 'This many different tasks have answered.',
@@ -38,6 +38,10 @@ export const requestsAnsweredBy = defineCheck('requests.answered-by', {
       '{service}에서 {name|으로/로} 보낸 요청이 아직 없어요.',
       "{service} hasn't sent a request to {name} yet.",
     ),
+    gotNoAnswer: text(
+      '{service}에서 {name|으로/로} 요청을 보냈지만 응답이 없었어요.',
+      "{service}'s request to {name} got no answer.",
+    ),
   },
   create: ({ goals, messages }, name, n, { from: service }) => {
     if (service === undefined)
@@ -50,16 +54,21 @@ export const requestsAnsweredBy = defineCheck('requests.answered-by', {
       };
     return {
       goal: sentence(n === 1 ? goals.reachesByName : goals.reachesTasks, { service, name, n }),
-      begin: collectFromRequests(
-        (each, now) =>
-          each.to === name && senderOf(each, now) === service && (each.outcome === 'answered' ? each.taskId : noTask),
-        (tasks) => {
-          const have = tasks.size - Number(tasks.has(noTask));
-          if (have >= n) return met;
-          if (have > 0) return tooFewAnswered(name, have, n);
-          return unmet(tasks.has(noTask) ? sharedMessages.unknown : messages.notAsked, { service, name });
-        },
-      ),
+      begin: (start) => {
+        const [newRequests, newlyAbandoned] = [followRequests(start), followAbandoned(start)];
+        const tasks = new Set<string>();
+        let failure = messages.notAsked;
+        return ({ now }) => {
+          const isAsked = (each: Pick<RequestView, 'from' | 'to'>): boolean =>
+            each.to === name && senderOf(each, now) === service;
+          for (const { outcome, taskId } of newRequests(now).filter(isAsked))
+            if (outcome !== 'answered') failure = sharedMessages.unknown;
+            else if (taskId) tasks.add(taskId);
+          if (newlyAbandoned(now).some(isAsked)) failure = messages.gotNoAnswer;
+          if (tasks.size >= n) return met;
+          return tasks.size > 0 ? tooFewAnswered(name, tasks.size, n) : unmet(failure, { service, name });
+        };
+      },
     };
   },
 });

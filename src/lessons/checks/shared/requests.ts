@@ -1,15 +1,26 @@
-import type { RequestView, View } from '../../../lab/index.ts';
+import type { AbandonedRequestView, RequestView, View } from '../../../lab/index.ts';
 import type { Judgement, Predicate } from '../predicate.ts';
 
-/** Returns a function that gives the requests since its last call, or since `start`. The view drops old ones. */
-export function followRequests(start: View): (now: View) => RequestView[] {
-  let last = start.requests.at(-1)?.id ?? -1;
-  return ({ requests }) => {
-    const found = requests.filter(({ id }) => id > last);
-    last = requests.at(-1)?.id ?? last;
+/** Returns a function that gives a list's entries since its last call, or since `start`. The view drops old ones. */
+function follow<T extends { readonly id: number }>(
+  start: View,
+  listOf: (view: View) => readonly T[],
+): (now: View) => T[] {
+  let last = listOf(start).at(-1)?.id ?? -1;
+  return (now) => {
+    const list = listOf(now);
+    const found = list.filter(({ id }) => id > last);
+    last = list.at(-1)?.id ?? last;
     return found;
   };
 }
+
+export const followRequests = (start: View): ((now: View) => RequestView[]) =>
+  follow(start, ({ requests }) => requests);
+
+/** Only for choosing a message. If these decided whether a check is met, stored labs could lose their marks. */
+export const followAbandoned = (start: View): ((now: View) => AbandonedRequestView[]) =>
+  follow(start, ({ abandonedRequests = [] }) => abandonedRequests);
 
 /** A container's requests to itself are health checks. */
 export const isToItself = ({ from, containerId }: RequestView): boolean => from === containerId;
@@ -62,5 +73,5 @@ export const responderOf = (request: RequestView, now: View): string | undefined
   request.outcome === 'answered' ? receiverOf(request, now) : undefined;
 
 /** The service whose container sent a request. */
-export const senderOf = ({ from }: RequestView, now: View): string | undefined =>
+export const senderOf = ({ from }: Pick<RequestView, 'from'>, now: View): string | undefined =>
   now.swarm?.tasks[now.containers[from]?.taskId ?? '']?.serviceName;

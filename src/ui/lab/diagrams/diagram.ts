@@ -19,7 +19,7 @@ export interface Scene<Details = object> {
   readonly subject: string | undefined;
   /** The request that `subject` names, or else the learner's own latest one. */
   readonly request: RequestView | undefined;
-  /** The learner's latest command. The view lists neither its lookups nor the requests that it gave up on. */
+  /** The learner's latest command. The view doesn't list its lookups and pings. */
   readonly command: LastCommand | undefined;
   /** The step of the picture's event to draw, counted from 1. Undefined: the event is over. */
   readonly step: number | undefined;

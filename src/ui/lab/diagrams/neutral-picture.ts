@@ -5,7 +5,7 @@ import { code } from '../map/model/code.ts';
 import type { Picture, Shape } from '../map/model/picture.ts';
 import { plainPicture } from '../map/model/plain-picture.ts';
 import { portsByService, type PublishedPort } from '../map/model/published-ports.ts';
-import { hasGivenUp } from '../why/problems.ts';
+import { ownAbandonedRequest } from '../why/problems.ts';
 import type { Scene } from './diagram.ts';
 
 const mostServices = 3;
@@ -13,7 +13,7 @@ const mostServices = 3;
 /** How the learner's request ended, which their terminal has told them already. */
 export function outcomeOf({ view, request, command, locale }: Scene): string | undefined {
   const { says } = networksDiagramWords[locale];
-  if (!request) return hasGivenUp(view, command) ? says.givenUp : undefined;
+  if (!request) return ownAbandonedRequest(view, command) ? says.givenUp : undefined;
   const { from, to, port, status } = request;
   const target = code(`${from === to ? 'localhost' : to}:${port}`);
   return status === undefined ? fill(says.unanswered, { target }) : fill(says.status, { target, status });

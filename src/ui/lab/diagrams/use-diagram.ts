@@ -10,7 +10,7 @@ import { partsOf } from '../map/model/code.ts';
 import { hostRows, type HostRow } from '../map/model/hosts.ts';
 import type { FastEvent, Picture } from '../map/model/picture.ts';
 import { prefersStill, watchableSpeed } from '../motion.ts';
-import { hasGivenUp, ownRequest } from '../why/problems.ts';
+import { ownAbandonedRequest, ownRequest } from '../why/problems.ts';
 import { requestOf, type Diagram, type LoadDiagram } from './diagram.ts';
 
 /** A diagram as a component shows it. */
@@ -100,7 +100,7 @@ export function useDiagram(
 /** For a lab whose step names no diagram. */
 function fittingDiagram({ lastCommands }: LabPage, view: View | undefined): DiagramName {
   const command = lastCommands.latest;
-  if (view && (ownRequest(view, command) ?? hasGivenUp(view, command))) return 'networks';
+  if (view && (ownRequest(view, command) ?? ownAbandonedRequest(view, command))) return 'networks';
   return Object.keys(view?.swarm?.services ?? {}).length > 0 ? 'replicas' : 'swarm';
 }
 

@@ -3,7 +3,7 @@ import type { View } from '../../../lab/index.ts';
 import { useLab } from '../context.tsx';
 import type { HostRow } from '../map/model/hosts.ts';
 import { commandSubject } from './command-trouble.ts';
-import { clusterProblem, hasFailed, hasGivenUp, ownRequest } from './problems.ts';
+import { clusterProblem, hasFailed, ownAbandonedRequest, ownRequest } from './problems.ts';
 import { aboutCommand, type Subject } from './subjects.ts';
 
 /** What the learner most likely wants explained. It stays until their next command, even if it mends itself. */
@@ -16,7 +16,7 @@ export function useCurrentProblem(view: View, hosts: readonly HostRow[], isPast:
   const problem: Subject | undefined =
     request && hasFailed(request)
       ? { question: { about: 'request', id: request.id } }
-      : hasGivenUp(view, command)
+      : !request && ownAbandonedRequest(view, command)
         ? aboutCommand(command!)
         : ((command && commandSubject(command, view)) ?? clusterProblem(view, hosts, command?.at ?? 0));
   const isCurrent = kept.current?.after === command?.id && kept.current?.run === lab.run;

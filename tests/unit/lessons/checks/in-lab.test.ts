@@ -25,3 +25,17 @@ test('service.stable-for holds once the service has had time to settle', async (
     'met',
   ]);
 });
+
+test('requests.answered-by tells a request that got no answer from one that was never sent', async () => {
+  const create = 'docker service create -q --network app --constraint';
+  const ask = 'docker exec $(docker ps -q -f name=client) wget -qO- -T 3 api';
+  expect(
+    await judgeAfterEach(
+      '{ requests: api, from: client, answered-by: 1 }',
+      `docker network create -d overlay app; ${create} node.role==worker --name api nginx
+       ${create} node.role==manager --name client alpine sleep 1d`,
+      `iptables -A OUTPUT -p udp --dport 4789 -j DROP; ${ask}`,
+      `iptables -F OUTPUT; ${ask}`,
+    ),
+  ).toEqual(["`client` hasn't sent a request to `api` yet.", "`client`'s request to `api` got no answer.", 'met']);
+});

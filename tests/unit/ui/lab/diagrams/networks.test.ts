@@ -132,6 +132,15 @@ test('a request that its client gave up on is mentioned, but not explained, duri
   expect(wordsIn(await swarm.picture('networks', { step: 1 }), far)).toContain('In: 4789/udp');
 });
 
+test('a request counts as abandoned because of what happened, whatever the flags of its command', async () => {
+  const sentence = async (): Promise<string> => (await swarm.picture('networks', { withheld: true })).sentence;
+  await swarm.run('iptables -A INPUT -p udp --dport 4789 -j DROP', far);
+  await inClient('timeout 2 wget -qO- api');
+  expect(await sentence()).toContain('didn’t get a complete answer');
+  await swarm.run('sleep 2; true || curl -m 1 localhost');
+  expect(await sentence()).not.toContain('Your request');
+});
+
 test('the requests of a loop are counted for each container that answered', async () => {
   await swarm.run('docker service create -q --name web --replicas 3 -p 80:80 nginx; sleep 3');
   await swarm.run('for i in $(seq 6); do curl -s localhost; done');
