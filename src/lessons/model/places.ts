@@ -39,6 +39,21 @@ export function hostAt(place: string, view: View): string | undefined {
   return (before ? hostBefore : hostRunning)(service, view);
 }
 
+/** The host name of every place that is named after a service and stands for a host now. */
+export const hostsByPlace = (view: View): ReadonlyMap<string, string> =>
+  new Map(
+    Object.values(view.swarm?.services ?? {})
+      .flatMap(({ name }) => [`@${name}`, `@before:${name}`])
+      .flatMap((place) => {
+        const host = hostAt(place, view);
+        return host === undefined ? [] : [[place, host] as const];
+      }),
+  );
+
+/** Like `hostAt`, for the moment at which `hostsByPlace` was called. */
+export const hostAmong = (place: string, hosts: ReadonlyMap<string, string> | undefined): string | undefined =>
+  ofService.test(place) ? hosts?.get(place) : place;
+
 /** A description of a place, for pages that do not know yet which host it is. */
 export function placeName(place: string): Text {
   const [, before, service] = ofService.exec(place) ?? [];

@@ -42,7 +42,6 @@ export function useDiagram(
   const name = diagrams.wanted ?? fittingDiagram(page, present);
   const isDrawn = isShown && Object.keys(present.hosts).length <= mostPanels;
   const withheld = diagrams.hidesCause.value ? 'cause' : isDrawn && hidesAnswer(page) ? 'prediction' : undefined;
-  useStayUnveiled(withheld === 'prediction', isDrawn);
   const draw = useLoaded(load, isDrawn ? name : undefined);
 
   const isWatching = draw !== undefined && !withheld && !still;
@@ -108,18 +107,6 @@ function hidesAnswer(page: LabPage): boolean {
   const { step, isUnveiled, illustration } = page.diagrams;
   if (!step || isUnveiled.value || illustration.value) return false;
   return Object.keys(step.predictions ?? {}).some((id) => awaitsPrediction(page, step.id, id));
-}
-
-/** What has been revealed stays so, even if the lab changes in a way that makes a prediction look untested again. */
-function useStayUnveiled(isVeiled: boolean, isDrawn: boolean): void {
-  const { diagrams } = useLab();
-  const { step } = diagrams;
-  const veiled = useRef<typeof step>();
-  useEffect(() => {
-    if (!isDrawn || diagrams.illustration.peek()) return;
-    if (!isVeiled && step && veiled.current === step) diagrams.isUnveiled.value = true;
-    veiled.current = isVeiled ? step : undefined;
-  }, [diagrams, step, isVeiled, isDrawn]);
 }
 
 function useIsInSight(element: RefObject<HTMLElement>): boolean {

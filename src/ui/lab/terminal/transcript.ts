@@ -4,6 +4,8 @@ import type { LabRun } from '../../../client/run.ts';
 import { markedStep } from '../../../client/script.ts';
 import { hostOf } from '../../../lab/script/tabs.ts';
 import type { Terminals } from '../../../client/terminals.ts';
+import type { View } from '../../../lab/index.ts';
+import { hostsByPlace } from '../../../lessons/model/places.ts';
 import { commandsIn, unfinishedLine } from './commands.ts';
 import type { Screen } from './screen/screen.ts';
 
@@ -14,6 +16,8 @@ export interface FinishedCommand {
   host: string;
   /** The container or other host on which it ran, inside `docker exec` or `ssh`. */
   ranOn?: string;
+  /** The hosts that places such as `@web` stood for when it was entered. Tasks may have moved since. */
+  places?: ReadonlyMap<string, string>;
   command: string;
   output: string;
   /** Whether it ran in a replay, so that the learner has seen it before. */
@@ -30,8 +34,8 @@ interface Reading {
   isUnanswered: boolean;
   /** The latest command. Once it's done, its shell is back at a prompt, even if `ssh` keeps the terminal busy. */
   latest?: { readonly id: number; isDone: boolean };
-  /** The first lines of the unread commands, each with the host or container on which it ran. */
-  unread: { readonly command: string; readonly ranOn: string }[];
+  /** The first lines of the unread commands, each with the host or container on which it ran, and the view then. */
+  unread: { readonly command: string; readonly ranOn: string; readonly view: View | undefined }[];
   retry?: ReturnType<typeof setTimeout> | undefined;
 }
 
@@ -103,7 +107,7 @@ export class Transcript {
         const { id, terminal, text, host, container: ranOn = host } = (this.latestLine = message);
         const reading = readingOf(terminal);
         reading.latest = { id, isDone: false };
-        reading.unread.push({ command: text.trim().split('\n')[0]!, ranOn });
+        reading.unread.push({ command: text.trim().split('\n')[0]!, ranOn, view: run.view });
       }
       if (message.type === 'command.done')
         for (const [terminal, reading] of readings) {
@@ -145,8 +149,15 @@ export class Transcript {
     screen.mark();
     for (const each of found) {
       const index = reading.unread.findIndex(({ command }) => command === each.command);
-      const ranOn = reading.unread.splice(0, index + 1).at(-1)?.ranOn ?? host;
-      this.#add({ id: ++this.#count, host, ...each, ...(ranOn !== host && { ranOn }) });
+      const { ranOn = host, view = this.#lab.run?.view } = reading.unread.splice(0, index + 1).at(-1) ?? {};
+      const places = view && hostsByPlace(view);
+      this.#add({
+        id: ++this.#count,
+        host,
+        ...each,
+        ...(ranOn !== host && { ranOn }),
+        ...(places?.size ? { places } : {}),
+      });
     }
     if (found.length > 0) reading.unread = [];
   }

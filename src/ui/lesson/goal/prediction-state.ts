@@ -1,7 +1,8 @@
 import { isByLearner, markedStep } from '../../../client/script.ts';
 import { rightAnswer } from '../../../lessons/model/answers.ts';
-import { hostAt } from '../../../lessons/model/places.ts';
+import { hostAmong } from '../../../lessons/model/places.ts';
 import type { LabPage } from '../../lab/lab-page.ts';
+import type { FinishedCommand } from '../../lab/terminal/transcript.ts';
 import { dockerCommandsIn } from '../../../shell/invocations.ts';
 
 /** How far the learner has got with a prediction. */
@@ -50,7 +51,7 @@ const boxOf = (prediction: string): Element | null =>
  * Whether the first command below a prediction has run since the step began, or there is none. There are several ways
  * to a result, so a command of the same kind counts too.
  */
-function commandHasRun({ lab, transcript }: LabPage, prediction: string): boolean {
+function commandHasRun({ transcript }: LabPage, prediction: string): boolean {
   // Read first, so that components follow the transcript even before their elements exist.
   const { commandsOfStep } = transcript;
   const box = boxOf(prediction);
@@ -59,11 +60,12 @@ function commandHasRun({ lab, transcript }: LabPage, prediction: string): boolea
   const command = [...commands].find((each) => box.compareDocumentPosition(each) & Node.DOCUMENT_POSITION_FOLLOWING);
   const { run, host } = command?.dataset ?? {};
   if (run === undefined || host === undefined) return true;
-  const on = lab.run?.view && hostAt(host, lab.run.view);
-  return commandsOfStep.some(
-    (ran) => (on === undefined || ran.host === on) && purposeOf(ran.command) === purposeOf(run),
-  );
+  return commandsOfStep.some((ran) => ranAt(ran, host) && purposeOf(ran.command) === purposeOf(run));
 }
+
+/** Whether a command was entered on the host that a place stood for at the time. If it stood for none, any will do. */
+export const ranAt = ({ host, places }: FinishedCommand, place: string): boolean =>
+  (hostAmong(place, places) ?? host) === host;
 
 /** Looser than the kind of a command: all commands of a group that change something are alike. */
 const purposeOf = (line: string): string =>

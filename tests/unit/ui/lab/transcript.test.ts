@@ -6,8 +6,10 @@ import { Terminals } from '../../../../src/client/terminals.ts';
 import { headerOf } from '../../../../src/lab/index.ts';
 import type { Screen } from '../../../../src/ui/lab/terminal/screen/screen.ts';
 import { Transcript } from '../../../../src/ui/lab/terminal/transcript.ts';
+import { ranAt } from '../../../../src/ui/lesson/goal/prediction-state.ts';
 import { textScreen } from '../../../support/lesson-page/screen.ts';
 import { StubEmulator } from '../../client/stub-emulator.ts';
+import { node, service, task, view } from '../../lessons/views.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -69,5 +71,29 @@ it.each([
     { id: 2, host: 'a', ranOn, command: 'cat 1', output: '# a comment' },
     { id: 3, host: 'a', ranOn, command: 'cat 2', output: '# a comment' },
   ]);
+  lab.close();
+});
+
+it.each([
+  ['a', 'b', true],
+  ['b', 'a', false],
+])('judges where a command ran by the moment it was entered, if a task moves from %s to %s', async (from, to, ran) => {
+  const { emulator, lab, transcript, print } = await open();
+  const placeTask = (host: string): void => {
+    const { swarm } = view({
+      nodes: [node('a'), node('b')],
+      services: [service('web')],
+      tasks: [task('web', 1, host)],
+    });
+    emulator.tell({ type: 'view', view: { ...lab.run!.view!, swarm } });
+  };
+  placeTask(from);
+  emulator.tell({ type: 'command', id: 0, at: 0, terminal: 'tab:a', keys: '', host: 'a', text: 'docker kill web' });
+  placeTask(to);
+  emulator.tell({ type: 'command.done', id: 0, at: 0, exit: 0 });
+  print(`docker kill web\r\n${prompt}`);
+  vi.advanceTimersByTime(1000);
+  const [command] = transcript.commandsOfStep;
+  expect(['@web', 'a', 'b'].map((place) => ranAt(command!, place))).toEqual([ran, true, false]);
   lab.close();
 });
