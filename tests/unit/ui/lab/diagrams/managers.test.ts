@@ -1,6 +1,9 @@
 import { beforeEach, expect, test } from 'vitest';
+import { diagramNames } from '../../../../../src/lab/details/names.ts';
 import type { Input } from '../../../../../src/lab/index.ts';
-import { DrawnLab, wordsIn, wordsOf } from './drawn-lab.ts';
+import { hostRows } from '../../../../../src/ui/lab/map/model/hosts.ts';
+import { commonWords } from '../../../../../src/ui/words/sections.ts';
+import { allShapes, DrawnLab, wordsIn, wordsOf } from './drawn-lab.ts';
 
 const [first, second, third] = ['swarm-manager', 'swarm-manager2', 'swarm-manager3'];
 const power = (host: string, on: boolean): Input => ({ type: 'power', host, on });
@@ -98,6 +101,19 @@ test('without a majority, nobody has the crown and nobody reports a node as Down
   expect(picture.sentence).toContain('Only 1 of 3 managers');
   expect(Object.values(picture.hosts!).map(({ crown }) => crown)).toEqual(['none', 'none', 'none', 'none']);
   expect(wordsIn(picture, second)).toContain('Asks for votes');
+});
+
+test('no diagram calls a lost leader Down until its successor does', async () => {
+  const status = (): string | undefined => hostRows(swarm.lab.view(), commonWords.en)[0]!.status?.word;
+  await swarm.wait(4, power(first, false));
+  expect(status()).toBeUndefined();
+  for (const name of diagramNames) {
+    const picture = await swarm.picture(name);
+    expect([picture.sentence, ...wordsOf(allShapes(picture))].join(), name).not.toMatch(/\bdown\b/i);
+  }
+  await swarm.wait(90);
+  expect(status()).toBe('Down');
+  expect(await swarm.run(`docker node inspect -f {{.Status.State}} ${first}`, second)).toBe('down\n');
 });
 
 test('while its details are withheld, it says nothing about a majority', async () => {
