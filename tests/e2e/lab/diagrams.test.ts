@@ -76,6 +76,33 @@ test('an election is announced, can be watched again, and is undone', async ({ p
   expect(await violations(page, { within: '#map' })).toEqual([]);
 });
 
+test('heartbeats have a contrast of 3 to 1 with the swarm behind them, in both themes', full, async ({ page }) => {
+  await openFiveHosts(page);
+  const luminanceOf = (selector: string, property: 'stroke' | 'backgroundColor'): Promise<number> =>
+    page
+      .locator(selector)
+      .first()
+      .evaluate((element, name) => {
+        // A canvas converts any notation of a color.
+        const canvas = new OffscreenCanvas(1, 1).getContext('2d')!;
+        canvas.fillStyle = getComputedStyle(element)[name];
+        canvas.fillRect(0, 0, 1, 1);
+        const { data } = canvas.getImageData(0, 0, 1, 1);
+        return [0.2126, 0.7152, 0.0722].reduce(
+          (sum, weight, i) => sum + weight * ((data[i]! / 255 + 0.055) / 1.055) ** 2.4,
+          0,
+        );
+      }, property);
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme });
+    const both = [
+      await luminanceOf('.wires > svg > path:not([data-tone])', 'stroke'),
+      await luminanceOf('.wires > .enclosure', 'backgroundColor'),
+    ];
+    expect((Math.max(...both) + 0.05) / (Math.min(...both) + 0.05), colorScheme).toBeGreaterThanOrEqual(3);
+  }
+});
+
 test('with reduced motion, the steps of an event are a numbered list', full, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const terminal = await openFiveHosts(page);
