@@ -175,7 +175,7 @@ test('the reader chooses hosts, undoes, hides and resizes', { tag: '@full' }, as
   await reader.expectRow('root@web:~# half a line^C');
 
   await page.getByRole('separator').press('ArrowUp');
-  expect((await page.locator('swarm-dock iframe').boundingBox())!.height).toBe(324);
+  expect((await page.locator('swarm-dock iframe').boundingBox())!.height).toBe(364);
   await reader.dock.getByRole('button', { name: 'Start over' }).click();
   await expect(reader.button(1)).toHaveText('Run');
   await reader.dock.getByRole('button', { name: 'Hide' }).click();

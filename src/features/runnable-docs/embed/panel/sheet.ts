@@ -64,7 +64,8 @@ export class Sheet {
   }
 
   get #height(): number {
-    const usual = innerWidth < 700 ? innerHeight / 2 : Math.min(300, innerHeight * 0.45);
+    // A request's path in the diagram needs 340 pixels.
+    const usual = innerWidth < 700 ? innerHeight / 2 : Math.min(340, innerHeight / 2);
     return Math.round(Math.max(lowest, Math.min(this.#wanted ?? usual, innerHeight - leftOfPage)));
   }
 
