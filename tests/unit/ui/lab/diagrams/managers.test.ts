@@ -1,6 +1,9 @@
 import { beforeEach, expect, test } from 'vitest';
+import { diagramNames } from '../../../../../src/lab/details/names.ts';
 import type { Input } from '../../../../../src/lab/index.ts';
-import { DrawnLab, wordsIn, wordsOf } from './drawn-lab.ts';
+import { hostRows } from '../../../../../src/ui/lab/map/model/hosts.ts';
+import { commonWords } from '../../../../../src/ui/words/sections.ts';
+import { allShapes, DrawnLab, wordsIn, wordsOf } from './drawn-lab.ts';
 
 const [first, second, third] = ['swarm-manager', 'swarm-manager2', 'swarm-manager3'];
 const power = (host: string, on: boolean): Input => ({ type: 'power', host, on });
@@ -72,12 +75,45 @@ test('a firewall divides the managers as a cut link does', async () => {
   expect((await swarm.picture('managers')).sentence).toMatch(/`swarm-manager3` is out of reach, but 2 of 3/);
 });
 
+test.each([
+  'iptables -A INPUT -p tcp --dport 2377 -j DROP',
+  'iptables -A OUTPUT -p tcp --dport 2377 -j REJECT',
+  'iptables -P INPUT DROP',
+])('`%s` shows as a split at once, before any manager has noticed', async (rule) => {
+  await swarm.run(`sleep 2; ${rule}`, third);
+  const picture = await swarm.picture('managers');
+  expect(picture.breaks).toEqual([second]);
+  expect(wordsOf(picture.above)).toEqual(expect.arrayContaining(['2 of 3: a majority', '1 of 3: no majority']));
+  expect(wordsIn(picture, third)).toContain('Follower');
+});
+
+test.each([
+  'iptables -A INPUT -p tcp --dport 80 -j DROP',
+  'iptables -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT; iptables -P INPUT DROP',
+])('`%s` lets the heartbeats through, so it is no split', async (rule) => {
+  await swarm.run(`${rule}; sleep 5`, third);
+  expect(wordsOf((await swarm.picture('managers')).above)).toContain('3 of 3: a majority');
+});
+
 test('without a majority, nobody has the crown and nobody reports a node as Down', async () => {
   await swarm.wait(40, power(first, false), power(third, false));
   const picture = await swarm.picture('managers');
   expect(picture.sentence).toContain('Only 1 of 3 managers');
   expect(Object.values(picture.hosts!).map(({ crown }) => crown)).toEqual(['none', 'none', 'none', 'none']);
   expect(wordsIn(picture, second)).toContain('Asks for votes');
+});
+
+test('no diagram calls a lost leader Down until its successor does', async () => {
+  const status = (): string | undefined => hostRows(swarm.lab.view(), commonWords.en)[0]!.status?.word;
+  await swarm.wait(4, power(first, false));
+  expect(status()).toBeUndefined();
+  for (const name of diagramNames) {
+    const picture = await swarm.picture(name);
+    expect([picture.sentence, ...wordsOf(allShapes(picture))].join(), name).not.toMatch(/\bdown\b/i);
+  }
+  await swarm.wait(90);
+  expect(status()).toBe('Down');
+  expect(await swarm.run(`docker node inspect -f {{.Status.State}} ${first}`, second)).toBe('down\n');
 });
 
 test('while its details are withheld, it says nothing about a majority', async () => {
