@@ -7,9 +7,9 @@ import type { SearchEntry } from '../ui/search/search.ts';
 const blocks = new Set(
   'br dd details div dl dt figure h2 h3 h4 header label li ol p pre section summary table td th tr ul'.split(' '),
 );
-/** Headings, controls, and text that is the same in every step. */
+/** Headings, controls, questions with wrong explanations, and text that is the same in every step. */
 const unsearched =
-  '[popover], nav, h1, button, form, footer, figcaption, .eyebrow, .steps, .kind, .goal header, .recall :is(.show, .does code)';
+  '[popover], nav, h1, button, form, footer, figcaption, .eyebrow, .steps, .kind, .goal header, .explain > .box, .recall :is(.show, .does code)';
 
 /**
  * The search entries of a page: one for each step of a lesson, section of the manual, term of the glossary or task

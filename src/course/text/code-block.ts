@@ -6,12 +6,17 @@ import type { BlockCommand } from '../../blocks/page.ts';
 import { hasCertainPrompt } from '../../blocks/prompt.ts';
 import { readCommands } from '../../blocks/shell-block.ts';
 import type { DocumentNode, ListingNode } from '../../lessons/model/document.ts';
+import { lineNumbers } from '../../lessons/model/line-numbers.ts';
 import { suggest } from '../../text/nearest.ts';
+import { highlight } from './highlight.ts';
 import type { MdxFile } from './mdx-file.ts';
 
-const optionNames = ['run', 'host', 'file', 'fails'];
+const optionNames = ['run', 'host', 'file', 'fails', 'new'];
 
-export const listing = (text: string): ListingNode => ({ type: 'listing', text });
+export function listing(text: string, language?: string | null): ListingNode {
+  const tokens = highlight(text, language ?? '');
+  return { type: 'listing', text, ...(tokens && { tokens }) };
+}
 
 /** In a here-document, a backslash at the end of a line is part of the text. */
 export const onOneLine = (command: string): string => (/<<.*\n/.test(command) ? command : joined(command).trim());
@@ -76,8 +81,13 @@ export function readCodeBlock(file: MdxFile, block: Code, hosts: readonly string
   const [text, path, fence] = [block.value, options.get('file'), block.position!.start.line];
   if (!options.has('run')) {
     if (options.has('host')) file.report(block, 'Only commands have a host. Write "sh run host=…".');
-    return [file.note({ ...listing(text), ...(path && { file: path }) }, { line: fence })];
+    const newLines = lineNumbers(options.get('new') ?? '', text);
+    if (options.has('new') && !newLines)
+      file.report(block, `List the new lines as in new=2,4-6, with numbers from 1 to ${text.split('\n').length}.`);
+    const node = { ...listing(text, block.lang), ...(path && { file: path }), ...(newLines && { newLines }) };
+    return [file.note(node, { line: fence })];
   }
+  if (options.has('new')) file.report(block, 'Only a listing can mark new lines. Remove either "run" or "new".');
 
   const isTranscript = hasCertainPrompt(text.split('\n').find((line) => !/^\s*(?:#|$)/.test(line)) ?? '');
   const commands = isTranscript ? readCommands(text, true) : scriptCommands(text);

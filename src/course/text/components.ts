@@ -47,7 +47,21 @@ export const components = {
     optional: ['answer'],
     description: "A question that must be answered correctly. List it in the step's checks as `question: ID`.",
   },
-  Option: { place: inQuestion, required: ['id'], description: 'A possible answer. A question needs at least two.' },
+  Explain: {
+    place: 'directly inside a <Step> or <Afterwards>',
+    required: ['id', 'answer'],
+    description:
+      '[Asks why](lessons.md#ask-before-explaining) something has happened, before the text that follows says so.',
+  },
+  Option: {
+    place: 'inside a <Predict>, <Question> or <Explain>',
+    required: ['id'],
+    description: 'A possible answer. A question needs at least two.',
+  },
+  Reply: {
+    place: 'inside an <Option> of an <Explain>',
+    description: 'What you would say to someone who chose that answer. Every option needs one.',
+  },
   Why: { place: inQuestion, description: 'Explains the answer. Every question needs one.' },
   Check: {
     place: directlyInStep,

@@ -6,7 +6,8 @@ import { plainText } from './plain-text.ts';
 
 function asMarkup(node: DocumentNode): string {
   if (typeof node === 'string') return node;
-  if (node.type === 'listing') return `\`\`\`\n${node.text}\n\`\`\``;
+  if (node.type === 'listing')
+    return `\`\`\`${node.newLines ? `text new=${node.newLines.join()}` : ''}\n${node.text}\n\`\`\``;
   if (node.type === 'command') return `\`\`\`sh run${node.host ? ` host=${node.host}` : ''}\n${node.line}\n\`\`\``;
   return 'children' in node ? node.children.map(asMarkup).join('') : '';
 }

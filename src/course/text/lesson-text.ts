@@ -9,6 +9,7 @@ import { withSteps } from '../markdown/headings.ts';
 import { languageOf } from '../files/names.ts';
 import { listing, readCodeBlock } from './code-block.ts';
 import { components } from './components.ts';
+import { isInstruction, readExplain, withExplanations } from './explain.ts';
 import { hintText } from './hint-text.ts';
 import { blocksOf, isComponent, type Component, type MdxFile } from './mdx-file.ts';
 import { plainText } from './plain-text.ts';
@@ -92,7 +93,8 @@ function structureOf(file: MdxFile, { start, stepIds }: TextOptions): Structure 
   }
   const fields = markdownFrontMatter.parse(file.frontMatter.value);
   const planned = start && new MarkdownCommands(file, file.markdownBlocks, start).nodes;
-  const code: ProseHooks['code'] = (block) => planned?.get(block.position!.start.line) ?? [listing(block.value)];
+  const code: ProseHooks['code'] = (block) =>
+    planned?.get(block.position!.start.line) ?? [listing(block.value, block.lang)];
   const hasCommands = (nodes: readonly Nodes[]): boolean =>
     nodes.some((node) =>
       node.type === 'code'
@@ -177,6 +179,9 @@ function readStep(file: MdxFile, tag: Component, options: TextOptions, common: P
   const checks = byId(file, tags.take('Check'), (each) => readCheckText(file, each));
   const explanation = tags.take('Afterwards', 1).flatMap(blocksOf);
 
+  const explains = new Tags(file, [...tags.rest, ...explanation]).take('Explain');
+  byId(file, explains, (each) => file.attributes(each, components.Explain));
+
   const asked: Component[] = [];
   const outputs: { of: string; tag: Component }[] = [];
   const prose = new Prose(file, {
@@ -186,6 +191,9 @@ function readStep(file: MdxFile, tag: Component, options: TextOptions, common: P
         if (!options.isDefinedInCode) asked.push(each);
         return { type: 'prediction', id: file.attributes(each, components.Predict).id };
       }
+      // `Prose` works on copies of the tags, and reports an <Explain> that is nested more deeply.
+      if (explains.some(({ position }) => position!.start.offset === each.position?.start.offset))
+        return readExplain(file, each);
       if (each.name !== 'Output') return common.tag(each, self);
       const attributes = file.attributes(each, components.Output);
       outputs.push({ of: attributes.of, tag: each });
@@ -195,8 +203,8 @@ function readStep(file: MdxFile, tag: Component, options: TextOptions, common: P
   const document = {
     id,
     keywords: splitKeywords(keywords),
-    body: prose.read(tags.rest),
-    afterwards: prose.read(explanation),
+    body: withExplanations(prose.read(tags.rest), isInstruction),
+    afterwards: withExplanations(prose.read(explanation)),
   };
   const predictions = byId(file, asked, (each) => readQuestion(file, each));
   return { id, tag, title, goal, hints, hintNodes, predictions, questions, checks, outputs, document };

@@ -30,12 +30,20 @@ export function readQuestion(file: MdxFile, tag: Component): QuestionText {
   const options = byId(file, tags.take('Option'), (option) => readLabel(file, option));
   const [reason] = tags.takeTexts('Why');
   const question = plainText(file, tags.rest);
-  if (question === '') file.report(tag, `Write the question inside <${tag.name}>, before its options.`);
   if (reason === undefined) file.report(tag, `Add a <Why> to this <${tag.name}> that explains the answer.`);
+  checkQuestion(file, { tag, question, options, answer });
+  return { id, tag, question, options, answer, reason: reason ?? '' };
+}
+
+/** Reports what any kind of question may lack. */
+export function checkQuestion(
+  file: MdxFile,
+  { tag, question, options, answer }: Omit<QuestionText, 'id' | 'reason'>,
+): void {
+  if (question === '') file.report(tag, `Write the question inside <${tag.name}>, before its options.`);
   if (options.size < 2) file.report(tag, 'A question needs at least two answers: <Option id="…">…</Option>.');
   else if (answer !== undefined && !options.has(answer))
     file.report(tag, `No <Option> has the id "${answer}". ${suggest(answer, [...options.keys()])}`);
-  return { id, tag, question, options, answer, reason: reason ?? '' };
 }
 
 /** Reads an `<Option>`, or another tag that has only an ID and a text. */

@@ -8,6 +8,8 @@ import { isHeader } from '../../lessons/model/table.ts';
 import { CommandWords } from '../../ui/controls/CommandWords.tsx';
 import { useLesson } from '../../ui/lab/context.tsx';
 import { CommandBlock } from '../../ui/lesson/text/CommandBlock.tsx';
+import { Explain } from '../../ui/lesson/text/Explain.tsx';
+import { ListingText } from '../../ui/lesson/text/ListingText.tsx';
 import { FoldedLabel } from '../../ui/lesson/text/FoldedLabel.tsx';
 import { PredictBox } from '../../ui/lesson/goal/PredictBox.tsx';
 import { richText } from '../../ui/controls/RichText.tsx';
@@ -115,7 +117,7 @@ function Part({ node }: { node: Exclude<DocumentNode, string | ElementNode> }): 
     case 'listing':
       return (
         <Listing text={node.text} file={node.file}>
-          {node.text}
+          <ListingText node={node} />
         </Listing>
       );
     case 'output':
@@ -126,6 +128,12 @@ function Part({ node }: { node: Exclude<DocumentNode, string | ElementNode> }): 
       const options = Object.entries(asked.options).map(([id, text]) => ({ id, text: text[locale] }));
       return <PredictBox {...{ locale, step, options }} id={node.id} question={asked.question[locale]} />;
     }
+    case 'explain':
+      return (
+        <Explain key={`${step}/${node.id}`} {...{ node, step, t }}>
+          {draw(node.children)}
+        </Explain>
+      );
     case 'note':
       return (
         <div class={`callout ${node.kind}`} role="note">
@@ -177,7 +185,7 @@ function Listing(props: {
         )}
         {isRecorded && <span class="later"> · {t.afterGuess}</span>}
       </figcaption>
-      {h('pre', { tabIndex: 0 }, children)}
+      {isRecorded ? h('pre', { tabIndex: 0 }, children) : children}
     </figure>
   );
 }

@@ -25,11 +25,18 @@ export interface CommandNode {
   readonly host?: string;
 }
 
+/** A piece of code, and what gives it its color. */
+export type Token = readonly [text: string, kind?: 'key' | 'string' | 'keyword' | 'comment'];
+
 /** A code block that is only shown. With `file`, it is the content of that file on the lesson's first host. */
 export interface ListingNode {
   readonly type: 'listing';
   readonly text: string;
   readonly file?: string;
+  /** The tokens of each line, if its language is known. */
+  readonly tokens?: readonly (readonly Token[])[];
+  /** The lines to add or change, counted from 1. */
+  readonly newLines?: readonly number[];
 }
 
 /** One of the step's `outputs`, which are recorded from a lab. With `file`, it shows a part of that file. */
@@ -43,6 +50,17 @@ export interface OutputNode {
 export interface PredictionNode {
   readonly type: 'prediction';
   readonly id: string;
+}
+
+/** Asks why something has happened. In its texts, code is between backticks. */
+export interface ExplainNode {
+  readonly type: 'explain';
+  readonly id: string;
+  readonly question: string;
+  readonly options: readonly { readonly id: string; readonly text: string; readonly reply: string }[];
+  readonly answer: string;
+  /** The explanation, which is hidden until the learner answers or asks for it. */
+  readonly children: readonly DocumentNode[];
 }
 
 export interface NoteNode {
@@ -74,6 +92,7 @@ export type DocumentNode =
   | ListingNode
   | OutputNode
   | PredictionNode
+  | ExplainNode
   | NoteNode
   | TermNode
   | FoldedNode;

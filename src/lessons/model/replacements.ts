@@ -1,4 +1,4 @@
-import type { DocumentNode } from './document.ts';
+import type { DocumentNode, ExplainNode, ListingNode } from './document.ts';
 import { particle } from '../../i18n/particles.ts';
 
 /* Replaces names and numbers in a step and its text, which makes a variant of it for review. */
@@ -71,9 +71,24 @@ export function replaceInNodes(nodes: readonly DocumentNode[], words: Replacemen
       const replaced = replaceInText(before, words);
       return replaced === before ? text : agreeWith(replaced, text);
     }
+    if (node.type === 'explain') return replaceInExplain(node, words);
+    if (node.type === 'listing') return replaceInListing(node, words);
     if ('children' in node) return { ...node, children: replaceInNodes(node.children, words) };
-    return node.type === 'command' || node.type === 'listing' ? replaceInData(node, words) : node;
+    return node.type === 'command' ? replaceInData(node, words) : node;
   });
+}
+
+const replaceInExplain = (node: ExplainNode, words: Replacements): ExplainNode => ({
+  ...node,
+  question: replaceInText(node.question, words),
+  options: node.options.map(({ id, ...texts }) => ({ id, ...replaceInData(texts, words) })),
+  children: replaceInNodes(node.children, words),
+});
+
+/** A phrase may span several tokens, so a listing that changes loses its colors. */
+function replaceInListing({ tokens, newLines, ...node }: ListingNode, words: Replacements): ListingNode {
+  const replaced = replaceInData(node, words);
+  return { ...replaced, ...(newLines && { newLines }), ...(tokens && replaced.text === node.text && { tokens }) };
 }
 
 const lastText = (node: DocumentNode = ''): string =>

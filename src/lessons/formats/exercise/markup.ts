@@ -1,4 +1,5 @@
 import type { DocumentNode, ElementNode } from '../../model/document.ts';
+import { lineNumbers } from '../../model/line-numbers.ts';
 
 /*
  * The subset of Markdown for the texts of JSON exercises. It is parsed in the reader's browser, where a complete parser
@@ -79,7 +80,10 @@ function codeBlock(lines: string[]): DocumentNode {
   const content = takeUntil(lines, closes).slice(1);
   lines.shift();
   const text = content.map((line) => outdented(line, indent.length)).join('\n');
-  if (!/\srun(?:\s|$)/.test(info)) return { type: 'listing', text };
+  if (!/\srun(?:\s|$)/.test(info)) {
+    const newLines = lineNumbers(/\snew=(\S+)/.exec(info)?.[1] ?? '', text);
+    return { type: 'listing', text, ...(newLines && { newLines }) };
+  }
   const [, host] = /\shost=["']?([^\s"']+)/.exec(info) ?? [];
   return { type: 'command', line: text.trim(), ...(host !== undefined && { host }) };
 }

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { fill, type Messages } from '../../words/index.ts';
 import type { EditedFile } from '../../../lessons/model/hints.ts';
 import { Icon } from '../../controls/icons.tsx';
+import { CodeLines } from './CodeLines.tsx';
 
 interface Props extends EditedFile {
   /** The command that writes it. Without one, it opens in the editor. */
@@ -15,8 +16,8 @@ export function FileBlock({ host, path, content, savedBy, t }: Props): JSX.Eleme
     <div class="cmd of-file">
       <div class="text-side">
         <span class="at">{fill(t.editorOf, { path, host })}</span>
-        <pre tabIndex={0}>
-          <code>{content}</code>
+        <pre>
+          <CodeLines text={content} />
         </pre>
       </div>
       <div class="acts needs-js">

@@ -1,7 +1,8 @@
 /* A step is usually longer than a screen of large type, so it's shown one screenful at a time. */
 
 /** The paragraphs, commands and boxes of the text, which a page break avoids splitting. */
-const blocks = ':scope > :is(.introduction, .step, .recap) > :not(.afterwards), .afterwards > *, :scope > .ending';
+const blocks =
+  ':scope > :is(.introduction, .step, .recap) > :not(.afterwards, .explain), :is(.afterwards, .explained) > :not(.explain), .explain > .box, :scope > .ending';
 /** Pixels that may be out of sight without being worth a page: the padding at the ends of the text. */
 const margin = 28;
 

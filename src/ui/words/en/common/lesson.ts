@@ -47,6 +47,7 @@ export const lesson = {
     said: 'You said',
     answer: 'Answer',
   },
+  explain: { title: 'What do you think?', right: 'That’s it.', wrong: 'Not quite.', tell: 'Just tell me' },
   myGuess: 'my prediction',
   answer: 'answer',
   answerIt: 'Answer',

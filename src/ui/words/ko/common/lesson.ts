@@ -44,6 +44,7 @@ export const lesson: typeof en.lesson = {
   questionsRight: '질문 {all}개 중 {n}개를 맞혔어요.',
   toQuestion: '질문으로 가기',
   verdict: { right: '예측이 맞았어요', wrong: '예측과 달랐어요', said: '내 예측', answer: '정답' },
+  explain: { title: '이유를 생각해 보세요', right: '맞아요.', wrong: '그 이유는 아니에요.', tell: '바로 설명 보기' },
   myGuess: '내 예측',
   answer: '정답',
   answerIt: '답하기',
