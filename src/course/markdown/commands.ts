@@ -58,11 +58,11 @@ export class MarkdownCommands {
     return { page: this.#page, view, places: place ? [place] : [] };
   }
 
-  #read({ text, start, nodeLine }: MarkdownBlock, block: Block | undefined): DocumentNode[] {
-    if (!block) return [listing(text)];
+  #read({ text, language, start, nodeLine }: MarkdownBlock, block: Block | undefined): DocumentNode[] {
+    if (!block) return [listing(text, language)];
     if (isDiscouraged(block)) {
       this.#file.warn(nodeLine, 'This block has no Run button, because the sentence before it says not to run it.');
-      return [listing(text)];
+      return [listing(text, language)];
     }
     const host = block.options.host ?? hostForFile(block, this.#situation);
     if (block.file)

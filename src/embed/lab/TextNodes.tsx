@@ -164,10 +164,12 @@ function Listing(props: {
   const { lesson, locale } = useScope();
   const t = commonWords[locale];
   const isOutput = isRecorded && file === undefined;
-  // Columns, and the indentation of YAML, need whole lines.
-  const isWhole = !isOutput || text.split('\n').some(isHeader);
+  // Columns need whole lines.
+  const isWhole = text.split('\n').some(isHeader);
   return (
-    <figure class={`out ${isWhole ? 'whole' : ''} ${isRecorded ? 'recorded' : ''}`}>
+    <figure
+      class={`out ${isWhole ? 'whole' : ''} ${isRecorded ? 'recorded' : ''} ${isRecorded && !isOutput ? 'file' : ''}`}
+    >
       <figcaption>
         {isOutput && t.output}
         {file !== undefined && (
