@@ -4,9 +4,14 @@ import type { Language, Step } from '../../../src/lessons/index.ts';
 
 /* The parts of a lesson's text that the tests check. */
 
+export const explainsOf = ({ body, afterwards }: StepDocument) =>
+  allNodes([...body, ...afterwards]).filter((node) => node.type === 'explain');
+
 export function summaryOf(step: StepDocument) {
   const content = [...step.body, ...step.afterwards];
   const nodes = allNodes(content);
+  const explains = explainsOf(step);
+  const dialogue = explains.flatMap(({ question, options }) => [question, ...options.map(({ reply }) => reply)]);
   return {
     id: step.id,
     runs: commandsOfStep(step),
@@ -16,7 +21,17 @@ export function summaryOf(step: StepDocument) {
     ),
     predictions: nodes.flatMap((node) => (node.type === 'prediction' ? node.id : [])),
     notes: nodes.flatMap((node) => (node.type === 'note' ? node.kind : [])),
-    text: paragraphs(content),
+    explains: explains.map(({ id, answer, options }) => ({ id, answer, options: options.map((option) => option.id) })),
+    folds: nodes.flatMap((node) => (node.type === 'folded' ? node.kind : [])),
+    newLines: nodes.flatMap((node) => (node.type === 'listing' ? [node.newLines] : [])),
+    /** The questions and replies of `<Explain>`. */
+    dialogue,
+    /** Options and summaries, which needn't be sentences. */
+    labels: [
+      ...explains.flatMap(({ options }) => options.map(({ text }) => text)),
+      ...nodes.flatMap((node) => (node.type === 'folded' ? (node.summary ?? []) : [])),
+    ],
+    text: [...paragraphs(content), ...dialogue],
   };
 }
 

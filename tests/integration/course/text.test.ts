@@ -13,7 +13,7 @@ import {
 } from '../../../src/lessons/index.ts';
 import { allSentences } from '../../../src/lessons/checks/catalog.ts';
 import { describeLessons } from './lessons.ts';
-import { hintSummaryOf, paragraphs, sentences, summaryOf, withoutCode } from './lesson-text.ts';
+import { explainsOf, hintSummaryOf, paragraphs, sentences, summaryOf, withoutCode } from './lesson-text.ts';
 import { banned, unmarkedNames, wrongParticles } from './style.ts';
 
 /* Checks that a lesson's texts match its lab and each other, and follow the style rules. */
@@ -63,14 +63,17 @@ describeLessons(({ lesson, texts: documents }) => {
     expect(texts[language].steps.map((step) => step.id)).toEqual(lesson.steps.map((step) => step.id));
   });
 
-  it('has the same commands, outputs, predictions and notes in both languages', () => {
+  it('has the same commands, outputs, questions, notes and new lines in both languages', () => {
     const components = ({ steps }: (typeof texts)['ko']) =>
-      steps.map(({ id, runs, outputs, predictions, notes }) => ({
+      steps.map(({ id, runs, outputs, predictions, notes, explains, folds, newLines }) => ({
         id,
         runs,
         outputs: outputs.map(({ of }) => of),
         predictions,
         notes,
+        explains,
+        folds,
+        newLines,
       }));
     expect(components(texts.en)).toEqual(components(texts.ko));
     expect(documents.en.usages.map(({ command }) => command)).toEqual(
@@ -81,6 +84,26 @@ describeLessons(({ lesson, texts: documents }) => {
   it.each(languages)('%s: has an introduction', (language) =>
     expect(paragraphs(documents[language].introduction)).not.toEqual([]),
   );
+
+  it('asks why before it explains', () => {
+    // Guides and projects explain nothing new.
+    if (lesson.kind || 'project' in lesson || lesson.id === 'first-swarm') return;
+    expect(documents.en.steps.flatMap(explainsOf)).not.toEqual([]);
+  });
+
+  it.each(languages)("%s: doesn't give the right explanation away by its length", (language) => {
+    for (const { id, answer, options } of documents[language].steps.flatMap(explainsOf)) {
+      const wrong = options.filter((option) => option.id !== answer).map(({ text }) => text.length);
+      const { length } = options.find((option) => option.id === answer)!.text;
+      expect(length, id).toBeLessThan(1.25 * Math.max(...wrong));
+      expect(length, id).toBeGreaterThan(0.75 * Math.min(...wrong));
+    }
+  });
+
+  it.each(languages)('%s: marks names that can be typed in its questions about causes', (language) => {
+    const all = texts[language].steps.flatMap(({ dialogue, labels }) => [...dialogue, ...labels]);
+    expect(all.flatMap(unmarkedNames)).toEqual([]);
+  });
 
   it.each(languages)('%s: is below 30 KiB compressed', (language) => {
     expect(gzipSync(JSON.stringify(documents[language])).length).toBeLessThan(30 * 1024);
@@ -123,6 +146,7 @@ describeLessons(({ lesson, texts: documents }) => {
       const own = texts[language].steps.find((each) => each.id === step.id);
       for (const text of [
         ...(own?.text ?? []),
+        ...(own?.labels ?? []),
         ...hints[language].text,
         ...textsOf(step).map((each) => each[language]),
       ])
@@ -142,7 +166,12 @@ describeLessons(({ lesson, texts: documents }) => {
     });
 
     it('ko: has the right particles', () => {
-      const allTexts = [...(written?.text ?? []), ...hints.ko.text, ...textsOf(step).map((text) => text.ko)];
+      const allTexts = [
+        ...(written?.text ?? []),
+        ...(written?.labels ?? []),
+        ...hints.ko.text,
+        ...textsOf(step).map((text) => text.ko),
+      ];
       expect(allTexts.flatMap(wrongParticles)).toEqual([]);
     });
   });
