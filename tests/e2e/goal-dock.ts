@@ -13,12 +13,13 @@ export async function chooseInDock(page: Page, name: string): Promise<void> {
   await dockOf(page).locator('.menu-panel').getByRole('button', { name, exact: true }).click();
 }
 
-/** Waits until the step is solved, and presses the button until it leads out of the step. */
+/** Waits until the step is solved. Opens its explanation on a phone, and the lesson's ending after the last step. */
 export async function readToEnd(page: Page): Promise<void> {
   // Scrolling then ends at once, so the button can't change between reading and pressing it.
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await expect(forwardButton(page)).toBeVisible(labTime);
-  await expect.poll(() => forwardButton(page).evaluate(pressWithinStep), { intervals: [100] }).toBe('leaves the step');
+  const button = page.locator(':is(.forward, .to-text):visible');
+  await expect(button).toBeVisible(labTime);
+  await expect.poll(() => button.evaluate(pressWithinStep), { intervals: [100] }).toBe('leaves the step');
 }
 
 function pressWithinStep(button: HTMLElement): string {

@@ -8,11 +8,9 @@ import { Symptom } from '../../ui/challenge/Symptom.tsx';
 import { Icon } from '../../ui/controls/icons.tsx';
 import { useLab, useLesson } from '../../ui/lab/context.tsx';
 import { Checks, checksOf } from '../../ui/lesson/goal/Checks.tsx';
-import { ForwardButton } from '../../ui/lesson/steps/ForwardButton.tsx';
 import { GoalBox } from '../../ui/lesson/goal/GoalBox.tsx';
-import { textColumn } from '../../ui/lesson/steps/reading.ts';
 import { StepHelp } from '../../ui/lesson/goal/StepHelp.tsx';
-import { useWayForward } from '../../ui/lesson/steps/way-forward.ts';
+import { useExplanationInView } from '../../ui/lesson/steps/explanation.ts';
 import { richText } from '../../ui/controls/RichText.tsx';
 import { conditions } from '../../ui/words/conditions.ts';
 import { fill } from '../../ui/words/index.ts';
@@ -119,7 +117,7 @@ function StepBar({ runner, scope: { locale } }: { runner: LessonRunner; scope: T
   const { steps } = lesson;
   const at = runner.indexOf(shownStep);
   const all = steps[at]!.checks.length;
-  const way = useWayForward();
+  useExplanationInView();
   if (steps.length === 1 && all === 0) return null;
   const results = runner.resultsOf(shownStep);
   const done = results?.verdicts.filter(({ met }) => met).length ?? 0;
@@ -127,8 +125,6 @@ function StepBar({ runner, scope: { locale } }: { runner: LessonRunner; scope: T
   const areAllSolved =
     steps.length > 1 && steps.every(({ id, checks }) => checks.length === 0 || progress.isSolved(id));
   const isLast = at === steps.length - 1;
-  // A narrow frame hides the text while it shows the map.
-  const canRead = isSolved && way && way.to !== 'step' && way.to !== 'page' && textColumn()?.checkVisibility();
   return (
     <div class={`row step-choice ${isSolved ? 'solved' : ''}`}>
       <span class="row grow">
@@ -147,7 +143,7 @@ function StepBar({ runner, scope: { locale } }: { runner: LessonRunner; scope: T
           )
         )}
       </span>
-      {steps.length > 1 && !canRead && (
+      {steps.length > 1 && (
         <button
           type="button"
           class="btn icon s quiet"
@@ -158,8 +154,7 @@ function StepBar({ runner, scope: { locale } }: { runner: LessonRunner; scope: T
           <Icon name="back" size={14} />
         </button>
       )}
-      {canRead && <ForwardButton way={way} t={t} />}
-      {steps.length > 1 && !canRead && (
+      {steps.length > 1 && (
         <button
           type="button"
           class={`btn icon s ${isSolved && !isLast ? 'primary' : 'quiet'}`}

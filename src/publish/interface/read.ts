@@ -67,6 +67,7 @@ function readTranslation(yaml: YamlFile): Translation {
 /** Strings that the interface once had. Authors' files may still translate them. */
 const retired: ReadonlySet<string> = new Set([
   'mapLayer',
+  'common.forward.command',
   ...'layers noSwarmDo tools toolsOf newVersion oldVersion pastTask replicated global job overlay'
     .split(' ')
     .map((key) => `common.${key}`),

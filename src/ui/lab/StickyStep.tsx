@@ -5,16 +5,17 @@ import { Icon } from '../controls/icons.tsx';
 import type { LessonRunner } from '../../client/lesson-runner.ts';
 import { nextToMeet, statusOf } from '../lesson/goal/check-rows.ts';
 import { checksOf } from '../lesson/goal/Checks.tsx';
+import { continueReading } from '../lesson/steps/explanation.ts';
 import { ForwardButton } from '../lesson/steps/ForwardButton.tsx';
 import { solvedStatus } from '../lesson/goal/solved-status.ts';
-import { useWayForward } from '../lesson/steps/way-forward.ts';
+import { commandLeft, useWayForward } from '../lesson/steps/way-forward.ts';
 import { useLab } from './context.tsx';
 import { VisitorMarks } from './map/visitors/VisitorStrip.tsx';
 
 /**
  * On a phone, the current step above terminal and map, in place of the dock below the text: its title with the first
- * check that fails, or the way forward once the goal is met. Above the terminal, it also shows what a command does to the
- * visitors.
+ * check that fails. Once the goal is met, it offers the explanation until the learner has seen that, and then the way
+ * forward. Above the terminal, it also shows what a command does to the visitors.
  */
 export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
   const page = useLab();
@@ -27,6 +28,10 @@ export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
     ? solvedStatus(page, way)
     : { detail: failing && statusOf(failing, t) };
   const showText = (): void => layout.showView('text');
+  const readOn = (): void => {
+    showText();
+    continueReading(page);
+  };
   return (
     <section class={`sticky-step ${way && step.checks.length > 0 ? 'met' : ''}`}>
       <div class="row">
@@ -38,7 +43,14 @@ export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
           </span>
           {!way && <Icon name="down" />}
         </button>
-        {way && <ForwardButton {...{ way, t, showText }} />}
+        {layout.unseen.value.has('text') ? (
+          <button type="button" class="btn primary to-text" onClick={readOn}>
+            <Icon name="text" size={14} />
+            {commandLeft(page) ? t.forward.text : t.forward.explanation}
+          </button>
+        ) : (
+          way && <ForwardButton {...{ way, t, showText }} />
+        )}
       </div>
       <StepDots runner={runner} />
       {layout.phoneView.value === 'terminal' && drawn.view && (

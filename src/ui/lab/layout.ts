@@ -17,6 +17,8 @@ export class Layout {
   readonly phoneView = signal<PhoneView>('text');
   /** The views that changed while another one was shown. */
   readonly unseen = signal<ReadonlySet<PhoneView>>(new Set());
+  /** Whether the learner has been to the lesson's ending. */
+  readonly isEndingSeen = signal(false);
   /** The font size of the terminals, in pixels. */
   readonly fontSize = signal(12);
   readonly wrapLines = signal(false);
@@ -33,7 +35,13 @@ export class Layout {
   showView(view: PhoneView): void {
     this.phoneView.value = view;
     document.documentElement.dataset['view'] = view;
-    this.unseen.value = new Set([...this.unseen.value].filter((each) => each !== view));
+    this.setUnseen(view, false);
+  }
+
+  setUnseen(view: PhoneView, isUnseen: boolean): void {
+    const views = this.unseen.peek();
+    if (views.has(view) === isUnseen) return;
+    this.unseen.value = new Set(isUnseen ? [...views, view] : [...views].filter((each) => each !== view));
   }
 
   /** Shows the terminal if it is hidden, as on a phone. Tablets show it below the text, and desktops beside it. */
@@ -48,7 +56,7 @@ export class Layout {
     run.on('view', ({ swarm }) => {
       const isUnseen =
         before !== undefined && before !== swarm && this.phoneView.value !== 'map' && !this.mapCover.peek();
-      if (isUnseen && !this.unseen.value.has('map')) this.unseen.value = new Set([...this.unseen.value, 'map']);
+      if (isUnseen) this.setUnseen('map', true);
       before = swarm;
     });
   }

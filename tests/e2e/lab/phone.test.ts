@@ -199,7 +199,7 @@ test('docker service ps can be read as a table at 360 px', { tag: '@full' }, asy
 
 test('a solved step leads on from the terminal and from the map', async ({ page }) => {
   await openTerminal(page, 'ko');
-  const onwards = page.locator('.sticky-step').locator('.forward');
+  const onwards = page.locator('.sticky-step').locator('.btn.primary');
   await expect(onwards).toBeHidden();
   await send(page, 'docker service create -d --name myweb --replicas 2 -p 80:80 nginx', 'ko');
   await closeKeyboard(page);

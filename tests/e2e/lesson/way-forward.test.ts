@@ -13,7 +13,9 @@ import { haveSolved } from '../stored-progress.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-test('one button leads past the command that is left and the explanation, then to the next step', async ({ page }) => {
+test('the text moves on to the command that is left and the explanation, and the button to the next step', async ({
+  page,
+}) => {
   const manager = await openLesson(page);
   await manager.enter();
   const [dock, button] = [dockOf(page), forwardButton(page)];
@@ -24,29 +26,31 @@ test('one button leads past the command that is left and the explanation, then t
   await expect(button).toHaveCount(0);
 
   await manager.run('docker service create -d --name myweb --replicas 2 -p 80:80 nginx');
-  await expect(button).toHaveText(en.forward.command);
-  await expect(page.locator('main .btn.primary:visible')).toHaveCount(1);
-  await expect(page.getByRole('button', { name: /^Next/ })).toHaveCount(0);
-  await button.click();
-  await expect(page.locator('.step[data-now] > :is(.cmd, .recall)').nth(1)).toBeFocused();
-  await expect(button).toHaveText(en.forward.explanation);
-  await button.dblclick();
-  await expect(page.locator('[data-step="replicated"] > .afterwards > :first-child')).toBeInViewport({ ratio: 0.99 });
-  await readToEnd(page);
-  await expect(page.locator('[data-step="replicated"] > .afterwards > :last-child')).toBeInViewport();
   await expect(button).toHaveText(`${en.next}: ${(await readLesson('service-modes')).steps[1]!.title.en}`);
-  await button.click();
-  await expect(page.locator('[data-step="scale-up"] h2')).toBeFocused();
+  await expect(page.locator('main .btn.primary:visible')).toHaveCount(1);
+  await expect(dock).toContainText(en.commandLeft);
+  await expect(page.locator('.step[data-now] > :is(.cmd, .recall)').nth(1)).toBeInViewport({ ratio: 0.99 });
+  await manager.run('docker service ls');
+  await expect(page.locator('[data-step="replicated"] > .afterwards > :last-child')).toBeInViewport();
+  await expect(manager.screen.locator('textarea')).toBeFocused();
+  await button.dblclick();
+  await expect(page.locator('[data-step="scale-up"] h2')).toBeInViewport();
 });
 
-test('a learner who scrolls through the explanation needs no extra press', { tag: '@full' }, async ({ page }) => {
+test('a reload leaves the text at its top, and one press leaves the step', { tag: '@full' }, async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   const manager = await openLesson(page);
+  const scrolled = (): Promise<number> => page.locator('#text').evaluate((text) => text.scrollTop);
   await manager.enter();
-  await page.locator('#text').evaluate((text) => (text.style.paddingBottom = '400px'));
   await manager.run('docker service create -d --name myweb --replicas 2 -p 80:80 nginx');
-  await expect(forwardButton(page)).toBeVisible();
-  await page.locator('#text').evaluate((text) => text.scrollTo({ top: text.scrollHeight }));
-  await expect(forwardButton(page)).toContainText(en.next);
+  await expect.poll(scrolled).toBeGreaterThan(0);
+  await page.locator('#text').evaluate((text) => text.scrollTo({ top: 0 }));
+  await page.reload();
+  await manager.enter();
+  await manager.run('docker service ls');
+  expect(await scrolled()).toBe(0);
+  await forwardButton(page).click();
+  await expect(page.locator('[data-step="scale-up"] h2')).toBeFocused();
 });
 
 const firstPart = ['first-swarm', 'services-and-tasks', 'service-modes'];

@@ -9,6 +9,7 @@ import { fill, type Locale, type Messages } from '../../words/index.ts';
 import { commonWords } from '../../words/sections.ts';
 import { nextToMeet, statusOf } from './check-rows.ts';
 import { Checks, checksOf } from './Checks.tsx';
+import { useExplanationInView } from '../steps/explanation.ts';
 import { ForwardButton } from '../steps/ForwardButton.tsx';
 import { nextLessonLink } from '../steps/next-lesson-link.ts';
 import { reveal } from '../steps/reading.ts';
@@ -45,6 +46,7 @@ function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.Element {
   const hasGoal = (checks[step] ?? Object.values(checks)[0]!).length > 0;
   const failing = nextToMeet(rows);
   const way = useWayForward();
+  useExplanationInView();
   const status = way && solvedStatus(page!, way);
   const [openAt, setOpenAt] = useState<string>();
   const isOpen = openAt === step && failing !== undefined;

@@ -37,9 +37,9 @@ export function ForwardButton({ way, t, showText }: Props): JSX.Element | null {
           <span class="step-title">: {way.title.replaceAll('`', '')}</span>
         </span>
       ) : (
-        t.forward[way.to]
+        t.forward.ending
       )}
-      <Icon name={way.to === 'step' ? 'next' : 'down'} size={14} />
+      <Icon name="next" size={14} />
     </button>
   );
 }

@@ -29,7 +29,7 @@ export const lesson = {
   lessonDone: 'Lesson complete',
   commandToRun: 'There’s a command to try.',
   commandLeft: 'There’s another command to try.',
-  forward: { command: 'Go to the command', explanation: 'See what happened', text: 'Keep reading' },
+  forward: { ending: 'Wrap up the lesson', explanation: 'See what happened', text: 'Keep reading' },
   stepProgress: 'Progress in this step',
   stepMenu: 'More options for this step',
   checks: 'Checks',

@@ -31,7 +31,7 @@ export const lesson: typeof en.lesson = {
   lessonDone: '수업 완료',
   commandToRun: '실행해 볼 명령이 있어요.',
   commandLeft: '실행해 볼 명령이 남았어요.',
-  forward: { command: '명령으로 가기', explanation: '결과 살펴보기', text: '이어서 읽기' },
+  forward: { ending: '수업 마무리하기', explanation: '결과 살펴보기', text: '이어서 읽기' },
   stepProgress: '이 단계의 진행 상황',
   stepMenu: '이 단계의 다른 기능',
   checks: '조건',
