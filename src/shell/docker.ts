@@ -15,6 +15,8 @@ export interface DockerCommand {
   readonly operands: readonly string[];
   /** The words after that image or container, which Docker passes on to the process. */
   readonly process: readonly string[];
+  /** Each flag as it was spelled, with its value. */
+  readonly flags: readonly (readonly [flag: string, value: string])[];
   /** The last value of a flag under any of its names, such as `-p` and `--publish`. A switch has the value `true`. */
   readonly value: (...flags: readonly string[]) => string | undefined;
   /** Whether a flag is given under any of its names, and isn't set to `false`. */
@@ -104,7 +106,7 @@ export function parseDocker(args: readonly string[]): DockerCommand {
   }
   const value: DockerCommand['value'] = (...names) => flags.findLast(([flag]) => names.includes(flag))?.[1];
   const has: DockerCommand['has'] = (...names) => (value(...names) ?? 'false') !== 'false';
-  return { name, words, operands, process: args.slice(at), value, has };
+  return { name, words, operands, process: args.slice(at), flags, value, has };
 }
 
 /** Whether a command has one of some names, or belongs to one of some groups. An empty list stands for all. */

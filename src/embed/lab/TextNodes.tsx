@@ -9,6 +9,9 @@ import { CommandWords } from '../../ui/controls/CommandWords.tsx';
 import { useLesson } from '../../ui/lab/context.tsx';
 import { CommandBlock } from '../../ui/lesson/text/CommandBlock.tsx';
 import { FoldedLabel } from '../../ui/lesson/text/FoldedLabel.tsx';
+import { textOfLine } from '../../lessons/run/shown.ts';
+import { OutputLines } from '../../ui/lesson/output/OutputLines.tsx';
+import { OutputPointer } from '../../ui/lesson/output/OutputPointer.tsx';
 import { PredictBox } from '../../ui/lesson/goal/PredictBox.tsx';
 import { richText } from '../../ui/controls/RichText.tsx';
 import type { Locale } from '../../ui/words/index.ts';
@@ -150,9 +153,10 @@ function Listing(props: {
   text: string;
   file: string | undefined;
   isRecorded?: boolean;
+  pointer?: ComponentChildren;
   children: ComponentChildren;
 }): JSX.Element {
-  const { text, file, isRecorded, children } = props;
+  const { text, file, isRecorded, pointer, children } = props;
   const { lesson, locale } = useScope();
   const t = commonWords[locale];
   const isOutput = isRecorded && file === undefined;
@@ -178,6 +182,7 @@ function Listing(props: {
         {isRecorded && <span class="later"> · {t.afterGuess}</span>}
       </figcaption>
       {h('pre', { tabIndex: 0 }, children)}
+      {pointer}
     </figure>
   );
 }
@@ -185,13 +190,11 @@ function Listing(props: {
 function Output({ node }: { node: OutputNode }): JSX.Element {
   const { text, step } = useScope();
   const lines = text.outputs[`${step}/${node.of}`] ?? [];
-  const plain = lines.map(({ parts }) => parts.map((part) => part.text).join('')).join('\n');
+  const pattern = node.file === undefined && text.patterns?.[`${step}/${node.of}`];
+  const pointer = pattern && <OutputPointer step={step!} pattern={pattern} />;
   return (
-    <Listing text={plain} file={node.file} isRecorded>
-      {lines.map(({ marked, parts }) => {
-        const drawn = parts.map((part) => (part.dim ? h('span', { class: 'id' }, part.text) : part.text));
-        return [marked ? h('mark', {}, drawn) : drawn, '\n'];
-      })}
+    <Listing text={lines.map(textOfLine).join('\n')} file={node.file} pointer={pointer} isRecorded>
+      <OutputLines lines={lines} />
     </Listing>
   );
 }

@@ -8,6 +8,15 @@ export interface ShownLine {
   readonly parts: readonly { readonly text: string; readonly dim: boolean }[];
 }
 
+export const textOfLine = ({ parts }: ShownLine): string => parts.map(({ text }) => text).join('');
+
+/** Which parts of an output are shown: see `OutputSource`. */
+interface Selection {
+  readonly keep?: Pick<RegExp, 'test'> | undefined;
+  readonly mark?: Pick<RegExp, 'test'> | undefined;
+  readonly columns?: readonly string[] | undefined;
+}
+
 /** The most lines that are shown: more would distract from the text. */
 const maxLines = 8;
 const ellipsis: ShownLine = { marked: false, parts: [{ text: '…', dim: true }] };
@@ -19,8 +28,8 @@ const idPattern =
 
 /** Formats a command's output for the lesson text. Consecutive hidden lines become one `…`. */
 export function formatOutput(
-  { stdout, stderr }: CommandResult,
-  { keep, mark, columns }: OutputSource,
+  { stdout, stderr }: Pick<CommandResult, 'stdout' | 'stderr'>,
+  { keep, mark, columns }: OutputSource | Selection,
 ): readonly ShownLine[] {
   const lines = (stdout + stderr).replace(secretPattern, '$1…').trimEnd().split('\n');
   const kept = lines.map((line) => keep?.test(line) ?? true);

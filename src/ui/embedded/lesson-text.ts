@@ -1,6 +1,7 @@
 import type { DocumentNode } from '../../lessons/model/document.ts';
 import type { Exercise } from '../../lessons/formats/exercise/index.ts';
 import { parseText } from '../../lessons/formats/exercise/markup.ts';
+import type { OutputPattern } from '../../lessons/run/own-output.ts';
 import type { ShownLine } from '../../lessons/run/shown.ts';
 import type { Text } from '../../i18n/text.ts';
 import type { Locale } from '../words/index.ts';
@@ -27,6 +28,8 @@ export interface LessonText {
   readonly documents: Readonly<Record<Locale, EmbeddedDocument>>;
   /** The recorded outputs, by `STEP/NAME`. */
   readonly outputs: Readonly<Record<string, readonly ShownLine[]>>;
+  /** How to recognize each of them in a terminal. A draft has none, so that its author sees the samples. */
+  readonly patterns?: Readonly<Record<string, OutputPattern>>;
   /** The glossary's definitions of the terms that the text uses, by ID. */
   readonly terms: Readonly<Record<string, Text>>;
 }

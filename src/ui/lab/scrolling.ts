@@ -1,5 +1,8 @@
 import type { Terminal } from '@xterm/xterm';
 
+/** For how many frames a terminal is kept at its end after it was hidden or resized. */
+export const settlingFrames = 5;
+
 /**
  * Scrolls a terminal by touch, which xterm 6 does not, and makes it follow its output again after it was hidden.
  * Sideways the browser scrolls the element (`touch-action` in terminal.css), which says in `data-more` on which sides
@@ -42,7 +45,7 @@ export function startScrolling(element: HTMLElement, terminal: Terminal): () => 
   // scrolling by the reader, and the prompt would stay out of view.
   const settle = (): void => {
     if (settling === 0) requestAnimationFrame(stayAtEnd);
-    settling = 5;
+    settling = settlingFrames;
   };
   const stayAtEnd = (): void => {
     if (settling === 0) return;

@@ -15,9 +15,19 @@ export interface FinishedCommand {
   /** The container or other host on which it ran, inside `docker exec` or `ssh`. */
   ranOn?: string;
   command: string;
+  /** The further lines of the command. The screen shows them at the start of its output. */
+  continued?: readonly string[];
   output: string;
+  /** The step of the lesson in which it was entered. */
+  step?: string | undefined;
   /** Whether it ran in a replay, so that the learner has seen it before. */
   isReplayed?: boolean;
+}
+
+/** A command with all of its lines, and its output without them. */
+export function withWholeLine({ continued = [], ...ran }: FinishedCommand): FinishedCommand {
+  const output = ran.output.split('\n').slice(continued.length).join('\n');
+  return { ...ran, command: [ran.command, ...continued].join('\n'), output };
 }
 
 /** How far a terminal's screen has been read. */
@@ -31,7 +41,7 @@ interface Reading {
   /** The latest command. Once it's done, its shell is back at a prompt, even if `ssh` keeps the terminal busy. */
   latest?: { readonly id: number; isDone: boolean };
   /** The first lines of the unread commands, each with the host or container on which it ran. */
-  unread: { readonly command: string; readonly ranOn: string }[];
+  unread: Required<Pick<FinishedCommand, 'command' | 'continued' | 'ranOn' | 'step'>>[];
   retry?: ReturnType<typeof setTimeout> | undefined;
 }
 
@@ -53,7 +63,7 @@ export class Transcript {
   /** The same as `commands`, which doesn't change during a replay. */
   #recorded: readonly FinishedCommand[] = [];
   #count = 0;
-  #countBeforeStep = 0;
+  #step: string | undefined;
 
   constructor(lab: LabController, terminals: Terminals<Screen>) {
     this.#lab = lab;
@@ -63,7 +73,12 @@ export class Transcript {
 
   /** The commands since the lab's step began. */
   get commandsOfStep(): FinishedCommand[] {
-    return this.commands.value.filter(({ id }) => id > this.#countBeforeStep);
+    return this.commandsIn(this.#step);
+  }
+
+  /** The commands that were entered while the lab was at a step. */
+  commandsIn(step: string | undefined): FinishedCommand[] {
+    return this.commands.value.filter((command) => command.step === step);
   }
 
   /** Calls the listener for each command that has finished, except in a replay. */
@@ -73,7 +88,7 @@ export class Transcript {
 
   #follow(run: LabRun): void {
     this.commands.value = this.#recorded = [];
-    this.latestLine = undefined;
+    this.latestLine = this.#step = undefined;
     const readings = new Map<string, Reading>();
     const readingOf = (terminal: string): Reading =>
       readings.get(terminal) ??
@@ -86,7 +101,7 @@ export class Transcript {
     run.on('line', ({ input }) => {
       // A replay is too fast for the retries, so the screens are read before each input.
       if (this.#lab.isReplaying) readIdle();
-      if (markedStep(input, 'step') !== undefined) this.#countBeforeStep = this.#count;
+      this.#step = markedStep(input, 'step') ?? this.#step;
       // The view never shows a builtin such as `echo` as running: only the Enter key reveals it.
       if (input.type !== 'terminal.input' || !/[\r\x0c]/.test(input.data)) return;
       Object.assign(readingOf(input.terminal), { isUpToDate: false, isUnanswered: true });
@@ -103,7 +118,8 @@ export class Transcript {
         const { id, terminal, text, host, container: ranOn = host } = (this.latestLine = message);
         const reading = readingOf(terminal);
         reading.latest = { id, isDone: false };
-        reading.unread.push({ command: text.trim().split('\n')[0]!, ranOn });
+        const [command = '', ...continued] = text.trim().split('\n');
+        reading.unread.push({ command, continued, ranOn, step: this.#step });
       }
       if (message.type === 'command.done')
         for (const [terminal, reading] of readings) {
@@ -145,8 +161,15 @@ export class Transcript {
     screen.mark();
     for (const each of found) {
       const index = reading.unread.findIndex(({ command }) => command === each.command);
-      const ranOn = reading.unread.splice(0, index + 1).at(-1)?.ranOn ?? host;
-      this.#add({ id: ++this.#count, host, ...each, ...(ranOn !== host && { ranOn }) });
+      const { ranOn = host, continued = [], step = this.#step } = reading.unread.splice(0, index + 1).at(-1) ?? {};
+      this.#add({
+        id: ++this.#count,
+        host,
+        step,
+        ...each,
+        ...(continued.length > 0 && { continued }),
+        ...(ranOn !== host && { ranOn }),
+      });
     }
     if (found.length > 0) reading.unread = [];
   }

@@ -65,6 +65,34 @@ export function textFrom(buffer: IBuffer, from: number): string[] {
   return lines;
 }
 
+/**
+ * If some lines begin at a row: the first row of each, and the row after them. A prompt may follow the last line.
+ * @param lines without blanks at their ends
+ */
+export function rowsOfLines(buffer: IBuffer, lines: readonly string[], start: number): number[] | undefined {
+  const rows = [start];
+  let y = start;
+  for (const [i, line] of lines.entries()) {
+    // The buffer is a ring, which still has erased rows past its end.
+    if (y >= buffer.length) return undefined;
+    let text = '';
+    do text += buffer.getLine(y++)?.translateToString(true) ?? '';
+    while (y < buffer.length && buffer.getLine(y)?.isWrapped);
+    if (text.trimEnd() !== line && !(i === lines.length - 1 && text.startsWith(`${line}root@`))) return undefined;
+    rows.push(y);
+  }
+  return rows;
+}
+
+/** Like `rowsOfLines`, for the last place that has the lines. */
+export function findLines(buffer: IBuffer, lines: readonly string[]): number[] | undefined {
+  for (let y = buffer.length - lines.length; y >= 0; y--) {
+    const rows = buffer.getLine(y)?.isWrapped ? undefined : rowsOfLines(buffer, lines, y);
+    if (rows) return rows;
+  }
+  return undefined;
+}
+
 /** The text of the last rows, without the empty ones at the end. */
 export function lastRows(buffer: IBuffer, count: number): string {
   const from = Math.max(0, buffer.length - count);

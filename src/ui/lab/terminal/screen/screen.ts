@@ -1,10 +1,13 @@
 import type { Terminal } from '@xterm/xterm';
 import type { TerminalScreen } from '../../../../client/terminals.ts';
+import type { LineMarks } from './line-marks.ts';
 
 /** A terminal on the page: xterm in the page's colours, with the page's keys. */
 export interface Screen extends TerminalScreen {
   /** For what is added after the prompt. */
   readonly terminal: Terminal;
+  /** The lines that a lesson's text points at. */
+  readonly marks: LineMarks;
   focus: () => void;
   paste: (text: string) => void;
   setFontSize: (pixels: number) => void;

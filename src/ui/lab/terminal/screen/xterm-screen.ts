@@ -4,6 +4,7 @@ import type { Screen } from './screen.ts';
 import { defaultTerminalSize } from '../../../../client/controller.ts';
 import { lastRows } from './buffer-lines.ts';
 import { shareCharacterWidths } from './character-widths.ts';
+import { LineMarks } from './line-marks.ts';
 import { Painter } from './painter.ts';
 import { keyHandler } from './terminal-keys.ts';
 import { TerminalModel } from './terminal-model.ts';
@@ -168,10 +169,12 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
   });
   terminal.attachCustomKeyEventHandler(keyHandler(element, terminal, onInput));
 
-  const lastCommand = (): number => painter.rowOf(model.lastCommand(), terminal.buffer.normal.length);
+  const rowOf = (y: number): number => painter.rowOf(y, terminal.buffer.normal.length);
+  const lastCommand = (): number => rowOf(model.lastCommand());
 
   return {
     terminal,
+    marks: new LineMarks(model.terminal, terminal, rowOf),
     write,
     clear: () => {
       if (model.isBlank) return;

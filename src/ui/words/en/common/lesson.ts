@@ -13,6 +13,8 @@ export const lesson = {
   dropWaiting: 'Don’t run',
   runWaits: 'Runs as soon as the lab is ready',
   output: 'Sample output',
+  showMarked: 'See your output, highlighted on {host}',
+  markedLines: 'Highlighted in your terminal:',
   afterGuess: 'hidden for now, since it gives away the answer',
   goal: 'Goal',
   goalPaused: 'Time is paused.',

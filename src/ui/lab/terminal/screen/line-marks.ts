@@ -1,0 +1,87 @@
+import type { Terminal } from '@xterm/xterm';
+import { findLines, rowsOfLines } from './buffer-lines.ts';
+
+/** Some lines of an output, marked in a terminal. */
+export interface LineMark {
+  /** Scrolls to the lines. The terminal must be shown. */
+  readonly show: () => void;
+  readonly remove: () => void;
+}
+
+interface MarkedOutput {
+  readonly lines: readonly string[];
+  readonly marked: readonly number[];
+  readonly onLost: () => void;
+  /** The row of the source at which it was last found. */
+  start: number;
+}
+
+/**
+ * Gives the rows of marked lines the attribute `data-marked`. Outputs are found by their text, because their rows change
+ * when the terminal is resized or drops old lines. See painter.ts for the source and the display.
+ */
+export class LineMarks {
+  readonly #outputs = new Set<MarkedOutput>();
+  readonly #source: Terminal;
+  readonly #display: Terminal;
+  readonly #rowOf: (y: number) => number;
+
+  /** @param rowOf the display's row for a row of the source */
+  constructor(source: Terminal, display: Terminal, rowOf: (y: number) => number) {
+    this.#source = source;
+    this.#display = display;
+    this.#rowOf = rowOf;
+    display.onRender(() => this.#outputs.size > 0 && this.#draw());
+  }
+
+  /**
+   * Returns undefined if the terminal no longer has the output.
+   * @param marked indexes of `lines`, in order
+   * @param onLost called when the output is erased
+   */
+  add(lines: readonly string[], marked: readonly number[], onLost: () => void): LineMark | undefined {
+    const start = findLines(this.#source.buffer.normal, lines)?.[0];
+    if (start === undefined) return undefined;
+    const output = { lines, marked, onLost, start };
+    this.#outputs.add(output);
+    this.#draw();
+    return {
+      show: () => this.#show(output),
+      remove: () => {
+        this.#outputs.delete(output);
+        this.#draw();
+      },
+    };
+  }
+
+  /** The display's rows with an output's marked lines. */
+  #locate(output: MarkedOutput): number[] {
+    const buffer = this.#source.buffer.normal;
+    const rows = rowsOfLines(buffer, output.lines, output.start) ?? findLines(buffer, output.lines);
+    if (!rows) {
+      this.#outputs.delete(output);
+      output.onLost();
+      return [];
+    }
+    output.start = rows[0]!;
+    return output.marked.flatMap((i) => {
+      const from = this.#rowOf(rows[i]!);
+      return Array.from({ length: this.#rowOf(rows[i + 1]!) - from }, (_, n) => from + n);
+    });
+  }
+
+  #draw(): void {
+    const { type, viewportY } = this.#display.buffer.active;
+    const marked = new Set(type === 'normal' ? [...this.#outputs].flatMap((output) => this.#locate(output)) : []);
+    for (const [i, row] of this.#display.element!.querySelectorAll('.xterm-rows > div').entries())
+      row.toggleAttribute('data-marked', marked.has(viewportY + i));
+  }
+
+  /** Also shows the command and the headings above the lines, as far as there is room. */
+  #show(output: MarkedOutput): void {
+    const rows = this.#locate(output);
+    if (rows.length === 0) return;
+    const command = this.#rowOf(Math.max(0, output.start - 1));
+    this.#display.scrollToLine(Math.min(rows[0]!, Math.max(command, rows.at(-1)! + 2 - this.#display.rows)));
+  }
+}

@@ -1,0 +1,81 @@
+import type { JSX } from 'preact';
+import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { isHeader } from '../../../lessons/model/table.ts';
+import { asOwnOutput, type OutputPattern, type OwnOutput } from '../../../lessons/run/own-output.ts';
+import { Icon } from '../../controls/icons.tsx';
+import { island, LabContext, useLab } from '../../lab/context.tsx';
+import type { LabPage } from '../../lab/lab-page.ts';
+import { settlingFrames } from '../../lab/scrolling.ts';
+import { shownFrame } from '../../lab/terminal/enter.ts';
+import type { LineMark } from '../../lab/terminal/screen/line-marks.ts';
+import { withWholeLine } from '../../lab/terminal/transcript.ts';
+import { fill } from '../../words/index.ts';
+import { OutputLines } from './OutputLines.tsx';
+
+interface Found extends OwnOutput {
+  readonly mark: LineMark;
+}
+
+/**
+ * Goes into the figure of a sample output. Once a terminal shows the same, it marks the lines there, and takes the
+ * sample's place (own-output.css).
+ */
+export function OutputPointer({ step, pattern }: { step: string; pattern: OutputPattern }): JSX.Element {
+  const page = useContext(LabContext);
+  const root = useRef<HTMLDivElement>(null);
+  const commands = page?.lesson?.shownStep === step ? page.transcript.commands.value : undefined;
+  const isSolved = page?.lesson?.progress.isSolved(step);
+  const [found, setFound] = useState<Found>();
+  useLayoutEffect(() => {
+    // A mark must not give away what an explanation will say.
+    const isWithheld = !isSolved && root.current!.closest('.afterwards');
+    const latest = commands && !isWithheld ? markLatest(page!, step, pattern, () => setFound(undefined)) : undefined;
+    setFound(latest);
+    return latest?.mark.remove;
+  }, [page, step, pattern, commands, isSolved]);
+  return <div ref={root}>{found && <Pointer found={found} />}</div>;
+}
+
+export default island(OutputPointer);
+
+function markLatest(page: LabPage, step: string, pattern: OutputPattern, onLost: () => void): Found | undefined {
+  for (const command of page.transcript.commandsIn(step).toReversed()) {
+    const own = asOwnOutput(pattern, withWholeLine(command));
+    const mark = own && page.terminals.screenOf(own.host)?.marks.add(own.lines, own.marked, onLost);
+    if (mark) return { ...own, mark };
+  }
+  return undefined;
+}
+
+function Pointer({ found }: { found: Found }): JSX.Element {
+  const page = useLab();
+  const { t } = page;
+  const { host, lines, marked, quote } = found;
+  return (
+    <div class="own-output">
+      <button type="button" onClick={() => void showInTerminal(page, found)}>
+        <Icon name="terminal" size={14} />
+        {fill(t.showMarked, { host })}
+      </button>
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It may scroll, so the keyboard must reach it. */}
+      <pre class="quoted" tabIndex={0}>
+        <OutputLines lines={quote} />
+      </pre>
+      <div class="vh">
+        <p>{t.markedLines}</p>
+        {lines.map((line, i) => (marked.includes(i) || isHeader(line)) && <p key={i}>{line}</p>)}
+      </div>
+    </div>
+  );
+}
+
+async function showInTerminal({ terminals, layout }: LabPage, { host, mark }: Found): Promise<void> {
+  layout.showTranscript.value = false;
+  layout.revealTerminal();
+  terminals.show(host);
+  // A terminal that was hidden is first fitted and painted, and then stays at its end for some frames.
+  for (let i = 0; i < 2 * settlingFrames; i++) await new Promise(requestAnimationFrame);
+  mark.show();
+  // The frame's outline also answers a press that had nothing to scroll.
+  shownFrame()?.focus({ preventScroll: true });
+}
