@@ -18,6 +18,8 @@ export interface OutputPattern {
   readonly words: readonly string[];
   /** The least number of such lines. */
   readonly count: number;
+  /** The least and the most lines that `keep` may select. */
+  readonly length: readonly [least: number, most?: number];
 }
 
 /** A learner's output that can take a sample's place. */
@@ -43,15 +45,21 @@ export function patternOf(lesson: Lesson, step: string, name: string, sample: re
     .filter(({ marked }) => marked || !mark)
     .map(textOfLine)
     .filter((text) => text !== header && text !== '…' && text !== '');
+  const shownStates: readonly string[] = pointedAt.join('\n').match(states) ?? [];
+  // The other tasks of a service that keeps failing, and the length of a log, depend on how long the learner has waited.
+  const isFailing = mark !== undefined && shownStates.includes('Failed');
+  const varies = isFailing || (mark !== undefined && at === 'start');
+  const { length } = sample.filter((each) => textOfLine(each) !== '…');
+  const isWholeTable = !mark && length === sample.length;
   return {
     line,
     host: host.startsWith('@') || isSwarmWide(line) ? undefined : host,
     keep: keep?.source,
     mark: mark?.source,
     columns,
-    words: [...new Set([...(header?.match(/[A-Z]+/g) ?? []), ...(pointedAt.join('\n').match(states) ?? [])])],
-    // Before a step is solved, the number of failed tasks or log lines depends on how long the learner has waited.
-    count: at === 'start' && mark ? 1 : pointedAt.length,
+    words: [...new Set([...(header?.match(/[A-Z]+/g) ?? []), ...(isFailing ? ['Failed'] : shownStates)])],
+    count: varies ? 1 : pointedAt.length,
+    length: varies || header === undefined ? [0] : isWholeTable ? [length, length] : [length],
   };
 }
 
@@ -70,8 +78,9 @@ export function asOwnOutput(
   const rows = [...lines.keys()].filter((i) => i !== header && isMarked(lines[i]!));
   const text = [header, ...rows].map((i) => lines[i]).join('\n');
   if (rows.length < pattern.count || !pattern.words.every((word) => text.includes(word))) return undefined;
-  // The point of an empty table is that it has no rows.
-  if (pattern.count === 0 && (rows.length > 0 || header < 0)) return undefined;
+  const [least, most = Infinity] = pattern.length;
+  const { length } = lines.filter(isKept);
+  if (length < least || length > most || (rows.length === 0 && header < 0)) return undefined;
 
   const quoteOf = (test: (line: string) => boolean): readonly ShownLine[] =>
     formatOutput(

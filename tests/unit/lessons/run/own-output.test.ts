@@ -26,6 +26,10 @@ test.each([table('Preparing', 'Preparing'), table('Running'), 'no such service: 
   (output) => expect(own({ run }, table('Running', 'Running'), output)).toBeUndefined(),
 );
 
+test('a table that still lacks a row is not taken, even if it has the marked one', () => {
+  expect(own({ run, mark: /Leader/ }, table('Leader', 'Ready'), table('Leader'))).toBeUndefined();
+});
+
 test('an empty table only matches an empty one', () => {
   expect(own({ run }, table(), table())?.marked).toEqual([0]);
   expect(own({ run }, table(), table('Running'))).toBeUndefined();
