@@ -34,3 +34,16 @@ test(
     await expect(lookBack.locator('pre').first()).toBeVisible();
   },
 );
+
+test('a command that is typed from memory gets a tick, until it is undone', async ({ page }) => {
+  await page.goto('/en/self-healing/');
+  const known = page.locator('[data-step="kill-one"] .recall').filter({ hasText: 'List the tasks of web and' });
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  await manager.run('docker service ps wbe');
+  await manager.run('docker service ps --no-trunc web');
+  await expect(known.locator('.recalled')).toBeVisible();
+  await page.locator('.lower .undo').click();
+  await manager.run('hostname');
+  await expect(known.locator('.recalled')).toBeHidden();
+});

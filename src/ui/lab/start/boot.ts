@@ -10,6 +10,7 @@ import { removePreference, savePreference } from '../../storage/preferences.ts';
 import { connectSteps, firstStep } from '../../lesson/steps/steps.ts';
 import { startStepBars } from '../../lesson/steps/step-bars.ts';
 import { startStepPanes } from '../../lesson/steps/step-panes.ts';
+import { startRecallTicks } from '../../lesson/recall/ticks.ts';
 import { keepAboveKeyboard } from '../keyboard-room.ts';
 import { createSitePage, startSitePage } from './site-page.ts';
 import { startsWithSetUp } from './starts-with-set-up.ts';
@@ -43,6 +44,7 @@ export async function boot(): Promise<void> {
   connectSteps(page.lesson);
   startStepBars(page.lesson, locale);
   startStepPanes(page, page.lesson);
+  startRecallTicks(page);
   // Only touch screens have a keyboard that covers the page.
   if (navigator.maxTouchPoints > 0) keepAboveKeyboard();
 }

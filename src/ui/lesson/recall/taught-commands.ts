@@ -49,7 +49,7 @@ const isPlaceholder = (word: string): boolean => /[A-Z]/.test(word);
  * Whether a command is an instance of a usage, which may have placeholders: it has the same name, and at least the
  * usage's flags and values.
  */
-export function isUse(command: readonly string[], { usage }: Usage): boolean {
+export function isUse(command: readonly string[], { usage }: Pick<Usage, 'usage'>): boolean {
   const words = commandsOf(usage)[0]!;
   return (
     nameOf(words).every((word, i) => command[i] === word) &&

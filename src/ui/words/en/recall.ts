@@ -1,6 +1,7 @@
 /** Commands that learners have to recall. */
 export const recall = {
   fromMemory: 'Type it from memory',
+  done: 'That’s the one',
   show: 'Show the command',
   own: 'Your turn: work out the commands yourself. Open a hint if you get stuck.',
   recap: 'Recap',

@@ -2,6 +2,7 @@ import type * as en from '../en/recall.ts';
 
 export const recall: typeof en.recall = {
   fromMemory: '배운 명령을 떠올려서 입력해 보세요',
+  done: '맞아요',
   show: '명령 보기',
   own: '이번에는 배운 명령으로 직접 해 보세요. 막히면 힌트를 열어 보세요.',
   recap: '정리',

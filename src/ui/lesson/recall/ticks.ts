@@ -1,0 +1,42 @@
+import { effect } from '@preact/signals';
+import { isSwarmWide, runsSame } from '../../../shell/same-command.ts';
+import type { LabPage } from '../../lab/lab-page.ts';
+import { withWholeLine, type FinishedCommand } from '../../lab/terminal/transcript.ts';
+import { commandsOf, isUse } from './taught-commands.ts';
+
+/** Docker's replies to a command that is mistyped or on the wrong host. Other errors may be what a step is about. */
+const refusal = /^unknown (shorthand )?flag|^Usage: |not a swarm manager|No such container/m;
+
+/** Ticks the commands that the text asks for from memory, once the learner has run them. */
+export function startRecallTicks({ lesson, transcript, announcer }: LabPage): void {
+  effect(() => {
+    const step = lesson!.shownStep;
+    const ran = transcript
+      .commandsIn(step)
+      .map(withWholeLine)
+      .filter(({ output }) => !refusal.test(output));
+    const tick = (box: Element | null, by: FinishedCommand | undefined): void => {
+      const label = box?.querySelector<HTMLElement>('.recalled');
+      if (!label) return;
+      if (by && !by.isReplayed && label.hidden) announcer.say(label.textContent.trim());
+      label.hidden = !by;
+    };
+    const asked: string[] = [];
+    for (const button of document.getElementById(step)?.querySelectorAll<HTMLElement>('.recall [data-run]') ?? []) {
+      const { run = '', host = '' } = button.dataset;
+      const isAnyHost = host.startsWith('@') || isSwarmWide(run);
+      const answers = ran.filter((each) => (isAnyHost || each.host === host) && runsSame(each.command, run));
+      // A command that is asked for twice has to be run twice.
+      tick(button.closest('.recall'), answers[asked.filter((each) => each === host + run).length]);
+      asked.push(host + run);
+    }
+    // The look back at the last lesson asks for commands with any values.
+    for (const box of document.querySelectorAll<HTMLElement>('.look-back[open] [data-usage]')) {
+      const usage = box.dataset['usage']!;
+      tick(
+        box,
+        ran.find(({ command }) => commandsOf(command).some((words) => isUse(words, { usage }))),
+      );
+    }
+  });
+}
