@@ -57,6 +57,11 @@ export class Terminals<Screen extends TerminalScreen = TerminalScreen> {
     if (!this.#hasLearnerChosen && this.queuedKeys(this.active) === '') this.#activate(host);
   }
 
+  /** Lets `suggest` take effect again. */
+  forgetChoice(): void {
+    this.#hasLearnerChosen = false;
+  }
+
   /** Sends keys to a host's terminal. Returns false if the lab refuses them. */
   type(host: string, data: string): boolean {
     this.#screens.get(host)?.follow();

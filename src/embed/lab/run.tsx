@@ -7,6 +7,7 @@ import type { SharedLab } from '../../sharing/index.ts';
 import { connectPage } from '../../ui/lab/connect-page.ts';
 import { LabContext } from '../../ui/lab/context.tsx';
 import { enterTerminal, shownFrame } from '../../ui/lab/terminal/enter.ts';
+import { startStepPanes } from '../../ui/lesson/steps/step-panes.ts';
 import { showMeanings } from '../../ui/lesson/text/meanings.ts';
 import { MarkupContext } from '../../ui/controls/RichText.tsx';
 import type { LabPage } from '../../ui/lab/lab-page.ts';
@@ -68,6 +69,7 @@ export function run(options: Prepared): RunningLab {
   if (isDraft) document.documentElement.classList.add('held');
   else leaveWheel();
   connectPage(page);
+  if (hasLessonText) startStepPanes(page, runner);
   const { requests, prompted } = answerPage(page, runner, incident?.start);
   whenPrompted(page, exercise, () => {
     prompted();

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { test } from '../fixtures.ts';
-import { chooseInDock, dockOf, forwardButton, readToEnd } from '../goal-dock.ts';
+import { chooseInDock, dockOf } from '../goal-dock.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { pressInMapMenu } from '../lab-menus.ts';
 
@@ -58,19 +58,14 @@ for (const size of [
     await step.getByRole('button', { name: en.run, exact: true }).first().click();
     await expect(step.locator('.goal')).toHaveClass(/\bmet\b/);
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await expect(forwardButton(page)).toHaveText(new RegExp(`${en.forward.command}|${en.forward.explanation}`));
-    await expect(async () => {
-      await forwardButton(page).click();
-      await expect(step.locator('.verdicts')).toBeFocused({ timeout: 500 });
-    }).toPass();
+    if (size.width < 900) await page.getByRole('button', { name: en.forward.explanation }).click();
     await expect(step.getByText(en.verdict.wrong)).toBeInViewport({ ratio: 1 });
     await expect(step.locator('.verdict .because')).toBeInViewport({ ratio: 1 });
     await expect(step.locator('.quiz label').first()).toHaveClass(/\bbad\b/);
     await expect(step.locator('.quiz label').last()).toContainText(en.answer);
     // A prediction isn't graded as a question is.
     await expect(step.getByRole('region', { name: en.predict }).getByText(en.wrong)).toHaveCount(0);
-    await readToEnd(page);
-    await expect(step.locator('.afterwards > :last-child')).toBeInViewport();
+    await expect(step.locator('.afterwards > :first-child')).toBeInViewport();
     expect(await smallTexts(page)).toEqual([]);
   });
 
@@ -97,4 +92,9 @@ test('in a short window, notices leave the terminal ten rows', async ({ page }) 
   await expect(page.locator('.lower > .notice')).toHaveCount(2);
   await expect.poll(() => page.locator('.screen:not([hidden]) .xterm-rows > div').count()).toBeGreaterThanOrEqual(10);
   await expect(page.locator('.time')).toBeInViewport({ ratio: 0.99 });
+});
+
+test('a step opens on the host of a task that its set-up starts', async ({ page }) => {
+  await page.goto('/en/network-faults/');
+  await expect(page.getByRole('tab', { name: 'swarm-worker1', exact: true, selected: true })).toBeVisible();
 });

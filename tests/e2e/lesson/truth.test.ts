@@ -54,7 +54,8 @@ for (const size of windows)
       await manager.run('docker service scael myweb=4');
       await expect(lower.getByText('Did you mean')).toBeInViewport({ ratio: 1 });
       await manager.run('docker service create --name myweb --replicas 2 -p 80:80 nginx');
-      await expect(forwardButton(page)).toBeInViewport({ ratio: 1 });
+      const button = size.width < 900 ? page.getByRole('button', { name: en.forward.text }) : forwardButton(page);
+      await expect(button).toBeInViewport({ ratio: 1 });
       await expect(lower.getByText('Did you mean')).toHaveCount(0);
       await goOn(page);
       await expect(page.locator('[data-step="scale-up"]')).toHaveAttribute('data-now');

@@ -16,20 +16,42 @@ export function startStepPanes(page: LabPage, runner: LessonRunner): void {
     untracked(() => {
       leaveEditor(page);
       // Going back in time also changes the step, and then shows the terminal that was in use.
-      const host = lab.phase.is === 'past' || lab.phase.is === 'replaying' ? undefined : firstHostOf(page, step);
+      if (lab.phase.is === 'past' || lab.phase.is === 'replaying') return;
+      const host = firstHostOf(page, step);
       if (host !== undefined) terminals.show(host);
+      terminals.forgetChoice();
     });
   });
+  suggestOncePrepared(page, runner);
   transcript.onCommand(({ output }) => {
     if (/^(Creating|Updating) service /m.test(output)) leaveEditor(page);
+  });
+}
+
+/** A step's set-up may add its first host, power it on, or start the task that decides which host it is. */
+function suggestOncePrepared(page: LabPage, runner: LessonRunner): void {
+  const { lab, terminals } = page;
+  let [wasPreparing, hasTyped] = [false, false];
+  effect(() => {
+    if (lab.phase.is === 'preparing') {
+      wasPreparing = true;
+      hasTyped ||= terminals.queuedKeys(terminals.active) !== '';
+      return;
+    }
+    const isDue = wasPreparing && !hasTyped && lab.phase.is === 'live';
+    wasPreparing = hasTyped = false;
+    untracked(() => {
+      const host = isDue ? firstHostOf(page, runner.shownStep) : undefined;
+      if (host !== undefined) terminals.suggest(host);
+    });
   });
 }
 
 /** The host of the first command in a step's text, unless it is powered off or not known yet. */
 function firstHostOf({ lab }: LabPage, step: string): string | undefined {
   const command = document
-    .getElementById(step)
-    ?.querySelector<HTMLElement>('[data-run]:not(.callout *, .goal *, .afterwards *)');
+    .querySelector(`.step[data-step="${CSS.escape(step)}"]`)
+    ?.querySelector<HTMLElement>('[data-run]:not(.introduction *, .callout *, .goal *, .afterwards *)');
   const place = command?.dataset['host'];
   const view = lab.run?.view;
   if (place === undefined || !view) return place;
