@@ -159,6 +159,7 @@ function StepBar({ runner, scope: { locale } }: { runner: LessonRunner; scope: T
           type="button"
           class={`btn icon s ${isSolved && !isLast ? 'primary' : 'quiet'}`}
           aria-label={w.next}
+          aria-keyshortcuts={isSolved ? 'Alt+Enter' : undefined}
           aria-disabled={isLast}
           onClick={() => runner.next()}
         >

@@ -44,7 +44,7 @@ export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
           {!way && <Icon name="down" />}
         </button>
         {layout.unseen.value.has('text') ? (
-          <button type="button" class="btn primary to-text" onClick={readOn}>
+          <button type="button" class="btn primary to-text" aria-keyshortcuts="Alt+Enter" onClick={readOn}>
             <Icon name="text" size={14} />
             {commandLeft(page) ? t.forward.text : t.forward.explanation}
           </button>

@@ -124,3 +124,13 @@ test('keys go along the timeline and open an earlier lab, and the focus stays', 
   await terminal.enter();
   await expect.poll(() => terminal.text()).toContain('--name two');
 });
+
+test('a command can be typed right after the skip link, and Alt+Enter leads on', async ({ page }) => {
+  const terminal = await openLesson(page);
+  await terminal.expectPrompt();
+  await page.locator('.skip a[href="#screens"]').press('Enter');
+  await terminal.type('docker service create -d --name myweb --replicas 2 -p 80:80 nginx\n');
+  await expect(forwardButton(page)).toBeVisible();
+  await terminal.press('Alt+Enter');
+  await expect(page.locator('[data-step="scale-up"] h2')).toBeFocused();
+});

@@ -7,6 +7,7 @@ import { useLab } from '../context.tsx';
 const shortcuts: readonly (readonly [keyof Messages['keyTable'], string])[] = [
   ['panes', 'Alt 1 · Alt 2 · Alt 3'],
   ['hosts', 'Alt ← · Alt →'],
+  ['forward', 'Alt Enter'],
   ['search', 'Ctrl K'],
   ['pause', 'Space'],
   ['step', '.'],
@@ -27,8 +28,12 @@ const ofTimeBar: readonly string[] = ['pause', 'step', 'timeline'];
 
 /** The dialog with the keyboard shortcuts. */
 export default function ShortcutList({ t }: { t: Messages }): JSX.Element {
-  const { layout, capabilities } = useLab();
-  const shown = shortcuts.filter(([name]) => capabilities.canControlTime || !ofTimeBar.includes(name));
+  const { layout, capabilities, lesson } = useLab();
+  const shown = shortcuts.filter(([name]) =>
+    name === 'forward'
+      ? lesson && lesson.lesson.kind !== 'incident'
+      : capabilities.canControlTime || !ofTimeBar.includes(name),
+  );
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
   return (

@@ -1,7 +1,7 @@
 import type { LabPage } from '../lab-page.ts';
 import { enterTerminal } from '../terminal/enter.ts';
 import { isBusy } from '../terminal/notices/advice.ts';
-import { latinKey } from '../terminal/screen/terminal-keys.ts';
+import { isForwardKey, latinKey } from '../terminal/screen/terminal-keys.ts';
 
 const places: Readonly<Record<string, readonly [view: 'text' | 'terminal' | 'map', selector: string]>> = {
   '1': ['text', '#text'],
@@ -16,11 +16,18 @@ const besideTerminal = 'body, #text, :is(#text, .dock, .map, .time) *:not(dialog
 const isInterrupt = (event: KeyboardEvent): boolean =>
   latinKey(event) === 'c' && !event.shiftKey && !event.altKey && !getSelection()?.toString();
 
+function pressForward(event: KeyboardEvent): void {
+  const buttons = [...document.querySelectorAll<HTMLElement>('[aria-keyshortcuts="Alt+Enter"]')];
+  if (buttons.length === 0 || document.querySelector('dialog:modal')) return;
+  event.preventDefault();
+  if (!event.repeat) buttons.find((button) => button.checkVisibility())?.click();
+}
+
 /**
  * Listens to the keyboard shortcuts of a page with a lab. Alt with 1, 2 or 3 goes to the text, the terminal or the map,
  * Alt with an arrow key in the lab goes to another host, and `?` opens the list. A letter that is typed in the text or
  * the map goes to the terminal, and Ctrl+C stops its command.
- * The shortcuts are off in fields and terminals, and while an input method is composing.
+ * Alt+Enter leaves a solved step. The others are off in fields and terminals, and while an input method is composing.
  */
 export function startShortcuts(
   { lab, layout, terminals, commands }: LabPage,
@@ -28,6 +35,7 @@ export function startShortcuts(
 ): void {
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.metaKey || event.isComposing || event.defaultPrevented) return;
+    if (isForwardKey(event)) return pressForward(event);
     const from = event.target;
     if (
       from instanceof HTMLElement &&

@@ -11,12 +11,20 @@ interface Props {
   showText?: () => void;
 }
 
+/** shortcuts.ts presses the button that has these keys. */
+const shortcut = { 'aria-keyshortcuts': 'Alt+Enter', title: 'Alt+Enter' };
+
 /** The one button that leads on from a solved step. */
 export function ForwardButton({ way, t, showText }: Props): JSX.Element | null {
   if (way.to === 'page') {
     const link = nextLessonLink();
     return link ? (
-      <a class="btn primary forward" href={link.href} onClick={(event) => event.detail > 1 && event.preventDefault()}>
+      <a
+        class="btn primary forward"
+        {...shortcut}
+        href={link.href}
+        onClick={(event) => event.detail > 1 && event.preventDefault()}
+      >
         {link.label}
         <Icon name="next" size={14} />
       </a>
@@ -30,7 +38,7 @@ export function ForwardButton({ way, t, showText }: Props): JSX.Element | null {
     way.go();
   };
   return (
-    <button type="button" class="btn primary forward" aria-disabled={isClosed} onClick={press}>
+    <button type="button" class="btn primary forward" {...shortcut} aria-disabled={isClosed} onClick={press}>
       {way.to === 'step' ? (
         <span class="clip">
           {t.next}

@@ -11,7 +11,7 @@ import { Ways } from '../Ways.tsx';
 /** Preact leaves the content of an element with fixed HTML alone, so other code can fill it. */
 const unmanaged = { __html: '' };
 
-/** A host's terminal. Its frame is the tab stop: Enter or a click enters the terminal, Esc then Tab leaves it. */
+/** A host's terminal. Its frame is the tab stop: typing or a click enters the terminal, Esc then Tab leaves it. */
 export function ScreenView({ host, hidden, t }: { host: string; hidden: boolean; t: Messages }): JSX.Element {
   const page = useLab();
   const frame = useRef<HTMLDivElement>(null);
@@ -48,6 +48,7 @@ export function ScreenView({ host, hidden, t }: { host: string; hidden: boolean;
           if (!screen) return;
           event.preventDefault();
           event.stopPropagation();
+          screen.focus();
           screen.paste(withPlainSpaces(event.clipboardData?.getData('text/plain') ?? ''));
         }}
       >

@@ -5,6 +5,14 @@ import { copyText } from '../../../controls/clipboard.ts';
 export const latinKey = ({ key, code }: KeyboardEvent): string =>
   (/^[\x20-\x7e]$/.test(key) ? key : code.replace(/^Key/, '')).toLowerCase();
 
+/** Whether a key on a terminal's frame enters it. `?` lists the shortcuts, and `Process` is a key of an input method. */
+export const startsTyping = ({ key, ctrlKey, altKey, metaKey }: KeyboardEvent): boolean =>
+  !ctrlKey && !altKey && !metaKey && /^([^? ]|Enter|Process)$/u.test(key);
+
+/** The shortcut for the next step, which also works inside a terminal. */
+export const isForwardKey = ({ key, altKey, ctrlKey, shiftKey }: KeyboardEvent): boolean =>
+  key === 'Enter' && altKey && !ctrlKey && !shiftKey;
+
 /**
  * The terminal's own keys: Esc then Tab leaves it (forward, or back with Shift), Ctrl+C copies where something is
  * selected and can be copied, Ctrl+V pastes; both also with Shift. A single Esc reaches the program with the next key,
@@ -31,6 +39,7 @@ export function keyHandler(
   };
   return (event) => {
     if (event.type !== 'keydown' || event.isComposing) return true;
+    if (isForwardKey(event)) return false;
     const plain = !event.ctrlKey && !event.altKey && !event.metaKey;
     if (event.key === 'Escape' && plain && !event.shiftKey) {
       release();

@@ -6,7 +6,7 @@ import { lastRows } from './buffer-lines.ts';
 import { shareCharacterWidths } from './character-widths.ts';
 import { LineMarks } from './line-marks.ts';
 import { Painter } from './painter.ts';
-import { keyHandler } from './terminal-keys.ts';
+import { keyHandler, startsTyping } from './terminal-keys.ts';
 import { TerminalModel } from './terminal-model.ts';
 
 export interface ScreenEvents {
@@ -133,8 +133,9 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
 
   // The element is the tab stop. Its keys are handled here, because the page's component is loaded after the prompt.
   const enter = (event: KeyboardEvent): void => {
-    if (event.target !== element || event.key !== 'Enter' || event.defaultPrevented) return;
-    event.preventDefault();
+    if (event.target !== element || event.defaultPrevented || !startsTyping(event)) return;
+    // Any other key goes on to the terminal's field.
+    if (event.key === 'Enter') event.preventDefault();
     terminal.focus();
   };
   element.addEventListener('keydown', enter);

@@ -3,6 +3,7 @@ export const keys = {
   keyTable: {
     panes: 'go to the text, terminal or cluster view',
     hosts: "in the lab: previous or next host's terminal",
+    forward: 'once the goal is met: go to the next step',
     search: 'search',
     pause: 'on the time bar: pause or resume',
     step: 'on the time bar: advance by one event',

@@ -5,6 +5,7 @@ export const keys: typeof en.keys = {
   keyTable: {
     panes: '글, 터미널, 클러스터 화면으로 이동',
     hosts: '실습에서: 이전/다음 호스트의 터미널',
+    forward: '목표를 달성한 뒤: 다음 단계로 이동',
     search: '검색',
     pause: '시간 막대에서: 일시 정지, 계속',
     step: '시간 막대에서: 이벤트 하나 진행',
