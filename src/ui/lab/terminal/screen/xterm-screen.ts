@@ -4,8 +4,9 @@ import type { Screen } from './screen.ts';
 import { defaultTerminalSize } from '../../../../client/controller.ts';
 import { lastRows } from './buffer-lines.ts';
 import { shareCharacterWidths } from './character-widths.ts';
+import { LineMarks } from './line-marks.ts';
 import { Painter } from './painter.ts';
-import { keyHandler } from './terminal-keys.ts';
+import { keyHandler, startsTyping } from './terminal-keys.ts';
 import { TerminalModel } from './terminal-model.ts';
 
 export interface ScreenEvents {
@@ -132,8 +133,9 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
 
   // The element is the tab stop. Its keys are handled here, because the page's component is loaded after the prompt.
   const enter = (event: KeyboardEvent): void => {
-    if (event.target !== element || event.key !== 'Enter' || event.defaultPrevented) return;
-    event.preventDefault();
+    if (event.target !== element || event.defaultPrevented || !startsTyping(event)) return;
+    // Any other key goes on to the terminal's field.
+    if (event.key === 'Enter') event.preventDefault();
     terminal.focus();
   };
   element.addEventListener('keydown', enter);
@@ -168,10 +170,12 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
   });
   terminal.attachCustomKeyEventHandler(keyHandler(element, terminal, onInput));
 
-  const lastCommand = (): number => painter.rowOf(model.lastCommand(), terminal.buffer.normal.length);
+  const rowOf = (y: number): number => painter.rowOf(y, terminal.buffer.normal.length);
+  const lastCommand = (): number => rowOf(model.lastCommand());
 
   return {
     terminal,
+    marks: new LineMarks(model.terminal, terminal, rowOf),
     write,
     clear: () => {
       if (model.isBlank) return;
