@@ -8,6 +8,7 @@ import { fail } from '../../src/cli/options.ts';
 import { gradingNotice } from '../../src/bin/shared/scorm-contents.ts';
 import { loadCourse } from '../../src/course/index.ts';
 import { makePackage, type Packed } from '../../src/embed/scorm/package.ts';
+import { withRole } from '../../src/lessons/model/roles.ts';
 import { asLesson } from '../../src/lessons/model/challenge.ts';
 import { locales } from '../../src/ui/words/index.ts';
 import { challengeWords } from '../../src/ui/words/sections.ts';
@@ -21,7 +22,8 @@ const course = await loadCourse();
 const challenges = course.challenges.map(asLesson);
 const packages = new Map<string, readonly Packed[]>([
   ...[...course.lessons, ...challenges].map((lesson) => [lesson.id, [lesson]] as const),
-  ['course', course.lessons],
+  // With lesson 0 and the projects, the course would reopen for those who have completed it.
+  ['course', withRole(course.lessons, 'lesson')],
   ['challenges', challenges],
 ]);
 const names = process.argv.length > 2 ? process.argv.slice(2) : [...packages.keys()];

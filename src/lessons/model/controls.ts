@@ -17,8 +17,12 @@ export type Control = (typeof controlNames)[number];
 /** As much of a lesson as it takes to tell which controls it introduces. */
 export interface Introductions {
   readonly id: string;
+  readonly project?: object;
   readonly steps: readonly { readonly id: string; readonly introduces?: readonly Control[] | undefined }[];
 }
+
+/** A project has these, whichever lesson introduces them. */
+const projectControls: readonly Control[] = ['browser', 'editor'];
 
 /**
  * The controls that are hidden in a step, because the course introduces them later.
@@ -30,5 +34,8 @@ export function hiddenControls(lessons: readonly Introductions[], lesson: string
   );
   const at = steps.findIndex(({ of, id }) => of === lesson && id === step);
   if (at < 0) return [];
-  return controlNames.filter((control) => steps.findIndex(({ introduces }) => introduces.includes(control)) > at);
+  const given = lessons.find(({ id }) => id === lesson)?.project ? projectControls : [];
+  return controlNames.filter(
+    (control) => !given.includes(control) && steps.findIndex(({ introduces }) => introduces.includes(control)) > at,
+  );
 }

@@ -6,30 +6,45 @@ import { localStore } from '../../ui/storage/safe-store.ts';
 
 const linkOf = (id: string): HTMLAnchorElement => document.querySelector(`a[data-id="${CSS.escape(id)}"]`)!;
 
+/** The lessons and projects of a part, with what this browser has stored of them. */
+function statesIn(part: Element): (LessonState & { role: string })[] {
+  const all = [...part.querySelectorAll<HTMLElement>('[data-lesson]')].map(({ dataset }) => ({
+    ...storedLesson(dataset['id']!, dataset['lesson']!, dataset['steps']!),
+    role: dataset['role']!,
+  }));
+  const projects = all.filter(({ role }) => role === 'project');
+  const isPassed = projects.length > 0 && projects.every(isDone);
+  return all.map((each) => ({ ...each, isOptional: isPassed || each.role === 'primer' }));
+}
+
 /** Marks finished and started lessons, shows how far the learner is, and lets the first button continue from there. */
 export function showProgress(): void {
   const words = document.querySelector<HTMLElement>('.course')!.dataset;
-  const lessons = [...document.querySelectorAll<HTMLAnchorElement>('[data-lesson]')].map(({ dataset }) =>
-    storedLesson(dataset['id']!, dataset['lesson']!, dataset['steps']!),
-  );
+  const lessons = [...document.querySelectorAll('.course .part')].flatMap(statesIn);
   for (const lesson of lessons) {
+    const link = linkOf(lesson.id);
+    link.removeAttribute('aria-current');
+    link.querySelector('.sx')!.textContent = '';
     if (!lesson.states) continue;
     const state = isDone(lesson) ? 'done' : 'begun';
-    const link = linkOf(lesson.id);
-    link.classList.add(state);
+    link.className = state;
     link.querySelector('.sx')!.textContent = fill(words[state]!, { done: solvedIn(lesson), all: lesson.steps.length });
   }
   if (lessons.every(({ states }) => !states)) return;
-  showHowFar(lessons);
+  document.querySelector('[data-primer]')?.remove();
+  showHowFar(lessons.filter(({ role }) => role === 'lesson'));
   const button = document.querySelector<HTMLAnchorElement>('[data-continue]')!;
   const next = continuation(lessons, localStore.readText(inCourse(lastLessonKey)));
-  const { begin, resume, finished, after } = button.dataset;
+  const { finished, after } = button.dataset;
   if (next) {
     const link = linkOf(next.id);
+    const label = `${next.begun ? 'resume' : 'begin'}${link.dataset['role'] === 'project' ? 'Project' : ''}`;
+    link.setAttribute('aria-current', 'step');
+    link.querySelector('.sx')!.textContent ||= words['here']!;
     // A page opens where the learner was, unless the address names one.
     button.href =
       link.href + (next.skipped ? `#${lessons.find(({ id }) => id === next.id)!.steps[next.step - 1]!}` : '');
-    button.querySelector('span')!.textContent = fill((next.begun ? resume : begin)!, {
+    button.querySelector('span')!.textContent = fill(button.dataset[label]!, {
       n: link.dataset['number']!,
       step: next.step,
     });

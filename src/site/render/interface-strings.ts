@@ -16,6 +16,7 @@ import * as en from '../../ui/words/en/index.ts';
 /* The English strings that a course can translate. Their keys are in authors' files, so don't rename them. */
 
 const { honest, all, begin, resume, far, afterAll, noScript, course, done, begun, minutes, tools } = en.home;
+const { beginProject, resumeProject, optional, here } = en.home;
 
 /**
  * The sections that the pages of another author's course show, those of a lesson's page first. Each is named after its
@@ -28,9 +29,27 @@ export const englishSections: Readonly<Record<string, WordTree>> = {
   recall: en.recall,
   cheatSheet: en.cheatSheet,
   challenge: en.challenges,
+  project: en.project,
   revision: en.revisions,
   // The rest is only on our own front page.
-  home: { honest, all, begin, resume, far, afterAll, noScript, course, done, begun, minutes, tools },
+  home: {
+    honest,
+    all,
+    begin,
+    resume,
+    far,
+    afterAll,
+    noScript,
+    course,
+    done,
+    begun,
+    minutes,
+    tools,
+    beginProject,
+    resumeProject,
+    optional,
+    here,
+  },
   siteLink: en.siteLinks,
   menu: en.menu,
   search: en.search,

@@ -9,6 +9,8 @@ import { continueReading } from '../lesson/steps/explanation.ts';
 import { ForwardButton } from '../lesson/steps/ForwardButton.tsx';
 import { solvedStatus } from '../lesson/goal/solved-status.ts';
 import { commandLeft, useWayForward } from '../lesson/steps/way-forward.ts';
+import { hasDrills } from '../../lessons/model/drills.ts';
+import { DrillButton } from '../project/DrillButton.tsx';
 import { useLab } from './context.tsx';
 import { VisitorMarks } from './map/visitors/VisitorStrip.tsx';
 
@@ -48,8 +50,10 @@ export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
             <Icon name="text" size={14} />
             {commandLeft(page) ? t.forward.text : t.forward.explanation}
           </button>
+        ) : way ? (
+          <ForwardButton {...{ way, t, showText }} />
         ) : (
-          way && <ForwardButton {...{ way, t, showText }} />
+          hasDrills(step) && <DrillButton step={step.id} />
         )}
       </div>
       <StepDots runner={runner} />

@@ -3,6 +3,7 @@ import type { Course } from '../../course/index.ts';
 import type { Challenge } from '../../lessons/model/challenge.ts';
 import { hiddenControls, type Control } from '../../lessons/model/controls.ts';
 import type { LessonDocument } from '../../lessons/model/document.ts';
+import { roleOf, withRole } from '../../lessons/model/roles.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { localeOf } from '../../i18n/text.ts';
 import { recalled, recallKey, stepsOf } from '../lesson/recall/recall.ts';
@@ -18,9 +19,6 @@ export interface OwnInterface {
   /** The script that hands it to a page's other scripts, and its path from the site's root. */
   readonly script: { readonly file: string; readonly content: string };
 }
-
-/** A project has these, whichever lesson introduces them. */
-const projectControls: readonly Control[] = ['browser', 'editor'];
 
 /** A course in one language, as its pages show it. */
 export class Edition {
@@ -105,9 +103,9 @@ export class Edition {
   }
 
   /** The controls that a step hides. Where another course includes our lessons, they neither hide nor introduce any. */
-  hiddenControls({ id, project }: Lesson, step: string): Control[] {
+  hiddenControls({ id }: Lesson, step: string): Control[] {
     const lessons = this.lessons.filter((lesson) => this.#course.isBuiltIn || this.isOwn(lesson));
-    return hiddenControls(lessons, id, step).filter((control) => !project || !projectControls.includes(control));
+    return hiddenControls(lessons, id, step);
   }
 
   documentOf({ id }: Lesson): LessonDocument {
@@ -124,16 +122,23 @@ export class Edition {
     return step === undefined ? undefined : this.#recalled.get(recallKey({ lesson: id, step }, line));
   }
 
-  /** The number that readers see: a lesson's position in the course, or a challenge's number. */
+  /** The number that readers see: its position among the lessons or the projects, 0 for a primer, or a challenge's number. */
   numberOf(lesson: Lesson): number {
-    return lesson.kind ? lesson.number : this.lessons.findIndex(({ id }) => id === lesson.id) + 1;
+    if (lesson.kind) return lesson.number;
+    return lesson.primer ? 0 : withRole(this.lessons, roleOf(lesson)).findIndex(({ id }) => id === lesson.id) + 1;
+  }
+
+  /** That number where lessons and projects share a list: `7` or `P2`. */
+  shortLabelOf(lesson: Lesson): string {
+    const n = this.numberOf(lesson);
+    return lesson.project ? fill(searchWords[this.locale].projectShort, { n }) : String(n);
   }
 
   /** A lesson's title with its number; guides have none. */
   titleOf(lesson: Lesson): string {
     const title = lesson.title[this.locale];
     if (lesson.kind === 'guide') return title;
-    if (lesson.kind) return `${this.labelOf(lesson)} · ${title}`;
+    if (lesson.kind ?? lesson.project) return `${this.labelOf(lesson)} · ${title}`;
     return fill(commonWords[this.locale].lessonTitle, { n: this.numberOf(lesson), title });
   }
 
@@ -141,7 +146,10 @@ export class Edition {
   labelOf(lesson: Lesson): string {
     if (lesson.kind === 'guide') return lesson.title[this.locale];
     if (lesson.kind === 'review') return searchWords[this.locale].review;
-    const label = lesson.kind === 'challenge' ? challengeWords[this.locale].number : searchWords[this.locale].lesson;
+    const label =
+      lesson.kind === 'challenge'
+        ? challengeWords[this.locale].number
+        : searchWords[this.locale][lesson.project ? 'project' : 'lesson'];
     return fill(label, { n: this.numberOf(lesson) });
   }
 }

@@ -12,6 +12,8 @@ export interface LessonState {
   readonly states: Readonly<Record<string, StepState>> | undefined;
   readonly at?: Progress['at'];
   readonly isEndUnread?: Progress['isEndUnread'];
+  /** The course doesn't lead to it: it's a primer, or the learner has passed the project of its part. */
+  readonly isOptional?: boolean;
 }
 
 /**
@@ -76,7 +78,9 @@ export function continuation(lessons: readonly LessonState[], last: string | und
   const isReading = lessons[at]?.isEndUnread === true;
   const lesson = isReading
     ? lessons[at]
-    : [...lessons.slice(Math.max(at, 0)), ...lessons].find((each) => !isDone(each));
+    : [...lessons.slice(Math.max(at, 0)), ...lessons].find(
+        (each) => !isDone(each) && (!each.isOptional || each === lessons[at]),
+      );
   if (!lesson) return undefined;
   const { id, steps, states } = lesson;
   const open = steps.findIndex((step) => (states?.[step] ?? 'begun') === 'begun');

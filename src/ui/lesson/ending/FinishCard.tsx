@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useContext, useEffect, useRef } from 'preact/hooks';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import { progressKey } from '../../../client/storage/progress-store.ts';
+import type { Role } from '../../../lessons/model/roles.ts';
 import { readResult, resultKey } from '../../challenge/challenge-result.ts';
 import { richText } from '../../controls/RichText.tsx';
 import { island, LabContext } from '../../lab/context.tsx';
@@ -17,7 +18,7 @@ interface Props {
     readonly title: string;
     readonly outcome?: string | undefined;
     /** Each lesson's steps as `revisionsAsText` writes them, by its ID. */
-    readonly lessons: readonly (readonly [id: string, revisions: string])[];
+    readonly lessons: readonly (readonly [id: string, revisions: string, role: Role])[];
   }[];
   /** Those that the course offers, each with the lesson that prepares for it. */
   challenges: readonly { readonly id: string; readonly title: string; readonly after: string }[];
@@ -35,10 +36,18 @@ function FinishCard({ locale, parts, challenges, hasOnCall }: Props): JSX.Elemen
   const id = runner?.lesson.id ?? '';
   const part = parts.find(({ lessons }) => lessons.some(([each]) => each === id));
   const idsOf = ({ lessons }: Props['parts'][number]): string[] => lessons.map(([each]) => each);
-  const all = parts.flatMap(idsOf);
+  const roles = new Map(parts.flatMap(({ lessons }) => lessons.map(([each, , role]) => [each, role] as const)));
+  // A project is counted among the projects of the whole course.
+  const isProject = roles.get(id) === 'project';
+  const all = parts.flatMap(idsOf).filter((each) => roles.get(each) === (isProject ? 'project' : 'lesson'));
   const done = runner ? finishedLessons(runner, parts) : new Set<string>();
-  const milestone = runner && milestoneOf(id, parts.map(idsOf), done);
-  const title = milestone && fill(w.titles[milestone], { n: all.indexOf(id) + 1, part: part!.title });
+  const milestone = runner && milestoneOf(id, parts.map(idsOf), done, (each) => roles.get(each)!);
+  const title =
+    milestone &&
+    fill(w.titles[isProject && milestone !== 'steps' ? 'project' : milestone], {
+      n: all.indexOf(id) + 1,
+      part: part!.title,
+    });
   const before = useRef<Milestone>();
   useEffect(() => {
     if (before.current === 'steps' && title) page?.announcer.say(title);
@@ -48,14 +57,17 @@ function FinishCard({ locale, parts, challenges, hasOnCall }: Props): JSX.Elemen
   if (milestone === 'steps') return <StepsLeft {...{ runner, locale }} />;
 
   const isLarge = milestone !== 'lesson';
-  const shown = milestone === 'course' ? all : idsOf(part);
+  const covered = milestone === 'course' ? parts.flatMap(idsOf) : idsOf(part);
+  const shown = all.filter((each) => isProject || covered.includes(each));
   const count = { done: shown.filter((each) => done.has(each)).length, all: shown.length, part: part.title };
   const outcomes = isLarge ? (milestone === 'course' ? parts : [part]).flatMap(({ outcome }) => outcome ?? []) : [];
   const invited = challenges
-    .filter((each) => (isLarge ? shown.includes(each.after) : each.after === id) && !readResult(resultKey(each.id)))
+    .filter((each) => (isLarge ? covered.includes(each.after) : each.after === id) && !readResult(resultKey(each.id)))
     .slice(0, mostChallenges);
   const isOnCall = isLarge && hasOnCall;
-  const missed = shown.slice(0, shown.indexOf(id)).find((each) => !done.has(each));
+  const missed = shown
+    .slice(0, isLarge || isProject ? 0 : Math.max(0, shown.indexOf(id)))
+    .find((each) => !done.has(each));
   return (
     <div class={`finish-card ${isLarge ? 'large' : ''}`}>
       <div class="hexagons" aria-hidden="true">
@@ -67,7 +79,7 @@ function FinishCard({ locale, parts, challenges, hasOnCall }: Props): JSX.Elemen
       </div>
       <h2>{title}</h2>
       <p class="mute">
-        {fill(w.counts[milestone], count)}{' '}
+        {fill(w.counts[isProject ? 'project' : milestone], count)}{' '}
         {missed && <a href={`../${missed}/`}>{fill(w.missed, { n: all.indexOf(missed) + 1 })}</a>}
       </p>
       {outcomes.length > 0 && <h3>{w.canDo}</h3>}
@@ -103,7 +115,7 @@ export default island(FinishCard);
 
 /** The page's own lesson is judged by its runner, since the browser may refuse to store progress. */
 function finishedLessons({ lesson, progress }: LessonRunner, parts: Props['parts']): Set<string> {
-  const isFinished = ([id, revisions]: readonly [string, string]): boolean =>
+  const isFinished = ([id, revisions]: readonly [string, string, Role]): boolean =>
     id === lesson.id
       ? lesson.steps.every((step) => progress.isSolved(step.id))
       : isDone(storedLesson(id, progressKey(id), revisions));

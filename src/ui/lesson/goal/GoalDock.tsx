@@ -1,6 +1,8 @@
 import type { JSX } from 'preact';
 import { useContext, useEffect, useRef, useState } from 'preact/hooks';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
+import { hasDrills } from '../../../lessons/model/drills.ts';
+import { DrillButton } from '../../project/DrillButton.tsx';
 import { Icon } from '../../controls/icons.tsx';
 import { richText } from '../../controls/RichText.tsx';
 import { island, LabContext } from '../../lab/context.tsx';
@@ -85,6 +87,7 @@ function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.Element {
         <StepHelp step={step} menuId="step-menu" t={t} isCompact={way !== undefined} hasGoal={hasGoal}>
           {runner && <OtherSteps runner={runner} t={t} />}
         </StepHelp>
+        {!way && hasDrills(runner?.lesson.steps[runner.indexOf(step)]) && <DrillButton step={step} />}
         {way && <ForwardButton way={way} t={t} />}
       </div>
       {isOpen && (

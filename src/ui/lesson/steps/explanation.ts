@@ -9,7 +9,7 @@ import { commandLeft } from './way-forward.ts';
 
 /** A question has the reply to its answer in its own box. */
 const explanations =
-  '.step[data-now] :is(.goal .ask:not(:has(~ .ask)), .verdict, .afterwards), .ending[data-now] .challenge-report';
+  '.step[data-now] :is(.goal .ask:not(:has(~ .ask)), .verdict, .drills, .afterwards), .ending[data-now] .challenge-report';
 
 /** The paragraph that introduces a command that is left, or else the start of the explanation. */
 function nextToRead(command: Element | undefined): Element | null {

@@ -3,11 +3,13 @@ export const finish = {
   titles: {
     steps: 'To finish this lesson, go back to:',
     lesson: 'You’ve finished lesson {n}',
+    project: 'You’ve passed project {n}',
     part: 'You’ve finished {part}',
     course: 'You’ve finished the course',
   },
   counts: {
     lesson: '{done} of {all} lessons done in {part}.',
+    project: '{done} of {all} {all|project|projects} passed.',
     part: '{done} of {all} {all|lesson|lessons} done.',
     course: '{done} of {all} {all|lesson|lessons} done.',
   },

@@ -31,24 +31,18 @@ export const home = {
     },
   },
   course: 'Lessons',
-  courseNote: 'Every step comes with the cluster it needs, so you can start anywhere.',
+  courseNote:
+    'After each part, a project has you take one online shop a step closer to production. If you know the material already, try the project first.',
   forWhom:
-    "For developers and operators who have run a container before. You'll learn to join servers into a swarm, deploy without downtime, and find and fix failures. The whole course takes about {n} hours.",
+    "You'll learn to join servers into a swarm, deploy without downtime, and find and fix failures, in about {n} hours.",
   done: 'Done',
   begun: 'Resume {done}/{all}',
   minutes: '{n} min',
   tools: 'Try it on your own setup',
-  others: 'For your class and your docs',
-  real: 'How it compares with real Docker',
-  realText: {
-    emulator:
-      'The Docker in this tab is an emulator written in TypeScript. Its commands, output, error messages and timings are compared with recordings of a real swarm.',
-    limits:
-      "The containers have no Linux kernel: small programs stand in for each image. If you try something that isn't emulated, you get a message that says so instead of a fake result.",
-  },
-  facts: {
-    version: 'emulated version of Docker Engine and the CLI',
-    lessons: 'lessons, each with a lab',
-    requests: 'requests sent outside this tab by the lab',
-  },
+  beginProject: 'Start project {n}',
+  resumeProject: 'Resume project {n}',
+  optional: 'Optional',
+  here: 'You are here',
+  primer: 'New to containers? Start with lesson 0',
+  more: 'There’s more',
 };

@@ -5,6 +5,8 @@ export const search = {
   failed: 'Search could not be loaded.',
   /** The search shows the lesson of each result. */
   lesson: 'Lesson {n}',
+  project: 'Project {n}',
+  projectShort: 'P{n}',
   lessonNumber: '{n}',
   review: 'Review',
   instead: 'Other ways to find it',

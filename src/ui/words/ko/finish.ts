@@ -4,11 +4,13 @@ export const finish: typeof en.finish = {
   titles: {
     steps: '이 수업을 마치려면 아래 단계가 남았어요',
     lesson: '{n}과를 마쳤어요',
+    project: '프로젝트 {n} 통과',
     part: '{part} 완료',
     course: '전체 과정을 마쳤어요',
   },
   counts: {
     lesson: '{part}의 수업 {all}개 중 {done}개를 마쳤어요.',
+    project: '프로젝트 {all}개 중 {done}개를 통과했어요.',
     part: '수업 {all}개 중 {done}개를 마쳤어요.',
     course: '수업 {all}개 중 {done}개를 마쳤어요.',
   },

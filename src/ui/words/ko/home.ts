@@ -31,24 +31,17 @@ export const home: typeof en.home = {
     },
   },
   course: '수업',
-  courseNote: '단계마다 필요한 클러스터가 준비돼 있어서 어디서든 시작할 수 있어요.',
-  forWhom:
-    '컨테이너를 한 번쯤 실행해 본 개발자와 운영자를 위한 수업이에요. 마치면 서버 여러 대를 스웜으로 묶고, 중단 없이 배포하고, 장애를 찾아 고칠 수 있어요. 모두 하면 {n}시간쯤 걸려요.',
+  courseNote:
+    '한 부가 끝날 때마다 프로젝트에서 쇼핑몰 하나를 조금씩 키워 가요. 이미 아는 내용이라면 프로젝트부터 풀고 건너뛰세요.',
+  forWhom: '서버 여러 대를 스웜으로 묶고, 중단 없이 배포하고, 장애를 찾아 고치는 법을 {n}시간쯤에 걸쳐 배워요.',
   done: '완료',
   begun: '{done}/{all} 이어서 하기',
   minutes: '{n}분',
   tools: '내 환경으로 실험하기',
-  others: '강의와 문서에 활용하기',
-  real: '실제 Docker와 같은 점, 다른 점',
-  realText: {
-    emulator:
-      '이 탭의 Docker는 TypeScript로 만든 에뮬레이터예요. 명령과 출력, 오류 메시지, 걸리는 시간을 실제 Docker Swarm에서 기록한 것과 비교해요.',
-    limits:
-      '컨테이너 안에 리눅스 커널은 없고, 이미지마다 작은 프로그램이 실제 프로그램처럼 동작해요. 지원하지 않는 기능은 실행하지 않고 그렇다고 알려 줘요.',
-  },
-  facts: {
-    version: '재현한 Docker Engine과 CLI 버전',
-    lessons: '실습이 있는 수업',
-    requests: '실습 중에 이 탭 밖으로 나가는 요청',
-  },
+  beginProject: '프로젝트 {n} 시작하기',
+  resumeProject: '프로젝트 {n} 이어서 하기',
+  optional: '선택',
+  here: '현재 위치',
+  primer: '컨테이너가 처음이라면 0과부터',
+  more: '더 둘러보기',
 };

@@ -6,6 +6,8 @@ export const search: typeof en.search = {
   failed: '검색을 불러오지 못했어요.',
   /** The search shows the lesson of each result. */
   lesson: '{n}과',
+  project: '프로젝트 {n}',
+  projectShort: 'P{n}',
   lessonNumber: '{n}과',
   review: '복습',
   instead: '다른 방법으로 찾기',

@@ -96,7 +96,7 @@ function RecordTable(props: {
   const { locale, caption, lessons, learners } = props;
   const w = classWords[locale];
   const headingOf = ({ id, folder, place }: LessonChoice): string =>
-    id === folder ? `${place}` : fill(w.challengeColumn, { n: place });
+    id === folder ? place : fill(w.challengeColumn, { n: place });
   const wasShown = (record: LessonRecord | undefined): boolean => (record?.shown?.length ?? 0) > 0;
   return (
     <div class="sheet">

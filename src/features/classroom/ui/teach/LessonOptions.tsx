@@ -15,7 +15,8 @@ export interface LessonChoice {
   readonly name: Text;
   /** `Lesson 7`, and that number alone. */
   readonly label: string;
-  readonly place: number;
+  readonly place: string;
+  readonly isOptional?: boolean;
   /** How long a class takes for it. */
   readonly minutes: number;
   /** The names of its lab's hosts. */

@@ -25,7 +25,7 @@ interface Props {
 /** Starts a live class where the site has a class server, and makes class links anywhere. */
 function Teach({ locale, lessons, plans, copy }: Props): JSX.Element {
   const w = classWords[locale];
-  const [lesson, setLesson] = useState(lessons[0]!.folder);
+  const [lesson, setLesson] = useState((lessons.find(({ isOptional }) => !isOptional) ?? lessons[0]!).folder);
   const [items, setItems] = useState<readonly AgendaItem[]>([]);
   const server = useServerInfo();
   const running = ownClasses();

@@ -1,0 +1,10 @@
+import type { Lesson } from './schema.ts';
+
+/** What an entry of a course is. Only a `lesson` counts toward the numbers and totals of lessons. */
+export type Role = 'lesson' | 'primer' | 'project';
+
+export const roleOf = ({ primer, project }: Pick<Lesson, 'primer' | 'project'>): Role =>
+  project ? 'project' : primer ? 'primer' : 'lesson';
+
+export const withRole = (lessons: readonly Lesson[], role: Role): Lesson[] =>
+  lessons.filter((lesson) => roleOf(lesson) === role);
