@@ -13,3 +13,17 @@ test.each([
 ])('lesson %s, with %s finished: %s', (lesson, done, milestone) => {
   expect(milestoneOf(lesson, parts, new Set(done.split(' ')))).toBe(milestone);
 });
+
+test.each([
+  ['a', 'a b', 'part'],
+  ['project', 'project', 'part'],
+  ['c', 'project c', 'course'],
+  ['c', 'a b c', 'course'],
+  ['primer', 'primer a b c', 'lesson'],
+  ['a', 'primer a', 'lesson'],
+])('a part takes its lessons or its project, but never its primer: %s, with %s finished', (lesson, done, milestone) => {
+  const roleOf = (id: string) => (id === 'primer' || id === 'project' ? id : 'lesson');
+  expect(milestoneOf(lesson, [['primer', 'a', 'b', 'project'], ['c']], new Set(done.split(' ')), roleOf)).toBe(
+    milestone,
+  );
+});

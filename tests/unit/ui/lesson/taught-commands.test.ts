@@ -6,11 +6,13 @@ import { stepDocument } from '../step-document.ts';
 
 const course = new Edition(builtIn, 'en');
 const { usages } = course;
-const lessons = course.lessons.map((lesson) => ({
-  id: lesson.id,
-  text: course.documentOf(lesson),
-  taught: course.usagesOf(lesson),
-}));
+const lessons = course.lessons
+  .filter(({ project }) => !project)
+  .map((lesson) => ({
+    id: lesson.id,
+    text: course.documentOf(lesson),
+    taught: course.usagesOf(lesson),
+  }));
 
 test('a line is read as the shell does: lists, pipes, quotes and commands within commands', () => {
   expect(commandsOf(`docker rm -f $(docker ps -q -f name=web); echo 'a; b' | docker secret create x -`)).toEqual([

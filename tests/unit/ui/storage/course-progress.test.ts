@@ -56,3 +56,9 @@ test('the course stays at a last step that was only opened, until the learner go
   expect(continuation([opened, fresh], 'done')).toEqual({ id: 'done', begun: true, step: 2, skipped: false });
   expect(continuation([opened, { ...done, id: 'later' }], 'later')).toBeUndefined();
 });
+
+test('the course continues in an optional lesson only if the learner was there last', () => {
+  const optional = { ...lesson('optional', 'solved'), isOptional: true };
+  expect(continuation([optional, done], 'done')).toBeUndefined();
+  expect(continuation([optional, done], 'optional')?.id).toBe('optional');
+});

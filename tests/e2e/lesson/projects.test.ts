@@ -1,0 +1,93 @@
+import { readFileSync } from 'node:fs';
+import { expect, type Page } from '@playwright/test';
+import { strFromU8, unzipSync } from 'fflate';
+import { violations } from '../../support/axe.ts';
+import { EmbeddedLab, openHost } from '../embed-host.ts';
+import { labTime, test, testOnDisk } from '../fixtures.ts';
+import { dockOf } from '../goal-dock.ts';
+import { HostTerminal } from '../host-terminal.ts';
+import { haveSolved } from '../stored-progress.ts';
+
+async function open(page: Page, project: string): Promise<HostTerminal> {
+  await page.goto(`/en/${project}/`);
+  const terminal = new HostTerminal(page, 'swarm-manager');
+  await terminal.enter();
+  return terminal;
+}
+
+const runTest = (page: Page): Promise<void> => dockOf(page).getByRole('button', { name: 'Run the test' }).click();
+
+test('a design that fails is replayed, can be shared, and leads to the lessons', async ({ page }) => {
+  await open(page, 'shop-servers');
+  await page.getByRole('tab', { name: 'Browser' }).click();
+  const shop = page.frameLocator('.browser iframe');
+  await shop.getByRole('button', { name: 'Buy Mug' }).click(labTime);
+  await expect(shop.getByRole('listitem')).toHaveText('No. 1: Mug');
+
+  await runTest(page);
+  const replay = page.getByRole('dialog', { name: /swarm-manager dies/ });
+  await expect(replay).toContainText('Failed.', labTime);
+  await expect(replay.locator('.drill-strip')).toContainText(/loses power[1-9]\d* of \d+ customers noticed/, labTime);
+  await replay.getByRole('button', { name: 'Pause' }).click();
+  expect(await violations(page, { within: 'dialog[open]' })).toEqual([]);
+  await replay.getByRole('button', { name: 'Share the replay' }).click();
+  const link = page.locator('dialog.share input');
+  await expect(link).toHaveValue(/\/lab\/#/);
+  const address = await link.inputValue();
+  await page.locator('dialog.share').getByRole('button', { name: 'Close' }).click();
+  await replay.getByRole('button', { name: 'Close' }).click();
+  const lesson = page.locator('.drills [data-state="failed"]').last().getByRole('link').first();
+  await expect(lesson).toHaveAttribute('href', /\/en\/first-swarm\/$/);
+
+  await page.goto(address);
+  await expect(page.locator('.drill-strip')).toContainText('swarm-manager loses power', labTime);
+});
+
+testOnDisk("the learner's stack file can be downloaded, and starts the next project", async ({ page }) => {
+  const terminal = await open(page, 'shop-releases');
+  const own = readFileSync('content/shop-releases/files/solution/stack.yml', 'utf8').replace(
+    'replicas: 3',
+    'replicas: 4',
+  );
+  await page.keyboard.insertText(`echo ${btoa(own)} | base64 -d > shop/stack.yml`);
+  await terminal.press('Enter');
+  await terminal.expectPrompt();
+  await terminal.run('docker service rm shop; docker stack deploy -c shop/stack.yml shop');
+  await runTest(page);
+  await expect(page.getByRole('dialog')).toContainText('Passed.', labTime);
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.finish-card')).toContainText('You’ve passed project 2');
+  const downloading = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Download your files' }).click();
+  const files = unzipSync(readFileSync(await (await downloading).path()));
+  expect(strFromU8(files['shop/stack.yml']!)).toBe(own);
+  expect(strFromU8(files['shop/prepare-swarm.sh']!)).toContain('docker swarm init');
+
+  const next = await open(page, 'shop-orders');
+  await expect(page.locator('.starting-files')).toContainText('your own files');
+  expect(await next.output('docker service ls')).toContain('4/4');
+  await page.getByRole('button', { name: 'Use the sample solution instead' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Start over' }).click();
+  await expect(page.locator('.starting-files')).toContainText('Use my files instead', labTime);
+  await next.enter();
+  expect(await next.output('docker service ls')).toContain('3/3');
+});
+
+test('passing a project moves the learner past its part on the home page', async ({ page }) => {
+  await haveSolved(page, ['shop-servers']);
+  await page.goto('/en/');
+  await expect(page.locator('.course [aria-current]')).toHaveAttribute('data-id', 'self-healing');
+  await expect(page.locator('[data-continue]')).toHaveText('Start lesson 4');
+});
+
+test('an embedded project runs its test and shows the replay', async ({ page, baseURL }) => {
+  const site = await openHost(
+    `<script src="${baseURL!}/embed/v1/embed.js"></script><swarm-lab lesson="shop-servers"></swarm-lab>`,
+  );
+  await page.goto(site.address);
+  const [lab] = await EmbeddedLab.all(page);
+  await lab!.start();
+  await lab!.frame.getByRole('button', { name: 'Run the test' }).click();
+  await expect(lab!.frame.locator('dialog .drill-strip')).toContainText('loses power', labTime);
+  site.close();
+});

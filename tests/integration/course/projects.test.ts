@@ -1,0 +1,82 @@
+import { expect, test } from 'vitest';
+import { course } from '../../../src/course/built-in.ts';
+import { advanceTo, createLab, runCommand } from '../../../src/lab/index.ts';
+import { perform, startOf, type Action } from '../../../src/lessons/index.ts';
+import { drillOf } from '../../../src/lessons/model/drills.ts';
+import { withRole } from '../../../src/lessons/model/roles.ts';
+import { headerFor } from '../../../src/lessons/model/starts.ts';
+import { prepareScript } from '../../../src/ui/project/prepare-script.ts';
+import { labAt, runWork, second, solveStep } from './lesson-lab.ts';
+
+const projects = withRole(course.lessons, 'project');
+const named = (name: string) => projects.find(({ id }) => id === name)!;
+
+const filesIn = (actions: readonly Action[]): Record<string, string> =>
+  Object.fromEntries(
+    actions.flatMap((each) => (typeof each === 'object' && 'path' in each ? [[each.path, each.content]] : [])),
+  );
+
+test.each(projects)('$id has other solutions, near misses, and lessons for whatever fails', ({ steps }) => {
+  for (const { alternatives, nearMisses, checks } of steps) {
+    expect(alternatives?.length).toBeGreaterThanOrEqual(1);
+    expect(nearMisses?.length).toBeGreaterThanOrEqual(3);
+    expect(checks.filter(({ taughtIn }) => !taughtIn)).toEqual([]);
+  }
+});
+
+test.each(projects.filter(({ project }) => project!.continues))(
+  '$id starts from our solution to the one before',
+  ({ project, setup }) => {
+    const earlier = named(project!.continues!);
+    const actions = [...earlier.setup!, ...earlier.steps.flatMap((step) => [...(step.setup ?? []), ...step.solution])];
+    expect(filesIn(setup!)).toMatchObject(filesIn(actions));
+  },
+);
+
+test('a drill spares the lab, replays as it ran, and is outdated by a change', { tags: 'slow' }, async () => {
+  const lesson = named('shop-servers');
+  const step = lesson.steps[0]!;
+  const lab = await labAt(lesson, step);
+  await solveStep(lab, lesson, step);
+  const { start, design: _, ...report } = lab.tracker.standing.verdicts[1]!.result!.drill!;
+  expect(report.noticed).toBeGreaterThan(0);
+  expect(lab.view.hosts['swarm-manager']!.powered).toBe(true);
+
+  const replay = createLab(lab.lab.header);
+  const input = { type: 'drill', drill: drillOf(step.checks[1]!)! } as const;
+  replay.replay([...lab.lab.script().lines.slice(0, start.lines), { at: start.now, seq: start.lines, input }]);
+  await advanceTo(replay, report.end!.at + 5 * second);
+  expect(replay.view().drill).toEqual(report);
+
+  await runWork(lab.run(perform(lesson, ['docker service ls'], 'look', lab.view)));
+  expect(lab.tracker.standing.met).toBe(true);
+  await runWork(lab.run(perform(lesson, ['docker service scale shop=1'], 'change', lab.view)));
+  expect(lab.tracker.standing.verdicts[1]).toMatchObject({ met: false, isOutdated: true });
+});
+
+test('a shop that relies on things made by hand runs on hosts that have nothing', { tags: 'slow' }, async () => {
+  const lesson = named('shop-orders');
+  const step = lesson.steps[0]!;
+  const lab = await labAt(lesson, step);
+  const byHand = [
+    'docker network create -d overlay edge',
+    `docker node update --label-add "note=it's \\$5" swarm-worker1`,
+  ];
+  await solveStep(lab, lesson, step, [...byHand, ...step.alternatives![0]!]);
+
+  const { swarm: _, ...start } = startOf(lesson.start);
+  const bare = createLab(headerFor({ ...lesson, start }));
+  const host = 'swarm-manager';
+  bare.input({ type: 'file.write', host, path: '/root/prepare.sh', content: prepareScript(lab.view, lab.view.swarm!) });
+  bare.input({
+    type: 'file.write',
+    host,
+    path: '/root/stack.yml',
+    content: lab.lab.file(host, '/root/shop/stack.yml')!,
+  });
+  const deploy = 'sh -e prepare.sh && docker stack deploy -d -c stack.yml shop && sleep 40 && curl -s 127.0.0.1';
+  expect(await runCommand(bare, host, deploy)).toMatchObject({ exit: 0, stdout: expect.stringContaining('Green tea') });
+  const { nodes, networks } = bare.view().swarm!;
+  expect(Object.values(nodes).map(({ labels }) => labels)).toContainEqual({ note: "it's $5" });
+  expect(Object.values(networks).map(({ name }) => name)).toContain('edge');
+});
