@@ -1,4 +1,4 @@
-import { h, type JSX } from 'preact';
+import { h, type ComponentChild, type JSX } from 'preact';
 import type { ListingNode, Token } from '../../../lessons/model/document.ts';
 
 /** The lines of a file, for a `<pre>`. Signs and hanging indents are only styles, so a selection has the exact text. */
@@ -9,11 +9,16 @@ export function CodeLines({ text, tokens, newLines }: Pick<ListingNode, 'text' |
       h(
         newLines?.includes(i + 1) ? 'ins' : 'span',
         { style: `--indent:${/^ *(?:- )?/.exec(line)![0].length}ch` },
-        ...(tokens?.[i]?.map(draw) ?? [line]),
+        ...(tokens?.[i]?.map(draw) ?? withBreaks(line)),
         i < length - 1 && '\n',
       ),
     );
-  return h('code', { class: 'code-lines' }, ...lines);
+  return h('span', { class: 'code-lines' }, ...lines);
 }
 
-const draw = ([text, kind]: Token): JSX.Element | string => (kind ? <span data-token={kind}>{text}</span> : text);
+const draw = ([text, kind]: Token): ComponentChild =>
+  kind ? h('span', { 'data-token': kind }, ...withBreaks(text)) : text;
+
+/** Lets a long label or path wrap between its parts, rather than in the middle of one. */
+const withBreaks = (text: string): ComponentChild[] =>
+  /\S{24}/.test(text) ? text.split(/(?=[./]\w)/).flatMap((part, i) => (i > 0 ? [h('wbr', {}), part] : part)) : [text];

@@ -17,7 +17,9 @@ export function FileBlock({ host, path, content, savedBy, t }: Props): JSX.Eleme
       <div class="text-side">
         <span class="at">{fill(t.editorOf, { path, host })}</span>
         <pre>
-          <CodeLines text={content} />
+          <code>
+            <CodeLines text={content} />
+          </code>
         </pre>
       </div>
       <div class="acts needs-js">
