@@ -10,7 +10,7 @@ import { partsOf } from '../map/model/code.ts';
 import { hostRows, type HostRow } from '../map/model/hosts.ts';
 import type { FastEvent, Picture } from '../map/model/picture.ts';
 import { prefersStill, watchableSpeed } from '../motion.ts';
-import { hasGivenUp, ownRequest } from '../why/problems.ts';
+import { ownAbandonedRequest, ownRequest } from '../why/problems.ts';
 import { requestOf, type Diagram, type LoadDiagram } from './diagram.ts';
 
 /** A diagram as a component shows it. */
@@ -42,7 +42,6 @@ export function useDiagram(
   const name = diagrams.wanted ?? fittingDiagram(page, present);
   const isDrawn = isShown && Object.keys(present.hosts).length <= mostPanels;
   const withheld = diagrams.hidesCause.value ? 'cause' : isDrawn && hidesAnswer(page) ? 'prediction' : undefined;
-  useStayUnveiled(withheld === 'prediction', isDrawn);
   const draw = useLoaded(load, isDrawn ? name : undefined);
 
   const isWatching = draw !== undefined && !withheld && !still;
@@ -100,7 +99,7 @@ export function useDiagram(
 /** For a lab whose step names no diagram. */
 function fittingDiagram({ lastCommands }: LabPage, view: View | undefined): DiagramName {
   const command = lastCommands.latest;
-  if (view && (ownRequest(view, command) ?? hasGivenUp(view, command))) return 'networks';
+  if (view && (ownRequest(view, command) ?? ownAbandonedRequest(view, command))) return 'networks';
   return Object.keys(view?.swarm?.services ?? {}).length > 0 ? 'replicas' : 'swarm';
 }
 
@@ -108,18 +107,6 @@ function hidesAnswer(page: LabPage): boolean {
   const { step, isUnveiled, illustration } = page.diagrams;
   if (!step || isUnveiled.value || illustration.value) return false;
   return Object.keys(step.predictions ?? {}).some((id) => awaitsPrediction(page, step.id, id));
-}
-
-/** What has been revealed stays so, even if the lab changes in a way that makes a prediction look untested again. */
-function useStayUnveiled(isVeiled: boolean, isDrawn: boolean): void {
-  const { diagrams } = useLab();
-  const { step } = diagrams;
-  const veiled = useRef<typeof step>();
-  useEffect(() => {
-    if (!isDrawn || diagrams.illustration.peek()) return;
-    if (!isVeiled && step && veiled.current === step) diagrams.isUnveiled.value = true;
-    veiled.current = isVeiled ? step : undefined;
-  }, [diagrams, step, isVeiled, isDrawn]);
 }
 
 function useIsInSight(element: RefObject<HTMLElement>): boolean {
