@@ -54,6 +54,9 @@ for (const language of languages)
       }
     };
     await expectAllToFit();
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await expectAllToFit();
+    await page.emulateMedia({ reducedMotion: null });
     await choose(page, 'replicas');
     await powerButton(page, 'swarm-worker2', commonWords[language]).click();
     await terminal.enter();
