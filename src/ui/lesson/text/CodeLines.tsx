@@ -21,4 +21,4 @@ const draw = ([text, kind]: Token): ComponentChild =>
 
 /** Lets a long label or path wrap between its parts, rather than in the middle of one. */
 const withBreaks = (text: string): ComponentChild[] =>
-  /\S{24}/.test(text) ? text.split(/(?=[./]\w)/).flatMap((part, i) => (i > 0 ? [h('wbr', {}), part] : part)) : [text];
+  /\S{24}/.test(text) ? text.split(/(?=[./][a-z_])/i).flatMap((part, i) => (i > 0 ? [h('wbr', {}), part] : part)) : [text];
