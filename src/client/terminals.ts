@@ -20,6 +20,7 @@ export class Terminals<Screen extends TerminalScreen = TerminalScreen> {
   editKeys = (_host: string, keys: string): string => keys;
   readonly #lab: LabController;
   readonly #screens = new Map<string, Screen>();
+  readonly #attachListeners = new Set<() => void>();
   readonly #active;
   readonly #opened;
   #hasLearnerChosen = false;
@@ -97,7 +98,13 @@ export class Terminals<Screen extends TerminalScreen = TerminalScreen> {
     const output = this.#lab.run?.outputOf(terminalOf(host));
     if (output) screen.write(output);
     this.fit(host);
+    for (const listener of this.#attachListeners) listener();
     return () => this.#screens.get(host) === screen && this.#screens.delete(host);
+  }
+
+  /** Calls the listener whenever a screen has been attached. */
+  onAttach(listener: () => void): void {
+    this.#attachListeners.add(listener);
   }
 
   /** Opens a host's terminal in the lab, or gives it the size of its screen. Only a live lab is changed. */

@@ -14,6 +14,8 @@ export interface OutputPattern {
   readonly keep: string | undefined;
   readonly mark: string | undefined;
   readonly columns: readonly string[] | undefined;
+  /** Whether the sample begins with a table. Lines above the learner's table are then from another command. */
+  readonly isTable: boolean;
   /** The sample's headings, and the states in the lines that it points at. */
   readonly words: readonly string[];
   /** The least number of such lines. */
@@ -57,6 +59,7 @@ export function patternOf(lesson: Lesson, step: string, name: string, sample: re
     keep: keep?.source,
     mark: mark?.source,
     columns,
+    isTable: header !== undefined && header === textOfLine(sample[0]!),
     words: [...new Set([...(header?.match(/[A-Z]+/g) ?? []), ...(isFailing ? ['Failed'] : shownStates)])],
     count: varies ? 1 : pointedAt.length,
     length: varies || header === undefined ? [0] : isWholeTable ? [length, length] : [length],
@@ -73,18 +76,20 @@ export function asOwnOutput(
   const lines = output.split('\n').map((line) => line.trimEnd());
   if (!keep && !mark && lines.some((line) => failure.test(line))) return undefined;
   const header = lines.findIndex(isHeader);
+  const start = pattern.isTable ? Math.max(header, 0) : 0;
+  const own = lines.slice(start);
   const isKept = (line: string): boolean => !keep || matches(keep, line);
   const isMarked = (line: string): boolean => line !== '' && isKept(line) && (!mark || matches(mark, line));
-  const rows = [...lines.keys()].filter((i) => i !== header && isMarked(lines[i]!));
+  const rows = [...lines.keys()].filter((i) => i !== header && i >= start && isMarked(lines[i]!));
   const text = [header, ...rows].map((i) => lines[i]).join('\n');
   if (rows.length < pattern.count || !pattern.words.every((word) => text.includes(word))) return undefined;
   const [least, most = Infinity] = pattern.length;
-  const { length } = lines.filter(isKept);
+  const { length } = own.filter(isKept);
   if (length < least || length > most || (rows.length === 0 && header < 0)) return undefined;
 
   const quoteOf = (test: (line: string) => boolean): readonly ShownLine[] =>
     formatOutput(
-      { stdout: lines.join('\n'), stderr: '' },
+      { stdout: own.join('\n'), stderr: '' },
       { keep: { test }, mark: mark && { test: isMarked }, columns: pattern.columns },
     );
   const quote = quoteOf(isKept);

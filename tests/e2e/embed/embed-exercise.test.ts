@@ -181,3 +181,12 @@ test('an exercise of 10 MB is refused at once', async ({ page, host, baseURL }) 
   await host(element(baseURL, json(JSON.stringify({ title: 'a'.repeat(10_000_000) }))));
   await expect(page.frameLocator('iframe').locator('#said')).toContainText('longer than 256 KB');
 });
+
+test('a lesson’s text scrolls to its explanation, which points at the terminal', async ({ page, host, baseURL }) => {
+  await host(element(baseURL, '', 'lesson="service-modes" text="full"'));
+  const [lab] = await EmbeddedLab.all(page);
+  await lab!.start();
+  await lab!.type('docker service create --name myweb --replicas 2 -p 80:80 nginx; docker service ls');
+  await expect(lab!.frame.locator('.own-output')).toBeInViewport();
+  await expect(lab!.frame.locator('[data-marked]')).toContainText('replicated');
+});

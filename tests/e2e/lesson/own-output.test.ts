@@ -20,6 +20,7 @@ test('the text points at lines of the terminal for as long as they are there', a
   await expect(sample).toBeVisible();
   await manager.run('docker service list');
   await expect(marked).toHaveText(row);
+  await expect(marked.locator('span').first()).toHaveCSS('font-weight', '700');
   await expect(sample).toBeHidden();
   expect(await figure.ariaSnapshot()).toMatch(row[0]!);
   expect(await violations(page, { within: '.work' })).toEqual([]);
@@ -34,7 +35,7 @@ test('the text points at lines of the terminal for as long as they are there', a
 
   await manager.run('clear');
   await expect(sample).toBeVisible();
-  await page.locator('.lower .undo').click();
+  await page.locator('.undo:visible').click();
   await pointer.click();
   await expect(marked).toHaveText(row);
 

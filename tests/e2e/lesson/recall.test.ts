@@ -43,7 +43,7 @@ test('a command that is typed from memory gets a tick, until it is undone', asyn
   await manager.run('docker service ps wbe');
   await manager.run('docker service ps --no-trunc web');
   await expect(known.locator('.recalled')).toBeVisible();
-  await page.locator('.lower .undo').click();
+  await page.locator('.undo:visible').click();
   await manager.run('hostname');
   await expect(known.locator('.recalled')).toBeHidden();
 });

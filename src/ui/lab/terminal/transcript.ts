@@ -41,7 +41,7 @@ interface Reading {
   /** The latest command. Once it's done, its shell is back at a prompt, even if `ssh` keeps the terminal busy. */
   latest?: { readonly id: number; isDone: boolean };
   /** The first lines of the unread commands, each with the host or container on which it ran. */
-  unread: Required<Pick<FinishedCommand, 'command' | 'continued' | 'ranOn' | 'step'>>[];
+  unread: Required<Pick<FinishedCommand, 'command' | 'continued' | 'ranOn' | 'step' | 'isReplayed'>>[];
   retry?: ReturnType<typeof setTimeout> | undefined;
 }
 
@@ -62,6 +62,7 @@ export class Transcript {
   readonly #listeners = new Set<(command: FinishedCommand) => void>();
   /** The same as `commands`, which doesn't change during a replay. */
   #recorded: readonly FinishedCommand[] = [];
+  #readIdle: (() => void) | undefined;
   #count = 0;
   #step: string | undefined;
 
@@ -69,6 +70,8 @@ export class Transcript {
     this.#lab = lab;
     this.#terminals = terminals;
     lab.eachRun((run) => this.#follow(run));
+    // After a reload, the replay may be over before the other hosts have their screens.
+    terminals.onAttach(() => this.#readIdle?.());
   }
 
   /** The commands since the lab's step began. */
@@ -98,6 +101,7 @@ export class Transcript {
         if (idle || readingOf(terminal).latest?.isDone) this.#read(run, terminal, readingOf(terminal));
         else readingOf(terminal).isUpToDate = false;
     };
+    this.#readIdle = readIdle;
     run.on('line', ({ input }) => {
       // A replay is too fast for the retries, so the screens are read before each input.
       if (this.#lab.isReplaying) readIdle();
@@ -119,12 +123,13 @@ export class Transcript {
         const reading = readingOf(terminal);
         reading.latest = { id, isDone: false };
         const [command = '', ...continued] = text.trim().split('\n');
-        reading.unread.push({ command, continued, ranOn, step: this.#step });
+        reading.unread.push({ command, continued, ranOn, step: this.#step, isReplayed: false });
       }
       if (message.type === 'command.done')
         for (const [terminal, reading] of readings) {
           if (reading.latest?.id !== message.id) continue;
           reading.latest.isDone = true;
+          if (this.#lab.isReplaying) for (const each of reading.unread) each.isReplayed = true;
           reading.isUpToDate = false;
           this.#readSoon(run, terminal, reading);
         }
@@ -161,12 +166,14 @@ export class Transcript {
     screen.mark();
     for (const each of found) {
       const index = reading.unread.findIndex(({ command }) => command === each.command);
-      const { ranOn = host, continued = [], step = this.#step } = reading.unread.splice(0, index + 1).at(-1) ?? {};
+      const entered = reading.unread.splice(0, index + 1).at(-1);
+      const { ranOn = host, continued = [], step = this.#step, isReplayed } = entered ?? {};
       this.#add({
         id: ++this.#count,
         host,
         step,
         ...each,
+        ...(isReplayed && { isReplayed }),
         ...(continued.length > 0 && { continued }),
         ...(ranOn !== host && { ranOn }),
       });
@@ -179,6 +186,6 @@ export class Transcript {
     this.#recorded = [...this.#recorded, isReplaying ? { ...command, isReplayed: true } : command].slice(-maxCommands);
     if (isReplaying) return;
     this.commands.value = this.#recorded;
-    for (const listener of this.#listeners) listener(command);
+    if (!command.isReplayed) for (const listener of this.#listeners) listener(command);
   }
 }
