@@ -4,6 +4,8 @@ import type { LabRun } from '../../../client/run.ts';
 import { markedStep } from '../../../client/script.ts';
 import { hostOf } from '../../../lab/script/tabs.ts';
 import type { Terminals } from '../../../client/terminals.ts';
+import type { View } from '../../../lab/index.ts';
+import { hostsByPlace } from '../../../lessons/model/places.ts';
 import { commandsIn, unfinishedLine } from './commands.ts';
 import type { Screen } from './screen/screen.ts';
 
@@ -14,6 +16,8 @@ export interface FinishedCommand {
   host: string;
   /** The container or other host on which it ran, inside `docker exec` or `ssh`. */
   ranOn?: string;
+  /** The hosts that places such as `@web` stood for when it was entered. Tasks may have moved since. */
+  places?: ReadonlyMap<string, string>;
   command: string;
   /** The further lines of the command. The screen shows them at the start of its output. */
   continued?: readonly string[];
@@ -30,6 +34,13 @@ export function withWholeLine({ continued = [], ...ran }: FinishedCommand): Fini
   return { ...ran, command: [ran.command, ...continued].join('\n'), output };
 }
 
+/** What is known of a command before its screen is read, and the view when it was entered. */
+interface EnteredCommand extends Required<
+  Pick<FinishedCommand, 'command' | 'continued' | 'ranOn' | 'step' | 'isReplayed'>
+> {
+  readonly view: View | undefined;
+}
+
 /** How far a terminal's screen has been read. */
 interface Reading {
   /** The shell waits for a command, and the screen has been read up to its prompt. */
@@ -40,8 +51,7 @@ interface Reading {
   isUnanswered: boolean;
   /** The latest command. Once it's done, its shell is back at a prompt, even if `ssh` keeps the terminal busy. */
   latest?: { readonly id: number; isDone: boolean };
-  /** The first lines of the unread commands, each with the host or container on which it ran. */
-  unread: Required<Pick<FinishedCommand, 'command' | 'continued' | 'ranOn' | 'step' | 'isReplayed'>>[];
+  unread: EnteredCommand[];
   retry?: ReturnType<typeof setTimeout> | undefined;
 }
 
@@ -123,7 +133,7 @@ export class Transcript {
         const reading = readingOf(terminal);
         reading.latest = { id, isDone: false };
         const [command = '', ...continued] = text.trim().split('\n');
-        reading.unread.push({ command, continued, ranOn, step: this.#step, isReplayed: false });
+        reading.unread.push({ command, continued, ranOn, step: this.#step, isReplayed: false, view: run.view });
       }
       if (message.type === 'command.done')
         for (const [terminal, reading] of readings) {
@@ -167,7 +177,8 @@ export class Transcript {
     for (const each of found) {
       const index = reading.unread.findIndex(({ command }) => command === each.command);
       const entered = reading.unread.splice(0, index + 1).at(-1);
-      const { ranOn = host, continued = [], step = this.#step, isReplayed } = entered ?? {};
+      const { ranOn = host, continued = [], step = this.#step, isReplayed, view = this.#lab.run?.view } = entered ?? {};
+      const places = view && hostsByPlace(view);
       this.#add({
         id: ++this.#count,
         host,
@@ -176,6 +187,7 @@ export class Transcript {
         ...(isReplayed && { isReplayed }),
         ...(continued.length > 0 && { continued }),
         ...(ranOn !== host && { ranOn }),
+        ...(places?.size ? { places } : {}),
       });
     }
     if (found.length > 0) reading.unread = [];
