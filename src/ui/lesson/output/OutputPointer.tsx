@@ -57,7 +57,6 @@ function Pointer({ found }: { found: Found }): JSX.Element {
         <Icon name="terminal" size={14} />
         {fill(t.showMarked, { host })}
       </button>
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It may scroll, so the keyboard must reach it. */}
       <pre class="quoted" tabIndex={0}>
         <OutputLines lines={quote} />
       </pre>
