@@ -14,6 +14,7 @@ parts:
       en: Build a swarm, run a service on it, and scale it or run it on every node.
       ko: 스웜을 만들어 서비스를 띄우고, 태스크 수를 조절하거나 모든 노드에서 실행할 수 있어요.
     lessons:
+      - containers
       - first-swarm
       - services-and-tasks
       - service-modes

@@ -5,8 +5,32 @@ highlights: [swarm init, swarm join, service create]
 swarm: []
 
 steps:
+  one-server:
+    diagram: replicas
+    setup:
+      - { visitors: 8080, hosts: [swarm-manager] }
+    checks:
+      - { container: web, host: swarm-manager }
+      - { port: 8080, visitors: served }
+
+  outage:
+    diagram: replicas
+    introduces: [power]
+    checks:
+      - { host: swarm-manager, power: off }
+      - { port: 8080, visitors: failing }
+    solution:
+      - { power: off, host: swarm-manager }
+
   init:
     diagram: swarm
+    setup:
+      - visitors: off
+      - { power: on, host: swarm-manager }
+      - { power: on, host: swarm-worker1 }
+      - { power: on, host: swarm-worker2 }
+      - until: { host: swarm-manager, engine: running }
+      - docker rm -f web
     checks:
       - { node: swarm-manager, role: manager }
 
@@ -54,7 +78,7 @@ steps:
 
   power-off:
     diagram: replicas
-    introduces: [power, fast-forward]
+    introduces: [fast-forward]
     setup:
       - visitors: 8080
     checks:
@@ -72,6 +96,7 @@ steps:
 
 revisions:
   - [init, join-one, join-two, three-columns, rotate, on-your-own]
+  - [init, join-one, join-two, first-service, requests, power-off]
 
 removed:
   three-columns:

@@ -1,4 +1,40 @@
 # yaml-language-server: $schema=../../public/schemas/lesson-tests.json
+one-server:
+  alternatives:
+    - - docker run -d --name web --restart always -p 8080:80 demo/web:1.0
+    - - docker run -d --name web -p 80:8080 demo/web:1.0
+      - docker rm -f web
+      - docker run -d --name web -p 8080:80 demo/web:1.0
+  nearMisses:
+    - actions:
+        - docker run -d --name web -p 80:8080 demo/web:1.0
+      unmet: { port: 8080, visitors: served }
+    - actions:
+        - docker run -d --name web -p 8080:8080 demo/web:1.0
+      unmet: { port: 8080, visitors: served }
+    - actions:
+        - { host: swarm-worker1, run: 'docker run -d --name web -p 8080:80 demo/web:1.0' }
+      unmet: { container: web, host: swarm-manager }
+  expects:
+    - run: sleep 5; curl -s 192.168.99.101:8080 | cut -d' ' -f1-2
+      stdout: web 1.0
+
+outage:
+  alternatives:
+    - - { power: off, host: swarm-worker1 }
+      - { power: off, host: swarm-manager }
+  nearMisses:
+    - actions:
+        - { power: off, host: swarm-worker1 }
+      unmet: { port: 8080, visitors: failing }
+    - actions:
+        - docker stop web
+      unmet: { host: swarm-manager, power: off }
+  expects:
+    - host: swarm-worker1
+      run: curl -s -m 2 192.168.99.101:8080
+      exit: 28
+
 init:
   alternatives:
     - - docker swarm init
@@ -102,6 +138,9 @@ first-service:
     - - docker service create -d --name web --replicas=3 --publish published=8080,target=80 demo/web:1.0
     - - docker service create --name web -p 8080:80 demo/web:1.0
       - docker service scale web=3
+    - - docker service create --name web --replicas 3 -p 80:8080 demo/web:1.0
+      - docker service rm web
+      - docker service create --name web --replicas 3 -p 8080:80 demo/web:1.0
   nearMisses:
     - actions:
         - docker run -d --name web -p 8080:80 demo/web:1.0

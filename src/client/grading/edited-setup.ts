@@ -1,10 +1,10 @@
 import type { Input, LabPort, Script } from '../../lab/index.ts';
 import { asCommand } from '../../lessons/model/actions.ts';
-import { gradedStep } from '../../lessons/model/revisions.ts';
+import { allRevisions, gradedStep } from '../../lessons/model/revisions.ts';
 import type { Action, Lesson, Step } from '../../lessons/model/schema.ts';
 import { headerFor } from '../../lessons/model/starts.ts';
 import type { SharedLab } from '../../sharing/index.ts';
-import { isByLearner, isSameLab, markedStep, sameInput } from '../script.ts';
+import { isByLearner, isSameLab, markedStep, sameInput, stepsIn } from '../script.ts';
 import { checkScript } from './check-script.ts';
 
 const needsInput = (action: Action): boolean => typeof action === 'string' || !('until' in action);
@@ -18,12 +18,26 @@ function performs(lesson: Lesson, input: Input, action: Action): boolean {
   return words.length === wanted.length && wanted.every((word, i) => word === words[i] || /\{[\w:-]+\}/.test(word));
 }
 
+/**
+ * The steps whose set-up a script can't have, because it follows an earlier revision: those that were added since, and
+ * the step after each, which clears up after it.
+ */
+function changedSince(lesson: Lesson, { lines }: Script): Step[] {
+  const begun = stepsIn(lines);
+  const revision = allRevisions(lesson).findLast((ids) => begun.every((id, i) => ids[i] === id));
+  const isAdded = (step: Step | undefined): boolean => step !== undefined && revision?.includes(step.id) === false;
+  return lesson.steps.filter((step, i) => isAdded(step) || isAdded(lesson.steps[i - 1]));
+}
+
 /** Whether a script has the lesson's hosts and all of the step's set-up, and no other set-up. */
 function hasOriginalSetup(lesson: Lesson, step: Step, { header, lines }: Script): boolean {
   const earlier = lesson.steps.slice(0, lesson.steps.indexOf(step));
-  const required = [lesson, ...earlier, step].flatMap(({ setup = [] }) => setup).filter(needsInput);
+  const changed = changedSince(lesson, { header, lines });
+  const required = [lesson, ...earlier.filter((each) => !changed.includes(each)), step]
+    .flatMap(({ setup = [] }) => setup)
+    .filter(needsInput);
   // The page solves the steps that a learner skips.
-  const allowed = [...required, ...earlier.flatMap(({ solution }) => solution)];
+  const allowed = [...required, ...earlier.flatMap(({ setup = [], solution }) => [...setup, ...solution])];
   return (
     isSameLab(header, headerFor(lesson, header.seed)) &&
     required.every((action) => lines.some(({ input }) => performs(lesson, input, action))) &&

@@ -130,8 +130,8 @@ export const nameRules: readonly Rule[] = [
     output: taken,
     values: ({ holder = '' }, { docker }) => (docker!.value('--name') === holder ? { name: holder } : undefined),
     message: text(
-      '{name|이라는/라는} 서비스가 이미 있어요. 설정을 바꾸려면 `docker service update`를 쓰고, 하나 더 만들려면 다른 이름을 쓰세요.',
-      'A service named {name} already exists. Use `docker service update` to change it, or choose another name for a second one.',
+      '{name|이라는/라는} 서비스가 이미 있어요. 새로 만들려면 먼저 `docker service rm {name}` 명령으로 지우세요.',
+      'A service named {name} already exists. To create it again, first remove it with `docker service rm {name}`.',
     ),
   },
   {
@@ -139,8 +139,8 @@ export const nameRules: readonly Rule[] = [
     output: /The container name "\/(?<name>[\w.-]+)" is already in use/,
     values: ({ name = '' }, { host }) => ({ host, name }),
     message: text(
-      '{host}에 {name|이라는/라는} 컨테이너가 이미 있어요. `docker ps -a`로 확인해 보고, 하나 더 띄우려면 다른 이름을 쓰세요.',
-      '{host} already has a container named {name}. Check on it with `docker ps -a`, or choose another name for a second one.',
+      '{host}에 {name|이라는/라는} 컨테이너가 이미 있어요. 새로 띄우려면 먼저 `docker rm -f {name}` 명령으로 지우세요.',
+      '{host} already has a container named {name}. To replace it, first remove it with `docker rm -f {name}`.',
     ),
   },
   {

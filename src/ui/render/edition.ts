@@ -59,8 +59,13 @@ export class Edition {
     this.pages = new Set(pagesOf(course));
     this.#usagesByLesson = new Map(this.lessons.map(({ id }) => [id, usagesOf(course.documents.get(id)!)]));
     this.usages = [...this.#usagesByLesson.values()].flat();
-    const steps = this.lessons.flatMap((lesson) => stepsOf(lesson.id, this.documentOf(lesson)));
-    this.#recalled = recalled(steps, this.usages);
+    // Many learners skip a primer, so its commands don't count as known.
+    const required = this.lessons.filter(({ primer }) => !primer);
+    const steps = required.flatMap((lesson) => stepsOf(lesson.id, this.documentOf(lesson)));
+    this.#recalled = recalled(
+      steps,
+      required.flatMap((lesson) => this.usagesOf(lesson)),
+    );
   }
 
   /** For the `lang` attribute of the interface's parts; undefined where that is the page's language anyway. */

@@ -11,6 +11,26 @@ type Entry = readonly [id: string, ko: string, en: string, meansKo: string, mean
 
 const entries: readonly { id: string; title: Text; terms: readonly Entry[] }[] = [
   {
+    id: 'about-containers',
+    title: { ko: '컨테이너', en: 'Containers' },
+    terms: [
+      [
+        'image',
+        '이미지',
+        'image',
+        '프로그램과 실행에 필요한 파일을 묶은 읽기 전용 패키지예요. 이미지 하나로 컨테이너를 몇 개든 띄울 수 있어요.',
+        'A read-only package of a program and the files it needs. You can start any number of containers from one image.',
+      ],
+      [
+        'container',
+        '컨테이너',
+        'container',
+        '이미지로 실행한 프로그램이에요. 파일과 네트워크가 호스트나 다른 컨테이너와 분리돼 있어요.',
+        'A program started from an image. Its files and network are separate from those of its host and of other containers.',
+      ],
+    ],
+  },
+  {
     id: 'about-clusters',
     title: { ko: '클러스터', en: 'The cluster' },
     terms: [

@@ -87,7 +87,7 @@ describeLessons(({ lesson, texts: documents }) => {
 
   it('asks why before it explains', () => {
     // Guides and projects explain nothing new.
-    if (lesson.kind || 'project' in lesson || lesson.id === 'first-swarm') return;
+    if (lesson.kind || 'project' in lesson) return;
     expect(documents.en.steps.flatMap(explainsOf)).not.toEqual([]);
   });
 

@@ -201,7 +201,7 @@ describe('diagnose', () => {
       'docker service create --name myweb nginx',
       'Error response from daemon: rpc error: code = AlreadyExists desc = name conflicts with an existing object: service myweb already exists',
       'name-taken',
-      'myweb이라는 서비스가 이미 있어요. 설정을 바꾸려면 `docker service update`를 쓰고, 하나 더 만들려면 다른 이름을 쓰세요.',
+      'myweb이라는 서비스가 이미 있어요. 새로 만들려면 먼저 `docker service rm myweb` 명령으로 지우세요.',
     ],
     [
       'docker service create -p 80:80 nginx',

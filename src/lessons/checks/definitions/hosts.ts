@@ -18,17 +18,25 @@ export const hostPower = defineCheck('host.power', {
 });
 
 export const hostEngine = defineCheck('host.engine', {
-  description: 'The host is on, but Docker was stopped or is waiting for `docker swarm unlock`.',
-  value: (is) => is.oneOf('stopped', 'locked'),
+  description: 'The host is on, and Docker is running, was stopped or is waiting for `docker swarm unlock`.',
+  value: (is) => is.oneOf('running', 'stopped', 'locked'),
   goals: {
+    engineRunning: text('{host}의 엔진이 실행 중', 'The engine on {host} is running'),
     engineStopped: text('{host}의 전원은 켜 두고 엔진만 중지함', '{host} is on, but its engine is stopped'),
     locked: text('{host|이/가} 잠금 해제를 기다림', '{host} is waiting to be unlocked'),
   },
   messages: {
     engineRuns: text('{host}의 엔진을 아직 중지하지 않았어요.', "You haven't stopped the engine on {host} yet."),
+    engineNotRunning: text('{host}의 엔진이 실행 중이 아니에요.', "The engine on {host} isn't running."),
     notLocked: text('{host|은/는} 잠겨 있지 않아요.', "{host} isn't locked."),
   },
   create: ({ goals, messages }, host, want) => {
+    if (want === 'running')
+      return {
+        goal: sentence(goals.engineRunning, { host }),
+        judge: (now) => (now.hosts[host]?.engine === 'running' ? met : unmet(messages.engineNotRunning, { host })),
+        onRealSwarm: hasLine(hostInfo(host, '{{.Name}}'), host),
+      };
     if (want === 'locked')
       return {
         goal: sentence(goals.locked, { host }),

@@ -178,3 +178,27 @@ export const openedInBrowser = defineCheck('port.opened-in-browser', {
     ),
   }),
 });
+
+export const portVisitors = defineCheck('port.visitors', {
+  description: "The latest request of the port's [visitors](lessons.md#visitors) was answered, or has failed.",
+  value: (is) => is.oneOf('served', 'failing'),
+  goals: {
+    visitorsServed: text('방문자가 {port}번 포트에서 응답을 받음', 'Visitors get answers on port {port}'),
+    visitorsFailing: text('{port}번 포트로 온 방문자의 요청이 실패함', "Visitors' requests to port {port} fail"),
+  },
+  messages: {
+    visitorsNotServed: text(
+      '방문자가 {port}번 포트에서 응답을 받지 못하고 있어요.',
+      'Visitors get no answer on port {port}.',
+    ),
+    visitorsNotFailing: text('방문자의 요청이 아직 실패하지 않았어요.', "Visitors' requests aren't failing yet."),
+  },
+  create: ({ goals, messages }, port, want) => ({
+    goal: sentence(want === 'served' ? goals.visitorsServed : goals.visitorsFailing, { port }),
+    judge: ({ visitors }) => {
+      const latest = visitors?.port === port ? visitors.recent.at(-1) : undefined;
+      if (want === 'failing') return latest?.failure ? met : unmet(messages.visitorsNotFailing, {});
+      return latest && !latest.failure ? met : unmet(messages.visitorsNotServed, { port });
+    },
+  }),
+});

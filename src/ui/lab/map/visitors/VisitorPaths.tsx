@@ -9,7 +9,7 @@ import { PortLink } from '../PortLink.tsx';
 import { Dots } from './dots.ts';
 import { MapGeometry } from './map-geometry.ts';
 import { pathData, routeOf, toPort, toTarget, type Point } from './routes.ts';
-import { taskAt } from './visits.ts';
+import { containerAt, taskAt } from './visits.ts';
 
 interface Props {
   /** It must have visitors. */
@@ -52,7 +52,7 @@ export function VisitorPaths({ view, hosts, t }: Props): JSX.Element {
       routeOf(
         map,
         entry,
-        stops.flatMap((stop) => map.target(stop.host, taskAt(view, stop)?.id) ?? []),
+        stops.flatMap((stop) => map.target(stop.host, (taskAt(view, stop) ?? containerAt(view, stop))?.id) ?? []),
       );
     const flying = (dots.current ??= new Dots(element.querySelector('.dots')!));
     return lab.clock.subscribe((clock) => {
@@ -116,6 +116,12 @@ function drawLines(
         ...toPort(map.source, port),
         ...(hasMesh ? [{ x: port.x, y: map.mesh }] : []),
       ]);
+    const reached = recent.findLast(({ entry }) => entry === name)?.stops[0];
+    const container = reached && containerAt(view, reached);
+    if (port && container) {
+      const target = map.target(name, container.id)!;
+      lines.working.push([port, { x: port.x, y: target.level }, ...toTarget(target)]);
+    }
     for (const { id, task, glyph } of tasks) {
       const isServing = task?.serviceId === serviceId && glyph === 'running' && task?.desiredState === 'running';
       if (!isServing && !failing.includes(id)) continue;

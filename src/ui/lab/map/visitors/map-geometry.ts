@@ -28,11 +28,13 @@ export class MapGeometry implements Entrance {
     this.ports = new Map(ports.map((port) => [port.dataset['entry']!, this.#pointOf(port, 0.5, 0)]));
   }
 
-  /** A task on a host. Undefined if the map has no such host. */
-  target(name: string, taskId: string | undefined): Target | undefined {
+  /** A task or a standalone container on a host. Undefined if the map has no such host. */
+  target(name: string, id = ''): Target | undefined {
     const host = this.#map.querySelector(`.host[aria-label="${CSS.escape(name)}"]`);
     if (!host) return undefined;
-    const cell = host.querySelector(`[data-target="${CSS.escape(taskId ?? '')}"] .hexg`);
+    const cell = host.querySelector(
+      `[data-target="${CSS.escape(id)}"] .hexg, .standalone [data-anchor="${CSS.escape(id)}"]`,
+    );
     const end = cell ? this.#pointOf(cell, 0, 0.5) : this.#pointOf(host.querySelector('header')!, 0, 0.5);
     const lane = this.hasMesh ? 0 : this.#laneOf(host);
     return { ...end, trunk: this.#pointOf(host, 0, 0).x - trunkGap - lane, level: this.mesh + lane };

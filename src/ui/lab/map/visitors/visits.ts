@@ -1,4 +1,4 @@
-import type { TaskView, TrafficFailure, View, VisitStop, VisitView } from '../../../../lab/index.ts';
+import type { ContainerView, TaskView, TrafficFailure, View, VisitStop, VisitView } from '../../../../lab/index.ts';
 import { fill, type Messages } from '../../../words/index.ts';
 import { isUpdating, shortImageName } from '../model/services.ts';
 
@@ -94,3 +94,9 @@ export function sentenceOf(view: View, { marks, versions, failures }: VisitSumma
   const outcomes = parts.join(', ');
   return marks.length === 0 ? '' : fill(w.sentence, { n: marks.length, port, hosts: entries.length, outcomes });
 }
+
+/** The running standalone container that a request reached. A stop only tells its host and its image. */
+export const containerAt = ({ containers }: View, { host, image, taskId }: VisitStop): ContainerView | undefined =>
+  Object.values(containers).find(
+    (each) => !taskId && !each.taskId && each.state === 'running' && each.host === host && each.image === image,
+  );

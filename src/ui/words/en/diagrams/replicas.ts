@@ -45,6 +45,9 @@ export const replicasDiagram = {
     watching: 'Watching for failures',
   },
   says: {
+    noContainers: 'No containers are running.',
+    containers: 'Running containers: {names}.',
+    nobodyTakesOver: '{host} has no power, and no other host takes over its visitors.',
     noServices: 'There are no services yet, so nothing has to run.',
     noLeader: 'The swarm has no leader. Tasks keep running, but none can be replaced.',
     unnoticed: '{host} has no power, but the manager doesn’t know that yet.',

@@ -1,0 +1,69 @@
+# yaml-language-server: $schema=../../public/schemas/lesson.json
+number: 29
+primer: true
+minutes: 15
+highlights: [run, logs, exec]
+hosts: [swarm-manager]
+swarm: []
+
+steps:
+  run:
+    diagram: replicas
+    checks:
+      - { container: web, host: swarm-manager }
+    outputs:
+      running:
+        run: docker ps
+        mark: web
+        columns: [IMAGE, STATUS, NAMES]
+
+  port:
+    diagram: replicas
+    checks:
+      - { container: web, host: swarm-manager }
+      - { port: 8080, answered: 1 }
+    solution:
+      - docker rm -f web
+      - docker run -d --name web -p 8080:80 nginx
+      - docker ps
+      - curl localhost:8080
+
+  exec:
+    diagram: replicas
+    checks:
+      - { id: note, run: docker exec web ls /note }
+
+  second:
+    diagram: replicas
+    checks:
+      - { container: web2, host: swarm-manager }
+      - question: note
+
+  logs:
+    diagram: replicas
+    checks:
+      - { id: created, run: docker logs db }
+      - question: cause
+
+  env:
+    diagram: replicas
+    checks:
+      - { container: db, host: swarm-manager }
+      - { id: ready, run: docker logs db, prints: ready to accept connections }
+
+  on-your-own:
+    own: true
+    diagram: replicas
+    variants:
+      - { shop: forum, 9000: 7000 }
+      - { shop: admin, 9000: 5000, live: test }
+    setup:
+      - docker run -d --name shop -p 9000:80 demo/web:1.0
+      - visitors: 9000
+    checks:
+      - { container: shop, host: swarm-manager }
+      - { id: version, run: 'curl -s localhost:9000', prints: web 1.1 }
+      - { id: mode, run: docker exec shop env, prints: MODE=live }
+    solution:
+      - docker rm -f shop
+      - docker run -d --name shop -p 9000:80 -e MODE=live demo/web:1.1
