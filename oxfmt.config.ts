@@ -27,5 +27,6 @@ export default defineConfig({
     // Learners see these exactly as they are.
     'content/**/files',
     'examples/**/files',
+    'kit/demo/shop/head.html',
   ],
 });

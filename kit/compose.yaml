@@ -23,6 +23,7 @@ x-host: &host
     - swarm-manager3:192.168.99.105
     - swarm-worker3:192.168.99.106
     - builder:192.168.99.106
+    - office:192.168.99.107
 
 services:
   # Builds and serves the demo/ images. See hub/nginx.conf.
@@ -129,6 +130,13 @@ services:
     networks: { lab: { ipv4_address: 192.168.99.106 } }
     volumes: [builder:/var/lib/docker, keys:/keys:ro, ./lessons:/lessons:ro]
 
+  office:
+    <<: *host
+    profiles: [extra]
+    hostname: office
+    networks: { lab: { ipv4_address: 192.168.99.107 } }
+    volumes: [office:/var/lib/docker, keys:/keys:ro, ./lessons:/lessons:ro]
+
 networks:
   lab:
     ipam:
@@ -145,3 +153,4 @@ volumes:
   swarm-manager3:
   swarm-worker3:
   builder:
+  office:

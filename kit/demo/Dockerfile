@@ -30,6 +30,9 @@ CMD ["slow"]
 FROM with_nginx AS chatty-1
 CMD ["chatty"]
 
+FROM with_nginx AS pay-1
+CMD ["pay"]
+
 FROM python:3.13-alpine AS with_python
 COPY --from=with_nginx /usr/local/bin/api /usr/local/bin/pool /usr/local/bin/
 # Compile the modules now, so that containers start quickly.
@@ -41,3 +44,20 @@ CMD ["api"]
 
 FROM with_python AS pool-1
 CMD ["pool"]
+
+FROM with_python AS with_shop
+COPY --from=with_nginx /usr/local/bin/shop /usr/local/bin/
+COPY shop /usr/local/lib/shop
+ENV PYTHONPATH=/usr/local/lib/shop
+# Health checks use Alpine's wget.
+RUN python3 -c 'import store' && which wget
+CMD ["shop"]
+
+FROM with_shop AS shop-1.0
+ENV SHOP_VERSION=1.0
+
+FROM with_shop AS shop-1.1
+ENV SHOP_VERSION=1.1
+
+FROM with_shop AS shop-2.0
+ENV SHOP_VERSION=2.0

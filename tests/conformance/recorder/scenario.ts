@@ -59,7 +59,8 @@ const numberedHosts: readonly HostAddress[] = [
   'swarm-worker3',
 ].map((host, i) => ({ host, addr: `192.168.99.${101 + i}` }));
 const builder: HostAddress = { host: 'builder', addr: '192.168.99.106' };
-export const standardHosts: readonly HostAddress[] = [...numberedHosts, builder];
+const office: HostAddress = { host: 'office', addr: '192.168.99.107' };
+export const standardHosts: readonly HostAddress[] = [...numberedHosts, builder, office];
 
 const machineActions: readonly MachineAction[] = ['powerdown', 'powerup', 'stop', 'start'];
 const convergenceLimit = { usual: 60, mesh: 300 };

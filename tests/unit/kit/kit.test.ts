@@ -4,6 +4,7 @@ import { parse } from 'yaml';
 import { course } from '../../../src/course/built-in.ts';
 import { demoImages as emulated } from '../../../src/emulator/images/demo/images.ts';
 import { shopImages } from '../../../src/emulator/images/demo/shop-images.ts';
+import { errorPage } from '../../../src/emulator/images/demo/shop-pages.ts';
 import { startOf } from '../../../src/lessons/model/starts.ts';
 import { demoImages } from '../../conformance/recorder/demo-images.ts';
 
@@ -43,6 +44,11 @@ test("every demo/ image of the emulator is built from the kit's Dockerfile", () 
   );
   const built = demoImages().map(({ name }) => name);
   expect(built.sort()).toEqual(names.filter((name) => name.startsWith('demo/')).sort());
+});
+
+test("the real shop's pages begin like the emulated one's", () => {
+  const [head] = errorPage({ version: '1.0', instance: '' }, '').split('<main>');
+  expect(read('kit/demo/shop/head.html')).toBe(head);
 });
 
 test("the hosts have the lessons' names and addresses, and know each other by them", () => {

@@ -80,6 +80,11 @@ export abstract class OperationWriter {
     return this.#hosts.filter((host) => !this.#off.has(host));
   }
 
+  /** Whether a manager has power to evaluate waits and show the state. */
+  get canObserve(): boolean {
+    return !this.#off.has(this.#observer);
+  }
+
   /** The manager that evaluates waits and shows the state. */
   get #observer(): string {
     const isUp = (host: string): boolean => !this.#off.has(host) && !this.#stopped.has(host);

@@ -1,3 +1,4 @@
+import type { Text } from '../../../i18n/text.ts';
 import { asCommand, firstHost, shownLine } from '../../../lessons/model/actions.ts';
 import type { Action, Lesson, Step } from '../../../lessons/model/schema.ts';
 import { startOf } from '../../../lessons/model/starts.ts';
@@ -25,7 +26,16 @@ export interface Task {
     | 'node'
     | 'browse'
     | 'token'
-    | 'skip';
+    | 'skip'
+    | 'project'
+    | 'projectFiles'
+    | 'customers'
+    | 'event'
+    | 'eventWithin'
+    | 'wait'
+    | 'lostOrders';
+  /** What it stages, if it's the event of a drill. */
+  readonly title?: Text;
   /** For the placeholders of its sentence. */
   readonly values?: Readonly<Record<string, string>>;
   readonly command?: string;
@@ -39,7 +49,7 @@ const isOfType = <T extends string>(action: Action, type: T): action is Extract<
 /** A host that the lesson never switches off, where it has one. */
 function steadyHost(lesson: Lesson): string {
   const actions = lesson.steps.flatMap(({ setup = [], solution }) => [...setup, ...solution]);
-  const switched = actions.flatMap((action) => (isOfType(action, 'power') ? action.host : []));
+  const switched = actions.flatMap((action) => (isOfType(action, 'power') && !action.on ? action.host : []));
   return startOf(lesson.start).hosts.find(({ name }) => !switched.includes(name))?.name ?? firstHost(lesson);
 }
 
@@ -58,13 +68,17 @@ export function visitorTasks(lesson: Lesson, actions: readonly Action[]): Task[]
   return last?.port === undefined ? [] : [visitorLoop(lesson, last)];
 }
 
+export const powerTask = (host: string, on: boolean): Task => ({
+  kind: on ? 'powerOn' : 'powerOff',
+  values: { host },
+  command: powerCommand(host, on),
+});
+
 function taskOf(lesson: Lesson, action: Action): Task | undefined {
   if (typeof action === 'string' || !('type' in action)) return undefined;
   switch (action.type) {
-    case 'power': {
-      const { host, on } = action;
-      return { kind: on ? 'powerOn' : 'powerOff', values: { host }, command: powerCommand(host, on) };
-    }
+    case 'power':
+      return powerTask(action.host, action.on);
     case 'engine': {
       const { host, running } = action;
       const command = `systemctl ${running ? 'start' : 'stop'} docker`;
@@ -93,6 +107,14 @@ function taskOf(lesson: Lesson, action: Action): Task | undefined {
  * @param shown the command lines of its text
  */
 export function solutionTasks(lesson: Lesson, { solution }: Step, shown: readonly string[]): Task[] {
+  // A project's solution is only one of many, and its text has no commands.
+  if (lesson.project) {
+    const { folder } = lesson.project;
+    return [
+      { kind: 'project' },
+      ...(folder === undefined ? [] : [{ kind: 'projectFiles', values: { folder } } as const]),
+    ];
+  }
   const typed = [...shown, ...solution.flatMap((action) => asCommand(lesson, action)?.line ?? [])];
   const programs = shown.map(programOf);
   const opensEditor = programs.includes('vi') || programs.includes('nano');

@@ -59,7 +59,7 @@ function postgres(programs: Programs): Image[] {
     entrypointPath,
     fromFile('POSTGRES_PASSWORD'),
     `if [ ! -f ${data}/PG_VERSION ]; then`,
-    '  if [ -z "$POSTGRES_PASSWORD" ]; then',
+    '  if [ -z "$POSTGRES_PASSWORD" ] && [ "$POSTGRES_HOST_AUTH_METHOD" != trust ]; then',
     "    echo 'Error: Database is uninitialized and superuser password is not specified.' >&2",
     '    exit 1',
     '  fi',
@@ -70,7 +70,7 @@ function postgres(programs: Programs): Image[] {
     `  sql() { su postgres -c "${home}/bin/postgres --single -F -D ${data} $1"; }`,
     '  [ "$name" = postgres ] || echo "CREATE DATABASE $name" | sql postgres',
     '  for file in /docker-entrypoint-initdb.d/*.sql; do [ ! -f "$file" ] || sql "$name" < "$file"; done',
-    `  echo 'host all all all scram-sha-256' >> ${data}/pg_hba.conf`,
+    `  echo "host all all all \${POSTGRES_HOST_AUTH_METHOD:-scram-sha-256}" >> ${data}/pg_hba.conf`,
     'fi',
     `exec su postgres -c 'exec ${home}/bin/postgres -D ${data} -h 0.0.0.0'`,
   );
@@ -86,7 +86,7 @@ function postgres(programs: Programs): Image[] {
     { path: '/etc/passwd', content: 'root:x:0:0::/root:/bin/sh\npostgres:x:70:65534::/tmp:/bin/sh\n' },
     entrypoint,
   ];
-  return ['15-alpine', '16', '16-alpine'].map((tag) => {
+  return ['15-alpine', '16', '16-alpine', 'latest'].map((tag) => {
     const image = database(`postgres:${tag}`, files, 'postgres', '5432/tcp', data);
     return { ...image, config: { ...image.config, StopSignal: 'SIGINT' } };
   });

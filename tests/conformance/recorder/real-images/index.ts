@@ -76,6 +76,8 @@ function tools(programs: Programs): Image[] {
   const python = [
     ...programs.unpacked('/usr/bin/python3.11', '/usr/local/bin/python3'),
     programs.data('/usr/lib/python3.11', '/usr/local/lib/python3.11'),
+    // The shop's database login needs OpenSSL's hashes.
+    programs.data('/usr/lib/x86_64-linux-gnu/libcrypto.so.3'),
   ];
   return [
     pulled('python:3.13-alpine', python, { Cmd: ['python3'] }),

@@ -17,6 +17,9 @@ export const kit = {
   open: 'Then open a shell on `{host}`. Other hosts work the same way, each in a terminal of its own.',
   withoutLab:
     "The text below was written for the emulator. Where it mentions the cluster view or the Why? button, use `docker node ls` and `docker service ps --no-trunc`. There's no Undo either, so remove what you created and try again. Each command names the host to run it on.",
+  withoutSwarm: 'The text below was written for the emulator. Where it mentions the diagram, use `docker ps -a`.',
+  testByHand:
+    "Stage each of these tests by hand. They happen to your own swarm rather than to a copy, so undo what one has changed before you start the next. The limits were set for the emulator's customers, so your counts will differ.",
   onKit: 'On the kit',
   goal: 'Goal:',
   steps: "What's different",
@@ -53,6 +56,16 @@ export const kit = {
     browse: 'Instead of using the browser pane, run this on any host:',
     token:
       "The token in the text belongs to the emulator's swarm. Get your own with `docker swarm join-token {role}` on a manager.",
+    project:
+      "Open the shop in your laptop's browser, at `http://localhost:21080`. There's no button that runs the test, so the kit's version of the whole text lists what to do below the goal.",
+    projectFiles: 'You start from our files in `{folder}`, not from those of your last project. Edit them with `nano`.',
+    customers:
+      'To play the customers, leave this running in a second shell on `{host}`. It prints `.` for each order and `X` for each failure. Wait until it only prints dots.',
+    event: '{title}. Run this on `{host}`, and expect `OK`:',
+    eventWithin: '{title}. Repeat this on `{host}` until it prints `OK`, for up to {n} seconds:',
+    wait: 'Wait {n} seconds.',
+    lostOrders:
+      'Once the customers are being served, stop them with Ctrl+C. Then count the lost orders in the same shell:',
     skip: "Skip the command with `{program}`, which the kit's hosts don't have.",
   },
   files: 'Scripts and files',
