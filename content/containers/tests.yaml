@@ -75,6 +75,8 @@ env:
       unmet: ready
   expects:
     - { run: docker exec db env | grep PASSWORD, stdout: POSTGRES_PASSWORD=tea }
+    - run: sleep 15; docker logs db 2>&1 | grep -o 'ready to accept connections' | tail -1
+      stdout: ready to accept connections
 
 on-your-own:
   alternatives:
@@ -92,3 +94,6 @@ on-your-own:
       unmet: version
     - actions: [docker restart shop]
       unmet: version
+  expects:
+    - run: sleep 2; curl -s localhost:9000 | cut -d' ' -f1-2
+      stdout: web 1.1

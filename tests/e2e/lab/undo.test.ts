@@ -8,7 +8,7 @@ test(
   "in a new step, Undo doesn't bring back a lab that was left behind earlier",
   { tag: '@full' },
   async ({ page }) => {
-    await page.goto('/en/first-swarm/');
+    await page.goto('/en/first-swarm/#init');
     const manager = new HostTerminal(page, 'swarm-manager');
     const undo = page.locator('.time .undo');
     await manager.enter();

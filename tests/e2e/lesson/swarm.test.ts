@@ -54,6 +54,14 @@ test.describe('in Korean', () => {
 
   test('the first swarm, done by typing', { tag: '@full' }, async ({ page }) => {
     const manager = await open(page, 'first-swarm', language);
+    await manager.run('docker run -d --name web -p 8080:80 demo/web:1.0');
+    await expect(page.locator('.map .standalone')).toContainText('web');
+    // One line leads the visitors to the host's port, and a second one from there to the container.
+    await expect(page.locator('.entrance path.working')).toHaveAttribute('d', /^M[^M]+M[^M]+$/);
+    await finish(page, 'one-server', language);
+    await press(page.getByRole('button', { name: onHost(t.powerOff, 'swarm-manager') }));
+    await finish(page, 'outage', language);
+    await manager.enter();
     const told = await manager.output('docker swarm init --advertise-addr 192.168.99.101');
     const join = /docker swarm join --token \S+ 192\.168\.99\.101:2377/.exec(told.replace(/\n(?=\S)/g, ''))?.[0];
     expect(join).toBeDefined();

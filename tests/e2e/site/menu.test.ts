@@ -32,7 +32,7 @@ test(
     await title.focus();
     await page.keyboard.press('Space');
     await releaseTopBar();
-    await expect(menu.getByRole('link', { name: 'Your first swarm' })).toContainText('1/6');
+    await expect(menu.getByRole('link', { name: 'Your first swarm' })).toContainText('1/8');
     await expect(menu.getByRole('link', { name: 'Ask for a number' })).toContainText('✓');
     await expect(menu.getByRole('link', { name: 'Service modes' })).toHaveAttribute('aria-current', 'page');
     expect(await violations(page)).toEqual([]);

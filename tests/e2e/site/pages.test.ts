@@ -147,12 +147,12 @@ test(
 
 test('the front page marks lessons that are begun, and resumes them', async ({ page }) => {
   await page.addInitScript(() =>
-    localStorage.setItem('swarmbox:progress:first-swarm', '{"steps":{"init":"solved","join-one":"begun"}}'),
+    localStorage.setItem('swarmbox:progress:first-swarm', '{"steps":{"one-server":"solved","outage":"begun"}}'),
   );
   await page.goto('/en/');
   const resume = page.getByRole('link', { name: 'Resume lesson 1, step 2' });
   await expect(resume).toHaveAttribute('href', /\/en\/first-swarm\/$/);
-  await expect(page.locator('.part .begun')).toContainText('Resume 1/6');
+  await expect(page.locator('.part .begun')).toContainText('Resume 1/8');
 });
 
 test('no script imports the entry file of the worker: WebKit would run it twice', () => {

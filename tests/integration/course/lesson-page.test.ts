@@ -234,3 +234,15 @@ test("solving a step again replaces its stored lab, so that a mark which wasn't 
     page.runner.restartStep();
   }
 });
+
+test("after the first lesson's outage, its terminal works again, in the learner's own lab", async () => {
+  const page = new Page(lessonNamed('first-swarm'), 'outage');
+  await page.reaches('outage');
+  await page.types('echo kept > note; ls', 'note\n');
+  page.lab.send({ type: 'power', host: page.host, on: false });
+  page.lab.time.setSpeed(100);
+  await eventually(() => expect(page.runner.results?.met).toBe(true));
+  page.runner.next();
+  await page.reaches('init');
+  await page.types('cat note && docker swarm init', 'Swarm initialized');
+});

@@ -11,6 +11,7 @@ import { progressKey, ProgressStore } from '../../../src/client/storage/progress
 import type { SavedLab } from '../../../src/client/storage/saved-lab.ts';
 import { resultOf } from '../../../src/embed/scorm/progress.ts';
 import { emulatorVersion } from '../../../src/lab/index.ts';
+import { fillLine } from '../../../src/lessons/index.ts';
 import { allRevisions, gradedStep, stepFor } from '../../../src/lessons/model/revisions.ts';
 import { fromText, toText } from '../../../src/sharing/index.ts';
 import { revisionsAsText, isDone, solvedIn, storedLesson } from '../../../src/ui/storage/course-progress.ts';
@@ -23,16 +24,18 @@ import { openLocalLab } from '../../../src/lab/run/local-port.ts';
 import { memoryStorage } from '../../unit/ui/memory-storage.ts';
 /** What the site stored and handed in for someone who finished the first revision, the last step with its solution. */
 import old from './first-swarm-revision-1.json' with { type: 'json' };
+/** The same for the second revision, by someone who joined both workers in one step. */
+import second from './first-swarm-revision-2.json' with { type: 'json' };
 
-/* Lesson 1 has lost three steps and gained three. Work on its first revision keeps its meaning. */
+/* Lesson 1 has lost three steps and gained three, and then two more at its start. Earlier work keeps its meaning. */
 
 const lesson = await readLesson('first-swarm');
 const revisions = allRevisions(lesson);
-const [oldSteps, newSteps] = revisions as [string[], string[]];
+const [oldSteps, secondSteps, newSteps] = revisions as [string[], string[], string[]];
 const key = progressKey(lesson.id);
 
 const outline = (ids: readonly string[]) => ({ title: '', steps: ids.map((id) => ({ id, title: id })) });
-const choice = { id: lesson.id, ...outline(newSteps), earlier: [outline(oldSteps)] };
+const choice = { id: lesson.id, ...outline(newSteps), earlier: [outline(oldSteps), outline(secondSteps)] };
 
 afterAll(stopEmulator);
 beforeEach(() => {
@@ -71,7 +74,7 @@ describe('progress', () => {
     expect(isDone(listed(store))).toBe(true);
     expect(progress.furthestRevision).toEqual({ revision: 1, steps: oldSteps });
     for (const step of newSteps) progress.recordStep(step, 'solved');
-    expect(progress.furthestRevision).toEqual({ revision: 2, steps: newSteps });
+    expect(progress.furthestRevision).toEqual({ revision: 3, steps: newSteps });
   });
 
   it('of an unfinished lesson keeps the steps that still exist', () => {
@@ -80,10 +83,16 @@ describe('progress', () => {
     expect([solvedIn(state), state.steps]).toEqual([3, newSteps]);
   });
 
+  it('of the second revision stays finished without the new opening', () => {
+    const store = storeWith(second.progress);
+    expect(isDone(listed(store))).toBe(true);
+    expect(new LessonProgress(lesson, new ProgressStore(store.values)).furthestRevision.revision).toBe(2);
+  });
+
   it('of a newcomer names the current revision', () => {
     const store = storeWith();
     new LessonProgress(lesson, new ProgressStore(store.values)).recordStep('init', 'solved');
-    expect(new ProgressStore(store.values).read(lesson)).toMatchObject({ revision: 2, steps: { init: 'solved' } });
+    expect(new ProgressStore(store.values).read(lesson)).toMatchObject({ revision: 3, steps: { init: 'solved' } });
   });
 });
 
@@ -113,6 +122,25 @@ describe('a saved lab', () => {
   });
 });
 
+it('continues a lab that was saved in the first step of the second revision', async () => {
+  const saved = second.lab as SavedLab;
+  const end = saved.lines.findIndex(({ input }) => markedStep(input, 'step') === 'join-one');
+  const store = storeWith({ ...second.progress, steps: { init: 'solved' }, at: 'init' });
+  const lab = { ...saved, lines: saved.lines.slice(0, end), now: saved.lines[end]!.at, saved: 1 };
+  await store.write({ name: lesson.id, as: 'current', lab });
+  const page = new Page(lesson, undefined, store);
+  await page.reaches('init');
+  page.runner.next();
+  await page.reaches('join-one');
+  expect(page.printed()).toContain('Swarm initialized');
+  expect(page.runner.rebuild.value).toBeUndefined();
+  page.terminals.runCommand(
+    'swarm-worker1',
+    fillLine('docker swarm join --token {worker-token} 192.168.99.101:2377', page.view),
+  );
+  await eventually(() => expect(page.runner.progress.isSolved('join-one')).toBe(true));
+});
+
 describe('the board of hand-ins', () => {
   const outlines = inEachRevision(choice);
   const newBoard = () => new HandIns({ openLab: openLocalLab, loadLesson: () => Promise.resolve(lesson) });
@@ -129,6 +157,12 @@ describe('the board of hand-ins', () => {
     expect(tables(board)).toEqual([[1, 'checked', six('solved')]]);
   });
 
+  it('keeps all marks of the second revision, although its labs lack the set-up of the new opening', async () => {
+    const board = newBoard();
+    await board.addFiles([{ file: readHandIn(second.handIn)!, name: 'Ben' }]);
+    expect(tables(board)).toEqual([[2, 'checked', six('solved')]]);
+  });
+
   it('gives no marks for the new steps to an old lab, and none for a revision that it does not know', async () => {
     const board = newBoard();
     const file = readHandIn(old.handIn)!;
@@ -140,25 +174,32 @@ describe('the board of hand-ins', () => {
       }),
     );
     const claiming = (revision: number) => ({
-      file: readHandIn(writeHandIn({ ...file, labs, revision, solved: newSteps }))!,
+      file: readHandIn(writeHandIn({ ...file, labs, revision, solved: revisions[revision - 1] ?? newSteps }))!,
       name: `Revision ${revision}`,
     });
-    await board.addFiles([claiming(2), claiming(3)]);
+    await board.addFiles([claiming(2), claiming(3), claiming(4)]);
     expect(tables(board)).toEqual([
       [2, 'differs', 'solved solved solved open open open'],
-      [2, 'newer', six('unknown')],
+      [3, 'differs', 'open open solved solved solved open open open'],
+      [3, 'newer', newSteps.map(() => 'unknown').join(' ')],
     ]);
   });
 
   it('reads each code against the steps of its revision', () => {
     const board = newBoard();
     const code = (revision: number) => codeOf({ lesson: 1, revision, steps: Array(4).fill('solved'), hints: 0 });
-    board.addCodes(`Ann: ${old.code}\nBen: ${code(2)}\nCho: ${code(3)}`, () => outlines);
-    expect(board.rows.value.map(({ claimed }) => claimed)).toEqual([oldSteps, newSteps.slice(0, 4), []]);
+    board.addCodes(`Ann: ${old.code}\nBen: ${code(2)}\nCho: ${code(3)}\nDee: ${code(4)}`, () => outlines);
+    expect(board.rows.value.map(({ claimed }) => claimed)).toEqual([
+      oldSteps,
+      secondSteps.slice(0, 4),
+      newSteps.slice(0, 4),
+      [],
+    ]);
     expect(tables(board).map(([revision, state]) => `${revision} ${state}`)).toEqual([
       '1 codeOnly',
       '2 codeOnly',
-      '2 newer',
+      '3 codeOnly',
+      '3 newer',
     ]);
   });
 });
@@ -166,8 +207,9 @@ describe('the board of hand-ins', () => {
 it("counts a class's record in the revision that the learner worked on", () => {
   expect(scoreIn(choice, oldSteps)).toEqual([6, 6]);
   expect(scoreIn(choice, [...oldSteps.slice(0, 5), 'first-service'])).toEqual([5, 6]);
-  expect(scoreIn(choice, newSteps.slice(0, 4))).toEqual([4, 6]);
-  expect(['rotate', 'init'].map((step) => revisionWith(inEachRevision(choice), step)?.revision)).toEqual([1, 2]);
+  expect(scoreIn(choice, newSteps.slice(0, 4))).toEqual([4, 8]);
+  expect(scoreIn(choice, secondSteps)).toEqual([6, 6]);
+  expect(['rotate', 'init'].map((step) => revisionWith(inEachRevision(choice), step)?.revision)).toEqual([1, 3]);
 });
 
 it('never lowers a SCORM score for work on the new steps', () => {
@@ -180,5 +222,5 @@ it('never lowers a SCORM score for work on the new steps', () => {
   const both = [...new Set(revisions.flat())];
   expect(resultOf({ ...before, solved: both }, revisions).score).toBe(100);
   expect(resultOf({ solved: both, shown: ['requests'] }, revisions).score).toBe(100);
-  expect(resultOf({ solved: newSteps.slice(0, 3), shown: [] }, revisions)).toEqual({ score: 50, isComplete: false });
+  expect(resultOf({ solved: newSteps.slice(0, 4), shown: [] }, revisions)).toEqual({ score: 50, isComplete: false });
 });

@@ -30,27 +30,31 @@ async function open(
 
 it(`first lesson: each step is solved by its solution, typed into ${client}`, async () => {
   const [served, type] = await open('T3');
+  const settles = (tracker: ReturnType<typeof createTracker>): Promise<void> =>
+    expect
+      .poll(
+        () => {
+          tracker.update(served.lab.view());
+          return tracker.settled();
+        },
+        { timeout: 30_000 },
+      )
+      .toBe(true);
   try {
     for (const step of firstSwarm.steps) {
       const tracker = createTracker(step, served.lab.view());
       for (const action of [...(step.setup ?? []), ...step.solution]) {
         const command = asCommand(firstSwarm, action);
         if (typeof action === 'object' && 'type' in action) served.lab.input(action);
+        if (typeof action === 'object' && 'until' in action)
+          await settles(createTracker({ ...step, checks: [action.until] }, served.lab.view()));
         if (!command) continue;
         const line = fillLine(command.line, served.lab.view());
         // The real client runs in this machine's shell, where the lab's addresses mean something else.
         const result = line.startsWith('docker ') ? type(line, command.host) : served.ours(command.host, line);
         expect(await result, line).toMatchObject({ exit: 0 });
       }
-      await expect
-        .poll(
-          () => {
-            tracker.update(served.lab.view());
-            return tracker.settled();
-          },
-          { timeout: 30_000 },
-        )
-        .toBe(true);
+      await settles(tracker);
     }
   } finally {
     served.close();

@@ -23,6 +23,8 @@ export const revisionWith = <T extends Revision>(revisions: readonly T[], step: 
 /** How many steps a learner solved, and out of how many, in the revision in which they got furthest. */
 export function scoreIn(lesson: WithRevisions, solved: readonly string[]): [solved: number, all: number] {
   const revisions = inEachRevision(lesson).map(({ steps }) => steps.map(({ id }) => id));
-  const steps = revisions[furthestRevision(revisions, solved) - 1]!;
+  // A record doesn't say in which revision the learner began, but their first step does.
+  const began = revisions.findLastIndex(([first]) => solved.includes(first!)) + 1 || undefined;
+  const steps = revisions[furthestRevision(revisions, solved, began) - 1]!;
   return [steps.filter((id) => solved.includes(id)).length, steps.length];
 }
