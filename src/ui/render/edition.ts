@@ -34,7 +34,7 @@ export class Edition {
   readonly lessons: readonly Lesson[];
   readonly guides: readonly Lesson[];
   readonly challenges: readonly Challenge[];
-  /** The commands that the course teaches, in its order. */
+  /** The commands that the course teaches, in its order, without those of a primer. */
   readonly usages: readonly Usage[];
   /** The folders of the site's pages, such as `commands` or `guide/diagnosis`. */
   readonly pages: ReadonlySet<string>;
@@ -56,14 +56,11 @@ export class Edition {
     this.challenges = course.challenges;
     this.pages = new Set(pagesOf(course));
     this.#usagesByLesson = new Map(this.lessons.map(({ id }) => [id, usagesOf(course.documents.get(id)!)]));
-    this.usages = [...this.#usagesByLesson.values()].flat();
     // Many learners skip a primer, so its commands don't count as known.
     const required = this.lessons.filter(({ primer }) => !primer);
     const steps = required.flatMap((lesson) => stepsOf(lesson.id, this.documentOf(lesson)));
-    this.#recalled = recalled(
-      steps,
-      required.flatMap((lesson) => this.usagesOf(lesson)),
-    );
+    this.usages = required.flatMap((lesson) => this.usagesOf(lesson));
+    this.#recalled = recalled(steps, this.usages);
   }
 
   /** For the `lang` attribute of the interface's parts; undefined where that is the page's language anyway. */

@@ -7,7 +7,7 @@ import { stepDocument } from '../step-document.ts';
 const course = new Edition(builtIn, 'en');
 const { usages } = course;
 const lessons = course.lessons
-  .filter(({ project }) => !project)
+  .filter(({ project, primer }) => !project && !primer)
   .map((lesson) => ({
     id: lesson.id,
     text: course.documentOf(lesson),
@@ -58,4 +58,13 @@ test('every docker command and long flag that the lessons run is explained', () 
       }),
   );
   expect(missing).toEqual([]);
+});
+
+test('lesson 0 describes its own commands, and no other lesson counts on them', () => {
+  const primer = course.lesson('containers');
+  const [text, taught] = [course.documentOf(primer), course.usagesOf(primer)];
+  expect(usedIn(text, taught)).toEqual(taught);
+  const verbs = commandsIn(text).flatMap(([program, verb]) => (program === 'docker' ? verb : []));
+  expect(new Set(taught.map(({ usage }) => usage.split(' ')[1]))).toEqual(new Set(verbs));
+  expect(usages.filter((each) => taught.includes(each))).toEqual([]);
 });

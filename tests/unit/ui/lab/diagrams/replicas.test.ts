@@ -1,4 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
+import { containerAt } from '../../../../../src/ui/lab/map/visitors/visits.ts';
 import { DrawnLab, shapesIn, wordsIn, wordsOf } from './drawn-lab.ts';
 
 const worker = 'swarm-worker1';
@@ -114,4 +115,20 @@ test('it is about the service that was changed last, unless the learner picks an
   await swarm.run('docker service scale -d web=2; sleep 1');
   expect((await swarm.picture('replicas')).question?.name).toBe('web');
   expect((await swarm.picture('replicas', { subject: 'db' })).question?.name).toBe('db');
+});
+
+test('without a swarm, visitors reach a standalone container until its host dies', async () => {
+  const alone = DrawnLab.of(1);
+  await alone.run('docker swarm leave -f; docker run -d --name web -p 8080:80 demo/web:1.0');
+  await alone.wait(5, { type: 'visitors', port: 8080 });
+  const view = alone.lab.view();
+  expect(containerAt(view, view.visitors!.recent.at(-1)!.stops[0]!)?.name).toBe('web');
+  expect(await alone.picture('replicas')).toMatchObject({
+    hasVisitorPaths: true,
+    sentence: 'Running containers: `web`.',
+  });
+  await alone.wait(5, { type: 'power', host: 'swarm-manager', on: false });
+  const picture = await alone.picture('replicas');
+  expect(picture.sentence).toContain('no other host takes over');
+  expect(shapesIn(picture, 'swarm-manager')).toEqual([]);
 });
