@@ -30,13 +30,15 @@ steps:
           before: &deploy
             - title:
                 {
-                  en: '`stack.yml` deploys and all its services start',
-                  ko: '`stack.yml`을 배포하면 모든 서비스가 시작돼요',
+                  en: '`stack.yml` deploys from a new shell and its services start',
+                  ko: 새 셸에서 `stack.yml`을 배포하면 모든 서비스가 시작돼요,
                 }
               run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
           events:
             - title: { en: Every task of `shop_pay` is replaced, ko: '`shop_pay`의 태스크를 모두 교체해요' }
               run: docker service update --quiet --force shop_pay
+            - title: { en: '`shop_pay` is given no secret and no mount', ko: '`shop_pay`에는 시크릿도 마운트도 없어요' }
+              run: '! docker service inspect -f ''{{json .Spec}}'' shop_pay | grep -qE ''SecretName|"Mounts"'''
       - id: power
         taughtIn: [ingress, service-discovery]
         drill:

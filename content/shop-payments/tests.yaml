@@ -37,6 +37,13 @@ connect:
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: replaced
+    # The payment service gets the password
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - "sed -i 's/^    image: demo.pay.*/&\\n    secrets: [db_password]/' shop/stack.yml"
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: replaced
     # A single task of the payment service
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }

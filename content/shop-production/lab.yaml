@@ -25,8 +25,8 @@ steps:
           before: &deploy
             - title:
                 {
-                  en: '`stack.yml` deploys and all its services start',
-                  ko: '`stack.yml`을 배포하면 모든 서비스가 시작돼요',
+                  en: '`stack.yml` deploys from a new shell and its services start',
+                  ko: 새 셸에서 `stack.yml`을 배포하면 모든 서비스가 시작돼요,
                 }
               run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
           events:
@@ -63,7 +63,7 @@ steps:
               run: docker service scale --detach shop_db=0
               wait: 5s
             - title: { en: An alert fires within two minutes, ko: 2분 안에 알림이 울려요 }
-              run: curl -sS -m 5 127.0.0.1:9090/api/v1/alerts | grep -q '"state":"firing"'
+              run: alerts=$(curl -sS -m 5 127.0.0.1:9090/api/v1/alerts); echo "$alerts"; echo "$alerts" | grep -q '"state":"firing"'
               within: 2m
             - title: { en: The database starts again, ko: 데이터베이스가 다시 시작돼요 }
               run: docker service scale shop_db=1

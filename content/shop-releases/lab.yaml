@@ -26,8 +26,8 @@ steps:
           before: &deploy
             - title:
                 {
-                  en: '`stack.yml` deploys and all its services start',
-                  ko: '`stack.yml`을 배포하면 모든 서비스가 시작돼요',
+                  en: '`stack.yml` deploys from a new shell and its services start',
+                  ko: 새 셸에서 `stack.yml`을 배포하면 모든 서비스가 시작돼요,
                 }
               run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
           events:

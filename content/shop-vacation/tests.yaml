@@ -47,6 +47,21 @@ prepare:
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: manager
+    # A limit that is more than a server has
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - sed -i 's/128M/128G/' shop/stack.yml
+        - {
+            host: swarm-manager2,
+            run: 'docker swarm join --availability drain --token {manager-token} 192.168.99.101:2377',
+          }
+        - {
+            host: swarm-manager3,
+            run: 'docker swarm join --availability drain --token {manager-token} 192.168.99.101:2377',
+          }
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: limits
     # Reservations instead of limits
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }

@@ -2,7 +2,7 @@ import { second, type Micros } from '../../emulator/sim/index.ts';
 import { mayChangeResults } from '../script/effective-input.ts';
 import { designOf } from '../drill/design.ts';
 import type { Lab } from '../lab.ts';
-import type { Drill, Probe, ProbeMoment, ProbeResult, Trial } from '../port.ts';
+import type { Drill, Probe, ProbeMoment, ProbeResult, ScriptLine, Trial } from '../port.ts';
 
 /* Reads files and runs commands for checks, without any effect on the lab or its script. */
 
@@ -39,19 +39,23 @@ function* advance(
   while (isWanted() && lab.advance(until, () => isDone() || shouldPause()) !== 'reached' && !isDone()) yield lab;
 }
 
+const latestRequest = (lines: readonly ScriptLine[]): number =>
+  lines.findLastIndex(({ input }) => input.type === 'drill.request');
+
 /** Each drill gets a copy of its own, since it may leave the cluster in ruins. */
 function* runDrill(
   lab: Lab,
   drill: Drill,
   at: ProbeMoment | undefined,
   shouldPause: () => boolean,
+  isWanted: () => boolean,
 ): Generator<Lab, ProbeResult> {
   const lines = lab.script().lines.slice(0, at?.lines);
-  const request = lines.findLastIndex(({ input }) => input.type === 'drill.request');
-  if (request < 0) return {};
+  const request = latestRequest(lines);
+  if (request < 0 || !isWanted()) return {};
   const start = { now: lines[request]!.at, lines: request + 1 };
   const copy = copyOf(lab, start.lines);
-  yield* advance(copy, start.now, () => false, shouldPause);
+  yield* advance(copy, start.now, () => false, shouldPause, isWanted);
   const design = designOf(copy.view());
   const { clock } = copy.cluster;
   const lastEvent = clock.steps + maxEvents.trial;
@@ -60,14 +64,14 @@ function* runDrill(
   copy.drill = undefined;
   copy.input({ type: 'drill', drill });
   const isOver = (): boolean => report()?.end !== undefined || clock.steps > lastEvent;
-  yield* advance(copy, start.now + drillTimeout, isOver, shouldPause);
-  return { drill: { ...report()!, start, design } };
+  yield* advance(copy, start.now + drillTimeout, isOver, shouldPause, isWanted);
+  return isWanted() ? { drill: { ...report()!, start, design } } : {};
 }
 
 /**
  * Carries out probes in order. Commands run in a copy of the lab.
  * The generator yields that lab whenever it holds for an import or `shouldPause` returns true: settle its holds, then go on.
- * A trial ends without results once an input has made it obsolete, so that the next one needn't wait for it.
+ * A trial or a drill ends without results once an input has made it obsolete, so that the next one needn't wait for it.
  * @param at an earlier moment of the lab; by default the present
  */
 export function* runProbes(
@@ -79,6 +83,8 @@ export function* runProbes(
   const trial = probes.find((probe) => probe.type === 'command')?.trial;
   const start = trial ? startOf(trial, lab) : { lines: at?.lines, now: Math.min(at?.now ?? Infinity, lab.now) };
   const isObsolete = (): boolean => trial !== undefined && startOf(trial, lab).lines !== start.lines;
+  const { lineCount } = lab;
+  const isLatest = (): boolean => latestRequest(lab.script().lines) < lineCount;
   let probed = lab;
   const advanceProbed = (until: Micros, isDone = () => false) =>
     advance(probed, until, isDone, shouldPause, () => !isObsolete());
@@ -94,7 +100,7 @@ export function* runProbes(
     return text === undefined ? {} : { text: text.slice(0, maxLength) };
   });
   for (const [i, probe] of probes.entries()) {
-    if (probe.type === 'drill') results[i] = yield* runDrill(lab, probe.drill, at, shouldPause);
+    if (probe.type === 'drill') results[i] = yield* runDrill(lab, probe.drill, at, shouldPause, isLatest);
     if (probe.type !== 'command') continue;
     const id = probed.commands.newId();
     let result: ProbeResult | undefined;

@@ -192,7 +192,10 @@ const networkView = cached<Network, SwarmNetworkView>(({ id, spec, ipam }) => ({
   attachable: spec.Attachable ?? false,
   internal: spec.Internal ?? false,
   ingress: spec.Ingress ?? false,
-  ...(spec.Labels?.['com.docker.stack.namespace'] !== undefined && { isOfStack: true }),
+  ...(!spec.Ingress &&
+    spec.Labels?.['com.docker.stack.namespace'] === undefined && {
+      createdWith: { options: spec.Options ?? {}, subnet: spec.IPAM?.Config?.[0]?.Subnet },
+    }),
 }));
 
 const secretView = cached<Secret, SwarmView['secrets'][string]>(({ id, spec }) => ({

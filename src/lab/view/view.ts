@@ -210,8 +210,8 @@ export interface SwarmNetworkView {
   readonly attachable: boolean;
   readonly internal: boolean;
   readonly ingress: boolean;
-  /** Set if `docker stack deploy` has created it. */
-  readonly isOfStack?: true;
+  /** What `docker network create` was given. Absent for a stack's networks, and for `ingress`. */
+  readonly createdWith?: { readonly options: Readonly<Record<string, string>>; readonly subnet: string | undefined };
 }
 
 export interface ContainerView {

@@ -32,7 +32,10 @@ export function showProgress(): void {
   }
   if (lessons.every(({ states }) => !states)) return;
   document.querySelector('[data-primer]')?.remove();
-  showHowFar(lessons.filter(({ role }) => role === 'lesson'));
+  showHowFar(
+    lessons.filter(({ role }) => role === 'lesson'),
+    lessons.filter(({ role }) => role === 'project'),
+  );
   const button = document.querySelector<HTMLAnchorElement>('[data-continue]')!;
   const next = continuation(lessons, localStore.readText(inCourse(lastLessonKey)));
   const { finished, after } = button.dataset;
@@ -55,11 +58,13 @@ export function showProgress(): void {
 }
 
 /** Shows beside the buttons how many lessons are done, as a sentence and as a bar. */
-function showHowFar(lessons: readonly LessonState[]): void {
+function showHowFar(lessons: readonly LessonState[], projects: readonly LessonState[]): void {
   const box = document.querySelector<HTMLElement>('[data-far]')!;
   const done = lessons.filter(isDone).length;
   const text = done === lessons.length ? box.dataset['all'] : box.dataset['far'];
-  box.querySelector('p')!.textContent = fill(text!, { done, all: lessons.length });
+  const passed = projects.filter(isDone).length;
+  const ofProjects = passed > 0 ? `${fill(box.dataset['projects']!, { done: passed, all: projects.length })} · ` : '';
+  box.querySelector('p')!.textContent = ofProjects + fill(text!, { done, all: lessons.length });
   for (const [i, mark] of [...box.querySelectorAll('i')].entries()) mark.className = isDone(lessons[i]!) ? 'done' : '';
   box.hidden = false;
 }

@@ -16,7 +16,7 @@ import * as en from '../../ui/words/en/index.ts';
 /* The English strings that a course can translate. Their keys are in authors' files, so don't rename them. */
 
 const { honest, all, begin, resume, far, afterAll, noScript, course, done, begun, minutes, tools } = en.home;
-const { beginProject, resumeProject, optional, here } = en.home;
+const { beginProject, resumeProject, farProjects, optional, here } = en.home;
 
 /**
  * The sections that the pages of another author's course show, those of a lesson's page first. Each is named after its
@@ -47,6 +47,7 @@ export const englishSections: Readonly<Record<string, WordTree>> = {
     tools,
     beginProject,
     resumeProject,
+    farProjects,
     optional,
     here,
   },

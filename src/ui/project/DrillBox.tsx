@@ -46,7 +46,7 @@ function Diagram(): JSX.Element {
   return <DiagramView view={drawn.view} load={loadDiagram} t={t} />;
 }
 
-function Share({ replay }: { replay: SavedLab }): JSX.Element {
+function Share({ replay, name }: { replay: SavedLab; name: string }): JSX.Element {
   const { locale, t } = useLab();
   const w = projectWords[locale];
   const [isOpen, setOpen] = useState(false);
@@ -58,7 +58,7 @@ function Share({ replay }: { replay: SavedLab }): JSX.Element {
         <Icon name="link" size={14} />
         {w.share}
       </button>
-      {isOpen && <ShareDialog {...{ t, publicCopy }} name={undefined} onClose={() => setOpen(false)} />}
+      {isOpen && <ShareDialog {...{ t, publicCopy, name }} onClose={() => setOpen(false)} />}
     </>
   );
 }

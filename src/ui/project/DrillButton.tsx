@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import { mayChangeResults } from '../../lab/script/effective-input.ts';
 import { Icon } from '../controls/icons.tsx';
 import { useLab } from '../lab/context.tsx';
 
@@ -6,8 +7,10 @@ import { useLab } from '../lab/context.tsx';
 export function DrillButton({ step }: { step: string }): JSX.Element {
   const { lab, lesson: runner, t } = useLab();
   const results = runner?.resultsOf(step);
-  const isRunning = results?.verdicts.some(({ result }) => result && !result.drill);
-  const canRun = isRunning === false;
+  // After a change, a new test may take the place of the one that is under way.
+  const isUnchanged = lab.lines.findLast(({ input }) => mayChangeResults(input))?.input.type === 'drill.request';
+  const isRunning = isUnchanged && results?.verdicts.some(({ result }) => result && !result.drill);
+  const canRun = results !== undefined && !isRunning;
   return (
     <button
       type="button"

@@ -5,12 +5,13 @@ import { Icon } from '../controls/icons.tsx';
 import { richText } from '../controls/RichText.tsx';
 import { useLab } from '../lab/context.tsx';
 import { tallyOf } from '../lab/map/visitors/DrillStrip.tsx';
+import { prefersStill } from '../lab/motion.ts';
 import { reveal } from '../lesson/steps/reading.ts';
 import { fill } from '../words/index.ts';
 import { projectWords } from '../words/sections.ts';
 import { DrillButton } from './DrillButton.tsx';
 import { showReplay, type ReplayParts } from './DrillReplay.tsx';
-import { mostTelling, requirementsOf, type Requirement } from './requirements.ts';
+import { drillToPlay, requirementsOf, type Requirement } from './requirements.ts';
 
 /** The page of a lesson that a check points to, if the course has it. */
 type LinkTo = (lesson: string) => { readonly title: string; readonly href: string } | undefined;
@@ -25,7 +26,7 @@ interface Props extends ReplayParts {
 /** What a step requires, the button that tests it, and the results. */
 export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: Props): JSX.Element {
   const page = useLab();
-  const { lesson: runner, editor, announcer, layout, locale } = page;
+  const { lab, lesson: runner, editor, announcer, layout, locale } = page;
   const w = projectWords[locale];
   const verdicts =
     runner!.resultsOf(step.id)?.verdicts ??
@@ -33,6 +34,10 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
   const rows = requirementsOf(step, words, verdicts, locale);
   const watch = (requirement: Requirement | undefined) =>
     requirement && showReplay({ ...parts, own: page, requirement, diagram: step.diagram });
+  const reported = verdicts.find(({ result }) => result?.drill)?.result?.drill?.start.lines;
+  const isSavedSince = lab.lines.slice(reported ?? Infinity).some(({ input }) => input.type === 'file.write');
+  const warning = editor.unsaved.value.size > 0 ? w.unsaved : isSavedSince && w.savedSince;
+  const wasTested = useRef(false);
   const panel = useRef<HTMLElement>(null);
   useOnTested(
     step.id,
@@ -42,10 +47,11 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
       layout.showView('text');
       requestAnimationFrame(() => {
         reveal(panel.current!);
-        watch(mostTelling(rows));
+        if (!prefersStill()) watch(drillToPlay(rows, !wasTested.current));
+        wasTested.current = true;
       });
     },
-    verdicts.find(({ result }) => result?.drill)?.result?.drill?.start.lines,
+    reported,
   );
   return (
     <section ref={panel} class="box drills" aria-label={w.title}>
@@ -53,11 +59,7 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
       <div class="in">
         <ul class="checks">
           {rows.map((row, i) => (
-            <Row
-              key={i}
-              {...{ row, linkTo }}
-              isRepeated={row.reason === rows[i - 1]?.reason && (row.state === 'open' || !row.run)}
-            >
+            <Row key={i} {...{ row, linkTo }}>
               <button
                 type="button"
                 class="link"
@@ -71,7 +73,7 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
         </ul>
         <p class="drill-start">
           <DrillButton step={step.id} />
-          <small>{editor.unsaved.value.size > 0 ? <b>{w.unsaved}</b> : w.about}</small>
+          <small>{warning ? <b>{warning}</b> : w.about}</small>
         </p>
       </div>
     </section>
@@ -104,13 +106,8 @@ function useOnTested(step: string, onTested: () => void, reported: number | unde
 const icons = { met: 'check', open: 'circle', failed: 'cross' } as const;
 
 /** Its children follow a drill's numbers. */
-function Row(props: {
-  row: Requirement;
-  linkTo: LinkTo;
-  isRepeated: boolean;
-  children: ComponentChildren;
-}): JSX.Element {
-  const { row, linkTo, isRepeated, children } = props;
+function Row(props: { row: Requirement; linkTo: LinkTo; children: ComponentChildren }): JSX.Element {
+  const { row, linkTo, children } = props;
   const { words, state, reason, taughtIn, run } = row;
   const { locale, t } = useLab();
   const w = projectWords[locale];
@@ -121,7 +118,7 @@ function Row(props: {
       <span>
         <span class="vh">{{ met: t.checkMet, open: t.toDo, failed: w.failed }[state]} </span>
         {richText(words)}
-        {reason && !isRepeated && <small class="reason">{richText(reason)}</small>}
+        {reason && <small class="reason">{richText(reason)}</small>}
         {run && (
           <small>
             {tallyOf(run.report, t).map(({ text }) => `${text} · `)}

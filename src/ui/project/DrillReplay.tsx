@@ -10,13 +10,14 @@ import { Icon } from '../controls/icons.tsx';
 import { richText } from '../controls/RichText.tsx';
 import { LabContext } from '../lab/context.tsx';
 import { LabPage } from '../lab/lab-page.ts';
+import { tallyOf } from '../lab/map/visitors/DrillStrip.tsx';
 import { projectWords } from '../words/sections.ts';
 import type { Requirement } from './requirements.ts';
 
 /** What differs between the site and an embed. Both are rendered with the replay's lab. */
 export interface ReplayParts {
   Diagram: ComponentType;
-  Share?: ComponentType<{ replay: SavedLab }>;
+  Share?: ComponentType<{ replay: SavedLab; name: string }>;
 }
 
 interface Props extends ReplayParts {
@@ -86,6 +87,7 @@ function DrillReplay({
   const { view } = page.drawn;
   const isOver = view?.drill?.end !== undefined;
   useEffect(() => lab.time.setPaused(isOver), [lab, isOver]);
+  const name = `${own.lesson!.lesson.title[locale]}: ${tallyOf(run!.report, t)[0]!.text}`;
   const { isPaused } = lab.time;
   return (
     <Dialog locale={locale} title={words.replaceAll('`', '')} onClose={onClose}>
@@ -105,7 +107,7 @@ function DrillReplay({
               {isOver ? w.again : isPaused ? t.resume : t.pause}
             </button>
             <progress class="grow" aria-label={w.progress} max={length} value={(view?.clock.now ?? 0) - start.now} />
-            {Share && <Share replay={start} />}
+            {Share && <Share replay={start} name={name} />}
           </div>
         </div>
       </LabContext.Provider>

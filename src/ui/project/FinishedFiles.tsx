@@ -1,5 +1,7 @@
 import type { JSX } from 'preact';
 import { useContext, useEffect, useState } from 'preact/hooks';
+import { markedStep } from '../../client/script.ts';
+import { mayChangeResults } from '../../lab/script/effective-input.ts';
 import { Icon } from '../controls/icons.tsx';
 import { richText } from '../controls/RichText.tsx';
 import { saveFile } from '../controls/save-file.ts';
@@ -15,18 +17,22 @@ async function saveZip(name: string, files: ProjectFiles): Promise<void> {
   saveFile(`${name}.zip`, zipSync(Object.fromEntries(entries)), 'application/zip');
 }
 
-/** Keeps a project's files for the next one whenever its last goal is met, and offers them as a download. */
+/** Keeps a project's files for the next one from the moment that its last goal is met, and offers them as a download. */
 function FinishedFiles({ locale, folder }: { locale: Locale; folder: string }): JSX.Element {
-  const { lab, ownFiles, lesson: runner } = useContext(LabContext) ?? {};
+  const { lab, ownFiles, transcript, lesson: runner } = useContext(LabContext) ?? {};
   const [problem, setProblem] = useState<'tooLarge' | 'notKept' | 'notSaved'>();
   const w = projectWords[locale].files;
-  const isPassed = lab?.phase.is === 'live' && runner?.resultsOf(runner.lesson.steps.at(-1)!.id)?.met === true;
+  const last = runner?.lesson.steps.at(-1)!.id;
+  // A lab that was started over mustn't replace the files that passed.
+  const isPassed = lab?.phase.is === 'live' && lab.lines.some(({ input }) => markedStep(input, 'goal') === last);
+  const lastChange = lab?.lines.findLastIndex(({ input }) => mayChangeResults(input));
+  const commands = transcript?.commands.value;
   useEffect(() => {
     if (!isPassed) return;
     void collectFiles(lab, folder).then((files) => {
       if (files) setProblem(files === 'too large' ? 'tooLarge' : ownFiles!.keep(files) ? undefined : 'notKept');
     });
-  }, [isPassed, lab, folder, ownFiles]);
+  }, [isPassed, lab, folder, ownFiles, lastChange, commands]);
   const download = async (): Promise<void> => {
     const files = lab && (await collectFiles(lab, folder));
     setProblem(files === 'too large' ? 'tooLarge' : files ? undefined : 'notSaved');

@@ -30,6 +30,7 @@ export async function collectFiles(
     if (paths.length - 1 > folderLimits.entries || size > folderLimits.characters) return 'too large';
   }
   const view = lab.run?.view;
-  if (view?.swarm) files.set(prepareScriptName, prepareScript(view, view.swarm));
+  const scripts = [...files].flatMap(([path, content]) => (content.startsWith('#!') ? `${folder}/${path}` : []));
+  if (view?.swarm) files.set(prepareScriptName, prepareScript(view, view.swarm, scripts));
   return Object.fromEntries(files);
 }

@@ -1,4 +1,4 @@
-import type { NodeView, SwarmView, View } from '../../lab/index.ts';
+import type { NodeView, SwarmNetworkView, SwarmView, View } from '../../lab/index.ts';
 import { shellWord } from '../../shell/shell-word.ts';
 
 export const prepareScriptName = 'prepare-swarm.sh';
@@ -19,21 +19,26 @@ function formSwarm(nodes: readonly NodeView[], { name, address }: View['hosts'][
   ];
 }
 
-function nodeSettings({ hostname, labels, availability }: NodeView): string[] {
+function nodeSettings({ hostname, labels, availability, role }: NodeView): string[] {
   const options = Object.entries(labels).map(([key, value]) => `--label-add ${shellWord(`${key}=${value}`)}`);
+  if (role === 'manager') options.push('--role manager');
   if (availability !== 'active') options.push(`--availability ${availability}`);
   return options.length > 0 ? [`docker node update ${options.join(' ')} ${shellWord(hostname)}`] : [];
+}
+
+function createNetwork({ name, driver, attachable, internal, createdWith }: SwarmNetworkView): string[] {
+  if (driver !== 'overlay' || !createdWith) return [];
+  const options = Object.entries(createdWith.options).map(([key, value]) => `--opt ${shellWord(`${key}=${value}`)}`);
+  if (createdWith.subnet) options.push(`--subnet ${createdWith.subnet}`);
+  if (attachable) options.push('--attachable');
+  if (internal) options.push('--internal');
+  return [['docker network create -d overlay', ...options, shellWord(name)].join(' ')];
 }
 
 function objects({ networks, configs, secrets }: SwarmView): string[] {
   const ownSecrets = Object.values(secrets).filter(isByHand);
   return [
-    ...Object.values(networks)
-      .filter(({ driver, ingress, isOfStack }) => driver === 'overlay' && !ingress && !isOfStack)
-      .map(
-        ({ name, attachable, internal }) =>
-          `docker network create -d overlay ${attachable ? '--attachable ' : ''}${internal ? '--internal ' : ''}${shellWord(name)}`,
-      ),
+    ...Object.values(networks).flatMap(createNetwork),
     ...Object.values(configs)
       .filter(isByHand)
       .map(({ name, data }) => `echo ${data} | base64 -d | docker config create ${shellWord(name)} -`),
@@ -56,17 +61,24 @@ function bindSources({ containers }: View): string[] {
   return [...new Set(lines)];
 }
 
-/** A script for the first host, which gives new hosts whatever a stack file may rely on in this lab, but doesn't describe. */
-export function prepareScript(view: View, swarm: SwarmView): string {
+/**
+ * A script for the first host, which gives new hosts whatever a stack file may rely on in this lab, but doesn't describe.
+ * @param scripts the paths of files that have to be executable
+ */
+export function prepareScript(view: View, swarm: SwarmView, scripts: readonly string[] = []): string {
   const nodes = Object.values(swarm.nodes)
     .filter(({ state }) => state === 'ready')
     .sort((a, b) => a.createdAt - b.createdAt);
   const parts = [
-    ['# Prepares new hosts for your stack. Swarmbox writes this file from what you have set up by hand.'],
+    [
+      '# Prepares new hosts for your stack, as you have set up yours by hand.',
+      "# Swarmbox writes this file anew for each project and download, so don't edit it in the lab.",
+    ],
     formSwarm(nodes, Object.values(view.hosts)[0]!),
     nodes.flatMap(nodeSettings),
     objects(swarm),
     bindSources(view),
+    scripts.map((path) => `chmod +x ${shellWord(path)}`),
   ];
   return `${parts.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n')}\n`;
 }

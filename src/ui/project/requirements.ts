@@ -23,22 +23,25 @@ export function requirementsOf(
   locale: Locale,
 ): Requirement[] {
   const isTested = verdicts.some(({ result }) => result?.drill);
+  const reasons = verdicts.map(({ message }) => (isTested && message ? checkText(message, locale) : undefined));
   return checks.map((check, i) => {
-    const { met, message, result } = verdicts[i] ?? {};
+    const { met, result, isOutdated } = verdicts[i] ?? {};
     const [drill, report] = [drillOf(check), result?.drill];
+    const run = drill && report?.openedAt !== undefined && report.end ? { drill, report } : undefined;
+    // One fault, such as a file that can't be deployed, may keep all drills from starting.
+    const isRepeated = report && (isOutdated || !run) && reasons.indexOf(reasons[i]) < i;
     return {
       words: words[i] ?? '',
-      state: met ? 'met' : isTested && !verdicts[i]?.isOutdated ? 'failed' : 'open',
-      reason: isTested && message ? checkText(message, locale) : undefined,
-      taughtIn: check.taughtIn ?? [],
-      run: drill && report?.openedAt !== undefined && report.end ? { drill, report } : undefined,
+      state: met ? 'met' : isTested && !isOutdated && !isRepeated ? 'failed' : 'open',
+      reason: isRepeated ? undefined : reasons[i],
+      taughtIn: report?.failed && !run ? [] : (check.taughtIn ?? []),
+      run,
     };
   });
 }
 
-/** The drill to show after a test: the first that failed or, if all passed, the one that most customers noticed. */
-export function mostTelling(requirements: readonly Requirement[]): Requirement | undefined {
-  const failed = requirements.filter(({ state }) => state === 'failed');
-  if (failed.length > 0) return failed.find(({ run }) => run);
-  return requirements.filter(({ run }) => run).sort((a, b) => b.run!.report.noticed - a.run!.report.noticed)[0];
+/** The drill to play without being asked: after the first test, one that failed, and after a pass, the first. */
+export function drillToPlay(requirements: readonly Requirement[], isFirstTest: boolean): Requirement | undefined {
+  const hasPassed = requirements.every(({ state }) => state === 'met');
+  return requirements.find(({ run, state }) => run && (hasPassed || (isFirstTest && state === 'failed')));
 }

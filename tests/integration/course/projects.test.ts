@@ -59,7 +59,7 @@ test('a shop that relies on things made by hand runs on hosts that have nothing'
   const step = lesson.steps[0]!;
   const lab = await labAt(lesson, step);
   const byHand = [
-    'docker network create -d overlay edge',
+    'docker network create -d overlay --opt encrypted --subnet 10.20.0.0/24 edge',
     `docker node update --label-add "note=it's \\$5" swarm-worker1`,
   ];
   await solveStep(lab, lesson, step, [...byHand, ...step.alternatives![0]!]);
@@ -78,5 +78,8 @@ test('a shop that relies on things made by hand runs on hosts that have nothing'
   expect(await runCommand(bare, host, deploy)).toMatchObject({ exit: 0, stdout: expect.stringContaining('Green tea') });
   const { nodes, networks } = bare.view().swarm!;
   expect(Object.values(nodes).map(({ labels }) => labels)).toContainEqual({ note: "it's $5" });
-  expect(Object.values(networks).map(({ name }) => name)).toContain('edge');
+  expect(Object.values(networks).find(({ name }) => name === 'edge')).toMatchObject({
+    subnet: '10.20.0.0/24',
+    createdWith: { options: { encrypted: '' } },
+  });
 });

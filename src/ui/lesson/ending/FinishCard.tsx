@@ -64,6 +64,7 @@ function FinishCard({ locale, parts, challenges, hasOnCall }: Props): JSX.Elemen
   const invited = challenges
     .filter((each) => (isLarge ? covered.includes(each.after) : each.after === id) && !readResult(resultKey(each.id)))
     .slice(0, mostChallenges);
+  const nextProject = isProject && all[all.indexOf(id) + 1];
   const isOnCall = isLarge && hasOnCall;
   const missed = shown
     .slice(0, isLarge || isProject ? 0 : Math.max(0, shown.indexOf(id)))
@@ -80,6 +81,7 @@ function FinishCard({ locale, parts, challenges, hasOnCall }: Props): JSX.Elemen
       <h2>{title}</h2>
       <p class="mute">
         {fill(w.counts[isProject ? 'project' : milestone], count)}{' '}
+        {nextProject && <a href={`../${nextProject}/`}>{fill(w.nextProject, { n: all.indexOf(nextProject) + 1 })}</a>}
         {missed && <a href={`../${missed}/`}>{fill(w.missed, { n: all.indexOf(missed) + 1 })}</a>}
       </p>
       {outcomes.length > 0 && <h3>{w.canDo}</h3>}

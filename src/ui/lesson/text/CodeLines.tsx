@@ -9,16 +9,18 @@ export function CodeLines({ text, tokens, newLines }: Pick<ListingNode, 'text' |
       h(
         newLines?.includes(i + 1) ? 'ins' : 'span',
         { style: `--indent:${/^ *(?:- )?/.exec(line)![0].length}ch` },
-        ...(tokens?.[i]?.map(draw) ?? withBreaks(line)),
+        ...(tokens?.[i]?.map(drawToken) ?? withBreaks(line)),
         i < length - 1 && '\n',
       ),
     );
   return h('span', { class: 'code-lines' }, ...lines);
 }
 
-const draw = ([text, kind]: Token): ComponentChild =>
+export const drawToken = ([text, kind]: Token): ComponentChild =>
   kind ? h('span', { 'data-token': kind }, ...withBreaks(text)) : text;
 
 /** Lets a long label or path wrap between its parts, rather than in the middle of one. */
 const withBreaks = (text: string): ComponentChild[] =>
-  /\S{24}/.test(text) ? text.split(/(?=[./][a-z_])/i).flatMap((part, i) => (i > 0 ? [h('wbr', {}), part] : part)) : [text];
+  /\S{24}/.test(text)
+    ? text.split(/(?=[./][a-z_])/i).flatMap((part, i) => (i > 0 ? [h('wbr', {}), part] : part))
+    : [text];

@@ -14,6 +14,7 @@ export const finish = {
     course: '{done} of {all} {all|lesson|lessons} done.',
   },
   missed: 'Lesson {n} is still open.',
+  nextProject: 'Skip ahead to project {n}.',
   canDo: 'What you can do now',
   tryIt: 'Put it to the test',
   challenge: 'Challenge:',

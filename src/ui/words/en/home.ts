@@ -41,6 +41,7 @@ export const home = {
   tools: 'Try it on your own setup',
   beginProject: 'Start project {n}',
   resumeProject: 'Resume project {n}',
+  farProjects: '{done} of {all} projects passed',
   optional: 'Optional',
   here: 'You are here',
   primer: 'New to containers? Start with lesson 0',

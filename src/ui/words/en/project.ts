@@ -3,6 +3,7 @@ export const project = {
   title: 'What the test checks',
   about: 'It runs on a copy of your cluster, so try as often as you like.',
   unsaved: 'The editor has unsaved changes, which the test won’t see.',
+  savedSince: 'You’ve saved a file since these results, so run the test again.',
   tested: 'The test is over: {n} of {all} checks passed.',
   passed: 'Passed.',
   failed: 'Failed.',
@@ -24,7 +25,7 @@ export const project = {
     startOver: 'Start over',
     download: 'Download your files',
     tooLarge:
-      '`{folder}` has more than {n} files or {size} KB, so it can’t be downloaded or kept for the next project. Move out what you don’t need, and run the test again.',
+      '`{folder}` has more than {n} files or {size} KB, so it can’t be downloaded or kept for the next project. Move out what you don’t need.',
     notKept: 'This browser couldn’t store your files for the next project. Download them to keep a copy.',
     notSaved: 'The download didn’t work. Please try again.',
   },

@@ -15,6 +15,7 @@ export const finish: typeof en.finish = {
     course: '수업 {all}개 중 {done}개를 마쳤어요.',
   },
   missed: '{n}과가 아직 남아 있어요.',
+  nextProject: '프로젝트 {n} 바로 도전하기',
   canDo: '이제 할 수 있는 일',
   tryIt: '배운 내용으로 도전하기',
   challenge: '챌린지:',

@@ -40,6 +40,7 @@ export const home: typeof en.home = {
   tools: '내 환경으로 실험하기',
   beginProject: '프로젝트 {n} 시작하기',
   resumeProject: '프로젝트 {n} 이어서 하기',
+  farProjects: '프로젝트 {all}개 중 {done}개 통과',
   optional: '선택',
   here: '현재 위치',
   primer: '컨테이너가 처음이라면 0과부터',

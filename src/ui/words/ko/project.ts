@@ -4,6 +4,7 @@ export const project: typeof en.project = {
   title: '테스트 항목',
   about: '클러스터의 사본에서 실행하니 몇 번이든 해 보세요.',
   unsaved: '편집기에 저장하지 않은 내용은 테스트에 반영되지 않아요.',
+  savedSince: '이 결과가 나온 뒤에 파일을 저장했어요. 테스트를 다시 실행하세요.',
   tested: '테스트가 끝났어요. {all}개 항목 중 {n}개를 통과했어요.',
   passed: '통과했어요.',
   failed: '실패했어요.',
@@ -25,7 +26,7 @@ export const project: typeof en.project = {
     startOver: '처음부터 시작',
     download: '내 파일 내려받기',
     tooLarge:
-      '`{folder}` 폴더가 파일 {n}개 또는 {size}KB를 넘어서 내려받거나 다음 프로젝트로 가져갈 수 없어요. 필요 없는 파일을 옮기고 테스트를 다시 실행하세요.',
+      '`{folder}` 폴더가 파일 {n}개 또는 {size}KB를 넘어서 내려받거나 다음 프로젝트로 가져갈 수 없어요. 필요 없는 파일을 다른 곳으로 옮기세요.',
     notKept: '다음 프로젝트에서 쓸 파일을 브라우저에 저장하지 못했어요. 내려받아서 보관하세요.',
     notSaved: '내려받지 못했어요. 다시 시도해 주세요.',
   },

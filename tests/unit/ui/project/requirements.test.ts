@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import type { DrillReport } from '../../../../src/lab/index.ts';
+import type { Judgement } from '../../../../src/lessons/checks/predicate.ts';
+import { drillToPlay, requirementsOf } from '../../../../src/ui/project/requirements.ts';
+import { readLesson } from '../../../support/content.ts';
+
+const [step] = (await readLesson('shop-releases')).steps;
+const message = { en: 'No.', ko: '아니요.' };
+const verdict = (met: boolean, report: Partial<DrillReport>): Judgement => ({
+  met,
+  ...(!met && { message }),
+  result: { drill: { end: { at: 2 }, ...report } as DrillReport },
+});
+const rowsOf = (...drills: Judgement[]) =>
+  requirementsOf(step!, ['stack', 'good', 'bad', 'power'], [{ met: true }, ...drills], 'en');
+
+test("a file that can't be deployed is one failure, and no lesson is blamed for it", () => {
+  const refused = verdict(false, { failed: { title: message, output: '' } });
+  const rows = rowsOf(refused, refused, refused);
+  expect(rows.map(({ state }) => state)).toEqual(['met', 'failed', 'open', 'open']);
+  expect(rows[1]).toMatchObject({ reason: 'No.', taughtIn: [] });
+});
+
+test('only the first failure and a pass are played without being asked for', () => {
+  const [passed, failed] = [verdict(true, { openedAt: 1 }), verdict(false, { openedAt: 1 })];
+  expect(drillToPlay(rowsOf(passed, failed, failed), true)?.words).toBe('bad');
+  expect(drillToPlay(rowsOf(passed, failed, failed), false)).toBeUndefined();
+  expect(drillToPlay(rowsOf(passed, passed, passed), false)?.words).toBe('good');
+});
