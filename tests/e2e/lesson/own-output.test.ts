@@ -50,10 +50,16 @@ test('a phone quotes the lines of any host, also after a reload', async ({ page 
   const own = page.locator('.step[data-now] .own-output');
   await worker.enter();
   await worker.run('iptables -n -L INPUT');
-  await expect(own).toBeAttached();
+  await expect(page.getByRole('log', { name: en.transcript })).toContainText('4789');
+  // The sample is in a folded solution, which a mark would give away.
+  await expect(worker.screen.locator('[data-marked]')).toHaveCount(0);
+  const solution = page.locator('.step[data-now] details:has(.out) > summary');
+  await solution.click();
+  await expect(own).toBeVisible();
   await new HostTerminal(page, 'swarm-manager').enter();
   await page.setViewportSize({ width: 390, height: 844 });
   await page.reload();
+  await solution.click();
   await expect(own.locator('mark:visible')).toContainText('4789');
   await own.getByRole('button').click();
   await expect(page.locator('.mbar [aria-current]')).toHaveText(en.terminal);

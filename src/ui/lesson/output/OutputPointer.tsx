@@ -26,13 +26,20 @@ export function OutputPointer({ step, pattern }: { step: string; pattern: Output
   const commands = page?.lesson?.shownStep === step ? page.transcript.commands.value : undefined;
   const isSolved = page?.lesson?.progress.isSolved(step);
   const [found, setFound] = useState<Found>();
+  const [isFolded, setFolded] = useState(true);
   useLayoutEffect(() => {
-    // A mark must not give away what an explanation will say.
-    const isWithheld = !isSolved && root.current!.closest('.afterwards');
+    const look = (): void => setFolded(root.current!.closest('details:not([open])') !== null);
+    look();
+    document.addEventListener('toggle', look, true);
+    return () => document.removeEventListener('toggle', look, true);
+  }, []);
+  useLayoutEffect(() => {
+    // A mark must not give away what a folded solution or an explanation will say.
+    const isWithheld = isFolded || (!isSolved && root.current!.closest('.afterwards'));
     const latest = commands && !isWithheld ? markLatest(page!, step, pattern, () => setFound(undefined)) : undefined;
     setFound(latest);
     return latest?.mark.remove;
-  }, [page, step, pattern, commands, isSolved]);
+  }, [page, step, pattern, commands, isSolved, isFolded]);
   return <div ref={root}>{found && <Pointer found={found} />}</div>;
 }
 
