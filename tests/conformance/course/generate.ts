@@ -1,6 +1,8 @@
 import { engineFor, type EngineChoice } from '../../../src/emulator/api/releases.ts';
 import { asCommand } from '../../../src/lessons/model/actions.ts';
 import type { Action, Command, Expectation, Lesson, Step } from '../../../src/lessons/index.ts';
+import { drillOf } from '../../../src/lessons/model/drills.ts';
+import { quoted } from '../../../src/shell/shell-word.ts';
 import { startOf } from '../../../src/lessons/model/starts.ts';
 import { updatesOver } from '../../../src/features/laptop-kit/model/conditions.ts';
 import { omissionOf, type Plan, type Scope } from './plan.ts';
@@ -92,7 +94,13 @@ class Generator {
     command?.claims?.push(...this.#openingClaims(step));
     const checks = step.checks.filter(({ name }) => this.#keeps(name));
     const conditions = checks.flatMap(({ onRealSwarm }) => onRealSwarm ?? []).filter(({ isPartial }) => !isPartial);
-    if (!endsWithoutLeader(step)) conditions.push({ command: updatesOver });
+    if (this.#writer.canObserve && !endsWithoutLeader(step)) conditions.push({ command: updatesOver });
+    // Drills aren't staged, but each one begins with a site that serves everyone.
+    const [drill] = checks.flatMap((check) => drillOf(check) ?? []);
+    if (drill) {
+      const pages = `for i in $(seq 6); do curl -s -m 4 127.0.0.1:${drill.port}; done`;
+      conditions.push({ command: `[ $(${pages} | grep -c ${quoted(drill.expect)}) -eq 6 ]` });
+    }
     for (const condition of conditions) this.#writer.wait(condition);
     // A challenge is only solved when the swarm stays healthy.
     const steady = checks.find(({ combination }) => combination?.type === 'steady')?.combination?.seconds;
@@ -119,6 +127,7 @@ class Generator {
 
   showState(step: Step): void {
     this.#writer.showBackground();
+    if (!this.#writer.canObserve) return;
     // Without a leader, all of these commands fail in the same way.
     for (const command of stateCommands.slice(0, endsWithoutLeader(step) ? 1 : undefined))
       this.#writer.observe(command);
