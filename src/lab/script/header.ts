@@ -4,7 +4,7 @@ import type { EngineChoice, LabHeader, Topology } from '../port.ts';
 /* Creates the headers of labs, without importing the emulator: pages write headers, but only their workers run labs.
  */
 
-export { engineFor, engines, releasesFor } from '../../emulator/api/releases.ts';
+export { engineFor, engines } from '../../emulator/api/releases.ts';
 
 /**
  * The version of the emulator's rules. Raise it when a script may replay differently. Scripts of another version are still

@@ -113,7 +113,7 @@ test('a lesson that lab.ts defines as a whole still loads, with the tags of its 
   const step = `<Predict id="where" />\n\n<Run host="@web" line='echo "a"' />\n\n<Hint>\n  Look.{' '}\n</Hint>`;
   const { lesson, document } = await readSample({
     'scaling/lab.yaml': undefined,
-    'scaling/lab.ts': "export default { id: 'scaling', number: 40, steps: [{ id: 'create' }] };",
+    'scaling/lab.ts': "export default { id: 'scaling', number: 40, steps: [{ id: 'create', checks: [] }] };",
     'scaling/en.mdx': `---\ntitle: Old\ndescription: Old.\nlab: scaling\n---\n\n<Step id="create">\n\n${step}\n\n</Step>\n`,
   });
   expect(lesson.number).toBe(40);

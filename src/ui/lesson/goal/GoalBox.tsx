@@ -37,7 +37,6 @@ export function GoalBox({ locale, step, goal, children }: Props): JSX.Element {
       ))}
     </div>
   );
-  // Even when empty, it marks the end of the text for reading.ts.
   if (goal === undefined) return <div class="goal">{verdicts}</div>;
   return (
     <section class={`goal ${isMet ? 'met' : ''}`} aria-label={t.goal}>

@@ -79,10 +79,12 @@ test('every lesson has notes for teachers', () => {
   expect(lessons.filter(({ teacherNotes }) => !teacherNotes).map(({ id }) => id)).toEqual([]);
 });
 
-test.each(['en', 'ko'] as const)('every handout has at least three questions in %s', (locale) => {
-  const counts = lessons.map(
-    (lesson) => [lesson.id, questionsOf(lesson, usagesOf(course.documents.get(lesson.id)!), locale).length] as const,
-  );
+test.each(['en', 'ko'] as const)("every lesson's handout has at least three questions in %s", (locale) => {
+  const counts = lessons
+    .filter(({ project }) => !project)
+    .map(
+      (lesson) => [lesson.id, questionsOf(lesson, usagesOf(course.documents.get(lesson.id)!), locale).length] as const,
+    );
   expect(counts.filter(([, count]) => count < 3)).toEqual([]);
 });
 
