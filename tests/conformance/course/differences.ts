@@ -46,6 +46,11 @@ const noBuildx: Text = {
   ko: '기록용 호스트에는 buildx가 없어서, 빌드할 때 BuildKit이 아닌 이전 빌더의 출력이 나와요.',
 };
 
+const waitingOrder: Text = {
+  en: "The real client waits for a stack's services in a random order, and shows no progress for an update that has already ended.",
+  ko: '실제 클라이언트는 스택의 서비스를 무작위 순서로 기다리고, 그사이에 끝난 업데이트의 진행 상황은 보여 주지 않아요.',
+};
+
 /** The commands that list services or tasks. */
 const listings = /docker service (ls|ps)/;
 
@@ -199,6 +204,36 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       },
     },
   ],
+  containers: [
+    {
+      steps: ['exec', 'second'],
+      matching: /^\$ docker exec web2? ls$/,
+      reason: {
+        en: "The recorder's nginx image isn't the official one, so it has other folders.",
+        ko: '기록용 nginx 이미지는 공식 이미지가 아니라서 들어 있는 폴더가 달라요.',
+      },
+    },
+    {
+      steps: ['logs'],
+      matching: /^\$ docker logs db$/,
+      reason: {
+        en: "A script of ours starts the recorder's PostgreSQL, and prints only the first line of this error.",
+        ko: '기록용 PostgreSQL은 직접 만든 스크립트로 시작하는데, 이 스크립트는 오류의 첫 줄만 출력해요.',
+      },
+    },
+  ],
+  'shop-servers': [
+    {
+      steps: [''],
+      matching: /^\$ docker run -d --name shop /,
+      reason: {
+        en: "The recorder's hosts already had the shop's image, so they didn't download it.",
+        ko: '기록용 호스트에는 쇼핑몰 이미지가 이미 있어서 내려받지 않았어요.',
+      },
+    },
+  ],
+  'shop-payments': [{ steps: ['connect'], matching: /^\$ docker stack deploy --detach=false/, reason: waitingOrder }],
+  'shop-vacation': [{ steps: ['prepare'], matching: /^\$ docker stack deploy --detach=false/, reason: waitingOrder }],
   delivery: [
     {
       steps: ['who-pulls'],

@@ -95,8 +95,10 @@ class Generator {
     const checks = step.checks.filter(({ name }) => this.#keeps(name));
     const conditions = checks.flatMap(({ onRealSwarm }) => onRealSwarm ?? []).filter(({ isPartial }) => !isPartial);
     if (this.#writer.canObserve && !endsWithoutLeader(step)) conditions.push({ command: updatesOver });
-    // Drills aren't staged, but each one begins with a site that serves everyone.
-    const [drill] = checks.flatMap((check) => drillOf(check) ?? []);
+    // Drills aren't staged, but each one begins with a site that serves everyone. Their order mustn't matter.
+    const [drill] = checks
+      .flatMap((check) => drillOf(check) ?? [])
+      .sort((a, b) => a.expect.localeCompare(b.expect, 'en'));
     if (drill) {
       const pages = `for i in $(seq 6); do curl -s -m 4 127.0.0.1:${drill.port}; done`;
       conditions.push({ command: `[ $(${pages} | grep -c ${quoted(drill.expect)}) -eq 6 ]` });

@@ -49,7 +49,13 @@ const votingScripts: Text = {
   ko: '앱의 vote, worker, result는 작은 스크립트로 대신했어요. Redis와 PostgreSQL은 실제 프로그램이에요.',
 };
 
+const noDrills: Text = {
+  en: "The recording builds our solution and sees the shop answer. It doesn't stage the test's failures, releases or customers.",
+  ko: '예시 풀이대로 구성해서 쇼핑몰이 응답하는 것까지 기록했어요. 테스트의 장애, 배포, 고객은 재현하지 않았어요.',
+};
+
 export const plans: Readonly<Record<string, Plan>> = {
+  containers: {},
   'first-swarm': { mesh: true },
   'services-and-tasks': { mesh: true },
   'service-modes': {},
@@ -126,6 +132,11 @@ export const plans: Readonly<Record<string, Plan>> = {
     },
   },
   'voting-app': { mesh: true, caveats: { write: votingScripts, vote: votingScripts, release: votingScripts } },
+  'shop-servers': { mesh: true, caveats: { survive: noDrills } },
+  'shop-releases': { mesh: true, caveats: { release: noDrills } },
+  'shop-orders': { mesh: true, caveats: { move: noDrills } },
+  'shop-payments': { mesh: true, caveats: { connect: noDrills } },
+  'shop-vacation': { mesh: true, caveats: { prepare: noDrills } },
   'common-errors': { mesh: true, independentSteps: true },
   diagnosis: { mesh: true },
   amnesia: { mesh: true },
