@@ -32,6 +32,8 @@ export interface ReplicasDetails {
   readonly services: Readonly<Record<string, ServiceDetails>>;
   /** From each node's last heartbeat until the leader will mark it as down. */
   readonly heartbeats: Readonly<Record<string, Wait>>;
+  /** The nodes whose next heartbeat is overdue. The page can't tell, because its view may be newer than these details. */
+  readonly overdue: readonly string[];
   /** The restart delays of the tasks that may not start yet. */
   readonly delays: Readonly<Record<string, Wait>>;
   /** For the tasks whose running containers have a health check. */
@@ -59,9 +61,13 @@ export function readReplicas(cluster: Cluster): ReplicasDetails {
       ] as const;
     }),
   );
+  const heartbeats = byId(leaders.map(({ dispatcher }) => dispatcher!.heartbeatWaits));
+  // A node is given three periods, and its next heartbeat is due after one.
+  const isOverdue = ({ from, until }: Wait): boolean => clock.now - from > 0.42 * (until - from);
   return {
     services: Object.fromEntries(services),
-    heartbeats: byId(leaders.map(({ dispatcher }) => dispatcher!.heartbeatWaits)),
+    heartbeats,
+    overdue: Object.keys(heartbeats).filter((id) => isOverdue(heartbeats[id]!)),
     delays: byId(leaders.map(({ starts }) => starts?.delays)),
     health: Object.fromEntries(running.flatMap(({ daemon }) => daemon.containers.all.flatMap(healthOf))),
   };

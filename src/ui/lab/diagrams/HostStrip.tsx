@@ -39,11 +39,11 @@ export function HostStrip({ t }: { t: Messages }): JSX.Element {
 
 function SmallHost({ row }: { row: HostRow }): JSX.Element {
   const { palette } = useLab().drawn;
-  const { name, prefix, trouble, manager, status, availability } = row;
+  const { name, prefix, trouble, manager, status, availability, containers } = row;
   const tasks = row.tasks.filter(({ look, glyph }) => look !== 'past' || glyph === 'stopping');
   const warning = status && status.glyph !== 'ready' ? status.glyph : availability?.glyph;
   return (
-    <span class={trouble ? 'small-host off' : 'small-host'}>
+    <span class={trouble ? 'small-host off' : 'small-host'} data-joined={row.node && ''}>
       <span class="mono clip">{name.slice(prefix.length)}</span>
       <span class="marks">
         {manager?.glyph === 'leader' && <Glyph name="leader" />}
@@ -61,6 +61,11 @@ function SmallHost({ row }: { row: HostRow }): JSX.Element {
           />
         ))}
         {tasks.length > mostTasks && `+${tasks.length - mostTasks}`}
+        {containers.slice(0, mostTasks).map((each) => (
+          <span key={each.id} class="small-container mono clip">
+            {each.name}
+          </span>
+        ))}
       </span>
     </span>
   );

@@ -169,11 +169,10 @@ function checksOf(health: HealthDetails, { view: { clock }, w: { health: w } }: 
 }
 
 /** Whether the manager is waiting for a heartbeat that is overdue, or that won't come. */
-export function isSilent({ details, view }: Focus, { node, trouble, status }: HostRow): boolean {
+export function isSilent({ details }: Focus, { node, trouble, status }: HostRow): boolean {
   const wait = node && status && details?.heartbeats[node.id];
-  // A node is given three periods, and its next heartbeat is due after one.
   return (
-    wait !== undefined && status!.glyph !== 'down' && (trouble !== undefined || shareOf(wait, view.clock.now) > 0.42)
+    wait !== undefined && status!.glyph !== 'down' && (trouble !== undefined || details!.overdue.includes(node!.id))
   );
 }
 

@@ -65,7 +65,10 @@ const aboutShortage: Teller = (focus) => {
   const [first] = starting;
   if (!first) {
     const missing = wanted.find(({ task }) => !task);
-    return missing && predecessorsIn(focus, missing) ? fill(says.notReplaced, { task: code(missing.name) }) : undefined;
+    const last = missing && focus.past.find(({ label }) => label === missing.label);
+    // A task that is rejected during its restart delay is only replaced when that is over.
+    const text = last?.task!.desiredState === 'shutdown' || !hasFailed(last) ? says.notReplaced : says.replacingFailed;
+    return last && fill(text, { task: code(missing.name) });
   }
   const old = predecessorOf(focus, first);
   const lost = old && hostOf(focus, old);
@@ -75,8 +78,6 @@ const aboutShortage: Teller = (focus) => {
     return fill(hasFailed(old) ? says.replacingFailed : says.replacingEnded, { task: code(first.name) });
   return isJob(service) ? undefined : fill(says.starting, { service: code(service.name) });
 };
-
-const predecessorsIn = ({ past }: Focus, { label }: TaskRow): boolean => past.some((row) => row.label === label);
 
 const aboutJob: Teller = (focus) => {
   const {

@@ -49,7 +49,7 @@ export const replicasDiagram = {
     containers: 'Running containers: {names}.',
     nobodyTakesOver: '{host} has no power, and no other host takes over its visitors.',
     noServices: 'There are no services yet, so nothing has to run.',
-    noLeader: 'The swarm has no leader. Tasks keep running, but none can be replaced.',
+    noLeader: 'The swarm has no leader. Tasks on working hosts keep running, but none can be replaced.',
     unnoticed: '{host} has no power, but the manager doesn’t know that yet.',
     silent: '{host} has gone silent. The manager waits a little before it marks the node Down.',
     abandoned: 'The manager has given up on {host}, but {task} is still running there.',

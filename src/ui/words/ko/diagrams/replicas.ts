@@ -51,7 +51,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
     containers: '{names} 컨테이너가 실행 중이에요.',
     nobodyTakesOver: '{host}의 전원이 꺼졌는데 방문자를 대신 받아 줄 호스트가 없어요.',
     noServices: '아직 서비스가 없어서 실행할 것도 없어요.',
-    noLeader: '스웜에 리더가 없어요. 태스크는 계속 돌지만 교체는 할 수 없어요.',
+    noLeader: '스웜에 리더가 없어요. 살아 있는 호스트의 태스크는 계속 돌지만 교체는 할 수 없어요.',
     unnoticed: '{host}의 전원이 꺼졌지만 매니저는 아직 몰라요.',
     silent: '{host}의 소식이 끊겼어요. 매니저는 조금 더 기다렸다가 Down으로 표시해요.',
     abandoned: '매니저는 {host|을/를} 포기했지만, 그곳의 {task|은/는} 아직 돌고 있어요.',
@@ -78,7 +78,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
     rolledBack: '롤백이 끝났어요. {service|이/가} 이전 스펙으로 돌아갔어요.',
     replaced: '{to}에서 새 {task|이/가} 옛 태스크를 대신해요.',
     replacedElsewhere: '{to}의 새 {task|이/가} {from}에 있던 태스크를 대신해요.',
-    steady: '{service}의 태스크 {n}개가 스펙대로 돌고 있어요.',
+    steady: '{service}의 실행 중인 태스크는 요청한 대로 {n}개예요.',
     count: '{service}의 태스크 {all}개 중 {n}개가 돌고 있어요.',
   },
   event: {

@@ -16,7 +16,9 @@ import type { Picture, Shape } from '../../../../../src/ui/lab/map/model/picture
 import { createPalette } from '../../../../../src/ui/lab/map/model/services.ts';
 import { commonWords } from '../../../../../src/ui/words/sections.ts';
 
-export type SceneOptions = Partial<Pick<Scene, 'locale' | 'subject' | 'step'>> & { readonly withheld?: boolean };
+export type SceneOptions = Partial<Pick<Scene, 'locale' | 'subject' | 'step' | 'details'>> & {
+  readonly withheld?: boolean;
+};
 
 /** A lab, and the pictures that a page would draw of it. */
 export class DrawnLab {
@@ -46,11 +48,14 @@ export class DrawnLab {
     await advanceTo(this.lab, this.lab.now + seconds * 1_000_000);
   }
 
-  async picture(name: DiagramName, { locale = 'en', subject, step, withheld }: SceneOptions = {}): Promise<Picture> {
+  async picture(
+    name: DiagramName,
+    { locale = 'en', subject, step, withheld, details: given }: SceneOptions = {},
+  ): Promise<Picture> {
     const [view, t] = [this.lab.view(), commonWords[locale]];
     this.#palette.learn(view);
     // Details reach the page as a copy.
-    const details = withheld ? undefined : structuredClone(readDetails(this.lab.cluster, name));
+    const details = withheld ? undefined : (given ?? structuredClone(readDetails(this.lab.cluster, name)));
     const draw = await loadDiagram(name);
     const asked = { subject, request: requestOf(view, subject, this.#command), command: this.#command };
     return draw({ view, hosts: hostRows(view, t), details, ...asked, step, colourOf: this.#palette.of, locale, t });

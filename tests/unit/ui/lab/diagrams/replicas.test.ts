@@ -1,4 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
+import { readDetails } from '../../../../../src/lab/details/index.ts';
 import { containerAt } from '../../../../../src/ui/lab/map/visitors/visits.ts';
 import { DrawnLab, shapesIn, wordsIn, wordsOf } from './drawn-lab.ts';
 
@@ -131,4 +132,22 @@ test('without a swarm, visitors reach a standalone container until its host dies
   const picture = await alone.picture('replicas');
   expect(picture.sentence).toContain('no other host takes over');
   expect(shapesIn(picture, 'swarm-manager')).toEqual([]);
+});
+
+test('a task that is rejected again and again is never said to get no replacement', async () => {
+  await swarm.run('docker service create -d --name typo nginx:nope');
+  const sentences = new Set<string | undefined>();
+  for (let i = 0; i < 30; i++) {
+    await swarm.wait(0.5);
+    sentences.add((await swarm.picture('replicas')).sentence);
+  }
+  expect([...sentences].join()).toContain('is replacing it');
+  expect([...sentences].join()).not.toContain('no replacement');
+});
+
+test('details that lag behind the view make no node look silent', async () => {
+  await web();
+  const details = structuredClone(readDetails(swarm.lab.cluster, 'replicas'));
+  await swarm.wait(9);
+  expect((await swarm.picture('replicas', { details })).sentence).toContain('3 tasks running');
 });
