@@ -97,6 +97,10 @@ const nodeView = cached<Node, NodeView>(({ id, meta, spec, description, machine,
   leader: managerStatus?.leader ?? false,
   reachability: managerStatus?.reachability,
   address: status.addr,
+  ...(managerStatus &&
+    !managerStatus.addr.startsWith(`${status.addr}:`) && {
+      advertisedAddress: managerStatus.addr.replace(/:\d+$/, ''),
+    }),
   labels: spec.Labels,
   ...(description?.Engine.Labels && { engineLabels: description.Engine.Labels }),
   ...(description &&

@@ -138,6 +138,8 @@ export interface NodeView {
   /** Managers only. */
   readonly reachability: 'unknown' | 'unreachable' | 'reachable' | undefined;
   readonly address: string;
+  /** Where a manager tells other nodes to find it, if not at that address. */
+  readonly advertisedAddress?: string;
   readonly labels: Readonly<Record<string, string>>;
   /** Labels from the engine's configuration; absent where there are none. */
   readonly engineLabels?: Readonly<Record<string, string>>;

@@ -131,4 +131,22 @@ export const containerRules: readonly Rule[] = [
       'No running container matches the `docker ps` filter. Check the name.',
     ),
   },
+  {
+    rule: 'still-running',
+    docker: ['rm'],
+    output: /cannot remove container "\/?(?<name>[\w.-]+)": container is running/,
+    message: text(
+      '실행 중인 컨테이너는 그냥 지워지지 않아요. `docker rm -f {name}` 명령을 쓰면 멈추고 지워요.',
+      'That container is still running. To stop and remove it, use `docker rm -f {name}`.',
+    ),
+  },
+  {
+    rule: 'container-left-out',
+    docker: ['exec'],
+    output: /No such container: (?:ls|cat|touch|env|sh|bash)$/m,
+    message: text(
+      '`docker exec` 뒤에는 컨테이너 이름을 먼저 적고, 그다음에 명령을 적어요.',
+      "`docker exec` takes the container's name first, and then the command.",
+    ),
+  },
 ];

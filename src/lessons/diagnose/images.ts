@@ -1,6 +1,7 @@
 import type { Chain } from '../../lab/why/types.ts';
 import { text } from '../../i18n/text.ts';
 import type { Rule } from './diagnosis.ts';
+import { imageMeant } from './nearest-image.ts';
 
 /* Explains why a service didn't get its image. Its error is cut off, or only says `No such image`, so the lab is asked. */
 
@@ -89,6 +90,19 @@ export const imageRules: readonly Rule[] = [
       values: (_, { chain }) => (failedPull(chain)?.reason === reason ? failedPull(chain) : undefined),
     })),
   ),
+  {
+    rule: 'run-image-misspelt',
+    docker: ['run', 'pull'],
+    output: /pull access denied for (?<wrong>[\w./-]+)/,
+    values: ({ wrong = '' }) => {
+      const meant = imageMeant(wrong);
+      return meant === undefined ? undefined : { wrong, meant };
+    },
+    message: text(
+      '{wrong} 이미지는 없어요. {meant|을/를} 쓰려던 건가요?',
+      "There's no image called {wrong}. Did you mean {meant}?",
+    ),
+  },
   // Courses can refer to tips by name, so the client's warning keeps its own two.
   { rule: 'image-needs-login', ...noImage, output: warning(/[\w-]+[.:][\w.:-]+\/\S+/), message: eitherCause },
   { rule: 'image-not-found', ...noImage, output: warning(/\S+/), message: eitherCause },

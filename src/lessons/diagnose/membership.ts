@@ -104,6 +104,22 @@ export const membershipRules: readonly Rule[] = [
       'No host has the address {wrong}, and {holder} is at {meant}. Run `docker swarm leave` on {host}, then join again. If you also gave `swarm init` the wrong address, first create the swarm again.',
     ),
   },
+  {
+    rule: 'swarm-at-wrong-address',
+    docker: ['swarm init', 'swarm join'],
+    output: /Timeout was reached before node joined|already part of a swarm/,
+    values: (_, { view }) => {
+      const { leader = '', nodes = {}, services = {} } = view?.swarm ?? {};
+      const { hostname: holder = '', advertisedAddress: wrong = '' } = nodes[leader] ?? {};
+      const meant = view?.hosts[holder]?.address ?? wrong;
+      // Leaving would throw away any services.
+      return !wrong || meant === wrong || Object.keys(services).length > 0 ? undefined : { holder, wrong, meant };
+    },
+    message: text(
+      '스웜을 틀린 주소({wrong})로 만들어서 아무도 참가할 수 없어요. {holder|과/와} 참가를 시도한 호스트에서 `docker swarm leave --force`를 실행하고, 올바른 주소({meant})로 다시 만드세요.',
+      'The swarm was created with the wrong address, {wrong}, so nobody can join. Run `docker swarm leave --force` on {holder} and on any host that has tried, then create it again with {meant}.',
+    ),
+  },
   { rule: 'on-a-worker', output: workerError, values: (_, situation) => hostAndManager(situation), message: onWorker },
   {
     rule: 'on-a-worker',

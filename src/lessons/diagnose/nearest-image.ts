@@ -3,7 +3,7 @@ import { nearest } from '../../text/nearest.ts';
 /** Images that learners use, without tags. */
 const images = (
   'nginx redis httpd alpine ubuntu debian busybox mysql mariadb postgres mongo node python traefik registry memcached ' +
-  'rabbitmq wordpress caddy haproxy hello-world demo/web demo/slow demo/api alicek106/book'
+  'rabbitmq wordpress caddy haproxy hello-world demo/web demo/slow demo/api demo/shop demo/pay alicek106/book'
 ).split(' ');
 
 const untagged = (image: string): string => image.replace(/:[^/]*$/, '');
@@ -16,6 +16,8 @@ export const knownImage = (word: string): boolean => images.includes(untagged(wo
  * tag can be wrong.
  */
 export function imageMeant(typed: string): string | undefined {
+  const withColon = typed.replace(/^([a-z/]+)(\d+\.[\d.]+)$/, '$1:$2');
+  if (withColon !== typed && knownImage(withColon)) return withColon;
   const name = untagged(typed);
   const meant = images.includes(name) ? undefined : nearest(name, images);
   return meant && `${meant}${typed.slice(name.length)}`.replace(/:latest$/, '');

@@ -1,3 +1,4 @@
+import { invocationsIn } from '../../shell/invocations.ts';
 import type { Rule, Situation } from './diagnosis.ts';
 import { text } from '../../i18n/text.ts';
 
@@ -7,6 +8,21 @@ const updatedService = ({ docker, view }: Situation) =>
   Object.values(view?.swarm?.services ?? {}).find(({ name }) => docker!.operands.includes(name));
 
 export const portRules: readonly Rule[] = [
+  {
+    rule: 'port-after-space',
+    output: /^curl: /m,
+    values: (_, { command }) => {
+      const [address = '', port = ''] =
+        invocationsIn(command)
+          .find(({ program }) => program === 'curl')
+          ?.args.slice(-2) ?? [];
+      return /^\w[\w.-]+$/.test(address) && /^\d{2,5}$/.test(port) ? { typed: `\`${address}:${port}\`` } : undefined;
+    },
+    message: text(
+      '포트는 띄어 쓰지 않고 {typed}처럼 콜론으로 이어요.',
+      'The port goes after a colon, not a space: {typed}.',
+    ),
+  },
   {
     rule: 'port-taken',
     output: /port '(?<port>\d+)' is already in use by service '(?<holder>[^']+)'/,

@@ -46,8 +46,9 @@ export function findStuckCommand(view: View, chain?: Chain): StuckCommand | unde
   return undefined;
 }
 
-/** Tells someone who enters a line too early why nothing happens, if the running command shows progress. */
+/** Tells someone who enters a line too early why nothing happens, if the running command doesn't read it. */
 export function explainTypeAhead(command: string): Text | undefined {
+  if (leadingDocker(command, 'run')?.has('-d', '--detach', '-i', '--interactive') === false) return inForeground;
   const docker = leadingDocker(command, ...waitingCommands);
   return docker && say(typedAhead, { command: `docker ${docker.name}` });
 }
@@ -136,6 +137,11 @@ const crashing: Text = {
 const waiting: Text = {
   ko: '`{service}`의 태스크가 제대로 뜨지 않아서 이 명령이 끝나지 않아요. Ctrl+C를 누르고 `docker service ps --no-trunc {service}` 명령으로 이유를 확인해 보세요.',
   en: "The `{service}` tasks aren't coming up, so this command keeps waiting. Press Ctrl+C, then find out why with `docker service ps --no-trunc {service}`.",
+};
+
+const inForeground: Text = {
+  ko: '`-d` 없이 띄운 컨테이너가 끝날 때까지는 다른 명령을 실행할 수 없어요. 서버라면 Ctrl+C로 멈추고 `-d`를 붙여 다시 띄우세요.',
+  en: "Without `-d`, a container keeps the terminal until it ends. If it's a server, stop it with Ctrl+C, and run it again with `-d`.",
 };
 
 const typedAhead: Text = {

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { createLab, headerOf, runCommand, topologyOf, type Lab } from '../../../src/lab/index.ts';
+import { explainTypeAhead } from '../../../src/lessons/diagnose/running.ts';
+import { tipAfter } from './tips.ts';
+
+const newLab = (): Lab =>
+  createLab(headerOf({ ...topologyOf({ nodes: 2, managers: 1, swarm: false }), engine: 29 }, 'tips'));
+
+async function tipFor(lab: Lab, command: string, host = 'swarm-manager'): Promise<string | undefined> {
+  const { stdout, stderr } = await runCommand(lab, host, command);
+  return (await tipAfter(lab, { command, host, output: stdout + stderr }))?.message.en;
+}
+
+test.each([
+  ['docker run -d ngnix', /Did you mean `?nginx/],
+  ['docker run -d demo/web1.0', /Did you mean `?demo\/web:1\.0/],
+  ['docker rm web', /`docker rm -f web`/],
+  ['docker exec touch note', /container's name first/],
+  ['curl -m 1 localhost 8080', /`localhost:8080`/],
+])('%s gets a tip', async (command, tip) => {
+  const lab = newLab();
+  await runCommand(lab, 'swarm-manager', 'docker run -d --name web -p 8080:80 nginx');
+  expect(await tipFor(lab, command)).toMatch(tip);
+});
+
+test('typing into a container that takes no input gets a way out', () => {
+  expect(explainTypeAhead('docker run --name web nginx')?.en).toContain('Ctrl+C');
+  for (const flags of ['-it', '-d']) expect(explainTypeAhead(`docker run ${flags} alpine`)).toBeUndefined();
+});
+
+test('a join that fails because the manager advertises a wrong address says so', async () => {
+  const lab = newLab();
+  await runCommand(lab, 'swarm-manager', 'docker swarm init --advertise-addr 192.168.99.10');
+  const join = `docker swarm join --token ${lab.view().swarm!.workerToken} 192.168.99.101:2377`;
+  expect(await tipFor(lab, 'docker swarm init --advertise-addr 192.168.99.101')).toContain('wrong address');
+  expect(await tipFor(lab, join, 'swarm-worker1')).toContain('wrong address');
+});
