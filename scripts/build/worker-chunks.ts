@@ -10,8 +10,8 @@ import type { Rolldown } from 'vite';
  * the earlier one, so a file imports only those above it.
  */
 const files: Readonly<Record<string, RegExp>> = {
-  /** All that the first prompt needs. */
-  emulator: /\/src\/lab\/worker\/worker-lab\.ts$/,
+  /** All that the first prompt needs. The first lesson has visitors from the start. */
+  emulator: /\/src\/lab\/(?:worker\/worker-lab|traffic\/visitors)\.ts$/,
   /** The shell, `docker`, the engine and the rest of the lab. */
   commands: /\/src\/(?!emulator\/(?:programs|images|internet)\/|lab\/why\/)/,
   programs: /\/src\/emulator\/programs\//,

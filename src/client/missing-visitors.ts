@@ -5,7 +5,7 @@ import type { Action } from '../lessons/model/schema.ts';
 
 type VisitorsInput = Extract<Input, { type: 'visitors' }>;
 
-const isVisitors = (action: Action | Input): action is VisitorsInput =>
+export const isVisitors = (action: Action | Input): action is VisitorsInput =>
   typeof action === 'object' && 'type' in action && action.type === 'visitors';
 
 /**
