@@ -18,7 +18,7 @@ steps:
     checks:
       - { id: service, service: shop, running: all, taughtIn: [first-swarm, services-and-tasks] }
       - id: manager
-        taughtIn: [first-swarm, service-modes]
+        taughtIn: [containers, first-swarm, service-modes]
         drill:
           expect: Little Teapot
           orders: /api/orders
@@ -29,7 +29,7 @@ steps:
               host: swarm-manager
               wait: 25s
       - id: worker1
-        taughtIn: [first-swarm, service-modes]
+        taughtIn: [containers, first-swarm, service-modes]
         drill:
           expect: Little Teapot
           orders: /api/orders
@@ -40,7 +40,7 @@ steps:
               host: swarm-worker1
               wait: 25s
       - id: worker2
-        taughtIn: [first-swarm, service-modes]
+        taughtIn: [containers, first-swarm, service-modes]
         drill:
           expect: Little Teapot
           orders: /api/orders

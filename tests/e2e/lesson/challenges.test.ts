@@ -19,6 +19,7 @@ const goal = (page: Page): Locator => page.locator('.goal');
 
 test('a challenge from the front page to the next one, by typing', async ({ page }) => {
   await page.goto('/en/');
+  await page.locator('#challenges').getByRole('link').click();
   await page.getByRole('link', { name: 'Stuck at 0/3' }).click();
   const manager = new HostTerminal(page, 'swarm-manager');
   await manager.enter();

@@ -36,10 +36,12 @@ test('a design that fails is replayed, can be shared, and leads to the lessons',
   const address = await link.inputValue();
   await page.locator('dialog.share').getByRole('button', { name: 'Close' }).click();
   await replay.getByRole('button', { name: 'Close' }).click();
-  const lesson = page.locator('.drills [data-state="failed"]').last().getByRole('link').first();
+  const lesson = page.locator('.drills [data-state="failed"]').last().getByRole('link', { name: 'Your first swarm' });
   await expect(lesson).toHaveAttribute('href', /\/en\/first-swarm\/$/);
 
   await page.goto(address);
+  await expect(page.getByRole('main')).toContainText(/Keep the shop open: \d+ of \d+ customers noticed/);
+  await page.getByRole('button', { name: 'Open this lab' }).click();
   await expect(page.locator('.drill-strip')).toContainText('swarm-manager loses power', labTime);
 });
 
@@ -90,4 +92,20 @@ test('an embedded project runs its test and shows the replay', async ({ page, ba
   await lab!.frame.getByRole('button', { name: 'Run the test' }).click();
   await expect(lab!.frame.locator('dialog .drill-strip')).toContainText('loses power', labTime);
   site.close();
+});
+
+test('on a phone, the join command that the manager has printed can be tapped on another host', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 780 });
+  await page.goto('/en/shop-servers/');
+  await page.getByText('Terminal', { exact: true }).locator('visible=true').last().click();
+  await new HostTerminal(page, 'swarm-manager').expectPrompt();
+  await expect(page.locator('.small-host').first()).toContainText('shop');
+  await page.locator('.phone-input input').fill('docker swarm init');
+  await page.keyboard.press('Enter');
+  await page.getByRole('tab', { name: 'swarm-worker1' }).click();
+  await page
+    .locator('.suggest')
+    .getByRole('button', { name: /swarm join/ })
+    .click();
+  await expect.poll(() => new HostTerminal(page, 'swarm-worker1').text(), labTime).toContain('joined a swarm');
 });

@@ -36,10 +36,13 @@ const messages = {
     "Port {port} answers, but the page doesn't show {want}, or doesn't take orders.",
   ),
   drillStillDown: text(
-    '테스트가 끝날 때까지 서비스가 정상으로 돌아오지 않았어요.',
-    'Customers were still being turned away when the test ended.',
+    '테스트가 끝날 때까지 서비스가 정상으로 돌아오지 않았어요. 리플레이에서 무엇이 멈췄는지 보세요.',
+    'Customers were still being turned away when the test ended. Watch the replay to see what stopped.',
   ),
-  drillLostAny: text('주문 {n}건이 사라졌어요.', '{n} {n|order was|orders were} lost.'),
+  drillLostAny: text(
+    '주문 {n}건이 사라졌어요. 주문이 어디에 저장되는지 확인하세요.',
+    "{n} {n|order was|orders were} lost. Check where they're stored.",
+  ),
   drillLost: text(
     '주문 {n}건이 사라졌어요. {want}건 이하여야 해요.',
     '{n} {n|order was|orders were} lost, and the limit is {want}.',

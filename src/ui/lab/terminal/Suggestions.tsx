@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { enteredInStep, unrunCommand } from '../../lesson/goal/unrun-command.ts';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
+import type { LabPage } from '../lab-page.ts';
 
 /**
  * On a phone, the commands that the step's text shows, above the input field; `command-buttons.ts` listens to their
@@ -10,7 +11,8 @@ import { useLab } from '../context.tsx';
  * command that comes next.
  */
 export function Suggestions({ t }: { t: Messages }): JSX.Element | null {
-  const { lesson, layout, timeline } = useLab();
+  const page = useLab();
+  const { lesson, layout, timeline, terminals } = page;
   const row = useRef<HTMLDivElement>(null);
   const isShown = lesson !== undefined && layout.phoneView.value !== 'text';
   const buttons = isShown ? commandButtonsOf(lesson.shownStep) : [];
@@ -21,6 +23,21 @@ export function Suggestions({ t }: { t: Messages }): JSX.Element | null {
     if (first !== undefined && target !== undefined) row.current!.scrollTo({ left: target - first });
   }, [next, lesson?.shownStep, layout.phoneView.value]);
   if (!isShown) return null;
+  const join = buttons.some(({ dataset }) => dataset['host'] === terminals.active) ? undefined : printedJoin(page);
+  // It takes the place of the others, which are all for other hosts.
+  if (join)
+    return (
+      <div class="suggest only-s" role="group" aria-label={t.suggestions}>
+        <button type="button" class="btn s" data-run={join} data-host={terminals.active}>
+          <span>
+            {join
+              .replace(/(?<=SWMTKN-1-)\S+/, '…')
+              .split(/(\s+)/)
+              .map(unbroken)}
+          </span>
+        </button>
+      </div>
+    );
   return (
     <div class="suggest only-s" role="group" aria-label={t.suggestions} ref={row}>
       {buttons.map((button) => {
@@ -39,6 +56,13 @@ export function Suggestions({ t }: { t: Messages }): JSX.Element | null {
       })}
     </div>
   );
+}
+
+/** For a host outside the swarm, the join command that was printed last. A finger can't copy it from the terminal. */
+function printedJoin({ transcript, terminals, drawn }: LabPage): string | undefined {
+  if (drawn.view?.hosts[terminals.active]?.swarm.state !== 'inactive' || !drawn.view.swarm) return undefined;
+  const command = /docker swarm join --token SWMTKN-[\w-]+ [\d.:]+/;
+  return transcript.commands.value.findLast(({ output }) => command.test(output))?.output.match(command)![0];
 }
 
 const commandButtonsOf = (step: string): HTMLElement[] => [

@@ -80,7 +80,7 @@ function FinishCard({ locale, parts, challenges, hasOnCall }: Props): JSX.Elemen
       </div>
       <h2>{title}</h2>
       <p class="mute">
-        {fill(w.counts[isProject ? 'project' : milestone], count)}{' '}
+        {roles.get(id) !== 'primer' && fill(w.counts[isProject ? 'project' : milestone], count)}{' '}
         {nextProject && <a href={`../${nextProject}/`}>{fill(w.nextProject, { n: all.indexOf(nextProject) + 1 })}</a>}
         {missed && <a href={`../${missed}/`}>{fill(w.missed, { n: all.indexOf(missed) + 1 })}</a>}
       </p>
