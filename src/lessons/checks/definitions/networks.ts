@@ -115,9 +115,15 @@ export const serviceVipOn = defineCheck('service.vip-on', {
   }),
 });
 
-/** A judge of the network that two services share, if any. */
-const withSharedNetwork = (service: string, other: string, judge: (network: string | undefined) => Judgement) =>
-  withService(service, (_, now) => withService(other, () => judge(sharedNetwork(now, service, other)))(now));
+/** A judge of two services, both of which have to exist. */
+const withServices = (service: string, other: string, judge: (now: View, ...both: ServiceView[]) => Judgement) =>
+  withService(service, (first, now) => withService(other, (second) => judge(now, first, second))(now));
+
+/** The name of a network that all of these services ask for. */
+const networkInSpecs = (now: View, services: readonly ServiceView[]): string | undefined =>
+  networksOf(now).find(({ id }) =>
+    services.every(({ spec }) => spec.TaskTemplate.Networks?.some(({ Target }) => Target === id)),
+  )?.name;
 
 export const sharesNetworkWith = defineCheck('service.shares-network-with', {
   description: 'The two services share a network other than `ingress`.',
@@ -131,7 +137,9 @@ export const sharesNetworkWith = defineCheck('service.shares-network-with', {
   },
   create: ({ goals, messages }, service, name) => ({
     goal: sentence(goals.canReach, { service, target: name }),
-    judge: withSharedNetwork(service, name, (network) => (network ? met : unmet(messages.apart, { service, name }))),
+    judge: withServices(service, name, (now) =>
+      sharedNetwork(now, service, name) ? met : unmet(messages.apart, { service, name }),
+    ),
   }),
 });
 
@@ -147,9 +155,11 @@ export const isolatedFrom = defineCheck('service.isolated-from', {
   },
   create: ({ goals, messages }, service, name) => ({
     goal: sentence(goals.cannotReach, { service, target: name }),
-    judge: withSharedNetwork(service, name, (network) =>
-      network ? unmet(messages.together, { service, name, network }) : met,
-    ),
+    judge: withServices(service, name, (now, ...both) => {
+      // The tasks alone would make a service look isolated while its only task is being replaced.
+      const network = sharedNetwork(now, service, name) ?? networkInSpecs(now, both);
+      return network ? unmet(messages.together, { service, name, network }) : met;
+    }),
   }),
 });
 
