@@ -99,10 +99,10 @@ for (const size of [
       await expect(page.locator('.recap')).toBeVisible();
       await expect(card).toContainText('docker service scale SERVICE=N');
       expect(await violations(page, { within: '.work > main' })).toEqual([]);
-      await expect(page.locator('.foot').getByRole('link', { name: en.nextLesson })).toBeInViewport({ ratio: 1 });
+      await expect(page.locator('.foot').getByRole('link', { name: 'Project 1' })).toBeInViewport({ ratio: 1 });
       // There is only one such button, although the recap's text may link to that lesson too.
       await page.locator('.work a.btn:visible').click();
-      await expect(page).toHaveURL('/en/self-healing/');
+      await expect(page).toHaveURL('/en/shop-servers/');
     },
   );
 
