@@ -12,6 +12,7 @@ import { embeddedLabs } from './src/embed/build/integration.ts';
 import { publish } from './src/publish/astro/integration.ts';
 import { inlineRuntime } from './src/site/build/inline-runtime.ts';
 import { keepLazyCss } from './src/site/build/keep-lazy-css.ts';
+import { minifyInlineScripts } from './src/site/build/minify-inline-scripts.ts';
 import { onlyWhatIsUsed } from './src/site/build/only-what-is-used.ts';
 import { retryImports } from './src/site/build/retry-imports.ts';
 import { translatableWords, wordSections } from './src/ui/words/plugin.ts';
@@ -41,6 +42,7 @@ export default defineConfig({
     plugins: [
       coursePlugin(),
       keepLazyCss(),
+      minifyInlineScripts(),
       onlyWhatIsUsed(),
       retryImports(),
       wordSections(),

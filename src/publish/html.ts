@@ -11,3 +11,12 @@ export function setAttributes(element: HTMLElement, values: Readonly<Record<stri
     .map(([name, value]) => (value === null ? name : `${name}="${value.replaceAll('"', '&quot;')}"`))
     .join(' ');
 }
+
+/** Puts the JSON of each island's `props` in single quotes, so that its many double quotes need no escaping. */
+export function shortenProps(page: HTMLElement): void {
+  for (const island of page.querySelectorAll('astro-island'))
+    island.rawAttrs = island.rawAttrs.replace(
+      /\bprops="([^"]*)"/,
+      (_, json: string) => `props='${json.replaceAll("'", '&#39;').replaceAll('&quot;', '"')}'`,
+    );
+}

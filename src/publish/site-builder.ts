@@ -8,8 +8,7 @@ import { isBuilt, isOffered } from '../course/features.ts';
 import type { Course } from '../course/index.ts';
 import type { Renderer } from '../site/render/renderer.ts';
 import type { SiteSource } from '../ui/render/site.ts';
-import { readPage } from './html.ts';
-import { unindentScripts } from './inline-scripts.ts';
+import { readPage, shortenProps } from './html.ts';
 import { addTranslation } from './not-found-page.ts';
 import { addPreloads } from './preloads.ts';
 import { makeRelative } from './relative-addresses.ts';
@@ -105,8 +104,7 @@ export class SiteBuilder {
     addPreloads(page, scripts, (id) => published.has(id) && !('builtIn' in published.get(id)!));
     makeRelative(page, file);
     if (file === '404.html') await makeSelfContained(page, siteFolder);
-    // A frame's policy already has the hashes of its scripts.
-    if (!isFrame) unindentScripts(page);
+    shortenProps(page);
     addPolicy(page);
     return page.toString();
   }

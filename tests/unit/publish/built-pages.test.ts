@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { BuiltScripts } from '../../../src/publish/astro/built-scripts.ts';
-import { readPage } from '../../../src/publish/html.ts';
-import { unindentScripts } from '../../../src/publish/inline-scripts.ts';
+import { readPage, shortenProps } from '../../../src/publish/html.ts';
 import { addPreloads } from '../../../src/publish/preloads.ts';
 import { makeRelative } from '../../../src/publish/relative-addresses.ts';
 import { addPolicy } from '../../../src/publish/security-policy.ts';
@@ -75,9 +74,9 @@ test('the policy names each script that stands in the page, and no data', () => 
   expect(html).not.toContain("'unsafe-eval'");
 });
 
-test('inline scripts lose their indentation, and nothing else does', () => {
-  const others = '<script type="application/json">\n  1</script><pre>\n  a</pre>';
-  expect(changed(`<script>\n  if (a < b)\n    c("  <i>");</script>${others}`, unindentScripts)).toBe(
-    `<script>\nif (a < b)\nc("  <i>");</script>${others}`,
+test("an island's props get shorter and keep their value", () => {
+  const island = `<astro-island props="[&quot;it's &amp;quot; $&amp; >&quot;]" ssr></astro-island>`;
+  expect(changed(island, shortenProps)).toBe(
+    `<astro-island props='["it&#39;s &amp;quot; $&amp; >"]' ssr></astro-island>`,
   );
 });
