@@ -3,7 +3,7 @@ import { findLines, rowsOfLines } from './buffer-lines.ts';
 
 /** Some lines of an output, marked in a terminal. */
 export interface LineMark {
-  /** Scrolls to the lines. The terminal must be shown. */
+  /** Scrolls to the lines, and stays there until the next input or output. The terminal must be shown. */
   readonly show: () => void;
   readonly remove: () => void;
 }
@@ -25,6 +25,8 @@ export class LineMarks {
   readonly #source: Terminal;
   readonly #display: Terminal;
   readonly #rowOf: (y: number) => number;
+  /** Ends `#keepInView`. */
+  #keeping: AbortController | undefined;
 
   /** @param rowOf the display's row for a row of the source */
   constructor(source: Terminal, display: Terminal, rowOf: (y: number) => number) {
@@ -46,7 +48,7 @@ export class LineMarks {
     this.#outputs.add(output);
     this.#draw();
     return {
-      show: () => this.#show(output),
+      show: () => this.#keepInView(output),
       remove: () => {
         this.#outputs.delete(output);
         this.#draw();
@@ -77,11 +79,29 @@ export class LineMarks {
       row.toggleAttribute('data-marked', marked.has(viewportY + i));
   }
 
+  /** Scrolling once isn't enough: a terminal that was hidden or resized jumps to its end when it is redrawn. */
+  #keepInView(output: MarkedOutput): void {
+    this.#keeping?.abort();
+    const keeping = (this.#keeping = new AbortController());
+    const { signal } = keeping;
+    const stop = (): void => keeping.abort();
+    const listeners = [
+      this.#display.onRender(() => (this.#outputs.has(output) ? this.#show(output) : stop())),
+      this.#source.onLineFeed(stop),
+      this.#source.buffer.onBufferChange(stop),
+    ];
+    for (const listener of listeners) signal.addEventListener('abort', () => listener.dispose());
+    for (const type of ['wheel', 'pointerdown', 'keydown', 'input'])
+      document.addEventListener(type, stop, { capture: true, passive: true, signal });
+    this.#show(output);
+  }
+
   /** Also shows the command and the headings above the lines, as far as there is room. */
   #show(output: MarkedOutput): void {
     const rows = this.#locate(output);
     if (rows.length === 0) return;
     const command = this.#rowOf(Math.max(0, output.start - 1));
-    this.#display.scrollToLine(Math.min(rows[0]!, Math.max(command, rows.at(-1)! + 2 - this.#display.rows)));
+    const { baseY } = this.#display.buffer.normal;
+    this.#display.scrollToLine(Math.min(baseY, rows[0]!, Math.max(command, rows.at(-1)! + 2 - this.#display.rows)));
   }
 }
