@@ -1,4 +1,3 @@
-import { useEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Messages } from '../../words/index.ts';
 import { sourceOf } from './browser-page.ts';
@@ -9,20 +8,14 @@ import { useLab } from '../context.tsx';
 
 export function PageFrame({ page: { url, ...shown }, t }: { page: Page; t: Messages }): JSX.Element {
   const { browser } = useLab();
-  const frame = useRef<HTMLIFrameElement>(null);
-  const source = sourceOf(shown);
-  useEffect(() => {
-    const element = frame.current;
-    const listen = (): void => {
-      const inside = element?.contentDocument;
-      inside?.addEventListener('click', (event) => onClick(event, url, browser));
-      inside?.addEventListener('submit', (event) => onSubmit(event, url, browser));
-    };
-    element?.addEventListener('load', listen);
-    return () => element?.removeEventListener('load', listen);
-  }, [source, url, browser]);
+  const listen = ({ currentTarget: { contentDocument } }: { currentTarget: HTMLIFrameElement }): void => {
+    contentDocument?.addEventListener('click', (event) => onClick(event, url, browser));
+    contentDocument?.addEventListener('submit', (event) => onSubmit(event, url, browser));
+  };
   // The frame has the page's origin, so that the listeners above can be added from here.
-  return <iframe ref={frame} sandbox="allow-same-origin allow-forms" srcdoc={source} title={t.pageShown} />;
+  return (
+    <iframe sandbox="allow-same-origin allow-forms" srcdoc={sourceOf(shown)} title={t.pageShown} onLoad={listen} />
+  );
 }
 
 /** The absolute address of a link in the page at `base`. */
