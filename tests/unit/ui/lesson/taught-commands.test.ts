@@ -6,13 +6,12 @@ import { stepDocument } from '../step-document.ts';
 
 const course = new Edition(builtIn, 'en');
 const { usages } = course;
-const lessons = course.lessons
-  .filter(({ project, primer }) => !project && !primer)
-  .map((lesson) => ({
-    id: lesson.id,
-    text: course.documentOf(lesson),
-    taught: course.usagesOf(lesson),
-  }));
+const lessons = course.lessons.map((lesson) => ({
+  id: lesson.id,
+  isNumbered: !lesson.project && !lesson.primer,
+  text: course.documentOf(lesson),
+  taught: course.usagesOf(lesson),
+}));
 
 test('a line is read as the shell does: lists, pipes, quotes and commands within commands', () => {
   expect(commandsOf(`docker rm -f $(docker ps -q -f name=web); echo 'a; b' | docker secret create x -`)).toEqual([
@@ -38,25 +37,26 @@ test('a text uses a usage if one of its commands has its flags and values', () =
   ]);
 });
 
-test('every lesson teaches commands, and describes those that it is the first to run', () => {
-  for (const [i, { id, text, taught }] of lessons.entries()) {
-    const earlier = lessons.slice(0, i).flatMap((each) => each.taught);
+test('every numbered lesson teaches commands, and describes those that it is the first to run', () => {
+  const numbered = lessons.filter(({ isNumbered }) => isNumbered);
+  for (const [i, { id, text, taught }] of numbered.entries()) {
+    const earlier = numbered.slice(0, i).flatMap((each) => each.taught);
     expect(taught, id).not.toHaveLength(0);
     expect(taught, id).toEqual(usedIn(text, usages).filter((each) => !earlier.includes(each)));
   }
 });
 
 test('every docker command and long flag that the lessons run is explained', () => {
-  const explained = usages.map(({ usage }) => commandsOf(usage)[0]!);
-  const missing = lessons.flatMap(({ text }) =>
-    commandsIn(text)
+  const missing = lessons.flatMap(({ text, taught }) => {
+    const explained = [...usages, ...taught].map(({ usage }) => commandsOf(usage)[0]!);
+    return commandsIn(text)
       .filter(([program]) => program === 'docker')
       .flatMap((command) => {
         const same = explained.filter((words) => nameOf(words).every((word, i) => command[i] === word));
         const flags = command.filter((word) => word.startsWith('--') && !explained.flat().includes(word));
         return same.length === 0 || flags.length > 0 ? [[...command.slice(0, 3), ...flags].join(' ')] : [];
-      }),
-  );
+      });
+  });
   expect(missing).toEqual([]);
 });
 
