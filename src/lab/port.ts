@@ -134,8 +134,17 @@ export type Input =
    * Requests a page for the browser pane; answered by `request.done`. `form`: URL-encoded fields of a submitted form.
    * `preview`: the pane makes the request by itself, not the learner; it then waits until a server answers, and the
    * view does not list the request. With `redirects: false`, a redirect is the answer instead of being followed.
+   * `language`: the value of its Accept-Language header, if it has one.
    */
-  | { type: 'request'; id: string; url: string; form?: string; preview?: boolean; redirects?: boolean }
+  | {
+      type: 'request';
+      id: string;
+      url: string;
+      form?: string;
+      preview?: boolean;
+      redirects?: boolean;
+      language?: string;
+    }
   /**
    * Starts simulated users, who request `/` on a port of each host in turn, twice a second, and expect a text in the page.
    * The view's `traffic` counts their requests. Only the first of these inputs has an effect.

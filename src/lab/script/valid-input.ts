@@ -74,6 +74,7 @@ const fields: { readonly [K in Input['type']]: Fields } = {
     form: optional(string),
     preview: optional(boolean),
     redirects: optional(boolean),
+    language: optional(matching(/^[a-z]{2}$/, 'a language code')),
   },
   traffic: {
     hosts: list(string),

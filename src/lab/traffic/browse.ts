@@ -40,7 +40,7 @@ export function browse(cluster: Cluster, output: Signal<FromLab>, request: Reque
   const began = clock.now;
   const done = (rest: Pick<RequestDone, 'status' | 'contentType' | 'body' | 'fault' | 'url'>): void =>
     output.emit({ type: 'request.done', id, took: clock.now - began, ...rest });
-  run(clock, preview ? firstAnswer(cluster, url) : follow(cluster, request), (outcome) => {
+  run(clock, preview ? firstAnswer(cluster, request) : follow(cluster, request), (outcome) => {
     if (outcome.ok) done(outcome.value);
     else done({ ...nothing, url, fault: outcome.error instanceof NetError ? outcome.error.fault : 'no such host' });
   });
@@ -48,14 +48,20 @@ export function browse(cluster: Cluster, output: Signal<FromLab>, request: Reque
 
 const nothing = { status: undefined, contentType: '', body: '', fault: undefined };
 
+interface Asked {
+  readonly url: string;
+  readonly form?: string | undefined;
+  readonly language?: string | undefined;
+}
+
 type Answer = Omit<RequestDone, 'type' | 'id' | 'took'>;
 
-function* firstAnswer(cluster: Cluster, url: string): Co<Answer> {
+function* firstAnswer(cluster: Cluster, { url, language }: Request): Co<Answer> {
   const { clock } = cluster;
   const end = clock.now + PREVIEW.for;
   for (;;) {
     try {
-      return yield* follow(cluster, { url }, false);
+      return yield* follow(cluster, { url, language }, false);
     } catch (error) {
       if (!(error instanceof NetError) || clock.now >= end) throw error;
     }
@@ -64,7 +70,7 @@ function* firstAnswer(cluster: Cluster, url: string): Co<Answer> {
 }
 
 /** @param listed whether the view lists the requests */
-function* follow(cluster: Cluster, first: Pick<Request, 'url' | 'form' | 'redirects'>, listed = true): Co<Answer> {
+function* follow(cluster: Cluster, first: Asked & Pick<Request, 'redirects'>, listed = true): Co<Answer> {
   let { url, form: body } = first;
   for (let n = 0; ; n++) {
     const [, name = '', port = '80'] = ADDRESS.exec(url) ?? [];
@@ -75,7 +81,8 @@ function* follow(cluster: Cluster, first: Pick<Request, 'url' | 'form' | 'redire
       to: name,
       port: Number(port),
     };
-    const asking = listed ? attempting(attempt, ask(cluster, url, body, attempt)) : ask(cluster, url, body);
+    const asked = { url, form: body, language: first.language };
+    const asking = listed ? attempting(attempt, ask(cluster, asked, attempt)) : ask(cluster, asked);
     const response = yield* asCall(cluster, name, Number(port), asking);
     const { status, headers } = response;
     const to = headers['location'];
@@ -91,7 +98,7 @@ function* follow(cluster: Cluster, first: Pick<Request, 'url' | 'form' | 'redire
 }
 
 /** @param listed the attempt, if the view lists it */
-function* ask(cluster: Cluster, url: string, form: string | undefined, listed?: Attempt): Co<HttpResponse> {
+function* ask(cluster: Cluster, { url, form, language }: Asked, listed?: Attempt): Co<HttpResponse> {
   const [, name = '', port = '80', target = '/'] = ADDRESS.exec(url) ?? [];
   const machine = browserOf(cluster);
   const report = {
@@ -109,7 +116,12 @@ function* ask(cluster: Cluster, url: string, form: string | undefined, listed?: 
       onFlow: (flow) => listed && (listed.flow = flow),
     });
     ({ path, server } = connection);
-    const headers = { host: port === '80' ? name : `${name}:${port}`, 'user-agent': 'Mozilla/5.0', accept: '*/*' };
+    const headers = {
+      host: port === '80' ? name : `${name}:${port}`,
+      'user-agent': 'Mozilla/5.0',
+      accept: '*/*',
+      ...(language && { 'accept-language': language }),
+    };
     const response = yield* exchange(
       cluster.clock,
       connection,

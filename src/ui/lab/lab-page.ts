@@ -142,7 +142,7 @@ export class LabPage {
     this.ownFiles = lesson?.content.project && new OwnFiles(lesson.content, new SafeStore(this.store.values));
     this.editor = new Editor(lab, this.layout, this.announcer, t);
     this.advice = new Advice(this);
-    this.browser = new BrowserPane(lab);
+    this.browser = new BrowserPane(lab, locale);
     this.faults = new Faults(lab, this.commands, this.announcer, t);
     this.why = new WhyState(lab, this.timeline, this.lesson, this.capabilities.canExplain);
     this.diagrams = new DiagramState(lab, this.lesson, this.why, diagram);

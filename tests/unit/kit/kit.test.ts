@@ -4,7 +4,8 @@ import { parse } from 'yaml';
 import { course } from '../../../src/course/built-in.ts';
 import { demoImages as emulated } from '../../../src/emulator/images/demo/images.ts';
 import { shopImages } from '../../../src/emulator/images/demo/shop-images.ts';
-import { errorPage } from '../../../src/emulator/images/demo/shop-pages.ts';
+import { head } from '../../../src/emulator/images/demo/shop-pages.ts';
+import { shopWords } from '../../../src/emulator/images/demo/shop-words.ts';
 import { startOf } from '../../../src/lessons/model/starts.ts';
 import { demoImages } from '../../conformance/recorder/demo-images.ts';
 
@@ -46,8 +47,8 @@ test("every demo/ image of the emulator is built from the kit's Dockerfile", () 
   expect(built.sort()).toEqual(names.filter((name) => name.startsWith('demo/')).sort());
 });
 
-test("the real shop's pages begin like the emulated one's", () => {
-  const [head] = errorPage({ version: '1.0', instance: '' }, '').split('<main>');
+test("the real shop's pages have the emulated one's styles and words", () => {
+  expect(JSON.parse(read('kit/demo/shop/words.json'))).toEqual(shopWords);
   expect(read('kit/demo/shop/head.html')).toBe(head);
 });
 

@@ -1,18 +1,24 @@
+import { shopWords, type ShopLanguage } from './shop-words.ts';
+
 export interface Product {
   readonly name: string;
   readonly price: string;
 }
 
-/** Which release and which container has answered. */
-export interface Signature {
+/** Which release and which container answers, and in which language. */
+export interface Answerer {
   readonly version: string;
   readonly instance: string;
+  readonly language: ShopLanguage;
 }
 
 const escaped = (text: string): string => text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
-/** What every page begins with. Products take the four pictures in turn. */
-const head = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Little Teapot</title>
+const filled = (text: string, values: Record<string, string | number>): string =>
+  text.replace(/\{(\w+)\}/g, (_, name: string) => escaped(String(values[name])));
+
+/** The styles of every page, and the four pictures that products take in turn. */
+export const head = `<meta charset="utf-8"><title>Little Teapot</title>
 <meta name="viewport" content="width=device-width">
 <style>
 body{max-width:760px;margin:0 auto;padding:0 16px;background:#fbf7f0;color:#2e2a24;font:14px/1.4 system-ui,sans-serif}
@@ -32,29 +38,35 @@ footer{padding:10px 0;color:#6b6256;font-size:12px}
 <g id="p2"><path fill="none" d="M41 22c12-2 12 15 0 14M26 14c-3-4 3-4 0-8m8 8c-3-4 3-4 0-8"/><path fill="#e3b84f" d="M19 18h22v19q0 5-5 5H24q-5 0-5-5z"/></g>
 <g id="p3"><path fill="#8fb573" d="M21 15h22v27H21zM20 8h24v7H20z"/><path fill="#fff" d="M27 35q-1-12 11-13 0 12-11 13z"/></g>
 </svg>
-<header><h1>Little Teapot</h1><a href="/">Shop</a><a href="/orders">Orders</a></header>
 `;
 
-const page = ({ version, instance }: Signature, main: string): string =>
-  `${head}<main>${main}</main><footer>Version ${version}, served by ${escaped(instance)}</footer>\n`;
+function page({ version, instance, language }: Answerer, main: string): string {
+  const w = shopWords[language];
+  return (
+    `<!doctype html><html lang="${language}">${head}` +
+    `<header><h1>Little Teapot</h1><a href="/">${w.shop}</a><a href="/orders">${w.orders}</a></header>` +
+    `<main>${main}</main><footer>${filled(w.signature, { version, instance })}</footer>\n`
+  );
+}
 
-export function frontPage(by: Signature, products: readonly Product[], payment: string, orders: number): string {
+export function frontPage(by: Answerer, products: readonly Product[], takesCards: boolean, orders: number): string {
+  const w = shopWords[by.language];
   const cards = products.map(
     ({ name, price }, i) =>
       `<article><svg viewBox="0 0 64 48" aria-hidden="true"><use href="#p${i % 4}"/></svg>` +
       `<b>${escaped(name)}</b><span>$${escaped(price)}</span>` +
-      `<button name="product" value="${i}" aria-label="Buy ${escaped(name)}">Buy</button></article>`,
+      `<button name="product" value="${i}" aria-label="${filled(w.buyProduct, { name })}">${w.buy}</button></article>`,
   );
-  const offer =
-    by.version === '1.0' ? 'Everything for a good cup of tea.' : '<b>New: gift wrapping on every order.</b>';
+  const offer = by.version === '1.0' ? w.slogan : `<b>${w.news}</b>`;
   const form = `<form method="post" action="/orders">${cards.join('')}</form>`;
-  return page(by, `<p>${offer} ${payment}. Orders so far: ${orders}</p>${form}`);
+  return page(by, `<p>${offer} ${takesCards ? w.card : w.cash} ${filled(w.soFar, { n: orders })}</p>${form}`);
 }
 
-export function ordersPage(by: Signature, orders: readonly string[]): string {
+export function ordersPage(by: Answerer, orders: readonly string[]): string {
   const latest = orders.slice(-20).map((order) => `<li>${escaped(order)}</li>`);
-  return page(by, `<h2>Orders: ${orders.length}</h2><ul>${latest.reverse().join('')}</ul>`);
+  const heading = filled(shopWords[by.language].count, { n: orders.length });
+  return page(by, `<h2>${heading}</h2><ul>${latest.reverse().join('')}</ul>`);
 }
 
-export const errorPage = (by: Signature, reason: string): string =>
-  page(by, `<h2>Sorry, we can't serve you right now</h2><p><code>${escaped(reason)}</code></p>`);
+export const errorPage = (by: Answerer, reason: string): string =>
+  page(by, `<h2>${shopWords[by.language].sorry}</h2><p><code>${escaped(reason)}</code></p>`);

@@ -1,7 +1,8 @@
 import type { HttpRequest, HttpResponse, Process, Program } from '../../host/index.ts';
 import { second, type Co } from '../../sim/index.ts';
 import { AppError, AppServer, text } from '../shared/app-server.ts';
-import { errorPage, frontPage, ordersPage, type Product, type Signature } from './shop-pages.ts';
+import { errorPage, frontPage, ordersPage, type Answerer, type Product } from './shop-pages.ts';
+import { languageFor } from './shop-words.ts';
 
 /* `demo/shop`, the shop of the course's projects. `kit/demo/bin/shop` is the same program for real Docker. */
 
@@ -24,14 +25,14 @@ const productsIn = (catalog: string): Product[] =>
     .flatMap(([name, price = '']) => (name ? { name, price } : []));
 
 class Shop extends AppServer {
-  readonly #signature: Signature;
+  readonly #version: string;
   #products: readonly Product[] = [];
   /** The orders of a shop that has no database. */
   readonly #inMemory: string[] = [];
 
   constructor(self: Process, version: string) {
     super(self);
-    this.#signature = { version, instance: self.space.hostname };
+    this.#version = version;
   }
 
   protected override *configure(): Co<void> {
@@ -44,31 +45,33 @@ class Shop extends AppServer {
   protected *answer(request: HttpRequest): Co<HttpResponse> {
     const path = request.target.replace(/\?.*/, '');
     const isBrowser = request.headers['user-agent']?.startsWith('Mozilla') ?? false;
+    const language = languageFor(request.headers['accept-language']);
+    const by = { version: this.#version, instance: this.self.space.hostname, language };
     try {
-      if (this.#signature.version === brokenVersion) throw new AppError('template "checkout" not found');
-      if (path === '/') return yield* this.#front(isBrowser);
-      if (path === '/orders') return yield* this.#ordersPage(request);
+      if (by.version === brokenVersion) throw new AppError('template "checkout" not found');
+      if (path === '/') return yield* this.#front(by, isBrowser);
+      if (path === '/orders') return yield* this.#ordersPage(by, request);
       if (path === '/api/orders') return yield* this.#ordersApi(request);
       if (path === '/metrics') return yield* this.#metrics();
       return path === '/health' ? text(200, 'ok') : text(404, 'Not Found');
     } catch (error) {
       if (!(error instanceof AppError)) throw error;
       yield* this.log('ERROR', `${request.method} ${path} failed: ${error.message}`);
-      return isBrowser ? html(500, errorPage(this.#signature, error.message)) : text(500, error.message);
+      return isBrowser ? html(500, errorPage(by, error.message)) : text(500, error.message);
     }
   }
 
-  *#front(isBrowser: boolean): Co<HttpResponse> {
+  *#front(by: Answerer, isBrowser: boolean): Co<HttpResponse> {
     const orders = yield* this.#count();
-    const payment = (yield* this.#takesCards()) ? 'Pay by card' : 'Pay on delivery';
-    if (isBrowser) return html(200, frontPage(this.#signature, this.#products, payment, orders));
-    const { version, instance } = this.#signature;
+    const takesCards = yield* this.#takesCards();
+    if (isBrowser) return html(200, frontPage(by, this.#products, takesCards, orders));
+    const payment = takesCards ? 'Pay by card' : 'Pay on delivery';
     const names = this.#products.map(({ name }) => name).join(', ');
-    return text(200, `Little Teapot ${version} (${instance}): ${names}. ${payment}. Orders: ${orders}`);
+    return text(200, `Little Teapot ${by.version} (${by.instance}): ${names}. ${payment}. Orders: ${orders}`);
   }
 
-  *#ordersPage({ method, body }: HttpRequest): Co<HttpResponse> {
-    if (method !== 'POST') return html(200, ordersPage(this.#signature, yield* this.#list()));
+  *#ordersPage(by: Answerer, { method, body }: HttpRequest): Co<HttpResponse> {
+    if (method !== 'POST') return html(200, ordersPage(by, yield* this.#list()));
     const product = this.#products[Number(/^product=(\d+)$/.exec(typeof body === 'string' ? body : '')?.[1])];
     if (!product) return text(400, 'No such product');
     yield* this.#save(`No. ${(yield* this.#count()) + 1}: ${product.name}`);

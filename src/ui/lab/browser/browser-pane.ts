@@ -20,14 +20,17 @@ export class BrowserPane {
   /** The page that is shown was opened by the pane, not by the learner. */
   readonly isPreview = signal(false);
   readonly #lab: LabController;
+  readonly #language: string;
   #count = 0;
   /** The ID of the request whose answer is awaited. */
   #current: string | undefined;
   /** The addresses that the pane has opened by itself in this run, or tried to open. */
   #previewed = new Set<string>();
 
-  constructor(lab: LabController) {
+  /** @param language the one in which it asks for pages */
+  constructor(lab: LabController, language: string) {
     this.#lab = lab;
+    this.#language = language;
     lab.eachRun(() => {
       this.stop();
       this.page.value = undefined;
@@ -71,7 +74,7 @@ export class BrowserPane {
     const n = ++this.#count;
     const id = (this.#current = first === undefined ? `browser:${n}` : repeatedRequestId(first, n));
     const page = await this.#lab.ask(
-      { type: 'input', input: { type: 'request', id, ...request } },
+      { type: 'input', input: { type: 'request', id, ...request, language: this.#language } },
       (message): message is Page => message.type === 'request.done' && message.id === id,
     );
     if (id !== this.#current) return;

@@ -18,14 +18,22 @@ beforeEach(() => {
   });
 });
 
-async function browse(url: string, span = 25 * second): Promise<Done> {
+async function browse(url: string, span = 25 * second, more = {}): Promise<Done> {
   const id = `r${done.length}`;
-  lab.input({ type: 'request', id, url });
+  lab.input({ type: 'request', id, url, ...more });
   await advanceTo(lab, lab.now + span, () => done.at(-1)?.id === id);
   return done.at(-1)!;
 }
 
 describe('the browser', () => {
+  it('gets the shop in its language, also in a preview and after a redirect', async () => {
+    await runCommand(lab, 'swarm-manager', 'docker run -d -p 80:80 demo/shop:1.0; sleep 10');
+    const shop = async (path: string, more = {}) => (await browse(`swarm-manager${path}`, undefined, more)).body;
+    expect(await shop('/')).toMatch(/<html lang="en">.*>Buy</s);
+    expect(await shop('/', { language: 'ko', preview: true })).toMatch(/<html lang="ko">.*>구매</s);
+    expect(await shop('/orders', { language: 'ko', form: 'product=0' })).toContain('<h2>주문 1건</h2>');
+  });
+
   it('shows a published page from any node, and its request is in the view', async () => {
     await runCommand(lab, 'swarm-manager', 'docker service create -d --name web -p 80:80 --replicas 3 demo/web:1.0');
     await advanceTo(lab, lab.now + 8 * second);
