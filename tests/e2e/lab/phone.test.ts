@@ -292,6 +292,13 @@ test(
     await page.keyboard.type('hostn');
     await page.getByRole('button', { name: 'Tab', exact: true }).tap();
     await expect.poll(() => terminal.lastRow()).toContain('hostname');
+    const field = page.locator('.phone-input input');
+    await expect(field).toHaveValue(/^hostname/);
+    await field.fill('hostname -I');
+    await page.keyboard.press('Enter');
+    await expect.poll(() => terminal.text()).toMatch(/# hostname -I\s+192\.168\.99\.101/);
+    await page.getByRole('button', { name: '↑', exact: true }).tap();
+    await expect(field).toHaveValue('hostname -I');
     await page.setViewportSize(sizes.upright);
     await page.goto('en/lab/?lab=S3');
     await tab(page, 'terminal').tap();

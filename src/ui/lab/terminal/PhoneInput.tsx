@@ -2,14 +2,15 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { latinKeys } from '../../../lessons/model/keyboard.ts';
 import { withPlainSigns } from './plain-text.ts';
+import { ShellLine } from './shell-line.ts';
 import { fill, type Messages } from '../../words/index.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { useLab } from '../context.tsx';
+import type { LabPage } from '../lab-page.ts';
 
 const keys: Readonly<Record<string, string>> = { Tab: '\t', '↑': '\x1b[A', '↓': '\x1b[B' };
 const signs = ['|', '-', '/', '~'];
-/** Keys that edit the terminal's own line while the field is empty. */
-const passedOn: Readonly<Record<string, string>> = { Backspace: '\x7f', ArrowUp: '\x1b[A', ArrowDown: '\x1b[B' };
+const arrows: Readonly<Record<string, string>> = { ArrowUp: '\x1b[A', ArrowDown: '\x1b[B' };
 
 /**
  * On a phone, commands are typed into a separate field, with buttons for special keys: the terminal itself never opens
@@ -36,6 +37,8 @@ export function PhoneInput({ t }: { t: Messages }): JSX.Element {
     write(line());
     return takeTaps(ref.current!);
   }, []);
+  const shell = useShellLine((edit) => write(edit(line())));
+  const handOver = (): string => shell.handOver(line(), cursorLineOf(terminals));
   const change = (): void => {
     const letter = latinKeys(line().slice(before.current.length)).toLowerCase();
     if (!control || !/^[a-z]$/.test(letter)) return write(line());
@@ -44,8 +47,8 @@ export function PhoneInput({ t }: { t: Messages }): JSX.Element {
     write(before.current);
   };
   const press = (data: string): void => {
-    terminals.type(host, line() + data);
-    write('');
+    terminals.type(host, handOver() + data);
+    if (data === '\r') write(shell.end());
   };
   /** The field holds one line. Pasted text with several lines goes to the terminal, which waits for Enter. */
   const paste = (event: ClipboardEvent): void => {
@@ -53,8 +56,9 @@ export function PhoneInput({ t }: { t: Messages }): JSX.Element {
     const screen = terminals.screenOf(host);
     if (!text.includes('\n') || !screen) return;
     event.preventDefault();
-    screen.paste(line() + withPlainSigns(text));
-    write('');
+    if (line() !== '') terminals.type(host, handOver());
+    screen.paste(withPlainSigns(text));
+    write(shell.end());
   };
   return (
     <div class="phone-input needs-js">
@@ -82,9 +86,14 @@ export function PhoneInput({ t }: { t: Messages }): JSX.Element {
           spellcheck={false}
           onInput={change}
           onPaste={paste}
-          onKeyDown={({ key, isComposing }) => {
-            const data = passedOn[key];
-            if (data !== undefined && line() === '' && !isComposing) terminals.type(host, data);
+          onKeyDown={(event) => {
+            const { key, isComposing } = event;
+            if (isComposing) return;
+            // The terminal's line may have text that the field never had, such as a paste.
+            if (key === 'Backspace' && line() === '') terminals.type(host, '\x7f');
+            if (arrows[key] === undefined) return;
+            event.preventDefault();
+            press(arrows[key]);
           }}
         />
         {/*
@@ -118,6 +127,35 @@ export function PhoneInput({ t }: { t: Messages }): JSX.Element {
       </div>
     </div>
   );
+}
+
+const cursorLineOf = (terminals: LabPage['terminals']): string =>
+  terminals.screenOf(terminals.active)?.cursorLine() ?? '';
+
+/**
+ * Follows the shell's line until it's run, or another terminal comes to the front.
+ * @param editField replaces the field's text with what a function makes of it
+ */
+function useShellLine(editField: (edit: (text: string) => string) => void): ShellLine {
+  const { lab, terminals } = useLab();
+  const [shell] = useState(() => new ShellLine());
+  const latest = useRef(editField);
+  latest.current = editField;
+  const host = terminals.active;
+  useLayoutEffect(() => {
+    const edit: typeof editField = (change) => shell.isShared && latest.current(change);
+    const end = (): void => edit((text) => shell.end(text));
+    let stops: (() => void)[] = [];
+    const stopFollowing = lab.eachRun((run) => {
+      end();
+      stops = [
+        run.on('message', ({ type }) => type === 'command' && end()),
+        run.on('output', () => edit((text) => shell.follow(text, cursorLineOf(terminals)))),
+      ];
+    });
+    return () => [stopFollowing, ...stops].forEach((stop) => stop());
+  }, [lab, terminals, shell, host]);
+  return shell;
 }
 
 /**

@@ -51,6 +51,12 @@ export function linesFrom(buffer: IBuffer, from: number): BufferLine[] {
   return lines.slice(0, lines.findLastIndex(({ cells }) => cells.length > 0) + 1);
 }
 
+/** The text of the cursor's line, up to the cursor. */
+export function cursorLine(buffer: IBuffer): string {
+  const [line] = linesFrom(buffer, lineStart(buffer, buffer.baseY + buffer.cursorY));
+  return (line?.cells.slice(0, line.cursor) ?? []).map(({ char }) => char).join('');
+}
+
 /** The text from a row to the cursor's, with wrapped lines joined. */
 export function textFrom(buffer: IBuffer, from: number): string[] {
   const lines: string[] = [];

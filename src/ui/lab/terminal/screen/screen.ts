@@ -19,6 +19,8 @@ export interface Screen extends TerminalScreen {
   /** Scrolls to where it begins. */
   showLastCommand: () => void;
   textSince: () => string[];
+  /** The text of the cursor's line, up to the cursor. */
+  cursorLine: () => string;
   /** The text of the last rows, without the empty ones at the end. They're wrapped as shown, if they have been drawn. */
   lastRows: (count: number) => string;
   dispose: () => void;

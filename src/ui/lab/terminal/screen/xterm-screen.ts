@@ -2,7 +2,7 @@ import { FitAddon } from '@xterm/addon-fit';
 import { Terminal, type ITheme } from '@xterm/xterm';
 import type { Screen } from './screen.ts';
 import { defaultTerminalSize } from '../../../../client/controller.ts';
-import { lastRows } from './buffer-lines.ts';
+import { cursorLine, lastRows } from './buffer-lines.ts';
 import { shareCharacterWidths } from './character-widths.ts';
 import { LineMarks } from './line-marks.ts';
 import { Painter } from './painter.ts';
@@ -207,6 +207,7 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
       element.scrollLeft = 0;
     },
     textSince: () => model.textSinceMark(),
+    cursorLine: () => cursorLine(model.terminal.buffer.active),
     lastRows: (count) => lastRows((isOutdated ? model.terminal : terminal).buffer.active, count),
     dispose: () => {
       isHeld = true;
