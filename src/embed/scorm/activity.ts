@@ -1,3 +1,4 @@
+import { likelyBeginning } from '../../lessons/model/revisions.ts';
 import { readProgress, resultOf, stepToOpen, writeProgress, type SavedProgress } from './progress.ts';
 import type { Session } from './session.ts';
 
@@ -27,7 +28,9 @@ export class Activity {
     this.#session = session;
     this.#unchecked = unchecked;
     this.#revisions = [...revisions, steps];
-    this.#progress = readProgress(session.read('cmi.suspend_data'), [...new Set([...steps, ...revisions.flat()])]);
+    const saved = readProgress(session.read('cmi.suspend_data'), [...new Set([...steps, ...revisions.flat()])]);
+    const began = likelyBeginning(this.#revisions, saved.solved) ?? this.#revisions.length;
+    this.#progress = revisions.length > 0 ? { began, ...saved } : saved;
     const place = session.read('cmi.core.lesson_location').trim();
     this.stepToOpen = stepToOpen(replacements[place] ?? place, this.#progress, steps);
     const isNew = /^(not attempted|browsed|)$/.test(session.read(status));
@@ -50,6 +53,7 @@ export class Activity {
     const { solved, shown } = this.#progress;
     const isFirst = !solved.includes(step);
     this.#progress = {
+      ...this.#progress,
       solved: isFirst ? [...solved, step] : solved,
       shown: wasShown && isFirst ? [...shown, step] : shown.filter((each) => wasShown || each !== step),
     };

@@ -7,6 +7,8 @@ export interface SavedProgress {
   readonly solved: readonly string[];
   /** Those of them that were solved after the page had shown the solution. */
   readonly shown: readonly string[];
+  /** If the lesson has several revisions, the one in which the learner began. */
+  readonly began?: number;
 }
 
 /** The most characters that SCORM 1.2 stores for a package (`cmi.suspend_data`). */
@@ -16,15 +18,24 @@ const format = '1';
 /** Stands behind a step whose solution was shown. */
 const shownMark = '*';
 
-export const writeProgress = ({ solved, shown }: SavedProgress): string =>
-  [format, ...solved.map((step) => (shown.includes(step) ? step + shownMark : step))].join(' ');
+export const writeProgress = ({ solved, shown, began }: SavedProgress): string =>
+  [
+    format,
+    ...(began ? [`@${began}`] : []),
+    ...solved.map((step) => (shown.includes(step) ? step + shownMark : step)),
+  ].join(' ');
 
 /** Reads stored progress. For an invalid text, no step counts as solved. */
 export function readProgress(text: string, steps: readonly string[]): SavedProgress {
   const [version, ...stored] = text.trim().split(/\s+/);
   if (version !== format) return { solved: [], shown: [] };
   const shown = steps.filter((step) => stored.includes(step + shownMark));
-  return { solved: steps.filter((step) => stored.includes(step) || shown.includes(step)), shown };
+  const began = Number(/^@(\d+)$/.exec(stored[0] ?? '')?.[1]);
+  return {
+    solved: steps.filter((step) => stored.includes(step) || shown.includes(step)),
+    shown,
+    ...(began && { began }),
+  };
 }
 
 /** The score, 0 to 100: the share of these steps that is solved. One whose solution was shown counts half. */
@@ -43,7 +54,7 @@ export function resultOf(
   progress: SavedProgress,
   revisions: readonly (readonly string[])[],
 ): { score: number; isComplete: boolean } {
-  const counted = revisions.filter((_, i) => hasWorkedOn(revisions, i + 1, progress.solved));
+  const counted = revisions.filter((_, i) => hasWorkedOn(revisions, i + 1, progress.solved, progress.began));
   return {
     score: Math.max(...counted.map((steps) => scoreOf(progress, steps))),
     isComplete: counted.some((steps) => steps.every((step) => progress.solved.includes(step))),

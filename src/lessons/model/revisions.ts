@@ -47,6 +47,10 @@ export function hasWorkedOn(
   );
 }
 
+/** For work that doesn't say in which revision it began: the newest one whose first step is solved, if any is. */
+export const likelyBeginning = (revisions: Revisions, solved: readonly string[]): number | undefined =>
+  revisions.findLastIndex(([first]) => solved.includes(first!)) + 1 || undefined;
+
 /** Of the revisions that count for a learner, the one in which they got furthest; the newest if there is a tie. */
 export function furthestRevision(revisions: Revisions, solved: readonly string[], began?: number): number {
   const shares = revisions.map((steps, i) =>

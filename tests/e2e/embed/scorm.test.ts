@@ -129,7 +129,7 @@ test(
     await lab!.start();
     await expect.poll(async () => (await kept(page)).core.lesson_location).toBe('first-service');
     await lab!.type('docker service create -d --name web --replicas 3 -p 8080:80 demo/web:1.0');
-    await expect.poll(async () => (await kept(page)).suspend_data).toBe(`${solved} first-service`);
+    await expect.poll(async () => (await kept(page)).suspend_data).toBe(`1 @2${solved.slice(1)} first-service`);
     expect((await kept(page)).core).toMatchObject({ lesson_status: 'incomplete', score: { raw: '83' } });
   },
 );

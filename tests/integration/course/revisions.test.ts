@@ -205,10 +205,13 @@ describe('the board of hand-ins', () => {
 });
 
 it("counts a class's record in the revision that the learner worked on", () => {
-  expect(scoreIn(choice, oldSteps)).toEqual([6, 6]);
-  expect(scoreIn(choice, [...oldSteps.slice(0, 5), 'first-service'])).toEqual([5, 6]);
-  expect(scoreIn(choice, newSteps.slice(0, 4))).toEqual([4, 8]);
-  expect(scoreIn(choice, secondSteps)).toEqual([6, 6]);
+  expect(scoreIn(choice, { solved: oldSteps })).toEqual([6, 6]);
+  expect(scoreIn(choice, { solved: [...oldSteps.slice(0, 5), 'first-service'] })).toEqual([5, 6]);
+  expect(scoreIn(choice, { solved: newSteps.slice(0, 4) })).toEqual([4, 8]);
+  expect(scoreIn(choice, { solved: secondSteps })).toEqual([6, 6]);
+  // A newcomer has skipped the opening, and an earlier learner has come back for its first step.
+  expect(scoreIn(choice, { solved: secondSteps, began: 3 })).toEqual([6, 8]);
+  expect(scoreIn(choice, { solved: [...secondSteps, 'one-server'], began: 2 })).toEqual([6, 6]);
   expect(['rotate', 'init'].map((step) => revisionWith(inEachRevision(choice), step)?.revision)).toEqual([1, 3]);
 });
 

@@ -28,6 +28,22 @@ test('a score that was lost on the way arrives before the warning goes', () => {
   expect(moodle.stored['lesson']).toMatchObject({ 'cmi.core.score.raw': '25', 'cmi.suspend_data': '1 one' });
 });
 
+test('new opening steps count for a newcomer, but not for someone who began without them', () => {
+  const moodle = new Moodle();
+  const revised = (lesson: string) =>
+    new Activity(new Session(moodle.launch(lesson), () => undefined), {
+      steps: ['opening', ...steps],
+      unchecked: [],
+      revisions: [steps],
+    });
+  visit(moodle, 'earlier').activity.solved('one', false);
+  for (const lesson of ['earlier', 'newcomer']) for (const step of steps) revised(lesson).solved(step, false);
+  expect(moodle.stored).toMatchObject({
+    earlier: { 'cmi.core.lesson_status': 'completed', 'cmi.core.score.raw': '100' },
+    newcomer: { 'cmi.core.lesson_status': 'incomplete', 'cmi.core.score.raw': '80' },
+  });
+});
+
 test('whichever requests are lost, the server has everything unless the page warns', () => {
   fc.assert(
     fc.property(fc.array(fc.boolean(), { maxLength: 30, size: 'max' }), (arrivals) => {

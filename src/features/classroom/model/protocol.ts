@@ -40,6 +40,8 @@ export interface LearnerProgress {
   readonly solved: readonly string[];
   /** The steps that were solved only after their solution was shown. */
   readonly shown?: readonly string[];
+  /** If the lesson has several revisions, the one in which the learner began. */
+  readonly began?: number;
   /** The first condition of the step that does not hold: its name, and what is missing. */
   readonly unmet?: { readonly name: string; readonly text: Text };
   readonly hints: number;
@@ -72,6 +74,8 @@ export interface LessonRecord {
   /** As in `LearnerProgress`. Both are left out while they are empty. */
   readonly shown?: readonly string[];
   readonly guesses?: Readonly<Record<string, string>>;
+  /** As in `LearnerProgress`. A record that was begun without it never gets it. */
+  readonly began?: number;
   /** Set in the record of an incident that was handed in. */
   readonly handIn?: HandInClaim;
 }

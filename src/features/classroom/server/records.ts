@@ -13,8 +13,15 @@ interface StoredRecord {
 const maxGuesses = 200;
 
 const read = (body: string): Omit<LessonRecord, 'lesson'> => {
-  const { solved, hints, shown, guesses, handIn } = JSON.parse(body) as LessonRecord;
-  return { solved, hints, ...(shown && { shown }), ...(guesses && { guesses }), ...(handIn && { handIn }) };
+  const { solved, hints, shown, began, guesses, handIn } = JSON.parse(body) as LessonRecord;
+  return {
+    solved,
+    hints,
+    ...(shown && { shown }),
+    ...(began && { began }),
+    ...(guesses && { guesses }),
+    ...(handIn && { handIn }),
+  };
 };
 
 /**
@@ -24,7 +31,7 @@ const read = (body: string): Omit<LessonRecord, 'lesson'> => {
 export function recordStatements(
   learner: string,
   stored: string | null,
-  { lesson, solved, hints, shown = [], guesses }: LessonRecord,
+  { lesson, solved, hints, shown = [], began, guesses }: LessonRecord,
   now: number,
 ): Statement[] {
   const known: Omit<LessonRecord, 'lesson'> = stored === null ? { solved: [], hints: 0 } : read(stored);
@@ -40,6 +47,8 @@ export function recordStatements(
     solved: allSolved,
     hints: Math.max(known.hints, hints),
     shown: allShown.length > 0 ? allShown : undefined,
+    // Work that doesn't name its revision may be older than any that does.
+    began: known.solved.length > 0 ? known.began && began && Math.min(known.began, began) : began,
     ...(allGuesses.length > 0 && { guesses: Object.fromEntries(allGuesses) }),
   });
   if (body === stored) return [];

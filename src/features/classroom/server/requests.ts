@@ -123,6 +123,7 @@ export const standingFields = {
   step: name,
   solved: list(name, 50),
   shown: optional(list(name, 50)),
+  began: optional(count),
   unmet: optional(record({ name: text(progressLimits.name), text: paragraph })),
   hints: whole(0, progressLimits.hints),
   command: optional(sentence),

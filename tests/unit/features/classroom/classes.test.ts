@@ -182,6 +182,21 @@ describe.each(all)('on $name', ({ open, empty }) => {
       expect(await recordsOf('B')).toEqual([{ lesson: 'service-modes', solved: [], hints: 0 }]);
     });
 
+    test('remembers the earliest revision in which a learner began, unless older work names none', async () => {
+      const { code, learners } = await classWith('A', 'B');
+      const reports = [
+        [{ began: 2 }, { began: 3 }],
+        [{}, { began: 3 }],
+      ];
+      for (const [i, { token }] of learners.entries())
+        for (const [n, report] of reports[i]!.entries()) {
+          const own = { ...standing, solved: ['replicated'], ...report };
+          await classes.save(token, batchOf(n + 1, typed('x'), { lab: n + 1, standing: own }), 0);
+        }
+      const began = (await classes.rows(code))?.rows.map(({ name, records }) => [name, records[0]?.began]);
+      expect(Object.fromEntries(began!)).toEqual({ A: 2, B: undefined });
+    });
+
     test('does not suffer from another learner’s text that the database refuses', async () => {
       const { code, learners } = await classWith('A', 'B');
       const [a, b] = [learners[0]!, learners[1]!];

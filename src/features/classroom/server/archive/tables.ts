@@ -92,6 +92,7 @@ const lessonRecord = record({
   solved: steps,
   hints: count,
   shown: optional(steps),
+  began: optional(count),
   guesses: optional(entries(text())),
   handIn: optional(record({ ...incident, outcome: handIn.outcome, seconds: count })),
 });

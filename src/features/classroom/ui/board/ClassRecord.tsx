@@ -28,15 +28,7 @@ function csvOf({ locale, learners, lessons }: Props): string {
       const lines = lessons.flatMap((lesson) => {
         const record = recordOf(row, lesson);
         return record
-          ? [
-              [
-                row.name,
-                lesson.title,
-                ...scoreIn(lesson, record.solved),
-                record.hints,
-                record.shown?.length ?? 0,
-              ] as const,
-            ]
+          ? [[row.name, lesson.title, ...scoreIn(lesson, record), record.hints, record.shown?.length ?? 0] as const]
           : [];
       });
       return lines.length > 0 ? lines : [[row.name, '', '', '', '', ''] as const];
@@ -119,7 +111,7 @@ function RecordTable(props: {
                 <th scope="row">{row.name}</th>
                 {lessons.map((lesson) => {
                   const record = recordOf(row, lesson);
-                  const [solved, all] = scoreIn(lesson, record?.solved ?? []);
+                  const [solved, all] = scoreIn(lesson, record ?? { solved: [] });
                   return (
                     <td key={lesson.id} class={`num ${record && solved === all && !wasShown(record) ? 'solved' : ''}`}>
                       {record ? `${solved} / ${all}${wasShown(record) ? '*' : ''}` : '–'}

@@ -332,6 +332,7 @@ export class Learner {
       ...(shift ? { shift } : text ? { unmet: { name: step.checks[missing]!.name, text } } : {}),
       hints: Object.values(progress.current.hints).reduce((sum, count) => sum + count, 0),
       ...(shown.length > 0 && { shown }),
+      ...(lesson.revisions && { began: progress.current.revision ?? 1 }),
       ...(last && { command: last.text, commandId: last.id }),
       guesses: progress.current.predictions,
       ...(this.isPausedByTeacher.value && !lab.time.isPaused ? { runs: true } : {}),

@@ -1,4 +1,5 @@
-import { furthestRevision } from '../../../../lessons/model/revisions.ts';
+import { furthestRevision, likelyBeginning } from '../../../../lessons/model/revisions.ts';
+import type { LessonRecord } from '../../model/protocol.ts';
 
 /* The boards keep the work on each revision of a lesson apart, since revisions have different steps. */
 
@@ -21,10 +22,11 @@ export const revisionWith = <T extends Revision>(revisions: readonly T[], step: 
   revisions.findLast(({ steps }) => steps.some(({ id }) => id === step)) ?? revisions.at(-1);
 
 /** How many steps a learner solved, and out of how many, in the revision in which they got furthest. */
-export function scoreIn(lesson: WithRevisions, solved: readonly string[]): [solved: number, all: number] {
+export function scoreIn(
+  lesson: WithRevisions,
+  { solved, began }: Pick<LessonRecord, 'solved' | 'began'>,
+): [solved: number, all: number] {
   const revisions = inEachRevision(lesson).map(({ steps }) => steps.map(({ id }) => id));
-  // A record doesn't say in which revision the learner began, but their first step does.
-  const began = revisions.findLastIndex(([first]) => solved.includes(first!)) + 1 || undefined;
-  const steps = revisions[furthestRevision(revisions, solved, began) - 1]!;
+  const steps = revisions[furthestRevision(revisions, solved, began ?? likelyBeginning(revisions, solved)) - 1]!;
   return [steps.filter((id) => solved.includes(id)).length, steps.length];
 }
