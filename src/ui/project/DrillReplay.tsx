@@ -8,9 +8,10 @@ import { second } from '../../lab/time.ts';
 import { Dialog } from '../controls/Dialog.tsx';
 import { Icon } from '../controls/icons.tsx';
 import { richText } from '../controls/RichText.tsx';
-import { LabContext } from '../lab/context.tsx';
+import { LabContext, useLab } from '../lab/context.tsx';
 import { LabPage } from '../lab/lab-page.ts';
 import { tallyOf } from '../lab/map/visitors/DrillStrip.tsx';
+import { shortElapsed } from '../lab/time/elapsed.ts';
 import { projectWords } from '../words/sections.ts';
 import type { Requirement } from './requirements.ts';
 
@@ -106,11 +107,38 @@ function DrillReplay({
               <Icon name={isOver ? 'reset' : isPaused ? 'play' : 'pause'} size={14} />
               {isOver ? w.again : isPaused ? t.resume : t.pause}
             </button>
-            <progress class="grow" aria-label={w.progress} max={length} value={(view?.clock.now ?? 0) - start.now} />
+            <Position
+              label={w.progress}
+              from={start.now}
+              length={length}
+              onSeek={(now) => lab.show({ ...start, now })}
+            />
             {Share && <Share replay={start} name={name} />}
           </div>
         </div>
       </LabContext.Provider>
     </Dialog>
+  );
+}
+
+/** A slider through the replay, in whole seconds. The lab follows once the learner lets go. */
+function Position(props: { label: string; from: number; length: number; onSeek: (now: number) => void }): JSX.Element {
+  const { label, from, length, onSeek } = props;
+  const { lab, drawn } = useLab();
+  const [wanted, setWanted] = useState<number>();
+  const { isReady } = lab;
+  useEffect(() => (isReady ? setWanted(undefined) : undefined), [isReady]);
+  const value = wanted ?? Math.max(0, Math.ceil(((drawn.view?.clock.now ?? 0) - from) / second));
+  return (
+    <input
+      type="range"
+      class="grow"
+      aria-label={label}
+      aria-valuetext={shortElapsed(value * second)}
+      max={Math.ceil(length / second)}
+      value={value}
+      onInput={({ currentTarget }) => setWanted(currentTarget.valueAsNumber)}
+      onChange={({ currentTarget }) => onSeek(from + currentTarget.valueAsNumber * second)}
+    />
   );
 }

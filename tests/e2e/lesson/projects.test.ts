@@ -29,6 +29,11 @@ test('a design that fails is replayed, can be shared, and leads to the lessons',
   await expect(replay).toContainText('Failed.', labTime);
   await expect(replay.locator('.drill-strip')).toContainText(/loses power[1-9]\d* of \d+ customers noticed/, labTime);
   await replay.getByRole('button', { name: 'Pause' }).click();
+  await replay.getByRole('slider').fill('1');
+  await expect(replay.locator('.drill-strip')).not.toContainText('loses power');
+  await replay.getByRole('slider').fill('20');
+  await expect(replay.locator('.drill-strip')).toContainText('loses power');
+  await expect(replay.getByRole('slider')).toHaveValue('20');
   expect(await violations(page, { within: 'dialog[open]' })).toEqual([]);
   await replay.getByRole('button', { name: 'Share the replay' }).click();
   const link = page.locator('dialog.share input');

@@ -11,7 +11,7 @@ export const project = {
   watch: 'Watch',
   replay: 'This is what happened to the copy of your cluster.',
   again: 'Play again',
-  progress: 'Progress of the replay',
+  progress: 'Position in the replay',
   share: 'Share the replay',
   shared: 'Whoever opens this link watches the same test on your cluster. They can also see your commands and files.',
   files: {

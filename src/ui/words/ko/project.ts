@@ -12,7 +12,7 @@ export const project: typeof en.project = {
   watch: '리플레이 보기',
   replay: '클러스터 사본에서 일어난 일을 보여 드려요.',
   again: '다시 재생',
-  progress: '리플레이 진행률',
+  progress: '리플레이 재생 위치',
   share: '리플레이 공유',
   shared: '링크를 여는 사람은 같은 클러스터에서 같은 테스트를 보게 돼요. 입력한 명령과 파일도 함께 공유돼요.',
   files: {
