@@ -4,12 +4,12 @@ import { readCodeBlock } from './code-block.ts';
 import type { MdxFile } from './mdx-file.ts';
 import { plainText } from './plain-text.ts';
 
-function asMarkup(node: DocumentNode): string {
+function asMarkup(node: DocumentNode, language: string): string {
   if (typeof node === 'string') return node;
   if (node.type === 'listing')
-    return `\`\`\`${node.newLines ? `text new=${node.newLines.join()}` : ''}\n${node.text}\n\`\`\``;
+    return `\`\`\`${node.tokens ? language : 'text'}${node.newLines ? ` new=${node.newLines.join()}` : ''}\n${node.text}\n\`\`\``;
   if (node.type === 'command') return `\`\`\`sh run${node.host ? ` host=${node.host}` : ''}\n${node.line}\n\`\`\``;
-  return 'children' in node ? node.children.map(asMarkup).join('') : '';
+  return 'children' in node ? node.children.map((child) => asMarkup(child, language)).join('') : '';
 }
 
 /**
@@ -23,7 +23,9 @@ export function hintText(
 ): string {
   return blocks
     .flatMap((block) =>
-      block.type === 'code' ? readCode(block).map(asMarkup) : plainText(file, [block], { keepsEmphasis: true }),
+      block.type === 'code'
+        ? readCode(block).map((node) => asMarkup(node, block.lang ?? ''))
+        : plainText(file, [block], { keepsEmphasis: true }),
     )
     .join('\n\n');
 }

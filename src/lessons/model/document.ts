@@ -35,6 +35,8 @@ export interface ListingNode {
   readonly file?: string;
   /** The tokens of each line, if its language is known. */
   readonly tokens?: readonly (readonly Token[])[];
+  /** Stands in for `tokens` in a text that is parsed in the browser, such as a hint. */
+  readonly language?: string;
   /** The lines to add or change, counted from 1. */
   readonly newLines?: readonly number[];
 }

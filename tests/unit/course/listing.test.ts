@@ -35,7 +35,7 @@ test('new lines are marked in the text, in a hint and in a variant', async () =>
   );
   const listing = document.steps[0]!.body.at(-1)!;
   expect(listing).toMatchObject({ newLines: [2, 3], tokens: { length: 3 } });
-  expect(parseText(step.secondHint!.en)).toMatchObject([{ newLines: [1, 3] }]);
+  expect(parseText(step.secondHint!.en)).toMatchObject([{ newLines: [1, 3], language: 'yaml' }]);
   expect(replaceInNodes([listing], { 'replicas: 3': 'replicas: 5', 2: '4' })).toEqual([
     { type: 'listing', text: 'web:\n  deploy:\n    replicas: 5', newLines: [2, 3] },
   ]);

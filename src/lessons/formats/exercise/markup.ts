@@ -82,7 +82,8 @@ function codeBlock(lines: string[]): DocumentNode {
   const text = content.map((line) => outdented(line, indent.length)).join('\n');
   if (!/\srun(?:\s|$)/.test(info)) {
     const newLines = lineNumbers(/\snew=(\S+)/.exec(info)?.[1] ?? '', text);
-    return { type: 'listing', text, ...(newLines && { newLines }) };
+    const [language] = /^(?!text\b)\w+/.exec(info.trim()) ?? [];
+    return { type: 'listing', text, ...(language && { language }), ...(newLines && { newLines }) };
   }
   const [, host] = /\shost=["']?([^\s"']+)/.exec(info) ?? [];
   return { type: 'command', line: text.trim(), ...(host !== undefined && { host }) };

@@ -48,7 +48,7 @@ test('a text has paragraphs, headings, lists, and commands to run', () => {
 test.each(['\n', '\r\n'])('a fenced block keeps its lines, blank ones too, with the line end %j', (end) => {
   const yaml = ['services:', '  web:', '', '    # a comment', '    ports:', '      - 80:80'];
   expect(parseText(['Save:', '```yaml', ...yaml, '```', 'Done'].join(end)).slice(1)).toEqual([
-    { type: 'listing', text: yaml.join('\n') },
+    { type: 'listing', text: yaml.join('\n'), language: 'yaml' },
     { type: 'element', tag: 'p', children: ['Done'] },
   ]);
 });
