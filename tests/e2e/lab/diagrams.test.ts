@@ -2,7 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { diagramNames, type DiagramName } from '../../../src/lab/details/names.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
-import { commonWords } from '../../../src/ui/words/sections.ts';
+import { commonWords, managersDiagramWords } from '../../../src/ui/words/sections.ts';
 import { violations } from '../../support/axe.ts';
 import { EmbeddedLab, openHost } from '../embed-host.ts';
 import { labTime, test } from '../fixtures.ts';
@@ -62,6 +62,12 @@ for (const language of languages)
     await terminal.enter();
     await terminal.run('sleep 30; curl -m 2 -so /dev/null swarm-worker2', labTime.timeout);
     await expectAllToFit();
+    // The last manager keeps standing for election.
+    await choose(page, 'managers');
+    for (const host of ['swarm-manager2', 'swarm-manager3'])
+      await powerButton(page, host, commonWords[language]).click();
+    await expect(diagramOf(page)).toContainText(managersDiagramWords[language].roles.candidate, labTime);
+    await expect.poll(() => layoutFaults(page.locator('#upper-pane'))).toEqual([]);
   });
 
 test('an election is announced, can be watched again, and is undone', async ({ page }) => {

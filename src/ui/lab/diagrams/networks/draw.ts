@@ -13,7 +13,7 @@ import { drawLookup } from './lookup.ts';
 import { drawOverlays } from './overlays.ts';
 import { drawPath } from './path.ts';
 import { drawPorts } from './ports.ts';
-import { choicesOf, latestTopic, topicNamed, topicsOf } from './topics.ts';
+import { latestTopic, topicButtons, topicNamed, topicsOf } from './topics.ts';
 import type { Words } from './words.ts';
 
 /** Overlays across hosts, published ports, and the way of the learner's latest request or lookup. */
@@ -29,7 +29,7 @@ export const draw: Diagram<NetworksDetails> = (scene) => {
   if (!topic) return { ...plainPicture(view, hosts, t), sentence: view.swarm ? w.says.nothing : t.noSwarm };
 
   const picture = topic.is === 'ports' ? drawPorts(topic, scene, w) : drawOverlays(topic, topics, scene, w);
-  const choices = choicesOf(topics, topic, journey !== undefined, scene, w);
+  const choices = topicButtons(topics, topic, journey !== undefined, scene, w);
   return { ...withRoomBelow(picture), above: [...separateSwarms(hosts, t), choices] };
 };
 
@@ -53,7 +53,7 @@ function withoutJourneys(scene: Scene, w: Words): Picture {
   const picture = withRoomBelow(drawOverlays(topic, topics, scene, w));
   return {
     ...picture,
-    above: [choicesOf(topics, topic, false, scene, w)],
+    above: [topicButtons(topics, topic, false, scene, w)],
     sentence: outcomeOf(scene) ?? picture.sentence,
     question: neutral.question,
   };

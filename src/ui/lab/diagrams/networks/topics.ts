@@ -83,7 +83,13 @@ export function latestTopic(
 const lineLength = 72;
 
 /** Buttons for the topics around the chosen one, and for its ports. "+n" leads to the next that doesn't fit. */
-export function choicesOf(topics: readonly Topic[], chosen: Topic, hasJourney: boolean, scene: Scene, w: Words): Shape {
+export function topicButtons(
+  topics: readonly Topic[],
+  chosen: Topic,
+  hasJourney: boolean,
+  scene: Scene,
+  w: Words,
+): Shape {
   const start = topics.indexOf(chosen);
   const inTurn = [...topics.slice(start), ...topics.slice(0, start)];
   const textOf = (topic: Topic): string =>
