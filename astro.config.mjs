@@ -60,8 +60,9 @@ export default defineConfig({
       // Astro marks MDX pages with a directive that it reads itself, before the bundler drops it.
       rolldownOptions: { checks: { moduleLevelDirective: false } },
       // A font inside the style sheet would be loaded by everybody, also where it is not needed.
-      // The teaching plans' styles are cached once, rather than repeated in dozens of pages.
-      assetsInlineLimit: (file) => (/\.woff2$|\bplans\b[^/]*\.css$/.test(file) ? false : undefined),
+      // The styles of the teaching plans and of the manual are cached once, rather than repeated in dozens of pages.
+      assetsInlineLimit: (file, content) =>
+        /\.woff2$|\bplans\b[^/]*\.css$/.test(file) || content.includes('.manual-sidebar') ? false : undefined,
       // Without these Vite adds no prefixes. Safari still needs some: for `text-decoration` with a style, and `user-select`.
       cssTarget: ['chrome111', 'firefox114', 'safari16.4'],
     },
