@@ -72,6 +72,21 @@ const addressIn = (value = ''): string => /^\d+(?:\.\d+){3}/.exec(value)?.[0] ??
 
 export const membershipRules: readonly Rule[] = [
   {
+    rule: 'init-on-another-host',
+    docker: ['swarm init'],
+    output: /Swarm initialized/,
+    values: (_, { host, view, docker }) => {
+      const advertised = addressIn(docker!.value('--advertise-addr'));
+      const holder = Object.values(view?.hosts ?? {}).find(({ address }) => address === advertised);
+      const isMeant = holder && holder.name !== host && holder.swarm.state === 'inactive';
+      return isMeant && !docker!.has('--force-new-cluster') ? { host, holder: holder.name } : undefined;
+    },
+    message: text(
+      '입력한 주소는 {holder}의 것인데 {host}에서 실행했어요. 여기서 `docker swarm leave --force`를 실행한 뒤 {holder} 탭에서 다시 하세요.',
+      "That's the address of {holder}, but you're on {host}. Run `docker swarm leave --force` here, then try again in the {holder} tab.",
+    ),
+  },
+  {
     rule: 'wrong-advertised-address',
     docker: ['swarm init'],
     output: /Swarm initialized/,
@@ -116,7 +131,7 @@ export const membershipRules: readonly Rule[] = [
       return !wrong || meant === wrong || Object.keys(services).length > 0 ? undefined : { holder, wrong, meant };
     },
     message: text(
-      '스웜을 틀린 주소({wrong})로 만들어서 아무도 참가할 수 없어요. {holder|과/와} 참가를 시도한 호스트에서 `docker swarm leave --force`를 실행하고, 올바른 주소({meant})로 다시 만드세요.',
+      '스웜을 틀린 주소({wrong})로 만들어서 아무도 참가할 수 없어요. 참가하려던 호스트와 {holder} 양쪽에서 `docker swarm leave --force`를 실행하고, 올바른 주소({meant})로 다시 만드세요.',
       'The swarm was created with the wrong address, {wrong}, so nobody can join. Run `docker swarm leave --force` on {holder} and on any host that has tried, then create it again with {meant}.',
     ),
   },

@@ -53,16 +53,18 @@ export const orderRules: readonly Rule[] = [
     docker: starters,
     values: (_, { docker }) => takenForImage(docker!),
     message: text(
-      '{wrong} 앞에 공백이 있어서 Docker는 이것을 이미지로 읽었어요. 옵션 값은 공백 없이 붙여 쓰세요.',
+      '앞에 공백이 있어서 Docker가 {wrong|을/를} 이미지 이름으로 읽었어요. 옵션 값은 공백 없이 붙여 쓰세요.',
       "Docker read {wrong} as the image because of the space before it. Write the option's value without spaces.",
     ),
   },
   {
     rule: 'option-after-image',
     docker: starters,
-    values: (_, { docker }) => {
+    values: (_, { docker, output }) => {
       const [image = '', next = ''] = [...docker!.operands, ...docker!.process];
-      return ofDocker.test(next) ? { image, wrong: `\`${next}\`` } : undefined;
+      // An image's entrypoint may have options such as `-e` of its own, but then the container starts.
+      const isProgram = next.startsWith('-') && output.includes(`exec: "${next}"`);
+      return isProgram || ofDocker.test(next) ? { image, wrong: `\`${next}\`` } : undefined;
     },
     message: text(
       '{wrong|은/는} 이미지 이름 앞에 쓰세요. {image} 뒤에 쓴 것은 컨테이너가 실행할 명령이 돼요.',

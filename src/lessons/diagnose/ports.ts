@@ -63,8 +63,25 @@ export const portRules: readonly Rule[] = [
     docker: ['service create'],
     values: (_, { docker }) => /^(?<port>\d+)$/.exec(docker!.value('-p', '--publish') ?? '')?.groups,
     message: text(
-      '`-p {port}`만 쓰면 임의의 포트로 공개돼요. 포트를 정하려면 `-p {port}:{port}`처럼 쓰세요.',
-      'With `-p {port}`, the swarm picks the published port for you. To choose it yourself, write `-p {port}:{port}`.',
+      '`-p {port}`만 쓰면 임의의 포트로 공개돼요. `-p 8080:80`처럼 공개할 포트와 컨테이너의 포트를 함께 적으세요.',
+      "With `-p {port}`, the swarm picks the published port for you. To choose it, put it before the container's port, as in `-p 8080:80`.",
+    ),
+  },
+  {
+    rule: 'ports-swapped',
+    docker: ['run'],
+    output: /^[0-9a-f]{64}$/m,
+    values: (_, { docker }) => {
+      const { operands, process, value, has } = docker!;
+      const [, port] = /^80:(\d{4,5})$/.exec(value('-p', '--publish') ?? '') ?? [];
+      // With files or a command of its own, the server may well listen there.
+      const isPlain = process.length === 0 && !has('-v', '--volume', '--mount');
+      const [image] = /^(?:nginx|httpd|demo\/web)(?=:|$)/.exec(operands[0] ?? '') ?? [];
+      return port && image && isPlain ? { image, typed: `\`-p ${port}:80\`` } : undefined;
+    },
+    message: text(
+      '`-p`에는 호스트의 포트를 먼저 적어요. {image|은/는} 80번 포트를 쓰니, 컨테이너를 지우고 {typed|으로/로} 다시 띄우세요.',
+      "`-p` takes the host's port first, and {image} listens on port 80. Remove the container, and run it again with {typed}.",
     ),
   },
   {

@@ -80,7 +80,7 @@ export const typingRules: readonly Rule[] = [
   },
   {
     rule: 'hangul',
-    command: /^(?:docker )?(?<hangul>[ㄱ-ㅣ가-힣]\S*)/,
+    command: /^(?:docker (?:[a-z]+ )?)?(?<hangul>[ㄱ-ㅣ가-힣]\S*)/,
     values: ({ hangul = '' }) => ({ typed: `\`${latinKeys(hangul)}\`` }),
     message: {
       ko: '한글 자판으로 입력한 것 같아요. {typed|을/를} 입력하려던 건가요?',
@@ -140,7 +140,7 @@ export const typingRules: readonly Rule[] = [
   },
   {
     rule: 'command-misspelt',
-    output: /unknown command: (?<before>docker(?: [\w-]+)*) (?<wrong>[\w-]+)/,
+    output: /unknown command: (?<before>docker(?: [\w-]+)*) (?<wrong>[\w-]+)$/m,
     values: ({ before = '', wrong = '' }) => {
       // `docker services` is no command, though `docker stack services` is one.
       const meant = nearest(
@@ -196,6 +196,16 @@ export const typingRules: readonly Rule[] = [
     message: {
       ko: '`--{wrong}` 옵션은 없어요. {meant|을/를} 입력하려던 건가요?',
       en: "There's no `--{wrong}` option. Did you mean {meant}?",
+    },
+  },
+  {
+    rule: 'variable-in-lowercase',
+    docker: ['run', 'service create'],
+    command: / (?:-e|--env)[ =](?<wrong>(?:postgres|mysql|mariadb)_[a-z_]*password)=/,
+    values: ({ wrong = '' }) => ({ typed: `\`${wrong.toUpperCase()}\`` }),
+    message: {
+      ko: '환경 변수는 대소문자를 구분해요. 이 이미지는 {typed|을/를} 읽어요.',
+      en: 'Environment variables are case-sensitive, and this image reads {typed}.',
     },
   },
   {

@@ -204,6 +204,17 @@ test.each([
   expect(explain).toHaveBeenCalledTimes(questions);
 });
 
+test('a failure that the step itself asks for gets no tip', async () => {
+  const page = new Page(lessonNamed('services-and-tasks'), 'bad-image');
+  const advice = adviceOf(page);
+  const tips: string[] = [];
+  advice.tip.subscribe((tip) => tip && tips.push(tip.en));
+  await page.reaches('bad-image');
+  await page.types('docker service create -d --name typo nginx:1.99', 'could not be accessed');
+  await page.types('docker service create -d --name other nginx:1.98', 'nginx:1.98 could not be accessed');
+  await eventually(() => expect(tips).toEqual([expect.stringContaining('nginx:1.98')]));
+});
+
 test('a tip shows only in the tab of its host', async () => {
   const page = new Page(selfHealing, first);
   const { terminals } = page;

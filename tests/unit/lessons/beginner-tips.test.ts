@@ -17,6 +17,11 @@ test.each([
   ['docker rm web', /`docker rm -f web`/],
   ['docker exec touch note', /container's name first/],
   ['curl -m 1 localhost 8080', /`localhost:8080`/],
+  ['docker service ㅣㄴ', /Korean\? This looks like `ls`/],
+  ['docker run -d -p 80:9000 nginx', /`-p 9000:80`/],
+  ['docker run -d demo/web:1.1 -e MODE=live', /Put `-e` before the image/],
+  ['docker run -d -e postgres_password=tea postgres', /`POSTGRES_PASSWORD`/],
+  ['docker swarm init --advertise-addr 192.168.99.102', /try again in the `?swarm-worker1`? tab/],
 ])('%s gets a tip', async (command, tip) => {
   const lab = newLab();
   await runCommand(lab, 'swarm-manager', 'docker run -d --name web -p 8080:80 nginx');

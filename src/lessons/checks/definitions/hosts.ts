@@ -1,4 +1,5 @@
 import { text } from '../../../i18n/text.ts';
+import type { ContainerView } from '../../../lab/index.ts';
 import { defineCheck } from '../define.ts';
 import { met, sentence, unmet } from '../predicate.ts';
 import { runningContainers } from '../shared/lookup.ts';
@@ -83,12 +84,18 @@ export const containerHost = defineCheck('container.host', {
       '{host}에서 실행 중인 {container} 컨테이너가 없어요.',
       'No container named {container} is running on {host}.',
     ),
+    containerStopped: text(
+      '{container} 컨테이너가 멈춰 있어요. 로그에서 이유를 찾아보세요.',
+      'The container {container} has stopped. Its logs may say why.',
+    ),
   },
   create: ({ goals, messages }, container, host) => ({
     goal: sentence(goals.containerExists, { container, host }),
-    judge: (now) =>
-      runningContainers(now).some((each) => each.host === host && each.name === container)
-        ? met
-        : unmet(messages.noContainer, { host, container }),
+    judge: (now) => {
+      const isIt = (each: ContainerView): boolean => each.host === host && each.name === container;
+      if (runningContainers(now).some(isIt)) return met;
+      const hasStopped = Object.values(now.containers).find(isIt)?.state === 'exited';
+      return unmet(hasStopped ? messages.containerStopped : messages.noContainer, { host, container });
+    },
   }),
 });

@@ -87,6 +87,13 @@ export class Advice {
     return kind === 'challenge' || kind === 'incident' || this.#isUnaided;
   }
 
+  /** Whether the step itself creates a service with this very line. If that fails, it's what the step is about. */
+  #isStaged({ command }: FinishedCommand): boolean {
+    const { lesson: runner } = this.#page;
+    const solution = runner?.lesson.steps[runner.indexOf(runner.labStep)]?.solution ?? [];
+    return runsDocker(command, 'service create') && solution.includes(command.trim());
+  }
+
   async #checkFinished(command: FinishedCommand): Promise<void> {
     const { lab, editor } = this.#page;
     const { run } = lab;
@@ -99,7 +106,8 @@ export class Advice {
     const chain = question && (await lab.explain(question));
     if (question && this.#lastCommands.get(command.host) !== command) return;
     const found = rules.diagnose(command, run?.view, chain);
-    if (found && this.#isCauseHidden && rules.tellsCause(found)) this.#give(command.host, undefined);
+    if (found && rules.tellsCause(found) && (this.#isCauseHidden || this.#isStaged(command)))
+      this.#give(command.host, undefined);
     else this.#give(command.host, remaining ?? found?.message ?? editor.adviceOn(command));
   }
 
