@@ -163,6 +163,12 @@ test('the keyboard covers nothing that one types with', async ({ page }) => {
     for (const control of await controls.all()) await expect(control).toBeInViewport({ ratio: 1 });
     await expect.poll(async () => (await terminal.rows()).length).toBeGreaterThanOrEqual(rows);
   };
+  await page.setViewportSize({ width: 390, height: 500 });
+  await expectRoom(10);
+  await expect(page.locator('.suggest .btn').first()).toBeInViewport();
+  await page.getByRole('button', { name: en.moreKeys }).tap();
+  await page.getByRole('button', { name: '$', exact: true }).tap();
+  await expect(page.locator('.phone-input input')).toHaveValue('$');
   await page.setViewportSize({ width: 390, height: 400 });
   await expectRoom(15);
   await page.setViewportSize({ width: 844, height: 160 });

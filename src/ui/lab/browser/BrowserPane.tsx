@@ -2,6 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { fill, lookUp, type Messages } from '../../words/index.ts';
 import type { RequestView, View } from '../../../lab/index.ts';
+import { hasDrills } from '../../../lessons/model/drills.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { requestSubject } from '../diagrams/diagram.ts';
 import { answeredBy, pathOf } from './request-path.ts';
@@ -21,9 +22,9 @@ export default function BrowserPane({ view, t }: { view: View; t: Messages }): J
   const own = view.requests.filter(({ from }) => from === 'browser');
   const shown = own.find(({ id }) => requestSubject(id) === diagrams.subject.value) ?? own.at(-1);
   const onNode = page.value?.fault ? insteadOfLocalhost(page.value.url, view) : undefined;
-  // An incident's goal only counts the requests of its simulated users.
+  // An incident's goal only counts the requests of its simulated users, and a drill those of its customers.
   const step = runner?.lesson.kind === 'incident' ? undefined : runner?.lesson.steps[runner.indexOf(runner.labStep)];
-  const previewNote = step?.checks.length ? t.openedByItself : t.previewWithoutGoal;
+  const previewNote = step?.checks.length && !hasDrills(step) ? t.openedByItself : t.previewWithoutGoal;
   // A preview is an input, so in the past it would cut off the rest of the script.
   const isLive = lab.phase.is === 'live';
   useEffect(() => {

@@ -9,7 +9,7 @@ import { useLab } from '../context.tsx';
 import type { LabPage } from '../lab-page.ts';
 
 const keys: Readonly<Record<string, string>> = { Tab: '\t', '↑': '\x1b[A', '↓': '\x1b[B' };
-const signs = ['|', '-', '/', '~'];
+const signs = { usual: ['|', '-', '/'], more: ['$', '(', ')', "'", ':', '=', '>', '~'] };
 const arrows: Readonly<Record<string, string>> = { ArrowUp: '\x1b[A', ArrowDown: '\x1b[B' };
 
 /**
@@ -20,6 +20,7 @@ const arrows: Readonly<Record<string, string>> = { ArrowUp: '\x1b[A', ArrowDown:
 export function PhoneInput({ t }: { t: Messages }): JSX.Element {
   const { terminals } = useLab();
   const [control, setControl] = useState(false);
+  const [showsMore, setShowsMore] = useState(false);
   /** The line, while it's too long for the field. */
   const [longLine, setLongLine] = useState('');
   const host = terminals.active;
@@ -111,19 +112,26 @@ export function PhoneInput({ t }: { t: Messages }): JSX.Element {
       </form>
       {/* Keep the focus in the field, so that the on-screen keyboard stays open. */}
       <div class="keys" role="toolbar" aria-label={t.keys} onPointerDown={(event) => event.preventDefault()}>
-        {Object.entries(keys).map(([name, data]) => (
-          <button type="button" key={name} onClick={() => press(data)}>
-            {name}
-          </button>
-        ))}
-        <button type="button" aria-pressed={control} onClick={() => setControl(!control)}>
-          Ctrl
-        </button>
-        {signs.map((sign) => (
+        {!showsMore && (
+          <>
+            {Object.entries(keys).map(([name, data]) => (
+              <button type="button" key={name} onClick={() => press(data)}>
+                {name}
+              </button>
+            ))}
+            <button type="button" aria-pressed={control} onClick={() => setControl(!control)}>
+              Ctrl
+            </button>
+          </>
+        )}
+        {signs[showsMore ? 'more' : 'usual'].map((sign) => (
           <button type="button" key={sign} onClick={() => write(line() + sign)}>
             {sign}
           </button>
         ))}
+        <button type="button" aria-label={t.moreKeys} aria-pressed={showsMore} onClick={() => setShowsMore(!showsMore)}>
+          $=
+        </button>
       </div>
     </div>
   );

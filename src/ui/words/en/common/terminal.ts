@@ -36,5 +36,6 @@ export const terminal = {
   toOutputStart: 'Start of the output',
   toPrompt: 'Back to the prompt',
   keys: 'Special keys',
+  moreKeys: 'More symbols',
   suggestions: 'Commands',
 };

@@ -38,5 +38,6 @@ export const terminal: typeof en.terminal = {
   toOutputStart: '출력 처음으로',
   toPrompt: '프롬프트로',
   keys: '특수 키',
+  moreKeys: '기호 더 보기',
   suggestions: '명령',
 };
