@@ -35,6 +35,15 @@ test('a sentence says what the strip shows', async () => {
   );
 });
 
+test('a container with the same tag as the service is told apart from it', async () => {
+  const lab = await visitedShop(1);
+  await docker(lab, 'service rm shop');
+  await wait(lab, 3);
+  await docker(lab, 'run -d -p 8080:80 demo/web:1.0');
+  await wait(lab, 10);
+  expect(sentence(lab, 'en')).toMatch(/running 1\.0 \(shop\).*running 1\.0 \(standalone/);
+});
+
 test('an update turns the earlier answers hollow, and a rollback turns them solid again', async () => {
   const lab = await visitedShop(1);
   expect(strip(lab)).toBe('#');

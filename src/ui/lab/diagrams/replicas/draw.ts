@@ -10,7 +10,7 @@ import { bannerOf, isJob, serviceChoices, slotLinks } from './banner.ts';
 import { focusOf, type Focus } from './focus.ts';
 import { detailOf, heartbeatOf, isSilent, tasksOn } from './host.ts';
 import { ruleOf } from './rules.ts';
-import { sentenceWithoutSwarm } from './standalone.ts';
+import { sentenceWithoutServices } from './standalone.ts';
 import { batchOf, sentenceOf } from './story.ts';
 
 /** The pixels that a window 720 high has for a host's tasks, and what each other part takes from them. */
@@ -24,7 +24,7 @@ export const draw: Diagram<ReplicasDetails> = (scene) => {
   if (services.length === 0)
     return {
       ...plainPicture(view, hosts, t),
-      sentence: view.swarm ? w.says.noServices : sentenceWithoutSwarm(view, hosts, w),
+      sentence: sentenceWithoutServices(view, hosts, w),
     };
 
   const present = focusOf(scene, services, w);

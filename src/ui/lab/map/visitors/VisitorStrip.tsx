@@ -41,7 +41,8 @@ export function VisitorMarks(props: Props & { summary?: VisitSummary }): JSX.Ele
         {marks.map(({ id, version }) => (version ? <i key={id} {...look(version)} /> : <i key={id} class="bad" />))}
       </span>
       <span class="key">
-        {failed > 0 ? (
+        {/* A drill has its own count, which goes further back. */}
+        {view.drill ? null : failed > 0 ? (
           <span class="failed" aria-hidden="true">
             {fill(kind ? w.counts[kind] : w.failed, { n: failed })}
           </span>

@@ -13,6 +13,8 @@ export interface Version {
   readonly name: string;
   /** Undefined for a standalone container, or a service that has been removed. */
   readonly serviceId: string | undefined;
+  /** The name of its service; undefined for a standalone container. */
+  readonly service: string | undefined;
   /** Whether the service has moved on to another spec. */
   readonly isOld: boolean;
   /** The tasks or standalone containers that answered, once for each request. */
@@ -47,6 +49,7 @@ function versionOf(view: View, { stops }: VisitView): Omit<Version, 'answeredBy'
   return {
     name: tag === ':latest' || tag === '' ? repository : tag.slice(1),
     serviceId: service?.id,
+    service: name,
     isOld: isReplaced === true || wanted !== image,
   };
 }
@@ -71,9 +74,12 @@ export function summarize(view: View): VisitSummary {
   return { marks, versions: [...versions.values()], failures, failed };
 }
 
-/** A version's name, which says whether an old or a new task answered if both have the same image. */
+/** A version's name, with whatever tells it apart from another that has the same tag. */
 export function versionName(version: Version, all: readonly Version[], t: Messages): string {
-  const hasTwin = all.some(({ name, isOld }) => name === version.name && isOld !== version.isOld);
+  const twins = all.filter(({ name }) => name === version.name);
+  if (twins.some(({ service }) => service !== version.service))
+    return `${version.name} (${version.service ?? t.standalone})`;
+  const hasTwin = twins.some(({ isOld }) => isOld !== version.isOld);
   return hasTwin ? `${version.name} (${version.isOld ? t.visitors.oldTask : t.visitors.newTask})` : version.name;
 }
 

@@ -47,6 +47,7 @@ export const replicasDiagram = {
   says: {
     noContainers: 'No containers are running.',
     containers: 'Running containers: {names}.',
+    stoppedContainers: 'Stopped containers: {names}.',
     nobodyTakesOver: '{host} has no power, and no other host takes over its visitors.',
     noServices: 'There are no services yet, so nothing has to run.',
     noLeader: 'The swarm has no leader. Tasks on working hosts keep running, but none can be replaced.',

@@ -15,7 +15,7 @@ export const lesson: typeof en.lesson = {
   dropWaiting: '대기 취소',
   runWaits: '실습이 준비되면 바로 실행돼요',
   output: '출력 예시',
-  showMarked: '{host} 터미널에 표시한 내 출력 보기',
+  showMarked: '{host} 터미널에서 결과 보기',
   markedLines: '터미널에 표시한 줄:',
   afterGuess: '답이 드러나서 잠시 가려 뒀어요',
   goal: '목표',

@@ -128,7 +128,7 @@ export const networksDiagram: typeof en.networksDiagram = {
     nothing: '아직 만든 오버레이 네트워크도, 포트를 공개한 서비스도 없어요.',
     empty: '오버레이 네트워크 {name}에는 아직 컨테이너가 없어요.',
     overlay: '오버레이 네트워크 {name}에 호스트 {hosts}대의 컨테이너 {n}개가 연결돼 있어요.',
-    mesh: '{port} 포트는 호스트 {n}대에 열려 있어요. 메시가 요청을 {service}의 태스크로 전달해요.',
+    mesh: '{port} 포트는 호스트 {n}대에 열려 있고, 어디로 온 요청이든 {service}의 태스크로 가요.',
     hostMode: '{port} 포트는 호스트 모드라서 {service}의 태스크가 있는 호스트에만 열려요.',
     unserved: '{service|이/가} {port} 포트를 공개했지만 응답할 태스크가 없어요.',
     shared: '요청 {all}개에 컨테이너 {n}개가 응답했어요.',

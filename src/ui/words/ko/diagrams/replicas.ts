@@ -17,7 +17,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
   },
   notes: { gone: '사라짐', stillRunning: '아직 실행 중' },
   restartsIn: '재시작까지 {n}초',
-  heartbeat: { recent: '{n}초 전 하트비트', silent: '{n}초째 하트비트 없음', downAt: '{n}초면 Down' },
+  heartbeat: { recent: '{n}초 전 하트비트', silent: '{n}초째 하트비트 없음', downAt: '{n}초 지나면 Down' },
   health: {
     rule: '헬스 체크는 {interval}초마다 실행돼요. {n}번 연속 실패하면 태스크를 교체해요.',
     checks: '체크',
@@ -49,6 +49,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
   says: {
     noContainers: '실행 중인 컨테이너가 없어요.',
     containers: '{names} 컨테이너가 실행 중이에요.',
+    stoppedContainers: '{names} 컨테이너는 멈췄어요.',
     nobodyTakesOver: '{host}의 전원이 꺼졌는데 방문자를 대신 받아 줄 호스트가 없어요.',
     noServices: '아직 서비스가 없어서 실행할 것도 없어요.',
     noLeader: '스웜에 리더가 없어요. 살아 있는 호스트의 태스크는 계속 돌지만 교체는 할 수 없어요.',
@@ -74,7 +75,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
     jobDone: '잡 {service|이/가} 완료돼서 더 실행할 것이 없어요.',
     jobFailed: '잡 {service|이/가} 실패했고, 더는 재시도하지 않아요.',
     jobCount: '잡 {service|은/는} 지금까지 {n}번 완료됐어요.',
-    updated: '업데이트가 끝났어요. {service}의 모든 태스크가 새 스펙으로 돌아요.',
+    updated: '업데이트가 끝났어요. {service}의 모든 태스크가 새 스펙으로 실행 중이에요.',
     rolledBack: '롤백이 끝났어요. {service|이/가} 이전 스펙으로 돌아갔어요.',
     replaced: '{to}에서 새 {task|이/가} 옛 태스크를 대신해요.',
     replacedElsewhere: '{to}의 새 {task|이/가} {from}에 있던 태스크를 대신해요.',

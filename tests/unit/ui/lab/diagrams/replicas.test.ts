@@ -128,6 +128,8 @@ test('without a swarm, visitors reach a standalone container until its host dies
     hasVisitorPaths: true,
     sentence: 'Running containers: `web`.',
   });
+  await alone.run('docker run --name once alpine true');
+  expect((await alone.picture('replicas')).sentence).toBe('Running containers: `web`. Stopped containers: `once`.');
   await alone.wait(5, { type: 'power', host: 'swarm-manager', on: false });
   const picture = await alone.picture('replicas');
   expect(picture.sentence).toContain('no other host takes over');
