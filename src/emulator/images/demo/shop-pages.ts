@@ -21,7 +21,7 @@ const filled = (text: string, values: Record<string, string | number>): string =
 export const head = `<meta charset="utf-8"><title>Little Teapot</title>
 <meta name="viewport" content="width=device-width">
 <style>
-body{max-width:760px;margin:0 auto;padding:0 16px;background:#fbf7f0;color:#2e2a24;font:14px/1.4 system-ui,sans-serif}
+body{max-width:760px;margin:0 auto;padding:0 16px;background:#fbf7f0;color:#2e2a24;font:14px/1.4 system-ui,sans-serif;word-break:keep-all}
 header{display:flex;gap:16px;align-items:baseline;padding:10px 0;border-bottom:1px solid #ddd2c0}
 h1{flex:1;margin:0;font:700 20px Georgia,serif}h2{margin:10px 0;font-size:16px}h1,a{color:#2c5c45}p{margin:8px 0}
 form{display:grid;grid-template-columns:repeat(auto-fit,minmax(130px,1fr));gap:10px}
