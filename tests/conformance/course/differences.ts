@@ -234,6 +234,9 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
   ],
   'shop-payments': [{ steps: ['connect'], matching: /^\$ docker stack deploy --detach=false/, reason: waitingOrder }],
   'shop-vacation': [{ steps: ['prepare'], matching: /^\$ docker stack deploy --detach=false/, reason: waitingOrder }],
+  'shop-production': [
+    { steps: ['alert', 'backup'], matching: /^\$ docker stack deploy --detach=false/, reason: waitingOrder },
+  ],
   delivery: [
     {
       steps: ['who-pulls'],

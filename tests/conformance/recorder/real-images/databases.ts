@@ -57,6 +57,7 @@ function postgres(programs: Programs): Image[] {
   const [home, data] = ['/usr/lib/postgresql/15', '/var/lib/postgresql/data'];
   const entrypoint = script(
     entrypointPath,
+    '[ "$1" = postgres ] || exec "$@"',
     fromFile('POSTGRES_PASSWORD'),
     `if [ ! -f ${data}/PG_VERSION ]; then`,
     '  if [ -z "$POSTGRES_PASSWORD" ] && [ "$POSTGRES_HOST_AUTH_METHOD" != trust ]; then',
@@ -78,8 +79,9 @@ function postgres(programs: Programs): Image[] {
     ...['bin/postgres', 'bin/initdb', 'lib/plpgsql.so', 'lib/dict_snowball.so'].flatMap((file) =>
       programs.unpacked(`${home}/${file}`),
     ),
-    ...programs.unpacked(`${home}/bin/psql`, '/usr/bin/psql'),
-    ...programs.unpacked(`${home}/bin/pg_dump`, '/usr/bin/pg_dump'),
+    ...['psql', 'pg_dump', 'pg_isready'].flatMap((name) =>
+      programs.unpacked(`${home}/bin/${name}`, `/usr/bin/${name}`),
+    ),
     programs.data('/usr/share/postgresql/15'),
     { path: '/usr/share/zoneinfo', folder: true },
     { path: '/var/run/postgresql', folder: true, mode: 0o1777 },
