@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fail, readOptions } from '../../../../src/cli/options.ts';
@@ -11,6 +11,7 @@ import { Interrupted, withRun, type Run } from '../run.ts';
 import { runInSandbox } from '../sandbox.ts';
 import { parseScenario, type Scenario } from '../scenario.ts';
 import type { RecordedStep } from '../transcript.ts';
+import { writeDownload } from './download.ts';
 import { allHosts, kitOnLaptop, laptop } from './hosts.ts';
 import { dindStandIn, kitImages, pluginFolder } from './images.ts';
 
@@ -21,13 +22,19 @@ scenario, it runs the kit's own checks. Needs root.
 
   --engine FOLDER  Docker's static binaries of version 29, for both the laptop and the kit's hosts
   --kit FOLDER     run this copy of the kit, such as an unzipped download (default: kit)
+  --project NAME   solve this project in the emulator first, and put its download in the kit's folder
   --keep           afterwards, keep the laptop running until Ctrl-C, and print how to open a shell on it
 
 Exits with 1 if a command or a wait fails, and with 2 after an error. See docs/contributing/laptop-kit.md.`;
 
 const { values, positionals } = readOptions(usage, {
   allowPositionals: true,
-  options: { engine: { type: 'string' }, kit: { type: 'string', default: kitFolder }, keep: { type: 'boolean' } },
+  options: {
+    engine: { type: 'string' },
+    kit: { type: 'string', default: kitFolder },
+    project: { type: 'string' },
+    keep: { type: 'boolean' },
+  },
 });
 if (values.engine === undefined || positionals.length > 1) fail(usage);
 const folders = { ...recorderFolders(), ownEngine: resolve(values.engine) };
@@ -51,11 +58,14 @@ function shellCommand({ cgroups }: Run): string {
 }
 
 async function runKit(run: Run, scenario: Scenario): Promise<number> {
+  const folder = join(run.folder, 'kit');
+  cpSync(values.kit, folder, { recursive: true, dereference: true });
+  if (values.project !== undefined) await writeDownload(values.project, folder);
   const images = await prepareImages(run, folders, kitImages(folders));
   const uml = scenario.mesh && !hasIpvs();
   console.log(`Starting a laptop${uml ? ' in User-mode Linux, because this kernel has no IPVS' : ''}`);
   const plugins = join(dirname(folders.engine), 'programs', pluginFolder);
-  const kit = { folder: resolve(values.kit), plugins, dind: dindStandIn };
+  const kit = { folder, plugins, dind: dindStandIn };
   const last = scenario.steps.length - 1;
   if (values.keep) scenario.steps.push({ kind: 'sleep', seconds: 86_400, host: scenario.nodes[0]!.host, line: 0 });
   const onStep = (step: RecordedStep): void => {
