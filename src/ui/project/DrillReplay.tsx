@@ -88,14 +88,16 @@ function DrillReplay({
   const { view } = page.drawn;
   const isOver = view?.drill?.end !== undefined;
   useEffect(() => lab.time.setPaused(isOver), [lab, isOver]);
-  const name = `${own.lesson!.lesson.title[locale]}: ${tallyOf(run!.report, t)[0]!.text}`;
+  const verdict = { met: w.passed, failed: w.failed, open: '' }[state];
+  const tally = tallyOf(run!.report, t).map(({ text }) => text);
+  const name = `${own.lesson!.lesson.title[locale]}: ${tally.join(', ')}. ${verdict}`.trim();
   const { isPaused } = lab.time;
   return (
     <Dialog locale={locale} title={words.replaceAll('`', '')} onClose={onClose}>
       <LabContext.Provider value={page}>
         <div class="drill-replay">
           <p class="drill-verdict" data-state={state}>
-            <b>{{ met: w.passed, failed: w.failed, open: '' }[state]}</b> {richText(reason ?? w.replay)}
+            <b>{verdict}</b> {richText(reason ?? w.replay)}
           </p>
           <div class="drill-picture">{lab.phase.is === 'failed' ? <p role="alert">{t.failed}</p> : <Diagram />}</div>
           <div class="row">
@@ -124,21 +126,27 @@ function DrillReplay({
 /** A slider through the replay, in whole seconds. The lab follows once the learner lets go. */
 function Position(props: { label: string; from: number; length: number; onSeek: (now: number) => void }): JSX.Element {
   const { label, from, length, onSeek } = props;
-  const { lab, drawn } = useLab();
+  const { lab, drawn, t } = useLab();
+  /** Where the learner has put the slider, until the lab is there. */
   const [wanted, setWanted] = useState<number>();
+  const present = Math.max(0, Math.ceil(((drawn.view?.clock.now ?? 0) - from) / second));
   const { isReady } = lab;
-  useEffect(() => (isReady ? setWanted(undefined) : undefined), [isReady]);
-  const value = wanted ?? Math.max(0, Math.ceil(((drawn.view?.clock.now ?? 0) - from) / second));
+  const hasArrived = isReady && wanted !== undefined && present >= wanted && present < wanted + 2 * lab.time.speed;
+  useEffect(() => (hasArrived ? setWanted(undefined) : undefined), [hasArrived]);
+  const value = wanted ?? present;
+  const time = shortElapsed(value * second);
   return (
-    <input
-      type="range"
-      class="grow"
-      aria-label={label}
-      aria-valuetext={shortElapsed(value * second)}
-      max={Math.ceil(length / second)}
-      value={value}
-      onInput={({ currentTarget }) => setWanted(currentTarget.valueAsNumber)}
-      onChange={({ currentTarget }) => onSeek(from + currentTarget.valueAsNumber * second)}
-    />
+    <label class="drill-position grow">
+      <input
+        type="range"
+        aria-label={label}
+        aria-valuetext={time}
+        max={Math.ceil(length / second)}
+        value={value}
+        onInput={({ currentTarget }) => setWanted(currentTarget.valueAsNumber)}
+        onChange={({ currentTarget }) => onSeek(from + currentTarget.valueAsNumber * second)}
+      />
+      <span class="num mute">{isReady ? time : t.loading}</span>
+    </label>
   );
 }
