@@ -101,7 +101,7 @@ ${table(
 
 ## Questions and your own wording
 
-In a lesson, two more keys connect a check to the step's text. A JSON exercise [writes these differently](exercises.md#checks).
+In a lesson, more keys connect a check to the step's text and its drills. A JSON exercise [writes these differently](exercises.md#checks).
 
 ${table(
   ['key', 'meaning'],
@@ -110,6 +110,10 @@ ${table(
     [
       '`id`',
       'Goes next to a subject. Learners then see one line, with the words of the `<Check>` that has this ID. [`tests.yaml`](lessons.md#testsyaml) can refer to it too. Challenges also take it.',
+    ],
+    [
+      '`after`',
+      'Goes next to a subject, in a step with [drills](lessons.md#drills). The check is judged in the copy of the drill with this ID, at its end.',
     ],
   ],
 )}

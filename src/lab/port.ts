@@ -210,6 +210,8 @@ export interface ProbeResult {
   /** For a trial: when its command began, and the cluster when it ended. */
   readonly trial?: { readonly began: Micros; readonly view: View };
   readonly drill?: DrillReport;
+  /** The view of a drill's copy, once the drill is over. */
+  readonly afterDrill?: View;
 }
 
 /** How a drill went. It has no `end` if it took too much work. */

@@ -5,6 +5,7 @@ import type { QuestionData } from '../../lessons/formats/data.ts';
 import type { Text } from '../../i18n/text.ts';
 import { explain, withPeriod, type Code, type Flaw } from '../../validation/mistake.ts';
 import type { Path, YamlFile } from '../files/yaml-file.ts';
+import { suggest } from '../../text/nearest.ts';
 import { drillCall, drillSchema } from './drills.ts';
 import { identifier } from './schemas.ts';
 
@@ -28,10 +29,20 @@ const taughtIn = z
   .optional()
   .describe('The lessons that a step with drills points to while this check fails.');
 
+const after = z
+  .string()
+  .optional()
+  .describe("The ID of one of the step's drills. The check is judged in that drill's copy of the lab, at its end.");
+
 /** The kinds of check that only lessons have. The others are in `src/lessons/checks`. */
 export const checkSchemas = {
   question: z.strictObject({ question: z.string().describe('The learner has answered the <Question> with this ID.') }),
-  custom: z.strictObject({ custom: z.string().describe('A check that lab.ts exports in "checks".'), id, taughtIn }),
+  custom: z.strictObject({
+    custom: z.string().describe('A check that lab.ts exports in "checks".'),
+    id,
+    taughtIn,
+    after,
+  }),
   drill: z.strictObject({
     drill: drillSchema.describe('A test of the design, in a copy of the lab.'),
     id: id.unwrap().describe('The <Check> that says what it tests.'),
@@ -67,15 +78,21 @@ export class CheckReader {
 
   /** The checks of a step or challenge, with the ID of each that has one. */
   readGoal(path: Path, values: readonly unknown[], texts: CheckTexts): { id?: string; call: CheckCall }[] {
+    const drills = values.flatMap((value) => (isPlain(value) && 'drill' in value ? String(value['id']) : []));
     return values.flatMap((value, i) => {
       const at = [...path, i];
-      if (!isPlain(value) || !('taughtIn' in value)) return this.#goalEntry(at, value, texts);
-      const { taughtIn: given, ...check } = value;
-      const lessons = this.#file.readAt([...at, 'taughtIn'], given, taughtIn) ?? [];
-      return this.#goalEntry(at, check, texts).map((each) => ({
-        ...each,
-        call: callOf('taughtIn', each.call, lessons),
-      }));
+      if (!isPlain(value)) return this.#goalEntry(at, value, texts);
+      const { taughtIn: givenLessons, after: givenDrill, ...check } = value;
+      const lessons = this.#file.readAt([...at, 'taughtIn'], givenLessons, taughtIn);
+      const drill = this.#file.readAt([...at, 'after'], givenDrill, after);
+      if (drill !== undefined && ['drill', 'question', 'run', 'file'].some((key) => key in check))
+        this.#file.report([...at, 'after'], '"after" only goes with checks on the state of the cluster.');
+      else if (drill !== undefined && !drills.includes(drill))
+        this.#file.report([...at, 'after'], `This step has no drill "${drill}". ${suggest(drill, drills)}`);
+      return this.#goalEntry(at, check, texts).map(({ call, ...rest }) => {
+        const judged = drill === undefined ? call : callOf('afterDrill', call, drill);
+        return { ...rest, call: lessons ? callOf('taughtIn', judged, lessons) : judged };
+      });
     });
   }
 

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { diagramNames } from '../../lab/details/names.ts';
 import { drillLimits, type Drill, type DrillEvent } from '../../lab/drill/types.ts';
 import { callOf, type CheckCall } from '../../lessons/checks/index.ts';
 import { suggest } from '../../text/nearest.ts';
@@ -13,6 +14,7 @@ const event = z.strictObject({
   host: z.string().optional().describe('The host for `power`.'),
   run: z.string().min(1).optional().describe('A command that has to succeed. It runs on the first manager that is up.'),
   within: duration.optional().describe('For how long the command is tried again while it fails.'),
+  timeout: duration.optional().describe('How long one run of the command may take. Default: `3m`.'),
   wait: duration.optional().describe('The time until the next event.'),
 });
 const events = z.array(event).max(drillLimits.events);
@@ -26,6 +28,7 @@ export const drillSchema = z.strictObject({
     .describe('The path that takes and lists orders.'),
   before: events.default([]).describe('What happens before the customers arrive, written like `events`.'),
   events: events.min(1).describe('What happens while they shop.'),
+  diagram: z.enum(diagramNames).optional().describe("What its replay shows. By default, the step's diagram."),
   noticed: z
     .int()
     .min(0)
@@ -42,10 +45,17 @@ interface Context {
 
 /** The check that a drill is passed. */
 export function drillCall(id: string, path: Path, entry: z.infer<typeof drillSchema>, context: Context): CheckCall {
-  const { port, expect, orders, noticed, lost } = entry;
+  const { port, expect, orders, diagram, noticed, lost } = entry;
   const read = (list: 'before' | 'events'): DrillEvent[] =>
     entry[list].map((each, i) => readEvent([...path, list, i], each, context));
-  const drill: Drill = { port, expect, orders, before: read('before'), events: read('events') };
+  const drill: Drill = {
+    port,
+    expect,
+    orders,
+    before: read('before'),
+    events: read('events'),
+    ...(diagram && { diagram }),
+  };
   return callOf('survives', id, drill, { ...(noticed !== undefined && { noticed }), lost });
 }
 
@@ -55,9 +65,9 @@ function readEvent(path: Path, entry: z.infer<typeof event>, { file, hosts, edit
     file.report(path, '"power" and "host" go together. To run a command on another host, use ssh.');
   else if (host !== undefined && !hosts.includes(host))
     file.report([...path, 'host'], `There is no host "${host}". ${suggest(host, hosts)}`);
-  const span = (field: 'within' | 'wait'): Pick<DrillEvent, typeof field> => {
+  const span = (field: 'within' | 'timeout' | 'wait'): Pick<DrillEvent, typeof field> => {
     const value = microseconds(entry[field] ?? '0s');
-    if (value < 0 || value > drillLimits.span) file.report([...path, field], `"${field}" must be between 0s and 5m.`);
+    if (value < 0 || value > drillLimits.span) file.report([...path, field], `"${field}" must be between 0s and 10m.`);
     return value > 0 ? { [field]: value } : {};
   };
   return {
@@ -65,6 +75,7 @@ function readEvent(path: Path, entry: z.infer<typeof event>, { file, hosts, edit
     ...(host !== undefined && { power: { host, on: power === 'on' } }),
     ...(run !== undefined && { run: run.trim() }),
     ...span('within'),
+    ...span('timeout'),
     ...span('wait'),
   };
 }

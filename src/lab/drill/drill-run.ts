@@ -13,8 +13,11 @@ const proofTime: Micros = 10 * second;
 const chances = { opening: 4, closing: 2 };
 /** Shows the site at work before the first event, and makes events fall between two customers. */
 const leadIn: Micros = 5.25 * second;
-const commandTimeout: Micros = 180 * second;
+const usualTimeout: Micros = 180 * second;
 const retryEvery: Micros = 5 * second;
+
+type Failure = Omit<NonNullable<DrillView['end']>, 'at'>;
+type CommandError = Omit<NonNullable<DrillView['failed']>, 'title'>;
 
 /** Carries out a drill in a lab. Its customers take the place of the lab's visitors. */
 export class DrillRun {
@@ -42,7 +45,7 @@ export class DrillRun {
 
   *#carryOut(drill: Drill): Co<void> {
     const { clock } = this.#cluster;
-    const end = (failure?: string): void => this.#update({ end: { at: clock.now, ...(failure && { failure }) } });
+    const end = (failure?: Failure): void => this.#update({ end: { at: clock.now, ...failure } });
     const send = (customers: Customers): Customers => {
       this.#visitors.send({ type: 'visitors', port: drill.port }, customers);
       return customers;
@@ -63,7 +66,7 @@ export class DrillRun {
   }
 
   /** Waits until the site works. If it doesn't in time, returns how it fails. */
-  *#lastingFailure(customers: Customers, attempts: number): Co<string | undefined> {
+  *#lastingFailure(customers: Customers, attempts: number): Co<Failure | undefined> {
     for (let i = 0; i < attempts; i++) {
       const before = customers.tally;
       yield* this.#wait(proofTime);
@@ -71,41 +74,43 @@ export class DrillRun {
       if (after.customers > before.customers && after.noticed === before.noticed) return undefined;
     }
     // Nobody comes to a port that was never open.
-    return customers.lastFailure ?? 'refused';
+    const { lastFailure: failure = 'refused', lastError: error } = customers;
+    return { failure, ...(failure === 'error' && error && { error }) };
   }
 
   /** Returns false if the event's command has failed. */
-  *#stage({ title, power, run: command, within = 0, wait = 0 }: DrillEvent): Co<boolean> {
+  *#stage({ title, power, run: command, within = 0, timeout = usualTimeout, wait = 0 }: DrillEvent): Co<boolean> {
     if (power) this.#apply({ type: 'power', ...power });
-    const output = command === undefined ? undefined : yield* this.#keepTrying(command, within);
-    if (output === undefined) yield* this.#wait(wait);
-    else this.#update({ failed: { title, output } });
-    return output === undefined;
+    const error = command === undefined ? undefined : yield* this.#keepTrying(command, within, timeout);
+    if (error) this.#update({ failed: { title, ...error } });
+    else yield* this.#wait(wait);
+    return !error;
   }
 
-  *#keepTrying(command: string, span: Micros): Co<string | undefined> {
+  *#keepTrying(command: string, span: Micros, timeout: Micros): Co<CommandError | undefined> {
     const { clock } = this.#cluster;
     const deadline = clock.now + span;
     for (;;) {
-      const output = yield* this.#errorOf(command);
-      if (output === undefined || clock.now >= deadline) return output;
+      const error = yield* this.#errorOf(command, timeout);
+      if (!error || clock.now >= deadline) return error;
       yield* this.#wait(retryEvery);
     }
   }
 
-  /** Runs a command. Returns undefined if it succeeds, and otherwise its last line of output. */
-  *#errorOf(command: string): Co<string | undefined> {
+  /** Runs a command. Returns undefined if it succeeds. */
+  *#errorOf(command: string, timeout: Micros): Co<CommandError | undefined> {
     const { clock, machines } = this.#cluster;
     const up = [...machines.values()].filter(({ host }) => host.powered);
     const machine = up.find(({ engine }) => engine.running && engine.member.isManager) ?? up[0];
-    if (!machine) return '';
+    if (!machine) return { output: '' };
     const execution = execute(machine.host, command);
-    const deadline = clock.now + commandTimeout;
+    const deadline = clock.now + timeout;
     while (execution.exit === undefined && clock.now < deadline) yield* this.#wait(second);
     const { exit, stdout, stderr } = execution;
     if (exit === 0) return undefined;
     if (exit === undefined) execution.signal('SIGKILL');
-    return (stderr.trim() || stdout.trim()).split('\n').at(-1)!.slice(0, 300);
+    const output = (stderr.trim() || stdout.trim()).split('\n').at(-1)!.slice(0, 300);
+    return { output, ...(exit === undefined && { timeout }) };
   }
 
   /** Visitors would otherwise go to rest during a long drill. */

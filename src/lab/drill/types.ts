@@ -1,4 +1,5 @@
 import type { Micros } from '../../emulator/sim/index.ts';
+import type { DiagramName } from '../details/names.ts';
 
 /** A test of a site's design: things go wrong, one after another, while its customers keep shopping. */
 export interface Drill {
@@ -10,6 +11,8 @@ export interface Drill {
   /** What happens before the customers arrive. */
   readonly before: readonly DrillEvent[];
   readonly events: readonly DrillEvent[];
+  /** What its replay shows, if not the step's diagram. */
+  readonly diagram?: DiagramName;
 }
 
 export interface DrillEvent {
@@ -19,12 +22,14 @@ export interface DrillEvent {
   readonly run?: string;
   /** For how long a command that fails is tried again. */
   readonly within?: Micros;
+  /** How long one run of the command may take. */
+  readonly timeout?: Micros;
   /** The time until the next event. */
   readonly wait?: Micros;
 }
 
-/** The most events in each of a drill's lists, and the longest `within` and `wait`. */
-export const drillLimits = { events: 12, span: 300_000_000 };
+/** The most events in each of a drill's lists, and the longest `within`, `timeout` and `wait`. */
+export const drillLimits = { events: 12, span: 600_000_000 };
 
 /** What has become of a drill's customers and their orders. */
 export interface Tally {
@@ -42,8 +47,11 @@ export interface DrillView extends Tally {
   readonly openedAt?: Micros;
   /** The title of the latest event since then. */
   readonly event?: DrillEvent['title'];
-  /** The event whose command failed, with the last line that it printed. No later event takes place. */
-  readonly failed?: { readonly title: DrillEvent['title']; readonly output: string };
-  /** Set once the drill is over. `failure` is what customers still ran into, if anything. */
-  readonly end?: { readonly at: Micros; readonly failure?: string };
+  /**
+   * The event whose command failed, with the last line that it printed, and its time limit if it ran into that. No later
+   * event takes place.
+   */
+  readonly failed?: { readonly title: DrillEvent['title']; readonly output: string; readonly timeout?: Micros };
+  /** Set once the drill is over. `failure` is what customers still ran into, if anything, and `error` what the page said. */
+  readonly end?: { readonly at: Micros; readonly failure?: string; readonly error?: string };
 }

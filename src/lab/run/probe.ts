@@ -65,7 +65,7 @@ function* runDrill(
   copy.input({ type: 'drill', drill });
   const isOver = (): boolean => report()?.end !== undefined || clock.steps > lastEvent;
   yield* advance(copy, start.now + drillTimeout, isOver, shouldPause, isWanted);
-  return isWanted() ? { drill: { ...report()!, start, design } } : {};
+  return isWanted() ? { drill: { ...report()!, start, design }, afterDrill: copy.view() } : {};
 }
 
 /**

@@ -36,6 +36,7 @@ const drillEvents = list(
     power: optional(record({ host: string, on: boolean })),
     run: optional(string),
     within: drillSpan,
+    timeout: drillSpan,
     wait: drillSpan,
   }),
 );

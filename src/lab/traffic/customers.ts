@@ -1,3 +1,4 @@
+import type { HttpResponse } from '../../emulator/net/index.ts';
 import type { Clock, Co, Micros } from '../../emulator/sim/index.ts';
 import type { Drill, Tally } from '../drill/types.ts';
 import type { TrafficFailure } from '../view/view.ts';
@@ -7,10 +8,23 @@ import { Ledger } from './stored-records.ts';
 /** Replicas may each list other orders, so the loss is the greatest in this many lists. */
 const listsCompared = 4;
 
+/** An error page's status, with its first piece of code, its title or its text. */
+function gistOf({ status, body }: HttpResponse): string {
+  const page = typeof body === 'string' ? body : '';
+  const [, text = page] = /<code>([^<]*)/.exec(page) ?? /<title>([^<]*)/.exec(page) ?? [];
+  const gist = text
+    .replace(/&#(\d+);/g, (_, n: string) => String.fromCharCode(Number(n)))
+    .replace(/\s+/g, ' ')
+    .trim();
+  return (gist.startsWith(String(status)) ? gist : `${status} ${gist}`).slice(0, 200);
+}
+
 /** Visitors who have come to buy. They mind which page they get, and some of them place an order. */
 export class Customers {
   tally: Tally = { customers: 0, noticed: 0, orders: 0, lost: 0 };
   lastFailure: TrafficFailure | undefined;
+  /** What the latest front page with an error status has said. */
+  lastError: string | undefined;
   readonly #expect: string;
   readonly #ledger: Ledger;
   readonly #onChange: ((tally: Tally) => void) | undefined;
@@ -25,6 +39,7 @@ export class Customers {
   /** Finishes a visit that has requested the front page. Returns how it failed, if it did. */
   *shop(frontPage: Reply, client: SiteClient, address: string, patience: Micros): Co<TrafficFailure | undefined> {
     let failure = failureOf(frontPage, this.#expect);
+    if (failure === 'error') this.lastError = gistOf(frontPage.response!);
     if (this.#ledger.takeTurn() && !failure) {
       const audit = yield* this.#ledger.storeAndRead(client, address, patience);
       if (typeof audit === 'string') failure = audit;

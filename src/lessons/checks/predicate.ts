@@ -22,6 +22,8 @@ export interface Moment {
   readonly answers: ReadonlyMap<Question, string>;
   /** The latest result of a predicate's `probe`; undefined until there is one. */
   readonly resultOf?: (probe: Probe) => ProbeResult | undefined;
+  /** The probe of another check of the step, by that check's name. */
+  readonly probeOf?: (name: string) => Probe | undefined;
 }
 
 /** Evaluates a check each time the lab changes. It may keep state between calls. */

@@ -58,8 +58,9 @@ export function createTracker(step: Pick<Step, 'checks'>, start: View, knownResu
   const probing = knownResults ? undefined : step.checks.flatMap(withParts).find(({ probe }) => probe);
   const polling: Polling | undefined = probing?.createPolling?.(step.checks, start, () => (standing = judge()));
   const resultOf = knownResults ?? ((probe: Probe) => polling?.resultOf(probe));
+  const probeOf = (name: string): Probe | undefined => step.checks.find((check) => check.name === name)?.probe;
   const judge = (): Standing => {
-    const verdicts = judges.map((each) => each({ now, answers, resultOf }));
+    const verdicts = judges.map((each) => each({ now, answers, resultOf, probeOf }));
     polling?.update(now, verdicts);
     return { verdicts, met: verdicts.every((verdict) => verdict.met) };
   };
@@ -90,7 +91,7 @@ export function createTracker(step: Pick<Step, 'checks'>, start: View, knownResu
       step.checks.every((check, i) => {
         if (standing.verdicts[i]?.met) return true;
         const later = check.begin(start);
-        return [now, ...views].map((view) => later({ now: view, answers, resultOf }).met).at(-1) === true;
+        return [now, ...views].map((view) => later({ now: view, answers, resultOf, probeOf }).met).at(-1) === true;
       }),
   };
 }

@@ -47,7 +47,13 @@ test('a project has its drill, the lessons that teach it, and no review task', a
 test.each([
   ['swarm-worker1', 'swarm-worker9', /:12: There is no host "swarm-worker9"/],
   ['power: off', 'run: ls', /:12: "power" and "host" go together/],
-  ['1.5m', '6m', /:12: "wait" must be between 0s and 5m/],
+  ['1.5m', '11m', /:12: "wait" must be between 0s and 10m/],
+  [
+    '    solution:',
+    '      - { service: web, running: 1, after: powr }\n    solution:',
+    /:13: .*no drill "powr".*power/,
+  ],
+  ['    solution:', '      - { run: ls, after: power }\n    solution:', /:13: "after" only goes with/],
   ['id: power', 'id: other', /:6: Add <Check id="other">/],
   ['id: power\n        ', '', /:6: .*"id"/],
   ['[scaling]', '[scalling]', /no such lesson.*scaling/],

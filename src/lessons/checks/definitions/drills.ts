@@ -1,6 +1,7 @@
 import { text, type Text } from '../../../i18n/text.ts';
 import { designOf } from '../../../lab/drill/design.ts';
-import type { Drill, DrillView, Probe } from '../../../lab/index.ts';
+import type { Drill, DrillView, Probe, ProbeResult, View } from '../../../lab/index.ts';
+import { second } from '../../../lab/time.ts';
 import { met, unmet, type Judgement, type Predicate } from '../predicate.ts';
 import { StepPolling } from '../shared/polling.ts';
 
@@ -23,6 +24,11 @@ const messages = {
   ),
   drillStopped: text('이 항목에서 실패했어요: “{event}”', 'This part failed: “{event}”.'),
   drillStoppedWith: text('이 항목에서 실패했어요: “{event}” {have}', 'This part failed: “{event}”. {have}'),
+  drillTimedOut: text(
+    '이 항목이 {n}초가 지나도 끝나지 않았어요: “{event}”',
+    'This part was still running after {n} seconds: “{event}”.',
+  ),
+  drillLeft: text('테스트가 끝난 사본에서는 {what}', 'In the copy, after the test: {what}'),
   drillNoAnswer: text(
     '장애를 일으키기도 전에 {port}번 포트에서 응답을 받지 못한 고객이 있었어요.',
     'Even before anything went wrong, customers got no answer on port {port}.',
@@ -30,6 +36,10 @@ const messages = {
   drillErrors: text(
     '장애를 일으키기도 전에 고객에게 오류가 났어요. 브라우저에서 페이지를 열거나 로그를 읽어 보세요.',
     'Even before anything went wrong, customers got errors. Open the page in the browser, or read the logs.',
+  ),
+  drillErrorPage: text(
+    '장애를 일으키기도 전에 고객이 오류 페이지를 받았어요: {have}',
+    'Even before anything went wrong, customers got an error page: {have}',
   ),
   drillWrongPage: text(
     '{port}번 포트가 응답은 하지만, 페이지에 {want} 문구가 없거나 주문을 받지 않아요.',
@@ -59,6 +69,7 @@ export const drillWords = { messages };
 function verdictOn(report: DrillView, { port, expect }: Drill, allowed: Allowance): Judgement {
   const { end, failed, openedAt, lost, noticed } = report;
   if (!end) return unmet(messages.drillEndless);
+  if (failed?.timeout) return unmet(messages.drillTimedOut, { event: failed.title, n: failed.timeout / second });
   if (failed)
     return unmet(failed.output ? messages.drillStoppedWith : messages.drillStopped, {
       event: failed.title,
@@ -66,6 +77,7 @@ function verdictOn(report: DrillView, { port, expect }: Drill, allowed: Allowanc
     });
   if (openedAt === undefined) {
     if (end.failure === 'wrong page') return unmet(messages.drillWrongPage, { port, want: expect });
+    if (end.error) return unmet(messages.drillErrorPage, { have: end.error });
     return unmet(end.failure === 'error' ? messages.drillErrors : messages.drillNoAnswer, { port });
   }
   if (end.failure) return unmet(messages.drillStillDown);
@@ -75,24 +87,41 @@ function verdictOn(report: DrillView, { port, expect }: Drill, allowed: Allowanc
   return tooMany(noticed, allowed.noticed, messages.drillNoticedAny, messages.drillNoticed);
 }
 
-/** The cluster has passed a drill, and no service has been changed since. */
+const nameOf = (id: string): string => `survives(${id})`;
+
+/** Judges the result of a drill, once there is one and unless a service has been changed since. */
+function onceTested(result: ProbeResult | undefined, now: View, judge: (report: DrillView) => Judgement): Judgement {
+  if (!result?.drill) return { ...unmet(result ? messages.drillRunning : messages.drillNotRun), result };
+  const isOutdated = result.drill.design !== designOf(now);
+  return { ...(isOutdated ? unmet(messages.drillOutdated) : judge(result.drill)), result, isOutdated };
+}
+
+/** The cluster has passed a drill. */
 export function survives(id: string, drill: Drill, allowed: Allowance): Predicate {
   const probe: Probe = { type: 'drill', drill };
   return {
-    name: `survives(${id})`,
+    name: nameOf(id),
     probe,
     createPolling: (...parts) => new StepPolling(...parts),
     begin:
       () =>
-      ({ now, resultOf }) => {
-        const result = resultOf?.(probe);
-        if (!result?.drill) return { ...unmet(result ? messages.drillRunning : messages.drillNotRun), result };
-        const isOutdated = result.drill.design !== designOf(now);
-        return {
-          ...(isOutdated ? unmet(messages.drillOutdated) : verdictOn(result.drill, drill, allowed)),
-          result,
-          isOutdated,
-        };
-      },
+      ({ now, resultOf }) =>
+        onceTested(resultOf?.(probe), now, (report) => verdictOn(report, drill, allowed)),
   };
 }
+
+/** A check holds in the copy of the lab at the end of one of the step's drills. */
+export const afterDrill = (check: Predicate, id: string): Predicate => ({
+  ...check,
+  begin:
+    () =>
+    ({ now, answers, resultOf, probeOf }) => {
+      const probe = probeOf?.(nameOf(id));
+      const result = probe && resultOf?.(probe);
+      return onceTested(result, now, () => {
+        const copy = result!.afterDrill!;
+        const { met: holds, message } = check.begin(copy)({ now: copy, answers });
+        return holds || !message ? { met: holds } : unmet(messages.drillLeft, { what: message });
+      });
+    },
+});

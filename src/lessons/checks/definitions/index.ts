@@ -3,7 +3,7 @@
 export * from './availability.ts';
 export { ask, both, confirmed, lasting, never, seen, taughtIn, worded } from './combinations.ts';
 export * from './databases.ts';
-export { survives } from './drills.ts';
+export { afterDrill, survives } from './drills.ts';
 export * from './files.ts';
 export * from './health.ts';
 export * from './hosts.ts';
