@@ -22,10 +22,12 @@ steps:
     checks:
       - { id: database, tasks: shop_db, node: swarm-worker2, running: 1, taughtIn: [volumes] }
       - id: hidden
+        after: office
         taughtIn: [secrets]
         all:
           - { service: shop_db, password-in-env: false }
           - { service: shop_web, password-in-env: false }
+      - { id: alone, service: shop_db, update-order: stop-first, after: office, taughtIn: [rolling-updates, volumes] }
       - id: reboot
         taughtIn: [volumes]
         drill:

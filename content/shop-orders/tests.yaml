@@ -61,6 +61,14 @@ move:
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: hidden
+    # An update would run two databases
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - { file: /root/shop/db_password.txt, from: solution/db_password.txt }
+        - "sed -i 's/^      placement:/      update_config: { order: start-first }\\n&/' shop/stack.yml"
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: alone
     # No password at all
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }

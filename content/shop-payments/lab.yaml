@@ -15,15 +15,17 @@ steps:
     diagram: networks
     checks:
       - { id: running, service: shop_pay, image: 'demo/pay:1', taughtIn: [stacks] }
-      - { id: isolated, service: shop_pay, isolated-from: shop_db, taughtIn: [overlay-networks] }
+      - { id: isolated, service: shop_pay, isolated-from: shop_db, after: replaced, taughtIn: [overlay-networks] }
       - id: closed
+        after: replaced
         taughtIn: [ingress]
         all:
           - { service: shop_pay, publish: none }
           - { service: shop_db, publish: none }
       - id: replaced
-        taughtIn: [service-discovery]
+        taughtIn: [service-discovery, secrets]
         drill:
+          diagram: replicas
           expect: Pay by card
           orders: /api/orders
           noticed: 0
@@ -37,16 +39,24 @@ steps:
           events:
             - title: { en: Every task of `shop_pay` is replaced, ko: '`shop_pay`의 태스크를 모두 교체해요' }
               run: docker service update --quiet --force shop_pay
+              timeout: 10m
             - title: { en: '`shop_pay` is given no secret and no mount', ko: '`shop_pay`에는 시크릿도 마운트도 없어요' }
               run: '! docker service inspect -f ''{{json .Spec}}'' shop_pay | grep -qE ''SecretName|"Mounts"'''
       - id: power
         taughtIn: [ingress, service-discovery]
         drill:
+          diagram: replicas
           expect: Pay by card
           orders: /api/orders
           noticed: 25
           before: *deploy
           events:
+            - title:
+                {
+                  en: '`shop_pay` runs on more than one server',
+                  ko: '`shop_pay`가 두 대 이상의 서버에서 실행 중이에요',
+                }
+              run: test $(docker service ps -f desired-state=running --format '{{.Node}}' shop_pay | sort -u | wc -l) -gt 1
             - title: { en: '`swarm-worker1` loses power', ko: '`swarm-worker1`의 전원이 꺼져요' }
               power: off
               host: swarm-worker1

@@ -30,6 +30,13 @@ connect:
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: closed
+    # The running services are apart, but the saved file would join them
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - "sed -i 's/networks: .payments./networks: [payments, data]/' shop/stack.yml"
+        - drills: run
+      unmet: isolated
     # The shop approves its own payments
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }

@@ -15,7 +15,7 @@ steps:
     own: true
     diagram: routes
     checks:
-      - { id: private, service: shop_web, publish: none, taughtIn: [front-door] }
+      - { id: private, service: shop_web, publish: none, after: release, taughtIn: [front-door] }
       - id: release
         taughtIn: [front-door, delivery]
         drill:
@@ -35,6 +35,7 @@ steps:
               within: 30s
             - title: { en: Version 1.1 goes out, ko: 1.1 버전을 배포해요 }
               run: docker service update --quiet --force --image demo/shop:1.1 shop_web
+              timeout: 10m
     solution:
       - { file: /root/shop/stack.yml, from: proxy/stack.yml }
       - docker service update -d --publish-rm 80 shop_web
@@ -63,7 +64,10 @@ steps:
               run: docker service scale --detach shop_db=0
               wait: 5s
             - title: { en: An alert fires within two minutes, ko: 2분 안에 알림이 울려요 }
-              run: alerts=$(curl -sS -m 5 127.0.0.1:9090/api/v1/alerts); echo "$alerts"; echo "$alerts" | grep -q '"state":"firing"'
+              run: |
+                states=$(curl -sS -m 5 127.0.0.1:9090/api/v1/alerts | grep -o '"state":"[a-z]*"' | cut -d'"' -f4 | sort -u | xargs)
+                echo "alerts: ${states:-none}"
+                echo "$states" | grep -q firing
               within: 2m
             - title: { en: The database starts again, ko: 데이터베이스가 다시 시작돼요 }
               run: docker service scale shop_db=1
@@ -99,6 +103,18 @@ steps:
             - title: { en: '`restore.sh` runs without an error', ko: '`restore.sh`가 오류 없이 끝나요' }
               run: cd shop && bash restore.sh
               wait: 20s
+            - title:
+                {
+                  en: A constraint keeps `shop_db` with its new volume,
+                  ko: 제약 조건이 `shop_db`를 새 볼륨이 있는 노드에 묶어 둬요,
+                }
+              run: docker service inspect -f '{{json .Spec.TaskTemplate.Placement}}' shop_db | grep -q Constraints
+      - id: safe
+        after: fire
+        taughtIn: [overlay-networks, ingress]
+        all:
+          - never: { service: shop_pay, shares-network-with: shop_db }
+          - { service: shop_db, publish: none }
     solution:
       - { file: /root/shop/stack.yml, from: backup/stack.yml }
       - { file: /root/shop/backup.sh, from: backup/backup.sh }

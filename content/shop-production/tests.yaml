@@ -89,6 +89,9 @@ alert:
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: alert
+      message:
+        en: 'This part failed: “An alert fires within two minutes”. alerts: pending'
+        ko: '이 항목에서 실패했어요: “2분 안에 알림이 울려요” alerts: pending'
 
 backup:
   alternatives:
@@ -133,6 +136,27 @@ backup:
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: fire
+    # The database is no longer tied to a node
+    - actions:
+        - { file: /root/shop/stack.yml, from: backup/stack.yml }
+        - { file: /root/shop/backup.sh, from: backup/backup.sh }
+        - { file: /root/shop/restore.sh, from: backup/restore.sh }
+        - sed -i 's,s/swarm-worker2/swarm-worker1/,s/.node.hostname == swarm-worker2./[]/,' shop/restore.sh
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: fire
+      message:
+        en: 'This part failed: “A constraint keeps shop_db with its new volume”.'
+        ko: '이 항목에서 실패했어요: “제약 조건이 shop_db를 새 볼륨이 있는 노드에 묶어 둬요”'
+    # The payment service can reach the database again
+    - actions:
+        - { file: /root/shop/stack.yml, from: backup/stack.yml }
+        - { file: /root/shop/backup.sh, from: backup/backup.sh }
+        - { file: /root/shop/restore.sh, from: backup/restore.sh }
+        - "sed -i 's/networks: .payments./networks: [payments, data]/' shop/stack.yml"
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: safe
     # The shop reopens without its orders
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }

@@ -33,6 +33,7 @@ steps:
           events:
             - title: { en: Version 1.1 goes out, ko: 1.1 버전을 배포해요 }
               run: docker service update --quiet --force --image demo/shop:1.1 shop_web
+              timeout: 10m
             - title: { en: Every task runs 1.1, ko: 모든 태스크가 1.1 버전이에요 }
               run: test "$(docker service ps -f desired-state=running --format '{{.Image}}' shop_web | sort -u)" = demo/shop:1.1
       - id: bad
@@ -48,7 +49,7 @@ steps:
               wait: 15s
             - title: { en: Swarm rolls it back by itself, ko: 스웜이 알아서 롤백해요 }
               run: docker service inspect -f '{{.UpdateStatus.State}}' shop_web | grep rollback_completed
-              within: 4m
+              within: 6m
       - id: power
         taughtIn: [self-healing, node-failure]
         drill:
@@ -57,6 +58,12 @@ steps:
           noticed: 20
           before: *deploy
           events:
+            - title:
+                {
+                  en: '`shop_web` runs on more than one server',
+                  ko: '`shop_web`이 두 대 이상의 서버에서 실행 중이에요',
+                }
+              run: test $(docker service ps -f desired-state=running --format '{{.Node}}' shop_web | sort -u | wc -l) -gt 1
             - title: { en: '`swarm-worker1` loses power', ko: '`swarm-worker1`의 전원이 꺼져요' }
               power: off
               host: swarm-worker1

@@ -16,6 +16,12 @@ release:
       - docker service rm shop
       - docker stack deploy -d --prune -c shop/stack.yml shop
       - drills: run
+    # A cautious rollout, which takes more than three minutes
+    - - { file: /root/shop/stack.yml, from: solution/stack.yml }
+      - "sed -i 's/^        order: .*/&\\n        delay: 60s\\n        monitor: 90s/' shop/stack.yml"
+      - docker service rm shop
+      - docker stack deploy -d --prune -c shop/stack.yml shop
+      - drills: run
   nearMisses:
     # No health check
     - actions:
@@ -49,6 +55,14 @@ release:
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: good
+    # Every task is on one server
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - "sed -i 's/^      replicas: 3/&\\n      placement: { constraints: [node.hostname == swarm-worker2] }/' shop/stack.yml"
+        - docker service rm shop
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: power
     # No database
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }

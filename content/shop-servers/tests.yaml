@@ -32,6 +32,16 @@ survive:
         - docker service create --name shop --replicas 3 -p 80:80 demo/shop:1.0
         - drills: run
       unmet: worker1
+    # A mistyped address of the database
+    - actions:
+        - docker swarm init
+        - docker rm -f shop
+        - docker service create --name shop -p 80:80 -e DB_HOST=192.168.99.102 demo/shop:1.0
+        - drills: run
+      unmet: manager
+      message:
+        en: 'Even before anything went wrong, customers got an error page: 500 database at 192.168.99.102: connection refused'
+        ko: '장애를 일으키기도 전에 고객이 오류 페이지를 받았어요: 500 database at 192.168.99.102: connection refused'
     # The single container
     - actions:
         - drills: run

@@ -17,12 +17,19 @@ steps:
     diagram: managers
     checks:
       - id: limits
+        after: patch
         taughtIn: [placement]
         all:
-          - { service: shop_web, limit-memory: '> 0' }
+          - { service: shop_web, limit-memory: '>= 64M' }
           - { service: shop_web, limit-memory: <= 1G }
-          - { service: shop_pay, limit-memory: '> 0' }
+          - { service: shop_pay, limit-memory: '>= 64M' }
           - { service: shop_pay, limit-memory: <= 1G }
+      - id: restarts
+        after: patch
+        taughtIn: [self-healing]
+        all:
+          - never: { service: shop_web, restart-condition: none }
+          - never: { service: shop_pay, restart-condition: none }
       - id: manager
         taughtIn: [quorum]
         drill:
@@ -43,11 +50,13 @@ steps:
               wait: 40s
             - title: { en: Version 1.1 goes out, ko: 1.1 버전을 배포해요 }
               run: docker service update --quiet --force --image demo/shop:1.1 shop_web
+              timeout: 10m
             - title: { en: Every task runs 1.1, ko: 모든 태스크가 1.1 버전이에요 }
               run: test "$(docker service ps -f desired-state=running --format '{{.Image}}' shop_web | sort -u)" = demo/shop:1.1
       - id: patch
         taughtIn: [nodes, placement]
         drill:
+          diagram: replicas
           expect: Little Teapot
           orders: /api/orders
           noticed: 0

@@ -62,6 +62,20 @@ prepare:
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: limits
+    # The limits are set by hand, so the next deployment removes them
+    - actions:
+        - docker node promote swarm-worker1 swarm-worker2
+        - for each in web pay; do docker service update -d --limit-memory 256M shop_$each; done
+        - drills: run
+      unmet: limits
+    # A task that reaches its limit stays dead
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - "sed -i 's/^      replicas: 3/&\\n      restart_policy: { condition: none }/' shop/stack.yml"
+        - docker node promote swarm-worker1 swarm-worker2
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: restarts
     # Reservations instead of limits
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }
