@@ -4,9 +4,10 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import { contentFolder } from '../../../src/course/index.ts';
+import { loadCourse } from '../../../src/course/index.ts';
 import { storageLimit } from '../../../src/embed/scorm/progress.ts';
 import { asCommand } from '../../../src/lessons/index.ts';
+import { withRole } from '../../../src/lessons/model/roles.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { scormWords, sharingWords } from '../../../src/ui/words/sections.ts';
 import { EmbeddedLab } from '../embed-host.ts';
@@ -159,11 +160,11 @@ test(
   },
 );
 
-test('the package of the whole course has the activities of its lessons, and no others', { tag: '@full' }, () => {
+test('the package of the whole course has its numbered lessons, and nothing else', { tag: '@full' }, async () => {
   const manifest = Buffer.from(unzipSync(readFileSync('scorm/course-en.zip'))['imsmanifest.xml']!).toString();
   expect(manifest).toContain('identifier="swarmbox-course-en"');
   const activities = [...manifest.matchAll(/identifier="item-([^"]+)"/g)].map(([, id]) => id);
-  expect(activities).toEqual(contentFolder.outline().lessons);
+  expect(activities).toEqual(withRole((await loadCourse()).lessons, 'lesson').map(({ id }) => id));
 });
 
 test('without a learning system it works, and says that nothing is recorded', async ({ page }) => {

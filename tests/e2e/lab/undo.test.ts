@@ -8,7 +8,7 @@ test(
   "in a new step, Undo doesn't bring back a lab that was left behind earlier",
   { tag: '@full' },
   async ({ page }) => {
-    await page.goto('/en/first-swarm/#init');
+    await page.goto('/en/first-swarm/');
     const manager = new HostTerminal(page, 'swarm-manager');
     const undo = page.locator('.time .undo');
     await manager.enter();
@@ -16,9 +16,9 @@ test(
     await undo.click();
     await expect(undo).toHaveAccessibleName(/earlier lab/);
     await manager.enter();
-    await manager.run('docker swarm init --advertise-addr 192.168.99.101');
+    await manager.run('docker run -d --name web -p 8080:80 demo/web:1.0');
     await goOn(page);
-    await expect(page.locator('[data-step="join-one"]')).toBeVisible();
+    await expect(page.locator('[data-step="outage"]')).toBeVisible();
     await expect(undo).toHaveAccessibleName(en.nothingToUndo);
   },
 );

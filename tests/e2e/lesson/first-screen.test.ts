@@ -43,7 +43,9 @@ for (const lesson of Object.keys(lessons))
       async ({ page }) => {
         await page.setViewportSize({ width: 1280, height: 720 });
         await openWithFonts(page, `/${language}/${lesson}/`);
-        const command = (await page.locator('.step[data-now] :is(.recall, .cmd)').first().boundingBox())!;
+        // A project has no commands, and begins with the owner's request instead.
+        const opening = '.step[data-now] :is(.recall, .cmd), .step[data-now]:has(.drills) blockquote';
+        const command = (await page.locator(opening).first().boundingBox())!;
         const dock = (await page.locator('.dock').boundingBox())!;
         expect.soft(command.y + command.height).toBeLessThanOrEqual(dock.y);
 

@@ -89,5 +89,5 @@ test('a lesson with a skipped step is finished at that step', { tag: '@full' }, 
   await manager.run('docker service scale -d myweb=4');
   await goOn(page);
   await expect(card).toContainText(fill(finish.titles.lesson, { n: 3 }));
-  await expect(forwardButton(page)).toHaveText(en.nextLesson);
+  await expect(forwardButton(page)).toHaveText('Project 1');
 });

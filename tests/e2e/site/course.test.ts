@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { violations } from '../../support/axe.ts';
-import { lessons } from '../../../src/course/loaders.ts';
+import { loadCourse } from '../../../src/course/index.ts';
+import { withRole } from '../../../src/lessons/model/roles.ts';
 import { challengeWords, cheatSheetWords } from '../../../src/ui/words/sections.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { test } from '../fixtures.ts';
@@ -9,16 +10,16 @@ import { openLesson } from '../host-terminal.ts';
 import { chooseSpeed } from '../lab-menus.ts';
 import { expectStored } from '../stored-labs.ts';
 
-const course = Object.keys(lessons);
+const course = withRole((await loadCourse()).lessons, 'lesson').map(({ id }) => id);
 
 /* Tests that pages show the learner's position in the course, and the next lesson. */
 
 /**
- * Stores the first `count` lessons as done, in the form that a learner's browser stores; all lessons without a number.
+ * Stores the first `count` lessons as done, as a learner's browser does. Without a number, it stores the whole course.
  */
 async function storeDone(page: Page, count?: number): Promise<void> {
   await page.goto('/en/');
-  await page.locator('[data-lesson]').evaluateAll((links, end) => {
+  await page.locator(count ? '[data-lesson][data-role="lesson"]' : '[data-lesson]').evaluateAll((links, end) => {
     for (const { dataset } of (links as HTMLElement[]).slice(0, end)) {
       const current = dataset['steps']!.split(',').at(-1)!;
       const steps = Object.fromEntries(current.split(' ').map((id) => [id, 'solved']));
@@ -57,7 +58,7 @@ test(
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(challengeWords.ko.title);
     await page.goto('/ko/commands/');
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(cheatSheetWords.ko.all);
-    const card = page.locator('.sheet-cards section').nth(2);
+    const card = page.locator('.sheet-cards section').nth(3);
     await expect(card.getByText('docker service scale SERVICE=N')).toBeVisible();
     await expect(card).toContainText('태스크 수 바꾸기');
     expect(await violations(page)).toEqual([]);
