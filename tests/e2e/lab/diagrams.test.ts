@@ -70,6 +70,24 @@ for (const language of languages)
     await expect.poll(() => layoutFaults(page.locator('#upper-pane'))).toEqual([]);
   });
 
+test('beside a lesson, a lone candidate among five hosts fits below the visitors', full, async ({ page }) => {
+  await page.goto('/en/shop-vacation/');
+  const terminal = new HostTerminal(page, 'swarm-manager');
+  await terminal.enter();
+  await setSpeed(page, 10);
+  await terminal.run('docker node promote swarm-worker1 swarm-worker2; sleep 10', labTime.timeout);
+  for (const host of ['swarm-worker1', 'swarm-manager']) {
+    await page.locator(`.host[aria-label="${host}"] [popovertarget]`).first().click();
+    await page
+      .getByRole('button', { name: fill(en.powerOff, { host }), exact: true })
+      .locator('visible=true')
+      .first()
+      .click();
+  }
+  await expect(diagramOf(page)).toContainText(managersDiagramWords.en.roles.candidate, labTime);
+  expect(await layoutFaults(page.locator('#upper-pane'))).toEqual([]);
+});
+
 test('an election is announced, can be watched again, and is undone', async ({ page }) => {
   await openFiveHosts(page);
   await choose(page, 'managers');

@@ -41,12 +41,14 @@ export const draw: Diagram<ManagersDetails> = (scene) => {
     return side !== undefined && other !== undefined && side !== other;
   };
   const asked = leader ?? hosts.find(({ name }) => sideOf(quorum, name));
+  // The visitors' strip already shows that the tasks go on working, and a countdown needs their room.
+  const showsTasks = !view.visitors || group.managers.every((manager) => waitOf(manager, raft).length === 0);
   return {
     above: [...separateSwarms(hosts, t), { is: 'row', shapes: talliesOf(raft), spread: true }],
     hosts: Object.fromEntries(
       hosts.map((row) => [
         row.name,
-        hostOf(row, raft, tasksOf(row, scene, step === undefined ? undefined : event?.at)),
+        hostOf(row, raft, showsTasks ? tasksOf(row, scene, step === undefined ? undefined : event?.at) : []),
       ]),
     ),
     tiers: [{}, {}, {}],
