@@ -134,7 +134,7 @@ function Position(props: { label: string; from: number; length: number; onSeek: 
   const hasArrived = isReady && wanted !== undefined && present >= wanted && present < wanted + 2 * lab.time.speed;
   useEffect(() => (hasArrived ? setWanted(undefined) : undefined), [hasArrived]);
   const value = wanted ?? present;
-  const time = shortElapsed(value * second);
+  const time = shortElapsed(value * second).replace(/\.0$/, '');
   return (
     <label class="drill-position grow">
       <input
