@@ -78,11 +78,8 @@ test('beside a lesson, a lone candidate among five hosts fits below the visitors
   await terminal.run('docker node promote swarm-worker1 swarm-worker2; sleep 10', labTime.timeout);
   for (const host of ['swarm-worker1', 'swarm-manager']) {
     await page.locator(`.host[aria-label="${host}"] [popovertarget]`).first().click();
-    await page
-      .getByRole('button', { name: fill(en.powerOff, { host }), exact: true })
-      .locator('visible=true')
-      .first()
-      .click();
+    const menu = page.locator(':popover-open');
+    await menu.getByRole('button', { name: fill(en.powerOff, { host }), exact: true }).click();
   }
   await expect(diagramOf(page)).toContainText(managersDiagramWords.en.roles.candidate, labTime);
   expect(await layoutFaults(page.locator('#upper-pane'))).toEqual([]);

@@ -37,7 +37,7 @@ test(
     await expect.poll(() => page.evaluate(() => localStorage.getItem('swarmbox:last-lesson'))).toBe('service-modes');
     await page.goto('/en/');
     await expect(page.getByText(`4 of ${course.length} lessons done`)).toBeInViewport();
-    await expect(page.getByRole('link', { name: 'Start lesson 5' })).toHaveAttribute('href', /\/en\/node-failure\/$/);
+    await expect(page.getByRole('link', { name: 'Start project 1' })).toHaveAttribute('href', /\/en\/shop-servers\/$/);
 
     await page.goto('/en/configs/');
     await expect.poll(() => page.evaluate(() => localStorage.getItem('swarmbox:last-lesson'))).toBe('configs');
