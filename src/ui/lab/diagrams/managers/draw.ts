@@ -51,7 +51,7 @@ export const draw: Diagram<ManagersDetails> = (scene) => {
         hostOf(row, raft, showsTasks ? tasksOf(row, scene, step === undefined ? undefined : event?.at) : []),
       ]),
     ),
-    tiers: [{}, {}, {}],
+    tiers: showsTasks ? [{}, {}, {}] : [{}, {}],
     below: change && quorum.members.length > 1 && step === undefined ? changeNote(change, raft) : [],
     links,
     hasArcs: true,
