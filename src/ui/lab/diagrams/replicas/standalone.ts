@@ -15,26 +15,13 @@ export function sentenceWithoutServices(
 ): string {
   const dead = hosts.find(({ name, host }) => !host.powered && visitors?.entries.includes(name));
   if (dead) return fill(says.nobodyTakesOver, { host: code(dead.name) });
-  const listed = (text: string, some: readonly { name: string }[]): string[] =>
-    some.length > 0
-      ? [
-          fill(text, {
-            names: listOf(
-              some.map(({ name }) => code(name)),
-              mostNames,
-            ),
-          }),
-        ]
-      : [];
-  const sentences = [
-    ...listed(
-      says.containers,
-      hosts.flatMap((host) => host.containers),
-    ),
-    ...listed(
-      says.stoppedContainers,
-      Object.values(containers).filter(({ state, taskId }) => state === 'exited' && !taskId),
-    ),
-  ];
+  const running = hosts.flatMap((host) => host.containers);
+  const stopped = Object.values(containers).filter(({ state, taskId }) => state === 'exited' && !taskId);
+  const sentences = [...listing(says.containers, running), ...listing(says.stoppedContainers, stopped)];
   return sentences.join(' ') || (swarm ? says.noServices : says.noContainers);
+}
+
+function listing(text: string, containers: readonly { name: string }[]): string[] {
+  const names = containers.map(({ name }) => code(name));
+  return names.length > 0 ? [fill(text, { names: listOf(names, mostNames) })] : [];
 }
