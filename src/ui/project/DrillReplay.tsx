@@ -127,13 +127,14 @@ function DrillReplay({
 function Position(props: { label: string; from: number; length: number; onSeek: (now: number) => void }): JSX.Element {
   const { label, from, length, onSeek } = props;
   const { lab, drawn, t } = useLab();
-  /** Where the learner has put the slider, until the lab is there. */
-  const [wanted, setWanted] = useState<number>();
-  const present = Math.max(0, Math.ceil(((drawn.view?.clock.now ?? 0) - from) / second));
-  const { isReady } = lab;
-  const hasArrived = isReady && wanted !== undefined && present >= wanted && present < wanted + 2 * lab.time.speed;
-  useEffect(() => (hasArrived ? setWanted(undefined) : undefined), [hasArrived]);
-  const value = wanted ?? present;
+  /** Where the learner has put the slider, and the run that was playing then. It stays there until the next is ready. */
+  const [moved, setMoved] = useState<{ to: number; run: unknown }>();
+  const { isReady, run } = lab;
+  // The drawn view makes this follow the clock, but may still be that of the previous run.
+  const now = (drawn.view && run?.view?.clock.now) ?? from;
+  const isOnItsWay = moved !== undefined && (moved.run === run || !isReady);
+  useEffect(() => (isOnItsWay ? undefined : setMoved(undefined)), [isOnItsWay]);
+  const value = isOnItsWay ? moved.to : Math.max(0, Math.ceil((now - from) / second));
   const time = shortElapsed(value * second).replace(/\.0$/, '');
   return (
     <label class="drill-position grow">
@@ -143,7 +144,7 @@ function Position(props: { label: string; from: number; length: number; onSeek: 
         aria-valuetext={time}
         max={Math.ceil(length / second)}
         value={value}
-        onInput={({ currentTarget }) => setWanted(currentTarget.valueAsNumber)}
+        onInput={({ currentTarget }) => setMoved({ to: currentTarget.valueAsNumber, run })}
         onChange={({ currentTarget }) => onSeek(from + currentTarget.valueAsNumber * second)}
       />
       <span class="num mute">{isReady ? time : t.loading}</span>
