@@ -7,7 +7,7 @@ const { hosts, steps } = kitLesson(await readLesson('shop-vacation')) as KitLess
 const { step, tasks } = steps[0]!;
 
 test('a drill is staged by hand, from hosts that have power, and ends with all of them on', () => {
-  const [limits, manager] = requirementsOf(step, hosts);
+  const [limits, , manager] = requirementsOf(step, hosts);
   expect(limits!.tasks).toEqual([]);
   expect(manager!.title.en).toContain('`swarm-manager`');
   expect(manager!.tasks.map(({ kind, values }) => `${kind} ${values?.['host'] ?? values?.['n'] ?? ''}`.trim())).toEqual(
