@@ -39,8 +39,11 @@ function seen(page: Page): unknown {
 /** Reloads the page and expects the same state. */
 async function comesBack(page: Page): Promise<Page> {
   page.lab.time.setPaused(true);
-  // The emulator reports that its clock has stopped after all earlier events.
   await eventually(() => expect(page.lab.clock.value?.rate).toBe(0));
+  // A pause can fall between two events of one instant, whereas a replay runs them all. So finish that instant.
+  const until = page.lab.run!.now + 1;
+  page.lab.advanceTo(until);
+  await eventually(() => expect(page.lab.run!.now).toBeGreaterThanOrEqual(until));
   const before = seen(page);
   const step = page.runner.labStep!;
   const again = await page.reload();
