@@ -103,5 +103,7 @@ export class LineMarks {
     const command = this.#rowOf(Math.max(0, output.start - 1));
     const { baseY } = this.#display.buffer.normal;
     this.#display.scrollToLine(Math.min(baseY, rows[0]!, Math.max(command, rows.at(-1)! + 2 - this.#display.rows)));
+    // xterm doesn't report the render that follows a scroll made from within `onRender`.
+    this.#draw();
   }
 }
