@@ -46,13 +46,16 @@ export const draw: Diagram<RoutesDetails> = (scene) => {
     above: proxyChoices(details.proxies, proxy),
     columns: columnsOf(routing),
     links: linksOf(routing),
-    sentence: lost || (told ? outcomeOf(told, proxy, w) : summaryOf(proxy, w)),
+    sentence: lost || (told ? outcomeOf(told, proxy, w) : summaryOf(proxy, replicas, w)),
     question: request && { question: { about: 'request', id: request.id } },
     event: journey && steps && { id: `route ${journey.id} ${journey.at}`, at: journey.at, steps },
   };
 };
 
-/** The subject, the one that the learner's request went to, one in front of the subject, or else the newest. */
+/**
+ * The subject, the one that the learner's request went to, one in front of the subject, or else the newest. Unless a
+ * request decides, a service is represented by a task that reports a problem, if it has one.
+ */
 function chosenProxy(
   proxies: readonly ProxyDetails[],
   journey: Journey | undefined,
@@ -60,13 +63,13 @@ function chosenProxy(
 ): ProxyDetails | undefined {
   const named = proxies.filter(({ party }) => ownerOf(party) === subject);
   const among = named.length > 0 ? named : proxies;
-  return (
-    among.find(({ party }) => party.id === journey?.target?.id) ??
+  const requested = among.find(({ party }) => party.id === journey?.target?.id);
+  if (requested || among.length === 0) return requested;
+  const likely =
     among.findLast(({ backends }) =>
       backends.some(({ parties }) => parties.some((each) => ownerOf(each) === subject)),
-    ) ??
-    among.at(-1)
-  );
+    ) ?? among.at(-1)!;
+  return among.find(({ party, problems }) => ownerOf(party) === ownerOf(likely.party) && problems.length > 0) ?? likely;
 }
 
 const proxyChoices = (proxies: readonly ProxyDetails[], chosen: ProxyDetails): Shape[] =>

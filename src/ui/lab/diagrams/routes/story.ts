@@ -1,6 +1,7 @@
 import type { Backend, ProxyDecision, ProxyDetails } from '../../../../lab/details/routes.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
+import { ownerOf } from './selection.ts';
 import { shortened, type Words } from './words.ts';
 
 /** Whether the proxy says that it couldn't get an answer from the server that it chose. */
@@ -48,9 +49,18 @@ export function stepsOf(decision: ProxyDecision, proxy: ProxyDetails, w: Words):
   return [fill(w.steps.arrives, facts), ...matched, outcomeOf(decision, proxy, w)];
 }
 
-/** For a proxy that hasn't been asked anything. */
-export function summaryOf({ rules, problems, party }: ProxyDetails, { says }: Words): string {
-  const n = rules.filter(({ isBuiltIn, error }) => !isBuiltIn && error === undefined).length;
+const ruleCount = ({ rules }: ProxyDetails): number =>
+  rules.filter(({ isBuiltIn, error }) => !isBuiltIn && error === undefined).length;
+
+/**
+ * For a proxy that hasn't been asked anything.
+ * @param replicas all tasks of its service, including itself
+ */
+export function summaryOf(proxy: ProxyDetails, replicas: readonly ProxyDetails[], { says }: Words): string {
+  const { problems, party } = proxy;
+  const n = ruleCount(proxy);
+  if (replicas.length > 1 && replicas.every((each) => each.problems.length === 0 && ruleCount(each) === n))
+    return fill(says.sameRules, { proxy: code(ownerOf(party)), tasks: replicas.length, n });
   const template = problems.length === 0 ? says.rules : n === 0 ? says.unread : says.partlyRead;
   return fill(template, { proxy: code(party.name), n });
 }

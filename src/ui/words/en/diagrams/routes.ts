@@ -33,6 +33,7 @@ export const routesDiagram = {
   says: {
     noProxy: 'No reverse proxy, such as Traefik or nginx with proxy_pass, is running.',
     rules: '{proxy} has {n} {n|rule|rules} for passing requests on.',
+    sameRules: 'Each of the {tasks} tasks of {proxy} has {n} {n|rule|rules} for passing requests on.',
     unread: '{proxy} couldn’t read any rules, so it has nowhere to send requests.',
     partlyRead: '{proxy} has {n} {n|rule|rules}, but reports an error in reading others.',
     lost: 'Your request to {target} didn’t get as far as the proxy.',

@@ -35,6 +35,7 @@ export const routesDiagram: typeof en.routesDiagram = {
   says: {
     noProxy: 'Traefik이나 proxy_pass를 쓰는 nginx 같은 리버스 프록시가 실행 중이지 않아요.',
     rules: '{proxy}에는 요청을 넘겨주는 규칙이 {n}개 있어요.',
+    sameRules: '{proxy}의 태스크 {tasks}개에는 요청을 넘겨주는 규칙이 {n}개씩 있어요.',
     unread: '{proxy|이/가} 규칙을 하나도 읽지 못해서 요청을 보낼 곳이 없어요.',
     partlyRead: '{proxy}에 규칙이 {n}개 있지만, 다른 규칙을 읽다가 오류가 났어요.',
     lost: '{target}에 보낸 요청이 프록시까지 가지 못했어요.',

@@ -114,3 +114,16 @@ test('the locations of an nginx that passes requests on are its rules', async ()
   await swarm.run('docker service scale api=0; sleep 15');
   expect(column(await drawn(), 2).slice(1)).toEqual(['api', 'Has no running task']);
 });
+
+test('a proxy with several tasks is described as a whole, unless one of them has a problem', async () => {
+  await site('shop', 80);
+  await traefik();
+  await swarm.run('docker service scale proxy=3; sleep 20');
+  expect((await drawn()).sentence).toBe('Each of the 3 tasks of `proxy` has 1 rule for passing requests on.');
+
+  await swarm.run('docker node update --availability drain swarm-worker2');
+  await swarm.run('docker service update -q --force --replicas 2 --constraint-rm node.role==manager proxy; sleep 20');
+  const picture = await drawn();
+  expect(picture.sentence).toMatch(/^`proxy\.\d` couldn’t read any rules/);
+  expect(column(picture, 1)[0]).toContain('swarm-worker1');
+});
