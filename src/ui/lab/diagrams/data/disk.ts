@@ -65,6 +65,10 @@ export function storedOn(
 export const isLeftBehind = (item: Stored, all: readonly Stored[]): boolean =>
   item.isOwn && item.users.length === 0 && all.some((other) => isSuccessor(other, item));
 
+/** Whether it was left behind with files in it. */
+export const isStranded = (item: Stored, all: readonly Stored[]): boolean =>
+  isLeftBehind(item, all) && item.content!.count > 0;
+
 export const isSuccessor = (other: Stored, { kind, name }: Stored): boolean =>
   other.isOwn &&
   other.users.length > 0 &&
@@ -109,7 +113,7 @@ export function tagOf(item: Stored, all: readonly Stored[], { colour, isNarrow, 
     text: isNarrow && kind !== 'unnamed' ? shown : fill(w.kinds[kind], { name: shown }),
     note: isLow ? notes[0] : notes.join(', '),
     isDashed: users.length === 0,
-    tone: kind === 'missing' ? 'bad' : isLeft && content!.count > 0 ? 'warn' : undefined,
+    tone: kind === 'missing' ? 'bad' : isStranded(item, all) ? 'warn' : undefined,
     colour: isOwn && users.length > 0 ? colour : undefined,
   };
 }

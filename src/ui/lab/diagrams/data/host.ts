@@ -5,7 +5,7 @@ import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { Link, Shape } from '../../map/model/picture.ts';
 import type { TaskRow } from '../../map/model/tasks.ts';
-import { anchorOf, sourceOf, tagOf, tail, type Stored } from './disk.ts';
+import { anchorOf, isStranded, isSuccessor, sourceOf, tagOf, tail, type Stored } from './disk.ts';
 import { mountsOf, type DataScene, type Owner, type Words } from './owners.ts';
 import { formerOf, type Delivery } from './story.ts';
 
@@ -32,9 +32,7 @@ export function hostOf(row: HostRow, plan: Plan): { tiers: Shape[][]; links: Lin
   const { scene, owner, stored, hasStore, hasDisks, isNarrow } = plan;
   const colour = owner?.service && scene.colourOf(owner.service.id);
   const here = stored.filter(({ host }) => host === row.name);
-  const items = here
-    .filter(({ isOwn, kind }) => isOwn || (kind !== 'unnamed' && !isNarrow) || !owner)
-    .slice(0, hasStore ? 1 : 2);
+  const items = itemsThatFit(here, plan);
   const running = owner?.containers.filter(({ host, state }) => host === row.name && state === 'running') ?? [];
   const mounts = hasDisks && !(hasStore && plan.isCrowded) ? mountLines(running, items, plan) : [];
   const top = owner?.service
@@ -47,6 +45,19 @@ export function hostOf(row: HostRow, plan: Plan): { tiers: Shape[][]; links: Lin
     tiers: hasDisks ? [top, diskOf(items, here.length - items.length, colour, plan)] : [top],
     links: isLinked ? [{ from: `mount ${to}`, to, colour, isArrow: true }] : [],
   };
+}
+
+/** The part of a disk that is drawn, in its usual order. Whatever shows a fault is the last to be left out. */
+function itemsThatFit(here: readonly Stored[], { owner, stored, hasStore, isNarrow }: Plan): Stored[] {
+  const listed = here.filter(({ isOwn, kind }) => isOwn || (kind !== 'unnamed' && !isNarrow) || !owner);
+  const stranded = stored.filter((item) => isStranded(item, stored));
+  const telling = [
+    ...listed.filter(({ kind }) => kind === 'missing'),
+    ...listed.filter((item) => stranded.includes(item)).slice(0, 1),
+    ...listed.filter((item) => stranded.some((old) => isSuccessor(item, old))),
+  ];
+  const kept = [...new Set([...telling, ...listed])].slice(0, hasStore ? 1 : 2);
+  return listed.filter((item) => kept.includes(item));
 }
 
 function diskOf(items: readonly Stored[], unlisted: number, colour: number | undefined, plan: Plan): Shape[] {

@@ -3,7 +3,7 @@ import type { TaskView } from '../../../../lab/index.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { FastEvent } from '../../map/model/picture.ts';
-import { isFresh, isLeftBehind, isSuccessor, type Stored } from './disk.ts';
+import { isFresh, isStranded, isSuccessor, type Stored } from './disk.ts';
 import { isSame, referencesOf, type DataScene, type Owner, type Words } from './owners.ts';
 
 export interface Delivery extends DeliveredFile {
@@ -50,7 +50,7 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
 
   const rotation = newest && rotationOf(owner, deliveries, w);
   if (rotation) return rotation;
-  const left = own.find((item) => isLeftBehind(item, stored) && item.content!.count > 0);
+  const left = own.find((item) => isStranded(item, stored));
   const successor = left && stored.find((other) => isSuccessor(other, left));
   if (newest && formerOf(newest.task, scene))
     return fill(left ? says.followedAlone[newest.kind] : says.followed[newest.kind], {

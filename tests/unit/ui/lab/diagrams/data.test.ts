@@ -103,3 +103,18 @@ test("a database's new volume isn't mistaken for a copy, although the database f
   );
   expect((await swarm.picture('data')).sentence).toContain('is a new volume that started empty');
 });
+
+test('a crowded disk still shows the volume whose files were left behind', async () => {
+  await create('--secret password --mount source=orders,target=/wrong --mount target=/data');
+  await swarm.run('docker exec $(docker ps -q) touch /data/memo', first);
+  await swarm.run('docker service update -q --force db');
+  const picture = await swarm.picture('data');
+  expect(picture.sentence).toContain('The old files are left behind');
+  expect(wordsIn(picture, first)).toEqual(expect.arrayContaining(['left behind, holds memo', '+2 more']));
+});
+
+test('a crowded disk still shows the path that is missing', async () => {
+  await create('--secret password --mount source=orders,target=/data');
+  await swarm.run('docker service update -d --mount-add type=bind,source=/srv/site,target=/site db; sleep 20');
+  expect(wordsIn(await swarm.picture('data'), first)).toContain('not on this host');
+});
