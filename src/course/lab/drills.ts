@@ -13,7 +13,11 @@ const event = z.strictObject({
   power: z.enum(['on', 'off']).optional().describe("Switches a host's power."),
   host: z.string().optional().describe('The host for `power`.'),
   run: z.string().min(1).optional().describe('A command that has to succeed. It runs on the first manager that is up.'),
-  within: duration.optional().describe('For how long the command is tried again while it fails.'),
+  within: duration
+    .optional()
+    .describe(
+      'For how long the command is tried again while it fails. The replay shows the last line that it printed.',
+    ),
   timeout: duration.optional().describe('How long one run of the command may take. Default: `3m`.'),
   wait: duration.optional().describe('The time until the next event.'),
 });

@@ -17,7 +17,7 @@ const usualTimeout: Micros = 180 * second;
 const retryEvery: Micros = 5 * second;
 
 type Failure = Omit<NonNullable<DrillView['end']>, 'at'>;
-type CommandError = Omit<NonNullable<DrillView['failed']>, 'title'>;
+type Outcome = Omit<NonNullable<DrillView['failed']>, 'title'>;
 
 /** Carries out a drill in a lab. Its customers take the place of the lab's visitors. */
 export class DrillRun {
@@ -56,10 +56,10 @@ export class DrillRun {
     if (failure) return end(failure);
 
     const customers = send(new Customers(clock, drill, (tally) => this.#update(tally)));
-    this.#update({ openedAt: clock.now });
+    this.#update({ openedAt: clock.now, output: undefined });
     yield* sleep(clock, leadIn);
     for (const event of drill.events) {
-      this.#update({ event: event.title });
+      this.#update({ event: event.title, output: undefined });
       if (!(yield* this.#stage(event))) break;
     }
     end(yield* this.#lastingFailure(customers, chances.closing));
@@ -87,30 +87,31 @@ export class DrillRun {
     return !error;
   }
 
-  *#keepTrying(command: string, span: Micros, timeout: Micros): Co<CommandError | undefined> {
+  /** Returns undefined once the command succeeds, or else the outcome of its last attempt. */
+  *#keepTrying(command: string, span: Micros, timeout: Micros): Co<Outcome | undefined> {
     const { clock } = this.#cluster;
     const deadline = clock.now + span;
     for (;;) {
-      const error = yield* this.#errorOf(command, timeout);
-      if (!error || clock.now >= deadline) return error;
+      const { hasSucceeded, ...outcome } = yield* this.#attempt(command, timeout);
+      if (span > 0) this.#update({ output: outcome.output });
+      if (hasSucceeded) return undefined;
+      if (clock.now >= deadline) return outcome;
       yield* this.#wait(retryEvery);
     }
   }
 
-  /** Runs a command. Returns undefined if it succeeds. */
-  *#errorOf(command: string, timeout: Micros): Co<CommandError | undefined> {
+  *#attempt(command: string, timeout: Micros): Co<Outcome & { hasSucceeded: boolean }> {
     const { clock, machines } = this.#cluster;
     const up = [...machines.values()].filter(({ host }) => host.powered);
     const machine = up.find(({ engine }) => engine.running && engine.member.isManager) ?? up[0];
-    if (!machine) return { output: '' };
+    if (!machine) return { hasSucceeded: false, output: '' };
     const execution = execute(machine.host, command);
     const deadline = clock.now + timeout;
     while (execution.exit === undefined && clock.now < deadline) yield* this.#wait(second);
     const { exit, stdout, stderr } = execution;
-    if (exit === 0) return undefined;
     if (exit === undefined) execution.signal('SIGKILL');
     const output = (stderr.trim() || stdout.trim()).split('\n').at(-1)!.slice(0, 300);
-    return { output, ...(exit === undefined && { timeout }) };
+    return { hasSucceeded: exit === 0, output, ...(exit === undefined && { timeout }) };
   }
 
   /** Visitors would otherwise go to rest during a long drill. */

@@ -47,6 +47,8 @@ export interface DrillView extends Tally {
   readonly openedAt?: Micros;
   /** The title of the latest event since then. */
   readonly event?: DrillEvent['title'];
+  /** If that event tries a command until it succeeds, the last line that its latest attempt printed. */
+  readonly output?: string | undefined;
   /**
    * The event whose command failed, with the last line that it printed, and its time limit if it ran into that. No later
    * event takes place.

@@ -54,6 +54,24 @@ test('a drill spares the lab, replays as it ran, and is outdated by a change', {
   expect(lab.tracker.standing.verdicts[1]).toMatchObject({ met: false, isOutdated: true });
 });
 
+test("a drill shows the latest output of a command that it's waiting for", async () => {
+  const lesson = named('shop-servers');
+  const { lab } = await labAt(lesson, lesson.steps[0]!);
+  const title = { en: 'Counting', ko: '세는 중' };
+  const events = [
+    { title, run: 'echo >> tries; wc -l < tries; test $(wc -l < tries) = 3', within: 60 * second, wait: 2 * second },
+    { title, run: 'echo noise', wait: 2 * second },
+  ];
+  lab.input({ type: 'drill', drill: { ...drillOf(lesson.steps[0]!.checks[1]!)!, before: [], events } });
+  const shown: (string | undefined)[] = [];
+  while (!lab.view().drill?.end) {
+    const output = lab.view().drill?.output;
+    if (output !== shown.at(-1)) shown.push(output);
+    await advanceTo(lab, lab.now + second);
+  }
+  expect(shown).toEqual(['1', '2', '3', undefined]);
+});
+
 test('a shop that relies on things made by hand runs on hosts that have nothing', { tags: 'slow' }, async () => {
   const lesson = named('shop-orders');
   const step = lesson.steps[0]!;

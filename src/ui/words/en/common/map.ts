@@ -119,6 +119,7 @@ export const map = {
     calm: 'Customers are shopping',
     over: 'The test is over',
     noticed: '{n} of {all} {all|customer|customers} noticed',
+    missing: '{n} of {all} {all|order|orders} missing',
     lost: '{n} of {all} {all|order|orders} lost',
     unknown: 'orders out of reach',
   },
