@@ -58,8 +58,14 @@ steps:
           before: *deploy
           events:
             - title: { en: No alert fires while all is well, ko: 정상일 때는 알림이 울리지 않아요 }
-              run: sleep 20; curl -sS -m 5 127.0.0.1:9090/api/v1/alerts | grep success | grep -qv '"state":"firing"'
+              run: |
+                sleep 20
+                alerts=$(curl -fsS -m 5 127.0.0.1:9090/api/v1/alerts | grep success) || exit
+                states=$(echo "$alerts" | grep -o '"state":"[a-z]*"' | cut -d'"' -f4 | sort -u | xargs)
+                echo "alerts: ${states:-none}"
+                echo "$states" | grep -qv firing
               within: 1m
+              wait: 5s
             - title: { en: The database stops, ko: 데이터베이스가 멈춰요 }
               run: docker service scale --detach shop_db=0
               wait: 5s
@@ -69,10 +75,15 @@ steps:
                 echo "alerts: ${states:-none}"
                 echo "$states" | grep -q firing
               within: 2m
+              wait: 15s
             - title: { en: The database starts again, ko: 데이터베이스가 다시 시작돼요 }
               run: docker service scale shop_db=1
             - title: { en: The alert clears, ko: 알림이 해제돼요 }
-              run: curl -sS -m 5 127.0.0.1:9090/api/v1/alerts | grep success | grep -qv '"state":"firing"'
+              run: |
+                alerts=$(curl -fsS -m 5 127.0.0.1:9090/api/v1/alerts | grep success) || exit
+                states=$(echo "$alerts" | grep -o '"state":"[a-z]*"' | cut -d'"' -f4 | sort -u | xargs)
+                echo "alerts: ${states:-none}"
+                echo "$states" | grep -qv firing
               within: 3m
     solution:
       - { file: /root/shop/stack.yml, from: alert/stack.yml }
@@ -95,6 +106,7 @@ steps:
           before: *deploy
           events:
             - title: { en: Customers shop for two minutes, ko: 고객들이 2분 동안 주문해요 }
+              run: docker stack services --format '{{.Name}} {{.Mode}} {{.Replicas}}' shop | grep -v ' replicated [0-9]*/0' | cut -d' ' -f1 > /tmp/services-before
               wait: 2m
             - title: { en: '`swarm-worker2` is lost along with its disk', ko: '`swarm-worker2`를 디스크와 함께 잃어요' }
               power: off
@@ -109,6 +121,10 @@ steps:
                   ko: 제약 조건이 `shop_db`를 새 볼륨이 있는 노드에 묶어 둬요,
                 }
               run: docker service inspect -f '{{json .Spec.TaskTemplate.Placement}}' shop_db | grep -q Constraints
+            - title: { en: The script leaves no service switched off, ko: 스크립트가 멈춘 서비스를 모두 다시 켜요 }
+              run: |
+                docker stack services --format '{{.Name}} {{.Mode}} {{.Replicas}}' shop | grep -v ' replicated [0-9]*/0' | cut -d' ' -f1 > /tmp/services-after
+                ! grep -vxFf /tmp/services-after /tmp/services-before
       - id: safe
         after: fire
         taughtIn: [overlay-networks, ingress]

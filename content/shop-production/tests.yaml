@@ -148,6 +148,18 @@ backup:
       message:
         en: 'This part failed: “A constraint keeps shop_db with its new volume”.'
         ko: '이 항목에서 실패했어요: “제약 조건이 shop_db를 새 볼륨이 있는 노드에 묶어 둬요”'
+    # The backups stay switched off
+    - actions:
+        - { file: /root/shop/stack.yml, from: backup/stack.yml }
+        - { file: /root/shop/backup.sh, from: backup/backup.sh }
+        - { file: /root/shop/restore.sh, from: backup/restore.sh }
+        - echo 'docker service scale -d shop_backup=0' >> shop/restore.sh
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: fire
+      message:
+        en: 'This part failed: “The script leaves no service switched off”. shop_backup'
+        ko: '이 항목에서 실패했어요: “스크립트가 멈춘 서비스를 모두 다시 켜요” shop_backup'
     # The payment service can reach the database again
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
