@@ -49,13 +49,14 @@ export const later = (view: View): View => ({ ...view, clock: { ...view.clock, n
 const isUpdating = ({ update }: ServiceView): boolean => /^(updating|rollback_started)$/.test(update?.state ?? '');
 
 /**
- * Whether tasks of the current spec cannot start: one was rejected, or a slot failed twice. A single failure may be an
- * accident.
+ * Whether tasks of the current spec cannot start: one was rejected or has paused the update, or a slot failed twice. Any
+ * other single failure may be an accident.
  */
-function isBroken({ id }: ServiceView, tasks: readonly TaskView[]): boolean {
+function isBroken({ id, update }: ServiceView, tasks: readonly TaskView[]): boolean {
   const ended = tasks.filter(
     (task) => task.serviceId === id && task.upToDate && /^(rejected|failed)$/.test(task.state),
   );
+  if (ended.length > 0 && update?.state.endsWith('paused')) return true;
   const slots = ended.map((task) => `${task.slot} ${task.nodeId}`);
   return ended.some(({ state }) => state === 'rejected') || new Set(slots).size < slots.length;
 }

@@ -65,6 +65,15 @@ describe('whether waiting can meet a goal', () => {
       view({ services: web, tasks: [...begun, { ...rejected, id: 'old' }] }),
     ],
     [
+      'an update that a failed task has paused',
+      false,
+      conv('web', 2),
+      view({
+        services: [service('web', { desired: 2, update: { ...updating, state: 'paused' } })],
+        tasks: [...begun, { ...rejected, id: 'old', state: 'failed' }],
+      }),
+    ],
+    [
       'a node that nobody starts',
       false,
       conv('web', 2),
