@@ -70,16 +70,27 @@ const onWorker = text(
 /** The IP address at the start of `ADDRESS[:PORT]`; empty for a name. */
 const addressIn = (value = ''): string => /^\d+(?:\.\d+){3}/.exec(value)?.[0] ?? '';
 
+/** The host with an address, if it's in no swarm yet. */
+const freeHostAt = (address: string, view: View | undefined): string | undefined =>
+  Object.values(view?.hosts ?? {}).find((host) => host.address === address && host.swarm.state === 'inactive')?.name;
+
+/** The leader of a swarm that advertises an address other than its own, with both addresses. */
+function misaddressed(view: View | undefined) {
+  const { leader = '', nodes = {}, services = {} } = view?.swarm ?? {};
+  const { hostname: holder = '', advertisedAddress: wrong = '' } = nodes[leader] ?? {};
+  const meant = view?.hosts[holder]?.address ?? wrong;
+  // Leaving would throw away any services.
+  return !wrong || meant === wrong || Object.keys(services).length > 0 ? undefined : { holder, wrong, meant };
+}
+
 export const membershipRules: readonly Rule[] = [
   {
     rule: 'init-on-another-host',
     docker: ['swarm init'],
     output: /Swarm initialized/,
     values: (_, { host, view, docker }) => {
-      const advertised = addressIn(docker!.value('--advertise-addr'));
-      const holder = Object.values(view?.hosts ?? {}).find(({ address }) => address === advertised);
-      const isMeant = holder && holder.name !== host && holder.swarm.state === 'inactive';
-      return isMeant && !docker!.has('--force-new-cluster') ? { host, holder: holder.name } : undefined;
+      const holder = freeHostAt(addressIn(docker!.value('--advertise-addr')), view);
+      return holder && holder !== host && !docker!.has('--force-new-cluster') ? { host, holder } : undefined;
     },
     message: text(
       '입력한 주소는 {holder}의 것인데 {host}에서 실행했어요. 여기서 `docker swarm leave --force`를 실행한 뒤 {holder} 탭에서 다시 하세요.',
@@ -120,16 +131,24 @@ export const membershipRules: readonly Rule[] = [
     ),
   },
   {
+    rule: 'swarm-on-another-host',
+    docker: ['swarm init'],
+    output: alreadyMember,
+    values: (_, { host, view }) => {
+      const swarm = misaddressed(view);
+      const holder = swarm?.holder === host ? freeHostAt(swarm.wrong, view) : undefined;
+      return holder ? { host, holder } : undefined;
+    },
+    message: text(
+      '{host}에는 {holder}의 주소로 만든 스웜이 남아 있어요. 여기서 `docker swarm leave --force`를 실행한 뒤 {holder} 탭에서 다시 하세요.',
+      '{host} still has the swarm that you created with the address of {holder}. Run `docker swarm leave --force` here, then try again in the {holder} tab.',
+    ),
+  },
+  {
     rule: 'swarm-at-wrong-address',
     docker: ['swarm init', 'swarm join'],
     output: /Timeout was reached before node joined|already part of a swarm/,
-    values: (_, { view }) => {
-      const { leader = '', nodes = {}, services = {} } = view?.swarm ?? {};
-      const { hostname: holder = '', advertisedAddress: wrong = '' } = nodes[leader] ?? {};
-      const meant = view?.hosts[holder]?.address ?? wrong;
-      // Leaving would throw away any services.
-      return !wrong || meant === wrong || Object.keys(services).length > 0 ? undefined : { holder, wrong, meant };
-    },
+    values: (_, { view }) => misaddressed(view),
     message: text(
       '스웜을 틀린 주소({wrong})로 만들어서 아무도 참가할 수 없어요. 참가하려던 호스트와 {holder} 양쪽에서 `docker swarm leave --force`를 실행하고, 올바른 주소({meant})로 다시 만드세요.',
       'The swarm was created with the wrong address, {wrong}, so nobody can join. Run `docker swarm leave --force` on {holder} and on any host that has tried, then create it again with {meant}.',

@@ -72,6 +72,19 @@ export const orderRules: readonly Rule[] = [
     ),
   },
   {
+    rule: 'tag-as-command',
+    docker: starters,
+    values: (_, { docker }) => {
+      const [image = '', tag = ''] = [...docker!.operands, ...docker!.process];
+      const isTag = knownImage(image) && !image.includes(':') && /^(?:latest|v?\d+(?:\.\d+)*(?:-[\w.]+)?)$/.test(tag);
+      return isTag ? { wrong: `\`${tag}\``, meant: `\`${image}:${tag}\`` } : undefined;
+    },
+    message: text(
+      'Docker는 {wrong|을/를} 컨테이너가 실행할 명령으로 읽었어요. 이미지와 태그는 {meant}처럼 콜론으로 이어 쓰세요.',
+      "Docker read {wrong} as the container's command. Join the image and its tag with a colon: {meant}.",
+    ),
+  },
+  {
     rule: 'blank-in-image',
     command: /--image[ =](?<image>[\w./-]+):? +(?<tag>\d[\w.-]*) /,
     output: /requires 1 argument/,

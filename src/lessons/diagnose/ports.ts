@@ -33,8 +33,17 @@ export const portRules: readonly Rule[] = [
   },
   {
     rule: 'port-busy',
-    output: /:(?<port>\d+) failed: port is already allocated|:(?<other>\d+): bind: address already in use/,
-    values: ({ port, other }, { host }) => ({ host, port: port ?? other ?? '' }),
+    output: /:(?<port>\d+) failed: port is already allocated/,
+    values: ({ port = '' }, { host }) => ({ host, port }),
+    message: text(
+      '{host}의 {port}번 포트는 다른 컨테이너가 쓰고 있어요. `docker ps`로 찾아서 잘못 띄운 것이면 `docker rm -f`로 지우고, 아니면 다른 포트를 고르세요.',
+      'Another container has port {port} on {host}. Find it with `docker ps`. If you started it by mistake, remove it with `docker rm -f`, or else choose a different port.',
+    ),
+  },
+  {
+    rule: 'port-busy',
+    output: /:(?<port>\d+): bind: address already in use/,
+    values: ({ port = '' }, { host }) => ({ host, port }),
     message: text(
       '{host}에서 {port}번 포트를 이미 쓰고 있어요. 다른 포트를 고르세요.',
       'Port {port} is already in use on {host}. Choose a different one.',

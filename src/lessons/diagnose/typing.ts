@@ -48,6 +48,15 @@ export const typingRules: readonly Rule[] = [
   },
   { rule: 'prompt-pasted', command: /^[#$>] *(?:sudo |docker |curl )/, message: promptMessage },
   {
+    rule: 'semicolon-for-colon',
+    command: / (?:-p|--publish(?:-add)?)[ =](?<published>\d+);(?<target>\d+)\b/,
+    values: ({ published = '', target = '' }) => ({ typed: `\`${published}:${target}\`` }),
+    message: {
+      ko: '세미콜론(`;`)을 쓰면 명령이 거기서 끝나요. 두 포트는 {typed}처럼 콜론으로 이어 쓰세요.',
+      en: 'A semicolon ends the command. Join the two ports with a colon: {typed}.',
+    },
+  },
+  {
     rule: 'line-split',
     // An option, a join token, an image with its tag, an address with its port, or an operator of the shell.
     command: /^(?<start>--?[a-z][\w-]*|SWMTKN|[\w][\w./:-]*:\w[\w.-]*(?= |$)|&&?|\|\|?)/,

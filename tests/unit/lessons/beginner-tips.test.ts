@@ -18,6 +18,10 @@ test.each([
   ['docker exec touch note', /container's name first/],
   ['curl -m 1 localhost 8080', /`localhost:8080`/],
   ['docker service ㅣㄴ', /Korean\? This looks like `ls`/],
+  ['docker run -d nginx 1.25', /`nginx:1\.25`/],
+  ['docker run -d demo/web 1.1', /`demo\/web:1\.1`/],
+  ['docker run -d -p 9000;80 nginx', /`9000:80`/],
+  ['docker run -d --name other -p 8080:80 nginx', /`docker ps`.*`docker rm -f`/],
   ['docker run -d -p 80:9000 nginx', /`-p 9000:80`/],
   ['docker run -d demo/web:1.1 -e MODE=live', /Put `-e` before the image/],
   ['docker run -d -e postgres_password=tea postgres', /`POSTGRES_PASSWORD`/],
@@ -39,4 +43,14 @@ test('a join that fails because the manager advertises a wrong address says so',
   const join = `docker swarm join --token ${lab.view().swarm!.workerToken} 192.168.99.101:2377`;
   expect(await tipFor(lab, 'docker swarm init --advertise-addr 192.168.99.101')).toContain('wrong address');
   expect(await tipFor(lab, join, 'swarm-worker1')).toContain('wrong address');
+});
+
+test('a swarm that was created in the wrong tab is not rebuilt there', async () => {
+  const lab = newLab();
+  await runCommand(lab, 'swarm-worker1', 'docker swarm init --advertise-addr 192.168.99.101');
+  expect(await tipFor(lab, 'docker swarm init', 'swarm-worker1')).toMatch(/again in the `?swarm-manager`? tab/);
+});
+
+test("a number after the image isn't taken for a tag if the image already has one", async () => {
+  expect(await tipFor(newLab(), 'docker run -d nginx:1.25 1.25')).toBeUndefined();
 });
