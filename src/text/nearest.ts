@@ -22,6 +22,9 @@ export function editDistance(typed: string, known: string, { prefix = false } = 
 const partsOf = (name: string): string[] => name.toLowerCase().split(/[-_.\s]/);
 const lettersOf = (name: string): string => partsOf(name).join('');
 
+/** Whether two names differ in nothing but case and separators, such as `Global-web` and `global_web`. */
+export const hasSameLetters = (name: string, other: string): boolean => lettersOf(name) === lettersOf(other);
+
 const sorted = (letters: string): string => [...letters].sort().join('');
 
 /** The right letters in a wrong order, as in "odkcer", are closer than any other typo. */

@@ -1,5 +1,6 @@
 import { text } from '../../../i18n/text.ts';
 import type { ContainerView } from '../../../lab/index.ts';
+import { hasSameLetters } from '../../../text/nearest.ts';
 import { defineCheck } from '../define.ts';
 import { met, sentence, unmet } from '../predicate.ts';
 import { runningContainers } from '../shared/lookup.ts';
@@ -84,6 +85,14 @@ export const containerHost = defineCheck('container.host', {
       '{host}에서 실행 중인 {container} 컨테이너가 없어요.',
       'No container named {container} is running on {host}.',
     ),
+    containerElsewhere: text(
+      '{container} 컨테이너가 {host|이/가} 아니라 {have}에서 실행 중이에요.',
+      '{container} is running on {have}, not on {host}.',
+    ),
+    containerMisnamed: text(
+      '컨테이너 이름이 {have|이에요/예요}. {container|이어야/여야} 해요.',
+      'The container is named {have}, but it should be {container}.',
+    ),
     containerStopped: text(
       '{container} 컨테이너가 멈춰 있어요. 로그에서 이유를 찾아보세요.',
       'The container {container} has stopped. Its logs may say why.',
@@ -93,9 +102,15 @@ export const containerHost = defineCheck('container.host', {
     goal: sentence(goals.containerExists, { container, host }),
     judge: (now) => {
       const isIt = (each: ContainerView): boolean => each.host === host && each.name === container;
-      if (runningContainers(now).some(isIt)) return met;
-      const hasStopped = Object.values(now.containers).find(isIt)?.state === 'exited';
-      return unmet(hasStopped ? messages.containerStopped : messages.noContainer, { host, container });
+      const running = runningContainers(now);
+      if (running.some(isIt)) return met;
+      if (Object.values(now.containers).find(isIt)?.state === 'exited')
+        return unmet(messages.containerStopped, { host, container });
+      const misnamed = running.find((each) => each.host === host && hasSameLetters(each.name, container));
+      if (misnamed) return unmet(messages.containerMisnamed, { container, have: misnamed.name });
+      const elsewhere = running.find(({ name }) => name === container);
+      if (elsewhere) return unmet(messages.containerElsewhere, { host, container, have: elsewhere.host });
+      return unmet(messages.noContainer, { host, container });
     },
   }),
 });

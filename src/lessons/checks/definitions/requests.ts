@@ -14,7 +14,7 @@ import {
   senderOf,
   watchRequests,
 } from '../shared/requests.ts';
-import { sharedMessages, tooFewAnswered } from '../shared/sentences.ts';
+import { missingService, sharedMessages, tooFewAnswered } from '../shared/sentences.ts';
 
 /* Checks on which tasks have answered requests during the step, and with what. Visitors don't count. */
 
@@ -193,7 +193,7 @@ export const everyTaskAnswered = defineCheck('requests.every-task', {
       (each, now) =>
         senderOf(each, now) === monitor && responderOf(each, now) === service && `${each.to} ${each.taskId}`,
       (pairs, now) => {
-        if (!serviceNamed(now, service)) return unmet(sharedMessages.missing, { service });
+        if (!serviceNamed(now, service)) return missingService(now, service);
         const tasks = runningTasks(now, service).map(({ id }) => id);
         const asked = [...pairs].map((pair) => pair.split(' ')).filter(([, id = '']) => tasks.includes(id));
         // Several requests to the address that the tasks share don't count.

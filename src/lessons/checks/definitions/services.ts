@@ -5,7 +5,7 @@ import { met, sentence, unmet } from '../predicate.ts';
 import { convergence, convergenceMessages } from '../shared/convergence.ts';
 import { serviceNamed, servicesOf, tasksOf } from '../shared/lookup.ts';
 import { countRunning, hasConverged, hasLine, lacksLine, listServices } from '../shared/real-swarm.ts';
-import { sharedMessages, withService } from '../shared/sentences.ts';
+import { missingService, sharedMessages, withService } from '../shared/sentences.ts';
 import { tasksRunning } from './tasks.ts';
 
 /* Checks on whether a service exists and has converged. */
@@ -20,10 +20,10 @@ export const serviceExists = defineCheck('service.exists', {
   messages: { present: text('{service} 서비스가 아직 있어요.', 'The {service} service still exists.') },
   create: ({ goals, messages }, service, exists) => ({
     goal: sentence(exists ? goals.serviceExists : goals.serviceGone, { service }),
-    judge: (now) =>
-      !!serviceNamed(now, service) === exists
-        ? met
-        : unmet(exists ? sharedMessages.missing : messages.present, { service }),
+    judge: (now) => {
+      if (!!serviceNamed(now, service) === exists) return met;
+      return exists ? missingService(now, service) : unmet(messages.present, { service });
+    },
     onRealSwarm: (exists ? hasLine : lacksLine)(listServices('{{.Name}}'), `^${service}$`),
   }),
 });

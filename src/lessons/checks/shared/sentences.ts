@@ -1,11 +1,16 @@
 import { say, text, type Text, type Values } from '../../../i18n/text.ts';
 import type { ServiceView, View } from '../../../lab/index.ts';
+import { hasSameLetters } from '../../../text/nearest.ts';
 import { sentence, unmet, type Compared, type Comparison, type Judgement } from '../predicate.ts';
-import { serviceNamed } from './lookup.ts';
+import { serviceNamed, servicesOf } from './lookup.ts';
 
 /** The messages that checks of several topics give. */
 export const sharedMessages = {
   missing: text('{service} 서비스가 없어요.', "There's no service named {service}."),
+  serviceMisnamed: text(
+    '서비스 이름이 {have|이에요/예요}. {service|이어야/여야} 해요.',
+    'The service is named {have}, but it should be {service}.',
+  ),
   noNode: text('{host|이/가} 아직 스웜에 참가하지 않았어요.', "{host} hasn't joined the swarm yet."),
   noLeader: text('지금은 스웜에 리더가 없어요.', 'The swarm has no leader right now.'),
   desired: text(
@@ -90,12 +95,18 @@ export function countGoal(
   return sentence(wordings[wanted[0]] || wordings.other, { ...values, n: wanted[1], bound: boundOf(wanted) });
 }
 
+/** The service doesn't exist. If the learner has only got the case or a separator of its name wrong, it says so. */
+export function missingService(now: View, service: string): Judgement {
+  const have = servicesOf(now).find(({ name }) => hasSameLetters(name, service))?.name;
+  return have ? unmet(sharedMessages.serviceMisnamed, { service, have }) : unmet(sharedMessages.missing, { service });
+}
+
 /** A judge that says so while the service is missing. */
 export const withService =
   (service: string, judge: (found: ServiceView, now: View) => Judgement) =>
   (now: View): Judgement => {
     const found = serviceNamed(now, service);
-    return found ? judge(found, now) : unmet(sharedMessages.missing, { service });
+    return found ? judge(found, now) : missingService(now, service);
   };
 
 /** The service doesn't run the right number of tasks. */

@@ -39,3 +39,21 @@ test('requests.answered-by tells a request that got no answer from one that was 
     ),
   ).toEqual(["`client` hasn't sent a request to `api` yet.", "`client`'s request to `api` got no answer.", 'met']);
 });
+
+test('a missing service is told apart from one whose name differs only in case or separators', async () => {
+  const commands = ['global_web2', 'Global-web'].map((name) => `docker service create -d --name ${name} nginx`);
+  for (const check of ['{ service: global_web }', '{ service: global_web, mode: global }'])
+    expect(await judgeAfterEach(check, ...commands)).toEqual([
+      "There's no service named `global_web`.",
+      'The service is named `Global-web`, but it should be `global_web`.',
+    ]);
+});
+
+test('container.host points to a container on another host, or with almost the right name', async () => {
+  expect(await judgeAfterEach('{ container: web, host: swarm-worker1 }', 'docker run -d --name web nginx')).toEqual([
+    '`web` is running on `swarm-manager`, not on `swarm-worker1`.',
+  ]);
+  expect(await judgeAfterEach('{ container: web, host: swarm-manager }', 'docker run -d --name Web nginx')).toEqual([
+    'The container is named `Web`, but it should be `web`.',
+  ]);
+});
