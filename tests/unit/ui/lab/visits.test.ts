@@ -53,6 +53,20 @@ test('an update turns the earlier answers hollow, and a rollback turns them soli
   expect(strip(lab)).toBe('#xox#');
 });
 
+test('the answers of a standalone container turn hollow once another version has replaced it', async () => {
+  const lab = createLab(headerOf(topologyOf({ nodes: 1, managers: 1, swarm: false }), 'visits'));
+  await docker(lab, 'run -d --name shop -p 8080:80 demo/web:1.0');
+  await wait(lab, 2);
+  lab.input({ type: 'visitors', port: 8080 });
+  await wait(lab, 2);
+  await docker(lab, 'rm -f shop');
+  await wait(lab, 2);
+  expect(strip(lab)).toBe('#x');
+  await docker(lab, 'run -d --name shop -p 8080:80 demo/web:1.1');
+  await wait(lab, 3);
+  expect(strip(lab)).toBe('ox#');
+});
+
 test('tasks of the same image are told apart as old and new', async () => {
   const lab = await visitedShop(1);
   await docker(lab, 'service update -q --force shop');

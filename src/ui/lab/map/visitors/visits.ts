@@ -15,7 +15,7 @@ export interface Version {
   readonly serviceId: string | undefined;
   /** The name of its service; undefined for a standalone container. */
   readonly service: string | undefined;
-  /** Whether the service has moved on to another spec. */
+  /** Whether the service has moved on to another spec, or the standalone container to another tag. */
   readonly isOld: boolean;
   /** The tasks or standalone containers that answered, once for each request. */
   readonly answeredBy: string[];
@@ -38,8 +38,19 @@ export function taskAt({ swarm }: View, { taskId, address }: VisitStop): TaskVie
   return Object.values(swarm?.tasks ?? {}).find(hasAddress);
 }
 
+/** Whether the standalone container at a stop is gone, and its host runs another tag of the same image. */
+function hasSuccessor(view: View, stop: VisitStop): boolean {
+  if (stop.taskId || containerAt(view, stop)) return false;
+  const { repository } = shortImageName(stop.image ?? '');
+  return Object.values(view.containers).some(
+    ({ taskId, state, host, image }) =>
+      !taskId && state === 'running' && host === stop.host && shortImageName(image).repository === repository,
+  );
+}
+
 function versionOf(view: View, { stops }: VisitView): Omit<Version, 'answeredBy'> {
-  const { image = '', service: name, taskId = '' } = stops.at(-1) ?? {};
+  const stop = stops.at(-1);
+  const { image = '', service: name, taskId = '' } = stop ?? {};
   const service = Object.values(view.swarm?.services ?? {}).find((each) => each.name === name);
   const task = view.swarm?.tasks[taskId];
   const { repository, tag } = shortImageName(image);
@@ -50,7 +61,7 @@ function versionOf(view: View, { stops }: VisitView): Omit<Version, 'answeredBy'
     name: tag === ':latest' || tag === '' ? repository : tag.slice(1),
     serviceId: service?.id,
     service: name,
-    isOld: isReplaced === true || wanted !== image,
+    isOld: isReplaced === true || wanted !== image || (stop !== undefined && hasSuccessor(view, stop)),
   };
 }
 
