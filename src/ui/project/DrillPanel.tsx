@@ -112,7 +112,7 @@ function Row(props: { row: Requirement; linkTo: LinkTo; children: ComponentChild
   const { words, state, reason, taughtIn, run } = row;
   const { locale, t } = useLab();
   const w = projectWords[locale];
-  const links = state === 'failed' ? taughtIn.flatMap((id) => linkTo(id) ?? []) : [];
+  const links = taughtIn.flatMap((id) => linkTo(id) ?? []);
   return (
     <li class={state === 'met' ? 'ok' : 'no'} data-state={state}>
       <Icon name={icons[state]} size={14} />

@@ -11,6 +11,7 @@ export interface Requirement {
   /** A check that doesn't hold is `open` until the learner has run the test. */
   readonly state: 'met' | 'open' | 'failed';
   readonly reason?: string | undefined;
+  /** The lessons to offer below a failure. Failures in a row that share them have them once, below the last. */
   readonly taughtIn: readonly string[];
   /** Set for a drill that has got as far as counting customers, and so can be watched. */
   readonly run?: { readonly drill: Drill; readonly report: DrillReport } | undefined;
@@ -24,20 +25,22 @@ export function requirementsOf(
 ): Requirement[] {
   const isTested = verdicts.some(({ result }) => result?.drill);
   const reasons = verdicts.map(({ message }) => (isTested && message ? checkText(message, locale) : undefined));
-  return checks.map((check, i) => {
+  const rows = checks.map((check, i): Requirement => {
     const { met, result, isOutdated } = verdicts[i] ?? {};
     const [drill, report] = [drillOf(check), result?.drill];
     const run = drill && report?.openedAt !== undefined && report.end ? { drill, report } : undefined;
     // One fault, such as a file that can't be deployed, may keep all drills from starting.
     const isRepeated = report && (isOutdated || !run) && reasons.indexOf(reasons[i]) < i;
+    const state = met ? 'met' : isTested && !isOutdated && !isRepeated ? 'failed' : 'open';
     return {
       words: words[i] ?? '',
-      state: met ? 'met' : isTested && !isOutdated && !isRepeated ? 'failed' : 'open',
+      state,
       reason: isRepeated ? undefined : reasons[i],
-      taughtIn: report?.failed && !run ? [] : (check.taughtIn ?? []),
+      taughtIn: state !== 'failed' || (report?.failed && !run) ? [] : (check.taughtIn ?? []),
       run,
     };
   });
+  return rows.map((row, i) => (row.taughtIn.join() === rows[i + 1]?.taughtIn.join() ? { ...row, taughtIn: [] } : row));
 }
 
 /** The drill to play without being asked: after the first test, one that failed, and after a pass, the first. */

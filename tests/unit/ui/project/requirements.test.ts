@@ -27,3 +27,12 @@ test('only the first failure and a pass are played without being asked for', () 
   expect(drillToPlay(rowsOf(passed, failed, failed), false)).toBeUndefined();
   expect(drillToPlay(rowsOf(passed, passed, passed), false)?.words).toBe('good');
 });
+
+test('failures in a row that lead to the same lessons list them once, at the end', async () => {
+  const [servers] = (await readLesson('shop-servers')).steps;
+  const [passed, failed] = [verdict(true, { openedAt: 1 }), verdict(false, { openedAt: 1 })];
+  const linkCounts = (...drills: Judgement[]) =>
+    requirementsOf(servers!, [], [{ met: true }, ...drills], 'en').map(({ taughtIn }) => taughtIn.length);
+  expect(linkCounts(failed, failed, failed)).toEqual([0, 0, 0, 3]);
+  expect(linkCounts(failed, passed, failed)).toEqual([0, 3, 0, 3]);
+});
