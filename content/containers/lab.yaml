@@ -58,8 +58,9 @@ steps:
       - { shop: forum, 9000: 7000 }
       - { shop: admin, 9000: 5000, live: test }
     setup:
-      - docker run -d --name shop -p 9000:80 demo/web:1.0
+      # Otherwise the first visitor would arrive just before the app listens.
       - visitors: 9000
+      - docker run -d --name shop -p 9000:80 demo/web:1.0
     checks:
       - { container: shop, host: swarm-manager }
       - { id: version, run: 'curl -s localhost:9000', prints: web 1.1 }
