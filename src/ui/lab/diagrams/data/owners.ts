@@ -64,7 +64,16 @@ export function ownersOf({ view, hosts, subject }: Scene): Owner[] {
 /** Otherwise it only has the unnamed volumes that its image asks for. */
 const isDeclared = ({ service, references }: Owner): boolean => references.length + mountsOf(service).length > 0;
 
-/** The one that was asked for, or else the one with the newest task. Data that only an image asks for comes last. */
+/** The oldest service that writes to a mount, which is a site's database rather than its backup. */
+const keeperOf = (owners: readonly Owner[]): Owner | undefined =>
+  owners
+    .filter(({ service }) => mountsOf(service).some(({ ReadOnly }) => !ReadOnly))
+    .toSorted((a, b) => a.service!.createdAt - b.service!.createdAt)[0];
+
+/**
+ * The one that was asked for. Otherwise it's the one that keeps the orders during a drill, or else the one with the newest
+ * task. Data that only an image asks for comes last.
+ */
 export function chosenOf(owners: readonly Owner[], { view, subject }: Scene): Owner | undefined {
   const tasks = Object.values(view.swarm?.tasks ?? {});
   // Restarts don't count, or a failing service would keep taking the picture over.
@@ -76,5 +85,5 @@ export function chosenOf(owners: readonly Owner[], { view, subject }: Scene): Ow
   };
   const isMeant = (owner: Owner): number => Number(!owner.service || isDeclared(owner));
   const [latest] = owners.toSorted((a, b) => isMeant(b) - isMeant(a) || timeOf(b) - timeOf(a));
-  return owners.find((owner) => owner.subject === subject) ?? latest;
+  return owners.find((owner) => owner.subject === subject) ?? (view.drill && keeperOf(owners)) ?? latest;
 }

@@ -118,3 +118,15 @@ test('a crowded disk still shows the path that is missing', async () => {
   await swarm.run('docker service update -d --mount-add type=bind,source=/srv/site,target=/site db; sleep 20');
   expect(wordsIn(await swarm.picture('data'), first)).toContain('not on this host');
 });
+
+test("a drill's replay is about the service that has kept data the longest", async () => {
+  await swarm.run('docker service create -q --name web --secret password nginx');
+  await create('--mount source=orders,target=/data');
+  await swarm.run('docker service create -q --name backup --mount source=dumps,target=/dumps nginx');
+  expect((await swarm.picture('data')).question?.name).toBe('backup');
+  await swarm.wait(1, {
+    type: 'drill',
+    drill: { port: 80, expect: 'Shop', orders: '/orders', before: [], events: [] },
+  });
+  expect((await swarm.picture('data')).question?.name).toBe('db');
+});
