@@ -5,7 +5,7 @@ import { execute } from '../run/exec.ts';
 import { Customers } from '../traffic/customers.ts';
 import { rethrow } from '../traffic/site-client.ts';
 import type { Visitors } from '../traffic/visitors.ts';
-import type { Drill, DrillEvent, DrillView } from './types.ts';
+import type { Drill, DrillEvent, DrillView, Tally } from './types.ts';
 
 /** A site works if it serves everyone for this long, which is enough for an order to reach each of several replicas. */
 const proofTime: Micros = 10 * second;
@@ -55,7 +55,9 @@ export class DrillRun {
     const failure = yield* this.#lastingFailure(send(new Customers(clock, drill)), chances.opening);
     if (failure) return end(failure);
 
-    const customers = send(new Customers(clock, drill, (tally) => this.#update(tally)));
+    const count = (tally: Tally, errorPage?: string): void =>
+      this.#update({ ...tally, ...(errorPage && { errorPage }) });
+    const customers = send(new Customers(clock, drill, count));
     this.#update({ openedAt: clock.now, output: undefined });
     yield* sleep(clock, leadIn);
     for (const event of drill.events) {

@@ -54,6 +54,8 @@ export interface DrillView extends Tally {
    * event takes place.
    */
   readonly failed?: { readonly title: DrillEvent['title']; readonly output: string; readonly timeout?: Micros };
+  /** What the latest error page that a customer got has said. */
+  readonly errorPage?: string;
   /** Set once the drill is over. `failure` is what customers still ran into, if anything, and `error` what the page said. */
   readonly end?: { readonly at: Micros; readonly failure?: string; readonly error?: string };
 }

@@ -19,6 +19,8 @@ function gistOf({ status, body }: HttpResponse): string {
   return (gist.startsWith(String(status)) ? gist : `${status} ${gist}`).slice(0, 200);
 }
 
+type OnChange = (tally: Tally, lastError: string | undefined) => void;
+
 /** Visitors who have come to buy. They mind which page they get, and some of them place an order. */
 export class Customers {
   tally: Tally = { customers: 0, noticed: 0, orders: 0, lost: 0 };
@@ -27,10 +29,10 @@ export class Customers {
   lastError: string | undefined;
   readonly #expect: string;
   readonly #ledger: Ledger;
-  readonly #onChange: ((tally: Tally) => void) | undefined;
+  readonly #onChange: OnChange | undefined;
   #losses: readonly number[] = [];
 
-  constructor(clock: Clock, { expect, orders }: Drill, onChange?: (tally: Tally) => void) {
+  constructor(clock: Clock, { expect, orders }: Drill, onChange?: OnChange) {
     this.#expect = expect;
     this.#ledger = new Ledger(clock, orders);
     this.#onChange = onChange;
@@ -52,7 +54,7 @@ export class Customers {
       orders: this.#ledger.size,
       lost: Math.max(0, ...this.#losses),
     };
-    this.#onChange?.(this.tally);
+    this.#onChange?.(this.tally, this.lastError);
     return failure;
   }
 }

@@ -2,8 +2,9 @@ import { text, type Text } from '../../../i18n/text.ts';
 import { designOf } from '../../../lab/drill/design.ts';
 import type { Drill, DrillView, Probe, ProbeResult, View } from '../../../lab/index.ts';
 import { second } from '../../../lab/time.ts';
-import { met, unmet, type Judgement, type Predicate } from '../predicate.ts';
+import { met, sentence, unmet, type Judgement, type Predicate } from '../predicate.ts';
 import { StepPolling } from '../shared/polling.ts';
+import { stuckMessages, stuckServices } from '../shared/stuck-services.ts';
 
 /** The most customers who may notice, and the most orders that may be lost. */
 export interface Allowance {
@@ -62,12 +63,21 @@ const messages = {
     '고객 {n}명이 오류를 겪었어요. {want}명 이하여야 해요.',
     '{n} {n|customer|customers} noticed, and the limit is {want}.',
   ),
+  drillLastErrorPage: text('마지막 오류 페이지: {have}', 'The last error page said: {have}'),
 };
 
-export const drillWords = { messages };
+export const drillWords = { messages: { ...messages, ...stuckMessages } };
+
+const inTurn = text('{first} {next}', '{first} {next}');
+
+/** Adds sentences to the message of a failure. Each keeps its template, which a course may have translated. */
+function withCauses(verdict: Judgement, causes: readonly Text[]): Judgement {
+  if (!verdict.message) return verdict;
+  return { ...verdict, message: causes.reduce((first, next) => sentence(inTurn, { first, next }), verdict.message) };
+}
 
 function verdictOn(report: DrillView, { port, expect }: Drill, allowed: Allowance): Judgement {
-  const { end, failed, openedAt, lost, noticed } = report;
+  const { end, failed, openedAt, lost, noticed, errorPage } = report;
   if (!end) return unmet(messages.drillEndless);
   if (failed?.timeout) return unmet(messages.drillTimedOut, { event: failed.title, n: failed.timeout / second });
   if (failed)
@@ -84,7 +94,10 @@ function verdictOn(report: DrillView, { port, expect }: Drill, allowed: Allowanc
   const tooMany = (n: number, want: number, any: Text, some: Text) => unmet(want === 0 ? any : some, { n, want });
   if (lost > allowed.lost) return tooMany(lost, allowed.lost, messages.drillLostAny, messages.drillLost);
   if (allowed.noticed === undefined || noticed <= allowed.noticed) return met;
-  return tooMany(noticed, allowed.noticed, messages.drillNoticedAny, messages.drillNoticed);
+  return withCauses(
+    tooMany(noticed, allowed.noticed, messages.drillNoticedAny, messages.drillNoticed),
+    errorPage ? [sentence(messages.drillLastErrorPage, { have: errorPage })] : [],
+  );
 }
 
 const nameOf = (id: string): string => `survives(${id})`;
@@ -105,8 +118,14 @@ export function survives(id: string, drill: Drill, allowed: Allowance): Predicat
     createPolling: (...parts) => new StepPolling(...parts),
     begin:
       () =>
-      ({ now, resultOf }) =>
-        onceTested(resultOf?.(probe), now, (report) => verdictOn(report, drill, allowed)),
+      ({ now, resultOf }) => {
+        const result = resultOf?.(probe);
+        return onceTested(result, now, (report) => {
+          const hasBrokenDown = report.failed !== undefined || report.end?.failure !== undefined;
+          const causes = hasBrokenDown && result?.afterDrill ? stuckServices(result.afterDrill) : [];
+          return withCauses(verdictOn(report, drill, allowed), causes);
+        });
+      },
   };
 }
 

@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { advanceTo, createLab, headerOf, runCommand } from '../../../../src/lab/index.ts';
+import { second } from '../../../../src/lab/time.ts';
+import { stuckServices } from '../../../../src/lessons/checks/shared/stuck-services.ts';
+import { starts } from '../../../../src/lessons/index.ts';
+
+async function toldAfter(...commands: string[]): Promise<string[]> {
+  const lab = createLab(headerOf(starts.S3, 'stuck'));
+  for (const command of commands) await runCommand(lab, 'swarm-manager', `docker service ${command}`);
+  await advanceTo(lab, lab.now + 30 * second);
+  return stuckServices(lab.view()).map(({ en }) => en);
+}
+
+test.each([
+  ['--constraint node.labels.disk==ssd nginx', /^`app` has a task that no node takes: no suitable node \(scheduling/],
+  ['--health-cmd false --health-interval 2s --health-retries 1 nginx', /^`app` keeps failing its health check\.$/],
+  ['alpine false', /^`app` doesn't start: task: non-zero exit \(1\)\.$/],
+  ['nginx:nope', /^`app` doesn't start: .*nginx:nope/],
+])('a service with %s is told with its cause', async (options, cause) => {
+  expect(await toldAfter(`create -d --name app ${options}`)).toEqual([expect.stringMatching(cause)]);
+});
+
+test('services that work, have been repaired or are switched off are left out', async () => {
+  const told = await toldAfter(
+    'create -q --name fine nginx',
+    'create -d --name repaired nginx:nope',
+    'create -d --name off alpine false',
+    'update -d --image nginx repaired',
+    'scale -d off=0',
+  );
+  expect(told).toEqual([]);
+});
