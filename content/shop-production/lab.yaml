@@ -62,7 +62,8 @@ steps:
                 sleep 20
                 alerts=$(curl -fsS -m 5 127.0.0.1:9090/api/v1/alerts | grep success) || exit
                 states=$(echo "$alerts" | grep -o '"state":"[a-z]*"' | cut -d'"' -f4 | sort -u | xargs)
-                echo "alerts: ${states:-none}"
+                names=$(echo "$alerts" | grep -o '"alertname":"[^"]*"' | cut -d'"' -f4 | sort -u | xargs)
+                echo "alerts: ${states:-none}${names:+ ($names)}"
                 echo "$states" | grep -qv firing
               within: 1m
               wait: 5s
@@ -115,16 +116,23 @@ steps:
             - title: { en: '`restore.sh` runs without an error', ko: '`restore.sh`가 오류 없이 끝나요' }
               run: cd shop && bash restore.sh
               wait: 20s
+            - title: { en: The script leaves no service switched off, ko: 스크립트가 멈춘 서비스를 모두 다시 켜요 }
+              run: |
+                docker stack services --format '{{.Name}} {{.Mode}} {{.Replicas}}' shop | grep -v ' replicated [0-9]*/0' | cut -d' ' -f1 > /tmp/services-after
+                ! grep -vxFf /tmp/services-after /tmp/services-before
+            - title: { en: '`stack.yml` is deployed again', ko: '`stack.yml`을 다시 배포해요' }
+              run: docker stack deploy --quiet --detach -c shop/stack.yml shop >/dev/null
+              wait: 10s
+            - title:
+                { en: The database keeps running after that deployment, ko: 배포한 뒤에도 데이터베이스가 실행 중이에요 }
+              run: docker service ps -f desired-state=running --format '{{.CurrentState}}' shop_db | grep -q ^Running
+              within: 1m
             - title:
                 {
                   en: A constraint keeps `shop_db` with its new volume,
                   ko: 제약 조건이 `shop_db`를 새 볼륨이 있는 노드에 묶어 둬요,
                 }
               run: docker service inspect -f '{{json .Spec.TaskTemplate.Placement}}' shop_db | grep -q Constraints
-            - title: { en: The script leaves no service switched off, ko: 스크립트가 멈춘 서비스를 모두 다시 켜요 }
-              run: |
-                docker stack services --format '{{.Name}} {{.Mode}} {{.Replicas}}' shop | grep -v ' replicated [0-9]*/0' | cut -d' ' -f1 > /tmp/services-after
-                ! grep -vxFf /tmp/services-after /tmp/services-before
       - id: safe
         after: fire
         taughtIn: [overlay-networks, ingress]

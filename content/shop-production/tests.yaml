@@ -25,6 +25,9 @@ proxy:
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: release
+      message:
+        en: '17 customers noticed. The last error page said: 502 Bad Gateway'
+        ko: '고객 17명이 오류를 겪었어요. 마지막 오류 페이지: 502 Bad Gateway'
     # No proxy
     - actions:
         - drills: run
@@ -80,6 +83,9 @@ alert:
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: alert
+      message:
+        en: 'This part failed: “No alert fires while all is well”. alerts: firing (ShopDown)'
+        ko: '이 항목에서 실패했어요: “정상일 때는 알림이 울리지 않아요” alerts: firing (ShopDown)'
     # An alert that comes too late
     - actions:
         - { file: /root/shop/stack.yml, from: alert/stack.yml }
@@ -104,6 +110,7 @@ backup:
       - file: /root/shop/restore.sh
         content: |
           docker config create orders /srv/backups/shop.sql
+          sed -i s/swarm-worker2/swarm-manager/ stack.yml
           docker service update --config-add source=orders,target=/docker-entrypoint-initdb.d/orders.sql \
             --constraint-rm 'node.hostname == swarm-worker2' --constraint-add node.hostname==swarm-manager shop_db
       - docker stack deploy -d --prune -c shop/stack.yml shop
@@ -148,6 +155,19 @@ backup:
       message:
         en: 'This part failed: “A constraint keeps shop_db with its new volume”.'
         ko: '이 항목에서 실패했어요: “제약 조건이 shop_db를 새 볼륨이 있는 노드에 묶어 둬요”'
+    # The next deployment sends the database back to the lost server
+    - actions:
+        - { file: /root/shop/stack.yml, from: backup/stack.yml }
+        - { file: /root/shop/backup.sh, from: backup/backup.sh }
+        - { file: /root/shop/restore.sh, from: backup/restore.sh }
+        - sed -i '/^sed/d' shop/restore.sh
+        - sed -i 's/^docker stack deploy.*/docker service update -d --constraint-rm "node.hostname == swarm-worker2" --constraint-add node.hostname==swarm-worker1 shop_db/' shop/restore.sh
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: fire
+      message:
+        en: 'This part failed: “The database keeps running after that deployment”. shop_db has a task that no node takes: no suitable node (scheduling constraints not satisfied on 4 nodes; 1 node not available for new tasks).'
+        ko: '이 항목에서 실패했어요: “배포한 뒤에도 데이터베이스가 실행 중이에요” shop_db에 배치할 노드가 없는 태스크가 있어요: no suitable node (scheduling constraints not satisfied on 4 nodes; 1 node not available for new tasks).'
     # The backups stay switched off
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
