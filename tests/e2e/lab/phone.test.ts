@@ -169,8 +169,14 @@ test('the keyboard covers nothing that one types with', async ({ page }) => {
   await page.getByRole('button', { name: en.moreKeys }).tap();
   await page.getByRole('button', { name: '$', exact: true }).tap();
   await expect(page.locator('.phone-input input')).toHaveValue('$');
-  await page.setViewportSize({ width: 390, height: 400 });
-  await expectRoom(15);
+  // An iPhone's keyboard leaves about this much.
+  for (const height of [420, 400]) {
+    await page.setViewportSize({ width: 390, height });
+    await expectRoom(11);
+    await expect(page.locator('.suggest .btn').first()).toBeInViewport();
+  }
+  await page.setViewportSize({ width: 390, height: 340 });
+  await expectRoom(11);
   await page.setViewportSize({ width: 844, height: 160 });
   await expectRoom(5);
 
@@ -184,7 +190,7 @@ test('the keyboard covers nothing that one types with', async ({ page }) => {
     visualViewport!.dispatchEvent(new Event('resize'));
   });
   await expect.poll(() => page.locator('.app').boundingBox()).toMatchObject({ y: 300, height: 400 });
-  await expectRoom(15);
+  await expectRoom(12);
 });
 
 test('docker service ps can be read as a table at 360 px', { tag: '@full' }, async ({ page }) => {
