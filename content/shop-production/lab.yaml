@@ -36,6 +36,8 @@ steps:
             - title: { en: Version 1.1 goes out, ko: 1.1 버전을 배포해요 }
               run: docker service update --quiet --force --image demo/shop:1.1 shop_web
               timeout: 10m
+              # Traefik may take this long to forget the old tasks, which is a gap rather than a lasting outage.
+              wait: 15s
     solution:
       - { file: /root/shop/stack.yml, from: proxy/stack.yml }
       - docker service update -d --publish-rm 80 shop_web

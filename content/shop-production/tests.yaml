@@ -26,8 +26,8 @@ proxy:
         - drills: run
       unmet: release
       message:
-        en: '17 customers noticed. The last error page said: 502 Bad Gateway'
-        ko: '고객 17명이 오류를 겪었어요. 마지막 오류 페이지: 502 Bad Gateway'
+        en: '18 customers noticed. The last error page said: 502 Bad Gateway'
+        ko: '고객 18명이 오류를 겪었어요. 마지막 오류 페이지: 502 Bad Gateway'
     # No proxy
     - actions:
         - drills: run
@@ -166,8 +166,8 @@ backup:
         - drills: run
       unmet: fire
       message:
-        en: 'This part failed: “The database keeps running after that deployment”. shop_db has a task that no node takes: no suitable node (scheduling constraints not satisfied on 4 nodes; 1 node not available for new tasks).'
-        ko: '이 항목에서 실패했어요: “배포한 뒤에도 데이터베이스가 실행 중이에요” shop_db에 배치할 노드가 없는 태스크가 있어요: no suitable node (scheduling constraints not satisfied on 4 nodes; 1 node not available for new tasks).'
+        en: 'This part failed: “The database keeps running after that deployment”. shop_db has a task that no node takes: no suitable node (3 nodes not available for new tasks; scheduling constraints not satisfied on 2 nodes).'
+        ko: '이 항목에서 실패했어요: “배포한 뒤에도 데이터베이스가 실행 중이에요” shop_db에 배치할 노드가 없는 태스크가 있어요: no suitable node (3 nodes not available for new tasks; scheduling constraints not satisfied on 2 nodes).'
     # The backups stay switched off
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
