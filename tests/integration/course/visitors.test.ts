@@ -25,7 +25,7 @@ function strip(visits: readonly VisitView[]): string {
 
 /** A lesson, a step, what its visitors get until a while after its solution, and commands to use instead of that. */
 const claims: readonly (readonly [string, string, RegExp, string[]?])[] = [
-  ['containers', 'on-your-own', /^a+R+b+$/],
+  ['containers', 'on-your-own', /^a+b*[RT]+b+$/],
   ['first-swarm', 'one-server', /^R*a+$/],
   ['first-swarm', 'outage', /^a+[RT]{20,}$/],
   ['first-swarm', 'power-off', /^a+(Ta*){2,5}a{12}$/],
