@@ -166,7 +166,7 @@ backup:
         - drills: run
       unmet: fire
       message:
-        en: 'This part failed: “The database keeps running after that deployment”. shop_db has a task that no node takes: no suitable node (3 nodes not available for new tasks; scheduling constraints not satisfied on 2 nodes).'
+        en: "This part failed: “The database keeps running after that deployment”. shop_db has a task that can't be scheduled: no suitable node (3 nodes not available for new tasks; scheduling constraints not satisfied on 2 nodes)."
         ko: '이 항목에서 실패했어요: “배포한 뒤에도 데이터베이스가 실행 중이에요” shop_db에 배치할 노드가 없는 태스크가 있어요: no suitable node (3 nodes not available for new tasks; scheduling constraints not satisfied on 2 nodes).'
     # The backups stay switched off
     - actions:

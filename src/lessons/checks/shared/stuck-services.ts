@@ -8,23 +8,23 @@ import { plain } from './sentences.ts';
 
 export const stuckMessages = {
   stuckPending: text(
-    '{service}에 배치할 노드가 없는 태스크가 있어요: {error}.',
-    '{service} has a task that no node takes: {error}.',
+    '{service}에 배치할 노드가 없는 태스크가 있어요: {have}.',
+    "{service} has a task that can't be scheduled: {have}.",
   ),
   stuckUnhealthy: text('{service|이/가} 헬스 체크에 계속 실패해요.', '{service} keeps failing its health check.'),
-  stuckFailing: text('{service|이/가} 시작되지 않아요: {error}.', "{service} doesn't start: {error}."),
+  stuckFailing: text('{service|이/가} 계속 실패해요: {have}.', '{service} keeps failing: {have}.'),
 };
 
 function causeOf(view: View, { name: service }: ServiceView): Text[] {
   const live = liveTasks(view, service);
   const pending = live.find(({ state, error }) => state === 'pending' && error !== '');
-  if (pending) return [sentence(stuckMessages.stuckPending, { service, error: plain(pending.error) })];
+  if (pending) return [sentence(stuckMessages.stuckPending, { service, have: plain(pending.error) })];
   if (live.length === 0 || runningTasks(view, service).length > 0) return [];
   const current = tasksOf(view, service).filter(({ upToDate }) => upToDate);
   if (current.some(({ containerId = '' }) => view.containers[containerId]?.health === 'unhealthy'))
     return [sentence(stuckMessages.stuckUnhealthy, { service })];
   const failed = current.findLast(({ error }) => error !== '');
-  return failed ? [sentence(stuckMessages.stuckFailing, { service, error: plain(failed.error) })] : [];
+  return failed ? [sentence(stuckMessages.stuckFailing, { service, have: plain(failed.error) })] : [];
 }
 
 /** A sentence for each service that has a task without a node, or none that runs, if its tasks show why. */

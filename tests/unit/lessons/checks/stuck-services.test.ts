@@ -12,10 +12,13 @@ async function toldAfter(...commands: string[]): Promise<string[]> {
 }
 
 test.each([
-  ['--constraint node.labels.disk==ssd nginx', /^`app` has a task that no node takes: no suitable node \(scheduling/],
+  [
+    '--constraint node.labels.disk==ssd nginx',
+    /^`app` has a task that can't be scheduled: no suitable node \(scheduling/,
+  ],
   ['--health-cmd false --health-interval 2s --health-retries 1 nginx', /^`app` keeps failing its health check\.$/],
-  ['alpine false', /^`app` doesn't start: task: non-zero exit \(1\)\.$/],
-  ['nginx:nope', /^`app` doesn't start: .*nginx:nope/],
+  ['alpine false', /^`app` keeps failing: task: non-zero exit \(1\)\.$/],
+  ['nginx:nope', /^`app` keeps failing: .*nginx:nope/],
 ])('a service with %s is told with its cause', async (options, cause) => {
   expect(await toldAfter(`create -d --name app ${options}`)).toEqual([expect.stringMatching(cause)]);
 });
