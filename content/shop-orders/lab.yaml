@@ -20,7 +20,7 @@ steps:
     setup:
       - { file: /root/shop/products.txt, from: products.txt }
     checks:
-      - { id: database, tasks: shop_db, node: swarm-worker2, running: 1, after: office, taughtIn: [volumes] }
+      - { id: database, tasks: shop_db, node: swarm-worker2, running: 1, taughtIn: [volumes] }
       - id: hidden
         after: office
         taughtIn: [secrets]
