@@ -68,7 +68,7 @@ beforeAll(async () => {
   const { executablePath, args } = await findShell();
   context = await chromium.launchPersistentContext(inProject('../profile'), { executablePath, args: [...args] });
   context.on('weberror', (event) => errors.push(String(event.error().stack)));
-}, 600_000);
+});
 
 afterEach(async () => {
   for (const page of context.pages().slice(1)) await page.close();

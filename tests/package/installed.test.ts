@@ -25,7 +25,7 @@ beforeAll(() => {
   const { status, stderr } = user.run('npm', ['install', packageFile]);
   expect(status, stderr).toBe(0);
   console.log(`The package runs on Node ${user.run('node', ['--version']).stdout.trim()}.`);
-}, 600_000);
+});
 afterAll(() => user.leave());
 
 const weigh = (folder: string): number =>

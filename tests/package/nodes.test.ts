@@ -26,7 +26,7 @@ beforeAll(() => {
   const nodes = oldest.map((version) => `node-${version}@npm:${platform}@${version}`);
   const { status, stderr } = user.run('npm', ['install', inject('packageFile'), ...nodes]);
   expect(status, stderr).toBe(0);
-}, 600_000);
+});
 afterAll(() => user.leave());
 
 describe.runIf(published).each(oldest)('on Node %s', (node) => {

@@ -42,7 +42,7 @@ test("a shift's hand-in file keeps its marks", { tags: 'slow' }, async () => {
   ]);
 });
 
-test('a hand-in of emulator 0.4.0 keeps its verdicts and its times', { tags: 'slow', timeout: 120_000 }, async () => {
+test('a hand-in of emulator 0.4.0 keeps its verdicts and its times', { tags: 'slow' }, async () => {
   const file = handIn('shift-hand-in-0.4.0.txt');
   expect(
     await Promise.all(file.sections.map((each, i) => gradeIncident(file.shift, i, each, openLocalLab))),

@@ -16,5 +16,4 @@ test.each([...course.lessons, ...course.challenges.map(asLesson)])(
     }
     expect(missed).toEqual([]);
   },
-  300_000,
 );

@@ -30,7 +30,7 @@ beforeAll(async () => {
       primary key (id), key by_name (customer));
     insert into orders (customer) values ('it\'s; "x"'), ("b");`,
   );
-}, 60_000);
+});
 
 describe('pg_dump', () => {
   test('keeps types, defaults, sequences and keys', async () => {

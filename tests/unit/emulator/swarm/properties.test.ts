@@ -100,5 +100,5 @@ describe('after any changes of a swarm', () => {
       }),
       { numRuns: 25 },
     );
-  }, 60_000);
+  });
 });

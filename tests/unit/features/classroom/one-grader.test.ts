@@ -173,7 +173,7 @@ test.each([
   ['the class server', byServer],
   ['the board without a server', byBoard],
   ['swarmbox grade', byCommand],
-])('%s gives each hand-in its marks, and names the copies', { timeout: 120_000 }, async (_, gradeAll) => {
+])('%s gives each hand-in its marks, and names the copies', async (_, gradeAll) => {
   expect(await gradeAll()).toEqual(expected);
 });
 

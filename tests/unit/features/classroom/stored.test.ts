@@ -121,27 +121,23 @@ test.each(
   await database.close();
 });
 
-test.each(all)(
-  'an exam that was stored on $name in format 3 gets its marks',
-  async (kind) => {
-    const { header, lines } = await attempt({ version: 1, level: 'easy', length: 2, seed: 11 }, 0, 'repairs');
-    const [name, text] = ['shift/1-easy-2-11/0', linesToText(lines, header.start)];
-    await kind.replaceWith(`${thirdFormat}
+test.each(all)('an exam that was stored on $name in format 3 gets its marks', async (kind) => {
+  const { header, lines } = await attempt({ version: 1, level: 'easy', length: 2, seed: 11 }, 0, 'repairs');
+  const [name, text] = ['shift/1-easy-2-11/0', linesToText(lines, header.start)];
+  await kind.replaceWith(`${thirdFormat}
     INSERT INTO records VALUES ('ada', '${name}', 1900,
       '{"solved":[],"hints":0,"handIn":{"shift":"1-easy-2-11","index":0,"outcome":"resolved","seconds":9}}');
     INSERT INTO labs VALUES ('ada', -1, '${name}', '${JSON.stringify(header).replaceAll("'", "''")}');
     INSERT INTO lines VALUES ('ada', -1, 0, ${header.start}, '${text}');`);
-    const database = await kind.open();
-    expect(await new Classes(database).handedIn('calm-otter-47', 'key', 'ada', name)).toEqual({ header, lines: text });
-    await new GradingQueue(database, (job) => grade(job, () => Promise.resolve(undefined))).drain();
-    expect(await gradebookOf(database, 'calm-otter-47')).toMatchObject({
-      assignments: [{ title: { en: 'Exam 1' }, parts: ['0', '1'] }],
-      rows: [{ name: 'Ada', marks: { 'shift/1-easy-2-11': { score: 1, received: 1900 } } }],
-    });
-    await database.close();
-  },
-  60_000,
-);
+  const database = await kind.open();
+  expect(await new Classes(database).handedIn('calm-otter-47', 'key', 'ada', name)).toEqual({ header, lines: text });
+  await new GradingQueue(database, (job) => grade(job, () => Promise.resolve(undefined))).drain();
+  expect(await gradebookOf(database, 'calm-otter-47')).toMatchObject({
+    assignments: [{ title: { en: 'Exam 1' }, parts: ['0', '1'] }],
+    rows: [{ name: 'Ada', marks: { 'shift/1-easy-2-11': { score: 1, received: 1900 } } }],
+  });
+  await database.close();
+});
 
 /** Both stored classes have two namesakes with late work, and the first one's due date is waived. */
 async function expectTermKept(ask: <T>(name: string, body?: object) => Promise<T>): Promise<void> {

@@ -14,7 +14,7 @@ beforeAll(async () => {
     docker run -d --name db -e POSTGRES_PASSWORD=p postgres:16; sleep 20
     apt-get update; apt-get install -y dnsutils telnet apache2-utils httping hey; apt-get install -y dnsutils
     ssh b 'iptables -A INPUT -p tcp --dport 2 -j DROP; iptables -A INPUT -p tcp --dport 3 -j REJECT'`);
-}, 60_000);
+});
 
 describe('a client that cannot connect', () => {
   it.each([

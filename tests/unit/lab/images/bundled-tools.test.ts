@@ -17,7 +17,7 @@ beforeAll(async () => {
       docker run -d --network back --name \${image#*/} $image
     done
     for image in docker/whalesay somebody/app php caddy; do docker pull $image; done`);
-}, 60_000);
+});
 
 describe('docker exec', () => {
   test.each([

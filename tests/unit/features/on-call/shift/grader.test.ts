@@ -27,7 +27,7 @@ let givenUp: Script;
 beforeAll(async () => {
   repaired = await attempt(shift, 0, 'repairs');
   givenUp = await attempt(shift, 0, 'gives up');
-}, 60_000);
+});
 
 const grade = async (script: Script, claim: Section['claim'] = 'resolved', openLab = openLocalLab) =>
   gradeIncident(shift, 0, { claim, lab: await asText(script) }, openLab);
