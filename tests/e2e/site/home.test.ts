@@ -11,9 +11,22 @@ const button = (page: Page, name: string): Locator => page.getByRole('button', {
 const runningTasks = (page: Page): Locator => page.locator('.map').getByRole('button', { name: /Running$/ });
 const isLive = (page: Page): Promise<void> => expect(page.locator('.picture')).toHaveCount(0);
 
-/** Where each dot is, and whether it's moving. */
+/** The play state of each dot. */
 const dots = (page: Page): Promise<string[]> =>
   page.locator('.dots i').evaluateAll((all) => all.map((dot) => dot.getAnimations()[0]?.playState ?? 'gone'));
+
+/** The ages, in milliseconds, of the dots that match no request by the lab's clock. */
+const misplacedDots = (page: Page): Promise<number[]> =>
+  page.locator('.dots i').evaluateAll(async (all) => {
+    const animations = all.flatMap((dot) => dot.getAnimations());
+    await Promise.all(animations.map(({ ready }) => ready));
+    const { lab, drawn } = document.labPage!;
+    const now = Math.max(lab.clock.value!.now, drawn.view!.clock.now);
+    const ages = drawn.view!.visitors!.recent.map(({ at }) => (now - at) / 1000);
+    return animations
+      .map(({ currentTime }) => Number(currentTime))
+      .filter((time) => ages.every((age) => Math.abs(age - time) > 0.5));
+  });
 
 test('visitors keep getting answers through a power cut, and the captions follow the cluster', async ({ page }) => {
   await page.goto('/en/');
@@ -22,6 +35,7 @@ test('visitors keep getting answers through a power cut, and the captions follow
   await expect.poll(() => dots(page)).toContain('running');
   await button(page, en.pause).click();
   await expect.poll(async () => [...new Set(await dots(page))]).toEqual(['paused']);
+  expect(await misplacedDots(page)).toEqual([]);
 
   // While the lab is paused, a caption that came from a timer would move on.
   await button(page, demo.cut).click();

@@ -61,10 +61,13 @@ export class Dots {
 }
 
 function follow(animation: Animation, age: number, rate: number): void {
-  const drift = Math.abs(Number(animation.currentTime) - age);
-  if (drift > (rate === 0 ? 0 : tolerance * rate)) animation.currentTime = age;
-  if (rate > 0 && animation.playbackRate !== rate) animation.playbackRate = rate;
-  const isPaused = animation.playState === 'paused';
-  if (rate === 0 && !isPaused) animation.pause();
-  else if (rate > 0 && isPaused) animation.play();
+  if (rate === 0) {
+    // A pause takes effect in a later frame, when the dot may have arrived, unless the time is set afterwards.
+    animation.pause();
+    animation.currentTime = age;
+    return;
+  }
+  if (Math.abs(Number(animation.currentTime) - age) > tolerance * rate) animation.currentTime = age;
+  if (animation.playbackRate !== rate) animation.playbackRate = rate;
+  if (animation.playState === 'paused') animation.play();
 }
