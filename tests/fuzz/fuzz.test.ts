@@ -18,7 +18,7 @@ describe('with random input', { tags: 'full' }, () => {
   });
 });
 
-it('accepts old tasks of a global service while a start-first update waits for room on their node', () => {
+describe('while a start-first update of a global service waits for room on a node', () => {
   const spec = {
     Labels: {},
     TaskTemplate: { ContainerSpec: { Image: 'steady' }, ForceUpdate: 0, Placement: { MaxReplicas: 2 } },
@@ -26,17 +26,31 @@ it('accepts old tasks of a global service while a start-first update waits for r
     EndpointSpec: {},
     UpdateConfig: { Parallelism: 0, MaxFailureRatio: 0, Order: 'start-first' },
   } as const;
+  const shape = { seed: '0', managers: 1, workers: 0, spares: 0 };
   const operations = [
     { do: 'create', name: 0, plan: { spec, network: undefined }, via: 0 },
     { do: 'wait', milliseconds: 5000 },
     { do: 'force', which: 0, via: 0 },
     { do: 'force', which: 0, via: 0 },
   ] as const;
-  const { ledger } = runScenario({
-    shape: { seed: '0', managers: 1, workers: 0, spares: 0 },
-    operations: [...operations],
+
+  it('accepts the old tasks there', () => {
+    const { ledger } = runScenario({ shape, operations: [...operations] });
+    expect(ledger.tasks.map(({ status }) => status.state)).toEqual(['running', 'running', 'pending']);
   });
-  expect(ledger.tasks.map(({ status }) => status.state)).toEqual(['running', 'running', 'pending']);
+
+  it("accepts them after an update that changes nothing has cleared the update's status", () => {
+    const { ledger } = runScenario({
+      shape,
+      operations: [
+        ...operations,
+        { do: 'wait', milliseconds: 5000 },
+        { do: 'image', which: 0, image: 'steady', via: 0 },
+      ],
+    });
+    expect(ledger.services.map(({ updateStatus }) => updateStatus)).toEqual([undefined]);
+    expect(ledger.tasks.map(({ status }) => status.state)).toEqual(['running', 'running', 'pending']);
+  });
 });
 
 it('accepts the task of a global service on a paused node that no longer meets its constraint', () => {

@@ -1,4 +1,5 @@
 import { isOutdated, type Node, type Service, type Task } from '../../../src/emulator/swarm/index.ts';
+import { same } from '../../../src/emulator/swarm/same.ts';
 import { jobSize, modeOf, replicasOf } from '../../../src/emulator/swarm/service.ts';
 import { active, terminal, wanted } from '../../../src/emulator/swarm/states.ts';
 import { longRunning } from './engine.ts';
@@ -86,11 +87,18 @@ function replicated(ledger: Ledger, service: Service): string[] {
   return problems;
 }
 
+/**
+ * Whether an update may be under way. One that changes nothing clears the status, but the update before it carries on
+ * (controlapi UpdateService, orchestrator/update Supervisor).
+ */
+const mayBeUpdating = (service: Service): boolean =>
+  isUpdating(service) || (!service.updateStatus && same(service.spec, service.previousSpec));
+
 function global(ledger: Ledger, service: Service): string[] {
   const tasks = ledger.tasksOf(service.id).filter(wanted);
   // A start-first update stops a node's old tasks only once the new one runs, and waits for that without a time limit
   // (orchestrator/update updateTask). `stuck` checks that the new task has a reason to wait.
-  const isBlocked = isUpdating(service) && tasks.some(({ status }) => ['new', 'pending'].includes(status.state));
+  const isBlocked = mayBeUpdating(service) && tasks.some(({ status }) => ['new', 'pending'].includes(status.state));
   return ledger.nodes.flatMap((node) => {
     const here = tasks.filter((task) => task.nodeId === node.id);
     const current = here.filter((task) => !isOutdated(service, task, node));
