@@ -38,6 +38,12 @@ steps:
               timeout: 10m
               # Traefik may take this long to forget the old tasks, which is a gap rather than a lasting outage.
               wait: 15s
+            - title: { en: Customers get version 1.1, ko: 고객에게 1.1 버전이 보여요 }
+              run: |
+                served=$(for n in 1 2 3; do curl -s -m 3 192.168.99.10$n; done | grep -o 'Little Teapot [0-9.]*' | sort -u | xargs)
+                echo "$served"
+                test "$served" = 'Little Teapot 1.1'
+              within: 30s
     solution:
       - { file: /root/shop/stack.yml, from: proxy/stack.yml }
       - docker service update -d --publish-rm 80 shop_web

@@ -30,12 +30,20 @@ steps:
                   ko: 새 셸에서 `stack.yml`을 배포하면 모든 서비스가 시작돼요,
                 }
               run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
+            - title: { en: 'The old service `shop` has been removed', ko: '기존 서비스 `shop`이 삭제됐어요' }
+              run: '! docker service inspect shop >/dev/null 2>&1'
           events:
             - title: { en: Version 1.1 goes out, ko: 1.1 버전을 배포해요 }
               run: docker service update --quiet --force --image demo/shop:1.1 shop_web
               timeout: 10m
             - title: { en: Every task runs 1.1, ko: 모든 태스크가 1.1 버전이에요 }
               run: test "$(docker service ps -f desired-state=running --format '{{.Image}}' shop_web | sort -u)" = demo/shop:1.1
+            - title: { en: Customers get version 1.1, ko: 고객에게 1.1 버전이 보여요 }
+              run: |
+                served=$(for n in 1 2 3; do curl -s -m 3 192.168.99.10$n; done | grep -o 'Little Teapot [0-9.]*' | sort -u | xargs)
+                echo "$served"
+                test "$served" = 'Little Teapot 1.1'
+              within: 30s
       - id: bad
         taughtIn: [health-checks, failed-updates]
         drill:

@@ -77,6 +77,28 @@ release:
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: stack
+    # The stack has another port, and the old service still serves the customers
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - sed -i 's/80:80/8080:80/' shop/stack.yml
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: bad
+      message:
+        en: 'This part failed: “The old service shop has been removed”.'
+        ko: '이 항목에서 실패했어요: “기존 서비스 shop이 삭제됐어요”'
+    # The customers are served by a service that the releases don't reach
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - sed -i 's/80:80/8080:80/' shop/stack.yml
+        - docker service rm shop
+        - docker service create -d --name spare --replicas 3 -p 80:80 -e DB_HOST=192.168.99.107 demo/shop:1.0
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: good
+      message:
+        en: 'This part failed: “Customers get version 1.1”. Little Teapot 1.0'
+        ko: '이 항목에서 실패했어요: “고객에게 1.1 버전이 보여요” Little Teapot 1.0'
   expects:
     - run: curl -s -d Mug 192.168.99.101/api/orders
       stdout: Saved Mug

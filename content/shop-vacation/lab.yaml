@@ -53,6 +53,12 @@ steps:
               timeout: 10m
             - title: { en: Every task runs 1.1, ko: 모든 태스크가 1.1 버전이에요 }
               run: test "$(docker service ps -f desired-state=running --format '{{.Image}}' shop_web | sort -u)" = demo/shop:1.1
+            - title: { en: Customers get version 1.1, ko: 고객에게 1.1 버전이 보여요 }
+              run: |
+                served=$(for n in 1 2 3; do curl -s -m 3 192.168.99.10$n; done | grep -o 'Little Teapot [0-9.]*' | sort -u | xargs)
+                echo "$served"
+                test "$served" = 'Little Teapot 1.1'
+              within: 30s
       - id: patch
         taughtIn: [nodes, placement]
         drill:
