@@ -125,6 +125,9 @@ backup:
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: fire
+      message:
+        en: '69 orders were lost, and the limit is 40. Even the oldest ones are gone, so the backup was empty, older than the test, or never loaded.'
+        ko: '주문 69건이 사라졌어요. 40건 이하여야 해요. 가장 오래된 주문까지 없는 걸 보면 백업이 비어 있었거나, 테스트 전에 만든 것이거나, 복원되지 않았어요.'
     # One backup an hour
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
@@ -134,6 +137,19 @@ backup:
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: fire
+    # One backup every two minutes, and the fire comes just before the next
+    - actions:
+        - { file: /root/shop/stack.yml, from: backup/stack.yml }
+        - { file: /root/shop/backup.sh, from: backup/backup.sh }
+        - { file: /root/shop/restore.sh, from: backup/restore.sh }
+        - sed -i 's/sleep .*/sleep 130/' shop/backup.sh
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - sleep 90
+        - drills: run
+      unmet: fire
+      message:
+        en: "62 orders were lost, and the limit is 40. The oldest ones came back, so the backup works, but it wasn't recent enough."
+        ko: '주문 62건이 사라졌어요. 40건 이하여야 해요. 오래된 주문은 돌아왔으니 백업은 동작하지만, 마지막 백업이 너무 오래전이에요.'
     # The backups are on the same server
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }

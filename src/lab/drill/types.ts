@@ -40,6 +40,8 @@ export interface Tally {
   readonly orders: number;
   /** Those of them that it no longer lists. */
   readonly lost: number;
+  /** Whether even the orders that it listed at the start are all gone. Absent until it has listed any. */
+  readonly isOldestLost?: boolean;
 }
 
 export interface DrillView extends Tally {

@@ -19,6 +19,7 @@ function gistOf({ status, body }: HttpResponse): string {
   return (gist.startsWith(String(status)) ? gist : `${status} ${gist}`).slice(0, 200);
 }
 
+type Loss = Pick<Tally, 'lost' | 'isOldestLost'>;
 type OnChange = (tally: Tally, lastError: string | undefined) => void;
 
 /** Visitors who have come to buy. They mind which page they get, and some of them place an order. */
@@ -30,7 +31,7 @@ export class Customers {
   readonly #expect: string;
   readonly #ledger: Ledger;
   readonly #onChange: OnChange | undefined;
-  #losses: readonly number[] = [];
+  #losses: readonly Loss[] = [];
 
   constructor(clock: Clock, { expect, orders }: Drill, onChange?: OnChange) {
     this.#expect = expect;
@@ -45,14 +46,17 @@ export class Customers {
     if (this.#ledger.takeTurn() && !failure) {
       const audit = yield* this.#ledger.storeAndRead(client, address, patience);
       if (typeof audit === 'string') failure = audit;
-      else this.#losses = [...this.#losses, audit.lost?.count ?? 0].slice(-listsCompared);
+      else {
+        const loss = { lost: audit.lost?.count ?? 0, isOldestLost: audit.isOldestLost };
+        this.#losses = [...this.#losses, loss].slice(-listsCompared);
+      }
     }
     this.lastFailure = failure ?? this.lastFailure;
     this.tally = {
       customers: this.tally.customers + 1,
       noticed: this.tally.noticed + (failure ? 1 : 0),
       orders: this.#ledger.size,
-      lost: Math.max(0, ...this.#losses),
+      ...this.#losses.reduce((worst, loss) => (loss.lost >= worst.lost ? loss : worst), { lost: 0 }),
     };
     this.#onChange?.(this.tally, this.lastError);
     return failure;

@@ -8,6 +8,8 @@ const storeEvery = 4;
 /** How a site's list compares with what it had stored by the time the list was requested. */
 interface Audit {
   readonly lost: TrafficView['lost'];
+  /** Whether it has none of the records in the first list. */
+  readonly isOldestLost: boolean;
   /** How many lines repeat an earlier one. */
   readonly duplicates: number;
   /** Whether it has the newest record, and those of the first list. */
@@ -65,6 +67,7 @@ export class Ledger {
       if (at <= requestedAt && !listed.has(record)) [count, oldest] = [count + 1, Math.min(oldest, at)];
     return {
       lost: count > 0 ? { count, oldest } : undefined,
+      isOldestLost: !this.#original.some((record) => listed.has(record)),
       duplicates: lines.length - listed.size,
       isPlausible: listed.has(newest) && this.#original.every((record) => listed.has(record)),
     };

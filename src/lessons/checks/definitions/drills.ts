@@ -58,6 +58,14 @@ const messages = {
     '주문 {n}건이 사라졌어요. {want}건 이하여야 해요.',
     '{n} {n|order was|orders were} lost, and the limit is {want}.',
   ),
+  drillLostOldest: text(
+    '가장 오래된 주문까지 없는 걸 보면 백업이 비어 있었거나, 테스트 전에 만든 것이거나, 복원되지 않았어요.',
+    'Even the oldest ones are gone, so the backup was empty, older than the test, or never loaded.',
+  ),
+  drillLostRecent: text(
+    '오래된 주문은 돌아왔으니 백업은 동작하지만, 마지막 백업이 너무 오래전이에요.',
+    "The oldest ones came back, so the backup works, but it wasn't recent enough.",
+  ),
   drillNoticedAny: text('고객 {n}명이 오류를 겪었어요.', '{n} {n|customer|customers} noticed.'),
   drillNoticed: text(
     '고객 {n}명이 오류를 겪었어요. {want}명 이하여야 해요.',
@@ -77,7 +85,7 @@ function withCauses(verdict: Judgement, causes: readonly Text[]): Judgement {
 }
 
 function verdictOn(report: DrillView, { port, expect }: Drill, allowed: Allowance): Judgement {
-  const { end, failed, openedAt, lost, noticed, errorPage } = report;
+  const { end, failed, openedAt, lost, isOldestLost, noticed, errorPage } = report;
   if (!end) return unmet(messages.drillEndless);
   if (failed?.timeout) return unmet(messages.drillTimedOut, { event: failed.title, n: failed.timeout / second });
   if (failed)
@@ -92,7 +100,12 @@ function verdictOn(report: DrillView, { port, expect }: Drill, allowed: Allowanc
   }
   if (end.failure) return unmet(messages.drillStillDown);
   const tooMany = (n: number, want: number, any: Text, some: Text) => unmet(want === 0 ? any : some, { n, want });
-  if (lost > allowed.lost) return tooMany(lost, allowed.lost, messages.drillLostAny, messages.drillLost);
+  if (lost > allowed.lost)
+    return withCauses(
+      tooMany(lost, allowed.lost, messages.drillLostAny, messages.drillLost),
+      // Only a test of a backup allows for lost orders.
+      allowed.lost > 0 ? [sentence(isOldestLost ? messages.drillLostOldest : messages.drillLostRecent, {})] : [],
+    );
   if (allowed.noticed === undefined || noticed <= allowed.noticed) return met;
   return withCauses(
     tooMany(noticed, allowed.noticed, messages.drillNoticedAny, messages.drillNoticed),
