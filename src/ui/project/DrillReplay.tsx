@@ -11,6 +11,7 @@ import { richText } from '../controls/RichText.tsx';
 import { LabContext, useLab } from '../lab/context.tsx';
 import { LabPage } from '../lab/lab-page.ts';
 import { tallyOf } from '../lab/map/visitors/DrillStrip.tsx';
+import { replayProgress } from '../lab/replay-progress.ts';
 import { shortElapsed } from '../lab/time/elapsed.ts';
 import { projectWords } from '../words/sections.ts';
 import type { Requirement } from './requirements.ts';
@@ -147,7 +148,7 @@ function Position(props: { label: string; from: number; length: number; onSeek: 
         onInput={({ currentTarget }) => setMoved({ to: currentTarget.valueAsNumber, run })}
         onChange={({ currentTarget }) => onSeek(from + currentTarget.valueAsNumber * second)}
       />
-      <span class="num mute">{isReady ? time : t.loading}</span>
+      <span class="num mute">{isReady ? time : `${t.loading} ${replayProgress(lab) ?? ''}`}</span>
     </label>
   );
 }

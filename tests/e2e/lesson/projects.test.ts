@@ -31,9 +31,16 @@ test('a design that fails is replayed, can be shared, and leads to the lessons',
   await replay.getByRole('button', { name: 'Pause' }).click();
   await replay.getByRole('slider').fill('1');
   await expect(replay.locator('.drill-strip')).not.toContainText('loses power');
+  // A seek replays the lab from its start, which is over too soon here to wait for its progress.
+  const labels = await replay.locator('.drill-position .num').evaluateHandle((label) => {
+    const seen: string[] = [];
+    new MutationObserver(() => seen.push(label.textContent)).observe(label, { characterData: true, subtree: true });
+    return seen;
+  });
   await replay.getByRole('slider').fill('20');
   await expect(replay.locator('.drill-strip')).toContainText('loses power');
   await expect(replay.getByRole('slider')).toHaveValue('20');
+  expect(await labels.jsonValue()).toContainEqual(expect.stringMatching(/^Loading \d+ %$/));
   expect(await violations(page, { within: 'dialog[open]' })).toEqual([]);
   await replay.getByRole('button', { name: 'Share the replay' }).click();
   const link = page.locator('dialog.share input');

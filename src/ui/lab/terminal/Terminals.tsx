@@ -4,6 +4,7 @@ import type { Messages } from '../../words/index.ts';
 import { sharedPrefixes } from '../map/model/names.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { useLab } from '../context.tsx';
+import { replayProgress } from '../replay-progress.ts';
 import { UndoButton } from '../time/UndoButton.tsx';
 import { enterTerminal, shownFrame, typeOn } from './enter.ts';
 import { ScreenView } from './screen/ScreenView.tsx';
@@ -100,7 +101,7 @@ export function Terminals({ t, hasShortcuts = true, note, actions, menu, childre
 /** Covers the terminal while the lab is restored or prepared, and shows the keys that wait for it. */
 function Busy({ host, t }: { host: string; t: Messages }): JSX.Element | null {
   const { lab, terminals } = useLab();
-  const { phase, header } = lab;
+  const { phase } = lab;
   const typed = typedText(terminals.queuedKeys(host));
   const keys = !lab.snapshot && <span class="keys">{typed}</span>;
   if (phase.is === 'preparing')
@@ -111,11 +112,9 @@ function Busy({ host, t }: { host: string; t: Messages }): JSX.Element | null {
       </p>
     );
   if (phase.is !== 'replaying') return null;
-  const done = ((lab.clock.value?.now ?? header.start) - header.start) / Math.max(phase.until - header.start, 1);
   return (
     <p class={lab.run?.origin === 'rewind' && typed === '' ? 'preparing rewinding' : 'preparing'} role="status">
-      {lab.run?.hasWork ? t.replaying : t.starting}{' '}
-      <span aria-hidden="true">{Math.floor(100 * Math.min(1, done))} %</span>
+      {lab.run?.hasWork ? t.replaying : t.starting} <span aria-hidden="true">{replayProgress(lab)}</span>
       {keys}
     </p>
   );
