@@ -6,10 +6,12 @@ import { Icon } from '../controls/icons.tsx';
 import { richText } from '../controls/RichText.tsx';
 import { saveFile } from '../controls/save-file.ts';
 import { island, LabContext } from '../lab/context.tsx';
+import { pageAddress } from '../layout/site-root.ts';
 import { fill, type Locale } from '../words/index.ts';
 import { projectWords } from '../words/sections.ts';
 import { collectFiles, folderLimits } from './collect-files.ts';
 import type { ProjectFiles } from './own-files.ts';
+import { prepareScriptName } from './prepare-script.ts';
 
 async function saveZip(name: string, files: ProjectFiles): Promise<void> {
   const { strToU8, zipSync } = await import('fflate');
@@ -36,7 +38,10 @@ function FinishedFiles({ locale, folder }: { locale: Locale; folder: string }): 
   const download = async (): Promise<void> => {
     const files = lab && (await collectFiles(lab, folder));
     setProblem(files === 'too large' ? 'tooLarge' : files ? undefined : 'notSaved');
-    if (typeof files === 'object') await saveZip(folder.split('/').at(-1)!, files);
+    if (typeof files !== 'object') return;
+    const { id, title } = runner!.lesson;
+    const readme = fill(w.readme, { title: title[locale], address: pageAddress(`${id}/`), script: prepareScriptName });
+    await saveZip(folder.split('/').at(-1)!, { 'README.txt': readme, ...files });
   };
   return (
     <div class="finished-files needs-js">

@@ -76,6 +76,7 @@ testOnDisk("the learner's stack file can be downloaded, and starts the next proj
   const files = unzipSync(readFileSync(await (await downloading).path()));
   expect(strFromU8(files['shop/stack.yml']!)).toBe(own);
   expect(strFromU8(files['shop/prepare-swarm.sh']!)).toContain('docker swarm init');
+  expect(strFromU8(files['shop/README.txt']!)).toMatch(/“Release during opening hours”[^]*\/en\/shop-releases\/\n/);
 
   const next = await open(page, 'shop-orders');
   await expect(page.locator('.starting-files')).toContainText('your own files');

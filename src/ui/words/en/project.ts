@@ -24,6 +24,10 @@ export const project = {
       'The project starts over on new servers. Your files from the last project are kept, so you can switch back.',
     startOver: 'Start over',
     download: 'Download your files',
+    readme:
+      'These are your files from the project “{title}”. Its recap says what to do next:\n{address}\n\n' +
+      '{script} gives new hosts whatever you set up by hand in the lab, such as the swarm itself and its node labels. ' +
+      'Run it on the first host before you deploy your stack. The data in your volumes isn’t included.\n',
     tooLarge:
       '`{folder}` has more than {n} files or {size} KB, so it can’t be downloaded or kept for the next project. Move out what you don’t need.',
     notKept: 'This browser couldn’t store your files for the next project. Download them to keep a copy.',
