@@ -27,7 +27,7 @@ export function columnsOf(header: string): readonly Column[] {
 }
 
 /** Shortens full IDs to their first five characters. */
-const shortenIds = (cell: string): string => cell.replace(/\b(?=[a-z]*\d)([0-9a-z]{5})[0-9a-z]{20}\b/g, '$1…');
+export const shortenIds = (cell: string): string => cell.replace(/\b(?=[a-z]*\d)([0-9a-z]{5})[0-9a-z]{20}\b/g, '$1…');
 
 /** Keeps some columns of a table, separated by two spaces. Output without a table, and lines above it, stay as they are. */
 export function selectColumns(lines: readonly string[], chosen?: readonly string[]): readonly string[] {

@@ -1,4 +1,5 @@
 import type { Terminal } from '@xterm/xterm';
+import { pinNames } from './terminal/screen/row-names.ts';
 
 /** For how many frames a terminal is kept at its end after it was hidden or resized. */
 export const settlingFrames = 5;
@@ -68,6 +69,7 @@ export function startScrolling(element: HTMLElement, terminal: Terminal): () => 
     const { viewportY, baseY } = terminal.buffer.active;
     if (shown && settling === 0) atEnd = viewportY === baseY;
     element.dataset['more'] = sidesWithMore(element, terminal);
+    pinNames(element, terminal);
   };
   element.addEventListener('scroll', look, { signal });
   const rendering = terminal.onRender(look);

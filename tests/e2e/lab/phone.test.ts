@@ -209,6 +209,35 @@ test('docker service ps can be read as a table at 360 px', { tag: '@full' }, asy
   await expect(table.getByRole('cell', { name: 'myweb.1' })).toBeInViewport({ ratio: 1 });
 });
 
+test('a table that is swiped sideways keeps its names in sight', async ({ page }) => {
+  const terminal = await openTerminal(page);
+  await send(page, 'docker service create -d --name myweb --replicas 2 nginx; sleep 1; docker service ps myweb');
+  await expect.poll(() => terminal.text()).toContain('myweb.2');
+  await terminal.expectPrompt();
+  const pinned = (): Promise<string[]> =>
+    terminal.screen
+      .locator('[data-name]')
+      .evaluateAll((rows) => rows.map((row) => getComputedStyle(row, '::before').content.replaceAll(/[" ]/g, '')));
+  await terminal.screen.evaluate((screen) => screen.scrollTo({ left: 400 }));
+  await expect.poll(pinned).toEqual(['NAME', 'myweb.1', 'myweb.2']);
+  await terminal.screen.evaluate((screen) => screen.scrollTo({ left: 0 }));
+  await expect.poll(pinned).toEqual([]);
+});
+
+test('a sample output that is swiped sideways keeps its names in sight', async ({ page }) => {
+  await page.goto('/ko/nodes/');
+  await page.emulateMedia({ media: 'print' });
+  const sample = page.locator('.out.whole pre', { hasText: 'MANAGER STATUS' }).first();
+  await sample.evaluate((pre) => {
+    pre.style.width = '300px';
+    pre.scrollTo({ left: pre.scrollWidth });
+  });
+  expect(await sample.evaluate((pre) => pre.scrollLeft)).toBeGreaterThan(50);
+  const name = await sample.getByText('swarm-manager').boundingBox();
+  expect(name!.x).toBeGreaterThanOrEqual((await sample.boundingBox())!.x);
+  expect(name!.width).toBeLessThan(150);
+});
+
 test('a solved step leads on from the terminal and from the map', async ({ page }) => {
   await openTerminal(page, 'ko');
   const onwards = page.locator('.sticky-step').locator('.btn.primary');

@@ -1,5 +1,5 @@
 import { Fragment, type JSX } from 'preact';
-import { errorHeading, tableIn } from './output-table.ts';
+import { errorHeading, isNameHeading, tableIn } from './output-table.ts';
 
 /**
  * A command's output in the transcript. Tables wrap within their columns. Their names stay in sight on a phone, and so
@@ -10,7 +10,8 @@ export function OutputText({ output }: { output: string }): JSX.Element {
   if (!headings) return <pre>{output}</pre>;
   const error = headings.indexOf(errorHeading);
   const columns = [...headings.keys()].filter((i) => i !== error);
-  const classOf = (column: number): string | undefined => (headings[column] === 'NAME' ? 'name' : undefined);
+  const name = headings.findIndex(isNameHeading);
+  const classOf = (column: number): string | undefined => (column === name ? 'name' : undefined);
   return (
     <div class="wide">
       <table>

@@ -4,6 +4,9 @@ const headings = /[A-Z][A-Z/%&]*(?: [A-Z/%&]+)*/g;
 /** The heading of the column that has to be readable however wide its table is. */
 export const errorHeading = 'ERROR';
 
+/** Whether a column has the names by which a reader tells the rows apart. */
+export const isNameHeading = (heading: string): boolean => /^(?:NAMES?|HOSTNAME)$/.test(heading);
+
 export interface Column {
   readonly heading: string;
   /** The offset in a line at which the column begins. */
@@ -18,8 +21,12 @@ export function columnsIn(line: string): Column[] | undefined {
 }
 
 /** Whether a line has a gap of so many spaces before each column that it reaches. */
-export const fitsColumns = (line: string, columns: readonly Column[], gap: number): boolean =>
+const fitsColumns = (line: string, columns: readonly Column[], gap: number): boolean =>
   columns.slice(1).every(({ start }) => line.slice(start - gap, start).trim() === '');
+
+/** Whether a line of a terminal continues the table above it. */
+export const isRowOf = (line: string, columns: readonly Column[]): boolean =>
+  line.length > columns[1]!.start && fitsColumns(line, columns, 2);
 
 /** The rows of an output that is a single table of Docker's, headings first. Undefined for other outputs. */
 export function tableIn(output: string): string[][] | undefined {

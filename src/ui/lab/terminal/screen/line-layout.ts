@@ -1,4 +1,4 @@
-import { columnsIn, errorHeading, fitsColumns, type Column } from '../output-table.ts';
+import { columnsIn, errorHeading, isRowOf, type Column } from '../output-table.ts';
 
 /*
  * Lays out a terminal's lines for a pane that may be narrower than the terminal. Text wraps at the pane's edge. Only
@@ -57,7 +57,7 @@ export function layOut(
   hasCursor = false,
 ): LaidOutLine {
   const text = textOf(cells);
-  const isRow = above && text.length > above[1]!.start && fitsColumns(text, above, 2);
+  const isRow = above && isRowOf(text, above);
   const columns = columnsIn(text);
   const table = columns ?? (isRow ? above : undefined);
   if (!table) return { rows: wrap(hasCursor ? cells : shrink(cells, text, widths.pane), widths.pane), table };
