@@ -68,7 +68,7 @@ export const hasStarted = (text: string, output: string): boolean =>
 export const opensEditor = (text: string): boolean => /^(?:vim?|nano)$/.test(programOf(text));
 
 /** Whether the page shows the command failing, or never finishing. */
-export const showsFailure = ({ sample }: BlockCommand): boolean =>
+export const showsFailure = ({ sample }: Pick<BlockCommand, 'sample'>): boolean =>
   sample.some((line) =>
     /\bError\b|^error|^\S+: .*(?:not found|[Nn]o such|denied|refused|can't)|^curl: \(|^no such |no suitable node|rollback:|update paused|\^C/.test(
       line,

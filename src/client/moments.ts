@@ -20,6 +20,8 @@ export interface Moment {
   lastLine?: number;
   /** When the command's shell had finished the previous one. That is after the first key if the command was typed ahead. */
   promptAt?: Micros;
+  /** A command's exit status; undefined while it runs, and if it never ran or finished. */
+  exit?: number | undefined;
 }
 
 const actions: ReadonlySet<Input['type']> = new Set([
@@ -106,8 +108,16 @@ export function moments(lines: readonly ScriptLine[], reports?: readonly ShellRe
         if (input.type === 'request') request = { id: input.id.split('/')[0]!, moment: found.at(-1)! };
       }
     } else if (input.type === 'terminal.input' && commands.has(i)) {
-      const { firstLine, lastLine, promptAt, text } = commands.get(i)!;
-      found.push({ lineCount: firstLine, kind: 'command', text, host: hostOf(input.terminal), lastLine, promptAt });
+      const { firstLine, lastLine, promptAt, text, exit } = commands.get(i)!;
+      found.push({
+        lineCount: firstLine,
+        kind: 'command',
+        text,
+        host: hostOf(input.terminal),
+        lastLine,
+        promptAt,
+        exit,
+      });
     }
   }
   return found;

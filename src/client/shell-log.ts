@@ -35,7 +35,14 @@ export class ShellLog {
       if (message.type !== 'command' && message.type !== 'command.done') return;
       const started = message.type === 'command' ? message : undefined;
       if (started) terminals.set(started.id, started.terminal);
-      reports.push({ lineCount: run.lines.length, at: message.at, terminal: terminals.get(message.id)!, started });
+      const exit = message.type === 'command.done' ? message.exit : undefined;
+      reports.push({
+        lineCount: run.lines.length,
+        at: message.at,
+        terminal: terminals.get(message.id)!,
+        started,
+        exit,
+      });
       if (!run.recording) this.#revision.value++;
     });
   }

@@ -13,6 +13,8 @@ export interface ShellReport {
   readonly terminal: string;
   /** The command, and the keys that the shell read for it. Undefined if the shell has finished one. */
   readonly started: { readonly text: string; readonly keys: string } | undefined;
+  /** The status of the command that has finished. */
+  readonly exit?: number | undefined;
 }
 
 /** A command, or several that came in one input, as a paste does. Its lines are indexes into the script. */
@@ -25,6 +27,8 @@ export interface TypedCommand {
   lastLine: number;
   /** When the shell had finished the previous command; 0 if there was none. */
   readonly promptAt: Micros;
+  /** The status of the last command that has finished. */
+  exit?: number;
 }
 
 /** An entry at a prompt whose shell started no command: it was cancelled, or the shell is still waiting or busy. */
@@ -64,7 +68,9 @@ class TerminalHistory {
     this.#typedWhileRunning = this.#keys.length;
   }
 
-  finish(at: Micros): void {
+  finish(at: Micros, exit?: number): void {
+    const command = this.commands.at(-1);
+    if (command && exit !== undefined) command.exit = exit;
     this.#isRunning = false;
     this.#promptAt = at;
   }
@@ -113,7 +119,7 @@ export function typedCommands(lines: readonly ScriptLine[], reports?: readonly S
     for (let report = reports?.[next]; report && report.lineCount <= i + 1; report = reports?.[++next]) {
       const history = histories.get(report.terminal);
       if (report.started) history?.start(report.started.text, report.started.keys);
-      else history?.finish(report.at);
+      else history?.finish(report.at, report.exit);
     }
   }
   return [...histories.values()].flatMap((history) => {

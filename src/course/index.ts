@@ -7,6 +7,7 @@ import type { LessonDocument } from '../lessons/model/document.ts';
 import type { Lesson } from '../lessons/model/schema.ts';
 import { suggest } from '../text/nearest.ts';
 import { CourseFolder } from './read/course-folder.ts';
+import { intendedFailuresOf, type IntendedFailure } from './read/intended-failures.ts';
 import { loadChallenge, loadLesson } from './read/load.ts';
 import { CourseError, type Mistake } from './mistakes.ts';
 import { brokenMoves } from './read/moved-steps.ts';
@@ -32,6 +33,8 @@ export interface Course extends Pick<
   readonly challenges: readonly Challenge[];
   /** The texts of the lessons and guides, by ID. */
   readonly documents: ReadonlyMap<string, Translations<LessonDocument>>;
+  /** The commands that its lessons and guides mean to fail, by ID. They are kept where the tests are left out. */
+  readonly intendedFailures: ReadonlyMap<string, readonly IntendedFailure[]>;
   /** The links and terms in the texts of its own lessons and guides, by ID. */
   readonly references: ReadonlyMap<string, readonly Reference[]>;
   /** What the texts of its own lessons, guides and challenges have, and their pages can't show, by ID. */
@@ -110,6 +113,12 @@ export async function loadCourse(folder = contentFolder, builtIn?: Course): Prom
       ...own.map(([name, { documents }]) => [name, documents] as const),
       ...included.map((lesson) => [lesson.id, builtIn!.documents.get(lesson.id)!] as const),
     ]),
+    intendedFailures: new Map(
+      [...lessons, ...guides].map((lesson) => [
+        lesson.id,
+        outline.included.has(lesson.id) ? builtIn!.intendedFailures.get(lesson.id)! : intendedFailuresOf(lesson),
+      ]),
+    ),
     references: new Map(own.map(([name, { references }]) => [name, references])),
     warnings: new Map([
       ...own.map(([name, { warnings }]) => [name, warnings] as const),

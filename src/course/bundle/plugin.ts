@@ -66,7 +66,8 @@ function loadersModule({ lessons, guides, challenges }: Outline): string {
 }
 
 async function courseModule(): Promise<string> {
-  const { id, title, description, languages, parts, lessons, guides, challenges, documents } = await loadCourse();
+  const { id, title, description, languages, parts, lessons, guides, challenges, documents, intendedFailures } =
+    await loadCourse();
   const imports: string[] = [];
   const list = (kind: 'lesson' | 'challenge', items: readonly { id: string }[]): string => {
     const names = items.map((item) => {
@@ -83,6 +84,7 @@ async function courseModule(): Promise<string> {
     `guides: ${list('lesson', guides)}`,
     `challenges: ${list('challenge', challenges)}`,
     `documents: new Map(JSON.parse(${quote(quote([...documents]))}))`,
+    `intendedFailures: new Map(${quote([...intendedFailures])})`,
   ];
   return [...imports, `export const course = { ${fields.join(', ')} };`].join('\n');
 }

@@ -124,6 +124,11 @@ export class Edition {
     return step === undefined ? undefined : this.#recalled.get(recallKey({ lesson: id, step }, line));
   }
 
+  /** Whether a step's text or tests say that one of its commands fails. */
+  meansToFail({ id }: Lesson, step: string | undefined, line: string): boolean {
+    return this.#course.intendedFailures.get(id)?.some((each) => each.step === step && each.line === line) ?? false;
+  }
+
   /** The number that readers see: its position among the lessons or the projects, 0 for a primer, or a challenge's number. */
   numberOf(lesson: Lesson): number {
     if (lesson.kind) return lesson.number;

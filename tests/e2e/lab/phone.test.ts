@@ -274,6 +274,21 @@ test('the suggestions move on to the next command', async ({ page }) => {
   await expect(next).toBeInViewport({ ratio: 0.9 });
 });
 
+test('the suggestions stay on a command that has failed, unless it is meant to', async ({ page }) => {
+  await page.goto('/en/ingress/#busy-port');
+  await tab(page, 'terminal').tap();
+  const terminal = new HostTerminal(page, 'swarm-manager');
+  await terminal.expectPrompt();
+  const first = page.getByRole('group', { name: en.suggestions }).getByRole('button').first();
+  await send(page, 'docker service create -d --nmae second -p 80:80 nginx');
+  await expect.poll(() => terminal.text()).toContain('unknown flag');
+  await terminal.expectPrompt();
+  await expect(first).toBeInViewport({ ratio: 0.9 });
+  await first.tap();
+  await expect.poll(() => terminal.text()).toContain('already in use');
+  await expect(first).not.toBeInViewport({ ratio: 0.9 });
+});
+
 test('the terminal suggests the commands of the text, and those that are asked for only once opened', async ({
   page,
 }) => {

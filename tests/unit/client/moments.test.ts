@@ -84,3 +84,15 @@ test("visitors that the learner sent can be undone, but a set-up's can't", () =>
     '2 action  visitors.stop',
   ]);
 });
+
+test('a command has its exit status once its shell has reported it', () => {
+  const report = (lineCount: number, text?: string, exit?: number) => ({
+    lineCount,
+    at: 0,
+    terminal: 'tab:m',
+    started: text === undefined ? undefined : { text, keys: `${text}\r` },
+    exit,
+  });
+  const reports = [report(1, 'false'), report(1, undefined, 1), report(2, 'sleep 9')];
+  expect(moments(script(keys('false\r'), keys('sleep 9\r')), reports).map(({ exit }) => exit)).toEqual([1, undefined]);
+});

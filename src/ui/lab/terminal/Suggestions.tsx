@@ -1,14 +1,17 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { enteredInStep, unrunCommand } from '../../lesson/goal/unrun-command.ts';
+import { fillLine } from '../../../lessons/model/actions.ts';
+import { hostAt } from '../../../lessons/model/places.ts';
+import { commandsInStep } from '../../lesson/goal/unrun-command.ts';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
 import type { LabPage } from '../lab-page.ts';
+import { nextSuggestion, type Suggestion } from './next-suggestion.ts';
 
 /**
  * On a phone, the commands that the step's text shows, above the input field; `command-buttons.ts` listens to their
  * buttons. Commands that the learner has to recall appear once they are revealed in the text. The row scrolls to the
- * command that comes next.
+ * command that comes next, and stays there if that fails by mistake.
  */
 export function Suggestions({ t }: { t: Messages }): JSX.Element | null {
   const page = useLab();
@@ -16,8 +19,8 @@ export function Suggestions({ t }: { t: Messages }): JSX.Element | null {
   const row = useRef<HTMLDivElement>(null);
   const isShown = lesson !== undefined && layout.phoneView.value !== 'text';
   const buttons = isShown ? commandButtonsOf(lesson.shownStep) : [];
-  const lines = buttons.map(({ dataset }) => dataset['run']!);
-  const next = isShown ? unrunCommand(lines, enteredInStep(timeline.moments())) : undefined;
+  const shown = buttons.map((button) => suggestionOf(button, page));
+  const next = isShown ? nextSuggestion(shown, commandsInStep(timeline.moments())) : undefined;
   useEffect(() => {
     const [first, target] = [0, next ?? -1].map((i) => row.current?.children[i]?.getBoundingClientRect().left);
     if (first !== undefined && target !== undefined) row.current!.scrollTo({ left: target - first });
@@ -56,6 +59,12 @@ export function Suggestions({ t }: { t: Messages }): JSX.Element | null {
       })}
     </div>
   );
+}
+
+function suggestionOf({ dataset }: HTMLElement, { lab }: LabPage): Suggestion {
+  const { run = '', host = '', fails } = dataset;
+  const view = lab.run?.view;
+  return { line: view ? fillLine(run, view) : run, host: view && hostAt(host, view), fails: fails !== undefined };
 }
 
 /** For a host outside the swarm, the join command that was printed last. A finger can't copy it from the terminal. */

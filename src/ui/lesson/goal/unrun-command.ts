@@ -5,10 +5,10 @@ import { statementsIn } from '../../../shell/simple-commands.ts';
 /* A goal can be met before the learner has run all of a step's commands, since many of them only show something. */
 
 /** The commands that the learner has entered since the lab's step began. */
-export const enteredInStep = (moments: readonly Moment[]): string[] =>
-  moments
-    .slice(moments.findLastIndex(({ kind }) => kind === 'step') + 1)
-    .flatMap(({ kind, text }) => (kind === 'command' ? text : []));
+export const commandsInStep = (moments: readonly Moment[]): Moment[] =>
+  moments.slice(moments.findLastIndex(({ kind }) => kind === 'step') + 1).filter(({ kind }) => kind === 'command');
+
+export const enteredInStep = (moments: readonly Moment[]): string[] => commandsInStep(moments).map(({ text }) => text);
 
 /**
  * The index of the command that follows the furthest one that the learner has run. A command of the same kind counts

@@ -14,10 +14,12 @@ interface Props {
   locale: Locale;
   /** Whether the host stands above the command. */
   namesHost?: boolean;
+  /** Whether the lesson means it to fail. */
+  fails?: boolean;
 }
 
 /** A command with its buttons. `command-buttons.ts` handles their clicks, so it also works as static HTML. */
-export function CommandBlock({ host, line, locale, namesHost = true }: Props): JSX.Element {
+export function CommandBlock({ host, line, locale, namesHost = true, fails }: Props): JSX.Element {
   const t = commonWords[locale];
   const place = placeName(host)[locale];
   const file = fileSavedBy(line);
@@ -33,7 +35,13 @@ export function CommandBlock({ host, line, locale, namesHost = true }: Props): J
         </pre>
       </div>
       <div class="acts needs-js">
-        <button type="button" data-run={line} data-host={host} title={fill(t.runOn, { host: place })}>
+        <button
+          type="button"
+          data-run={line}
+          data-host={host}
+          data-fails={fails ? '' : undefined}
+          title={fill(t.runOn, { host: place })}
+        >
           {t.run}
         </button>
         <button type="button" data-copy={line} aria-label={t.copy} title={t.copy}>

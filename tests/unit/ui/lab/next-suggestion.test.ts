@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { nextSuggestion } from '../../../../src/ui/lab/terminal/next-suggestion.ts';
+
+const [list, deploy, logs] = ['docker node ls', 'docker stack deploy -c shop.yml shop', 'docker service logs -f web'];
+const shown = [list, deploy, deploy, logs, 'curl localhost'].map((line) => ({
+  line,
+  host: 'manager',
+  fails: line === deploy,
+}));
+const ran = (text: string, exit?: number, host = 'manager') => ({ text, exit, host });
+
+test.each([
+  ['a success moves on', [ran(list, 0)], 1],
+  ['a typo does not', [ran('docker node ls --al', 125)], 0],
+  ['nor does a failure on the wrong host', [ran(list, 1, 'worker')], 0],
+  ['nor a command that is still running, or was cancelled', [ran(list)], 0],
+  ['a second try does', [ran(list, 1, 'worker'), ran(list, 0)], 1],
+  ['so does a failure that the lesson intends', [ran(list, 0), ran(deploy, 1)], 2],
+  ['but not with a typo', [ran(list, 0), ran('docker stack deploy -c shpo.yml shop', 1)], 1],
+  ['or on the wrong host', [ran(list, 0), ran(deploy, 1, 'worker')], 1],
+  ['or when it fails again after the repair', [ran(deploy, 1), ran(deploy, 1)], 2],
+  ['a command that runs until it is stopped counts once it runs', [ran(logs)], 4],
+  ['and after Ctrl-C', [ran(logs, 130)], 4],
+  ['but not if it fails', [ran(logs, 1)], 0],
+])('the next suggestion: %s', (_, entered, index) => {
+  expect(nextSuggestion(shown, entered)).toBe(index);
+});
