@@ -12,7 +12,6 @@ import {
 import { Errno, ScriptError, type OpenFile, type Process, type Signal } from '../host/index.ts';
 import type { Co } from '../sim/index.ts';
 import { printable } from '../text/quote.ts';
-import { shellQuote } from '../text/quote.ts';
 import { assign, assignDeclared } from './assign.ts';
 import { readFlags } from './builtins/flags.ts';
 import { builtinOf, builtins, declarers } from './builtins/table.ts';
@@ -27,6 +26,7 @@ import { addJob } from './jobs.ts';
 import { fork, forwardSignal, runPending, runTrap } from './process.ts';
 import { redirect } from './redirect.ts';
 import type { Io, Shell } from './state.ts';
+import { trace } from './xtrace.ts';
 
 /** Computing time of one step of the evaluator, microseconds. */
 const STEP = 20;
@@ -207,16 +207,25 @@ function* runSimple(sh: Shell, node: Command, io: Io): Co<number> {
   const { io: files, opened } = yield* redirect(sh, node.redirects, io);
   try {
     const [name] = words;
-    if (sh.options.has('xtrace')) yield* trace(sh, assignments, words, io);
     if (name === undefined) {
       for (const item of assignments) yield* assign(sh, item, files);
+      yield* trace(sh, io, assignments, words);
       return sh.substituted;
     }
-    if (name === 'exec') return yield* execute(sh, words.slice(1), io, files, opened);
+    if (name === 'exec') {
+      yield* trace(sh, io, [], words);
+      return yield* execute(sh, words.slice(1), io, files, opened);
+    }
     sh.vars.set('_', words.at(-1) ?? '');
     const run = sh.functions.has(name) ? callFunction : builtinOf(sh, name) ? callBuiltin : undefined;
-    if (!run) return yield* runProgram(sh, words, yield* environment(sh, assignments, files), files);
-    return yield* withAssignments(sh, assignments, files, () => run(sh, words, files));
+    if (run)
+      return yield* withAssignments(sh, assignments, files, function* () {
+        yield* trace(sh, io, assignments, words);
+        return yield* run(sh, words, files);
+      });
+    const env = yield* environment(sh, assignments, files);
+    yield* trace(sh, io, assignments, words, env);
+    return yield* runProgram(sh, words, env, files);
   } finally {
     for (const file of opened) file.close();
   }
@@ -279,11 +288,6 @@ function* runAliased(sh: Shell, node: Command, text: string, io: Io): Co<number>
     sh.source = source;
     sh.aliases = aliases;
   }
-}
-
-function* trace(sh: Shell, assignments: readonly Assignment[], words: readonly string[], io: Io): Co<void> {
-  const text = [...assignments.map((item) => item.text), ...words.map((word) => shellQuote(word))].join(' ');
-  yield* io.get(2)?.write(`${sh.vars.get('PS4') ?? '+ '}${text}\n`) ?? sh.self.charge(0);
 }
 
 function* environment(sh: Shell, assignments: readonly Assignment[], io: Io): Co<ReadonlyMap<string, string>> {

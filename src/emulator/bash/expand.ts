@@ -31,7 +31,7 @@ import {
   transform,
   type Parameter,
 } from './parameter.ts';
-import { subshell } from './process.ts';
+import { fork, subshell } from './process.ts';
 import type { Io, Shell } from './state.ts';
 
 /** Expands the words of a command: braces, tilde, parameters, substitutions, splitting, path names. */
@@ -196,7 +196,12 @@ function* substitute(sh: Shell, part: CommandExpansionPart, io: Io): Co<string> 
     }
   }
   const { reader, writer } = sh.self.pipe();
-  const child = subshell(sh, new Map([...io, [1, writer]]), script.commands, script.source ?? sh.source);
+  const source = script.source ?? sh.source;
+  const child = fork(sh, new Map([...io, [1, writer]]), (copy, files) => {
+    copy.source = source;
+    copy.substitutionDepth++;
+    return copy.evaluate(script.commands, files);
+  });
   writer.close();
   const text = yield* drain(sh, reader);
   const exit = yield* sh.self.wait(child);

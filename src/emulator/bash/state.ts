@@ -49,6 +49,8 @@ export class Shell {
   status = 0;
   /** The status of the last command substitution, which becomes `$?` after an assignment without a command. */
   substituted = 0;
+  /** How many command substitutions enclose this shell. */
+  substitutionDepth = 0;
   pipeStatus: number[] = [0];
   lastBackground: number | undefined;
   jobs: Job[] = [];
@@ -137,6 +139,7 @@ export class Shell {
     copy.forked = true;
     copy.secondsFrom = this.secondsFrom;
     copy.tested = this.tested;
+    copy.substitutionDepth = this.substitutionDepth;
     copy.calls = [...this.calls];
     copy.source = this.source;
     copy.pos = this.pos;
