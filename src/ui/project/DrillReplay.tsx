@@ -31,6 +31,8 @@ interface Props extends ReplayParts {
 
 /** A replay is sped up to take about this long. */
 const playTime = 20 * second;
+/** In milliseconds, how long the slider has to rest before the replay goes there. */
+const restTime = 200;
 
 /** A drill is deterministic, so a lab that is opened where its counting began goes on just as it did. */
 function replayOf({ lab }: LabPage, { drill, report }: NonNullable<Requirement['run']>): SavedLab {
@@ -110,12 +112,7 @@ function DrillReplay({
               <Icon name={isOver ? 'reset' : isPaused ? 'play' : 'pause'} size={14} />
               {isOver ? w.again : isPaused ? t.resume : t.pause}
             </button>
-            <Position
-              label={w.progress}
-              from={start.now}
-              length={length}
-              onSeek={(now) => lab.show({ ...start, now })}
-            />
+            <Position label={w.progress} start={start} length={length} />
             {Share && <Share replay={start} name={name} />}
           </div>
         </div>
@@ -124,9 +121,9 @@ function DrillReplay({
   );
 }
 
-/** A slider through the replay, in whole seconds. The lab follows once the learner lets go. */
-function Position(props: { label: string; from: number; length: number; onSeek: (now: number) => void }): JSX.Element {
-  const { label, from, length, onSeek } = props;
+/** A slider through the replay, in whole seconds. The lab follows once the slider has come to rest. */
+function Position({ label, start, length }: { label: string; start: SavedLab; length: number }): JSX.Element {
+  const from = start.now;
   const { lab, drawn, t } = useLab();
   /** Where the learner has put the slider, and the run that was playing then. It stays there until the next is ready. */
   const [moved, setMoved] = useState<{ to: number; run: unknown }>();
@@ -135,6 +132,11 @@ function Position(props: { label: string; from: number; length: number; onSeek: 
   const now = (drawn.view && run?.view?.clock.now) ?? from;
   const isOnItsWay = moved !== undefined && (moved.run === run || !isReady);
   useEffect(() => (isOnItsWay ? undefined : setMoved(undefined)), [isOnItsWay]);
+  // A drag that ends where it began has no change event, so this doesn't wait for one.
+  useEffect(() => {
+    const timer = moved && setTimeout(() => lab.show({ ...start, now: from + moved.to * second }), restTime);
+    return () => clearTimeout(timer);
+  }, [lab, start, from, moved]);
   const value = isOnItsWay ? moved.to : Math.max(0, Math.ceil((now - from) / second));
   const time = shortElapsed(value * second).replace(/\.0$/, '');
   return (
@@ -146,7 +148,6 @@ function Position(props: { label: string; from: number; length: number; onSeek: 
         max={Math.ceil(length / second)}
         value={value}
         onInput={({ currentTarget }) => setMoved({ to: currentTarget.valueAsNumber, run })}
-        onChange={({ currentTarget }) => onSeek(from + currentTarget.valueAsNumber * second)}
       />
       <span class="num mute">{isReady ? time : `${t.loading} ${replayProgress(lab) ?? ''}`}</span>
     </label>

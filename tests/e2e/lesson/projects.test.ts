@@ -29,7 +29,11 @@ test('a design that fails is replayed, can be shared, and leads to the lessons',
   await expect(replay).toContainText('Failed.', labTime);
   await expect(replay.locator('.drill-strip')).toContainText(/loses power[1-9]\d* of \d+ customers noticed/, labTime);
   await replay.getByRole('button', { name: 'Pause' }).click();
-  await replay.getByRole('slider').fill('1');
+  // A drag doesn't always end with a change event.
+  await replay.getByRole('slider').evaluate((slider: HTMLInputElement) => {
+    slider.value = '1';
+    slider.dispatchEvent(new Event('input'));
+  });
   await expect(replay.locator('.drill-strip')).not.toContainText('loses power');
   // A seek replays the lab from its start, which is over too soon here to wait for its progress.
   const labels = await replay.locator('.drill-position .num').evaluateHandle((label) => {
