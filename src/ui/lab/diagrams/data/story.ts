@@ -65,6 +65,9 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
       values,
     );
   }
+  // A drill is about the orders, not about the password.
+  const usage = usageOf(own, w);
+  if (newest && scene.view.drill && usage) return usage;
   if (newest) {
     const n = new Set(deliveries.filter((each) => isSame(each, newest)).map(({ host }) => host)).size;
     // Another service may use it too.
@@ -82,7 +85,7 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
     return fill(text, { service, name: code(idle.name), host: code(idle.host) });
   }
   if (owner.references.length > 0) return fill(says.notSent, { service });
-  return usageOf(own, w) ?? fill(says.noData, { service });
+  return usage ?? fill(says.noData, { service });
 }
 
 /** Whether the latest update has put one secret or config in the place of another. */

@@ -121,12 +121,14 @@ test('a crowded disk still shows the path that is missing', async () => {
 
 test("a drill's replay is about the service that has kept data the longest", async () => {
   await swarm.run('docker service create -q --name web --secret password nginx');
-  await create('--mount source=orders,target=/data');
+  await create('--secret password --mount source=orders,target=/data');
   await swarm.run('docker service create -q --name backup --mount source=dumps,target=/dumps nginx');
   expect((await swarm.picture('data')).question?.name).toBe('backup');
   await swarm.wait(1, {
     type: 'drill',
     drill: { port: 80, expect: 'Shop', orders: '/orders', before: [], events: [] },
   });
-  expect((await swarm.picture('data')).question?.name).toBe('db');
+  const { question, sentence } = await swarm.picture('data');
+  expect(question?.name).toBe('db');
+  expect(sentence).toContain('`orders`');
 });
