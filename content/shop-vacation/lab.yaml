@@ -30,6 +30,8 @@ steps:
         all:
           - never: { service: shop_web, restart-condition: none }
           - never: { service: shop_pay, restart-condition: none }
+          - never: { service: shop_web, restart-max-attempts: '> 0', restart-window: 0s }
+          - never: { service: shop_pay, restart-max-attempts: '> 0', restart-window: 0s }
       - id: manager
         taughtIn: [quorum]
         drill:
@@ -77,7 +79,7 @@ steps:
               wait: 10s
             - title:
                 { en: The two small servers run no part of the shop, ko: 작은 서버 두 대에는 쇼핑몰의 태스크가 없어요 }
-              run: "! docker stack ps -f desired-state=running --format '{{.Name}} {{.Node}}' shop | grep 'manager[23]'"
+              run: "! docker stack ps -f desired-state=running --format '{{.Name}} → {{.Node}}' shop | grep 'manager[23]'"
     solution:
       - { file: /root/shop/stack.yml, from: solution/stack.yml }
       - {

@@ -14,6 +14,12 @@ prepare:
       - "sed -i 's/^      replicas: 3/&\\n      placement: { constraints: [node.labels.size != small] }/' shop/stack.yml"
       - docker stack deploy -d --prune -c shop/stack.yml shop
       - drills: run
+    # A limit on restarts that only counts recent ones
+    - - { file: /root/shop/stack.yml, from: solution/stack.yml }
+      - "sed -i 's/^      replicas: 3/&\\n      restart_policy: { max_attempts: 3, window: 2m }/' shop/stack.yml"
+      - docker node promote swarm-worker1 swarm-worker2
+      - docker stack deploy -d --prune -c shop/stack.yml shop
+      - drills: run
   nearMisses:
     # Two managers, which is no better than one
     - actions:
@@ -72,6 +78,14 @@ prepare:
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }
         - "sed -i 's/^      replicas: 3/&\\n      restart_policy: { condition: none }/' shop/stack.yml"
+        - docker node promote swarm-worker1 swarm-worker2
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: restarts
+    # The leak uses up the restarts
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - "sed -i 's/^      replicas: 3/&\\n      restart_policy: { max_attempts: 3 }/' shop/stack.yml"
         - docker node promote swarm-worker1 swarm-worker2
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run

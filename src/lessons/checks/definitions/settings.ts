@@ -128,6 +128,14 @@ export const restartMaxAttempts = defineSetting('restart-max-attempts', {
   read: (spec) => spec.TaskTemplate.RestartPolicy?.MaxAttempts ?? 0,
 });
 
+export const restartWindow = defineSetting('restart-window', {
+  description: 'For how long a restart counts towards that maximum. `0s` is forever.',
+  value: (is) => is.comparedDuration,
+  name: text('재시작 횟수를 세는 기간', 'restart window'),
+  read: (spec) => spec.TaskTemplate.RestartPolicy?.Window ?? 0,
+  format: asDuration,
+});
+
 export const updateDelay = defineSetting('update-delay', {
   description: 'The delay between the batches of an update.',
   value: (is) => is.comparedDuration,
