@@ -31,7 +31,7 @@ steps:
               run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
           events:
             - title: { en: The blog answers at `/blog`, ko: '`/blog`에서 블로그가 응답해요' }
-              run: for n in 1 2 3; do curl -sL -m 3 192.168.99.10$n/blog; done | grep -q '^web 1\.'
+              run: &blog for n in 1 2 3; do curl -sL -m 3 192.168.99.10$n/blog; done | grep -q '^web 1\.'
               within: 30s
             - title: { en: Version 1.1 goes out, ko: 1.1 버전을 배포해요 }
               run: docker service update --quiet --force --image demo/shop:1.1 shop_web
@@ -114,6 +114,18 @@ steps:
           lost: 40
           before: *deploy
           events:
+            - title: { en: The blog still answers at `/blog`, ko: '`/blog`에서 여전히 블로그가 응답해요' }
+              run: *blog
+              within: 30s
+            - title: { en: Prometheus still reaches a target, ko: Prometheus가 여전히 타깃에 접근할 수 있어요 }
+              run: curl -s -m 5 127.0.0.1:9090/api/v1/targets | grep -q '"health":"up"'
+              within: 2m
+            - title:
+                {
+                  en: '`shop_pay` still has no secret and no mount',
+                  ko: '`shop_pay`에는 여전히 시크릿도 마운트도 없어요',
+                }
+              run: '! docker service inspect -f ''{{json .Spec}}'' shop_pay | grep -qE ''SecretName|"Mounts"'''
             - title: { en: Customers shop for two minutes, ko: 고객들이 2분 동안 주문해요 }
               run: docker stack services --format '{{.Name}} {{.Mode}} {{.Replicas}}' shop | grep -v ' replicated [0-9]*/0' | cut -d' ' -f1 > /tmp/services-before
               wait: 2m
@@ -122,7 +134,7 @@ steps:
               host: swarm-worker2
               wait: 70s
             - title: { en: '`restore.sh` runs without an error', ko: '`restore.sh`가 오류 없이 끝나요' }
-              run: cd shop && bash restore.sh
+              run: cd shop && bash -x restore.sh
               wait: 20s
             - title: { en: The script leaves no service switched off, ko: 스크립트가 멈춘 서비스를 모두 다시 켜요 }
               run: |
@@ -132,7 +144,10 @@ steps:
               run: docker stack deploy --quiet --detach -c shop/stack.yml shop >/dev/null
               wait: 10s
             - title:
-                { en: The database keeps running after that deployment, ko: 배포한 뒤에도 데이터베이스가 실행 중이에요 }
+                {
+                  en: The database keeps running once `stack.yml` has been deployed again,
+                  ko: '`stack.yml`을 다시 배포해도 데이터베이스가 실행 중이에요',
+                }
               run: docker service ps -f desired-state=running --format '{{.CurrentState}}' shop_db | grep -q ^Running
               within: 1m
             - title:

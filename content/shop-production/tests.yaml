@@ -84,8 +84,8 @@ alert:
         - drills: run
       unmet: alert
       message:
-        en: 'This part failed: “No alert fires while all is well”. alerts: firing (ShopDown)'
-        ko: '이 항목에서 실패했어요: “정상일 때는 알림이 울리지 않아요” alerts: firing (ShopDown)'
+        en: 'This part failed: “No alert fires while all is well”. Last output: alerts: firing (ShopDown)'
+        ko: '이 항목에서 실패했어요: “정상일 때는 알림이 울리지 않아요” 마지막 출력: alerts: firing (ShopDown)'
     # An alert that comes too late
     - actions:
         - { file: /root/shop/stack.yml, from: alert/stack.yml }
@@ -96,8 +96,8 @@ alert:
         - drills: run
       unmet: alert
       message:
-        en: 'This part failed: “An alert fires within two minutes”. alerts: pending'
-        ko: '이 항목에서 실패했어요: “2분 안에 알림이 울려요” alerts: pending'
+        en: 'This part failed: “An alert fires within two minutes”. Last output: alerts: pending'
+        ko: '이 항목에서 실패했어요: “2분 안에 알림이 울려요” 마지막 출력: alerts: pending'
 
 backup:
   alternatives:
@@ -126,8 +126,8 @@ backup:
         - drills: run
       unmet: fire
       message:
-        en: '69 orders were lost, and the limit is 40. Even the oldest ones are gone, so the backup was empty, older than the test, or never loaded.'
-        ko: '주문 69건이 사라졌어요. 40건 이하여야 해요. 가장 오래된 주문까지 없는 걸 보면 백업이 비어 있었거나, 테스트 전에 만든 것이거나, 복원되지 않았어요.'
+        en: '70 orders were lost, and the limit is 40. Even the oldest ones are gone, so the backup was empty, older than the test, or never loaded.'
+        ko: '주문 70건이 사라졌어요. 40건 이하여야 해요. 가장 오래된 주문까지 없는 걸 보면 백업이 비어 있었거나, 테스트 전에 만든 것이거나, 복원되지 않았어요.'
     # One backup an hour
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
@@ -148,8 +148,8 @@ backup:
         - drills: run
       unmet: fire
       message:
-        en: "62 orders were lost, and the limit is 40. The oldest ones came back, so the backup works, but it wasn't recent enough."
-        ko: '주문 62건이 사라졌어요. 40건 이하여야 해요. 오래된 주문은 돌아왔으니 백업은 동작하지만, 마지막 백업이 너무 오래전이에요.'
+        en: "63 orders were lost, and the limit is 40. The oldest ones came back, so the backup works, but it wasn't recent enough."
+        ko: '주문 63건이 사라졌어요. 40건 이하여야 해요. 오래된 주문은 돌아왔으니 백업은 동작하지만, 마지막 백업이 너무 오래전이에요.'
     # The backups are on the same server
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
@@ -182,8 +182,8 @@ backup:
         - drills: run
       unmet: fire
       message:
-        en: "This part failed: “The database keeps running after that deployment”. shop_db has a task that can't be scheduled: no suitable node (3 nodes not available for new tasks; scheduling constraints not satisfied on 2 nodes)."
-        ko: '이 항목에서 실패했어요: “배포한 뒤에도 데이터베이스가 실행 중이에요” shop_db에 배치할 노드가 없는 태스크가 있어요: no suitable node (3 nodes not available for new tasks; scheduling constraints not satisfied on 2 nodes).'
+        en: "This part failed: “The database keeps running once stack.yml has been deployed again”. shop_db has a task that can't be scheduled: no suitable node (3 nodes not available for new tasks; scheduling constraints not satisfied on 2 nodes)."
+        ko: '이 항목에서 실패했어요: “stack.yml을 다시 배포해도 데이터베이스가 실행 중이에요” shop_db에 배치할 노드가 없는 태스크가 있어요: no suitable node (3 nodes not available for new tasks; scheduling constraints not satisfied on 2 nodes).'
     # The backups stay switched off
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
@@ -194,8 +194,8 @@ backup:
         - drills: run
       unmet: fire
       message:
-        en: 'This part failed: “The script leaves no service switched off”. shop_backup'
-        ko: '이 항목에서 실패했어요: “스크립트가 멈춘 서비스를 모두 다시 켜요” shop_backup'
+        en: 'This part failed: “The script leaves no service switched off”. Last output: shop_backup'
+        ko: '이 항목에서 실패했어요: “스크립트가 멈춘 서비스를 모두 다시 켜요” 마지막 출력: shop_backup'
     # The payment service can reach the database again
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
@@ -205,6 +205,42 @@ backup:
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: safe
+    # The payment service gets the backups
+    - actions:
+        - { file: /root/shop/stack.yml, from: backup/stack.yml }
+        - { file: /root/shop/backup.sh, from: backup/backup.sh }
+        - { file: /root/shop/restore.sh, from: backup/restore.sh }
+        - "sed -i 's,^    image: demo.pay.*,&\\n    volumes: [backups:/backups],' shop/stack.yml"
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: fire
+      message:
+        en: 'This part failed: “shop_pay still has no secret and no mount”.'
+        ko: '이 항목에서 실패했어요: “shop_pay에는 여전히 시크릿도 마운트도 없어요”'
+    # The blog has been lost on the way
+    - actions:
+        - { file: /root/shop/stack.yml, from: backup/stack.yml }
+        - { file: /root/shop/backup.sh, from: backup/backup.sh }
+        - { file: /root/shop/restore.sh, from: backup/restore.sh }
+        - "sed -i 's,`/blog`,`/blgo`,' shop/stack.yml"
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: fire
+      message:
+        en: 'This part failed: “The blog still answers at /blog”.'
+        ko: '이 항목에서 실패했어요: “/blog에서 여전히 블로그가 응답해요”'
+    # Prometheus no longer reaches the shop
+    - actions:
+        - { file: /root/shop/stack.yml, from: backup/stack.yml }
+        - { file: /root/shop/backup.sh, from: backup/backup.sh }
+        - { file: /root/shop/restore.sh, from: backup/restore.sh }
+        - "sed -i '/prom.prometheus/,/volumes/{/networks/d}' shop/stack.yml"
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: fire
+      message:
+        en: 'This part failed: “Prometheus still reaches a target”.'
+        ko: '이 항목에서 실패했어요: “Prometheus가 여전히 타깃에 접근할 수 있어요”'
     # The shop reopens without its orders
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }

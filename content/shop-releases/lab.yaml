@@ -23,14 +23,19 @@ steps:
           expect: Little Teapot
           orders: /api/orders
           noticed: 0
-          before: &deploy
-            - title:
+          before:
+            - title: { en: The shop that you've deployed is open, ko: 배포해 둔 쇼핑몰이 열려 있어요 }
+              run: for n in 1 2 3; do curl -s -m 3 192.168.99.10$n; done | grep -q 'Little Teapot'
+              within: 2m
+            - &deploy
+              title:
                 {
                   en: '`stack.yml` deploys from a new shell and its services start',
                   ko: 새 셸에서 `stack.yml`을 배포하면 모든 서비스가 시작돼요,
                 }
               run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
-            - title: { en: 'The old service `shop` has been removed', ko: '기존 서비스 `shop`이 삭제됐어요' }
+            - &removed
+              title: { en: 'The old service `shop` has been removed', ko: '기존 서비스 `shop`이 삭제됐어요' }
               run: '! docker service inspect shop >/dev/null 2>&1'
           events:
             - title: { en: Version 1.1 goes out, ko: 1.1 버전을 배포해요 }
@@ -50,13 +55,16 @@ steps:
           expect: Little Teapot
           orders: /api/orders
           noticed: 0
-          before: *deploy
+          before: [*deploy, *removed]
           events:
             - title: { en: The broken version 2.0 goes out, ko: 고장 난 2.0 버전을 배포해요 }
               run: docker service update --detach --image demo/shop:2.0 shop_web
               wait: 15s
             - title: { en: Swarm rolls it back by itself, ko: 스웜이 알아서 롤백해요 }
-              run: docker service inspect -f '{{.UpdateStatus.State}}' shop_web | grep rollback_completed
+              run: |
+                state=$(docker service inspect -f '{{.UpdateStatus.State}}' shop_web)
+                echo "update: $state"
+                test "$state" = rollback_completed
               within: 6m
       - id: power
         taughtIn: [self-healing, node-failure]
@@ -64,7 +72,7 @@ steps:
           expect: Little Teapot
           orders: /api/orders
           noticed: 20
-          before: *deploy
+          before: [*deploy, *removed]
           events:
             - title:
                 {

@@ -15,6 +15,8 @@ const chances = { opening: 4, closing: 2 };
 const leadIn: Micros = 5.25 * second;
 const usualTimeout: Micros = 180 * second;
 const retryEvery: Micros = 5 * second;
+/** How much is kept of the end of a command's output, and of each line. */
+const kept = { lines: 10, characters: 300 };
 
 type Failure = Omit<NonNullable<DrillView['end']>, 'at'>;
 type Outcome = Omit<NonNullable<DrillView['failed']>, 'title'>;
@@ -95,7 +97,7 @@ export class DrillRun {
     const deadline = clock.now + span;
     for (;;) {
       const { hasSucceeded, ...outcome } = yield* this.#attempt(command, timeout);
-      if (span > 0) this.#update({ output: outcome.output });
+      if (span > 0) this.#update({ output: outcome.lines.at(-1) });
       if (hasSucceeded) return undefined;
       if (clock.now >= deadline) return outcome;
       yield* this.#wait(retryEvery);
@@ -106,14 +108,17 @@ export class DrillRun {
     const { clock, machines } = this.#cluster;
     const up = [...machines.values()].filter(({ host }) => host.powered);
     const machine = up.find(({ engine }) => engine.running && engine.member.isManager) ?? up[0];
-    if (!machine) return { hasSucceeded: false, output: '' };
+    if (!machine) return { hasSucceeded: false, lines: [] };
     const execution = execute(machine.host, command);
     const deadline = clock.now + timeout;
     while (execution.exit === undefined && clock.now < deadline) yield* this.#wait(second);
     const { exit, stdout, stderr } = execution;
     if (exit === undefined) execution.signal('SIGKILL');
-    const output = (stderr.trim() || stdout.trim()).split('\n').at(-1)!.slice(0, 300);
-    return { hasSucceeded: exit === 0, output, ...(exit === undefined && { timeout }) };
+    const lines = (stderr.trim() || stdout.trim())
+      .split('\n')
+      .slice(-kept.lines)
+      .map((line) => line.slice(0, kept.characters));
+    return { hasSucceeded: exit === 0, lines, ...(exit === undefined && { timeout }) };
   }
 
   /** Visitors would otherwise go to rest during a long drill. */

@@ -52,10 +52,14 @@ export interface DrillView extends Tally {
   /** If that event tries a command until it succeeds, the last line that its latest attempt printed. */
   readonly output?: string | undefined;
   /**
-   * The event whose command failed, with the last line that it printed, and its time limit if it ran into that. No later
+   * The event whose command failed, with the last lines that it printed, and its time limit if it ran into that. No later
    * event takes place.
    */
-  readonly failed?: { readonly title: DrillEvent['title']; readonly output: string; readonly timeout?: Micros };
+  readonly failed?: {
+    readonly title: DrillEvent['title'];
+    readonly lines: readonly string[];
+    readonly timeout?: Micros;
+  };
   /** What the latest error page that a customer got has said. */
   readonly errorPage?: string;
   /** Set once the drill is over. `failure` is what customers still ran into, if anything, and `error` what the page said. */

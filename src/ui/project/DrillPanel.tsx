@@ -109,7 +109,7 @@ const icons = { met: 'check', open: 'circle', failed: 'cross' } as const;
 /** Its children follow a drill's numbers. */
 function Row(props: { row: Requirement; linkTo: LinkTo; children: ComponentChildren }): JSX.Element {
   const { row, linkTo, children } = props;
-  const { words, state, reason, taughtIn, run } = row;
+  const { words, state, reason, output, taughtIn, run } = row;
   const { locale, t } = useLab();
   const w = projectWords[locale];
   const links = taughtIn.flatMap((id) => linkTo(id) ?? []);
@@ -120,6 +120,7 @@ function Row(props: { row: Requirement; linkTo: LinkTo; children: ComponentChild
         <span class="vh">{{ met: t.checkMet, open: t.toDo, failed: w.failed }[state]} </span>
         {richText(words)}
         {reason && <small class="reason">{richText(reason)}</small>}
+        {output && <samp>{output}</samp>}
         {run && (
           <small>
             {tallyOf(run.report, t).map(({ text }) => `${text} · `)}

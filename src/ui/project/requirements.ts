@@ -11,6 +11,8 @@ export interface Requirement {
   /** A check that doesn't hold is `open` until the learner has run the test. */
   readonly state: 'met' | 'open' | 'failed';
   readonly reason?: string | undefined;
+  /** The end of a failed command's output, if there's more to it than the reason quotes. */
+  readonly output?: string | undefined;
   /** The lessons to offer below a failure. Failures in a row that share them have them once, below the last. */
   readonly taughtIn: readonly string[];
   /** Set for a drill that has got as far as counting customers, and so can be watched. */
@@ -32,10 +34,12 @@ export function requirementsOf(
     // One fault, such as a file that can't be deployed, may keep all drills from starting.
     const isRepeated = report && (isOutdated || !run) && reasons.indexOf(reasons[i]) < i;
     const state = met ? 'met' : isTested && !isOutdated && !isRepeated ? 'failed' : 'open';
+    const { lines = [], timeout } = (state === 'failed' && report?.failed) || {};
     return {
       words: words[i] ?? '',
       state,
       reason: isRepeated ? undefined : reasons[i],
+      output: (lines.length > 1 || timeout ? lines.join('\n') : '') || undefined,
       taughtIn: state !== 'failed' || (report?.failed && !run) ? [] : (check.taughtIn ?? []),
       run,
     };

@@ -72,6 +72,15 @@ test("a drill shows the latest output of a command that it's waiting for", async
   expect(shown).toEqual(['1', '2', '3', undefined]);
 });
 
+test('a drill keeps the last lines that a failed command has printed', async () => {
+  const lesson = named('shop-servers');
+  const { lab } = await labAt(lesson, lesson.steps[0]!);
+  const before = [{ title: { en: 'Counting', ko: '세는 중' }, run: 'echo noise; seq 20 >&2; false' }];
+  lab.input({ type: 'drill', drill: { ...drillOf(lesson.steps[0]!.checks[1]!)!, before } });
+  await advanceTo(lab, lab.now + 5 * second);
+  expect(lab.view().drill!.failed!.lines).toEqual(['11', '12', '13', '14', '15', '16', '17', '18', '19', '20']);
+});
+
 test('a shop that relies on things made by hand runs on hosts that have nothing', { tags: 'slow' }, async () => {
   const lesson = named('shop-orders');
   const step = lesson.steps[0]!;

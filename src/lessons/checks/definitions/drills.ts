@@ -24,7 +24,10 @@ const messages = {
     'The cluster was too busy for the test to finish. Look for a loop that never pauses.',
   ),
   drillStopped: text('이 항목에서 실패했어요: “{event}”', 'This part failed: “{event}”.'),
-  drillStoppedWith: text('이 항목에서 실패했어요: “{event}” {have}', 'This part failed: “{event}”. {have}'),
+  drillStoppedWith: text(
+    '이 항목에서 실패했어요: “{event}” 마지막 출력: {have}',
+    'This part failed: “{event}”. Last output: {have}',
+  ),
   drillTimedOut: text(
     '이 항목이 {n}초가 지나도 끝나지 않았어요: “{event}”',
     'This part was still running after {n} seconds: “{event}”.',
@@ -88,11 +91,10 @@ function verdictOn(report: DrillView, { port, expect }: Drill, allowed: Allowanc
   const { end, failed, openedAt, lost, isOldestLost, noticed, errorPage } = report;
   if (!end) return unmet(messages.drillEndless);
   if (failed?.timeout) return unmet(messages.drillTimedOut, { event: failed.title, n: failed.timeout / second });
-  if (failed)
-    return unmet(failed.output ? messages.drillStoppedWith : messages.drillStopped, {
-      event: failed.title,
-      have: failed.output,
-    });
+  if (failed) {
+    const have = failed.lines.at(-1) ?? '';
+    return unmet(have ? messages.drillStoppedWith : messages.drillStopped, { event: failed.title, have });
+  }
   if (openedAt === undefined) {
     if (end.failure === 'wrong page') return unmet(messages.drillWrongPage, { port, want: expect });
     if (end.error) return unmet(messages.drillErrorPage, { have: end.error });

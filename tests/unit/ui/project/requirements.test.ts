@@ -15,10 +15,19 @@ const rowsOf = (...drills: Judgement[]) =>
   requirementsOf(step!, ['stack', 'good', 'bad', 'power'], [{ met: true }, ...drills], 'en');
 
 test("a file that can't be deployed is one failure, and no lesson is blamed for it", () => {
-  const refused = verdict(false, { failed: { title: message, output: '' } });
+  const refused = verdict(false, { failed: { title: message, lines: [] } });
   const rows = rowsOf(refused, refused, refused);
   expect(rows.map(({ state }) => state)).toEqual(['met', 'failed', 'open', 'open']);
   expect(rows[1]).toMatchObject({ reason: 'No.', taughtIn: [] });
+});
+
+test("a failed command's output is shown where the reason doesn't already quote all of it", () => {
+  const outputOf = (lines: string[], timeout?: number) =>
+    rowsOf(verdict(false, { failed: { title: message, lines, ...(timeout && { timeout }) } }))[1]!.output;
+  expect(outputOf(['no such container', 'pulled'])).toBe('no such container\npulled');
+  expect(outputOf(['no such container'])).toBeUndefined();
+  expect(outputOf(['waiting'], 1)).toBe('waiting');
+  expect(outputOf([''], 1)).toBeUndefined();
 });
 
 test('only the first failure and a pass are played without being asked for', () => {
