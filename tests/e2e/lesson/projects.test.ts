@@ -55,6 +55,16 @@ test('a design that fails is replayed, can be shared, and leads to the lessons',
   const lesson = page.locator('.drills [data-state="failed"]').last().getByRole('link', { name: 'Your first swarm' });
   await expect(lesson).toHaveAttribute('href', /\/en\/first-swarm\/$/);
 
+  // A test's message may be several sentences long, and the dock must still leave room for the text.
+  await page.setViewportSize({ width: 360, height: 740 });
+  const height = await dockOf(page).evaluate((dock) => {
+    const status = document.createTreeWalker(dock.querySelector('small')!, NodeFilter.SHOW_TEXT).nextNode()!;
+    status.textContent = 'Customers got an error page before anything broke. '.repeat(3);
+    return dock.getBoundingClientRect().height;
+  });
+  expect(height).toBeLessThan(740 / 5);
+  await page.setViewportSize({ width: 1280, height: 720 });
+
   await page.goto(address);
   await expect(page.getByRole('main')).toContainText(/Keep the shop open: \d+ of \d+ customers noticed/);
   await page.getByRole('button', { name: 'Open this lab' }).click();

@@ -50,6 +50,7 @@ function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.Element {
   const way = useWayForward();
   useExplanationInView();
   const status = way && solvedStatus(page!, way);
+  const canTest = !way && hasDrills(runner?.lesson.steps[runner.indexOf(step)]);
   const [openAt, setOpenAt] = useState<string>();
   const isOpen = openAt === step && failing !== undefined;
   const problem = runner?.progress.store.problem.value;
@@ -59,12 +60,12 @@ function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.Element {
     <section ref={dock} class={`dock ${way && hasGoal ? 'met' : ''}`} aria-label={t.stepProgress}>
       {problem && <p class="dock-note">{problem === 'full' ? t.storageFull : t.progressLost}</p>}
       {runner && <SkippedNotice />}
-      <div class={`dock-bar ${status ? '' : 'with-goal'}`}>
+      <div class={`dock-bar ${status ? '' : 'with-goal'} ${canTest ? 'with-test' : ''}`}>
         <div class="dock-text">
           <b>{status?.title ?? goal}</b>
           <small>
-            {status ? status.detail : failing && richText(statusOf(failing, t).replace(/\.$/, ''))}
-            {failing && (!status || status.detail) && ' · '}
+            <span>{status ? status.detail : failing && richText(statusOf(failing, t).replace(/\.$/, ''))}</span>
+            {failing && !canTest && (!status || status.detail) && ' · '}
             {failing?.isQuestion && !isOpen ? (
               <button type="button" class="link" onClick={showQuestion}>
                 {t.toQuestion}
@@ -87,7 +88,7 @@ function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.Element {
         <StepHelp step={step} menuId="step-menu" t={t} isCompact={way !== undefined} hasGoal={hasGoal}>
           {runner && <OtherSteps runner={runner} t={t} />}
         </StepHelp>
-        {!way && hasDrills(runner?.lesson.steps[runner.indexOf(step)]) && <DrillButton step={step} />}
+        {canTest && <DrillButton step={step} />}
         {way && <ForwardButton way={way} t={t} />}
       </div>
       {isOpen && (
