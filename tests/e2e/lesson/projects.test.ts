@@ -127,6 +127,8 @@ test('on a phone, the join command that the manager has printed can be tapped on
   await page.getByText('Terminal', { exact: true }).locator('visible=true').last().click();
   await new HostTerminal(page, 'swarm-manager').expectPrompt();
   await expect(page.locator('.small-host').first()).toContainText('shop');
+  const outside = page.locator('.small-host', { hasText: 'not in a swarm' });
+  await expect(outside).toHaveCount(0);
   await page.locator('.phone-input input').fill('docker swarm init');
   await page.keyboard.press('Enter');
   await page.getByRole('tab', { name: 'swarm-worker1' }).click();
@@ -135,4 +137,5 @@ test('on a phone, the join command that the manager has printed can be tapped on
     .getByRole('button', { name: /swarm join/ })
     .click();
   await expect.poll(() => new HostTerminal(page, 'swarm-worker1').text(), labTime).toContain('joined a swarm');
+  await expect(outside).toHaveText([/^worker2/, /^office/], labTime);
 });

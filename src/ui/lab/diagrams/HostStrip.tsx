@@ -28,7 +28,7 @@ export function HostStrip({ t }: { t: Messages }): JSX.Element {
           onClick={() => page.layout.showView('map')}
         >
           {shown.hosts.map((row) => (
-            <SmallHost key={row.name} row={row} />
+            <SmallHost key={row.name} row={row} t={t} />
           ))}
         </button>
       )}
@@ -37,14 +37,17 @@ export function HostStrip({ t }: { t: Messages }): JSX.Element {
   );
 }
 
-function SmallHost({ row }: { row: HostRow }): JSX.Element {
+function SmallHost({ row, t }: { row: HostRow; t: Messages }): JSX.Element {
   const { palette } = useLab().drawn;
   const { name, prefix, trouble, manager, status, availability, containers } = row;
   const tasks = row.tasks.filter(({ look, glyph }) => look !== 'past' || glyph === 'stopping');
   const warning = status && status.glyph !== 'ready' ? status.glyph : availability?.glyph;
+  // Until there is a swarm, no host can be mistaken for a node.
+  const isOutside = row.view.swarm && !row.node && row.host.swarm.state !== 'active';
   return (
     <span class={trouble ? 'small-host off' : 'small-host'} data-joined={row.node && ''}>
       <span class="mono clip">{name.slice(prefix.length)}</span>
+      {isOutside && <span class="outside">{t.notInSwarm}</span>}
       <span class="marks">
         {manager?.glyph === 'leader' && <Glyph name="leader" />}
         {warning && (
