@@ -1,6 +1,6 @@
 import type { View } from '../../../../lab/index.ts';
 import { fill } from '../../../words/index.ts';
-import { listOf } from '../../map/model/brief.ts';
+import { countedNames } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { Focus } from './focus.ts';
@@ -22,6 +22,6 @@ export function sentenceWithoutServices(
 }
 
 function listing(text: string, containers: readonly { name: string }[]): string[] {
-  const names = containers.map(({ name }) => code(name));
-  return names.length > 0 ? [fill(text, { names: listOf(names, mostNames) })] : [];
+  const names = containers.map(({ name }) => name);
+  return names.length > 0 ? [fill(text, { names: countedNames(names, mostNames) })] : [];
 }

@@ -8,14 +8,19 @@ import type { TaskRow } from './tasks.ts';
 export const listOf = (names: readonly string[], most: number): string =>
   names.slice(0, most).join(', ') + (names.length > most ? ` +${names.length - most}` : '');
 
-/** How many of some tasks each service has: `web` ×3, `db`. */
-export function tallyOf(tasks: readonly TaskRow[], most: number): string {
-  const names = tasks.map(({ task }) => task!.serviceName);
+/** Each name once, with how often it occurs: `web` ×3, `db`. */
+export function countedNames(names: readonly string[], most: number): string {
   const counted = (name: string): string => {
     const n = names.filter((each) => each === name).length;
     return n > 1 ? `${code(name)}\u00a0×${n}` : code(name);
   };
   return listOf([...new Set(names)].map(counted), most);
+}
+
+/** How many of some tasks each service has. */
+export function tallyOf(tasks: readonly TaskRow[], most: number): string {
+  const names = tasks.map(({ task }) => task!.serviceName);
+  return countedNames(names, most);
 }
 
 /** Some tasks as hexagons, up to a number. */

@@ -48,8 +48,8 @@ export const replicasDiagram: typeof en.replicasDiagram = {
   },
   says: {
     noContainers: '실행 중인 컨테이너가 없어요.',
-    containers: '{names} 컨테이너가 실행 중이에요.',
-    stoppedContainers: '{names} 컨테이너는 멈췄어요.',
+    containers: '실행 중인 컨테이너: {names}.',
+    stoppedContainers: '멈춘 컨테이너: {names}.',
     nobodyTakesOver: '{host}의 전원이 꺼졌는데 방문자를 대신 받아 줄 호스트가 없어요.',
     noServices: '아직 서비스가 없어서 실행할 것도 없어요.',
     noLeader: '스웜에 리더가 없어요. 살아 있는 호스트의 태스크는 계속 돌지만 교체는 할 수 없어요.',

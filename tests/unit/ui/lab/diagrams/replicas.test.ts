@@ -136,6 +136,11 @@ test('without a swarm, visitors reach a standalone container until its host dies
   expect(shapesIn(picture, 'swarm-manager')).toEqual([]);
 });
 
+test('standalone containers that share a name are counted', async () => {
+  await swarm.run(`docker run -d --name web nginx; ssh ${worker} docker run -d --name web nginx`);
+  expect((await swarm.picture('replicas')).sentence).toBe('Running containers: `web`\u00a0×2.');
+});
+
 test('a task that is rejected again and again is never said to get no replacement', async () => {
   await swarm.run('docker service create -d --name typo nginx:nope');
   const sentences = new Set<string | undefined>();
