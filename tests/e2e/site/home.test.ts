@@ -48,6 +48,12 @@ test('visitors keep getting answers through a power cut, and the captions follow
   await expect(runningTasks(page)).toHaveCount(3);
   await expect(page.locator('.map .why')).toHaveCount(0);
 
+  // On a narrow phone, a task's name still takes only one line.
+  const size = page.viewportSize()!;
+  await page.setViewportSize({ width: 360, height: 740 });
+  await expect(runningTasks(page).first().locator('.who b')).toHaveCSS('height', '15px');
+  await page.setViewportSize(size);
+
   await button(page, 'Open 192.168.99.102:8080 in the browser').first().click();
   await expect(page.frameLocator('.browser iframe').locator('body')).toContainText('web 1.0');
 });
