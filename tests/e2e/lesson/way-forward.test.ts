@@ -76,6 +76,13 @@ for (const [milestone, solved, title] of [
     expect(await violations(page, { within: '.work > main' })).toEqual([]);
   });
 
+test('lesson 0 earns a hexagon of its own', { tag: '@full' }, async ({ page }) => {
+  await haveSolved(page, ['containers']);
+  await page.goto(`/en/containers/#${(await readLesson('containers')).steps.at(-1)!.id}`);
+  await expect(page.locator('.finish-card .hexagons > span')).toHaveText(['0', '1', '2', '3']);
+  await expect(page.locator('.finish-card .hexagons > .done')).toHaveText(['0']);
+});
+
 test('a lesson with a skipped step is finished at that step', { tag: '@full' }, async ({ page }) => {
   await haveSolved(page, ['service-modes'], ['service-modes/scale-up']);
   await openLesson(page, 'en', '#on-your-own');

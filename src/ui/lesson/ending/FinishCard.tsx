@@ -39,6 +39,7 @@ function FinishCard({ locale, parts, challenges, hasOnCall }: Props): JSX.Elemen
   const roles = new Map(parts.flatMap(({ lessons }) => lessons.map(([each, , role]) => [each, role] as const)));
   // A project is counted among the projects of the whole course.
   const isProject = roles.get(id) === 'project';
+  const isPrimer = roles.get(id) === 'primer';
   const all = parts.flatMap(idsOf).filter((each) => roles.get(each) === (isProject ? 'project' : 'lesson'));
   const done = runner ? finishedLessons(runner, parts) : new Set<string>();
   const milestone = runner && milestoneOf(id, parts.map(idsOf), done, (each) => roles.get(each)!);
@@ -72,6 +73,7 @@ function FinishCard({ locale, parts, challenges, hasOnCall }: Props): JSX.Elemen
   return (
     <div class={`finish-card ${isLarge ? 'large' : ''}`}>
       <div class="hexagons" aria-hidden="true">
+        {isPrimer && <span class="done">0</span>}
         {shown.map((each) => (
           <span key={each} class={done.has(each) ? 'done' : undefined}>
             {all.indexOf(each) + 1}
@@ -80,7 +82,7 @@ function FinishCard({ locale, parts, challenges, hasOnCall }: Props): JSX.Elemen
       </div>
       <h2>{title}</h2>
       <p class="mute">
-        {roles.get(id) !== 'primer' && fill(w.counts[isProject ? 'project' : milestone], count)}{' '}
+        {!isPrimer && fill(w.counts[isProject ? 'project' : milestone], count)}{' '}
         {nextProject && <a href={`../${nextProject}/`}>{fill(w.nextProject, { n: all.indexOf(nextProject) + 1 })}</a>}
         {missed && <a href={`../${missed}/`}>{fill(w.missed, { n: all.indexOf(missed) + 1 })}</a>}
       </p>
