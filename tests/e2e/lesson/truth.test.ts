@@ -91,7 +91,7 @@ test('a question shows at once whether the answer is right, and why', async ({ p
   await expect(wrong).toContainText(en.wrong);
   // The reason would give the answer away.
   await expect(question.locator('.because')).toBeEmpty();
-  await expect(dockOf(page)).toContainText('0 of 2 questions');
+  await expect(dockOf(page)).toContainText('Answer the 2 questions');
   await right.click();
   await expect(right).toContainText(en.right);
   await expect(question).toContainText(asked.reason.en.replaceAll('`', ''));

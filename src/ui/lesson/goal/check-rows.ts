@@ -52,7 +52,8 @@ export function checkRows(
   const together = {
     words: fill(t.questions, count),
     isMet,
-    now: isMet ? undefined : fill(t.questionsRight, count),
+    // A score of zero would sound like wrong answers.
+    now: isMet || count.n === 0 ? undefined : fill(t.questionsRight, count),
     isQuestion: true,
   };
   return rows.flatMap((row) => (row === questions[0] ? together : row.isQuestion ? [] : row));

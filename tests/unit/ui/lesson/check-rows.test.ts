@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Judgement } from '../../../../src/lessons/checks/predicate.ts';
-import { checkRows, nextToMeet } from '../../../../src/ui/lesson/goal/check-rows.ts';
+import { checkRows, nextToMeet, statusOf } from '../../../../src/ui/lesson/goal/check-rows.ts';
 import { readLesson } from '../../../support/content.ts';
 
 const step = (await readLesson('voting-app')).steps.at(-1)!;
@@ -15,6 +15,12 @@ test('several questions share one row, which counts the right answers', () => {
     { words: 'check 0', isMet: true },
     { words: 'Answer the 5 questions', isMet: false, now: '2 of 5 questions answered correctly.' },
   ]);
+});
+
+test('until an answer is right, the questions are something to do rather than a score', () => {
+  const words = questions.map(({ name }) => name);
+  const [row] = checkRows({ checks: questions }, words, false, 'en');
+  expect(statusOf(row!, { toDo: 'To do:' })).toBe('Answer the 5 questions');
 });
 
 test('a state that fails several checks is told once', () => {
