@@ -6,6 +6,7 @@ import { sentence, wordsFor } from './sentence.ts';
 import { topics, type Topic } from './topics.ts';
 import type { Explanation } from './types.ts';
 import { eventWords, joined, otherWords, questionWords, tableWords } from './words/index.ts';
+import { partWords } from './words/parts.ts';
 
 const maxCommands = 3;
 
@@ -32,6 +33,9 @@ function commandsFor(event: ChainEvent, { manager, isLeaderless, gone = [] }: Ch
 
 /** Two ports or two ends of one firewall problem would make a long sentence that says one thing twice. */
 const isMirrored = (a: ChainEvent, b: ChainEvent): boolean => a.kind === 'firewall.policy' && b.kind === a.kind;
+
+/** What the part of Swarm that acts in an event is, if it needs explaining. */
+const partOf = ({ kind }: ChainEvent): Text | undefined => partWords[/\*\*(\w+)/.exec(eventWords[kind].en)?.[1] ?? ''];
 
 /** Puts a chain of events into words. */
 export function describe(chain: Chain, language: Language): Explanation {
@@ -65,15 +69,18 @@ export function describe(chain: Chain, language: Language): Explanation {
     answer.map(topicOf).find((topic) => topic?.isCentral) ?? byRelevance.map(topicOf).find(Boolean) ?? {};
   const [title = '', ...columns] = table ? tableWords[table.kind][language] : [];
   const rows = table?.rows.map((row) => ({ ...row, cells: row.cells.map((cell) => String(wordsFor(cell, language))) }));
+  const parts = events.map(partOf);
   return {
     question: say(questionWords[question.kind], question.facts),
     answer: told.join(' '),
-    events: events.map((event) => {
+    events: events.map((event, i) => {
       const words = eventWords[event.kind];
+      const newPart = parts.indexOf(parts[i]) === i ? parts[i] : undefined;
+      const detail = [newPart, words.detail].flatMap((each) => (each ? say(each, event.facts) : [])).join(' ');
       return {
         ...event,
         text: say(words, event.facts),
-        ...(words.detail && { detail: say(words.detail, event.facts) }),
+        ...(detail && { detail }),
       };
     }),
     ...(rows && { table: { title, columns: columns.slice(0, rows[0]?.cells.length), rows } }),
