@@ -1,4 +1,5 @@
 import type { Terminal } from '@xterm/xterm';
+import { limitWidth } from './terminal/screen/text-width.ts';
 import { pinNames } from './terminal/screen/row-names.ts';
 
 /** For how many frames a terminal is kept at its end after it was hidden or resized. */
@@ -68,7 +69,8 @@ export function startScrolling(element: HTMLElement, terminal: Terminal): () => 
   const look = (): void => {
     const { viewportY, baseY } = terminal.buffer.active;
     if (shown && settling === 0) atEnd = viewportY === baseY;
-    element.dataset['more'] = sidesWithMore(element, terminal);
+    limitWidth(terminal);
+    element.dataset['more'] = sidesWithMore(element);
     pinNames(element, terminal);
   };
   element.addEventListener('scroll', look, { signal });
@@ -91,12 +93,8 @@ function scroll(terminal: Terminal, lines: number): void {
 }
 
 /** The sides on which text lies outside of the element. */
-function sidesWithMore({ scrollLeft, scrollWidth, clientWidth }: HTMLElement, terminal: Terminal): string {
-  if (scrollWidth <= clientWidth) return '';
-  const firstHidden = Math.floor(((scrollLeft + clientWidth) * terminal.cols) / scrollWidth);
-  const { active } = terminal.buffer;
-  const isMore = Array.from({ length: terminal.rows }, (_, row) => active.getLine(active.viewportY + row)).some(
-    (line) => line && line.translateToString(true, firstHidden) !== '',
-  );
+function sidesWithMore({ scrollLeft, scrollWidth, clientWidth }: HTMLElement): string {
+  // Only `scrollLeft` has a fraction.
+  const isMore = scrollWidth - clientWidth - scrollLeft > 1;
   return `${scrollLeft > 0 ? 'left' : ''} ${isMore ? 'right' : ''}`.trim();
 }

@@ -209,7 +209,7 @@ test('docker service ps can be read as a table at 360 px', { tag: '@full' }, asy
   await expect(table.getByRole('cell', { name: 'myweb.1' })).toBeInViewport({ ratio: 1 });
 });
 
-test('a table that is swiped sideways keeps its names in sight', async ({ page }) => {
+test('a table that is swiped sideways keeps its names in sight, and stops at its end', async ({ page }) => {
   const terminal = await openTerminal(page);
   await send(page, 'docker service create -d --name myweb --replicas 2 nginx; sleep 1; docker service ps myweb');
   await expect.poll(() => terminal.text()).toContain('myweb.2');
@@ -222,6 +222,16 @@ test('a table that is swiped sideways keeps its names in sight', async ({ page }
   await expect.poll(pinned).toEqual(['NAME', 'myweb.1', 'myweb.2']);
   await terminal.screen.evaluate((screen) => screen.scrollTo({ left: 0 }));
   await expect.poll(pinned).toEqual([]);
+
+  await terminal.screen.evaluate((screen) => screen.scrollTo({ left: screen.scrollWidth }));
+  const rightOf = (part: Locator): Promise<number> => part.evaluate((each) => each.getBoundingClientRect().right);
+  const lastHeading = terminal.screen.getByText('PORTS');
+  await expect.poll(() => rightOf(lastHeading)).toBeGreaterThan(sizes.upright.width - 20);
+  expect(await rightOf(lastHeading)).toBeLessThan(sizes.upright.width);
+  await send(page, 'clear');
+  await expect.poll(() => terminal.screen.evaluate((screen) => screen.scrollWidth)).toBe(sizes.upright.width);
+  // Where scroll bars take up room, the terminal must keep its height.
+  await expect(terminal.screen).toHaveCSS('overflow-x', 'scroll');
 });
 
 test('a sample output that is swiped sideways keeps its names in sight', async ({ page }) => {

@@ -1,6 +1,7 @@
 import type { Terminal } from '@xterm/xterm';
 import { shortenIds } from '../../../../lessons/model/table.ts';
 import { columnsIn, errorHeading, isNameHeading, isRowOf } from '../output-table.ts';
+import { cellWidth } from './text-width.ts';
 
 /* Keeps the rows of a table apart while the terminal is scrolled sideways. */
 
@@ -44,7 +45,7 @@ export function rowNames(rows: readonly string[]): (RowName | undefined)[] {
  * @param frame the element that scrolls sideways
  */
 export function pinNames(frame: HTMLElement, terminal: Terminal): void {
-  const { scrollLeft, scrollWidth, clientWidth } = frame;
+  const { scrollLeft, clientWidth } = frame;
   const { active } = terminal.buffer;
   const above = Math.min(active.viewportY, lookBack);
   const rows = Array.from({ length: scrollLeft > 0 ? above + terminal.rows : 0 }, (_, i) => {
@@ -52,7 +53,7 @@ export function pinNames(frame: HTMLElement, terminal: Terminal): void {
     return line && !line.isWrapped ? line.translateToString(true) : '';
   });
   const names = rowNames(rows).slice(above);
-  const cell = scrollWidth / terminal.cols;
+  const cell = cellWidth(terminal);
   const isHidden = ({ text, start }: RowName): boolean =>
     start * cell < scrollLeft || (start + text.length) * cell > scrollLeft + clientWidth;
   for (const [i, row] of frame.querySelectorAll<HTMLElement>('.xterm-rows > div').entries()) {

@@ -107,6 +107,8 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
     const fits = fitting.proposeDimensions();
     if (!fits || Number.isNaN(fits.cols) || fits.rows < 1) return;
     const cols = wrap || fits.cols >= minColumns ? fits.cols : scrolledColumns;
+    // A scroll bar that came and went with each table would change the number of rows.
+    element.style.overflowX = cols === fits.cols ? '' : 'scroll';
     // Where tables scroll, the edge fades, so text ends a column earlier.
     const inSight = cols === fits.cols ? cols : fits.cols - 1;
     // While a phone shows the text, the terminal has no height, and keeps its number of rows.
