@@ -220,6 +220,8 @@ test('a table that is swiped sideways keeps its names in sight, and stops at its
       .evaluateAll((rows) => rows.map((row) => getComputedStyle(row, '::before').content.replaceAll(/[" ]/g, '')));
   await terminal.screen.evaluate((screen) => screen.scrollTo({ left: 400 }));
   await expect.poll(pinned).toEqual(['NAME', 'myweb.1', 'myweb.2']);
+  const bar = (await terminal.screen.locator('.scrollbar.vertical').boundingBox())!;
+  expect(bar.x + bar.width).toBeCloseTo(sizes.upright.width, 0);
   await terminal.screen.evaluate((screen) => screen.scrollTo({ left: 0 }));
   await expect.poll(pinned).toEqual([]);
 

@@ -40,7 +40,6 @@ function theme(): ITheme {
     scrollbarSliderBackground: token('surface-3'),
     scrollbarSliderHoverBackground: token('line-strong'),
     scrollbarSliderActiveBackground: token('line-strong'),
-    overviewRulerBorder: token('term-bg'),
   };
   for (const name of names) {
     result[name] = token(`ansi-${name}`);
