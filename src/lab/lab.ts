@@ -114,7 +114,9 @@ export class Lab {
    */
   digest(): string {
     const known = (key: string, value: unknown) =>
-      /^(otherSwarms|hostPorts|abandonedRequests|createdWith|advertisedAddress)$/.test(key) ? undefined : value;
+      /^(otherSwarms|hostPorts|abandonedRequests|createdWith|advertisedAddress|ignoresInput)$/.test(key)
+        ? undefined
+        : value;
     return [...mix('view', JSON.stringify(this.view(), known))]
       .map((word) => word.toString(16).padStart(8, '0'))
       .join('');

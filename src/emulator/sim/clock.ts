@@ -230,6 +230,10 @@ export function* detached<T>(clock: Clock, co: Co<T>): Co<T> {
 export class WaitQueue {
   #sleepers = new Set<Resume<void>>();
 
+  get isEmpty(): boolean {
+    return this.#sleepers.size === 0;
+  }
+
   *sleep(): Co<void> {
     yield* wait<void>((resume) => {
       this.#sleepers.add(resume);

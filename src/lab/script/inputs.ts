@@ -8,6 +8,7 @@ import type { DrillRun } from '../drill/drill-run.ts';
 import type { Drill, FromLab, Input } from '../port.ts';
 import type { Traffic } from '../traffic/traffic.ts';
 import type { Visitors } from '../traffic/visitors.ts';
+import type { TerminalView } from '../view/view.ts';
 
 /** What inputs change of a lab. */
 interface Changed {
@@ -222,13 +223,13 @@ export class Terminals {
     }
   }
 
-  /** For each terminal, its foreground command, and whether that is a shell that waits at its prompt. */
-  view(): Record<string, { host: string; running: string; idle: boolean }> {
+  view(): Record<string, TerminalView> {
     return Object.fromEntries(
       [...this.#sessions].map(([name, { host, master, shell }]) => {
         const front = [...host.root.processes.values()].find(({ pgid }) => pgid === master.terminal.foreground);
         const idle = shell !== undefined && front === shell;
-        return [name, { host: host.name, running: (front ?? shell)?.argv.join(' ') ?? '', idle }];
+        const ignoresInput = front !== undefined && !idle && !master.hasReader;
+        return [name, { host: host.name, running: (front ?? shell)?.argv.join(' ') ?? '', idle, ignoresInput }];
       }),
     );
   }

@@ -48,9 +48,17 @@ export interface View {
   /** Absent unless a `drill` input has started one. */
   readonly drill?: DrillView;
   /** By terminal ID. */
-  readonly terminals: Readonly<
-    Record<string, { readonly host: string; readonly running: string; readonly idle: boolean }>
-  >;
+  readonly terminals: Readonly<Record<string, TerminalView>>;
+}
+
+export interface TerminalView {
+  readonly host: string;
+  /** The command in the foreground. */
+  readonly running: string;
+  /** Whether that is the terminal's own shell. */
+  readonly idle: boolean;
+  /** Whether a command is running, and nothing reads what is typed. */
+  readonly ignoresInput: boolean;
 }
 
 export interface HostView {

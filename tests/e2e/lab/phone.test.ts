@@ -2,7 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
-import { recallWords, timelineWords } from '../../../src/ui/words/sections.ts';
+import { noticeWords, recallWords, timelineWords } from '../../../src/ui/words/sections.ts';
 import { test } from '../fixtures.ts';
 import { hold } from '../hold.ts';
 import { goOn } from '../goal-dock.ts';
@@ -74,7 +74,7 @@ for (const key of ['', 'Enter']) {
   });
 }
 
-test('Send sends the line while the keyboard is open, and Undo is beside the terminal', async ({ page }) => {
+test('Send works while the keyboard is open, and waits for a busy terminal; Undo is beside it', async ({ page }) => {
   const terminal = await openTerminal(page);
   await send(page, 'hostname -I');
   await expect.poll(() => terminal.text()).toContain('192.168.99.101');
@@ -87,6 +87,14 @@ test('Send sends the line while the keyboard is open, and Undo is beside the ter
   await expect(undo).toHaveAccessibleName(/hostname -I|1 command/);
   await undo.tap();
   await expect.poll(() => terminal.text()).toContain('192.168.99.101');
+
+  await send(page, "sh -c 'echo busy$((1+1)); sleep 1d'");
+  await expect.poll(() => terminal.text()).toContain('busy2');
+  await send(page, 'echo late$((1+1))');
+  await expect(page.locator('.notice .queued')).toHaveText('echo late$((1+1))');
+  await page.getByRole('button', { name: noticeWords.en.interrupt }).tap();
+  await expect.poll(() => terminal.text()).toContain('late2');
+  await expect(page.locator('.phone-input input')).toBeFocused();
 });
 
 test(

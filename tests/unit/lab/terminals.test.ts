@@ -16,7 +16,7 @@ async function give(lab: Lab, input: Input): Promise<void> {
 it('ends what runs on a terminal when it is closed, and the lab goes on', async () => {
   const lab = open();
   await give(lab, { type: 'terminal.input', terminal: 't', data: 'sleep 1000\r' });
-  expect(lab.view().terminals['t']).toEqual({ host: 'one', running: 'sleep 1000', idle: false });
+  expect(lab.view().terminals['t']).toEqual({ host: 'one', running: 'sleep 1000', idle: false, ignoresInput: true });
   await give(lab, { type: 'terminal.close', terminal: 't' });
   expect(lab.view().terminals).toEqual({});
   expect((await runCommand(lab, 'one', 'pgrep sleep')).stdout).toBe('');
@@ -25,5 +25,25 @@ it('ends what runs on a terminal when it is closed, and the lab goes on', async 
 it('starts a new shell on a terminal whose shell has ended', async () => {
   const lab = open();
   await give(lab, { type: 'terminal.input', terminal: 't', data: 'exit\r' });
-  expect(lab.view().terminals['t']).toEqual({ host: 'one', running: '-bash', idle: true });
+  expect(lab.view().terminals['t']).toEqual({ host: 'one', running: '-bash', idle: true, ignoresInput: false });
+});
+
+it.each([
+  ['ping localhost', true],
+  ['while true; do sleep 3; done', true],
+  ['watch date', true],
+  ['docker events', true],
+  ['cat', false],
+  ['cat | sort > sorted', false],
+  ['cat <<EOF', false],
+  ['read answer', false],
+  ['seq 100 | less', false],
+  ['top', false],
+  ['docker system prune', false],
+  ['docker login', false],
+  ['ssh localhost', false],
+])('says whether %j ignores its input', async (line, ignoresInput) => {
+  const lab = open();
+  await give(lab, { type: 'terminal.input', terminal: 't', data: `${line}\r` });
+  expect(lab.view().terminals['t']).toMatchObject({ ignoresInput });
 });

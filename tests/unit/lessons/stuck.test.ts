@@ -11,7 +11,7 @@ const minute = 60_000_000;
 const waiting = (running: string, more: Parameters<typeof task>[3]) => ({
   ...view({ services: [service('web')], tasks: [task('web', 1, 'swarm-manager', { upToDate: true, ...more })] }),
   clock: { start: 0, now: minute },
-  terminals: { one: { host: 'swarm-manager', running, idle: false } },
+  terminals: { one: { host: 'swarm-manager', running, idle: false, ignoresInput: true } },
 });
 
 const missing = { state: 'rejected', error: 'No such image: ngnix:latest', image: 'ngnix:latest' } as const;

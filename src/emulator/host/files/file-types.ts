@@ -39,6 +39,8 @@ export interface TerminalMaster {
   readonly terminal: Terminal;
   /** The slave end, to become a process's files 0, 1, 2. */
   readonly slave: OpenFile;
+  /** Whether a program waits for input. */
+  readonly hasReader: boolean;
   /** Takes keys or pasted text, as a terminal emulator sends them. */
   input: (data: string) => void;
   resize: (cols: number, rows: number) => void;

@@ -59,6 +59,10 @@ export class PseudoTerminal implements Terminal, TerminalMaster, Stream {
     if (mode === 'raw' && typed !== '') this.#offer(typed);
   }
 
+  get hasReader(): boolean {
+    return !this.#readers.isEmpty;
+  }
+
   input(data: string): void {
     if (this.#hungUp || data === '') return;
     if (this.#mode === 'cooked') this.#discipline.input(data);

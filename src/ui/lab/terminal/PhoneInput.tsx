@@ -18,7 +18,7 @@ const arrows: Readonly<Record<string, string>> = { ArrowUp: '\x1b[A', ArrowDown:
  * before this component was hydrated stays there.
  */
 export function PhoneInput({ t }: { t: Messages }): JSX.Element {
-  const { terminals } = useLab();
+  const { terminals, commands } = useLab();
   const [control, setControl] = useState(false);
   const [showsMore, setShowsMore] = useState(false);
   /** The line, while it's too long for the field. */
@@ -51,6 +51,12 @@ export function PhoneInput({ t }: { t: Messages }): JSX.Element {
     terminals.type(host, handOver() + data);
     if (data === '\r') write(shell.end());
   };
+  /** A line that nothing would read waits for the terminal, like the command of a button. */
+  const send = (): void => {
+    if (line().trim() === '' || shell.isShared || !commands.ignoresInput(host)) return press('\r');
+    commands.add({ host, line: line(), isRaw: true });
+    write('');
+  };
   /** The field holds one line. Pasted text with several lines goes to the terminal, which waits for Enter. */
   const paste = (event: ClipboardEvent): void => {
     const text = event.clipboardData?.getData('text/plain').trim() ?? '';
@@ -71,7 +77,7 @@ export function PhoneInput({ t }: { t: Messages }): JSX.Element {
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          press('\r');
+          send();
         }}
       >
         <span class="p mono" aria-hidden="true">

@@ -65,6 +65,11 @@ export class CommandQueue {
     return this.waitingOn(host).find(({ line, isRaw = false }) => isRaw || !view || !lacksToken(line, view));
   }
 
+  /** Whether a host's terminal is busy with a command that wouldn't read a line. */
+  ignoresInput(host: string): boolean {
+    return this.#lab.isReady && (this.#lab.run?.view?.terminals[terminalOf(host)]?.ignoresInput ?? false);
+  }
+
   /** Shows the command's terminal, and enters the command as soon as that is free. */
   add(command: QueuedCommand): void {
     this.#terminals.show(command.host);
@@ -95,7 +100,7 @@ export class CommandQueue {
     const run = this.#lab.run!;
     // A host that is off loses its keys, and the page says so.
     if (!run.view?.hosts[host]?.powered) return true;
-    if (this.#unanswered.has(host)) return false;
+    if (this.#unanswered.has(host) || this.ignoresInput(host)) return false;
     const shell = this.#shells.of(host);
     if (shell.isContinuing) return isRaw;
     const end = run.outputOf(terminalOf(host)).slice(-2);

@@ -59,6 +59,17 @@ test('only a raw line answers a question', async () => {
   await prints('Total reclaimed');
 });
 
+test('a raw line waits for a program whose output only looks like a question', async () => {
+  const { page, queue, add, prints } = await open();
+  add("printf '[%s]' 50; sleep 1d");
+  await prints('[50]');
+  await eventually(() => expect(queue.ignoresInput(page.host)).toBe(true));
+  queue.add({ host: page.host, line: echo, isRaw: true });
+  expect(queue.waitingOn(page.host)).toHaveLength(1);
+  page.terminals.type(page.host, '\x03');
+  await prints('late2');
+});
+
 test('a command replaces a half-typed line', async () => {
   const { page, add, prints } = await open();
   page.terminals.type(page.host, 'docker no');

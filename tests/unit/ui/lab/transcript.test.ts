@@ -30,7 +30,7 @@ async function open() {
   const changeView = (idle = true): void =>
     emulator.tell({
       type: 'view',
-      view: { ...lab.run!.view!, terminals: { 'tab:a': { host: 'a', running: '', idle } } },
+      view: { ...lab.run!.view!, terminals: { 'tab:a': { host: 'a', running: '', idle, ignoresInput: false } } },
     });
   const print = (data: string): void => emulator.tell({ type: 'terminal.output', terminal: 'tab:a', data });
   print(prompt);

@@ -76,8 +76,9 @@ function button(label: string, act: () => void): JSX.Element {
     act();
     typeOn();
   };
+  // If a phone's field lost the focus, the keyboard would close, and the button would move away from the tap.
   return (
-    <button type="button" class="btn s" onClick={press}>
+    <button type="button" class="btn s" onMouseDown={(event) => event.preventDefault()} onClick={press}>
       {label}
     </button>
   );
