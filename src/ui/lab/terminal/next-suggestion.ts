@@ -1,6 +1,8 @@
 import { restartsHost, runsUntilStopped } from '../../../blocks/commands.ts';
 import type { Moment } from '../../../client/moments.ts';
 import { onOneLine } from '../../../shell/command-kind.ts';
+import { runsSame } from '../../../shell/same-command.ts';
+import { statementsIn } from '../../../shell/simple-commands.ts';
 import { unrunCommand } from '../../lesson/goal/unrun-command.ts';
 
 export interface Suggestion {
@@ -14,9 +16,9 @@ export interface Suggestion {
 const interrupted = 130;
 
 /**
- * The index of the suggestion that comes next, as in `unrunCommand`, but only commands that went as the lesson intends
- * count. An intended failure needs the exact command on the right host. It counts only once, because a step often has
- * the same command again after the repair.
+ * The index of the suggestion that comes next, as in `unrunCommand`, but a command only counts if it means the same
+ * as a suggestion, and went as the lesson intends. An intended failure needs the exact command on the right host. It
+ * counts only once, because a step often has the same command again after the repair.
  */
 export function nextSuggestion(
   shown: readonly Suggestion[],
@@ -29,8 +31,18 @@ export function nextSuggestion(
     if (exit === undefined) return runsUntilStopped(text) || restartsHost(text);
     return exit === 0 || exit === interrupted || failuresLeft.delete(`${host} ${onOneLine(text)}`);
   });
+  const lines = shown.map(({ line }) => line);
   return unrunCommand(
-    shown.map(({ line }) => line),
-    done.map(({ text }) => text),
+    lines,
+    done.flatMap(({ text }) => linesMeant(text, lines)),
   );
+}
+
+/** The shown lines that a typed one stands for. It may have more flags, unless another line has those too. */
+function linesMeant(typed: string, lines: readonly string[]): string[] {
+  if (lines.some((line) => onOneLine(line) === onOneLine(typed))) return [typed];
+  return statementsIn(typed).flatMap((part) => {
+    const same = lines.filter((line) => runsSame(part, line));
+    return same.find((line) => runsSame(line, part)) ?? same.slice(0, 1);
+  });
 }

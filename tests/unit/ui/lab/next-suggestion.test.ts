@@ -25,3 +25,23 @@ test.each([
 ])('the next suggestion: %s', (_, entered, index) => {
   expect(nextSuggestion(shown, entered)).toBe(index);
 });
+
+const [run, tasks, wholeTasks] = [
+  'docker run -d --name web -p 8080:80 nginx',
+  'docker service ps typo',
+  'docker service ps --no-trunc typo',
+];
+
+test.each([
+  ['a flag is missing', [wholeTasks, list], tasks, 0],
+  ['a port is missing', [run, list], 'docker run -d --name web nginx', 0],
+  ['the ports are swapped', [run, list], 'docker run -d --name web -p 80:8080 nginx', 0],
+  ['the service is another one', [tasks, list], 'docker service ps web', 0],
+  ['only the spelling differs', [run, list], 'docker container run --publish=8080:80 --name web -d nginx:latest', 1],
+  ['a flag is added', [tasks, list], wholeTasks, 1],
+  ['a later suggestion has the added flag', [tasks, wholeTasks, list], 'docker service ps typo --no-trunc', 2],
+  ['two are typed on one line', [run, tasks, list], `${run}; ${tasks}`, 2],
+])('a command counts only if it means the same as a suggestion: %s', (_, lines, typed, index) => {
+  const suggestions = lines.map((line) => ({ line, host: 'manager', fails: false }));
+  expect(nextSuggestion(suggestions, [ran(typed, 0)])).toBe(index);
+});
