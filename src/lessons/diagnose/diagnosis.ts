@@ -24,6 +24,8 @@ export interface Diagnosis {
   /** Name of the rule that matched. */
   readonly rule: string;
   readonly message: Text;
+  /** For a mistake that outlasts its command: whether it's still there. */
+  readonly lasts?: (view: View) => boolean;
 }
 
 type Groups = Readonly<Record<string, string | undefined>>;
@@ -39,6 +41,8 @@ export interface Rule {
   readonly question?: (groups: Groups, situation: Situation) => WhyQuestion | undefined;
   /** Makes other values of the groups; undefined: the rule does not match after all. */
   readonly values?: (groups: Groups, situation: Situation) => Values | undefined;
+  /** Keeps the tip after later commands, for as long as it returns true. */
+  readonly lasts?: (groups: Groups, view: View) => boolean;
   readonly message: Text;
 }
 
@@ -60,9 +64,9 @@ export function matching(rules: readonly Rule[], situation: Situation) {
 
 /** The tip of the first rule that applies. */
 export function firstDiagnosis(rules: readonly Rule[], given: Situation): Diagnosis | undefined {
-  for (const { rule, message, values, groups, situation } of matching(rules, given)) {
+  for (const { rule, message, values, lasts, groups, situation } of matching(rules, given)) {
     const filled = values ? values(groups, situation) : groups;
-    if (filled) return { rule, message: say(message, filled) };
+    if (filled) return { rule, message: say(message, filled), ...(lasts && { lasts: (view) => lasts(groups, view) }) };
   }
   return undefined;
 }

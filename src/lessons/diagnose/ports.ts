@@ -79,7 +79,8 @@ export const portRules: readonly Rule[] = [
   {
     rule: 'ports-swapped',
     docker: ['run'],
-    output: /^[0-9a-f]{64}$/m,
+    output: /^(?<id>[0-9a-f]{64})$/m,
+    lasts: ({ id = '' }, { containers }) => containers[id]?.state === 'running',
     values: (_, { docker }) => {
       const { operands, process, value, has } = docker!;
       const [, port] = /^80:(\d{4,5})$/.exec(value('-p', '--publish') ?? '') ?? [];

@@ -179,6 +179,25 @@ test('a line that is entered during an update gets a tip until the update is ove
   await eventually(() => expect(advice.tip.value).toBeUndefined());
 });
 
+test('the tip about swapped ports stays until it is closed or the container is gone', async () => {
+  const page = new Page(selfHealing, first);
+  const advice = adviceOf(page);
+  await page.reaches(first);
+  const expectTip = (command: string, part: string | undefined): Promise<void> => {
+    page.terminals.runCommand(page.host, command);
+    return eventually(() => expect(advice.tip.value?.en).toEqual(part && expect.stringContaining(part)));
+  };
+  const [run, swapped] = ['docker run -d --name swapped -p 80:9000 nginx', '`-p 9000:80`'];
+  await expectTip(run, swapped);
+  await expectTip('docker rm swapped', 'still running');
+  await expectTip('curl localhost:9000', swapped);
+  await expectTip('docker rm -f swapped', undefined);
+  await expectTip(run, swapped);
+  advice.dismiss();
+  await expectTip('docker rm swapped', 'still running');
+  await expectTip('curl localhost:9000', undefined);
+});
+
 test('the lab is asked which of several reasons keeps a task pending', async () => {
   const page = new Page(selfHealing, first);
   const advice = adviceOf(page);

@@ -47,6 +47,8 @@ export class Advice {
   readonly #stuckCommands = new Map<string, StuckCommand>();
   /** By host. An explanation that arrives after the next command or step is dropped. */
   readonly #lastCommands = new Map<string, FinishedCommand>();
+  /** By host, the tip about a mistake that is still there. It's shown after commands that have no tip of their own. */
+  readonly #lasting = new Map<string, ShownTip>();
 
   constructor(page: Sources) {
     const { lab, terminals, transcript } = (this.#page = page);
@@ -58,6 +60,7 @@ export class Advice {
       });
       run.on('view', (view) => {
         for (const [host, tip] of this.#tips.peek()) if (tip?.applies?.(view) === false) this.#set(host, undefined);
+        for (const [host, tip] of this.#lasting) if (!tip.applies?.(view)) this.#lasting.delete(host);
         if (lab.isReady && hasServiceCommand(view)) void this.#checkRunning();
       });
     });
@@ -73,7 +76,9 @@ export class Advice {
 
   /** Closes the tip that is showing. */
   dismiss(): void {
-    this.#set(this.#page.terminals.active, undefined);
+    const host = this.#page.terminals.active;
+    if (this.#lasting.get(host)?.text === this.tip.peek()) this.#lasting.delete(host);
+    this.#set(host, undefined);
   }
 
   get #isUnaided(): boolean {
@@ -107,8 +112,12 @@ export class Advice {
     if (question && this.#lastCommands.get(command.host) !== command) return;
     const found = rules.diagnose(command, run?.view, chain);
     if (found && rules.tellsCause(found) && (this.#isCauseHidden || this.#isStaged(command)))
-      this.#give(command.host, undefined);
-    else this.#give(command.host, remaining ?? found?.message ?? editor.adviceOn(command));
+      return this.#give(command.host, undefined);
+    if (run?.view && found?.lasts?.(run.view))
+      this.#lasting.set(command.host, { text: found.message, applies: found.lasts });
+    const lasting = this.#lasting.get(command.host);
+    const text = remaining ?? found?.message ?? editor.adviceOn(command) ?? lasting?.text;
+    this.#give(command.host, text, text === lasting?.text ? lasting?.applies : undefined);
   }
 
   async #checkRunning(): Promise<void> {
@@ -146,6 +155,7 @@ export class Advice {
     this.#tips.value = new Map();
     this.#stuckCommands.clear();
     this.#lastCommands.clear();
+    this.#lasting.clear();
   }
 
   #give(host: string, text: Text | undefined, applies?: ShownTip['applies']): void {
