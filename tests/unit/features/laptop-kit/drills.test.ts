@@ -18,6 +18,7 @@ test('a drill is staged by hand, from hosts that have power, and ends with all o
       'wait 40',
       'event swarm-manager2',
       'event swarm-manager2',
+      'eventWithin swarm-manager2',
       'lostOrders',
       'powerOn swarm-manager',
     ],
