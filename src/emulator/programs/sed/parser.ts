@@ -1,5 +1,5 @@
 import { TypedRegExp } from '../../text/regex.ts';
-import { Failure } from '../shared/options.ts';
+import { Failure, NotEmulated } from '../shared/options.ts';
 import { posixRegex } from '../shared/regex.ts';
 
 export type Address =
@@ -155,6 +155,7 @@ class Parser {
     else if ('aic'.includes(name)) command.text = this.#textArgument();
     else if (':bt'.includes(name)) command.text = this.#word(/[^\s;}]/);
     else if ('qQ'.includes(name)) command.text = this.#word(/\d/);
+    else if ('rRwWTzFlev'.includes(name)) throw new NotEmulated(`the command \`${name}'`);
     else if (!'{pPdDnNhHgGx='.includes(name)) this.#fail(`unknown command: \`${name}'`);
     if (name !== '{' && !'aic'.includes(name)) {
       this.#skip(/[ \t]/);

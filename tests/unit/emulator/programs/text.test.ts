@@ -10,4 +10,9 @@ describe('text tools', () => {
     on.host.root.files.writeFile('/data/t', expected.table);
     expect(await run(['bash', '-c', `cd /data; ${line}`], '', on)).toEqual({ out, err, status });
   });
+
+  it("sed doesn't call a command unknown that is only not emulated", async () => {
+    expect((await run(['sed', '1r more.txt'])).err).toBe("sed: the command `r' is not emulated by Swarmbox.\n");
+    expect((await run(['sed', 'k'])).err).toContain("unknown command: `k'");
+  });
 });
