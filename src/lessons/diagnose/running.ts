@@ -53,6 +53,15 @@ export function explainTypeAhead(command: string): Text | undefined {
   return docker && say(typedAhead, { command: `docker ${docker.name}` });
 }
 
+const inContainer: Text = {
+  ko: '지금은 컨테이너 안의 셸이라서 `docker` 명령이 없어요. `exit`로 호스트에 돌아온 뒤 다시 실행하세요.',
+  en: 'This shell is inside a container, which has no `docker`. Type `exit` to return to the host, and try again there.',
+};
+
+/** Explains why a shell that the running command has opened doesn't know `docker`. */
+export const explainMissingDocker = (command: string): Text | undefined =>
+  leadingDocker(command, 'exec', 'run')?.has('-i', '--interactive') ? inContainer : undefined;
+
 function awaitedServices(command: string, { swarm }: View): ServiceView[] {
   const docker = leadingDocker(command, ...waitingCommands);
   if (!docker) return [];

@@ -179,6 +179,17 @@ test('a line that is entered during an update gets a tip until the update is ove
   await eventually(() => expect(advice.tip.value).toBeUndefined());
 });
 
+test("a container's shell that has no docker gets a tip until it is left", async () => {
+  const page = new Page(selfHealing, first);
+  const advice = adviceOf(page);
+  await page.reaches(first);
+  await page.types('docker run -d --name box nginx; docker exec -it box bash', ':/# ');
+  await page.types('docker ps', 'command not found');
+  await eventually(() => expect(advice.tip.value?.en).toContain('`exit`'));
+  page.terminals.type(page.host, 'exit 0\r');
+  await eventually(() => expect(advice.tip.value).toBeUndefined());
+});
+
 test('the tip about swapped ports stays until it is closed or the container is gone', async () => {
   const page = new Page(selfHealing, first);
   const advice = adviceOf(page);

@@ -56,7 +56,12 @@ export class Advice {
       this.#clear();
       run.on('line', ({ input }) => {
         if (markedStep(input, 'step') ?? markedStep(input, 'goal')) this.#clear();
-        if (lab.isReady && input.type === 'terminal.input') void this.#checkTypeAhead(run.view, input);
+        if (lab.isReady && input.type === 'terminal.input' && input.data.includes('\r'))
+          void this.#explainRunning(run.view, input.terminal, 'explainTypeAhead');
+      });
+      run.on('output', (terminal, data) => {
+        if (lab.isReady && /\bdocker: (command )?not found/.test(data))
+          void this.#explainRunning(run.view, terminal, 'explainMissingDocker');
       });
       run.on('view', (view) => {
         for (const [host, tip] of this.#tips.peek()) if (tip?.applies?.(view) === false) this.#set(host, undefined);
@@ -132,12 +137,17 @@ export class Advice {
       this.#give(found.host, rules?.findStuckCommand(view, chain)?.message);
   }
 
-  async #checkTypeAhead(view: View | undefined, keys: { terminal: string; data: string }): Promise<void> {
-    const before = view?.terminals[keys.terminal];
-    if (!before || before.idle || !keys.data.includes('\r')) return;
-    const tip = (await runningRules())?.explainTypeAhead(before.running);
+  /** Gives a rule's tip about a terminal's command, for as long as that runs. */
+  async #explainRunning(
+    view: View | undefined,
+    terminal: string,
+    rule: 'explainTypeAhead' | 'explainMissingDocker',
+  ): Promise<void> {
+    const before = view?.terminals[terminal];
+    if (!before || before.idle) return;
+    const tip = (await runningRules())?.[rule](before.running);
     const applies = (now: View | undefined): boolean =>
-      isBusy(now, before.host) && now?.terminals[keys.terminal]?.running === before.running;
+      isBusy(now, before.host) && now?.terminals[terminal]?.running === before.running;
     // A command that will never finish has a more useful tip.
     if (tip && applies(this.#page.lab.run?.view) && !this.#stuckCommands.has(before.host))
       this.#give(before.host, tip, applies);
