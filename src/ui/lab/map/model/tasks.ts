@@ -66,9 +66,14 @@ function stateOf(
   words: TaskWords,
 ): Pick<TaskRow, 'glyph' | 'word'> {
   const isStopping = task.state === 'running' && isPast(task);
+  // A program that is stopped for its health check may still exit with 0, which is no success.
+  const isUnhealthy = view.containers[task.containerId ?? '']?.health === 'unhealthy' && isPast(task);
   const reported: Pick<TaskRow, 'glyph' | 'word'> = isStopping
     ? { glyph: 'stopping', word: words.stopping }
-    : { glyph: glyphs[task.state], word: stateWord(task.state) };
+    : {
+        glyph: task.state === 'complete' && isUnhealthy ? 'shutdown' : glyphs[task.state],
+        word: stateWord(task.state),
+      };
   if (!node || endedStates.has(task.state)) return reported;
   const host = view.hosts[node.hostname];
   const leader = view.swarm?.nodes[view.swarm.leader ?? '']?.hostname;

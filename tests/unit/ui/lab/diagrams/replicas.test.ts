@@ -1,6 +1,8 @@
 import { beforeEach, expect, test } from 'vitest';
 import { readDetails } from '../../../../../src/lab/details/index.ts';
+import { taskRows } from '../../../../../src/ui/lab/map/model/tasks.ts';
 import { containerAt } from '../../../../../src/ui/lab/map/visitors/visits.ts';
+import { common } from '../../../../../src/ui/words/en/index.ts';
 import { DrawnLab, shapesIn, wordsIn, wordsOf } from './drawn-lab.ts';
 
 const worker = 'swarm-worker1';
@@ -157,4 +159,12 @@ test('details that lag behind the view make no node look silent', async () => {
   const details = structuredClone(readDetails(swarm.lab.cluster, 'replicas'));
   await swarm.wait(9);
   expect((await swarm.picture('replicas', { details })).sentence).toContain('3 tasks running');
+});
+
+test("a task that was stopped for its health check isn't ticked off, although it is Complete", async () => {
+  await swarm.run(
+    'docker service create -d --name sick --health-cmd false --health-interval 1s --restart-delay 1h nginx; sleep 20',
+  );
+  const ended = taskRows(swarm.lab.view(), common).find(({ look }) => look === 'past');
+  expect(ended).toMatchObject({ word: 'Complete', glyph: 'shutdown' });
 });
