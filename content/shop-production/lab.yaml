@@ -134,7 +134,8 @@ steps:
               host: swarm-worker2
               wait: 70s
             - title: { en: '`restore.sh` runs without an error', ko: '`restore.sh`가 오류 없이 끝나요' }
-              run: cd shop && bash -x restore.sh
+              run: cd shop && bash -x restore.sh 2>&1
+              log: true
               wait: 20s
             - title: { en: The script leaves no service switched off, ko: 스크립트가 멈춘 서비스를 모두 다시 켜요 }
               run: |

@@ -84,8 +84,8 @@ alert:
         - drills: run
       unmet: alert
       message:
-        en: 'This part failed: “No alert fires while all is well”. Last output: alerts: firing (ShopDown)'
-        ko: '이 항목에서 실패했어요: “정상일 때는 알림이 울리지 않아요” 마지막 출력: alerts: firing (ShopDown)'
+        en: 'This part failed: “No alert fires while all is well”. Last output: “alerts: firing (ShopDown)”.'
+        ko: '이 항목에서 실패했어요: “정상일 때는 알림이 울리지 않아요” 마지막 출력: “alerts: firing (ShopDown)”'
     # An alert that comes too late
     - actions:
         - { file: /root/shop/stack.yml, from: alert/stack.yml }
@@ -96,8 +96,8 @@ alert:
         - drills: run
       unmet: alert
       message:
-        en: 'This part failed: “An alert fires within two minutes”. Last output: alerts: pending'
-        ko: '이 항목에서 실패했어요: “2분 안에 알림이 울려요” 마지막 출력: alerts: pending'
+        en: 'This part failed: “An alert fires within two minutes”. Last output: “alerts: pending”.'
+        ko: '이 항목에서 실패했어요: “2분 안에 알림이 울려요” 마지막 출력: “alerts: pending”'
 
 backup:
   alternatives:
@@ -194,8 +194,8 @@ backup:
         - drills: run
       unmet: fire
       message:
-        en: 'This part failed: “The script leaves no service switched off”. Last output: shop_backup'
-        ko: '이 항목에서 실패했어요: “스크립트가 멈춘 서비스를 모두 다시 켜요” 마지막 출력: shop_backup'
+        en: 'This part failed: “The script leaves no service switched off”. Last output: “shop_backup”.'
+        ko: '이 항목에서 실패했어요: “스크립트가 멈춘 서비스를 모두 다시 켜요” 마지막 출력: “shop_backup”'
     # The payment service can reach the database again
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }

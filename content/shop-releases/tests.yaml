@@ -97,8 +97,8 @@ release:
         - drills: run
       unmet: good
       message:
-        en: 'This part failed: “Customers get version 1.1”. Last output: Little Teapot 1.0'
-        ko: '이 항목에서 실패했어요: “고객에게 1.1 버전이 보여요” 마지막 출력: Little Teapot 1.0'
+        en: 'This part failed: “Customers get version 1.1”. Last output: “Little Teapot 1.0”.'
+        ko: '이 항목에서 실패했어요: “고객에게 1.1 버전이 보여요” 마지막 출력: “Little Teapot 1.0”'
     # The saved file is sound, but the shop that was deployed before it is down
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }

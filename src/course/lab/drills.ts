@@ -13,6 +13,7 @@ const event = z.strictObject({
   power: z.enum(['on', 'off']).optional().describe("Switches a host's power."),
   host: z.string().optional().describe('The host for `power`.'),
   run: z.string().min(1).optional().describe('A command that has to succeed. It runs on the first manager that is up.'),
+  log: z.boolean().optional().describe("Shows the command's output if the drill fails for any reason."),
   within: duration
     .optional()
     .describe(
@@ -64,7 +65,7 @@ export function drillCall(id: string, path: Path, entry: z.infer<typeof drillSch
 }
 
 function readEvent(path: Path, entry: z.infer<typeof event>, { file, hosts, edition }: Context): DrillEvent {
-  const { title, power, host, run } = entry;
+  const { title, power, host, run, log } = entry;
   if ((power === undefined) !== (host === undefined))
     file.report(path, '"power" and "host" go together. To run a command on another host, use ssh.');
   else if (host !== undefined && !hosts.includes(host))
@@ -78,6 +79,7 @@ function readEvent(path: Path, entry: z.infer<typeof event>, { file, hosts, edit
     title: textOf(title, edition),
     ...(host !== undefined && { power: { host, on: power === 'on' } }),
     ...(run !== undefined && { run: run.trim() }),
+    ...(log && { log }),
     ...span('within'),
     ...span('timeout'),
     ...span('wait'),

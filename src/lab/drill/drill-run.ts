@@ -19,7 +19,7 @@ const retryEvery: Micros = 5 * second;
 const kept = { lines: 10, characters: 300 };
 
 type Failure = Omit<NonNullable<DrillView['end']>, 'at'>;
-type Outcome = Omit<NonNullable<DrillView['failed']>, 'title'>;
+type Outcome = Omit<NonNullable<DrillView['failed']>, 'title'> & { hasSucceeded: boolean };
 
 /** Carries out a drill in a lab. Its customers take the place of the lab's visitors. */
 export class DrillRun {
@@ -83,28 +83,33 @@ export class DrillRun {
   }
 
   /** Returns false if the event's command has failed. */
-  *#stage({ title, power, run: command, within = 0, timeout = usualTimeout, wait = 0 }: DrillEvent): Co<boolean> {
+  *#stage({ title, power, run: command, log, within = 0, timeout = usualTimeout, wait = 0 }: DrillEvent): Co<boolean> {
     if (power) this.#apply({ type: 'power', ...power });
-    const error = command === undefined ? undefined : yield* this.#keepTrying(command, within, timeout);
-    if (error) this.#update({ failed: { title, ...error } });
-    else yield* this.#wait(wait);
-    return !error;
+    if (command !== undefined) {
+      const { hasSucceeded, ...outcome } = yield* this.#keepTrying(command, within, timeout);
+      if (!hasSucceeded) {
+        this.#update({ failed: { title, ...outcome } });
+        return false;
+      }
+      if (log) this.#update({ log: outcome.lines });
+    }
+    yield* this.#wait(wait);
+    return true;
   }
 
-  /** Returns undefined once the command succeeds, or else the outcome of its last attempt. */
-  *#keepTrying(command: string, span: Micros, timeout: Micros): Co<Outcome | undefined> {
+  /** Returns the outcome of the first attempt that succeeds, or else of the last. */
+  *#keepTrying(command: string, span: Micros, timeout: Micros): Co<Outcome> {
     const { clock } = this.#cluster;
     const deadline = clock.now + span;
     for (;;) {
-      const { hasSucceeded, ...outcome } = yield* this.#attempt(command, timeout);
+      const outcome = yield* this.#attempt(command, timeout);
       if (span > 0) this.#update({ output: outcome.lines.at(-1) });
-      if (hasSucceeded) return undefined;
-      if (clock.now >= deadline) return outcome;
+      if (outcome.hasSucceeded || clock.now >= deadline) return outcome;
       yield* this.#wait(retryEvery);
     }
   }
 
-  *#attempt(command: string, timeout: Micros): Co<Outcome & { hasSucceeded: boolean }> {
+  *#attempt(command: string, timeout: Micros): Co<Outcome> {
     const { clock, machines } = this.#cluster;
     const up = [...machines.values()].filter(({ host }) => host.powered);
     const machine = up.find(({ engine }) => engine.running && engine.member.isManager) ?? up[0];

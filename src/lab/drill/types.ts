@@ -20,6 +20,8 @@ export interface DrillEvent {
   readonly power?: { readonly host: string; readonly on: boolean };
   /** A command that has to succeed. It runs on the first manager that is up, or else on the first host that is. */
   readonly run?: string;
+  /** Whether the end of its output is kept even if it succeeds. */
+  readonly log?: boolean;
   /** For how long a command that fails is tried again. */
   readonly within?: Micros;
   /** How long one run of the command may take. */
@@ -60,6 +62,8 @@ export interface DrillView extends Tally {
     readonly lines: readonly string[];
     readonly timeout?: Micros;
   };
+  /** The last lines that the latest event with `log` has printed. */
+  readonly log?: readonly string[];
   /** What the latest error page that a customer got has said. */
   readonly errorPage?: string;
   /** Set once the drill is over. `failure` is what customers still ran into, if anything, and `error` what the page said. */

@@ -35,6 +35,7 @@ const drillEvents = list(
     title: record({ en: string, ko: string }),
     power: optional(record({ host: string, on: boolean })),
     run: optional(string),
+    log: optional(boolean),
     within: drillSpan,
     timeout: drillSpan,
     wait: drillSpan,

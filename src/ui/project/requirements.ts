@@ -11,7 +11,7 @@ export interface Requirement {
   /** A check that doesn't hold is `open` until the learner has run the test. */
   readonly state: 'met' | 'open' | 'failed';
   readonly reason?: string | undefined;
-  /** The end of a failed command's output, if there's more to it than the reason quotes. */
+  /** Below a failure, the end of the failed or logged command's output, if there's more than the reason quotes. */
   readonly output?: string | undefined;
   /** The lessons to offer below a failure. Failures in a row that share them have them once, below the last. */
   readonly taughtIn: readonly string[];
@@ -34,7 +34,8 @@ export function requirementsOf(
     // One fault, such as a file that can't be deployed, may keep all drills from starting.
     const isRepeated = report && (isOutdated || !run) && reasons.indexOf(reasons[i]) < i;
     const state = met ? 'met' : isTested && !isOutdated && !isRepeated ? 'failed' : 'open';
-    const { lines = [], timeout } = (state === 'failed' && report?.failed) || {};
+    const { lines = [], timeout } =
+      (state === 'failed' && (report?.failed ?? { lines: report?.log, timeout: undefined })) || {};
     return {
       words: words[i] ?? '',
       state,

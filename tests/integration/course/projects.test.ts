@@ -6,6 +6,9 @@ import { drillOf } from '../../../src/lessons/model/drills.ts';
 import { withRole } from '../../../src/lessons/model/roles.ts';
 import { headerFor } from '../../../src/lessons/model/starts.ts';
 import { prepareScript } from '../../../src/ui/project/prepare-script.ts';
+import { requirementsOf } from '../../../src/ui/project/requirements.ts';
+import { DrawnLab } from '../../unit/ui/lab/diagrams/drawn-lab.ts';
+import { attempt } from './attempt.ts';
 import { labAt, runWork, second, solveStep } from './lesson-lab.ts';
 
 const projects = withRole(course.lessons, 'project');
@@ -79,6 +82,31 @@ test('a drill keeps the last lines that a failed command has printed', async () 
   lab.input({ type: 'drill', drill: { ...drillOf(lesson.steps[0]!.checks[1]!)!, before } });
   await advanceTo(lab, lab.now + 5 * second);
   expect(lab.view().drill!.failed!.lines).toEqual(['11', '12', '13', '14', '15', '16', '17', '18', '19', '20']);
+});
+
+test('a restore that hides its failure still shows its output', { tags: 'full' }, async () => {
+  const lesson = named('shop-production');
+  const step = lesson.steps.at(-1)!;
+  const lab = await labAt(lesson, step);
+  const slip =
+    "sed -i '/^set -e/d; s/PGPASSWORD=[^)]*)/PGPASSWORD=wrong/' shop/restore.sh; echo true >> shop/restore.sh";
+  await attempt(lab, lesson, step.solution.toSpliced(-1, 0, slip), 1);
+  const fire = requirementsOf(step, [], lab.tracker.standing.verdicts, 'en')[1]!;
+  expect(fire.reason).toContain('orders were lost');
+  expect(fire.output).toContain('password authentication failed');
+});
+
+test('the replay of a restore ends by saying that the orders are back', { tags: 'full' }, async () => {
+  const lesson = named('shop-production');
+  const step = lesson.steps.at(-1)!;
+  const lab = await labAt(lesson, step);
+  await solveStep(lab, lesson, step);
+  const { start, end } = lab.tracker.standing.verdicts[1]!.result!.drill!;
+  const replay = createLab(lab.lab.header);
+  const input = { type: 'drill', drill: drillOf(step.checks[1]!)! } as const;
+  replay.replay([...lab.lab.script().lines.slice(0, start.lines), { at: start.now, seq: start.lines, input }]);
+  await advanceTo(replay, end!.at);
+  expect((await new DrawnLab(replay).picture('data')).sentence).toContain('from a backup');
 });
 
 test('a shop that relies on things made by hand runs on hosts that have nothing', { tags: 'slow' }, async () => {

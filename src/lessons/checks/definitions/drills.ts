@@ -25,12 +25,12 @@ const messages = {
   ),
   drillStopped: text('이 항목에서 실패했어요: “{event}”', 'This part failed: “{event}”.'),
   drillStoppedWith: text(
-    '이 항목에서 실패했어요: “{event}” 마지막 출력: {have}',
-    'This part failed: “{event}”. Last output: {have}',
+    '이 항목에서 실패했어요: “{event}” 마지막 출력: “{have}”',
+    'This part failed: “{event}”. Last output: “{have}”.',
   ),
   drillTimedOut: text(
-    '이 항목이 {n}초가 지나도 끝나지 않았어요: “{event}”',
-    'This part was still running after {n} seconds: “{event}”.',
+    '{n}초가 지나도 끝나지 않아서 이 항목에서 실패했어요: “{event}”',
+    'This part failed, because it took more than {n} seconds: “{event}”.',
   ),
   drillLeft: text('테스트가 끝난 사본에서는 {what}', 'In the copy, after the test: {what}'),
   drillNoAnswer: text(

@@ -52,6 +52,9 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
   if (rotation) return rotation;
   const left = own.find((item) => isStranded(item, stored));
   const successor = left && stored.find((other) => isSuccessor(other, left));
+  const { drill } = scene.view;
+  if (successor && drill?.end && !drill.end.failure && drill.isOldestLost === false)
+    return fill(says.restored, { name: code(successor.name), other: code(successor.host) });
   if (newest && formerOf(newest.task, scene))
     return fill(left ? says.followedAlone[newest.kind] : says.followed[newest.kind], {
       service,
@@ -67,7 +70,7 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
   }
   // A drill is about the orders, not about the password.
   const usage = usageOf(own, w);
-  if (newest && scene.view.drill && usage) return usage;
+  if (newest && drill && usage) return usage;
   if (newest) {
     const n = new Set(deliveries.filter((each) => isSame(each, newest)).map(({ host }) => host)).size;
     // Another service may use it too.

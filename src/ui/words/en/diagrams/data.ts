@@ -46,6 +46,7 @@ export const dataDiagram = {
     left: 'The {name} on {host} is unused. The one on {other} is a different volume.',
     leftForEmpty: 'The files stayed on {host}. On {other}, {name} is a new, empty volume.',
     leftForNew: 'Your data is still on {host}. On {other}, {name} is a new volume that started empty.',
+    restored: 'On {other}, {name} started empty, so the orders in it came from a backup.',
     leftUnnamed: 'Each task of {service} gets a new unnamed volume. The old files are left behind.',
     notSent: 'No task of {service} is running, so no container has its secrets or configs.',
     sentToOne: '{name} went only to {host}, where {service} runs.',

@@ -48,6 +48,7 @@ export const dataDiagram: typeof en.dataDiagram = {
     left: '{host}의 {name} 볼륨은 쓰이지 않아요. {other}에 있는 것은 이름만 같은 볼륨이에요.',
     leftForEmpty: '파일은 {host}에 남았어요. {other}의 {name} 볼륨은 새로 생긴 빈 볼륨이에요.',
     leftForNew: '데이터는 {host}에 남았어요. {other}의 {name} 볼륨은 빈 채로 새로 생겼어요.',
+    restored: '{other}의 {name} 볼륨은 빈 채로 새로 생겼고, 지금 들어 있는 주문은 백업에서 되살린 거예요.',
     leftUnnamed: '{service}의 태스크는 매번 새 익명 볼륨을 받아요. 예전 파일은 그대로 남겨져요.',
     notSent: '실행 중인 {service} 태스크가 없어서 시크릿이나 컨피그를 받은 컨테이너도 없어요.',
     sentToOne: '{name|은/는} {service|이/가} 실행되는 {host}에만 전달됐어요.',
