@@ -1,4 +1,4 @@
-import { parse, type HTMLElement } from 'node-html-parser';
+import { parse, TextNode, type HTMLElement } from 'node-html-parser';
 
 /** Reads a built page. Its `toString()` differs from the text only in the slashes of elements that have no end, such as `<br/>`. */
 export const readPage = (html: string): HTMLElement =>
@@ -19,4 +19,10 @@ export function shortenProps(page: HTMLElement): void {
       /\bprops="([^"]*)"/,
       (_, json: string) => `props='${json.replaceAll("'", '&#39;').replaceAll('&quot;', '"')}'`,
     );
+}
+
+/** Drops the end tags of empty SVG shapes, of which each page's icons have dozens. They become text, so do this last. */
+export function shortenShapes(page: HTMLElement): void {
+  for (const shape of page.querySelectorAll('svg path, svg use, svg circle, svg rect'))
+    if (shape.childNodes.length === 0) shape.replaceWith(new TextNode(`<${shape.rawTagName} ${shape.rawAttrs}/>`));
 }
