@@ -117,8 +117,8 @@ steps:
             - title: { en: The blog still answers at `/blog`, ko: '`/blog`에서 여전히 블로그가 응답해요' }
               run: *blog
               within: 30s
-            - title: { en: Prometheus still reaches a target, ko: Prometheus가 여전히 타깃에 접근할 수 있어요 }
-              run: curl -s -m 5 127.0.0.1:9090/api/v1/targets | grep -q '"health":"up"'
+            - title: { en: Prometheus still monitors the shop, ko: Prometheus가 여전히 쇼핑몰을 모니터링해요 }
+              run: curl -s -m 5 '127.0.0.1:9090/api/v1/query?query=shop_database_up' | grep -q '"value"'
               within: 2m
             - title:
                 {

@@ -229,18 +229,19 @@ backup:
       message:
         en: 'This part failed: “The blog still answers at /blog”.'
         ko: '이 항목에서 실패했어요: “/blog에서 여전히 블로그가 응답해요”'
-    # Prometheus no longer reaches the shop
+    # Prometheus reaches itself, but no longer the shop
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
         - { file: /root/shop/backup.sh, from: backup/backup.sh }
         - { file: /root/shop/restore.sh, from: backup/restore.sh }
         - "sed -i '/prom.prometheus/,/volumes/{/networks/d}' shop/stack.yml"
+        - "echo '  - { job_name: self, static_configs: [{ targets: [localhost:9090] }] }' >> shop/prometheus/prometheus.yml"
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: fire
       message:
-        en: 'This part failed: “Prometheus still reaches a target”.'
-        ko: '이 항목에서 실패했어요: “Prometheus가 여전히 타깃에 접근할 수 있어요”'
+        en: 'This part failed: “Prometheus still monitors the shop”.'
+        ko: '이 항목에서 실패했어요: “Prometheus가 여전히 쇼핑몰을 모니터링해요”'
     # The shop reopens without its orders
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
