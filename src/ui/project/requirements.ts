@@ -19,6 +19,13 @@ export interface Requirement {
   readonly run?: { readonly drill: Drill; readonly report: DrillReport } | undefined;
 }
 
+function outputOf({ failed, log = [] }: DrillReport): string | undefined {
+  const lines = failed?.lines ?? log;
+  // The reason quotes a single line, unless the command ran out of time.
+  if (lines.length === 1 && !failed?.timeout) return undefined;
+  return lines.join('\n') || undefined;
+}
+
 export function requirementsOf(
   { checks }: Pick<Step, 'checks'>,
   words: readonly string[],
@@ -34,13 +41,11 @@ export function requirementsOf(
     // One fault, such as a file that can't be deployed, may keep all drills from starting.
     const isRepeated = report && (isOutdated || !run) && reasons.indexOf(reasons[i]) < i;
     const state = met ? 'met' : isTested && !isOutdated && !isRepeated ? 'failed' : 'open';
-    const { lines = [], timeout } =
-      (state === 'failed' && (report?.failed ?? { lines: report?.log, timeout: undefined })) || {};
     return {
       words: words[i] ?? '',
       state,
       reason: isRepeated ? undefined : reasons[i],
-      output: (lines.length > 1 || timeout ? lines.join('\n') : '') || undefined,
+      output: state === 'failed' && report ? outputOf(report) : undefined,
       taughtIn: state !== 'failed' || (report?.failed && !run) ? [] : (check.taughtIn ?? []),
       run,
     };
