@@ -35,14 +35,29 @@ export const switchProfile = (id: string): boolean => localStore.writeText(profi
 /** Loads the page again, without the fragment, which holds the previous person's place or lab. */
 export const reopenPage = (): void => location.replace(location.pathname + location.search);
 
-/** Reopens the page if another tab switches the profile, or if Back returns to the page after a switch. */
+/**
+ * Reopens the page if another tab switches the profile, or if Back returns to the page after a switch. Other events are
+ * ignored: a page that has switched the profile itself may be on its way to another page, which reopening would cancel.
+ */
 export function followProfile(): void {
-  for (const type of ['storage', 'pageshow']) addEventListener(type, reopenIfSwitched);
+  addEventListener('storage', onStorage);
+  addEventListener('pageshow', onPageShow);
+  // Another tab may have switched it while this script was loading.
+  reopenIfSwitched();
+}
+
+function onStorage({ key }: StorageEvent): void {
+  // There's no key when the storage has been cleared.
+  if (key === null || key === profileKey()) reopenIfSwitched();
+}
+
+function onPageShow({ persisted }: PageTransitionEvent): void {
+  if (persisted) reopenIfSwitched();
 }
 
 function reopenIfSwitched(): void {
   if ((localStore.readText(profileKey()) ?? '') === pageProfile()) return;
   // Ask only once, if the page has unsaved edits and its user chooses to stay.
-  removeEventListener('storage', reopenIfSwitched);
+  removeEventListener('storage', onStorage);
   reopenPage();
 }

@@ -83,6 +83,29 @@ test(
   },
 );
 
+test('the next learner reaches the lesson even if another tab saves something meanwhile', async ({ page, context }) => {
+  const other = await context.newPage();
+  const { code } = await openBoard(other);
+  await join(page, code, 'Ann');
+  await page.goto(addressOf('en/join/'));
+  await expect(button(page, fill(w.continueAs, { name: 'Ann' }))).toBeVisible();
+  await page.evaluate(() =>
+    addEventListener('storage', ({ key }) => key === 'question' && localStorage.setItem('answer', 'yes')),
+  );
+  // Hold the lesson back until the page that is leaving has seen the other tab's write.
+  await page.route('**/en/service-modes/', async (route) => {
+    await other.evaluate(async () => {
+      const answer = new Promise((resolve) => addEventListener('storage', ({ key }) => key === 'answer' && resolve(0)));
+      localStorage.setItem('question', 'yes');
+      await answer;
+    });
+    await route.continue();
+  });
+  await page.getByRole('textbox', { name: w.name }).fill('Ben');
+  await button(page, w.join).click();
+  await expect(page).toHaveURL(/service-modes/);
+});
+
 test('people who share a browser take turns with a class link', { tag: '@full' }, async ({ page }) => {
   await page.goto(`/en/service-modes/${linkFragment({ seed: 'homework' })}`);
   await (await terminalOf(page)).run('echo first');
