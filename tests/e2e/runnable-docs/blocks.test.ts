@@ -179,8 +179,10 @@ test('the reader chooses hosts, undoes, hides and resizes', { tag: '@full' }, as
   await reader.dock.getByRole('button', { name: 'Start over' }).click();
   await expect(reader.button(1)).toHaveText('Run');
   await reader.dock.getByRole('button', { name: 'Hide' }).click();
+  const show = page.getByRole('button', { name: 'Show the terminal' });
+  await expect(show).toBeVisible();
   await page.reload();
-  await page.getByRole('button', { name: 'Show the terminal' }).click();
+  await show.click();
   await reader.expectRow('root@web:~#');
 });
 
