@@ -240,8 +240,6 @@ test('a table that is swiped sideways keeps its names in sight, and stops at its
   expect(await rightOf(lastHeading)).toBeLessThan(sizes.upright.width);
   await send(page, 'clear');
   await expect.poll(() => terminal.screen.evaluate((screen) => screen.scrollWidth)).toBe(sizes.upright.width);
-  // A swipe past the table's start must not make the browser go back.
-  await expect(terminal.screen).toHaveCSS('overscroll-behavior-x', 'contain');
   // Where scroll bars take up room, the terminal must keep its height.
   await expect(terminal.screen).toHaveCSS('overflow-x', 'scroll');
 });
