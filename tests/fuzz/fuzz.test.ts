@@ -1,8 +1,11 @@
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { properties, tally } from './properties.ts';
+import { machineMemory } from './swarm/engine.ts';
 import type { Scenario } from './swarm/operations.ts';
 import { runScenario } from './swarm/run-scenario.ts';
+import { unsettled } from './swarm/settled.ts';
+import type { World } from './swarm/world.ts';
 
 /** Every run tries the same cases. `node tests/fuzz/run.ts` tries new ones. */
 const SEED = 20261124;
@@ -50,6 +53,62 @@ describe('while a start-first update of a global service waits for room on a nod
     });
     expect(ledger.services.map(({ updateStatus }) => updateStatus)).toEqual([undefined]);
     expect(ledger.tasks.map(({ status }) => status.state)).toEqual(['running', 'running', 'pending']);
+  });
+});
+
+describe('while a start-first update of a global service waits for room on another node', () => {
+  const base = { Labels: {}, EndpointSpec: {} };
+  const task = { ContainerSpec: { Image: 'steady' }, ForceUpdate: 0 };
+  const Resources = { Reservations: { MemoryBytes: machineMemory } };
+  const filler = {
+    ...base,
+    TaskTemplate: { ...task, Resources, Placement: { Constraints: ['node.role==worker'] } },
+    Mode: { Replicated: { Replicas: 1 } },
+  };
+  const spec = {
+    ...base,
+    TaskTemplate: task,
+    Mode: { Global: {} },
+    UpdateConfig: { Parallelism: 0, MaxFailureRatio: 0, Order: 'start-first' },
+  } as const;
+  const next = {
+    ...spec,
+    TaskTemplate: { ...task, ContainerSpec: { Image: 'slow' }, Resources: { Reservations: { MemoryBytes: 2 ** 26 } } },
+  };
+  const killOldTask = { do: 'kill', which: 0, code: 137 } as const;
+
+  const updateAnd = (...operations: Scenario['operations']): World =>
+    runScenario({
+      shape: { seed: '0', managers: 1, workers: 1, spares: 0 },
+      operations: [
+        { do: 'create', name: 0, plan: { spec, network: undefined }, via: 0 },
+        { do: 'create', name: 1, plan: { spec: filler, network: undefined }, via: 0 },
+        { do: 'wait', milliseconds: 5000 },
+        { do: 'update', which: 0, plan: { spec: next, network: undefined }, via: 0 },
+        { do: 'wait', milliseconds: 1000 },
+        ...operations,
+      ],
+    });
+  const newTasks = ({ ledger }: World) =>
+    ledger.tasks.filter((one) => one.spec.ContainerSpec?.Image === 'slow' && one.status.state === 'running');
+
+  it("accepts the successor of an old task beside the update's own task", () => {
+    expect(newTasks(updateAnd(killOldTask))).toHaveLength(2);
+  });
+
+  it('accepts both after the full node has been drained', () => {
+    const world = updateAnd(killOldTask, { do: 'availability', node: 1, value: 'drain', via: 0 });
+    expect(newTasks(world)).toHaveLength(2);
+    expect(world.ledger.nodes.filter(({ role }) => role === 'worker')).toMatchObject([
+      { spec: { Availability: 'drain' } },
+    ]);
+  });
+
+  it('reports a second new task that no restart explains', () => {
+    const world = updateAnd();
+    const [first] = newTasks(world);
+    world.ledger.tables.task.set('extra', { ...first!, id: 'extra' });
+    expect(unsettled(world)).toContain(`service0 has 2 tasks on node ${first!.nodeId} instead of 1`);
   });
 });
 

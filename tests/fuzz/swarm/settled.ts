@@ -94,15 +94,28 @@ function replicated(ledger: Ledger, service: Service): string[] {
 const mayBeUpdating = (service: Service): boolean =>
   isUpdating(service) || (!service.updateStatus && same(service.spec, service.previousSpec));
 
+/** Whether a task has yet to start. An update waits for it even if its node is gone (orchestrator/update updateTask). */
+const hasUnstartedTask = (ledger: Ledger, { id }: Service): boolean =>
+  ledger.tasksOf(id).some((task) => !terminal(task) && task.status.state !== 'running');
+
+/**
+ * How many of a node's tasks count while an update waits. A start-first update stops the old tasks only once the new one
+ * runs. An old task that ends before that is restarted with the new spec, and stays until the update ends (recording 174).
+ */
+function countDuringUpdate(service: Service, node: Node, tasks: readonly Task[]): number {
+  const current = tasks.filter((task) => wanted(task) && !isOutdated(service, task, node));
+  const ended = tasks.filter(({ status }) => ['complete', 'failed', 'rejected'].includes(status.state));
+  return Math.max(1, current.length - ended.length);
+}
+
 function global(ledger: Ledger, service: Service): string[] {
-  const tasks = ledger.tasksOf(service.id).filter(wanted);
-  // A start-first update stops a node's old tasks only once the new one runs, and waits for that without a time limit
-  // (orchestrator/update updateTask). `stuck` checks that the new task has a reason to wait.
-  const isBlocked = mayBeUpdating(service) && tasks.some(({ status }) => ['new', 'pending'].includes(status.state));
+  const tasks = ledger.tasksOf(service.id);
+  // `stuck` checks that a task which should run has a reason to wait.
+  const isBlocked = mayBeUpdating(service) && hasUnstartedTask(ledger, service);
   return ledger.nodes.flatMap((node) => {
     const here = tasks.filter((task) => task.nodeId === node.id);
-    const current = here.filter((task) => !isOutdated(service, task, node));
-    const length = isBlocked && here.length > 1 ? Math.max(1, current.length) : here.length;
+    const live = here.filter(wanted).length;
+    const length = isBlocked && live > 1 ? countDuringUpdate(service, node, here) : live;
     const fit = meetsConstraints(service.spec.TaskTemplate.Placement?.Constraints, node);
     const expected = usable(node) && fit ? 1 : 0;
     // A paused node keeps its task, even if it no longer meets the constraints. A node that got a certificate but never
@@ -131,10 +144,9 @@ function longRunningService({ ledger, strandedUpdates }: World, service: Service
       problems.push(`task ${task.id} of ${service.spec.Name} runs against its constraints`);
   }
   const state = service.updateStatus?.state;
-  // As in SwarmKit, the updater waits for a task that it created even if its node is gone (orchestrator/update updateTask).
-  const waits = ledger.tasksOf(service.id).some((task) => !terminal(task) && task.status.state !== 'running');
   const mustEnd = mode === 'global' ? !strandedUpdates.has(service) : live.length > 0;
-  if (mustEnd && !waits && isUpdating(service)) problems.push(`${service.spec.Name} stays ${String(state)}`);
+  if (mustEnd && !hasUnstartedTask(ledger, service) && isUpdating(service))
+    problems.push(`${service.spec.Name} stays ${String(state)}`);
   // Only check this if there is a status: a second update clears the status of the first, which may then stop
   // unnoticed, as in SwarmKit.
   if (isUpdateComplete(service))
