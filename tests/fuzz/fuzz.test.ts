@@ -112,6 +112,37 @@ describe('while a start-first update of a global service waits for room on anoth
   });
 });
 
+describe('when a service whose tasks never restart is scaled up again while they stop', () => {
+  const specOf = (Replicas: number, changes: object) => ({
+    Labels: {},
+    TaskTemplate: { ContainerSpec: { Image: 'stubborn' }, ForceUpdate: 0, ...changes },
+    Mode: { Replicated: { Replicas } },
+    EndpointSpec: {},
+  });
+  const first = specOf(3, { RestartPolicy: { Condition: 'none' } });
+  const unplaceable = specOf(0, { Placement: { Constraints: ['node.role==worker'] } });
+  const scaleUp = (): World =>
+    runScenario({
+      shape: { seed: '0', managers: 1, workers: 0, spares: 0 },
+      operations: [
+        { do: 'create', name: 0, plan: { spec: first, network: undefined }, via: 0 },
+        { do: 'wait', milliseconds: 5000 },
+        { do: 'update', which: 0, plan: { spec: unplaceable, network: undefined }, via: 0 },
+        { do: 'scale', which: 0, to: 4, via: 0 },
+      ],
+    });
+
+  it("accepts the empty slots that a waiting update hasn't reached", () => {
+    expect(scaleUp().ledger.tasks.map(({ slot }) => slot)).toEqual([4, 1]);
+  });
+
+  it('reports any other empty slot', () => {
+    const world = scaleUp();
+    world.ledger.tables.task.delete(world.ledger.tasks.find(({ slot }) => slot === 4)!.id);
+    expect(unsettled(world)).toContain('service0 has 1 slots instead of 4');
+  });
+});
+
 it('accepts the task of a global service on a paused node that no longer meets its constraint', () => {
   const Placement = { Constraints: ['node.labels.zone!=b'] };
   const spec = {

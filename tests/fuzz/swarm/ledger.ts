@@ -41,6 +41,7 @@ export class Ledger {
   readonly #onChange: (change: Change) => void;
   #versions = new Map<string, StoreObject>();
   #removed = new Set<string>();
+  readonly #deletedTasks = new Map<string, Kinds['task'][]>();
 
   constructor(onChange: (change: Change) => void) {
     this.#onChange = onChange;
@@ -62,6 +63,9 @@ export class Ledger {
       this.#removed.add(`${kind}/${id}`);
       table.delete(id);
     }
+    if (kind === 'service') this.#deletedTasks.delete(id);
+    else if (kind === 'task' && before && !after)
+      this.#deletedTasks.set(before.serviceId, [...this.deletedTasksOf(before.serviceId), before]);
     this.commits++;
     if ([old, after].some((object) => object && 'certificate' in object && object.certificate === 'renew'))
       this.renewals++;
@@ -82,6 +86,11 @@ export class Ledger {
 
   tasksOf(serviceId: string): Kinds['task'][] {
     return this.tasks.filter((task) => task.serviceId === serviceId);
+  }
+
+  /** The tasks of a service that have been deleted since it last changed. */
+  deletedTasksOf(serviceId: string): Kinds['task'][] {
+    return this.#deletedTasks.get(serviceId) ?? [];
   }
 }
 

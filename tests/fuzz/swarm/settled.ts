@@ -70,9 +70,30 @@ function stuck(ledger: Ledger, service: Service, task: Task): string | undefined
 
 const isUpdateComplete = ({ updateStatus }: Service): boolean => updateStatus?.state.endsWith('completed') ?? false;
 
-/** The tasks of older specs that may have ended without a successor. Each keeps its place until an update reaches it. */
-const abandoned = (ledger: Ledger, service: Service): Task[] =>
-  isUpdateComplete(service) ? [] : ledger.tasksOf(service.id).filter(({ spec }) => !alwaysRestarts(spec));
+/**
+ * Whether an update may be under way. One that changes nothing clears the status, but the update before it carries on
+ * (controlapi UpdateService, orchestrator/update Supervisor).
+ */
+const mayBeUpdating = (service: Service): boolean =>
+  isUpdating(service) || (!service.updateStatus && same(service.spec, service.previousSpec));
+
+/** Whether a task has yet to start. An update waits for it even if its node is gone (orchestrator/update updateTask). */
+const hasUnstartedTask = (ledger: Ledger, { id }: Service): boolean =>
+  ledger.tasksOf(id).some((task) => !terminal(task) && task.status.state !== 'running');
+
+/** Whether an update waits for a task. `stuck` checks that a task which should run has a reason to wait. */
+const isBlocked = (ledger: Ledger, service: Service): boolean =>
+  mayBeUpdating(service) && hasUnstartedTask(ledger, service);
+
+/**
+ * The tasks of older specs that may have ended without a successor. Each keeps its place until an update reaches it, even
+ * if it's deleted while the update waits (recording 175).
+ */
+function abandoned(ledger: Ledger, service: Service): Task[] {
+  if (isUpdateComplete(service)) return [];
+  const deleted = isBlocked(ledger, service) ? ledger.deletedTasksOf(service.id) : [];
+  return [...ledger.tasksOf(service.id), ...deleted].filter(({ spec }) => !alwaysRestarts(spec));
+}
 
 function replicated(ledger: Ledger, service: Service): string[] {
   const slots = ledger
@@ -88,17 +109,6 @@ function replicated(ledger: Ledger, service: Service): string[] {
 }
 
 /**
- * Whether an update may be under way. One that changes nothing clears the status, but the update before it carries on
- * (controlapi UpdateService, orchestrator/update Supervisor).
- */
-const mayBeUpdating = (service: Service): boolean =>
-  isUpdating(service) || (!service.updateStatus && same(service.spec, service.previousSpec));
-
-/** Whether a task has yet to start. An update waits for it even if its node is gone (orchestrator/update updateTask). */
-const hasUnstartedTask = (ledger: Ledger, { id }: Service): boolean =>
-  ledger.tasksOf(id).some((task) => !terminal(task) && task.status.state !== 'running');
-
-/**
  * How many of a node's tasks count while an update waits. A start-first update stops the old tasks only once the new one
  * runs. An old task that ends before that is restarted with the new spec, and stays until the update ends (recording 174).
  */
@@ -110,12 +120,10 @@ function countDuringUpdate(service: Service, node: Node, tasks: readonly Task[])
 
 function global(ledger: Ledger, service: Service): string[] {
   const tasks = ledger.tasksOf(service.id);
-  // `stuck` checks that a task which should run has a reason to wait.
-  const isBlocked = mayBeUpdating(service) && hasUnstartedTask(ledger, service);
   return ledger.nodes.flatMap((node) => {
     const here = tasks.filter((task) => task.nodeId === node.id);
     const live = here.filter(wanted).length;
-    const length = isBlocked && live > 1 ? countDuringUpdate(service, node, here) : live;
+    const length = live > 1 && isBlocked(ledger, service) ? countDuringUpdate(service, node, here) : live;
     const fit = meetsConstraints(service.spec.TaskTemplate.Placement?.Constraints, node);
     const expected = usable(node) && fit ? 1 : 0;
     // A paused node keeps its task, even if it no longer meets the constraints. A node that got a certificate but never
