@@ -143,6 +143,44 @@ describe('when a service whose tasks never restart is scaled up again while they
   });
 });
 
+it('accepts the task that a start-first update creates on a node that was drained before its turn', () => {
+  const spec = {
+    Labels: {},
+    TaskTemplate: { ContainerSpec: { Image: 'steady' }, ForceUpdate: 0 },
+    Mode: { Global: {} },
+    EndpointSpec: {},
+    UpdateConfig: { Parallelism: 1, Delay: 15e9, MaxFailureRatio: 0, Order: 'start-first' },
+  } as const;
+  const { ledger } = runScenario({
+    shape: { seed: '0', managers: 1, workers: 1, spares: 0 },
+    operations: [
+      { do: 'create', name: 0, plan: { spec, network: undefined }, via: 0 },
+      { do: 'wait', milliseconds: 5000 },
+      { do: 'force', which: 0, via: 0 },
+      { do: 'wait', milliseconds: 7000 },
+      { do: 'availability', node: 0, value: 'drain', via: 0 },
+      { do: 'availability', node: 1, value: 'drain', via: 0 },
+    ],
+  });
+  expect(ledger.tasks.filter(({ desiredState }) => desiredState === 'running')).toMatchObject([
+    { status: { state: 'pending' } },
+  ]);
+});
+
+it('accepts a task that waits for a network that was removed before its service was created', () => {
+  const spec = {
+    Labels: {},
+    TaskTemplate: { ContainerSpec: { Image: 'steady' }, ForceUpdate: 0, Networks: [{ Target: 'removed' }] },
+    Mode: { Replicated: { Replicas: 1 } },
+    EndpointSpec: {},
+  };
+  const { ledger } = runScenario({
+    shape: { seed: '0', managers: 1, workers: 0, spares: 0 },
+    operations: [{ do: 'create', name: 0, plan: { spec, network: undefined }, via: 0 }],
+  });
+  expect(ledger.tasks.map(({ status }) => status.state)).toEqual(['new']);
+});
+
 it('accepts the task of a global service on a paused node that no longer meets its constraint', () => {
   const Placement = { Constraints: ['node.labels.zone!=b'] };
   const spec = {

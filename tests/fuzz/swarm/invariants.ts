@@ -112,6 +112,14 @@ function checkSlots(ledger: Ledger, startFirst: ReadonlySet<string>): void {
   }
 }
 
+/** Checks that no service was using a network that has been removed. */
+function checkUnused(ledger: Ledger, networkId: string): void {
+  const user = ledger.services.find(({ spec }) =>
+    spec.TaskTemplate.Networks?.some(({ Target }) => Target === networkId),
+  );
+  check(!user, () => `network ${networkId} was removed while ${user?.spec.Name ?? ''} was using it`);
+}
+
 const startsFirst = ({ spec }: Service): boolean =>
   spec.UpdateConfig?.Order === 'start-first' || spec.RollbackConfig?.Order === 'start-first';
 
@@ -124,6 +132,7 @@ export function invariants(): {
   return {
     checkChange: (ledger, { kind, before: old, after }) => {
       if (kind === 'task' && after) checkTask(ledger, old as Task | undefined, after as Task);
+      if (kind === 'network' && old && !after) checkUnused(ledger, old.id);
       if (kind === 'service' && after && startsFirst(after as Service)) startFirst.add(after.id);
     },
     checkState: (ledger) => {

@@ -51,12 +51,19 @@ function portsTaken(ledger: Ledger, { id, spec }: Service): boolean {
   );
 }
 
+/**
+ * Whether a network of a service was removed while the request that attaches it was on its way. The request still succeeds
+ * (controlapi validateNetworks), and the tasks wait for the network.
+ */
+const lacksNetwork = ({ tables }: Ledger, { spec }: Service): boolean =>
+  (spec.TaskTemplate.Networks ?? []).some(({ Target }) => !tables.network.has(Target));
+
 /** A problem when a task should run, does not, and has no valid reason. */
 function stuck(ledger: Ledger, service: Service, task: Task): string | undefined {
   const { state } = task.status;
   if (state === 'running') return undefined;
   const where = `task ${task.id} of ${service.spec.Name} stays ${state}`;
-  if (state === 'new') return portsTaken(ledger, service) ? undefined : where;
+  if (state === 'new') return portsTaken(ledger, service) || lacksNetwork(ledger, service) ? undefined : where;
   if (state !== 'pending') return where;
   // The scheduler gives up on a task of an earlier spec (recording 74). An automatic rollback makes that spec the current
   // one again, but doesn't touch the task.
@@ -118,12 +125,19 @@ function countDuringUpdate(service: Service, node: Node, tasks: readonly Task[])
   return Math.max(1, current.length - ended.length);
 }
 
+/** Whether a task was created after its node was drained or went down, and has never been assigned to it. */
+const cameTooLate = ({ meta, status }: Task, node: Node): boolean =>
+  !usable(node) && ['new', 'pending'].includes(status.state) && meta.createdAt >= node.meta.updatedAt;
+
 function global(ledger: Ledger, service: Service): string[] {
   const tasks = ledger.tasksOf(service.id);
   return ledger.nodes.flatMap((node) => {
     const here = tasks.filter((task) => task.nodeId === node.id);
-    const live = here.filter(wanted).length;
-    const length = live > 1 && isBlocked(ledger, service) ? countDuringUpdate(service, node, here) : live;
+    const live = here.filter(wanted);
+    const isWaiting = isBlocked(ledger, service);
+    // A start-first update doesn't check a node again when its turn comes (recording 176).
+    if (isWaiting && live.length === 1 && cameTooLate(live[0]!, node)) return [];
+    const length = isWaiting && live.length > 1 ? countDuringUpdate(service, node, here) : live.length;
     const fit = meetsConstraints(service.spec.TaskTemplate.Placement?.Constraints, node);
     const expected = usable(node) && fit ? 1 : 0;
     // A paused node keeps its task, even if it no longer meets the constraints. A node that got a certificate but never
