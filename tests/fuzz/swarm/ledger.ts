@@ -64,8 +64,10 @@ export class Ledger {
       table.delete(id);
     }
     if (kind === 'service') this.#deletedTasks.delete(id);
-    else if (kind === 'task' && before && !after)
-      this.#deletedTasks.set(before.serviceId, [...this.deletedTasksOf(before.serviceId), before]);
+    else if (kind === 'task' && !after) {
+      const task = old as Kinds['task'];
+      this.#deletedTasks.set(task.serviceId, [...this.deletedTasksOf(task.serviceId), task]);
+    }
     this.commits++;
     if ([old, after].some((object) => object && 'certificate' in object && object.certificate === 'renew'))
       this.renewals++;
