@@ -143,6 +143,78 @@ describe('when a service whose tasks never restart is scaled up again while they
   });
 });
 
+describe('while a stop-first update of a global service waits for room on a node', () => {
+  const spec = {
+    Labels: {},
+    TaskTemplate: { ContainerSpec: { Image: 'steady' }, ForceUpdate: 0 },
+    Mode: { Global: {} },
+    EndpointSpec: {},
+  };
+  const Resources = { Reservations: { MemoryBytes: 2 * machineMemory } };
+  const oversized = { ...spec, TaskTemplate: { ...spec.TaskTemplate, Resources } };
+
+  function waitingUpdate() {
+    const world = runScenario({
+      shape: { seed: '0', managers: 1, workers: 0, spares: 0 },
+      operations: [
+        { do: 'create', name: 0, plan: { spec, network: undefined }, via: 0 },
+        { do: 'wait', milliseconds: 5000 },
+        { do: 'update', which: 0, plan: { spec: oversized, network: undefined }, via: 0 },
+      ],
+    });
+    return { world, task: world.ledger.tasks.find(({ status }) => status.state === 'pending')! };
+  }
+
+  it('reports a second new task, even if an old task has failed', () => {
+    const { world, task } = waitingUpdate();
+    const { tables, tasks } = world.ledger;
+    const old = tasks.find(({ id }) => id !== task.id)!;
+    tables.task.set(old.id, { ...old, status: { ...old.status, state: 'failed' } });
+    tables.task.set('extra', { ...task, id: 'extra' });
+    expect(unsettled(world)).toContain(`service0 has 2 tasks on node ${task.nodeId} instead of 1`);
+  });
+
+  it('reports a new task on a drained node', () => {
+    const { world, task } = waitingUpdate();
+    const node = world.ledger.nodes[0]!;
+    world.ledger.tables.node.set(node.id, { ...node, spec: { ...node.spec, Availability: 'drain' } });
+    expect(unsettled(world)).toContain(`service0 has 1 tasks on node ${task.nodeId} instead of 0`);
+  });
+});
+
+describe('when a service is attached to a network', () => {
+  const spec = {
+    Labels: {},
+    TaskTemplate: { ContainerSpec: { Image: 'steady' }, ForceUpdate: 0 },
+    Mode: { Replicated: { Replicas: 1 } },
+    EndpointSpec: {},
+  };
+  const attach = (): World =>
+    runScenario({
+      shape: { seed: '0', managers: 1, workers: 0, spares: 0 },
+      operations: [
+        { do: 'network', name: 0, via: 0 },
+        { do: 'wait', milliseconds: 1000 },
+        { do: 'create', name: 0, plan: { spec, network: 0 }, via: 0 },
+      ],
+    });
+
+  it('reports the removal of the network', () => {
+    const { ledger } = attach();
+    const id = ledger.services[0]!.spec.TaskTemplate.Networks![0]!.Target;
+    expect(() => {
+      ledger.apply({ kind: 'network', before: ledger.tables.network.get(id), after: undefined });
+    }).toThrow(`network ${id} was removed while service0 was using it`);
+  });
+
+  it('reports a task that waits although the network exists', () => {
+    const world = attach();
+    const task = world.ledger.tasks[0]!;
+    world.ledger.tables.task.set(task.id, { ...task, status: { ...task.status, state: 'new' } });
+    expect(unsettled(world)).toContain(`task ${task.id} of service0 stays new`);
+  });
+});
+
 it('accepts the task that a start-first update creates on a node that was drained before its turn', () => {
   const spec = {
     Labels: {},

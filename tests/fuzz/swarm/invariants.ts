@@ -1,4 +1,4 @@
-import type { Change, Node, Service, Task } from '../../../src/emulator/swarm/index.ts';
+import type { Change, Node, Task } from '../../../src/emulator/swarm/index.ts';
 import { matches, parseConstraints } from '../../../src/emulator/swarm/scheduler/constraint.ts';
 import { modeOf } from '../../../src/emulator/swarm/service.ts';
 import { active, before, terminal } from '../../../src/emulator/swarm/states.ts';
@@ -100,10 +100,10 @@ function checkAddresses(ledger: Ledger): void {
 }
 
 /** Checks that each slot has only one task that should run, unless the service's updates use start-first. */
-function checkSlots(ledger: Ledger, startFirst: ReadonlySet<string>): void {
+function checkSlots(ledger: Ledger): void {
   const taken = new Map<string, Task>();
   for (const task of ledger.tasks) {
-    if (task.desiredState !== 'running' || startFirst.has(task.serviceId)) continue;
+    if (task.desiredState !== 'running' || ledger.hasUsedStartFirst(task.serviceId)) continue;
     const service = ledger.tables.service.get(task.serviceId);
     if (!service || modeOf(service.spec).endsWith('-job')) continue;
     const key = `${task.serviceId} ${task.slot || task.nodeId}`;
@@ -120,25 +120,15 @@ function checkUnused(ledger: Ledger, networkId: string): void {
   check(!user, () => `network ${networkId} was removed while ${user?.spec.Name ?? ''} was using it`);
 }
 
-const startsFirst = ({ spec }: Service): boolean =>
-  spec.UpdateConfig?.Order === 'start-first' || spec.RollbackConfig?.Order === 'start-first';
+/** Checks one committed change. */
+export function checkChange(ledger: Ledger, { kind, before: old, after }: Change): void {
+  if (kind === 'task' && after) checkTask(ledger, old as Task | undefined, after as Task);
+  if (kind === 'network' && old && !after) checkUnused(ledger, old.id);
+}
 
-/** Checks a ledger: `checkChange` is called for each change, `checkState` after all changes of a transaction. */
-export function invariants(): {
-  checkChange: (ledger: Ledger, change: Change) => void;
-  checkState: (ledger: Ledger) => void;
-} {
-  const startFirst = new Set<string>();
-  return {
-    checkChange: (ledger, { kind, before: old, after }) => {
-      if (kind === 'task' && after) checkTask(ledger, old as Task | undefined, after as Task);
-      if (kind === 'network' && old && !after) checkUnused(ledger, old.id);
-      if (kind === 'service' && after && startsFirst(after as Service)) startFirst.add(after.id);
-    },
-    checkState: (ledger) => {
-      checkNodes(ledger);
-      checkAddresses(ledger);
-      checkSlots(ledger, startFirst);
-    },
-  };
+/** Checks the ledger after all changes of a transaction. */
+export function checkState(ledger: Ledger): void {
+  checkNodes(ledger);
+  checkAddresses(ledger);
+  checkSlots(ledger);
 }

@@ -13,6 +13,9 @@ const blank = (): Tables => ({
   config: new Map(),
 });
 
+const startsFirst = ({ spec }: Kinds['service']): boolean =>
+  spec.UpdateConfig?.Order === 'start-first' || spec.RollbackConfig?.Order === 'start-first';
+
 /** A copy of one manager's store, built from its change events. */
 export class StoreCopy {
   readonly tables = blank();
@@ -42,6 +45,7 @@ export class Ledger {
   #versions = new Map<string, StoreObject>();
   #removed = new Set<string>();
   readonly #deletedTasks = new Map<string, Kinds['task'][]>();
+  readonly #startFirst = new Set<string>();
 
   constructor(onChange: (change: Change) => void) {
     this.#onChange = onChange;
@@ -63,6 +67,7 @@ export class Ledger {
       this.#removed.add(`${kind}/${id}`);
       table.delete(id);
     }
+    if (kind === 'service' && after && startsFirst(after as Kinds['service'])) this.#startFirst.add(id);
     if (kind === 'service') this.#deletedTasks.delete(id);
     else if (kind === 'task' && !after) {
       const task = old as Kinds['task'];
@@ -88,6 +93,11 @@ export class Ledger {
 
   tasksOf(serviceId: string): Kinds['task'][] {
     return this.tasks.filter((task) => task.serviceId === serviceId);
+  }
+
+  /** Whether any spec of a service, current or past, has used start-first for updates or rollbacks. */
+  hasUsedStartFirst(serviceId: string): boolean {
+    return this.#startFirst.has(serviceId);
   }
 
   /** The tasks of a service that have been deleted since it last changed. */

@@ -121,11 +121,13 @@ function replicated(ledger: Ledger, service: Service): string[] {
  */
 function countDuringUpdate(service: Service, node: Node, tasks: readonly Task[]): number {
   const current = tasks.filter((task) => wanted(task) && !isOutdated(service, task, node));
-  const ended = tasks.filter(({ status }) => ['complete', 'failed', 'rejected'].includes(status.state));
+  const ended = tasks.filter(
+    (task) => ['complete', 'failed', 'rejected'].includes(task.status.state) && isOutdated(service, task, node),
+  );
   return Math.max(1, current.length - ended.length);
 }
 
-/** Whether a task was created after its node was drained or went down, and has never been assigned to it. */
+/** Whether a task was created after its node stopped accepting tasks, and has never been assigned to it. */
 const cameTooLate = ({ meta, status }: Task, node: Node): boolean =>
   !usable(node) && ['new', 'pending'].includes(status.state) && meta.createdAt >= node.meta.updatedAt;
 
@@ -134,7 +136,7 @@ function global(ledger: Ledger, service: Service): string[] {
   return ledger.nodes.flatMap((node) => {
     const here = tasks.filter((task) => task.nodeId === node.id);
     const live = here.filter(wanted);
-    const isWaiting = isBlocked(ledger, service);
+    const isWaiting = ledger.hasUsedStartFirst(service.id) && isBlocked(ledger, service);
     // A start-first update doesn't check a node again when its turn comes (recording 176).
     if (isWaiting && live.length === 1 && cameTooLate(live[0]!, node)) return [];
     const length = isWaiting && live.length > 1 ? countDuringUpdate(service, node, here) : live.length;

@@ -12,7 +12,7 @@ import {
 import type { Message } from '../../../src/emulator/swarm/raft/messages.ts';
 import { clusterSpec, START } from '../../unit/emulator/swarm/cluster.ts';
 import { FuzzEngine, machineMemory } from './engine.ts';
-import { invariants } from './invariants.ts';
+import { checkChange, checkState } from './invariants.ts';
 import { StoreCopy, Ledger } from './ledger.ts';
 import { StrandedUpdates } from './stranded-updates.ts';
 import { ObservedPlug } from './tap.ts';
@@ -64,7 +64,6 @@ export class World {
   constructor({ seed, managers, workers, spares }: SwarmShape) {
     this.chance = new Chance(seed);
     this.fabric = new Fabric(this.clock);
-    const { checkChange, checkState } = invariants();
     this.ledger = new Ledger((change) => {
       checkChange(this.ledger, change);
       const node = change.after && this.ledger.tables.node.get(change.after.id);
