@@ -1,11 +1,21 @@
 import { packArchive, unpackArchive, type ArchiveEntry } from '../../host/archives/tar.ts';
+import { Errno } from '../../host/index.ts';
 import { readConfig, writeConfig } from '../config-file.ts';
-import { Failure, messageOf } from '../failure.ts';
+import { Failure, messageOf, unreadable } from '../failure.ts';
 import { list, type Listing } from '../format/listing.ts';
 import { inspect } from '../inspect.ts';
 import { contextSpecs } from './usage.ts';
 import type { Call, Command, Group } from '../command.ts';
-import { contexts, findContext, hasContext, placesOf, removeContext, saveContext, type Context } from './store.ts';
+import {
+  contexts,
+  findContext,
+  hasContext,
+  parseContext,
+  placesOf,
+  removeContext,
+  saveContext,
+  type Context,
+} from './store.ts';
 import { sshUrlProblem } from './ssh-failure.ts';
 
 const aboutDefault = 'Current DOCKER_HOST based configuration';
@@ -208,6 +218,16 @@ const entry = (name: string, kind: 'file' | 'directory', mode: number, content =
   ...{ uid: 0, gid: 0, mtime: 0 },
 });
 
+/** Opens a file that the user named, and reports a failure with its path. */
+function accessFile<T>(path: string, access: () => T): T {
+  try {
+    return access();
+  } catch (error) {
+    if (!(error instanceof Errno)) throw error;
+    throw new Failure(unreadable(path, error));
+  }
+}
+
 const exportContext: Command = function* (call) {
   const { self, args } = call;
   const [name = '', to = `${name}.dockercontext`] = args;
@@ -219,7 +239,9 @@ const exportContext: Command = function* (call) {
     entry('tls', 'directory', 0o700),
   ]);
   if (to === '-') return yield* self.print(archive);
-  files.writeFile(path, archive, { mode: 0o600 });
+  accessFile(to, () => {
+    files.writeFile(path, archive, { mode: 0o600 });
+  });
   return yield* self.printError(`Written file "${to}"\n`);
 };
 
@@ -227,12 +249,12 @@ const importContext: Command = function* (call) {
   const { self, args } = call;
   const [name = '', from = ''] = args;
   const { files } = self.space;
-  if (from !== '-' && !files.exists(self.resolve(from))) throw new Failure(`open ${from}: no such file or directory`);
   checkNew(call, name);
-  const text = from === '-' ? yield* self.readAll(self.stdin) : files.readFile(self.resolve(from));
+  const text =
+    from === '-' ? yield* self.readAll(self.stdin) : accessFile(from, () => files.readFile(self.resolve(from)));
   const meta = unpackArchive(text)?.find((each) => each.name === 'meta.json');
   if (!meta) throw new Failure('invalid context: no metadata found');
-  saveContext(self, { ...(JSON.parse(meta.content) as Context), Name: name });
+  saveContext(self, { ...parseContext(meta.content, meta.name), Name: name });
   yield* self.print(`${name}\n`);
   yield* self.printError(`Successfully imported context "${name}"\n`);
 };

@@ -24,13 +24,26 @@ export function placesOf(self: Process, name: string): { meta: string; tls: stri
   return { meta: `${folder}/meta/${hash}`, tls: `${folder}/tls/${hash}` };
 }
 
+/** Parses the text of a `meta.json`. @throws Failure if it doesn't describe a context */
+export function parseContext(text: string, file: string): Context {
+  const damaged = (reason: string): Failure => new Failure(`failed to read metadata: parsing ${file}: ${reason}`);
+  let value: Partial<Omit<Context, 'Endpoints'>> & { Endpoints?: { docker?: Partial<Endpoint> } };
+  try {
+    value = { ...(JSON.parse(text) as object) };
+  } catch {
+    throw damaged('invalid JSON');
+  }
+  if (typeof value.Endpoints?.docker?.Host !== 'string') throw damaged('cannot find docker endpoint in context');
+  return { ...value, Name: value.Name ?? '', Metadata: value.Metadata ?? {} } as Context;
+}
+
 /** @throws Failure where there is none of that name */
 export function findContext(self: Process, name: string): Context {
   const file = `${placesOf(self, name).meta}/meta.json`;
   const { files } = self.space;
   if (!files.exists(file))
     throw new Failure(`context ${JSON.stringify(name)}: context not found: open ${file}: no such file or directory`);
-  return JSON.parse(files.readFile(file)) as Context;
+  return parseContext(files.readFile(file), file);
 }
 
 export const hasContext = (self: Process, name: string): boolean => self.space.files.exists(placesOf(self, name).meta);
@@ -40,7 +53,10 @@ export function contexts(self: Process): Context[] {
   const { files } = self.space;
   const folder = `${settingsFolder(self)}/contexts/meta`;
   if (!files.exists(folder)) return [];
-  return files.list(folder).map((hash) => JSON.parse(files.readFile(`${folder}/${hash}/meta.json`)) as Context);
+  return files
+    .list(folder)
+    .map((hash) => `${folder}/${hash}/meta.json`)
+    .map((file) => parseContext(files.readFile(file), file));
 }
 
 export function saveContext(self: Process, context: Context): void {

@@ -183,11 +183,12 @@ export class Files implements FileSystem {
     }
     if (this.#find(path)?.kind === 'directory') return;
     let made = '';
-    for (const part of path.split('/').filter(Boolean)) {
+    const parts = path.split('/').filter(Boolean);
+    for (const [index, part] of parts.entries()) {
       made += `/${part}`;
       const { node } = this.spot(made);
       if (!node) this.create(made, body(), mode);
-      else if (node.kind !== 'directory') throw new Errno('EEXIST');
+      else if (node.kind !== 'directory') throw new Errno(index === parts.length - 1 ? 'EEXIST' : 'ENOTDIR');
     }
   }
 
