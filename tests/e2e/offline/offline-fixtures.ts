@@ -1,6 +1,7 @@
 import { rmSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import type { OfflineState } from '../../../src/ui/offline/offline-copy.ts';
+import { offlineWords } from '../../../src/ui/words/sections.ts';
 import { test as base } from '../fixtures.ts';
 import { OfflineServer, smallRelease } from './offline-server.ts';
 
@@ -39,6 +40,26 @@ export const backOnline = (page: Page): Promise<boolean> => page.evaluate(() => 
 export async function checkForRelease(page: Page, server: OfflineServer): Promise<void> {
   server.requests.length = 0;
   await expect.poll(async () => (await backOnline(page)) && server.requests).toContain(`${folder}service-worker.js`);
+}
+
+/**
+ * Waits until the new release is offered and its service worker has replaced the old one. Call it before navigating.
+ *
+ * If something wakes the old worker while it's stopping, Chromium postpones the handover until the next navigation. With
+ * a debugger attached, as in every Playwright test, it then stops the old worker although that has the navigation's
+ * request, and the page hangs. Without a debugger, the old worker answers first.
+ */
+export async function finishHandover(page: Page): Promise<void> {
+  await expect(page.getByText(offlineWords.en.newRelease)).toBeVisible();
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('ServiceWorker.enable');
+  await expect
+    .poll(async () => {
+      await devtools.send('ServiceWorker.skipWaiting', { scopeURL: new URL(folder, page.url()).href });
+      return page.evaluate(async () => (await navigator.serviceWorker.ready).waiting?.state);
+    })
+    .toBeUndefined();
+  await devtools.detach();
 }
 
 /** The paths of all files and notes in the cache storage of a page's origin. */

@@ -10,6 +10,7 @@ import {
   checkForRelease,
   expectCopy,
   expectRelease,
+  finishHandover,
   folder,
   openMenu,
   storedPaths,
@@ -68,7 +69,7 @@ test(
 
     server.switchOn();
     await backOnline(page);
-    await expect(page.getByText(w.newRelease)).toBeVisible();
+    await finishHandover(page);
     server.switchOff();
     await page.goto(server.origin + late);
     await expectRelease(page, 'second');

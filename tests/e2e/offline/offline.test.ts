@@ -10,6 +10,7 @@ import {
   checkForRelease,
   expectCopy,
   expectRelease,
+  finishHandover,
   folder,
   openMenu,
   storedPaths,
@@ -131,6 +132,7 @@ test(
     await other.getByRole('button', { name: w.later }).click();
     await expect(other.getByText(w.newRelease)).toBeHidden();
 
+    await finishHandover(page);
     server.switchOff();
     await page.evaluate(() =>
       addEventListener('swarmbox:save', (event) => {
@@ -183,6 +185,7 @@ test(
     server.sites.set(folder, releases.second);
     await page.reload();
     await expectCopy(page, 'on-request');
+    await finishHandover(page);
     await page.getByRole('button', { name: w.reload, exact: true }).click();
     await expectRelease(page, 'second');
     await expectCopy(page, 'on-request');
