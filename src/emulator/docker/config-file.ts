@@ -1,4 +1,5 @@
 import type { Process } from '../host/index.ts';
+import { accessFile } from './local-files.ts';
 
 /** `~/.docker/config.json`, as far as a lab needs it: the registry logins, and the context in use. */
 export interface ConfigFile {
@@ -26,9 +27,7 @@ export function readConfig(self: Process): ConfigFile {
 /** Writes the file and returns its path. */
 export function writeConfig(self: Process, config: ConfigFile): string {
   const path = pathOf(self);
-  self.space.files.writeFile(path, JSON.stringify({ auths: {}, ...config }, null, '\t'), {
-    parents: true,
-    mode: 0o600,
-  });
+  const text = JSON.stringify({ auths: {}, ...config }, null, '\t');
+  accessFile('write', path, () => self.space.files.writeFile(path, text, { parents: true, mode: 0o600 }));
   return path;
 }

@@ -1,4 +1,4 @@
-import { Errno, Interrupted, type Process, type Program } from '../host/index.ts';
+import { Interrupted, type Process, type Program } from '../host/index.ts';
 import { load, millisecond, type Co } from '../sim/index.ts';
 import { Api, isOlder } from './api.ts';
 import { hasConfig } from './config-file.ts';
@@ -47,10 +47,6 @@ export function findCommand(group: Group, name: string): string | undefined {
   return Object.keys(group.specs).find((each) => group.specs[each]?.aliases?.includes(name));
 }
 
-/** Whether a file could not be used. The host reports broken pipes and full disks in the same way for every program. */
-const isFileError = (error: unknown): error is Errno =>
-  error instanceof Errno && error.code !== 'EPIPE' && error.code !== 'ENOSPC';
-
 /** The `docker` command. It only uses the Engine API, at -H, DOCKER_HOST or the local socket. */
 export const docker: Program = function* (self) {
   try {
@@ -58,10 +54,9 @@ export const docker: Program = function* (self) {
     return yield* dispatch(self, self.argv.slice(1));
   } catch (error) {
     if (error instanceof Interrupted) return error.signal === 'SIGINT' ? 130 : 143;
-    const failure = isFileError(error) ? new Failure(error.message.toLowerCase()) : error;
-    if (!(failure instanceof Failure)) throw error;
-    if (failure.message !== '') yield* self.printError(`${reworded(self, failure.message)}\n`);
-    return failure.exit;
+    if (!(error instanceof Failure)) throw error;
+    if (error.message !== '') yield* self.printError(`${reworded(self, error.message)}\n`);
+    return error.exit;
   }
 };
 

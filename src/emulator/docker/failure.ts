@@ -1,5 +1,3 @@
-import type { Errno } from '../host/index.ts';
-
 /** Ends a command with a message on stderr and an exit status. An empty message prints nothing. */
 export class Failure extends Error {
   readonly exit: number;
@@ -29,7 +27,3 @@ export class DaemonError extends Failure {
 
 /** The message of any thrown value. */
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
-
-/** Go's error for a file that cannot be read: opening a directory succeeds, but reading it fails. */
-export const unreadable = (path: string, { code, message }: Errno): string =>
-  `${code === 'EISDIR' ? 'read' : 'open'} ${path}: ${message.toLowerCase()}`;

@@ -1,9 +1,9 @@
 import type { Config, Secret } from '../api/index.ts';
-import { Errno } from '../host/index.ts';
 import type { Co } from '../sim/index.ts';
 import { toBase64 } from '../text/base64.ts';
 import { forEach } from './each.ts';
-import { Failure, unreadable } from './failure.ts';
+import { Failure } from './failure.ts';
+import { readInput } from './local-files.ts';
 import { filtersOf } from './flags/filters.ts';
 import { pairs } from './flags/text.ts';
 import { list, type Listing } from './format/listing.ts';
@@ -21,17 +21,10 @@ import { pathOf } from './service/find.ts';
  * unreadable.
  */
 export function* content({ self }: Call, path: string, failed: (reason: string) => string): Co<string> {
-  const from = path === '-' ? 'STDIN' : path;
-  let text: string;
-  try {
-    const file = path === '-' ? self.stdin : yield* self.open(path, 'r');
-    text = yield* self.readAll(file);
-    if (path !== '-') file.close();
-  } catch (error) {
-    if (!(error instanceof Errno)) throw error;
-    throw new Failure(failed(`error reading from ${from}: ${unreadable(path, error)}`));
-  }
-  if (text === '') throw new Failure(failed(`error reading from ${from}: data is empty`));
+  const explain = (problem: string): string =>
+    failed(`error reading from ${path === '-' ? 'STDIN' : path}: ${problem}`);
+  const text = yield* readInput(self, path, explain);
+  if (text === '') throw new Failure(explain('data is empty'));
   return text;
 }
 

@@ -1,6 +1,7 @@
 import { refuseFlags } from '../flags/parse.ts';
 import { Failure, messageOf } from '../failure.ts';
 import { parseImage } from '../images.ts';
+import { writeLocalFile } from '../local-files.ts';
 import type { Call, Command } from '../command.ts';
 import { inputsOf } from './context.ts';
 import { push } from './push.ts';
@@ -40,10 +41,7 @@ export const build: Command = function* (call) {
   yield* display.end();
   if (display.quiet) yield* self.print(`${id}\n`);
   const path = flags.text('iidfile');
-  if (path === '') return;
-  const file = yield* self.open(path, 'w');
-  yield* file.write(id);
-  file.close();
+  if (path !== '') yield* writeLocalFile(self, path, id, (problem) => `ERROR: writing image ID file: ${problem}`);
 };
 
 function checkFlags({ flags }: Call): void {

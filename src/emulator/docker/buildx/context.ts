@@ -3,6 +3,7 @@ import { entriesOf } from '../../host/archives/tar-files.ts';
 import { fileEntry, packArchive, unpackArchive, type ArchiveEntry } from '../../host/archives/tar.ts';
 import type { Co } from '../../sim/index.ts';
 import { Failure } from '../failure.ts';
+import { accessFile } from '../local-files.ts';
 
 /** The input of a build: an archive with `context/` and `dockerfile/`, and the file's name in the latter. */
 export interface Inputs {
@@ -27,7 +28,7 @@ export function* inputsOf(self: Process, path: string, file: string): Co<Inputs>
       throw new Failure('a remote build context is not emulated by Swarmbox');
     throw new Failure(`unable to prepare context: path ${JSON.stringify(path)} not found`);
   }
-  const context = entriesOf(files, directory, 'context', false);
+  const context = accessFile('read', directory, () => entriesOf(files, directory, 'context', false));
   const key = directory.split('/').at(-1) ?? '';
   if (file === '-') {
     const text = yield* self.readAll(self.stdin);

@@ -1,10 +1,9 @@
-import { Errno } from '../../host/index.ts';
-import type { Co } from '../../sim/index.ts';
 import { printYaml } from '../../text/yaml/print.ts';
 import { textOf, type Dict } from '../../text/yaml/value.ts';
 import type { Call, Command } from '../command.ts';
 import { byName } from '../compose-file/print.ts';
-import { Failure, unreadable } from '../failure.ts';
+import { Failure } from '../failure.ts';
+import { writeLocalFile } from '../local-files.ts';
 import { loadModel, withEnvFiles, type Model } from './model/load.ts';
 import { composeFile } from './model/schema.ts';
 import { checkConsistency, enabledServices, profilesOf, reducedTo, withDependencies } from './model/select.ts';
@@ -35,16 +34,6 @@ function printed(content: Dict, format: string): string {
   return JSON.stringify(sorted, null, 2).replace(/[<>&]/g, (c) => `\\u00${c.charCodeAt(0).toString(16)}`);
 }
 
-function* save({ self }: Call, path: string, text: string): Co<void> {
-  try {
-    const file = yield* self.open(path, 'w');
-    yield* file.write(text);
-    file.close();
-  } catch (error) {
-    throw error instanceof Errno ? new Failure(unreadable(path, error)) : error;
-  }
-}
-
 /** `docker compose config`. Its output follows the Compose specification, which `docker stack deploy` only partly accepts. */
 export const config: Command = function* (call) {
   const { self, flags, args } = call;
@@ -63,5 +52,5 @@ export const config: Command = function* (call) {
   // The output is a Compose file again, so every `$` is escaped.
   const text = printed(reducedTo(model.content, services), flags.text('format') || 'yaml').replaceAll('$', '$$$$');
   if (flags.is('quiet')) return;
-  yield* flags.text('output') === '' ? self.print(text) : save(call, flags.text('output'), text);
+  yield* flags.text('output') === '' ? self.print(text) : writeLocalFile(self, flags.text('output'), text);
 };

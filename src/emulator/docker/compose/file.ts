@@ -1,5 +1,5 @@
 import type { Co } from '../../sim/index.ts';
-import { readText } from '../compose-file/files.ts';
+import { readInput } from '../local-files.ts';
 import { substitute, type Lookup } from '../compose-file/interpolate.ts';
 import { load } from '../compose-file/load.ts';
 import type { Compose } from '../compose-file/types.ts';
@@ -136,7 +136,8 @@ export function* projectOf(call: Call): Co<Project> {
   const { self } = call;
   const { paths, directory } = yield* sourcesOf(call);
   const raw: Dict[] = [];
-  for (const path of paths) raw.push(filledEarly(parseFile(yield* readText(call, path)), (name) => self.env.get(name)));
+  for (const path of paths)
+    raw.push(filledEarly(parseFile(yield* readInput(call.self, path)), (name) => self.env.get(name)));
   for (const [i, content] of raw.entries())
     if ('version' in content) yield* warn(call, obsoleteVersion(paths[i] ?? ''));
   for (const content of raw)

@@ -2,7 +2,7 @@ import { rfc3339, type Co } from '../../sim/index.ts';
 import { parseYaml } from '../../text/yaml/decode.ts';
 import { isDict, type Dict } from '../../text/yaml/value.ts';
 import type { Call } from '../command.ts';
-import { readText } from '../compose-file/files.ts';
+import { readInput } from '../local-files.ts';
 import { Failure, messageOf } from '../failure.ts';
 import { Variables } from './variables.ts';
 
@@ -35,7 +35,7 @@ function* readEnvironment(call: Call, directory: string): Co<void> {
   let found = new Map<string, string>();
   const usualFile = `${directory}/.env`;
   for (const path of given.length > 0 ? given : self.space.files.exists(usualFile) ? [usualFile] : [])
-    found = variables.readEnvFile(path, yield* readText(call, path), found);
+    found = variables.readEnvFile(path, yield* readInput(call.self, path), found);
   for (const warning of variables.warnings) yield* warn(call, warning);
   for (const [name, value] of found) if (!self.env.has(name)) self.env.set(name, value);
 }

@@ -4,6 +4,7 @@ import { packArchive, unpackArchive, type ArchiveEntry } from '../../host/archiv
 import type { Co } from '../../sim/index.ts';
 import { DaemonError, Failure } from '../failure.ts';
 import { humanSize } from '../format/units.ts';
+import { accessFile, checkOutputPath, kindAt, parentOf, writeLocalFile } from '../local-files.ts';
 import { parseImageOf } from '../pull.ts';
 import { pathOf } from '../service/find.ts';
 import type { Call, Command } from '../command.ts';
@@ -25,11 +26,6 @@ function containerPathOf(text: string): ContainerPath {
 }
 
 const baseOf = (path: string): string => path.replace(/\/+$/, '').split('/').at(-1) ?? '';
-const parentOf = (path: string): string =>
-  path
-    .replace(/\/+$/, '')
-    .replace(/[^/]*$/, '')
-    .replace(/(.)\/+$/, '$1') || '.';
 
 /** The state of the destination before anything is sent. */
 interface Target {
@@ -77,19 +73,22 @@ function* copyFrom(call: Call, container: string, source: string, target: string
   const local = self.resolve(target);
   if (target !== '-' && !files.exists(parentOf(local)))
     throw new Failure(`invalid output path: directory "${parentOf(target)}" does not exist`);
+  if (target !== '-' && kindAt(self, parentOf(local)) === 'file') throw new Failure(`stat ${local}: not a directory`);
   const archive = yield* api.get<string>(archiveOf(container), { path: source });
   if (target === '-') {
     if (self.stdout.terminal) throw new Failure('cowardly refusing to save to a terminal. Use the -o flag or redirect');
     return yield* self.print(archive);
   }
   const entries = unpackArchive(archive) ?? [];
-  const kind = kindOf(files, local);
+  const kind = kindAt(self, local);
   const slash = target.endsWith('/') ? '/' : '';
   const ofDirectory = entries[0]?.kind === 'directory' || /(^|\/)\.$/.test(source);
   const { directory, name } = arrangement(source, ofDirectory, { path: `${local}${slash}`, kind });
   const plain = call.flags.is('archive') ? entries : entries.map((entry) => ({ ...entry, ...ownerOf(self) }));
-  if (/(^|\/)\.$/.test(source)) extract(files, kind === undefined ? made(files, local) : local, plain);
-  else extract(files, directory, renamed(plain, name));
+  accessFile('write', local, () => {
+    if (/(^|\/)\.$/.test(source)) extract(files, kind === undefined ? made(files, local) : local, plain);
+    else extract(files, directory, renamed(plain, name));
+  });
   yield* reportCopy(call, archive, target, !ofDirectory);
 }
 
@@ -98,11 +97,6 @@ const ownerOf = ({ user }: Process): { uid: number; gid: number } => ({ uid: use
 function made(files: FileSystem, path: string): string {
   files.mkdir(path);
   return path;
-}
-
-function kindOf(files: FileSystem, path: string): 'directory' | 'file' | undefined {
-  if (!files.exists(path)) return undefined;
-  return files.stat(path).kind === 'directory' ? 'directory' : 'file';
 }
 
 function* copyTo(call: Call, source: string, container: string, target: string): Co<void> {
@@ -169,30 +163,16 @@ function* reportCopy({ self, flags }: Call, archive: string, target: string, kno
   yield* self.printError(`Successfully copied ${size} to ${target}\n`);
 }
 
-/** Checks that a file can be written, before the request to the engine (models moby/sys atomicwriter). */
-function checkOutput(self: Process, path: string): void {
-  const { files } = self.space;
-  const fail = (reason: string): never => {
-    throw new Failure(`failed to export container: ${reason}`);
-  };
-  const parent = parentOf(path);
-  const kind = kindOf(files, self.resolve(parent));
-  if (kind !== 'directory')
-    fail(`invalid output path: stat ${parent}: ${kind ? 'not a directory' : 'no such file or directory'}`);
-  if (kindOf(files, self.resolve(path)) === 'directory') fail('cannot write to a directory');
-}
-
 /** `docker export`. */
 export const exportContainer: Command = function* ({ self, api, args, flags }) {
   const output = flags.text('output');
   if (!output && self.stdout.terminal)
     throw new Failure('cowardly refusing to save to a terminal. Use the -o flag or redirect');
-  if (output) checkOutput(self, output);
+  const explain = (problem: string): string => `failed to export container: ${problem}`;
+  if (output) checkOutputPath(self, output, explain);
   const archive = yield* api.get<string>(pathOf('containers', args[0] as string, '/export'));
   if (!output) return yield* self.print(archive);
-  const file = yield* self.open(output, 'w');
-  yield* file.write(archive);
-  file.close();
+  return yield* writeLocalFile(self, output, archive, explain);
 };
 
 interface Committed {

@@ -1,6 +1,6 @@
 import type { HostConfig, Mount, Ulimit } from '../../api/index.ts';
-import { Errno } from '../../host/index.ts';
-import { Failure, unreadable } from '../failure.ts';
+import { Failure } from '../failure.ts';
+import { accessFile } from '../local-files.ts';
 import type { Flags } from '../flags/flags.ts';
 import type { Attachment } from '../flags/references.ts';
 import { pairs } from '../flags/text.ts';
@@ -143,12 +143,8 @@ function checkSecurity({ self }: Call, text: string): void {
   const [, key, value] = /^([^=:]*)[=:]?(.*)$/s.exec(text) ?? [];
   if (key !== 'no-new-privileges' && !value) throw new Failure(`Invalid --security-opt: ${JSON.stringify(text)}`);
   if (key !== 'seccomp' || value === 'builtin' || value === 'unconfined' || !value) return;
-  try {
-    self.space.files.readFile(self.resolve(value));
-  } catch (error) {
-    if (!(error instanceof Errno)) throw error;
-    throw new Failure(`opening seccomp profile (${value}) failed: ${unreadable(value, error)}`);
-  }
+  const explain = (problem: string): string => `opening seccomp profile (${value}) failed: ${problem}`;
+  accessFile('read', value, () => self.space.files.readFile(self.resolve(value)), explain);
   throw new Failure('seccomp profiles are not emulated by Swarmbox');
 }
 

@@ -1,9 +1,9 @@
 import { packArchive, unpackArchive, type ArchiveEntry } from '../../host/archives/tar.ts';
-import { Errno } from '../../host/index.ts';
 import { readConfig, writeConfig } from '../config-file.ts';
-import { Failure, messageOf, unreadable } from '../failure.ts';
+import { Failure, messageOf } from '../failure.ts';
 import { list, type Listing } from '../format/listing.ts';
 import { inspect } from '../inspect.ts';
+import { accessFile, readInput } from '../local-files.ts';
 import { contextSpecs } from './usage.ts';
 import type { Call, Command, Group } from '../command.ts';
 import {
@@ -218,16 +218,6 @@ const entry = (name: string, kind: 'file' | 'directory', mode: number, content =
   ...{ uid: 0, gid: 0, mtime: 0 },
 });
 
-/** Opens a file that the user named, and reports a failure with its path. */
-function accessFile<T>(path: string, access: () => T): T {
-  try {
-    return access();
-  } catch (error) {
-    if (!(error instanceof Errno)) throw error;
-    throw new Failure(unreadable(path, error));
-  }
-}
-
 const exportContext: Command = function* (call) {
   const { self, args } = call;
   const [name = '', to = `${name}.dockercontext`] = args;
@@ -239,19 +229,15 @@ const exportContext: Command = function* (call) {
     entry('tls', 'directory', 0o700),
   ]);
   if (to === '-') return yield* self.print(archive);
-  accessFile(to, () => {
-    files.writeFile(path, archive, { mode: 0o600 });
-  });
+  accessFile('write', to, () => files.writeFile(path, archive, { mode: 0o600 }));
   return yield* self.printError(`Written file "${to}"\n`);
 };
 
 const importContext: Command = function* (call) {
   const { self, args } = call;
   const [name = '', from = ''] = args;
-  const { files } = self.space;
   checkNew(call, name);
-  const text =
-    from === '-' ? yield* self.readAll(self.stdin) : accessFile(from, () => files.readFile(self.resolve(from)));
+  const text = yield* readInput(self, from);
   const meta = unpackArchive(text)?.find((each) => each.name === 'meta.json');
   if (!meta) throw new Failure('invalid context: no metadata found');
   saveContext(self, { ...parseContext(meta.content, meta.name), Name: name });

@@ -2,6 +2,7 @@ import type { Process } from '../../host/index.ts';
 import { sha256 } from '../../sim/digest.ts';
 import { readConfig, settingsFolder } from '../config-file.ts';
 import { Failure, messageOf } from '../failure.ts';
+import { accessFile } from '../local-files.ts';
 
 /* The client's contexts: each has its metadata in a folder that is named after the hash of its name. */
 
@@ -34,16 +35,22 @@ export function parseContext(text: string, file: string): Context {
     throw damaged('invalid JSON');
   }
   if (typeof value.Endpoints?.docker?.Host !== 'string') throw damaged('cannot find docker endpoint in context');
+  for (const [field, given] of Object.entries({ Name: value.Name, Description: value.Metadata?.Description }))
+    if (typeof (given ?? '') !== 'string') throw damaged(`${field} is not a string`);
   return { ...value, Name: value.Name ?? '', Metadata: value.Metadata ?? {} } as Context;
+}
+
+function readContext(self: Process, file: string): Context {
+  const text = accessFile('read', file, () => self.space.files.readFile(file));
+  return parseContext(text, file);
 }
 
 /** @throws Failure where there is none of that name */
 export function findContext(self: Process, name: string): Context {
   const file = `${placesOf(self, name).meta}/meta.json`;
-  const { files } = self.space;
-  if (!files.exists(file))
+  if (!self.space.files.exists(file))
     throw new Failure(`context ${JSON.stringify(name)}: context not found: open ${file}: no such file or directory`);
-  return parseContext(files.readFile(file), file);
+  return readContext(self, file);
 }
 
 export const hasContext = (self: Process, name: string): boolean => self.space.files.exists(placesOf(self, name).meta);
@@ -53,21 +60,21 @@ export function contexts(self: Process): Context[] {
   const { files } = self.space;
   const folder = `${settingsFolder(self)}/contexts/meta`;
   if (!files.exists(folder)) return [];
-  return files
-    .list(folder)
+  return accessFile('read', folder, () => files.list(folder))
     .map((hash) => `${folder}/${hash}/meta.json`)
-    .map((file) => parseContext(files.readFile(file), file));
+    .filter((file) => files.exists(file))
+    .map((file) => readContext(self, file));
 }
 
 export function saveContext(self: Process, context: Context): void {
   const file = `${placesOf(self, context.Name).meta}/meta.json`;
-  self.space.files.writeFile(file, JSON.stringify(context), { parents: true });
+  accessFile('write', file, () => self.space.files.writeFile(file, JSON.stringify(context), { parents: true }));
 }
 
 export function removeContext(self: Process, name: string): void {
   const { files } = self.space;
   for (const folder of Object.values(placesOf(self, name)))
-    if (files.exists(folder)) files.remove(folder, { recursive: true });
+    if (files.exists(folder)) accessFile('write', folder, () => files.remove(folder, { recursive: true }));
 }
 
 /** The context that DOCKER_CONTEXT or `docker context use` has chosen. */

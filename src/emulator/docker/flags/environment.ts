@@ -1,6 +1,6 @@
-import { Errno } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
-import { Failure, unreadable } from '../failure.ts';
+import { Failure } from '../failure.ts';
+import { readLocalFile } from '../local-files.ts';
 import type { Call } from '../command.ts';
 
 /**
@@ -49,17 +49,10 @@ export function* readPairs(call: Call, path: string): Co<string[]> {
 
 /** The lines of an env or label file, without leading white space, comments and empty lines. */
 function* readLines({ self }: Call, path: string): Co<string[]> {
-  try {
-    const file = yield* self.open(path, 'r');
-    const text = yield* self.readAll(file);
-    file.close();
-    const lines = text
-      .replace(/^\ufeff/, '')
-      .split('\n')
-      .map((line) => line.replace(/\r$/, '').trimStart());
-    return lines.filter((line) => line !== '' && !line.startsWith('#'));
-  } catch (error) {
-    if (!(error instanceof Errno)) throw error;
-    throw new Failure(unreadable(path, error));
-  }
+  const text = yield* readLocalFile(self, path);
+  const lines = text
+    .replace(/^\ufeff/, '')
+    .split('\n')
+    .map((line) => line.replace(/\r$/, '').trimStart());
+  return lines.filter((line) => line !== '' && !line.startsWith('#'));
 }

@@ -4,6 +4,7 @@ import { packArchive } from '../../host/archives/tar.ts';
 import { utf8Length } from '../../host/index.ts';
 import { Failure } from '../failure.ts';
 import { humanSize } from '../format/units.ts';
+import { accessFile } from '../local-files.ts';
 import type { Command } from '../command.ts';
 
 /** `docker build` with DOCKER_BUILDKIT=0, which uses the older builder instead of BuildKit. */
@@ -22,7 +23,7 @@ export const build: Command = function* ({ self, api, flags, args }) {
     );
   if (!whole.startsWith(`${directory}/`) && directory !== '/')
     throw new Failure('a Dockerfile outside of the build context is not emulated by Swarmbox without BuildKit');
-  const archive = packArchive(entriesOf(files, directory, '', false));
+  const archive = packArchive(accessFile('read', directory, () => entriesOf(files, directory, '', false)));
   const quiet = flags.is('quiet');
   if (!quiet) {
     const size = humanSize(utf8Length(archive));

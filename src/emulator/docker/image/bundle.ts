@@ -1,24 +1,11 @@
-import { Errno, type Process } from '../../host/index.ts';
-import type { Co } from '../../sim/index.ts';
 import { Failure } from '../failure.ts';
+import { accessFile, checkOutputPath, readInput, readLocalFile, writeLocalFile } from '../local-files.ts';
 import { parseImageOf, showProgress, type ProgressItem } from '../pull.ts';
 import type { Flags } from '../flags/flags.ts';
 import { checkPlatform } from '../flags/platform.ts';
 import type { Command } from '../command.ts';
 
 /* Images in tar archives. */
-
-function* contentOf(self: Process, path: string): Co<string> {
-  try {
-    const file = yield* self.open(path, 'r');
-    const text = yield* self.readAll(file);
-    file.close();
-    return text;
-  } catch (error) {
-    if (!(error instanceof Errno)) throw error;
-    throw new Failure(`open ${path}: ${error.message.toLowerCase()}`);
-  }
-}
 
 function checkPlatforms(flags: Flags): void {
   // Client 29 takes a list, where 28 takes the last value.
@@ -31,20 +18,13 @@ export const save: Command = function* ({ self, api, flags, args }) {
   const output = flags.text('output');
   if (output === '' && self.stdout.terminal)
     throw new Failure('cowardly refusing to save to a terminal. Use the -o flag or redirect');
-  if (output !== '') {
-    const directory = self.resolve(output).replace(/\/[^/]*$/, '') || '/';
-    if (!self.space.files.exists(directory))
-      throw new Failure(
-        `failed to save image: invalid output path: stat ${output.includes('/') ? output.replace(/\/[^/]*$/, '') : '.'}: no such file or directory`,
-      );
-  }
+  const explain = (problem: string): string => `failed to save image: ${problem}`;
+  if (output !== '') checkOutputPath(self, output, explain);
   const names = args.map((name) => `names=${encodeURIComponent(name)}`).join('&');
   const archive = yield* api.get<string>(`/images/get?${names}`);
   if (output === '') return yield* self.print(archive);
-  const file = yield* self.open(output, 'w');
-  yield* file.write(archive);
-  file.close();
-  self.space.files.chmod(self.resolve(output), 0o600);
+  yield* writeLocalFile(self, output, archive, explain);
+  accessFile('write', output, () => self.space.files.chmod(self.resolve(output), 0o600), explain);
 };
 
 /** `docker load`. */
@@ -53,7 +33,7 @@ export const loadImages: Command = function* (call) {
   const input = flags.text('input');
   if (input === '' && self.stdin.terminal) throw new Failure('requested load from stdin, but stdin is empty');
   checkPlatforms(flags);
-  const body = input === '' ? yield* self.readAll(self.stdin) : yield* contentOf(self, input);
+  const body = input === '' ? yield* self.readAll(self.stdin) : yield* readLocalFile(self, input);
   const quiet = flags.is('quiet') || !self.stdout.terminal;
   const stream = yield* api.stream<ProgressItem>('POST', '/images/load', {
     query: { quiet: quiet ? '1' : '0' },
@@ -68,7 +48,7 @@ export const importImage: Command = function* (call) {
   const { self, api, flags, args } = call;
   const [source = '', repo = ''] = args;
   const remote = /^https?:\/\//.test(source);
-  const body = remote ? undefined : source === '-' ? yield* self.readAll(self.stdin) : yield* contentOf(self, source);
+  const body = remote ? undefined : yield* readInput(self, source);
   if (repo !== '') parseImageOf(repo);
   const changes = flags.all('change').map((change) => `&changes=${encodeURIComponent(change)}`);
   const query = `fromSrc=${encodeURIComponent(remote ? source : '-')}&repo=${encodeURIComponent(repo)}`;

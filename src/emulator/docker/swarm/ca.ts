@@ -1,6 +1,7 @@
 import type { Swarm } from '../../api/index.ts';
-import { Errno, type Process } from '../../host/index.ts';
-import { Failure, unreadable } from '../failure.ts';
+import type { Process } from '../../host/index.ts';
+import { Failure } from '../failure.ts';
+import { accessFile } from '../local-files.ts';
 import type { Command } from '../command.ts';
 import { waitOnRotation } from './rotation.ts';
 import { clusterSpec } from './spec.ts';
@@ -33,16 +34,18 @@ export const ca: Command = function* ({ self, api, flags }) {
  * Throws Failure for a file that holds no certificate or key; the real client reads the file while it parses its flags.
  */
 function checkPem(self: Process, flag: string, path: string): void {
-  let reason = 'file contents must be in PEM format';
-  try {
-    if (/^-----BEGIN ([^-\n]+)-----\n[^]*^-----END \1-----/m.test(self.space.files.readFile(self.resolve(path))))
-      return;
-  } catch (error) {
-    if (!(error instanceof Errno)) throw error;
-    reason = unreadable(path, error);
-  }
   const usage = "Usage:  docker swarm ca [OPTIONS]\n\nRun 'docker swarm ca --help' for more information";
-  throw new Failure(`invalid argument ${JSON.stringify(path)} for "--${flag}" flag: ${reason}\n\n${usage}`, 125);
+  try {
+    const text = accessFile('read', path, () => self.space.files.readFile(self.resolve(path)));
+    if (!/^-----BEGIN ([^-\n]+)-----\n[^]*^-----END \1-----/m.test(text))
+      throw new Failure('file contents must be in PEM format');
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    throw new Failure(
+      `invalid argument ${JSON.stringify(path)} for "--${flag}" flag: ${error.message}\n\n${usage}`,
+      125,
+    );
+  }
 }
 
 function trustRoot(swarm: Swarm): string {

@@ -51,6 +51,9 @@ describe('paths', () => {
     expect(code(() => files.readFile('/dir'))).toBe('EISDIR');
     expect(code(() => files.writeFile('/dir', ''))).toBe('EISDIR');
     expect(code(() => files.mkdir('/dir'))).toBe('EEXIST');
+    files.writeFile('/plain', '');
+    expect(code(() => files.mkdir('/plain', { parents: true }))).toBe('EEXIST');
+    expect(code(() => files.mkdir('/plain/below', { parents: true }))).toBe('ENOTDIR');
     expect(code(() => files.remove('/dir'))).toBe('ENOTEMPTY');
     expect(code(() => files.rename('/dir', '/dir/sub/x'))).toBe('EINVAL');
     expect(code(() => files.rename('/dir', '/file'))).toBe('ENOTDIR');

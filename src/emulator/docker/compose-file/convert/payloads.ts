@@ -3,7 +3,7 @@ import type { Co } from '../../../sim/index.ts';
 import { toBase64 } from '../../../text/base64.ts';
 import { resolveConfigs, resolveSecrets } from '../../service/options/files.ts';
 import type { Call } from '../../command.ts';
-import { readText } from '../files.ts';
+import { readInput } from '../../local-files.ts';
 import type { ComposeFile, ComposeService, FileReference, Section } from '../types.ts';
 import { labelled, scoped } from './names.ts';
 
@@ -15,7 +15,7 @@ export function* payloadsOf(call: Call, stack: string, files: Section<ComposeFil
     { external, name, file = '', labels, driver, driver_opts: options, template_driver: template },
   ] of Object.entries(files)) {
     if (external) continue;
-    const data = driver ? '' : yield* readText(call, file);
+    const data = driver ? '' : yield* readInput(call.self, file);
     specs.push({
       Name: name ?? scoped(stack, key),
       Labels: labelled(stack, labels),

@@ -1,7 +1,7 @@
 import type { Co } from '../../../sim/index.ts';
 import { textOf, type Dict, type Value } from '../../../text/yaml/value.ts';
 import type { Call } from '../../command.ts';
-import { readText } from '../../compose-file/files.ts';
+import { readInput } from '../../local-files.ts';
 import { Failure, messageOf } from '../../failure.ts';
 import { obsoleteVersion, parseFile, projectName, sourcesOf, warn } from '../sources.ts';
 import { Variables } from '../variables.ts';
@@ -27,7 +27,7 @@ function* withVariables<T>(call: Call, work: (variables: Variables) => T): Co<T>
 }
 
 function* readFile(call: Call, path: string): Co<Dict> {
-  const text = yield* readText(call, path);
+  const text = yield* readInput(call.self, path);
   const tag = /^[^#\n]*:[ \t]+(!reset|!override)\b/m.exec(text)?.[1];
   if (tag !== undefined) throw new Failure(`\`${tag}\` in a Compose file is not emulated by Swarmbox`);
   if (/^(\s|#.*)*$/.test(text)) throw new Failure('empty compose file');
@@ -77,7 +77,7 @@ export function* withEnvFiles(call: Call, { directory }: Model, { env_file: file
     const relative = textOf(written);
     const path = call.self.resolve(relative.startsWith('/') ? relative : `${directory}/${relative}`);
     if (call.self.space.files.exists(path)) {
-      const [text, earlier] = [yield* readText(call, path), found];
+      const [text, earlier] = [yield* readInput(call.self, path), found];
       found = yield* withVariables(call, (variables) => variables.readEnvFile(path, text, earlier));
     } else if (required) throw new Failure(`env file ${path} not found: stat ${path}: no such file or directory`);
   }
