@@ -16,6 +16,7 @@ export const isOutOfMemory = (error: unknown): boolean => error instanceof Range
 
 export function crashReport(error: unknown): [message: string, status: number] {
   if (error instanceof Errno && error.code === 'ENOSPC') return [`write error: ${error.message}`, 1];
+  if (error instanceof Errno && error.code === 'EBADF') return [error.message, 1];
   if (error instanceof PortTaken) return [`listen tcp :${error.port}: bind: ${error.message}`, 1];
   if (error instanceof Endless) return [error.message, 70];
   return [`internal error: ${String(error)}`, 70];

@@ -67,6 +67,10 @@ describe('the docker client', () => {
     expect(await run(line)).toEqual({ stderr: expect.stringMatching(message) as string, exit: 1 });
   });
 
+  it.each(['docker load <&-', 'docker ps >&-'])('reports the closed stream in `%s`', async (line) => {
+    expect(await run(line)).toEqual({ stderr: 'docker: Bad file descriptor\n', exit: 1 });
+  });
+
   it('leaves stray files and folders out of the list of contexts', async () => {
     const listed = await run('cd ~/.docker/contexts/meta; touch stray; mkdir empty; docker context ls');
     expect(listed).toEqual({ stderr: '', exit: 0 });
