@@ -80,6 +80,8 @@ export function* joinStreams(
         routines.push(
           run(self.clock, pump(call, input, terminal ? keys : ''), (end) => {
             if (end.ok && end.value === 'detached') resume.value('detached');
+            // Input that can't be read ends like any other, or the container would wait for it forever.
+            else input.close();
           }),
         );
       return undefined;
@@ -112,7 +114,6 @@ function* pump({ self }: Call, input: Channel<string>, keys: string): Co<'ended'
       }
     if (data !== '') input.push(data);
   }
-  input.close();
   return 'ended';
 }
 

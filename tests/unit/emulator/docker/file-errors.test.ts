@@ -54,6 +54,8 @@ describe('the docker client', () => {
     for (const path of ['web', 'notes/x', 'missing/x', 'loop', 'x'.repeat(300)]) {
       const { stderr, exit } = await onHost(`P=${path}; ${line}`);
       expect([1, 125], `${path}: ${stderr}`).toContain(exit);
+      // Docker's own message about an output directory has no path.
+      expect(stderr).toMatch(new RegExp(`${path.replace('/x', '')}|cannot write to a directory`));
       expect(stderr).toMatch(/director|links|too long|file exists|ID file found|couldn't find/);
     }
   });
@@ -62,13 +64,27 @@ describe('the docker client', () => {
     ['DOCKER_CONFIG=/root/notes docker context create other', /^open \/root\/notes\/.*: not a directory\n$/],
     ['mkdir ~/.docker/config.json; docker context use prod', /^open \/root\/.docker\/config.json: is a directory\n$/],
     ['rm -r ~/.docker/contexts/meta; touch ~/.docker/contexts/meta; docker context ls', /meta: not a directory\n$/],
-    ['docker create -q --name box alpine; mkdir web/hostname; docker cp box:/etc/. web', /\/root\/web.*directory\n$/],
+    [
+      'docker run -q --name box alpine sh -c "mkdir /data; touch /data/a"; mkdir web/a; docker cp box:/data/. web',
+      /\/root\/web.*directory\n$/,
+    ],
   ])('says where `%s` failed', async (line, message) => {
     expect(await run(line)).toEqual({ stderr: expect.stringMatching(message) as string, exit: 1 });
   });
 
   it.each(['docker load <&-', 'docker ps >&-'])('reports the closed stream in `%s`', async (line) => {
     expect(await run(line)).toEqual({ stderr: 'docker: Bad file descriptor\n', exit: 1 });
+  });
+
+  it.each([
+    'docker run -i alpine cat <&-',
+    'docker run -i alpine cat 0>log',
+    'docker run -d --name box alpine sleep 600; docker exec -i box cat <&-',
+    'docker create -i --name box alpine cat; docker start -ai box <&-',
+  ])("ends the container's input when `%s` cannot read its own", async (line) => {
+    const onHost = await prepareHost();
+    await onHost('docker pull alpine');
+    expect(await onHost(line)).toEqual({ stderr: '', exit: 0 });
   });
 
   it('leaves stray files and folders out of the list of contexts', async () => {
