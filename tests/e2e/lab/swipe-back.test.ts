@@ -1,8 +1,10 @@
-import { expect } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { findBrowser } from '../../../scripts/browser/find-browser.ts';
 import { common } from '../../../src/ui/words/en/index.ts';
-import { test } from '../fixtures.ts';
-import { openLesson } from '../host-terminal.ts';
+import { homeWords } from '../../../src/ui/words/sections.ts';
+import { EmbeddedLab } from '../embed-host.ts';
+import { element, test } from '../embed/host-page.ts';
+import { HostTerminal, openLesson } from '../host-terminal.ts';
 
 // The headless shell has no gesture for going back, so these tests need the full browser.
 const { executablePath, args } = await findBrowser();
@@ -14,26 +16,44 @@ test.use({
   isMobile: true,
 });
 
+/** Moves a finger across the middle of an element. */
+async function swipe(page: Page, part: Locator, towards: 'left' | 'right'): Promise<void> {
+  await part.scrollIntoViewIfNeeded();
+  const box = (await part.boundingBox())!;
+  const path = Array.from({ length: 15 }, (_, i) => ({ x: 60 + i * 20, y: box.y + box.height / 2 }));
+  if (towards === 'left') path.reverse();
+  const devtools = await page.context().newCDPSession(page);
+  for (const [i, point] of path.entries())
+    await devtools.send('Input.dispatchTouchEvent', { type: i ? 'touchMove' : 'touchStart', touchPoints: [point] });
+  await devtools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+}
+
+/** Swipes to the right in an empty terminal, and then through a table and past its start. Ends in the table. */
+async function overshoot(page: Page, screen: Locator, run: (line: string) => Promise<void>): Promise<void> {
+  const address = page.url();
+  await swipe(page, screen, 'right');
+  await run('docker node ls');
+  await expect(screen).toHaveAttribute('data-more', 'right');
+  await swipe(page, screen, 'left');
+  await expect(screen).toHaveAttribute('data-more', /left/);
+  for (let i = 0; i < 4; i++) await swipe(page, screen, 'right');
+  await expect(screen).toHaveAttribute('data-more', 'right');
+  await swipe(page, screen, 'left');
+  await expect(screen).toHaveAttribute('data-more', /left/);
+  await expect(page).toHaveURL(address);
+}
+
 for (const [view, target] of [
   ['terminal', '.screen'],
   ['text', '.cmd pre'],
 ] as const)
-  test(`a swipe to the right in the ${view} does not leave the lesson`, async ({ page, context }) => {
+  test(`a swipe to the right in the ${view} does not leave the lesson`, async ({ page }) => {
     await page.goto('/en/glossary/');
     const terminal = await openLesson(page, 'en');
     const lesson = page.url();
     const tab = (name: string): Promise<void> => page.locator('.mbar').getByRole('button', { name }).tap();
     await tab(common[view]);
-    const part = page.locator(`${target}:visible`).first();
-    await part.scrollIntoViewIfNeeded();
-    const box = (await part.boundingBox())!;
-    const y = box.y + box.height / 2;
-
-    const devtools = await context.newCDPSession(page);
-    await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: 60, y }] });
-    for (let x = 80; x <= 340; x += 20)
-      await devtools.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x, y }] });
-    await devtools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    await swipe(page, page.locator(`${target}:visible`).first(), 'right');
 
     await tab(common.terminal);
     await terminal.expectPrompt();
@@ -42,3 +62,27 @@ for (const [view, target] of [
     await expect.poll(() => terminal.rows()).toContain('42');
     await expect(page).toHaveURL(lesson);
   });
+
+test("a swipe past the start of a table in the home page's terminal does not leave the page", async ({ page }) => {
+  await page.goto('/en/glossary/');
+  await page.goto('/en/');
+  await page.getByRole('button', { name: homeWords.en.demo.openTerminal, exact: true }).tap();
+  const terminal = new HostTerminal(page, 'swarm-manager');
+  await terminal.expectPrompt();
+  await overshoot(page, terminal.screen, async (line) => {
+    await terminal.screen.tap();
+    await page.keyboard.type(`${line}\n`);
+  });
+});
+
+test('a swipe past the start of a table in an embedded lab does not leave the page', async ({
+  page,
+  host,
+  baseURL,
+}) => {
+  await page.goto('/en/glossary/');
+  await host(`<meta name="viewport" content="width=device-width">${element(baseURL, '', 'lesson="self-healing"')}`);
+  const [lab] = await EmbeddedLab.all(page);
+  await lab!.start();
+  await overshoot(page, lab!.frame.locator('.screen:not([hidden])'), (line) => lab!.type(line));
+});
