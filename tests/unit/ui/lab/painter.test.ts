@@ -84,6 +84,13 @@ test('progress is redrawn in place when its lines wrap, and its bars shrink', ()
   expect(rows()).toEqual(['1/1: starting  [===========>           ]', 'verify: waiting']);
 });
 
+test('deeply nested JSON keeps its indentation when a line wraps', () => {
+  const { write, rows } = open(50);
+  const indent = ' '.repeat(20);
+  write(`${indent}"NetworkID": "18oe5taqphuddqidrrmo1b2dw",\n${indent}"Addr": "10.0.0.5/24"\n`);
+  expect(rows()).toEqual([`${indent}"NetworkID":`, '"18oe5taqphuddqidrrmo1b2dw",', `${indent}"Addr": "10.0.0.5/24"`]);
+});
+
 test('colors and input modes reach the display, and a full-screen program leaves no trace', () => {
   const { write, rows, display } = open(30);
   write('\x1b[?2004h\x1b[1;36mroot\x1b[m\n', '\x1b[?1049h\x1b[Hpage one');

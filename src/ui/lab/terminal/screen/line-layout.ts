@@ -33,8 +33,8 @@ export interface LaidOutLine {
   readonly table: readonly Column[] | undefined;
 }
 
-/** A progress bar, or the padding before text that is aligned with the terminal's right edge. */
-const filler = /\[=*> *\]| {20,}/;
+/** A progress bar, or the padding before text that is aligned with the right edge, but not JSON's indentation. */
+const filler = /\[=*> *\]| {20,}(?![ "])/;
 /** The columns to which a filler can shrink. */
 const shortestFiller = 8;
 const bold = '1';
