@@ -201,6 +201,19 @@ test('the keyboard covers nothing that one types with', async ({ page }) => {
   await expectRoom(12);
 });
 
+test('the time bar makes room for the editor while the keyboard is open', async ({ page }) => {
+  await keepScreen(page, sizes.upright);
+  await openTerminal(page);
+  await send(page, 'vi stack.yml');
+  await page.locator('.cm-content').tap();
+  const timeBar = page.locator('.lab .time');
+  await expect(timeBar).toBeVisible();
+  await page.setViewportSize({ width: 390, height: 460 });
+  await expect(timeBar).toBeHidden();
+  await page.setViewportSize(sizes.upright);
+  await expect(timeBar).toBeVisible();
+});
+
 test('docker service ps can be read as a table at 360 px', { tag: '@full' }, async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const terminal = await openTerminal(page);
