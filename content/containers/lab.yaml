@@ -22,6 +22,7 @@ steps:
     checks:
       - { container: web, host: swarm-manager }
       - { port: 8080, answered: 1 }
+      - { id: published, run: docker port web 80, prints: ':8080' }
     solution:
       - docker rm -f web
       - docker run -d --name web -p 8080:80 nginx

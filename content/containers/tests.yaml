@@ -27,6 +27,12 @@ port:
         - docker run -d --name web -p 80:8080 nginx
         - curl localhost:8080
       unmet: { port: 8080, answered: 1 }
+    # Another container answers in its place
+    - actions:
+        - docker run -d --name web2 -p 8080:80 nginx
+        - sleep 2
+        - curl localhost:8080
+      unmet: published
   expects:
     - { at: start, run: curl -s localhost, exit: 7 }
     - { run: 'curl -s localhost:8080 | grep h1', stdout: Welcome to nginx }
