@@ -63,6 +63,8 @@ export function createEditor(parent: HTMLElement, { label, onChange, onSave, ext
     fault,
     highlightActiveLine(),
     indentUnit.of('  '),
+    // After a long line, the next one scrolls back far enough to show its indentation.
+    EditorView.cursorScrollMargin.of({ x: 120, y: 5 }),
     syntaxHighlighting(colours),
     EditorView.contentAttributes.of({ 'aria-label': label }),
     keymap.of([
