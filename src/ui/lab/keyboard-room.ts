@@ -61,7 +61,7 @@ export function keepAboveKeyboard(until: AddEventListenerOptions = {}): void {
   };
   seen.addEventListener('resize', fit, until);
   seen.addEventListener('scroll', fit, until);
-  document.addEventListener('focusin', fit, until);
+  document.addEventListener('focusin', () => takesText(document.activeElement) && fit(), until);
   // The keyboard closes later, with a `resize`. If the page moved at once, the tap that took the focus would miss its button.
   document.addEventListener('focusout', () => setTimeout(fit, 500), until);
   until.signal?.addEventListener('abort', () => classList.remove('typing'));

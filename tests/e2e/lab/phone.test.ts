@@ -201,17 +201,28 @@ test('the keyboard covers nothing that one types with', async ({ page }) => {
   await expectRoom(12);
 });
 
-test('the time bar makes room for the editor while the keyboard is open', async ({ page }) => {
+test('above the keyboard, the editor has room, returns from a long line, and saves at one tap', async ({ page }) => {
   await keepScreen(page, sizes.upright);
   await openTerminal(page);
-  await send(page, 'vi stack.yml');
+  await send(page, 'vi notes.txt');
   await page.locator('.cm-content').tap();
   const timeBar = page.locator('.lab .time');
   await expect(timeBar).toBeVisible();
   await page.setViewportSize({ width: 390, height: 460 });
   await expect(timeBar).toBeHidden();
+
+  const scrolled = (): Promise<number> => page.locator('.cm-scroller').evaluate(({ scrollLeft }) => scrollLeft);
+  await page.keyboard.insertText(`        ${'long '.repeat(20)}`);
+  await expect.poll(scrolled).toBeGreaterThan(0);
+  await page.keyboard.press('Enter');
+  await expect.poll(scrolled).toBe(0);
+
+  await page.getByRole('button', { name: en.save, exact: true }).tap();
   await page.setViewportSize(sizes.upright);
   await expect(timeBar).toBeVisible();
+  await tab(page, 'terminal').tap();
+  await send(page, 'wc -w notes.txt');
+  await expect.poll(() => new HostTerminal(page, 'swarm-manager').rows()).toContain('20 notes.txt');
 });
 
 test('docker service ps can be read as a table at 360 px', { tag: '@full' }, async ({ page }) => {
