@@ -7,8 +7,8 @@ export const settlingFrames = 5;
 
 /**
  * Scrolls a terminal by touch, which xterm 6 does not, and makes it follow its output again after it was hidden.
- * Sideways the browser scrolls the element (`touch-action` in terminal.css), which says in `data-more` on which sides
- * there is more text. The terminal's scroll bar becomes narrow. Returns a function that stops it.
+ * Sideways the browser scrolls the element, which says in `data-more` on which sides there is more text. The
+ * terminal's scroll bar becomes narrow. Returns a function that stops it.
  */
 export function startScrolling(element: HTMLElement, terminal: Terminal): () => void {
   // Set this here instead of when the terminal is created: xterm then also draws marks beside the scroll bar, which
@@ -70,7 +70,9 @@ export function startScrolling(element: HTMLElement, terminal: Terminal): () => 
     const { viewportY, baseY } = terminal.buffer.active;
     if (shown && settling === 0) atEnd = viewportY === baseY;
     limitWidth(terminal);
-    element.dataset['more'] = sidesWithMore(element);
+    const more = sidesWithMore(element);
+    element.dataset['more'] = more;
+    element.style.touchAction = `${sidewaysPan(more)} ${verticalPan(terminal)}`.trim() || 'none';
     pinNames(element, terminal);
   };
   element.addEventListener('scroll', look, { signal });
@@ -97,4 +99,21 @@ function sidesWithMore({ scrollLeft, scrollWidth, clientWidth }: HTMLElement): s
   // Only `scrollLeft` has a fraction.
   const isMore = scrollWidth - clientWidth - scrollLeft > 1;
   return `${scrollLeft > 0 ? 'left' : ''} ${isMore ? 'right' : ''}`.trim();
+}
+
+/** Only Chromium can limit a pan to one direction. */
+const ifSupported = (pan: string): string | undefined => (CSS.supports('touch-action', pan) ? pan : undefined);
+
+/** The sideways pans that have somewhere to go. Chromium would take any other for its Back gesture. */
+function sidewaysPan(more: string): string {
+  if (more === '') return '';
+  return (more === 'right' ? ifSupported('pan-right') : undefined) ?? 'pan-x';
+}
+
+/** The vertical pans that the terminal has no use for, so that they scroll the page. A lesson's page doesn't scroll. */
+function verticalPan({ buffer: { active } }: Terminal): string {
+  if (active.type !== 'normal' || document.documentElement.classList.contains('lesson')) return '';
+  if (active.baseY === 0) return 'pan-y';
+  if (active.viewportY === 0) return ifSupported('pan-up') ?? '';
+  return (active.viewportY === active.baseY ? ifSupported('pan-down') : undefined) ?? '';
 }

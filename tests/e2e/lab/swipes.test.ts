@@ -16,12 +16,17 @@ test.use({
   isMobile: true,
 });
 
-/** Moves a finger across the middle of an element. */
-async function swipe(page: Page, part: Locator, towards: 'left' | 'right'): Promise<void> {
+const directions = { left: [-20, 0], right: [20, 0], up: [0, -10], down: [0, 10] } as const;
+
+/** Moves a finger through the middle of an element. */
+async function swipe(page: Page, part: Locator, towards: keyof typeof directions): Promise<void> {
   await part.scrollIntoViewIfNeeded();
-  const box = (await part.boundingBox())!;
-  const path = Array.from({ length: 15 }, (_, i) => ({ x: 60 + i * 20, y: box.y + box.height / 2 }));
-  if (towards === 'left') path.reverse();
+  const { x, y, width, height } = (await part.boundingBox())!;
+  const [dx, dy] = directions[towards];
+  const path = Array.from({ length: 15 }, (_, i) => ({
+    x: x + width / 2 + (i - 7) * dx,
+    y: y + height / 2 + (i - 7) * dy,
+  }));
   const devtools = await page.context().newCDPSession(page);
   for (const [i, point] of path.entries())
     await devtools.send('Input.dispatchTouchEvent', { type: i ? 'touchMove' : 'touchStart', touchPoints: [point] });
@@ -63,16 +68,39 @@ for (const [view, target] of [
     await expect(page).toHaveURL(lesson);
   });
 
-test("a swipe past the start of a table in the home page's terminal does not leave the page", async ({ page }) => {
-  await page.goto('/en/glossary/');
+async function openHomeTerminal(page: Page): Promise<{ terminal: HostTerminal; run: (line: string) => Promise<void> }> {
   await page.goto('/en/');
   await page.getByRole('button', { name: homeWords.en.demo.openTerminal, exact: true }).tap();
   const terminal = new HostTerminal(page, 'swarm-manager');
   await terminal.expectPrompt();
-  await overshoot(page, terminal.screen, async (line) => {
+  const run = async (line: string): Promise<void> => {
     await terminal.screen.tap();
     await page.keyboard.type(`${line}\n`);
-  });
+  };
+  return { terminal, run };
+}
+
+test("a swipe past the start of a table in the home page's terminal does not leave the page", async ({ page }) => {
+  await page.goto('/en/glossary/');
+  const { terminal, run } = await openHomeTerminal(page);
+  await overshoot(page, terminal.screen, run);
+});
+
+test("a swipe scrolls the home page where its terminal can't scroll any further", async ({ page }) => {
+  const { terminal, run } = await openHomeTerminal(page);
+  await run('seq 100');
+  await expect.poll(() => terminal.rows()).toContain('100');
+  await terminal.screen.scrollIntoViewIfNeeded();
+  const scrolled = (): Promise<number> => page.evaluate(() => scrollY);
+  const before = await scrolled();
+  await swipe(page, terminal.screen, 'down');
+  await expect.poll(() => terminal.rows()).not.toContain('100');
+  expect(await scrolled()).toBe(before);
+  await swipe(page, terminal.screen, 'up');
+  await swipe(page, terminal.screen, 'up');
+  await swipe(page, terminal.screen, 'up');
+  await expect.poll(() => terminal.rows()).toContain('100');
+  await expect.poll(scrolled).toBeGreaterThan(before);
 });
 
 test('a swipe past the start of a table in an embedded lab does not leave the page', async ({
