@@ -91,6 +91,13 @@ test('deeply nested JSON keeps its indentation when a line wraps', () => {
   expect(rows()).toEqual([`${indent}"NetworkID":`, '"18oe5taqphuddqidrrmo1b2dw",', `${indent}"Addr": "10.0.0.5/24"`]);
 });
 
+test('indentation never gets a row to itself', () => {
+  const { write, rows } = open(40);
+  const indent = ' '.repeat(24);
+  write(`${indent}"com.docker.stack.namespace": "shop"\n`);
+  expect(rows()).toEqual([`${indent}"com.docker.stac`, 'k.namespace": "shop"']);
+});
+
 test('colors and input modes reach the display, and a full-screen program leaves no trace', () => {
   const { write, rows, display } = open(30);
   write('\x1b[?2004h\x1b[1;36mroot\x1b[m\n', '\x1b[?1049h\x1b[Hpage one');

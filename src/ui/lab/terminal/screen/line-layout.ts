@@ -71,6 +71,7 @@ export function layOut(
 /** Breaks a line between words, and inside those that are longer than a row. */
 function wrap(cells: readonly Cell[], width: number): Row[] {
   const rows: Row[] = [];
+  const indent = cells.findIndex(({ char }) => char !== ' ');
   let [start, word, used] = [0, 0, 0];
   for (const [i, cell] of cells.entries()) {
     if (used + cell.width > width && i > start) {
@@ -79,7 +80,7 @@ function wrap(cells: readonly Cell[], width: number): Row[] {
       [start, used] = [end, widthOf(cells.slice(end, i))];
     }
     used += cell.width;
-    if (cell.char === ' ') word = i + 1;
+    if (cell.char === ' ' && i > indent) word = i + 1;
   }
   return [...rows, { cells: cells.slice(start), isWrapped: start > 0 }];
 }
