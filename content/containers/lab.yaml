@@ -11,6 +11,7 @@ steps:
     diagram: replicas
     checks:
       - { container: web, host: swarm-manager }
+      - { id: background, run: "! pgrep -f '^docker (container )?run'" }
     outputs:
       running:
         run: docker ps
