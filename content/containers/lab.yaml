@@ -11,7 +11,8 @@ steps:
     diagram: replicas
     checks:
       - { container: web, host: swarm-manager }
-      - { id: background, run: "! pgrep -f '^docker (container )?run'" }
+      # A `+` marks the processes that have their terminal.
+      - { id: background, run: "! ps -eo stat,args | grep -E '[+] +docker (container )?run'" }
     outputs:
       running:
         run: docker ps

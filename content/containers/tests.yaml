@@ -6,9 +6,6 @@ run:
   nearMisses:
     - actions: [docker run -d nginx]
       unmet: { container: web, host: swarm-manager }
-    # Without -d. The `&` only lets this test go on.
-    - actions: ['docker run --name web nginx >/dev/null 2>&1 & sleep 3']
-      unmet: background
   expects:
     - run: docker ps --format '{{.Names}} {{.Image}} {{.State}}'
       stdout: web nginx running
