@@ -9,6 +9,8 @@ export interface FinishedCommand {
   readonly command: string;
   readonly host: string;
   readonly output: string;
+  /** The ID by which the lab can be asked about it. */
+  readonly idInLab?: number | string | undefined;
 }
 
 /** A finished command, and the lab after it, where it is known. */

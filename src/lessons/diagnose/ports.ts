@@ -7,6 +7,20 @@ import { text } from '../../i18n/text.ts';
 const updatedService = ({ docker, view }: Situation) =>
   Object.values(view?.swarm?.services ?? {}).find(({ name }) => docker!.operands.includes(name));
 
+const portAllocated = /:(?<port>\d+) failed: port is already allocated/;
+
+const holderQuestion: Rule['question'] = (_, { idInLab }) =>
+  idInLab === undefined ? undefined : { about: 'command', id: idInLab };
+
+/** The container that has the port, if the lab was asked. `service` is set if it belongs to one. */
+function holderIn({ chain, view, host }: Situation): { name: string; service: string | undefined } | undefined {
+  const name = chain?.events.find(({ kind }) => kind === 'port.taken')?.facts['container'];
+  if (typeof name !== 'string') return undefined;
+  const isPlain = Object.values(view?.containers ?? {}).some((each) => each.host === host && each.name === name);
+  // The lab calls a task's container by its service, followed by its slot or host.
+  return { name, service: isPlain ? undefined : name.split('.')[0] };
+}
+
 export const portRules: readonly Rule[] = [
   {
     rule: 'port-after-space',
@@ -33,7 +47,33 @@ export const portRules: readonly Rule[] = [
   },
   {
     rule: 'port-busy',
-    output: /:(?<port>\d+) failed: port is already allocated/,
+    output: portAllocated,
+    question: holderQuestion,
+    values: ({ port = '' }, situation) => {
+      const holder = holderIn(situation);
+      return holder && !holder.service ? { port, name: holder.name } : undefined;
+    },
+    message: text(
+      '{port}번 포트는 이미 {name} 컨테이너가 쓰고 있어요. 더 필요 없는 컨테이너면 `docker rm -f {name}` 명령으로 지우고, 아니면 다른 포트를 고르세요.',
+      "The container {name} already has port {port}. If you don't need it any more, remove it with `docker rm -f {name}`. Otherwise, choose a different port.",
+    ),
+  },
+  {
+    rule: 'port-busy',
+    output: portAllocated,
+    question: holderQuestion,
+    values: ({ port = '' }, situation) => {
+      const service = holderIn(situation)?.service;
+      return service ? { port, service, host: situation.host } : undefined;
+    },
+    message: text(
+      '{host}의 {port}번 포트는 이미 {service} 서비스가 쓰고 있어요. 다른 포트를 고르세요.',
+      'The {service} service already has port {port} on {host}. Choose a different port.',
+    ),
+  },
+  {
+    rule: 'port-busy',
+    output: portAllocated,
     values: ({ port = '' }, { host }) => ({ host, port }),
     message: text(
       '{host}의 {port}번 포트는 다른 컨테이너가 쓰고 있어요. `docker ps`로 찾아서 잘못 띄운 것이면 `docker rm -f`로 지우고, 아니면 다른 포트를 고르세요.',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createLab, headerOf, runCommand, topologyOf, type Lab } from '../../../src/lab/index.ts';
+import { advanceTo, createLab, headerOf, runCommand, topologyOf, type Lab } from '../../../src/lab/index.ts';
 import { explainTypeAhead } from '../../../src/lessons/diagnose/running.ts';
 import { tipAfter } from './tips.ts';
 
@@ -30,6 +30,23 @@ test.each([
   const lab = newLab();
   await runCommand(lab, 'swarm-manager', 'docker run -d --name web -p 8080:80 nginx');
   expect(await tipFor(lab, command)).toMatch(tip);
+});
+
+test.each([
+  ['docker run -d --name web -p 8080:80 nginx', /container `?web`? already has port `?8080`?.*`docker rm -f web`/],
+  // A removed task would only be replaced.
+  [
+    'docker swarm init --advertise-addr 192.168.99.101 && docker service create --name web -p mode=host,published=8080,target=80 nginx',
+    /web`? service already/,
+  ],
+])('after `%s`, the tip for the same port names its holder', async (first, tip) => {
+  const [lab, host, command] = [newLab(), 'swarm-manager', 'docker run -d -p 8080:80 nginx'];
+  await runCommand(lab, host, first);
+  let output: string | undefined;
+  lab.output.subscribe((message) => void (message.type === 'exec.done' && (output = message.stderr)));
+  lab.input({ type: 'exec', id: 'second', host, command });
+  await advanceTo(lab, lab.now + 60_000_000, () => output !== undefined);
+  expect((await tipAfter(lab, { command, host, output: output!, idInLab: 'second' }))?.message.en).toMatch(tip);
 });
 
 test('typing into a container that takes no input gets a way out', () => {

@@ -12,6 +12,8 @@ import type { Screen } from './screen/screen.ts';
 /** A command that ran in a terminal, with its output as the screen showed it. */
 export interface FinishedCommand {
   id: number;
+  /** The ID of its `command` message. */
+  idInLab?: number | undefined;
   /** The host of the terminal. */
   host: string;
   /** The container or other host on which it ran, inside `docker exec` or `ssh`. */
@@ -36,7 +38,7 @@ export function withWholeLine({ continued = [], ...ran }: FinishedCommand): Fini
 
 /** What is known of a command before its screen is read, and the view when it was entered. */
 interface EnteredCommand extends Required<
-  Pick<FinishedCommand, 'command' | 'continued' | 'ranOn' | 'step' | 'isReplayed'>
+  Pick<FinishedCommand, 'idInLab' | 'command' | 'continued' | 'ranOn' | 'step' | 'isReplayed'>
 > {
   readonly view: View | undefined;
 }
@@ -133,7 +135,8 @@ export class Transcript {
         const reading = readingOf(terminal);
         reading.latest = { id, isDone: false };
         const [command = '', ...continued] = text.trim().split('\n');
-        reading.unread.push({ command, continued, ranOn, step: this.#step, isReplayed: false, view: run.view });
+        const { view } = run;
+        reading.unread.push({ idInLab: id, command, continued, ranOn, step: this.#step, isReplayed: false, view });
       }
       if (message.type === 'command.done')
         for (const [terminal, reading] of readings) {
@@ -184,6 +187,7 @@ export class Transcript {
         host,
         step,
         ...each,
+        ...(entered && { idInLab: entered.idInLab }),
         ...(isReplayed && { isReplayed }),
         ...(continued.length > 0 && { continued }),
         ...(ranOn !== host && { ranOn }),

@@ -67,9 +67,9 @@ it.each([
     vi.advanceTimersByTime(1000);
   }
   expect(transcript.commands.value).toEqual([
-    { id: 1, host: 'a', command: opener, output: '' },
-    { id: 2, host: 'a', ranOn, command: 'cat 1', output: '# a comment' },
-    { id: 3, host: 'a', ranOn, command: 'cat 2', output: '# a comment' },
+    { id: 1, idInLab: 0, host: 'a', command: opener, output: '' },
+    { id: 2, idInLab: 1, host: 'a', ranOn, command: 'cat 1', output: '# a comment' },
+    { id: 3, idInLab: 2, host: 'a', ranOn, command: 'cat 2', output: '# a comment' },
   ]);
   lab.close();
 });
