@@ -114,3 +114,21 @@ test('a swipe past the start of a table in an embedded lab does not leave the pa
   await lab!.start();
   await overshoot(page, lab!.frame.locator('.screen:not([hidden])'), (line) => lab!.type(line));
 });
+
+test("a swipe scrolls the page around an embedded lab whose terminal can't scroll any further", async ({
+  page,
+  host,
+  baseURL,
+}) => {
+  const embed = element(baseURL, '', 'lesson="self-healing"');
+  await host(`<meta name="viewport" content="width=device-width">${embed}<div style="height: 3000px"></div>`);
+  const [lab] = await EmbeddedLab.all(page);
+  await lab!.start();
+  await lab!.type('seq 100');
+  const screen = lab!.frame.locator('.screen:not([hidden])');
+  await expect(screen).toHaveCSS('touch-action', 'pan-down');
+  await screen.scrollIntoViewIfNeeded();
+  const before = await page.evaluate(() => scrollY);
+  await swipe(page, screen, 'up');
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(before);
+});
