@@ -23,14 +23,13 @@ export function Ways({ screen, t }: { screen: Screen; t: Messages }): JSX.Elemen
     <button
       type="button"
       class={`btn s way ${icon}`}
-      aria-label={label}
       onClick={() => {
         go();
         typeOn();
       }}
     >
       <Icon name={icon} size={14} />
-      <span class="hide-s">{label}</span>
+      {label}
     </button>
   );
   return (

@@ -102,7 +102,9 @@ export class LineMarks {
     if (rows.length === 0) return;
     const command = this.#rowOf(Math.max(0, output.start - 1));
     const { baseY } = this.#display.buffer.normal;
-    this.#display.scrollToLine(Math.min(baseY, rows[0]!, Math.max(command, rows.at(-1)! + 2 - this.#display.rows)));
+    const top = Math.max(command, rows.at(-1)! + 2 - this.#display.rows);
+    // On a phone, a bar may cover the first row (Ways.tsx).
+    this.#display.scrollToLine(Math.min(baseY, top, Math.max(command, rows[0]! - 1)));
     // xterm doesn't report the render that follows a scroll made from within `onRender`.
     this.#draw();
   }
