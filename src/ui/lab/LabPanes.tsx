@@ -35,7 +35,7 @@ export function LabPanes({ t, height = usualHeight, tools, notices, suggestions,
       <Terminals t={t}>
         {notices}
         {suggestions}
-        <PhoneInput t={t} />
+        <PhoneInput t={t} isKept />
       </Terminals>
       {children}
       <Shortcuts t={t} />

@@ -1,8 +1,9 @@
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useCallback, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { latinKeys } from '../../../lessons/model/keyboard.ts';
 import { withPlainSigns } from './plain-text.ts';
 import { ShellLine } from './shell-line.ts';
+import { keepUnsentLine, readUnsentLine } from './unsent-line.ts';
 import { fill, type Messages } from '../../words/index.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { useLab } from '../context.tsx';
@@ -12,12 +13,18 @@ const keys: Readonly<Record<string, string>> = { Tab: '\t', 'â†‘': '\x1b[A', 'â†
 const signs = { usual: ['|', '-', '/'], more: ['$', '(', ')', "'", ':', '=', '>', '~'] };
 const arrows: Readonly<Record<string, string>> = { ArrowUp: '\x1b[A', ArrowDown: '\x1b[B' };
 
+interface Props {
+  t: Messages;
+  /** Whether the field's text survives a reload, as the labs on the site's own pages do. */
+  isKept?: boolean;
+}
+
 /**
  * On a phone, commands are typed into a separate field, with buttons for special keys: the terminal itself never opens
  * the on-screen keyboard. `Ctrl` applies to the next letter. The field itself holds the line, so that what was typed
  * before this component was hydrated stays there.
  */
-export function PhoneInput({ t }: { t: Messages }): JSX.Element {
+export function PhoneInput({ t, isKept = false }: Props): JSX.Element {
   const { terminals, commands } = useLab();
   const [control, setControl] = useState(false);
   const [showsMore, setShowsMore] = useState(false);
@@ -27,18 +34,23 @@ export function PhoneInput({ t }: { t: Messages }): JSX.Element {
   const ref = useRef<HTMLInputElement>(null);
   /** The line before the latest key. */
   const before = useRef('');
-  const write = (line: string): void => {
-    before.current = line;
-    // Writing the same text would end the composition of a Korean syllable.
-    if (ref.current!.value !== line) ref.current!.value = line;
-    setLongLine(line !== '' && ref.current!.scrollWidth > ref.current!.clientWidth ? line : '');
-  };
+  const [shell] = useState(() => new ShellLine());
+  const write = useCallback(
+    (line: string): void => {
+      before.current = line;
+      // Writing the same text would end the composition of a Korean syllable.
+      if (ref.current!.value !== line) ref.current!.value = line;
+      setLongLine(line !== '' && ref.current!.scrollWidth > ref.current!.clientWidth ? line : '');
+      if (isKept) keepUnsentLine(shell.unsent(line));
+    },
+    [isKept, shell],
+  );
   const line = (): string => withPlainSigns(ref.current!.value);
   useLayoutEffect(() => {
-    write(line());
+    write(line() || (isKept ? readUnsentLine() : ''));
     return takeTaps(ref.current!);
-  }, []);
-  const shell = useShellLine((edit) => write(edit(line())));
+  }, [isKept, write]);
+  useShellLine(shell, (edit) => write(edit(line())));
   const handOver = (): string => shell.handOver(line(), cursorLineOf(terminals));
   const change = (): void => {
     const letter = latinKeys(line().slice(before.current.length)).toLowerCase();
@@ -49,7 +61,7 @@ export function PhoneInput({ t }: { t: Messages }): JSX.Element {
   };
   const press = (data: string): void => {
     terminals.type(host, handOver() + data);
-    if (data === '\r') write(shell.end());
+    write(data === '\r' ? shell.end() : ref.current!.value);
   };
   /** A line that nothing would read waits for the terminal, like the command of a button. */
   const send = (): void => {
@@ -150,9 +162,8 @@ const cursorLineOf = (terminals: LabPage['terminals']): string =>
  * Follows the shell's line until it's run, or another terminal comes to the front.
  * @param editField replaces the field's text with what a function makes of it
  */
-function useShellLine(editField: (edit: (text: string) => string) => void): ShellLine {
+function useShellLine(shell: ShellLine, editField: (edit: (text: string) => string) => void): void {
   const { lab, terminals } = useLab();
-  const [shell] = useState(() => new ShellLine());
   const latest = useRef(editField);
   latest.current = editField;
   const host = terminals.active;
@@ -169,7 +180,6 @@ function useShellLine(editField: (edit: (text: string) => string) => void): Shel
     });
     return () => [stopFollowing, ...stops].forEach((stop) => stop());
   }, [lab, terminals, shell, host]);
-  return shell;
 }
 
 /**
@@ -191,7 +201,10 @@ function takeTaps(field: HTMLInputElement): () => void {
         if (!isTap(event)) return;
         event.preventDefault();
         event.stopPropagation();
-        if (type === 'click') field.focus({ preventScroll: true });
+        if (type === 'mousedown') return;
+        field.focus({ preventScroll: true });
+        // On a page that scrolls, the field may be below the window's edge.
+        field.scrollIntoView({ block: 'nearest' });
       },
       { capture: true, signal: listening.signal },
     );

@@ -33,9 +33,14 @@ export class ShellLine {
     return field.startsWith(before) ? this.#text + field.slice(before.length) : field;
   }
 
-  /** Forgets the line, and returns the part of the field's text that the shell never got. */
+  /** The part of the field's text that the shell hasn't got. */
+  unsent(field: string): string {
+    return field.startsWith(this.#text) ? field.slice(this.#text.length) : field;
+  }
+
+  /** Forgets the line, and returns what is left for the field. */
   end(field = ''): string {
-    const rest = field.startsWith(this.#text) ? field.slice(this.#text.length) : field;
+    const rest = this.unsent(field);
     [this.#prompt, this.#text] = [undefined, ''];
     return rest;
   }

@@ -49,6 +49,8 @@ export class Advice {
   readonly #lastCommands = new Map<string, FinishedCommand>();
   /** By host, the tip about a mistake that is still there. It's shown after commands that have no tip of their own. */
   readonly #lasting = new Map<string, ShownTip>();
+  /** The lab's ID of the last command before a reload, until that has had its tip again. */
+  #commandToRestore: number | undefined;
 
   constructor(page: Sources) {
     const { lab, terminals, transcript } = (this.#page = page);
@@ -58,6 +60,10 @@ export class Advice {
         if (markedStep(input, 'step') ?? markedStep(input, 'goal')) this.#clear();
         if (lab.isReady && input.type === 'terminal.input' && input.data.includes('\r'))
           void this.#explainRunning(run.view, input.terminal, 'explainTypeAhead');
+      });
+      run.on('message', (message) => {
+        if (message.type === 'command')
+          this.#commandToRestore = run.origin === 'restore' && !lab.isReady ? message.id : undefined;
       });
       run.on('output', (terminal, data) => {
         if (lab.isReady && /\bdocker: (command )?not found/.test(data))
@@ -69,9 +75,18 @@ export class Advice {
         if (lab.isReady && hasServiceCommand(view)) void this.#checkRunning();
       });
     });
-    transcript.onCommand((command) => {
+    const check = (command: FinishedCommand): void => {
       // The rules assume that a command ran on the host whose terminal shows the tip.
       if (lab.isReady && !command.ranOn) void this.#checkFinished(command);
+    };
+    transcript.onCommand(check);
+    effect(() => {
+      const restored = transcript.commands.value.findLast(
+        ({ idInLab, isReplayed }) => isReplayed && idInLab !== undefined && idInLab === this.#commandToRestore,
+      );
+      if (!restored) return;
+      this.#commandToRestore = undefined;
+      untracked(() => check(restored));
     });
     effect(() => {
       const typed = transcript.unfinishedLine.value;
@@ -166,6 +181,7 @@ export class Advice {
     this.#stuckCommands.clear();
     this.#lastCommands.clear();
     this.#lasting.clear();
+    this.#commandToRestore = undefined;
   }
 
   #give(host: string, text: Text | undefined, applies?: ShownTip['applies']): void {
