@@ -7,6 +7,7 @@ import type { LabPage } from '../../ui/lab/lab-page.ts';
 import { LiveRegion } from '../../ui/lab/accessibility/LiveRegion.tsx';
 import { Shortcuts } from '../../ui/lab/accessibility/Shortcuts.tsx';
 import { shownFrame, typeOn } from '../../ui/lab/terminal/enter.ts';
+import { PhoneInput } from '../../ui/lab/terminal/PhoneInput.tsx';
 import { Terminals } from '../../ui/lab/terminal/Terminals.tsx';
 import { Tip } from '../../ui/lab/terminal/notices/Tip.tsx';
 import { TimeBar } from '../../ui/lab/time/TimeBar.tsx';
@@ -54,6 +55,7 @@ function Parts({ hosts, words, first, picture }: Props): JSX.Element {
             </button>
           ))}
         </div>
+        <PhoneInput t={t} isKept />
       </Terminals>
       <TimeBar t={t}>
         <ShareLab t={t} />
@@ -68,7 +70,7 @@ function openTerminal(layout: LabPage['layout']): void {
   layout.showView('terminal');
   // It appears with the next frame, usually below the window's edge.
   requestAnimationFrame(() => {
-    shownFrame()?.scrollIntoView({ block: 'nearest' });
+    shownFrame()?.closest('.lower')?.scrollIntoView({ block: 'nearest' });
     typeOn();
   });
 }

@@ -2,7 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
-import { noticeWords, recallWords, timelineWords } from '../../../src/ui/words/sections.ts';
+import { homeWords, noticeWords, recallWords, timelineWords } from '../../../src/ui/words/sections.ts';
 import { test } from '../fixtures.ts';
 import { hold } from '../hold.ts';
 import { goOn } from '../goal-dock.ts';
@@ -95,6 +95,56 @@ test('Send works while the keyboard is open, and waits for a busy terminal; Undo
   await page.getByRole('button', { name: noticeWords.en.interrupt }).tap();
   await expect.poll(() => terminal.text()).toContain('late2');
   await expect(page.locator('.phone-input input')).toBeFocused();
+});
+
+test('a reload keeps the tip and what has been typed, until the line is sent', async ({ page }) => {
+  const terminal = await openTerminal(page);
+  const [field, tip] = [page.locator('.phone-input input'), page.locator('.notice.tip')];
+  const reload = async (): Promise<void> => {
+    await page.reload();
+    await tab(page, 'terminal').tap();
+    await terminal.expectPrompt();
+    await expect(page.locator('astro-island[ssr]')).toHaveCount(0);
+  };
+  await send(page, 'odkcer ps');
+  await expect(tip).toContainText('Did you mean docker?');
+  await page.keyboard.type('echo $((6 * ');
+  await reload();
+  await expect(tip).toContainText('Did you mean docker?');
+  await expect(field).toHaveValue('echo $((6 * ');
+
+  await field.tap();
+  await page.keyboard.press('End');
+  await page.keyboard.type('7))\n');
+  await expect.poll(() => terminal.rows()).toContain('42');
+  await reload();
+  await expect.poll(() => terminal.rows()).toContain('42');
+  await expect(field).toHaveValue('');
+  await expect(tip).toHaveCount(0);
+});
+
+test('the way to the start of a long output is labeled, and hides no part of a line in sight', async ({ page }) => {
+  const terminal = await openTerminal(page);
+  await send(page, 'seq 100');
+  const way = page.getByRole('button', { name: en.toOutputStart });
+  await expect(way.getByText(en.toOutputStart)).toBeVisible();
+  const bar = (await way.boundingBox())!;
+  const second = (await terminal.screen.locator('.xterm-rows > div').nth(1).boundingBox())!;
+  expect(bar.y + bar.height).toBeLessThanOrEqual(second.y + 1);
+  await way.tap();
+  await expect.poll(async () => (await terminal.rows())[0]).toContain('seq 100');
+});
+
+test("the home page's terminal opens with its field in sight, and commands that are easy to tap", async ({ page }) => {
+  await page.goto('/en/');
+  await page.getByRole('button', { name: homeWords.en.demo.openTerminal, exact: true }).tap();
+  const terminal = new HostTerminal(page, 'swarm-manager');
+  await terminal.expectPrompt();
+  await expect(page.locator('.phone-input input')).toBeInViewport({ ratio: 0.99 });
+  const { height } = (await page.getByRole('button', { name: /^docker service update/ }).boundingBox())!;
+  expect(height).toBeGreaterThanOrEqual(44);
+  await send(page, 'echo $((6 * 7))');
+  await expect.poll(() => terminal.rows()).toContain('42');
 });
 
 test(
