@@ -32,6 +32,7 @@ steps:
           events:
             - title: { en: The blog answers at `/blog`, ko: '`/blog`에서 블로그가 응답해요' }
               run: &blog for n in 1 2 3; do curl -sL -m 3 192.168.99.10$n/blog; done | grep -q '^web 1\.'
+              quiet: true
               within: 30s
             - title: { en: Version 1.1 goes out, ko: 1.1 버전을 배포해요 }
               run: docker service update --quiet --force --image demo/shop:1.1 shop_web
@@ -73,6 +74,7 @@ steps:
                 names=$(echo "$alerts" | grep -o '"alertname":"[^"]*"' | cut -d'"' -f4 | sort -u | xargs)
                 echo "alerts: ${states:-none}${names:+ ($names)}"
                 echo "$states" | grep -qv firing
+              quiet: true
               within: 1m
               wait: 5s
             - title: { en: The database stops, ko: 데이터베이스가 멈춰요 }
@@ -116,9 +118,11 @@ steps:
           events:
             - title: { en: The blog still answers at `/blog`, ko: '`/blog`에서 여전히 블로그가 응답해요' }
               run: *blog
+              quiet: true
               within: 30s
             - title: { en: Prometheus still monitors the shop, ko: Prometheus가 여전히 쇼핑몰을 모니터링해요 }
               run: curl -s -m 5 '127.0.0.1:9090/api/v1/query?query=shop_database_up' | grep -q '"value"'
+              quiet: true
               within: 2m
             - title:
                 {
@@ -126,8 +130,10 @@ steps:
                   ko: '`shop_pay`에는 여전히 시크릿도 마운트도 없어요',
                 }
               run: '! docker service inspect -f ''{{json .Spec}}'' shop_pay | grep -qE ''SecretName|"Mounts"'''
+              quiet: true
             - title: { en: Customers shop for two minutes, ko: 고객들이 2분 동안 주문해요 }
               run: docker stack services --format '{{.Name}} {{.Mode}} {{.Replicas}}' shop | grep -v ' replicated [0-9]*/0' | cut -d' ' -f1 > /tmp/services-before
+              quiet: true
               wait: 2m
             - title: { en: '`swarm-worker2` is lost along with its disk', ko: '`swarm-worker2`를 디스크와 함께 잃어요' }
               power: off

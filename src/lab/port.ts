@@ -218,6 +218,8 @@ export interface ProbeResult {
 export interface DrillReport extends DrillView {
   /** Where its copy parted from the lab. */
   readonly start: ProbeMoment;
+  /** Where its replay begins: see `DrillRun.playFrom`. */
+  readonly playFrom?: Micros | undefined;
   /** See `designOf`. */
   readonly design: string;
 }

@@ -14,6 +14,7 @@ const event = z.strictObject({
   host: z.string().optional().describe('The host for `power`.'),
   run: z.string().min(1).optional().describe('A command that has to succeed. It runs on the first manager that is up.'),
   log: z.boolean().optional().describe("Shows the command's output if the drill fails for any reason."),
+  quiet: z.boolean().optional().describe('Marks an event with nothing to see. The replay begins after such events.'),
   within: duration
     .optional()
     .describe(
@@ -65,7 +66,7 @@ export function drillCall(id: string, path: Path, entry: z.infer<typeof drillSch
 }
 
 function readEvent(path: Path, entry: z.infer<typeof event>, { file, hosts, edition }: Context): DrillEvent {
-  const { title, power, host, run, log } = entry;
+  const { title, power, host, run, log, quiet } = entry;
   if ((power === undefined) !== (host === undefined))
     file.report(path, '"power" and "host" go together. To run a command on another host, use ssh.');
   else if (host !== undefined && !hosts.includes(host))
@@ -80,6 +81,7 @@ function readEvent(path: Path, entry: z.infer<typeof event>, { file, hosts, edit
     ...(host !== undefined && { power: { host, on: power === 'on' } }),
     ...(run !== undefined && { run: run.trim() }),
     ...(log && { log }),
+    ...(quiet && { quiet }),
     ...span('within'),
     ...span('timeout'),
     ...span('wait'),

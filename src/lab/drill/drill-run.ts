@@ -27,6 +27,7 @@ export class DrillRun {
   readonly #visitors: Visitors;
   readonly #apply: (input: Input) => void;
   #view: DrillView = { customers: 0, noticed: 0, orders: 0, lost: 0 };
+  #firstSight: Micros | undefined;
 
   /** @param apply gives an input its effect, without adding it to the script */
   constructor(cluster: Cluster, visitors: Visitors, drill: Drill, apply: (input: Input) => void) {
@@ -39,6 +40,19 @@ export class DrillRun {
   /** The same object until something changes. */
   get view(): DrillView {
     return this.#view;
+  }
+
+  /**
+   * Shortly before the first thing worth seeing: an event that isn't quiet or that fails, a customer who notices,
+   * or a missing order. Undefined until the counting has begun.
+   */
+  get playFrom(): Micros | undefined {
+    const { openedAt } = this.#view;
+    return openedAt && Math.max(openedAt, (this.#firstSight ?? openedAt) - leadIn);
+  }
+
+  #noteSight(at: Micros): void {
+    this.#firstSight = Math.min(this.#firstSight ?? at, at);
   }
 
   #update(change: Partial<DrillView>): void {
@@ -57,14 +71,19 @@ export class DrillRun {
     const failure = yield* this.#lastingFailure(send(new Customers(clock, drill)), chances.opening);
     if (failure) return end(failure);
 
-    const count = (tally: Tally, errorPage?: string): void =>
+    const count = (tally: Tally, errorPage?: string): void => {
+      if (tally.noticed > 0 || tally.lost > 0) this.#noteSight(clock.now);
       this.#update({ ...tally, ...(errorPage && { errorPage }) });
+    };
     const customers = send(new Customers(clock, drill, count));
     this.#update({ openedAt: clock.now, output: undefined });
     yield* sleep(clock, leadIn);
     for (const event of drill.events) {
       this.#update({ event: event.title, output: undefined });
-      if (!(yield* this.#stage(event))) break;
+      const began = clock.now;
+      const hasSucceeded = yield* this.#stage(event);
+      if (!event.quiet || !hasSucceeded) this.#noteSight(began);
+      if (!hasSucceeded) break;
     }
     end(yield* this.#lastingFailure(customers, chances.closing));
   }

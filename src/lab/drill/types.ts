@@ -22,6 +22,8 @@ export interface DrillEvent {
   readonly run?: string;
   /** Whether the end of its output is kept even if it succeeds. */
   readonly log?: boolean;
+  /** Whether there is nothing to see in it, so that a replay may begin after it. */
+  readonly quiet?: boolean;
   /** For how long a command that fails is tried again. */
   readonly within?: Micros;
   /** How long one run of the command may take. */

@@ -59,13 +59,15 @@ function* runDrill(
   const design = designOf(copy.view());
   const { clock } = copy.cluster;
   const lastEvent = clock.steps + maxEvents.trial;
-  const report = () => copy.drill?.view;
+  const staged = () => copy.drill;
   // The script may have had a drill of its own.
   copy.drill = undefined;
   copy.input({ type: 'drill', drill });
-  const isOver = (): boolean => report()?.end !== undefined || clock.steps > lastEvent;
+  const isOver = (): boolean => staged()?.view.end !== undefined || clock.steps > lastEvent;
   yield* advance(copy, start.now + drillTimeout, isOver, shouldPause, isWanted);
-  return isWanted() ? { drill: { ...report()!, start, design }, afterDrill: copy.view() } : {};
+  if (!isWanted()) return {};
+  const { view, playFrom } = staged()!;
+  return { drill: { ...view, start, playFrom, design }, afterDrill: copy.view() };
 }
 
 /**

@@ -36,6 +36,7 @@ const drillEvents = list(
     power: optional(record({ host: string, on: boolean })),
     run: optional(string),
     log: optional(boolean),
+    quiet: optional(boolean),
     within: drillSpan,
     timeout: drillSpan,
     wait: drillSpan,

@@ -1,5 +1,6 @@
 import { render, type ComponentType, type JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import type { Micros } from '../../client/phase.ts';
 import { LabStore } from '../../client/storage/lab-store.ts';
 import { MemoryBackend } from '../../client/storage/memory.ts';
 import type { SavedLab } from '../../client/storage/saved-lab.ts';
@@ -34,11 +35,11 @@ const playTime = 20 * second;
 /** In milliseconds, how long the slider has to rest before the replay goes there. */
 const restTime = 200;
 
-/** A drill is deterministic, so a lab that is opened where its counting began goes on just as it did. */
+/** A drill is deterministic, so a lab that is opened in the middle of it goes on just as it did. */
 function replayOf({ lab }: LabPage, { drill, report }: NonNullable<Requirement['run']>): SavedLab {
   const { now: at, lines: seq } = report.start;
   const lines = [...lab.lines.slice(0, seq), { at, seq, input: { type: 'drill', drill } as const }];
-  return { header: lab.header, lines, now: report.openedAt! };
+  return { header: lab.header, lines, now: report.playFrom! };
 }
 
 /** Plays a drill in a lab of its own, in front of the learner's. */
@@ -77,7 +78,8 @@ function DrillReplay({
       }),
   );
   const { lab } = page;
-  const length = run!.report.end!.at - start.now;
+  const [from, end] = [run!.report.openedAt!, run!.report.end!.at];
+  const length = end - start.now;
   useEffect(() => {
     // Two diagrams would share the IDs of their menus.
     own.layout.mapCover.value = <div />;
@@ -112,7 +114,7 @@ function DrillReplay({
               <Icon name={isOver ? 'reset' : isPaused ? 'play' : 'pause'} size={14} />
               {isOver ? w.again : isPaused ? t.resume : t.pause}
             </button>
-            <Position label={w.progress} start={start} length={length} />
+            <Position label={w.progress} {...{ start, from, end }} />
             {Share && <Share replay={start} name={name} />}
           </div>
         </div>
@@ -121,9 +123,16 @@ function DrillReplay({
   );
 }
 
+interface PositionProps {
+  label: string;
+  start: SavedLab;
+  /** The slider's ends. The replay may start later than `from`. */
+  from: Micros;
+  end: Micros;
+}
+
 /** A slider through the replay, in whole seconds. The lab follows once the slider has come to rest. */
-function Position({ label, start, length }: { label: string; start: SavedLab; length: number }): JSX.Element {
-  const from = start.now;
+function Position({ label, start, from, end }: PositionProps): JSX.Element {
   const { lab, drawn, t } = useLab();
   /** Where the learner has put the slider, and the run that was playing then. It stays there until the next is ready. */
   const [moved, setMoved] = useState<{ to: number; run: unknown }>();
@@ -145,7 +154,7 @@ function Position({ label, start, length }: { label: string; start: SavedLab; le
         type="range"
         aria-label={label}
         aria-valuetext={time}
-        max={Math.ceil(length / second)}
+        max={Math.ceil((end - from) / second)}
         value={value}
         onInput={({ currentTarget }) => setMoved({ to: currentTarget.valueAsNumber, run })}
       />

@@ -41,7 +41,8 @@ test('a drill spares the lab, replays as it ran, and is outdated by a change', {
   const step = lesson.steps[0]!;
   const lab = await labAt(lesson, step);
   await solveStep(lab, lesson, step);
-  const { start, design: _, ...report } = lab.tracker.standing.verdicts[1]!.result!.drill!;
+  const { start, design: _, playFrom, ...report } = lab.tracker.standing.verdicts[1]!.result!.drill!;
+  expect(playFrom).toBe(report.openedAt);
   expect(report.noticed).toBeGreaterThan(0);
   expect(lab.view.hosts['swarm-manager']!.powered).toBe(true);
 
@@ -75,6 +76,28 @@ test("a drill shows the latest output of a command that it's waiting for", async
   expect(shown).toEqual(['1', '2', '3', undefined]);
 });
 
+test.each([
+  ['the first event that is not quiet', 'true', 65],
+  ['a quiet event that fails', 'sleep 10; false', 30],
+  ['the first failure that a customer sees', 'sleep 10; docker service scale -d shop=0', 40],
+])('a replay begins shortly before %s', async (_, run, seconds) => {
+  const lesson = named('shop-servers');
+  const step = lesson.steps[0]!;
+  const local = await labAt(lesson, step);
+  await attempt(local, lesson, step.solution.slice(0, -1), 30);
+  const { lab } = local;
+  const title = { en: 'Waiting', ko: '기다리는 중' };
+  const events = [
+    { title, quiet: true, wait: 30 * second },
+    { title, quiet: true, run, wait: 34 * second },
+    { title, wait: second },
+  ];
+  lab.input({ type: 'drill', drill: { ...drillOf(step.checks[1]!)!, before: [], events } });
+  await advanceTo(lab, lab.now + 200 * second, () => lab.drill?.view.end !== undefined);
+  const skipped = (lab.drill!.playFrom! - lab.drill!.view.openedAt!) / second;
+  expect(Math.abs(skipped - seconds)).toBeLessThan(3);
+});
+
 test('a drill keeps the last lines that a failed command has printed', async () => {
   const lesson = named('shop-servers');
   const { lab } = await labAt(lesson, lesson.steps[0]!);
@@ -96,18 +119,26 @@ test('a restore that hides its failure still shows its output', { tags: 'full' }
   expect(fire.output).toContain('password authentication failed');
 });
 
-test('the replay of a restore ends by saying that the orders are back', { tags: 'full' }, async () => {
-  const lesson = named('shop-production');
-  const step = lesson.steps.at(-1)!;
-  const lab = await labAt(lesson, step);
-  await solveStep(lab, lesson, step);
-  const { start, end } = lab.tracker.standing.verdicts[1]!.result!.drill!;
-  const replay = createLab(lab.lab.header);
-  const input = { type: 'drill', drill: drillOf(step.checks[1]!)! } as const;
-  replay.replay([...lab.lab.script().lines.slice(0, start.lines), { at: start.now, seq: start.lines, input }]);
-  await advanceTo(replay, end!.at);
-  expect((await new DrawnLab(replay).picture('data')).sentence).toContain('from a backup');
-});
+test(
+  'the replay of a restore begins at the fire, and ends by saying that the orders are back',
+  { tags: 'full' },
+  async () => {
+    const lesson = named('shop-production');
+    const step = lesson.steps.at(-1)!;
+    const lab = await labAt(lesson, step);
+    await solveStep(lab, lesson, step);
+    const { start, playFrom, end } = lab.tracker.standing.verdicts[1]!.result!.drill!;
+    const replay = createLab(lab.lab.header);
+    const input = { type: 'drill', drill: drillOf(step.checks[1]!)! } as const;
+    replay.replay([...lab.lab.script().lines.slice(0, start.lines), { at: start.now, seq: start.lines, input }]);
+    await advanceTo(replay, playFrom!);
+    expect(replay.view().hosts['swarm-worker2']!.powered).toBe(true);
+    await advanceTo(replay, playFrom! + 6 * second);
+    expect(replay.view().hosts['swarm-worker2']!.powered).toBe(false);
+    await advanceTo(replay, end!.at);
+    expect((await new DrawnLab(replay).picture('data')).sentence).toContain('from a backup');
+  },
+);
 
 test('a shop that relies on things made by hand runs on hosts that have nothing', { tags: 'slow' }, async () => {
   const lesson = named('shop-orders');
