@@ -1,6 +1,7 @@
 import { render, type ComponentType, type JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Micros } from '../../client/phase.ts';
+import type { LabRun } from '../../client/run.ts';
 import { LabStore } from '../../client/storage/lab-store.ts';
 import { MemoryBackend } from '../../client/storage/memory.ts';
 import type { SavedLab } from '../../client/storage/saved-lab.ts';
@@ -133,20 +134,32 @@ interface PositionProps {
 
 /** A slider through the replay, in whole seconds. The lab follows once the slider has come to rest. */
 function Position({ label, start, from, end }: PositionProps): JSX.Element {
-  const { lab, drawn, t } = useLab();
-  /** Where the learner has put the slider, and the run that was playing then. It stays there until the next is ready. */
-  const [moved, setMoved] = useState<{ to: number; run: unknown }>();
-  const { isReady, run } = lab;
-  // The drawn view makes this follow the clock, but may still be that of the previous run.
-  const now = (drawn.view && run?.view?.clock.now) ?? from;
-  const isOnItsWay = moved !== undefined && (moved.run === run || !isReady);
-  useEffect(() => (isOnItsWay ? undefined : setMoved(undefined)), [isOnItsWay]);
+  const { lab, t } = useLab();
+  const { isReady, run, phase } = lab;
+  const now = phase.is === 'replaying' ? phase.until : (lab.clock.value?.now ?? start.now);
+  /** Where the learner has put the slider, and the run that was playing then. It stays there until the lab follows. */
+  const [moved, setMoved] = useState<{ to: Micros; isAhead: boolean; run: LabRun | undefined }>();
+  /** The last move that the lab was told of. Its worker may be there before the page hears of it. */
+  const sent = useRef<typeof moved>();
+  const isOnItsWay = moved !== undefined && moved.run === run && (!moved.isAhead || now < moved.to);
+  useEffect(() => (isOnItsWay ? undefined : setMoved(undefined)), [isOnItsWay, moved]);
   // A drag that ends where it began has no change event, so this doesn't wait for one.
   useEffect(() => {
-    const timer = moved && setTimeout(() => lab.show({ ...start, now: from + moved.to * second }), restTime);
+    if (!moved) return undefined;
+    const timer = setTimeout(() => {
+      sent.current = moved;
+      // A lab can't run backward or be copied, so going back takes a replay from its start.
+      if (moved.isAhead) lab.follow([], moved.to);
+      else lab.show({ ...start, now: moved.to });
+    }, restTime);
     return () => clearTimeout(timer);
-  }, [lab, start, from, moved]);
-  const value = isOnItsWay ? moved.to : Math.max(0, Math.ceil((now - from) / second));
+  }, [lab, start, moved]);
+  const moveTo = (to: Micros): void => {
+    const reached = Math.max(now, sent.current && sent.current.run === run ? sent.current.to : now);
+    setMoved({ to, isAhead: to >= reached && phase.is !== 'failed', run });
+  };
+  const secondsTo = (moment: Micros): number => Math.ceil((moment - from) / second);
+  const value = secondsTo(Math.min(isOnItsWay ? moved.to : now, end));
   const time = shortElapsed(value * second).replace(/\.0$/, '');
   return (
     <label class="drill-position grow">
@@ -154,9 +167,9 @@ function Position({ label, start, from, end }: PositionProps): JSX.Element {
         type="range"
         aria-label={label}
         aria-valuetext={time}
-        max={Math.ceil((end - from) / second)}
+        max={secondsTo(end)}
         value={value}
-        onInput={({ currentTarget }) => setMoved({ to: currentTarget.valueAsNumber, run })}
+        onInput={({ currentTarget }) => moveTo(from + currentTarget.valueAsNumber * second)}
       />
       <span class="num mute">{isReady ? time : `${t.loading} ${replayProgress(lab) ?? ''}`}</span>
     </label>

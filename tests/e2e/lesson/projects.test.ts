@@ -35,7 +35,8 @@ test('a design that fails is replayed, can be shared, and leads to the lessons',
     slider.dispatchEvent(new Event('input'));
   });
   await expect(replay.locator('.drill-strip')).not.toContainText('loses power');
-  // A seek replays the lab from its start, which is over too soon here to wait for its progress.
+  await expect(replay.locator('.drill-position .num')).toHaveText('0:01');
+  // Only a seek backward replays the lab from its start, which is over too soon here to wait for its progress.
   const labels = await replay.locator('.drill-position .num').evaluateHandle((label) => {
     const seen: string[] = [];
     new MutationObserver(() => seen.push(label.textContent)).observe(label, { characterData: true, subtree: true });
@@ -44,7 +45,12 @@ test('a design that fails is replayed, can be shared, and leads to the lessons',
   await replay.getByRole('slider').fill('20');
   await expect(replay.locator('.drill-strip')).toContainText('loses power');
   await expect(replay.getByRole('slider')).toHaveValue('20');
-  expect(await labels.jsonValue()).toContainEqual(expect.stringMatching(/^Loading \d+ %$/));
+  const loading = expect.stringMatching(/^Loading \d+ %$/);
+  expect(await labels.jsonValue()).not.toContainEqual(loading);
+  await replay.getByRole('slider').fill('3');
+  await expect(replay.locator('.drill-strip')).toContainText('Customers are shopping', labTime);
+  await expect(replay.getByRole('slider')).toHaveValue('3');
+  expect(await labels.jsonValue()).toContainEqual(loading);
   expect(await violations(page, { within: 'dialog[open]' })).toEqual([]);
   await replay.getByRole('button', { name: 'Share the replay' }).click();
   const link = page.locator('dialog.share input');
