@@ -138,6 +138,7 @@ steps:
             - title: { en: '`swarm-worker2` is lost along with its disk', ko: '`swarm-worker2`를 디스크와 함께 잃어요' }
               power: off
               host: swarm-worker2
+              losesDisk: true
               wait: 70s
             - title: { en: '`restore.sh` runs without an error', ko: '`restore.sh`가 오류 없이 끝나요' }
               run: cd shop && bash -x restore.sh 2>&1

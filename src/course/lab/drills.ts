@@ -12,6 +12,10 @@ const event = z.strictObject({
   title: text.describe('What happens, or what is expected. Learners read it in the replay, and if its command fails.'),
   power: z.enum(['on', 'off']).optional().describe("Switches a host's power."),
   host: z.string().optional().describe('The host for `power`.'),
+  losesDisk: z
+    .boolean()
+    .optional()
+    .describe("With `power: off`, shows the host's disk as gone. Don't switch it on again."),
   run: z.string().min(1).optional().describe('A command that has to succeed. It runs on the first manager that is up.'),
   log: z.boolean().optional().describe("Shows the command's output if the drill fails for any reason."),
   quiet: z.boolean().optional().describe('Marks an event with nothing to see. The replay begins after such events.'),
@@ -66,11 +70,12 @@ export function drillCall(id: string, path: Path, entry: z.infer<typeof drillSch
 }
 
 function readEvent(path: Path, entry: z.infer<typeof event>, { file, hosts, edition }: Context): DrillEvent {
-  const { title, power, host, run, log, quiet } = entry;
+  const { title, power, host, losesDisk, run, log, quiet } = entry;
   if ((power === undefined) !== (host === undefined))
     file.report(path, '"power" and "host" go together. To run a command on another host, use ssh.');
   else if (host !== undefined && !hosts.includes(host))
     file.report([...path, 'host'], `There is no host "${host}". ${suggest(host, hosts)}`);
+  if (losesDisk && power !== 'off') file.report([...path, 'losesDisk'], '"losesDisk" only goes with "power: off".');
   const span = (field: 'within' | 'timeout' | 'wait'): Pick<DrillEvent, typeof field> => {
     const value = microseconds(entry[field] ?? '0s');
     if (value < 0 || value > drillLimits.span) file.report([...path, field], `"${field}" must be between 0s and 10m.`);
@@ -79,6 +84,7 @@ function readEvent(path: Path, entry: z.infer<typeof event>, { file, hosts, edit
   return {
     title: textOf(title, edition),
     ...(host !== undefined && { power: { host, on: power === 'on' } }),
+    ...(losesDisk && { losesDisk }),
     ...(run !== undefined && { run: run.trim() }),
     ...(log && { log }),
     ...(quiet && { quiet }),

@@ -102,8 +102,10 @@ export class DrillRun {
   }
 
   /** Returns false if the event's command has failed. */
-  *#stage({ title, power, run: command, log, within = 0, timeout = usualTimeout, wait = 0 }: DrillEvent): Co<boolean> {
+  *#stage(event: DrillEvent): Co<boolean> {
+    const { title, power, losesDisk, run: command, log, within = 0, timeout = usualTimeout, wait = 0 } = event;
     if (power) this.#apply({ type: 'power', ...power });
+    if (power && losesDisk) this.#update({ lostDisks: [...(this.#view.lostDisks ?? []), power.host] });
     if (command !== undefined) {
       const { hasSucceeded, ...outcome } = yield* this.#keepTrying(command, within, timeout);
       if (!hasSucceeded) {

@@ -18,6 +18,8 @@ export interface Drill {
 export interface DrillEvent {
   readonly title: { readonly en: string; readonly ko: string };
   readonly power?: { readonly host: string; readonly on: boolean };
+  /** Whether the host that it switches off is shown as having lost its disk. The files aren't really deleted. */
+  readonly losesDisk?: boolean;
   /** A command that has to succeed. It runs on the first manager that is up, or else on the first host that is. */
   readonly run?: string;
   /** Whether the end of its output is kept even if it succeeds. */
@@ -66,6 +68,8 @@ export interface DrillView extends Tally {
   };
   /** The last lines that the latest event with `log` has printed. */
   readonly log?: readonly string[];
+  /** The hosts that have lost their disks. */
+  readonly lostDisks?: readonly string[];
   /** What the latest error page that a customer got has said. */
   readonly errorPage?: string;
   /** Set once the drill is over. `failure` is what customers still ran into, if anything, and `error` what the page said. */

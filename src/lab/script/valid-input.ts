@@ -34,6 +34,7 @@ const drillEvents = list(
   record({
     title: record({ en: string, ko: string }),
     power: optional(record({ host: string, on: boolean })),
+    losesDisk: optional(boolean),
     run: optional(string),
     log: optional(boolean),
     quiet: optional(boolean),

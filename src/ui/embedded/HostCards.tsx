@@ -26,7 +26,7 @@ export function HostCards(props: {
   palette.learn(view);
   return (
     <div class="cards" role="group" aria-label={w.cluster}>
-      {hostRows(view, t).map(({ name, host, node, status, availability, manager, tasks }) => {
+      {hostRows(view, t).map(({ name, host, node, status, availability, manager, trouble, tasks }) => {
         const live = tasks.filter(({ look }) => look !== 'past');
         return (
           <div key={name} class={`card ${status?.glyph === 'down' ? 'down' : ''}`} role="group" aria-label={name}>
@@ -39,7 +39,7 @@ export function HostCards(props: {
                 </span>
               )}
               {!host.powered ? (
-                <span class="faint">{t.poweredOff}</span>
+                <span class="faint">{t[trouble!]}</span>
               ) : availability?.glyph ? (
                 <Status glyph={availability.glyph} word={availability.word} />
               ) : status ? (

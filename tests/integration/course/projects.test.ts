@@ -135,6 +135,7 @@ test(
     expect(replay.view().hosts['swarm-worker2']!.powered).toBe(true);
     await advanceTo(replay, playFrom! + 6 * second);
     expect(replay.view().hosts['swarm-worker2']!.powered).toBe(false);
+    expect((await new DrawnLab(replay).picture('data')).sentence).toContain('is gone');
     await advanceTo(replay, end!.at);
     expect((await new DrawnLab(replay).picture('data')).sentence).toContain('from a backup');
   },

@@ -47,6 +47,7 @@ test('a project has its drill, the lessons that teach it, and no review task', a
 test.each([
   ['swarm-worker1', 'swarm-worker9', /:12: There is no host "swarm-worker9"/],
   ['power: off', 'run: ls', /:12: "power" and "host" go together/],
+  ['power: off', 'power: on, losesDisk: true', /:12: "losesDisk" only goes with "power: off"/],
   ['1.5m', '11m', /:12: "wait" must be between 0s and 10m/],
   [
     '    solution:',

@@ -31,7 +31,7 @@ export function HostPanel({ row, picture, tiers, drawing: shared }: Props): JSX.
   const kind = [
     'host',
     status?.glyph === 'down' && 'down',
-    (trouble === 'poweredOff' || trouble === 'engineStopped') && 'off',
+    (!host.powered || trouble === 'engineStopped') && 'off',
     availability?.glyph && 'drain',
   ];
   return (

@@ -16,6 +16,8 @@ export interface Stored {
   readonly createdAt?: number;
   /** Whether the owner has, or has had, a mount of this name. */
   readonly isOwn: boolean;
+  /** Whether it went with its host's disk. `content` is then what it used to hold. */
+  readonly isLost: boolean;
   /** The running containers that have mounted it. */
   readonly users: readonly ContainerView[];
 }
@@ -24,7 +26,7 @@ export const sourceOf = ({ Name, Source }: ContainerView['mounts'][number]): str
 
 /** What is on a host's disk, the most telling first. */
 export function storedOn(
-  { name: host, tasks }: HostRow,
+  { name: host, tasks, trouble }: HostRow,
   owner: Owner | undefined,
   { view, details }: DataScene,
 ): Stored[] {
@@ -39,6 +41,7 @@ export function storedOn(
     name,
     content,
     isOwn: own.has(name),
+    isLost: trouble === 'diskLost' && kind !== 'remote' && kind !== 'missing',
     users: running.filter(({ mounts }) => mounts.some((mount) => sourceOf(mount) === name)),
   });
   const wasTried = tasks.some(({ serviceId, task }) => serviceId === owner?.service?.id && task!.upToDate);
@@ -93,7 +96,7 @@ interface Look {
 }
 
 export function tagOf(item: Stored, all: readonly Stored[], { colour, isNarrow, isLow }: Look, w: Words): Shape {
-  const { kind, name, content, users, isOwn } = item;
+  const { kind, name, content, users, isOwn, isLost } = item;
   const isLeft = isLeftBehind(item, all);
   const isIdle = users.length === 0 && (kind === 'volume' || kind === 'unnamed');
   const holds = content
@@ -111,9 +114,9 @@ export function tagOf(item: Stored, all: readonly Stored[], { colour, isNarrow, 
     id: anchorOf(item),
     icon: kind === 'folder' || kind === 'missing' ? 'folder' : kind === 'file' ? 'file' : 'volume',
     text: isNarrow && kind !== 'unnamed' ? shown : fill(w.kinds[kind], { name: shown }),
-    note: isLow ? notes[0] : notes.join(', '),
+    note: isLost ? w.notes.lost : isLow ? notes[0] : notes.join(', '),
     isDashed: users.length === 0,
-    tone: kind === 'missing' ? 'bad' : isStranded(item, all) ? 'warn' : undefined,
+    tone: isLost || kind === 'missing' ? 'bad' : isStranded(item, all) ? 'warn' : undefined,
     colour: isOwn && users.length > 0 ? colour : undefined,
   };
 }

@@ -42,7 +42,7 @@ export function hostOf(row: HostRow, plan: Plan): { tiers: Shape[][]; links: Lin
   const to = items[0] && anchorOf(items[0]);
   const isLinked = to !== undefined && !isNarrow && top.at(-1)?.id === `mount ${to}`;
   return {
-    tiers: hasDisks ? [top, diskOf(items, here.length - items.length, colour, plan)] : [top],
+    tiers: hasDisks ? [top, diskOf(row, items, here.length - items.length, colour, plan)] : [top],
     links: isLinked ? [{ from: `mount ${to}`, to, colour, isArrow: true }] : [],
   };
 }
@@ -60,14 +60,26 @@ function itemsThatFit(here: readonly Stored[], { owner, stored, hasStore, isNarr
   return listed.filter((item) => kept.includes(item));
 }
 
-function diskOf(items: readonly Stored[], unlisted: number, colour: number | undefined, plan: Plan): Shape[] {
+function diskOf(
+  row: HostRow,
+  items: readonly Stored[],
+  unlisted: number,
+  colour: number | undefined,
+  plan: Plan,
+): Shape[] {
   const { stored, isNarrow, hasStore, w } = plan;
   const more =
     unlisted > 0 && items.length > 0 ? [quiet(isNarrow ? `+${unlisted}` : fill(w.more, { n: unlisted }))] : [];
+  const isLost = row.trouble === 'diskLost';
+  const title: Shape = isLost
+    ? { is: 'text', text: w.lostDisk, tone: 'bad', isBold: true }
+    : { is: 'text', text: w.disk };
   const shapes: Shape[] = [
-    { is: 'row', spread: true, shapes: [{ is: 'text', text: w.disk }, ...more] },
+    { is: 'row', spread: true, shapes: [title, ...more] },
     ...items.map((item) => tagOf(item, stored, { colour, isNarrow, isLow: isNarrow && hasStore }, w)),
-    ...(items.length === 0 ? [quiet(unlisted > 0 ? fill(w.otherVolumes, { n: unlisted }) : w.noVolumes)] : []),
+    ...(items.length === 0 && !isLost
+      ? [quiet(unlisted > 0 ? fill(w.otherVolumes, { n: unlisted }) : w.noVolumes)]
+      : []),
   ];
   return isNarrow ? shapes : [{ is: 'column', tone: 'quiet', shapes }];
 }

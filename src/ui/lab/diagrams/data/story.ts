@@ -55,6 +55,14 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
   const { drill } = scene.view;
   if (successor && drill?.end && !drill.end.failure && drill.isOldestLost === false)
     return fill(says.restored, { name: code(successor.name), other: code(successor.host) });
+  const lost = own.find(({ isLost }) => isLost);
+  if (lost) {
+    const host = code(lost.host);
+    const fresh = own.find((other) => other.kind === 'volume' && isSuccessor(other, lost) && isFresh(other, stored));
+    return fresh
+      ? fill(says.lostForNew, { host, name: code(fresh.name), other: code(fresh.host) })
+      : fill(says.lost, { host, service });
+  }
   if (newest && formerOf(newest.task, scene))
     return fill(left ? says.followedAlone[newest.kind] : says.followed[newest.kind], {
       service,

@@ -20,7 +20,7 @@ const aboutNodes: Teller = (focus) => {
   } = focus;
   if (view.swarm!.leader === undefined) return says.noLeader;
   const silent = hosts.find((host) => isSilent(focus, host));
-  if (silent) return fill(silent.trouble === 'poweredOff' ? says.unnoticed : says.silent, { host: code(silent.name) });
+  if (silent) return fill(silent.host.powered ? says.silent : says.unnoticed, { host: code(silent.name) });
   const abandoned = past.find((row) => reallyRuns(focus, row.task) && hostOf(focus, row)?.status?.glyph === 'down');
   return abandoned && fill(says.abandoned, { task: code(abandoned.name), host: code(hostOf(focus, abandoned)!.name) });
 };

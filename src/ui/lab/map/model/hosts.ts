@@ -30,7 +30,7 @@ export interface HostRow {
   availability: { glyph: GlyphName | undefined; word: string } | undefined;
   manager: Mark | undefined;
   /** The reason why the host does not take part, by the name of its message. */
-  trouble: 'poweredOff' | 'engineStopped' | 'unplugged' | 'leftSwarm' | undefined;
+  trouble: 'poweredOff' | 'diskLost' | 'engineStopped' | 'unplugged' | 'leftSwarm' | undefined;
   /** Each slot's present task, followed by its past ones. */
   tasks: TaskRow[];
   /** The running containers that don't belong to a task, such as those from `docker run`. */
@@ -60,7 +60,7 @@ function managerMark(view: View, node: NodeView): Mark | undefined {
 }
 
 function troubleOf(view: View, host: HostView, node: NodeView | undefined): HostRow['trouble'] {
-  if (!host.powered) return 'poweredOff';
+  if (!host.powered) return view.drill?.lostDisks?.includes(host.name) ? 'diskLost' : 'poweredOff';
   if (host.engine === 'stopped') return 'engineStopped';
   if (isCut(view, host.name)) return 'unplugged';
   return node && host.swarm.state === 'inactive' ? 'leftSwarm' : undefined;

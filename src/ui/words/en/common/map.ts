@@ -50,6 +50,7 @@ export const map = {
   ownSwarm: '{host} is in a separate swarm. To leave it, run this on that host:',
   stillReady: 'Listed as Ready',
   poweredOff: 'Powered off',
+  diskLost: 'Destroyed',
   engineStopped: 'Engine stopped',
   unplugged: 'Unplugged',
   leftSwarm: 'Left the swarm',

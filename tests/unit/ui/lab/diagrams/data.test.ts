@@ -1,5 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { readDetails } from '../../../../../src/lab/details/index.ts';
+import { hostRows } from '../../../../../src/ui/lab/map/model/hosts.ts';
+import { commonWords } from '../../../../../src/ui/words/sections.ts';
 import { DrawnLab, wordsIn, wordsOf } from './drawn-lab.ts';
 
 const [manager, first, second] = ['swarm-manager', 'swarm-worker1', 'swarm-worker2'];
@@ -131,4 +133,33 @@ test("a drill's replay is about the service that has kept data the longest", asy
   const { question, sentence } = await swarm.picture('data');
   expect(question?.name).toBe('db');
   expect(sentence).toContain('`orders`');
+});
+
+test('a disk that a drill has destroyed is gone with its data, unlike one that is only off', async () => {
+  await create('--secret password --mount source=orders,target=/data');
+  await swarm.run('docker exec $(docker ps -q) touch /data/memo', first);
+  const title = { en: 'Fire', ko: '화재' };
+  const before = [
+    { title, power: { host: first, on: false }, wait: 30_000_000 },
+    { title, power: { host: first, on: false }, losesDisk: true },
+  ];
+  const trouble = () => hostRows(swarm.lab.view(), commonWords.en)[1]!.trouble;
+  await swarm.wait(25, { type: 'drill', drill: { port: 80, expect: 'Shop', orders: '/orders', before, events: [] } });
+  expect(trouble()).toBe('poweredOff');
+  expect((await swarm.picture('data')).sentence).toContain('which is off');
+
+  await swarm.wait(10);
+  expect(trouble()).toBe('diskLost');
+  const picture = await swarm.picture('data');
+  expect(picture.sentence).toBe(`The disk of \`${first}\` is gone, and so is the data that \`db\` kept on it.`);
+  expect(wordsIn(picture, first)).toEqual(expect.arrayContaining(['Disk and data gone', 'lost']));
+  expect(wordsIn(picture, first).join()).not.toContain('memo');
+  expect(wordsIn(await swarm.picture('data', { locale: 'ko' }), first)).toContain('디스크와 데이터 사라짐');
+
+  await swarm.run(move);
+  const moved = await swarm.picture('data');
+  expect(moved.sentence).toBe(
+    `The data on \`${first}\` is gone. On \`${second}\`, \`orders\` is a new volume that started empty.`,
+  );
+  expect(wordsIn(moved, first).join()).not.toContain('left behind');
 });
