@@ -32,6 +32,8 @@ steps:
           - never: { service: shop_pay, restart-condition: none }
           - never: { service: shop_web, restart-max-attempts: '> 0', restart-window: 0s }
           - never: { service: shop_pay, restart-max-attempts: '> 0', restart-window: 0s }
+          - never: { service: shop_web, restart-window-per-attempt: '> 1h' }
+          - never: { service: shop_pay, restart-window-per-attempt: '> 1h' }
       - id: manager
         taughtIn: [quorum]
         drill:

@@ -20,6 +20,12 @@ prepare:
       - docker node promote swarm-worker1 swarm-worker2
       - docker stack deploy -d --prune -c shop/stack.yml shop
       - drills: run
+    # A long window, with enough attempts for one restart an hour
+    - - { file: /root/shop/stack.yml, from: solution/stack.yml }
+      - "sed -i 's/^      replicas: 3/&\\n      restart_policy: { max_attempts: 24, window: 24h }/' shop/stack.yml"
+      - docker node promote swarm-worker1 swarm-worker2
+      - docker stack deploy -d --prune -c shop/stack.yml shop
+      - drills: run
   nearMisses:
     # Two managers, which is no better than one
     - actions:
@@ -86,6 +92,14 @@ prepare:
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }
         - "sed -i 's/^      replicas: 3/&\\n      restart_policy: { max_attempts: 3 }/' shop/stack.yml"
+        - docker node promote swarm-worker1 swarm-worker2
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: restarts
+    # The window is so long that the leak still uses them up
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - "sed -i 's/^      replicas: 3/&\\n      restart_policy: { max_attempts: 3, window: 24h }/' shop/stack.yml"
         - docker node promote swarm-worker1 swarm-worker2
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run

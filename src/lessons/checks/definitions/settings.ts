@@ -136,6 +136,18 @@ export const restartWindow = defineSetting('restart-window', {
   format: asDuration,
 });
 
+export const restartWindowPerAttempt = defineSetting('restart-window-per-attempt', {
+  description:
+    'The window divided by the maximum, or `0s` if either is unset. A task that keeps failing at shorter intervals uses up its restarts.',
+  value: (is) => is.comparedDuration,
+  name: text('재시작 한 번당 기간', 'restart window per attempt'),
+  read: (spec) => {
+    const { Window = 0, MaxAttempts } = spec.TaskTemplate.RestartPolicy ?? {};
+    return MaxAttempts ? Window / MaxAttempts : 0;
+  },
+  format: asDuration,
+});
+
 export const updateDelay = defineSetting('update-delay', {
   description: 'The delay between the batches of an update.',
   value: (is) => is.comparedDuration,
