@@ -141,6 +141,7 @@ steps:
               losesDisk: true
               wait: 70s
             - title: { en: '`restore.sh` runs without an error', ko: '`restore.sh`가 오류 없이 끝나요' }
+              # The trace shows where a script hangs, or which command fails without a word.
               run: cd shop && bash -x restore.sh 2>&1
               log: true
               wait: 20s

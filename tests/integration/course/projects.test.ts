@@ -107,6 +107,17 @@ test('a drill keeps the last lines that a failed command has printed', async () 
   expect(lab.view().drill!.failed!.lines).toEqual(['11', '12', '13', '14', '15', '16', '17', '18', '19', '20']);
 });
 
+test('a restore that gives up is quoted with its own message, rather than its `exit`', { tags: 'full' }, async () => {
+  const lesson = named('shop-production');
+  const step = lesson.steps.at(-1)!;
+  const lab = await labAt(lesson, step);
+  const slip = "echo 'echo There is no backup; exit 1' > shop/restore.sh";
+  await attempt(lab, lesson, step.solution.toSpliced(-1, 0, slip), 1);
+  const fire = requirementsOf(step, [], lab.tracker.standing.verdicts, 'en')[1]!;
+  expect(fire.reason).toContain('Last output: “`There is no backup`”');
+  expect(fire.output).toContain('+ exit 1');
+});
+
 test('a restore that hides its failure still shows its output', { tags: 'full' }, async () => {
   const lesson = named('shop-production');
   const step = lesson.steps.at(-1)!;

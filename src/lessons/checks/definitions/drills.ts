@@ -92,7 +92,8 @@ function verdictOn(report: DrillView, { port, expect }: Drill, allowed: Allowanc
   if (!end) return unmet(messages.drillEndless);
   if (failed?.timeout) return unmet(messages.drillTimedOut, { event: failed.title, n: failed.timeout / second });
   if (failed) {
-    const have = failed.lines.at(-1) ?? '';
+    // Under `bash -x`, a script that gives up ends with the trace of its `exit`, and the reason comes before that.
+    const have = failed.lines.findLast((line) => !/^\++ exit\b/.test(line)) ?? '';
     return unmet(have ? messages.drillStoppedWith : messages.drillStopped, { event: failed.title, have });
   }
   if (openedAt === undefined) {
