@@ -68,7 +68,8 @@ function pictureOf(scene: DataScene, w: Words): Picture {
     hasLinksAbove: hasStore,
     sentence: sentenceOf(owner, stored, scene, w),
     question: owner?.service && { question: { about: 'service', id: owner.service.id }, name: owner.subject },
-    event: eventOf(deliveries, w),
+    // Once a disk is lost, the picture is about what was on it.
+    event: scene.view.drill?.lostDisks ? undefined : eventOf(deliveries, w),
   };
 }
 

@@ -162,4 +162,5 @@ test('a disk that a drill has destroyed is gone with its data, unlike one that i
     `The data on \`${first}\` is gone. On \`${second}\`, \`orders\` is a new volume that started empty.`,
   );
   expect(wordsIn(moved, first).join()).not.toContain('left behind');
+  expect(moved.event).toBeUndefined();
 });
