@@ -48,6 +48,8 @@ export interface Tally {
   readonly lost: number;
   /** Whether even the orders that it listed at the start are all gone. Absent until it has listed any. */
   readonly isOldestLost?: boolean;
+  /** Whether its orders couldn't be listed the last few times, so that `lost` is out of date. */
+  readonly isOutOfReach?: boolean;
 }
 
 export interface DrillView extends Tally {

@@ -32,6 +32,8 @@ export class Customers {
   readonly #ledger: Ledger;
   readonly #onChange: OnChange | undefined;
   #losses: readonly Loss[] = [];
+  /** The attempts to order since the orders were last listed. */
+  #failedOrders = 0;
 
   constructor(clock: Clock, { expect, orders }: Drill, onChange?: OnChange) {
     this.#expect = expect;
@@ -43,7 +45,8 @@ export class Customers {
   *shop(frontPage: Reply, client: SiteClient, address: string, patience: Micros): Co<TrafficFailure | undefined> {
     let failure = failureOf(frontPage, this.#expect);
     if (failure === 'error') this.lastError = gistOf(frontPage.response!);
-    if (this.#ledger.takeTurn() && !failure) {
+    const isOrdering = this.#ledger.takeTurn();
+    if (isOrdering && !failure) {
       const audit = yield* this.#ledger.storeAndRead(client, address, patience);
       if (typeof audit === 'string') failure = audit;
       else {
@@ -51,11 +54,13 @@ export class Customers {
         this.#losses = [...this.#losses, loss].slice(-listsCompared);
       }
     }
+    if (isOrdering) this.#failedOrders = failure ? this.#failedOrders + 1 : 0;
     this.lastFailure = failure ?? this.lastFailure;
     this.tally = {
       customers: this.tally.customers + 1,
       noticed: this.tally.noticed + (failure ? 1 : 0),
       orders: this.#ledger.size,
+      isOutOfReach: this.#failedOrders >= listsCompared,
       ...this.#losses.reduce((worst, loss) => (loss.lost >= worst.lost ? loss : worst), { lost: 0 }),
     };
     this.#onChange?.(this.tally, this.lastError);

@@ -5,8 +5,10 @@ import { perform, startOf, type Action } from '../../../src/lessons/index.ts';
 import { drillOf } from '../../../src/lessons/model/drills.ts';
 import { withRole } from '../../../src/lessons/model/roles.ts';
 import { headerFor } from '../../../src/lessons/model/starts.ts';
+import { tallyOf } from '../../../src/ui/lab/map/visitors/DrillStrip.tsx';
 import { prepareScript } from '../../../src/ui/project/prepare-script.ts';
 import { requirementsOf } from '../../../src/ui/project/requirements.ts';
+import { commonWords } from '../../../src/ui/words/sections.ts';
 import { DrawnLab } from '../../unit/ui/lab/diagrams/drawn-lab.ts';
 import { attempt } from './attempt.ts';
 import { labAt, runWork, second, solveStep } from './lesson-lab.ts';
@@ -147,6 +149,11 @@ test(
     await advanceTo(replay, playFrom! + 6 * second);
     expect(replay.view().hosts['swarm-worker2']!.powered).toBe(false);
     expect((await new DrawnLab(replay).picture('data')).sentence).toContain('is gone');
+    const orders = (): string => tallyOf(replay.view().drill!, commonWords.en)[1]!.text;
+    await advanceTo(replay, playFrom! + 30 * second);
+    expect(orders()).toBe('orders out of reach');
+    await advanceTo(replay, end!.at - second);
+    expect(orders()).toMatch(/^\d+ of \d+ orders missing$/);
     await advanceTo(replay, end!.at);
     expect((await new DrawnLab(replay).picture('data')).sentence).toContain('from a backup');
   },

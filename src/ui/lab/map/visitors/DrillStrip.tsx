@@ -8,9 +8,9 @@ import { useLab } from '../../context.tsx';
  * A drill's two numbers in words. Missing orders only count as lost at the end, because a restore may bring them back.
  * While a site is down, nobody can tell which orders it still has.
  */
-export const tallyOf = ({ customers, noticed, orders, lost, end }: DrillView, { drill: w }: Messages) => [
+export const tallyOf = ({ customers, noticed, orders, lost, isOutOfReach, end }: DrillView, { drill: w }: Messages) => [
   { text: fill(w.noticed, { n: noticed, all: customers }), isBad: noticed > 0 },
-  end?.failure && lost === 0
+  (end ? end.failure : isOutOfReach) && lost === 0
     ? { text: w.unknown, isBad: true }
     : { text: fill(end ? w.lost : w.missing, { n: lost, all: orders }), isBad: lost > 0 },
 ];
