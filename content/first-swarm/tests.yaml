@@ -49,6 +49,10 @@ init:
         en: The swarm's manager is swarm-worker1, not swarm-manager.
         ko: 스웜의 매니저가 swarm-manager가 아니라 swarm-worker1이에요.
     - actions:
+        - docker swarm init --advertise-addr 192.168.99.10
+      unmet: address
+      diagnosis: wrong-advertised-address
+    - actions:
         - docker node ls
       unmet: { node: swarm-manager, role: manager }
       diagnosis: no-swarm
