@@ -21,6 +21,20 @@ function holderIn({ chain, view, host }: Situation): { name: string; service: st
   return { name, service: isPlain ? undefined : name.split('.')[0] };
 }
 
+/** The image of a `docker run`, if it's known to listen on port 80. Its own files, command or `PORT` may change that. */
+function plainWebServer({ docker, command }: Situation): string | undefined {
+  const { operands, process, has } = docker!;
+  const isPlain = process.length === 0 && !has('-v', '--volume', '--mount', '--env-file') && !/\bPORT\b/.test(command);
+  return isPlain ? /^(?:nginx|httpd|demo\/web)(?=:|$)/.exec(operands[0] ?? '')?.[0] : undefined;
+}
+
+/** What the rules about a new container's `-p` share. Their tips stay while it runs. */
+const startedContainer: Pick<Rule, 'docker' | 'output' | 'lasts'> = {
+  docker: ['run'],
+  output: /^(?<id>[0-9a-f]{64})$/m,
+  lasts: ({ id = '' }, { containers }) => containers[id]?.state === 'running',
+};
+
 export const portRules: readonly Rule[] = [
   {
     rule: 'port-after-space',
@@ -118,20 +132,28 @@ export const portRules: readonly Rule[] = [
   },
   {
     rule: 'ports-swapped',
-    docker: ['run'],
-    output: /^(?<id>[0-9a-f]{64})$/m,
-    lasts: ({ id = '' }, { containers }) => containers[id]?.state === 'running',
-    values: (_, { docker }) => {
-      const { operands, process, value, has } = docker!;
-      const [, port] = /^80:(\d{4,5})$/.exec(value('-p', '--publish') ?? '') ?? [];
-      // With files or a command of its own, the server may well listen there.
-      const isPlain = process.length === 0 && !has('-v', '--volume', '--mount');
-      const [image] = /^(?:nginx|httpd|demo\/web)(?=:|$)/.exec(operands[0] ?? '') ?? [];
-      return port && image && isPlain ? { image, typed: `\`-p ${port}:80\`` } : undefined;
+    ...startedContainer,
+    values: (_, situation) => {
+      const [, port] = /^80:(\d{4,5})$/.exec(situation.docker!.value('-p', '--publish') ?? '') ?? [];
+      const image = plainWebServer(situation);
+      return port && image ? { image, typed: `\`-p ${port}:80\`` } : undefined;
     },
     message: text(
       '`-p`에는 호스트의 포트를 먼저 적어요. {image|은/는} 80번 포트를 쓰니, 컨테이너를 지우고 {typed|으로/로} 다시 띄우세요.',
       "`-p` takes the host's port first, and {image} listens on port 80. Remove the container, and run it again with {typed}.",
+    ),
+  },
+  {
+    rule: 'same-port-twice',
+    ...startedContainer,
+    values: (_, situation) => {
+      const [, port] = /^(\d{4,5}):\1$/.exec(situation.docker!.value('-p', '--publish') ?? '') ?? [];
+      const image = plainWebServer(situation);
+      return port && image ? { image, typed: `\`-p ${port}:80\`` } : undefined;
+    },
+    message: text(
+      '`-p`의 콜론 뒤에는 컨테이너 안의 포트를 적어요. {image|은/는} 80번 포트를 쓰니, 컨테이너를 지우고 {typed|으로/로} 다시 띄우세요.',
+      "After the colon, `-p` takes the container's port, and {image} listens on port 80. Remove the container, and run it again with {typed}.",
     ),
   },
   {

@@ -23,6 +23,7 @@ test.each([
   ['docker run -d -p 9000;80 nginx', /`9000:80`/],
   ['docker run -d --name other -p 8080:80 nginx', /`docker ps`.*`docker rm -f`/],
   ['docker run -d -p 80:9000 nginx', /`-p 9000:80`/],
+  ['docker run -d -p 9000:9000 demo/web:1.1', /listens on port 80.*`-p 9000:80`/],
   ['docker run -d demo/web:1.1 -e MODE=live', /Put `-e` before the image/],
   ['docker run -d -e postgres_password=tea postgres', /`POSTGRES_PASSWORD`/],
   ['docker swarm init --advertise-addr 192.168.99.102', /try again in the `?swarm-worker1`? tab/],
@@ -47,6 +48,10 @@ test.each([
   lab.input({ type: 'exec', id: 'second', host, command });
   await advanceTo(lab, lab.now + 60_000_000, () => output !== undefined);
   expect((await tipAfter(lab, { command, host, output: output!, idInLab: 'second' }))?.message.en).toMatch(tip);
+});
+
+test('a web server that is told its port gets no tip about port 80', async () => {
+  expect(await tipFor(newLab(), 'docker run -d -e PORT=9000 -p 9000:9000 demo/web:1.1')).toBeUndefined();
 });
 
 test('typing into a container that takes no input gets a way out', () => {
