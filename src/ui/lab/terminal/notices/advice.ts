@@ -4,6 +4,7 @@ import type { LessonRunner } from '../../../../client/lesson-runner.ts';
 import { markedStep } from '../../../../client/script.ts';
 import type { Terminals } from '../../../../client/terminals.ts';
 import type { View } from '../../../../lab/index.ts';
+import { hostOf } from '../../../../lab/script/tabs.ts';
 import type { StuckCommand } from '../../../../lessons/diagnose/running.ts';
 import type { Text } from '../../../../i18n/text.ts';
 import type { Locale } from '../../../words/index.ts';
@@ -62,8 +63,11 @@ export class Advice {
           void this.#explainRunning(run.view, input.terminal, 'explainTypeAhead');
       });
       run.on('message', (message) => {
-        if (message.type === 'command')
-          this.#commandToRestore = run.origin === 'restore' && !lab.isReady ? message.id : undefined;
+        if (message.type !== 'command') return;
+        this.#commandToRestore = run.origin === 'restore' && !lab.isReady ? message.id : undefined;
+        const host = hostOf(message.terminal);
+        const tip = this.#tips.peek().get(host);
+        if (tip && !tip.applies) this.#set(host, undefined);
       });
       run.on('output', (terminal, data) => {
         if (lab.isReady && /\bdocker: (command )?not found/.test(data))
