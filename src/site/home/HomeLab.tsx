@@ -4,6 +4,7 @@ import { RichText } from '../../ui/controls/RichText.tsx';
 import { Icon } from '../../ui/controls/icons.tsx';
 import { island, LabPlaceholder, useLab } from '../../ui/lab/context.tsx';
 import type { LabPage } from '../../ui/lab/lab-page.ts';
+import { HostStrip } from '../../ui/lab/diagrams/HostStrip.tsx';
 import { LiveRegion } from '../../ui/lab/accessibility/LiveRegion.tsx';
 import { Shortcuts } from '../../ui/lab/accessibility/Shortcuts.tsx';
 import { shownFrame, typeOn } from '../../ui/lab/terminal/enter.ts';
@@ -40,11 +41,12 @@ function HomeLab(props: Props): JSX.Element {
 export default island(HomeLab);
 
 function Parts({ hosts, words, first, picture }: Props): JSX.Element {
-  const { t } = useLab();
+  const { t, layout } = useLab();
   return (
     <>
       <UpperPanes t={t} picture={<div class="picture">{picture}</div>} />
       <Caption words={words} first={first} />
+      {layout.phoneView.value === 'terminal' && <HostStrip t={t} />}
       <Terminals t={t}>
         <Tip t={t} />
         <div class="try needs-js">
