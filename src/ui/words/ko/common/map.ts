@@ -129,7 +129,7 @@ export const map: typeof en.map = {
     calm: '고객들이 쇼핑하고 있어요',
     over: '테스트가 끝났어요',
     noticed: '고객 {all}명 중 {n}명이 오류를 겪음',
-    missing: '주문 {all}건 중 {n}건이 안 보임',
+    missing: '주문 {all}건 중 {n}건 누락',
     lost: '주문 {all}건 중 {n}건 유실',
     unknown: '주문 조회 불가',
   },
