@@ -102,9 +102,10 @@ export class Terminals<Screen extends TerminalScreen = TerminalScreen> {
     return () => this.#screens.get(host) === screen && this.#screens.delete(host);
   }
 
-  /** Calls the listener whenever a screen has been attached. */
-  onAttach(listener: () => void): void {
+  /** Calls the listener whenever a screen has been attached. Returns a function that stops it. */
+  onAttach(listener: () => void): () => void {
     this.#attachListeners.add(listener);
+    return () => void this.#attachListeners.delete(listener);
   }
 
   /** Opens a host's terminal in the lab, or gives it the size of its screen. Only a live lab is changed. */

@@ -123,6 +123,44 @@ test('a reload keeps the tip and what has been typed, until the line is sent', a
   await expect(tip).toHaveCount(0);
 });
 
+test("the field shows what is left on the shell's line, after another tab and after a reload", async ({ page }) => {
+  const terminal = await openTerminal(page);
+  const field = page.locator('.phone-input input');
+  await field.fill('docker ser');
+  await page.getByRole('button', { name: 'Tab', exact: true }).tap();
+  await expect(field).toHaveValue('docker service ');
+  await page.getByRole('tab', { name: 'swarm-worker1' }).tap();
+  await expect(field).toHaveValue('');
+  await page.getByRole('tab', { name: 'swarm-manager' }).tap();
+  await expect(field).toHaveValue('docker service ');
+
+  await page.reload();
+  await tab(page, 'terminal').tap();
+  await expect(field).toHaveValue('docker service ');
+  await field.fill('echo $((6 * 7))');
+  await field.press('Enter');
+  await expect.poll(() => terminal.rows()).toContain('42');
+});
+
+test('a tip goes away as soon as the next command starts', { tag: '@full' }, async ({ page }) => {
+  await openTerminal(page);
+  await send(page, 'odkcer ps');
+  await expect(page.locator('.notice.tip')).toBeVisible();
+  await send(page, 'sleep 1d');
+  await expect(page.locator('.notice.tip')).toHaveCount(0);
+});
+
+test('a phone on its side shows the hosts next to each other', { tag: '@full' }, async ({ page }) => {
+  await openTerminal(page);
+  await page.setViewportSize(sizes.onItsSide);
+  await tab(page, 'map').tap();
+  const hosts = page.locator('.upper .hosts > .host');
+  await expect(hosts.last()).toBeVisible();
+  const tops = await hosts.evaluateAll((all) => all.map((host) => host.getBoundingClientRect().top));
+  expect(tops.length).toBeGreaterThan(1);
+  expect(new Set(tops).size).toBe(1);
+});
+
 test('the way to the start of a long output is labeled, and hides no part of a line in sight', async ({ page }) => {
   const terminal = await openTerminal(page);
   await send(page, 'seq 100');
@@ -135,12 +173,15 @@ test('the way to the start of a long output is labeled, and hides no part of a l
   await expect.poll(async () => (await terminal.rows())[0]).toContain('seq 100');
 });
 
-test("the home page's terminal opens with its field in sight, and commands that are easy to tap", async ({ page }) => {
+test("the home page's terminal opens with its field and the hosts in sight, and commands that are easy to tap", async ({
+  page,
+}) => {
   await page.goto('/en/');
   await page.getByRole('button', { name: homeWords.en.demo.openTerminal, exact: true }).tap();
   const terminal = new HostTerminal(page, 'swarm-manager');
   await terminal.expectPrompt();
   await expect(page.locator('.phone-input input')).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('.small-hosts')).toBeInViewport({ ratio: 0.99 });
   const { height } = (await page.getByRole('button', { name: /^docker service update/ }).boundingBox())!;
   expect(height).toBeGreaterThanOrEqual(44);
   await send(page, 'echo $((6 * 7))');

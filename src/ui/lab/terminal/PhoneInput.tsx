@@ -180,6 +180,14 @@ function useShellLine(shell: ShellLine, editField: (edit: (text: string) => stri
     });
     return () => [stopFollowing, ...stops].forEach((stop) => stop());
   }, [lab, terminals, shell, host]);
+  const { isReady } = lab;
+  useLayoutEffect(() => {
+    if (!isReady) return undefined;
+    // Otherwise the next command would be appended to text that the field doesn't show.
+    const adopt = (): void => latest.current((text) => shell.adopt(text, cursorLineOf(terminals)));
+    adopt();
+    return terminals.onAttach(adopt);
+  }, [terminals, shell, host, isReady]);
 }
 
 /**

@@ -1,3 +1,5 @@
+import { typedAtPrompt } from './commands.ts';
+
 /**
  * Keeps a phone's input field and the shell's line in agreement. The shell only gets the field's text with a key such as
  * Enter or Tab. After Tab or an arrow key it has a line of its own making, which the field then shows for further editing.
@@ -23,6 +25,14 @@ export class ShellLine {
     this.#prompt ??= cursorLine;
     this.#text = field;
     return '\x7f'.repeat(had.length - kept) + wanted.slice(kept).join('');
+  }
+
+  /** Takes over what is left on the shell's line, as after a reload. Returns the field's text, which now begins with it. */
+  adopt(field: string, cursorLine: string): string {
+    const left = typedAtPrompt(cursorLine);
+    if (this.isShared || left === '') return field;
+    [this.#prompt, this.#text] = [cursorLine.slice(0, -left.length), left];
+    return left + field;
   }
 
   /** Returns the field's text after the terminal has printed something. What was typed in the meantime is kept. */

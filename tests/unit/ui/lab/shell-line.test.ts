@@ -30,3 +30,16 @@ test('other output leaves the field alone', () => {
   expect(line.end('docker swarm')).toBe('warm');
   expect(line.follow('new', `${prompt}old`)).toBe('new');
 });
+
+test("text that is left on the shell's line comes before the field's, and can be erased", () => {
+  const line = new ShellLine();
+  expect(line.adopt('gs', `${prompt}docker lo`)).toBe('docker logs');
+  expect(line.adopt('docker logs', `${prompt}docker lo`)).toBe('docker logs');
+  expect(line.handOver('docker ps', '')).toBe('\x7f\x7fps');
+});
+
+test.each([prompt, 'Password: ', '# a comment'])('there is nothing to adopt from “%s”', (cursorLine) => {
+  const line = new ShellLine();
+  expect(line.adopt('ls', cursorLine)).toBe('ls');
+  expect(line.isShared).toBe(false);
+});
