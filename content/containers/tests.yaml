@@ -9,8 +9,8 @@ run:
     - actions: [docker run -d --name web nginx, docker stop web]
       unmet: { container: web, host: swarm-manager }
       message:
-        en: The container web has stopped. Remove it with `docker rm web` before you run another with that name.
-        ko: web 컨테이너가 멈춰 있어요. 같은 이름으로 다시 띄우려면 먼저 `docker rm web` 명령으로 지우세요.
+        en: The container web has stopped. Remove it with `docker rm -f web` before you run another with that name.
+        ko: web 컨테이너가 멈춰 있어요. 같은 이름으로 다시 띄우려면 먼저 `docker rm -f web` 명령으로 지우세요.
   expects:
     - run: docker ps --format '{{.Names}} {{.Image}} {{.State}}'
       stdout: web nginx running

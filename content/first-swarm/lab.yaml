@@ -33,7 +33,7 @@ steps:
       - docker rm -f web
     checks:
       - { node: swarm-manager, role: manager }
-      - { id: address, run: "docker info -f '{{.Swarm.NodeAddr}}'", prints: 192.168.99.101 }
+      - { id: address, node: swarm-manager, advertises: own }
 
   join-one:
     diagram: swarm

@@ -98,8 +98,8 @@ export const containerHost = defineCheck('container.host', {
       'The container {container} has stopped. Its logs may say why.',
     ),
     containerEnded: text(
-      '{container} 컨테이너가 멈춰 있어요. 같은 이름으로 다시 띄우려면 먼저 `docker rm {container}` 명령으로 지우세요.',
-      'The container {container} has stopped. Remove it with `docker rm {container}` before you run another with that name.',
+      '{container} 컨테이너가 멈춰 있어요. 같은 이름으로 다시 띄우려면 먼저 {typed} 명령으로 지우세요.',
+      'The container {container} has stopped. Remove it with {typed} before you run another with that name.',
     ),
   },
   create: ({ goals, messages }, container, host) => ({
@@ -110,8 +110,9 @@ export const containerHost = defineCheck('container.host', {
       if (running.some(isIt)) return met;
       const stopped = Object.values(now.containers).find((each) => isIt(each) && each.state === 'exited');
       // After a clean exit, as with Ctrl+C, there's no error to look for.
-      if (stopped)
-        return unmet(stopped.exitCode === 0 ? messages.containerEnded : messages.containerStopped, { host, container });
+      if (stopped?.exitCode === 0)
+        return unmet(messages.containerEnded, { container, typed: `docker rm -f ${container}` });
+      if (stopped) return unmet(messages.containerStopped, { host, container });
       const misnamed = running.find((each) => each.host === host && hasSameLetters(each.name, container));
       if (misnamed) return unmet(messages.containerMisnamed, { container, have: misnamed.name });
       const elsewhere = running.find(({ name }) => name === container);

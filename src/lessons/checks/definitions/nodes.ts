@@ -124,6 +124,29 @@ export const nodeLabel = defineCheck('node.label', {
   }),
 });
 
+export const nodeAdvertises = defineCheck('node.advertises', {
+  description: "If the node is a manager, it advertises its host's own address, so that others can join.",
+  value: (is) => is.oneOf('own'),
+  goals: {
+    ownAddress: text('다른 호스트가 {host}에 접속할 수 있음', 'The other hosts can reach {host}'),
+  },
+  messages: {
+    otherAddress: text(
+      '{host}의 주소는 {want}인데 {have|으로/로} 알리고 있어요.',
+      '{host} advertises {have}, but its address is {want}.',
+    ),
+  },
+  create: ({ goals, messages }, host) => ({
+    goal: sentence(goals.ownAddress, { host }),
+    judge: (now) => {
+      const want = now.hosts[host]?.address ?? '';
+      return withNode(host, ({ advertisedAddress: have = want }) =>
+        have === want ? met : unmet(messages.otherAddress, { host, have, want }),
+      )(now);
+    },
+  }),
+});
+
 export const nodeLeader = defineCheck('node.leader', {
   description: 'The swarm has a leader, and it is another node.',
   value: (is) => is.no,

@@ -57,3 +57,18 @@ test('container.host points to a container on another host, or with almost the r
     'The container is named `Web`, but it should be `web`.',
   ]);
 });
+
+test('container.host sends the learner to the logs only after an error', async () => {
+  const commands = ['docker run --name web alpine false', 'docker rm web; docker run --name web alpine true'];
+  expect(await judgeAfterEach('{ container: web, host: swarm-manager }', ...commands)).toEqual([
+    'The container `web` has stopped. Its logs may say why.',
+    'The container `web` has stopped. Remove it with `docker rm -f web` before you run another with that name.',
+  ]);
+});
+
+test("node.advertises tells a manager's own address from a mistyped one", async () => {
+  const init = 'docker swarm leave --force; docker swarm init --advertise-addr';
+  expect(
+    await judgeAfterEach('{ node: swarm-manager, advertises: own }', `${init} 192.168.99.10`, `${init} 192.168.99.101`),
+  ).toEqual(['`swarm-manager` advertises `192.168.99.10`, but its address is `192.168.99.101`.', 'met']);
+});
