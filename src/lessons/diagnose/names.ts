@@ -23,7 +23,7 @@ const names: Readonly<Record<string, (view: View) => string[]>> = {
       Object.values(swarm?.services ?? {}).flatMap(({ spec }) => spec.Labels['com.docker.stack.namespace'] ?? []),
     ),
   ],
-  host: ({ hosts }) => Object.keys(hosts),
+  host: ({ hosts }) => [...Object.keys(hosts), 'localhost'],
 };
 
 const isStack = (name: string, view: View | undefined): boolean =>

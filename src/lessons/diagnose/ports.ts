@@ -1,5 +1,6 @@
 import { invocationsIn } from '../../shell/invocations.ts';
 import type { Rule, Situation } from './diagnosis.ts';
+import { editDistance } from '../../text/nearest.ts';
 import { text } from '../../i18n/text.ts';
 
 /* Explains published ports that are in use, missing, or removed in the wrong way. */
@@ -49,6 +50,30 @@ export const portRules: readonly Rule[] = [
     message: text(
       '포트는 띄어 쓰지 않고 {typed}처럼 콜론으로 이어요.',
       'The port goes after a colon, not a space: {typed}.',
+    ),
+  },
+  {
+    rule: 'port-after-semicolon',
+    command: /\bcurl (?:\S+ )*?(?<address>\w[\w.-]+);(?<port>\d{2,5})\b/,
+    values: ({ address, port }) => ({ typed: `\`${address}:${port}\`` }),
+    message: text(
+      '포트는 세미콜론이 아니라 {typed}처럼 콜론으로 이어요.',
+      'The port goes after a colon, not a semicolon: {typed}.',
+    ),
+  },
+  {
+    rule: 'address-mistyped',
+    // With `-s`, curl prints no error.
+    command: /\bcurl [^;|&]*?\b(?<wrong>\d+(?:\.\d+){3})\b/,
+    values: ({ wrong = '' }, { view }) => {
+      const addresses = Object.values(view?.hosts ?? {}).map(({ address }) => address);
+      const hasAnswered = view?.requests.some(({ to, outcome }) => to === wrong && outcome !== 'timed out');
+      const meant = addresses.find((address) => editDistance(wrong, address) === 1);
+      return meant && !addresses.includes(wrong) && !hasAnswered ? { wrong, meant } : undefined;
+    },
+    message: text(
+      '{wrong} 주소를 쓰는 호스트는 없어요. {meant|을/를} 입력하려던 건가요?',
+      'No host has the address {wrong}. Did you mean {meant}?',
     ),
   },
   {
