@@ -27,7 +27,7 @@ export const time = {
   bringHere: 'Start this step',
   startStepFirst: 'Press “Start this step” below the terminal first.',
   rebuilt: {
-    skipped: 'You skipped a step, so you now have a new cluster with the earlier steps already done.',
+    skipped: 'A step was skipped or undone, so you now have a new cluster with the earlier steps already done.',
     conflict: "This step couldn't be set up in your cluster, so you now have a new one.",
   },
   backToMine: 'Back to my cluster',

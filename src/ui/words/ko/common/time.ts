@@ -29,7 +29,7 @@ export const time: typeof en.time = {
   bringHere: '이 단계 시작하기',
   startStepFirst: '먼저 터미널 아래의 “이 단계 시작하기”를 누르세요.',
   rebuilt: {
-    skipped: '단계를 건너뛰어서, 앞 단계를 마친 새 클러스터로 시작해요.',
+    skipped: '건너뛰거나 실행 취소한 단계가 있어서, 앞 단계를 마친 새 클러스터로 시작해요.',
     conflict: '쓰던 클러스터에서는 이 단계를 준비할 수 없어서 새 클러스터로 시작해요.',
   },
   backToMine: '쓰던 클러스터로 돌아가기',
