@@ -154,6 +154,7 @@ test(
     expect(orders()).toBe('orders out of reach');
     await advanceTo(replay, end!.at - second);
     expect(orders()).toMatch(/^\d+ of \d+ orders missing$/);
+    expect((await new DrawnLab(replay).picture('data')).sentence).toContain('from a backup');
     await advanceTo(replay, end!.at);
     expect((await new DrawnLab(replay).picture('data')).sentence).toContain('from a backup');
   },

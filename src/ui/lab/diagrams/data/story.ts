@@ -53,7 +53,9 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
   const left = own.find((item) => isStranded(item, stored));
   const successor = left && stored.find((other) => isSuccessor(other, left));
   const { drill } = scene.view;
-  if (successor && drill?.end && !drill.end.failure && drill.isOldestLost === false)
+  // Until the orders have been listed since the move, the drill's figures are those from before.
+  const isListed = drill?.end ? !drill.end.failure : drill?.lostDisks && !drill.isOutOfReach;
+  if (successor && isListed && drill!.isOldestLost === false)
     return fill(says.restored, { name: code(successor.name), other: code(successor.host) });
   const lost = own.find(({ isLost }) => isLost);
   if (lost) {

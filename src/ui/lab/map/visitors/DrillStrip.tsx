@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import type { DrillView } from '../../../../lab/index.ts';
 import { richText } from '../../../controls/RichText.tsx';
-import { fill, type Messages } from '../../../words/index.ts';
+import { fill, type Locale, type Messages } from '../../../words/index.ts';
 import { useLab } from '../../context.tsx';
 
 /**
@@ -15,14 +15,25 @@ export const tallyOf = ({ customers, noticed, orders, lost, isOutOfReach, end }:
     : { text: fill(end ? w.lost : w.missing, { n: lost, all: orders }), isBad: lost > 0 },
 ];
 
+/** The latest event. Its title may be an expectation, which mustn't read as a fact while it isn't met. */
+export function headline(
+  { event, failed, isRetrying, end }: DrillView,
+  locale: Locale,
+  { drill: w }: Messages,
+): string {
+  if (failed) return fill(w.failed, { event: failed.title[locale] });
+  if (end || !event) return end ? w.over : w.calm;
+  return isRetrying ? fill(w.waiting, { event: event[locale] }) : event[locale];
+}
+
 /** What is happening in a drill, and what it has cost so far. */
 export function DrillStrip({ drill }: { drill: DrillView }): JSX.Element {
   const { locale, t } = useLab();
-  const { end, event, output } = drill;
+  const { end, output } = drill;
   return (
     <div class="drill-strip">
       <b role="status">
-        {end ? t.drill.over : richText(event?.[locale] ?? t.drill.calm)}
+        {richText(headline(drill, locale, t))}
         {!end && output && (
           <>
             {' '}

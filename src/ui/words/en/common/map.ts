@@ -119,6 +119,8 @@ export const map = {
     running: 'Testing…',
     calm: 'Customers are shopping',
     over: 'The test is over',
+    waiting: 'Waiting for this: {event}',
+    failed: 'This part failed: {event}',
     noticed: '{n} of {all} {all|customer|customers} noticed',
     missing: '{n} of {all} {all|order|orders} missing',
     lost: '{n} of {all} {all|order|orders} lost',

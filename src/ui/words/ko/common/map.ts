@@ -128,6 +128,8 @@ export const map: typeof en.map = {
     running: '테스트 중…',
     calm: '고객들이 쇼핑하고 있어요',
     over: '테스트가 끝났어요',
+    waiting: '기다리는 중: {event}',
+    failed: '실패한 항목: {event}',
     noticed: '고객 {all}명 중 {n}명이 오류를 겪음',
     missing: '주문 {all}건 중 {n}건 누락',
     lost: '주문 {all}건 중 {n}건 유실',
