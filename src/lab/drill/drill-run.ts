@@ -34,6 +34,7 @@ export class DrillRun {
     this.#cluster = cluster;
     this.#visitors = visitors;
     this.#apply = apply;
+    if (drill.diagram) this.#update({ diagram: drill.diagram });
     run(cluster.clock, this.#carryOut(drill), rethrow);
   }
 
@@ -124,8 +125,9 @@ export class DrillRun {
     const deadline = clock.now + span;
     for (;;) {
       const outcome = yield* this.#attempt(command, timeout);
-      if (span > 0) this.#update({ output: outcome.lines.at(-1) });
-      if (outcome.hasSucceeded || clock.now >= deadline) return outcome;
+      const isRetrying = !outcome.hasSucceeded && clock.now < deadline;
+      if (span > 0) this.#update({ output: outcome.lines.at(-1), isRetrying });
+      if (!isRetrying) return outcome;
       yield* this.#wait(retryEvery);
     }
   }

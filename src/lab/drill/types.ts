@@ -70,6 +70,10 @@ export interface DrillView extends Tally {
   };
   /** The last lines that the latest event with `log` has printed. */
   readonly log?: readonly string[];
+  /** Whether the latest event's command has failed, and is being tried again. */
+  readonly isRetrying?: boolean;
+  /** The drill's own, for a page that only has its script. */
+  readonly diagram?: DiagramName;
   /** The hosts that have lost their disks. */
   readonly lostDisks?: readonly string[];
   /** What the latest error page that a customer got has said. */

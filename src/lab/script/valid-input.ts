@@ -1,4 +1,5 @@
 import { hostNamePattern, isAddress } from './added-hosts.ts';
+import { diagramNames } from '../details/names.ts';
 import { drillLimits } from '../drill/types.ts';
 import { isPlain, isText } from './guards.ts';
 import { imageSchema, isImageName } from './own-images.ts';
@@ -96,7 +97,14 @@ const fields: { readonly [K in Input['type']]: Fields } = {
   },
   'drill.request': {},
   drill: {
-    drill: record({ port: whole(1, 65_535), expect: string, orders: string, before: drillEvents, events: drillEvents }),
+    drill: record({
+      port: whole(1, 65_535),
+      expect: string,
+      orders: string,
+      before: drillEvents,
+      events: drillEvents,
+      diagram: optional(oneOf(...diagramNames)),
+    }),
   },
   mark: { name: string },
 };

@@ -37,9 +37,14 @@ const playTime = 20 * second;
 const restTime = 200;
 
 /** A drill is deterministic, so a lab that is opened in the middle of it goes on just as it did. */
-function replayOf({ lab }: LabPage, { drill, report }: NonNullable<Requirement['run']>): SavedLab {
+function replayOf(
+  { lab }: LabPage,
+  { drill, report }: NonNullable<Requirement['run']>,
+  diagram?: DiagramName,
+): SavedLab {
   const { now: at, lines: seq } = report.start;
-  const lines = [...lab.lines.slice(0, seq), { at, seq, input: { type: 'drill', drill } as const }];
+  const input = { type: 'drill', drill: { ...drill, ...(diagram && { diagram }) } } as const;
+  const lines = [...lab.lines.slice(0, seq), { at, seq, input }];
   return { header: lab.header, lines, now: report.playFrom! };
 }
 
@@ -65,7 +70,7 @@ function DrillReplay({
   const { locale, t } = own;
   const w = projectWords[locale];
   const { words, state, reason, run } = requirement;
-  const [start] = useState(() => replayOf(own, run!));
+  const [start] = useState(() => replayOf(own, run!, diagram));
   const [page] = useState(
     () =>
       new LabPage({
@@ -105,7 +110,9 @@ function DrillReplay({
           <p class="drill-verdict" data-state={state}>
             <b>{verdict}</b> {richText(reason ?? w.replay)}
           </p>
-          <div class="drill-picture">{lab.phase.is === 'failed' ? <p role="alert">{t.failed}</p> : <Diagram />}</div>
+          <div class="drill-picture" aria-busy={lab.isReplaying}>
+            {lab.phase.is === 'failed' ? <p role="alert">{t.failed}</p> : <Diagram />}
+          </div>
           <div class="row">
             <button
               type="button"

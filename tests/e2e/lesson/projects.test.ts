@@ -72,9 +72,22 @@ test('a design that fails is replayed, can be shared, and leads to the lessons',
   await page.setViewportSize({ width: 1280, height: 720 });
 
   await page.goto(address);
-  await expect(page.getByRole('main')).toContainText(/Keep the shop open: \d+ of \d+ customers noticed/);
+  await expect(page.getByRole('main')).toContainText(/Keep the shop open: \d+ of \d+ customers noticed, .*\. Failed/);
   await page.getByRole('button', { name: 'Open this lab' }).click();
   await expect(page.locator('.drill-strip')).toContainText('swarm-manager loses power', labTime);
+});
+
+test('a shared replay opens in the diagram that its sender saw', { tag: '@full' }, async ({ page }) => {
+  await open(page, 'shop-production');
+  await runTest(page);
+  const replay = page.getByRole('dialog');
+  await expect(replay.locator('.diagram')).toContainText('No reverse proxy', labTime);
+  await replay.getByRole('button', { name: 'Share the replay' }).click();
+  const link = page.locator('dialog.share input');
+  await expect(link).toHaveValue(/\/lab\/#/);
+  await page.goto(await link.inputValue());
+  await page.getByRole('button', { name: 'Open this lab' }).click();
+  await expect(page.locator('.diagram')).toContainText('No reverse proxy', labTime);
 });
 
 testOnDisk("the learner's stack file can be downloaded, and starts the next project", async ({ page }) => {

@@ -58,7 +58,7 @@ export interface Destination {
 }
 
 /** The longest name of a lab. */
-export const maxNameLength = 60;
+export const maxNameLength = 100;
 /** The targets of the page's skip links. */
 const anchors = /^#?(|_top|text|screens|map)$/;
 

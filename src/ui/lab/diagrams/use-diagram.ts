@@ -98,6 +98,7 @@ export function useDiagram(
 
 /** For a lab whose step names no diagram. */
 function fittingDiagram({ lastCommands }: LabPage, view: View | undefined): DiagramName {
+  if (view?.drill?.diagram) return view.drill.diagram;
   const command = lastCommands.latest;
   if (view && (ownRequest(view, command) ?? ownAbandonedRequest(view, command))) return 'networks';
   return Object.keys(view?.swarm?.services ?? {}).length > 0 ? 'replicas' : 'swarm';
