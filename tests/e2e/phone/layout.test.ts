@@ -1,0 +1,94 @@
+import { expect } from '@playwright/test';
+import { fill } from '../../../src/ui/words/index.ts';
+import { homeWords, timelineWords } from '../../../src/ui/words/sections.ts';
+import { test } from '../fixtures.ts';
+import { HostTerminal, languages } from '../host-terminal.ts';
+import { openTerminal, phone, send, sizes, tab } from './phone.ts';
+
+test.use(phone);
+
+test('a phone on its side shows the hosts next to each other', { tag: '@full' }, async ({ page }) => {
+  await openTerminal(page);
+  await page.setViewportSize(sizes.onItsSide);
+  await tab(page, 'map').tap();
+  const hosts = page.locator('.upper .hosts > .host');
+  await expect(hosts.last()).toBeVisible();
+  const tops = await hosts.evaluateAll((all) => all.map((host) => host.getBoundingClientRect().top));
+  expect(tops.length).toBeGreaterThan(1);
+  expect(new Set(tops).size).toBe(1);
+});
+
+test("the home page's terminal opens with its field and the hosts in sight, and commands that are easy to tap", async ({
+  page,
+}) => {
+  await page.goto('/en/');
+  await page.getByRole('button', { name: homeWords.en.demo.openTerminal, exact: true }).tap();
+  const terminal = new HostTerminal(page, 'swarm-manager');
+  await terminal.expectPrompt();
+  await expect(page.locator('.phone-input input')).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('.small-hosts')).toBeInViewport({ ratio: 0.99 });
+  const { height } = (await page.getByRole('button', { name: /^docker service update/ }).boundingBox())!;
+  expect(height).toBeGreaterThanOrEqual(44);
+  await send(page, 'echo $((6 * 7))');
+  await expect.poll(() => terminal.rows()).toContain('42');
+});
+
+for (const [name, viewport] of Object.entries({
+  'a phone on its side': sizes.onItsSide,
+  'a window of 1280 × 720 at 200 %': { width: 640, height: 360 },
+  'a small phone': { width: 320, height: 568 },
+}))
+  test(`at least ten lines of the terminal are left: ${name}`, { tag: '@full' }, async ({ page }) => {
+    const terminal = await openTerminal(page);
+    await page.setViewportSize(viewport);
+    await expect.poll(async () => (await terminal.rows()).length).toBeLessThan(25);
+    await expect.poll(async () => (await terminal.rows()).length).toBeGreaterThanOrEqual(10);
+    for (const control of await page.locator('.phone-input').getByRole('button').all())
+      await expect(control).toBeInViewport({ ratio: 1 });
+  });
+
+for (const path of ['', 'service-modes/', 'commands/', 'glossary/', 'emulated/'])
+  test(`nothing is cut off at 320 px: /${path}`, { tag: '@full' }, async ({ page }) => {
+    await page.setViewportSize({ width: 320, height: 640 });
+    for (const language of languages) {
+      await page.goto(`/${language}/${path}`);
+      for (const view of path === 'service-modes/' ? (['text', 'terminal', 'map'] as const) : [undefined]) {
+        if (view) {
+          await tab(page, view, language).tap();
+          await expect(tab(page, view, language)).toHaveAttribute('aria-current', 'true');
+        }
+        expect(await page.evaluate(cutOff), `${language} ${view ?? ''}`).toEqual([]);
+        expect(await page.evaluate(() => document.documentElement.scrollWidth), language).toBe(320);
+      }
+    }
+  });
+
+/** Controls that extend beyond an edge of the window, unless an ancestor scrolls sideways. */
+function cutOff(): string[] {
+  const scrolls = (element: Element | null): boolean =>
+    element !== null && (/auto|scroll/.test(getComputedStyle(element).overflowX) || scrolls(element.parentElement));
+  return [...document.querySelectorAll('button, a, select, input, h1, h2, h3, p')]
+    .filter((each) => {
+      const { left, right, width, height } = each.getBoundingClientRect();
+      return width > 1 && height > 1 && (left < 0 || right > innerWidth + 0.5) && !scrolls(each.parentElement);
+    })
+    .map((each) => `${each.tagName} ${each.textContent || (each.getAttribute('aria-label') ?? '')}`);
+}
+
+test('a tap on the timeline goes back, and its words make way for typing', { tag: '@full' }, async ({ page }) => {
+  // An upright tablet shows the timeline and the terminal together.
+  await page.setViewportSize({ width: 768, height: 1024 });
+  await page.goto('/en/lab/?lab=S3');
+  const terminal = new HostTerminal(page, 'swarm-manager');
+  await terminal.expectPrompt();
+  await send(page, 'sleep 1; echo woke$((1+1))');
+  await expect.poll(() => terminal.text()).toContain('woke2');
+  const timeline = page.getByRole('slider', { name: timelineWords.en.label });
+  const { width } = (await timeline.boundingBox())!;
+  await timeline.tap({ position: { x: width / 2, y: 20 } });
+  const tip = timeline.locator('.tip');
+  await expect(tip).toContainText(timelineWords.en.past);
+  await expect(tip).toContainText(fill(timelineWords.en.latest, { what: 'sleep 1' }));
+  await page.locator('.phone-input input').focus();
+  await expect(tip).toBeHidden();
+});
