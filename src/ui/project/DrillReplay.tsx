@@ -74,7 +74,8 @@ function DrillReplay({
   const [page] = useState(
     () =>
       new LabPage({
-        ...{ locale, start, diagram },
+        locale,
+        start,
         name: 'drill',
         header: start.header,
         connect: own.lab.connect,
