@@ -12,7 +12,6 @@ import { embeddedLabs } from './src/embed/build/integration.ts';
 import { publish } from './src/publish/astro/integration.ts';
 import { inlineRuntime } from './src/site/build/inline-runtime.ts';
 import { keepLazyCss } from './src/site/build/keep-lazy-css.ts';
-import { minifyInlineScripts } from './src/site/build/minify-inline-scripts.ts';
 import { onlyWhatIsUsed } from './src/site/build/only-what-is-used.ts';
 import { retryImports } from './src/site/build/retry-imports.ts';
 import { translatableWords, wordSections } from './src/ui/words/plugin.ts';
@@ -42,7 +41,6 @@ export default defineConfig({
     plugins: [
       coursePlugin(),
       keepLazyCss(),
-      minifyInlineScripts(),
       onlyWhatIsUsed(),
       retryImports(),
       wordSections(),
@@ -60,9 +58,7 @@ export default defineConfig({
       // Astro marks MDX pages with a directive that it reads itself, before the bundler drops it.
       rolldownOptions: { checks: { moduleLevelDirective: false } },
       // A font inside the style sheet would be loaded by everybody, also where it is not needed.
-      // The styles of the teaching plans and of the manual are cached once, rather than repeated in dozens of pages.
-      assetsInlineLimit: (file, content) =>
-        /\.woff2$|\bplans\b[^/]*\.css$/.test(file) || content.includes('.manual-sidebar') ? false : undefined,
+      assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined),
       // Without these Vite adds no prefixes. Safari still needs some: for `text-decoration` with a style, and `user-select`.
       cssTarget: ['chrome111', 'firefox114', 'safari16.4'],
     },

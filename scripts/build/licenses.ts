@@ -43,21 +43,10 @@ function licenseOf({ name }: Manifest): string {
     .join('\n\n');
 }
 
-/**
- * The licences of all distributed packages in one text, as the licences require. Packages whose texts are the same, including
- * the copyright line, are listed together.
- */
+/** The licences of all distributed packages in one text, as the licences require. */
 export function licenses(): string {
-  const packages = [...shipped().values()].sort((a, b) => (a.name < b.name ? -1 : 1));
-  const groups = new Map<string, Manifest[]>();
-  for (const each of packages) {
-    const words = licenseOf(each).replace(/\s+/g, ' ');
-    groups.set(words, [...(groups.get(words) ?? []), each]);
-  }
-  return [...groups.values()]
-    .map((group) => {
-      const names = group.map(({ name, version, license = 'see below' }) => `${name} ${version} (${license})`);
-      return `${names.join('\n')}\n\n${licenseOf(group[0]!)}\n`;
-    })
+  return [...shipped().values()]
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .map((each) => `${each.name} ${each.version} (${each.license ?? 'see below'})\n\n${licenseOf(each)}\n`)
     .join(`\n${'-'.repeat(80)}\n\n`);
 }

@@ -8,7 +8,7 @@ import { isBuilt, isOffered } from '../course/features.ts';
 import type { Course } from '../course/index.ts';
 import type { Renderer } from '../site/render/renderer.ts';
 import type { SiteSource } from '../ui/render/site.ts';
-import { readPage, shortenProps, shortenShapes } from './html.ts';
+import { readPage } from './html.ts';
 import { addTranslation } from './not-found-page.ts';
 import { addPreloads } from './preloads.ts';
 import { makeRelative } from './relative-addresses.ts';
@@ -104,9 +104,7 @@ export class SiteBuilder {
     addPreloads(page, scripts, (id) => published.has(id) && !('builtIn' in published.get(id)!));
     makeRelative(page, file);
     if (file === '404.html') await makeSelfContained(page, siteFolder);
-    shortenProps(page);
     addPolicy(page);
-    shortenShapes(page);
     return page.toString();
   }
 

@@ -28,18 +28,11 @@ beforeAll(() => {
 });
 afterAll(() => user.leave());
 
-const weigh = (folder: string): number =>
-  readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .reduce((sum, { parentPath, name }) => sum + statSync(join(parentPath, name)).size, 0);
-
-it('weighs less than 21 MB packed and 60 MB installed, and brings no other packages', () => {
-  expect(statSync(packageFile).size).toBeLessThan(21 * megabyte);
-  expect(weigh(installed)).toBeLessThan(60 * megabyte);
+// The limit only catches accidents, such as a cache or node_modules in the package.
+it('is smaller than 30 MB when packed, and brings no other packages', () => {
+  expect(statSync(packageFile).size).toBeLessThan(30 * megabyte);
   expect(readdirSync(join(user.folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['swarmbox']);
-  console.log(
-    `${(statSync(packageFile).size / megabyte).toFixed(1)} MB, installed ${(weigh(installed) / megabyte).toFixed(1)} MB`,
-  );
+  console.log(`The package has ${(statSync(packageFile).size / megabyte).toFixed(1)} MB.`);
   expect(existsSync(join(installed, 'src'))).toBe(false);
   expect(readdirSync(join(installed, 'docs'))).toEqual(readdirSync('docs'));
   expect(readFileSync(join(installed, 'dist/licenses.txt'), 'utf8')).toMatch(/^yaml \S+ \(ISC\)\n\nCopyright /m);

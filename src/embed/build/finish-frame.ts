@@ -1,8 +1,7 @@
 import { filesMark, type FrameFiles } from '../../ui/embedded/frame-page.ts';
 import { withFramePolicy } from './policy.ts';
-import { shareIcons } from './share-icons.ts';
 
-/** Tells the page of a frame which files it loads, makes it smaller, and adds its Content-Security-Policy. */
+/** Tells the page of a frame which files it loads, and adds its Content-Security-Policy. */
 export function finishFrame(html: string, files: FrameFiles): string {
   const framed = html
     // Remove Astro's script for links to other pages, which a sandboxed frame must not load.
@@ -10,5 +9,5 @@ export function finishFrame(html: string, files: FrameFiles): string {
     .replaceAll(`"${filesMark}"}`, `${JSON.stringify(files)}}`)
     // Only at the end of an attribute: a lesson's words may contain the mark too.
     .replaceAll(`${filesMark}"`, `${files.version}"`);
-  return withFramePolicy(shareIcons(framed), files.version);
+  return withFramePolicy(framed, files.version);
 }

@@ -1,4 +1,4 @@
-import { allNodes, type DocumentNode, type ElementNode, type LessonDocument } from '../../lessons/model/document.ts';
+import { allNodes, type DocumentNode, type LessonDocument } from '../../lessons/model/document.ts';
 import type { ShownLine } from '../../lessons/run/shown.ts';
 import type { Text } from '../../i18n/text.ts';
 import { termNamed } from '../../ui/words/glossary.ts';
@@ -35,16 +35,5 @@ export async function lessonText(
   return { documents: { ko: embedded(documents.ko), en: embedded(documents.en) }, outputs, terms };
 }
 
-/** Data as JavaScript. Most of a text is plain elements, which are written as calls of `e` to make it a quarter smaller. */
-function asCode(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(asCode).join()}]`;
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  const { type, tag, attributes, children } = value as Partial<ElementNode>;
-  if (type === 'element' && !attributes) return `e(${asCode(tag)},${asCode(children)})`;
-  const fields = Object.entries(value).filter(([, field]) => field !== undefined);
-  return `{${fields.map(([key, field]) => `${asCode(key)}:${asCode(field)}`).join()}}`;
-}
-
 /** The content of `texts/LESSON.js`. It is a script, because sandboxed frames and pages from files cannot fetch JSON. */
-export const textScript = (text: LessonText): string =>
-  `self.swarmboxText=(e=>(${asCode(text)}))((tag,children)=>({type:"element",tag,children}))`;
+export const textScript = (text: LessonText): string => `self.swarmboxText=${JSON.stringify(text)}`;

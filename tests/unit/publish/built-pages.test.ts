@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { BuiltScripts } from '../../../src/publish/astro/built-scripts.ts';
-import { readPage, shortenProps, shortenShapes } from '../../../src/publish/html.ts';
+import { readPage } from '../../../src/publish/html.ts';
 import { addPreloads } from '../../../src/publish/preloads.ts';
 import { makeRelative } from '../../../src/publish/relative-addresses.ts';
 import { addPolicy } from '../../../src/publish/security-policy.ts';
@@ -72,18 +72,4 @@ test('the policy names each script that stands in the page, and no data', () => 
   const hashes = html.match(/'sha256-[^']+'/g);
   expect(hashes).toEqual([`'sha256-${createHash('sha256').update('one()').digest('base64')}'`]);
   expect(html).not.toContain("'unsafe-eval'");
-});
-
-test("an island's props get shorter and keep their value", () => {
-  const island = `<astro-island props="[&quot;it's &amp;quot; $&amp; >&quot;]" ssr></astro-island>`;
-  expect(changed(island, shortenProps)).toBe(
-    `<astro-island props='["it&#39;s &amp;quot; $&amp; >"]' ssr></astro-island>`,
-  );
-});
-
-test("an icon's empty shapes close themselves, and text that looks like them stays as it is", () => {
-  const rest = `<path><title>Up</title></path></svg><p title="<path></path>"></p><script>'<path></path>'</script>`;
-  expect(changed(`<svg><path d="M1 2"></path><use href="#i0"></use>${rest}`, shortenShapes)).toBe(
-    `<svg><path d="M1 2"/><use href="#i0"/>${rest}`,
-  );
 });
