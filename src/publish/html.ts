@@ -1,6 +1,9 @@
 import { parse, type HTMLElement } from 'node-html-parser';
 
-/** Reads a built page. Its `toString()` differs from the text only in the slashes of elements that have no end, such as `<br/>`. */
+/**
+ * Reads a built page. Its `toString()` differs from the text only in the slashes of elements that have no end, such as
+ * `<br/>`. To search all of it, prefer `getElementsByTagName`: a selector takes many times as long.
+ */
 export const readPage = (html: string): HTMLElement =>
   parse(html, { comment: true, blockTextElements: { script: true, style: true } });
 

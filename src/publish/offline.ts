@@ -53,10 +53,11 @@ export function makeRelease(folder: string, files: readonly string[], serviceWor
   );
   const hashes = (): Release['files'] =>
     Object.fromEntries([...contents].map(([file, content]) => [pathOf(file), sha256(content)]));
-  const id = createHash('sha256').update(JSON.stringify(hashes())).digest('hex').slice(0, 16);
+  const untagged = hashes();
+  const id = createHash('sha256').update(JSON.stringify(untagged)).digest('hex').slice(0, 16);
   const byPath = new Map([...contents].map(([file, content]) => [pathOf(file), content]));
   const parts = partsOf(byPath);
-  const sizeFor = measure(byPath, { files: hashes(), parts });
+  const sizeFor = measure(byPath, { files: untagged, parts });
 
   for (const [file, content] of contents) {
     if (!isPage(file)) continue;
@@ -82,11 +83,17 @@ function measure(
   release: Pick<Release, 'files' | 'parts'>,
 ): (page: string) => CopySize {
   const compressed = new Map([...contents].map(([path, content]) => [path, gzipSync(content).length]));
+  const sizes = new Map<string, CopySize>();
   return (page) => {
-    const paths = pathsWith(release, partsFor(release, page));
-    return {
-      download: paths.reduce((sum, path) => sum + compressed.get(path)!, 0),
-      stored: paths.reduce((sum, path) => sum + contents.get(path)!.length, 0),
-    };
+    const parts = partsFor(release, page);
+    const key = parts.join();
+    if (!sizes.has(key)) {
+      const paths = pathsWith(release, parts);
+      sizes.set(key, {
+        download: paths.reduce((sum, path) => sum + compressed.get(path)!, 0),
+        stored: paths.reduce((sum, path) => sum + contents.get(path)!.length, 0),
+      });
+    }
+    return sizes.get(key)!;
   };
 }

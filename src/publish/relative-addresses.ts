@@ -16,7 +16,7 @@ const addresses = new Set(
 export function makeRelative(page: HTMLElement, path: string): void {
   const root = '../'.repeat(path.split('/').length - 1) || './';
   for (const element of page.getElementsByTagName('*')) {
-    if (element.rawTagName === 'base') continue;
+    if (element.rawTagName === 'base' || !element.rawAttrs.includes('/')) continue;
     const own = Object.entries(element.rawAttributes).filter(
       ([name, value]) => addresses.has(name) && /^\/(?!\/)/.test(value),
     );

@@ -19,12 +19,15 @@ const policy = [
  * A page that has a policy of its own keeps that.
  */
 export function addPolicy(page: HTMLElement): void {
-  if (page.querySelector('meta[http-equiv="Content-Security-Policy"]')) return;
-  const inline = page.querySelectorAll('script:not([src], [type="application/json"])');
+  const metas = page.getElementsByTagName('meta');
+  if (metas.some((meta) => meta.getAttribute('http-equiv') === 'Content-Security-Policy')) return;
+  const inline = page
+    .getElementsByTagName('script')
+    .filter((script) => !script.hasAttribute('src') && script.getAttribute('type') !== 'application/json');
   const hashes = new Set(
     inline.map(({ innerHTML }) => `'sha256-${createHash('sha256').update(innerHTML).digest('base64')}'`),
   );
   const scripts = ["script-src 'self'", ...hashes].join(' ');
   const tag = `<meta http-equiv="Content-Security-Policy" content="${[...policy, scripts].join('; ')}">`;
-  page.querySelector('meta[charset]')?.insertAdjacentHTML('afterend', tag);
+  metas.find((meta) => meta.hasAttribute('charset'))?.insertAdjacentHTML('afterend', tag);
 }

@@ -1,5 +1,5 @@
 import { commandsOfStep, type LessonDocument } from '../../../lessons/model/document.ts';
-import { commandsOf, isUse, nameOf, type Usage } from './taught-commands.ts';
+import { commandsOf, matcherOf, nameOf, type Usage } from './taught-commands.ts';
 
 /* Chooses the commands that a lesson does not print, so that learners recall them. */
 
@@ -20,14 +20,14 @@ const printed = 2;
 const count = (word: string, words: readonly string[]): number => words.filter((each) => each === word).length;
 
 /** The usage that describes a whole line: a single command without other flags, or more of the same. */
-export function usageOf(line: string, usages: readonly Usage[]): Usage | undefined {
+export function usageOf(line: string, usages: readonly Usage[], matchers = usages.map(matcherOf)): Usage | undefined {
   const [command, ...others] = commandsOf(line);
   if (!command || others.length > 0) return undefined;
   const isComplete = ({ usage }: Usage): boolean => {
     const known = commandsOf(usage)[0]!;
     return command.every((word) => !word.startsWith('-') || count(word, command) <= count(word, known));
   };
-  const fitting = usages.filter((each) => isUse(command, each) && isComplete(each));
+  const fitting = usages.filter((each, i) => matchers[i]!(command) && isComplete(each));
   return fitting.sort((a, b) => b.usage.length - a.usage.length)[0];
 }
 
@@ -39,12 +39,13 @@ export const recallKey = ({ lesson, step }: Pick<StepCommands, 'lesson' | 'step'
  * earlier steps have printed the same use of the command.
  */
 export function recalled(steps: readonly StepCommands[], usages: readonly Usage[]): Map<string, Usage> {
+  const matchers = usages.map(matcherOf);
   const times = new Map<Usage, number>();
   const found = new Map<string, Usage>();
   for (const step of steps) {
     const here = new Set<Usage>();
     for (const line of step.lines) {
-      const usage = usageOf(line, usages);
+      const usage = usageOf(line, usages, matchers);
       if (!usage) continue;
       if ((times.get(usage) ?? 0) >= printed) found.set(recallKey(step, line), usage);
       else here.add(usage);

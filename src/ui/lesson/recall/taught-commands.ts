@@ -46,15 +46,15 @@ export const commandsIn = ({ steps }: Pick<LessonDocument, 'steps'>): string[][]
 const isPlaceholder = (word: string): boolean => /[A-Z]/.test(word);
 
 /**
- * Whether a command is an instance of a usage, which may have placeholders: it has the same name, and at least the
+ * Returns a test for the instances of a usage, which may have placeholders: commands with the same name, and at least the
  * usage's flags and values.
  */
-export function isUse(command: readonly string[], { usage }: Pick<Usage, 'usage'>): boolean {
+export function matcherOf({ usage }: Pick<Usage, 'usage'>): (command: readonly string[]) => boolean {
   const words = commandsOf(usage)[0]!;
-  return (
-    nameOf(words).every((word, i) => command[i] === word) &&
-    words.every((word) => isPlaceholder(word) || command.includes(word))
-  );
+  const name = nameOf(words);
+  return (command) =>
+    name.every((word, i) => command[i] === word) &&
+    words.every((word) => isPlaceholder(word) || command.includes(word));
 }
 
 /** The words before the first flag or placeholder: `docker service create`. */
@@ -66,7 +66,7 @@ export function nameOf(words: readonly string[]): readonly string[] {
 /** Those of the usages that a lesson's text runs. */
 export function usedIn(text: Pick<LessonDocument, 'steps'>, usages: readonly Usage[]): Usage[] {
   const commands = commandsIn(text);
-  return usages.filter((each) => commands.some((one) => isUse(one, each)));
+  return usages.filter((each) => commands.some(matcherOf(each)));
 }
 
 /** The usages that a lesson's `<Usage>` tags describe. One without a Korean meaning has the English one. */

@@ -2,7 +2,7 @@ import { effect } from '@preact/signals';
 import { isSwarmWide, runsSame } from '../../../shell/same-command.ts';
 import type { LabPage } from '../../lab/lab-page.ts';
 import { withWholeLine, type FinishedCommand } from '../../lab/terminal/transcript.ts';
-import { commandsOf, isUse } from './taught-commands.ts';
+import { commandsOf, matcherOf } from './taught-commands.ts';
 
 /** Docker's replies to a command that is mistyped or on the wrong host. Other errors may be what a step is about. */
 const refusal = /^unknown (shorthand )?flag|^Usage: |not a swarm manager|No such container/m;
@@ -35,7 +35,7 @@ export function startRecallTicks({ lesson, transcript, announcer }: LabPage): vo
       const usage = box.dataset['usage']!;
       tick(
         box,
-        ran.find(({ command }) => commandsOf(command).some((words) => isUse(words, { usage }))),
+        ran.find(({ command }) => commandsOf(command).some(matcherOf({ usage }))),
       );
     }
   });
