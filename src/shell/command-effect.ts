@@ -55,6 +55,16 @@ const scratch = /^\/(dev\/(null|stdout|stderr|tty|tcp\/.*|udp\/.*)$|tmp\/)/;
 export const effectOf = (commandLine: string): 'changed' | 'looked' =>
   invocationsIn(commandLine).some(changes) ? 'changed' : 'looked';
 
+const readers = list('cat grep head ls tail');
+const dockerReaders = list('events images info inspect logs ls ps services version');
+
+/** Whether a line is certain to leave no trace. This is stricter than `effectOf`: a request or a pause counts as one. */
+export const onlyReads = (commandLine: string): boolean =>
+  invocationsIn(commandLine).every(
+    ({ program, writes, docker }) =>
+      writes.length === 0 && (docker ? dockerReaders.has(docker.name.split(' ').at(-1)!) : readers.has(program)),
+  );
+
 function changes(invocation: Invocation): boolean {
   const { program, args, writes, docker } = invocation;
   if (writes.some((path) => !scratch.test(path))) return true;

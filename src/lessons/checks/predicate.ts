@@ -55,7 +55,9 @@ export interface Predicate {
   };
   /** Set for checks on a host's files and on commands: what the predicate needs to know besides the view. */
   readonly probe?: Probe;
-  /** Set along with `probe`. The predicate brings this code with it, so that other lessons don't load it. */
+  /** Set for checks that look at what a drill has left behind. */
+  readonly followsDrill?: true;
+  /** Set along with `probe`. The predicate brings this code with it, so that pages without a lesson don't load it. */
   readonly createPolling?: (checks: readonly Predicate[], start: View, onResults: () => void) => Polling;
 }
 

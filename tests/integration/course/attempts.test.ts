@@ -15,7 +15,7 @@ const titleOf = (actions: unknown): string =>
 describeLessons(({ lesson }) => {
   const labAt = sharedLabs(lesson);
   /** Recorded once for all steps, as the site's build does. */
-  let outputs: Promise<Map<string, StepOutputs>> | undefined;
+  let outputs: Promise<ReadonlyMap<string, StepOutputs>> | undefined;
 
   describe.each(lesson.steps)('$id', (step) => {
     it.each(step.alternatives ?? [])('is solved by alternative %#: %j', { tags: 'full' }, async (...actions) => {

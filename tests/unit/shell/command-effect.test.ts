@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { effectOf } from '../../../src/shell/command-effect.ts';
+import { effectOf, onlyReads } from '../../../src/shell/command-effect.ts';
 import { expandShortcuts } from '../../../src/shell/shortcuts.ts';
 
 test.each([
@@ -81,3 +81,12 @@ test('a command has the same effect through any chain of aliases and functions',
 test('a shortcut that calls itself is expanded once', () => {
   expect(expandShortcuts('ls /', new Map([['ls', 'ls -l "$@"']]))).toBe('ls /\nls -l "/"');
 });
+
+test.each([
+  ['docker service ps web | grep Running', true],
+  ['docker inspect $(docker ps -q)', true],
+  ['docker inspect $(docker run -d nginx)', false],
+  ['docker node ls > nodes.txt', false],
+  ['sleep 3; docker service ls', false],
+  ['curl localhost', false],
+])('whether %s only reads: %s', (line, expected) => expect(onlyReads(line)).toBe(expected));

@@ -148,6 +148,7 @@ export function survives(id: string, drill: Drill, allowed: Allowance): Predicat
 /** A check holds in the copy of the lab at the end of one of the step's drills. */
 export const afterDrill = (check: Predicate, id: string): Predicate => ({
   ...check,
+  followsDrill: true,
   begin:
     () =>
     ({ now, answers, resultOf, probeOf }) => {

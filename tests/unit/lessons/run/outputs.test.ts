@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { recordOutputs, localLabFor, outputsOf } from '../../../../src/lessons/run/outputs.ts';
+import { recordLesson, recordOutputs, localLabFor, outputsOf } from '../../../../src/lessons/run/outputs.ts';
 import type { Lesson, Step } from '../../../../src/lessons/model/schema.ts';
-import { formatOutput } from '../../../../src/lessons/run/shown.ts';
+import { formatOutput, textOfLine } from '../../../../src/lessons/run/shown.ts';
 import { perform, solve, walkthroughTo } from '../../../../src/lessons/run/walkthrough.ts';
 import { runWork } from '../../../integration/course/lesson-lab.ts';
 
@@ -26,6 +26,16 @@ it('records every output as a lab of its own would print it', async () => {
       expect(recorded.get(step.id)?.get(name), `${step.id} ${name}`).toEqual(formatOutput(result!, source));
     }
   expect(await runWork(outputsOf(lesson, lesson.steps[1]!))).toEqual(recorded.get('b'));
+});
+
+it('shows the same cluster in outputs, in pictures and in the lab that learners get', async () => {
+  const steps = lesson.steps.map((each) => ({ ...each, outputs: { ids: { run: 'docker service ls -q' } } }));
+  const { outputs, clusters } = await runWork(recordLesson({ ...lesson, steps }));
+  const learner = localLabFor(lesson, lesson.id);
+  await runWork(learner.run(walkthroughTo(lesson, 'b', learner.view)));
+  const { services, tasks } = learner.view.swarm!;
+  expect(clusters.get('b')!.swarm).toMatchObject({ services, tasks });
+  expect(outputs.get('a')!.get('ids')!.map(textOfLine)).toEqual(Object.keys(services).map((id) => id.slice(0, 12)));
 });
 
 it('refuses a step of another lesson', () => {
