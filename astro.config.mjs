@@ -6,18 +6,13 @@ import { emulated } from './scripts/generate/emulated.ts';
 import { licenses } from './scripts/build/licenses.ts';
 import { pageChunks } from './scripts/build/page-chunks.ts';
 import { isLoadedLater, workerChunks } from './scripts/build/worker-chunks.ts';
-import { coursePlugin } from './src/course/bundle/plugin.ts';
 import { afterPrompt } from './src/site/build/after-prompt.ts';
 import { embeddedLabs } from './src/embed/build/integration.ts';
 import { publish } from './src/publish/astro/integration.ts';
-import { inlineRuntime } from './src/site/build/inline-runtime.ts';
 import { keepLazyCss } from './src/site/build/keep-lazy-css.ts';
-import { onlyWhatIsUsed } from './src/site/build/only-what-is-used.ts';
+import { requestRuntime } from './src/site/build/request-runtime.ts';
 import { retryImports } from './src/site/build/retry-imports.ts';
 import { translatableWords, wordSections } from './src/ui/words/plugin.ts';
-
-// The public address of the site, folder included: only for the sitemap, canonical and OG addresses (see docs/guides/hosting.md).
-const site = process.env['SITE']?.replace(/\/*$/, '/');
 
 export default defineConfig({
   srcDir: './src/site',
@@ -29,34 +24,33 @@ export default defineConfig({
   prefetch: { prefetchAll: true },
   // Commands have a component of their own, without syntax colours.
   markdown: { syntaxHighlight: false },
-  adapter: publish({ address: site === undefined ? undefined : new URL(site), licenses }),
+  adapter: publish({ licenses }),
   integrations: [
-    // Without `include`, Babel would also search the whole emulator for JSX.
-    preact({ compat: true, include: [/\.tsx$/] }),
+    // The bundler compiles JSX itself, and far faster than Babel.
+    preact({ compat: true, include: [/\.tsx$/], babel: { only: [] } }),
     mdx(),
     afterPrompt(),
     embeddedLabs(),
   ],
   vite: {
-    plugins: [
-      coursePlugin(),
-      keepLazyCss(),
-      onlyWhatIsUsed(),
-      retryImports(),
-      wordSections(),
-      translatableWords(),
-      await emulated(),
-    ],
+    plugins: [keepLazyCss(), retryImports(), wordSections(), translatableWords(), await emulated()],
     worker: {
       format: 'es',
-      plugins: () => [inlineRuntime(), retryImports(isLoadedLater)],
+      plugins: () => [requestRuntime(), retryImports(isLoadedLater)],
       // Many lazily loaded parts share a file with their importers, on purpose.
       rolldownOptions: { checks: { ineffectiveDynamicImport: false }, output: { codeSplitting: workerChunks() } },
     },
     environments: { client: { build: { rolldownOptions: { output: { codeSplitting: pageChunks() } } } } },
     build: {
-      // Astro marks MDX pages with a directive that it reads itself, before the bundler drops it.
-      rolldownOptions: { checks: { moduleLevelDirective: false } },
+      rolldownOptions: {
+        // Astro marks MDX pages with a directive that it reads itself, before the bundler drops it.
+        checks: { moduleLevelDirective: false },
+        // A lab.ts imports from the index of src/lessons, and must not bring along all the rest.
+        treeshake: { moduleSideEffects: [{ test: /[\\/]src[\\/](lessons|i18n)[\\/]/, sideEffects: false }] },
+      },
+      // scripts/size/budgets.ts has the limits that matter.
+      chunkSizeWarningLimit: Infinity,
+      reportCompressedSize: false,
       // A font inside the style sheet would be loaded by everybody, also where it is not needed.
       assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined),
       // Without these Vite adds no prefixes. Safari still needs some: for `text-decoration` with a style, and `user-select`.

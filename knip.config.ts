@@ -15,7 +15,7 @@ export default {
         'src/features/{on-call/embed/{index.tsx,incident-poster.ts},workshop/embed/preview.ts,runnable-docs/embed/{buttons/index.ts,panel/index.ts,dock/{start.ts,index.tsx}}}', // bundled by src/embed/build/scripts.ts
         'src/embed/{frame/Frame.astro,build/text-route.ts}', // routes of src/embed/build/integration.ts
         'src/ui/offline/worker/index.ts', // bundled by src/publish/astro/write-toolkit.ts
-        'src/publish/recordings/worker.ts', // started by recorder.ts
+        'src/course/bundle/packaged-course.ts', // put in place by scripts/build/compile.ts
         'src/{site/render/entry.ts,site/ContentPage.astro,publish/astro/dev-site.ts}', // given to Astro by src/publish/astro/integration.ts
         'scripts/{start,build/astro,setup/node-version}.mjs',
         'scripts/{size/main,stacks/main,test/coverage}.ts',

@@ -1,19 +1,17 @@
 /*
- * `node bench/build.ts [--against FOLDER]`: how long the site takes to build, without caches and again after an edit to
- * one lesson. FOLDER is another checkout with its packages installed. Needs an idle machine, and replaces dist/.
+ * `node bench/build.ts [--against FOLDER]`: how long the site takes to build, without caches and again after a change to
+ * one lesson's command. FOLDER is another checkout with its packages installed. Needs an idle machine, and replaces dist/.
  */
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs, stripVTControlCharacters } from 'node:util';
 
 const lesson = 'rolling-updates';
-const caches = ['dist', '.astro', 'node_modules/.astro', 'node_modules/.vite'];
-/** The files that may define a lesson's lab, each with a line that changes only the file. */
-const edits = [
-  ['lab.yaml', '# edited\n'],
-  ['lab.ts', '// edited\n'],
-] as const;
+const caches = ['dist', 'lib', '.astro', 'node_modules/.astro', 'node_modules/.vite', 'node_modules/.cache/node'];
+/** The command is in the texts of both languages, and gets a flag that leaves the lesson solvable. */
+const texts = ['en.mdx', 'ko.mdx'];
+const edited = (text: string): string => text.replace(/^docker service create /m, '$&--label edited=true ');
 
 interface Build {
   readonly seconds: number;
@@ -25,22 +23,20 @@ function build(cwd: string): Build {
   const began = performance.now();
   const log = execFileSync('npm', ['run', '-s', 'build'], { cwd, encoding: 'utf8', stdio: 'pipe' });
   const seconds = (performance.now() - began) / 1000;
-  return { seconds, lessons: /Lessons to run: (.*)/.exec(stripVTControlCharacters(log))?.[1] };
+  return { seconds, lessons: /Lessons played: (.*)/.exec(stripVTControlCharacters(log))?.[1] };
 }
 
 function measure(checkout: string): { cold: Build; edited: Build } {
-  const folder = join(checkout, 'content', lesson);
-  const edit = edits.find(([name]) => existsSync(join(folder, name)));
-  if (!edit) throw new Error(`${checkout} is not a checkout of this project: it has no lesson ${lesson}.`);
+  const files = texts.map((name) => join(checkout, 'content', lesson, name));
+  const originals = new Map(files.map((file) => [file, existsSync(file) ? readFileSync(file, 'utf8') : '']));
+  for (const [file, text] of originals) if (edited(text) === text) throw new Error(`${file} has no command to change.`);
   for (const cache of caches) rmSync(join(checkout, cache), { recursive: true, force: true });
   const cold = build(checkout);
-  const file = join(folder, edit[0]);
-  const original = readFileSync(file);
   try {
-    appendFileSync(file, edit[1]);
+    for (const [file, text] of originals) writeFileSync(file, edited(text));
     return { cold, edited: build(checkout) };
   } finally {
-    writeFileSync(file, original);
+    for (const [file, text] of originals) writeFileSync(file, text);
   }
 }
 
@@ -49,7 +45,7 @@ const other = against === undefined ? undefined : measure(against);
 const own = measure('.');
 for (const [kind, title] of [
   ['cold', 'without caches'],
-  ['edited', `after editing ${lesson}`],
+  ['edited', `after changing a command in ${lesson}`],
 ] as const) {
   const [ours, theirs] = [own[kind].seconds, other?.[kind].seconds];
   const ratio = theirs && `, ${(ours / theirs).toFixed(2)} times the ${theirs.toFixed(1)} s of ${against}`;

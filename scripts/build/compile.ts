@@ -2,10 +2,12 @@
  * `node scripts/build/compile.ts`: compiles the command-line tools and the library into lib/, as JavaScript for the oldest
  * Node that the package supports. Other packages are compiled in, so that the package has no dependencies.
  */
-import { appendFileSync, readFileSync, rmSync } from 'node:fs';
+import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'rolldown';
+import { viteImportGlobPlugin } from 'rolldown/experimental';
 import { dts } from 'rolldown-plugin-dts';
-import { coursePlugin } from '../../src/course/bundle/plugin.ts';
+import { course } from '../../src/course/built-in.ts';
+import { courseFile, courseToJson } from '../../src/course/bundle/course-json.ts';
 
 rmSync('lib/esm', { recursive: true, force: true });
 
@@ -17,7 +19,16 @@ await build({
     threads: 'src/features/rehearsal/cli/trial-threads.ts',
     grading: 'src/features/classroom/cli/grading-thread.ts',
   },
-  plugins: [coursePlugin({ withOutputs: true })],
+  plugins: [
+    viteImportGlobPlugin(),
+    {
+      name: 'swarmbox:packaged-course',
+      load: {
+        filter: { id: /\/src\/course\/(built-in|loaders)\.ts$/ },
+        handler: () => "export * from './bundle/packaged-course.ts';",
+      },
+    },
+  ],
   platform: 'node',
   // The `main` of jsonc-parser is a UMD module, whose `require` calls can't be bundled.
   resolve: { alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' } },
@@ -29,6 +40,7 @@ await build({
     minify: true,
   },
 });
+writeFileSync(`lib/esm/${courseFile}`, courseToJson(course));
 
 await build({
   input: { embed: 'src/embed/page/index.ts' },

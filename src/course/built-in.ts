@@ -1,7 +1,4 @@
-/*
- * Our own course, whole. In Node it is read from `content/`. Bundlers replace this module with one that imports it
- * ready-made, without its tests: see `plugin.ts`.
- */
+/* Our own course, whole, from `content/`. The package has `bundle/packaged-course.ts` instead. */
 import { loadCourse, type Course } from './index.ts';
 
 export const course: Course = await loadCourse();

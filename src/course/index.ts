@@ -1,4 +1,4 @@
-/* Reads courses from their folders. This needs Node, so pages get the result through `plugin.ts`. */
+/* Reads courses from their folders. This needs Node, so pages get the result as JSON: see `published.ts`. */
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Challenge } from '../lessons/model/challenge.ts';
@@ -39,7 +39,7 @@ export interface Course extends Pick<
   readonly references: ReadonlyMap<string, readonly Reference[]>;
   /** What the texts of its own lessons, guides and challenges have, and their pages can't show, by ID. */
   readonly warnings: ReadonlyMap<string, readonly Mistake[]>;
-  /** What its site serves for each lesson, guide and challenge. Empty for our course, whose lessons are scripts. */
+  /** What its site serves for each lesson, guide and challenge. */
   readonly published: ReadonlyMap<string, PublishedLesson>;
 }
 
@@ -90,11 +90,16 @@ export async function loadCourse(folder = contentFolder, builtIn?: Course): Prom
   const ownIds = [...lessons, ...guides].map(({ id }) => id).filter((id) => !outline.included.has(id));
   const own = ownIds.map((id) => [id, folder.lesson(id, outline)] as const);
   const included = lessons.filter(({ id }) => outline.included.has(id));
-  const published = (): [string, PublishedLesson][] => [
-    ...own.map(([id, { data }]): [string, PublishedLesson] => [id, { lesson: data! }]),
-    ...included.map(({ id, number }): [string, PublishedLesson] => [id, { builtIn: true, number }]),
-    ...challenges.map(({ id }): [string, PublishedLesson] => [id, { challenge: folder.challenge(id, outline).data }]),
-  ];
+  const origin = isBuiltIn ? { builtIn: true as const } : {};
+  const published = new Map<string, PublishedLesson>();
+  for (const { id, number } of [...lessons, ...guides]) {
+    const source = outline.included.has(id)
+      ? builtIn!.published.get(id)!
+      : { lesson: folder.lesson(id, outline).data, ...origin };
+    const data = 'lesson' in source && source.lesson;
+    published.set(id, data ? { ...source, lesson: { ...data, number } } : { builtIn: true, number });
+  }
+  for (const { id } of challenges) published.set(id, { challenge: folder.challenge(id, outline).data, ...origin });
   const { id, title, description, logo, features, lab, languages, parts } = outline;
   return {
     id,
@@ -124,7 +129,7 @@ export async function loadCourse(folder = contentFolder, builtIn?: Course): Prom
       ...own.map(([name, { warnings }]) => [name, warnings] as const),
       ...challenges.map((each) => [each.id, folder.challenge(each.id, outline).warnings] as const),
     ]),
-    published: new Map(isBuiltIn ? [] : published()),
+    published,
   };
 }
 

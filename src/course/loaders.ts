@@ -1,13 +1,10 @@
-/*
- * Loads single lessons of our own course. In Node they are read from `content/`. Bundlers replace this module with one
- * that imports them ready-made, without outputs and tests: see `plugin.ts`.
- */
+/* Loads single lessons of our own course from `content/`. The package has `bundle/packaged-course.ts` instead. */
 import type { Challenge } from '../lessons/model/challenge.ts';
 import type { Lesson } from '../lessons/model/schema.ts';
 import { contentFolder } from './index.ts';
 import { loadChallenge, loadLesson } from './read/load.ts';
 
-type Loaders<T> = Readonly<Record<string, () => Promise<{ default: T }>>>;
+export type Loaders<T> = Readonly<Record<string, () => Promise<{ default: T }>>>;
 
 const loadersOf = <T>(ids: readonly string[], load: (id: string) => Promise<T>): Loaders<T> =>
   Object.fromEntries(ids.map((id) => [id, async () => ({ default: await load(id) })]));

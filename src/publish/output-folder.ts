@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { filesIn } from '../course/files/files-in.ts';
 
 /** Lists the files of the last build. Only those are ever removed. */
 const listFile = '.swarmbox-files';
@@ -31,6 +32,12 @@ export class OutputFolder {
     const earlier = existsSync(list) ? readFileSync(list, 'utf8').split(/\r?\n/) : [];
     for (const file of earlier.filter((each) => !files.includes(each))) this.#remove(resolve(this.path, file));
     writeFileSync(list, files.join('\n'));
+  }
+
+  /** For a folder that holds nothing but builds, and so needs no list. */
+  removeAllBut(files: readonly string[]): void {
+    const kept = new Set(files.map((file) => resolve(this.path, file)));
+    for (const path of filesIn(resolve(this.path))) if (!kept.has(path)) this.#remove(path);
   }
 
   #remove(path: string): void {

@@ -5,35 +5,32 @@ import type { ScriptGraph } from './toolkit.ts';
 
 /**
  * Has a page with a lab ask for all that its prompt needs at once. The head names the lab's worker (see EarlyWorker.astro),
- * all that the page's first script imports, the lesson, and the components that load with the page. Other scripts come
+ * all that the page's first script imports, the lesson's checks, and the components that load with the page. Other scripts come
  * after the prompt (AfterPrompt.astro).
  *
  * A `<template data-preloads="NAME">` gets the links for a lazily loaded component, for the page to use if it will show that.
- *
- * @param isData whether a lesson arrives as data, and not as a script of its own
  */
-export function addPreloads(
-  page: HTMLElement,
-  scripts: ScriptGraph,
-  isData: (lesson: string) => boolean = () => false,
-): void {
+export function addPreloads(page: HTMLElement, scripts: ScriptGraph): void {
+  const lab = page.getElementById('lab-page');
+  if (!lab) return;
   // Scripts in templates wait for something else (dialogs.ts).
   const [first, ...others] = page
-    .querySelectorAll('script[type="module"][src]')
-    .filter((script) => !script.closest('template'));
-  const lab = page.querySelector('#lab-page');
-  if (!lab || !first) return;
+    .getElementsByTagName('script')
+    .filter(
+      (script) => script.getAttribute('type') === 'module' && script.hasAttribute('src') && !script.closest('template'),
+    );
+  if (!first) return;
   setAttributes(lab, { 'data-worker': `/${scripts.worker}` });
   for (const script of others) script.replaceWith(`<script data-later="${script.getAttribute('src')}"></script>`);
   const needed = withImports(scripts, first.getAttribute('src')!.slice(1));
-  const { lesson: id = '' } = JSON.parse(lab.rawText) as PageConfig;
-  const lesson = isData(id) ? scripts.lessonBuilder : scripts.lessons[id];
-  if (lesson !== undefined) withImports(scripts, lesson, needed);
-  for (const island of page.querySelectorAll('astro-island[client="load"]'))
+  const { lesson } = JSON.parse(lab.rawText) as PageConfig;
+  if (lesson !== undefined) withImports(scripts, scripts.lessonBuilder, needed);
+  const islands = page.getElementsByTagName('astro-island');
+  for (const island of islands.filter((each) => each.getAttribute('client') === 'load'))
     for (const name of ['renderer-url', 'component-url'])
       withImports(scripts, island.getAttribute(name)!.slice(1), needed);
   page.querySelector('head')!.insertAdjacentHTML('beforeend', linksTo([...needed].slice(1)));
-  for (const template of page.querySelectorAll('template[data-preloads]')) {
+  for (const template of page.getElementsByTagName('template').filter((each) => each.hasAttribute('data-preloads'))) {
     const start = `_astro/${template.getAttribute('data-preloads')}.`;
     const script = Object.keys(scripts.imports).find((path) => path.startsWith(start));
     if (script === undefined) throw new Error(`No script starts with ${start}`);

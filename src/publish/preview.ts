@@ -7,7 +7,7 @@ import { warningLine } from '../course/mistakes.ts';
 import { isTextFile } from '../course/files/names.ts';
 import { CourseReader } from './course-reader.ts';
 import { previewTag, problemPage } from './preview-page.ts';
-import { LocalRecorder, revisionOf } from './recordings/local.ts';
+import { Recorder, revisionOf } from './recordings/recorder.ts';
 import { SiteBuilder, type Content } from './site-builder.ts';
 import type { Toolkit } from './toolkit.ts';
 
@@ -22,7 +22,7 @@ export interface PreviewFile {
 /** A course's site as its folder is right now. Only the files that are asked for are made. */
 export class Preview {
   readonly #reader: CourseReader;
-  readonly #recorder: LocalRecorder;
+  readonly #recorder: Recorder;
   readonly #toolkit: Toolkit;
   readonly #report: (mistakes: string | undefined) => void;
   #current: { version: string; site: Promise<SiteBuilder> } | undefined;
@@ -30,7 +30,7 @@ export class Preview {
   /** @param report gets the mistakes or warnings of each version of the course, or undefined if it has none */
   constructor(root: string, toolkit: Toolkit, report: (mistakes: string | undefined) => void) {
     this.#reader = new CourseReader(root);
-    this.#recorder = new LocalRecorder(root);
+    this.#recorder = new Recorder(root);
     this.#toolkit = toolkit;
     this.#report = report;
   }

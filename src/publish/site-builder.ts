@@ -3,12 +3,12 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { packageVersion } from '../cli/package-folder.ts';
 import { finishFrame } from '../embed/build/finish-frame.ts';
-import { lessonScript } from '../embed/build/lesson-script.ts';
 import { isBuilt, isOffered } from '../course/features.ts';
 import type { Course } from '../course/index.ts';
 import type { Renderer } from '../site/render/renderer.ts';
 import type { SiteSource } from '../ui/render/site.ts';
 import { readPage } from './html.ts';
+import { lessonFiles } from './lesson-files.ts';
 import { addTranslation } from './not-found-page.ts';
 import { addPreloads } from './preloads.ts';
 import { makeRelative } from './relative-addresses.ts';
@@ -29,6 +29,12 @@ const toolsScript = `${embedFolder}tools.js`;
 /** The file of a path that the renderer knows: `en/nodes/index.html` for `/en/nodes/`. */
 const fileOf = (path: string): string => (path === '/404' ? '404.html' : path.replace(/\/$/, '/index.html').slice(1));
 
+function shortHash(contents: Iterable<Content>): string {
+  const hash = createHash('sha256');
+  for (const content of contents) hash.update(content);
+  return hash.digest('hex').slice(0, 8);
+}
+
 /** All files of a course's site, by their paths from its root. Each is made when it is first asked for. */
 export class SiteBuilder {
   readonly #source: SiteSource;
@@ -41,8 +47,10 @@ export class SiteBuilder {
   constructor(source: SiteSource, toolkit: Toolkit) {
     this.#source = source;
     this.#toolkit = toolkit;
-    this.#renderer = toolkit.createRenderer({ ...source, version: packageVersion() });
-    this.#makers = this.#renderer.paths().then((paths) => new Map([...this.#entries(paths)]));
+    const lessons = lessonFiles(source);
+    const lessonsVersion = shortHash(lessons.values());
+    this.#renderer = toolkit.createRenderer({ ...source, version: packageVersion(), lessonsVersion });
+    this.#makers = this.#renderer.paths().then((paths) => new Map(this.#entries(paths, lessons)));
   }
 
   async files(): Promise<string[]> {
@@ -59,7 +67,7 @@ export class SiteBuilder {
     return this.#made.get(file);
   }
 
-  *#entries(paths: readonly string[]): Generator<Entry> {
+  *#entries(paths: readonly string[], lessons: ReadonlyMap<string, string>): Generator<Entry> {
     const { course, address, manual, downloads, interfaces } = this.#source;
     const { languages, logo } = course;
     const stored = (file: string): Entry => [file, () => readFile(join(siteFolder, file))];
@@ -67,19 +75,12 @@ export class SiteBuilder {
     yield* this.#toolkit.assets.filter((file) => file !== unused).map(stored);
     for (const path of paths) yield [fileOf(path), () => this.#render(path)];
     for (const [path, picture] of manual?.pictures ?? []) yield [fileOf(path), () => picture];
-    for (const [file, content] of downloads ?? []) yield [file, () => content];
+    for (const [file, content] of [...lessons, ...(downloads ?? [])]) yield [file, () => content];
 
-    for (const { id } of [...course.lessons, ...course.challenges]) {
-      const [file, published] = [`${embedFolder}lessons/${id}.js`, course.published.get(id)];
-      yield published && !('builtIn' in published) ? [file, () => lessonScript(published)] : stored(file);
-    }
     const pagesIn = (language: string): string[] =>
       paths.filter((path) => path.startsWith(`/${language}/`) && isOffered(course, path.split('/')[2]!));
-    for (const language of languages) {
-      for (const [id, lesson] of this.#courseIn(language).published)
-        yield [`lessons/${language}/${id}.json`, () => JSON.stringify(lesson)];
+    for (const language of languages)
       yield [`search/${language}.json`, () => this.#searchIndex(language, pagesIn(language))];
-    }
     for (const { script } of interfaces?.values() ?? []) yield [script.file, () => script.content];
     yield ['manifest.webmanifest', () => webAppManifest(course, this.#toolkit)];
     if (logo) yield [logoFile(course)!, () => logo.content];
@@ -98,10 +99,10 @@ export class SiteBuilder {
     const { frames, scripts } = this.#toolkit;
     const isFrame = file.startsWith(embedFolder);
     const page = readPage(isFrame ? finishFrame(rendered, { ...frames, version: await this.#version() }) : rendered);
-    const { published, languages } = this.#source.course;
+    const { languages } = this.#source.course;
     for (const language of file === '404.html' ? languages : [])
       addTranslation(page, language, readPage(await this.#renderer.render(`${path}?language=${language}`)));
-    addPreloads(page, scripts, (id) => published.has(id) && !('builtIn' in published.get(id)!));
+    addPreloads(page, scripts);
     makeRelative(page, file);
     if (file === '404.html') await makeSelfContained(page, siteFolder);
     addPolicy(page);
@@ -111,14 +112,14 @@ export class SiteBuilder {
   /** A hash of everything that a frame loads, so that the scripts of two releases are never mixed. */
   #version(): Promise<string> {
     return (this.#embedVersion ??= (async () => {
-      const hash = createHash('sha256').update(this.#toolkit.frames.version);
       const { lessons, challenges } = this.#source.course;
       const scripts = [
         ...lessons.flatMap(({ id }) => [`lessons/${id}.js`, `texts/${id}.js`]),
         ...challenges.map(({ id }) => `lessons/${id}.js`),
       ];
-      for (const script of scripts) hash.update((await this.read(embedFolder + script))!);
-      return hash.digest('hex').slice(0, 8);
+      const contents: Content[] = [this.#toolkit.frames.version];
+      for (const script of scripts) contents.push((await this.read(embedFolder + script))!);
+      return shortHash(contents);
     })());
   }
 

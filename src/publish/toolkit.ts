@@ -18,9 +18,7 @@ export const manifestFile = new URL('toolkit.json', rendererFolder);
 export interface ScriptGraph {
   /** For each script of the pages, those that it imports, without `import()`. */
   readonly imports: Readonly<Record<string, readonly string[]>>;
-  /** The script of each of our lessons, challenges and guides, by its ID. */
-  readonly lessons: Readonly<Record<string, string>>;
-  /** The script that builds other courses' lessons from their data. */
+  /** The script that builds lessons from their data. */
   readonly lessonBuilder: string;
   /** The file that the lab's worker starts with. */
   readonly worker: string;

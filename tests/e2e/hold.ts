@@ -2,8 +2,8 @@ import { expect, type Page } from '@playwright/test';
 
 /** The script that all pages share, which opens the dialogs of the top bar. */
 export const topBar = /\/page\.[^/]*\.js$/;
-/** The scripts of the lessons: hosts, steps and checks. */
-export const lessons = /\/lab\.[^/]*\.js$/;
+/** The lessons' data: hosts, steps and checks. */
+export const lessons = /\/lessons\/[^/]+\/[^/]+\.json/;
 
 /**
  * Holds back a page's scripts, as a slow connection does. The returned function waits until the page has asked for one

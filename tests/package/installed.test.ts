@@ -2,8 +2,10 @@ import { cpSync, existsSync, readdirSync, readFileSync, statSync, symlinkSync, w
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { chromium, type Browser } from '@playwright/test';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
+import { filesIn } from '../../src/course/files/files-in.ts';
 import { packageVersion } from '../../src/cli/package-folder.ts';
 import { findShell } from '../../scripts/browser/find-browser.ts';
 import { missing } from '../support/missing.ts';
@@ -36,6 +38,11 @@ it('is smaller than 30 MB when packed, and brings no other packages', () => {
   expect(existsSync(join(installed, 'src'))).toBe(false);
   expect(readdirSync(join(installed, 'docs'))).toEqual(readdirSync('docs'));
   expect(readFileSync(join(installed, 'dist/licenses.txt'), 'utf8')).toMatch(/^yaml \S+ \(ISC\)\n\nCopyright /m);
+});
+
+it("doesn't contain the folder in which it was built", () => {
+  const paths = [join(process.cwd(), 'src/site'), pathToFileURL('./').href];
+  expect(filesIn(installed).filter((file) => paths.some((path) => readFileSync(file).includes(path)))).toEqual([]);
 });
 
 describe('npx swarmbox', () => {

@@ -1,5 +1,6 @@
 import { relative, sep } from 'node:path';
 import { OutputFolder } from '../../publish/output-folder.ts';
+import { publicAddress } from '../../publish/public-address.ts';
 import { writeSite } from '../../publish/write-site.ts';
 import { fail, readOptions } from '../../cli/options.ts';
 import { readCourse, requireToolkit, siteOf, unlessMistaken } from '../shared/own-course.ts';
@@ -20,13 +21,8 @@ const { positionals, values } = readOptions(usage, {
 if (positionals.length > 1 || values.out === '') fail(usage);
 const [folder = '.'] = positionals;
 
-function addressOf(url: string): URL {
-  if (!/^https?:\/\//.test(url) || !URL.canParse(url)) fail(`--url must start with https:// or http://, not "${url}"`);
-  const { origin, pathname } = new URL(url);
-  return new URL(pathname.replace(/\/*$/, '/'), origin);
-}
-
-const address = values.url === undefined ? undefined : addressOf(values.url);
+const address = publicAddress(values.url ?? '');
+if (values.url !== undefined && !address) fail(`--url must start with https:// or http://, not "${values.url}"`);
 const editions = await readCourse(folder);
 const out = new OutputFolder(values.out);
 const { problem } = out;

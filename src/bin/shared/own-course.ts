@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { CourseError } from '../../course/index.ts';
 import { isSingleLesson } from '../../course/read/single-lesson.ts';
 import { CourseReader, type Editions } from '../../publish/course-reader.ts';
-import { LocalRecorder } from '../../publish/recordings/local.ts';
+import { Recorder } from '../../publish/recordings/recorder.ts';
 import { SiteBuilder } from '../../publish/site-builder.ts';
 import { isToolkitBuilt, loadToolkit, siteFolder, type Toolkit } from '../../publish/toolkit.ts';
 import { writeSite } from '../../publish/write-site.ts';
@@ -52,7 +52,7 @@ export async function readCourse(folder: string, { isForClass = false } = {}): P
 }
 
 export const siteOf = (folder: string, editions: Editions, toolkit: Toolkit, address?: URL): SiteBuilder =>
-  new SiteBuilder({ ...editions, recordings: new LocalRecorder(folder).of(editions.course), address }, toolkit);
+  new SiteBuilder({ ...editions, recordings: new Recorder(folder).of(editions.course), address }, toolkit);
 
 /** Builds a course's site for a server, in a folder that is removed when the program ends. Returns that folder. */
 export async function buildForServing(folder: string, editions: Editions): Promise<string> {

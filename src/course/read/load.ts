@@ -2,8 +2,7 @@ import { statSync } from 'node:fs';
 import { relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { asLesson, type Challenge } from '../../lessons/model/challenge.ts';
-import * as library from '../../lessons/checks/definitions/index.ts';
-import { LessonBuilder, type LessonLogic } from '../../lessons/formats/data.ts';
+import { fullBuilder } from '../../lessons/formats/full-builder.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { startOf } from '../../lessons/model/starts.ts';
 import type { ChallengeSource } from './challenge-folder.ts';
@@ -12,19 +11,17 @@ import { challengeTests } from '../lab/schemas.ts';
 import type { LessonSource } from './lesson-folder.ts';
 import { withTests } from './lesson-tests.ts';
 import { CourseError } from '../mistakes.ts';
+import type { LabModule } from '../published.ts';
 import { TestFile } from './test-file.ts';
 
 /* Turns what a folder contains into a whole lesson or challenge for Node: with its logic and tests. */
 
-/** What it takes to run a lesson. It is plain data, so it can be sent to another thread. */
-export type LessonDefinition = Pick<LessonSource, 'folder' | 'data'>;
-
-async function importLogic(folder: string): Promise<LessonLogic & { default?: Lesson }> {
+async function importLogic(folder: string): Promise<LabModule> {
   const path = logicPath(folder);
   if (path === undefined) return {};
   // The query makes a long-running process import the file again once it has changed.
   const url = `${pathToFileURL(path).href}?saved=${Math.round(statSync(path).mtimeMs)}`;
-  return (await import(/* @vite-ignore */ url)) as LessonLogic;
+  return (await import(/* @vite-ignore */ url)) as LabModule;
 }
 
 /** Reports an export that `lab.ts` lacks as a mistake in that file. */
@@ -38,29 +35,21 @@ function withLogic<T>(folder: string, build: () => T): T {
   }
 }
 
-async function buildLesson({ folder, data }: LessonDefinition): Promise<{ lesson: Lesson; builder: LessonBuilder }> {
+/** @throws CourseError */
+export async function loadLesson({ folder, data, steps }: LessonSource): Promise<Lesson> {
   const logic = await importLogic(folder);
-  const builder = new LessonBuilder(library, logic);
+  const builder = fullBuilder(logic);
   const lesson = withLogic(folder, () => {
     if (data) return builder.lesson(data);
     if (logic.default) return logic.default;
     throw new Error('Add a lab.yaml beside this file, or export the whole lesson as its default.');
   });
-  return { lesson, builder };
-}
-
-/** @throws CourseError */
-export const loadWithoutTests = async (source: LessonDefinition): Promise<Lesson> => (await buildLesson(source)).lesson;
-
-/** @throws CourseError */
-export async function loadLesson({ folder, data, steps }: LessonSource): Promise<Lesson> {
-  const { lesson, builder } = await buildLesson({ folder, data });
   return data ? withTests(lesson, new DiskFolder(folder), steps, builder) : lesson;
 }
 
 /** @throws CourseError */
 export async function loadChallenge({ folder, data, checksById }: ChallengeSource): Promise<Challenge> {
-  const builder = new LessonBuilder(library, await importLogic(folder));
+  const builder = fullBuilder(await importLogic(folder));
   const challenge = withLogic(folder, () => builder.challenge(data));
   const { checks } = asLesson(challenge).steps[0]!;
   const file = TestFile.open(new DiskFolder(folder), startOf(challenge.start), builder);

@@ -18,7 +18,7 @@ export function embeddedLabs(): AstroIntegration {
         let built: Promise<BuiltFiles> | undefined;
         server.middlewares.use(`/${folder}`, (request, response, next) => {
           const name = (request.url ?? '').slice(1).replace(/\?.*/, '');
-          if (!(extname(name) in types) || name.startsWith('texts/')) return next();
+          if (!(extname(name) in types) || /^(lessons|texts)\//.test(name)) return next();
           void (built ??= buildScripts()).then((files) => {
             const file = files.get(name);
             response.writeHead(file ? 200 : 404, { 'content-type': types[extname(name)] }).end(file);

@@ -1,13 +1,14 @@
-import type { ChallengeData, LessonData } from '../../lessons/formats/data.ts';
+import type { PublishedLesson } from '../../lessons/formats/data.ts';
 
-const built = (method: 'lesson' | 'challenge', data: object): string =>
-  `new swarmboxLessons.LessonBuilder(swarmboxChecks).${method}(JSON.parse(${JSON.stringify(JSON.stringify(data))}))`;
+const quote = JSON.stringify;
 
 /**
- * The content of `lessons/ID.js` for a lesson or challenge of another author's course. The lab's script has what it refers
- * to.
+ * The content of `lessons/ID.js`, which hands a lesson's data to the lab's script. It is a script, because sandboxed frames
+ * and pages from files cannot fetch JSON.
  */
-export const lessonScript = (own: { readonly lesson: LessonData } | { readonly challenge: ChallengeData }): string =>
-  'lesson' in own
-    ? `self.swarmboxLesson=${built('lesson', own.lesson)}`
-    : `self.swarmboxChallenge=${built('challenge', own.challenge)}`;
+export function lessonScript(id: string, published: PublishedLesson): string {
+  const built = `swarmboxBuildLesson(${quote(id)},JSON.parse(${quote(quote(published))}))`;
+  return 'challenge' in published
+    ? `self.swarmboxChallenge=${built}.challenge`
+    : `self.swarmboxLesson=${built}.content`;
+}

@@ -1,6 +1,5 @@
-import * as checks from '../../lessons/checks/definitions/index.ts';
+import { buildLesson } from '../../course/bundle/build-lesson.ts';
 import { readExercise, type Exercise } from '../../lessons/formats/exercise/index.ts';
-import * as parts from '../../lessons/index.ts';
 import { asLesson } from '../../lessons/model/challenge.ts';
 import { SharingError } from '../../sharing/index.ts';
 import { unpack } from '../../ui/embedded/fragment.ts';
@@ -12,8 +11,8 @@ import * as shared from './shared.ts';
 
 /* The entry of a running lab's script. */
 
-// A lesson's script reads the exports of `src/lessons` from these variables.
-Object.assign(self, { swarmboxLessons: parts, swarmboxChecks: checks });
+// A lesson's script and the workshop's preview call this with their data.
+Object.assign(self, { swarmboxBuildLesson: buildLesson });
 // The script of incidents reads these.
 Object.assign(self, { swarmboxShared: shared });
 

@@ -1,7 +1,7 @@
 import { isCall, type CheckCall } from './call.ts';
 import type { Predicate } from './predicate.ts';
 
-/** All exports of `definitions/index.ts`, or only those that a lesson needs. */
+/** The exports of `definitions/index.ts`, or the checks that a `lab.ts` has chosen. */
 export type CheckLibrary = Readonly<Record<string, unknown>>;
 
 /** The name under which a library has a kind of check. The kind of a combination, such as `seen`, is that name. */
@@ -10,7 +10,7 @@ export function exportOf(kind: string, library: CheckLibrary): string | undefine
 }
 
 /**
- * Creates the predicate of a call. This file imports no definitions, so a page loads only those that its lesson uses.
+ * Creates the predicate of a call.
  * @throws if the library lacks one of them
  */
 export function makeCheck({ kind, args }: CheckCall, library: CheckLibrary): Predicate {

@@ -53,10 +53,13 @@ export interface ChallengeData extends Omit<Challenge, 'setup' | 'checks' | 'way
   readonly ways: readonly { readonly name: Challenge['title']; readonly actions: readonly ActionData[] }[];
 }
 
-/** A lesson or challenge of another author's course, as its site serves it. One of ours comes with the site's scripts. */
+/**
+ * A lesson or challenge as its site serves it. Ours are `builtIn`, and may have a `lab.ts` among the site's scripts. If
+ * that file defines the whole lesson, there's no data.
+ */
 export type PublishedLesson =
-  | { readonly lesson: LessonData }
-  | { readonly challenge: ChallengeData }
+  | { readonly lesson: LessonData; readonly builtIn?: true }
+  | { readonly challenge: ChallengeData; readonly builtIn?: true }
   | { readonly builtIn: true; readonly number: number };
 
 /** What a `lab.ts` beside a `lab.yaml` exports: the logic that data can't express. */

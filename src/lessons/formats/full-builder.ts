@@ -1,5 +1,5 @@
 import * as library from '../checks/definitions/index.ts';
-import { LessonBuilder } from './data.ts';
+import { LessonBuilder, type LessonLogic } from './data.ts';
 
-/** A builder that knows every check, for lessons that arrive as data. Pages load it only for other people's courses. */
-export const fullBuilder = (): LessonBuilder => new LessonBuilder(library);
+/** A builder that knows every check. */
+export const fullBuilder = (logic?: LessonLogic): LessonBuilder => new LessonBuilder(library, logic);

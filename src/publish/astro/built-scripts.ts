@@ -1,5 +1,4 @@
 import type { Plugin, Rolldown } from 'vite';
-import { modulePattern } from '../../course/bundle/plugin.ts';
 import type { ScriptGraph } from '../toolkit.ts';
 
 const chunksOf = (bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] =>
@@ -8,7 +7,6 @@ const chunksOf = (bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] =>
 /** Notes the scripts that the bundler makes. */
 export class BuiltScripts implements ScriptGraph {
   readonly imports: Record<string, readonly string[]> = {};
-  readonly lessons: Record<string, string> = {};
   lessonBuilder = '';
   worker = '';
 
@@ -18,11 +16,9 @@ export class BuiltScripts implements ScriptGraph {
       name: 'swarmbox:scripts-of-pages',
       applyToEnvironment: ({ name }) => name === 'client',
       generateBundle: (_, bundle) => {
-        for (const { fileName, facadeModuleId, imports } of chunksOf(bundle)) {
+        for (const { fileName, moduleIds, imports } of chunksOf(bundle)) {
           this.imports[fileName] = imports;
-          if (facadeModuleId?.endsWith('/lessons/formats/full-builder.ts')) this.lessonBuilder = fileName;
-          const [, , lesson] = modulePattern.exec(facadeModuleId ?? '') ?? [];
-          if (lesson !== undefined) this.lessons[lesson] = fileName;
+          if (moduleIds.some((id) => id.endsWith('/course/bundle/build-lesson.ts'))) this.lessonBuilder = fileName;
         }
       },
     };

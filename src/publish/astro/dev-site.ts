@@ -1,17 +1,22 @@
 /* Gives the pages of `npm run dev` our own course. Vite runs this module again whenever `content/` changes. */
 import { defineMiddleware } from 'astro:middleware';
+import { lookup } from 'mrmime';
 import { packageVersion } from '../../cli/package-folder.ts';
 import { course } from '../../course/built-in.ts';
 import { downloadsOf } from '../../site/build/downloads.ts';
 import { Site } from '../../ui/render/site.ts';
+import { lessonFiles } from '../lesson-files.ts';
 import { readManual } from '../manual/read-manual.ts';
-import { LocalRecorder } from '../recordings/local.ts';
+import { Recorder } from '../recordings/recorder.ts';
 
-const recordings = new LocalRecorder('content').of(course);
+const recordings = new Recorder('content').of(course);
 const source = { course, translations: new Map(), recordings, version: packageVersion() };
 const site = new Site(source);
+const lessons = lessonFiles(source);
 
 export const onRequest = defineMiddleware(async ({ locals, url }, next) => {
+  const lesson = lessons.get(url.pathname.slice(1));
+  if (lesson) return new Response(lesson, { headers: { 'content-type': `${lookup(url.pathname)}; charset=utf-8` } });
   // Vite doesn't watch `kit/`, so the downloads are made again for each request.
   const download = url.pathname.startsWith('/swarmbox-kit') && downloadsOf(course).get(url.pathname.slice(1));
   if (download) return new Response(Buffer.from(download));

@@ -31,18 +31,16 @@ export async function writeToolkit(scripts: BuiltScripts, embedded: BuiltFiles, 
   writeFiles(siteFolder, [
     ...[...embedded].map(([name, content]) => [`embed/v1/${name}`, content] as const),
     ...(await drawAppIcons()),
+    [linkPicture.path, await drawLinkPicture()],
     ['licenses.txt', licenses],
   ]);
-  const { imports, lessons, lessonBuilder, worker } = scripts;
+  const { imports, lessonBuilder, worker } = scripts;
   const manifest: ToolkitManifest = {
-    assets: filesIn(siteFolder)
-      .map((path) => relative(siteFolder, path).replaceAll(sep, '/'))
-      .filter((file) => !file.startsWith('embed/v1/lessons/')),
-    scripts: { imports, lessons, lessonBuilder, worker },
+    assets: filesIn(siteFolder).map((path) => relative(siteFolder, path).replaceAll(sep, '/')),
+    scripts: { imports, lessonBuilder, worker },
     frames: frameFiles(embedded, siteFolder),
     serviceWorker: await bundleServiceWorker(),
     colours: { background: colour('bg'), accent: colour('accent') },
   };
   writeFileSync(manifestFile, JSON.stringify(manifest));
-  writeFiles(siteFolder, [[linkPicture.path, await drawLinkPicture()]]);
 }

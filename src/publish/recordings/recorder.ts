@@ -1,60 +1,73 @@
-import { Worker } from 'node:worker_threads';
+import { createHash } from 'node:crypto';
+import { join } from 'node:path';
+import { DiskFolder } from '../../course/files/disk-folder.ts';
+import type { Course } from '../../course/index.ts';
+import { proveLesson } from '../../course/prove/prove.ts';
+import { isSingleLesson } from '../../course/read/single-lesson.ts';
+import { folderOf } from '../../lessons/model/folder.ts';
+import { embeddableIn } from '../../lessons/model/embeddable.ts';
+import type { Lesson } from '../../lessons/model/schema.ts';
+import type { Recordings } from '../../lessons/run/outputs.ts';
+import type { LabRecordings } from '../../ui/render/site.ts';
 import type { RecordingCache } from './cache.ts';
-import type { RecordingKind, Recordings } from './record.ts';
-import type { Assignment, Job, Report } from './worker.ts';
+import { clusterOf, record } from './record.ts';
 
-/** A job that the cache could not answer. */
-interface Pending {
-  readonly job: Job;
-  readonly key: string;
-  readonly resolve: (recording: unknown) => void;
-  readonly reject: (error: unknown) => void;
+/** Whether a value is a `Text`. Words have no effect on a lab. */
+const isText = (value: unknown): boolean => typeof value === 'object' && value !== null && 'ko' in value;
+
+/** A short name for what a lesson does in its lab. It stays the same when only words change. */
+export function revisionOf({ published }: Course, id: string): string {
+  const lab = JSON.stringify(published.get(id) ?? id, (_, value: unknown) => (isText(value) ? undefined : value));
+  return createHash('sha256').update(lab).digest('hex').slice(0, 8);
 }
 
-/** Labs allocate many short-lived objects: with more room for them, garbage is collected less often. */
-const resourceLimits = { maxYoungGenerationSizeMb: 192 };
-
-const nameOf = ({ kind, id }: Pick<Job, 'kind' | 'id'>): string => `${id}.${kind}`;
-
-/** Makes the recordings of a build in worker threads, except those that an earlier build has left in the cache. */
+/** Records a lesson when a page needs it, and again only after its lab has changed. */
 export class Recorder {
-  /** The IDs of the lessons that have to run, because they are not in the cache. */
-  readonly uncached: readonly string[];
-  readonly #results = new Map<string, Promise<unknown>>();
+  /** The IDs of the lessons that it has had to play. */
+  readonly played = new Set<string>();
+  readonly #root: string;
+  readonly #cache: RecordingCache | undefined;
+  readonly #latest = new Map<string, { revision: string; recordings: Promise<Recordings> }>();
 
-  /** Starts the jobs in their order, in at most this many threads. */
-  constructor(jobs: readonly Job[], cache: RecordingCache, threads: number) {
-    const pending: Pending[] = [];
-    for (const job of jobs) {
-      const key = cache.keyOf(job);
-      const cached = cache.read(nameOf(job), key);
-      const result = new Promise((resolve, reject) => {
-        if (cached === undefined) pending.push({ job, key, resolve, reject });
-        else resolve(cached);
-      });
-      // The page that asks for a recording reports its error.
-      result.catch(() => undefined);
-      this.#results.set(nameOf(job), result);
-    }
-    this.uncached = [...new Set(pending.map(({ job }) => job.id))];
-
-    const workerData: Assignment = {
-      jobs: pending.map(({ job }) => job),
-      taken: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),
-    };
-    for (let i = 0; i < Math.min(threads, this.uncached.length); i++)
-      new Worker(new URL('worker.ts', import.meta.url), { workerData, resourceLimits })
-        .on('message', (report: Report) => {
-          const { job, key, resolve, reject } = pending[report.index]!;
-          if ('error' in report) return reject(report.error);
-          resolve(report.recording);
-          cache.write(nameOf(job), key, report.recording);
-        })
-        .on('error', (error) => pending.forEach(({ reject }) => reject(error)));
+  /**
+   * @param root the course's folder, for messages
+   * @param cache keeps the recordings for later builds
+   */
+  constructor(root: string, cache?: RecordingCache) {
+    this.#root = root;
+    this.#cache = cache;
   }
 
-  /** Undefined if there is no such job. */
-  get<Kind extends RecordingKind>(kind: Kind, id: string): Promise<Recordings[Kind]> | undefined {
-    return this.#results.get(nameOf({ kind, id })) as Promise<Recordings[Kind]> | undefined;
+  /** The recordings of one version of the course. They fail with a CourseError where a lesson waits in vain. */
+  of(course: Course): LabRecordings {
+    const lessons = new Map([...embeddableIn(course), ...course.guides].map((lesson) => [lesson.id, lesson]));
+    const revisions = new Map([...lessons.keys()].map((id) => [id, revisionOf(course, id)]));
+    const get = (id: string): Promise<Recordings> => {
+      const revision = revisions.get(id)!;
+      if (this.#latest.get(id)?.revision !== revision)
+        this.#latest.set(id, { revision, recordings: this.#record(lessons.get(id)!, revision) });
+      return this.#latest.get(id)!.recordings;
+    };
+    return {
+      outputsOf: async (id) => (await get(id)).outputs,
+      clustersOf: async (id) => (await get(id)).clusters,
+      clusterOf,
+    };
+  }
+
+  async #record(lesson: Lesson, revision: string): Promise<Recordings> {
+    const cached = this.#cache?.read(lesson.id, revision);
+    if (cached) return cached;
+    this.played.add(lesson.id);
+    const recordings = await record(lesson).catch(async (error: unknown) => {
+      // Lines may have moved by the next time, so the message is not kept.
+      this.#latest.delete(lesson.id);
+      // The proof fails for the same reason, and names the file and line.
+      const folder = isSingleLesson(this.#root) ? this.#root : join(this.#root, folderOf(lesson));
+      await proveLesson(lesson, new DiskFolder(folder));
+      throw error;
+    });
+    this.#cache?.write(lesson.id, revision, recordings);
+    return recordings;
   }
 }

@@ -28,12 +28,15 @@ const fetchFirst =
 const imports = /(?<![\w$.])import\((["'`])\.\/([\w.~-]+\.js)\1\)/g;
 
 /**
- * Makes the lazy imports of built scripts succeed once the network is back, after they have failed without it.
+ * Makes the lazy imports of built scripts succeed once the network is back, after they have failed without it. The
+ * bundler has no option or hook for how it writes `import()`, so this edits its output.
  * @param isFetchedFirst selects lazily loaded files that import each other
  */
 export const retryImports = (isFetchedFirst: (chunk: Rolldown.OutputChunk) => boolean = () => false): Plugin => ({
   name: 'swarmbox:retry-imports',
   applyToEnvironment: ({ config }) => config.consumer === 'client',
+  // The code is added after the files have been named, and their names must change with it.
+  augmentChunkHash: () => importAgain + fetchFirst,
   generateBundle: {
     // Vite finds the files to preload by these imports, so it must see them first.
     order: 'post',

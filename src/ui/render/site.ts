@@ -29,6 +29,8 @@ export interface SiteSource {
   readonly recordings: LabRecordings;
   /** The release of Swarmbox that renders the site, for the footer. */
   readonly version?: string;
+  /** A hash of the lessons' data, so that a page never gets an older copy from the browser's cache. */
+  readonly lessonsVersion?: string;
   /** Only our own site has it. */
   readonly manual?: Manual;
   /** Files to download, by their paths from the site's root. Only our own site has any. */
@@ -78,6 +80,12 @@ export class Site {
     return (
       [locale, ...languages].find((each) => languages.includes(each) && localeOf(each) === locale) ?? languages[0]!
     );
+  }
+
+  /** The address of a lesson's data, or without an ID that of their folder. */
+  lessonData(language: string, id?: string): string {
+    const { lessonsVersion } = this.source;
+    return `/lessons/${language}/${id === undefined ? '' : `${id}.json`}${lessonsVersion ? `?v=${lessonsVersion}` : ''}`;
   }
 
   /** One of the outputs that a step shows. */

@@ -63,7 +63,7 @@ export class OfflineServer {
 
 /** One lesson, the menu and the glossary in English, with all scripts but the editors. */
 const small =
-  /^(?:|[^/]+\.\w+|search.*|en|en\/(?:index\.html|(?:service-modes|menu|glossary)(?:\/.*)?)|_astro(?:\/(?!Pretendard|CodeEditor|LightEditor).*)?)$/;
+  /^(?:|[^/]+\.\w+|search.*|lessons(?:\/en(?:\/service-modes\.json)?)?|en|en\/(?:index\.html|(?:service-modes|menu|glossary)(?:\/.*)?)|_astro(?:\/(?!Pretendard|CodeEditor|LightEditor).*)?)$/;
 
 /**
  * Makes a release from a part of the built site, which is quick to download, in a temporary folder. Its pages have its

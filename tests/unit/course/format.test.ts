@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadCourse } from '../../../src/course/index.ts';
 import { jsonSchemas } from '../../../src/course/json-schemas.ts';
-import { lessonModule } from '../../../src/course/bundle/module-code.ts';
 import { allNodes, commandsOfStep } from '../../../src/lessons/model/document.ts';
 import { parseText } from '../../../src/lessons/formats/exercise/markup.ts';
 import { hintAsMessage } from '../../../src/lessons/model/hints.ts';
@@ -124,14 +123,14 @@ test('a lesson that lab.ts defines as a whole still loads, with the tags of its 
   ]);
 });
 
-test("test data reaches Node, but not the browser's module", async () => {
+test('test data reaches Node, but not the published data', async () => {
   const tests = 'create:\n  nearMisses:\n    - actions: [echo wrong]\n      unmet: { service: web, running: 2 }\n';
   const folder = writeCourse({ 'scaling/tests.yaml': tests });
-  const [lesson] = (await loadCourse(folder)).lessons;
-  expect(lesson!.steps[0]!.nearMisses).toEqual([{ actions: ['echo wrong'], unmet: 'service.running(web,=,2)' }]);
-  const code = lessonModule(folder.lesson('scaling'), false);
-  expect(code).toContain('import { serviceRunning } from');
-  expect(code).not.toMatch(/echo wrong|docker service ps web/);
+  const { lessons, published } = await loadCourse(folder);
+  expect(lessons[0]!.steps[0]!.nearMisses).toEqual([{ actions: ['echo wrong'], unmet: 'service.running(web,=,2)' }]);
+  const json = JSON.stringify(published.get('scaling'));
+  expect(json).toContain('service.running');
+  expect(json).not.toContain('echo wrong');
 });
 
 test('a lesson that course.yaml does not list comes last', async () => {

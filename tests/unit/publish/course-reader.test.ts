@@ -6,7 +6,7 @@ import { CourseError } from '../../../src/course/index.ts';
 import { proveLesson } from '../../../src/course/prove/prove.ts';
 import { allNodes } from '../../../src/lessons/model/document.ts';
 import { CourseReader, type Editions } from '../../../src/publish/course-reader.ts';
-import { LocalRecorder, revisionOf } from '../../../src/publish/recordings/local.ts';
+import { Recorder, revisionOf } from '../../../src/publish/recordings/recorder.ts';
 import { Site } from '../../../src/ui/render/site.ts';
 import { writeCourse } from '../course/sample.ts';
 
@@ -23,7 +23,7 @@ const rootOf = (files: Files): string =>
   writeCourse({ 'scaling/en.mdx': text('Scaling'), 'scaling/lab.yaml': lab, ...files }).root;
 const read = (files: Files): Promise<Editions> => new CourseReader(rootOf(files)).read();
 const siteOf = (editions: Editions, address?: URL): Site =>
-  new Site({ ...editions, recordings: new LocalRecorder('.').of(editions.course), address });
+  new Site({ ...editions, recordings: new Recorder('.').of(editions.course), address });
 
 async function mistakesOf(files: Files): Promise<string[]> {
   const root = rootOf(files);
@@ -79,7 +79,7 @@ describe('our lessons in another course', () => {
       ['scaling', 1],
       ['secrets', 2],
     ]);
-    expect(course.published.get('secrets')).toEqual({ builtIn: true, number: 2 });
+    expect(course.published.get('secrets')).toMatchObject({ builtIn: true, lesson: { id: 'secrets', number: 2 } });
     const { recap } = course.documents.get('secrets')!.en;
     expect(recap).not.toEqual([]);
     expect(allNodes(recap).filter((node) => node.type === 'element' && node.tag === 'a')).toEqual([]);
@@ -215,7 +215,7 @@ test('a lab’s revision follows its commands, and not its words', async () => {
 test('an output of a lab whose set-up never ends is a mistake with a file and a line', async () => {
   const root = rootOf({ 'scaling/lab.yaml': `setup: [until: { service: db, running: 1 }]\n${lab}` });
   const { course } = await new CourseReader(root).read();
-  await expect(new LocalRecorder(root).of(course).outputsOf('scaling')).rejects.toThrow(/scaling.lab\.yaml:1: setup/);
+  await expect(new Recorder(root).of(course).outputsOf('scaling')).rejects.toThrow(/scaling.lab\.yaml:1: setup/);
 });
 
 describe('features', () => {

@@ -1,12 +1,23 @@
-import { loadBuiltIn, loadPublished } from '../../../course/published.ts';
+import { challenges, guides, lessons } from '../../../course/loaders.ts';
+import { fromPublished } from '../../../course/published.ts';
 import type { PublishedLesson } from '../../../lessons/formats/data.ts';
+import { asLesson } from '../../../lessons/model/challenge.ts';
 import type { LessonFinder } from '../server/marks/assignments.ts';
 
-/** Finds lessons as the site's pages do: among those that an author's course has published, or else among ours. */
+const findOurs: LessonFinder = async (id) => {
+  const table = [lessons, guides].find((each) => Object.hasOwn(each, id));
+  if (table) return (await table[id]!()).default;
+  return Object.hasOwn(challenges, id) ? asLesson((await challenges[id]!()).default) : undefined;
+};
+
+/** Finds lessons among those that an author's course has published, or else among ours. */
 export const lessonFinder =
   (published?: ReadonlyMap<string, PublishedLesson>): LessonFinder =>
   async (id) => {
-    if (!published) return (await loadBuiltIn(id))?.content;
+    if (!published) return findOurs(id);
     const data = published.get(id);
-    return data && (await loadPublished(id, data))?.content;
+    if (!data?.builtIn) return data && fromPublished(data).content;
+    // One of our lessons may need its lab.ts, but has its number from this course.
+    const { number } = 'lesson' in data ? data.lesson : 'challenge' in data ? data.challenge : data;
+    return { ...(await findOurs(id))!, number };
   };

@@ -1,4 +1,4 @@
-import { LessonBuilder } from '../../../lessons/formats/data.ts';
+import type { buildLesson } from '../../../course/bundle/build-lesson.ts';
 import type { Lesson } from '../../../lessons/model/schema.ts';
 import type { FromPreview, ToPreview } from '../ui/lesson/protocol.ts';
 import type { RunningLab, StartLab } from '../../../ui/embedded/options.ts';
@@ -15,8 +15,8 @@ const tell = (message: FromPreview): void => parent.postMessage(message, locatio
 const showTheme = followTheme('auto');
 
 /** What `lab.js` defines. */
-const globals = self as unknown as { swarmboxLab: StartLab; swarmboxChecks: Readonly<Record<string, unknown>> };
-const lessonOf = ({ data }: ToPreview): Lesson => new LessonBuilder(globals.swarmboxChecks).lesson(data);
+const globals = self as unknown as { swarmboxLab: StartLab; swarmboxBuildLesson: typeof buildLesson };
+const lessonOf = ({ data }: ToPreview): Lesson => globals.swarmboxBuildLesson(data.id, { lesson: data }).content;
 
 async function start(draft: ToPreview): Promise<RunningLab> {
   const worker = newWorker();

@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { course } from '../../../src/course/built-in.ts';
+import { buildLesson } from '../../../src/course/bundle/build-lesson.ts';
+import { courseFromJson, courseToJson } from '../../../src/course/bundle/course-json.ts';
+import type { Course } from '../../../src/course/index.ts';
+import { fromPublished } from '../../../src/course/published.ts';
+import type { LessonData } from '../../../src/lessons/formats/data.ts';
+import { embeddableIn } from '../../../src/lessons/model/embeddable.ts';
+
+const outlineOf = (from: Course) =>
+  [...embeddableIn(from), ...from.guides].map(({ id, number, steps }) => ({
+    id,
+    number,
+    steps: steps.map(({ goal, checks, outputs }) => ({ goal, outputs, checks: checks.map(({ name }) => name) })),
+  }));
+
+it('builds all of our course again from its JSON and its lab.ts files', () => {
+  const packaged = courseFromJson(courseToJson(course), buildLesson);
+  expect(outlineOf(packaged)).toEqual(outlineOf(course));
+  expect(packaged.documents.get('secrets')).toEqual(course.documents.get('secrets'));
+});
+
+it("doesn't give our lab.ts to another author's lesson of the same name", () => {
+  const { lesson } = course.published.get('secrets') as { lesson: LessonData };
+  expect(() => buildLesson('secrets', { lesson })).toThrow('lab.ts must export "answers"');
+});
+
+it('takes a lesson without data from its lab.ts', () => {
+  const lesson = course.lessons[1]!;
+  expect(fromPublished({ builtIn: true, number: 7 }, { default: lesson }).content).toEqual({ ...lesson, number: 7 });
+});
