@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CourseError } from '../../course/index.ts';
+import { warningLine } from '../../course/mistakes.ts';
 import { isSingleLesson } from '../../course/read/single-lesson.ts';
 import { CourseReader, type Editions } from '../../publish/course-reader.ts';
 import { LocalRecorder } from '../../publish/recordings/local.ts';
@@ -45,7 +46,8 @@ export async function unlessMistaken<T>(work: Promise<T>): Promise<T> {
 export async function readCourse(folder: string, { isForClass = false } = {}): Promise<Editions> {
   requireCourse(folder);
   const reader = new CourseReader(folder, { withoutDrafts: true, isForClass });
-  const editions = await unlessMistaken(reader.read());
+  const { warnings, ...editions } = await unlessMistaken(reader.read());
+  for (const warning of warnings) process.stderr.write(`${warningLine(warning)}\n`);
   for (const id of reader.drafts())
     process.stderr.write(`${join(folder, id)}: left out, because course.yaml doesn't list it\n`);
   return editions;

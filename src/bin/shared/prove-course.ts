@@ -39,7 +39,8 @@ function folderTarget(folder: string): ProofTarget | undefined {
 
 /** Proves a course, or one folder in it, and prints a line for each lesson. Returns whether they all passed. */
 export async function proveCourse({ root, only }: ProofTarget): Promise<boolean> {
-  const { course } = (await printMistakes(() => new CourseReader(root, { only }).read())) ?? {};
+  const { course, warnings = [] } = (await printMistakes(() => new CourseReader(root, { only }).read())) ?? {};
+  for (const warning of warnings) process.stdout.write(`${warningLine(warning)}\n`);
   return course !== undefined && proveLessons(course, root, only);
 }
 

@@ -3,7 +3,7 @@ import { hasFile, type Folder } from './folder.ts';
 import type { Mistakes } from '../mistakes.ts';
 
 /** Several times the size of our longest lesson. */
-const maxBytes = 256 * 1024;
+const usualMaxBytes = 256 * 1024;
 
 /** A text file of a course. Byte order marks and Windows line endings make no difference to its text. */
 export class SourceFile {
@@ -13,12 +13,12 @@ export class SourceFile {
   readonly text: string;
   readonly #mistakes: Mistakes;
 
-  constructor(folder: Folder, name: string, mistakes: Mistakes, { isOptional = false } = {}) {
+  constructor(folder: Folder, name: string, mistakes: Mistakes, { isOptional = false, maxBytes = usualMaxBytes } = {}) {
     this.folder = folder;
     this.name = name;
     this.#mistakes = mistakes;
     const isAbsent = isOptional && !hasFile(folder, name);
-    this.text = isAbsent ? '' : (this.#read()?.replace(/\r\n?/g, '\n') ?? '');
+    this.text = isAbsent ? '' : (this.#read(maxBytes)?.replace(/\r\n?/g, '\n') ?? '');
   }
 
   report(line: number, message: string): undefined {
@@ -26,7 +26,7 @@ export class SourceFile {
     return undefined;
   }
 
-  #read(): string | undefined {
+  #read(maxBytes: number): string | undefined {
     const size = this.folder.sizeOf(this.name);
     if (size === undefined) return this.report(1, 'This file is missing.');
     if (size > maxBytes) return this.report(1, `This file is larger than ${maxBytes / 1024} KB. Split it up.`);

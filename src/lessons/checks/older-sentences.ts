@@ -46,37 +46,22 @@ const moved = [
   ],
   ['check.upgrades', 'goals', 'oneAlive=oneOnReadyNode alive=onReadyNodes oneEngine allEngines otherEngines'],
   ['check.upgrades', 'messages', 'notAlive=notOnReadyNodes oldEngine majority stopped=tooFewStopped'],
+  ['condition.bounds', 'terms', '==exactly <=lessThan <==atMost >=moreThan >==atLeast'],
   ['condition.combined', 'goals', 'seen never lasting'],
   ['condition.described', 'goals', 'seen=see never=avoid'],
   ['condition.drivers', 'terms', 'overlay bridge'],
   ['condition.kinds', 'terms', 'secret config volume bind'],
 ] as const;
 
-/** Nothing shows these any more. */
-const unused = {
-  'condition.combined.both': '{parts}',
-  'condition.kinds.tmpfs': 'the tmpfs',
-  'condition.bounds.=': '{value}',
-  'condition.bounds.!=': 'not {value}',
-  'condition.bounds.<': 'less than {value}',
-  'condition.bounds.<=': 'at most {value}',
-  'condition.bounds.>': 'more than {value}',
-  'condition.bounds.>=': 'at least {value}',
-};
-
 /** The former place of each sentence that has moved, such as `['check', 'repairs', 'tooFew']`. */
 export function movedSentences(): { path: string[]; sentence: Text }[] {
-  const current = moved.flatMap(([table, group, keys]) => {
+  return moved.flatMap(([table, group, keys]) => {
     const sentences = allSentences(group);
     return keys.split(/\s+/).map((key) => {
-      const [old, current = old] = key.split('=') as [string, string?];
+      const [old, current = old] = key.split(/=(?=\w)/) as [string, string?];
       return { path: [...table.split('.'), old], sentence: sentences[current]! };
     });
   });
-  return [
-    ...current,
-    ...Object.entries(unused).map(([path, en]) => ({ path: path.split('.'), sentence: { ko: en, en } })),
-  ];
 }
 
 /** The placeholders that were single letters, with the names that each has now. */

@@ -1,16 +1,16 @@
 import { createHash } from 'node:crypto';
 import type { Folder } from '../../course/files/folder.ts';
-import { openYaml } from '../../course/lab/lab-file.ts';
-import type { Mistakes } from '../../course/mistakes.ts';
-import type { YamlFile } from '../../course/files/yaml-file.ts';
+import { SourceFile } from '../../course/files/source-file.ts';
+import { YamlFile } from '../../course/files/yaml-file.ts';
+import { Mistakes, type Mistake } from '../../course/mistakes.ts';
 import { isPlain } from '../../lab/script/guards.ts';
 import { localeOf } from '../../i18n/text.ts';
-import { movedSentences, upgradeTranslation } from '../../lessons/checks/older-sentences.ts';
-import { nearest } from '../../text/nearest.ts';
 import type { OwnInterface } from '../../ui/render/edition.ts';
-import type { Translation, WordTree } from '../../ui/words/current-translation.ts';
-import { placeholderProblem } from './placeholders.ts';
-import { englishChecks, englishStrings } from '../../site/render/interface-strings.ts';
+import type { Translation } from '../../ui/words/current-translation.ts';
+import { translationOf } from './merge.ts';
+
+/** The English strings take about 160 KB, and a letter of Thai or Hindi takes three bytes. */
+const maxBytes = 1024 * 1024;
 
 export const interfaceFile = (language: string): string => `interface.${language}.yaml`;
 
@@ -21,12 +21,13 @@ export function languageProblem(language: string, languages: readonly string[]):
   return `No lesson has a ${language}.mdx or ${language}.md. The course's languages are: ${languages.join(', ')}.`;
 }
 
-/** Reads the `interface.LANGUAGE.yaml` files in a course's folder. */
+/** Reads the `interface.LANGUAGE.yaml` files in a course's folder, with a warning for each string that can't be used. */
 export function readInterfaces(
   folder: Folder,
   languages: readonly string[],
   mistakes: Mistakes,
-): Map<string, OwnInterface> {
+): { interfaces: Map<string, OwnInterface>; warnings: Mistake[] } {
+  const warnings = new Mistakes();
   const interfaces = new Map<string, OwnInterface>();
   for (const name of folder.entries()) {
     const [, language] = /^interface\.([\w-]+)\.ya?ml(?:\.txt)?$/i.exec(name) ?? [];
@@ -34,71 +35,19 @@ export function readInterfaces(
     const meant = interfaceFile(language);
     const problem = name === meant ? languageProblem(language, languages) : `Rename this file to ${meant}.`;
     if (problem !== undefined) mistakes.add({ file: folder.pathOf(name), line: 1, message: problem });
-    else interfaces.set(language, withScript(readTranslation(openYaml(folder, name, mistakes)), language));
+    else interfaces.set(language, withScript(readTranslation(folder, language, mistakes, warnings), language));
   }
-  return interfaces;
+  return { interfaces, warnings: warnings.all };
 }
 
-/** The checks' strings, also under the keys that they had in version 0.1.0. */
-function acceptedChecks(): WordTree {
-  const tree = structuredClone(englishChecks) as Record<string, unknown>;
-  for (const { path, sentence } of movedSentences()) {
-    const table = path.slice(0, -1).reduce((parent, key) => (parent[key] ??= {}) as typeof tree, tree);
-    table[path.at(-1)!] = sentence.en;
-  }
-  return tree as WordTree;
-}
-
-function readTranslation(yaml: YamlFile): Translation {
-  const checks = acceptedChecks();
-  const { condition, check, ...all } = merge(yaml, [], yaml.value, { ...englishStrings, ...checks }) as Record<
-    string,
-    WordTree
-  >;
-  const sections = Object.entries(all).filter(
-    ([name, section]) => JSON.stringify(section) !== JSON.stringify(englishStrings[name]),
-  );
-  return {
-    sections: Object.fromEntries(sections),
-    checks: Object.fromEntries(pairsOf(checks, { condition: condition!, check: check! })),
-  };
-}
-
-/** Strings that the interface once had. Authors' files may still translate them. */
-const retired: ReadonlySet<string> = new Set([
-  'mapLayer',
-  'common.forward.command',
-  ...'layers noSwarmDo tools toolsOf newVersion oldVersion pastTask replicated global job overlay'
-    .split(' ')
-    .map((key) => `common.${key}`),
-]);
-
-/** The author's strings, and the English ones for those that are left out, empty or wrong. */
-function merge(yaml: YamlFile, path: readonly string[], own: unknown, english: WordTree[string]): WordTree[string] {
-  if (own === undefined || own === null || own === '') return english;
-  const name = path.length > 0 ? `"${path.at(-1)}"` : 'This file';
-  if (typeof english === 'string') {
-    if (typeof own !== 'string') return yaml.report(path, `${name} must be text. Put it in quotes.`) ?? english;
-    const current = Object.hasOwn(englishChecks, path[0]!) ? upgradeTranslation(own, english) : own;
-    const problem = placeholderProblem(current, english);
-    return problem === undefined ? current : (yaml.report(path, problem) ?? english);
-  }
-  if (!isPlain(own)) return yaml.report(path, `${name} must be a mapping, with a "key: text" on each line.`) ?? english;
-  for (const key of Object.keys(own).filter((each) => !Object.hasOwn(english, each))) {
-    if (retired.has([...path, key].join('.'))) continue;
-    const meant = nearest(key, Object.keys(english));
-    const help = meant === undefined ? 'Check its indentation, or remove it.' : `Did you mean "${meant}"?`;
-    yaml.report([...path, key], `The interface has no string "${[...path, key].join('.')}". ${help}`);
-  }
-  return Object.fromEntries(
-    Object.entries(english).map(([key, each]) => [key, merge(yaml, [...path, key], own[key], each)]),
-  );
-}
-
-/** Each English string that has a translation, with that translation. */
-function pairsOf(english: WordTree[string], own: WordTree[string]): [string, string][] {
-  if (typeof english === 'string') return own === english ? [] : [[english, own as string]];
-  return Object.entries(english).flatMap(([key, each]) => pairsOf(each, (own as WordTree)[key]!));
+function readTranslation(folder: Folder, language: string, mistakes: Mistakes, warnings: Mistakes): Translation {
+  const name = interfaceFile(language);
+  const yaml = new YamlFile(new SourceFile(folder, name, mistakes, { maxBytes }));
+  const own = yaml.value ?? {};
+  if (!isPlain(own)) yaml.report([], 'This file must be a mapping, with a "key: text" on each line.');
+  return translationOf(isPlain(own) ? own : {}, {
+    warn: (path, message) => warnings.add({ file: folder.pathOf(name), line: yaml.lineOf(path), message }),
+  });
 }
 
 function withScript(translation: Translation, language: string): OwnInterface {

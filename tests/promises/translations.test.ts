@@ -1,0 +1,90 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { readExercise } from '../../src/lessons/formats/exercise/index.ts';
+import { englishChecks, englishSections } from '../../src/site/render/interface-strings.ts';
+import type { WordTree } from '../../src/ui/words/current-translation.ts';
+import { mistakeLine, type MistakeWords } from '../../src/validation/mistake.ts';
+import { readInterface } from '../support/interface.ts';
+
+/* The stored files are exactly what `swarmbox translate` wrote in each release. Add one with every release. */
+
+/** The keys whose translations have no effect any more. Each one that is added here costs translators some work. */
+const outdated: Readonly<Record<string, readonly string[]>> = {
+  '0.1.0': [
+    'common.layers',
+    'common.noSwarmDo',
+    'common.tools',
+    'common.toolsOf',
+    'common.newVersion',
+    'common.oldVersion',
+    'common.pastTask',
+    'common.replicated',
+    'common.global',
+    'common.job',
+    'common.overlay',
+    'common.forward.command',
+    'condition.kinds.tmpfs',
+    'condition.bounds.!=',
+    'condition.combined.both',
+    'mapLayer',
+    'playground.hostsTitle',
+    'mark.dueAfterEnd',
+    'mark.emptyCells',
+    'roster.faults.ambiguous',
+  ],
+  '1.0.0': [],
+};
+
+const released = (version: string): string => readFileSync(`tests/promises/stored/interface-${version}.yaml`, 'utf8');
+const translated = (file: string): string => file.replace(/^( +.+?: ")(?!")/gm, '$1de ');
+
+const stringsOf = (tree: WordTree, prefix = ''): [key: string, text: string][] =>
+  Object.entries(tree).flatMap(([key, each]) =>
+    typeof each === 'string' ? [[prefix + key, each]] : stringsOf(each, `${prefix}${key}.`),
+  );
+
+test.each(Object.entries(outdated))(
+  'a whole translation from %s works, apart from outdated strings',
+  (version, keys) => {
+    const file = translated(released(version));
+    const { translation, mistakes, warnings } = readInterface(file);
+    expect(mistakes).toEqual([]);
+    expect(warnings.map((warning) => /"(.+?)"/.exec(warning)![1])).toEqual(keys);
+    const lines = file.split('\n');
+    for (const [i, key] of keys.entries()) expect(lines[parseInt(warnings[i]!) - 1]).toContain(key.split('.').at(-1));
+
+    const own = new Map(stringsOf(parse(file) as WordTree).filter(([key]) => !keys.includes(key)));
+    const shown = stringsOf({ ...englishSections, ...translation!.sections });
+    expect(shown).toEqual(stringsOf(englishSections).map(([key, english]) => [key, own.get(key) ?? english]));
+    const lostChecks = stringsOf(englishChecks).filter(
+      ([key, english]) => own.has(key) && !translation!.checks[english],
+    );
+    expect(lostChecks).toEqual([]);
+  },
+);
+
+const sectionsOf010 = parse(released('0.1.0')) as WordTree;
+const fileOf = (sections: object): string =>
+  stringify(sections, { lineWidth: 0, defaultStringType: 'QUOTE_DOUBLE', defaultKeyType: 'PLAIN' });
+
+test("the keys, placeholders and plurals of version 0.1.0's checks lead to today's sentences", () => {
+  const { condition, check } = sectionsOf010;
+  const file = fileOf({ condition, check });
+  expect(readInterface(file).translation?.checks).toEqual({});
+  const { checks } = readInterface(translated(file)).translation!;
+  expect(Object.values(checks)).toEqual(Object.keys(checks).map((english) => `de ${english}`));
+  expect(readInterface('condition: { bounds: { ">=": "mindestens {value}" } }').translation?.checks).toEqual({
+    'at least {value}': 'mindestens {value}',
+  });
+});
+
+test("the mistakes of exercises keep version 0.1.0's keys, and show their translations", () => {
+  const { translation } = readInterface(translated(fileOf({ mistake: sectionsOf010['mistake'] })));
+  const words = translation!.sections['mistake'] as MistakeWords;
+  const exercise = readExercise('{ "hosts": 99, "run": {} }');
+  expect('mistakes' in exercise && exercise.mistakes.map((each) => mistakeLine(each, words))).toEqual([
+    'hosts: de de must be a whole number from 1 to 9, not 99',
+    'run: de de must be a list, [ … ], not de an object',
+  ]);
+});
