@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { DiskFolder } from '../course/files/disk-folder.ts';
 import { contentFolder, CourseError, CourseFolder, loadCourse, type Course } from '../course/index.ts';
-import { Mistakes } from '../course/mistakes.ts';
+import { Mistakes, type Mistake } from '../course/mistakes.ts';
 import type { CourseOptions } from '../course/read/outline.ts';
 import { isRelevant } from '../course/read/relevant-mistakes.ts';
 import { languages as interfaceLanguages } from '../i18n/text.ts';
@@ -36,8 +36,11 @@ export class CourseReader {
     return this.#main.outline().drafts;
   }
 
-  /** @throws CourseError with the mistakes of all languages */
-  async read(): Promise<Editions> {
+  /**
+   * The warnings are about the interface's translations. Those about lessons are in the course.
+   * @throws CourseError with the mistakes of all languages
+   */
+  async read(): Promise<Editions & { readonly warnings: readonly Mistake[] }> {
     const { languages, included, lessons, guides, challenges } = this.#main.outline();
     // Links to lessons that are left out for their own mistakes aren't dead.
     const listed = [...lessons, ...guides.map((id) => `guide/${id}`), ...challenges.map((id) => `challenges/${id}`)];
@@ -59,9 +62,9 @@ export class CourseReader {
     const translations = new Map<string, Course>();
     for (const language of languages.filter((each) => !interfaceLanguages.some((known) => known === each)))
       translations.set(language, (await load(this.#folderFor(language)))!);
-    const interfaces = readInterfaces(new DiskFolder(this.root), languages, mistakes);
+    const { interfaces, warnings } = readInterfaces(new DiskFolder(this.root), languages, mistakes);
     mistakes.throwIfAny();
-    return { course: course!, translations, interfaces };
+    return { course: course!, translations, interfaces, warnings };
   }
 
   #folderFor(edition: string): CourseFolder {

@@ -84,14 +84,14 @@ export class Preview {
   }
 
   async #read(): Promise<SiteBuilder> {
-    const editions = await this.#reader.read();
+    const { warnings, ...editions } = await this.#reader.read();
     const { course } = editions;
     const source = {
       ...editions,
       recordings: this.#recorder.of(course),
       revisionOf: (id: string) => revisionOf(course, id),
     };
-    this.#report([...course.warnings.values()].flat().map(warningLine).join('\n') || undefined);
+    this.#report([warnings, ...course.warnings.values()].flat().map(warningLine).join('\n') || undefined);
     return new SiteBuilder(source, this.#toolkit);
   }
 }
