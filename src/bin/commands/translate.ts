@@ -23,7 +23,7 @@ if (problem !== undefined) fail(problem);
 const file = join(folder, interfaceFile(lang));
 if (existsSync(file)) fail(`${file} already exists. To get a fresh copy, move it out of the course first.`);
 try {
-  writeFileSync(file, interfaceTemplate());
+  writeFileSync(file, interfaceTemplate(lang));
 } catch (error) {
   fail(`Can't write ${file}: ${(error as Error).message}`);
 }

@@ -4,12 +4,14 @@ import { englishChecks, englishStrings } from '../../site/render/interface-strin
 import { nearest } from '../../text/nearest.ts';
 import type { Translation, WordTree } from '../../ui/words/current-translation.ts';
 import { placeholderProblem } from './placeholders.ts';
+import { pluralProblem, withPluralRules } from './plurals.ts';
 
 /* Merges an author's strings with ours. Their file may be from any release, so a string that doesn't fit is no error. */
 
 type Words = WordTree[string];
 
 interface Options {
+  readonly language: string;
   readonly warn: (path: readonly string[], message: string) => void;
 }
 
@@ -46,8 +48,8 @@ function merge(path: readonly string[], own: unknown, english: Words, options: O
   if (typeof english === 'string') {
     if (typeof own !== 'string') return keepEnglish(`It must be a single text, in quotes. The English is: ${english}`);
     const current = Object.hasOwn(englishChecks, path[0]!) ? upgradeTranslation(own, english) : own;
-    const problem = placeholderProblem(current, english);
-    return problem === undefined ? current : keepEnglish(problem);
+    const problem = pluralProblem(current, options.language) ?? placeholderProblem(current, english, options.language);
+    return problem === undefined ? withPluralRules(current, options.language) : keepEnglish(problem);
   }
   if (!isPlain(own)) return keepEnglish(`It must be a mapping, with keys such as "${Object.keys(english)[0]}".`);
   const untranslated = Object.keys(english).filter((key) => !Object.hasOwn(own, key));

@@ -46,6 +46,7 @@ function readTranslation(folder: Folder, language: string, mistakes: Mistakes, w
   const own = yaml.value ?? {};
   if (!isPlain(own)) yaml.report([], 'This file must be a mapping, with a "key: text" on each line.');
   return translationOf(isPlain(own) ? own : {}, {
+    language,
     warn: (path, message) => warnings.add({ file: folder.pathOf(name), line: yaml.lineOf(path), message }),
   });
 }

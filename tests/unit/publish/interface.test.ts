@@ -59,11 +59,15 @@ test('a goal is translated inside one that is not', () => {
 });
 
 test('the file to start from has no mistakes, and changes nothing', () => {
-  expect(read(interfaceTemplate())).toEqual({ mistakes: [], warnings: [], translation: { sections: {}, checks: {} } });
+  expect(read(interfaceTemplate('de'))).toEqual({
+    mistakes: [],
+    warnings: [],
+    translation: { sections: {}, checks: {} },
+  });
 });
 
 test('a whole translation fits, even if each letter takes three bytes', () => {
-  expect(read(`# ${'ก'.repeat(interfaceTemplate().length)}`).mistakes).toEqual([]);
+  expect(read(`# ${'ก'.repeat(interfaceTemplate('de').length)}`).mistakes).toEqual([]);
 });
 
 test('a file that Windows has saved works', () => {
@@ -118,7 +122,7 @@ test('each section has the name by which the build looks it up', async () => {
 });
 
 test('every text in the files of the checks can be translated', () => {
-  const template = parse(interfaceTemplate()) as { condition: object; check: { messages: object; terms: object } };
+  const template = parse(interfaceTemplate('de')) as { condition: object; check: { messages: object; terms: object } };
   const offered = [template.condition, template.check.messages, template.check.terms].flatMap(Object.values);
   const sources = globSync('src/lessons/checks/**/*.ts').map((file) => readFileSync(file, 'utf8'));
   const english = [...sources.join('').matchAll(/\btext\(\s*'[^']*\p{Script=Hangul}[^']*',\s*(['"])(.*?)\1/gu)].map(
