@@ -1,3 +1,4 @@
+import { isComposing } from '../controls/composing.ts';
 import { fill } from '../words/index.ts';
 import { goToStep } from '../lesson/steps/go-to-step.ts';
 import { createSearch, type SearchResult, type SearchEntry } from './search.ts';
@@ -9,8 +10,6 @@ interface Search {
   readonly find: (query: string) => SearchResult[];
   readonly root: URL;
 }
-
-let loaded: Promise<Search> | undefined;
 
 async function load({ dataset }: HTMLElement): Promise<Search> {
   const index = new URL(dataset['index']!, document.baseURI);
@@ -26,11 +25,15 @@ export function startSearch(): void {
   const status = dialog.querySelector('p')!;
   const list = dialog.querySelector('ol')!;
   const { found, nothing, failed } = dialog.dataset;
+  /** These are typed as sounds first, which match nothing until the learner has picked their characters. */
+  const isTypedAsSounds = /^(?:ja|zh)\b/.test(document.documentElement.lang);
+  let loaded: Promise<Search> | undefined;
 
-  const show = async (): Promise<void> => {
+  const show = async (isUnfinished = false): Promise<void> => {
     try {
       const { find, root } = await (loaded ??= load(dialog));
       const places = find(field.value);
+      if (isUnfinished && places.length === 0) return;
       list.replaceChildren(...places.map((entry) => draw(entry, root)));
       if (field.value.trim() === '') status.textContent = '';
       else status.textContent = places.length > 0 ? fill(found!, { n: places.length }) : nothing!;
@@ -46,7 +49,7 @@ export function startSearch(): void {
     goToStep(link.hash.slice(1));
   });
   dialog.addEventListener('keydown', (event) => {
-    if (event.isComposing) return;
+    if (isComposing(event)) return;
     const links = [...list.querySelectorAll('a')];
     const at = links.indexOf(document.activeElement as HTMLAnchorElement);
     const next = { ArrowDown: links[at + 1], ArrowUp: at > 0 ? links[at - 1] : field }[event.key];
@@ -60,7 +63,8 @@ export function startSearch(): void {
     event.preventDefault();
     list.querySelector('a')?.click();
   });
-  field.addEventListener('input', () => void show());
+  field.addEventListener('input', (event) => void show(isTypedAsSounds && event.isComposing));
+  field.addEventListener('compositionend', () => void show());
   dialog.addEventListener('shown', () => {
     field.select();
     void show();
@@ -79,6 +83,7 @@ function draw({ entry, excerpt }: SearchResult, root: URL): HTMLLIElement {
     mark.textContent = part;
     text.append(i % 2 === 0 ? part : mark);
   }
+  title.dir = text.dir = 'auto';
   link.append(title, text);
   const item = document.createElement('li');
   item.append(link);

@@ -1,4 +1,7 @@
-import { nearest, patternOf, wordsOf } from './query.ts';
+import { excerptOf } from './excerpt.ts';
+import { fold } from './fold.ts';
+import { gapBetween, nearest, patternOf, wordsOf } from './query.ts';
+import { isUnspaced, wordsInPhrase } from './unspaced.ts';
 
 /* Finds pages and steps for a query. There are so few that each query reads all of them. */
 
@@ -39,43 +42,60 @@ const aside = 0.6;
 const [enough, unknown] = [0.5, 1.5];
 /** The most entries that are shown, and the lowest score of an entry, as a share of the best one's. */
 const [shown, worthShowing] = [8, 0.2];
-const excerptLength = 150;
 
-interface QueryWord {
-  readonly pattern: string;
+/** The searched fields of an entry, folded. */
+type Fields = Readonly<Record<keyof typeof weights, string>>;
+
+interface Matches {
+  readonly pattern: RegExp;
   /** Rare words have a higher weight. */
   readonly weight: number;
   readonly scores: readonly number[];
 }
 
+interface QueryWord extends Matches {
+  readonly typed: string;
+}
+
 /** @param entries those of the lessons in the order of the course */
 export function createSearch(entries: readonly SearchEntry[]): (query: string) => SearchResult[] {
-  const known = new Set(entries.flatMap(({ title, text, words = '' }) => wordsOf(`${title} ${words} ${text}`)));
-  const sought = new Map<string, QueryWord>();
+  const folded = entries.map(({ title, text, words = '' }) => ({
+    title: fold(title),
+    text: fold(text),
+    words: fold(words),
+  }));
+  const known = wordsOf(folded.map(({ title, text, words }) => `${title} ${words} ${text}`).join(' '));
+  const sought = new Map<string, QueryWord[]>();
 
-  const look = (pattern: string): QueryWord => {
-    const found = new RegExp(pattern, 'gi');
-    const scores = entries.map((entry) => scoreOf(entry, found));
+  const look = (source: string): Matches => {
+    const pattern = new RegExp(source, 'g');
+    const scores = folded.map((fields) => scoreOf(fields, pattern));
     const times = scores.filter((score) => score > 0).length;
     return { pattern, weight: times > 0 ? Math.log(1 + entries.length / times) : unknown, scores };
   };
-  const isFound = ({ scores }: QueryWord): boolean => scores.some((score) => score > 0);
+  const isFound = ({ scores }: Matches): boolean => scores.some((score) => score > 0);
   const find = (word: string): QueryWord => {
     let found = look(patternOf(word));
     if (!isFound(found)) found = look(patternOf(word, true));
     const meant = isFound(found) ? undefined : nearest(word, known);
     if (meant !== undefined) found = look(patternOf(meant));
-    return found;
+    return { ...found, typed: word };
+  };
+  /** A phrase without spaces is only divided if no text has all of it, because dictionaries lack many technical terms. */
+  const findParts = (phrase: string): QueryWord[] => {
+    const whole = find(phrase);
+    return isUnspaced(phrase) && !isFound(whole) ? wordsInPhrase(phrase).map(find) : [whole];
   };
 
   return (query) => {
-    const words = wordsOf(query).map((word) => {
-      const found = sought.get(word) ?? find(word);
+    const words = wordsOf(query).flatMap((word) => {
+      const found = sought.get(word) ?? findParts(word);
       sought.set(word, found);
       return found;
     });
     const pairs = words.slice(1).map((word, i) => {
-      const { scores, weight } = look(`${words[i]!.pattern}[^a-z0-9가-힣]{1,4}${word.pattern}`);
+      const { pattern, typed } = words[i]!;
+      const { scores, weight } = look(pattern.source + gapBetween(typed, word.typed) + word.pattern.source);
       const begins = scores.findIndex((score) => score > 0);
       return { weight, scores: scores.map((score, at) => (at === begins ? score + first : score)) };
     });
@@ -94,11 +114,17 @@ export function createSearch(entries: readonly SearchEntry[]): (query: string) =
       .slice(0, shown);
     return found
       .filter(({ score }) => score >= worthShowing * found[0]!.score)
-      .map(({ entry, here }) => ({ entry, excerpt: excerptOf(entry.text, here) }));
+      .map(({ entry, here }) => ({
+        entry,
+        excerpt: excerptOf(
+          bestLine(entry.text, here),
+          here.map(({ pattern }) => pattern),
+        ),
+      }));
   };
 }
 
-function scoreOf({ title, text, words = '' }: SearchEntry, pattern: RegExp): number {
+function scoreOf({ title, text, words }: Fields, pattern: RegExp): number {
   const times = text.match(pattern)?.length ?? 0;
   return (
     weights.words * Number(words.search(pattern) >= 0) +
@@ -107,15 +133,10 @@ function scoreOf({ title, text, words = '' }: SearchEntry, pattern: RegExp): num
   );
 }
 
-/** The line of a text that matches the query best, shortened to a few words around the match. */
-function excerptOf(text: string, sought: readonly QueryWord[]): string[] {
-  const worth = (line: string): number =>
-    sought.reduce((sum, { pattern, weight }) => sum + (new RegExp(pattern, 'i').test(line) ? weight : 0), 0);
-  const line = text.split('\n').reduce((best, each) => (worth(each) > worth(best) ? each : best));
-  const pattern = new RegExp(`(${sought.map((each) => each.pattern).join('|')})`, 'gi');
-  const start = Math.max(0, line.lastIndexOf(' ', Math.max(0, line.search(pattern) - excerptLength / 3)));
-  const rest = line.slice(start).trim();
-  const end = rest.length > excerptLength ? rest.lastIndexOf(' ', excerptLength) : rest.length;
-  const cut = `${start > 0 ? '… ' : ''}${rest.slice(0, end)}${end < rest.length ? ' …' : ''}`;
-  return cut.split(pattern);
+/** The line of a text that matches the query best. */
+function bestLine(text: string, sought: readonly QueryWord[]): string {
+  const worths = fold(text)
+    .split('\n')
+    .map((line) => sought.reduce((sum, { pattern, weight }) => sum + (line.search(pattern) >= 0 ? weight : 0), 0));
+  return text.split('\n')[worths.indexOf(Math.max(...worths))]!;
 }
