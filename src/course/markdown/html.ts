@@ -1,6 +1,5 @@
 import type { Nodes, Parents, Root, RootContent } from 'mdast';
 import { textOf } from '../../blocks/markdown/find-blocks.ts';
-import { fencedLines } from '../../blocks/markdown/fences.ts';
 import { components, foldingTags, htmlTags } from '../text/components.ts';
 
 /* Plain Markdown leaves each HTML tag as a node of its own. This nests them as MDX would, and forgives what MDX refuses. */
@@ -94,16 +93,6 @@ function splitParagraph(children: readonly RootContent[]): RootContent[] {
 
 const isEmpty = (node: Nodes): boolean =>
   node.type === 'paragraph' && node.children.every((child) => child.type === 'text' && textOf(child).trim() === '');
-
-/** Markdown doesn't end emphasis between punctuation and a letter, which is where a Korean particle puts it: `**(x)**에서`. */
-export function withKoreanEmphasis(lines: readonly string[]): string[] {
-  const isCode = fencedLines(lines);
-  const asTags = (line: string): string =>
-    line.replace(/`[^`]*`|\*\*([^*]+)\*\*([가-힣]?)/g, (all, words?: string, particle?: string) =>
-      particle && /[^\p{L}\p{N}\s]$/u.test(words!) ? `<strong>${words}</strong>${particle}` : all,
-    );
-  return lines.map((line, i) => (isCode[i] ? line : asTags(line)));
-}
 
 /** Replaces the HTML in a tree. A tag that nothing closes is a placeholder such as `<SERVICE>`, and stays text. */
 export function readHtml(root: Root): void {

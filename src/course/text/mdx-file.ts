@@ -1,20 +1,22 @@
 import type { Nodes, Parents, Root, RootContent } from 'mdast';
+import remarkCjkFriendly from 'remark-cjk-friendly/parseOnly';
 import remarkFrontmatter from 'remark-frontmatter';
 import remarkGfm from 'remark-gfm';
 import remarkMdx from 'remark-mdx';
 import remarkParse from 'remark-parse';
-import { unified } from 'unified';
+import { unified, type PluggableList } from 'unified';
 import { quoteCallouts } from '../../blocks/markdown/callouts.ts';
 import { fencedLines } from '../../blocks/markdown/fences.ts';
 import { findBlocks, type MarkdownBlock } from '../../blocks/markdown/find-blocks.ts';
 import { parseMarkdown } from '../../blocks/markdown/parse.ts';
 import type { DocumentNode } from '../../lessons/model/document.ts';
 import { suggest } from '../../text/nearest.ts';
-import { readHtml, withKoreanEmphasis } from '../markdown/html.ts';
+import { readHtml } from '../markdown/html.ts';
 import type { Mistake } from '../mistakes.ts';
 import type { SourceFile } from '../files/source-file.ts';
 import { YamlFile } from '../files/yaml-file.ts';
 import { components, foldingTags, type Attributes } from './components.ts';
+import { joinLines } from './line-breaks.ts';
 
 /** A tag such as `<Step>`. */
 export type Component = Extract<Nodes, { type: 'mdxJsxFlowElement' | 'mdxJsxTextElement' }>;
@@ -27,9 +29,13 @@ export const isComponent = (node: Nodes): node is Component =>
 const isInline = ({ name }: Component): boolean =>
   name === 'Term' || !(/^[A-Z]/.test(name ?? '') || foldingTags.includes(name ?? ''));
 
-// Korean writes ranges with a single tilde.
-const gfm = { singleTilde: false };
-const parser = unified().use(remarkParse).use(remarkFrontmatter).use(remarkGfm, gfm).use(remarkMdx);
+const syntax: PluggableList = [
+  // Korean writes ranges with a single tilde.
+  [remarkGfm, { singleTilde: false }],
+  // Standard Markdown doesn't end emphasis between punctuation and a letter: `**注意：**本番`, `**(x)**에서`.
+  remarkCjkFriendly,
+];
+const parser = unified().use(remarkParse).use(remarkFrontmatter).use(syntax).use(remarkMdx);
 
 const noCode = "Lessons can't contain imports or expressions. To show a brace, write \\{ or put it in backticks.";
 
@@ -131,7 +137,7 @@ export class MdxFile {
 
   #parseMarkdown(lines: readonly string[]): { root: Root; blocks?: readonly MarkdownBlock[] } {
     try {
-      const root = parseMarkdown(withKoreanEmphasis(lines), [[remarkGfm, gfm]]);
+      const root = parseMarkdown(lines, syntax);
       const { blocks } = findBlocks(root, lines);
       readHtml(root);
       return { root, blocks };
@@ -157,7 +163,7 @@ export class MdxFile {
     }
   }
 
-  /** Removes comments and definitions, rejects code, and lifts tags out of the paragraphs that hold them. */
+  /** Removes comments and definitions, rejects code, joins lines, and lifts tags out of the paragraphs that hold them. */
   #simplify(parent: Parents): void {
     parent.children = parent.children.flatMap((node): RootContent[] => {
       if ('children' in node) this.#simplify(node);
@@ -174,6 +180,7 @@ export class MdxFile {
           return value === undefined ? [] : [{ type: 'text', value }];
         }
         case 'paragraph':
+          joinLines(node);
           return splitAtTags(node.children);
         default:
           return [node];

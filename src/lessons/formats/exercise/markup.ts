@@ -1,5 +1,6 @@
 import type { DocumentNode, ElementNode } from '../../model/document.ts';
 import { lineNumbers } from '../../model/line-numbers.ts';
+import { joinCjkLines } from '../../../text/cjk-lines.ts';
 
 /*
  * The subset of Markdown for the texts of JSON exercises. It is parsed in the reader's browser, where a complete parser
@@ -108,5 +109,5 @@ function list(lines: string[], depth: number): DocumentNode {
 function paragraph(lines: string[], depth: number): DocumentNode {
   const text = takeUntil(lines, (line) => isBlank(line) || startsBlock(line)).join('\n');
   const [, line] = (depth === 0 && /^\s*`([^`]+)`\s*$/.exec(text)) || [];
-  return line === undefined ? element('p', parseInline(text)) : { type: 'command', line };
+  return line === undefined ? element('p', parseInline(joinCjkLines(text))) : { type: 'command', line };
 }
