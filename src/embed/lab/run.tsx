@@ -21,6 +21,7 @@ import type { LabOptions, RunningLab } from '../../ui/embedded/options.ts';
 import { tellPage, whenPrompted } from './page-events.ts';
 import { answerPage } from '../../ui/embedded/page-requests.ts';
 import { drawMarkup } from './TextNodes.tsx';
+import { localeOf } from '../../i18n/text.ts';
 
 interface Prepared extends Omit<LabOptions, 'exercise'> {
   exercise: Exercise;
@@ -43,8 +44,11 @@ export function run(options: Prepared): RunningLab {
   const first = isDraft ? exercise.lesson.steps[0]!.id : runner.shownStep;
   const root = document.createElement('div');
   root.className = 'frame';
+  /** A lesson in another language, such as Japanese, has the English interface. Its fonts depend on this. */
+  const { lang } = document.documentElement;
   const draw = (locale: Locale): void => {
-    page.locale = document.documentElement.lang = locale;
+    page.locale = locale;
+    document.documentElement.lang = localeOf(lang) === locale ? lang : locale;
     const scope = { lesson: exercise.lesson, text, locale, lessonPage };
     render(
       <LabContext.Provider value={page}>
