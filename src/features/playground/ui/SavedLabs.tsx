@@ -10,6 +10,7 @@ import { playgroundWords } from '../words/index.ts';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { addressOf } from './address.ts';
 import { displayName } from './lab-title.ts';
+import { isComposing } from '../../../ui/controls/composing.ts';
 
 interface Props {
   labs: NamedLabs;
@@ -87,7 +88,7 @@ export function SavedLabs({ labs, current, courseLab }: Props): JSX.Element | nu
             defaultValue={shown}
             maxLength={maxNameLength}
             aria-label={fill(w.newName, { name: shown })}
-            onKeyDown={({ key }) => key === 'Escape' && close()}
+            onKeyDown={(event) => event.key === 'Escape' && !isComposing(event) && close()}
           />
           <button class="btn s">{w.rename}</button>
         </form>

@@ -7,6 +7,7 @@ import { courseName, exportCourse, openFiles, type FoundLesson } from './archive
 import { DraftError, lessonId, serialize, type Draft } from './draft.ts';
 import { exampleIn } from './example.ts';
 import type { LessonSession } from './session.ts';
+import { isComposing } from '../../../../ui/controls/composing.ts';
 
 interface Props {
   readonly session: LessonSession;
@@ -114,7 +115,7 @@ export function Toolbar({ session, locale, w }: Props): JSX.Element {
             autocapitalize="off"
             spellcheck={false}
             onBlur={({ currentTarget }) => currentTarget.value !== draft.id && rename(currentTarget)}
-            onKeyDown={({ key, currentTarget }) => key === 'Enter' && rename(currentTarget)}
+            onKeyDown={(event) => event.key === 'Enter' && !isComposing(event) && rename(event.currentTarget)}
           />
         </label>
       </div>
