@@ -58,7 +58,8 @@ function wordsFor({ code, values = {} }: Phrase, words: MistakeWords): string {
 const textOf = <T extends string | number>(value: T | Phrase, words: MistakeWords): T | string =>
   typeof value === 'object' ? wordsFor(value, words) : value;
 
-export const withPeriod = (sentence: string): string => (/[.?!]$/.test(sentence) ? sentence : `${sentence}.`);
+export const withPeriod = (sentence: string): string =>
+  /\p{Sentence_Terminal}$/u.test(sentence) ? sentence : `${sentence}.`;
 
 /** What is wrong, without the place. */
 export function explain(flaw: Flaw, words = english): string {

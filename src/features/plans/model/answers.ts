@@ -16,7 +16,7 @@ export function answered({ question, answer, options, reason }: Question, locale
   const asks = question[locale];
   if (typeof answer !== 'string') return { asks, answer: reason[locale] };
   const text = options[answer]![locale];
-  return { asks, answer: `${text}${/[.?]$/.test(text) ? '' : '.'} ${reason[locale]}` };
+  return { asks, answer: `${text}${/\p{Sentence_Terminal}$/u.test(text) ? '' : '.'} ${reason[locale]}` };
 }
 
 /** The question that looks back at a whole lesson; undefined where it has none. */

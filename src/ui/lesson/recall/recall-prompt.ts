@@ -64,5 +64,5 @@ export function recallPrompt(line: string, { usage, means, asks }: Usage, locale
     nouns.includes(undefined) ? value : fill(w.valueAs, { value, noun: nouns[i]! }, locale),
   );
   const list = [items.slice(0, -1).join(', '), items.at(-1)].filter(Boolean).join(w.beforeLast);
-  return fill(w.withValues, { does: means[locale].replace(/\.$/, ''), values: list }, locale);
+  return fill(w.withValues, { does: means[locale].replace(/[.。।]$/, ''), values: list }, locale);
 }
