@@ -13,9 +13,9 @@ export function cleanName(name: string, longest = 24): string {
     .replaceAll(/(?<!\p{Extended_Pictographic}\ufe0f?)\u200d|[^\P{C}\u200d]|\ufe0e/gu, '')
     .replaceAll(blanks, '')
     .replaceAll(/(\p{M}{2})\p{M}+/gu, '$1');
-  return [...new Intl.Segmenter().segment(visible.trim())]
-    .slice(0, longest)
-    .map(({ segment }) => segment)
-    .join('')
-    .trim();
+  // Firefox before 125 has no segmenter.
+  const characters = Intl.Segmenter
+    ? Array.from(new Intl.Segmenter().segment(visible.trim()), ({ segment }) => segment)
+    : (visible.trim().match(/.\p{M}*/gu) ?? []);
+  return characters.slice(0, longest).join('').trim();
 }
