@@ -71,8 +71,12 @@ try {
 }
 
 const typed = /^[\w./-]+$/.test(folder) ? folder : JSON.stringify(folder);
+const hasInterface = lang.split('-')[0] === localeOf(lang);
+const translating = `Buttons and labels stay English until you translate them:
+  npx --no -- swarmbox translate ${typed} --lang ${lang}
+`;
 process.stdout.write(`Created "${placeholders['title']}" in ${folder}. Next:
   npx --no -- swarmbox dev ${typed} --open     preview it as you write
   npx --no -- swarmbox prove ${typed}          check that every step can be solved
   npx --no -- swarmbox build ${typed}          build the site
-${source ? '' : `To publish it on GitHub Pages, first copy Swarmbox's package to ${join(folder, tarball)}.\n`}`);
+${hasInterface ? '' : translating}${source ? '' : `To publish it on GitHub Pages, first copy Swarmbox's package to ${join(folder, tarball)}.\n`}`);
