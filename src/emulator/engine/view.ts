@@ -56,8 +56,10 @@ export function viewOf(daemon: Daemon): EngineView {
     return facts;
   };
   const network = (of: NodeNetwork): NetworkFacts => {
+    const known = networks.get(of);
+    if (known) return known;
     const { id, name, driver, scope } = of;
-    const facts = networks.get(of) ?? { id, name, driver, scope };
+    const facts = { id, name, driver, scope };
     networks.set(of, facts);
     return facts;
   };

@@ -19,11 +19,9 @@ export function faultsOf({ fabric, machines, registry, hostAdded }: Cluster): ()
       registry: { reachable, slowness },
     };
   });
-  return () =>
-    view.of([
-      fabric.faults,
-      registry.reachable,
-      registry.slowness,
-      ...hosts.flatMap(({ diskFull, clockSkew }) => [diskFull, clockSkew]),
-    ]);
+  return () => {
+    const parts: unknown[] = [fabric.faults, registry.reachable, registry.slowness];
+    for (const { diskFull, clockSkew } of hosts) parts.push(diskFull, clockSkew);
+    return view.of(parts);
+  };
 }

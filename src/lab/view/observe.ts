@@ -42,8 +42,8 @@ export class Observer {
   readonly #hostsByName = new Cached((hosts: readonly HostView[]) =>
     Object.fromEntries(hosts.map((host) => [host.name, host])),
   );
-  readonly #containers = new Cached((views: readonly ContainerView[]) =>
-    Object.fromEntries(views.map((view) => [view.id, view])),
+  readonly #containers = new Cached((byHost: readonly (readonly ContainerView[])[]) =>
+    Object.fromEntries(byHost.flat().map((view) => [view.id, view])),
   );
   readonly #containersOf: (() => readonly ContainerView[])[];
   readonly #faults: () => View['faults'];
@@ -88,7 +88,7 @@ export class Observer {
   observe(): View {
     const hosts = this.hostViews();
     const swarm = this.swarm(hosts);
-    return this.around(hosts, swarm, this.#containers.of(this.#containersOf.flatMap((containers) => containers())));
+    return this.around(hosts, swarm, this.#containers.of(this.#containersOf.map((containers) => containers())));
   }
 
   hostViews(): readonly HostView[] {
@@ -163,13 +163,15 @@ export class Observer {
 
   /** The swarms of managers that do not belong to the main one. */
   #others(machines: readonly Machine[], main: SwarmView | undefined): readonly SwarmView[] {
-    const found = machines.flatMap(({ host, engine }) => {
+    const found: SwarmView[] = [];
+    for (const { host, engine } of machines) {
       const { isManager, control, nodeId } = engine.member;
-      if (!main || !host.powered || !engine.running || !isManager || !control || main.nodes[nodeId]) return [];
+      if (!main || !host.powered || !engine.running || !isManager || !control || main.nodes[nodeId]) continue;
       let read = this.#otherSwarmOf.get(host.name);
       if (!read) this.#otherSwarmOf.set(host.name, (read = readSwarm()));
-      return read(control, nodeId) ?? [];
-    });
+      const swarm = read(control, nodeId);
+      if (swarm) found.push(swarm);
+    }
     return this.#otherSwarms.of(found);
   }
 }
@@ -244,11 +246,15 @@ function containersOf({ host, engine }: Machine): () => readonly ContainerView[]
 function readSwarm(): (control: Control, self: string) => SwarmView | undefined {
   const kinds = ['cluster', 'node', 'service', 'task', 'network', 'secret', 'config'] as const;
   const lists = kinds.map(() => new Cached((objects: readonly Kinds[keyof Kinds][]) => objects, alike));
+  const taskView = present.cachedTaskView();
   const view = new Cached(([clusters, nodes, services, tasks, networks, secrets, configs]: readonly unknown[]) =>
-    present.swarm({
-      cluster: (clusters as SwarmObjects['cluster'][])[0],
-      ...{ nodes, services, tasks, networks, secrets, configs },
-    } as SwarmObjects),
+    present.swarm(
+      {
+        cluster: (clusters as SwarmObjects['cluster'][])[0],
+        ...{ nodes, services, tasks, networks, secrets, configs },
+      } as SwarmObjects,
+      taskView,
+    ),
   );
   let stored: readonly unknown[] = [];
   let [watched, unwatch, stale] = [undefined as Control | undefined, (): void => undefined, true];

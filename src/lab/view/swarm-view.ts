@@ -39,8 +39,23 @@ interface Store {
   configs: readonly Config[];
 }
 
+/** Returns a `taskView` that only compares a task's spec with its service's again after one of its objects has changed. */
+export function cachedTaskView(): typeof taskView {
+  const known = new WeakMap<Task, { service: Service | undefined; node: Node | undefined; view: TaskView }>();
+  return (task, service, node) => {
+    const last = known.get(task);
+    if (last && last.service === service && last.node === node) return last.view;
+    const view = taskView(task, service, node);
+    known.set(task, { service, node, view });
+    return view;
+  };
+}
+
 /** The view of a swarm, from its leader's store. */
-export function swarm({ cluster, nodes, services, tasks, networks, secrets, configs }: Store): SwarmView {
+export function swarm(
+  { cluster, nodes, services, tasks, networks, secrets, configs }: Store,
+  viewOfTask = taskView,
+): SwarmView {
   const byService = new Map<string, Task[]>();
   for (const task of tasks) {
     const others = byService.get(task.serviceId);
@@ -57,7 +72,7 @@ export function swarm({ cluster, nodes, services, tasks, networks, secrets, conf
     // Tasks without a service are network attachments of plain containers.
     tasks: keyed(
       tasks.filter(({ serviceId }) => serviceId !== ''),
-      (task) => taskView(task, serviceOf.get(task.serviceId), nodeOf.get(task.nodeId)),
+      (task) => viewOfTask(task, serviceOf.get(task.serviceId), nodeOf.get(task.nodeId)),
     ),
     networks: networksView(networks),
     secrets: secretsView(secrets),
@@ -84,7 +99,9 @@ export const taskView = (task: Task, service: Service | undefined, node: Node | 
   service !== undefined && !isOutdated(service, task, node) ? currentTask(task) : outdatedTask(task);
 
 function keyed<O extends StoreObject, V>(objects: readonly O[], view: (object: O) => V): Record<string, V> {
-  return Object.fromEntries(objects.map((object) => [object.id, view(object)]));
+  const views: Record<string, V> = {};
+  for (const object of objects) views[object.id] = view(object);
+  return views;
 }
 
 const nodeView = cached<Node, NodeView>(({ id, meta, spec, description, machine, status, role, managerStatus }) => ({
