@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { testFilesWith } from './scripts/test/files.ts';
 import { lessonIds } from './scripts/test/subjects.ts';
 
 /** The emulator runs faster when Node imports it than after Vite's transform, which only coverage needs. */
@@ -8,6 +9,11 @@ const nativeImports = process.argv.includes('--coverage')
 
 /** Tests of what happens before the emulator's lazily loaded parts are there. They need a process of their own. */
 const unloaded = 'tests/unit/lab/downloads.test.ts';
+
+/** `npm test` doesn't load the files that have none of its tests. */
+const ofOtherTiers = process.argv.includes('--tagsFilter=!slow && !full')
+  ? testFilesWith(/^\/\/ @module-tag (slow|full)$/m)
+  : [];
 
 export default defineConfig({
   test: {
@@ -29,7 +35,7 @@ export default defineConfig({
         test: {
           name: 'main',
           include: ['tests/**/*.test.ts'],
-          exclude: ['tests/{e2e,package}/**', unloaded],
+          exclude: ['tests/{e2e,package}/**', unloaded, ...ofOtherTiers],
           // Loading the emulator and the course takes longer than most test files, so each worker does it only once.
           isolate: false,
           setupFiles: ['tests/support/preload.ts', 'tests/support/restore-mocks.ts'],

@@ -7,10 +7,10 @@ import { enableCompileCache } from 'node:module';
 import { parseArgs } from 'node:util';
 import { nearest } from '../../src/text/nearest.ts';
 import { runStages } from './run.ts';
-import { build, tiers, type Stage, type Tier } from './stages.ts';
+import { build, tiers, types, type Stage, type Tier } from './stages.ts';
 import { folderNames, lessonIds, stagesOf } from './subjects.ts';
 
-const allStages = [build, ...Object.values(tiers).flat()];
+const allStages = [build, types, ...Object.values(tiers).flat()];
 
 function stagesNamed(name: string): readonly Stage[] {
   if (Object.hasOwn(tiers, name)) return tiers[name as Tier];

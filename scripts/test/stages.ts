@@ -1,3 +1,5 @@
+import { testFilesWith } from './files.ts';
+
 /** `quick` is `npm test`, `slow` is what `.ci/run` adds, and `full` is what `npm run test:full` adds to both. */
 export type Tier = 'quick' | 'slow' | 'full';
 
@@ -11,8 +13,11 @@ export interface Stage {
   readonly runsAlone?: true;
 }
 
-/** It does nothing if the built site is newer than its sources. */
+/** It does nothing if the built site is up to date. */
 export const build: Stage = { name: 'build', command: 'node scripts/build/site.mjs' };
+
+/** It's in no tier, because the stage `lint` has to compute the types anyway, and reports their errors too. */
+export const types: Stage = { name: 'types', command: 'npm run -s check:ts', needsBuild: true };
 
 export const vitest = 'vitest run --project=!package';
 
@@ -31,9 +36,12 @@ export const tiers: Readonly<Record<Tier, readonly Stage[]>> = {
   quick: [
     { name: 'unit', command: `${vitest} --tagsFilter="!slow && !full"` },
     { name: 'format', command: 'oxfmt --check' },
-    { name: 'types', command: 'npm run -s check:ts', needsBuild: true },
-    { name: 'lint', command: 'oxlint --deny-warnings', needsBuild: true },
-    { name: 'smoke', command: 'playwright test --grep @smoke', needsBuild: true },
+    { name: 'lint', command: 'oxlint --deny-warnings --type-check', needsBuild: true },
+    {
+      name: 'smoke',
+      command: `playwright test --grep @smoke ${testFilesWith(/@smoke/, 'tests/e2e').join(' ')}`,
+      needsBuild: true,
+    },
     { name: 'recordings', command: 'node tests/conformance/run.ts' },
     { name: 'client-29-changes', command: `${differential} --client 29 --recorded --changed` },
   ],

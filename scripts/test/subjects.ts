@@ -1,13 +1,11 @@
-import { globSync } from 'node:fs';
 import { basename, dirname } from 'node:path/posix';
+import { glob } from './files.ts';
 import { vitest, type Stage } from './stages.ts';
 
 /*
  * A subject is something to run all tests of. A lesson's tests are tagged with its ID. A feature's or a layer's are in
  * folders with its name, anywhere below tests/.
  */
-
-const glob = (pattern: string): string[] => globSync(pattern).map((path) => path.replaceAll('\\', '/'));
 
 /** The IDs of all lessons, guides and challenges. */
 export const lessonIds = (): string[] => glob('content/**/lab.yaml').map((file) => basename(dirname(file)));

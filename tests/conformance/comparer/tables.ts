@@ -15,7 +15,7 @@ export function readTable(text: string): Table | undefined {
   const lines = text.split('\n');
   if (lines.at(-1) === '') lines.pop();
   const [first = ''] = lines;
-  if (!/^[A-Z][A-Z ]*( {3,}[A-Z][A-Z ]*)+$/.test(first)) return undefined;
+  if (!/^[A-Z][A-Z ]*$/.test(first) || !/ {3}[A-Z]/.test(first)) return undefined;
   const starts = [...first.matchAll(/(?:^| {3,})(?=[A-Z])/g)].map((match) => match.index + match[0].length);
   const cells = lines.map((line) => starts.map((start, i) => [...line].slice(start, starts[i + 1]).join('')));
   const table = cells.map((row) => row.map((cell) => cell.trimEnd()));

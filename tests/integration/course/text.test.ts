@@ -12,7 +12,7 @@ import {
   type Text,
 } from '../../../src/lessons/index.ts';
 import { allSentences } from '../../../src/lessons/checks/catalog.ts';
-import { describeLessons } from './lessons.ts';
+import { describeLessons, lessons } from './lessons.ts';
 import { explainsOf, hintSummaryOf, paragraphs, sentences, summaryOf, withoutCode } from './lesson-text.ts';
 import { banned, unmarkedNames, wrongParticles } from './style.ts';
 
@@ -183,32 +183,40 @@ describeLessons(({ lesson, texts: documents }) => {
     expect(lesson.steps.filter((step) => step.own).map(({ id }) => id)).toEqual(['on-your-own']);
     expect(lesson.steps.at(-1)?.id).toBe('on-your-own');
   });
+});
 
-  it('has the right particles in every message with every name', () => {
-    const fields = [
-      ...'service host network proxy monitor event role reachable answering others'.split(' '),
-      ...'volume secret config stack container source archive command exit'.split(' '),
-      'what',
-      'have',
-      'want',
-      'n',
-      'path',
-      'state',
-      'target',
-      'name',
-      'wrong',
-      'typed',
-      'meant',
-      'port',
-      'holder',
-      'image',
-      'tag',
-    ];
-    for (const name of namesOf(lesson))
-      for (const message of [...Object.values(allSentences('messages')), ...tipMessages]) {
-        const { ko, en } = say(message, Object.fromEntries(fields.map((field) => [field, name])));
-        expect(ko + en).not.toMatch(/[{}|]|undefined|\([이을은]\)|[이을은]\([가를는]\)/);
-        expect(wrongParticles(ko), ko).toEqual([]);
-      }
-  });
+describe('every message has the right particles', () => {
+  const fields = [
+    ...'service host network proxy monitor event role reachable answering others'.split(' '),
+    ...'volume secret config stack container source archive command exit'.split(' '),
+    'what',
+    'have',
+    'want',
+    'n',
+    'path',
+    'state',
+    'target',
+    'name',
+    'wrong',
+    'typed',
+    'meant',
+    'port',
+    'holder',
+    'image',
+    'tag',
+  ];
+  const messages = [...Object.values(allSentences('messages')), ...tipMessages];
+  const users = lessons.flatMap(({ lesson }) => namesOf(lesson).map((name) => ({ name, id: lesson.id })));
+
+  it("finds the names of the lessons' services", () => expect(users).toContainEqual({ name: 'mysql', id: 'secrets' }));
+
+  for (const name of new Set(users.map((each) => each.name)))
+    it(`after ${name}`, { tags: users.filter((each) => each.name === name).map(({ id }) => id) }, () => {
+      const values = Object.fromEntries(fields.map((field) => [field, name]));
+      const filled = messages.map((message) => say(message, values));
+      expect(filled.filter(({ ko, en }) => /[{}|]|undefined|\([이을은]\)|[이을은]\([가를는]\)/.test(ko + en))).toEqual(
+        [],
+      );
+      expect(filled.filter(({ ko }) => wrongParticles(ko).length > 0)).toEqual([]);
+    });
 });
