@@ -6,6 +6,7 @@ import { fill } from '../../ui/words/index.ts';
 import type { LessonText } from '../../ui/embedded/lesson-text.ts';
 import type { EmbeddedIncident, RunningLab, StartLab, ViewName } from '../../ui/embedded/options.ts';
 import { textLimit } from '../../ui/embedded/messages.ts';
+import { isPackaged } from '../../ui/embedded/packaged.ts';
 import { connect } from './connect.ts';
 import type * as ExerciseScript from './exercise.ts';
 import type showIncident from '../../features/on-call/embed/incident-poster.ts';
@@ -125,11 +126,11 @@ class Frame {
     find('#cost')!.textContent = fill(w.cost, { n: (isApart() ? whole : own) + (isIncident ? files.incidentSize : 0) });
     find('#run')!.addEventListener('click', ({ detail }) => void this.#run(detail > 0));
     const full = find('#full') as HTMLAnchorElement;
-    // Before the lab starts, the link leads to the lesson's page. An exercise has no such page, nor has a lesson in a course
-    // package: there the frame itself opens in a window.
+    // Before the lab starts, the link leads to the lesson's page. An exercise has no such page, so its frame itself
+    // opens in a window.
     const fragment = isIncident ? `incident=${encodeURIComponent(this.#query.get('incident')!)}` : (this.#step ?? '');
     if (lessonPage && this.#script === undefined) full.href = `${lessonPage}#${fragment}`;
-    else if (parent !== self && (lesson !== undefined || inAddress)) full.href = location.href;
+    else if (parent !== self && !isPackaged() && (lesson !== undefined || inAddress)) full.href = location.href;
     else full.hidden = true;
     if (inAddress)
       swarmboxExercise!

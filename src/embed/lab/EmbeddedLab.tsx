@@ -7,6 +7,7 @@ import { commonWords } from '../../ui/words/sections.ts';
 import { FrameLayout } from '../../ui/embedded/FrameLayout.tsx';
 import { shareLab } from '../../ui/embedded/full-size.ts';
 import type { EmbeddedChallenge, ViewName } from '../../ui/embedded/options.ts';
+import { isPackaged } from '../../ui/embedded/packaged.ts';
 import { Steps } from './Steps.tsx';
 import type { TextScope } from './TextNodes.tsx';
 
@@ -37,7 +38,7 @@ export function EmbeddedLab(props: Props): JSX.Element {
   const isFree = steps.length === 1 && steps[0]!.checks.length === 0 && exercise.texts.size === 0 && !hasLessonText;
   const timeBar = controls && (
     <TimeBar t={t} onReset={() => page.lesson?.restartStep(first)}>
-      {!isDraft && <ShareButton t={t} onClick={() => void shareLab(page, source)} />}
+      {!isDraft && !isPackaged() && <ShareButton t={t} onClick={() => void shareLab(page, source)} />}
     </TimeBar>
   );
   return (

@@ -9,13 +9,15 @@ import { LeaveHint, Terminals } from '../lab/terminal/Terminals.tsx';
 import { Tip } from '../lab/terminal/notices/Tip.tsx';
 import { StepNotice } from '../lesson/steps/StepNotice.tsx';
 import type { Locale } from '../words/index.ts';
-import { commonWords, embedWords } from '../words/sections.ts';
+import { commonWords, embedWords, scormWords } from '../words/sections.ts';
+import { EnlargeButton } from './EnlargeButton.tsx';
 import { Header } from './Header.tsx';
 import { HostCards } from './HostCards.tsx';
 import { FileEditor } from './FileEditor.tsx';
 import { FramedDiagram } from './FramedDiagram.tsx';
 import { openFullSize } from './full-size.ts';
 import type { ViewName } from './options.ts';
+import { isPackaged } from './packaged.ts';
 import { WhySlot } from './why-slot.ts';
 
 /** Whether a media query matches. It is updated when the frame's size changes. */
@@ -68,14 +70,21 @@ export function FrameLayout(props: Props): JSX.Element {
   const classes = [`view-${shown}`, roomy && 'roomy', map && 'with-map', hasLongText && 'with-text', isFree && 'free'];
   return (
     <>
-      <Header title={title} w={w} isFullSize={isDraft || parent === self} onFullSize={onFullSize}>
+      <Header title={title} w={w} hidesLink={isDraft || isPackaged() || parent === self} onFullSize={onFullSize}>
         {shown === 'split' && !roomy && !cover && (
           <button type="button" class="btn quiet s" aria-pressed={isMapOpen} onClick={() => setMapOpen(!isMapOpen)}>
             <Icon name="map" size={14} />
             {t.map}
           </button>
         )}
+        {isPackaged() && <EnlargeButton w={w} />}
       </Header>
+      {/* The browser's own menus can still open the frame, or a link within it, in a new tab. */}
+      {isPackaged() && parent === self && (
+        <p class="notice">
+          <mark>{scormWords[locale].unrecorded}</mark>
+        </p>
+      )}
       <section class={['lab', ...classes].filter(Boolean).join(' ')} aria-label={t.lab}>
         <div class={isFree ? 'vh' : 'side'}>{children}</div>
         {cover ? (

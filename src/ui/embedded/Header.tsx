@@ -6,12 +6,12 @@ import type { EmbedWords } from '../words/sections.ts';
 export function Header(props: {
   title: string;
   w: EmbedWords;
-  /** Whether the lab already has a window of its own. */
-  isFullSize?: boolean;
+  /** For a lab that can't move to a window of its own, or already has one. */
+  hidesLink?: boolean;
   onFullSize?: (event: MouseEvent) => void;
   children?: ComponentChildren;
 }): JSX.Element {
-  const { title, w, isFullSize, onFullSize, children } = props;
+  const { title, w, hidesLink, onFullSize, children } = props;
   return (
     <div class="frame-top">
       <Logo />
@@ -24,7 +24,7 @@ export function Header(props: {
         id="full"
         href="./"
         target="_blank"
-        hidden={isFullSize}
+        hidden={hidesLink}
         onClick={onFullSize}
         title={w.fullSize}
       >

@@ -3,6 +3,8 @@ export const embed = {
   start: 'Start the lab',
   loading: 'Loading',
   fullSize: 'Open full size',
+  fullScreen: 'Full screen',
+  exitFullScreen: 'Exit full screen',
   hosts: '{n} {n|host|hosts}',
   steps: '{n} {n|step|steps}',
   minutes: 'about {n} min',

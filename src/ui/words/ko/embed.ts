@@ -4,6 +4,8 @@ export const embed: typeof en.embed = {
   start: '실습 시작',
   loading: '불러오는 중',
   fullSize: '크게 열기',
+  fullScreen: '전체 화면',
+  exitFullScreen: '전체 화면 종료',
   hosts: '호스트 {n}대',
   steps: '{n}단계',
   minutes: '약 {n}분',
