@@ -1,6 +1,9 @@
+import type { KeyValueStore } from '../../client/storage/backend.ts';
 import { likelyBeginning } from '../../lessons/model/revisions.ts';
-import { readProgress, resultOf, stepToOpen, writeProgress, type SavedProgress } from './progress.ts';
-import type { Session } from './session.ts';
+import type { Scorm } from './api.ts';
+import { Backup } from './backup.ts';
+import { mergeProgress, readProgress, resultOf, stepToOpen, writeProgress, type SavedProgress } from './progress.ts';
+import { Session } from './session.ts';
 
 /** What the LMS's record of a lesson depends on. */
 export interface ActivitySteps {
@@ -13,59 +16,87 @@ export interface ActivitySteps {
   readonly replacements?: Readonly<Record<string, string>>;
 }
 
+/** Where the latest progress is: in the LMS, only in the browser's storage, or only in this page. */
+export type SaveState = 'saved' | 'kept' | 'unsaved';
+
+interface Surroundings {
+  readonly api: Scorm;
+  readonly store: KeyValueStore;
+  /** The path of the activity's page. */
+  readonly path: string;
+  /** Called after each attempt to save. */
+  readonly onState: (state: SaveState) => void;
+}
+
 const [status, score] = ['cmi.core.lesson_status', 'cmi.core.score.raw'];
 
 /** One lesson of a package: resumes it from the LMS's record, and keeps that record up to date. */
 export class Activity {
   /** Undefined for a lesson that has not begun. */
   readonly stepToOpen: string | undefined;
-  readonly #session: Session;
+  readonly session: Session;
+  readonly #backup: Backup;
   readonly #unchecked: readonly string[];
   readonly #revisions: readonly (readonly string[])[];
   #progress: SavedProgress;
 
-  constructor(session: Session, { steps, unchecked, revisions = [], replacements = {} }: ActivitySteps) {
-    this.#session = session;
+  constructor(
+    { steps, unchecked, revisions = [], replacements = {} }: ActivitySteps,
+    { api, store, path, onState }: Surroundings,
+  ) {
+    const session = new Session(api, (isSaved) => onState(this.#backUp(isSaved, api)));
+    this.session = session;
     this.#unchecked = unchecked;
     this.#revisions = [...revisions, steps];
-    const saved = readProgress(session.read('cmi.suspend_data'), [...new Set([...steps, ...revisions.flat()])]);
+    const allSteps = [...new Set([...steps, ...revisions.flat()])];
+    const isNew = /^(not attempted|browsed|)$/.test(session.read(status));
+    this.#backup = new Backup(store, { learner: session.read('cmi.core.student_id'), path });
+    const recovered = this.#backup.recover(allSteps, isNew);
+    const saved = recovered.reduce(mergeProgress, readProgress(session.read('cmi.suspend_data'), allSteps));
     const began = likelyBeginning(this.#revisions, saved.solved) ?? this.#revisions.length;
     this.#progress = revisions.length > 0 ? { began, ...saved } : saved;
-    const place = session.read('cmi.core.lesson_location').trim();
+    const place = session.read('cmi.core.lesson_location').trim() || (saved.solved.at(-1) ?? '');
     this.stepToOpen = stepToOpen(replacements[place] ?? place, this.#progress, steps);
-    const isNew = /^(not attempted|browsed|)$/.test(session.read(status));
     session.record({
       // Without it, learning systems begin anew at the next visit. Set it at once: a page may be closed at any time.
       'cmi.core.exit': 'suspend',
       ...(isNew && { [status]: 'incomplete', 'cmi.core.score.min': '0', 'cmi.core.score.max': '100' }),
       // The last visit may have ended before its result was saved.
-      ...this.#improvements(),
+      ...(recovered.length > 0 && { 'cmi.suspend_data': writeProgress(this.#progress) }),
+      ...this.#results({ repeats: recovered.length > 0 }),
     });
   }
 
   opened(step: string): void {
-    this.#session.record({ 'cmi.core.lesson_location': step });
+    this.session.record({ 'cmi.core.lesson_location': step });
     if (this.#unchecked.includes(step)) this.solved(step, false);
   }
 
   /** @param wasShown whether the learner has opened the solution. The better of several attempts counts */
   solved(step: string, wasShown: boolean): void {
-    const { solved, shown } = this.#progress;
-    const isFirst = !solved.includes(step);
-    this.#progress = {
-      ...this.#progress,
-      solved: isFirst ? [...solved, step] : solved,
-      shown: wasShown && isFirst ? [...shown, step] : shown.filter((each) => wasShown || each !== step),
-    };
-    this.#session.record({ 'cmi.suspend_data': writeProgress(this.#progress), ...this.#improvements() });
+    this.#progress = mergeProgress(this.#progress, { solved: [step], shown: wasShown ? [step] : [] });
+    // First, because a server that doesn't answer can block the page until the learner closes it.
+    this.#backup.keep(this.#progress, true);
+    this.session.record({ 'cmi.suspend_data': writeProgress(this.#progress), ...this.#results({ repeats: false }) });
   }
 
-  /** The score and the status, where the progress gives better ones than the LMS has. */
-  #improvements(): Record<string, string> {
+  #backUp(isSaved: boolean, { confirmsCommits }: Scorm): SaveState {
+    if (!isSaved) return this.#backup.keep(this.#progress, true) ? 'kept' : 'unsaved';
+    this.#backup.clear();
+    if (!confirmsCommits) this.#backup.keep(this.#progress, false);
+    return 'saved';
+  }
+
+  /**
+   * The score and the status, where the progress gives better ones than the LMS has.
+   *
+   * @param repeats includes equal ones too. Until the LMS's page is reloaded, it shows values that its server never got.
+   */
+  #results({ repeats }: { repeats: boolean }): Record<string, string> {
     const result = resultOf(this.#progress, this.#revisions);
-    return {
-      ...(result.score > Number(this.#session.read(score)) && { [score]: String(result.score) }),
-      ...(result.isComplete && !/^(completed|passed)$/.test(this.#session.read(status)) && { [status]: 'completed' }),
-    };
+    const [knownScore, knownStatus] = [Number(this.session.read(score)), this.session.read(status)];
+    const sendsScore = result.score > knownScore || (repeats && result.score === knownScore && knownScore > 0);
+    const sendsStatus = result.isComplete && knownStatus !== 'passed' && (repeats || knownStatus !== 'completed');
+    return { ...(sendsScore && { [score]: String(result.score) }), ...(sendsStatus && { [status]: 'completed' }) };
   }
 }

@@ -76,11 +76,14 @@ async function page(lesson: Packed, locale: Locale): Promise<string> {
 <style>
   html, body { height: 100%; margin: 0; display: flex; flex-direction: column; font: 14px system-ui, sans-serif; color-scheme: light dark }
   iframe { flex: 1; width: 100%; border: 0 }
-  p { margin: 0; padding: 6px 12px }
-  #unsaved { background: Mark; color: MarkText }
+  p { margin: 0; padding: 6px 12px; word-break: keep-all }
+  [role=alert] { background: Mark; color: MarkText }
 </style>
 <p id="unrecorded" hidden>${scormWords[locale].unrecorded}</p>
-<div role="alert"><p id="unsaved" hidden>${scormWords[locale].unsaved}</p></div>
+<div role="alert">
+  <p id="kept" hidden>${scormWords[locale].kept}</p>
+  <p id="unsaved" hidden>${scormWords[locale].unsaved}</p>
+</div>
 <iframe title="${escapeTitle(title[locale])}" allow="clipboard-write"></iframe>
 <script type="application/json" id="package">${JSON.stringify(about).replaceAll('<', '\\u003c')}</script>
 <script src="${folder}player.js"></script>

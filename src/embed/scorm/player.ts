@@ -1,7 +1,8 @@
+import { databaseValues } from '../../client/storage/database-values.ts';
 import { readEnvelope, version, type LabEvent } from '../../ui/embedded/messages.ts';
-import { Activity, type ActivitySteps } from './activity.ts';
-import { findApi } from './api.ts';
-import { Session } from './session.ts';
+import { packagedOption } from '../../ui/embedded/packaged.ts';
+import { Activity, type ActivitySteps, type SaveState } from './activity.ts';
+import { findApi } from './find-api.ts';
 
 /*
  * The page of a course package: shows a lesson in its frame, and reports the learner's progress to the learning system.
@@ -16,30 +17,46 @@ export interface PackagePage extends ActivitySteps {
   readonly exercise?: string;
 }
 
-const page = JSON.parse(document.getElementById('package')!.textContent) as PackagePage;
-const api = findApi(window.parent === window ? window : window.parent) ?? findApi(window);
-const session = api && new Session(api, (isSaved) => (document.getElementById('unsaved')!.hidden = isSaved));
-const activity = session?.isOpen ? new Activity(session, page) : undefined;
-
-const query = new URLSearchParams({
-  theme: 'auto',
-  text: 'full',
-  ...(activity?.stepToOpen === undefined ? {} : { step: activity.stepToOpen }),
-});
-const frame = document.querySelector('iframe')!;
-frame.src = `${page.frame}?${query}${page.exercise ?? ''}`;
-document.getElementById('unrecorded')!.hidden = activity !== undefined;
-
-function hear(event: LabEvent): void {
-  if (event.type === 'step') activity?.opened(event.step);
-  if (event.type === 'complete') activity?.solved(event.step, event.shown ?? false);
+function showState(state: SaveState): void {
+  for (const id of ['kept', 'unsaved']) document.getElementById(id)!.hidden = id !== state;
+  window.onbeforeunload = state === 'unsaved' ? (event) => event.preventDefault() : null;
 }
 
-addEventListener('message', ({ source, data }) => {
-  if (source !== frame.contentWindow || readEnvelope(data)?.['type'] !== 'hello') return;
-  const { port1, port2 } = new MessageChannel();
-  port1.onmessage = ({ data: event }: MessageEvent<LabEvent>) => hear(event);
-  frame.contentWindow!.postMessage({ swarmbox: version, type: 'connect' }, '*', [port2]);
-});
+/** Undefined outside a learning system. */
+async function openActivity(page: PackagePage): Promise<Activity | undefined> {
+  const api = findApi(window.parent === window ? window : window.parent) ?? findApi(window);
+  if (!api) return undefined;
+  // Moodle clears `localStorage` at every sign-in (lib/amd/src/storage_validation.js).
+  const store = await databaseValues('swarmbox:scorm');
+  const activity = new Activity(page, { api, store, path: location.pathname, onState: showState });
+  addEventListener('online', () => activity.session.retry());
+  addEventListener('pagehide', () => activity.session.finish(), { once: true });
+  return activity;
+}
 
-addEventListener('pagehide', () => session?.finish(), { once: true });
+async function play(page: PackagePage): Promise<void> {
+  const activity = await openActivity(page);
+  const query = new URLSearchParams({
+    theme: 'auto',
+    text: 'full',
+    [packagedOption]: '',
+    ...(activity?.stepToOpen === undefined ? {} : { step: activity.stepToOpen }),
+  });
+  const frame = document.querySelector('iframe')!;
+  frame.src = `${page.frame}?${query}${page.exercise ?? ''}`;
+  document.getElementById('unrecorded')!.hidden = activity?.session.isOpen ?? false;
+
+  function hear(event: LabEvent): void {
+    if (event.type === 'step') activity?.opened(event.step);
+    if (event.type === 'complete') activity?.solved(event.step, event.shown ?? false);
+  }
+
+  addEventListener('message', ({ source, data }) => {
+    if (source !== frame.contentWindow || readEnvelope(data)?.['type'] !== 'hello') return;
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = ({ data: event }: MessageEvent<LabEvent>) => hear(event);
+    frame.contentWindow!.postMessage({ swarmbox: version, type: 'connect' }, '*', [port2]);
+  });
+}
+
+void play(JSON.parse(document.getElementById('package')!.textContent) as PackagePage);

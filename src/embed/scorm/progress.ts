@@ -38,6 +38,14 @@ export function readProgress(text: string, steps: readonly string[]): SavedProgr
   };
 }
 
+/** The better result of each step. */
+export function mergeProgress(first: SavedProgress, second: SavedProgress): SavedProgress {
+  const solved = [...new Set([...first.solved, ...second.solved])];
+  const isUnaided = (step: string): boolean =>
+    [first, second].some((each) => each.solved.includes(step) && !each.shown.includes(step));
+  return { ...second, ...first, solved, shown: solved.filter((step) => !isUnaided(step)) };
+}
+
 /** The score, 0 to 100: the share of these steps that is solved. One whose solution was shown counts half. */
 export function scoreOf({ solved, shown }: SavedProgress, steps: readonly string[]): number {
   const count = (ids: readonly string[]): number => steps.filter((step) => ids.includes(step)).length;

@@ -15,19 +15,7 @@ function succeeds(call: () => unknown): boolean {
   }
 }
 
-/**
- * A value that differs from the given one, but does no harm if it's the one that stays stored. Moodle marks values as sent
- * before it sends them, and afterwards sends only changes (`CollectData` in mod/scorm/datamodels/scorm_12.js). So after a
- * failed commit, a value only reaches its server if another has been committed in between.
- */
-function nearly(name: string, value: string): string {
-  // Scores are compared as numbers.
-  if (name.startsWith('cmi.core.score.')) return Math.abs(Number(value) - 0.01).toFixed(2);
-  if (name === 'cmi.core.lesson_status') return value === 'incomplete' ? 'browsed' : 'incomplete';
-  return name === 'cmi.core.exit' ? '' : `${value} `;
-}
-
-/** A learner's session with an LMS. Values that it refuses, as after a sign-in has expired, are sent again. */
+/** A learner's session with an LMS. Values that it hasn't saved, as during an outage, are sent again. */
 export class Session {
   readonly #api: Scorm;
   readonly #onAttempt: (isSaved: boolean) => void;
@@ -35,7 +23,6 @@ export class Session {
   /** If not, the learner's earlier progress is unknown, and saving could replace it with less. */
   readonly isOpen: boolean;
   #unsaved: Values = {};
-  #hasCommitFailed = false;
   #retry: ReturnType<typeof setTimeout> | undefined;
 
   constructor(api: Scorm, onAttempt: (isSaved: boolean) => void) {
@@ -55,20 +42,24 @@ export class Session {
     if (!this.isOpen) return;
     clearTimeout(this.#retry);
     const all = { ...this.#unsaved, ...values };
-    const isReady = !this.#hasCommitFailed || this.#commitNearly(all);
     const isAccepted = this.#set({ ...all, 'cmi.core.session_time': timespan(Date.now() - this.#opened) });
     // Commit at once: browsers don't let a page save data while it's being closed.
-    this.#hasCommitFailed = !succeeds(() => this.#api.LMSCommit('')) || !isReady;
-    const isSaved = isAccepted && !this.#hasCommitFailed;
+    const isCommitted = this.#commit();
+    // The time alone isn't worth a warning.
+    const isSaved = (isAccepted && isCommitted) || Object.keys(all).length === 0;
     this.#unsaved = isSaved ? {} : all;
-    if (!isSaved) this.#retry = setTimeout(() => this.record({}), retryEvery);
+    if (!isSaved) this.#retry = setTimeout(() => this.retry(), retryEvery);
     this.#onAttempt(isSaved);
+  }
+
+  retry(): void {
+    this.record({});
   }
 
   finish(): void {
     this.record({});
     clearTimeout(this.#retry);
-    this.#api.LMSFinish('');
+    succeeds(() => this.#api.LMSFinish(''));
   }
 
   /** Returns whether the LMS has accepted them. It doesn't have to support the score's range. */
@@ -79,8 +70,8 @@ export class Session {
     return refused.every(([name]) => /score\.(min|max)$/.test(name));
   }
 
-  #commitNearly(values: Values): boolean {
-    this.#set(Object.fromEntries(Object.entries(values).map(([name, value]) => [name, nearly(name, value)])));
-    return succeeds(() => this.#api.LMSCommit(''));
+  #commit(): boolean {
+    const isDoubtful = !this.#api.confirmsCommits && !navigator.onLine;
+    return succeeds(() => this.#api.LMSCommit('')) && !isDoubtful;
   }
 }

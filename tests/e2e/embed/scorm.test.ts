@@ -9,9 +9,9 @@ import { storageLimit } from '../../../src/embed/scorm/progress.ts';
 import { asCommand } from '../../../src/lessons/index.ts';
 import { withRole } from '../../../src/lessons/model/roles.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
-import { scormWords, sharingWords } from '../../../src/ui/words/sections.ts';
+import { embedWords, scormWords, sharingWords } from '../../../src/ui/words/sections.ts';
 import { EmbeddedLab } from '../embed-host.ts';
-import { test } from '../fixtures.ts';
+import { labTime, test, testOnDisk } from '../fixtures.ts';
 import { pressInTimeMenu } from '../lab-menus.ts';
 import { readLesson } from '../../support/content.ts';
 
@@ -171,10 +171,51 @@ test('without a learning system it works, and says that nothing is recorded', as
   await page.goto(`${origin}/package/index.html`);
   await expect(page.getByText("isn't connected to an LMS")).toBeVisible();
   const [lab] = await EmbeddedLab.all(page);
-  const full = await lab!.frame.locator('#full').evaluate((link) => (link as HTMLAnchorElement).href);
-  expect((await page.request.get(full)).status()).toBe(200);
+  await expect(lab!.frame.locator('#cost')).not.toBeEmpty();
+  await expect(lab!.frame.locator('#full')).toBeHidden();
   await lab!.start();
   await expect(lab!.frame.locator('.step[data-now] [data-run]').first()).toBeVisible();
+});
+
+testOnDisk('an unsent step outlasts a sign-in that clears localStorage, as Moodle’s does', async ({ page }) => {
+  await page.addInitScript(() => {
+    if (window !== top) return;
+    localStorage.clear();
+    localStorage.setItem('cmi', JSON.stringify({ core: { student_id: 'mina' } }));
+  });
+  await page.goto(origin);
+  const [lab] = await EmbeddedLab.all(page);
+  await lab!.start();
+  await page.evaluate("API.LMSCommit = () => 'false'; 0");
+  for (const action of jobs.steps[0]!.solution) await lab!.type(asCommand(jobs, action)!.line);
+  await expect(page.frameLocator('iframe').getByText(scormWords.en.kept)).toBeVisible(labTime);
+  await page.reload();
+  await expect.poll(async () => (await kept(page)).suspend_data).toBe(`1 ${jobs.steps[0]!.id}`);
+});
+
+test('a lab grows where it is, with or without full screen, and warns if it is taken elsewhere', async ({ page }) => {
+  await page.goto(origin);
+  const [lab] = await EmbeddedLab.all(page);
+  const { frame } = lab!;
+  const player = frame.parentFrame()!;
+  await lab!.start();
+  await expect(frame.locator('#full')).toBeHidden();
+  await expect(frame.getByRole('button', { name: en.shareLab, includeHidden: true })).toHaveCount(0);
+  const size = (): Promise<unknown> => player.evaluate(() => [innerWidth, document.fullscreenElement !== null]);
+  for (const obstacle of [
+    '',
+    'document.documentElement.requestFullscreen = () => Promise.reject(new TypeError())',
+    "Object.defineProperty(document, 'fullscreenEnabled', {}); document.documentElement.requestFullscreen = undefined",
+  ]) {
+    await player.evaluate(`${obstacle}; 0`);
+    await frame.getByRole('button', { name: embedWords.en.fullScreen }).click();
+    await expect.poll(size).toEqual([page.viewportSize()!.width, obstacle === '']);
+    await frame.getByRole('button', { name: embedWords.en.exitFullScreen }).click();
+    await expect.poll(size).toEqual([1200, false]);
+  }
+  await page.goto(frame.url());
+  await page.locator('#run').click();
+  await expect(page.getByText(scormWords.en.unrecorded)).toBeVisible();
 });
 
 test('a lesson’s own page makes the same package', { tag: '@full' }, async ({ page }) => {

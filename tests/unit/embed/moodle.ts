@@ -1,8 +1,8 @@
 import type { Scorm } from '../../../src/embed/scorm/api.ts';
 
 /*
- * A model of how Moodle stores and grades SCORM 1.2 activities, after `CollectData` in mod/scorm/datamodels/scorm_12.js
- * and `scorm_grade_user_attempt` in mod/scorm/locallib.php.
+ * A model of how Moodle stores and grades SCORM 1.2 activities, after `CollectData` in mod/scorm/datamodels/scorm_12.js,
+ * `DoRequest` in mod/scorm/request.js and `scorm_grade_user_attempt` in mod/scorm/locallib.php.
  */
 
 type Values = Record<string, string>;
@@ -12,28 +12,50 @@ const vocabularies: Readonly<Record<string, RegExp>> = {
   'cmi.core.exit': /^(time-out|suspend|logout|)$/,
 };
 
-export class Moodle {
-  /** What the server has, by activity. */
-  readonly stored: Record<string, Values> = {};
-  /** Decides for each request whether it reaches the server. */
-  connects = (): boolean => true;
+/** Moodle's player in one tab. It stays loaded while the learner moves between a package's activities. */
+export class MoodlePage {
+  readonly #server: Moodle;
+  readonly #signIn: number;
+  /** What the page believes the server has, by activity. */
+  readonly #sent: Record<string, Values>;
+  /** Browsers refuse synchronous requests from a page that is being closed. */
+  isClosing = false;
+  /** From the first move to another activity, it tries no other kind of request. */
+  #prefersBeacons = false;
+  API!: Scorm;
+  readonly M = { mod_scorm: {} };
 
-  /** The API for one visit to an activity. */
-  launch(activity: string): Scorm {
-    const stored = (this.stored[activity] ??= {});
-    const current: Values = { 'cmi.core.lesson_status': 'not attempted', ...stored };
-    let sent = { ...current };
+  constructor(server: Moodle) {
+    this.#server = server;
+    this.#signIn = server.signIn;
+    this.#sent = structuredClone(server.stored);
+  }
+
+  DoRequest = (_request: unknown, activity: string, form: string, allowsBeacon = true): unknown => {
+    const send = (): unknown => this.#server.receive(activity, form, this.#signIn);
+    const answer = !this.isClosing && !(allowsBeacon && this.#prefersBeacons) && send();
+    if (answer !== false || !allowsBeacon) return answer;
+    // A beacon has no answer, and counts as a success.
+    send();
+    return 'true\n0';
+  };
+
+  launch(activity: string): this {
+    this.#prefersBeacons = this.API !== undefined;
+    const sent = (this.#sent[activity] ??= {});
+    const current: Values = { 'cmi.core.lesson_status': 'not attempted', ...sent };
     const commit = (): string => {
-      const changes = Object.entries(current).filter(([name, value]) => sent[name] !== value);
+      const changes = Object.entries(current).filter(
+        ([name, value]) => sent[name] !== value && name !== 'cmi.core.session_time',
+      );
       // They count as sent, whether or not they arrive.
-      sent = { ...current };
-      if (!this.connects()) return 'false';
-      Object.assign(stored, Object.fromEntries(changes));
-      return 'true';
+      Object.assign(sent, current);
+      const fields = changes.map(([name, value]) => `&${name.replaceAll('.', '__')}=${encodeURIComponent(value)}`);
+      return String(this.DoRequest({}, activity, `attempt=1${fields.join('')}`) === 'true\n0');
     };
-    return {
+    this.API = {
       LMSInitialize: () => 'true',
-      LMSGetValue: (name) => current[name] ?? '',
+      LMSGetValue: (name) => (name === 'cmi.core.student_id' ? this.#server.learner : (current[name] ?? '')),
       LMSSetValue: (name, value) => {
         const isScore = name.startsWith('cmi.core.score.');
         const isValid = isScore
@@ -45,6 +67,36 @@ export class Moodle {
       LMSCommit: commit,
       LMSFinish: commit,
     };
+    return this;
+  }
+}
+
+/** The server, with one learner's record. */
+export class Moodle {
+  readonly learner: string;
+  /** What the server has, by activity. */
+  readonly stored: Record<string, Values> = {};
+  /** Decides for each request whether it reaches the server. */
+  connects = (): boolean => true;
+  /** Counts the learner's sign-ins. A page from an earlier one can never save again. */
+  signIn = 1;
+
+  constructor(learner = 'mina') {
+    this.learner = learner;
+  }
+
+  /** Opens an activity in a new page. */
+  launch(activity: string): MoodlePage {
+    return new MoodlePage(this).launch(activity);
+  }
+
+  /** Returns the answer's text, an error's HTTP status, or false if there is no answer. */
+  receive(activity: string, form: string, signIn: number): string | number | false {
+    if (!this.connects()) return false;
+    if (signIn !== this.signIn) return 404;
+    for (const [field, value] of new URLSearchParams(form))
+      if (field.startsWith('cmi')) (this.stored[activity] ??= {})[field.replaceAll('__', '.')] = value;
+    return 'true\n0';
   }
 
   /** The package's grade under each grading method. */

@@ -1,16 +1,9 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { Activity } from '../../../src/embed/scorm/activity.ts';
-import { Session } from '../../../src/embed/scorm/session.ts';
 import { Moodle } from './moodle.ts';
+import { steps, visitIn, type Visit } from './scorm-visit.ts';
 
-const steps = ['one', 'two', 'three', 'four'];
-
-function visit(moodle: Moodle, lesson = 'lesson') {
-  const page = { warns: false };
-  const session = new Session(moodle.launch(lesson), (isSaved) => (page.warns = !isSaved));
-  return { page, activity: new Activity(session, { steps, unchecked: [] }) };
-}
+const visit = (moodle: Moodle, lesson = 'lesson'): Visit => visitIn(moodle.launch(lesson));
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -21,21 +14,38 @@ test('a score that was lost on the way arrives before the warning goes', () => {
   moodle.connects = () => false;
   activity.solved('one', false);
   vi.advanceTimersByTime(30_000);
-  expect(page.warns).toBe(true);
+  expect(page.state).toBe('kept');
   moodle.connects = () => true;
   vi.runAllTimers();
-  expect(page.warns).toBe(false);
+  expect(page.state).toBe('saved');
   expect(moodle.stored['lesson']).toMatchObject({ 'cmi.core.score.raw': '25', 'cmi.suspend_data': '1 one' });
+});
+
+test('leaving right after an outage sends the result, and leaves Moodle’s page as it was', () => {
+  const moodle = new Moodle();
+  const player = moodle.launch('lesson');
+  const { DoRequest } = player;
+  const { activity } = visitIn(player);
+  moodle.connects = () => player.isClosing;
+  for (const step of steps) activity.solved(step, false);
+  player.isClosing = true;
+  activity.session.finish();
+  expect(moodle.grades).toMatchObject({ highest: 100, learningObjects: 1 });
+  expect(player.DoRequest).toBe(DoRequest);
+});
+
+test('a lost sign-in is noticed in a course’s second lesson too', () => {
+  const moodle = new Moodle();
+  const { page, activity } = visitIn(moodle.launch('first').launch('second'));
+  moodle.signIn++;
+  activity.solved('one', false);
+  expect(page.state).toBe('kept');
 });
 
 test('new opening steps count for a newcomer, but not for someone who began without them', () => {
   const moodle = new Moodle();
   const revised = (lesson: string) =>
-    new Activity(new Session(moodle.launch(lesson), () => undefined), {
-      steps: ['opening', ...steps],
-      unchecked: [],
-      revisions: [steps],
-    });
+    visitIn(moodle.launch(lesson), {}, { steps: ['opening', ...steps], unchecked: [], revisions: [steps] }).activity;
   visit(moodle, 'earlier').activity.solved('one', false);
   for (const lesson of ['earlier', 'newcomer']) for (const step of steps) revised(lesson).solved(step, false);
   expect(moodle.stored).toMatchObject({
@@ -55,18 +65,18 @@ test('whichever requests are lost, the server has everything unless the page war
       for (const step of steps) {
         for (const { activity } of visits) activity.opened(step);
         for (const { activity } of visits) activity.solved(step, step === 'two');
-        if (!visits[1].page.warns) expect(record(flaky)).toEqual(record(steady));
+        if (visits[1].page.state === 'saved') expect(record(flaky)).toEqual(record(steady));
         vi.advanceTimersByTime(10_000);
       }
       vi.runAllTimers();
-      expect(visits[1].page.warns).toBe(false);
+      expect(visits[1].page.state).toBe('saved');
       expect(record(flaky)).toEqual(record(steady));
       expect(record(flaky)).toMatchObject({ 'cmi.core.score.raw': '88', 'cmi.core.lesson_status': 'completed' });
     }),
   );
 });
 
-test('the next visit completes a record that a retry has left half-way, and never lowers a score', () => {
+test('the next visit completes a record that an earlier release has left half-way, and never lowers a score', () => {
   const moodle = new Moodle();
   moodle.stored['interrupted'] = {
     'cmi.suspend_data': '1 one two three four ',

@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Session } from '../../../src/embed/scorm/session.ts';
 
 const system = () => ({
@@ -8,6 +8,9 @@ const system = () => ({
   LMSCommit: vi.fn(() => 'true'),
   LMSFinish: vi.fn(() => 'true'),
 });
+
+beforeEach(() => void vi.stubGlobal('navigator', { onLine: true }));
+afterEach(() => void vi.useRealTimers().unstubAllGlobals());
 
 test.each(['LMSSetValue', 'LMSCommit'] as const)('a score is sent again until %s accepts it', (call) => {
   vi.useFakeTimers();

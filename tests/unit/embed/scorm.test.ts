@@ -1,6 +1,6 @@
 import { unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { findApi } from '../../../src/embed/scorm/api.ts';
+import { findApi } from '../../../src/embed/scorm/find-api.ts';
 import { identifierOf } from '../../../src/embed/scorm/names.ts';
 import { makePackage, packedExercise, type Packed } from '../../../src/embed/scorm/package.ts';
 import { readProgress, scoreOf, stepToOpen, timespan, writeProgress } from '../../../src/embed/scorm/progress.ts';
