@@ -21,7 +21,9 @@ export function contentsOf(
   return { activities: withChallenges ? embeddableIn(course) : lessons, notices };
 }
 
-/** For a package with several activities. Moodle's default grades it by the best one (mod/scorm/settings.php). */
+/** For a package with several activities. Moodle's defaults grade and complete it by the best one. */
 export const gradingNotice =
   'In Moodle, set "Grading method" to "Learning objects" for a package with several activities. ' +
-  'With any other method, one finished activity earns the full grade.';
+  'With any other method, one finished activity earns the full grade. ' +
+  'If completion requires a status, also tick "All SCOs must return completion status", ' +
+  'or one finished activity marks the whole package as done.';

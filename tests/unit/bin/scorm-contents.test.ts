@@ -1,5 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { contentsOf } from '../../../src/bin/shared/scorm-contents.ts';
+import { contentsOf, gradingNotice } from '../../../src/bin/shared/scorm-contents.ts';
 import { loadCourse } from '../../../src/course/index.ts';
 import { challenge, lab, text, writeCourse, type Files } from '../course/sample.ts';
 
@@ -18,6 +19,14 @@ test('a package has only the lessons by default, as released ones do, and names 
 test('on request, the challenges follow the lessons', async () => {
   expect(await contents(challenge(), true)).toEqual([['scaling', 'gone'], []]);
 });
+
+test.each(['Learning objects', 'All SCOs must return completion status'])(
+  'the notice and the manual name Moodle’s setting "%s"',
+  (setting) => {
+    expect(gradingNotice).toContain(setting);
+    expect(readFileSync('docs/guides/scorm.md', 'utf8')).toContain(setting);
+  },
+);
 
 test('guides are named as left out', async () => {
   expect(await contents({ 'guide/help/en.mdx': text, 'guide/help/lab.yaml': lab }, false)).toEqual([
