@@ -341,6 +341,8 @@ export type FromLab =
   | { type: 'experiment.done'; id: number; experiments: readonly Experiment[] | undefined }
   /** What the watched diagram needs besides the view: see `details`. Sent when it has changed, at most once a slice. */
   | { type: 'details'; diagram: DiagramName; details: object }
+  /** Code that no command is waiting for could not be fetched. The lab goes on. */
+  | { type: 'download.failed' }
   /** Undefined: it could not be worked out. */
   | { type: 'still'; id: number; still: Still | undefined }
   | { type: 'script.line'; line: ScriptLine }

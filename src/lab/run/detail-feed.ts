@@ -24,6 +24,7 @@ export class DetailFeed {
     this.#diagram = diagram;
     this.#last = undefined;
     if (diagram) this.#read ??= (await readers().catch(() => undefined))?.readDetails;
+    if (diagram && !this.#read) this.#send({ type: 'download.failed' });
   }
 
   /** Sends the details if they've changed. A lab that is on its way to another moment isn't drawn. */

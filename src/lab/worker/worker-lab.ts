@@ -17,6 +17,11 @@ type Post = (messages: readonly FromLab[]) => void;
  */
 export function startSession(post: Post, prefetch: () => Promise<void>): LabSession {
   const send = inBatches(post);
+  const fetchRest = (): Promise<void> =>
+    prefetch().catch((error: unknown) => {
+      send({ type: 'download.failed' });
+      throw error;
+    });
   let [hasPrompted, isUsed] = [false, false];
   const session = new LabSession({ images: catalogue(), hub }, (message) => {
     send(message);
@@ -29,7 +34,7 @@ export function startSession(post: Post, prefetch: () => Promise<void>): LabSess
     }
     if (hasPrompted || message.type !== 'terminal.output') return;
     hasPrompted = true;
-    setTimeout(() => void awaitDownload(prefetch), drawing);
+    setTimeout(() => void awaitDownload(fetchRest), drawing);
   });
   return session;
 }
