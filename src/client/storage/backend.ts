@@ -26,6 +26,8 @@ export interface StorageBackend {
   /** Makes all changes, or none. */
   readonly write: <T>(work: (labs: LabTransaction) => Promise<T>) => Promise<T>;
   readonly values: KeyValueStore;
+  /** Whether everything is lost with the page. */
+  readonly isTemporary?: boolean;
 }
 
 export type StorageProblem = 'full' | 'blocked';

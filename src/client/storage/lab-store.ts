@@ -17,6 +17,11 @@ export class LabStore {
     this.journal = new Journal(backend.values);
   }
 
+  /** Whether its labs are lost with the page. */
+  get isTemporary(): boolean {
+    return this.#backend.isTemporary ?? false;
+  }
+
   /** Reads in one transaction. What closed pages have left in the journal is stored first, or else read from there. */
   async read<T>(work: (labs: LabReader) => Promise<T>): Promise<T> {
     await this.#recover();

@@ -4,6 +4,7 @@ import type { SavedLab } from './saved-lab.ts';
 /** Storage that lasts as long as the page. Embedded labs use it, because they must not touch the browser's storage. */
 export class MemoryBackend implements StorageBackend {
   readonly values = memoryValues();
+  readonly isTemporary = true;
   #labs: ReadonlyMap<string, SavedLab>;
   /** The latest transaction. They run one after another. */
   #last: Promise<unknown> = Promise.resolve();

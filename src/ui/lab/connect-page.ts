@@ -1,8 +1,8 @@
-import { effect } from '@preact/signals';
 import type { LabPage } from './lab-page.ts';
 import { startCommandButtons } from '../lesson/text/command-buttons.ts';
 import { keepFocus } from './accessibility/keep-focus.ts';
 import { startShortcuts } from './accessibility/shortcuts.ts';
+import { guardUnsavedEdits } from './unsaved-edits.ts';
 
 /**
  * Connects a lab with the events of its document, on the site and in an embed's frame. Its elements must exist.
@@ -10,7 +10,7 @@ import { startShortcuts } from './accessibility/shortcuts.ts';
  * @param until disconnects the lab, on a page that runs one lab after another
  */
 export function connectPage(page: LabPage, until: AddEventListenerOptions = {}): void {
-  const { lab, editor } = page;
+  const { lab } = page;
   lab.time.setHidden(document.hidden);
   const onVisibilityChange = (): void => {
     lab.time.setHidden(document.hidden);
@@ -27,14 +27,8 @@ export function connectPage(page: LabPage, until: AddEventListenerOptions = {}):
   addEventListener('vite:preloadError', () => (page.isPartMissing.value = true), until);
   for (const type of ['online', 'swarmbox:part-loaded'])
     addEventListener(type, () => (page.isPartMissing.value = false), until);
-  effect(() => {
-    if (editor.unsaved.value.size > 0) addEventListener('beforeunload', askBeforeLeaving, until);
-    else removeEventListener('beforeunload', askBeforeLeaving);
-  });
+  guardUnsavedEdits(page, until);
   startShortcuts(page, until);
   startCommandButtons(page, until);
   keepFocus(document.querySelector('.lab')!);
 }
-
-/** Asks before the learner leaves a page with unsaved edits. */
-const askBeforeLeaving = (event: Event): void => event.preventDefault();

@@ -4,6 +4,7 @@ import { CommandQueue } from './terminal/command-queue.ts';
 import { LabController, type LabOptions } from '../../client/controller.ts';
 import { FastForward } from '../../client/fast-forward.ts';
 import { LessonRunner, type FirstStep } from '../../client/lesson-runner.ts';
+import { whenCodeIsMissing } from '../../client/missing-code.ts';
 import { sendMissingVisitors } from '../../client/missing-visitors.ts';
 import type { LabStore } from '../../client/storage/lab-store.ts';
 import { ProgressStore } from '../../client/storage/progress-store.ts';
@@ -25,6 +26,7 @@ import { Faults } from './map/faults.ts';
 import { Layout } from './layout.ts';
 import { DiagramState } from './diagrams/diagram-state.ts';
 import type { Screen } from './terminal/screen/screen.ts';
+import { partMissing } from '../offline/protocol.ts';
 import { OwnFiles } from '../project/own-files.ts';
 import { SafeStore } from '../storage/safe-store.ts';
 import { takeSnapshot } from './snapshot.ts';
@@ -148,6 +150,7 @@ export class LabPage {
     this.diagrams = new DiagramState(lab, this.lesson, this.why, diagram);
     this.lastCommands = new LastCommands(lab);
     lab.eachRun((run) => this.layout.watchMap(run));
+    whenCodeIsMissing(lab, () => globalThis.dispatchEvent?.(new Event(partMissing)));
     if (this.lesson) sendMissingVisitors(lab, this.lesson);
   }
 
@@ -163,6 +166,14 @@ export class LabPage {
   /** False while a component is rendered without a lab: when the site is built, and during hydration. */
   get isOpen(): boolean {
     return this.#isOpen;
+  }
+
+  /** Whether a reload would bring back the lab and the progress, as of the last attempt to save them. */
+  get isStored(): boolean {
+    const { autosave, run } = this.lab;
+    if (this.store.isTemporary) return !run?.hasWork && this.editor.unsaved.value.size === 0;
+    const problem = autosave.problem.value ?? this.lesson?.progress.store.problem.value;
+    return !problem && !autosave.isTooLarge.value && !autosave.isOpenElsewhere.value;
   }
 
   /** Opens the lab as the learner left it, or a new one. */

@@ -1,4 +1,5 @@
 import { goToStep } from '../lesson/steps/go-to-step.ts';
+import { partMissing } from '../offline/protocol.ts';
 import { mark, markProgress } from './menu-marks.ts';
 
 /* The menu: the steps of the page's lesson, and the content of the site's menu page. */
@@ -34,6 +35,7 @@ export function startMenu(): void {
     } catch {
       loaded = undefined;
       status.textContent = failed!;
+      dispatchEvent(new Event(partMissing));
     }
   };
   dialog.addEventListener('shown', () => void fill());

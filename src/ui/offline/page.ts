@@ -1,4 +1,5 @@
 import { whenSet } from './attribute.ts';
+import { watchMissingParts } from './missing-parts.ts';
 import { OfflineCopy, type OfflineState } from './offline-copy.ts';
 import { releaseTag } from './protocol.ts';
 import { saveAndReload } from './reload.ts';
@@ -33,16 +34,25 @@ export async function startOffline(): Promise<void> {
     dataset['offline'] = 'unavailable';
     return;
   }
+  const offer = notice.querySelector<HTMLElement>('div')!;
+  let [isDismissed, isReplaced] = [false, false];
+  offer.querySelector('[data-reload]')!.addEventListener('click', () => void saveAndReload());
+  offer.querySelector('[data-dismiss]')!.addEventListener('click', () => (offer.hidden = isDismissed = true));
+  watchMissingParts(tag.content, () => {
+    const text = offer.querySelector('span')!;
+    text.textContent = text.dataset['replaced']!;
+    isReplaced = true;
+    offer.hidden = isDismissed = false;
+  });
+
   await loaded();
   if ('afterPrompt' in notice.dataset)
     await Promise.race([whenSet('data-prompt'), new Promise((resolve) => setTimeout(resolve, promptLimit))]);
 
-  const offer = notice.querySelector<HTMLElement>('div')!;
-  let isDismissed = false;
   const copy = new OfflineCopy(new URL('./', manifest.href), tag.content, (state) => {
     dataset['offline'] = state.copy;
     showStatus(line, state, tag.dataset['megabytes']!);
-    offer.hidden = !state.outdated || isDismissed;
+    offer.hidden = !(state.outdated || isReplaced) || isDismissed;
   });
   for (const button of line.querySelectorAll('button'))
     button.addEventListener('click', () => {
@@ -50,7 +60,5 @@ export async function startOffline(): Promise<void> {
       line.focus();
       copy.request();
     });
-  offer.querySelector('[data-reload]')!.addEventListener('click', () => void saveAndReload());
-  offer.querySelector('[data-dismiss]')!.addEventListener('click', () => (offer.hidden = isDismissed = true));
   copy.start();
 }

@@ -6,6 +6,9 @@ export const workerFile = 'service-worker.js';
 /** The name of the `<meta>` tag in which the build tells each page its release. */
 export const releaseTag = 'swarmbox-release';
 
+/** Tells a page that one of its files could not be fetched: an event on `window`, or a message from the service worker. */
+export const partMissing = 'swarmbox:part-missing';
+
 /** One build of the site. */
 export interface Release {
   /** A hash of all its files. */

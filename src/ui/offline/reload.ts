@@ -15,10 +15,27 @@ export async function savePage(): Promise<void> {
   await Promise.race([Promise.allSettled(saving), new Promise((resolve) => setTimeout(resolve, patience))]);
 }
 
+/** Reloads the page after `savePage`. The event `swarmbox:reload` lets it hand its unsaved edits to the next page. */
+export function reloadSaved(): void {
+  dispatchEvent(new Event('swarmbox:reload'));
+  location.reload();
+}
+
 /** Reloads the page once the learner's work is saved. */
 export async function saveAndReload(): Promise<void> {
   await savePage();
-  location.reload();
+  reloadSaved();
+}
+
+/** The HTML that a reload would get; undefined if it would fail. */
+export const fetchPage = (): Promise<string | undefined> =>
+  fetch(location.href, { cache: 'no-store' })
+    .then((answer) => (answer.ok ? answer.text() : undefined))
+    .catch(() => undefined);
+
+/** Like `saveAndReload`, but the page stays as it is if the server cannot be reached. */
+export async function reloadIfReachable(): Promise<void> {
+  if ((await fetchPage()) !== undefined) await saveAndReload();
 }
 
 /** Makes `savePage` wait for something more. Returns a function that stops it. */

@@ -19,7 +19,7 @@ export interface OpenFile extends HostFile {
   readonly content: string | undefined;
 }
 
-interface Edits extends HostFile {
+export interface Edits extends HostFile {
   readonly text: string;
   /** The file's content when the edits began. */
   readonly from: string | undefined;

@@ -107,7 +107,7 @@ export class Answers {
 
   /** @param release undefined if the page's release was never stored, and the server has moved on */
   async #pinned(release: Release | undefined, request: Request, path: string): Promise<Response> {
-    if (!release) return Response.error();
+    if (!release) throw new Error(`${path} belongs to a release that is gone`);
     if (!Object.hasOwn(release.files, path)) return fetch(request);
     const stored = await this.#store.file(release, path);
     return stored ?? checked(await fetch(requestFor(this.#store.root, release, path)), release, path);

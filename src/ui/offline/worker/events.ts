@@ -22,7 +22,7 @@ export interface PageMessageEvent<Data> extends ExtendableEvent {
 
 export interface WorkerScope<Message> {
   readonly registration: { readonly scope: string };
-  readonly clients: { get: (id: string) => Promise<object | undefined> };
+  readonly clients: { get: (id: string) => Promise<{ postMessage: (message: string) => void } | undefined> };
   skipWaiting: () => Promise<void>;
   addEventListener: ((type: 'install', listener: () => void) => void) &
     ((type: 'message', listener: (event: PageMessageEvent<Message>) => void) => void);

@@ -1,6 +1,6 @@
 import { clientsClaim } from 'workbox-core';
 import { registerRoute, setCatchHandler } from 'workbox-routing';
-import type { WorkerQuestion, Release } from '../protocol.ts';
+import { isPage, partMissing, type Release, type WorkerQuestion } from '../protocol.ts';
 import { Answers } from './answers.ts';
 import { Download } from './download.ts';
 import type { FetchEvent, WorkerScope } from './events.ts';
@@ -21,7 +21,11 @@ export function start(scope: WorkerScope<WorkerQuestion>, release: Release): voi
     ({ url }) => answers.pathOf(url) !== undefined,
     ({ url, request, event }) => answers.answer(request, answers.pathOf(url)!, event as FetchEvent),
   );
-  setCatchHandler(() => Promise.resolve(Response.error()));
+  setCatchHandler(async ({ url, event }) => {
+    // Pages are also requested ahead of a click, which a reload would interrupt.
+    if (!isPage(url.pathname)) (await scope.clients.get((event as FetchEvent).clientId))?.postMessage(partMissing);
+    return Response.error();
+  });
 
   scope.addEventListener('message', (event) => {
     const reply = async (): Promise<void> => {

@@ -10,6 +10,7 @@ export const offline = {
   again: 'Resume',
   tryAgain: 'Try again',
   newRelease: 'A new version is available. Reloading keeps your lab and your progress.',
+  replaced: "The site has been updated, so this page needs a reload. Copy anything you haven't saved first.",
   reload: 'Reload',
   later: 'Later',
 };

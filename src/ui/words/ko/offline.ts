@@ -11,6 +11,7 @@ export const offline: typeof en.offline = {
   again: '이어받기',
   tryAgain: '다시 받기',
   newRelease: '새 버전이 나왔어요. 새로고침해도 실습과 진도는 그대로 남아요.',
+  replaced: '사이트가 업데이트돼서 새로고침해야 해요. 저장하지 않은 내용이 있다면 먼저 복사해 두세요.',
   reload: '새로고침',
   later: '나중에',
 };

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { LabPage } from '../../lab-page.ts';
-import { reloadPage } from '../../reload-page.ts';
+import { reloadIfReachable } from '../../../offline/reload.ts';
 import { fill, type Messages } from '../../../words/index.ts';
 import { useLab } from '../../context.tsx';
 import { momentInWords, undo } from '../../time/moment-words.ts';
@@ -56,7 +56,7 @@ export function Troubles({ t }: { t: Messages }): JSX.Element | null {
 
 function troubleWithRunning({ lab, isPartMissing }: LabPage, t: Messages): Trouble | undefined {
   const { phase, watchdog } = lab;
-  const reload = { action: t.retry, act: () => void reloadPage(lab) };
+  const reload = { action: t.retry, act: () => void reloadIfReachable() };
   const restart = { action: t.restart, act: () => lab.restart(), offersUndo: true };
   if (phase.is === 'failed') {
     const { failure } = phase;
