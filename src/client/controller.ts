@@ -213,6 +213,16 @@ export class LabController {
     void this.save();
   }
 
+  /** Continues the lab in a new emulator. A preparation that was under way begins again. */
+  replaceEmulator(): void {
+    const run = this.#run;
+    if (!run || this.phase.is === 'closed') return;
+    const lab = this.#preparing ? this.#preparing.before : this.#asSaved(run);
+    this.#transport.disconnect();
+    if (lab) this.#replay('rewind', lab);
+    else this.#begin();
+  }
+
   /** Opens an earlier lab. The current lab becomes an earlier lab. */
   switchTo(earlier: EarlierLab): void {
     if (!this.#run || this.phase.is === 'closed') return;

@@ -2,6 +2,7 @@ import { LabStore } from '../../client/storage/lab-store.ts';
 import { MemoryBackend } from '../../client/storage/memory.ts';
 import type { SavedLab } from '../../client/storage/saved-lab.ts';
 import { LabPage, type LabPageOptions } from '../lab/lab-page.ts';
+import { outliveRelease } from './outlive-release.ts';
 import { portTo } from './worker-port.ts';
 
 interface Options extends Omit<LabPageOptions, 'store' | 'connect'> {
@@ -15,10 +16,12 @@ interface Options extends Omit<LabPageOptions, 'store' | 'connect'> {
 /** A lab in a frame stores nothing in the browser, and gets its worker from the frame's script. */
 export function createFramedPage({ saved, worker, startWorker, capabilities, ...options }: Options): LabPage {
   const started = [worker];
-  return new LabPage({
+  const page = new LabPage({
     ...options,
     capabilities: { ...capabilities, hasBrowser: false },
     store: new LabStore(new MemoryBackend(saved ? { [options.name]: saved } : {})),
     connect: () => portTo(started.pop() ?? startWorker()),
   });
+  outliveRelease(page);
+  return page;
 }

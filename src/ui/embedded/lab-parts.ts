@@ -16,3 +16,5 @@ export async function loadPart<Part>(file: string, variable: string): Promise<Pa
 
 /** A course package has no site, which its missing worker shows. */
 export const siteRoot = (): URL | undefined => (files().worker ? new URL('../../', labScript) : undefined);
+
+export const siteWorker = (): URL | undefined => siteRoot() && new URL(files().worker, siteRoot());

@@ -10,12 +10,16 @@ import { loadScript } from './load.ts';
 /** Whether the page has no origin of its own, so that it cannot start a worker from a file. */
 export const isApart = (): boolean => self.origin === 'null' || location.protocol === 'file:';
 
+/** The whole emulator, once its script has been loaded. All later workers use it. */
+export const wholeEmulator = (): (() => void) | undefined =>
+  (self as { swarmboxEmulator?: () => void }).swarmboxEmulator;
+
 /**
  * @param own address of the site's worker; empty where there is none
  * @param whole address of the script with the whole emulator
  */
 export function startWorker(own: string, whole: string): Promise<Worker> {
-  return own === '' || isApart() ? fromBlob(whole) : ordinary(own).catch(() => fromBlob(whole));
+  return own === '' || isApart() || wholeEmulator() ? fromBlob(whole) : ordinary(own).catch(() => fromBlob(whole));
 }
 
 function ordinary(address: string): Promise<Worker> {
@@ -34,8 +38,7 @@ function ordinary(address: string): Promise<Worker> {
 }
 
 async function fromBlob(address: string): Promise<Worker> {
-  await loadScript(address);
-  const { swarmboxEmulator } = self as unknown as { swarmboxEmulator: () => void };
-  const url = URL.createObjectURL(new Blob([`(${String(swarmboxEmulator)})()`], { type: 'text/javascript' }));
+  if (!wholeEmulator()) await loadScript(address);
+  const url = URL.createObjectURL(new Blob([`(${String(wholeEmulator())})()`], { type: 'text/javascript' }));
   return new Worker(url, { name: 'swarmbox' });
 }
