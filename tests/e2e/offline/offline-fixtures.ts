@@ -2,26 +2,43 @@ import { rmSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import type { OfflineState } from '../../../src/ui/offline/offline-copy.ts';
 import { offlineWords } from '../../../src/ui/words/sections.ts';
-import { test as base } from '../fixtures.ts';
+import { test as base, testOnDisk } from '../fixtures.ts';
+import { nextRelease } from './next-release.ts';
 import { OfflineServer, smallRelease } from './offline-server.ts';
 
 export const folder = '/docs/swarm/';
 
+// oxlint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that a function needs from its pattern.
+async function ownServer({}, use: (server: OfflineServer) => Promise<void>): Promise<void> {
+  const server = await OfflineServer.start({ [folder]: 'dist' });
+  await use(server);
+  server.close();
+}
+
 /** Tests with service workers and a server of their own. */
 export const test = base.extend<{ server: OfflineServer }, { releases: { first: string; second: string } }>({
   serviceWorkers: 'allow',
-  // oxlint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that a function needs from its pattern.
-  server: async ({}, use) => {
-    const server = await OfflineServer.start({ [folder]: 'dist' });
-    await use(server);
-    server.close();
-  },
+  server: ownServer,
   releases: [
     // oxlint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that a function needs from its pattern.
     async ({}, use) => {
       const releases = { first: smallRelease('first'), second: smallRelease('second') };
       await use(releases);
       for (const made of Object.values(releases)) rmSync(made, { recursive: true });
+    },
+    { scope: 'worker' },
+  ],
+});
+
+/** Tests with a profile on disk, a server of their own, and the folder of a release to replace its site with. */
+export const deploymentTest = testOnDisk.extend<{ server: OfflineServer }, { next: string }>({
+  server: ownServer,
+  next: [
+    // oxlint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that a function needs from its pattern.
+    async ({}, use) => {
+      const next = nextRelease();
+      await use(next);
+      rmSync(next, { recursive: true });
     },
     { scope: 'worker' },
   ],
