@@ -29,6 +29,8 @@ export interface SiteSource {
   readonly recordings: LabRecordings;
   /** The release of Swarmbox that renders the site, for the footer. */
   readonly version?: string;
+  /** The web page of Swarmbox's repository, for the footer. */
+  readonly repository?: string | undefined;
   /** Only our own site has it. */
   readonly manual?: Manual;
   /** Files to download, by their paths from the site's root. Only our own site has any. */

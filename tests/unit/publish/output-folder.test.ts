@@ -57,7 +57,9 @@ test.each([
   ['file:gone.tgz', undefined],
   ['../swarmbox', undefined],
 ])('a new course’s workflow installs the package that came from %s', (resolved, expected) => {
-  const lock = JSON.stringify({ packages: { 'node_modules/swarmbox': { resolved } } });
-  const root = folderWith({ 'swarmbox-1.0.0.tgz': '', 'node_modules/.package-lock.json': lock });
-  expect(installSource(join(root, 'node_modules'))).toEqual(expected);
+  for (const place of ['node_modules/swarmbox', 'node_modules/@team/box']) {
+    const lock = JSON.stringify({ packages: { [place]: { resolved } } });
+    const root = folderWith({ 'swarmbox-1.0.0.tgz': '', 'node_modules/.package-lock.json': lock });
+    expect(installSource(join(root, place))).toEqual(expected);
+  }
 });
