@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { packageVersion } from '../cli/package-folder.ts';
+import { packageRepository, packageVersion } from '../cli/package-folder.ts';
 import { finishFrame } from '../embed/build/finish-frame.ts';
 import { lessonScript } from '../embed/build/lesson-script.ts';
 import { isBuilt, isOffered } from '../course/features.ts';
@@ -41,7 +41,7 @@ export class SiteBuilder {
   constructor(source: SiteSource, toolkit: Toolkit) {
     this.#source = source;
     this.#toolkit = toolkit;
-    this.#renderer = toolkit.createRenderer({ ...source, version: packageVersion() });
+    this.#renderer = toolkit.createRenderer({ ...source, version: packageVersion(), repository: packageRepository() });
     this.#makers = this.#renderer.paths().then((paths) => new Map([...this.#entries(paths)]));
   }
 

@@ -1,6 +1,6 @@
 /* Gives the pages of `npm run dev` our own course. Vite runs this module again whenever `content/` changes. */
 import { defineMiddleware } from 'astro:middleware';
-import { packageVersion } from '../../cli/package-folder.ts';
+import { packageRepository, packageVersion } from '../../cli/package-folder.ts';
 import { course } from '../../course/built-in.ts';
 import { downloadsOf } from '../../site/build/downloads.ts';
 import { Site } from '../../ui/render/site.ts';
@@ -8,7 +8,13 @@ import { readManual } from '../manual/read-manual.ts';
 import { LocalRecorder } from '../recordings/local.ts';
 
 const recordings = new LocalRecorder('content').of(course);
-const source = { course, translations: new Map(), recordings, version: packageVersion() };
+const source = {
+  course,
+  translations: new Map(),
+  recordings,
+  version: packageVersion(),
+  repository: packageRepository(),
+};
 const site = new Site(source);
 
 export const onRequest = defineMiddleware(async ({ locals, url }, next) => {

@@ -3,6 +3,7 @@ import { join, posix } from 'node:path';
 import sharp from 'sharp';
 import { parse } from 'yaml';
 import { packageFolder } from '../../cli/package-folder.ts';
+import { withPublishedNames } from '../../cli/published-names.ts';
 import { manualPath, manualRoot, type Manual, type ManualPage } from '../../ui/render/manual.ts';
 import { manualFiles } from './manual-files.ts';
 import { renderPage, type Picture } from './render-page.ts';
@@ -30,7 +31,7 @@ export async function readManual(): Promise<Manual> {
       anchor,
       href: target.replace(/^[^#]+/, manualPath),
     }));
-    pages.push({ name, section, moved, ...(await renderPage(markdown, targets)) });
+    pages.push({ name, section, moved, ...(await renderPage(withPublishedNames(markdown), targets)) });
   }
   return { pages, pictures };
 }
