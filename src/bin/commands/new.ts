@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { copyFileSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, relative, resolve, sep } from 'node:path';
 import { packageFolder } from '../../cli/package-folder.ts';
+import { withPublishedNames } from '../../cli/published-names.ts';
 import { filesIn } from '../../course/files/files-in.ts';
 import { isTextFile } from '../../course/files/names.ts';
 import { slugOf } from '../../embed/scorm/names.ts';
@@ -51,7 +52,7 @@ function copyOf(path: string): [string, string][] {
   if (file.endsWith('.mdx') && basename(file) !== `${localeOf(lang)}.mdx`) return [];
   // In YAML, values are quoted.
   const text = (value: string): string => (/\.ya?ml$/.test(file) ? JSON.stringify(value) : value);
-  const content = readFileSync(path, 'utf8').replaceAll(/([A-Z]+)_PLACEHOLDER/g, (_, key: string) =>
+  const content = withPublishedNames(readFileSync(path, 'utf8')).replaceAll(/([A-Z]+)_PLACEHOLDER/g, (_, key: string) =>
     text(placeholders[key.toLowerCase()]!),
   );
   // npm leaves some names that begin with a dot out of packages.
