@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { withPublishedNames } from '../../src/cli/published-names.ts';
 
 /** A block of code on a page of the documentation. */
 export interface Block {
@@ -9,7 +10,7 @@ export interface Block {
 }
 
 export function blocksOf(page: string): Block[] {
-  const text = readFileSync(page, 'utf8');
+  const text = withPublishedNames(readFileSync(page, 'utf8'));
   // A block ends at a fence of its own length, so it can show shorter ones.
   return [...text.matchAll(/^( *)(`{3,})(\w+) ?(.*)\n([^]*?)^ *\2$/gm)].map(
     ({ index, 1: indent = '', 3: language = '', 4: where = '', 5: body = '' }) => ({

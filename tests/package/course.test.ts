@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { chromium, expect as baseExpect, type BrowserContext, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import { afterAll, afterEach, beforeAll, expect, inject, it } from 'vitest';
-import { packageVersion } from '../../src/cli/package-folder.ts';
+import { packageName, packageVersion } from '../../src/cli/package-folder.ts';
 import { findShell } from '../../scripts/browser/find-browser.ts';
 import { siteFiles } from '../../src/bin/shared/site-files.ts';
 import { writeFiles } from '../../src/publish/write-site.ts';
@@ -144,7 +144,7 @@ it('builds a site without dead links, which keeps its own progress and works off
   await page.getByRole('searchbox').fill('Traffic has grown');
   await see(page.locator('#search ol a')).toHaveAttribute('href', /de\/first-service\/#scale$/);
 
-  const ours = await open(`${origin}/node_modules/swarmbox/dist/en/menu/`);
+  const ours = await open(`${origin}/node_modules/${packageName()}/dist/en/menu/`);
   await see(ours.locator('.menu a[href*="service-modes"]').first()).toBeVisible();
   expect(await ours.evaluate(() => localStorage.getItem('swarmbox:progress:service-modes'))).toBeNull();
   await ours.close();
@@ -180,7 +180,11 @@ it('teaches it to a class', { tags: 'full' }, async () => {
   const w = classWords.en;
   const options = ['class', '--course', 'kurs', '--host', '127.0.0.1', '--port', '0'];
   // The class server needs a newer Node than the machine may have.
-  const said = await user.serve(process.execPath, ['node_modules/swarmbox/scripts/swarmbox.mjs', ...options], /Ctrl-C/);
+  const said = await user.serve(
+    process.execPath,
+    [`node_modules/${packageName()}/scripts/swarmbox.mjs`, ...options],
+    /Ctrl-C/,
+  );
   const board = await open(/Teachers +(\S+)/.exec(said)![1]!);
   await board.getByRole('combobox', { name: w.lesson }).selectOption('first-service');
   await board.getByRole('button', { name: w.startLive }).click();

@@ -5,6 +5,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { blocksOf } from './blocks.ts';
 import { freePort } from '../../scripts/browser/free-port.ts';
+import { withPublishedNames } from '../../src/cli/published-names.ts';
 import { User } from './user.ts';
 
 /*
@@ -50,7 +51,7 @@ it.each(tried)('installs from a git address with $name', async ({ name, text }) 
   const home = join(user.folder, '../home');
   try {
     // Git uses the clone in place of the page's address.
-    const address = 'https://git.example/you/swarmbox.git';
+    const address = withPublishedNames('https://git.example/you/swarmbox.git');
     writeFileSync(join(home, '.gitconfig'), `[url "file://${clone}/.git"]\n\tinsteadOf = ${address}\n`);
     expect(user.run('npm', ['init', '--yes']).status).toBe(0);
     if (from !== undefined) {

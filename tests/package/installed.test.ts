@@ -1,10 +1,11 @@
-import { cpSync, existsSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join, resolve } from 'node:path';
 import { chromium, type Browser } from '@playwright/test';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
-import { packageVersion } from '../../src/cli/package-folder.ts';
+import { packageName, packageVersion } from '../../src/cli/package-folder.ts';
+import { withPublishedNames } from '../../src/cli/published-names.ts';
 import { findShell } from '../../scripts/browser/find-browser.ts';
 import { missing } from '../support/missing.ts';
 import { siteFiles } from '../../src/bin/shared/site-files.ts';
@@ -18,7 +19,7 @@ import { User } from './user.ts';
 
 const megabyte = 1e6;
 const user = new User();
-const installed = join(user.folder, 'node_modules/swarmbox');
+const installed = join(user.folder, 'node_modules', packageName());
 const packageFile = inject('packageFile');
 
 beforeAll(() => {
@@ -36,7 +37,9 @@ const weigh = (folder: string): number =>
 it('weighs less than 21 MB packed and 60 MB installed, and brings no other packages', () => {
   expect(statSync(packageFile).size).toBeLessThan(21 * megabyte);
   expect(weigh(installed)).toBeLessThan(60 * megabyte);
-  expect(readdirSync(join(user.folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['swarmbox']);
+  expect(readdirSync(join(user.folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual([
+    packageName().split('/')[0],
+  ]);
   console.log(
     `${(statSync(packageFile).size / megabyte).toFixed(1)} MB, installed ${(weigh(installed) / megabyte).toFixed(1)} MB`,
   );
@@ -126,7 +129,7 @@ it('holds a site that runs from any folder of a plain file server', async () => 
   const server = createServer(siteFiles(join(user.folder, 'node_modules')));
   await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
   const { port } = server.address() as AddressInfo;
-  const folder = `http://127.0.0.1:${port}/swarmbox/dist`;
+  const folder = `http://127.0.0.1:${port}/${packageName()}/dist`;
   try {
     expect(await promptOf(`${folder}/ko/service-modes/`)).toContain('root@swarm-manager');
   } finally {
@@ -142,7 +145,7 @@ describe('in a strict program', () => {
     ['swarmbox/embed', 'page.tsx', 'es2022,dom', page],
   ] as const)
     it(`the types of ${what} hold`, () => {
-      cpSync(`tests/package/${program}`, join(user.folder, program));
+      writeFileSync(join(user.folder, program), withPublishedNames(readFileSync(`tests/package/${program}`, 'utf8')));
       writeFileSync(join(user.folder, 'package.json'), '{ "type": "module" }');
       // A framework, for which the package has types but which it does not need.
       if (more.length > 0) symlinkSync(resolve('node_modules/preact'), join(user.folder, 'node_modules/preact'));

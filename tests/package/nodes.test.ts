@@ -1,7 +1,7 @@
 // @module-tag full
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
-import { packageVersion } from '../../src/cli/package-folder.ts';
+import { packageName, packageVersion } from '../../src/cli/package-folder.ts';
 import { missing } from '../support/missing.ts';
 import { User } from './user.ts';
 
@@ -35,7 +35,7 @@ describe.runIf(published).each(oldest)('on Node %s', (node) => {
     expect(user.run(command, ['lab', 'docker node ls --format {{.Hostname}}'], on(node)).stdout).toContain(
       '\nswarm-manager\nswarm-worker1\nswarm-worker2\n[exit 0,',
     );
-    const program = "import { createLab } from 'swarmbox'; console.log((await createLab().run('hostname')).stdout)";
+    const program = `import { createLab } from '${packageName()}'; console.log((await createLab().run('hostname')).stdout)`;
     expect(user.run('node', ['--input-type=module', '-e', program], on(node)).stdout).toBe('swarm-manager\n\n');
   });
 

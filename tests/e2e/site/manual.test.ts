@@ -1,7 +1,7 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { parse, type HTMLElement } from 'node-html-parser';
-import { packageVersion } from '../../../src/cli/package-folder.ts';
+import { packageRepository, packageVersion } from '../../../src/cli/package-folder.ts';
 import { manualFiles } from '../../../src/publish/manual/manual-files.ts';
 import { createSearch, type SearchEntry } from '../../../src/ui/search/search.ts';
 import { violations } from '../../support/axe.ts';
@@ -59,6 +59,8 @@ test('an old link leads to its section, and the sidebar to every other page', as
   await sidebar.getByRole('link', { name: 'Networks' }).click();
   await expect(page).toHaveURL('/en/docs/networks/');
   await expect(page.locator('footer.site')).toContainText(`Swarmbox ${packageVersion()}`);
+  const [repository] = await page.locator('footer.site .release a').all();
+  expect(await repository?.getAttribute('href')).toBe(packageRepository());
   expect(await violations(page)).toEqual([]);
 });
 

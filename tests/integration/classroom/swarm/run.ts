@@ -1,6 +1,6 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { build } from 'rolldown';
 import { findBrowser } from '../../../../scripts/browser/find-browser.ts';
 import { fail, readOptions } from '../../../../src/cli/options.ts';
@@ -56,7 +56,7 @@ const kit: Image = {
   name: 'kit:latest',
   files: [
     ...manual,
-    { path: '/kit/swarmbox-1.0.0.tgz', copy: resolve(packageFile) },
+    { path: `/kit/${basename(packageFile)}`, copy: resolve(packageFile) },
     { path: '/kit/my-course', copy: resolve('examples') },
     { path: '/kit/lesson.mjs', copy: join(folder, 'lesson.mjs') },
     { path: '/kit/browser.json', content: JSON.stringify(await findBrowser()) },
