@@ -3,8 +3,8 @@ import sharp from 'sharp';
 import { linkPicture } from '../../ui/render/link-picture.ts';
 
 /*
- * The picture that other sites show beside a link to a page: the logo above a swarm. It has no text, which would look
- * different with the fonts of each machine that builds it.
+ * The picture that other sites show beside a link to a page: the logo above a swarm. The name is drawn as outlines,
+ * because text would look different with the fonts of each machine that builds it.
  */
 
 /** The tasks on each host, as the numbers of their services' colours. */
@@ -15,6 +15,7 @@ const hosts = [
 ] as const;
 
 const logo = readFileSync('public/favicon.svg', 'utf8');
+const wordmark = readFileSync('src/publish/astro/wordmark.svg', 'utf8');
 const tokens = readFileSync('src/ui/styles/tokens.css', 'utf8');
 
 /** The light theme's value, which is the first in the style sheet. */
@@ -33,11 +34,13 @@ function host(tasks: (typeof hosts)[number], index: number): string {
   </g>`;
 }
 
-export function drawLinkPicture(): Promise<Buffer> {
+export function drawLinkPicture({ hasName = true } = {}): Promise<Buffer> {
   const { width, height } = linkPicture;
+  const name = wordmark.replace('<svg ', `<svg x="400" y="130" width="640" height="120" fill="${colour('ink')}" `);
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}">
     <rect width="100%" height="100%" fill="${colour('bg')}"/>
-    ${logo.replace('<svg ', '<svg x="490" y="80" width="220" height="220" ')}
+    ${logo.replace('<svg ', `<svg x="${hasName ? 150 : 490}" y="80" width="220" height="220" `)}
+    ${hasName ? name : ''}
     ${hosts.map(host).join('')}
   </svg>`;
   return sharp(Buffer.from(svg)).png({ palette: true, effort: 10 }).toBuffer();
