@@ -11,7 +11,7 @@ import { manifestLinks } from './web-app-manifest.ts';
  * worker of the rehearsal and the workshop.
  */
 const notStored =
-  /^(?:\.nojekyll|oembed\/|schemas\/|sitemap-|swarmbox-kit[./]|link\.png|licenses\.txt|service-worker\.js|embed\/(?!v1\/(?:tools|emulator)\.js))/;
+  /^(?:\.nojekyll|oembed\/|schemas\/|sitemap-|swarmbox-kit[./]|link(?:-plain)?\.png|licenses\.txt|service-worker\.js|embed\/(?!v1\/(?:tools|emulator)\.js))/;
 
 /** What `makeRelease` has added to a page before. */
 const added = new RegExp(`<meta name="${releaseTag}".*?(?=</head>)`);

@@ -5,7 +5,7 @@ import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 const listFile = '.swarmbox-files';
 
 /** Files that people put beside a site for its host. */
-const isForHost = (name: string): boolean => name.startsWith('.') || name === 'CNAME';
+const isForHost = (name: string): boolean => name.startsWith('.') || ['CNAME', '_headers', '_redirects'].includes(name);
 
 /** The folder into which an author builds a site, again and again. */
 export class OutputFolder {

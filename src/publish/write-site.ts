@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { workerFile } from '../ui/offline/protocol.ts';
+import { addHostHeaders } from './host-headers.ts';
 import { makeRelease } from './offline.ts';
 import type { Content, SiteBuilder } from './site-builder.ts';
 import type { ToolkitManifest } from './toolkit.ts';
@@ -27,6 +28,7 @@ export async function writeSite(
   const files = new Map<string, Content>([['.nojekyll', '']]);
   for (const file of await site.files()) files.set(file, (await site.read(file))!);
   writeFiles(folder, files);
+  addHostHeaders(folder);
   const copies = makeRelease(folder, [...files.keys()], toolkit.serviceWorker);
   const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;
   const sizes = [...copies].map(

@@ -127,6 +127,14 @@ it('builds a site without dead links, which keeps its own progress and works off
   );
   expect(dead).toEqual([]);
   expect(readFileSync(inProject('site/de/index.html'), 'utf8')).toContain(`Swarmbox ${packageVersion()}`);
+  for (const file of ['site/index.html', 'site/de/first-stack/index.html'])
+    expect(readFileSync(inProject(file), 'utf8')).toContain(
+      '"og:image" content="https://learn.example/kurs/link-plain.png"',
+    );
+  expect(['link-plain.png', 'link.png'].map((file) => existsSync(inProject(`site/${file}`)))).toEqual([true, false]);
+  // Cloudflare Pages and Netlify don't serve `_headers`, so an offline copy with that file would never be complete.
+  expect(existsSync(inProject('site/_headers'))).toBe(true);
+  expect(readFileSync(inProject('site/service-worker.js'), 'utf8')).not.toMatch(/"(_headers|link-plain\.png)"/);
   expect(readFileSync(inProject('site/sitemap-0.xml'), 'utf8')).toContain('https://learn.example/kurs/de/first-stack/');
 
   const page = await open(`${origin}/site/`);

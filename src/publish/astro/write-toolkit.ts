@@ -31,6 +31,7 @@ export async function writeToolkit(scripts: BuiltScripts, embedded: BuiltFiles, 
   writeFiles(siteFolder, [
     ...[...embedded].map(([name, content]) => [`embed/v1/${name}`, content] as const),
     ...(await drawAppIcons()),
+    [linkPicture.plainPath, await drawLinkPicture({ hasName: false })],
     ['licenses.txt', licenses],
   ]);
   const { imports, lessons, lessonBuilder, worker } = scripts;
