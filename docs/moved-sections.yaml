@@ -72,6 +72,7 @@ class-server:
   data-and-security: class-server-reference#privacy-and-accessibility
 
 hosting:
+  github-pages-and-object-storage: hosting#github-pages
   offline-use: offline
   what-browsers-store: offline#what-browsers-store
 
