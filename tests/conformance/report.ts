@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { table } from '../../scripts/generate/markdown.ts';
 import { seedCount } from './gate.ts';
 import { knownDifferences, type Cause } from './known-differences.ts';
 
@@ -20,6 +21,20 @@ const count = (n: number): string => n.toLocaleString('en');
 
 export const summary = (totals: Totals): string =>
   `${count(totals.matching)} of the ${count(totals.steps)} steps in ${totals.recordings} recordings (${score(totals).toFixed(1)} %) match loosely with at least one of ${seedCount} seeds.`;
+
+/** The formatter must leave the table alone, or the page would never equal this text. */
+const figures = (totals: Totals): string =>
+  `<!-- prettier-ignore -->\n${table(
+    [`Of ${count(totals.steps)} steps in ${totals.recordings} recordings`, 'Steps'],
+    [
+      [
+        `match loosely with at least one of ${seedCount} seeds`,
+        `**${count(totals.matching)} (${score(totals).toFixed(1)} %)**`,
+      ],
+      ['match loosely with the first seed', `at least ${singleSeedMinimum} %`],
+      ['are [known differences](known-differences.md)', count(totals.steps - totals.matching)],
+    ],
+  )}`;
 
 const headings: Readonly<Record<Cause, string>> = {
   'not emulated': 'Not emulated',
@@ -53,9 +68,8 @@ function filled(file: string, name: string, text: string): { path: string; conte
 
 /** The files that don't show these results yet, with the content that they should have. */
 export function outdatedFiles(totals: Totals): { path: string; content: string }[] {
-  const figures = `**${summary(totals)}** The other ${totals.steps - totals.matching} are [known differences](known-differences.md). With the first seed alone, at least ${singleSeedMinimum} % match.`;
   return [
-    filled('conformance.md', 'figures', figures),
+    filled('conformance.md', 'figures', figures(totals)),
     filled('known-differences.md', 'differences', differences()),
     { path: join(import.meta.dirname, 'score.json'), content: `{ "loose": ${score(totals)} }\n` },
   ].filter(({ path, content }) => readFileSync(path, 'utf8') !== content);
