@@ -6,7 +6,7 @@ import { filesIn } from '../course/files/files-in.ts';
 const listFile = '.swarmbox-files';
 
 /** Files that people put beside a site for its host. */
-const isForHost = (name: string): boolean => name.startsWith('.') || name === 'CNAME';
+const isForHost = (name: string): boolean => name.startsWith('.') || ['CNAME', '_headers', '_redirects'].includes(name);
 
 /** The folder into which an author builds a site, again and again. */
 export class OutputFolder {
@@ -34,10 +34,11 @@ export class OutputFolder {
     writeFileSync(list, files.join('\n'));
   }
 
-  /** For a folder that holds nothing but builds, and so needs no list. */
+  /** For a folder that holds nothing but builds and files for the host, and so needs no list. */
   removeAllBut(files: readonly string[]): void {
     const kept = new Set(files.map((file) => resolve(this.path, file)));
-    for (const path of filesIn(resolve(this.path))) if (!kept.has(path)) this.#remove(path);
+    for (const path of filesIn(resolve(this.path)))
+      if (!kept.has(path) && !isForHost(relative(this.path, path))) this.#remove(path);
   }
 
   #remove(path: string): void {

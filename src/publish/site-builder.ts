@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { packageVersion } from '../cli/package-folder.ts';
+import { packageRepository, packageVersion } from '../cli/package-folder.ts';
 import { finishFrame } from '../embed/build/finish-frame.ts';
 import { isBuilt, isOffered } from '../course/features.ts';
 import type { Course } from '../course/index.ts';
 import type { Renderer } from '../site/render/renderer.ts';
+import { linkPicture } from '../ui/render/link-picture.ts';
 import type { SiteSource } from '../ui/render/site.ts';
 import { readPage } from './html.ts';
 import { lessonFiles } from './lesson-files.ts';
@@ -49,7 +50,12 @@ export class SiteBuilder {
     this.#toolkit = toolkit;
     const lessons = lessonFiles(source);
     const lessonsVersion = shortHash(lessons.values());
-    this.#renderer = toolkit.createRenderer({ ...source, version: packageVersion(), lessonsVersion });
+    this.#renderer = toolkit.createRenderer({
+      ...source,
+      version: packageVersion(),
+      repository: packageRepository(),
+      lessonsVersion,
+    });
     this.#makers = this.#renderer.paths().then((paths) => new Map(this.#entries(paths, lessons)));
   }
 
@@ -71,8 +77,8 @@ export class SiteBuilder {
     const { course, address, manual, downloads, interfaces } = this.#source;
     const { languages, logo } = course;
     const stored = (file: string): Entry => [file, () => readFile(join(siteFolder, file))];
-    const unused = isBuilt(course, 'rehearse') ? undefined : toolsScript;
-    yield* this.#toolkit.assets.filter((file) => file !== unused).map(stored);
+    const unused = [!isBuilt(course, 'rehearse') && toolsScript, !course.isBuiltIn && fileOf(linkPicture.path)];
+    yield* this.#toolkit.assets.filter((file) => !unused.includes(file)).map(stored);
     for (const path of paths) yield [fileOf(path), () => this.#render(path)];
     for (const [path, picture] of manual?.pictures ?? []) yield [fileOf(path), () => picture];
     for (const [file, content] of [...lessons, ...(downloads ?? [])]) yield [file, () => content];

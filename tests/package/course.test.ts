@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { chromium, expect as baseExpect, type BrowserContext, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import { afterAll, afterEach, beforeAll, expect, inject, it } from 'vitest';
-import { packageVersion } from '../../src/cli/package-folder.ts';
+import { packageName, packageVersion } from '../../src/cli/package-folder.ts';
 import { findShell } from '../../scripts/browser/find-browser.ts';
 import { siteFiles } from '../../src/bin/shared/site-files.ts';
 import { writeFiles } from '../../src/publish/write-site.ts';
@@ -127,6 +127,14 @@ it('builds a site without dead links, which keeps its own progress and works off
   );
   expect(dead).toEqual([]);
   expect(readFileSync(inProject('site/de/index.html'), 'utf8')).toContain(`Swarmbox ${packageVersion()}`);
+  for (const file of ['site/index.html', 'site/de/first-stack/index.html'])
+    expect(readFileSync(inProject(file), 'utf8')).toContain(
+      '"og:image" content="https://learn.example/kurs/link-plain.png"',
+    );
+  expect(['link-plain.png', 'link.png'].map((file) => existsSync(inProject(`site/${file}`)))).toEqual([true, false]);
+  // Cloudflare Pages and Netlify don't serve `_headers`, so an offline copy with that file would never be complete.
+  expect(existsSync(inProject('site/_headers'))).toBe(true);
+  expect(readFileSync(inProject('site/service-worker.js'), 'utf8')).not.toMatch(/"(_headers|link-plain\.png)"/);
   expect(readFileSync(inProject('site/sitemap-0.xml'), 'utf8')).toContain('https://learn.example/kurs/de/first-stack/');
 
   const page = await open(`${origin}/site/`);
@@ -144,7 +152,7 @@ it('builds a site without dead links, which keeps its own progress and works off
   await page.getByRole('searchbox').fill('Traffic has grown');
   await see(page.locator('#search ol a')).toHaveAttribute('href', /de\/first-service\/#scale$/);
 
-  const ours = await open(`${origin}/node_modules/swarmbox/dist/en/menu/`);
+  const ours = await open(`${origin}/node_modules/${packageName()}/dist/en/menu/`);
   await see(ours.locator('.menu a[href*="service-modes"]').first()).toBeVisible();
   expect(await ours.evaluate(() => localStorage.getItem('swarmbox:progress:service-modes'))).toBeNull();
   await ours.close();
@@ -180,7 +188,11 @@ it('teaches it to a class', { tags: 'full' }, async () => {
   const w = classWords.en;
   const options = ['class', '--course', 'kurs', '--host', '127.0.0.1', '--port', '0'];
   // The class server needs a newer Node than the machine may have.
-  const said = await user.serve(process.execPath, ['node_modules/swarmbox/scripts/swarmbox.mjs', ...options], /Ctrl-C/);
+  const said = await user.serve(
+    process.execPath,
+    [`node_modules/${packageName()}/scripts/swarmbox.mjs`, ...options],
+    /Ctrl-C/,
+  );
   const board = await open(/Teachers +(\S+)/.exec(said)![1]!);
   await board.getByRole('combobox', { name: w.lesson }).selectOption('first-service');
   await board.getByRole('button', { name: w.startLive }).click();

@@ -1,7 +1,7 @@
 /* Gives the pages of `npm run dev` our own course. Vite runs this module again whenever `content/` changes. */
 import { defineMiddleware } from 'astro:middleware';
 import { lookup } from 'mrmime';
-import { packageVersion } from '../../cli/package-folder.ts';
+import { packageRepository, packageVersion } from '../../cli/package-folder.ts';
 import { course } from '../../course/built-in.ts';
 import { downloadsOf } from '../../site/build/downloads.ts';
 import { Site } from '../../ui/render/site.ts';
@@ -10,7 +10,13 @@ import { readManual } from '../manual/read-manual.ts';
 import { Recorder } from '../recordings/recorder.ts';
 
 const recordings = new Recorder('content').of(course);
-const source = { course, translations: new Map(), recordings, version: packageVersion() };
+const source = {
+  course,
+  translations: new Map(),
+  recordings,
+  version: packageVersion(),
+  repository: packageRepository(),
+};
 const site = new Site(source);
 const lessons = lessonFiles(source);
 

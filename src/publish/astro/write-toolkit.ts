@@ -32,6 +32,7 @@ export async function writeToolkit(scripts: BuiltScripts, embedded: BuiltFiles, 
     ...[...embedded].map(([name, content]) => [`embed/v1/${name}`, content] as const),
     ...(await drawAppIcons()),
     [linkPicture.path, await drawLinkPicture()],
+    [linkPicture.plainPath, await drawLinkPicture({ hasName: false })],
     ['licenses.txt', licenses],
   ]);
   const { imports, lessonBuilder, worker } = scripts;

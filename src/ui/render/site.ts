@@ -31,6 +31,8 @@ export interface SiteSource {
   readonly version?: string;
   /** A hash of the lessons' data, so that a page never gets an older copy from the browser's cache. */
   readonly lessonsVersion?: string;
+  /** The web page of Swarmbox's repository, for the footer. */
+  readonly repository?: string | undefined;
   /** Only our own site has it. */
   readonly manual?: Manual;
   /** Files to download, by their paths from the site's root. Only our own site has any. */
