@@ -72,7 +72,7 @@ export async function runStages(force: boolean): Promise<void> {
     await site.run(async () => {
       const bundling = isBundled ? undefined : toolkit.run(bundle);
       const { readContent, writePages } = await import('./content.ts');
-      const [content] = await Promise.all([readContent(join(cacheFolder, 'recordings')), bundling]);
+      const [content] = await Promise.all([readContent(cacheFolder), bundling]);
       await writePages({ ...content, address });
     });
   } catch (error) {

@@ -14,8 +14,8 @@ import { readInterfaces } from './interface/read.ts';
 /** A course in all of its languages. */
 export type Editions = Pick<SiteSource, 'course' | 'translations' | 'interfaces'>;
 
-const ourFolder = (only: string | undefined): CourseFolder =>
-  only === undefined ? contentFolder : new CourseFolder(contentFolder.root, { ...contentFolder.options, only });
+const ourFolder = ({ only, cache }: CourseOptions): CourseFolder =>
+  (only ?? cache) ? new CourseFolder(contentFolder.root, { ...contentFolder.options, only, cache }) : contentFolder;
 
 /** Reads a course's folder for its site. Reading it again parses only the lessons that have changed. */
 export class CourseReader {
@@ -23,9 +23,9 @@ export class CourseReader {
   readonly #main: CourseFolder;
   readonly #others = new Map<string, CourseFolder>();
 
-  constructor(root: string, options: Pick<CourseOptions, 'withoutDrafts' | 'only' | 'isForClass'> = {}) {
+  constructor(root: string, options: Pick<CourseOptions, 'withoutDrafts' | 'only' | 'isForClass' | 'cache'> = {}) {
     this.root = root;
-    this.#main = resolve(root) === contentFolder.root ? ourFolder(options.only) : new CourseFolder(root, options);
+    this.#main = resolve(root) === contentFolder.root ? ourFolder(options) : new CourseFolder(root, options);
   }
 
   /**

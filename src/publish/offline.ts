@@ -13,6 +13,8 @@ import { manifestLinks } from './web-app-manifest.ts';
 const notStored =
   /^(?:\.nojekyll|_headers$|_redirects$|CNAME$|oembed\/|schemas\/|sitemap-|swarmbox-kit[./]|link(?:-plain)?\.png|licenses\.txt|service-worker\.js|embed\/(?!v1\/(?:tools|emulator)\.js))/;
 
+const isCompressed = /\.(?:png|webp|woff2)$/;
+
 /** What `makeRelease` has added to a page before. */
 const added = new RegExp(`<meta name="${releaseTag}".*?(?=</head>)`);
 
@@ -82,7 +84,9 @@ function measure(
   contents: ReadonlyMap<string, Buffer>,
   release: Pick<Release, 'files' | 'parts'>,
 ): (page: string) => CopySize {
-  const compressed = new Map([...contents].map(([path, content]) => [path, gzipSync(content).length]));
+  const compressed = new Map(
+    [...contents].map(([path, content]) => [path, (isCompressed.test(path) ? content : gzipSync(content)).length]),
+  );
   const sizes = new Map<string, CopySize>();
   return (page) => {
     const parts = partsFor(release, page);

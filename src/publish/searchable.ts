@@ -18,10 +18,12 @@ const unsearched =
  * @param page its file, from the site's root: `ko/nodes/index.html`
  */
 export function entriesOf(page: string, html: string): SearchEntry[] {
-  const main = parse(html, { blockTextElements: { script: false, style: false, noscript: false } }).querySelector(
+  // Parsing is slow, so the rest of the page is cut off first.
+  const [source, attributes = ''] = /<main\b([^>]*)>.*<\/main>/s.exec(html.slice(html.indexOf('</head>') + 1)) ?? [];
+  if (!source || attributes.includes(' data-unsearched')) return [];
+  const main = parse(source, { blockTextElements: { script: false, style: false, noscript: false } }).querySelector(
     'main',
-  );
-  if (!main || main.hasAttribute('data-unsearched')) return [];
+  )!;
   const url = page.replace(/index\.html$/, '');
   const of = main.getAttribute('data-place') ?? textOf(main.querySelector('h1')!);
   for (const each of main.querySelectorAll(unsearched)) each.remove();

@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { readChallengeFolder, type ChallengeSource } from './challenge-folder.ts';
 import { DiskFolder } from '../files/disk-folder.ts';
 import { filesIn } from '../files/files-in.ts';
@@ -52,7 +52,10 @@ export class CourseFolder {
     const stamp = JSON.stringify([place, filesIn(folder).map((file) => [file, ...stampOf(file)])]);
     const known = this.#cache.get(folder);
     if (known?.stamp === stamp) return known.source as T;
-    const source = read(new DiskFolder(folder), place);
+    const name = relative(this.root, folder);
+    const stored = this.options.cache?.read(name, stamp) as T | undefined;
+    const source = stored ?? read(new DiskFolder(folder), place);
+    if (!stored) this.options.cache?.write(name, stamp, source);
     this.#cache.set(folder, { stamp, source });
     return source;
   }

@@ -5,6 +5,7 @@ import { languages as interfaceLanguages, type Text } from '../../i18n/text.ts';
 import { suggest } from '../../text/nearest.ts';
 import { DiskFolder } from '../files/disk-folder.ts';
 import type { Feature } from '../features.ts';
+import type { DiskCache } from '../files/disk-cache.ts';
 import { readCourseLab } from '../lab/course-lab.ts';
 import { openYaml } from '../lab/lab-file.ts';
 import { builtInPrefix, courseFile, identifier } from '../lab/schemas.ts';
@@ -59,6 +60,8 @@ export interface CourseOptions {
   readonly isForClass?: boolean;
   /** The folder of the only lesson or challenge that matters. Others that have mistakes are left out. */
   readonly only?: string | undefined;
+  /** Keeps the parsed lessons for later builds. */
+  readonly cache?: DiskCache<unknown> | undefined;
 }
 
 const unlisted: Text = { ko: '새 수업', en: 'New lessons' };

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
+import type { DiskCache } from '../../course/files/disk-cache.ts';
 import { DiskFolder } from '../../course/files/disk-folder.ts';
 import type { Course } from '../../course/index.ts';
 import { proveLesson } from '../../course/prove/prove.ts';
@@ -9,7 +10,6 @@ import { embeddableIn } from '../../lessons/model/embeddable.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import type { Recordings } from '../../lessons/run/outputs.ts';
 import type { LabRecordings } from '../../ui/render/site.ts';
-import type { RecordingCache } from './cache.ts';
 import { clusterOf, record } from './record.ts';
 
 /** Whether a value is a `Text`. Words have no effect on a lab. */
@@ -26,14 +26,14 @@ export class Recorder {
   /** The IDs of the lessons that it has had to play. */
   readonly played = new Set<string>();
   readonly #root: string;
-  readonly #cache: RecordingCache | undefined;
+  readonly #cache: DiskCache<Recordings> | undefined;
   readonly #latest = new Map<string, { revision: string; recordings: Promise<Recordings> }>();
 
   /**
    * @param root the course's folder, for messages
    * @param cache keeps the recordings for later builds
    */
-  constructor(root: string, cache?: RecordingCache) {
+  constructor(root: string, cache?: DiskCache<Recordings>) {
     this.#root = root;
     this.#cache = cache;
   }

@@ -1,7 +1,8 @@
 import { readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
-import { loadCourse } from '../../../src/course/index.ts';
+import { expect, test, vi } from 'vitest';
+import { DiskCache } from '../../../src/course/files/disk-cache.ts';
+import { CourseFolder, loadCourse } from '../../../src/course/index.ts';
 import { jsonSchemas } from '../../../src/course/json-schemas.ts';
 import { allNodes, commandsOfStep } from '../../../src/lessons/model/document.ts';
 import { parseText } from '../../../src/lessons/formats/exercise/markup.ts';
@@ -139,6 +140,18 @@ test('a lesson that course.yaml does not list comes last', async () => {
     ['Basics', ['scaling']],
     ['New lessons', ['another']],
   ]);
+});
+
+test('a later build takes a parsed lesson from its cache, until the lesson changes', () => {
+  const { root } = writeCourse();
+  const cache = new DiskCache(join(root, '.cache'), 'code');
+  const write = vi.spyOn(cache, 'write');
+  const build = () => new CourseFolder(root, { cache }).lesson('scaling');
+  const first = build();
+  expect(build()).toEqual(first);
+  expect(write).toHaveBeenCalledOnce();
+  writeFileSync(join(root, 'scaling/lab.yaml'), lab.replace('minutes: 5', 'minutes: 15'));
+  expect(build().data!.minutes).toBe(15);
 });
 
 test('a lesson is parsed again only after one of its files has changed', () => {

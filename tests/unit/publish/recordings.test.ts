@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { DiskCache } from '../../../src/course/files/disk-cache.ts';
 import { loadCourse } from '../../../src/course/index.ts';
-import { RecordingCache } from '../../../src/publish/recordings/cache.ts';
 import { Recorder } from '../../../src/publish/recordings/recorder.ts';
 import { challenge, lab, text, writeCourse, type Files } from '../course/sample.ts';
 
@@ -14,7 +14,7 @@ afterEach(() => rmSync(cache, { recursive: true }));
 /** Records the sample course as a new build would. */
 async function build(changes: Files = {}, code = 'one') {
   const folder = writeCourse(changes);
-  const recorder = new Recorder(folder.root, new RecordingCache(cache, code));
+  const recorder = new Recorder(folder.root, new DiskCache(cache, code));
   const recordings = recorder.of(await loadCourse(folder));
   const [outputs, clusters] = [await recordings.outputsOf('scaling'), await recordings.clustersOf('scaling')];
   return { outputs, clusters, played: [...recorder.played] };
