@@ -12,6 +12,3 @@ export const isCall = (value: unknown): value is CheckCall =>
 /** One call that holds when all of these do; undefined if there are none. */
 export const allOf = (calls: readonly CheckCall[]): CheckCall | undefined =>
   calls.length > 0 ? calls.reduce((first, second) => callOf('both', first, second)) : undefined;
-
-/** A call and all those inside it. */
-export const callsIn = (call: CheckCall): CheckCall[] => [call, ...call.args.filter(isCall).flatMap(callsIn)];

@@ -5,7 +5,7 @@ import type { Predicate } from './predicate.ts';
 export type CheckLibrary = Readonly<Record<string, unknown>>;
 
 /** The name under which a library has a kind of check. The kind of a combination, such as `seen`, is that name. */
-export function exportOf(kind: string, library: CheckLibrary): string | undefined {
+function exportOf(kind: string, library: CheckLibrary): string | undefined {
   return Object.keys(library).find((name) => ((library[name] as { kind?: string }).kind ?? name) === kind);
 }
 

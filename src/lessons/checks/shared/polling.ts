@@ -4,8 +4,8 @@ import { second } from '../../../lab/time.ts';
 import { withParts, type Polling, type Predicate, type ProbeRequest, type Judgement } from '../predicate.ts';
 
 /*
- * Decides when the probes of a step are carried out. Only the checks that have probes import this file, so other lessons
- * don't load it.
+ * Decides when the probes of a step are carried out. Only the checks that have probes import this file, so pages
+ * without a lesson don't load it.
  */
 
 const probesIn = (check: Predicate, type: Probe['type']): Probe[] =>

@@ -10,8 +10,7 @@ import {
   otherFormatsDocPath,
 } from '../../../../scripts/generate/checks-doc.ts';
 import { equivalents } from '../../../../scripts/generate/checks-equivalents.ts';
-import { callsIn, checkSchema, makeCheck, readNamedCheck } from '../../../../src/lessons/checks/index.ts';
-import { exportOf } from '../../../../src/lessons/checks/make.ts';
+import { checkSchema, makeCheck, readNamedCheck } from '../../../../src/lessons/checks/index.ts';
 import * as library from '../../../../src/lessons/checks/definitions/index.ts';
 import { signatures } from '../../../../src/lessons/checks/reading/positional.ts';
 import { combinators, modifiers, requiredBy, subjects, usersOf } from '../../../../src/lessons/checks/reading/table.ts';
@@ -145,11 +144,7 @@ it('either reports a mistake or returns JSON that makes predicates, whatever it 
     const { calls, mistakes } = read(given);
     expect(calls.length > 0).toBe(mistakes.length === 0);
     expect(JSON.parse(JSON.stringify(calls))).toStrictEqual(calls);
-    for (const call of calls) {
-      const names = callsIn(call).map(({ kind }) => exportOf(kind, library));
-      const needed = Object.fromEntries(Object.entries(library).filter(([name]) => names.includes(name)));
-      expect(makeCheck(call, needed).name).not.toBe('');
-    }
+    for (const call of calls) expect(makeCheck(call, library).name).not.toBe('');
   });
   fc.assert(property, { seed: 32, numRuns: 1000 });
 });
