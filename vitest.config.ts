@@ -2,10 +2,11 @@ import { defineConfig } from 'vitest/config';
 import { testFilesWith } from './scripts/test/files.ts';
 import { lessonIds } from './scripts/test/subjects.ts';
 
-/** The emulator runs faster when Node imports it than after Vite's transform, which only coverage needs. */
-const nativeImports = process.argv.includes('--coverage')
-  ? []
-  : [/\/src\/(emulator|lab|lessons|i18n|features\/on-call\/model)\//];
+/** Folders of `src` without JSX or style sheets. Node imports and runs them faster without Vite's transform. */
+const plain =
+  'emulator|lab|lessons|course(?!/bundle/)|client|why|blocks|sharing|twin|library|shell|validation|i18n|text|features/on-call/model';
+/** Only coverage needs that transform. */
+const nativeImports = process.argv.includes('--coverage') ? [] : [new RegExp(`/src/(${plain})/`)];
 
 /** Tests of what happens before the emulator's lazily loaded parts are there. They need a process of their own. */
 const unloaded = 'tests/unit/lab/downloads.test.ts';
@@ -16,6 +17,8 @@ const ofOtherTiers = process.argv.includes('--tagsFilter=!slow && !full')
   : [];
 
 export default defineConfig({
+  // Without `development`, under which the Markdown parser checks itself after each character.
+  ssr: { resolve: { conditions: ['node'] } },
   test: {
     // Timeouts only end tests that hang. A busy machine must not reach them.
     testTimeout: 600_000,

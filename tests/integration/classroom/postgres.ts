@@ -28,11 +28,15 @@ export class Postgres {
   constructor() {
     const { uid, gid } = this.#user;
     if (uid !== undefined && gid !== undefined) chownSync(this.#folder, uid, gid);
-    execFileSync(join(this.#bin, 'initdb'), ['-D', join(this.#folder, 'data'), '-U', 'swarmbox', '-A', 'trust'], {
-      ...this.#user,
-      cwd: this.#folder,
-      stdio: 'ignore',
-    });
+    execFileSync(
+      join(this.#bin, 'initdb'),
+      ['-D', join(this.#folder, 'data'), '-U', 'swarmbox', '-A', 'trust', '--no-sync'],
+      {
+        ...this.#user,
+        cwd: this.#folder,
+        stdio: 'ignore',
+      },
+    );
   }
 
   get url(): string {

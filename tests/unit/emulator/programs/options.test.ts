@@ -72,6 +72,7 @@ it('reads the dates that date prints', () => {
 
 describe('a declared option', () => {
   const sources = globSync('src/emulator/**/*.ts').map((path) => ({ path, text: readFileSync(path, 'utf8') }));
+  const takers = new Set(sources.filter(({ text }) => /Options<'|has: \(name: '/.test(text)));
   const DECLARATION = /readOptions\(\s*\w+,\s*('[^']*'|`[^`]*`|\w+)/g;
 
   it.each(sources.filter(({ text }) => text.includes('readOptions(')))('is read by $path', ({ path, text }) => {
@@ -79,8 +80,7 @@ describe('a declared option', () => {
       text.includes(`/${basename(other.path)}'`) || other.text.includes(`/${basename(path)}'`);
     // Options are read where they're declared, or in a file that they're handed to.
     const related = sources.filter(
-      (other) =>
-        isLinked(other) && (dirname(other.path) === dirname(path) || /Options<'|has: \(name: '/.test(other.text)),
+      (other) => (dirname(other.path) === dirname(path) || takers.has(other)) && isLinked(other),
     );
     const code = [text, ...related.map((other) => other.text)].join('\n');
     const expand = (expression: string): string =>

@@ -6,6 +6,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { course } from '../../../../src/course/built-in.ts';
+import { writeFiles } from '../../../../src/publish/write-site.ts';
 import { kitDownloads, lessonFiles } from '../../../../src/features/laptop-kit/build/downloads.ts';
 import { resetCommand, startCommand } from '../../../../src/features/laptop-kit/model/kit.ts';
 import { startOf } from '../../../../src/lessons/index.ts';
@@ -15,9 +16,16 @@ const subjects = [...course.lessons, ...course.challenges];
 test('every lesson and challenge has a set-up script, and every script is valid bash', () => {
   const files = lessonFiles(course);
   expect(subjects.filter(({ id }) => !files.has(`lessons/${id}/setup.sh`))).toEqual([]);
-  for (const [path, input] of files)
-    if (path.endsWith('.sh'))
-      expect(spawnSync('bash', ['-n'], { input, encoding: 'utf8' }), path).toMatchObject({ status: 0, stderr: '' });
+  const folder = mkdtempSync(join(tmpdir(), 'kit-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFiles(folder, files);
+  const scripts = [...files.keys()].filter((path) => path.endsWith('.sh'));
+  // A shell starts processes far faster than the test runner does.
+  const checked = spawnSync('bash', ['-ec', 'for script; do bash -n "$script"; done', 'bash', ...scripts], {
+    cwd: folder,
+    encoding: 'utf8',
+  });
+  expect(checked).toMatchObject({ status: 0, stderr: '' });
 });
 
 test("the zip file has the kit and its lessons, and the site has the lessons' files singly too", () => {
