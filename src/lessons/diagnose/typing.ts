@@ -42,6 +42,19 @@ const shortOptions: Readonly<Record<string, string>> = { p: 'publish', e: 'env',
 
 export const typingRules: readonly Rule[] = [
   {
+    rule: 'full-width',
+    // Within quotes, such characters are usually meant. A Japanese keyboard types the long vowel mark for a hyphen.
+    command: /^(?<line>[^'"`]*(?:[\u3000\uff01-\uff5e]|[ -~]ー)[^'"`]*)(?<rest>.*)/,
+    output: /not found|invalid|unknown|no such|error|usage:/i,
+    values: ({ line = '', rest }) => ({
+      typed: `\`${line.normalize('NFKC').replace(/(?<=[ -~]ー*)ー/g, '-')}${rest ? '…' : ''}\``,
+    }),
+    message: {
+      ko: '명령에 전각 문자가 들어 있어요. 반각으로 바꾼 뒤 {typed}처럼 입력하세요.',
+      en: 'This line has full-width characters. Switch your keyboard to half-width input, and type {typed}.',
+    },
+  },
+  {
     rule: 'prompt-pasted',
     output: /(?:^|\s)(?:\$|[\w-]+@[\w.-]+:\S*[#$]): command not found/,
     message: promptMessage,
