@@ -9,23 +9,26 @@ const blocks = new Set(
 );
 /** Headings, controls, questions with wrong explanations, and text that is the same in every step. */
 const unsearched =
-  '[popover], nav, h1, button, form, footer, figcaption, .eyebrow, .steps, .kind, .goal header, .explain > .box, .recall :is(.show, .does code)';
+  '[popover], nav, h1, button, form, footer, figcaption, .eyebrow, .steps, .kind, .goal header, .recap > h2, .explain > .box, .recall :is(.show, .does code)';
 
 /**
  * The search entries of a page: one for each step of a lesson, section of the manual, term of the glossary or task
- * state, and a single one for any other page. Pages for reference are asides, unless they have keywords.
+ * state, and a single one for any other page. Pages for reference are asides, unless they have keywords, and so is
+ * the entry for the rest of a lesson.
  *
  * @param page its file, from the site's root: `ko/nodes/index.html`
  */
 export function entriesOf(page: string, html: string): SearchEntry[] {
   // Parsing is slow, so the rest of the page is cut off first.
-  const [source, attributes = ''] = /<main\b([^>]*)>.*<\/main>/s.exec(html.slice(html.indexOf('</head>') + 1)) ?? [];
+  const head = html.slice(0, html.indexOf('</head>') + 1);
+  const [source, attributes = ''] = /<main\b([^>]*)>.*<\/main>/s.exec(html.slice(head.length)) ?? [];
   if (!source || attributes.includes(' data-unsearched')) return [];
   const main = parse(source, { blockTextElements: { script: false, style: false, noscript: false } }).querySelector(
     'main',
   )!;
   const url = page.replace(/index\.html$/, '');
-  const of = main.getAttribute('data-place') ?? textOf(main.querySelector('h1')!);
+  const heading = main.querySelector('h1');
+  const of = main.getAttribute('data-place') ?? textOf(heading!);
   for (const each of main.querySelectorAll(unsearched)) each.remove();
   const within = (places: string, titles: string): SearchEntry[] =>
     main.querySelectorAll(places).map((place) => {
@@ -34,7 +37,11 @@ export function entriesOf(page: string, html: string): SearchEntry[] {
       return { url: `${url}#${place.id}`, of, title: textOf(title), text: textOf(place) };
     });
   const steps = within('.step', 'h2');
-  if (steps.length > 0) return steps;
+  if (steps.length > 0) {
+    const text = overviewOf(head, main);
+    const title = heading ? textOf(heading).replace(/^[^·]*\d · /, '') : '';
+    return text === '' ? steps : [...steps, { url, of, title: title === of ? '' : title, text, aside: true }];
+  }
   const words = main.getAttribute('data-keywords');
   if (words) return [{ url, of, title: '', text: textOf(main), words }];
   const topics = main.querySelectorAll('.topic').map((topic) => {
@@ -45,6 +52,13 @@ export function entriesOf(page: string, html: string): SearchEntry[] {
   const parts = [...topics, ...within('.glossary [id]', 'dt, th')];
   const others = parts.length > 0 ? parts : [{ url, of, title: '', text: textOf(main) }];
   return others.map((place) => ({ ...place, aside: true }));
+}
+
+/** A lesson's description, introduction and recap. */
+function overviewOf(head: string, main: HTMLElement): string {
+  const description = parse(head).querySelector('meta[name="description"]')?.getAttribute('content');
+  const parts = main.getElementsByTagName('div').filter(({ classNames }) => /^(introduction|recap)$/.test(classNames));
+  return [description, ...parts.map(textOf)].filter(Boolean).join('\n');
 }
 
 /** The text of an element, with a space wherever a reader sees one. */

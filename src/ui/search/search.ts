@@ -17,7 +17,7 @@ export interface SearchEntry {
   readonly text: string;
   /** Other words for the topic. */
   readonly words?: string;
-  /** The entry teaches nothing, such as a page for reference. */
+  /** The entry teaches nothing, such as a page for reference or a lesson's overview. */
   readonly aside?: boolean;
 }
 

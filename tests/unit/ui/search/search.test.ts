@@ -81,3 +81,16 @@ test('a page with keywords is found by them, and is no aside', () => {
     { url: 'en/comparison/', of: 'Comparison', title: '', text: 'Text', words: 'k8s, kubectl' },
   ]);
 });
+
+test("a lesson's title, description, introduction and recap lead to the lesson", () => {
+  const page = `<head><meta name="description" content="Drain &amp; reboot"></head><main data-place="Lesson 7"><h1>7 · Nodes</h1>
+    <div class="introduction"><p>Why</p></div><section class="step" id="one"><h2>One</h2></section>
+    <div class="recap"><h2>Recap</h2><p>So</p></div></main>`;
+  expect(entriesOf('en/nodes/index.html', page).at(-1)).toEqual({
+    url: 'en/nodes/',
+    of: 'Lesson 7',
+    title: 'Nodes',
+    text: 'Drain & reboot\nWhy\nSo',
+    aside: true,
+  });
+});
