@@ -1,5 +1,7 @@
 /** Chinese and Japanese letters, their punctuation, and full-width forms. */
 const wide = /[\p{sc=Han}\u3001-\u30ff\uff01-\uff9f]/u;
+/** Japanese has no spaces around numbers and Latin words either, whereas Chinese often does. */
+const kana = /[ぁ-ー]/;
 /** These have room after them, whatever follows. */
 const endsClause = /[、。，．：；！？]/;
 
@@ -14,5 +16,5 @@ export const joinCjkLines = (text: string, before = '', after = ''): string =>
     // A character may take two code units.
     const last = [...(text.slice(0, at) || before).slice(-2)].at(-1) ?? '';
     const [next = ''] = text.slice(at + 1) || after;
-    return endsClause.test(last) || (wide.test(last) && wide.test(next)) ? '' : lineBreak;
+    return endsClause.test(last) || kana.test(last + next) || (wide.test(last) && wide.test(next)) ? '' : lineBreak;
   });

@@ -25,6 +25,11 @@ const [folder] = positionals;
 if (!folder || positionals.length > 1) fail(usage);
 const { lang } = values;
 if (!isTextFile(`${lang}.mdx`)) fail(`--lang must be a language code such as en, ko or pt-BR, not "${lang}"`);
+// Countries' codes are a common slip, and would get neither the language's fonts nor its plurals.
+if (/^[a-z]{2}$/.test(lang) && !new Intl.DisplayNames('en', { type: 'language', fallback: 'none' }).of(lang)) {
+  const { language } = new Intl.Locale('und', { region: lang }).maximize();
+  process.stderr.write(`Warning: no language has the code "${lang}". Did you mean "${language}"?\n`);
+}
 if (values.title?.trim() === '') fail('--title must not be empty');
 if (existsSync(folder) && (!statSync(folder).isDirectory() || readdirSync(folder).some((name) => name !== '.git')))
   fail(`${folder} already exists and isn't an empty folder. Choose another name.`);
@@ -73,7 +78,7 @@ try {
 
 const typed = /^[\w./-]+$/.test(folder) ? folder : JSON.stringify(folder);
 const hasInterface = lang.split('-')[0] === localeOf(lang);
-const translating = `Buttons and labels stay English until you translate them:
+const translating = `The site's buttons and labels stay English until you translate them:
   npx --no -- swarmbox translate ${typed} --lang ${lang}
 `;
 process.stdout.write(`Created "${placeholders['title']}" in ${folder}. Next:

@@ -35,7 +35,7 @@ export class YamlFile {
     this.#linesBefore = linesBefore;
     this.#document = parseDocument(text, { lineCounter: this.#lines, prettyErrors: false, logLevel: 'silent' });
     const [error] = this.#document.errors;
-    this.value = error ? source.report(this.#lineAt(error.pos[0]), explainSyntax(error)) : this.#toValue();
+    this.value = error ? source.report(this.#lineAt(error.pos[0]), explainSyntax(error, text)) : this.#toValue();
   }
 
   report(path: Path, message: string): undefined {
@@ -134,7 +134,10 @@ function withinUnion(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {
   return meant?.flatMap((each) => withinUnion({ ...each, path: [...issue.path, ...each.path] })) ?? [issue];
 }
 
-function explainSyntax({ code, message }: YAMLError): string {
+function explainSyntax({ code, message, pos }: YAMLError, text: string): string {
+  const fromLine = text.slice(text.lastIndexOf('\n', pos[0]) + 1);
+  if (/^[ \w-]*(?:：|:?\u3000)/.test(fromLine))
+    return 'This line has a full-width colon or space. YAML needs ordinary ones.';
   const needsQuotes = ['BLOCK_AS_IMPLICIT_KEY', 'BLOCK_IN_FLOW', 'BAD_SCALAR_START', 'UNEXPECTED_TOKEN'].includes(code);
   return `${message}.${needsQuotes ? ' If this is a command or other text, put it in quotes.' : ''}`;
 }

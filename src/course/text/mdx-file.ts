@@ -37,6 +37,8 @@ const syntax: PluggableList = [
 ];
 const parser = unified().use(remarkParse).use(remarkFrontmatter).use(syntax).use(remarkMdx);
 
+const runOnLink =
+  'This link includes the words after it, because an address only ends at a space. Write it as [text](address).';
 const noCode = "Lessons can't contain imports or expressions. To show a brace, write \\{ or put it in backticks.";
 
 /** A link or a `<Term>`, which only the whole site can check. */
@@ -179,6 +181,9 @@ export class MdxFile {
           const value = literalOf(node.data) ?? this.report(node, noCode);
           return value === undefined ? [] : [{ type: 'text', value }];
         }
+        case 'link':
+          if (/[、。，！？]/.test(node.url)) this.warn((node.position ?? parent.position)!.start.line, runOnLink);
+          return [node];
         case 'paragraph':
           joinLines(node);
           return splitAtTags(node.children);

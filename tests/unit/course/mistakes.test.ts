@@ -51,6 +51,7 @@ describe('a mistake in YAML names its line and what to do', () => {
     ['minutes: 5', 'setup:\n  - { file: /a, from: ../course.yaml }', /:2: There is no file "files\/..\/course.yaml"/],
     ['minutes: 5', 'setup:\n  - host: @web', /:2: .*put it in quotes/],
     ['minutes: 5', 'hosts: [a, a]', /:1: Two hosts have the name a/],
+    ['minutes: 5', 'minutes：5', /:1: .*full-width colon or space/],
     ['    checks:', '\tchecks:', /:4: Tabs are not allowed/],
     ['running: 2', 'image: a: b', /:5: .*put it in quotes/],
     ['running: 2', 'runing: 2', /:5: .*"runing".*"running"/],
