@@ -159,5 +159,5 @@ export function SavedLabs({ labs, current, courseLab }: Props): JSX.Element | nu
 function summaryOf({ hostCount, saved }: NamedLab, locale: Locale): string {
   const hosts = fill(playgroundWords[locale].hosts, { n: hostCount });
   if (saved === undefined) return hosts;
-  return `${hosts} · ${new Date(saved).toLocaleDateString(locale, { month: 'short', day: 'numeric' })}`;
+  return `${hosts} · ${new Date(saved).toLocaleDateString(document.documentElement.lang, { month: 'short', day: 'numeric' })}`;
 }

@@ -67,7 +67,10 @@ function Sheets(props: Props): JSX.Element {
   const tables = Array.from({ length: Math.max(1, Math.ceil(taught.length / maxColumns)) }, (_, i) =>
     taught.slice(i * maxColumns, (i + 1) * maxColumns),
   );
-  const caption = fill(w.recordOf, { code, date: new Date().toLocaleDateString(locale, { dateStyle: 'long' }) });
+  const caption = fill(w.recordOf, {
+    code,
+    date: new Date().toLocaleDateString(document.documentElement.lang, { dateStyle: 'long' }),
+  });
   return (
     <>
       <p class="mute">{markWords[locale].recordHelp}</p>

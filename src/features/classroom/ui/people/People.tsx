@@ -63,7 +63,7 @@ export function People({ locale, board }: { locale: Locale; board: BoardState })
       );
       setSaid({ text: w.linksSaved });
     });
-  const time = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' });
+  const time = new Intl.DateTimeFormat(document.documentElement.lang, { dateStyle: 'medium', timeStyle: 'short' });
   const action = (label: string, row: LearnerRow, onClick: () => void): JSX.Element => (
     <button key={label} type="button" class="btn s quiet" aria-label={`${label}: ${row.name}`} onClick={onClick}>
       {label}

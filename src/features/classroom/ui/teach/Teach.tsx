@@ -55,7 +55,10 @@ function Teach({ locale, lessons, plans, copy }: Props): JSX.Element {
                       {code}
                     </a>{' '}
                     <small class="mute">
-                      {new Date(started).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short' })}
+                      {new Date(started).toLocaleString(document.documentElement.lang, {
+                        dateStyle: 'medium',
+                        timeStyle: 'short',
+                      })}
                     </small>
                   </li>
                 ))}

@@ -69,7 +69,9 @@ function Clock({ locale, agenda }: { locale: Locale; agenda: Agenda | undefined 
   if (now === undefined) return <p class="now-teaching" />;
   return (
     <p class="now-teaching">
-      <b class="num">{new Date(now).toLocaleTimeString(locale, { hour: 'numeric', minute: '2-digit' })}</b>{' '}
+      <b class="num">
+        {new Date(now).toLocaleTimeString(document.documentElement.lang, { hour: 'numeric', minute: '2-digit' })}
+      </b>{' '}
       {agenda ? (
         <>
           · <TimeLeft {...{ locale, agenda, now }} />{' '}
