@@ -40,14 +40,20 @@ export function readInterfaces(
   return { interfaces, warnings: warnings.all };
 }
 
-function readTranslation(folder: Folder, language: string, mistakes: Mistakes, warnings: Mistakes): Translation {
-  const name = interfaceFile(language);
-  const yaml = new YamlFile(new SourceFile(folder, name, mistakes, { maxBytes }));
+/** Opens a translation, and reports it unless it's a YAML mapping or empty. */
+export function openTranslation(folder: Folder, language: string, mistakes: Mistakes) {
+  const source = new SourceFile(folder, interfaceFile(language), mistakes, { maxBytes });
+  const yaml = new YamlFile(source);
   const own = yaml.value ?? {};
   if (!isPlain(own)) yaml.report([], 'This file must be a mapping, with a "key: text" on each line.');
-  return translationOf(isPlain(own) ? own : {}, {
+  return { source, yaml, strings: isPlain(own) ? own : {} };
+}
+
+function readTranslation(folder: Folder, language: string, mistakes: Mistakes, warnings: Mistakes): Translation {
+  const { source, yaml, strings } = openTranslation(folder, language, mistakes);
+  return translationOf(strings, {
     language,
-    warn: (path, message) => warnings.add({ file: folder.pathOf(name), line: yaml.lineOf(path), message }),
+    warn: (path, message) => warnings.add({ file: folder.pathOf(source.name), line: yaml.lineOf(path), message }),
   });
 }
 

@@ -1,5 +1,6 @@
-import { stringify } from 'yaml';
+import { isMap, parseDocument, stringify, YAMLMap } from 'yaml';
 import { englishStrings } from '../../site/render/interface-strings.ts';
+import type { WordTree } from '../../ui/words/current-translation.ts';
 import { pluralHelp } from './plurals.ts';
 
 const introduction = (
@@ -12,6 +13,30 @@ const introduction = (
 # ${pluralHelp(language).join('\n# ')}
 `;
 
+const style = { lineWidth: 0, defaultStringType: 'QUOTE_DOUBLE', defaultKeyType: 'PLAIN' } as const;
+
 /** A file with all the strings in English, to start a translation from. */
 export const interfaceTemplate = (language: string): string =>
-  `${introduction(language)}\n${stringify(englishStrings, { lineWidth: 0, defaultStringType: 'QUOTE_DOUBLE', defaultKeyType: 'PLAIN', aliasDuplicateObjects: false })}`;
+  `${introduction(language)}\n${stringify(englishStrings, { ...style, aliasDuplicateObjects: false })}`;
+
+/** Adds the strings that a translation lacks, in English. Nothing is removed. It must be valid YAML. */
+export function withNewStrings(translation: string): { text: string; added: number } {
+  const document = parseDocument<YAMLMap, false>(translation);
+  let added = 0;
+  function complete(own: YAMLMap, english: WordTree): YAMLMap {
+    for (const [key, words] of Object.entries(english)) {
+      // YAML reads a key such as 404 as a number.
+      const ownKey = own.items.find((pair) => String(pair.key) === key)?.key ?? key;
+      const value: unknown = own.get(ownKey) ?? undefined;
+      if (typeof words !== 'string') {
+        if (value === undefined || isMap(value)) own.set(ownKey, complete(value ?? new YAMLMap(), words));
+      } else if (value === undefined) {
+        own.set(ownKey, words);
+        added++;
+      }
+    }
+    return own;
+  }
+  document.contents = complete(isMap(document.contents) ? document.contents : new YAMLMap(), englishStrings);
+  return { text: document.toString(style), added };
+}

@@ -36,7 +36,7 @@ test.each([
   ['{n} {n|one=a|few=b}', 'needs the form "other"'],
   ['{n} {n|one=a|one=b|other=c}', 'has the same form twice'],
   ['{n} {m|one=a|other=b}', "{m|one=a|other=b} can't be filled in."],
-  ['{n|one=a|other=b}', 'The placeholder {n} is missing.'],
+  ['{n|one=a|other=b}', 'Put {n} before the plural, or # into its forms.'],
   ['{n|one={n} a|other={n} b}', 'Write # for the number'],
 ])('%s gets a warning', (template, warning) => {
   expect(read('ru', template).warnings).toEqual([expect.stringContaining(warning)]);
