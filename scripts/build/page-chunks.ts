@@ -24,6 +24,7 @@ const files: Readonly<Record<string, readonly string[]>> = {
     'controls/clipboard.ts',
     'offline/attribute.ts',
     'offline/protocol.ts',
+    'offline/reading-place.ts',
     'offline/reload.ts',
     'challenge/challenge-result.ts',
     '../client/storage/progress-store.ts',

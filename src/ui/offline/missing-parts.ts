@@ -14,7 +14,26 @@ const hasTypedText = (): boolean =>
     (field) => field.value !== '' && !field.readOnly && !field.closest('.screen, .editor'),
   );
 
+/** Milliseconds without a key after which a reload is unlikely to interrupt a word. */
+const pause = 1500;
+
+function pauseInTyping(): Promise<void> {
+  return new Promise((resolve) => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const restart = (): void => {
+      clearTimeout(timer);
+      timer = setTimeout(() => {
+        removeEventListener('keydown', restart, true);
+        resolve();
+      }, pause);
+    };
+    addEventListener('keydown', restart, true);
+    restart();
+  });
+}
+
 async function save(): Promise<boolean> {
+  await pauseInTyping();
   await savePage();
   return (document.labPage?.isStored ?? true) && !hasTypedText();
 }

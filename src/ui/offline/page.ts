@@ -2,10 +2,14 @@ import { whenSet } from './attribute.ts';
 import { watchMissingParts } from './missing-parts.ts';
 import { OfflineCopy, type OfflineState } from './offline-copy.ts';
 import { releaseTag } from './protocol.ts';
+import { notePlace, returnToPlace } from './reading-place.ts';
 import { saveAndReload } from './reload.ts';
 
 /** Milliseconds after `load` at which the download starts even without a prompt, as when a phone hides the terminal. */
 const promptLimit = 15_000;
+
+/** Milliseconds for which the page says why it has reloaded. */
+const updateNotice = 8000;
 
 const loaded = (): Promise<unknown> =>
   new Promise((resolve) => (document.readyState === 'complete' ? resolve(true) : addEventListener('load', resolve)));
@@ -34,6 +38,11 @@ export async function startOffline(): Promise<void> {
     dataset['offline'] = 'unavailable';
     return;
   }
+  addEventListener('swarmbox:reload', () => notePlace(tag.content));
+  const updated = notice.querySelector<HTMLElement>('[data-updated]')!;
+  updated.hidden = (returnToPlace() ?? tag.content) === tag.content;
+  setTimeout(() => (updated.hidden = true), updateNotice);
+
   const offer = notice.querySelector<HTMLElement>('div')!;
   let [isDismissed, isReplaced] = [false, false];
   offer.querySelector('[data-reload]')!.addEventListener('click', () => void saveAndReload());
@@ -42,6 +51,9 @@ export async function startOffline(): Promise<void> {
     const text = offer.querySelector('span')!;
     text.textContent = text.dataset['replaced']!;
     isReplaced = true;
+    // Their own messages would blame the network, and a dialog would cover the offer.
+    document.querySelector<HTMLDialogElement>('dialog[open][data-failed]')?.close();
+    if (document.labPage) document.labPage.isPartMissing.value = false;
     offer.hidden = isDismissed = false;
   });
 

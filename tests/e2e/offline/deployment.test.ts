@@ -41,6 +41,33 @@ test('a tab that misses a pane keeps its lab, progress, edits and half-typed lin
   await expect(page.locator('.editor')).toContainText(en.notSaved);
 });
 
+test('a search that causes a reload returns with its query, the editor and the place in the text', async ({
+  page,
+  server,
+  next,
+}) => {
+  await page.goto(`${server.origin}${folder}en/service-modes/`);
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  // After a deployment, lessons bring the cluster back in front of the editor.
+  await manager.run("echo 'services: {web: {image: nginx}}' > s.yml; docker stack deploy -d -c s.yml s");
+  await manager.run('vi s.yml');
+  await expect(page.locator('.monaco-editor .view-lines').first()).toContainText('nginx');
+  const text = page.locator('#text');
+  await text.evaluate((column) => (column.scrollTop = 40));
+
+  server.sites.set(folder, next);
+  await page.locator('[data-opens="search"]').click();
+  await page.keyboard.insertText('rolling update');
+  await expectRelease(page, 'next');
+  await expect(page.getByText(offlineWords.en.updated)).toBeVisible();
+  await expect(page.getByRole('searchbox')).toHaveValue('rolling update');
+  await expect(page.locator('#search a').first()).toBeVisible();
+  await expect.poll(() => manager.lastRow(), labTime).toBe(manager.prompt);
+  await expect(page.locator('.monaco-editor').first()).toBeVisible();
+  await expect(text).toHaveJSProperty('scrollTop', 40);
+});
+
 test('a command waits out an outage, and runs in the release that follows it', async ({ page, server, next }) => {
   server.drops = isLaterCode;
   await page.goto(`${server.origin}${folder}en/first-swarm/`);

@@ -1,3 +1,4 @@
+import { isDialogDue } from '../../offline/reading-place.ts';
 import type { LabPage } from '../lab-page.ts';
 import { enterTerminal } from '../terminal/enter.ts';
 import { isBusy } from '../terminal/notices/advice.ts';
@@ -53,7 +54,7 @@ export function startShortcuts(
       layout.showShortcuts.value = true;
     }
     if (!event.altKey && /^\p{L}$/u.test(event.key) && from instanceof Element && from.matches(besideTerminal))
-      return enterTerminal();
+      return isDialogDue() ? undefined : enterTerminal();
     if (!event.altKey || event.shiftKey) return;
     const place = places[event.key];
     if (place) {

@@ -23,8 +23,8 @@ export function startStepPanes(page: LabPage, runner: LessonRunner): void {
     });
   });
   suggestOncePrepared(page, runner);
-  transcript.onCommand(({ output }) => {
-    if (/^(Creating|Updating) service /m.test(output)) leaveEditor(page);
+  transcript.onCommand(({ output, isReplayed }) => {
+    if (!isReplayed && /^(Creating|Updating) service /m.test(output)) leaveEditor(page);
   });
 }
 

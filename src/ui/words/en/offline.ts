@@ -9,8 +9,9 @@ export const offline = {
   full: "Your browser doesn't have enough storage to keep the course offline.",
   again: 'Resume',
   tryAgain: 'Try again',
-  newRelease: 'A new version is available. Reloading keeps your lab and your progress.',
+  newRelease: 'A new version is available. Reloading keeps your lab, your edits and your progress.',
   replaced: "The site has been updated, so this page needs a reload. Copy anything you haven't saved first.",
+  updated: 'The page has reloaded to get a new version of the site.',
   reload: 'Reload',
   later: 'Later',
 };
