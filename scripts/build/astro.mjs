@@ -1,5 +1,6 @@
-/* Astro's command line, without its telemetry: node scripts/build/astro.mjs dev|build|check|preview */
+/* Astro's command line, without its telemetry and update check: node scripts/build/astro.mjs dev|build|check|preview */
 import '../setup/node-version.mjs';
 
 process.env.ASTRO_TELEMETRY_DISABLED = '1';
+process.env.ASTRO_DISABLE_UPDATE_CHECK = 'true';
 await import('../../node_modules/astro/bin/astro.mjs');

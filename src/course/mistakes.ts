@@ -11,11 +11,14 @@ export const warningLine = ({ file, line, message }: Mistake): string => `${file
 /** Lists a course's mistakes, one on each line, in the form that editors and terminals turn into links. */
 export class CourseError extends Error {
   readonly mistakes: readonly Mistake[];
+  /** The place that the error page of `npm run dev` shows. */
+  readonly loc: { file: string; line: number; column: number } | undefined;
 
   constructor(mistakes: readonly Mistake[]) {
     super(mistakes.map(({ file, line, message }) => `${file}:${line}: ${message}`).join('\n'));
     this.name = 'CourseError';
     this.mistakes = mistakes;
+    this.loc = mistakes[0] && { file: mistakes[0].file, line: mistakes[0].line, column: 0 };
   }
 }
 
