@@ -26,6 +26,8 @@ type Entry = readonly [file: string, make: () => Content | Promise<Content>];
 const embedFolder = 'embed/v1/';
 /** Besides our workshop, only the rehearsal needs it. */
 const toolsScript = `${embedFolder}tools.js`;
+/** Files among the toolkit's that other courses don't get. `public/` may have those for our host. */
+const onlyOurs = [linkPicture.path.slice(1), '_headers', '_redirects', 'CNAME'];
 
 /** The file of a path that the renderer knows: `en/nodes/index.html` for `/en/nodes/`. */
 const fileOf = (path: string): string => (path === '/404' ? '404.html' : path.replace(/\/$/, '/index.html').slice(1));
@@ -77,7 +79,7 @@ export class SiteBuilder {
     const { course, address, manual, downloads, interfaces } = this.#source;
     const { languages, logo } = course;
     const stored = (file: string): Entry => [file, () => readFile(join(siteFolder, file))];
-    const unused = [!isBuilt(course, 'rehearse') && toolsScript, !course.isBuiltIn && fileOf(linkPicture.path)];
+    const unused = [...(isBuilt(course, 'rehearse') ? [] : [toolsScript]), ...(course.isBuiltIn ? [] : onlyOurs)];
     yield* this.#toolkit.assets.filter((file) => !unused.includes(file)).map(stored);
     for (const path of paths) yield [fileOf(path), () => this.#render(path)];
     for (const [path, picture] of manual?.pictures ?? []) yield [fileOf(path), () => picture];
