@@ -1,6 +1,6 @@
 import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { basename, join, resolve } from 'node:path';
+import { basename, extname, join, resolve } from 'node:path';
 import { isSingleLesson } from '../../course/read/single-lesson.ts';
 import { makePackage, packedExercise, type Packed } from '../../embed/scorm/package.ts';
 import { exerciseFiles, proveExercise } from '../shared/exercise-files.ts';
@@ -9,14 +9,15 @@ import { gradingNotice } from '../shared/scorm-contents.ts';
 import { readText } from '../../cli/read-text.ts';
 import { siteFolder } from '../../publish/toolkit.ts';
 
-const usage = `usage: swarmbox scorm COURSE|FILE.json|FOLDER [OUT.zip]
-  Creates a SCORM 1.2 package from a course, a <swarm-lab> exercise, or a folder of exercises.
+const usage = `usage: swarmbox scorm COURSE|COURSE/LESSON|FILE.json|FOLDER [OUT.zip]
+  Creates a SCORM 1.2 package from a course, one of its lessons, a <swarm-lab> exercise, or a folder of exercises.
   --out FILE     another way to name OUT.zip
-  --title TEXT   the package's title (default: the course's or exercise's title, or the folder's name)
-  --lang LANG    for a course, the language to package (default: English, or else its first language)
+  --title TEXT   the package's title (default: that of the course, lesson or exercise, or the folder's name)
+  --lang LANG    for a course or lesson, the language to package (default: English, or else its first language)
                  for exercises, the interface language, ko or en (default: the exercises' language, or English)
   --challenges   for a course, add its challenges after the lessons
   --help         show this help
+  A package's interface is in English or Korean: a course's interface.LANG.yaml doesn't apply.
   If \`swarmbox prove\` rejects the course or an exercise, writes nothing and exits with status 1.`;
 
 const options = {
@@ -30,7 +31,9 @@ const [from, out = values.out ?? `${basename(resolve(from ?? '')).replace(/\.jso
 if (from === undefined || positionals.length > 2) fail(usage);
 if (!/\.zip$/i.test(out)) fail(`The output file must end in .zip, but you gave ${out}`);
 if (values.title?.trim() === '') fail('--title must not be empty');
-if (!existsSync(from)) fail(`${from} doesn't exist`);
+// A lesson that a course includes from ours has no folder.
+const mayBeIncluded = !existsSync(from) && !extname(from) && existsSync(join(from, '../course.yaml'));
+if (!existsSync(from) && !mayBeIncluded) fail(`${from} doesn't exist`);
 const folder = resolve(out, '..');
 if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) fail(`The folder ${folder} doesn't exist`);
 
@@ -60,7 +63,8 @@ async function packExercises(path: string): Promise<{ zip: Uint8Array; titles: s
   };
 }
 
-const isCourse = ['course.yaml', 'lab.yaml'].some((name) => existsSync(join(from, name))) || isSingleLesson(from);
+const isCourse =
+  mayBeIncluded || ['course.yaml', 'lab.yaml'].some((name) => existsSync(join(from, name))) || isSingleLesson(from);
 const packed = isCourse
   ? await (await import('../shared/scorm-course.ts')).packCourse(from, values)
   : await packExercises(from);

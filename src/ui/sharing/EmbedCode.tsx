@@ -5,10 +5,11 @@ import type { Lesson } from '../../lessons/model/schema.ts';
 import { attributeText } from '../../text/html-text.ts';
 import { pageAddress, siteRoot } from '../layout/site-root.ts';
 import { useLesson } from '../lab/context.tsx';
-import type { Locale, Messages } from '../words/index.ts';
+import { fill, type Locale, type Messages } from '../words/index.ts';
 import { sharingWords } from '../words/sections.ts';
 import { saveFile } from '../controls/save-file.ts';
 import { CodeToCopy } from './CodeToCopy.tsx';
+import { embeddedLanguage } from './embedded-language.ts';
 import { frameHeights } from './frame-heights.ts';
 import { packageMaker } from './package-maker.ts';
 
@@ -34,11 +35,17 @@ export function EmbedCode({ locale, lesson, t }: { locale: Locale; lesson: Lesso
     frame: `<iframe src="${embed}${locale}/${id}/${query && attributeText(`?${query}`)}" title="${title}"
   width="100%" height="${frameHeights[hasText ? 'text' : 'goals']}" style="border: 0" loading="lazy" allow="clipboard-write"></iframe>`,
   };
+  const own = document.documentElement.lang;
+  // The top bar links to the course's other languages.
+  const others = [...document.querySelectorAll<HTMLAnchorElement>('a[hreflang]')].map((link) => link.hreflang);
+  const embedded = embeddedLanguage(own, others);
+  const nameOf = (language: string): string => new Intl.DisplayNames(locale, { type: 'language' }).of(language)!;
+  const zip = `${id}-${own}.zip`;
   const save = async (): Promise<void> => {
     setState('making');
     try {
       const make = await packageMaker(embed);
-      saveFile(`${id}-${locale}.zip`, await make(lesson, locale, embed), 'application/zip');
+      saveFile(zip, await make(lesson, locale, embed), 'application/zip');
       setState('');
     } catch {
       setState('failed');
@@ -48,6 +55,9 @@ export function EmbedCode({ locale, lesson, t }: { locale: Locale; lesson: Lesso
     <details>
       <summary>{isChallenge ? w.embedChallenge : w.embed}</summary>
       <p>{isChallenge ? w.embedChallengeText : w.embedText}</p>
+      {embedded !== own && (
+        <p class="other-language">{fill(w.otherLanguage, { embedded: nameOf(embedded), own: nameOf(own) })}</p>
+      )}
       {!isChallenge && (
         <label class="tick">
           <input type="checkbox" checked={hasText} onChange={(event) => setHasText(event.currentTarget.checked)} />
@@ -58,14 +68,22 @@ export function EmbedCode({ locale, lesson, t }: { locale: Locale; lesson: Lesso
         <CodeToCopy key={kind} label={w[kind]} code={codes[kind]} t={t} />
       ))}
       <p>{w.packageText}</p>
-      <button
-        type="button"
-        class="btn"
-        aria-disabled={state === 'making'}
-        onClick={() => state !== 'making' && void save()}
-      >
-        {w.package}
-      </button>
+      {embedded === own ? (
+        <button
+          type="button"
+          class="btn"
+          aria-disabled={state === 'making'}
+          onClick={() => state !== 'making' && void save()}
+        >
+          {w.package}
+        </button>
+      ) : (
+        <CodeToCopy
+          label={fill(w.packageCommand, { own: nameOf(own) })}
+          code={`npx --no -- swarmbox scorm ${folderOf(lesson)} ${zip} --lang ${own}`}
+          t={t}
+        />
+      )}
       <p role="status">{state === 'making' ? w.makingPackage : state === 'failed' ? t.failed : ''}</p>
     </details>
   );

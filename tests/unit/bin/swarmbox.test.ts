@@ -60,7 +60,7 @@ describe('swarmbox', () => {
     [['scorm', 'a.json', 'b.json'], 'The output file must end in .zip, but you gave b.json'],
     [['scorm', 'no-such-file.json'], "no-such-file.json doesn't exist"],
     [['scorm', 'package.json', '--challenges'], '--challenges needs a course'],
-    [['scorm', 'content/challenges/ghosts'], "Pass the course's folder instead: content"],
+    [['scorm', 'content/challenges/ghosts', '--challenges'], "Pass the course's folder instead: content"],
     [['rehearse'], 'usage: swarmbox rehearse'],
     [['rehearse', 'no-such-file.yml'], 'no-such-file.yml: ENOENT'],
     [['rehearse', '--hosts', '0', 'README.md'], '--hosts must be a whole number from 1 to 100, not "0"'],

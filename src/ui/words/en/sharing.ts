@@ -41,6 +41,8 @@ export const sharing = {
   element: 'HTML element',
   frame: "Iframe, for pages that don't allow scripts",
   packageText: "Upload a course package to Moodle, Canvas or another LMS to track your learners' progress.",
+  otherLanguage: "Embeds and packages from this site use the course's {embedded} version, not the {own} one.",
+  packageCommand: "For a package in {own}, run this in the course's folder",
   package: 'Save the course package (SCORM 1.2)',
   makingPackage: 'Creating the package',
   found: 'Shared lab',

@@ -41,6 +41,8 @@ export const sharing: typeof en.sharing = {
   element: 'HTML 요소',
   frame: 'iframe(스크립트를 쓸 수 없는 페이지용)',
   packageText: 'Moodle이나 Canvas 같은 LMS에 코스 패키지를 올리면 학습자의 진도가 기록돼요.',
+  otherLanguage: '이 사이트에서 만든 삽입 코드와 패키지는 {own} 버전이 아닌 {embedded} 버전으로 열려요.',
+  packageCommand: '{own} 패키지를 만들려면 코스 폴더에서 이 명령을 실행하세요',
   package: '코스 패키지 저장(SCORM 1.2)',
   makingPackage: '패키지를 만들고 있어요',
   found: '공유받은 실습',
