@@ -34,6 +34,8 @@ const [status, score] = ['cmi.core.lesson_status', 'cmi.core.score.raw'];
 export class Activity {
   /** Undefined for a lesson that has not begun. */
   readonly stepToOpen: string | undefined;
+  /** What earlier visits have achieved. `solved` counts the current revision's steps. */
+  readonly atLaunch: { readonly solved: number; readonly isComplete: boolean };
   readonly session: Session;
   readonly #backup: Backup;
   readonly #unchecked: readonly string[];
@@ -52,10 +54,15 @@ export class Activity {
     const isNew = /^(not attempted|browsed|)$/.test(session.read(status));
     this.#backup = new Backup(store, { learner: session.read('cmi.core.student_id'), path });
     const recovered = this.#backup.recover(allSteps, isNew);
-    const saved = recovered.reduce(mergeProgress, readProgress(session.read('cmi.suspend_data'), allSteps));
+    const recorded = readProgress(session.read('cmi.suspend_data'), allSteps);
+    const saved = recovered.reduce(mergeProgress, recorded);
     const began = likelyBeginning(this.#revisions, saved.solved) ?? this.#revisions.length;
     this.#progress = revisions.length > 0 ? { began, ...saved } : saved;
-    const place = session.read('cmi.core.lesson_location').trim() || (saved.solved.at(-1) ?? '');
+    const solved = steps.filter((step) => saved.solved.includes(step));
+    this.atLaunch = { solved: solved.length, isComplete: resultOf(this.#progress, this.#revisions).isComplete };
+    // If the LMS has missed steps, its location is out of date too.
+    const missed = solved.findLast((step) => !recorded.solved.includes(step));
+    const place = missed ?? (session.read('cmi.core.lesson_location').trim() || (saved.solved.at(-1) ?? ''));
     this.stepToOpen = stepToOpen(replacements[place] ?? place, this.#progress, steps);
     session.record({
       // Without it, learning systems begin anew at the next visit. Set it at once: a page may be closed at any time.
@@ -63,6 +70,7 @@ export class Activity {
       ...(isNew && { [status]: 'incomplete', 'cmi.core.score.min': '0', 'cmi.core.score.max': '100' }),
       // The last visit may have ended before its result was saved.
       ...(recovered.length > 0 && { 'cmi.suspend_data': writeProgress(this.#progress) }),
+      ...(missed && { 'cmi.core.lesson_location': missed }),
       ...this.#results({ repeats: recovered.length > 0 }),
     });
   }

@@ -10,4 +10,6 @@ export interface Scorm {
   LMSFinish: (nothing: '') => string;
   /** Our addition: whether a successful commit proves that the server has the values. Many systems answer sooner. */
   readonly confirmsCommits?: boolean;
+  /** Our addition: once the sign-in is lost and this page can never save again, the address that reopens the lesson. */
+  readonly signInAddress?: string | undefined;
 }

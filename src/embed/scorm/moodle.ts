@@ -11,26 +11,47 @@ import type { Scorm } from './api.ts';
 interface MoodleWindow {
   readonly API: Scorm;
   readonly M: { readonly mod_scorm: unknown };
-  DoRequest: (request: unknown, url: string, form: string, allowsBeacon?: boolean) => unknown;
+  readonly fetch: (url: string, options: RequestInit) => Promise<unknown>;
+  DoRequest: (request: { readonly responseURL?: string }, url: string, form: string, allowsBeacon?: boolean) => unknown;
 }
 
 export const isMoodle = (page: Partial<MoodleWindow>): page is MoodleWindow =>
   page.M?.mod_scorm !== undefined && typeof page.DoRequest === 'function';
 
+/** The player's address for the activity that a request to datamodel.php is about. */
+function playerAddress(url: string, form: string): string {
+  const fields = new URLSearchParams(form);
+  return new URL(`player.php?a=${fields.get('a')}&scoid=${fields.get('scoid')}`, url).href;
+}
+
 /** Moodle's API, with commits that wait for the server's answer and repeat every value that it hasn't confirmed. */
 export function moodleApi(page: MoodleWindow): Scorm {
   const { API: api } = page;
   const unconfirmed = new Map<string, string>();
+  let signInAddress: string | undefined;
 
   function send(call: () => string, allowsBeacon: boolean): string {
+    if (signInAddress) return 'false';
     const { DoRequest: original } = page;
     const fields = [...unconfirmed].map(
       ([name, value]) => `${name.replaceAll('.', '__')}=${encodeURIComponent(value)}`,
     );
-    // Moodle's own fields come last, so that they win.
-    page.DoRequest = (request, url, form) => original(request, url, [...fields, form].join('&'), allowsBeacon);
+    page.DoRequest = (request, url, form) => {
+      // Moodle's own fields come last, so that they win.
+      const answer = original(request, url, [...fields, form].join('&'), allowsBeacon);
+      const isSignedOut = request.responseURL?.startsWith(new URL('../../login/', url).href);
+      // The answer is empty if the page's `sesskey` is from an earlier sign-in.
+      if (!isSignedOut && answer !== '') return answer;
+      signInAddress = playerAddress(url, form);
+      // A sign-in in any tab leads to the last address that Moodle refused, so make that the lesson's.
+      if (isSignedOut) page.fetch(signInAddress, { redirect: 'manual' }).catch(() => undefined);
+      // Otherwise Moodle goes on to request its table of contents, whose address would then be the last.
+      throw new Error('signed out');
+    };
     try {
       return call();
+    } catch {
+      return 'false';
     } finally {
       page.DoRequest = original;
     }
@@ -38,9 +59,14 @@ export function moodleApi(page: MoodleWindow): Scorm {
 
   return {
     confirmsCommits: true,
+    get signInAddress() {
+      return signInAddress;
+    },
     LMSInitialize: () => api.LMSInitialize(''),
     LMSGetValue: (name) => api.LMSGetValue(name),
     LMSSetValue: (name, value) => {
+      // With "Auto-commit" on, Moodle would send the value by itself.
+      if (signInAddress) return 'false';
       const answer = api.LMSSetValue(name, value);
       // Moodle stores only the total time, which it works out itself.
       if (answer === 'true' && name !== 'cmi.core.session_time') unconfirmed.set(name, value);

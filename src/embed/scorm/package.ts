@@ -3,7 +3,7 @@ import { formerIds } from '../../lessons/model/revisions.ts';
 import { readExercise } from '../../lessons/formats/exercise/index.ts';
 import { mistakeLine } from '../../validation/mistake.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
-import type { Locale } from '../../ui/words/index.ts';
+import { fill, type Locale } from '../../ui/words/index.ts';
 import { scormWords } from '../../ui/words/sections.ts';
 import { exerciseFragment } from '../../sharing/exercise-address.ts';
 import { manifest, type PackageName } from './manifest.ts';
@@ -68,21 +68,35 @@ async function page(lesson: Packed, locale: Locale): Promise<string> {
     frame: folder + frameOf(lesson, locale),
     ...(exercise === undefined ? {} : { exercise: await exerciseFragment(exercise) }),
   };
+  const w = scormWords[locale];
+  const signIn = `<a href="" target="_top">${w.signIn}</a>`;
   return `<!doctype html>
 <html lang="${locale}">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${escapeTitle(title[locale])}</title>
 <style>
-  html, body { height: 100%; margin: 0; display: flex; flex-direction: column; font: 14px system-ui, sans-serif; color-scheme: light dark }
+  html, body { height: 100%; margin: 0; display: flex; flex-direction: column; font: 13px/1.4 system-ui, sans-serif; color-scheme: light dark }
   iframe { flex: 1; width: 100%; border: 0 }
   p { margin: 0; padding: 6px 12px; word-break: keep-all }
-  [role=alert] { background: Mark; color: MarkText }
+  a { color: inherit; font-weight: 600; white-space: nowrap }
+  [role=status] { background: #eff4f6; color: #152026 }
+  [role=alert] { background: #fdefd7; color: #854c0a }
+  @media (prefers-color-scheme: dark) {
+    [role=status] { background: #152026; color: #e7eef1 }
+    [role=alert] { background: #37240e; color: #f3b35f }
+  }
 </style>
-<p id="unrecorded" hidden>${scormWords[locale].unrecorded}</p>
+<div role="status" id="record">
+  <p id="recorded" hidden>${fill(w.recorded, { all: steps.length })}</p>
+  <p id="completed" hidden>${w.completed}</p>
+</div>
+<p id="unrecorded" hidden>${w.unrecorded}</p>
 <div role="alert">
-  <p id="kept" hidden>${scormWords[locale].kept}</p>
-  <p id="unsaved" hidden>${scormWords[locale].unsaved}</p>
+  <p id="kept" hidden>${w.kept}</p>
+  <p id="unsaved" hidden>${w.unsaved}</p>
+  <p id="signed-out-kept" hidden>${w.signedOutKept} ${signIn}</p>
+  <p id="signed-out-unsaved" hidden>${w.signedOutUnsaved} ${signIn}</p>
 </div>
 <iframe title="${escapeTitle(title[locale])}" allow="clipboard-write"></iframe>
 <script type="application/json" id="package">${JSON.stringify(about).replaceAll('<', '\\u003c')}</script>

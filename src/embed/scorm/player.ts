@@ -17,9 +17,20 @@ export interface PackagePage extends ActivitySteps {
   readonly exercise?: string;
 }
 
-function showState(state: SaveState): void {
-  for (const id of ['kept', 'unsaved']) document.getElementById(id)!.hidden = id !== state;
-  window.onbeforeunload = state === 'unsaved' ? (event) => event.preventDefault() : null;
+function showState(state: SaveState, signInAddress: string | undefined): void {
+  const shown = signInAddress ? `signed-out-${state}` : state;
+  for (const warning of document.querySelectorAll<HTMLElement>('[role=alert] p')) warning.hidden = warning.id !== shown;
+  if (signInAddress) for (const link of document.links) link.href = signInAddress;
+  document.getElementById('record')!.hidden = state !== 'saved';
+  window.onbeforeunload = shown === 'unsaved' ? (event) => event.preventDefault() : null;
+}
+
+/** A lab always starts with nothing ticked, so a returning learner needs to hear that their work still counts. */
+function showRecord({ solved, isComplete }: Activity['atLaunch']): void {
+  if (solved === 0 && !isComplete) return;
+  const line = document.getElementById(isComplete ? 'completed' : 'recorded')!;
+  line.textContent = line.textContent.replace('{n}', String(solved));
+  line.hidden = false;
 }
 
 /** Undefined outside a learning system. */
@@ -28,7 +39,13 @@ async function openActivity(page: PackagePage): Promise<Activity | undefined> {
   if (!api) return undefined;
   // Moodle clears `localStorage` at every sign-in (lib/amd/src/storage_validation.js).
   const store = await databaseValues('swarmbox:scorm');
-  const activity = new Activity(page, { api, store, path: location.pathname, onState: showState });
+  const activity = new Activity(page, {
+    api,
+    store,
+    path: location.pathname,
+    onState: (state) => showState(state, api.signInAddress),
+  });
+  showRecord(activity.atLaunch);
   addEventListener('online', () => activity.session.retry());
   addEventListener('pagehide', () => activity.session.finish(), { once: true });
   return activity;
@@ -48,7 +65,9 @@ async function play(page: PackagePage): Promise<void> {
 
   function hear(event: LabEvent): void {
     if (event.type === 'step') activity?.opened(event.step);
-    if (event.type === 'complete') activity?.solved(event.step, event.shown ?? false);
+    if (event.type !== 'complete') return;
+    document.getElementById('record')!.replaceChildren();
+    activity?.solved(event.step, event.shown ?? false);
   }
 
   addEventListener('message', ({ source, data }) => {

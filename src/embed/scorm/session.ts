@@ -48,7 +48,7 @@ export class Session {
     // The time alone isn't worth a warning.
     const isSaved = (isAccepted && isCommitted) || Object.keys(all).length === 0;
     this.#unsaved = isSaved ? {} : all;
-    if (!isSaved) this.#retry = setTimeout(() => this.retry(), retryEvery);
+    if (!isSaved && !this.#api.signInAddress) this.#retry = setTimeout(() => this.retry(), retryEvery);
     this.#onAttempt(isSaved);
   }
 

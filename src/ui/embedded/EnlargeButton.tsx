@@ -12,7 +12,7 @@ export function EnlargeButton({ w }: { w: EmbedWords }): JSX.Element | null {
   const begin = (): void => setEnlarged({ end: enlarge(parent, () => setEnlarged(undefined)) });
   return (
     <button type="button" class="btn quiet s" title={label} onClick={enlarged?.end ?? begin}>
-      <Icon name={enlarged ? 'cross' : 'browser'} size={14} />
+      <Icon name={enlarged ? 'cross' : 'expand'} size={14} />
       <span class="wide">{label}</span>
     </button>
   );

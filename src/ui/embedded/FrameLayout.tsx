@@ -104,7 +104,8 @@ export function FrameLayout(props: Props): JSX.Element {
           <p class="leave">
             <LeaveHint t={t} />
             <span class="grow" />
-            <span>{w.notKept}</span>
+            {/* A package's own page says what is kept. */}
+            {!isPackaged() && <span>{w.notKept}</span>}
           </p>
         </Terminals>
         <WhySlot t={t} />

@@ -1,5 +1,5 @@
-import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type Page } from '@playwright/test';
@@ -169,7 +169,7 @@ test('the package of the whole course has its numbered lessons, and nothing else
 
 test('without a learning system it works, and says that nothing is recorded', async ({ page }) => {
   await page.goto(`${origin}/package/index.html`);
-  await expect(page.getByText("isn't connected to an LMS")).toBeVisible();
+  await expect(page.getByText(scormWords.en.unrecorded)).toBeVisible();
   const [lab] = await EmbeddedLab.all(page);
   await expect(lab!.frame.locator('#cost')).not.toBeEmpty();
   await expect(lab!.frame.locator('#full')).toBeHidden();
@@ -189,8 +189,12 @@ testOnDisk('an unsent step outlasts a sign-in that clears localStorage, as Moodl
   await page.evaluate("API.LMSCommit = () => 'false'; 0");
   for (const action of jobs.steps[0]!.solution) await lab!.type(asCommand(jobs, action)!.line);
   await expect(page.frameLocator('iframe').getByText(scormWords.en.kept)).toBeVisible(labTime);
-  await page.reload();
+  await expect(lab!.frame.getByText(embedWords.en.notKept)).toHaveCount(0);
+  await page.evaluate("API.signInAddress = '/?again'; frames[0].dispatchEvent(new Event('online'))");
+  await page.frameLocator('iframe').getByText(scormWords.en.signedOutKept).getByRole('link').click();
+  await page.waitForURL(`${origin}/?again`);
   await expect.poll(async () => (await kept(page)).suspend_data).toBe(`1 ${jobs.steps[0]!.id}`);
+  await expect(page.frameLocator('iframe').getByRole('status')).toContainText(`1 of ${jobs.steps.length} steps`);
 });
 
 test('a lab grows where it is, with or without full screen, and warns if it is taken elsewhere', async ({ page }) => {
@@ -225,10 +229,42 @@ test('a lesson’s own page makes the same package', { tag: '@full' }, async ({ 
   await expect(page.getByRole('textbox', { name: sharingWords.en.element })).toHaveValue(
     /<swarm-lab lesson="jobs" lang="en">/,
   );
+  expect((await page.getByLabel(sharingWords.en.withText).boundingBox())!.width).toBeLessThan(25);
   const saving = page.waitForEvent('download');
   await page.getByRole('button', { name: sharingWords.en.package }).click();
   const saved = readFileSync(await (await saving).path());
   expect(Object.keys(unzipSync(saved)).sort()).toEqual(Object.keys(files).sort());
+});
+
+test('the command packs one lesson of a course in any of its languages', { tag: '@full' }, () => {
+  const course = test.info().outputPath('course');
+  for (const id of ['one', 'two']) {
+    mkdirSync(`${course}/${id}`, { recursive: true });
+    for (const language of ['ja', 'ru'])
+      writeFileSync(`${course}/${id}/${language}.md`, `# ${id} in ${language}\n\n## Look\n\nText in ${language}.\n`);
+  }
+  writeFileSync(
+    `${course}/course.yaml`,
+    'id: own\ntitle: Own\ndescription: Own\nparts: [{ title: All, lessons: [one, two] }]',
+  );
+  writeFileSync(`${course}/interface.ru.yaml`, '{}');
+  const pack = (id: string): string =>
+    spawnSync(process.execPath, [
+      'scripts/swarmbox.mjs',
+      'scorm',
+      `${course}/${id}`,
+      `${course}.zip`,
+      '--lang',
+      'ru',
+    ]).stderr.toString();
+  expect(pack('three')).toContain('Choose one of: one, two');
+  expect(pack('two')).toContain("interface.ru.yaml doesn't apply");
+  const packed = unzipSync(readFileSync(`${course}.zip`));
+  const titles = Buffer.from(packed['imsmanifest.xml']!)
+    .toString()
+    .match(/(?<=<title>)[^<]+/g);
+  expect(titles).toEqual(['two in ru', 'two in ru']);
+  expect(Buffer.from(packed['embed/v1/texts/two.js']!).toString()).toContain('Text in ru');
 });
 
 test('every package names its files, and the course stays within what a learning system stores', () => {

@@ -7,6 +7,9 @@ import type { Scorm } from '../../../src/embed/scorm/api.ts';
 
 type Values = Record<string, string>;
 
+export const site = 'https://school.example/moodle';
+const signInForm = '<!DOCTYPE html>';
+
 const vocabularies: Readonly<Record<string, RegExp>> = {
   'cmi.core.lesson_status': /^(passed|completed|failed|incomplete|browsed)$/,
   'cmi.core.exit': /^(time-out|suspend|logout|)$/,
@@ -31,14 +34,20 @@ export class MoodlePage {
     this.#sent = structuredClone(server.stored);
   }
 
-  DoRequest = (_request: unknown, activity: string, form: string, allowsBeacon = true): unknown => {
-    const send = (): unknown => this.#server.receive(activity, form, this.#signIn);
+  DoRequest = (request: { responseURL?: string }, url: string, form: string, allowsBeacon = true): unknown => {
+    const send = (): unknown => {
+      const answer = this.#server.receive(form, this.#signIn);
+      request.responseURL = answer === signInForm ? `${site}/login/index.php` : url;
+      return answer;
+    };
     const answer = !this.isClosing && !(allowsBeacon && this.#prefersBeacons) && send();
     if (answer !== false || !allowsBeacon) return answer;
     // A beacon has no answer, and counts as a success.
     send();
     return 'true\n0';
   };
+
+  fetch = (url: string): Promise<void> => Promise.resolve(this.#server.request(url));
 
   launch(activity: string): this {
     this.#prefersBeacons = this.API !== undefined;
@@ -51,7 +60,9 @@ export class MoodlePage {
       // They count as sent, whether or not they arrive.
       Object.assign(sent, current);
       const fields = changes.map(([name, value]) => `&${name.replaceAll('.', '__')}=${encodeURIComponent(value)}`);
-      return String(this.DoRequest({}, activity, `attempt=1${fields.join('')}`) === 'true\n0');
+      const answer = this.DoRequest({}, `${site}/mod/scorm/datamodel.php`, `a=7&scoid=${activity}${fields.join('')}`);
+      this.#server.request(`${site}/mod/scorm/prereqs.php`);
+      return String(answer === 'true\n0');
     };
     this.API = {
       LMSInitialize: () => 'true',
@@ -80,6 +91,9 @@ export class Moodle {
   connects = (): boolean => true;
   /** Counts the learner's sign-ins. A page from an earlier one can never save again. */
   signIn = 1;
+  isSignedIn = true;
+  /** Where the next sign-in leads: the last address that was refused. */
+  returnAddress: string | undefined;
 
   constructor(learner = 'mina') {
     this.learner = learner;
@@ -90,10 +104,17 @@ export class Moodle {
     return new MoodlePage(this).launch(activity);
   }
 
+  request(url: string): void {
+    if (!this.isSignedIn) this.returnAddress = url;
+  }
+
   /** Returns the answer's text, an error's HTTP status, or false if there is no answer. */
-  receive(activity: string, form: string, signIn: number): string | number | false {
+  receive(form: string, signIn: number): string | number | false {
     if (!this.connects()) return false;
-    if (signIn !== this.signIn) return 404;
+    this.request(`${site}/mod/scorm/datamodel.php`);
+    if (!this.isSignedIn) return signInForm;
+    if (signIn !== this.signIn) return '';
+    const activity = new URLSearchParams(form).get('scoid')!;
     for (const [field, value] of new URLSearchParams(form))
       if (field.startsWith('cmi')) (this.stored[activity] ??= {})[field.replaceAll('__', '.')] = value;
     return 'true\n0';

@@ -33,6 +33,18 @@ test.each(['moodle', 'player'] as const)('the next launch from the same %s sends
   expect(values.keys()).toEqual([]);
 });
 
+test.each([
+  [['one', 'three'], { solved: 2, isComplete: false }],
+  [steps, { solved: 4, isComplete: true }],
+])('after the unsent steps %j, later visits open where the learner got to', (solved, summary) => {
+  const { moodle, values } = leaveOffline(solved);
+  moodle.stored['lesson']!['cmi.core.lesson_location'] = 'two';
+  for (let visit = 0; visit < 2; visit++) {
+    const { activity } = visitIn(moodle.launch('lesson'), { values, path });
+    expect([activity.stepToOpen, activity.atLaunch]).toEqual(['four', summary]);
+  }
+});
+
 test('unsent steps go to no other learner, lesson or upload, but outlast an update of the package', () => {
   const { moodle, values } = leaveOffline(['one']);
   const neighbour = new Moodle('joon');

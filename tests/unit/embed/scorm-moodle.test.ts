@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { Moodle } from './moodle.ts';
+import { Moodle, site } from './moodle.ts';
 import { steps, visitIn, type Visit } from './scorm-visit.ts';
 
 const visit = (moodle: Moodle, lesson = 'lesson'): Visit => visitIn(moodle.launch(lesson));
@@ -40,6 +40,32 @@ test('a lost sign-in is noticed in a course’s second lesson too', () => {
   moodle.signIn++;
   activity.solved('one', false);
   expect(page.state).toBe('kept');
+});
+
+test.each([
+  ['has been signed out', { isSignedIn: false }],
+  ['has signed in again elsewhere', { signIn: 2 }],
+])('once the learner %s, nothing more is sent, and signing in leads to the lesson', (_, change) => {
+  const moodle = new Moodle();
+  const { api, page, activity } = visit(moodle);
+  Object.assign(moodle, change);
+  const receive = vi.spyOn(moodle, 'receive');
+  for (const step of steps) activity.solved(step, false);
+  expect(vi.getTimerCount()).toBe(0);
+  activity.session.finish();
+  expect(receive).toHaveBeenCalledOnce();
+  const lesson = `${site}/mod/scorm/player.php?a=7&scoid=lesson`;
+  expect([page.state, api.signInAddress]).toEqual(['kept', lesson]);
+  expect(moodle.returnAddress).toBe(moodle.isSignedIn ? undefined : lesson);
+});
+
+test.each([404, 503, '<p>Maintenance'])('the answer %s is an outage, not a lost sign-in', (answer) => {
+  const moodle = new Moodle();
+  const { activity } = visit(moodle);
+  vi.spyOn(moodle, 'receive').mockReturnValueOnce(answer);
+  activity.solved('one', false);
+  vi.runAllTimers();
+  expect(moodle.grades.highest).toBe(25);
 });
 
 test('new opening steps count for a newcomer, but not for someone who began without them', () => {

@@ -7,6 +7,7 @@ export const steps = ['one', 'two', 'three', 'four'];
 
 export interface Visit {
   readonly activity: Activity;
+  readonly api: Scorm;
   readonly page: { state?: SaveState };
 }
 
@@ -19,6 +20,7 @@ export function visitIn(
   const page: Visit['page'] = {};
   const api = findApi(lms as unknown as Window)!;
   return {
+    api,
     page,
     activity: new Activity(lesson, { api, store: values, path, onState: (state) => (page.state = state) }),
   };

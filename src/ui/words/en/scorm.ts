@@ -1,8 +1,12 @@
 /** SCORM packages. */
 export const scorm = {
   course: 'Learn Docker Swarm',
-  unrecorded: "This page isn't connected to an LMS, so your progress won't be recorded.",
-  kept: "Your latest progress hasn't reached your LMS yet. It's kept in this browser while this page keeps trying, so you can carry on. If you leave or have been signed out, sign in and reopen this lesson in the same browser to send it.",
-  unsaved:
-    "Your latest progress hasn't reached your LMS, and this browser can't keep it. Check your connection, and leave this page open while it keeps trying. If you've been signed out, sign in and reopen this lesson to continue from the last saved step.",
+  unrecorded: "This page isn't connected to your course, so your progress won't be recorded.",
+  recorded: 'Recorded so far: {n} of {all} steps solved.',
+  completed: "Recorded as complete. Practicing again won't lower your score.",
+  kept: 'Progress not sent yet, but you can carry on. If you leave, reopen this lesson in this browser to send it.',
+  unsaved: "Progress not sent yet. Keep this page open while it retries, or you'll lose your latest steps.",
+  signedOutKept: "You've been signed out. This browser keeps your solved steps until you're back.",
+  signedOutUnsaved: "You've been signed out, so you'll need to redo your latest steps.",
+  signIn: 'Sign in',
 };
