@@ -11,6 +11,10 @@ import type { Scorm } from './api.ts';
 interface MoodleWindow {
   readonly API: Scorm;
   readonly M: { readonly mod_scorm: unknown };
+  /** Older browsers lack the Navigation API. */
+  readonly navigation?: {
+    addEventListener: (type: 'navigate', listener: (event: { destination: { url: string } }) => void) => void;
+  };
   readonly fetch: (url: string, options: RequestInit) => Promise<unknown>;
   DoRequest: (request: { readonly responseURL?: string }, url: string, form: string, allowsBeacon?: boolean) => unknown;
 }
@@ -29,6 +33,19 @@ export function moodleApi(page: MoodleWindow): Scorm {
   const { API: api } = page;
   const unconfirmed = new Map<string, string>();
   let signInAddress: string | undefined;
+  let player: string | undefined;
+
+  /** A sign-in in any tab leads to the last address that Moodle refused. */
+  function returnTo(address: string): void {
+    page.fetch(address, { redirect: 'manual', keepalive: true }).catch(() => undefined);
+  }
+
+  // Moodle checks the sign-in every 30 seconds, so it may notice first and leave the page.
+  page.navigation?.addEventListener('navigate', ({ destination }) => {
+    if (!player || destination.url !== new URL('../../login/index.php', player).href) return;
+    signInAddress = player;
+    returnTo(player);
+  });
 
   function send(call: () => string, allowsBeacon: boolean): string {
     if (signInAddress) return 'false';
@@ -37,14 +54,14 @@ export function moodleApi(page: MoodleWindow): Scorm {
       ([name, value]) => `${name.replaceAll('.', '__')}=${encodeURIComponent(value)}`,
     );
     page.DoRequest = (request, url, form) => {
+      player = playerAddress(url, form);
       // Moodle's own fields come last, so that they win.
       const answer = original(request, url, [...fields, form].join('&'), allowsBeacon);
       const isSignedOut = request.responseURL?.startsWith(new URL('../../login/', url).href);
       // The answer is empty if the page's `sesskey` is from an earlier sign-in.
       if (!isSignedOut && answer !== '') return answer;
-      signInAddress = playerAddress(url, form);
-      // A sign-in in any tab leads to the last address that Moodle refused, so make that the lesson's.
-      if (isSignedOut) page.fetch(signInAddress, { redirect: 'manual' }).catch(() => undefined);
+      signInAddress = player;
+      if (isSignedOut) returnTo(player);
       // Otherwise Moodle goes on to request its table of contents, whose address would then be the last.
       throw new Error('signed out');
     };

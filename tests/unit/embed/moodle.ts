@@ -26,6 +26,7 @@ export class MoodlePage {
   /** From the first move to another activity, it tries no other kind of request. */
   #prefersBeacons = false;
   API!: Scorm;
+  readonly navigation = new EventTarget();
   readonly M = { mod_scorm: {} };
 
   constructor(server: Moodle) {

@@ -59,6 +59,18 @@ test.each([
   expect(moodle.returnAddress).toBe(moodle.isSignedIn ? undefined : lesson);
 });
 
+test('if Moodle leaves for its sign-in page by itself, that leads back to the lesson too', () => {
+  const moodle = new Moodle();
+  const player = moodle.launch('lesson');
+  const { activity } = visitIn(player);
+  moodle.isSignedIn = false;
+  const destination = { url: `${site}/login/index.php` };
+  player.navigation.dispatchEvent(Object.assign(new Event('navigate'), { destination }));
+  player.isClosing = true;
+  activity.session.finish();
+  expect(moodle.returnAddress).toBe(`${site}/mod/scorm/player.php?a=7&scoid=lesson`);
+});
+
 test.each([404, 503, '<p>Maintenance'])('the answer %s is an outage, not a lost sign-in', (answer) => {
   const moodle = new Moodle();
   const { activity } = visit(moodle);
