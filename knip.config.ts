@@ -18,6 +18,7 @@ export default {
         'src/course/bundle/packaged-course.ts', // put in place by scripts/build/compile.ts
         'src/{site/render/entry.ts,site/ContentPage.astro,publish/astro/dev-site.ts}', // given to Astro by src/publish/astro/integration.ts
         'scripts/{start,build/astro,setup/node-version}.mjs',
+        'scripts/build/recording-worker.ts', // started by recording-thread.ts
         'scripts/{size/main,stacks/main,test/coverage}.ts',
         'scripts/generate/{daily-schedule,image-table,emulated-doc,schemas,screenshots,power-cut-animation,real-options}.ts',
         'bench/{index,answers,page,map,class,emulator,offline,build,preview,rehearsal,open,visitors,reload,docs-test,term,why,diagrams}.ts',

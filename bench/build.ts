@@ -9,9 +9,9 @@ import { parseArgs, stripVTControlCharacters } from 'node:util';
 
 const lesson = 'rolling-updates';
 const caches = ['dist', 'lib', '.astro', 'node_modules/.astro', 'node_modules/.vite', 'node_modules/.cache/node'];
-/** The command is in the texts of both languages, and gets a flag that leaves the lesson solvable. */
-const texts = ['en.mdx', 'ko.mdx'];
-const edited = (text: string): string => text.replace(/^docker service create /m, '$&--label edited=true ');
+/** The command is in both texts and in the solution, and gets a flag that leaves the lesson solvable. */
+const sources = ['en.mdx', 'ko.mdx', 'lab.yaml'];
+const edited = (text: string): string => text.replace('docker service create --name myweb2', '$& --label edited=true');
 
 interface Build {
   readonly seconds: number;
@@ -23,11 +23,11 @@ function build(cwd: string): Build {
   const began = performance.now();
   const log = execFileSync('npm', ['run', '-s', 'build'], { cwd, encoding: 'utf8', stdio: 'pipe' });
   const seconds = (performance.now() - began) / 1000;
-  return { seconds, lessons: /Lessons played: (.*)/.exec(stripVTControlCharacters(log))?.[1] };
+  return { seconds, lessons: /Lessons to play: (.*)/.exec(stripVTControlCharacters(log))?.[1] };
 }
 
 function measure(checkout: string): { cold: Build; edited: Build } {
-  const files = texts.map((name) => join(checkout, 'content', lesson, name));
+  const files = sources.map((name) => join(checkout, 'content', lesson, name));
   const originals = new Map(files.map((file) => [file, existsSync(file) ? readFileSync(file, 'utf8') : '']));
   for (const [file, text] of originals) if (edited(text) === text) throw new Error(`${file} has no command to change.`);
   for (const cache of caches) rmSync(join(checkout, cache), { recursive: true, force: true });

@@ -10,26 +10,34 @@ import { SiteBuilder } from '../../src/publish/site-builder.ts';
 import { loadToolkit, siteFolder } from '../../src/publish/toolkit.ts';
 import { writeSite } from '../../src/publish/write-site.ts';
 import { downloadsOf } from '../../src/site/build/downloads.ts';
+import type { Manual } from '../../src/ui/render/manual.ts';
 import type { SiteSource } from '../../src/ui/render/site.ts';
 import { hashOfInputs } from './inputs.ts';
+import { recordingThread } from './recording-thread.ts';
 
 /**
- * Does all that doesn't need the toolkit: reads the manual, and parses and plays the lessons that have changed.
+ * Does all that doesn't need the toolkit: reads the manual, parses the lessons that have changed, and starts to play them.
+ * @param code the hash of the toolkit's inputs
  * @throws CourseError
  */
-export async function readContent(cacheFolder: string): Promise<SiteSource> {
-  const cache = new DiskCache(join(cacheFolder, 'lessons'), hashOfInputs('toolkit'));
+export async function readContent(cacheFolder: string, code: string): Promise<SiteSource> {
+  const cache = new DiskCache(join(cacheFolder, 'lessons'), code);
   const editions = await new CourseReader(contentFolder.root, { cache }).read();
   const { course } = editions;
   const recorder = new Recorder(
     contentFolder.root,
     new DiskCache(join(cacheFolder, 'recordings'), hashOfInputs('recordings')),
+    recordingThread(course),
   );
   const recordings = recorder.of(course);
-  for (const id of course.published.keys()) await recordings.outputsOf(id);
+  // The page that needs a recording reports its error.
+  for (const id of course.published.keys()) recordings.outputsOf(id).catch(() => undefined);
   const { played } = recorder;
-  console.log(`Lessons played: ${played.size === course.published.size ? 'all' : [...played].join(', ') || 'none'}`);
-  return { ...editions, recordings, manual: await readManual(), downloads: downloadsOf(course) };
+  console.log(`Lessons to play: ${played.size === course.published.size ? 'all' : [...played].join(', ') || 'none'}`);
+  const [manuals, revision] = [new DiskCache<Manual>(cacheFolder, code), hashOfInputs('manual')];
+  const manual = manuals.read('manual', revision) ?? (await readManual());
+  manuals.write('manual', revision, manual);
+  return { ...editions, recordings, manual, downloads: downloadsOf(course) };
 }
 
 export async function writePages(source: SiteSource): Promise<void> {

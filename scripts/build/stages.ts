@@ -13,13 +13,13 @@ const cacheFolder = 'node_modules/.astro/swarmbox';
 /** A stage, and a note of the inputs from which it last made its result. */
 class Stage {
   readonly #note: string;
-  readonly #inputs: string;
+  readonly inputs: string;
   readonly #result: string | URL;
 
   /** @param result a file that differs if something else, such as an older commit's build, has replaced the result */
   constructor(name: 'toolkit' | 'site', result: string | URL) {
     this.#note = join(cacheFolder, name);
-    this.#inputs = hashOfInputs(name);
+    this.inputs = hashOfInputs(name);
     this.#result = result;
   }
 
@@ -35,7 +35,7 @@ class Stage {
   }
 
   #state(): string {
-    return this.#inputs + readFileSync(this.#result, 'utf8');
+    return this.inputs + readFileSync(this.#result, 'utf8');
   }
 }
 
@@ -72,7 +72,7 @@ export async function runStages(force: boolean): Promise<void> {
     await site.run(async () => {
       const bundling = isBundled ? undefined : toolkit.run(bundle);
       const { readContent, writePages } = await import('./content.ts');
-      const [content] = await Promise.all([readContent(cacheFolder), bundling]);
+      const [content] = await Promise.all([readContent(cacheFolder, toolkit.inputs), bundling]);
       await writePages({ ...content, address });
     });
   } catch (error) {

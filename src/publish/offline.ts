@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { promisify } from 'node:util';
+import { gzip } from 'node:zlib';
 import { isHashed, isPage, partsFor, pathsWith, releaseTag, workerFile, type Release } from '../ui/offline/protocol.ts';
 import { partsOf } from './offline-parts.ts';
 import { manifestLinks } from './web-app-manifest.ts';
@@ -42,7 +43,11 @@ export interface CopySize {
  * @param serviceWorker the worker's code, from the toolkit
  * @returns the size of the offline copy in each language
  */
-export function makeRelease(folder: string, files: readonly string[], serviceWorker: string): Map<string, CopySize> {
+export async function makeRelease(
+  folder: string,
+  files: readonly string[],
+  serviceWorker: string,
+): Promise<Map<string, CopySize>> {
   const contents = new Map(
     files
       .filter((file) => !notStored.test(file))
@@ -53,13 +58,14 @@ export function makeRelease(folder: string, files: readonly string[], serviceWor
         return [file, isPage(file) ? Buffer.from(content.toString().replace(added, '')) : content];
       }),
   );
+  const byPath = new Map([...contents].map(([file, content]) => [pathOf(file), content]));
+  const compressing = compressedSizes(byPath);
   const hashes = (): Release['files'] =>
     Object.fromEntries([...contents].map(([file, content]) => [pathOf(file), sha256(content)]));
   const untagged = hashes();
   const id = createHash('sha256').update(JSON.stringify(untagged)).digest('hex').slice(0, 16);
-  const byPath = new Map([...contents].map(([file, content]) => [pathOf(file), content]));
   const parts = partsOf(byPath);
-  const sizeFor = measure(byPath, { files: untagged, parts });
+  const sizeFor = measure(byPath, await compressing, { files: untagged, parts });
 
   for (const [file, content] of contents) {
     if (!isPage(file)) continue;
@@ -79,14 +85,21 @@ export function makeRelease(folder: string, files: readonly string[], serviceWor
   return new Map(languages.map((folder) => [folder.slice(0, -1), sizeFor(folder)]));
 }
 
+async function compressedSizes(contents: ReadonlyMap<string, Buffer>): Promise<Map<string, number>> {
+  const sizes = [...contents].map(async ([path, content]) => {
+    // With room for the whole result, Node's thread pool finishes a file without waiting for this thread.
+    const sent = isCompressed.test(path) ? content : await promisify(gzip)(content, { chunkSize: content.length + 64 });
+    return [path, sent.length] as const;
+  });
+  return new Map(await Promise.all(sizes));
+}
+
 /** Returns a function that gives the size of the offline copy that a visit to a page leaves. */
 function measure(
   contents: ReadonlyMap<string, Buffer>,
+  compressed: ReadonlyMap<string, number>,
   release: Pick<Release, 'files' | 'parts'>,
 ): (page: string) => CopySize {
-  const compressed = new Map(
-    [...contents].map(([path, content]) => [path, (isCompressed.test(path) ? content : gzipSync(content)).length]),
-  );
   const sizes = new Map<string, CopySize>();
   return (page) => {
     const parts = partsFor(release, page);

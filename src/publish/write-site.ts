@@ -1,5 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { workerFile } from '../ui/offline/protocol.ts';
 import { addHostHeaders } from './host-headers.ts';
 import { makeRelease } from './offline.ts';
@@ -26,10 +27,13 @@ export async function writeSite(
 ): Promise<{ files: string[]; size: string }> {
   // Without this file, GitHub Pages runs Jekyll on a branch, which drops `_astro/`.
   const files = new Map<string, Content>([['.nojekyll', '']]);
-  for (const file of await site.files()) files.set(file, (await site.read(file))!);
+  const all = await site.files();
+  // A page that is waiting for its recording doesn't hold up the next.
+  for (const file of all) await Promise.race([site.read(file), setImmediate()]);
+  for (const file of all) files.set(file, (await site.read(file))!);
   writeFiles(folder, files);
   addHostHeaders(folder);
-  const copies = makeRelease(folder, [...files.keys()], toolkit.serviceWorker);
+  const copies = await makeRelease(folder, [...files.keys()], toolkit.serviceWorker);
   const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;
   const sizes = [...copies].map(
     ([language, { download, stored }]) => `${megabytes(download)} and stores ${megabytes(stored)} (${language})`,

@@ -1,28 +1,18 @@
-import { statSync } from 'node:fs';
 import { relative } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { asLesson, type Challenge } from '../../lessons/model/challenge.ts';
 import { fullBuilder } from '../../lessons/formats/full-builder.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { startOf } from '../../lessons/model/starts.ts';
 import type { ChallengeSource } from './challenge-folder.ts';
 import { DiskFolder, logicPath } from '../files/disk-folder.ts';
+import { importLogic } from '../files/import-logic.ts';
 import { challengeTests } from '../lab/schemas.ts';
 import type { LessonSource } from './lesson-folder.ts';
 import { withTests } from './lesson-tests.ts';
 import { CourseError } from '../mistakes.ts';
-import type { LabModule } from '../published.ts';
 import { TestFile } from './test-file.ts';
 
 /* Turns what a folder contains into a whole lesson or challenge for Node: with its logic and tests. */
-
-async function importLogic(folder: string): Promise<LabModule> {
-  const path = logicPath(folder);
-  if (path === undefined) return {};
-  // The query makes a long-running process import the file again once it has changed.
-  const url = `${pathToFileURL(path).href}?saved=${Math.round(statSync(path).mtimeMs)}`;
-  return (await import(/* @vite-ignore */ url)) as LabModule;
-}
 
 /** Reports an export that `lab.ts` lacks as a mistake in that file. */
 function withLogic<T>(folder: string, build: () => T): T {

@@ -43,5 +43,5 @@ export function drawLinkPicture({ hasName = true } = {}): Promise<Buffer> {
     ${hasName ? name : ''}
     ${hosts.map(host).join('')}
   </svg>`;
-  return sharp(Buffer.from(svg)).png({ palette: true, effort: 10 }).toBuffer();
+  return sharp(Buffer.from(svg)).png({ palette: true, effort: 4 }).toBuffer();
 }

@@ -27,15 +27,18 @@ export class Recorder {
   readonly played = new Set<string>();
   readonly #root: string;
   readonly #cache: DiskCache<Recordings> | undefined;
+  readonly #play: typeof record;
   readonly #latest = new Map<string, { revision: string; recordings: Promise<Recordings> }>();
 
   /**
    * @param root the course's folder, for messages
    * @param cache keeps the recordings for later builds
+   * @param play records a lesson; by default in this thread
    */
-  constructor(root: string, cache?: DiskCache<Recordings>) {
+  constructor(root: string, cache?: DiskCache<Recordings>, play = record) {
     this.#root = root;
     this.#cache = cache;
+    this.#play = play;
   }
 
   /** The recordings of one version of the course. They fail with a CourseError where a lesson waits in vain. */
@@ -59,7 +62,7 @@ export class Recorder {
     const cached = this.#cache?.read(lesson.id, revision);
     if (cached) return cached;
     this.played.add(lesson.id);
-    const recordings = await record(lesson).catch(async (error: unknown) => {
+    const recordings = await this.#play(lesson).catch(async (error: unknown) => {
       // Lines may have moved by the next time, so the message is not kept.
       this.#latest.delete(lesson.id);
       // The proof fails for the same reason, and names the file and line.

@@ -15,7 +15,7 @@ const included = [
  * Makes a release of a few pages in a temporary folder. All its hashed scripts have other names than in `dist`, and its
  * pages have `<body data-release="next">`.
  */
-export function nextRelease(): string {
+export async function nextRelease(): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'swarmbox-release-'));
   const hashed = new Set(readdirSync('dist/_astro'));
   const renamed = (text: string): string =>
@@ -27,6 +27,6 @@ export function nextRelease(): string {
     files.set(renamed(file.replaceAll('\\', '/')), changed);
   }
   writeFiles(folder, files);
-  makeRelease(folder, [...files.keys()], readToolkitManifest().serviceWorker);
+  await makeRelease(folder, [...files.keys()], readToolkitManifest().serviceWorker);
   return folder;
 }

@@ -22,7 +22,7 @@ export const test = base.extend<{ server: OfflineServer }, { releases: { first: 
   releases: [
     // oxlint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that a function needs from its pattern.
     async ({}, use) => {
-      const releases = { first: smallRelease('first'), second: smallRelease('second') };
+      const releases = { first: await smallRelease('first'), second: await smallRelease('second') };
       await use(releases);
       for (const made of Object.values(releases)) rmSync(made, { recursive: true });
     },
@@ -36,7 +36,7 @@ export const deploymentTest = testOnDisk.extend<{ server: OfflineServer }, { nex
   next: [
     // oxlint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that a function needs from its pattern.
     async ({}, use) => {
-      const next = nextRelease();
+      const next = await nextRelease();
       await use(next);
       rmSync(next, { recursive: true });
     },

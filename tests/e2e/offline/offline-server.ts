@@ -69,7 +69,7 @@ const small =
  * Makes a release from a part of the built site, which is quick to download, in a temporary folder. Its pages have its
  * name in `<body data-release>` and in the menu, and only this release has the script `_astro/NAME.js`.
  */
-export function smallRelease(name: string): string {
+export async function smallRelease(name: string): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'swarmbox-release-'));
   cpSync('dist', folder, {
     recursive: true,
@@ -84,6 +84,6 @@ export function smallRelease(name: string): string {
   }
   writeFileSync(join(folder, `_astro/${name}.js`), `export default '${name}';`);
   const files = filesIn(folder).map((file) => relative(folder, file).replaceAll(sep, '/'));
-  makeRelease(folder, files, readToolkitManifest().serviceWorker);
+  await makeRelease(folder, files, readToolkitManifest().serviceWorker);
   return folder;
 }
