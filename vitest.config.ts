@@ -25,6 +25,8 @@ export default defineConfig({
     hookTimeout: 600_000,
     expect: { poll: { timeout: 60_000 } },
     maxWorkers: 2,
+    // Labs allocate many short-lived objects: with more room for them, garbage is collected less often.
+    execArgv: ['--min-semi-space-size=128', '--max-semi-space-size=128'],
     server: { deps: { external: nativeImports } },
     setupFiles: ['tests/support/property-seed.ts'],
     tags: [

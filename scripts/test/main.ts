@@ -83,6 +83,9 @@ if (unknown !== undefined) {
 // Tests start many processes, and each would otherwise strip the types from the emulator and compile it again.
 process.env['NODE_COMPILE_CACHE'] ??= enableCompileCache('node_modules/.cache/node').directory;
 
+// The type checker is written in Go, and otherwise spends much of its time collecting garbage.
+process.env['GOGC'] ??= '300';
+
 if (values.complete) process.env['SWARMBOX_TEST_COMPLETE'] = 'true';
 
 const result = await runStages([...new Set(names.flatMap(stagesNamed))], { resume: values.resume, minutes });

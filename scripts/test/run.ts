@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { constants, getPriority, setPriority } from 'node:os';
 import { Passes } from './passes.ts';
 import { build, type Stage } from './stages.ts';
 
@@ -22,9 +23,14 @@ const gap = 'Not tested here:';
 
 const secondsSince = (start: number): number => Math.round((performance.now() - start) / 1000);
 
-/** Runs a command. Its output is collected, unless `showsOutput` is set. */
-async function execute(command: string, showsOutput: boolean): Promise<{ hasPassed: boolean; output: string }> {
+/** Runs a stage's command. Its output is collected, unless `showsOutput` is set. */
+async function execute(
+  { command, hasLowPriority }: Stage,
+  showsOutput: boolean,
+): Promise<{ hasPassed: boolean; output: string }> {
   const child = spawn(command, { shell: true, stdio: [showsOutput ? 'inherit' : 'ignore', 'pipe', 'pipe'] });
+  if (hasLowPriority && child.pid)
+    setPriority(child.pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
   const chunks: Buffer[] = [];
   for (const name of ['stdout', 'stderr'] as const) {
     child[name].on('data', (chunk: Buffer) => chunks.push(chunk));
@@ -58,7 +64,7 @@ export async function runStages(stages: readonly Stage[], options: RunOptions = 
   const run = async (stage: Stage): Promise<boolean> => {
     const [began, showsOutput] = [performance.now(), stages.length === 1];
     print(`… ${stage.name}: ${stage.command}`);
-    const { hasPassed, output } = await execute(stage.command, showsOutput);
+    const { hasPassed, output } = await execute(stage, showsOutput);
     const seconds = secondsSince(began);
     const details = showsOutput ? [] : hasPassed ? totalsAndGaps(output) : [output];
     print([`${hasPassed ? '✓' : '✗'} ${stage.name} (${seconds} s)`, ...details].join('\n'));

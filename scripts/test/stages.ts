@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { testFilesWith } from './files.ts';
 
 /** `quick` is `npm test`, `slow` is what `.ci/run` adds, and `full` is what `npm run test:full` adds to both. */
@@ -11,15 +12,20 @@ export interface Stage {
   readonly needsBuild?: true;
   /** It keeps all cores busy, and other stages would only slow its browsers down. */
   readonly runsAlone?: true;
+  /** It has many threads, which would otherwise hold up the unit tests, the longest stage. */
+  readonly hasLowPriority?: true;
 }
 
 /** It does nothing if the built site is up to date. */
-export const build: Stage = { name: 'build', command: 'node scripts/build/site.mjs' };
+export const build: Stage = { name: 'build', command: 'node scripts/build/site.mjs', hasLowPriority: true };
 
 /** It's in no tier, because the stage `lint` has to compute the types anyway, and reports their errors too. */
 export const types: Stage = { name: 'types', command: 'npm run -s check:ts', needsBuild: true };
 
 export const vitest = 'vitest run --project=!package';
+
+/** The other stages need a core meanwhile, and each worker loads and warms up its own emulator and course. */
+const unitWorkers = Math.min(4, Math.max(1, availableParallelism() - 1));
 
 const differential = 'node tests/conformance/differential/run.ts';
 
@@ -34,9 +40,9 @@ const inParts = (count: number, stage: Stage): Stage[] =>
 /** The stages of each tier, in the order in which they start. */
 export const tiers: Readonly<Record<Tier, readonly Stage[]>> = {
   quick: [
-    { name: 'unit', command: `${vitest} --tagsFilter="!slow && !full"` },
+    { name: 'unit', command: `${vitest} --tagsFilter="!slow && !full" --maxWorkers=${unitWorkers}` },
     { name: 'format', command: 'oxfmt --check' },
-    { name: 'lint', command: 'oxlint --deny-warnings --type-check', needsBuild: true },
+    { name: 'lint', command: 'oxlint --deny-warnings --type-check', needsBuild: true, hasLowPriority: true },
     {
       name: 'smoke',
       command: `playwright test --grep @smoke ${testFilesWith(/@smoke/, 'tests/e2e').join(' ')}`,
