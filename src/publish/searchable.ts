@@ -39,8 +39,7 @@ export function entriesOf(page: string, html: string): SearchEntry[] {
   const steps = within('.step', 'h2');
   if (steps.length > 0) {
     const text = overviewOf(head, main);
-    const title = heading ? textOf(heading).replace(/^[^·]*\d · /, '') : '';
-    return text === '' ? steps : [...steps, { url, of, title: title === of ? '' : title, text, aside: true }];
+    return text === '' ? steps : [...steps, { url, of: '', title: textOf(heading!), text, aside: true }];
   }
   const words = main.getAttribute('data-keywords');
   if (words) return [{ url, of, title: '', text: textOf(main), words }];

@@ -9,7 +9,7 @@ import { isUnspaced, wordsInPhrase } from './unspaced.ts';
 export interface SearchEntry {
   /** The address, from the site's root: `en/rolling-updates/#policy`. */
   readonly url: string;
-  /** A lesson's number, or a page's title. */
+  /** A lesson's number, or a page's title. Empty for a lesson's overview, whose title has its number. */
   readonly of: string;
   /** Empty for a whole page. */
   readonly title: string;

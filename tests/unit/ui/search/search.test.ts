@@ -88,8 +88,8 @@ test("a lesson's title, description, introduction and recap lead to the lesson",
     <div class="recap"><h2>Recap</h2><p>So</p></div></main>`;
   expect(entriesOf('en/nodes/index.html', page).at(-1)).toEqual({
     url: 'en/nodes/',
-    of: 'Lesson 7',
-    title: 'Nodes',
+    of: '',
+    title: '7 · Nodes',
     text: 'Drain & reboot\nWhy\nSo',
     aside: true,
   });
