@@ -92,6 +92,7 @@ async function page(lesson: Packed, locale: Locale): Promise<string> {
   <p id="completed" hidden>${w.completed}</p>
 </div>
 <p id="unrecorded" hidden>${w.unrecorded}</p>
+<p role="alert" id="other-learner" hidden>${w.otherLearner}</p>
 <div role="alert">
   <p id="kept" hidden>${w.kept}</p>
   <p id="unsaved" hidden>${w.unsaved}</p>

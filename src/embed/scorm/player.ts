@@ -2,6 +2,7 @@ import { databaseValues } from '../../client/storage/database-values.ts';
 import { readEnvelope, version, type LabEvent } from '../../ui/embedded/messages.ts';
 import { packagedOption } from '../../ui/embedded/packaged.ts';
 import { Activity, type ActivitySteps, type SaveState } from './activity.ts';
+import { expectingLearner, isOtherLearner } from './expected-learner.ts';
 import { findApi } from './find-api.ts';
 
 /*
@@ -39,13 +40,19 @@ async function openActivity(page: PackagePage): Promise<Activity | undefined> {
   if (!api) return undefined;
   // Moodle clears `localStorage` at every sign-in (lib/amd/src/storage_validation.js).
   const store = await databaseValues('swarmbox:scorm');
+  const learner = (): string => api.LMSGetValue('cmi.core.student_id');
   const activity = new Activity(page, {
     api,
     store,
     path: location.pathname,
-    onState: (state) => showState(state, api.signInAddress),
+    onState: (state) => showState(state, api.signInAddress && expectingLearner(api.signInAddress, learner())),
   });
   showRecord(activity.atLaunch);
+  const query = frameElement?.ownerDocument.location.search ?? '';
+  document.getElementById('other-learner')!.hidden = !isOtherLearner(
+    query,
+    activity.session.read('cmi.core.student_id'),
+  );
   addEventListener('online', () => activity.session.retry());
   addEventListener('pagehide', () => activity.session.finish(), { once: true });
   return activity;

@@ -8,5 +8,6 @@ export const scorm = {
   unsaved: "Progress not sent yet. Keep this page open while it retries, or you'll lose your latest steps.",
   signedOutKept: "You've been signed out. This browser keeps your solved steps until you're back.",
   signedOutUnsaved: "You've been signed out, so you'll need to redo your latest steps.",
+  otherLearner: 'Someone else is signed in, so work here would count for them. Sign out, then sign in as yourself.',
   signIn: 'Sign in',
 };

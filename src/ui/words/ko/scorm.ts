@@ -9,5 +9,7 @@ export const scorm: typeof en.scorm = {
   unsaved: '진도를 다시 보내는 중이에요. 지금 페이지를 닫으면 최근 진도가 사라져요.',
   signedOutKept: '로그인이 풀렸어요. 이 브라우저에서 다시 로그인하면 완료한 단계가 반영돼요.',
   signedOutUnsaved: '로그인이 풀려서 최근에 푼 단계는 다시 풀어야 해요.',
+  otherLearner:
+    '다른 사람의 계정으로 로그인돼 있어서 지금 풀면 그 사람의 진도로 기록돼요. 로그아웃한 뒤 본인 계정으로 로그인하세요.',
   signIn: '로그인',
 };
