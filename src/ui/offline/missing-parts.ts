@@ -2,6 +2,7 @@ import { tabStore } from '../storage/safe-store.ts';
 import { partMissing, releaseTag } from './protocol.ts';
 import { recover } from './recovery.ts';
 import { fetchPage, reloadSaved, savePage } from './reload.ts';
+import { watchTyping } from './typing.ts';
 
 async function servedRelease(): Promise<string | undefined> {
   const page = new DOMParser().parseFromString((await fetchPage()) ?? '', 'text/html');
@@ -14,26 +15,7 @@ const hasTypedText = (): boolean =>
     (field) => field.value !== '' && !field.readOnly && !field.closest('.screen, .editor'),
   );
 
-/** Milliseconds without a key after which a reload is unlikely to interrupt a word. */
-const pause = 1500;
-
-function pauseInTyping(): Promise<void> {
-  return new Promise((resolve) => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const restart = (): void => {
-      clearTimeout(timer);
-      timer = setTimeout(() => {
-        removeEventListener('keydown', restart, true);
-        resolve();
-      }, pause);
-    };
-    addEventListener('keydown', restart, true);
-    restart();
-  });
-}
-
-async function save(): Promise<boolean> {
-  await pauseInTyping();
+async function saveAll(): Promise<boolean> {
   await savePage();
   return (document.labPage?.isStored ?? true) && !hasTypedText();
 }
@@ -56,6 +38,8 @@ function whenPartIsMissing(report: () => void): void {
  * @param ask offers the reload, if the page mustn't reload by itself
  */
 export function watchMissingParts(release: string, ask: () => void): void {
+  const pauseInTyping = watchTyping();
+  const save = (): Promise<boolean> => pauseInTyping().then(saveAll);
   let state: 'wait' | 'check' | 'reload' | 'ask' = 'wait';
   const check = async (): Promise<void> => {
     state = 'check';
