@@ -77,6 +77,8 @@ export function createSearch(entries: readonly SearchEntry[]): (query: string) =
   const find = (word: string): QueryWord => {
     let found = look(patternOf(word));
     if (!isFound(found)) found = look(patternOf(word, true));
+    // German and other languages join words into compounds.
+    if (!isFound(found) && /^[a-z]{6,}$/.test(word)) found = look(word);
     const meant = isFound(found) ? undefined : nearest(word, known);
     if (meant !== undefined) found = look(patternOf(meant));
     return { ...found, typed: word };

@@ -31,6 +31,7 @@ const withoutDictionary: Case[] = [
 
 test.each<Case>([
   ...withoutDictionary,
+  ['Hochverfügbarkeitskonfiguration', 'Verfügbarkeit', 'verfügbarkeit'],
   [japanese, 'レプリカを増やす方法', 'レプリカ 増'],
   ['ﾃﾞﾌﾟﾛｲとＤＮＳ', 'dns デプロイ', 'ﾃﾞﾌﾟﾛｲ ＤＮＳ'],
   [chinese, '如何增加副本', '增加 副本'],
