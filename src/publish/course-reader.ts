@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { DiskFolder } from '../course/files/disk-folder.ts';
 import { contentFolder, CourseError, CourseFolder, loadCourse, type Course } from '../course/index.ts';
-import { Mistakes, type Mistake } from '../course/mistakes.ts';
+import { Mistakes, warningLine, type Mistake } from '../course/mistakes.ts';
 import type { CourseOptions } from '../course/read/outline.ts';
 import { isRelevant } from '../course/read/relevant-mistakes.ts';
 import { languages as interfaceLanguages } from '../i18n/text.ts';
@@ -16,6 +16,8 @@ export type Editions = Pick<SiteSource, 'course' | 'translations' | 'interfaces'
 
 const ourFolder = ({ only, cache }: CourseOptions): CourseFolder =>
   (only ?? cache) ? new CourseFolder(contentFolder.root, { ...contentFolder.options, only, cache }) : contentFolder;
+
+const warningsIn = ({ warnings }: Course): Mistake[] => [...warnings.values()].flat();
 
 /** Reads a course's folder for its site. Reading it again parses only the lessons that have changed. */
 export class CourseReader {
@@ -37,7 +39,7 @@ export class CourseReader {
   }
 
   /**
-   * The warnings are about the interface's translations. Those about lessons are in the course.
+   * The warnings are about translations, of the interface and of lessons. The course has those about its own texts.
    * @throws CourseError with the mistakes of all languages
    */
   async read(): Promise<Editions & { readonly warnings: readonly Mistake[] }> {
@@ -45,7 +47,8 @@ export class CourseReader {
     // Links to lessons that are left out for their own mistakes aren't dead.
     const listed = [...lessons, ...guides.map((id) => `guide/${id}`), ...challenges.map((id) => `challenges/${id}`)];
     const builtIn = included.size > 0 ? (await import('../course/built-in.ts')).course : undefined;
-    const mistakes = new Mistakes(isRelevant(this.root, this.#main.options.only));
+    const matters = isRelevant(this.root, this.#main.options.only);
+    const mistakes = new Mistakes(matters);
     const load = async (folder: CourseFolder): Promise<Course | undefined> => {
       try {
         const course = await loadCourse(folder, builtIn);
@@ -64,7 +67,10 @@ export class CourseReader {
       translations.set(language, (await load(this.#folderFor(language)))!);
     const { interfaces, warnings } = readInterfaces(new DiskFolder(this.root), languages, mistakes);
     mistakes.throwIfAny();
-    return { course: course!, translations, interfaces, warnings };
+    const known = new Set(warningsIn(course!).map(warningLine));
+    const translated = new Mistakes((warning) => !known.has(warningLine(warning)) && matters(warning));
+    for (const warning of [...translations.values()].flatMap(warningsIn)) translated.add(warning);
+    return { course: course!, translations, interfaces, warnings: [...warnings, ...translated.all] };
   }
 
   #folderFor(edition: string): CourseFolder {

@@ -135,7 +135,10 @@ function readList(yaml: YamlFile, parts: readonly { lessons: string[] }[], folde
       if (listed.includes(id)) yaml.report(path, `The lesson "${id}" is listed twice. Remove one.`);
       if (id !== entry) included.set(id, yaml.lineOf(path));
       else if (!folders.includes(id))
-        yaml.report(path, `There is no folder "${id}" with a text such as en.md or en.mdx. ${suggest(id, folders)}`);
+        yaml.report(
+          path,
+          `There is no folder "${id}" with a text such as en.md or en.mdx (Swarmbox's own lessons are listed as swarmbox/NAME). ${suggest(id, folders)}`,
+        );
       listed.push(id);
     }
   return { listed, included };

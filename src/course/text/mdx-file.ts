@@ -182,7 +182,7 @@ export class MdxFile {
           return value === undefined ? [] : [{ type: 'text', value }];
         }
         case 'link':
-          if (/[、。，！？]/.test(node.url)) this.warn((node.position ?? parent.position)!.start.line, runOnLink);
+          if (/[、。，！？）」]/.test(node.url)) this.warn((node.position ?? parent.position)!.start.line, runOnLink);
           return [node];
         case 'paragraph':
           joinLines(node);

@@ -51,6 +51,8 @@ function merge(path: readonly string[], own: unknown, english: Words, options: O
     const problem = pluralProblem(current, options.language) ?? placeholderProblem(current, english, options.language);
     return problem === undefined ? withPluralRules(current, options.language) : keepEnglish(problem);
   }
+  if (typeof own === 'string' && /^\w+：/.test(own))
+    return keepEnglish('Its keys have full-width colons. YAML needs ordinary ones.');
   if (!isPlain(own)) return keepEnglish(`It must be a mapping, with keys such as "${Object.keys(english)[0]}".`);
   const untranslated = Object.keys(english).filter((key) => !Object.hasOwn(own, key));
   for (const key of Object.keys(own).filter((each) => !Object.hasOwn(english, each))) {

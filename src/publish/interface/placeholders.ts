@@ -15,6 +15,7 @@ export function placeholderProblem(own: string, english: string, language: strin
     ?.replace(`@${language}`, '');
   if (stray !== undefined) return `${stray} can't be filled in. Write placeholders as in the English: ${english}`;
   const lost = names.find((name) => model.includes(String(values[name])) && !filled.includes(String(values[name])));
+  if (lost && /[｛｝]/.test(own)) return `It has full-width braces. Write the placeholder as {${lost}}.`;
   if (lost && own.includes(`{${lost}|`))
     return `It doesn't show the number. Put {${lost}} before the plural, or # into its forms.`;
   return lost && `The placeholder {${lost}} is missing. The English is: ${english}`;

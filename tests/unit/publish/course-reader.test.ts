@@ -36,6 +36,14 @@ async function mistakesOf(files: Files): Promise<string[]> {
 }
 
 describe('languages', () => {
+  test("each one's text gets its warnings, once", async () => {
+    const prose = '参照（https://example.org/a）してください';
+    const root = rootOf({ 'scaling/en.mdx': text('Scaling', prose), 'scaling/ja.mdx': text('増やす', prose) });
+    const { course, warnings } = await new CourseReader(root).read();
+    const files = [...course.warnings.get('scaling')!, ...warnings].map(({ file }) => relative(root, file));
+    expect(files).toEqual([join('scaling', 'en.mdx'), join('scaling', 'ja.mdx')]);
+  });
+
   test('a course in one other language has only that, with the English interface', async () => {
     const site = siteOf(await read({ 'scaling/en.mdx': undefined, 'scaling/de.mdx': text('Skalieren') }));
     const course = site.edition('de');

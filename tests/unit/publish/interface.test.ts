@@ -91,6 +91,7 @@ test.each([
   ],
   ['stepsOpen: "{n} {n|a/b}"', `"common.stepsOpen" stays English. {n|a/b} can't be filled in.`],
   ['runOn: {host}', '"common.runOn" stays English. It must be a single text, in quotes.'],
+  ['stepNo: ステップ｛n｝／｛all｝', '"common.stepNo" stays English. It has full-width braces.'],
   ['forward: Weiter', '"common.forward" stays English. It must be a mapping, with keys such as "'],
 ])('%j gets a warning with its line, and the rest of the file works', (line, warning) => {
   const { translation, mistakes, warnings } = read(`common:\n  ${line}\n  close: Schließen\n`);
