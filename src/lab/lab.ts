@@ -114,9 +114,9 @@ export class Lab {
    */
   digest(): string {
     const known = (key: string, value: unknown) =>
-      /^(otherSwarms|hostPorts|abandonedRequests|createdWith|advertisedAddress|ignoresInput)$/.test(key)
+      /^(otherSwarms|hostPorts|abandonedRequests|createdWith|advertisedAddress|ignoresInput|sentBy)$/.test(key)
         ? undefined
-        : value;
+        : (key === 'stops' && this.visitors?.digested.get(value as object)) || value;
     return [...mix('view', JSON.stringify(this.view(), known))]
       .map((word) => word.toString(16).padStart(8, '0'))
       .join('');

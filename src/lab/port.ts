@@ -323,6 +323,8 @@ export type FromLab =
   | {
       type: 'request.done';
       id: string;
+      /** The `id` of the last request in the view's `requests`. A preview has none. */
+      requestId?: number | undefined;
       url: string;
       took: Micros;
       status: number | undefined;

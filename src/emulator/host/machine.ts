@@ -248,7 +248,7 @@ class HostClock extends Clock {
   readonly #lab: Clock;
 
   constructor(clock: Clock) {
-    super(clock.now, clock.trace);
+    super(clock.now, clock.trace, clock.context);
     this.#lab = clock;
   }
 

@@ -11,8 +11,9 @@ import {
   type Routine,
   type Source,
 } from '../sim/index.ts';
+import { CAUSE, causeOf, newTag, setCause } from './cause.ts';
 import { opening, type HttpHandler, type HttpRequest, type HttpResponse } from './http.ts';
-import { NetError, type Connection, type Flow, type NetFault } from './types.ts';
+import { NetError, type Cause, type Connection, type Flow, type NetFault } from './types.ts';
 import type { NetEvent } from './trace-events.ts';
 
 /* Connections between two addresses, and HTTP over them. */
@@ -242,7 +243,7 @@ class Endpoint implements Connection, End {
 /* HTTP over a connection: one exchange after the other, with streamed bodies in pieces. */
 
 type ToServer =
-  | { request: Omit<HttpRequest, 'input'>; streaming: boolean; keep: boolean }
+  | { request: Omit<HttpRequest, 'input'>; streaming: boolean; keep: boolean; [CAUSE]: Cause }
   | { input: unknown }
   | { inputEnd: true };
 type ToClient = { response: HttpResponse; streaming: boolean } | { item: unknown } | { end: true };
@@ -290,7 +291,7 @@ export function serveHttp(clock: Clock, handler: HttpHandler): (connection: Conn
       else if ('inputEnd' in message) input.close();
       else {
         const request = message.streaming ? { ...message.request, input } : message.request;
-        routine = run(clock, respond(request), (outcome) => {
+        routine = run(clock, respond(request, message[CAUSE]), (outcome) => {
           if (!outcome.ok || !message.keep) return connection.close();
           input = new Channel<unknown>();
           stream = undefined;
@@ -298,7 +299,8 @@ export function serveHttp(clock: Clock, handler: HttpHandler): (connection: Conn
       }
     });
 
-    function* respond(request: HttpRequest): Co<void> {
+    function* respond(request: HttpRequest, cause: Cause): Co<void> {
+      setCause(clock, cause);
       const { stream: body, ...response } = yield* answer(clock, handler, request, connection.peerAddress);
       stream = body;
       connection.send({ response, streaming: body !== undefined } satisfies ToClient);
@@ -320,7 +322,13 @@ export function serveHttp(clock: Clock, handler: HttpHandler): (connection: Conn
  *
  * @param keep leaves the connection open for another exchange (keep-alive), except after a stream
  */
-export function* exchange(clock: Clock, connection: Connection, request: HttpRequest, keep = false): Co<HttpResponse> {
+export function* exchange(
+  clock: Clock,
+  connection: Connection,
+  request: HttpRequest,
+  keep = false,
+  tag = newTag(clock),
+): Co<HttpResponse> {
   const { input, ...head } = request;
   const body = new Channel<unknown>();
   let pump: Routine | undefined;
@@ -336,7 +344,8 @@ export function* exchange(clock: Clock, connection: Connection, request: HttpReq
   };
   let streamed = false;
   body.onCancel(end);
-  connection.send({ request: head, streaming: input !== undefined, keep } satisfies ToServer);
+  const cause = { command: causeOf(clock).command, request: tag };
+  connection.send({ request: head, streaming: input !== undefined, keep, [CAUSE]: cause } satisfies ToServer);
   if (input) pump = run(clock, forward(clock, input, connection), () => undefined);
   return yield* wait<HttpResponse>((resume) => {
     connection.onClose((fault: NetFault | undefined) => {

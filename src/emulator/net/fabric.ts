@@ -32,8 +32,8 @@ export class Fabric {
   readonly clock: Clock;
   /** A link has changed, or a machine was switched on or off. */
   readonly changed = new Signal<void>();
-  /** A program has finished an exchange over the network. */
-  readonly exchanged = new Signal<Exchange>();
+  /** A program has finished an exchange over the network. IDs count up from 0. */
+  readonly exchanged = new Signal<Exchange & { readonly id: number }>();
   /** A program's attempt to use the network has ended, in whatever way. */
   readonly attempted = new Signal<Attempt>();
   /** The knowledge that machines have of each other. */
@@ -43,6 +43,7 @@ export class Fabric {
     return noPage;
   };
   revision = 0;
+  #exchanges = 0;
   readonly #recent: Flow[] = [];
   #machines = new Map<string, Namespace>();
   #guests: Namespace[] = [];
@@ -60,6 +61,16 @@ export class Fabric {
     this.clock = clock;
     this.#chance = chance;
     this.gossip = new Gossip(this);
+  }
+
+  /** Numbers an exchange, links it to its parent, and announces it. */
+  report(exchanged: Exchange): void {
+    const { tag, fault } = exchanged;
+    const id = this.#exchanges++;
+    if (tag) tag.id = id;
+    if (tag?.parent) tag.parent.lastChild = exchanged;
+    if (tag?.parent && fault) tag.parent.failedChild = exchanged;
+    this.exchanged.emit({ ...exchanged, id });
   }
 
   /** Connects a machine. Name and address must be new. */

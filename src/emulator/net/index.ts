@@ -1,4 +1,5 @@
 export { attempting } from './attempt.ts';
+export { CAUSE, causeOf, newTag, setCause, withCause } from './cause.ts';
 export * from './http.ts';
 export * from './types.ts';
 export * from './fabric.ts';
@@ -6,7 +7,7 @@ export { answer, exchange, failed, serveHttp } from './connection.ts';
 export { NO_NEIGHBOUR } from './namespace.ts';
 export { isOutside, noPage, outsideAddress } from './outside.ts';
 export { HELLO, withTls, type Certified } from './tls.ts';
-export { ProxyTable, type ProxyDecision, type ProxyRule } from './proxy-table.ts';
+export { ProxyTable, type ProxyRule } from './proxy-table.ts';
 export { RoundRobin } from './round-robin.ts';
 export { addressNumber, inNetwork, macFrom } from './address.ts';
 export {

@@ -46,7 +46,7 @@ interface Network extends Lanes {
   readonly gossip: { catchUp: () => void };
   readonly flows: readonly Flow[];
   track: (flow: Flow) => void;
-  readonly exchanged: Signal<Exchange>;
+  report: (exchanged: Exchange) => void;
   readonly attempted: Signal<Attempt>;
   /** The machine at an address. */
   at: (address: string) => Netns | undefined;
@@ -238,7 +238,7 @@ export class Namespace implements PathNode {
   }
 
   report(exchanged: Exchange): void {
-    this.fabric.exchanged.emit(exchanged);
+    this.fabric.report(exchanged);
   }
 
   reportAttempt(attempt: Attempt): void {

@@ -1,5 +1,7 @@
-import type { Micros } from '../sim/index.ts';
+import type { Clock } from '../sim/index.ts';
+import { causeOf } from './cause.ts';
 import type { HttpRequest } from './http.ts';
+import type { ProxyDecision } from './types.ts';
 
 export interface ProxyRule {
   readonly id: string;
@@ -13,17 +15,6 @@ export interface ProxyRule {
   readonly error?: string | undefined;
   /** Whether the proxy has added it by itself. */
   readonly isBuiltIn?: boolean;
-}
-
-/** What a proxy did with one request. */
-export interface ProxyDecision {
-  readonly at: Micros;
-  /** The request's host name and path, after `https://` if it came over TLS. */
-  readonly asked: string;
-  /** The ID of the rule that matched. */
-  readonly rule: string | undefined;
-  readonly server: string | undefined;
-  readonly status: number;
 }
 
 const keptDecisions = 6;
@@ -59,10 +50,19 @@ export class ProxyTable {
     this.#rules = rules;
   }
 
-  note({ headers, target, tls }: HttpRequest, outcome: Omit<ProxyDecision, 'asked'>): void {
+  /** Call this from the request's handler. */
+  note(
+    clock: Clock,
+    { headers, target, tls }: HttpRequest,
+    outcome: Pick<ProxyDecision, 'rule' | 'server' | 'status'>,
+  ): void {
     const path = target.replace(/\?.*/s, '').replace(/^\/$/, '');
     const asked = `${tls === undefined ? '' : 'https://'}${headers['host'] ?? ''}${path}`;
+    const { request } = causeOf(clock);
+    const isDelivered = outcome.server !== undefined && request?.lastChild?.status !== undefined;
+    const decision = { at: clock.now, asked, isDelivered, ...outcome };
+    if (request) request.decision = decision;
     const others = this.#decisions.filter((each) => each.asked !== asked);
-    this.#decisions = [...others.slice(1 - keptDecisions), { asked, ...outcome }];
+    this.#decisions = [...others.slice(1 - keptDecisions), decision];
   }
 }

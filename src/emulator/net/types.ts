@@ -438,8 +438,46 @@ export interface Segment {
   resolve: (machine: string, name: string) => string[];
 }
 
+/** What a proxy did with one request. */
+export interface ProxyDecision {
+  readonly at: Micros;
+  /** The request's host name and path, after `https://` if it came over TLS. */
+  readonly asked: string;
+  /** The ID of the rule that matched. */
+  readonly rule: string | undefined;
+  readonly server: string | undefined;
+  /** Whether that server answered, with whatever status. */
+  readonly isDelivered: boolean;
+  readonly status: number;
+}
+
+/** What a coroutine works for. */
+export interface Cause {
+  /** The command line that started it, directly or through SSH or an engine. */
+  readonly command?: { readonly key: string; isRunning: boolean } | undefined;
+  /** The request that it's handling. */
+  readonly request?: RequestTag;
+}
+
+/** A request's identity. Its client and its server hold the same object, so it can be a map's key. */
+export interface RequestTag {
+  /** The request that its client was handling when it made this one. */
+  readonly parent: RequestTag | undefined;
+  /** The key of the running command that made it, unless it has a parent. */
+  readonly sentBy: string | undefined;
+  /** Its position among all exchanges, from 0, once it has been reported as one. */
+  id?: number;
+  /** The latest exchange whose parent it is, and the latest of those that failed. */
+  lastChild?: Exchange;
+  failedChild?: Exchange;
+  /** If its server is a reverse proxy: what that did with it. */
+  decision?: ProxyDecision;
+}
+
 /** A program's request over the network and its outcome. */
 export interface Exchange {
+  /** Absent for the polling of Prometheus and of connection pools, which works for no command or request. */
+  readonly tag?: RequestTag;
   readonly at: Micros;
   /** The client's namespace. */
   readonly from: string;
@@ -459,6 +497,7 @@ export interface Exchange {
 
 /** A program's use of the network. Unlike an exchange, it's also reported if the program gave up. */
 export interface Attempt {
+  readonly tag: RequestTag;
   /** Only HTTP counts as a request. */
   readonly kind: 'request' | 'connection' | 'ping' | 'lookup';
   readonly began: Micros;

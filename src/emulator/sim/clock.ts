@@ -28,6 +28,8 @@ export interface Hold {
  */
 export class Clock {
   readonly trace: Trace | undefined;
+  /** A value that belongs to the running coroutine. The coroutines that it starts inherit it, but timers don't. */
+  readonly context: { current: object | undefined };
   #now: Micros;
   #seq = 0;
   #ready: (() => void)[] = [];
@@ -38,7 +40,8 @@ export class Clock {
   #skipped: Micros = 0;
 
   /** @param start the first instant, microseconds since the Unix epoch */
-  constructor(start: Micros, trace?: Trace) {
+  constructor(start: Micros, trace?: Trace, context: Clock['context'] = { current: undefined }) {
+    this.context = context;
     this.trace = trace;
     this.#now = start;
   }
@@ -335,23 +338,28 @@ class Running<T> implements Routine {
   readonly #budget = new Budget(MOST_WAITS);
   /** A coroutine stays in its own activity, whoever wakes it up. */
   #activity: unknown;
+  #context: object | undefined;
 
   constructor(clock: Clock, co: Co<T>, onEnd: (outcome: Settled<T>) => void) {
     this.#clock = clock;
     this.#co = co;
     this.#activity = clock.trace?.current;
+    this.#context = clock.context.current;
     this.#onEnd = onEnd;
   }
 
   /** Continues with the result of the last wait, up to the next wait that does not end immediately. */
   go(resumed: Settled<unknown>): void {
-    const { trace } = this.#clock;
-    if (!trace) return this.#go(resumed);
-    const outer = trace.current;
-    trace.current = this.#activity;
+    const { trace, context } = this.#clock;
+    const outerContext = context.current;
+    const outerActivity = trace?.current;
+    context.current = this.#context;
+    if (trace) trace.current = this.#activity;
     this.#go(resumed);
-    this.#activity = trace.current;
-    trace.current = outer;
+    this.#context = context.current;
+    this.#activity = trace?.current;
+    context.current = outerContext;
+    if (trace) trace.current = outerActivity;
   }
 
   #go(resumed: Settled<unknown>): void {

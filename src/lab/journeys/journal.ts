@@ -1,7 +1,7 @@
 import type { Container } from '../../emulator/engine/containers/container.ts';
 import type { Engine } from '../../emulator/engine/index.ts';
 import type { Host } from '../../emulator/host/index.ts';
-import type { Attempt, Fabric, Netns } from '../../emulator/net/index.ts';
+import type { Attempt, Fabric, Flow, Netns, RequestTag } from '../../emulator/net/index.ts';
 import { tunnelOf } from '../../emulator/net/trip.ts';
 import type { Journey, Party } from './journey.ts';
 import { stopOf } from './stops.ts';
@@ -21,6 +21,8 @@ const commandPorts: ReadonlySet<number> = new Set([22, 2375, 2376]);
 export class Journal {
   readonly #machines: ReadonlyMap<string, Machine>;
   readonly #lists: Record<Journey['origin'], Journey[]> = { browser: [], host: [], exec: [], run: [], app: [] };
+  /** For each request, the latest failed journey whose parent it is. */
+  readonly #onward = new WeakMap<RequestTag, Journey>();
   #count = 0;
 
   constructor(fabric: Fabric, machines: ReadonlyMap<string, Machine>) {
@@ -41,8 +43,10 @@ export class Journal {
     // Health checks and database shells talk to their own container, where the loopback address may stand for a socket.
     const isLocal = attempt.from !== attempt.from.root && attempt.flow?.address.startsWith('127.');
     if (isLocal && (origin === 'app' ? attempt.outcome === 'answered' : attempt.kind !== 'request')) return;
+    const journey = this.#describe(attempt, origin);
+    if (journey.stop && attempt.tag.parent) this.#onward.set(attempt.tag.parent, journey);
     const list = this.#lists[origin];
-    if (list.push(this.#describe(attempt, origin)) > kept[origin]) list.shift();
+    if (list.push(journey) > kept[origin]) list.shift();
   }
 
   #originOf({ from, program }: Attempt): Journey['origin'] {
@@ -55,13 +59,12 @@ export class Journal {
   }
 
   #describe(attempt: Attempt, origin: Journey['origin']): Journey {
-    const { kind, began, from, to, port, flow, found, status } = attempt;
+    const { tag, kind, began, from, to, port, flow, found, status } = attempt;
     const legs = flow?.legs ?? [];
     const [last, crossing] = [legs.at(-1), legs.find(tunnelOf)];
     const balancer = legs.findLast((leg) => leg.to.balancer)?.to;
     const candidates = legs.findLast(({ hop }) => hop.candidates)?.hop.candidates ?? [];
     const target = last && this.#partyAt(last.to);
-    const decisions = last && this.#containerAt(last.to)?.space?.proxy?.decisions;
     const client = this.#partyAt(from);
     const way = {
       entry: flow && this.#hostAt(flow.address, from),
@@ -72,10 +75,13 @@ export class Journal {
       },
       target,
     };
-    const isOnward = (other: Journey): boolean =>
-      other.client?.id === target?.id && other.began >= began && other.stop !== undefined;
+    // A proxy that got the error from its second server didn't fail because of the first.
+    const isOwnError = (status ?? 0) >= 500 && !tag.decision?.isDelivered;
     return {
       ...{ id: this.#count++, kind, began, at: from.clock.now, origin, to, port, status, ...way },
+      requestId: tag.id,
+      sentBy: tag.sentBy,
+      sender: flow && senderOf(flow, target),
       host: from.machine,
       client,
       addresses: found ?? (flow ? [flow.address] : []),
@@ -84,9 +90,9 @@ export class Journal {
         candidates: candidates.flatMap(({ plug }) => this.#partyAt(plug) ?? []),
       },
       network: networkOf(target, last?.hop.address) ?? networkOf(client, crossing?.out.ip),
-      decision: decisions?.findLast((each) => each.at >= began && each.status === status),
+      decision: status === undefined ? undefined : tag.decision,
       stop: stopOf(attempt, way),
-      onward: target && (status ?? 0) >= 500 ? this.recent.findLast(isOnward) : undefined,
+      onward: isOwnError ? this.#onward.get(tag) : undefined,
     };
   }
 
@@ -105,6 +111,13 @@ export class Journal {
     const container = this.#containerAt(plug);
     return container && partyOf(container, plug.machine);
   }
+}
+
+function senderOf({ legs, ends, reached, state }: Flow, target: Party | undefined): Journey['sender'] {
+  // Pings and refused connections have no ends, but their first packet has a source too.
+  const hasArrived = state === 'ESTABLISHED' || (target !== undefined && reached === legs.length);
+  const seen = ends[1]?.peerAddress ?? (hasArrived ? legs.at(-1)?.after.source : undefined);
+  return seen === undefined ? undefined : { own: legs[0]!.before.source, seen };
 }
 
 const networkOf = (party: Party | undefined, address: string | undefined): string | undefined =>

@@ -34,6 +34,10 @@ export interface Stop {
 /** The way that one request, ping or lookup took, as plain data. */
 export interface Journey extends Pick<Attempt, 'kind' | 'began' | 'to' | 'port'> {
   readonly id: number;
+  /** The `id` of its entry in the view's `requests`, if it has one. */
+  readonly requestId: number | undefined;
+  /** The command that sent it: see `commandKey`. */
+  readonly sentBy?: string | undefined;
   /** When it ended. */
   readonly at: Micros;
   /** What started the program. `run` is a standalone container's own command, and `app` a task's or a health check. */
@@ -49,12 +53,17 @@ export interface Journey extends Pick<Attempt, 'kind' | 'began' | 'to' | 'port'>
   readonly balancer: { readonly host: string; readonly candidates: readonly Party[] } | undefined;
   readonly tunnel: { readonly from: string; readonly to: string; readonly isEncrypted: boolean } | undefined;
   readonly target: Party | undefined;
+  /**
+   * The source address that the client sent from, and the one that the target saw. They differ after a load balancer or
+   * NAT. Undefined if it reached no target.
+   */
+  readonly sender: { readonly own: string; readonly seen: string } | undefined;
   /** The network on which the target was addressed. */
   readonly network: string | undefined;
   readonly status: number | undefined;
   readonly stop: Stop | undefined;
   /** If the target is a reverse proxy: what it did with the request. */
   readonly decision: ProxyDecision | undefined;
-  /** If the target answered with an error: a request of its own that failed meanwhile. */
+  /** If the target answered with an error: the last failed request that it made to answer this one. */
   readonly onward?: Journey | undefined;
 }

@@ -1,5 +1,6 @@
 import { Errno, type Host, type Process, type Terminal, type TerminalMaster } from '../../emulator/host/index.ts';
-import type { Link } from '../../emulator/net/index.ts';
+import { withCause, type Link } from '../../emulator/net/index.ts';
+import { commandKey } from '../journeys/command-key.ts';
 import { load, run, type Co, type Signal } from '../../emulator/sim/index.ts';
 import { addedHost } from './added-hosts.ts';
 import type { Cluster, Machine } from '../cluster.ts';
@@ -15,6 +16,7 @@ interface Changed {
   readonly cluster: Cluster;
   readonly terminals: Terminals;
   readonly commands: Commands;
+  readonly lineCount: number;
   readonly output: Signal<FromLab>;
   traffic: Traffic | undefined;
   visitors: Visitors | undefined;
@@ -36,12 +38,17 @@ const effects: Effects = {
   'terminal.close': (lab, { terminal }) => lab.terminals.close(terminal),
   exec: (lab, { id, host, command, terminal }) =>
     on(lab, host, (machine) => {
+      const cause = { command: { key: commandKey({ id: lab.lineCount }), isRunning: true } };
       const done = (stdout: string, stderr: string, exit: number): void => {
+        cause.command.isRunning = false;
         // The caller that waits for the command reads the view next, which must contain the command's effects.
         lab.publish();
         lab.output.emit({ type: 'exec.done', id, stdout, stderr, exit });
       };
-      if (machine.host.powered) lab.commands.start(id, machine.host, command, { terminal, onExit: done });
+      if (machine.host.powered)
+        withCause(lab.cluster.clock, cause, () =>
+          lab.commands.start(id, machine.host, command, { terminal, onExit: done }),
+        );
       else done('', `${host} is off\n`, 255);
     }),
   'exec.signal': (lab, { id, signal }) => lab.commands.running(id)?.signal(signal),

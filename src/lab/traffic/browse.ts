@@ -2,6 +2,7 @@ import {
   attempting,
   exchange,
   NetError,
+  newTag,
   opening,
   type Attempt,
   type HttpResponse,
@@ -38,9 +39,10 @@ export function browse(cluster: Cluster, output: Signal<FromLab>, request: Reque
   const { id, url, preview } = request;
   const { clock } = cluster;
   const began = clock.now;
+  const listed: Attempt[] = [];
   const done = (rest: Pick<RequestDone, 'status' | 'contentType' | 'body' | 'fault' | 'url'>): void =>
-    output.emit({ type: 'request.done', id, took: clock.now - began, ...rest });
-  run(clock, preview ? firstAnswer(cluster, request) : follow(cluster, request), (outcome) => {
+    output.emit({ type: 'request.done', id, requestId: listed.at(-1)?.tag.id, took: clock.now - began, ...rest });
+  run(clock, preview ? firstAnswer(cluster, request) : follow(cluster, request, listed), (outcome) => {
     if (outcome.ok) done(outcome.value);
     else done({ ...nothing, url, fault: outcome.error instanceof NetError ? outcome.error.fault : 'no such host' });
   });
@@ -61,7 +63,7 @@ function* firstAnswer(cluster: Cluster, { url, language }: Request): Co<Answer> 
   const end = clock.now + PREVIEW.for;
   for (;;) {
     try {
-      return yield* follow(cluster, { url, language }, false);
+      return yield* follow(cluster, { url, language });
     } catch (error) {
       if (!(error instanceof NetError) || clock.now >= end) throw error;
     }
@@ -69,18 +71,20 @@ function* firstAnswer(cluster: Cluster, { url, language }: Request): Co<Answer> 
   }
 }
 
-/** @param listed whether the view lists the requests */
-function* follow(cluster: Cluster, first: Asked & Pick<Request, 'redirects'>, listed = true): Co<Answer> {
+/** @param listed collects the attempts, if the view lists them */
+function* follow(cluster: Cluster, first: Asked & Pick<Request, 'redirects'>, listed?: Attempt[]): Co<Answer> {
   let { url, form: body } = first;
   for (let n = 0; ; n++) {
     const [, name = '', port = '80'] = ADDRESS.exec(url) ?? [];
     const attempt: Attempt = {
+      tag: newTag(cluster.clock),
       kind: 'request',
       began: cluster.clock.now,
       from: browserOf(cluster),
       to: name,
       port: Number(port),
     };
+    listed?.push(attempt);
     const asked = { url, form: body, language: first.language };
     const asking = listed ? attempting(attempt, ask(cluster, asked, attempt)) : ask(cluster, asked);
     const response = yield* asCall(cluster, name, Number(port), asking);
@@ -101,7 +105,9 @@ function* follow(cluster: Cluster, first: Asked & Pick<Request, 'redirects'>, li
 function* ask(cluster: Cluster, { url, form, language }: Asked, listed?: Attempt): Co<HttpResponse> {
   const [, name = '', port = '80', target = '/'] = ADDRESS.exec(url) ?? [];
   const machine = browserOf(cluster);
+  const tag = listed?.tag ?? newTag(cluster.clock);
   const report = {
+    tag,
     from: machine.name,
     to: name,
     port: Number(port),
@@ -133,6 +139,8 @@ function* ask(cluster: Cluster, { url, form, language }: Asked, listed?: Attempt
             headers: { ...headers, 'content-type': 'application/x-www-form-urlencoded' },
             body: form,
           },
+      false,
+      tag,
     );
     const { status } = response;
     const answer = opening(response);

@@ -1,4 +1,12 @@
-import { exchange, HELLO, NetError, type Connection, type HttpResponse } from '../../emulator/net/index.ts';
+import {
+  exchange,
+  HELLO,
+  NetError,
+  newTag,
+  type Connection,
+  type HttpResponse,
+  type RequestTag,
+} from '../../emulator/net/index.ts';
 import { within, type Co, type Micros } from '../../emulator/sim/index.ts';
 import { doubtAbout, nameFor, readCertificates, type Certificate } from '../../emulator/text/certificate.ts';
 import { asCall, browserOf } from './browse.ts';
@@ -23,6 +31,7 @@ export interface Page {
 
 /** What became of a request. */
 export interface Reply {
+  readonly tag: RequestTag;
   failure?: TrafficFailure;
   response?: HttpResponse;
   /** As far as the request got: see `Connection.path`. */
@@ -52,7 +61,7 @@ export class SiteClient {
 
   /** Requests a page from an address, and gives up after `patience`. */
   *get(address: string, patience: Micros, page: Page = { target: '/' }): Co<Reply> {
-    const reply: Reply = { path: [] };
+    const reply: Reply = { tag: newTag(this.#cluster.clock), path: [] };
     const request = asCall(this.#cluster, address, this.#site.port, this.#request(address, page, reply));
     const failure = yield* within(this.#cluster.clock, request, patience, (): TrafficFailure => 'timed out');
     return failure ? { ...reply, failure } : reply;
@@ -73,7 +82,8 @@ export class SiteClient {
         connection.close();
         return 'certificate';
       }
-      reply.response = yield* exchange(clock, connection, authorities ? { ...request, tls: name } : request);
+      const sent = authorities ? { ...request, tls: name } : request;
+      reply.response = yield* exchange(clock, connection, sent, false, reply.tag);
       reply.response.stream?.cancel();
       return reply.response.status >= 400 ? 'error' : undefined;
     } catch (error) {

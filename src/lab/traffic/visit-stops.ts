@@ -1,22 +1,19 @@
-import { opening, type Exchange } from '../../emulator/net/index.ts';
+import type { Exchange } from '../../emulator/net/index.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Reply } from './site-client.ts';
 import type { VisitStop } from '../view/view.ts';
 
 /**
- * The containers that a visitor's request reached, or was on its way to when it failed.
- * @param meanwhile the requests that programs made while it was under way. One of them may be a proxy passing it on.
+ * The containers that a visitor's request reached, or was on its way to when it failed. The second is the one that a
+ * proxy passed it on to, or the one that a failing app couldn't reach.
  */
-export function stopsOf(cluster: Cluster, reply: Reply, meanwhile: readonly Exchange[]): VisitStop[] {
-  const { server, response, failure } = reply;
-  const isPassedOn = ({ from, fault, status, answer }: Exchange): boolean =>
-    from === server &&
-    (fault
-      ? failure !== undefined
-      : response !== undefined && status === response.status && answer === opening(response));
-  const passedOn = meanwhile.findLast(isPassedOn);
-  return [reply, ...(passedOn ? [passedOn] : [])].flatMap((leg) => stopAt(cluster, leg) ?? []);
+export function stopsOf(cluster: Cluster, reply: Reply): VisitStop[] {
+  const { decision, lastChild, failedChild } = reply.tag;
+  return stopsAlong(cluster, reply, decision?.server ? lastChild : reply.failure && failedChild);
 }
+
+export const stopsAlong = (cluster: Cluster, reply: Reply, onward: Exchange | undefined): VisitStop[] =>
+  [reply, onward].flatMap((leg) => (leg && stopAt(cluster, leg)) ?? []);
 
 /** The container at the end of a path. Undefined if the path ends at a host or a load balancer. */
 function stopAt({ machines }: Cluster, { path, server }: Reply | Exchange): VisitStop | undefined {

@@ -3,9 +3,10 @@ import { run, second, sleep, type Co, type Micros, type Routine } from '../../em
 import { isUnplugged } from './browse.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Customers } from './customers.ts';
+import { digestedStops } from './digested-stops.ts';
 import type { Input } from '../port.ts';
 import { rethrow, SiteClient } from './site-client.ts';
-import type { VisitorsView, VisitView } from '../view/view.ts';
+import type { VisitorsView, VisitStop, VisitView } from '../view/view.ts';
 import { stopsOf } from './visit-stops.ts';
 import type { LabEvent } from '../trace-events.ts';
 
@@ -31,6 +32,8 @@ interface Crowd {
 
 /** Simulated users of a published port. The view shows each of their requests, with the way that it took. */
 export class Visitors {
+  /** For each visit's `stops`, what the digest hashes in their place. */
+  readonly digested = new WeakMap<object, readonly VisitStop[]>();
   readonly #cluster: Cluster;
   #crowd: Crowd | undefined;
   /** Undefined while nobody is arriving. */
@@ -108,7 +111,8 @@ export class Visitors {
     const { address } = machines.get(entry)!.host;
     const reply = yield* client.get(address, patience);
     stopListening();
-    const stops = stopsOf(this.#cluster, reply, meanwhile);
+    const stops = stopsOf(this.#cluster, reply);
+    this.digested.set(stops, digestedStops(this.#cluster, reply, meanwhile));
     const failure = customers ? yield* customers.shop(reply, client, address, patience) : reply.failure;
     const visit: VisitView = { id: this.#count++, at: clock.now, entry, stops, ...(failure && { failure }) };
     if (failure) clock.trace?.record<LabEvent>({ kind: 'visited', about: 'visitors', failure });

@@ -1,4 +1,4 @@
-import type { Exchange, NetFault } from '../../emulator/net/index.ts';
+import type { Exchange, NetFault, RequestTag } from '../../emulator/net/index.ts';
 import type { RequestView, View } from './view.ts';
 import type { Cluster } from '../cluster.ts';
 
@@ -21,11 +21,11 @@ type Requests = Pick<View, 'requests' | 'abandonedRequests'>;
 export function requestsOf(cluster: Cluster): () => Requests {
   let lists: Requests = { requests: [] };
   cluster.fabric.exchanged.subscribe((exchanged) => {
-    lists = { ...lists, requests: appended(lists.requests, (id) => present(cluster, exchanged, id)) };
+    lists = { ...lists, requests: appended(lists.requests, () => present(cluster, exchanged, exchanged.id)) };
   });
-  cluster.fabric.attempted.subscribe(({ kind, program, outcome, from: { name: from }, to, port }) => {
+  cluster.fabric.attempted.subscribe(({ tag, kind, program, outcome, from: { name: from }, to, port }) => {
     if (!program || outcome !== undefined || kind === 'ping') return;
-    const request = { at: cluster.clock.now, from, to: shownAddress(from, to), port };
+    const request = { at: cluster.clock.now, from, to: shownAddress(from, to), port, ...commandOf(tag) };
     lists = { ...lists, abandonedRequests: appended(lists.abandonedRequests ?? [], (id) => ({ id, ...request })) };
   });
   return () => lists;
@@ -38,6 +38,9 @@ function appended<T extends { readonly id: number }>(list: readonly T[], create:
 
 /** Requests to localhost show the machine's own name. */
 const shownAddress = (from: string, to: string): string => (/^(localhost|127\..*)$/.test(to) ? from : to);
+
+const commandOf = (tag: RequestTag | undefined): Pick<RequestView, 'sentBy'> =>
+  tag?.sentBy === undefined ? {} : { sentBy: tag.sentBy };
 
 function present({ clock, machines }: Cluster, exchanged: Exchange, id: number): RequestView {
   const { from, to, port, fault, status, answer, server, path } = exchanged;
@@ -54,5 +57,6 @@ function present({ clock, machines }: Cluster, exchanged: Exchange, id: number):
     taskId: container?.taskId,
     containerId: container?.id,
     hops: path,
+    ...commandOf(exchanged.tag),
   };
 }

@@ -256,13 +256,15 @@ export interface RequestView {
   readonly containerId: string | undefined;
   /** The names of hosts, and the addresses of load balancers and of the last container, in the order of the path. */
   readonly hops: readonly string[];
+  /** The command that sent it (see `commandKey`). Absent for the browser pane, and for what apps ask by themselves. */
+  readonly sentBy?: string;
 }
 
 /**
  * A request whose program reached its own time limit, or was killed, before an answer or an error came. `at` is when
  * that happened. These have their own series of IDs.
  */
-export type AbandonedRequestView = Pick<RequestView, 'id' | 'at' | 'from' | 'to' | 'port'>;
+export type AbandonedRequestView = Pick<RequestView, 'id' | 'at' | 'from' | 'to' | 'port' | 'sentBy'>;
 
 /** How a simulated user's request failed. `error` is a status of 400 or more; `wrong page` lacks the expected text. */
 export type TrafficFailure = 'refused' | 'timed out' | 'certificate' | 'error' | 'wrong page';

@@ -1,6 +1,7 @@
 import { ApiError, type LogFrame } from '../../api/index.ts';
 import { charactersOf } from '../../api/detach-keys.ts';
 import { Errno, type OpenFile } from '../../host/index.ts';
+import { causeOf, withCause } from '../../net/index.ts';
 import { Channel, run, type Co, type Source } from '../../sim/index.ts';
 import { objectBody } from '../api/body.ts';
 import { sizeOf } from '../api/terminal-size.ts';
@@ -72,14 +73,18 @@ function startExec(daemon: Daemon, exec: Exec, input: Source<unknown> | undefine
       throw refused(
         `chdir to cwd ("${cwd}") set in config.json failed: ${there ? 'not a' : 'no such file or'} directory`,
       );
-    exec.process = space.start({
-      argv,
-      cwd,
-      user,
-      env: environmentOf(container, user, config.Env ?? [], config.Tty ?? false),
-      files: filesOf(daemon, exec, input, output),
-      onExit: (status) => finish(status.code),
-    });
+    // The process works for the client's command, not for the API request that starts it.
+    const { command } = causeOf(daemon.clock);
+    exec.process = withCause(daemon.clock, { command }, () =>
+      space.start({
+        argv,
+        cwd,
+        user,
+        env: environmentOf(container, user, config.Env ?? [], config.Tty ?? false),
+        files: filesOf(daemon, exec, input, output),
+        onExit: (status) => finish(status.code),
+      }),
+    );
   } catch (error) {
     const told = error instanceof Errno ? refused(unstartable(space, argv[0] ?? '', error)) : error;
     finish(/(not found in \$PATH|no such file or directory): unknown$/.test(String(told)) ? 127 : 126);

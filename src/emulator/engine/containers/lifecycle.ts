@@ -1,5 +1,6 @@
 import { ApiError, type ContainerCreate } from '../../api/index.ts';
 import { Errno, signalNumber, type ExitStatus, type Signal } from '../../host/index.ts';
+import { causeOf, withCause } from '../../net/index.ts';
 import { load, millisecond, minute, run, second, sleep, wait, type Co, type Micros } from '../../sim/index.ts';
 import { durationOf, work, type Daemon } from '../daemon.ts';
 import { attachAll, connectAll, disconnectAll, planEndpoints } from '../networks/attach.ts';
@@ -216,15 +217,19 @@ function launch(daemon: Daemon, container: Container): void {
     });
   };
   try {
-    container.main = space.start({
-      argv,
-      cwd,
-      user,
-      env: environmentOf(container, user, linkVariables(daemon, container)),
-      files: standardFiles(daemon, container),
-      init: container.hostConfig.Init ?? false,
-      onExit,
-    });
+    // A task works for no command, even if one has started its agent.
+    const command = task ? undefined : causeOf(daemon.clock).command;
+    container.main = withCause(daemon.clock, { command }, () =>
+      space.start({
+        argv,
+        cwd,
+        user,
+        env: environmentOf(container, user, linkVariables(daemon, container)),
+        files: standardFiles(daemon, container),
+        init: container.hostConfig.Init ?? false,
+        onExit,
+      }),
+    );
   } catch (error) {
     over = true;
     if (!(error instanceof Errno)) throw error;

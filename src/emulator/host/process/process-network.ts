@@ -4,6 +4,7 @@ import {
   exchange,
   failed,
   NetError,
+  newTag,
   opening,
   HELLO,
   withTls,
@@ -128,7 +129,8 @@ export class NetworkOfProcess {
 
   #attempt(kind: Attempt['kind'], to: string, port: number): Attempt {
     const { host, plug, base } = this.#space;
-    return { kind, began: host.clock.now, from: plug, program: { space: base.id, ancestor: this.ancestor }, to, port };
+    const program = { space: base.id, ancestor: this.ancestor };
+    return { tag: newTag(host.clock), kind, began: host.clock.now, from: plug, program, to, port };
   }
 
   *#attempting<T extends object | undefined>(attempt: Attempt, work: Co<T>): Co<T> {
@@ -158,7 +160,7 @@ export class NetworkOfProcess {
     try {
       return yield* this.#space.plug.dial(address ?? this.#addressOf(name), port, options);
     } catch (error) {
-      if (error instanceof NetError) this.#report(name, port, { fault: error.fault, path: error.path });
+      if (error instanceof NetError) this.#report(attempt, { fault: error.fault, path: error.path });
       throw error;
     }
   }
@@ -193,7 +195,7 @@ export class NetworkOfProcess {
     if (idle?.open)
       try {
         attempt.flow = idle.flow;
-        return yield* this.#exchange(idle, name, port, head, keep);
+        return yield* this.#exchange(idle, attempt, head, keep);
       } catch (error) {
         // The server has closed the idle connection: make a new one.
         if (!(error instanceof NetError)) throw error;
@@ -201,28 +203,29 @@ export class NetworkOfProcess {
     const connection = yield* this.#dial(attempt, address);
     this.connectedAt = this.#space.host.clock.now;
     try {
-      return yield* this.#exchange(connection, name, port, head, keep);
+      return yield* this.#exchange(connection, attempt, head, keep);
     } catch (error) {
       const { path, server } = connection;
-      if (error instanceof NetError) this.#report(name, port, { fault: error.fault, server, path });
+      if (error instanceof NetError) this.#report(attempt, { fault: error.fault, server, path });
       throw error;
     }
   }
 
-  *#exchange(connection: Connection, name: string, port: number, head: HttpRequest, keep: boolean): Co<HttpResponse> {
-    const response = yield* exchange(this.#space.host.clock, connection, head, keep);
+  *#exchange(connection: Connection, attempt: Attempt, head: HttpRequest, keep: boolean): Co<HttpResponse> {
+    const { to: name, port, tag } = attempt;
+    const response = yield* exchange(this.#space.host.clock, connection, head, keep, tag);
     if (connection.open && keep) this.#idle.set(`${name}:${String(port)}`, connection);
     const { status } = response;
     const { path, server } = connection;
-    if (status === 0) this.#report(name, port, { fault: 'connection reset by peer', server, path });
-    else if (head.method !== HELLO) this.#report(name, port, { status, answer: opening(response), server, path });
+    if (status === 0) this.#report(attempt, { fault: 'connection reset by peer', server, path });
+    else if (head.method !== HELLO) this.#report(attempt, { status, answer: opening(response), server, path });
     return response;
   }
 
   /** Reports a request, or a failed attempt at one, to the lab. */
-  #report(to: string, port: number, outcome: Partial<Exchange> & Pick<Exchange, 'path'>): void {
+  #report({ tag, to, port }: Attempt, outcome: Partial<Exchange> & Pick<Exchange, 'path'>): void {
     const { plug } = this.#space;
     const nothing = { fault: undefined, status: undefined, answer: undefined, server: undefined };
-    plug.report({ at: this.#space.host.clock.now, from: plug.name, to, port, ...nothing, ...outcome });
+    plug.report({ tag, at: this.#space.host.clock.now, from: plug.name, to, port, ...nothing, ...outcome });
   }
 }

@@ -1,3 +1,5 @@
+import type { CAUSE, Cause } from '../../net/index.ts';
+
 /* What an SSH client and its server tell each other. */
 
 /** A client's request: a login shell, or one command, usually without a terminal. */
@@ -10,7 +12,7 @@ export interface ShellRequest {
 }
 
 export type ToShell =
-  | { open: ShellRequest }
+  | { open: ShellRequest; [CAUSE]?: Cause }
   | { data: string }
   | { probe: true }
   | { end: true }

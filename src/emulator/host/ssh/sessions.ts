@@ -1,4 +1,4 @@
-import { serveHttp, type Connection } from '../../net/index.ts';
+import { CAUSE, serveHttp, withCause, type Connection } from '../../net/index.ts';
 import { run, sleep, type Co } from '../../sim/index.ts';
 import { createPipe } from '../files/pipe.ts';
 import { SSHD, type FromShell, type ShellRequest, type ToCaller, type ToShell } from './protocol.ts';
@@ -41,7 +41,7 @@ export function serveClient(host: Host, connection: Connection, clients: Set<Con
   });
   connection.onMessage((raw) => {
     const message = raw as ToShell;
-    if ('open' in message) session = open(message.open);
+    if ('open' in message) session = withCause(host.clock, message[CAUSE], () => open(message.open));
     else if ('socket' in message) passTo(message.socket);
     else if ('data' in message) session?.input(message.data);
     else if ('size' in message) session?.resize(...message.size);

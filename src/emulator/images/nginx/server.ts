@@ -195,12 +195,7 @@ export function nginx(version: string, talks = false): Program {
       const { response, error } = yield* counted(traffic, answer(visit, configuration, site));
       if (rules.size > 0) {
         const [rule] = (visit.proxiedBy ?? visit.blocks).flatMap((block) => rules.get(block)?.id ?? []);
-        table.note(request, {
-          at: self.clock.now,
-          rule,
-          server: visit.upstream.address || undefined,
-          status: response.status,
-        });
+        table.note(self.clock, request, { rule, server: visit.upstream.address || undefined, status: response.status });
       }
       if (error !== undefined)
         yield* self.printError(

@@ -89,7 +89,7 @@ export class ReverseProxy {
       clock.trace?.record<NetEvent>({ kind: 'unrouted', url: `${request.headers['host'] ?? ''}${request.target}` });
     const response = route ? yield* route.handler(call) : notFound;
     const server = call.outcome.server && hostAndPort(call.outcome.server);
-    this.#table.note(request, { at: clock.now, rule: route?.name, server, status: response.status });
+    this.#table.note(clock, request, { rule: route?.name, server, status: response.status });
     const isHidden = release >= 300 && route?.name.endsWith('@internal') && !options.flag('accessLog.addInternals');
     if (options.has('accessLog') && !isHidden) {
       const spent = Math.round((clock.now - started) / 1000);

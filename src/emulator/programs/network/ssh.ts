@@ -1,5 +1,6 @@
 import { NetError, type Process } from '../../host/index.ts';
 import { SSH_PORT, type FromShell, type ToShell } from '../../host/ssh/protocol.ts';
+import { CAUSE, causeOf } from '../../net/index.ts';
 import { Channel, second, within, type Co } from '../../sim/index.ts';
 import { Exit, NotEmulated, program, readOptions } from '../shared/options.ts';
 import { FAILED, settingsFor } from './ssh-settings.ts';
@@ -96,7 +97,10 @@ function* session(self: Process, call: Call, connection: Connection): Co<number>
     return undefined;
   }
   const { cols, rows } = terminal?.size ?? { cols: 80, rows: 24 };
-  send({ open: { cols, rows, user: call.user, command: call.command, terminal: call.terminal } });
+  send({
+    open: { cols, rows, user: call.user, command: call.command, terminal: call.terminal },
+    [CAUSE]: causeOf(self.clock),
+  });
   const mode = terminal?.mode;
   if (terminal && call.terminal) {
     terminal.mode = 'raw';

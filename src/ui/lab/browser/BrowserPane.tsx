@@ -20,7 +20,8 @@ export default function BrowserPane({ view, t }: { view: View; t: Messages }): J
   const { lab, browser, diagrams, lesson: runner } = useLab();
   const { page, pending, isPreview } = browser;
   const own = view.requests.filter(({ from }) => from === 'browser');
-  const shown = own.find(({ id }) => requestSubject(id) === diagrams.subject.value) ?? own.at(-1);
+  const ofPage = own.find(({ id }) => id === page.value?.requestId);
+  const shown = own.find(({ id }) => requestSubject(id) === diagrams.subject.value) ?? ofPage ?? own.at(-1);
   const onNode = page.value?.fault ? insteadOfLocalhost(page.value.url, view) : undefined;
   // An incident's goal only counts the requests of its simulated users, and a drill those of its customers.
   const step = runner?.lesson.kind === 'incident' ? undefined : runner?.lesson.steps[runner.indexOf(runner.labStep)];
@@ -39,7 +40,7 @@ export default function BrowserPane({ view, t }: { view: View; t: Messages }): J
             {onNode ? (
               <NotANode t={t} instead={onNode} />
             ) : page.value?.fault ? (
-              <Failure t={t} fault={page.value.fault} at={shown?.hops.at(-1)} />
+              <Failure t={t} fault={page.value.fault} at={ofPage?.hops.at(-1)} />
             ) : page.value ? (
               <PageFrame page={page.value} t={t} />
             ) : (

@@ -1,4 +1,5 @@
 import type { Journey } from '../../../lab/journeys/journey.ts';
+import { isSentBy } from '../why/problems.ts';
 import { requestSubject, type Scene } from './diagram.ts';
 
 const hasFailed = ({ stop, status = 0 }: Journey): boolean => stop !== undefined || status >= 400;
@@ -9,16 +10,10 @@ const hasFailed = ({ stop, status = 0 }: Journey): boolean => stop !== undefined
  */
 export function ownJourney(journeys: readonly Journey[], { subject, request, command }: Scene): Journey | undefined {
   if (request && requestSubject(request.id) === subject)
-    return journeys.findLast(
-      ({ at, port, client, host }) =>
-        at === request.at && port === request.port && (client?.id ?? host) === request.from,
-    );
-  const { at = 0, endedAt = Infinity, text = '', container } = command ?? {};
-  const isRun = container !== undefined || /\s(run|attach|start)\s/.test(text);
-  const isOwn = ({ origin, began }: Journey): boolean =>
-    origin === 'browser' ||
-    (command !== undefined && began <= endedAt && origin !== 'app' && (origin !== 'run' || isRun));
-  const own = journeys.filter((journey) => journey.began >= at && isOwn(journey));
+    return journeys.find(({ requestId }) => requestId === request.id);
+  const own = journeys.filter((journey) =>
+    journey.origin === 'browser' ? journey.began >= (command?.at ?? 0) : isSentBy(journey, command),
+  );
   const last = own.at(-1);
   return last?.origin === 'browser' ? last : (own.findLast(hasFailed) ?? last);
 }

@@ -6,6 +6,7 @@ import { hostOf } from '../../../lab/script/tabs.ts';
 export interface LastCommand {
   /** As in the lab's `command` messages. */
   readonly id: number;
+  readonly terminal?: string;
   readonly at: Micros;
   readonly text: string;
   /** The host whose terminal it was typed in. */

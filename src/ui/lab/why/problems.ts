@@ -1,42 +1,32 @@
 import type { AbandonedRequestView, RequestView, View } from '../../../lab/index.ts';
+import { commandKey } from '../../../lab/journeys/command-key.ts';
 import type { HostRow } from '../map/model/hosts.ts';
 import type { LastCommand } from './last-commands.ts';
 import { aboutHost, type Subject } from './subjects.ts';
 
 export const hasFailed = ({ outcome, status = 0 }: RequestView): boolean => outcome !== 'answered' || status >= 400;
 
-/** What is known of a request, however it ended. */
-type Sent = Pick<RequestView, 'at' | 'from' | 'to' | 'port'>;
+/** Whether a command has sent a request, itself or through `ssh`, `docker exec` or `docker run`. */
+export const isSentBy = (
+  { sentBy }: { readonly sentBy?: string | undefined },
+  command: LastCommand | undefined,
+): boolean => command !== undefined && sentBy === commandKey(command);
 
 /**
- * The requests of a list that the learner has sent with their last command, or from the browser pane since. Apps poll
- * each other all the time, so theirs only count for `exec` and `run`.
+ * The learner's latest request that got an answer or an error: from their last command, or from the browser pane since.
+ * If a command sent several, a failed one comes first.
  */
-function ownAmong<T extends Sent>(requests: readonly T[], view: View, command: LastCommand | undefined): T[] {
-  const { at: began = view.clock.start, endedAt = Infinity, text = '', container } = command ?? {};
-  const words = text.split(/[\s'"]+/);
-  const isExec = container !== undefined || words.includes('exec');
-  // A container that asks the same again after the command has ended does so by itself.
-  const isPolled = ({ from, to, port }: Sent): boolean =>
-    requests.some((later) => later.at > endedAt && later.from === from && later.to === to && later.port === port);
-  const isFromCommand = (request: Sent): boolean =>
-    request.from in view.hosts ||
-    ((isExec || (words.includes('run') && !view.containers[request.from]?.taskId)) && !isPolled(request));
-  const isOwn = (request: Sent): boolean =>
-    request.from === 'browser' || (command !== undefined && request.at <= endedAt && isFromCommand(request));
-  return requests.filter((request) => request.at >= began && isOwn(request));
-}
-
-/** The learner's latest request that got an answer or an error. If a command sent several, a failed one comes first. */
 export function ownRequest(view: View, command: LastCommand | undefined): RequestView | undefined {
-  const own = ownAmong(view.requests, view, command);
+  const own = view.requests.filter((request) =>
+    request.from === 'browser' ? request.at >= (command?.at ?? 0) : isSentBy(request, command),
+  );
   const last = own.at(-1);
   return last?.from === 'browser' ? last : (own.findLast(hasFailed) ?? last);
 }
 
 /** The latest request that the learner's last command gave up on. */
 export const ownAbandonedRequest = (view: View, command: LastCommand | undefined): AbandonedRequestView | undefined =>
-  ownAmong(view.abandonedRequests ?? [], view, command).at(-1);
+  view.abandonedRequests?.findLast((request) => isSentBy(request, command));
 
 /** A task that has waited for less than this many microseconds may just be starting. */
 const patience = 3_000_000;

@@ -8,7 +8,7 @@ test('a name that isn’t found inside a container is the learner’s request, a
   const requestOf = async (text: string) => {
     const at = swarm.lab.now;
     await swarm.run(text);
-    const command = { id: 1, at, text, host: 'swarm-manager', endedAt: swarm.lab.now };
+    const command = { id: swarm.lab.lineCount, at, text, host: 'swarm-manager', endedAt: swarm.lab.now };
     await swarm.wait(1);
     return ownRequest(swarm.lab.view(), command);
   };

@@ -4,9 +4,8 @@ import { code } from '../../map/model/code.ts';
 import { ownerOf } from './selection.ts';
 import { shortened, type Words } from './words.ts';
 
-/** Whether the proxy says that it couldn't get an answer from the server that it chose. */
-export const isUndelivered = ({ server, status }: ProxyDecision): boolean =>
-  server !== undefined && (status === 502 || status === 504);
+/** Whether the proxy couldn't get an answer from the server that it chose. */
+export const isUndelivered = ({ server, isDelivered }: ProxyDecision): boolean => server !== undefined && !isDelivered;
 
 const nameOf = (backend: Backend | undefined, server = ''): string =>
   code(backend?.virtual ?? backend?.parties[0]?.name ?? server);
