@@ -10,6 +10,7 @@ setup:
 steps:
   make:
     diagram: data
+    focus: registry-config
     checks:
       - { config: registry-config, contains: 'level: debug' }
       - { config: registry-config, contains: 'storage:' }
@@ -20,6 +21,7 @@ steps:
 
   decode:
     diagram: data
+    focus: registry-config
     checks:
       - question: addr
     outputs:
@@ -30,6 +32,7 @@ steps:
 
   use:
     diagram: data
+    focus: [yml_registry, registry-config]
     checks:
       - { service: yml_registry, config: registry-config, target: /etc/docker/registry/config.yml }
       - { service: yml_registry, running: 1 }
@@ -41,6 +44,7 @@ steps:
 
   replace:
     diagram: data
+    focus: yml_registry
     setup:
       # Learners may have deleted the file, since the swarm has its content. They need it again for this edit.
       - test -e config.yml || docker config inspect -f "{{json .Spec.Data}}" registry-config | tr -d \" | base64 -d > config.yml
@@ -57,6 +61,7 @@ steps:
 
   everywhere:
     diagram: data
+    focus: site
     checks:
       - { service: site, config: page, target: /usr/share/nginx/html/index.html }
       - { file: /usr/share/nginx/html/index.html, service: site, contains: hello }
@@ -65,6 +70,7 @@ steps:
 
   on-your-own:
     diagram: data
+    focus: site
     own: true
     variants:
       - { bye: sorry }

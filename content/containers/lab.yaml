@@ -8,7 +8,8 @@ swarm: []
 
 steps:
   run:
-    diagram: replicas
+    diagram: containers
+    focus: [web, nginx]
     checks:
       - { container: web, host: swarm-manager }
       # A `+` marks the processes that have their terminal.
@@ -20,7 +21,8 @@ steps:
         columns: [IMAGE, STATUS, NAMES]
 
   port:
-    diagram: replicas
+    diagram: containers
+    focus: [web, nginx]
     checks:
       - { container: web, host: swarm-manager }
       - { port: 8080, answered: 1 }
@@ -32,31 +34,36 @@ steps:
       - curl localhost:8080
 
   exec:
-    diagram: replicas
+    diagram: containers
+    focus: web
     checks:
       - { id: note, run: docker exec web ls /note }
 
   second:
-    diagram: replicas
+    diagram: containers
+    focus: [web, web2]
     checks:
       - { container: web2, host: swarm-manager }
       - question: note
 
   logs:
-    diagram: replicas
+    diagram: containers
+    focus: db
     checks:
       - { id: created, run: docker logs db }
       - question: cause
 
   env:
-    diagram: replicas
+    diagram: containers
+    focus: db
     checks:
       - { container: db, host: swarm-manager }
       - { id: ready, run: docker logs db, prints: ready to accept connections }
 
   on-your-own:
     own: true
-    diagram: replicas
+    diagram: containers
+    focus: shop
     variants:
       - { shop: forum, 9000: 7000 }
       - { shop: admin, 9000: 5000, live: test }

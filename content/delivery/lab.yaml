@@ -37,6 +37,7 @@ steps:
 
   who-pulls:
     diagram: replicas
+    focus: trial
     setup:
       - echo s3cret > password; docker login -u ci --password-stdin swarm-manager:5000 < password
     checks:
@@ -53,6 +54,7 @@ steps:
 
   remote:
     diagram: replicas
+    focus: shop_web
     checks:
       - { service: shop_web, running: 3, image: swarm-manager:5000/shop:7c1f }
     solution:
@@ -63,6 +65,7 @@ steps:
 
   verdict:
     diagram: replicas
+    focus: shop_web
     setup:
       # The step before can be solved without the context.
       - host: builder
@@ -83,6 +86,7 @@ steps:
 
   same-tag:
     diagram: replicas
+    focus: shop_web
     setup:
       - file: /root/Dockerfile
         host: builder
@@ -102,6 +106,7 @@ steps:
 
   on-your-own:
     diagram: replicas
+    focus: shop_web
     own: true
     variants:
       - { e52d: 7c4a }

@@ -70,6 +70,7 @@ steps:
 
   requests:
     diagram: networks
+    focus: web
     checks:
       - { port: 8080, answered: 6 }
     outputs:

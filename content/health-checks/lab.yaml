@@ -19,6 +19,7 @@ steps:
 
   add-check:
     diagram: replicas
+    focus: slow
     checks:
       - { service: slow, health-check: true, running: all }
       - { tasks: slow, healthy: 1 }
@@ -39,6 +40,7 @@ steps:
 
   safe-release:
     diagram: replicas
+    focus: web
     setup:
       - docker service create -d --name web --replicas 2 -p 8080:80 --health-cmd 'wget -qO- http://localhost/health || exit 1' --health-interval 2s --health-retries 2 demo/web:1.0
       - until: { all: [{ service: web, running: 2 }, { tasks: web, healthy: 2 }] }
@@ -57,6 +59,7 @@ steps:
 
   falls-ill:
     diagram: replicas
+    focus: web
     checks:
       - { tasks: web, unhealthy: 1 }
       - { service: web, running: 2 }
@@ -79,6 +82,7 @@ steps:
 
   on-your-own:
     diagram: replicas
+    focus: shop
     own: true
     variants:
       - { shop: store, 2: 3, two: three, both: all three }

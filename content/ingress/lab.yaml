@@ -6,6 +6,7 @@ highlights: [--publish, curl]
 steps:
   publish:
     diagram: networks
+    focus: hostname
     introduces: [browser]
     checks:
       - { service: hostname, running: 4, publish: 80:80 }
@@ -16,6 +17,7 @@ steps:
 
   any-door:
     diagram: networks
+    focus: hostname
     checks:
       - { port: 80, host: swarm-manager, answered: 1 }
       - { port: 80, host: swarm-worker1, answered: 1 }
@@ -24,6 +26,7 @@ steps:
 
   empty-node:
     diagram: networks
+    focus: hostname
     setup:
       - visitors: 80
     checks:
@@ -33,6 +36,7 @@ steps:
 
   busy-port:
     diagram: networks
+    focus: hostname
     checks:
       - { service: hostname, publish: 8080:80 }
       - { port: 8080, answered: 1 }
@@ -43,6 +47,7 @@ steps:
 
   host-mode:
     diagram: networks
+    focus: [local, hostname, ingress]
     setup:
       - visitors: 9090
     checks:
@@ -59,6 +64,7 @@ steps:
 
   on-your-own:
     diagram: networks
+    focus: shop
     own: true
     variants:
       - { shop: forum, 쇼핑몰: 게시판, 8000: 9000 }

@@ -6,6 +6,7 @@ highlights: [--mode replicated-job]
 steps:
   once:
     diagram: replicas
+    focus: migrate
     checks:
       - { service: migrate, mode: replicated-job, completed: 1 }
     solution:
@@ -18,6 +19,7 @@ steps:
 
   batch:
     diagram: replicas
+    focus: batch
     checks:
       - { service: batch, completed: 5 }
       - id: more-than-two
@@ -30,6 +32,7 @@ steps:
 
   per-node:
     diagram: replicas
+    focus: sweep
     checks:
       - { service: sweep, mode: global-job, completed: 3 }
     outputs:
@@ -40,6 +43,7 @@ steps:
 
   again:
     diagram: replicas
+    focus: migrate
     checks:
       - { service: migrate, reruns: '>= 1', completed: 1 }
     solution:
@@ -53,6 +57,7 @@ steps:
 
   on-your-own:
     diagram: replicas
+    focus: load
     own: true
     variants:
       - { load: import, 4: 6, four: six, 네 번: 여섯 번 }

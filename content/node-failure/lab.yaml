@@ -14,6 +14,7 @@ setup:
 steps:
   power-off:
     diagram: replicas
+    focus: web
     checks:
       - { node: swarm-worker1, status: down }
       - { host: swarm-worker1, power: off }
@@ -27,6 +28,7 @@ steps:
 
   replaced:
     diagram: replicas
+    focus: web
     checks:
       - { service: web, running: 6 }
       - question: replicas
@@ -42,6 +44,7 @@ steps:
 
   comes-back:
     diagram: replicas
+    focus: web
     checks:
       - { node: swarm-worker1, status: ready }
       - { id: back-at-work, tasks: agent, node: swarm-worker1, running: 1 }
@@ -58,6 +61,7 @@ steps:
 
   stop-engine:
     diagram: replicas
+    focus: web
     introduces: [tools]
     checks:
       - id: swarm-worker2-down
@@ -76,6 +80,7 @@ steps:
 
   cut-cable:
     diagram: replicas
+    focus: web
     introduces: [cable]
     setup:
       - docker service update --force web
@@ -96,6 +101,7 @@ steps:
 
   on-your-own:
     diagram: replicas
+    focus: web
     own: true
     checks:
       - { swarm: { ready: 3 } }

@@ -26,6 +26,7 @@ steps:
 
   pause:
     diagram: placement
+    focus: web
     checks:
       - { node: swarm-worker2, availability: pause }
       - { service: web, running: 9 }

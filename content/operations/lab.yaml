@@ -33,6 +33,7 @@ steps:
 
   logs:
     diagram: replicas
+    focus: web
     diagnosis: true
     checks:
       - { tasks: web, replaced-on: swarm-manager, kept: true, except: swarm-manager }
@@ -52,6 +53,7 @@ steps:
 
   why:
     diagram: placement
+    focus: report
     diagnosis: true
     checks:
       - { service: report, running: 1 }
@@ -100,6 +102,7 @@ steps:
 
   on-your-own:
     diagram: placement
+    focus: mail
     diagnosis: true
     own: true
     variants:

@@ -10,6 +10,9 @@ setup:
 steps:
   list:
     diagram: networks
+    focus: [ingress, docker_gwbridge]
+    # Its diagram has the answers to its questions.
+    diagnosis: true
     checks:
       - question: spanning
       - question: gateway
@@ -20,6 +23,9 @@ steps:
 
   cards:
     diagram: networks
+    focus: [docker_gwbridge, ingress]
+    # Its diagram has the answers to its questions.
+    diagnosis: true
     checks:
       - question: card
       - question: twice
@@ -31,6 +37,7 @@ steps:
 
   create:
     diagram: networks
+    focus: myoverlay
     checks:
       - { network: myoverlay, driver: overlay, subnet: 10.0.9.0/24 }
     solution:
@@ -39,6 +46,7 @@ steps:
 
   attach:
     diagram: networks
+    focus: myoverlay
     checks:
       - { service: api, network: myoverlay, running: 2 }
     solution:
@@ -53,6 +61,7 @@ steps:
 
   two-networks:
     diagram: networks
+    focus: [myoverlay, other]
     setup:
       - docker network create -d overlay other
       - docker service create -d --name client --network other --constraint node.role==manager --init alpine sleep 10000
@@ -69,6 +78,7 @@ steps:
 
   attachable:
     diagram: networks
+    focus: [lab, myoverlay]
     checks:
       - { container: probe, on-overlay: true }
     solution:
@@ -77,6 +87,7 @@ steps:
 
   on-your-own:
     diagram: networks
+    focus: backend
     own: true
     variants:
       - { backend: private, store: sessions }

@@ -6,6 +6,7 @@ highlights: [--constraint]
 steps:
   role:
     diagram: placement
+    focus: portainer
     # With a task on the manager already, the scheduler would choose a worker.
     setup:
       - docker service create -d --name monitor --constraint node.role==manager demo/web:1.0
@@ -19,6 +20,7 @@ steps:
 
   label:
     diagram: placement
+    focus: cache
     checks:
       - id: cache-waiting-pending
         seen: { tasks: cache, pending: true }
@@ -37,6 +39,7 @@ steps:
 
   label-moves:
     diagram: placement
+    focus: cache
     checks:
       - { service: cache, running: 1, evicted: true }
       - { id: settled, tasks: cache, moved: true }
@@ -48,6 +51,7 @@ steps:
 
   spread:
     diagram: placement
+    focus: wide
     setup:
       - docker node update --label-add rack=r1 swarm-manager
       - docker node update --label-add rack=r1 swarm-worker1
@@ -63,6 +67,7 @@ steps:
 
   max:
     diagram: placement
+    focus: one
     checks:
       - id: one-three-four
         seen: { tasks: one, pending: true, running: 3 }
@@ -81,6 +86,7 @@ steps:
 
   reserve:
     diagram: placement
+    focus: mem
     diagnosis: true
     setup:
       - docker service create -d --name mem --reserve-memory 900G nginx
@@ -99,6 +105,7 @@ steps:
 
   on-your-own:
     diagram: placement
+    focus: report
     own: true
     variants:
       - { report: backup, 4: 2, four: two, r1: r2, r2: r1, swarm-worker2: swarm-worker1 }

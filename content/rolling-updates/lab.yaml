@@ -6,6 +6,7 @@ highlights: [service update --image]
 steps:
   before:
     diagram: replicas
+    focus: myweb2
     checks:
       - { service: myweb2, running: 3, image: nginx:1.10 }
     solution:
@@ -18,6 +19,7 @@ steps:
 
   update:
     diagram: replicas
+    focus: myweb2
     checks:
       - { service: myweb2, image: nginx:1.11, update: completed }
     outputs:
@@ -28,6 +30,7 @@ steps:
 
   policy:
     diagram: replicas
+    focus: myweb3
     checks:
       - { service: myweb3, update-delay: 10s, update-parallelism: 2, running: 4 }
     outputs:
@@ -38,6 +41,7 @@ steps:
 
   timed:
     diagram: replicas
+    focus: myweb3
     introduces: [speed, timeline]
     checks:
       - { service: myweb3, image: nginx:1.11, update: completed }
@@ -53,6 +57,7 @@ steps:
 
   no-gap:
     diagram: replicas
+    focus: solo
     # Nodes learn of a published port a moment after its task has started.
     setup:
       - docker service create -d --name solo -p 8080:80 demo/web:1.0
@@ -66,6 +71,7 @@ steps:
 
   what-replaces:
     diagram: replicas
+    focus: solo
     checks:
       - { service: solo, label: team=a, env: A=1 }
       - question: keeper
@@ -77,6 +83,7 @@ steps:
 
   on-your-own:
     diagram: replicas
+    focus: myweb3
     own: true
     variants:
       - { nginx:1.25: nginx:1.26, 5: 3, five: three }

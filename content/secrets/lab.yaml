@@ -23,6 +23,7 @@ steps:
 
   use:
     diagram: data
+    focus: my_mysql_password
     # The learner would wait for the download.
     setup:
       - docker pull -q mysql:8.4 &
@@ -42,6 +43,7 @@ steps:
 
   inside:
     diagram: data
+    focus: mysql
     checks:
       - question: where
     solution:
@@ -56,6 +58,7 @@ steps:
 
   rotate:
     diagram: data
+    focus: mysql
     checks:
       - { service: mysql, secret: my_mysql_password_v2, target: /run/secrets/mysql_root_password }
       - { service: mysql, secret: my_mysql_password_v2, target: /run/secrets/mysql_password }
@@ -70,6 +73,7 @@ steps:
 
   clean:
     diagram: data
+    focus: mysql
     checks:
       - { secret: my_mysql_password, exists: false }
       - { service: mysql, running: 1 }
@@ -79,6 +83,7 @@ steps:
 
   fix-reports:
     diagram: data
+    focus: [reports, mysql]
     checks:
       - { service: reports, password-in-env: false }
       - { service: reports, secret: my_mysql_password_v2, target: /run/secrets/db_password }
@@ -90,6 +95,7 @@ steps:
 
   on-your-own:
     diagram: data
+    focus: [api_key, app]
     own: true
     variants:
       - { api_key: payment_key, app: checkout }

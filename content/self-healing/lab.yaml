@@ -10,6 +10,7 @@ setup:
 steps:
   kill-one:
     diagram: replicas
+    focus: web
     checks:
       - { tasks: web, failed: 1, exited: true }
       - { service: web, running: 3 }
@@ -22,6 +23,7 @@ steps:
 
   how-it-died:
     diagram: replicas
+    focus: web
     checks:
       - { id: stopped, tasks: web, complete: 1, exited: true }
       - { tasks: web, failed: 1, exited: true }
@@ -35,6 +37,7 @@ steps:
 
   slower:
     diagram: replicas
+    focus: web
     checks:
       - { service: web, restart-delay: 15s }
       # With the default delay, a new task waits for five seconds.
@@ -44,6 +47,7 @@ steps:
 
   crash-loop:
     diagram: replicas
+    focus: loop
     checks:
       - { tasks: loop, failed: 2, stopped: true }
     solution:
@@ -58,6 +62,7 @@ steps:
 
   exits-zero:
     diagram: replicas
+    focus: shell
     checks:
       - { tasks: shell, complete: 1 }
       - { service: shell, stable-for: 10s }
@@ -75,6 +80,7 @@ steps:
 
   on-your-own:
     diagram: replicas
+    focus: flaky
     own: true
     variants:
       - { flaky: cart, 20: 45 }

@@ -19,6 +19,7 @@ steps:
 
   scale-up:
     diagram: replicas
+    focus: myweb
     checks:
       - { service: myweb, running: 4 }
     solution:
@@ -30,6 +31,7 @@ steps:
 
   to-zero:
     diagram: replicas
+    focus: myweb
     checks:
       - id: myweb-no-tasks
         seen: { service: myweb, scaled-to-zero: true }
@@ -42,6 +44,7 @@ steps:
 
   global:
     diagram: replicas
+    focus: global_web
     checks:
       - { service: global_web, mode: global, running: 3 }
     solution:
@@ -53,6 +56,7 @@ steps:
 
   new-node:
     diagram: replicas
+    focus: global_web
     checks:
       # Their usual words would answer the prediction.
       - { id: new-node-works, tasks: global_web, node: swarm-worker3, running: 1 }
@@ -68,6 +72,7 @@ steps:
 
   switch-mode:
     diagram: replicas
+    focus: myweb
     checks:
       - { service: myweb, mode: global, running: 4 }
     solution:
@@ -83,6 +88,7 @@ steps:
 
   on-your-own:
     diagram: replicas
+    focus: [agent, api]
     own: true
     variants:
       - { agent: monitor, api: orders, 5: 4, five: four }

@@ -16,6 +16,7 @@ steps:
 
   find-it:
     diagram: replicas
+    focus: myweb
     checks:
       - question: where
       - question: named
@@ -28,6 +29,7 @@ steps:
 
   mark-one:
     diagram: replicas
+    focus: myweb
     checks:
       - { requests: myweb, answered-by: 2 }
       - { id: edited, requests: myweb, responses-differ: true }
@@ -38,6 +40,7 @@ steps:
 
   bad-image:
     diagram: replicas
+    focus: typo
     checks:
       - { tasks: typo, rejected: 1 }
       - { service: typo, running: 1 }
@@ -72,6 +75,7 @@ steps:
 
   on-your-own:
     diagram: replicas
+    focus: shop
     own: true
     variants:
       - { shop: store, '1.25': '1.27', 3: 2, three: two, 8080: 8090 }

@@ -17,6 +17,7 @@ steps:
   move:
     own: true
     diagram: data
+    focus: shop_db
     setup:
       - { file: /root/shop/products.txt, from: products.txt }
     checks:

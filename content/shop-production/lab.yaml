@@ -106,6 +106,7 @@ steps:
   backup:
     own: true
     diagram: data
+    focus: shop_db
     checks:
       - { id: script, file: /root/shop/restore.sh, taughtIn: [upgrades] }
       - id: fire

@@ -20,6 +20,7 @@ steps:
 
   new-config:
     diagram: data
+    focus: shop_web
     checks:
       - { file: /usr/share/nginx/html/index.html, service: shop_web, contains: on sale }
       - { service: shop_web, running: 1 }
@@ -66,6 +67,7 @@ steps:
 
   on-your-own:
     diagram: data
+    focus: notes_redis
     own: true
     variants:
       - { notes: drafts, 메모: 초안 }

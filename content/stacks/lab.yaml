@@ -33,6 +33,7 @@ steps:
 
   drift:
     diagram: replicas
+    focus: shop_web
     # The previous step can be solved with another file.
     setup:
       - file: /root/shop.yml
@@ -65,6 +66,7 @@ steps:
 
   release:
     diagram: replicas
+    focus: shop_web
     was: new-config
     setup:
       - file: /root/shop.yml
@@ -96,6 +98,7 @@ steps:
 
   on-your-own:
     diagram: replicas
+    focus: blog_web
     own: true
     variants:
       - { blog: wiki, 블로그: 위키, 2: 3, two: three }

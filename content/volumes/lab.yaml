@@ -6,6 +6,7 @@ highlights: [--mount type=volume]
 steps:
   run-v:
     diagram: data
+    focus: myvolume
     checks:
       - { volume: myvolume, in-use-on: swarm-manager }
       - { host: swarm-manager, bind: /root, target: /root }
@@ -16,6 +17,7 @@ steps:
 
   mount:
     diagram: data
+    focus: store
     checks:
       - { service: store, volume: notes, target: /data }
       - { file: /data/memo, service: store, contains: memo }
@@ -23,6 +25,7 @@ steps:
 
   moved:
     diagram: data
+    focus: store
     checks:
       - { tasks: store, moved: true }
       - { service: store, running: 1 }
@@ -31,6 +34,7 @@ steps:
 
   pin:
     diagram: data
+    focus: store
     # In the previous step, the learner may have drained the node.
     setup:
       - docker node update --availability active {before:store}
@@ -40,6 +44,7 @@ steps:
 
   bind:
     diagram: data
+    focus: conf
     diagnosis: true
     setup:
       - mkdir -p /srv/conf; echo on > /srv/conf/mode
@@ -65,6 +70,7 @@ steps:
 
   on-your-own:
     diagram: data
+    focus: cache
     own: true
     variants:
       - { cache: cart, cachedata: cartdata, swarm-worker1: swarm-worker2 }

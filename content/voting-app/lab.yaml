@@ -49,6 +49,7 @@ steps:
 
   secret:
     diagram: data
+    focus: app_db
     checks:
       - { service: app_db, secret: db_password, password-in-env: false }
       - { database: app_db, password: postgres }
@@ -67,6 +68,7 @@ steps:
 
   data:
     diagram: data
+    focus: app_db
     checks:
       - { service: app_db, pinned: true }
       - { database: app_db, votes-survived: true }
@@ -83,6 +85,7 @@ steps:
 
   release:
     diagram: replicas
+    focus: app_vote
     setup:
       - visitors: 5000
     checks:

@@ -35,6 +35,7 @@ steps:
 
   metrics:
     diagram: networks
+    focus: mon_exporter
     checks:
       - { service: mon_exporter, running: 3 }
       - { requests: mon_exporter, from: mon_prometheus, every-task: true }
@@ -66,6 +67,7 @@ steps:
 
   clean:
     diagram: replicas
+    focus: clean
     setup:
       - { power: on, host: swarm-worker2 }
       - until: { swarm: { ready: 3 } }

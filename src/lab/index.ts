@@ -9,3 +9,4 @@ export { ownProblem } from './script/own-problem.ts';
 export { inputProblem, isInput } from './script/valid-input.ts';
 export { isHeader } from './script/valid-header.ts';
 export { connects, openPorts, visit } from './traffic/outside-requests.ts';
+export type { Focus } from './details/names.ts';

@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { diagramNames } from '../../lab/details/names.ts';
+import { diagramNames, focusFrom } from '../../lab/details/names.ts';
 import { drillLimits, type Drill, type DrillEvent } from '../../lab/drill/types.ts';
 import { callOf, type CheckCall } from '../../lessons/checks/index.ts';
 import { suggest } from '../../text/nearest.ts';
 import type { Path, YamlFile } from '../files/yaml-file.ts';
 import { duration, microseconds } from './duration.ts';
-import { text } from './schemas.ts';
+import { focusSchema, text } from './schemas.ts';
 import { textOf } from './text-entry.ts';
 
 const event = z.strictObject({
@@ -39,6 +39,7 @@ export const drillSchema = z.strictObject({
   before: events.default([]).describe('What happens before the customers arrive, written like `events`.'),
   events: events.min(1).describe('What happens while they shop.'),
   diagram: z.enum(diagramNames).optional().describe("What its replay shows. By default, the step's diagram."),
+  focus: focusSchema.describe("What its replay is about. By default, the step's focus."),
   noticed: z
     .int()
     .min(0)
@@ -55,7 +56,7 @@ interface Context {
 
 /** The check that a drill is passed. */
 export function drillCall(id: string, path: Path, entry: z.infer<typeof drillSchema>, context: Context): CheckCall {
-  const { port, expect, orders, diagram, noticed, lost } = entry;
+  const { port, expect, orders, diagram, focus, noticed, lost } = entry;
   const read = (list: 'before' | 'events'): DrillEvent[] =>
     entry[list].map((each, i) => readEvent([...path, list, i], each, context));
   const drill: Drill = {
@@ -65,6 +66,7 @@ export function drillCall(id: string, path: Path, entry: z.infer<typeof drillSch
     before: read('before'),
     events: read('events'),
     ...(diagram && { diagram }),
+    ...(focus && { focus: focusFrom(focus) }),
   };
   return callOf('survives', id, drill, { ...(noticed !== undefined && { noticed }), lost });
 }

@@ -4,6 +4,8 @@ import { diagramNames } from '../../lab/details/names.ts';
 import { controlNames } from '../../lessons/model/controls.ts';
 import { featureNames } from '../features.ts';
 
+export const focusSchema = z.union([z.string(), z.array(z.string())], 'must be a name, or a list of names.').optional();
+
 /*
  * The shape of `course.yaml`, `lab.yaml` and `tests.yaml`. The JSON Schemas for editors and the tables in
  * docs/reference/lessons.md are generated from it, so the descriptions are what authors read.
@@ -130,6 +132,7 @@ const step = z.strictObject({
     .enum(diagramNames)
     .optional()
     .describe('The [diagram](diagrams.md) that it shows. By default, one that fits what the lab is doing.'),
+  focus: focusSchema.describe('What its diagram is [about](diagrams.md#choosing-its-focus), by name.'),
   diagnosis: z
     .boolean()
     .optional()

@@ -1,3 +1,4 @@
+import { focusFrom } from '../../lab/details/names.ts';
 import type { OwnRegistries } from '../../lab/index.ts';
 import { defaultHint } from '../../lessons/model/hints.ts';
 import type { CheckCall } from '../../lessons/checks/index.ts';
@@ -73,6 +74,7 @@ export function mergeStep(
     ...(entry.review !== undefined && { review: entry.review }),
     ...(entry.unaided && { unaided: true }),
     ...(entry.diagram && { diagram: entry.diagram }),
+    ...(entry.focus && { focus: focusFrom(entry.focus) }),
     ...(entry.diagnosis && { diagnosis: true }),
     ...(entry.introduces && { introduces: entry.introduces }),
     title: mapLanguages(texts, ({ title }) => title ?? ''),

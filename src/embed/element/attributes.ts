@@ -18,6 +18,7 @@ export const attributes = [
   'run',
   'view',
   'diagram',
+  'focus',
   'height',
   'theme',
   'controls',
@@ -38,15 +39,15 @@ export function setAttribute(element: HTMLElement, name: Attribute, value: unkno
   else element.setAttribute(name, textOf(value));
 }
 
-/** Gives the class of an element a property for each attribute that has none. */
+/** Gives the class of an element a property for each attribute that has none. `focus` still reads as the usual method. */
 export function addProperties({ prototype }: { prototype: HTMLElement }): void {
   for (const name of attributes)
-    if (!(name in prototype))
+    if (!Object.hasOwn(prototype, name))
       Object.defineProperty(prototype, name, {
         configurable: true,
         enumerable: true,
-        get(this: HTMLElement) {
-          return this.getAttribute(name) ?? '';
+        get(this: HTMLElement): unknown {
+          return Reflect.get(HTMLElement.prototype, name) ?? this.getAttribute(name) ?? '';
         },
         set(this: HTMLElement, value: unknown) {
           setAttribute(this, name, value);

@@ -120,7 +120,7 @@ class SwarmLab extends HTMLElement {
     this.#isOutdated = false;
     const lesson = this.getAttribute('incident') ? incidentFolder : this.getAttribute('lesson');
     const query: Record<string, string> = {};
-    for (const name of ['incident', 'step', 'text', 'view', 'diagram', 'controls']) {
+    for (const name of ['incident', 'step', 'text', 'view', 'diagram', 'focus', 'controls']) {
       const value = this.getAttribute(name);
       if (value) query[name] = value;
     }

@@ -1,5 +1,5 @@
 import { packedIn, windowNameOf } from '../../ui/embedded/lab-address.ts';
-import { diagramNames } from '../../lab/details/names.ts';
+import { diagramNames, focusFrom } from '../../lab/details/names.ts';
 import type { Challenge } from '../../lessons/model/challenge.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { fill } from '../../ui/words/index.ts';
@@ -279,6 +279,7 @@ class Frame {
       locale,
       view: (/^(?:terminal|map)$/.test(view) ? view : 'split') as ViewName,
       diagram: diagramNames.find((name) => name === this.#query.get('diagram')?.trim().toLowerCase()),
+      focus: focusFrom(this.#query.getAll('focus')),
       controls: this.#query.get('controls') !== '0',
       lesson: swarmboxLesson,
       challenge: swarmboxChallenge && { content: swarmboxChallenge, guidePage: onSite(framePage.guide), hasLongText },

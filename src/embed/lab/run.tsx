@@ -116,6 +116,7 @@ function createPage({
   step,
   locale,
   diagram,
+  focus,
   worker,
   startWorker,
 }: Prepared): LabPage {
@@ -123,7 +124,7 @@ function createPage({
   const wanted = stepsIn(recorded?.script.lines ?? []).at(-1) ?? step;
   const first = stepFor(lesson, wanted) ?? lesson.steps[0]!;
   return createFramedPage({
-    ...{ locale, diagram, header, worker, startWorker },
+    ...{ locale, diagram, focus, header, worker, startWorker },
     name: lesson.id,
     capabilities: incident?.capabilities,
     lesson: {

@@ -28,6 +28,8 @@ export interface SwarmLabAttributes {
   view?: 'split' | 'terminal' | 'map' | undefined;
   /** The diagram to show, whatever the step asks for. */
   diagram?: DiagramName | undefined;
+  /** The names of what the diagram is about, whatever the step asks for. */
+  focus?: string | readonly string[] | undefined;
   height?: number | string | undefined;
   lang?: string | undefined;
   theme?: Exclude<Theme, 'auto'> | undefined;

@@ -1,4 +1,5 @@
 import type { Cluster } from '../cluster.ts';
+import { readContainers } from './containers.ts';
 import { readData } from './data.ts';
 import { readManagers } from './managers.ts';
 import type { DiagramName } from './names.ts';
@@ -9,6 +10,7 @@ import { readRoutes } from './routes.ts';
 import { readSwarm } from './swarm.ts';
 
 const readers = {
+  containers: readContainers,
   swarm: readSwarm,
   replicas: readReplicas,
   placement: readPlacement,

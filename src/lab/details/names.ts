@@ -1,6 +1,22 @@
 /** The diagrams that a lab can be drawn as. Each has a file in this folder, which reads what the view doesn't have. */
-export const diagramNames = ['swarm', 'replicas', 'placement', 'managers', 'networks', 'routes', 'data'] as const;
+export const diagramNames = [
+  'containers',
+  'swarm',
+  'replicas',
+  'placement',
+  'managers',
+  'networks',
+  'routes',
+  'data',
+] as const;
 
 export type DiagramName = (typeof diagramNames)[number];
 
 export const isDiagramName = (name: unknown): name is DiagramName => diagramNames.some((each) => each === name);
+
+/** What a diagram is about: the names of services, containers, images, networks, secrets, configs or volumes. */
+export type Focus = readonly string[];
+
+/** Authors write one name, a list, or names with commas or spaces between them. */
+export const focusFrom = (written: string | readonly string[]): Focus =>
+  [written].flat().flatMap((text) => text.match(/[^\s,]+/g) ?? []);

@@ -35,6 +35,7 @@ export class DrillRun {
     this.#visitors = visitors;
     this.#apply = apply;
     if (drill.diagram) this.#update({ diagram: drill.diagram });
+    if (drill.focus) this.#update({ focus: drill.focus });
     run(cluster.clock, this.#carryOut(drill), rethrow);
   }
 

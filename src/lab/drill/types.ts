@@ -1,5 +1,5 @@
 import type { Micros } from '../../emulator/sim/index.ts';
-import type { DiagramName } from '../details/names.ts';
+import type { DiagramName, Focus } from '../details/names.ts';
 
 /** A test of a site's design: things go wrong, one after another, while its customers keep shopping. */
 export interface Drill {
@@ -13,6 +13,7 @@ export interface Drill {
   readonly events: readonly DrillEvent[];
   /** What its replay shows, if not the step's diagram. */
   readonly diagram?: DiagramName;
+  readonly focus?: Focus;
 }
 
 export interface DrillEvent {
@@ -74,6 +75,7 @@ export interface DrillView extends Tally {
   readonly isRetrying?: boolean;
   /** The drill's own, for a page that only has its script. */
   readonly diagram?: DiagramName;
+  readonly focus?: Focus;
   /** The hosts that have lost their disks. */
   readonly lostDisks?: readonly string[];
   /** What the latest error page that a customer got has said. */

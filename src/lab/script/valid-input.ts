@@ -104,6 +104,7 @@ const fields: { readonly [K in Input['type']]: Fields } = {
       before: drillEvents,
       events: drillEvents,
       diagram: optional(oneOf(...diagramNames)),
+      focus: optional(list(string)),
     }),
   },
   mark: { name: string },

@@ -1,4 +1,4 @@
-import type { DiagramName, Input, OwnRegistries, Topology } from '../../lab/index.ts';
+import type { DiagramName, Focus, Input, OwnRegistries, Topology } from '../../lab/index.ts';
 import type { Control } from './controls.ts';
 import type { Predicate } from '../checks/predicate.ts';
 import type { Question } from './question.ts';
@@ -111,6 +111,7 @@ export interface Step {
   /** Whether nothing helps before the solution is shown: no hints, and no advice on commands that fail. */
   readonly unaided?: true;
   readonly diagram?: DiagramName;
+  readonly focus?: Focus;
   /** The learner has to find a cause, so the diagram doesn't show it until the step is solved or they ask why. */
   readonly diagnosis?: true;
   /** The second hint; by default the solution with blanks. The third is the solution. */

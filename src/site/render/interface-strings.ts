@@ -62,6 +62,7 @@ export const englishSections: Readonly<Record<string, WordTree>> = {
   timeline: en.timeline,
   why: en.why,
   denseMap: en.denseMap,
+  containersDiagram: en.containersDiagram,
   swarmDiagram: en.swarmDiagram,
   replicasDiagram: en.replicasDiagram,
   placementDiagram: en.placementDiagram,

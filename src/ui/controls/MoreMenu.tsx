@@ -13,7 +13,7 @@ interface Props {
 }
 
 /** Pressing a button closes the menu, unless it's inside `data-stays-open`, like those that people press repeatedly. */
-function closeAfterChoice({ target }: TargetedMouseEvent<HTMLElement>): void {
+export function closeAfterChoice({ target }: TargetedMouseEvent<HTMLElement>): void {
   const choice = target instanceof Element ? target.closest('button, a') : null;
   if (choice && !choice.closest('[data-stays-open]')) choice.closest<HTMLElement>('[popover]')?.hidePopover();
 }

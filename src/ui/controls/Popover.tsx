@@ -19,7 +19,7 @@ function place(popover: HTMLElement, anchor: Element): void {
 
 interface Props {
   /** Buttons open the popover by this ID. */
-  id: string;
+  id?: string;
   class: string;
   isOpen: boolean;
   onToggle: (isOpen: boolean) => void;

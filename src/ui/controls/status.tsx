@@ -90,32 +90,28 @@ export function Status({ glyph, word }: { glyph: GlyphName; word: string }): JSX
 }
 
 const cell = '9,1.5 23,1.5 30.5,14 23,26.5 9,26.5 1.5,14';
+const square = '5,3 27,3 27,25 5,25';
 
 export interface HexProps {
-  /** The number of the service's colour, 1 to 8. */
-  colour: number;
+  /** The number of the service's colour, 1 to 8. A standalone container has none, and is a square. */
+  colour: number | undefined;
   /** The slot, `G` for a global service, or nothing. */
   label?: string;
-  look?: 'new' | 'old' | 'pending' | 'past';
+  /** `new` and `old` are alive. Of one that is `unknown`, the learner has to find that out. */
+  look?: 'new' | 'old' | 'pending' | 'past' | 'unknown';
   failed?: boolean;
 }
 
-/** A task as a hexagon: the colour stands for the service, the number for the slot, the fill for the version. */
+/** A task as a hexagon: the colour stands for the service, the number for the slot, the fill for being alive. */
 export function Hex({ colour, label, look = 'new', failed = false }: HexProps): JSX.Element {
-  const ink = `var(--svc-${String(colour)})`;
+  const ink = look === 'past' ? 'var(--line-strong)' : colour ? `var(--svc-${colour})` : 'var(--ink-2)';
   const tint = `var(--svc-${String(colour)}-tint)`;
-  if (look === 'past')
-    return (
-      <svg class="hexg" viewBox="0 0 32 28" aria-hidden="true">
-        <polygon points={cell} fill="none" stroke="var(--line-strong)" stroke-width="2.6" stroke-linejoin="round" />
-      </svg>
-    );
   const hollow = look !== 'new';
   return (
-    <svg class="hexg" viewBox="0 0 32 28" aria-hidden="true">
+    <svg class="hexg" viewBox="0 0 32 28" aria-hidden="true" data-look={look}>
       <polygon
-        points={cell}
-        fill={look === 'pending' ? 'none' : hollow ? tint : ink}
+        points={colour === undefined ? square : cell}
+        fill={look === 'new' ? ink : look === 'old' ? tint : 'none'}
         stroke={ink}
         stroke-width="2"
         stroke-linejoin="round"
@@ -140,9 +136,9 @@ export function Hex({ colour, label, look = 'new', failed = false }: HexProps): 
           font-family="var(--font-mono)"
           font-size={label.length > 2 ? 9 : 12}
           font-weight="700"
-          fill={hollow ? 'var(--ink)' : 'var(--svc-on)'}
+          fill={look === 'past' ? 'var(--ink-3)' : hollow ? 'var(--ink)' : 'var(--svc-on)'}
         >
-          {label}
+          {look === 'unknown' ? '?' : label}
         </text>
       )}
       {failed && (

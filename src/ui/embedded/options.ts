@@ -1,5 +1,5 @@
 import type { ComponentType } from 'preact';
-import type { DiagramName } from '../../lab/index.ts';
+import type { DiagramName, Focus } from '../../lab/index.ts';
 import type { Challenge } from '../../lessons/model/challenge.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import type { LabCapabilities, LabPage } from '../lab/lab-page.ts';
@@ -15,6 +15,7 @@ export interface LabOptions {
   locale: Locale;
   view: ViewName;
   diagram?: DiagramName | undefined;
+  focus?: Focus | undefined;
   /** Whether pause, speed and undo are shown. */
   controls: boolean;
   /** Whether the lesson exists only in the workshop, so that no address can lead to it. */

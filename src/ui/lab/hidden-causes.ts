@@ -1,4 +1,5 @@
 import type { View } from '../../lab/index.ts';
+import type { HostRow } from './map/model/hosts.ts';
 
 /* Views without what the learner has to find out in the terminal. */
 
@@ -17,3 +18,11 @@ export function withoutTaskErrors(view: View): View {
   const tasks = Object.fromEntries(Object.entries(swarm.tasks).map(([id, task]) => [id, { ...task, error: '' }]));
   return { ...view, swarm: { ...swarm, tasks } };
 }
+
+/** Hides whether the containers of a host that has gone silent are still running. Without power, that's no secret. */
+export const withoutFates = (row: HostRow): HostRow => ({
+  ...row,
+  workloads: row.workloads.map((each) =>
+    each.glyph === 'orphaned' && row.host.powered ? { ...each, look: 'unknown' } : each,
+  ),
+});

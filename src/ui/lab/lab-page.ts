@@ -10,7 +10,7 @@ import type { LabStore } from '../../client/storage/lab-store.ts';
 import { ProgressStore } from '../../client/storage/progress-store.ts';
 import { Terminals } from '../../client/terminals.ts';
 import { Timeline } from '../../client/timeline.ts';
-import type { DiagramName, HostSpec, Input, View } from '../../lab/index.ts';
+import type { DiagramName, Focus, HostSpec, Input, View } from '../../lab/index.ts';
 import type { Challenge } from '../../lessons/model/challenge.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import type { Walkthrough } from '../../lessons/run/walkthrough.ts';
@@ -62,6 +62,7 @@ export interface LabPageOptions extends LabOptions {
   readonly capabilities?: LabCapabilities | undefined;
   /** The diagram to show at first, whatever the step asks for. */
   readonly diagram?: DiagramName | undefined;
+  readonly focus?: Focus | undefined;
 }
 
 /**
@@ -104,7 +105,7 @@ export class LabPage {
   readonly #setup: readonly Input[];
   #isOpen = false;
 
-  constructor({ locale, lesson, setup = [], progress, capabilities, diagram, ...options }: LabPageOptions) {
+  constructor({ locale, lesson, setup = [], progress, capabilities, diagram, focus, ...options }: LabPageOptions) {
     const lab = (this.lab = new LabController(options));
     const t = (): Messages => this.t;
     this.locale = locale;
@@ -147,7 +148,7 @@ export class LabPage {
     this.browser = new BrowserPane(lab, locale);
     this.faults = new Faults(lab, this.commands, this.announcer, t);
     this.why = new WhyState(lab, this.timeline, this.lesson, this.capabilities.canExplain);
-    this.diagrams = new DiagramState(lab, this.lesson, this.why, diagram);
+    this.diagrams = new DiagramState(lab, this.lesson, this.why, { diagram, focus });
     this.lastCommands = new LastCommands(lab);
     lab.eachRun((run) => this.layout.watchMap(run));
     whenCodeIsMissing(lab, () => globalThis.dispatchEvent?.(new Event(partMissing)));

@@ -33,8 +33,7 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
     step.checks.map(() => ({ met: runner!.progress.isSolved(step.id), result: undefined }));
   const rows = requirementsOf(step, words, verdicts, locale);
   const watch = (requirement: Requirement | undefined) =>
-    requirement &&
-    showReplay({ ...parts, own: page, requirement, diagram: requirement.run?.drill.diagram ?? step.diagram });
+    requirement && showReplay({ ...parts, own: page, requirement, step });
   const reported = verdicts.find(({ result }) => result?.drill)?.result?.drill?.start.lines;
   const isSavedSince = lab.lines.slice(reported ?? Infinity).some(({ input }) => input.type === 'file.write');
   const warning = editor.unsaved.value.size > 0 ? w.unsaved : isSavedSince && w.savedSince;

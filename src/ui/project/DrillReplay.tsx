@@ -5,7 +5,7 @@ import type { LabRun } from '../../client/run.ts';
 import { LabStore } from '../../client/storage/lab-store.ts';
 import { MemoryBackend } from '../../client/storage/memory.ts';
 import type { SavedLab } from '../../client/storage/saved-lab.ts';
-import type { DiagramName } from '../../lab/index.ts';
+import type { Step } from '../../lessons/model/schema.ts';
 import { second } from '../../lab/time.ts';
 import { Dialog } from '../controls/Dialog.tsx';
 import { Icon } from '../controls/icons.tsx';
@@ -26,7 +26,8 @@ export interface ReplayParts {
 
 interface Props extends ReplayParts {
   requirement: Requirement;
-  diagram: DiagramName | undefined;
+  /** Its diagram and focus apply unless the drill has its own. */
+  step: Step;
   /** The page of the learner's own lab. */
   own: LabPage;
 }
@@ -40,10 +41,10 @@ const restTime = 200;
 function replayOf(
   { lab }: LabPage,
   { drill, report }: NonNullable<Requirement['run']>,
-  diagram?: DiagramName,
+  { diagram, focus }: Step,
 ): SavedLab {
   const { now: at, lines: seq } = report.start;
-  const input = { type: 'drill', drill: { ...drill, ...(diagram && { diagram }) } } as const;
+  const input = { type: 'drill', drill: { ...(diagram && { diagram }), ...(focus && { focus }), ...drill } } as const;
   const lines = [...lab.lines.slice(0, seq), { at, seq, input }];
   return { header: lab.header, lines, now: report.playFrom! };
 }
@@ -62,7 +63,7 @@ export function showReplay(props: Props): void {
 function DrillReplay({
   own,
   requirement,
-  diagram,
+  step,
   onClose,
   Diagram,
   Share,
@@ -70,7 +71,7 @@ function DrillReplay({
   const { locale, t } = own;
   const w = projectWords[locale];
   const { words, state, reason, run } = requirement;
-  const [start] = useState(() => replayOf(own, run!, diagram));
+  const [start] = useState(() => replayOf(own, run!, step));
   const [page] = useState(
     () =>
       new LabPage({

@@ -16,6 +16,7 @@ export const placementDiagramWords = { en: en.placementDiagram, ko: ko.placement
 export const managersDiagramWords = { en: en.managersDiagram, ko: ko.managersDiagram };
 export const networksDiagramWords = { en: en.networksDiagram, ko: ko.networksDiagram };
 export const routesDiagramWords = { en: en.routesDiagram, ko: ko.routesDiagram };
+export const containersDiagramWords = { en: en.containersDiagram, ko: ko.containersDiagram };
 export const dataDiagramWords = { en: en.dataDiagram, ko: ko.dataDiagram };
 export const sharingWords = { en: en.sharing, ko: ko.sharing };
 export const composeWords = { en: en.compose, ko: ko.compose };

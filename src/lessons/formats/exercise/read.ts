@@ -1,3 +1,4 @@
+import { focusFrom } from '../../../lab/details/names.ts';
 import { withEngine } from '../../../lab/script/header.ts';
 import { isPlain } from '../../../lab/script/guards.ts';
 import { defaultHint } from '../../model/hints.ts';
@@ -89,7 +90,7 @@ function topologyOf(all: HostCounts): Topology {
 }
 
 function stepOf(step: StepEntry, i: number): StepData {
-  const { title, goal = title, setup, checks, hint, diagram, solution } = step;
+  const { title, goal = title, setup, checks, hint, diagram, focus, solution } = step;
   return {
     id: stepId(step, i),
     title,
@@ -100,6 +101,7 @@ function stepOf(step: StepEntry, i: number): StepData {
     ...(!hint && { hasNoOwnHint: true }),
     ...(hint === false && { unaided: true }),
     ...(diagram && { diagram }),
+    ...(focus && { focus: focusFrom(focus) }),
     solution,
   };
 }

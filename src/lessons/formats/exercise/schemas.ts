@@ -147,6 +147,7 @@ function step(hosts: Hosts) {
       chosen<z.output<typeof readerText> | false>((value) => (value === false ? z.literal(false) : readerText)),
     ),
     diagram: z.optional(z.enum(diagramNames)),
+    focus: z.optional(chosen<string | string[]>((value) => (Array.isArray(value) ? z.array(z.string()) : z.string()))),
     solution: actions,
   });
   return fields.check(

@@ -5,6 +5,7 @@ import { Glyph, Hex } from '../../controls/status.tsx';
 import { useLab } from '../context.tsx';
 import { mostPanels } from '../map/MapView.tsx';
 import type { HostRow } from '../map/model/hosts.ts';
+import { isStandalone, symbolOf } from '../map/model/workloads.ts';
 import { Caption } from './Caption.tsx';
 import { loadDiagram } from './load.ts';
 import { useDiagram } from './use-diagram.ts';
@@ -39,8 +40,9 @@ export function HostStrip({ t }: { t: Messages }): JSX.Element {
 
 function SmallHost({ row, t }: { row: HostRow; t: Messages }): JSX.Element {
   const { palette } = useLab().drawn;
-  const { name, prefix, trouble, manager, status, availability, containers } = row;
-  const tasks = row.tasks.filter(({ look, glyph }) => look !== 'past' || glyph === 'stopping');
+  const { name, prefix, trouble, manager, status, availability, workloads } = row;
+  const tasks = workloads.filter((each) => !isStandalone(each));
+  const containers = workloads.filter(isStandalone);
   const warning = status && status.glyph !== 'ready' ? status.glyph : availability?.glyph;
   // Until there is a swarm, no host can be mistaken for a node.
   const isOutside = row.view.swarm && !row.node && row.host.swarm.state !== 'active';
@@ -55,13 +57,8 @@ function SmallHost({ row, t }: { row: HostRow; t: Messages }): JSX.Element {
             <Glyph name={warning} />
           </span>
         )}
-        {tasks.slice(0, mostTasks).map(({ id, serviceId, label, look, glyph }) => (
-          <Hex
-            key={id}
-            colour={palette.of(serviceId)}
-            label={label}
-            look={glyph === 'stopping' ? 'old' : glyph === 'orphaned' ? 'pending' : look}
-          />
+        {tasks.slice(0, mostTasks).map((each) => (
+          <Hex key={each.id} {...symbolOf(each, palette.of)} />
         ))}
         {tasks.length > mostTasks && `+${tasks.length - mostTasks}`}
         {containers.slice(0, mostTasks).map((each) => (

@@ -1,7 +1,7 @@
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import type { LabController } from '../../../client/controller.ts';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
-import type { DiagramName, Still } from '../../../lab/index.ts';
+import type { DiagramName, Focus, Still } from '../../../lab/index.ts';
 import type { Illustration } from '../../../lab/why/illustration.ts';
 import type { Step } from '../../../lessons/model/schema.ts';
 import type { WhyState } from '../why/why-state.ts';
@@ -9,6 +9,11 @@ import { Playback } from './playback.ts';
 
 /** What an answer to "Why?" shows in place of the step's diagram. Without a still, it's the lab's own moment. */
 type ShownIllustration = Omit<Illustration, 'at'> & { readonly still?: Still | undefined };
+
+interface Preset {
+  readonly diagram: DiagramName | undefined;
+  readonly focus: Focus | undefined;
+}
 
 /** Which diagram a page shows of its lab, and how much of it. */
 export class DiagramState {
@@ -27,12 +32,14 @@ export class DiagramState {
   /** The diagram that the page's author has asked for, whatever the step. */
   readonly preset: DiagramName | undefined;
 
+  readonly #presetFocus: Focus | undefined;
   readonly #lesson: LessonRunner | undefined;
   readonly #watched = signal<{ diagram: DiagramName } | undefined>(undefined);
 
-  constructor(lab: LabController, lesson: LessonRunner | undefined, why: WhyState, preset: DiagramName | undefined) {
+  constructor(lab: LabController, lesson: LessonRunner | undefined, why: WhyState, preset: Preset) {
     this.#lesson = lesson;
-    this.preset = preset;
+    this.preset = preset.diagram;
+    this.#presetFocus = preset.focus;
     const hasAsked = signal(false);
     this.hidesCause = computed(() => {
       const [{ step }, access] = [this, why.access.value];
@@ -81,6 +88,11 @@ export class DiagramState {
     // Even without details, a diagram of the learner's choice could show what is wrong.
     if (this.hidesCause.value) return step?.diagram ?? 'replicas';
     return this.illustration.value?.diagram ?? this.chosen.value ?? this.preset ?? step?.diagram;
+  }
+
+  /** What the author wants the diagram to be about. */
+  get focus(): Focus | undefined {
+    return this.#presetFocus?.length ? this.#presetFocus : this.step?.focus;
   }
 
   choose(diagram: DiagramName): void {

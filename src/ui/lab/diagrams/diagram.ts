@@ -1,4 +1,4 @@
-import type { DiagramName, RequestView, View } from '../../../lab/index.ts';
+import type { DiagramName, Focus, RequestView, View } from '../../../lab/index.ts';
 import type { Locale, Messages } from '../../words/index.ts';
 import type { HostRow } from '../map/model/hosts.ts';
 import type { Picture } from '../map/model/picture.ts';
@@ -17,6 +17,8 @@ export interface Scene<Details = object> {
   readonly details: Details | undefined;
   /** What the learner or an explanation has picked: a service's or network's name, or `request ID`. It may be gone. */
   readonly subject: string | undefined;
+  /** What the author wants it to be about, unless there's a subject. These may not exist yet. */
+  readonly focus: Focus;
   /** The request that `subject` names, or else the learner's own latest one. */
   readonly request: RequestView | undefined;
   /** The learner's latest command. The view doesn't list its lookups and pings. */

@@ -2,6 +2,7 @@ import type { DiagramName } from '../../../lab/index.ts';
 import type { Diagram, LoadDiagram } from './diagram.ts';
 
 const modules: Record<DiagramName, () => Promise<{ draw: Diagram<never> }>> = {
+  containers: () => import('./containers/draw.ts'),
   swarm: () => import('./swarm/draw.ts'),
   replicas: () => import('./replicas/draw.ts'),
   placement: () => import('./placement/draw.ts'),

@@ -1,5 +1,6 @@
 import type { Journey } from '../../../lab/journeys/journey.ts';
 import { isSentBy } from '../why/problems.ts';
+import type { Subject } from '../why/subjects.ts';
 import { requestSubject, type Scene } from './diagram.ts';
 
 const hasFailed = ({ stop, status = 0 }: Journey): boolean => stop !== undefined || status >= 400;
@@ -17,3 +18,7 @@ export function ownJourney(journeys: readonly Journey[], { subject, request, com
   const last = own.at(-1);
   return last?.origin === 'browser' ? last : (own.findLast(hasFailed) ?? last);
 }
+
+/** Why? can explain the journeys that the view lists as requests. */
+export const aboutJourney = (journey: Journey | undefined): Subject | undefined =>
+  journey?.requestId === undefined ? undefined : { question: { about: 'request', id: journey.requestId } };

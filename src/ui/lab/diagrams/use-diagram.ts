@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/ho
 import type { DiagramName, View } from '../../../lab/index.ts';
 import { awaitsPrediction } from '../../lesson/goal/prediction-state.ts';
 import { useLab } from '../context.tsx';
-import { withoutTaskErrors } from '../hidden-causes.ts';
+import { withoutFates, withoutTaskErrors } from '../hidden-causes.ts';
 import type { LabPage } from '../lab-page.ts';
 import { mostPanels } from '../map/MapView.tsx';
 import { partsOf } from '../map/model/code.ts';
@@ -55,22 +55,26 @@ export function useDiagram(
   const sent = still ?? drawn.details;
   const details = !withheld && sent?.diagram === name ? sent.details : undefined;
   const command = page.lastCommands.latest;
+  // The author's focus goes with the author's diagram.
+  const isAuthors = name === (diagrams.preset ?? diagrams.step?.diagram ?? present?.drill?.diagram ?? name);
+  const focus = isAuthors ? (diagrams.focus ?? present?.drill?.focus) : undefined;
   const scene = useMemo(() => {
     if (!isShown) return undefined;
     const view = still ? page.asShown(still.view) : withheld === 'cause' ? withoutTaskErrors(present) : present;
     const request = requestOf(view, subject, command);
     return {
       view,
-      hosts: hostRows(view, t),
+      hosts: withheld ? hostRows(view, t).map(withoutFates) : hostRows(view, t),
       details,
       subject,
+      focus: focus ?? [],
       request,
       command,
       colourOf: drawn.palette.of,
       locale,
       t,
     };
-  }, [isShown, still, page, withheld, present, details, subject, command, drawn.palette, locale, t]);
+  }, [isShown, still, page, withheld, present, details, subject, focus, command, drawn.palette, locale, t]);
   const atRest = useMemo(() => scene && draw?.({ ...scene, step: undefined }), [draw, scene]);
   usePlayOnce(still ? undefined : atRest?.event);
   const step = diagrams.playback.stepOf(atRest?.event);

@@ -2,6 +2,7 @@ import type { RefObject } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { prefersStill } from '../motion.ts';
 import type { ShownDiagram } from './use-diagram.ts';
+import { scrollerOf } from './use-fit.ts';
 
 /** Milliseconds in which a diagram that has just appeared finds its layout. */
 const settleTime = 150;
@@ -21,8 +22,8 @@ export function useFollow(diagram: RefObject<HTMLElement>, shown: ShownDiagram |
 
 function reveal(element: HTMLElement, anchor: string): void {
   const target = element.querySelector(`[data-anchor="${CSS.escape(anchor)}"]`);
-  const scroller = [element, element.parentElement!].find((each) => getComputedStyle(each).overflowY !== 'visible');
-  if (!target || !scroller) return;
+  const scroller = scrollerOf(element);
+  if (!target) return;
   // `scrollIntoView` would also scroll the page around a frame.
   const { top, bottom } = target.getBoundingClientRect();
   const above = top - scroller.getBoundingClientRect().top;

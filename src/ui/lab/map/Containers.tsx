@@ -8,7 +8,7 @@ export function Containers({ list, t }: { list: readonly ContainerView[]; t: Mes
   return (
     <ul class="standalone">
       {list.map(({ id, name, image }) => (
-        <li key={id} data-anchor={id} title={`${name} (${image})`}>
+        <li key={id} title={`${name} (${image})`}>
           <b class="mono clip">{name}</b> <span class="clip">{t.standalone}</span>
         </li>
       ))}

@@ -5,10 +5,9 @@ import { Glyph, Status } from '../../controls/status.tsx';
 import { WhyPins } from '../why/WhyPins.tsx';
 import { HostAction, HostMenu } from './HostControls.tsx';
 import { faultWords } from './model/faults.ts';
-import type { HostRow } from './model/hosts.ts';
-import type { HostPicture, Picture } from './model/picture.ts';
+import { isOutsider, type HostRow } from './model/hosts.ts';
+import { tierAnchor, type HostPicture, type Picture } from './model/picture.ts';
 import type { Drawing } from './shapes/drawing.ts';
-import { Label } from './shapes/Label.tsx';
 import { Shapes } from './shapes/Shapes.tsx';
 import { ShortName } from './ShortName.tsx';
 
@@ -19,9 +18,17 @@ interface Props {
   drawing: Drawing;
 }
 
+const troubleIcons = {
+  poweredOff: 'power',
+  diskLost: 'faults',
+  engineStopped: 'engine',
+  unplugged: 'cable',
+  leftSwarm: 'cross',
+} as const;
+
 /** One host: its state and role in the swarm, its buttons, and what the picture shows inside it. */
 export function HostPanel({ row, picture, tiers, drawing: shared }: Props): JSX.Element {
-  const { name, view, host, node, status, availability, trouble } = row;
+  const { name, view, host, status, availability, trouble } = row;
   const { targets, t } = shared;
   const drawing = { ...shared, view };
   const { crown = row.manager } = picture ?? {};
@@ -48,17 +55,41 @@ export function HostPanel({ row, picture, tiers, drawing: shared }: Props): JSX.
             </span>
           )}
           <div class="host-state">
-            {status && showsStatus && <Status {...status} {...(isOutdated && { word: t.stillReady })} />}
-            {!node && !status && (
+            {status && showsStatus && <Status {...status} />}
+            {isOutsider(row) && (
               <span class="faint">{host.swarm.state === 'active' ? t.separateSwarm : t.notInSwarm}</span>
             )}
-            {availability?.glyph && <Status glyph={availability.glyph} word={availability.word} />}
-            {trouble && <span class="trouble">{t[trouble]}</span>}
             <HostAction {...{ row, t }} invitesPowerCut={picture?.invitesPowerCut ?? !picture?.isTerse} />
           </div>
           <HostMenu row={row} t={t} />
         </header>
         <WhyPins host={name} />
+      </div>
+      {tiers.map(({ id, band, isDimmed }, i) => (
+        <div
+          key={id ?? tiers.slice(0, i).filter((other) => !other.id).length}
+          class={band ? `tier band ${band}` : 'tier'}
+          data-anchor={id && tierAnchor(id, name)}
+          data-dimmed={isDimmed || undefined}
+          data-absent={picture?.lacks?.includes(id ?? '') || undefined}
+        >
+          <Shapes shapes={picture?.tiers[i] ?? []} drawing={drawing} />
+        </div>
+      ))}
+      {/* What comes and goes is at the bottom, where it moves nothing. */}
+      <div class="host-bottom">
+        {(trouble ?? availability?.glyph) && (
+          <p class="conditions">
+            {trouble && (
+              <span class="trouble">
+                <Icon name={troubleIcons[trouble]} size={13} />
+                {t[trouble]}
+              </span>
+            )}
+            {isOutdated && showsStatus && <span>{t.stillReady}</span>}
+            {availability?.glyph && <Status glyph={availability.glyph} word={availability.word} />}
+          </p>
+        )}
         {faults.length > 0 && (
           <ul class="faulty" aria-label={fill(t.faultsOf, { host: name })}>
             {faults.map((words) => (
@@ -70,21 +101,6 @@ export function HostPanel({ row, picture, tiers, drawing: shared }: Props): JSX.
           </ul>
         )}
       </div>
-      {tiers.map(({ label, tone }, i) => (
-        <div
-          key={i}
-          class={tone ? 'tier band' : 'tier'}
-          data-tone={tone}
-          data-outside={(tone === 'accent' && (!node || row.apart)) || undefined}
-        >
-          {label !== undefined && (
-            <p class="tier-label">
-              <Label text={label} />
-            </p>
-          )}
-          <Shapes shapes={picture?.tiers[i] ?? []} drawing={drawing} />
-        </div>
-      ))}
     </section>
   );
 }

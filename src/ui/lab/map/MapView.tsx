@@ -7,10 +7,9 @@ import { HostPanel } from './HostPanel.tsx';
 import { createKeyboardTargets } from './keyboard.ts';
 import { hostRows, viewsBySwarm, type HostRow } from './model/hosts.ts';
 import { keep } from './model/keep.ts';
-import type { Picture, Shape, TaskSize } from './model/picture.ts';
+import type { Picture, Shape } from './model/picture.ts';
 import { plainPicture } from './model/plain-picture.ts';
 import type { Palette } from './model/services.ts';
-import { fold } from './model/tasks.ts';
 import type { Drawing } from './shapes/drawing.ts';
 import { Shapes } from './shapes/Shapes.tsx';
 import { StartingHosts } from './StartingHosts.tsx';
@@ -46,7 +45,7 @@ export function MapView({ hosts, view, palette, t, step, ...given }: Props): JSX
   const known = useRef<ReadonlySet<string>>();
   const before = known.current;
   known.current = view && new Set(viewsBySwarm(view).flatMap(({ swarm }) => Object.keys(swarm?.tasks ?? {})));
-  const isNew = (id: string): boolean => before !== undefined && !before.has(id);
+  const isNew = (id: string): boolean => before !== undefined && !before.has(id) && known.current!.has(id);
   // Objects that haven't changed are kept, so that only changed tasks are drawn again.
   const drawn = useRef<Record<string, HostRow['tasks']>>({});
   const rows = (given.rows ?? (view ? hostRows(view, t) : [])).map((row) => ({
@@ -67,10 +66,7 @@ export function MapView({ hosts, view, palette, t, step, ...given }: Props): JSX
       {!view ? (
         <StartingHosts {...{ hosts, isDense, t }} />
       ) : picture ? (
-        <Drawn
-          {...{ picture, rows, step }}
-          drawing={{ view, palette, targets, t, isNew, taskSize: taskSizeOf(picture, view) }}
-        />
+        <Drawn {...{ picture, rows, step }} drawing={{ view, palette, targets, t, isNew }} />
       ) : (
         <DenseMap {...{ view, rows, palette, targets, t, isNew }} />
       )}
@@ -93,6 +89,7 @@ function Drawn(props: {
         <Shapes {...{ shapes, drawing }} />
       </div>
     );
+  const longestName = Math.max(0, ...rows.flatMap(({ workloads }) => workloads.map(({ name }) => name.length)));
   const hasPaths = hasVisitorPaths(picture, view);
   return (
     <>
@@ -115,7 +112,7 @@ function Drawn(props: {
           data-broken={Boolean(picture.breaks?.length) || undefined}
           data-links-above={hasLinksAbove || undefined}
           data-enclosed={enclosure && ''}
-          style={{ '--tiers': tiers.length }}
+          style={{ '--tiers': tiers.length, '--longest-name': `${longestName}ch` }}
         >
           {rows.map((row) => (
             <HostPanel key={row.name} picture={picture.hosts?.[row.name]} {...{ row, tiers, drawing }} />
@@ -130,14 +127,3 @@ function Drawn(props: {
 
 const hasVisitorPaths = (picture: Picture, { visitors }: View): boolean =>
   picture.hasVisitorPaths === true && visitors !== undefined && visitors.state !== 'waiting';
-
-/** The largest size at which the fullest host's tasks fit into a window that is 720 pixels high. */
-function taskSizeOf(picture: Picture, view: View): TaskSize {
-  const count = (shape: Shape): number =>
-    shape.is === 'tasks' && !shape.size ? fold(shape.tasks, view.clock.now).rows.length : 0;
-  const counts = Object.values(picture.hosts ?? {}).map(({ tiers }) =>
-    tiers.flat().reduce((n, each) => n + count(each), 0),
-  );
-  const most = Math.max(0, ...counts) + (hasVisitorPaths(picture, view) ? 1 : 0) + (counts.length > 3 ? 1 : 0);
-  return most <= 3 ? 'large' : most <= 5 ? 'medium' : 'small';
-}

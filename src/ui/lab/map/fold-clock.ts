@@ -7,7 +7,7 @@ import type { TaskRow } from './model/tasks.ts';
  * The lab's time, for folding past tasks. A quiet cluster sends no views, so this also renders the component again when
  * the next of these tasks is due to fold.
  */
-export function useFoldClock(view: View, tasks: readonly TaskRow[]): number {
+export function useFoldClock(view: View, tasks: readonly Pick<TaskRow, 'foldsAt'>[]): number {
   const { lab } = useLab();
   const [reached, setReached] = useState<{ view: View; now: number }>();
   const now = reached?.view === view ? reached.now : view.clock.now;

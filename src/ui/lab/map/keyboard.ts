@@ -1,12 +1,9 @@
-import { signal, type ReadonlySignal } from '@preact/signals';
+import { signal } from '@preact/signals';
 
 /** The map is one tab stop: the arrow keys move between hosts and tasks, Enter opens details, Esc closes them. */
 export interface KeyboardTargets {
   /** The attributes that make an element a target of the arrow keys. */
   target: (id: string) => { 'data-target': string; tabIndex: 0 | -1; onFocus: () => void };
-  /** The task whose details are open. */
-  open: ReadonlySignal<string | undefined>;
-  toggle: (id: string) => void;
   onKeyDown: (event: KeyboardEvent) => void;
   /** Lets Tab reach the map again after the target that had the tab stop was removed. */
   repair: (map: HTMLElement) => void;
@@ -22,19 +19,12 @@ const moves: Readonly<Record<string, readonly [column: number, row: number]>> = 
 /** @param first the target that has the tab stop until another one gets the focus */
 export function createKeyboardTargets(first: string): KeyboardTargets {
   const at = signal(first);
-  const open = signal<string | undefined>(undefined);
   return {
-    open,
     target: (id) => ({ 'data-target': id, tabIndex: at.value === id ? 0 : -1, onFocus: () => (at.value = id) }),
-    toggle: (id) => (open.value = open.value === id ? undefined : id),
     onKeyDown: (event) => {
       const map = event.currentTarget as HTMLElement;
       const current = (event.target as HTMLElement).closest<HTMLElement>('[data-target]');
       if (!current || event.altKey || event.ctrlKey) return;
-      if (event.key === 'Escape') {
-        open.value = undefined;
-        return;
-      }
       const next = neighbour(map, current, event.key);
       if (!next) return;
       event.preventDefault();

@@ -35,4 +35,5 @@ export * from './diagrams/placement.ts';
 export * from './diagrams/managers.ts';
 export * from './diagrams/networks.ts';
 export * from './diagrams/routes.ts';
+export * from './diagrams/containers.ts';
 export * from './diagrams/data.ts';

@@ -24,17 +24,17 @@ export interface Stored {
 
 export const sourceOf = ({ Name, Source }: ContainerView['mounts'][number]): string => Name ?? Source;
 
-/** What is on a host's disk, the most telling first. */
+/** What is on a host's disk. */
 export function storedOn(
   { name: host, tasks, trouble }: HostRow,
   owner: Owner | undefined,
-  { view, details }: DataScene,
+  { view, details, focus }: DataScene,
 ): Stored[] {
   const { volumes = [], paths = {} } = details[host] ?? {};
   const running = Object.values(view.containers).filter((each) => each.host === host && each.state === 'running');
   const mounted = owner?.containers.flatMap(({ mounts }) => mounts) ?? [];
   const declared = mountsOf(owner?.service);
-  const own = new Set([...declared.map(({ Source }) => Source), ...mounted.map(sourceOf)]);
+  const own = new Set([...focus, ...declared.map(({ Source }) => Source), ...mounted.map(sourceOf)]);
   const item = (kind: Stored['kind'], name: string, content?: Content): Stored => ({
     host,
     kind,
@@ -46,7 +46,7 @@ export function storedOn(
   });
   const wasTried = tasks.some(({ serviceId, task }) => serviceId === owner?.service?.id && task!.upToDate);
   const bound = [...declared, ...mounted].flatMap(({ Type, Source }) => (Type === 'bind' && Source ? Source : []));
-  const all = [
+  return [
     ...volumes.map(({ name, createdAt, isAnonymous, remote, content }) =>
       remote ? item('remote', name) : { ...item(isAnonymous ? 'unnamed' : 'volume', name, content), createdAt },
     ),
@@ -59,9 +59,6 @@ export function storedOn(
         : [];
     }),
   ];
-  const rank = ({ isOwn, kind, users }: Stored): number =>
-    4 * Number(!isOwn) + 2 * Number(kind === 'unnamed') + Number(users.length === 0);
-  return all.sort((a, b) => rank(a) - rank(b));
 }
 
 /** Whether its files are out of the owner's reach, because the owner now uses another volume in its place. */
@@ -82,48 +79,31 @@ export const isSuccessor = (other: Stored, { kind, name }: Stored): boolean =>
 export const isFresh = (item: Stored, all: readonly Stored[]): boolean =>
   all.some((old) => isLeftBehind(old, all) && isSuccessor(item, old) && old.createdAt! < item.createdAt!);
 
-export const anchorOf = ({ host, name }: Pick<Stored, 'host' | 'name'>): string => `${host} ${name}`;
+const anchorOf = ({ host, name }: Pick<Stored, 'host' | 'name'>): string => `${host} ${name}`;
 
-/** Shortens a name that would take several lines, keeping its end. */
-export const tail = (name: string, most: number): string =>
-  name.length > most ? `…\u2060${name.slice(1 - most)}` : name;
-
-interface Look {
-  readonly colour: number | undefined;
-  readonly isNarrow: boolean;
-  /** Whether its note has to fit on one line. */
-  readonly isLow: boolean;
-}
-
-export function tagOf(item: Stored, all: readonly Stored[], { colour, isNarrow, isLow }: Look, w: Words): Shape {
+export function tagOf(item: Stored, all: readonly Stored[], colour: number | undefined, w: Words): Shape {
   const { kind, name, content, users, isOwn, isLost } = item;
   const isLeft = isLeftBehind(item, all);
   const isIdle = users.length === 0 && (kind === 'volume' || kind === 'unnamed');
-  const holds = content
-    ? [holdingsOf(content, isNarrow, w)]
-    : kind === 'missing' || kind === 'remote'
-      ? [w.notes[kind]]
-      : [];
+  const holds = content ? [holdingsOf(content, w)] : kind === 'missing' || kind === 'remote' ? [w.notes[kind]] : [];
   const notes =
     isFresh(item, all) && content!.count > 0
       ? [w.notes.fresh]
       : [...(isIdle ? [isLeft ? w.notes.left : w.notes.unused] : []), ...holds];
-  const shown = code(tail(name, isNarrow ? 12 : 18));
   return {
     is: 'tag',
     id: anchorOf(item),
     icon: kind === 'folder' || kind === 'missing' ? 'folder' : kind === 'file' ? 'file' : 'volume',
-    text: isNarrow && kind !== 'unnamed' ? shown : fill(w.kinds[kind], { name: shown }),
-    note: isLost ? w.notes.lost : isLow ? notes[0] : notes.join(', '),
+    text: fill(w.kinds[kind], { name: code(name) }),
+    note: isLost ? w.notes.lost : notes.join(', '),
+    isDimmed: !isOwn && all.some((other) => other.isOwn),
     isDashed: users.length === 0,
     tone: isLost || kind === 'missing' ? 'bad' : isStranded(item, all) ? 'warn' : undefined,
     colour: isOwn && users.length > 0 ? colour : undefined,
   };
 }
 
-function holdingsOf({ first, count }: Content, isNarrow: boolean, w: Words): string {
+function holdingsOf({ first, count }: Content, w: Words): string {
   if (first === undefined) return w.empty;
-  return count === 1 && first.length <= (isNarrow ? 7 : 9)
-    ? fill(w.holds, { name: code(first) })
-    : fill(w.holdsMany, { n: count });
+  return count === 1 ? fill(w.holds, { name: code(first) }) : fill(w.holdsMany, { n: count });
 }

@@ -1,153 +1,95 @@
-import type { ContainerView } from '../../../../lab/index.ts';
 import { fill } from '../../../words/index.ts';
-import { hexagonsOf, tallyOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
-import type { Link, Shape } from '../../map/model/picture.ts';
-import type { TaskRow } from '../../map/model/tasks.ts';
-import { anchorOf, isStranded, isSuccessor, sourceOf, tagOf, tail, type Stored } from './disk.ts';
+import type { HostPicture, Shape } from '../../map/model/picture.ts';
+import { workloadsOn } from '../../map/model/plain-picture.ts';
+import { isUp, type Workload } from '../../map/model/workloads.ts';
+import { isStranded, sourceOf, tagOf, type Stored } from './disk.ts';
 import { mountsOf, type DataScene, type Owner, type Words } from './owners.ts';
-import { formerOf, type Delivery } from './story.ts';
 
 /** What the hosts are drawn from. */
 export interface Plan {
   readonly scene: DataScene;
   readonly owner: Owner | undefined;
+  /** All that are emphasized. */
+  readonly subjects: readonly Owner[];
   /** On all hosts. */
   readonly stored: readonly Stored[];
-  /** Those that have arrived by the step that is shown. */
-  readonly deliveries: readonly Delivery[];
-  readonly hasStore: boolean;
-  readonly hasDisks: boolean;
-  readonly isNarrow: boolean;
-  /** Whether the store and the disks leave only one line for a task's secrets and configs. */
-  readonly isCrowded: boolean;
+  /** The tasks whose files are still on their way in the step that is shown. */
+  readonly awaiting: readonly string[];
   readonly w: Words;
 }
 
-const quiet = (text: string): Shape => ({ is: 'text', text, tone: 'quiet' });
-
-/** The shapes above a host's disk and on it, and the link from a mount to what it mounts. */
-export function hostOf(row: HostRow, plan: Plan): { tiers: Shape[][]; links: Link[] } {
-  const { scene, owner, stored, hasStore, hasDisks, isNarrow } = plan;
-  const colour = owner?.service && scene.colourOf(owner.service.id);
-  const here = stored.filter(({ host }) => host === row.name);
-  const items = itemsThatFit(here, plan);
-  const running = owner?.containers.filter(({ host, state }) => host === row.name && state === 'running') ?? [];
-  const mounts = hasDisks && !(hasStore && plan.isCrowded) ? mountLines(running, items, plan) : [];
-  const top = owner?.service
-    ? [...tasksOf(row, owner.service.id, plan), ...fileTags(row, plan), ...mounts]
-    : [...running.slice(0, isNarrow ? 1 : 2).flatMap((each) => standaloneOf(each, plan)), ...fileTags(row, plan)];
-  // Any other link would run through a line or a volume.
-  const to = items[0] && anchorOf(items[0]);
-  const isLinked = to !== undefined && !isNarrow && top.at(-1)?.id === `mount ${to}`;
-  return {
-    tiers: hasDisks ? [top, diskOf(row, items, here.length - items.length, colour, plan)] : [top],
-    links: isLinked ? [{ from: `mount ${to}`, to, colour, isArrow: true }] : [],
-  };
-}
-
-/** The part of a disk that is drawn, in its usual order. Whatever shows a fault is the last to be left out. */
-function itemsThatFit(here: readonly Stored[], { owner, stored, hasStore, isNarrow }: Plan): Stored[] {
-  const listed = here.filter(({ isOwn, kind }) => isOwn || (kind !== 'unnamed' && !isNarrow) || !owner);
-  const stranded = stored.filter((item) => isStranded(item, stored));
-  const telling = [
-    ...listed.filter(({ kind }) => kind === 'missing'),
-    ...listed.filter((item) => stranded.includes(item)).slice(0, 1),
-    ...listed.filter((item) => stranded.some((old) => isSuccessor(item, old))),
-  ];
-  const kept = [...new Set([...telling, ...listed])].slice(0, hasStore ? 1 : 2);
-  return listed.filter((item) => kept.includes(item));
-}
-
-function diskOf(
-  row: HostRow,
-  items: readonly Stored[],
-  unlisted: number,
-  colour: number | undefined,
-  plan: Plan,
-): Shape[] {
-  const { stored, isNarrow, hasStore, w } = plan;
-  const more =
-    unlisted > 0 && items.length > 0 ? [quiet(isNarrow ? `+${unlisted}` : fill(w.more, { n: unlisted }))] : [];
-  const isLost = row.trouble === 'diskLost';
-  const title: Shape = isLost
-    ? { is: 'text', text: w.lostDisk, tone: 'bad', isBold: true }
-    : { is: 'text', text: w.disk };
-  const shapes: Shape[] = [
-    { is: 'row', spread: true, shapes: [title, ...more] },
-    ...items.map((item) => tagOf(item, stored, { colour, isNarrow, isLow: isNarrow && hasStore }, w)),
-    ...(items.length === 0 && !isLost
-      ? [quiet(unlisted > 0 ? fill(w.otherVolumes, { n: unlisted }) : w.noVolumes)]
-      : []),
-  ];
-  return isNarrow ? shapes : [{ is: 'column', tone: 'quiet', shapes }];
-}
-
-/** A service's tasks, or else one that has been rejected here or has moved away. */
-function tasksOf(row: HostRow, serviceId: string, { scene, isNarrow, hasStore }: Plan): Shape[] {
-  const own = ({ tasks }: HostRow): TaskRow[] => tasks.filter((task) => task.serviceId === serviceId);
-  const isPresent = ({ look, glyph }: TaskRow): boolean => look !== 'past' || glyph === 'stopping';
-  const present = own(row).filter(isPresent);
-  if (present.length > 1) {
-    const hexagons = hexagonsOf(present, 3);
-    return [isNarrow ? hexagons : { is: 'row', shapes: [hexagons, { is: 'text', text: tallyOf(present, 1) }] }];
-  }
-  const moved = scene.hosts
-    .flatMap(own)
-    .filter(isPresent)
-    .map(({ task }) => formerOf(task!, scene)?.id);
-  const former = own(row).find(({ id, glyph, task }) => moved.includes(id) || (glyph === 'rejected' && task!.upToDate));
-  const task = present[0] ?? (former && { ...former, foldsAt: Infinity });
-  if (!task) return [];
-  const isCramped = scene.hosts.length > 6 || (isNarrow && hasStore && task.name.length > 10);
-  return [{ is: 'tasks', tasks: [task], size: isCramped ? 'small' : 'medium' }];
-}
-
-function standaloneOf(container: ContainerView, plan: Plan): Shape[] {
-  const mounted = plan.stored.filter(({ users }) => users.includes(container));
-  return [
-    { is: 'containers', containers: [container] },
-    ...mountLines([container], mounted.slice(0, 1), plan).map((line) => ({ ...line, id: undefined })),
-  ];
-}
-
-function fileTags({ name: host, node }: HostRow, plan: Plan): Shape[] {
-  const { scene, hasStore, hasDisks, isNarrow, isCrowded, deliveries, owner, w } = plan;
-  if (!hasStore || !node) return [];
-  const here = deliveries.filter((each) => each.host === host);
-  const files = here.filter(
-    (file, i) => i === here.findIndex(({ name, path }) => name === file.name && path === file.path),
+const isSubject = ({ row, id }: Workload, { subjects }: Plan): boolean =>
+  subjects.some(({ service, containers }) =>
+    service ? row?.serviceId === service.id : containers.some((each) => each.id === id),
   );
-  if (files.length === 0) {
-    const isOthers = ({ taskId }: { taskId: string }): boolean =>
-      scene.view.swarm?.tasks[taskId]?.serviceId !== owner?.service?.id;
-    return hasDisks ? [] : [quiet(scene.details[host]?.files.some(isOthers) ? w.othersFiles : w.noFiles)];
-  }
-  const shown = files.slice(0, hasDisks ? 1 : isNarrow ? 2 : 3);
-  return shown.map(({ kind, name, path }, i): Shape => {
-    const icon = kind === 'secret' ? 'key' : 'file';
-    const more = i === shown.length - 1 && files.length > shown.length ? ` +${files.length - shown.length}` : '';
-    const named = (letters: number): string => code(tail(name, letters - more.length)) + more;
-    return isCrowded
-      ? { is: 'text', icon, tone: 'accent', text: named(isNarrow ? 14 : 28) }
-      : { is: 'tag', icon, tone: 'accent', text: named(isNarrow ? 12 : 26), note: tail(path, isNarrow ? 13 : 32) };
-  });
+
+/** What runs on a host, the secrets and configs that it was sent, and its disk. */
+export function hostOf(row: HostRow, plan: Plan): HostPicture {
+  const workloads = workloadsOn(row, (each) => ({
+    isDimmed: plan.subjects.length > 0 && !isSubject(each, plan),
+    tone: plan.awaiting.includes(each.id) ? 'accent' : undefined,
+  }));
+  return { tiers: [[workloads], [...filesOn(row, plan), ...mountsOn(row, plan)], diskOf(row, plan)], isTerse: true };
 }
 
-/** A directory in memory, and where the containers see what is drawn on the disk, its first item last. */
-function mountLines(running: readonly ContainerView[], items: readonly Stored[], plan: Plan): Shape[] {
-  const { owner, hasStore, isNarrow, w } = plan;
-  const points = running.flatMap(({ mounts }) => mounts);
-  const lines = items.flatMap((item): Shape[] => {
-    const point = points.find((mount) => sourceOf(mount) === item.name);
-    if (!point) return [];
-    const isNamed = !isNarrow && item.kind !== 'unnamed' && item.name.length + point.Destination.length <= 24;
-    const values = { path: code(tail(point.Destination, isNarrow ? 16 : 22)), name: code(item.name) };
-    return [{ is: 'text', id: `mount ${anchorOf(item)}`, text: fill(isNamed ? w.mountsNamed : w.mounts, values) }];
-  });
+/** Each file once, in the color of the service that has it. */
+function filesOn({ name: host, node, workloads }: HostRow, plan: Plan): Shape[] {
+  const { scene, subjects, awaiting, w } = plan;
+  const tags = new Map<string, Shape>();
+  for (const { taskId, kind, name, path } of scene.details[host]?.files ?? []) {
+    const user = workloads.find(({ id }) => id === taskId);
+    if (!user || awaiting.includes(taskId)) continue;
+    const tag = { is: 'tag', icon: kind === 'secret' ? 'key' : 'file', text: code(name) } as const;
+    if (!isSubject(user, plan)) tags.set(`${kind} ${name}`, { ...tag, isDimmed: true, isOptional: true });
+    else tags.set(`${user.owner} ${name} ${path}`, { ...tag, note: path, colour: scene.colourOf(user.row!.serviceId) });
+  }
+  if (tags.size > 0) return [{ is: 'row', shapes: [...tags.values()] }];
+  const kind = subjects.flatMap(({ references }) => references)[0]?.kind;
+  return node && kind ? [{ is: 'text', text: w.none[kind], tone: 'quiet', isOptional: true }] : [];
+}
+
+/** Where the subject's containers see what is on the disk, and their directories in memory. */
+function mountsOn({ name: host }: HostRow, { owner, stored, w }: Plan): Shape[] {
+  const running = owner?.containers.filter((each) => each.host === host && isUp(each)) ?? [];
+  const named = running
+    .flatMap(({ mounts }) => mounts)
+    .flatMap((mount) => {
+      const item = stored.find((each) => each.host === host && each.name === sourceOf(mount));
+      if (!item || (item.kind === 'unnamed' && !isAboutDisks(owner))) return [];
+      return fill(w.mountsNamed, {
+        name: item.kind === 'unnamed' ? w.kinds.unnamed : code(item.name),
+        path: code(mount.Destination),
+      });
+    });
   const inMemory = mountsOf(owner?.service)
     .filter(({ Type }) => Type === 'tmpfs' && running.length > 0)
-    .map(({ Target }): Shape => ({ is: 'text', text: fill(w.inMemory, { path: code(tail(Target, 14)) }) }));
-  return [...lines, ...inMemory].slice(0, hasStore || isNarrow ? 1 : 2).reverse();
+    .map(({ Target }) => fill(w.inMemory, { path: code(Target) }));
+  return [...new Set([...inMemory, ...named])].map((text) => ({ is: 'text', text, isOptional: true }));
+}
+
+/** A service that only asks for secrets or configs may still get volumes from its image, but they're beside the point. */
+const isAboutDisks = (owner: Owner | undefined): boolean =>
+  !owner?.references.length || mountsOf(owner.service).length > 0;
+
+/** Unnamed volumes pile up, so they're only counted, apart from one in use and one that was left behind. */
+function diskOf({ name: host, trouble }: HostRow, { scene, owner, stored, w }: Plan): Shape[] {
+  const { secrets, configs } = scene.view.swarm ?? {};
+  if (stored.length === 0 && Object.keys({ ...secrets, ...configs }).length > 0) return [];
+  const here = stored.filter((item) => item.host === host);
+  const unnamed = here.filter(({ kind, isOwn }) => kind === 'unnamed' && isOwn && isAboutDisks(owner));
+  const telling = [unnamed.findLast((item) => isStranded(item, stored)), unnamed.find(({ users }) => users.length > 0)];
+  const listed = here.filter((item) => item.kind !== 'unnamed' || telling.includes(item));
+  const colour = owner?.service && scene.colourOf(owner.service.id);
+  const rest = here.length - listed.length;
+  const shapes: (Shape | false)[] = [
+    trouble === 'diskLost'
+      ? { is: 'text', text: w.lostDisk, tone: 'bad', isBold: true }
+      : { is: 'text', text: w.disk, isOptional: true },
+    ...listed.map((item) => tagOf(item, stored, colour, w)),
+    rest > 0 && { is: 'text', text: fill(w.unnamedVolumes, { n: rest }), tone: 'quiet' },
+    here.length === 0 && trouble !== 'diskLost' && { is: 'text', text: w.noVolumes, tone: 'quiet' },
+  ];
+  return [{ is: 'row', tone: 'quiet', shapes: shapes.filter((shape) => shape !== false) }];
 }

@@ -2,6 +2,7 @@ import type { DataDetails, DeliveredFile } from '../../../../lab/details/data.ts
 import type { ContainerView, ServiceView } from '../../../../lab/index.ts';
 import type { dataDiagramWords } from '../../../words/sections.ts';
 import type { Scene } from '../diagram.ts';
+import { isFocused, isInFocus } from '../focus.ts';
 
 export type Words = (typeof dataDiagramWords)['en'];
 
@@ -43,7 +44,7 @@ export const isSame = (a: Reference, b: Reference): boolean => a.kind === b.kind
 export const mountsOf = (service: ServiceView | undefined) => service?.spec.TaskTemplate.ContainerSpec?.Mounts ?? [];
 
 /** All that have any data, and the service that was asked for. */
-export function ownersOf({ view, hosts, subject }: Scene): Owner[] {
+export function ownersOf({ view, hosts, subject, focus }: Scene): Owner[] {
   const services = Object.values(view.swarm?.services ?? {}).map((service): Owner => ({
     subject: service.name,
     service,
@@ -55,7 +56,7 @@ export function ownersOf({ view, hosts, subject }: Scene): Owner[] {
   const containers = hosts.flatMap((row) => row.containers).filter(({ mounts }) => mounts.length > 0);
   return [{ subject: standalone, service: undefined, containers, references: [] }, ...services].filter(
     (owner) =>
-      (owner.service && owner.subject === subject) ||
+      (owner.service && [subject, ...focus].includes(owner.subject)) ||
       isDeclared(owner) ||
       owner.containers.some(({ mounts }) => mounts.length > 0),
   );
@@ -70,11 +71,23 @@ const keeperOf = (owners: readonly Owner[]): Owner | undefined =>
     .filter(({ service }) => mountsOf(service).some(({ ReadOnly }) => !ReadOnly))
     .toSorted((a, b) => a.service!.createdAt - b.service!.createdAt)[0];
 
+/** Those that the author's focus names, or whose data it names. */
+export const focusedOf = (owners: readonly Owner[], scene: Scene): Owner[] =>
+  owners.filter(({ service, containers }) =>
+    service
+      ? isInFocus(service, scene)
+      : containers.some(({ name, mounts }) =>
+          [name, ...mounts.flatMap(({ Name }) => Name ?? [])].some((each) => scene.focus.includes(each)),
+        ),
+  );
+
 /**
  * The one that was asked for. Otherwise it's the one that keeps the orders during a drill, or else the one with the newest
  * task. Data that only an image asks for comes last.
  */
-export function chosenOf(owners: readonly Owner[], { view, subject }: Scene): Owner | undefined {
+export function chosenOf(all: readonly Owner[], scene: Scene): Owner | undefined {
+  const { view, subject } = scene;
+  const owners = isFocused(scene) ? focusedOf(all, scene) : all;
   const tasks = Object.values(view.swarm?.tasks ?? {});
   // Restarts don't count, or a failing service would keep taking the picture over.
   const timeOf = ({ service }: Owner): number => {

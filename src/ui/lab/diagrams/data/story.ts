@@ -3,6 +3,7 @@ import type { TaskView } from '../../../../lab/index.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { FastEvent } from '../../map/model/picture.ts';
+import { isFocused, nothingInFocus } from '../focus.ts';
 import { isFresh, isStranded, isSuccessor, type Stored } from './disk.ts';
 import { isSame, referencesOf, type DataScene, type Owner, type Words } from './owners.ts';
 
@@ -23,7 +24,7 @@ export const deliveriesOf = (owner: Owner | undefined, { view, details }: DataSc
     .sort((a, b) => b.task.createdAt - a.task.createdAt);
 
 /** The task before this one in its slot, if that was on another node. */
-export function formerOf(task: TaskView, { view }: DataScene): TaskView | undefined {
+function formerOf(task: TaskView, { view }: DataScene): TaskView | undefined {
   const [former] = Object.values(view.swarm!.tasks)
     .filter(
       ({ serviceId, slot, createdAt }) =>
@@ -37,6 +38,9 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
   const { says } = w;
   const { secrets = {}, configs = {} } = scene.view.swarm ?? {};
   if (!owner) {
+    const names = [...Object.values({ ...secrets, ...configs }), ...stored].map(({ name }) => name);
+    if (isFocused(scene) && !scene.focus.some((name) => names.includes(name))) return nothingInFocus(scene);
+    if (stored.some(({ isOwn }) => isOwn)) return says.unused;
     if (Object.keys({ ...secrets, ...configs }).length > 0) return says.storedOnly;
     return stored.length > 0 ? says.unused : says.nothing;
   }
@@ -85,7 +89,7 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
     const n = new Set(deliveries.filter((each) => isSame(each, newest)).map(({ host }) => host)).size;
     // Another service may use it too.
     const holders = Object.values(scene.details).filter(({ files }) => files.some((each) => isSame(each, newest)));
-    return fill(holders.length > 1 ? says.sentToMany : says.sentToOne, {
+    return fill(n > 1 ? says.sentToMany : holders.length > 1 ? says.sentAlso : says.sentToOne, {
       name: code(newest.name),
       host: code(newest.host),
       service,

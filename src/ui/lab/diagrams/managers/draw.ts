@@ -4,7 +4,7 @@ import { managersDiagramWords } from '../../../words/sections.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { Cell, HostPicture, Link, Picture, Shape, Tone } from '../../map/model/picture.ts';
-import { plainPicture, separateSwarms } from '../../map/model/plain-picture.ts';
+import { plainPicture, separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';
 import { aboutHost } from '../../why/subjects.ts';
 import type { Diagram, Scene } from '../diagram.ts';
 import { quorumOf, type Quorum, type Side } from './quorum.ts';
@@ -41,17 +41,10 @@ export const draw: Diagram<ManagersDetails> = (scene) => {
     return side !== undefined && other !== undefined && side !== other;
   };
   const asked = leader ?? hosts.find(({ name }) => sideOf(quorum, name));
-  // The visitors' strip already shows that the tasks go on working, and a countdown needs their room.
-  const showsTasks = !view.visitors || group.managers.every((manager) => waitOf(manager, raft).length === 0);
   return {
     above: [...separateSwarms(hosts, t), { is: 'row', shapes: talliesOf(raft), spread: true }],
-    hosts: Object.fromEntries(
-      hosts.map((row) => [
-        row.name,
-        hostOf(row, raft, showsTasks ? tasksOf(row, scene, step === undefined ? undefined : event?.at) : []),
-      ]),
-    ),
-    tiers: showsTasks ? [{}, {}, {}] : [{}, {}],
+    hosts: Object.fromEntries(hosts.map((row) => [row.name, hostOf(row, raft)])),
+    tiers: [{}, {}, {}],
     below: change && quorum.members.length > 1 && step === undefined ? changeNote(change, raft) : [],
     links,
     hasArcs: true,
@@ -69,31 +62,15 @@ function withoutDetails(scene: Scene<ManagersDetails>, w: Words): Picture {
   const n = Object.values(view.swarm!.nodes).filter(({ role }) => role === 'manager').length;
   return {
     above: separateSwarms(hosts, t),
-    hosts: Object.fromEntries(hosts.map((row) => [row.name, { tiers: [roleOf(row), tasksOf(row, scene)] }])),
+    hosts: Object.fromEntries(hosts.map((row) => [row.name, { tiers: [tasksOf(row), roleOf(row)] }])),
     tiers: [{}, {}],
     hasArcs: true,
     sentence: view.swarm!.leader === undefined ? `${t.noLeader}.` : fill(w.says.count, { n }),
   };
 }
 
-/** The tasks whose containers are running, which they go on doing whatever happens to the managers. */
-function tasksOf({ tasks, view }: HostRow, { colourOf, locale }: Scene<ManagersDetails>, before = Infinity): Shape[] {
-  const [first, ...others] = tasks.filter(
-    ({ task }) => task!.createdAt < before && view.containers[task!.containerId ?? '']?.state === 'running',
-  );
-  if (!first) return [];
-  const { runs, runsMany } = managersDiagramWords[locale];
-  const text = others.length > 0 ? fill(runsMany, { n: others.length + 1 }) : fill(runs, { task: code(first.name) });
-  return [
-    {
-      is: 'row',
-      shapes: [
-        { is: 'hex', colour: colourOf(first.serviceId), label: first.label },
-        { is: 'text', text },
-      ],
-    },
-  ];
-}
+/** They go on running, whatever happens to the managers. */
+const tasksOf = (row: HostRow): Shape[] => [workloadsOn(row, () => ({ isDimmed: true }))];
 
 const sideOf = ({ sides }: Quorum, host: string | undefined): Side | undefined =>
   sides.find(({ managers }) => managers.some((each) => each.host === host));
@@ -127,18 +104,18 @@ function talliesOf(raft: Raft): Shape[] {
   });
 }
 
-function hostOf(row: HostRow, raft: Raft, tasks: Shape[]): HostPicture {
+function hostOf(row: HostRow, raft: Raft): HostPicture {
   const { managers, members, majority, latest, step, w } = raft;
   const manager = managers.find(({ host }) => host === row.name);
   if (!manager || !members.includes(row.name)) {
     const text = manager ? w.roles.removed : row.node && !row.apart ? w.roles.worker : '';
-    return { tiers: [[{ is: 'text', text, tone: 'quiet' }], [], tasks], crown: 'none', isTerse: true };
+    return { tiers: [tasksOf(row), [{ is: 'text', text, tone: 'quiet' }], []], crown: 'none', isTerse: true };
   }
   const isUndecided = latest?.is === 'election' && step !== undefined && step < 3;
   const leads = manager === majority?.leader && !isUndecided;
   const [text, tone] = roleOf(manager, raft);
   return {
-    tiers: [[{ is: 'text', text, tone, isBold: leads }, ...waitOf(manager, raft)], logOf(manager, raft), tasks],
+    tiers: [tasksOf(row), [{ is: 'text', text, tone, isBold: leads }, ...waitOf(manager, raft)], logOf(manager, raft)],
     drawsCuts: true,
     isTerse: true,
     invitesPowerCut: true,
@@ -183,7 +160,7 @@ function logOf({ host }: ManagerDetails, { changes, latest, step, majority, w }:
   return cells.length === 0
     ? []
     : [
-        { is: 'text', text: w.log, tone: 'quiet' },
+        { is: 'text', text: w.log, tone: 'quiet', isOptional: true },
         { is: 'cells', cells, label },
       ];
 }

@@ -3,94 +3,90 @@ import type { Journey } from '../../../../lab/journeys/journey.ts';
 import { fill } from '../../../words/index.ts';
 import { networksDiagramWords } from '../../../words/sections.ts';
 import { code } from '../../map/model/code.ts';
-import type { Picture } from '../../map/model/picture.ts';
-import { plainPicture, separateSwarms } from '../../map/model/plain-picture.ts';
+import type { HostRow } from '../../map/model/hosts.ts';
+import type { Picture, Shape, Tier } from '../../map/model/picture.ts';
+import { separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';
+import type { Diagram } from '../diagram.ts';
 import { neutralPicture, outcomeOf } from '../neutral-picture.ts';
-import type { Diagram, Scene } from '../diagram.ts';
-import { ownJourney } from '../own-journey.ts';
+import { aboutJourney, ownJourney } from '../own-journey.ts';
 import { answersOf } from './answers.ts';
-import { drawLookup } from './lookup.ts';
-import { drawOverlays } from './overlays.ts';
-import { drawPath } from './path.ts';
-import { drawPorts } from './ports.ts';
-import { latestTopic, topicButtons, topicNamed, topicsOf } from './topics.ts';
-import type { Words } from './words.ts';
+import { bandOn, bandsOf, hasNetwork } from './bands.ts';
+import { isAboutNetworks, type Emphasis, type NetworkScene } from './emphasis.ts';
+import { lookupOf } from './lookup.ts';
+import { overviewOf } from './overview.ts';
+import { pathOf } from './path.ts';
+import { portsOn, portsTier } from './ports.ts';
+import { chosenTopics, topicButtons, topicNamed, topicsOf, type NetworkTopic } from './topics.ts';
 
-/** Overlays across hosts, published ports, and the way of the learner's latest request or lookup. */
-export const draw: Diagram<NetworksDetails> = (scene) => {
-  const { view, hosts, details, subject, locale, t } = scene;
+/** The hosts' ports, containers and networks, and over them the way of the learner's latest request or lookup. */
+export const draw: Diagram<NetworksDetails> = (given) => {
+  const { hosts, details, subject, locale, t } = given;
   const w = networksDiagramWords[locale];
-  if (!details) return withoutJourneys(scene, w);
-  const topics = topicsOf(scene);
-  const named = topicNamed(subject, topics, view);
-  const journey = ownJourney(details.journeys, scene);
-  const topic = named ?? latestTopic(topics, scene);
-  if (journey && !named) return drawJourney(journey, topic?.name, scene, w);
-  if (!topic) return { ...plainPicture(view, hosts, t), sentence: view.swarm ? w.says.nothing : t.noSwarm };
-
-  const picture = topic.is === 'ports' ? drawPorts(topic, scene, w) : drawOverlays(topic, topics, scene, w);
-  const choices = topicButtons(topics, topic, journey !== undefined, scene, w);
-  return { ...withRoomBelow(picture), above: [...separateSwarms(hosts, t), choices] };
-};
-
-/** The last tier takes the height that is left, which a band shouldn't. */
-const withRoomBelow = (picture: Picture): Picture =>
-  picture.tiers?.at(-1)?.tone ? { ...picture, tiers: [...picture.tiers, {}] } : picture;
-
-/** How the mesh wraps its packets only matters when one of them is lost. */
-function wordsFor({ entry, stop }: Journey, w: Words): Words {
-  if (entry === undefined || stop) return w;
-  const { wire, packed, unpacked, cross } = w.plainTunnel;
-  return { ...w, packed, unpacked, bands: { ...w.bands, wire }, steps: { ...w.steps, cross } };
-}
-
-/** The overlays are no secret, but what becomes of a request is. */
-function withoutJourneys(scene: Scene, w: Words): Picture {
-  const neutral = neutralPicture(scene);
-  const topics = topicsOf(scene).filter(({ is }) => is === 'network');
-  const topic = topicNamed(scene.subject, topics, scene.view) ?? latestTopic(topics, scene);
-  if (topic?.is !== 'network') return neutral;
-  const picture = withRoomBelow(drawOverlays(topic, topics, scene, w));
+  // The networks that people have created are no secret, but where a port is open may be.
+  const topics = topicsOf(given).filter((topic) => details ?? (topic.is === 'network' && !topic.isBuiltIn));
+  if (topics.length === 0) return neutralPicture(given);
+  const chosen = chosenTopics(topics, given);
+  const journey = details && ownJourney(details.journeys, given);
+  const followed = topicNamed(subject, topics) ? undefined : journey;
+  const isInternal = chosen.length > 0 && chosen.every(({ is }) => is === 'network') && !(followed?.onward ?? followed)?.entry;
+  const hasPorts = details !== undefined && !isInternal;
+  const scene = { ...given, bands: bandsOf(topics, chosen, hasPorts, given), chosen, hasPorts, w };
+  const picture = pictureOf(followed ? journeyOf(followed, scene) : overviewOf(scene), scene);
+  const offered = topics.filter((topic) => topic.is === 'ports' || !topic.isBuiltIn || (topic.name !== 'bridge' && (isAboutNetworks(scene) || given.focus.length === 0)));
+  const buttons = topicButtons(offered, chosen, journey && (followed ? 'shown' : 'offered'), given, w);
   return {
     ...picture,
-    above: [topicButtons(topics, topic, false, scene, w)],
-    sentence: outcomeOf(scene) ?? picture.sentence,
-    question: neutral.question,
+    above: [...separateSwarms(hosts, t), ...(offered.length > 0 ? [buttons] : [])],
+    ...(!details && { sentence: outcomeOf(given) ?? picture.sentence, question: neutralPicture(given).question }),
   };
+};
+
+/** From top to bottom, as a request from outside gets there: ports, the routing mesh, containers and their networks. */
+function pictureOf({ networks, annotate, dialed, ...rest }: Emphasis, scene: NetworkScene): Picture {
+  const { hosts, bands, hasPorts } = scene;
+  type Layer = readonly [Tier, (row: HostRow) => Shape[]];
+  const layerOf = (network: NetworkTopic): Layer => [
+    { id: network.name, band: network.overlay ? 'shared' : 'local', isDimmed: !networks.includes(network.name) },
+    (row) => bandOn(row, network, scene),
+  ];
+  const layers: Layer[] = [
+    [{ id: portsTier }, (row) => (hasPorts ? portsOn(row, dialed, scene) : [])],
+    ...bands.filter(({ overlay }) => overlay?.ingress).map(layerOf),
+    [{}, (row) => [workloadsOn(row, annotate)]],
+    ...bands.filter(({ overlay }) => !overlay?.ingress).map(layerOf),
+  ];
+  const drawn = hosts.map((row) => {
+    const lacks = bands.flatMap((network) => (hasNetwork(row, network, scene) ? [] : network.name));
+    return [row.name, { tiers: layers.map(([, shapesOn]) => shapesOn(row)), lacks, isTerse: true }] as const;
+  });
+  return { ...rest, tiers: layers.map(([tier]) => tier), hosts: Object.fromEntries(drawn) };
 }
 
 /** If an app answered with an error because a request of its own failed, that one is drawn. */
-function drawJourney(own: Journey, overview: string | undefined, scene: Scene, w: Words): Picture {
+function journeyOf(own: Journey, scene: NetworkScene): Emphasis {
   const journey = own.onward ?? own;
-  const { kind, client, host, origin, to, port, stop } = journey;
-  const isLookup = kind === 'lookup' || stop?.obstacle.is === 'unknown name';
-  const picture = isLookup ? drawLookup(journey, scene, w) : drawPath(journey, scene, wordsFor(journey, w));
-  const who = client ? code(client.name) : origin === 'browser' ? w.browser : code(host);
-  const answers = kind === 'request' ? answersOf(scene, w) : undefined;
-  const isFailure = stop !== undefined || (own.status ?? 0) >= 400;
-  const usual = answers ? w.headings[isFailure ? 'failedOne' : 'lastOne'] : w.headings[kind];
-  const heading = fill(own.onward ? w.headings.onward : usual, {
-    who,
+  const { kind, client, host, to, port, entry, stop } = journey;
+  const { w } = scene;
+  const answers = kind === 'request' ? answersOf(scene) : undefined;
+  // How the mesh wraps packets and replaces their sender only matters if one is lost, or networks are the subject.
+  const isPlain = entry !== undefined && !stop && !isAboutNetworks(scene);
+  const plainWords = { ...w, packed: w.plainTunnel.packed, steps: { ...w.steps, cross: w.plainTunnel.cross } };
+  const emphasis =
+    kind === 'lookup' || stop?.obstacle.is === 'unknown name'
+      ? lookupOf(journey, scene)
+      : isPlain
+        ? pathOf({ ...journey, sender: undefined }, answers, { ...scene, w: plainWords })
+        : pathOf(journey, answers, scene);
+  const cause = {
+    who: code(client?.name ?? host),
     target: code(port === 0 ? to : `${to}:${port}`),
     status: own.status ?? 0,
-  });
-  const { request } = scene;
+  };
   return {
-    ...withRoomBelow(picture),
-    above: [
-      {
-        is: 'row',
-        spread: true,
-        shapes: [
-          { is: 'text', text: heading, isBold: true },
-          ...(overview === undefined
-            ? []
-            : [{ is: 'choice', subject: overview, text: w.overview, isChosen: false } as const]),
-        ],
-      },
-    ],
-    ...(answers && { below: [answers.row] }),
-    ...(answers && !isFailure && { sentence: answers.sentence }),
-    question: request?.at === own.at ? { question: { about: 'request', id: request.id } } : undefined,
+    ...emphasis,
+    ...(own.onward && {
+      below: [{ is: 'text', text: fill(w.headings.onward, cause), isBold: true }, ...emphasis.below!],
+    }),
+    question: aboutJourney(own),
   };
 }

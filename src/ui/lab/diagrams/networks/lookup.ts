@@ -1,13 +1,13 @@
 import type { ServiceView, View } from '../../../../lab/index.ts';
 import type { Journey, Party } from '../../../../lab/journeys/journey.ts';
 import { fill } from '../../../words/index.ts';
+import { listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
-import type { HostPicture, Picture, Shape } from '../../map/model/picture.ts';
+import { isUp } from '../../map/model/workloads.ts';
 import type { Scene } from '../diagram.ts';
-import { isNarrow, nameInHost, partiesOn, partyList } from '../parties.ts';
-import { box, clientOf, line } from './boxes.ts';
-import { bandLabel } from './overlays.ts';
-import { answersTo, isOn, overlaysOf } from './topics.ts';
+import { attachmentsOf, isOn } from '../focus.ts';
+import type { Emphasis, NetworkScene } from './emphasis.ts';
+import { firstHop, itineraryOf, type Hop } from './itinerary.ts';
 import type { Words } from './words.ts';
 
 /** What a name turned out to stand for, or why it stands for nothing. */
@@ -26,8 +26,16 @@ export function virtualAt(address: string | undefined, { swarm }: View): [Servic
   return undefined;
 }
 
+const answersTo = (service: ServiceView, name: string): boolean =>
+  [service.name, ...attachmentsOf(service).flatMap(({ Aliases = [] }) => Aliases)].some(
+    (each) => each.toLowerCase() === name.toLowerCase().replace(/^tasks\./, ''),
+  );
+
 function findingOf({ addresses, client, to, at }: Journey, { view, hosts }: Scene): Finding {
-  const all = hosts.filter(({ apart }) => !apart).flatMap(partiesOn);
+  const all = hosts
+    .flatMap(({ apart, workloads }) => (apart ? [] : workloads))
+    .filter(({ container }) => isUp(container))
+    .map(({ name, row, container }): Party => ({ ...container!, name, serviceId: row?.serviceId }));
   const tasksOf = ({ id }: ServiceView): Party[] => all.filter(({ serviceId }) => serviceId === id);
   const own = Object.keys(client?.networks ?? {});
   const [balanced, through] = virtualAt(addresses[0], view) ?? [];
@@ -46,7 +54,7 @@ function findingOf({ addresses, client, to, at }: Journey, { view, hosts }: Scen
 
   const named = Object.values(view.swarm?.services ?? {}).filter((each) => each.createdAt <= at && answersTo(each, to));
   const networksOf = (service: ServiceView): string[] =>
-    overlaysOf(view)
+    Object.values(view.swarm!.networks)
       .filter((each) => isOn(service, each))
       .map(({ name }) => name);
   const service = named.findLast((each) => networksOf(each).some((name) => own.includes(name))) ?? named.at(-1);
@@ -66,59 +74,43 @@ function findingOf({ addresses, client, to, at }: Journey, { view, hosts }: Scen
   return { is: hadTask ? 'unheard' : 'idle', parties, network: shared };
 }
 
+const mostAddresses = 3;
+
 /** A name, the answer that the client got, and the containers that have the name. */
-export function drawLookup(journey: Journey, scene: Scene, w: Words): Picture {
-  const { view, hosts, step } = scene;
-  const { id, at, client, host, to, addresses } = journey;
-  const finding = findingOf(journey, scene);
-  const words = w.lookups[finding.is];
+export function lookupOf(journey: Journey, scene: NetworkScene): Emphasis {
+  const { step, w } = scene;
+  const { id, at, client, to, addresses } = journey;
+  const { is, parties, network = '' } = findingOf(journey, scene);
+  const words = w.lookups[is];
   const isFound = addresses.length > 0;
-  const own = overlaysOf(view)
-    .map(({ name }) => name)
-    .filter((name) => client && name in client.networks);
-  const isShared = client !== undefined && finding.network !== undefined && finding.network in client.networks;
-  const home = isShared ? finding.network : own[0];
-  const bands = isShared || finding.parties.length === 0 ? [home] : [home, finding.network];
-  const mostAddresses = isNarrow(scene) ? 2 : 3;
-  const extra = addresses.length > mostAddresses ? ` +${addresses.length - mostAddresses}` : '';
   const facts = {
     name: code(to),
     n: addresses.length,
-    addresses: addresses.slice(0, mostAddresses).join(', ') + extra,
+    addresses: listOf(addresses, mostAddresses),
     address: addresses[0] ?? '',
   };
-
-  const inBox = { ...facts, name: code(nameInHost(to, scene)) };
-  const answer = isFound
-    ? [line(fill(w.resolved, inBox)), line(fill(words.note, facts), 'quiet')]
-    : [line(fill(w.notFound, inBox), 'bad'), line(fill(words.note, facts))];
-  const asking = [
-    box('client', [clientOf(journey, scene, w)]),
-    step === 1 ? box('answer', [line(fill(w.whoIs, inBox))]) : box('answer', answer, isFound ? 'accent' : 'bad'),
-  ];
-  const hostOf = (name: string): HostPicture => {
-    const isClient = name === host;
-    const here = finding.parties.filter((party) => party.host === name && party.id !== client?.id);
-    const lines = isClient && isNarrow(scene) ? 0 : isClient || bands.length > 1 ? 1 : 3;
-    const listed = partyList(here, finding.network ?? '', lines, scene);
-    const first: Shape[] = isClient ? asking : [];
-    return { tiers: bands.length > 1 ? [first, listed] : [[...first, ...listed]], isTerse: true };
-  };
   const sentence = fill(words.says, facts);
+  const hops: Hop[] = [
+    { ...firstHop(journey, w), note: fill(w.whoIs, facts) },
+    {
+      stage: 'end',
+      text: fill(isFound ? w.resolved : w.notFound, facts),
+      note: fill(words.note, facts),
+      tone: isFound ? 'good' : 'bad',
+    },
+  ];
   return {
-    tiers: bands.map((name) => (name === undefined ? {} : { label: bandLabel(name, view, w), tone: 'accent' })),
-    hosts: Object.fromEntries(hosts.map(({ name }) => [name, hostOf(name)])),
-    below: journey.origin === 'browser' ? [line(fill(w.notFound, facts), 'bad')] : [],
-    links: [
-      {
-        from: 'client',
-        to: 'answer',
-        step: 1,
-        tone: 'accent',
-        isArrow: true,
-        stops: isFound || step === 1 ? undefined : 'at end',
-      },
-    ],
+    networks: isFound ? [network] : [network, ...Object.keys(client?.networks ?? {})],
+    annotate: ({ container }) => {
+      if (client && container?.id === client.id) return { tone: 'accent', note: w.asks };
+      const party = parties.find((each) => each.id === container?.id);
+      return {
+        isDimmed: !party,
+        note: party?.networks[network],
+        tone: party && isFound && step !== 1 ? 'good' : undefined,
+      };
+    },
+    below: [itineraryOf(hops, step === 1 ? 'send' : undefined)],
     sentence,
     event: { id: `journey ${id} ${at}`, at, steps: [fill(w.steps.lookup, facts), sentence] },
   };

@@ -1,46 +1,44 @@
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
-import type { HostPicture, Picture, Shape } from '../../map/model/picture.ts';
-import type { Scene } from '../diagram.ts';
-import { openPort } from './boxes.ts';
-import type { PortsTopic } from './topics.ts';
-import type { Words } from './words.ts';
+import type { Shape } from '../../map/model/picture.ts';
+import { publishedPorts } from '../../map/model/published-ports.ts';
+import { isStandalone } from '../../map/model/workloads.ts';
+import type { Emphasis, NetworkScene } from './emphasis.ts';
 
-/** On which hosts a service's published port is open, and the tasks behind it. */
-export function drawPorts({ service, ports }: PortsTopic, { view, hosts }: Scene, w: Words): Picture {
-  const port = ports.find(({ number }) => number === view.visitors?.port) ?? ports[0]!;
-  const { mode, at, isServed, protocol, target } = port;
-  const nameOf = (number: number): string => code(protocol === 'tcp' ? `:${number}` : `:${number}/${protocol}`);
-  const name = nameOf(port.number ?? at[0]?.number ?? target);
-  // The visitors' paths bring their own ports and mesh.
-  const isVisited =
-    view.visitors !== undefined && view.visitors.state !== 'waiting' && view.visitors.port === port.number;
-  const hasBand = mode === 'ingress' && !isVisited;
-  const tasksOn = ({ tasks }: HostRow) =>
-    tasks.filter(({ serviceId, look }) => serviceId === service.id && look !== 'past');
-  const most =
-    Math.max(...hosts.map((row) => tasksOn(row).length)) + (view.visitors ? 1 : 0) + (hosts.length > 3 ? 1 : 0);
+/** The tier of the hosts' ports. No network's name has a space. */
+export const portsTier = 'the ports';
 
-  const hostOf = (row: HostRow): HostPicture => {
-    const open = isServed ? at.find(({ host }) => host.name === row.name) : undefined;
-    const tasks = tasksOn(row);
-    const door: Shape = open
-      ? openPort(mode, nameOf(open.number), w)
-      : { is: 'tag', icon: 'cross', isDashed: true, text: fill(w.ports.closed, { port: name }) };
-    const notes = Object.fromEntries(tasks.map(({ id }) => [id, fill(w.ports.target, { port: target })]));
-    const behind: Shape =
-      tasks.length > 0
-        ? { is: 'tasks', tasks, notes, size: most <= 3 && hosts.length <= 5 ? 'large' : 'small' }
-        : { is: 'text', text: open ? w.ports.passesOn : w.ports.noTask, tone: 'quiet' };
-    return { tiers: isVisited ? [[behind]] : [[door], [behind]], isTerse: true };
+export const portName = (number: number, protocol = 'tcp'): string =>
+  protocol === 'tcp' ? `:${number}` : `:${number}/${protocol}`;
+
+export const portAnchor = (host: string, name: string): string => `${host} ${name}`;
+
+/** The ports that are open on a host. A chosen service's ports, and one that was dialed, also show where they're closed. */
+export function portsOn({ name: host, workloads }: HostRow, dialed: Emphasis['dialed'], scene: NetworkScene): Shape[] {
+  const { view, details, chosen, w } = scene;
+  const ports = new Map<string, { wording: string; isChosen: boolean; isOpen: boolean }>();
+  const add = (name: string, wording: string, isChosen: boolean, isOpen = true): void => {
+    if (!ports.get(name)?.isOpen) ports.set(name, { wording, isChosen, isOpen });
   };
-  const sentence = !isServed ? w.says.unserved : mode === 'host' ? w.says.hostMode : w.says.mesh;
-  return {
-    tiers: isVisited ? [{}] : [{}, hasBand ? { label: w.bands.mesh, tone: 'accent' } : {}],
-    hosts: Object.fromEntries(hosts.map((row) => [row.name, hostOf(row)])),
-    hasVisitorPaths: isVisited,
-    sentence: fill(sentence, { port: name, service: code(service.name), n: at.length }),
-    question: { question: { about: 'service', id: service.id }, name: service.name },
-  };
+  for (const { service, mode, number, protocol, at, isServed } of publishedPorts(view)) {
+    const isChosen = chosen.some((topic) => topic.is === 'ports' && topic.service.id === service.id);
+    const open = isServed ? at.filter((each) => each.host.name === host) : [];
+    for (const each of open) add(portName(each.number, protocol), isChosen ? w.ports[mode] : '{port}', isChosen);
+    if (number && isChosen) add(portName(number, protocol), w.ports.closed, true, false);
+  }
+  for (const { id } of workloads.filter(isStandalone))
+    for (const { published, protocol } of details?.containers[id]?.ports ?? [])
+      add(portName(published, protocol), '{port}', chosen.length === 0);
+  const own = dialed?.host === host ? portName(dialed.port) : undefined;
+  if (own) add(own, '{port}', true, dialed!.tone !== 'bad');
+  return [...ports].map(([name, { wording, isChosen, isOpen }]) => ({
+    is: 'tag',
+    id: portAnchor(host, name),
+    icon: isOpen ? 'port' : 'cross',
+    text: fill(wording, { port: code(name) }),
+    tone: name === own ? dialed!.tone : isChosen && isOpen && !dialed ? 'accent' : undefined,
+    isDashed: !isOpen,
+    isDimmed: !isChosen && name !== own,
+  }));
 }

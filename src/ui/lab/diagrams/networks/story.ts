@@ -62,9 +62,11 @@ export function endingOf(journey: Journey, view: View, w: Words): { readonly not
   }
 }
 
+export type Stage = 'send' | 'pick' | 'rewrite' | 'cross' | 'end';
+
 /** The steps that a journey is played in, by what happens in each. */
-export function stepsOf(journey: Journey, ending: string, w: Words): Map<'send' | 'pick' | 'cross' | 'end', string> {
-  const { to, port, addresses, entry, balancer, tunnel, target } = journey;
+export function stepsOf(journey: Journey, ending: string, w: Words): Map<Stage, string> {
+  const { to, port, addresses, entry, balancer, tunnel, target, sender } = journey;
   const facts = {
     name: code(to),
     address: addresses[0] ?? '',
@@ -78,6 +80,7 @@ export function stepsOf(journey: Journey, ending: string, w: Words): Map<'send' 
   const steps: ReturnType<typeof stepsOf> = new Map([['send', fill(first, facts)]]);
   if (balancer && target && reaches(journey, 'departure'))
     steps.set('pick', fill(entry ? w.steps.mesh : w.steps.virtual, facts));
+  if (sender && sender.own !== sender.seen) steps.set('rewrite', fill(w.steps.rewrite, { ...sender }));
   if (tunnel && reaches(journey, 'link')) steps.set('cross', fill(w.steps.cross, facts));
   return steps.set('end', ending);
 }

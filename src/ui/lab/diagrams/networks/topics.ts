@@ -1,14 +1,18 @@
-import type { ServiceView, SwarmNetworkView, View } from '../../../../lab/index.ts';
+import type { ServiceView, SwarmNetworkView } from '../../../../lab/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { Shape } from '../../map/model/picture.ts';
 import { portsByService, type PublishedPort } from '../../map/model/published-ports.ts';
 import type { Scene } from '../diagram.ts';
+import { isFocused, isOn } from '../focus.ts';
 import type { Words } from './words.ts';
 
 export interface NetworkTopic {
   readonly is: 'network';
   readonly name: string;
-  readonly network: SwarmNetworkView;
+  /** Undefined if each host has its own network of this name. */
+  readonly overlay: SwarmNetworkView | undefined;
+  /** Whether Docker has created it. */
+  readonly isBuiltIn: boolean;
   readonly services: readonly ServiceView[];
 }
 
@@ -19,110 +23,92 @@ export interface PortsTopic {
   readonly ports: readonly PublishedPort[];
 }
 
-/** What the picture can be about while there is no request to follow. */
+/** What the picture can emphasize while there is no request to follow. */
 export type Topic = NetworkTopic | PortsTopic;
 
-const attachmentsOf = ({ spec }: ServiceView) => spec.TaskTemplate.Networks ?? spec.Networks ?? [];
+export const gatewayBridge = 'docker_gwbridge';
 
-export const isOn = (service: ServiceView, { id, name }: SwarmNetworkView): boolean =>
-  attachmentsOf(service).some(({ Target }) => Target === id || Target === name);
-
-export const answersTo = (service: ServiceView, name: string): boolean =>
-  [service.name, ...attachmentsOf(service).flatMap(({ Aliases = [] }) => Aliases)].some(
-    (each) => each.toLowerCase() === name.toLowerCase().replace(/^tasks\./, ''),
-  );
-
-export const overlaysOf = ({ swarm }: View): SwarmNetworkView[] =>
-  Object.values(swarm?.networks ?? {}).filter(({ driver, ingress }) => driver === 'overlay' && !ingress);
-
+/** The overlays, the hosts' own networks, and the services that publish ports. */
 export function topicsOf({ view }: Scene): Topic[] {
   const services = Object.values(view.swarm?.services ?? {});
-  const networks = overlaysOf(view).map((network): Topic => ({
-    is: 'network',
-    name: network.name,
-    network,
-    services: services.filter((service) => isOn(service, network)),
-  }));
-  const published = portsByService(view);
+  const overlays = Object.values(view.swarm?.networks ?? {}).filter(({ driver }) => driver === 'overlay');
+  const locals = Object.values(view.hosts)
+    .flatMap(({ networks }) => networks)
+    .flatMap(({ name, driver }) => (/^(host|null)$/.test(driver) ? [] : name));
+  const networks = [...new Set([...overlays.map(({ name }) => name), ...locals])].map((name): Topic => {
+    const overlay = overlays.find((each) => each.name === name);
+    const isBuiltIn = overlay?.ingress ?? ['bridge', 'ingress', gatewayBridge].includes(name);
+    return {
+      is: 'network',
+      name,
+      overlay,
+      isBuiltIn,
+      services: services.filter((each) => overlay && isOn(each, overlay)),
+    };
+  });
   return [
     ...networks,
-    ...published.map(([service, ports]): Topic => ({ is: 'ports', name: service.name, service, ports })),
+    ...portsByService(view).map(([service, ports]): Topic => ({ is: 'ports', name: service.name, service, ports })),
   ];
 }
 
-const topicOfService = ({ id }: ServiceView, topics: readonly Topic[]): Topic | undefined =>
-  topics.findLast((topic) => topic.is === 'network' && topic.services.some((each) => each.id === id)) ??
-  topics.find((topic) => topic.is === 'ports' && topic.service.id === id);
+const topicOfService = (name: string | undefined, topics: readonly Topic[]): Topic | undefined =>
+  topics.findLast((topic) => topic.is === 'network' && topic.services.some((each) => each.name === name)) ??
+  topics.find((topic) => topic.is === 'ports' && topic.name === name);
 
-export function topicNamed(subject: string | undefined, topics: readonly Topic[], { swarm }: View): Topic | undefined {
-  const service = Object.values(swarm?.services ?? {}).find(({ name }) => name === subject);
-  const isIngress = Object.values(swarm?.networks ?? {}).some(({ name, ingress }) => ingress && name === subject);
-  if (isIngress)
-    return topics.findLast((topic) => topic.is === 'ports' && topic.ports.some(({ mode }) => mode === 'ingress'));
-  return topics.find(({ name }) => name === subject) ?? (service && topicOfService(service, topics));
-}
+export const topicNamed = (name: string | undefined, topics: readonly Topic[]): Topic | undefined =>
+  topics.find((topic) => topic.name === name) ?? topicOfService(name, topics);
 
-/** The port that visitors use, a network that the last command named and that is still empty, or else where the service is that was changed last. */
-export function latestTopic(
-  topics: readonly Topic[],
-  { view: { swarm, visitors }, command }: Scene,
-): Topic | undefined {
+/**
+ * What the learner has picked, or else the author. Otherwise it's the port that visitors use, or where the service is
+ * that was changed last.
+ */
+export function chosenTopics(topics: readonly Topic[], scene: Scene): Topic[] {
+  const { view, subject, focus } = scene;
+  const picked = topicNamed(subject, topics);
+  if (picked) return [picked];
+  const focused = focus.flatMap((name) => topicNamed(name, topics) ?? []);
+  if (focused.length > 0 || isFocused(scene)) return focused;
   const visited = topics.find(
-    (topic) => topic.is === 'ports' && visitors && topic.ports.some(({ number }) => number === visitors.port),
+    (topic) =>
+      topic.is === 'ports' && view.visitors && topic.ports.some(({ number }) => number === view.visitors!.port),
   );
-  const newest = topics.findLast((topic) => topic.is === 'network');
   const changedAt = ({ update, createdAt }: ServiceView): number => update?.startedAt ?? createdAt;
-  const changed = Object.values(swarm?.services ?? {})
+  const changed = Object.values(view.swarm?.services ?? {})
     .sort((a, b) => changedAt(a) - changedAt(b))
-    .flatMap((service) => topicOfService(service, topics) ?? []);
-  const isNew = newest?.services.length === 0 && command?.text.split(/\s+/).includes(newest.name);
-  return visited ?? (isNew ? newest : changed.at(-1)) ?? topics.at(-1);
+    .flatMap(({ name }) => topicOfService(name, topics) ?? []);
+  const latest = visited ?? changed.at(-1) ?? topics.findLast((topic) => topic.is === 'ports' || !topic.isBuiltIn);
+  return latest ? [latest] : [];
 }
 
-/** The characters of all choices that fit into one line. */
-const lineLength = 72;
-
-/** Buttons for the topics around the chosen one, and for its ports. "+n" leads to the next that doesn't fit. */
+/** A button for each topic and for the learner's request, and the ports of a chosen service. */
 export function topicButtons(
   topics: readonly Topic[],
-  chosen: Topic,
-  hasJourney: boolean,
-  scene: Scene,
+  chosen: readonly Topic[],
+  request: 'shown' | 'offered' | undefined,
+  { colourOf }: Scene,
   w: Words,
 ): Shape {
-  const start = topics.indexOf(chosen);
-  const inTurn = [...topics.slice(start), ...topics.slice(0, start)];
-  const textOf = (topic: Topic): string =>
-    topic.is === 'network'
-      ? code(topic.name)
-      : `${code(topic.name)} :${topic.ports[0]!.number ?? topic.ports[0]!.target}`;
-  let room = lineLength - (hasJourney ? 14 : 0) - (chosen.is === 'ports' ? 18 : 0);
-  const fitting = inTurn.filter((topic, i) => (room -= textOf(topic).length + 3) >= 0 || i === 0);
-  const next = inTurn[fitting.length];
-  const choices = topics
-    .filter((topic) => fitting.includes(topic))
-    .map((topic): Shape => ({
+  const choices = topics.map((topic): Shape => {
+    const choice = {
       is: 'choice',
       subject: topic.name,
-      text: textOf(topic),
-      isChosen: topic === chosen,
-      ...(topic.is === 'ports' && { colour: scene.colourOf(topic.service.id) }),
-    }));
-  const other = (subject: string, text: string): Shape => ({ is: 'choice', subject, text, isChosen: false });
+      isChosen: request !== 'shown' && chosen.includes(topic),
+    } as const;
+    if (topic.is === 'network') return { ...choice, text: code(topic.name) };
+    const { number, target } = topic.ports[0]!;
+    return { ...choice, text: `${code(topic.name)} :${number ?? target}`, colour: colourOf(topic.service.id) };
+  });
+  const ports = chosen.find((topic) => topic.is === 'ports')?.ports ?? [];
   return {
     is: 'row',
-    spread: true,
     shapes: [
-      {
-        is: 'row',
-        shapes: [
-          { is: 'text', text: w.show, tone: 'quiet' },
-          ...choices,
-          ...(next ? [other(next.name, `+${topics.length - fitting.length}`)] : []),
-          ...(hasJourney ? [other('', w.latestRequest)] : []),
-        ],
-      },
-      { is: 'row', shapes: chosen.is === 'ports' ? [{ is: 'ports', ports: chosen.ports.slice(0, 2) }] : [] },
+      { is: 'text', text: w.show, tone: 'quiet' },
+      ...choices,
+      ...(request
+        ? [{ is: 'choice', subject: '', text: w.latestRequest, isChosen: request === 'shown' } as const]
+        : []),
+      { is: 'row', shapes: [{ is: 'ports', ports }] },
     ],
   };
 }

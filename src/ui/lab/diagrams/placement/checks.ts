@@ -33,7 +33,7 @@ export function demandOf(check: Check, { needs }: Words): string | undefined {
 }
 
 /** How a node stands on a requirement. */
-export function findingOf(check: Check, { has }: Words, isBrief: boolean): string {
+export function findingOf(check: Check, { has }: Words): string {
   switch (check.is) {
     case 'available':
       return has[check.state];
@@ -49,7 +49,7 @@ export function findingOf(check: Check, { has }: Words, isBrief: boolean): strin
     case 'device': {
       const [free, total] = [check.free, check.total].map((n) => amountOf(check.is, n));
       const long = check.is === 'memory' ? has.freeMemory : has.free;
-      return fill(check.is === 'device' ? has.devices : isBrief ? has.onlyFree : long, {
+      return fill(check.is === 'device' ? has.devices : long, {
         free: free!,
         total: total!,
         kind: code(check.kind),

@@ -5,8 +5,9 @@ import { placementDiagramWords } from '../../../words/sections.ts';
 import { choicesOf, listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { Link, Picture, Shape } from '../../map/model/picture.ts';
-import { separateSwarms } from '../../map/model/plain-picture.ts';
+import { separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';
 import type { Diagram, Scene } from '../diagram.ts';
+import { isFocused, nothingInFocus } from '../focus.ts';
 import { workloadPicture } from '../workload.ts';
 import { demandOf, shortKey } from './checks.ts';
 import { nodeOf } from './node.ts';
@@ -22,15 +23,16 @@ export const draw: Diagram<PlacementDetails> = (scene) => {
   const w = placementDiagramWords[locale];
   const swarm = details?.[view.swarm?.clusterId ?? ''];
   const service = swarm && subjectOf(scene, swarm);
+  if (!service && swarm && isFocused(scene)) return beforeService(scene, swarm);
   if (!service) return withoutVerdicts(scene, w);
 
   const situation = situationOf(scene, service, swarm.services[service.id]!);
-  const { candidates, pending, decision } = situation;
+  const { pending, decision } = situation;
   const taskId = pending[0]?.id ?? decision?.taskId;
   return {
     above: [...separateSwarms(hosts, t), ...servicesOf(service, swarm, scene), bannerOf(situation, scene, w)],
-    hosts: Object.fromEntries(candidates.map((each) => [each.row.name, nodeOf(each, situation, swarm, scene, w)])),
-    tiers: [{}, {}, {}],
+    hosts: Object.fromEntries(hosts.map((row) => [row.name, nodeOf(row, situation, swarm, scene, w)])),
+    tiers: [{}, {}, {}, {}],
     links: linksOf(situation),
     hasLinksAbove: true,
     sentence: sentenceOf(situation, scene, w),
@@ -42,6 +44,23 @@ export const draw: Diagram<PlacementDetails> = (scene) => {
   };
 };
 
+/** The nodes with their labels, which the service in focus may be about to ask for. */
+function beforeService(scene: Scene, swarm: SwarmPlacement): Picture {
+  const hosts = scene.hosts.map((row) => {
+    const labels = Object.entries(row.node?.labels ?? {}).map(([key, value]): Shape => ({
+      is: 'tag',
+      text: code(value ? `${key}=${value}` : key),
+    }));
+    const tiers: Shape[][] = [[workloadsOn(row, () => ({ isDimmed: true }))], [{ is: 'row', shapes: labels }]];
+    return [row.name, { tiers, isTerse: true }] as const;
+  });
+  return {
+    ...workloadPicture(scene, nothingInFocus(scene), servicesOf(undefined, swarm, scene)),
+    hosts: Object.fromEntries(hosts),
+    tiers: [{}, {}],
+  };
+}
+
 function withoutVerdicts(scene: Scene, { says }: Words): Picture {
   const {
     view: { swarm },
@@ -52,13 +71,17 @@ function withoutVerdicts(scene: Scene, { says }: Words): Picture {
   return workloadPicture(scene, Object.keys(swarm.services).length > 0 ? says.neutral : says.noService);
 }
 
-const servicesOf = (chosen: ServiceView, { services }: SwarmPlacement, { view, colourOf }: Scene): Shape[] =>
+const servicesOf = (
+  chosen: ServiceView | undefined,
+  { services }: SwarmPlacement,
+  { view, colourOf }: Scene,
+): Shape[] =>
   choicesOf(
     Object.values(view.swarm!.services).map(({ id, name }) => ({
       is: 'choice',
       subject: name,
       text: code(name),
-      isChosen: id === chosen.id,
+      isChosen: id === chosen?.id,
       colour: colourOf(id),
       tone: services[id]?.pending.length ? 'warn' : undefined,
     })),

@@ -3,6 +3,7 @@ import type { ServiceView, TaskView } from '../../../../lab/index.ts';
 import type { placementDiagramWords } from '../../../words/sections.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { Scene } from '../diagram.ts';
+import { eligibleServices } from '../focus.ts';
 
 export type Words = (typeof placementDiagramWords)['en'];
 
@@ -29,8 +30,9 @@ export interface Situation {
 const recentFor = 60_000_000;
 
 /** The service that was asked for, or else the one that changed last, or after a while one with a pending task. */
-export function subjectOf({ view, subject }: Scene, { services }: SwarmPlacement): ServiceView | undefined {
-  const all = Object.values(view.swarm!.services).filter(({ id }) => id in services);
+export function subjectOf(scene: Scene, { services }: SwarmPlacement): ServiceView | undefined {
+  const { view, subject } = scene;
+  const all = eligibleServices(scene).filter(({ id }) => id in services);
   const timeOf = ({ id }: ServiceView): number => Math.max(services[id]!.changedAt, services[id]!.decision?.at ?? 0);
   const latestFirst = all.sort((a, b) => timeOf(b) - timeOf(a));
   const [latest] = latestFirst;

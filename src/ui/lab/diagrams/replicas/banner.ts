@@ -2,11 +2,12 @@ import type { ServiceView } from '../../../../lab/index.ts';
 import { fill } from '../../../words/index.ts';
 import { choicesOf, type Choice } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
-import type { Cell, Link, Shape } from '../../map/model/picture.ts';
+import type { Cell, Shape } from '../../map/model/picture.ts';
 import { publishedPorts } from '../../map/model/published-ports.ts';
 import { isUpdating } from '../../map/model/services.ts';
 import type { TaskRow } from '../../map/model/tasks.ts';
-import { hostOf, reallyRuns, type Focus } from './focus.ts';
+import type { Scene } from '../diagram.ts';
+import { hostOf, reallyRuns, type ServiceScene } from './service.ts';
 
 /* What a service's spec asks for, and what the manager believes it has. */
 
@@ -17,15 +18,17 @@ const mostCounted = 4;
 export const isJob = ({ mode }: ServiceView): boolean => mode.endsWith('job');
 
 /** The number of tasks that complete a job. */
-export const runsOf = ({ service: { spec }, wanted }: Focus): number =>
+export const runsOf = ({ service: { spec }, wanted }: ServiceScene): number =>
   spec.Mode.ReplicatedJob
     ? (spec.Mode.ReplicatedJob.TotalCompletions ?? spec.Mode.ReplicatedJob.MaxConcurrent ?? 1)
     : wanted.length;
 
-export const believedOf = ({ wanted }: Focus): TaskRow[] => wanted.filter(({ task }) => task?.state === 'running');
+export const believedOf = ({ wanted }: ServiceScene): TaskRow[] =>
+  wanted.filter(({ task }) => task?.state === 'running');
 
 /** A button for each service, with its numbers from `docker service ls`. */
-export function serviceChoices({ service: chosen, colourOf }: Focus, services: readonly ServiceView[]): Shape[] {
+export function serviceChoices({ view, colourOf }: Scene, chosen: ServiceView | undefined): Shape[] {
+  const services = Object.values(view.swarm!.services);
   const choices = services.map((service): Choice => {
     const { id, name, running, desired } = service;
     const count =
@@ -35,7 +38,7 @@ export function serviceChoices({ service: chosen, colourOf }: Focus, services: r
       is: 'choice',
       subject: name,
       text: code(name) + count,
-      isChosen: id === chosen.id,
+      isChosen: id === chosen?.id,
       colour: colourOf(id),
       tone,
     };
@@ -43,12 +46,12 @@ export function serviceChoices({ service: chosen, colourOf }: Focus, services: r
   return choicesOf(choices);
 }
 
-export function bannerOf(focus: Focus): Shape {
-  const { service, view, colourOf, w } = focus;
+export function bannerOf(scene: ServiceScene): Shape {
+  const { service, view, colourOf, w } = scene;
   const { id, name, mode, desired, spec } = service;
   const values = {
     service: code(name),
-    n: isJob(service) ? runsOf(focus) : desired,
+    n: isJob(service) ? runsOf(scene) : desired,
     most: spec.Mode.ReplicatedJob?.MaxConcurrent ?? 1,
   };
   const ports = publishedPorts(view).filter((port) => port.service.id === id);
@@ -64,24 +67,25 @@ export function bannerOf(focus: Focus): Shape {
           { is: 'ports', ports },
         ],
       },
-      isJob(service) ? runCells(focus) : slotsOf(focus),
-      beliefOf(focus),
+      isJob(service) ? runCells(scene) : slotsOf(scene),
+      beliefOf(scene),
     ],
   };
 }
 
-function slotsOf({ wanted, service, colourOf }: Focus): Shape {
-  const slots = wanted.slice(0, mostSlots).map(({ id, label, task }): Shape => {
-    const look = task?.state !== 'running' ? 'pending' : isUpdating(service) && !task.upToDate ? 'old' : 'new';
+function slotsOf({ wanted, service, hosts, colourOf }: ServiceScene): Shape {
+  const workloads = hosts.flatMap((host) => host.workloads);
+  const slots = wanted.slice(0, mostSlots).map(({ id, label }): Shape => {
+    const look = workloads.find((each) => each.id === id)?.look ?? 'pending';
     return { is: 'hex', id: `slot ${id}`, colour: colourOf(service.id), label, look };
   });
   const more: Shape[] = wanted.length > mostSlots ? [{ is: 'text', text: `+${wanted.length - mostSlots}` }] : [];
   return { is: 'row', shapes: [...slots, ...more] };
 }
 
-function runCells(focus: Focus): Shape {
-  const { service, wanted, colourOf, w } = focus;
-  const [all, done] = [runsOf(focus), service.completed];
+function runCells(scene: ServiceScene): Shape {
+  const { service, wanted, colourOf, w } = scene;
+  const [all, done] = [runsOf(scene), service.completed];
   const active = wanted.filter(({ task }) => task?.state !== 'complete').length;
   const first = Math.max(0, Math.min(done - 2, all - mostSlots));
   const cells = Array.from({ length: Math.min(all, mostSlots) }, (_, i): Cell =>
@@ -94,14 +98,14 @@ function runCells(focus: Focus): Shape {
   return { is: 'cells', cells, label: fill(w.has.completed, { n: done, all }) };
 }
 
-function beliefOf(focus: Focus): Shape {
+function beliefOf(scene: ServiceScene): Shape {
   const {
     service,
     past,
     details,
     w: { has },
-  } = focus;
-  const believed = believedOf(focus);
+  } = scene;
+  const believed = believedOf(scene);
   const n = believed.length;
   const said = (text: string, values: Record<string, number>, tone?: 'warn'): Shape => ({
     is: 'text',
@@ -109,30 +113,19 @@ function beliefOf(focus: Focus): Shape {
     tone,
     isBold: true,
   });
-  if (isJob(service)) return said(has.completed, { n: service.completed, all: runsOf(focus) });
+  if (isJob(service)) return said(has.completed, { n: service.completed, all: runsOf(scene) });
   // A node reports a container's end within a fraction of a second, which isn't worth showing.
   const isReal = (row: TaskRow): boolean =>
     row.task?.state === 'running' &&
-    (reallyRuns(focus, row.task) || row.glyph === 'running' || row.glyph === 'stopping');
-  const real = [...focus.wanted, ...past].filter(isReal).length;
-  if (focus.view.swarm!.leader === undefined) return said(has.unmanaged, { n: real }, 'warn');
+    (reallyRuns(scene, row.task) || row.glyph === 'running' || row.glyph === 'stopping');
+  const real = [...scene.wanted, ...past].filter(isReal).length;
+  if (scene.view.swarm!.leader === undefined) return said(has.unmanaged, { n: real }, 'warn');
   if (details && real !== service.running) return said(has.mistaken, { n: service.running, real }, 'warn');
-  const isAbandoned = (row: TaskRow): boolean => isReal(row) && hostOf(focus, row)?.status?.glyph === 'down';
+  const isAbandoned = (row: TaskRow): boolean => isReal(row) && hostOf(scene, row)?.status?.glyph === 'down';
   if (details && past.some(isAbandoned))
     return said(has.surplus, { n: real, lost: past.filter(isAbandoned).length }, 'warn');
   const shortage = n < service.desired ? 'warn' : undefined;
   if (isUpdating(service) && n > 0)
     return said(has.updated, { n, new: believed.filter(({ task }) => task!.upToDate).length }, shortage);
   return said(has.running, { n }, shortage);
-}
-
-/** A line from each slot to the host of its task. It's dashed unless the task is running there. */
-export function slotLinks(focus: Focus, assigning: readonly TaskRow[]): Link[] {
-  const { wanted, service, colourOf } = focus;
-  return wanted.slice(0, mostSlots).flatMap((row): Link[] => {
-    const to = hostOf(focus, row)?.name;
-    const paint = row.glyph === 'orphaned' ? ({ tone: 'quiet' } as const) : { colour: colourOf(service.id) };
-    const step = assigning.includes(row) ? 2 : undefined;
-    return to ? [{ from: `slot ${row.id}`, to, isDashed: row.glyph !== 'running', step, ...paint }] : [];
-  });
 }

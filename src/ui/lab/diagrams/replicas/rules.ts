@@ -5,24 +5,24 @@ import { code } from '../../map/model/code.ts';
 import type { Shape } from '../../map/model/picture.ts';
 import { imageName, isUpdating, shortImageName } from '../../map/model/services.ts';
 import { fold, type TaskRow } from '../../map/model/tasks.ts';
-import { seconds, type Focus } from './focus.ts';
+import { seconds, type ServiceScene } from './service.ts';
 import { shareOf } from './host.ts';
 
-function errorOf({ name, word, task }: TaskRow, letters: number): Shape {
+function errorOf({ name, word, task }: TaskRow): Shape {
   const error = briefError(task!.error).replaceAll('`', '');
-  const text = `${code(name)} ${word}: ${error.length > letters ? `${error.slice(0, letters - 1)}…` : error}`;
+  const text = `${code(name)} ${word}: ${error}`;
   return { is: 'text', text, tone: task!.nodeId === '' ? 'warn' : 'bad' };
 }
 
 /** A failed task whose slot hasn't recovered. */
-const failureOf = ({ past, view }: Focus): TaskRow | undefined =>
+const failureOf = ({ past, view }: ServiceScene): TaskRow | undefined =>
   fold(past, view.clock.now).rows.find(({ task }) => task!.error !== '');
 
 /** One line about the setting that is at work now, or about the tasks that aren't on any host. */
-export function ruleOf(focus: Focus, hasErrorsOnHosts: boolean): Shape[] {
-  const { service, wanted, details, w } = focus;
+export function ruleOf(scene: ServiceScene): Shape[] {
+  const { service, wanted, details, w } = scene;
   const waiting = wanted.find(({ task }) => task?.nodeId === '' && task.state === 'pending');
-  if (waiting?.task!.error) return [errorOf(waiting, 140)];
+  if (waiting?.task!.error) return [errorOf(waiting)];
   if (waiting && !details)
     return [
       {
@@ -34,9 +34,9 @@ export function ruleOf(focus: Focus, hasErrorsOnHosts: boolean): Shape[] {
         tone: 'warn',
       },
     ];
-  if (isUpdating(service)) return [updateOf(focus)];
-  const failure = failureOf(focus);
-  if (failure && !hasErrorsOnHosts) return [errorOf(failure, 110)];
+  if (isUpdating(service)) return [updateOf(scene)];
+  const failure = failureOf(scene);
+  if (failure) return [errorOf(failure)];
   const restart = details?.services[service.id]?.restart;
   if (restart && wanted.some(({ task }) => !task) && (restart.condition !== 'any' || restart.maxAttempts > 0)) {
     const text = fill(restart.maxAttempts > 0 ? w.restart.limited : w.restart.policy, {
@@ -52,13 +52,13 @@ export function ruleOf(focus: Focus, hasErrorsOnHosts: boolean): Shape[] {
   ];
 }
 
-function updateOf(focus: Focus): Shape {
+function updateOf(scene: ServiceScene): Shape {
   const {
     service,
     details,
     colourOf,
     w: { update: w },
-  } = focus;
+  } = scene;
   const { id, spec, previousSpec, update } = service;
   const [from, to] = [previousSpec, spec].map((each) =>
     shortImageName(imageName(each?.TaskTemplate.ContainerSpec?.Image ?? '')),
@@ -70,7 +70,7 @@ function updateOf(focus: Focus): Shape {
       : code(isSameName ? tag.slice(1) || 'latest' : repository + tag);
   const isRollback = update!.state.startsWith('rollback');
   const isPaused = update!.state.endsWith('paused');
-  const failure = failureOf(focus);
+  const failure = failureOf(scene);
   const settings = details?.services[id]?.updating;
   const pace = settings && [
     settings.parallelism > 0 ? fill(w.parallel, { n: settings.parallelism }) : w.allAtOnce,
@@ -95,14 +95,14 @@ function updateOf(focus: Focus): Shape {
           { is: 'text', text: named(isRollback ? w.previous : w.new, to!) },
         ],
       },
-      ...(!isPaused ? waitOf(focus) : failure ? [errorOf(failure, 48)] : []),
+      ...(!isPaused ? waitOf(scene) : failure ? [errorOf(failure)] : []),
       ...(pace && !isPaused ? [{ is: 'text', text: pace.join(', '), tone: 'quiet' } as const] : []),
     ],
   };
 }
 
 /** The delay after a slot's turn, or the watch over the new tasks after the last one. */
-function waitOf({ service, wanted, details, view, w }: Focus): Shape[] {
+function waitOf({ service, wanted, details, view, w }: ServiceScene): Shape[] {
   const { delay = 0, monitor = 0 } = details?.services[service.id]?.updating ?? {};
   const renewed = wanted.flatMap(({ task }) => (task?.upToDate ? task : []));
   if (!details || renewed.length === 0 || renewed.some(({ state }) => state !== 'running')) return [];

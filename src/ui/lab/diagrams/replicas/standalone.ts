@@ -3,7 +3,7 @@ import { fill } from '../../../words/index.ts';
 import { countedNames } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
-import type { Focus } from './focus.ts';
+import type { ServiceScene } from './service.ts';
 
 const mostNames = 4;
 
@@ -11,11 +11,11 @@ const mostNames = 4;
 export function sentenceWithoutServices(
   { visitors, containers, swarm }: View,
   hosts: readonly HostRow[],
-  { says }: Focus['w'],
+  { says }: ServiceScene['w'],
 ): string {
   const dead = hosts.find(({ name, host }) => !host.powered && visitors?.entries.includes(name));
   if (dead) return fill(says.nobodyTakesOver, { host: code(dead.name) });
-  const running = hosts.flatMap((host) => host.containers);
+  const running = hosts.flatMap(({ workloads }) => workloads.filter(({ look }) => look === 'new' || look === 'old'));
   const stopped = Object.values(containers).filter(({ state, taskId }) => state === 'exited' && !taskId);
   const sentences = [...listing(says.containers, running), ...listing(says.stoppedContainers, stopped)];
   return sentences.join(' ') || (swarm ? says.noServices : says.noContainers);

@@ -4,25 +4,25 @@ import type { FastEvent } from '../../map/model/picture.ts';
 import { isUpdating } from '../../map/model/services.ts';
 import type { TaskRow } from '../../map/model/tasks.ts';
 import { believedOf, isJob, runsOf } from './banner.ts';
-import { hostOf, predecessorOf, reallyRuns, type Focus } from './focus.ts';
+import { hostOf, predecessorOf, reallyRuns, type ServiceScene } from './service.ts';
 import { isInStartPeriod, isSilent } from './host.ts';
 
-type Teller = (focus: Focus) => string | undefined;
+type Teller = (scene: ServiceScene) => string | undefined;
 
 const hasFailed = (row: TaskRow | undefined): boolean => row?.glyph === 'failed' || row?.glyph === 'rejected';
 
-const aboutNodes: Teller = (focus) => {
+const aboutNodes: Teller = (scene) => {
   const {
     view,
     hosts,
     past,
     w: { says },
-  } = focus;
+  } = scene;
   if (view.swarm!.leader === undefined) return says.noLeader;
-  const silent = hosts.find((host) => isSilent(focus, host));
+  const silent = hosts.find((host) => isSilent(scene, host));
   if (silent) return fill(silent.host.powered ? says.silent : says.unnoticed, { host: code(silent.name) });
-  const abandoned = past.find((row) => reallyRuns(focus, row.task) && hostOf(focus, row)?.status?.glyph === 'down');
-  return abandoned && fill(says.abandoned, { task: code(abandoned.name), host: code(hostOf(focus, abandoned)!.name) });
+  const abandoned = past.find((row) => reallyRuns(scene, row.task) && hostOf(scene, row)?.status?.glyph === 'down');
+  return abandoned && fill(says.abandoned, { task: code(abandoned.name), host: code(hostOf(scene, abandoned)!.name) });
 };
 
 const aboutHealth: Teller = ({ wanted, details, view, w: { says } }) => {
@@ -53,25 +53,25 @@ const aboutUpdate: Teller = ({ service, w: { says } }) => {
   return text && fill(text, { service: code(service.name) });
 };
 
-const aboutShortage: Teller = (focus) => {
+const aboutShortage: Teller = (scene) => {
   const {
     service,
     wanted,
     w: { says },
-  } = focus;
+  } = scene;
   const pending = wanted.find(({ task }) => task?.state === 'pending' && task.error);
   if (pending) return fill(says.pending, { task: code(pending.name) });
   const starting = wanted.filter(({ task }) => task && task.state !== 'running' && task.state !== 'complete');
   const [first] = starting;
   if (!first) {
     const missing = wanted.find(({ task }) => !task);
-    const last = missing && focus.past.find(({ label }) => label === missing.label);
+    const last = missing && scene.past.find(({ label }) => label === missing.label);
     // A task that is rejected during its restart delay is only replaced when that is over.
     const text = last?.task!.desiredState === 'shutdown' || !hasFailed(last) ? says.notReplaced : says.replacingFailed;
     return last && fill(text, { task: code(missing.name) });
   }
-  const old = predecessorOf(focus, first);
-  const lost = old && hostOf(focus, old);
+  const old = predecessorOf(scene, first);
+  const lost = old && hostOf(scene, old);
   if (lost?.status?.glyph === 'down')
     return fill(says.replacingLost, { task: code(first.name), host: code(lost.name) });
   if (hasFailed(old) || old?.glyph === 'complete')
@@ -79,37 +79,37 @@ const aboutShortage: Teller = (focus) => {
   return isJob(service) ? undefined : fill(says.starting, { service: code(service.name) });
 };
 
-const aboutJob: Teller = (focus) => {
+const aboutJob: Teller = (scene) => {
   const {
     service,
     wanted,
     w: { says },
-  } = focus;
+  } = scene;
   if (!isJob(service)) return undefined;
   const isActive = wanted.some(({ task }) => task?.state !== 'complete');
   const text =
-    service.completed >= runsOf(focus)
+    service.completed >= runsOf(scene)
       ? says.jobDone
-      : isActive || !focus.past.some(hasFailed)
+      : isActive || !scene.past.some(hasFailed)
         ? says.jobRunning
         : says.jobFailed;
   return fill(text, { service: code(service.name) });
 };
 
 /** The latest change of a service that has all its tasks. */
-const aboutLatest: Teller = (focus) => {
+const aboutLatest: Teller = (scene) => {
   const {
     service,
     details,
     w: { says },
-  } = focus;
-  const [newest] = believedOf(focus).sort((a, b) => b.task!.createdAt - a.task!.createdAt);
+  } = scene;
+  const [newest] = believedOf(scene).sort((a, b) => b.task!.createdAt - a.task!.createdAt);
   const { update, name } = service;
   const changedAt = details!.services[service.id]?.changedAt ?? 0;
   if (update?.completedAt !== undefined && update.completedAt >= Math.max(changedAt, newest?.task!.createdAt ?? 0))
     return fill(update.state === 'completed' ? says.updated : says.rolledBack, { service: code(name) });
-  const old = newest && newest.task!.createdAt > changedAt ? predecessorOf(focus, newest) : undefined;
-  const [from, to] = [old, newest].map((row) => row && hostOf(focus, row)?.name);
+  const old = newest && newest.task!.createdAt > changedAt ? predecessorOf(scene, newest) : undefined;
+  const [from, to] = [old, newest].map((row) => row && hostOf(scene, row)?.name);
   if (!newest || !from || !to) return undefined;
   return fill(from === to ? says.replaced : says.replacedElsewhere, {
     task: code(newest.name),
@@ -118,12 +118,12 @@ const aboutLatest: Teller = (focus) => {
   });
 };
 
-export function sentenceOf(focus: Focus): string {
+export function sentenceOf(scene: ServiceScene): string {
   const {
     service,
     details,
     w: { says },
-  } = focus;
+  } = scene;
   const isPaused = service.update?.state.endsWith('paused');
   const tellers = [
     aboutNodes,
@@ -134,8 +134,8 @@ export function sentenceOf(focus: Focus): string {
     aboutJob,
     aboutLatest,
   ];
-  const told = details && tellers.reduce<string | undefined>((text, tell) => text ?? tell(focus), undefined);
-  const values = { service: code(service.name), n: believedOf(focus).length, all: service.desired };
+  const told = details && tellers.reduce<string | undefined>((text, tell) => text ?? tell(scene), undefined);
+  const values = { service: code(service.name), n: believedOf(scene).length, all: service.desired };
   return (
     told ??
     (isJob(service)
@@ -154,21 +154,21 @@ export interface Batch {
 const sameMoment = 200_000;
 
 /** The newest tasks, if they were created and assigned at once. Restarts and updates are slow enough to watch. */
-export function batchOf(focus: Focus): Batch | undefined {
+export function batchOf(scene: ServiceScene): Batch | undefined {
   const {
     service,
     wanted,
     details,
     w: { event: w },
-  } = focus;
+  } = scene;
   if (!details || isJob(service) || isUpdating(service)) return undefined;
   const at = Math.max(...wanted.map(({ task }) => task?.createdAt ?? 0));
   const tasks = wanted.filter(({ task }) => task && task.createdAt > at - sameMoment);
   const [first] = tasks;
   const isLatest = at > (details.services[service.id]?.changedAt ?? 0) - sameMoment;
-  if (!first || !isLatest || tasks.some((row) => !hostOf(focus, row) || row.glyph === 'orphaned')) return undefined;
-  const old = predecessorOf(focus, first);
-  const left = old && hostOf(focus, old);
+  if (!first || !isLatest || tasks.some((row) => !hostOf(scene, row) || row.glyph === 'orphaned')) return undefined;
+  const old = predecessorOf(scene, first);
+  const left = old && hostOf(scene, old);
   if (old && (left?.node?.availability !== 'drain' || hasFailed(old))) return undefined;
   const values = { n: tasks.length, service: code(service.name), host: code(left?.name ?? '') };
   const steps = [left ? w.drained : w.created, w.assigned, w.started].map((text) => fill(text, values));

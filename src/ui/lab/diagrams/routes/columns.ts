@@ -1,10 +1,10 @@
 import type { Backend, ProxyDecision, ProxyDetails } from '../../../../lab/details/routes.ts';
+import type { Party } from '../../../../lab/journeys/journey.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { Link, Shape, Tone } from '../../map/model/picture.ts';
 import type { Scene } from '../diagram.ts';
 import { virtualAt } from '../networks/lookup.ts';
-import { partyRow } from '../parties.ts';
 import type { Route, Selection } from './selection.ts';
 import { isUndelivered, troubleOf } from './story.ts';
 import { shortened, type Words } from './words.ts';
@@ -25,6 +25,17 @@ const line = (text: string, tone?: Tone): Shape => ({ is: 'text', text, tone });
 const idOfRequest = ({ asked }: ProxyDecision): string => `asked ${asked}`;
 const idOfRule = (id: string | undefined): string => (id === undefined ? 'no rule' : `rule ${id}`);
 const idOfBackend = (rule: string, server: string): string => `backend ${rule} ${server}`;
+
+/** A container's symbol and name, with a few words after it. */
+const partyRow = ({ name, serviceId }: Party, note: string | undefined, { colourOf }: Scene): Shape => ({
+  is: 'row',
+  shapes: [
+    serviceId
+      ? { is: 'hex', colour: colourOf(serviceId), label: /\.(\d+)$/.exec(name)?.[1] ?? 'G' }
+      : { is: 'hex', colour: undefined },
+    line(`${code(name)} ${note ?? ''}`.trim()),
+  ],
+});
 
 function requestOf(decision: ProxyDecision, { own, isOver, w }: Routing): Shape {
   const { asked, status } = decision;

@@ -6,16 +6,18 @@ import { choicesOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { Shape } from '../../map/model/picture.ts';
 import type { Diagram, Scene } from '../diagram.ts';
+import { eligibleServices, isFocused } from '../focus.ts';
 import { endingOf } from '../networks/story.ts';
 import { neutralPicture } from '../neutral-picture.ts';
-import { ownJourney } from '../own-journey.ts';
+import { aboutJourney, ownJourney } from '../own-journey.ts';
 import { columnsOf, linksOf } from './columns.ts';
 import { ownerOf, select } from './selection.ts';
 import { outcomeOf, stepsOf, summaryOf } from './story.ts';
 
 /** A reverse proxy's rules, and which request takes which, or none. */
-export const draw: Diagram<RoutesDetails> = (scene) => {
-  const { view, details, step, request, locale } = scene;
+export const draw: Diagram<RoutesDetails> = (given) => {
+  const scene = isFocused(given) ? { ...given, subject: eligibleServices(given)[0]?.name ?? given.focus[0] } : given;
+  const { view, details, step, locale } = scene;
   const w = routesDiagramWords[locale];
   if (!details) return neutralPicture(scene);
   const journey = ownJourney(details.journeys, scene);
@@ -47,7 +49,7 @@ export const draw: Diagram<RoutesDetails> = (scene) => {
     columns: columnsOf(routing),
     links: linksOf(routing),
     sentence: lost || (told ? outcomeOf(told, proxy, w) : summaryOf(proxy, replicas, w)),
-    question: request && { question: { about: 'request', id: request.id } },
+    question: aboutJourney(journey),
     event: journey && steps && { id: `route ${journey.id} ${journey.at}`, at: journey.at, steps },
   };
 };

@@ -5,13 +5,12 @@ import { listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { HostPicture, Shape, Tone } from '../../map/model/picture.ts';
-import { separateSwarms } from '../../map/model/plain-picture.ts';
+import { separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';
 import { aboutHost } from '../../why/subjects.ts';
 import type { Diagram, Scene } from '../diagram.ts';
 import { heartbeatsOf, joinLink } from './links.ts';
 import { isMember, membersOf } from './membership.ts';
 import { isAdmitted, storyOf, type Words } from './story.ts';
-import { briefWorkload } from '../workload.ts';
 
 /** Who belongs to the swarm, how a host joins it, the nodes' roles, and their heartbeats. */
 export const draw: Diagram<SwarmDetails> = (scene) => {
@@ -53,16 +52,14 @@ function applicantOf(row: HostRow, { outcome }: Join, scene: Scene<SwarmDetails>
   const role = hasFailed
     ? [title(w.roles.failed, 'bad'), text(w.failures[outcome], 'quiet')]
     : [title(w.roles.joining, 'accent'), text(step === 2 ? w.duties.certified : w.duties.joining, 'quiet')];
-  return { tiers: [role, briefWorkload({ ...row, tasks: [] }, scene)], crown: 'none', isTerse: true };
+  return { tiers: [[workloadsOn(row)], role], crown: 'none', isTerse: true };
 }
 
 function hostOf(row: HostRow, scene: Scene<SwarmDetails>, w: Words): HostPicture {
-  const { hosts, view, details, t } = scene;
+  const { hosts, details } = scene;
   const facts = details && isMember(row) ? factsOf(row, hosts, details, w) : [];
-  const work = briefWorkload(row, scene);
-  const idle = isMember(row) ? (Object.keys(view.swarm?.services ?? {}).length > 0 ? t.noTasks : '') : w.noContainers;
   return {
-    tiers: [[...roleOf(row, scene, w), ...facts], work.length > 0 || !idle ? work : [text(idle, 'quiet')]],
+    tiers: [[workloadsOn(row)], [...roleOf(row, scene, w), ...facts]],
   };
 }
 
@@ -81,7 +78,12 @@ function roleOf(row: HostRow, { details }: Scene<SwarmDetails>, { roles, duties 
   if (!details) return [name];
   if (!(row.name in details.sessions) && host.swarm.state !== 'pending')
     return [name, text(state === 'down' && row.status ? duties.down : duties.silent, 'warn')];
-  return [name, availability === 'active' ? text(duties[role], 'quiet') : text(duties[availability], 'warn')];
+  return [
+    name,
+    availability === 'active'
+      ? { ...text(duties[role], 'quiet'), isOptional: true }
+      : text(duties[availability], 'warn'),
+  ];
 }
 
 /** A node's labels, and its engine's version if the nodes differ in that. */

@@ -13,7 +13,7 @@ import { Status } from '../../../controls/status.tsx';
 import { useLab } from '../../context.tsx';
 import { HostPanel } from '../HostPanel.tsx';
 import { createKeyboardTargets, type KeyboardTargets } from '../keyboard.ts';
-import { workloadOf } from '../model/plain-picture.ts';
+import { workloadsOn } from '../model/plain-picture.ts';
 import { Overview } from './Overview.tsx';
 import { Tile } from './Tile.tsx';
 import { aboutTask } from '../../why/subjects.ts';
@@ -179,10 +179,11 @@ function ChosenHost(props: Props & { row: HostRow; isPicked: boolean }): JSX.Ele
       }}
     >
       <HostPanel
+        key={row.name}
         row={row}
-        picture={{ tiers: [workloadOf(row, t)] }}
+        picture={{ tiers: [[workloadsOn(row)]] }}
         tiers={[{}]}
-        drawing={{ view: row.view, palette, targets, t, isNew, taskSize: 'large' }}
+        drawing={{ view: row.view, palette, targets, t, isNew }}
       />
     </div>
   );

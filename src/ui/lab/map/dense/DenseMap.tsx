@@ -27,7 +27,7 @@ export default function DenseMap({ view, rows, palette, targets, t, isNew }: Pro
   const waiting = swarms.flatMap((each) => withoutNode(each, t));
   return (
     <>
-      <Shapes shapes={separateSwarms(rows, t)} drawing={{ view, palette, targets, t, isNew, taskSize: 'small' }} />
+      <Shapes shapes={separateSwarms(rows, t)} drawing={{ view, palette, targets, t, isNew }} />
       <UpdateStrips {...{ swarms, palette, t }} />
       <QuorumStrip view={view} t={t} />
       <UnassignedTasks rows={waiting} palette={palette} t={t} />

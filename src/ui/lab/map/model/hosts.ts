@@ -3,6 +3,7 @@ import type { GlyphName } from '../../../controls/status.tsx';
 import { isCut } from './faults.ts';
 import { sharedPrefixes } from './names.ts';
 import { stateWord, taskRows, type TaskRow, type TaskWords } from './tasks.ts';
+import { workloadsOf, type Workload } from './workloads.ts';
 
 /*
  * The hosts as the site shows them: on the map and in its table, in announcements, in embedded labs. Nodes have the
@@ -35,6 +36,7 @@ export interface HostRow {
   tasks: TaskRow[];
   /** The running containers that don't belong to a task, such as those from `docker run`. */
   containers: ContainerView[];
+  workloads: readonly Workload[];
 }
 
 const nodeGlyphs: Readonly<Record<NodeView['state'], GlyphName>> = {
@@ -70,13 +72,16 @@ function troubleOf(view: View, host: HostView, node: NodeView | undefined): Host
 export function hostRows(view: View, words: TaskWords): HostRow[] {
   const swarms = viewsBySwarm(view).map((each) => ({ each, tasks: taskRows(each, words) }));
   const prefixes = sharedPrefixes(Object.keys(view.hosts));
-  const standalone = Object.values(view.containers).filter((each) => !each.taskId && each.state === 'running');
+  const containers = Object.values(view.containers);
   return Object.values(view.hosts).map((host) => {
     const { nodeId, state } = host.swarm;
     const { each: own, tasks } = swarms.find(({ each }) => each.swarm?.nodes[nodeId]) ?? swarms[0]!;
     const nodes = own.swarm?.nodes ?? {};
     const node = nodes[nodeId] ?? Object.values(nodes).findLast((each) => each.hostname === host.name);
     const availability = node?.availability;
+    // A host that has left and rejoined the swarm has several nodes of its name.
+    const assigned = tasks.filter(({ task }) => nodes[task?.nodeId ?? '']?.hostname === host.name);
+    const here = containers.filter((each) => each.host === host.name);
     return {
       name: host.name,
       prefix: prefixes.get(host.name) ?? '',
@@ -97,12 +102,16 @@ export function hostRows(view: View, words: TaskWords): HostRow[] {
       },
       manager: node && managerMark(own, node),
       trouble: troubleOf(view, host, node),
-      // A host that has left and rejoined the swarm has several nodes of its name.
-      tasks: tasks.filter(({ task }) => nodes[task?.nodeId ?? '']?.hostname === host.name),
-      containers: standalone.filter((each) => each.host === host.name),
+      tasks: assigned,
+      containers: here.filter((each) => !each.taskId && each.state === 'running'),
+      workloads: workloadsOf(assigned, here, own),
     };
   });
 }
+
+/** Whether a host could be mistaken for a node. The only host of a lab without a swarm can't. */
+export const isOutsider = ({ node, status, view }: HostRow): boolean =>
+  !node && !status && (view.swarm !== undefined || Object.keys(view.hosts).length > 1);
 
 interface ManagerCount {
   reachable: number;

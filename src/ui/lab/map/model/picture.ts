@@ -1,11 +1,10 @@
 import type { Micros } from '../../../../client/phase.ts';
-import type { ContainerView } from '../../../../lab/index.ts';
 import type { IconName } from '../../../controls/icons.tsx';
 import type { HexProps } from '../../../controls/status.tsx';
 import type { Subject } from '../../why/subjects.ts';
 import type { HostRow } from './hosts.ts';
 import type { PublishedPort } from './published-ports.ts';
-import type { TaskRow } from './tasks.ts';
+import type { Workload } from './workloads.ts';
 
 /*
  * A picture of a lab, as plain data. A diagram says what to show, and `MapView` lays it out for the room that it has.
@@ -13,7 +12,7 @@ import type { TaskRow } from './tasks.ts';
  */
 
 /** `accent` is for messages and paths. Red and amber mean that something is wrong. */
-export type Tone = 'good' | 'warn' | 'bad' | 'accent' | 'quiet';
+export type Tone = 'good' | 'warn' | 'bad' | 'accent' | 'quiet' | 'plain';
 
 /** A service's number in the palette. */
 type Colour = number;
@@ -27,9 +26,25 @@ export interface Cell {
   readonly weight?: number;
 }
 
+/** What a diagram says about a workload. It can't hide one, or change how it's filled. */
+export interface Annotation {
+  readonly isDimmed?: boolean | undefined;
+  /** Takes the place of its image. */
+  readonly note?: string | undefined;
+  /** Takes the place of the word for its state. */
+  readonly state?: string | undefined;
+  /** Draws a ring around it. */
+  readonly tone?: Tone | undefined;
+  readonly below?: readonly Shape[] | undefined;
+}
+
 export type Shape = {
-  /** Makes it an end for links. A task's ID and a host's name work without this. */
+  /** Makes it an end for links. A workload's ID and a host's name work without this. */
   readonly id?: string | undefined;
+  /** It isn't what the picture is about, so it's paler, and the first to shrink. */
+  readonly isDimmed?: boolean | undefined;
+  /** It's left out where the picture wouldn't fit otherwise. */
+  readonly isOptional?: boolean | undefined;
 } & (
   | {
       readonly is: 'text';
@@ -38,18 +53,9 @@ export type Shape = {
       readonly icon?: IconName;
       readonly isBold?: boolean;
     }
-  /** Tasks that open their details. `notes` replace the images, by task ID. */
-  | {
-      readonly is: 'tasks';
-      readonly tasks: readonly TaskRow[];
-      readonly notes?: Readonly<Record<string, string>>;
-      /** Further shapes below some of them, by task ID. */
-      readonly below?: Readonly<Record<string, readonly Shape[]>>;
-      /** By default, the size depends on how many tasks the fullest host has. */
-      readonly size?: TaskSize;
-    }
-  | { readonly is: 'containers'; readonly containers: readonly ContainerView[] }
-  | ({ readonly is: 'hex' } & HexProps)
+  | { readonly is: 'workloads'; readonly items: readonly (Workload & Annotation)[] }
+  /** `name` is for one that has no name beside it. */
+  | ({ readonly is: 'hex'; readonly name?: string } & HexProps)
   /** A small labeled thing, such as a token, an address or a volume. */
   | {
       readonly is: 'tag';
@@ -80,20 +86,25 @@ export type Shape = {
       readonly is: 'row' | 'column';
       readonly shapes: readonly Shape[];
       readonly spread?: boolean;
+      /** Each of its shapes leads to the next. */
+      readonly isSequence?: boolean;
+      /** Its shapes stand on one line, with room for links between those of a column. */
+      readonly isStack?: boolean;
       readonly tone?: Tone | undefined;
       readonly colour?: Colour | undefined;
       readonly isDashed?: boolean;
     }
 );
 
-/** Two lines with the image, one line, or only the hexagon. */
-export type TaskSize = 'large' | 'medium' | 'small';
-
 export interface Link {
   readonly from: string;
   readonly to: string;
   /** Between two hosts it's an arc. Others leave at the top or bottom if there's room, or with `side`, at the sides. */
   readonly route?: 'side';
+  /** The tiers, one in each end's host, along whose lower edge it runs. See `tierAnchor`. */
+  readonly lanes?: readonly [from: string, to: string];
+  /** Only one part of such a way: to the lane, along it, or from it. */
+  readonly leg?: 'out' | 'along' | 'in';
   readonly tone?: Tone | undefined;
   readonly colour?: Colour | undefined;
   readonly isDashed?: boolean;
@@ -112,6 +123,8 @@ export interface Link {
 export interface HostPicture {
   /** The shapes in each of the picture's tiers. */
   readonly tiers: readonly (readonly Shape[])[];
+  /** The IDs of the bands that don't reach this host. */
+  readonly lacks?: readonly string[];
   /** Replaces the crown that the swarm reports for it. */
   readonly crown?: HostRow['manager'] | 'none';
   /** Whether the picture shows its cut links, so that they needn't be listed. */
@@ -131,14 +144,25 @@ export interface FastEvent {
   readonly steps: readonly string[];
 }
 
+export interface Tier {
+  /** Gives it a lane for links. */
+  readonly id?: string;
+  /** Makes it a network: one band through the hosts, or a separate box in each. */
+  readonly band?: 'shared' | 'local';
+  readonly isDimmed?: boolean;
+}
+
+/** No name has a space. */
+export const tierAnchor = (tier: string, host: string): string => `${tier} on ${host}`;
+
 export interface Picture {
   /** Across the whole width, above and below the hosts. */
   readonly above?: readonly Shape[];
   readonly below?: readonly Shape[];
   /** By name. All hosts are drawn, in their usual order. */
   readonly hosts?: Readonly<Record<string, HostPicture>>;
-  /** Tiers line up across the hosts. One with a tone is a band that runs through them all, such as a network. */
-  readonly tiers?: readonly { readonly label?: string; readonly tone?: Tone }[];
+  /** Tiers line up across the hosts. */
+  readonly tiers?: readonly Tier[];
   /** Take the place of the hosts, where it doesn't matter on which one something runs. */
   readonly columns?: readonly (readonly Shape[])[];
   /** An outline around these hosts. */

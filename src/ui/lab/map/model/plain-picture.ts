@@ -1,17 +1,14 @@
 import type { View } from '../../../../lab/index.ts';
 import { fill, type Messages } from '../../../words/index.ts';
 import type { HostRow } from './hosts.ts';
-import type { Picture, Shape } from './picture.ts';
+import type { Annotation, Picture, Shape } from './picture.ts';
+import type { Workload } from './workloads.ts';
 
-/** A host's tasks and standalone containers. */
-export function workloadOf({ tasks, containers, node }: HostRow, t: Messages): Shape[] {
-  const isEmpty = tasks.length === 0 && containers.length === 0;
-  return [
-    ...(tasks.length > 0 ? [{ is: 'tasks', tasks } as const] : []),
-    ...(containers.length > 0 ? [{ is: 'containers', containers } as const] : []),
-    ...(isEmpty && node ? [{ is: 'text', text: t.noTasks, tone: 'quiet' } as const] : []),
-  ];
-}
+/** All that runs on a host. Every diagram draws it through this, so none can leave anything out. */
+export const workloadsOn = ({ workloads }: HostRow, annotate?: (workload: Workload) => Annotation): Shape => ({
+  is: 'workloads',
+  items: workloads.map((each) => ({ ...each, ...annotate?.(each) })),
+});
 
 /** How to leave, for each host that has formed a swarm of its own. */
 export const separateSwarms = (hosts: readonly HostRow[], t: Messages): Shape[] =>
@@ -25,7 +22,7 @@ export const separateSwarms = (hosts: readonly HostRow[], t: Messages): Shape[] 
 /** The hosts with what runs on them, and nothing else. It stands in for a diagram until that has loaded. */
 export const plainPicture = (view: View, hosts: readonly HostRow[], t: Messages): Picture => ({
   above: separateSwarms(hosts, t),
-  hosts: Object.fromEntries(hosts.map((host) => [host.name, { tiers: [workloadOf(host, t)] }])),
+  hosts: Object.fromEntries(hosts.map((host) => [host.name, { tiers: [[workloadsOn(host)]] }])),
   hasVisitorPaths: true,
-  sentence: view.swarm ? '' : t.noSwarm,
+  sentence: view.swarm || hosts.length === 1 ? '' : t.noSwarm,
 });

@@ -7,7 +7,7 @@ const colours = 8;
  * Gives each service of a lab a color, in order of creation. The color goes with the name, so a service keeps it when
  * others are removed, and when it's created again.
  */
-export function createPalette(): { of: (serviceId: string) => number; learn: (view: View) => void } {
+export function createPalette(): { of: (serviceIdOrName: string) => number; learn: (view: View) => void } {
   const byName = new Map<string, number>();
   const byId = new Map<string, number>();
   const assign = (id: string, name: string): number => {

@@ -184,6 +184,10 @@ export const fold = (tasks: readonly TaskRow[], now: number): Record<'rows' | 'h
 export const followsReplacement = ({ look, task }: TaskRow, above: TaskRow | undefined): boolean =>
   look === 'past' && above?.task !== undefined && above.look !== 'past' && slotOf(above.task) === slotOf(task!);
 
+/** The tasks that this one has replaced, on any host, newest first. */
+export const predecessorsOf = (own: TaskView, view: View, words: TaskWords): TaskRow[] =>
+  taskRows(view, words).filter(({ task }) => slotOf(task!) === slotOf(own) && task!.createdAt < own.createdAt);
+
 /** The most waiting tasks that are listed one by one. */
 const waitingListed = 8;
 

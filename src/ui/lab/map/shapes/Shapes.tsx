@@ -2,16 +2,15 @@ import type { JSX } from 'preact';
 import { Icon } from '../../../controls/icons.tsx';
 import { Hex } from '../../../controls/status.tsx';
 import { useLab } from '../../context.tsx';
-import { Containers } from '../Containers.tsx';
 import type { Cell, Shape } from '../model/picture.ts';
 import { ServicePorts } from '../ServicePorts.tsx';
 import type { Drawing } from './drawing.ts';
 import { Label } from './Label.tsx';
 import { paintOf } from './paint.ts';
-import { TaskList } from './TaskList.tsx';
+import { WorkloadList } from './WorkloadList.tsx';
 
 export function Shapes({ shapes, drawing }: { shapes: readonly Shape[]; drawing: Drawing }): JSX.Element {
-  // A list of tasks keeps its focus and what is unfolded in it when other kinds of shape come and go.
+  // A list of workloads keeps its focus and its seats when other kinds of shape come and go.
   const keys = shapes.map(
     ({ id, is }, i) => id ?? `${is} ${shapes.slice(0, i).filter((other) => other.is === is).length}`,
   );
@@ -26,7 +25,11 @@ export function Shapes({ shapes, drawing }: { shapes: readonly Shape[]; drawing:
 
 function OneShape({ shape, drawing }: { shape: Shape; drawing: Drawing }): JSX.Element | null {
   const { diagrams } = useLab();
-  const anchor = { 'data-anchor': shape.id };
+  const anchor = {
+    'data-anchor': shape.id,
+    'data-dimmed': shape.isDimmed || undefined,
+    'data-optional': shape.isOptional || undefined,
+  };
   switch (shape.is) {
     case 'text':
       return (
@@ -35,14 +38,13 @@ function OneShape({ shape, drawing }: { shape: Shape; drawing: Drawing }): JSX.E
           <Label text={shape.text} />
         </p>
       );
-    case 'tasks':
-      return <TaskList {...{ shape, drawing }} draw={(shapes) => <Shapes {...{ shapes, drawing }} />} />;
-    case 'containers':
-      return <Containers list={shape.containers} t={drawing.t} />;
+    case 'workloads':
+      return <WorkloadList {...{ shape, drawing }} draw={(shapes) => <Shapes {...{ shapes, drawing }} />} />;
     case 'hex':
       return (
-        <span class="shape-hex" {...anchor}>
+        <span class="shape-hex" title={shape.name} {...anchor}>
           <Hex {...shape} />
+          {shape.name && <span class="vh">{shape.name}</span>}
         </span>
       );
     case 'tag':
@@ -93,7 +95,14 @@ function OneShape({ shape, drawing }: { shape: Shape; drawing: Drawing }): JSX.E
       );
     default: {
       const isFramed = shape.tone !== undefined || shape.colour !== undefined || shape.isDashed;
-      const classes = [`shape-${shape.is}`, isFramed && 'framed', shape.isDashed && 'dashed', shape.spread && 'spread'];
+      const classes = [
+        `shape-${shape.is}`,
+        isFramed && 'framed',
+        shape.isDashed && 'dashed',
+        shape.spread && 'spread',
+        shape.isSequence && 'sequence',
+        shape.isStack && 'stack',
+      ];
       return (
         <div class={classes.filter(Boolean).join(' ')} {...anchor} {...paintOf(shape)}>
           <Shapes shapes={shape.shapes} drawing={drawing} />
@@ -112,7 +121,11 @@ function OneCell({ cell, isBeforeLine }: { cell: Cell; isBeforeLine: boolean }):
       style={weight === undefined ? style : { ...style, flex: `${weight} 1 0`, minWidth: 0 }}
       {...paint}
     >
-      {look === 'pass' || look === 'fail' ? <Icon name={look === 'pass' ? 'check' : 'cross'} size={11} /> : text}
+      {look === 'pass' || look === 'fail' ? (
+        <Icon name={look === 'pass' ? 'check' : 'cross'} size={11} />
+      ) : (
+        text && <span>{text}</span>
+      )}
     </i>
   );
 }

@@ -1,7 +1,6 @@
 import type { View } from '../../../../lab/index.ts';
 import type { Messages } from '../../../words/index.ts';
 import type { KeyboardTargets } from '../keyboard.ts';
-import type { TaskSize } from '../model/picture.ts';
 import type { Palette } from '../model/services.ts';
 
 /** What all shapes of a picture are drawn with. */
@@ -12,5 +11,4 @@ export interface Drawing {
   readonly t: Messages;
   /** Whether a task has just appeared. */
   readonly isNew: (taskId: string) => boolean;
-  readonly taskSize: TaskSize;
 }

@@ -32,9 +32,7 @@ export class MapGeometry implements Entrance {
   target(name: string, id = ''): Target | undefined {
     const host = this.#map.querySelector(`.host[aria-label="${CSS.escape(name)}"]`);
     if (!host) return undefined;
-    const cell = host.querySelector(
-      `[data-target="${CSS.escape(id)}"] .hexg, .standalone [data-anchor="${CSS.escape(id)}"]`,
-    );
+    const cell = host.querySelector(`[data-target="${CSS.escape(id)}"] .hexg`);
     const end = cell ? this.#pointOf(cell, 0, 0.5) : this.#pointOf(host.querySelector('header')!, 0, 0.5);
     const lane = this.hasMesh ? 0 : this.#laneOf(host);
     return { ...end, trunk: this.#pointOf(host, 0, 0).x - trunkGap - lane, level: this.mesh + lane };

@@ -8,6 +8,7 @@ import { Label } from '../shapes/Label.tsx';
 import { paintOf } from '../shapes/paint.ts';
 import { pathData, sharesOf, type Point } from '../visitors/routes.ts';
 import { arrowheadOf, breakAfter, breakLabelAt, lineOf, outlinesOf, shortOf, type Measures } from './geometry.ts';
+import { laneLine } from './lanes.ts';
 import { measure } from './measure.ts';
 
 /** Milliseconds that a dot takes along a link. */
@@ -32,13 +33,15 @@ export function Wires({ picture, step }: { picture: Picture; step: number | unde
       map.toggleAttribute('data-stacked', now.isStacked);
       setMeasures((old) => (old && keyOf(old) === keyOf(now) ? old : now));
     });
-    for (const each of [map, ...map.querySelectorAll('.cells')]) observer.observe(each);
+    for (const each of [map, ...map.querySelectorAll('.tier, .across')]) observer.observe(each);
     return () => observer.disconnect();
   }, [isNeeded, picture]);
 
   const shown = measures
     ? links.flatMap((link) => {
-        const line = (link.step ?? 0) <= (step ?? Infinity) && lineOf(link, measures, breaks);
+        const line =
+          (link.step ?? 0) <= (step ?? Infinity) &&
+          (link.lanes ? laneLine(link, measures) : lineOf(link, measures, breaks));
         return line ? { link, line } : [];
       })
     : [];
@@ -82,7 +85,7 @@ export function Wires({ picture, step }: { picture: Picture; step: number | unde
 }
 
 const keyOf = (measures: Measures): string => JSON.stringify({ ...measures, anchors: [...measures.anchors] });
-const nameOf = ({ from, to, step }: Link): string => `${from} ${to} ${step}`;
+const nameOf = ({ from, to, step, leg }: Link): string => `${from} ${to} ${step} ${leg}`;
 
 /** What stands on a link: its label, the number of its step, the cross where it stops, and a dot on its way. */
 function Marks({ link, line, step }: { link: Link; line: readonly Point[]; step: number | undefined }): JSX.Element {
@@ -101,7 +104,7 @@ function Marks({ link, line, step }: { link: Link; line: readonly Point[]; step:
         </span>
       )}
       {stops && (
-        <span class="wire-stop" style={at(stops === 'at end' ? shortOf(line) : line.at(-1)!)}>
+        <span class="wire-stop" style={at(stops === 'at end' && !link.lanes ? shortOf(line) : line.at(-1)!)}>
           <Icon name="cross" size={11} />
         </span>
       )}
@@ -118,7 +121,8 @@ function Dot({ line, link, isPlayed }: { line: readonly Point[]; link: Link; isP
     const { line: way, pulse } = first.current;
     const { now = 0, rate = 0 } = lab.clock.peek() ?? {};
     const isFresh = rate > 0 && rate <= watchableSpeed && Math.abs(now - pulse) < rate * 1_000_000;
-    if (prefersStill() || !(isPlayed || isFresh)) return;
+    const hasLength = way.some(({ x, y }) => x !== way[0]!.x || y !== way[0]!.y);
+    if (prefersStill() || !hasLength || !(isPlayed || isFresh)) return;
     const shares = sharesOf(way);
     const frames = way.map(({ x, y }, i) => ({
       transform: `translate(${x}px, ${y}px)`,

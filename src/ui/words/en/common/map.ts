@@ -9,6 +9,7 @@ export const map = {
   diagrams: {
     menu: 'Diagram: {name}',
     names: {
+      containers: 'Containers',
       swarm: 'Swarm',
       replicas: 'Replicas',
       placement: 'Placement',
@@ -18,6 +19,7 @@ export const map = {
       data: 'Data',
     },
     about: {
+      containers: 'images, ports and files on a host',
       swarm: 'members, roles and heartbeats',
       replicas: 'what should run, and what does',
       placement: 'which node can take a task',
@@ -34,6 +36,8 @@ export const map = {
     againHelp: 'Watch that again, slowly',
     earlier: 'At {time}',
     noConnection: 'no connection',
+    absent: 'There’s nothing to show for {name} yet.',
+    more: 'More below',
     backToNow: 'Back to now',
     open: 'Open the diagram',
   },
@@ -43,6 +47,7 @@ export const map = {
   textAndLab: 'Resize the text and the lab',
   mapAndTerminal: 'Resize the cluster view and the terminal',
   noSwarm: 'No swarm yet.',
+  noContainers: 'No containers',
   noTasks: 'No tasks',
   standalone: 'standalone container',
   notInSwarm: 'not in a swarm',

@@ -5,6 +5,7 @@ export const dataDiagram = {
   noFiles: 'No task here was sent any',
   othersFiles: 'Only other services’ files',
   mounts: 'Mounted at {path}',
+  none: { secret: 'No secrets here', config: 'No configs here' },
   mountsNamed: '{name} mounted at {path}',
   inMemory: '{path} is only in memory',
   disk: 'The host’s disk',
@@ -12,6 +13,7 @@ export const dataDiagram = {
   noVolumes: 'No volumes',
   otherVolumes: '{n} other {n|volume|volumes}',
   more: '+{n} more',
+  unnamedVolumes: '{n} unnamed {n|volume|volumes}',
   kinds: {
     volume: 'Volume {name}',
     unnamed: 'Unnamed volume',
@@ -54,6 +56,7 @@ export const dataDiagram = {
     leftUnnamed: 'Each task of {service} gets a new unnamed volume. The old files are left behind.',
     notSent: 'No task of {service} is running, so no container has its secrets or configs.',
     sentToOne: '{name} went only to {host}, where {service} runs.',
+    sentAlso: '{name} also went to {host}, where {service} runs.',
     sentToMany: '{name} went to the {n} {n|node|nodes} where {service} runs.',
     followed: {
       secret: 'The secret followed {service} to {host}.',

@@ -11,6 +11,7 @@ export const map: typeof en.map = {
   diagrams: {
     menu: '다이어그램: {name}',
     names: {
+      containers: '컨테이너',
       swarm: '스웜',
       replicas: '레플리카',
       placement: '배치',
@@ -20,6 +21,7 @@ export const map: typeof en.map = {
       data: '데이터',
     },
     about: {
+      containers: '호스트의 이미지와 포트, 파일',
       swarm: '구성원과 역할, 하트비트',
       replicas: '원하는 상태와 실제 상태',
       placement: '태스크를 받을 수 있는 노드',
@@ -36,6 +38,8 @@ export const map: typeof en.map = {
     againHelp: '천천히 다시 보기',
     earlier: '{time} 시점',
     noConnection: '연결 끊김',
+    absent: '{name|은/는} 아직 없어요.',
+    more: '아래에 더 있어요',
     backToNow: '현재로 돌아가기',
     open: '다이어그램 열기',
   },
@@ -45,6 +49,7 @@ export const map: typeof en.map = {
   textAndLab: '글과 실습의 너비 조절',
   mapAndTerminal: '클러스터 화면과 터미널의 높이 조절',
   noSwarm: '아직 스웜이 없어요.',
+  noContainers: '컨테이너 없음',
   noTasks: '태스크 없음',
   standalone: '일반 컨테이너',
   notInSwarm: '스웜에 없음',

@@ -7,6 +7,7 @@ export const dataDiagram: typeof en.dataDiagram = {
   noFiles: '전달받은 태스크 없음',
   othersFiles: '다른 서비스의 파일만 있음',
   mounts: '{path}에 마운트',
+  none: { secret: '시크릿 없음', config: '컨피그 없음' },
   mountsNamed: '{name|을/를} {path}에 마운트',
   inMemory: '{path|은/는} 메모리에만 있음',
   disk: '호스트의 디스크',
@@ -14,6 +15,7 @@ export const dataDiagram: typeof en.dataDiagram = {
   noVolumes: '볼륨 없음',
   otherVolumes: '다른 볼륨 {n}개',
   more: '외 {n}개',
+  unnamedVolumes: '이름 없는 볼륨 {n}개',
   kinds: {
     volume: '볼륨 {name}',
     unnamed: '익명 볼륨',
@@ -56,6 +58,7 @@ export const dataDiagram: typeof en.dataDiagram = {
     leftUnnamed: '{service}의 태스크는 매번 새 익명 볼륨을 받아요. 예전 파일은 그대로 남겨져요.',
     notSent: '실행 중인 {service} 태스크가 없어서 시크릿이나 컨피그를 받은 컨테이너도 없어요.',
     sentToOne: '{name|은/는} {service|이/가} 실행되는 {host}에만 전달됐어요.',
+    sentAlso: '{name|은/는} {service|이/가} 실행되는 {host}에도 전달됐어요.',
     sentToMany: '{name|은/는} {service|이/가} 실행되는 노드 {n}대에 전달됐어요.',
     followed: {
       secret: '시크릿이 {service|을/를} 따라 {host}에 전달됐어요.',

@@ -79,7 +79,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
     rolledBack: '롤백이 끝났어요. {service|이/가} 이전 스펙으로 돌아갔어요.',
     replaced: '{to}에서 새 {task|이/가} 옛 태스크를 대신해요.',
     replacedElsewhere: '{to}의 새 {task|이/가} {from}에 있던 태스크를 대신해요.',
-    steady: '{service}의 실행 중인 태스크는 요청한 대로 {n}개예요.',
+    steady: '요청한 대로 {service} 태스크 {n}개가 실행 중이에요.',
     count: '{service}의 태스크 {all}개 중 {n}개가 돌고 있어요.',
   },
   event: {

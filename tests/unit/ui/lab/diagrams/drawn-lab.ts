@@ -11,12 +11,13 @@ import {
 } from '../../../../../src/lab/index.ts';
 import { requestOf, type Scene } from '../../../../../src/ui/lab/diagrams/diagram.ts';
 import { loadDiagram } from '../../../../../src/ui/lab/diagrams/load.ts';
+import { withoutFates } from '../../../../../src/ui/lab/hidden-causes.ts';
 import { hostRows } from '../../../../../src/ui/lab/map/model/hosts.ts';
 import type { Picture, Shape } from '../../../../../src/ui/lab/map/model/picture.ts';
 import { createPalette } from '../../../../../src/ui/lab/map/model/services.ts';
 import { commonWords } from '../../../../../src/ui/words/sections.ts';
 
-export type SceneOptions = Partial<Pick<Scene, 'locale' | 'subject' | 'step' | 'details'>> & {
+export type SceneOptions = Partial<Pick<Scene, 'locale' | 'subject' | 'focus' | 'step' | 'details'>> & {
   readonly withheld?: boolean;
 };
 
@@ -50,15 +51,24 @@ export class DrawnLab {
 
   async picture(
     name: DiagramName,
-    { locale = 'en', subject, step, withheld, details: given }: SceneOptions = {},
+    { locale = 'en', subject, focus = [], step, withheld, details: given }: SceneOptions = {},
   ): Promise<Picture> {
     const [view, t] = [this.lab.view(), commonWords[locale]];
     this.#palette.learn(view);
     // Details reach the page as a copy.
     const details = withheld ? undefined : (given ?? structuredClone(readDetails(this.lab.cluster, name)));
     const draw = await loadDiagram(name);
-    const asked = { subject, request: requestOf(view, subject, this.#command), command: this.#command };
-    return draw({ view, hosts: hostRows(view, t), details, ...asked, step, colourOf: this.#palette.of, locale, t });
+    const asked = { subject, focus, request: requestOf(view, subject, this.#command), command: this.#command };
+    return draw({
+      view,
+      hosts: withheld ? hostRows(view, t).map(withoutFates) : hostRows(view, t),
+      details,
+      ...asked,
+      step,
+      colourOf: this.#palette.of,
+      locale,
+      t,
+    });
   }
 }
 
@@ -67,7 +77,7 @@ export const flattened = (shapes: readonly Shape[] = []): Shape[] =>
   shapes.flatMap((shape) => [
     shape,
     ...flattened(
-      'shapes' in shape ? shape.shapes : shape.is === 'tasks' ? Object.values(shape.below ?? {}).flat() : [],
+      'shapes' in shape ? shape.shapes : shape.is === 'workloads' ? shape.items.flatMap(({ below = [] }) => below) : [],
     ),
   ]);
 
@@ -86,8 +96,11 @@ export const wordsOf = (shapes: readonly Shape[] = []): string[] =>
       'note' in shape && shape.note,
       'end' in shape && shape.end,
       shape.is === 'cells' && shape.label,
-      ...(shape.is === 'tasks' ? Object.values(shape.notes ?? {}) : []),
+      ...(shape.is === 'workloads' ? shape.items.flatMap(({ note, state }) => [note, state]) : []),
     ])
     .flatMap((text) => (text ? text.replaceAll('`', '') : []));
 
 export const wordsIn = ({ hosts = {} }: Picture, host: string): string[] => wordsOf(hosts[host]?.tiers.flat());
+
+export const workloadsIn = (picture: Picture, host: string) =>
+  shapesIn(picture, host).flatMap((shape) => (shape.is === 'workloads' ? shape.items : []));

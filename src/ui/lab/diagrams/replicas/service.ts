@@ -8,7 +8,7 @@ import type { Scene } from '../diagram.ts';
 export type Words = (typeof replicasDiagramWords)['en'];
 
 /** The service that the diagram is about. */
-export interface Focus extends Scene<ReplicasDetails> {
+export interface ServiceScene extends Scene<ReplicasDetails> {
   readonly service: ServiceView;
   /** The tasks that the manager wants for it, and its slots that have none. */
   readonly wanted: readonly TaskRow[];
@@ -32,11 +32,11 @@ export const reallyRuns = ({ view }: Scene<ReplicasDetails>, task: TaskView | un
   view.containers[task?.containerId ?? '']?.state === 'running';
 
 /** The task whose place another has taken. */
-export const predecessorOf = ({ past }: Focus, { task }: TaskRow): TaskRow | undefined =>
+export const predecessorOf = ({ past }: ServiceScene, { task }: TaskRow): TaskRow | undefined =>
   past.find(({ task: old }) => old!.slot === task?.slot && (task.slot > 0 || old!.nodeId === task.nodeId));
 
 /** The learner's choice, or else the service that a fault affects, that was just changed, or that last got a new task. */
-export function focusOf(scene: Scene<ReplicasDetails>, services: readonly ServiceView[], w: Words): Focus {
+export function serviceScene(scene: Scene<ReplicasDetails>, services: readonly ServiceView[], w: Words): ServiceScene {
   const { view, hosts, details, subject, t } = scene;
   const rows = taskRows(view, t);
   const troubled = hosts.filter(({ trouble, name }) => trouble ?? name === subject).flatMap(({ tasks }) => tasks);

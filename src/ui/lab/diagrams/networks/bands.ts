@@ -1,0 +1,66 @@
+import type { NetworksDetails } from '../../../../lab/details/networks.ts';
+import { fill } from '../../../words/index.ts';
+import { code } from '../../map/model/code.ts';
+import type { HostRow } from '../../map/model/hosts.ts';
+import type { Shape } from '../../map/model/picture.ts';
+import { grouped } from '../../map/model/seats.ts';
+import { symbolOf } from '../../map/model/workloads.ts';
+import type { Scene } from '../diagram.ts';
+import { isAboutNetworks, isAttached, type NetworkScene } from './emphasis.ts';
+import { gatewayBridge, type NetworkTopic, type Topic } from './topics.ts';
+
+/** Every network that someone has created. Docker's own are drawn once they're in use, its gateway only on request. */
+export function bandsOf(
+  topics: readonly Topic[],
+  chosen: readonly Topic[],
+  hasPorts: boolean,
+  scene: Scene<NetworksDetails>,
+): NetworkTopic[] {
+  const isInUse = ({ name, overlay }: NetworkTopic): boolean =>
+    overlay?.ingress
+      ? hasPorts && topics.some((topic) => topic.is === 'ports' && topic.ports.some(({ mode }) => mode === 'ingress'))
+      : name !== gatewayBridge &&
+        scene.hosts.some(({ workloads }) => workloads.some((each) => isAttached(each, name, scene)));
+  return topics
+    .filter((topic) => topic.is === 'network')
+    .filter((topic) => !topic.isBuiltIn || chosen.includes(topic) || isInUse(topic));
+}
+
+/** Whether `docker network ls` lists a network on a host. Without details, only its containers give that away. */
+export function hasNetwork(
+  { host, apart, workloads }: HostRow,
+  { name, overlay }: NetworkTopic,
+  scene: NetworkScene,
+): boolean {
+  if (host.engine !== 'running' || (overlay && apart)) return false;
+  if (!scene.details) return workloads.some((each) => isAttached(each, name, scene));
+  return (overlay !== undefined && host.swarm.manager) || host.networks.some((each) => each.name === name);
+}
+
+/** A network on one host: its name, and an interface for each container on it. */
+export function bandOn(row: HostRow, network: NetworkTopic, scene: NetworkScene): Shape[] {
+  const { name, overlay } = network;
+  const { details, chosen, colourOf, w } = scene;
+  if (!hasNetwork(row, network, scene))
+    return overlay
+      ? [{ is: 'text', text: fill(details ? w.bands.absent : w.bands.unused, { name: code(name) }), isDimmed: true }]
+      : [];
+  // Until someone asks about networks, it's enough to know that the mesh joins the hosts.
+  if (overlay?.ingress && !isAboutNetworks(scene)) return [{ is: 'text', text: w.bands.ingress }];
+  const namesInterfaces = chosen.some((topic) => topic.name === gatewayBridge);
+  const members = grouped(row.workloads.filter((each) => isAttached(each, name, scene))).map((member): Shape => {
+    const { id, networks } = member.container!;
+    const card = details?.containers[id]?.interfaces[name];
+    const address = card?.address ?? networks[name]!;
+    const text =
+      member.count > 1 ? `×${member.count}` : card && namesInterfaces ? `${code(card.name)} ${address}` : address;
+    return {
+      is: 'row',
+      shapes: [
+        { is: 'hex', ...symbolOf(member, colourOf), name: member.name },
+        { is: 'text', text, isOptional: member.count === 1 && !chosen.includes(network) },
+      ],
+    };
+  });
+  return [{ is: 'text', text: code(name) }, ...members];
+}

@@ -1,0 +1,112 @@
+import { fill } from '../../../words/index.ts';
+import { code } from '../../map/model/code.ts';
+import { tierAnchor, type Link, type Shape } from '../../map/model/picture.ts';
+import type { Workload } from '../../map/model/workloads.ts';
+import { containerAt, taskAt } from '../../map/visitors/visits.ts';
+import { isFocused, nothingInFocus } from '../focus.ts';
+import { isAttached, meshOf, type Emphasis, type NetworkScene } from './emphasis.ts';
+import { portAnchor, portName, portsTier } from './ports.ts';
+import { gatewayBridge, type NetworkTopic, type PortsTopic, type Topic } from './topics.ts';
+
+/** The chosen networks and ports, with the containers behind them. */
+export function overviewOf(scene: NetworkScene): Emphasis {
+  const { chosen, hasPorts, focus, w } = scene;
+  const [first] = chosen;
+  const isPartOf = (topic: Topic, workload: Workload): boolean =>
+    topic.is === 'ports'
+      ? workload.owner === topic.name
+      : isAttached(workload, topic.name, scene) || topic.services.some(({ name }) => name === workload.owner);
+  const networkOf = (topic: Topic): string | undefined =>
+    topic.is === 'network' ? topic.name : portOf(topic, scene).mode === 'ingress' ? meshOf(scene) : undefined;
+  return {
+    networks: chosen.map(networkOf),
+    annotate: (workload) => {
+      const topic = chosen.find((each) => isPartOf(each, workload));
+      const note = topic?.is === 'ports' ? fill(w.ports.target, { port: portOf(topic, scene).target }) : undefined;
+      return { isDimmed: first && !topic && !focus.includes(workload.owner), note };
+    },
+    below: first?.is === 'network' ? factsOf(first, scene) : [],
+    links: hasPorts ? visitsOf(scene) : [],
+    sentence: sentenceOf(first, scene),
+    question:
+      first?.is === 'ports' ? { question: { about: 'service', id: first.service.id }, name: first.name } : undefined,
+  };
+}
+
+const portOf = ({ ports }: PortsTopic, { view }: NetworkScene) =>
+  ports.find(({ number }) => number === view.visitors?.port) ?? ports[0]!;
+
+function sentenceOf(topic: Topic | undefined, scene: NetworkScene): string {
+  const {
+    view,
+    hosts,
+    details,
+    focus,
+    t,
+    w: { says },
+  } = scene;
+  const workloads = hosts.flatMap((host) => host.workloads);
+  if (!topic) {
+    if (!details || workloads.some(({ owner }) => focus.includes(owner))) return says.neutral;
+    return isFocused(scene) ? nothingInFocus(scene) : view.swarm ? says.nothing : t.noSwarm;
+  }
+  const name = code(topic.name);
+  if (topic.is === 'ports') {
+    const { number, target, protocol, mode, at, isServed } = portOf(topic, scene);
+    const port = code(portName(number ?? at[0]?.number ?? target, protocol));
+    return fill(!isServed ? says.unserved : mode === 'host' ? says.hostMode : says.mesh, {
+      port,
+      service: name,
+      n: at.length,
+    });
+  }
+  if (!topic.overlay) return fill(topic.name === gatewayBridge ? says.gateway : says.local, { name });
+  const members = hosts.flatMap((host) =>
+    host.apart ? [] : host.workloads.filter((each) => isAttached(each, topic.name, scene)),
+  );
+  const facts = { name, n: members.length, hosts: new Set(members.map(({ container }) => container!.host)).size };
+  return fill(members.length === 0 ? says.empty : says.overlay, facts);
+}
+
+/** An overlay's subnet, and the virtual IPs in it. */
+function factsOf({ name, overlay, services }: NetworkTopic, { w }: NetworkScene): Shape[] {
+  if (!overlay) return [];
+  const addresses = services.flatMap(({ name: service, virtualIps }) =>
+    overlay.id in virtualIps ? `${code(service)} ${virtualIps[overlay.id]!.split('/')[0]!}` : [],
+  );
+  const shapes: Shape[] = [
+    { is: 'text', text: fill(w.bands.overlay, { name: code(name), subnet: overlay.subnet ?? '' }) },
+    ...(addresses.length > 0
+      ? [{ is: 'text', text: fill(w.virtualIps, { name: code(name) }), tone: 'quiet' } as const]
+      : []),
+    ...addresses.map((text): Shape => ({ is: 'text', text })),
+  ];
+  return [{ is: 'row', shapes, isOptional: true }];
+}
+
+/** So many of the visitors' latest requests leave a trace. */
+const traced = 18;
+
+/** The ways of the visitors, from the ports that they came to. */
+function visitsOf(scene: NetworkScene): Link[] {
+  const { view } = scene;
+  const { port = 0, recent = [] } = view.visitors ?? {};
+  const isMeshed = Object.values(view.swarm?.services ?? {}).some(({ ports }) =>
+    ports.some(({ PublishedPort, PublishMode }) => PublishedPort === port && PublishMode !== 'host'),
+  );
+  const lane = (isMeshed && meshOf(scene)) || portsTier;
+  const ways = new Map<string, Link>();
+  for (const {
+    at,
+    entry,
+    stops: [stop],
+    failure,
+  } of recent.slice(-traced)) {
+    const to = stop && (taskAt(view, stop) ?? containerAt(view, stop))?.id;
+    if (!to) continue;
+    const lanes = [tierAnchor(lane, entry), tierAnchor(lane, stop.host)] as const;
+    const link = { from: portAnchor(entry, portName(port)), to, lanes, pulse: at };
+    ways.set(`${entry} ${to}`, failure ? { ...link, tone: 'bad', isDashed: true } : link);
+  }
+  return [...ways.values()];
+}

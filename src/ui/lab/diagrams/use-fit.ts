@@ -1,0 +1,69 @@
+import type { RefObject } from 'preact';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+
+/** What a picture gives up to fit, in this order. They're defined in fit.css. */
+const savings = ['short', 'focused', 'essential', 'symbols'];
+
+/** In pixels. A wider picture is enlarged, rather than stretched. */
+const naturalWidth = 900;
+const zooms = [1.7, 1.5, 1.3, 1.15];
+
+/** The element that a diagram is scrolled in: itself in a frame, and its pane on the site. */
+export const scrollerOf = (diagram: HTMLElement): HTMLElement =>
+  getComputedStyle(diagram).overflowY === 'visible' ? diagram.parentElement! : diagram;
+
+const sizeOf = ({ offsetWidth, offsetHeight }: HTMLElement): string => `${offsetWidth} ${offsetHeight} ${innerHeight}`;
+
+/** Tries ever smaller forms of a picture, beginning with the given one. Returns the first that fits, or the last. */
+function shrink(diagram: HTMLElement, from: number): number {
+  const [map, scroller] = [diagram.querySelector<HTMLElement>('.map')!, scrollerOf(diagram)];
+  const forms = [
+    ...[...zooms.filter((zoom) => zoom * naturalWidth <= scroller.offsetWidth), 1].map((zoom) => ({ zoom, fit: '' })),
+    ...savings.map((_, i) => ({ zoom: 1, fit: savings.slice(0, i + 1).join(' ') })),
+  ];
+  for (let i = Math.min(from, forms.length - 1); ; i++) {
+    const { zoom, fit } = forms[i]!;
+    diagram.style.setProperty('--zoom', String(zoom));
+    if (map.dataset['fit'] !== fit) map.dataset['fit'] = fit;
+    if (i === forms.length - 1 || scroller.scrollHeight <= scroller.clientHeight + 1) return i;
+  }
+}
+
+/**
+ * Fits a diagram into the room that it has, by measuring it. So that it holds still, it only grows again when that room
+ * or its `topic` changes.
+ * @param topic undefined while there is no picture
+ * @returns whether some of it is still out of sight below
+ */
+export function useFit(element: RefObject<HTMLElement>, topic: string | undefined): boolean {
+  const [hasMore, setMore] = useState(false);
+  const last = useRef({ topic, size: '', form: 0 });
+  const fit = useRef<() => void>();
+  fit.current = () => {
+    if (topic === undefined) return setMore(false);
+    const scroller = scrollerOf(element.current!);
+    const isSame = last.current.topic === topic && last.current.size === sizeOf(scroller);
+    const form = shrink(element.current!, isSame ? last.current.form : 0);
+    last.current = { topic, size: sizeOf(scroller), form };
+    setMore(scroller.scrollTop + scroller.clientHeight < scroller.scrollHeight - 8);
+  };
+  useLayoutEffect(() => fit.current!());
+  useEffect(() => {
+    const scroller = scrollerOf(element.current!);
+    let frame = 0;
+    // An observer mustn't resize what it observes.
+    const soon = (): void => {
+      cancelAnimationFrame(frame);
+      frame = requestAnimationFrame(() => fit.current!());
+    };
+    const observer = new ResizeObserver(soon);
+    for (const each of [document.documentElement, scroller, scroller.querySelector('.map')!]) observer.observe(each);
+    scroller.addEventListener('scroll', soon);
+    return () => {
+      cancelAnimationFrame(frame);
+      observer.disconnect();
+      scroller.removeEventListener('scroll', soon);
+    };
+  }, [element]);
+  return hasMore;
+}

@@ -1,0 +1,11 @@
+import type * as en from '../../en/diagrams/containers.ts';
+
+export const containersDiagram: typeof en.containersDiagram = {
+  image: '이미지 {name}',
+  readOnly: '읽기 전용',
+  otherImages: '쓰지 않는 이미지 {n}개',
+  hostPort: '호스트 포트 {port}',
+  leadsNowhere: '연결된 컨테이너 없음',
+  ownPort: '컨테이너 포트 {port}',
+  ownFiles: '자체 파일 {n}개: {names}',
+};
