@@ -5,7 +5,7 @@ export const layoutFaults = (pane: Locator): Promise<string[]> =>
   pane.evaluate((root) => {
     const isSeen = (element: Element): boolean =>
       element.checkVisibility({ visibilityProperty: true }) &&
-      !element.closest('.vh, .prefix, .dots, .visits > .sentence');
+      !element.closest('.vh, .prefix, .dots, .visits > .sentence, .shape-cells span');
     const parts = [...root.querySelectorAll('.hexg, .shape-cells, .shape-meter > i, .wire-stop')]
       .filter(isSeen)
       .map((element) => ({
@@ -17,8 +17,7 @@ export const layoutFaults = (pane: Locator): Promise<string[]> =>
     while (walker.nextNode()) {
       const { parentElement: element, textContent } = walker.currentNode;
       const name = textContent!.trim();
-      // The word for a task's state is left out where it has no room.
-      if (!name || !isSeen(element!) || element!.closest('.word')?.clientWidth === 0) continue;
+      if (!name || !isSeen(element!)) continue;
       const range = document.createRange();
       range.selectNode(walker.currentNode);
       for (const box of range.getClientRects()) parts.push({ element: element!, name, box });
@@ -35,9 +34,7 @@ export const layoutFaults = (pane: Locator): Promise<string[]> =>
     if (overflow > 1) return [`it has to be scrolled by ${overflow} pixels`];
     return parts.flatMap(({ element, name, box }, i) => {
       const frames = [root, element.closest('.host'), element.closest('.clip')].flatMap((frame) => frame ?? []);
-      const isCut =
-        !element.closest('.band > .tier-label') &&
-        frames.some((frame) => !encloses(frame.getBoundingClientRect(), box));
+      const isCut = frames.some((frame) => !encloses(frame.getBoundingClientRect(), box));
       const overlapping = parts
         .slice(0, i)
         .filter(

@@ -68,7 +68,7 @@ export const stops: Readonly<Record<string, Stop>> = {
     );
     await page.locator('.host .cell:not(.past)').last().click();
     await visit.shoot('why-buttons', [commonWords[language].map]);
-    await page.locator('.cells .ask-why').click();
+    await page.locator('.cells .ask-why').first().click();
     await expect(page.locator('.why-chain')).toBeVisible();
     await visit.shoot('why');
     await page.locator('button.why-time').last().click();

@@ -44,7 +44,15 @@ function Parts({ hosts, words, first, picture }: Props): JSX.Element {
   const { t, layout } = useLab();
   return (
     <>
-      <UpperPanes t={t} picture={<div class="picture">{picture}</div>} />
+      <UpperPanes
+        t={t}
+        picture={<div class="picture">{picture}</div>}
+        timeBar={
+          <TimeBar t={t}>
+            <ShareLab t={t} />
+          </TimeBar>
+        }
+      />
       <Caption words={words} first={first} />
       {layout.phoneView.value === 'terminal' && <HostStrip t={t} />}
       <Terminals t={t}>
@@ -59,9 +67,6 @@ function Parts({ hosts, words, first, picture }: Props): JSX.Element {
         </div>
         <PhoneInput t={t} isKept />
       </Terminals>
-      <TimeBar t={t}>
-        <ShareLab t={t} />
-      </TimeBar>
       <Shortcuts t={t} />
       <LiveRegion />
     </>

@@ -43,9 +43,16 @@ export function Splitter(props: {
   // The text grows to the right, the terminal upwards.
   const grow = vertical ? 'ArrowRight' : 'ArrowUp';
   const shrink = vertical ? 'ArrowLeft' : 'ArrowDown';
+  // Until it's moved, the layout decides how large its pane is.
+  const sizeAt = (handle: Element): number => {
+    if (document.documentElement.style.getPropertyValue(property)) return value;
+    const { left, bottom } = handle.getBoundingClientRect();
+    return vertical ? left : handle.parentElement!.getBoundingClientRect().bottom - bottom;
+  };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.altKey) return;
-    const next = { [grow]: value + step, [shrink]: value - step, Home: min, End: max }[event.key];
+    const size = sizeAt(event.currentTarget as Element);
+    const next = { [grow]: size + step, [shrink]: size - step, Home: min, End: max }[event.key];
     if (next === undefined) return;
     event.preventDefault();
     set(next);
@@ -53,9 +60,10 @@ export function Splitter(props: {
   const onPointerDown = (event: TargetedPointerEvent<HTMLDivElement>): void => {
     const from = vertical ? event.clientX : event.clientY;
     const handle = event.currentTarget;
+    const size = sizeAt(handle);
     handle.setPointerCapture(event.pointerId);
     const move = (moved: PointerEvent): void => {
-      set(vertical ? value + moved.clientX - from : value + from - moved.clientY);
+      set(vertical ? size + moved.clientX - from : size + from - moved.clientY);
     };
     handle.addEventListener('pointermove', move);
     handle.addEventListener('lostpointercapture', () => handle.removeEventListener('pointermove', move), {

@@ -12,13 +12,13 @@ interface Props {
   t: Messages;
   /** The CSS property that holds the terminals' height, and its range in pixels. */
   height?: { property: string; min: number; initial: number };
-  /** Further buttons for the map's menu. */
+  /** Further buttons for the lab's menu. */
   tools?: ComponentChildren;
   /** Tips and other messages, directly below the terminal. */
   notices?: ComponentChildren;
   /** Commands to tap, above a phone's input field. */
   suggestions?: ComponentChildren;
-  /** The bars below the terminals. */
+  /** The time bar. */
   children: ComponentChildren;
 }
 
@@ -29,7 +29,9 @@ export function LabPanes({ t, height = usualHeight, tools, notices, suggestions,
   const { layout } = useLab();
   return (
     <>
-      <UpperPanes t={t}>{tools}</UpperPanes>
+      <UpperPanes t={t} timeBar={children}>
+        {tools}
+      </UpperPanes>
       <Splitter label={t.mapAndTerminal} orientation="horizontal" max={720} {...height} />
       {layout.phoneView.value === 'terminal' && !layout.mapCover.value && <HostStrip t={t} />}
       <Terminals t={t}>
@@ -37,7 +39,6 @@ export function LabPanes({ t, height = usualHeight, tools, notices, suggestions,
         {suggestions}
         <PhoneInput t={t} isKept />
       </Terminals>
-      {children}
       <Shortcuts t={t} />
     </>
   );

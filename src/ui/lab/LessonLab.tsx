@@ -19,7 +19,7 @@ import { WhySlot } from './why/site-slot.ts';
 const SafariNotice = lazy(() => import('../storage/SafariNotice.tsx'));
 const StickyStep = lazy(() => import('./StickyStep.tsx'));
 
-/** The lab beside a lesson: the panes, the terminals below them, and the time bar. */
+/** The lab beside a lesson: the toolbar, its panes, and the terminals below them. */
 function LessonLab(props: { locale: Locale; hosts: readonly HostSpec[] }): JSX.Element {
   return (
     <LabPlaceholder {...props}>
@@ -50,8 +50,8 @@ function Parts(): JSX.Element {
         <TimeBar t={t} onReset={() => runner?.restartLesson()}>
           <ShareLab t={t} />
         </TimeBar>
-        <PhoneBar t={t} />
       </LabPanes>
+      <PhoneBar t={t} />
       <WhySlot t={t} />
       <LiveRegion />
     </>

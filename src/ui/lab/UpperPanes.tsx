@@ -4,7 +4,8 @@ import { Icon } from '../controls/icons.tsx';
 import type { UpperView } from './layout.ts';
 import { useLab } from './context.tsx';
 import { lazy } from '../controls/lazy.tsx';
-import { MoreMenu } from '../controls/MoreMenu.tsx';
+import { PaneOptions } from './LabMenu.tsx';
+import { TerminalOptions } from './terminal/TerminalOptions.tsx';
 import { DiagramView } from './diagrams/DiagramView.tsx';
 import { loadDiagram } from './diagrams/load.ts';
 import { RegistryControl } from './map/RegistryControl.tsx';
@@ -19,12 +20,14 @@ interface Props {
   t: Messages;
   /** The map as it will be once a new lab is set up. It is shown in place of the lab's own until then. */
   picture?: ComponentChildren;
-  /** Further buttons for the map's menu. */
+  /** The rest of the toolbar, after the tabs. */
+  timeBar: ComponentChildren;
+  /** Further buttons for the lab's menu. */
   children?: ComponentChildren;
 }
 
-/** The panes above the terminal: the cluster, as a map or as a table with the same words; a browser; an editor. */
-export function UpperPanes({ t, picture, children }: Props): JSX.Element {
+/** The toolbar and its panes: the cluster, as a map or as a table with the same words; a browser; an editor. */
+export function UpperPanes({ t, picture, timeBar, children }: Props): JSX.Element {
   const page = useLab();
   const { lab, hosts, layout } = page;
   const { view, palette } = page.drawn;
@@ -34,6 +37,25 @@ export function UpperPanes({ t, picture, children }: Props): JSX.Element {
   const shown = now ? upperView.value : 'map';
   const table = showTable.value && now !== undefined;
   const cover = layout.mapCover.value;
+  const switchTable = (): void => {
+    showTable.value = !table;
+    upperView.value = 'map';
+  };
+  const options = (
+    <>
+      <hr />
+      {!cover && (
+        <button type="button" class="btn quiet" onClick={switchTable}>
+          <Icon name={table ? 'map' : 'table'} />
+          {table ? t.asMap : t.asTable}
+        </button>
+      )}
+      {now && !cover && <RegistryControl view={now} t={t} />}
+      {children}
+      <hr />
+      <TerminalOptions t={t} hasShortcuts />
+    </>
+  );
   return (
     <section
       class="upper"
@@ -41,6 +63,7 @@ export function UpperPanes({ t, picture, children }: Props): JSX.Element {
       tabIndex={-1}
       aria-label={t[shown]}
       data-pane={shown === 'map' && table ? 'table' : shown}
+      data-tall={(shown === 'editor' && layout.isEditorTall.value) || undefined}
     >
       <h2 class="vh">{t[shown]}</h2>
       <div class="tabs">
@@ -55,19 +78,8 @@ export function UpperPanes({ t, picture, children }: Props): JSX.Element {
           panel="upper-pane"
           onSelect={(id) => (upperView.value = id as UpperView)}
         />
-        {shown === 'map' && !cover && (
-          <span class="end needs-js">
-            <MoreMenu id="map-menu" label={t.mapMenu}>
-              <button type="button" class="btn quiet" onClick={() => (showTable.value = !showTable.value)}>
-                <Icon name={table ? 'map' : 'table'} />
-                {table ? t.asMap : t.asTable}
-              </button>
-              {now && <RegistryControl view={now} t={t} />}
-              {children}
-            </MoreMenu>
-          </span>
-        )}
       </div>
+      <PaneOptions.Provider value={options}>{timeBar}</PaneOptions.Provider>
       <div
         class={`pane ${lab.phase.is === 'failed' ? 'dimmed' : ''}`}
         id="upper-pane"

@@ -19,8 +19,12 @@ export class Layout {
   readonly unseen = signal<ReadonlySet<PhoneView>>(new Set());
   /** Whether the learner has been to the lesson's ending. */
   readonly isEndingSeen = signal(false);
-  /** The font size of the terminals, in pixels. */
-  readonly fontSize = signal(12);
+  /** Whether the editor takes the terminal's room too. */
+  readonly isEditorTall = signal(false);
+  /** The steps whose closing question has been in sight. */
+  readonly seenQuestions = signal<readonly string[]>([]);
+  /** The font size of the terminals, in pixels. A wide window keeps its number of columns. */
+  readonly fontSize = signal(Math.max(12, Math.min(17, Math.floor((globalThis.innerWidth || 0) / 135))));
   readonly wrapLines = signal(false);
   readonly showAllControls = signal(globalThis.document?.documentElement?.classList.contains(allControls) ?? false);
   readonly showTable = signal(false);
@@ -34,6 +38,7 @@ export class Layout {
 
   showView(view: PhoneView): void {
     this.phoneView.value = view;
+    if (view === 'terminal') this.isEditorTall.value = false;
     document.documentElement.dataset['view'] = view;
     this.setUnseen(view, false);
   }

@@ -7,7 +7,7 @@ import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { test } from '../fixtures.ts';
 import { forwardButton, readToEnd } from '../goal-dock.ts';
 import { HostTerminal } from '../host-terminal.ts';
-import { pressInTimeMenu } from '../lab-menus.ts';
+import { pressInLabMenu } from '../lab-menus.ts';
 
 const w = classWords.en;
 
@@ -38,7 +38,7 @@ test('without a server, a class link prepares the lab, and the board checks what
   await learner.getByRole('link', { name: ko.toOtherLabel }).click();
   await expect(learner).toHaveURL(link);
   await manager.expectPrompt();
-  await pressInTimeMenu(learner, en.shareLab);
+  await pressInLabMenu(learner, en.shareLab);
   const dialog = learner.getByRole('dialog', { name: sharingWords.en.title });
   await dialog.getByText(w.handIn).click();
   const code = await dialog.getByRole('textbox', { name: w.handInCode }).inputValue();

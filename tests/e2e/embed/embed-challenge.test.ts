@@ -10,7 +10,7 @@ import { violations } from '../../support/axe.ts';
 import { challenge, sample } from '../../unit/course/sample.ts';
 import { EmbeddedLab } from '../embed-host.ts';
 import { serveIn } from '../file-server.ts';
-import { pressInTimeMenu } from '../lab-menus.ts';
+import { pressInLabMenu } from '../lab-menus.ts';
 import { swarmbox } from '../starter-course.ts';
 import { element, errorsOf, test } from './host-page.ts';
 
@@ -91,7 +91,7 @@ test("no challenge's poster prints its solution", { tag: '@full' }, () => {
 test("a challenge's page shares code that works, and a package", { tag: '@full' }, async ({ page, host, baseURL }) => {
   const w = sharingWords.en;
   await page.goto('/en/challenges/ghosts/');
-  await pressInTimeMenu(page, en.shareLab);
+  await pressInLabMenu(page, en.shareLab);
   await page.getByText(w.embedChallenge).click();
   const code = await page.getByRole('textbox', { name: w.element }).inputValue();
   expect(code).toContain(`<a href="${baseURL}/en/challenges/ghosts/">`);

@@ -13,7 +13,7 @@ import { common as en } from '../../../src/ui/words/en/index.ts';
 import { embedWords, scormWords, sharingWords } from '../../../src/ui/words/sections.ts';
 import { EmbeddedLab } from '../embed-host.ts';
 import { labTime, test, testOnDisk } from '../fixtures.ts';
-import { pressInTimeMenu } from '../lab-menus.ts';
+import { pressInLabMenu } from '../lab-menus.ts';
 import { readLesson } from '../../support/content.ts';
 
 const jobs = await readLesson('jobs');
@@ -225,7 +225,7 @@ test('a lab grows where it is, with or without full screen, and warns if it is t
 
 test('a lesson’s own page makes the same package', { tag: '@full' }, async ({ page }) => {
   await page.goto('/en/jobs/');
-  await pressInTimeMenu(page, en.shareLab);
+  await pressInLabMenu(page, en.shareLab);
   await page.getByText(sharingWords.en.embed).click();
   await expect(page.getByRole('textbox', { name: sharingWords.en.element })).toHaveValue(
     /<swarm-lab lesson="jobs" lang="en">/,

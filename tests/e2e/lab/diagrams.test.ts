@@ -145,9 +145,8 @@ test('Why? stays until the next command, and shows the moment of the cause', asy
   await terminal.run('ssh swarm-worker1 "docker kill \\$(docker ps -q)"; sleep 30', labTime.timeout);
   await expect(buttons).toHaveAccessibleName(/service web/);
 
-  await page.getByRole('button', { name: fill(en.pastTasks, { n: 1 }) }).click();
-  await page.getByRole('button', { name: /Failed$/ }).click();
-  await page.locator('.cells .ask-why').click();
+  await page.locator('.host[aria-label="swarm-worker1"] .cell').click();
+  await page.locator('.workload-details .earlier', { hasText: 'Failed' }).getByRole('button').click();
   await expect(diagramOf(page)).toHaveAttribute('data-past');
   await expect(sentenceOf(page)).toContainText('failed, so the manager is replacing it');
   await page.getByRole('button', { name: en.diagrams.backToNow }).first().click();

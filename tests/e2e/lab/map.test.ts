@@ -20,7 +20,7 @@ test(
     const manager = new HostTerminal(page, 'swarm-manager');
     await manager.enter();
     await manager.run('for s in vote result; do docker service create -d --name votes_$s nginx; done');
-    await expect(page.locator('.cell .st-running')).toHaveCount(2);
+    await expect(page.locator('.cell [data-look=new]')).toHaveCount(2);
     await expect(page.locator('.cell .who b')).toHaveText([/^votes_/, /^votes_/]);
 
     const host = page.getByRole('region', { name: 'swarm-worker1', exact: true });

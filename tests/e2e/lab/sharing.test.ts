@@ -7,7 +7,7 @@ import { sharingWords } from '../../../src/ui/words/sections.ts';
 import { playgroundWords } from '../../../src/features/playground/words/index.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';
-import { pressInTimeMenu } from '../lab-menus.ts';
+import { pressInLabMenu } from '../lab-menus.ts';
 import { expectStored } from '../stored-labs.ts';
 
 const w = sharingWords.en;
@@ -20,7 +20,7 @@ test('a lab is shared by a link, opened after a question, and continues from its
   await manager.enter();
   await manager.run('docker service create -d --name shop --replicas 2 nginx');
   await manager.run('echo "안녕" > note');
-  await pressInTimeMenu(page, en.shareLab);
+  await pressInLabMenu(page, en.shareLab);
   const dialog = page.getByRole('dialog', { name: w.title });
   await expect(dialog.getByRole('textbox')).toHaveValue(/\/en\/lab\/#1[\w-]+$/);
   expect(await violations(page, { within: 'dialog' })).toEqual([]);

@@ -4,7 +4,7 @@ import { homeWords, timelineWords } from '../../../src/ui/words/sections.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { test, testOnDisk } from '../fixtures.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';
-import { openTimeMenu } from '../lab-menus.ts';
+import { openLabMenu } from '../lab-menus.ts';
 import { expectStored } from '../stored-labs.ts';
 
 /* Failures of a browser, its storage or the connection. */
@@ -263,7 +263,7 @@ testOnDisk(
     await page.reload();
     await first.enter();
     expect(await first.output('cat note')).toBe('unsaved');
-    const menu = await openTimeMenu(page);
+    const menu = await openLabMenu(page);
     await menu.getByRole('group', { name: timelineWords.en.earlier }).getByRole('button').first().click();
     await expect.poll(() => first.text()).toMatch(/^second$/m);
   },

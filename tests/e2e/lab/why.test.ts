@@ -6,7 +6,7 @@ import { violations } from '../../support/axe.ts';
 import { EmbeddedLab, openHost } from '../embed-host.ts';
 import { labTime, test } from '../fixtures.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';
-import { pressInMapMenu } from '../lab-menus.ts';
+import { pressInLabMenu } from '../lab-menus.ts';
 
 const full = { tag: '@full' };
 const unplaceable = 'docker service create --name db --constraint node.labels.disk==ssd nginx';
@@ -53,12 +53,12 @@ test('commands and requests are explained, and a stale answer is refreshed', ful
   await terminal.start(`${unplaceable} # <b>**x**</b>`);
   await expect(why(page, 'the command docker service create')).toBeVisible(labTime);
   // Without a diagram, the button is in the terminal's corner.
-  await pressInMapMenu(page, en.asTable);
+  await pressInLabMenu(page, en.asTable);
   await expect(page.locator('.command-why')).toContainText(en.why.waiting);
   await terminal.screen.click();
   await terminal.press('Control+c');
   await expect(page.locator('.command-why')).toContainText(en.why.interrupted);
-  await pressInMapMenu(page, en.asMap);
+  await pressInLabMenu(page, en.asMap);
   await expect(page.locator('.command-why')).toBeHidden();
   await why(page, 'the command docker service create').click();
   await expect(panel).toContainText('node.labels.disk');

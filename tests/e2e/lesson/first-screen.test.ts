@@ -8,7 +8,7 @@ import { languages } from '../host-terminal.ts';
 async function openWithFonts(page: Page, address: string): Promise<void> {
   await page.goto(address);
   await expect(page.locator('html')).not.toHaveClass(/\bstarting\b/);
-  await expect(page.locator('.dock .link')).toBeVisible();
+  await expect(page.locator('.dock .link')).toBeAttached();
   await page.evaluate(() => document.fonts.ready);
 }
 

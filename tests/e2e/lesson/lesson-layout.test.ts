@@ -3,7 +3,7 @@ import { common as en } from '../../../src/ui/words/en/index.ts';
 import { test } from '../fixtures.ts';
 import { chooseInDock, dockOf } from '../goal-dock.ts';
 import { HostTerminal } from '../host-terminal.ts';
-import { pressInMapMenu } from '../lab-menus.ts';
+import { pressInLabMenu } from '../lab-menus.ts';
 
 /* What a lesson's page keeps in sight, and what it leaves out. */
 
@@ -35,11 +35,11 @@ test('the goal is in sight, and controls appear with their steps or with the swi
   await expect(page.getByRole('region', { name: 'swarm-worker1' })).toContainText(en.notInSwarm);
   await expect(power).toBeHidden();
   await expect(editor).toBeHidden();
-  await pressInMapMenu(page, en.allControls);
+  await pressInLabMenu(page, en.allControls);
   await expect(power).toBeVisible();
   await expect(editor).toBeVisible();
   expect(await smallTexts(page)).toEqual([]);
-  await pressInMapMenu(page, en.allControls);
+  await pressInLabMenu(page, en.allControls);
   await page.reload();
   await page.evaluate(() => (location.hash = '#power-off'));
   await expect(power).toBeVisible();

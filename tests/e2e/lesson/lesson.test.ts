@@ -4,7 +4,7 @@ import { cheatSheetWords } from '../../../src/ui/words/sections.ts';
 import { test } from '../fixtures.ts';
 import { chooseInDock, dockOf, goOn } from '../goal-dock.ts';
 import { HostTerminal, openLesson, sharedLesson } from '../host-terminal.ts';
-import { chooseSpeed, setSpeed, pressInMapMenu } from '../lab-menus.ts';
+import { chooseSpeed, setSpeed, pressInLabMenu } from '../lab-menus.ts';
 
 const stepOf = (page: Page, id: string): Locator => page.locator(`[data-step="${id}"]`);
 
@@ -120,7 +120,7 @@ test('the table of the cluster shows the tasks of a new service', { tag: '@full'
   const manager = await lesson();
   const { page } = manager;
   await manager.run('docker service create -d --name web --replicas 3 nginx');
-  await pressInMapMenu(page, en.asTable);
+  await pressInLabMenu(page, en.asTable);
   const table = page.getByRole('table', { name: en.tableCaption });
   for (const slot of [1, 2, 3]) await expect(table.getByText(`web.${slot}`, { exact: false }).first()).toBeVisible();
   await expect(table.getByText('Running').first()).toBeVisible();

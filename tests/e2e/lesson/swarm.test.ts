@@ -7,7 +7,7 @@ import { test } from '../fixtures.ts';
 import { hold } from '../hold.ts';
 import { dockOf, goOn } from '../goal-dock.ts';
 import { HostTerminal, type Language } from '../host-terminal.ts';
-import { pressInMapMenu } from '../lab-menus.ts';
+import { pressInLabMenu } from '../lab-menus.ts';
 
 const words = { ko, en };
 
@@ -55,7 +55,7 @@ test.describe('in Korean', () => {
   test('the first swarm, done by typing', { tag: '@full' }, async ({ page }) => {
     const manager = await open(page, 'first-swarm', language);
     await manager.run('docker run -d --name web -p 8080:80 demo/web:1.0');
-    await expect(page.locator('.map .standalone')).toContainText('web');
+    await expect(page.locator('.map .cell')).toContainText('web');
     // One line leads the visitors to the host's port, and a second one from there to the container.
     await expect(page.locator('.entrance path.working')).toHaveAttribute('d', /^M[^M]+M[^M]+$/);
     await finish(page, 'one-server', language);
@@ -125,7 +125,7 @@ test.describe('in Korean', () => {
     await expect(link).toHaveValue('oneWay');
     expect(await violations(page, { within: '#map' })).toEqual([]);
 
-    await pressInMapMenu(page, t.asTable);
+    await pressInLabMenu(page, t.asTable);
     const table = page.getByRole('table', { name: t.tableCaption });
     await expect(table).toContainText(t.diskFull);
     await press(table.getByRole('button', { name: onHost(t.moreActions, 'swarm-worker1') }));

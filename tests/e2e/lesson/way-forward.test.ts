@@ -20,13 +20,12 @@ test('the text moves on to the command that is left and the explanation, and the
   await manager.enter();
   const [dock, button] = [dockOf(page), forwardButton(page)];
   await expect(dock).toContainText('myweb');
-  await expect(dock.locator('.checks')).toHaveCount(0);
-  await dock.getByRole('button', { name: / checks$/ }).click();
+  await expect(page.locator('.goal-text:visible')).toHaveCount(0);
   await expect(dock.locator('.checks .no').first()).toBeInViewport({ ratio: 1 });
   await expect(button).toHaveCount(0);
 
   await manager.run('docker service create -d --name myweb --replicas 2 -p 80:80 nginx');
-  await expect(button).toHaveText(`${en.next}: ${(await readLesson('service-modes')).steps[1]!.title.en}`);
+  await expect(button).toHaveText(`${en.next}: ${(await readLesson('service-modes')).steps[1]!.title.en}Alt+Enter`);
   await expect(page.locator('main .btn.primary:visible')).toHaveCount(1);
   await expect(dock).toContainText(en.commandLeft);
   await expect(page.locator('.step[data-now] > :is(.cmd, .recall)').nth(1)).toBeInViewport({ ratio: 0.99 });
@@ -96,5 +95,5 @@ test('a lesson with a skipped step is finished at that step', { tag: '@full' }, 
   await manager.run('docker service scale -d myweb=4');
   await goOn(page);
   await expect(card).toContainText(fill(finish.titles.lesson, { n: 3 }));
-  await expect(forwardButton(page)).toHaveText('Project 1');
+  await expect(forwardButton(page)).toHaveText('Project 1Alt+Enter');
 });

@@ -21,7 +21,7 @@ test(
     });
     const [releaseLesson, releaseTopBar] = [await hold(page, lessons), await hold(page, topBar)];
     const manager = await openLesson(page);
-    const bar = page.locator('.step[data-now] [data-steps] i');
+    const bar = page.locator('[data-steps]:visible i');
     await bar.nth(2).click();
     await releaseLesson();
     await expect(page.locator('[data-step="to-zero"]')).toBeVisible();

@@ -3,17 +3,18 @@ import { expect, it } from 'vitest';
 import { diagramNames } from '../../../src/lab/details/names.ts';
 import { begin, perform } from '../../../src/lessons/index.ts';
 import { localLabFor } from '../../../src/lessons/run/outputs.ts';
+import { tierAnchor } from '../../../src/ui/lab/map/model/picture.ts';
 import { allShapes, DrawnLab, wordsOf } from '../../unit/ui/lab/diagrams/drawn-lab.ts';
 import { runWork, solveStep } from './lesson-lab.ts';
 import { describeLessons } from './lessons.ts';
 
 /** Draws every diagram in every way, and expects complete texts and links that end somewhere. */
-async function expectWellDrawn(drawn: DrawnLab, moment: string): Promise<void> {
+async function expectWellDrawn(drawn: DrawnLab, moment: string, focus: readonly string[] = []): Promise<void> {
   for (const name of diagramNames) {
     const steps = (await drawn.picture(name)).event?.steps.map((_, i) => ({ step: i + 1 })) ?? [];
-    for (const options of [{}, { locale: 'ko' } as const, { withheld: true }, ...steps]) {
+    for (const options of [{}, { focus }, { locale: 'ko' } as const, { withheld: true }, ...steps]) {
       const picture = await drawn.picture(name, options);
-      const { sentence, event, links = [] } = picture;
+      const { sentence, event, links = [], tiers = [] } = picture;
       const shapes = allShapes(picture);
       const where = `${moment}, ${name} ${JSON.stringify(options)}`;
       expect(sentence, where).not.toBe('');
@@ -23,11 +24,14 @@ async function expectWellDrawn(drawn: DrawnLab, moment: string): Promise<void> {
         where,
       ).toEqual([]);
       const anchors = [
-        ...Object.keys(drawn.lab.view().hosts),
-        ...shapes.flatMap((shape) => [shape.id, ...(shape.is === 'tasks' ? shape.tasks.map(({ id }) => id) : [])]),
+        ...Object.keys(drawn.lab.view().hosts).flatMap((host) => [
+          host,
+          ...tiers.map(({ id = '' }) => tierAnchor(id, host)),
+        ]),
+        ...shapes.flatMap((shape) => [shape.id, ...(shape.is === 'workloads' ? shape.items.map(({ id }) => id) : [])]),
       ];
       expect(
-        links.flatMap(({ from, to }) => [from, to]).filter((end) => !anchors.includes(end)),
+        links.flatMap(({ from, to, lanes = [] }) => [from, to, ...lanes]).filter((end) => !anchors.includes(end)),
         where,
       ).toEqual([]);
     }
@@ -45,9 +49,11 @@ describeLessons(({ lesson }) => {
     await runWork(local.run(perform(lesson, lesson.setup ?? [], 'setup', local.view)));
     for (const step of lesson.steps) {
       await runWork(local.run(begin(lesson, step, local.view)));
-      await expectWellDrawn(drawn, `before ${step.id}`);
+      await expectWellDrawn(drawn, `before ${step.id}`, step.focus);
       await solveStep(local, lesson, step);
-      await expectWellDrawn(drawn, `after ${step.id}`);
+      await expectWellDrawn(drawn, `after ${step.id}`, step.focus);
+      const { sentence } = await drawn.picture(step.diagram!, { focus: step.focus ?? [] });
+      expect(sentence, step.id).not.toContain('nothing to show');
     }
   });
 });

@@ -31,8 +31,8 @@ export function IncidentLayout({ page, summary, timeBar, children }: Props): JSX
           {layout.phoneView.value !== 'text' && summary}
           <LabPanes t={t} notices={<Tip t={t} />}>
             {timeBar}
-            <PhoneBar t={t} textLabel={incidentWords[locale].tab} />
           </LabPanes>
+          <PhoneBar t={t} textLabel={incidentWords[locale].tab} />
           <WhySlot t={t} />
         </section>
         {/* A phone hides the lab while it shows the panel, and announcements must be heard there too. */}

@@ -3,6 +3,7 @@ import type { IncidentAttempt } from './state/incident.ts';
 import { incidentWords } from '../words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { useLab } from '../../../ui/lab/context.tsx';
+import { LabMenu } from '../../../ui/lab/LabMenu.tsx';
 
 /** An incident's time can be paused or skipped, but not turned back. */
 export function IncidentTimeBar({ attempt }: { attempt: IncidentAttempt }): JSX.Element {
@@ -29,6 +30,7 @@ export function IncidentTimeBar({ attempt }: { attempt: IncidentAttempt }): JSX.
       </button>
       <WaitButton attempt={attempt} />
       <p class="mute grow">{note}</p>
+      <LabMenu t={t} />
     </div>
   );
 }

@@ -83,8 +83,8 @@ export function Workbench({ locale, lab, problem, courseLab, offersImport, rehea
             <TimeBar t={t}>
               <ShareLab t={t} name={lab.name === undefined ? lab.title : displayName(lab.name, locale)} />
             </TimeBar>
-            <PhoneBar t={t} textLabel={w.panelTab} />
           </LabPanes>
+          <PhoneBar t={t} textLabel={w.panelTab} />
           <WhySlot t={t} />
           <LiveRegion />
         </section>

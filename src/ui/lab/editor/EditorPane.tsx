@@ -42,6 +42,7 @@ function openFirst({ editor, lesson: runner, terminals }: LabPage): void {
 /** An editor for the hosts' files: a list to choose from, the text, and buttons to save or discard the edits. */
 export default function EditorPane({ hosts, t }: { hosts: readonly HostSpec[]; t: Messages }): JSX.Element {
   const page = useLab();
+  const { isEditorTall } = useLab().layout;
   const { editor, transcript } = page;
   const [dropProblem, setDropProblem] = useState('');
   const file = editor.opened.value;
@@ -86,6 +87,16 @@ export default function EditorPane({ hosts, t }: { hosts: readonly HostSpec[]; t
         <button type="button" class="btn s primary" aria-disabled={!edits} onClick={() => void editor.save()}>
           <Icon name="save" size={14} />
           {t.save} <kbd class="hide-s">Ctrl S</kbd>
+        </button>
+        <button
+          type="button"
+          class="btn s icon quiet full-height"
+          aria-label={t.fullHeight}
+          title={t.fullHeight}
+          aria-pressed={isEditorTall.value}
+          onClick={() => (isEditorTall.value = !isEditorTall.value)}
+        >
+          <Icon name="expand" size={14} />
         </button>
       </div>
       <p class="fault mono" role="status">

@@ -37,7 +37,11 @@ export function HostMenu({ row, t }: Props): JSX.Element {
   const { capabilities } = useLab();
   const { name, address, node, view } = row;
   return (
-    <MoreMenu id={`actions-of-${name}`} label={fill(t.moreActions, { host: name })}>
+    <MoreMenu
+      id={`actions-of-${name}`}
+      label={fill(t.moreActions, { host: name })}
+      button={{ class: 'btn icon s quiet', content: <Icon name="down" size={12} /> }}
+    >
       <div class="faults">
         <p class="row">
           <span class="mono grow">{address}</span>

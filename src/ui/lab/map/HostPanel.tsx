@@ -1,4 +1,5 @@
-import type { JSX } from 'preact';
+import type { JSX, TargetedMouseEvent } from 'preact';
+import { useRef } from 'preact/hooks';
 import { fill } from '../../words/index.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { Glyph, Status } from '../../controls/status.tsx';
@@ -26,6 +27,15 @@ const troubleIcons = {
   leftSwarm: 'cross',
 } as const;
 
+/** Opens a host's actions, unless one of its controls was pressed, or some of its text selected. */
+function openMenu({ target, currentTarget }: TargetedMouseEvent<HTMLElement>): void {
+  const button = currentTarget.querySelector<HTMLElement>('.more-menu > button');
+  const isPlain = !(target as Element).closest('button, a, [popover]') && !getSelection()?.toString();
+  if (!isPlain || !button?.checkVisibility({ visibilityProperty: true })) return;
+  button.focus({ preventScroll: true });
+  button.click();
+}
+
 /** One host: its state and role in the swarm, its buttons, and what the picture shows inside it. */
 export function HostPanel({ row, picture, tiers, drawing: shared }: Props): JSX.Element {
   const { name, view, host, status, availability, trouble } = row;
@@ -41,8 +51,17 @@ export function HostPanel({ row, picture, tiers, drawing: shared }: Props): JSX.
     (!host.powered || trouble === 'engineStopped') && 'off',
     availability?.glyph && 'drain',
   ];
+  const opensMenu = useRef(false);
   return (
-    <section class={kind.filter(Boolean).join(' ')} aria-label={name} data-anchor={name}>
+    // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions -- Keyboards use the menu's own button.
+    <section
+      class={kind.filter(Boolean).join(' ')}
+      aria-label={name}
+      data-anchor={name}
+      // A press that closes a popover opens none.
+      onPointerDown={() => (opensMenu.current = !document.querySelector(':popover-open'))}
+      onClick={(event) => opensMenu.current && openMenu(event)}
+    >
       <div class="host-top">
         <header>
           <h3 aria-label={name} {...targets.target(name)}>

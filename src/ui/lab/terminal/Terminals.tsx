@@ -10,7 +10,8 @@ import { enterTerminal, shownFrame, typeOn } from './enter.ts';
 import { ScreenView } from './screen/ScreenView.tsx';
 import { SnapshotRows } from './screen/SnapshotRows.tsx';
 import { Tabs } from '../../controls/Tabs.tsx';
-import { TerminalMenu } from './TerminalMenu.tsx';
+import { MoreMenu } from '../../controls/MoreMenu.tsx';
+import { TerminalOptions } from './TerminalOptions.tsx';
 import { Transcript } from './Transcript.tsx';
 import { Troubles } from './notices/Troubles.tsx';
 import { typedText } from './typed-text.ts';
@@ -74,9 +75,10 @@ export function Terminals({ t, hasShortcuts = true, note, actions, menu, childre
             </button>
           )}
           {capabilities.canUndo && <UndoButton t={t} />}
-          <TerminalMenu t={t} hasShortcuts={hasShortcuts}>
+          <MoreMenu id="terminal-menu" label={t.terminalMenu}>
             {menu}
-          </TerminalMenu>
+            <TerminalOptions t={t} hasShortcuts={hasShortcuts} />
+          </MoreMenu>
           {actions}
         </span>
       </div>

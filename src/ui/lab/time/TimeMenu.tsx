@@ -1,20 +1,19 @@
 import type { ComponentChildren, JSX, TargetedKeyboardEvent } from 'preact';
 import { Icon } from '../../controls/icons.tsx';
 import { lazy } from '../../controls/lazy.tsx';
-import { MoreMenu } from '../../controls/MoreMenu.tsx';
 import { fill, type Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
+import { LabMenu, labMenuId } from '../LabMenu.tsx';
 
 const EarlierLabs = lazy(() => import('./EarlierLabs.tsx'));
 const speeds = [1, 10, 100, 1000];
-const menuId = 'time-menu';
 
 /** The time bar's rarely needed controls: speed, step, the page's own buttons, reset and earlier labs. */
 export function TimeMenu(props: { t: Messages; onReset: () => void; children: ComponentChildren }): JSX.Element {
   const { t, onReset, children } = props;
   const { lab, timeline } = useLab();
   return (
-    <MoreMenu id={menuId} label={t.labMenu}>
+    <LabMenu t={t}>
       <SpeedChoice t={t} />
       <button type="button" class="btn quiet" data-control="speed" data-stays-open onClick={() => lab.step()}>
         <Icon name="step" />
@@ -26,7 +25,7 @@ export function TimeMenu(props: { t: Messages; onReset: () => void; children: Co
         {t.reset}
       </button>
       {timeline.earlierLabs.length > 0 && <EarlierLabs t={t} />}
-    </MoreMenu>
+    </LabMenu>
   );
 }
 
@@ -36,7 +35,7 @@ export function SpeedButton({ t }: { t: Messages }): JSX.Element | null {
   if (speed === 1) return null;
   const label = fill(t.speedNow, { n: speed });
   return (
-    <button type="button" class="btn s speed" popovertarget={menuId} aria-label={label} title={label}>
+    <button type="button" class="btn s speed" popovertarget={labMenuId} aria-label={label} title={label}>
       {speed}×
     </button>
   );

@@ -14,7 +14,7 @@ import { Checks, checksOf } from './Checks.tsx';
 import { useExplanationInView } from '../steps/explanation.ts';
 import { ForwardButton } from '../steps/ForwardButton.tsx';
 import { nextLessonLink } from '../steps/next-lesson-link.ts';
-import { reveal } from '../steps/reading.ts';
+import { showQuestion, useQuestionInView } from '../steps/questions.ts';
 import { solvedStatus } from './solved-status.ts';
 import { StepHelp } from './StepHelp.tsx';
 import { goBack, goForward } from '../steps/steps.ts';
@@ -31,9 +31,11 @@ interface Props {
   language: string;
 }
 
+const mostListed = 3;
+
 /**
- * The bar below a lesson's text. It has the goal and the first check that fails, and opens to show all
- * checks. Once the goal is met, it has the way forward instead.
+ * The bar below a lesson's text, with the goal and its checks. A long list, or one in a small window, is folded to the
+ * first check that fails. Once the goal is met, it has the way forward instead.
  */
 function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.Element {
   const t = commonWords[locale];
@@ -51,6 +53,8 @@ function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.Element {
   useExplanationInView();
   const status = way && solvedStatus(page!, way);
   const canTest = !way && hasDrills(runner?.lesson.steps[runner.indexOf(step)]);
+  const isListed = !way && !canTest && rows.length > 1 && rows.length <= mostListed && !failing?.isQuestion;
+  useQuestionInView(failing?.isQuestion === true);
   const [openAt, setOpenAt] = useState<string>();
   const isOpen = openAt === step && failing !== undefined;
   const problem = runner?.progress.store.problem.value;
@@ -63,6 +67,7 @@ function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.Element {
       <div class={`dock-bar ${status ? '' : 'with-goal'} ${canTest ? 'with-test' : ''}`}>
         <div class="dock-text">
           <b>{status?.title ?? goal}</b>
+          {isListed && <Checks rows={rows.map((row) => (row === failing ? row : { ...row, now: undefined }))} t={t} />}
           <small>
             <span>{status ? status.detail : failing && richText(statusOf(failing, t).replace(/\.$/, ''))}</span>
             {failing && !canTest && (!status || status.detail) && ' · '}
@@ -106,11 +111,6 @@ export default island(GoalDock);
 
 const checksLabel = (n: number, t: Messages): string =>
   n === 1 ? t.wholeGoal : n === 2 ? t.bothChecks : fill(t.allChecks, { n });
-
-function showQuestion(): void {
-  const question = document.querySelector<HTMLElement>('.step[data-now] .ask:not(.answered)');
-  reveal(question ?? document.querySelector<HTMLElement>('.step[data-now] .goal')!);
-}
 
 /** The menu's ways out of a step: back, and onward without finishing it. */
 function OtherSteps({ runner, t }: { runner: LessonRunner; t: Messages }): JSX.Element {

@@ -12,7 +12,7 @@ interface Props {
 }
 
 /** shortcuts.ts presses the button that has these keys. */
-const shortcut = { 'aria-keyshortcuts': 'Alt+Enter', title: 'Alt+Enter' };
+const shortcut = { 'aria-keyshortcuts': 'Alt+Enter' };
 
 /** The one button that leads on from a solved step. */
 export function ForwardButton({ way, t, showText }: Props): JSX.Element | null {
@@ -26,6 +26,7 @@ export function ForwardButton({ way, t, showText }: Props): JSX.Element | null {
         onClick={(event) => event.detail > 1 && event.preventDefault()}
       >
         {link.label}
+        <kbd aria-hidden="true">Alt+Enter</kbd>
         <Icon name="next" size={14} />
       </a>
     ) : null;
@@ -45,8 +46,9 @@ export function ForwardButton({ way, t, showText }: Props): JSX.Element | null {
           <span class="step-title">: {way.title.replaceAll('`', '')}</span>
         </span>
       ) : (
-        t.forward.ending
+        t.forward[way.to]
       )}
+      <kbd aria-hidden="true">Alt+Enter</kbd>
       <Icon name="next" size={14} />
     </button>
   );

@@ -69,7 +69,7 @@ export function StepNotice({ t, hasDock = false }: Props): JSX.Element | null {
   }
   if (!lab.time.isFastForwarding && !(fastForward.isWorthIt.value && !now.met && runner.canOnlyWait())) return null;
   return (
-    <div class="notice">
+    <div class="notice skips-wait">
       <Icon name="skip" />
       <p class="grow">{lab.time.isFastForwarding ? t.skipping : waitingMessage[locale]}</p>
       <button type="button" class="btn s" onClick={() => fastForward.toggle()}>

@@ -4,7 +4,8 @@ import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import { markedStep } from '../../../client/script.ts';
 import { LabContext } from '../../lab/context.tsx';
 import type { LabPage } from '../../lab/lab-page.ts';
-import { continueAt, scrollDownTo, textColumn } from './reading.ts';
+import { watchAnswers } from './questions.ts';
+import { continueAt, openQuestion, scrollDownTo, textColumn } from './reading.ts';
 import { commandLeft } from './way-forward.ts';
 
 /** A question has the reply to its answer in its own box. */
@@ -14,7 +15,10 @@ const explanations =
 /** The paragraph that introduces a command that is left, or else the start of the explanation. */
 function nextToRead(command: Element | undefined): Element | null {
   const leadIn = command?.previousElementSibling;
-  return leadIn?.matches('p') ? leadIn : (command ?? document.querySelector(explanations));
+  if (command) return leadIn?.matches('p') ? leadIn : command;
+  const start = document.querySelector(explanations);
+  // The next question needs the room of the last one's options.
+  return start?.matches('.ask') && openQuestion() ? start.querySelector('.because') : start;
 }
 
 /** Moves the focus there, for a learner who has asked to read on. */
@@ -31,6 +35,7 @@ export function useExplanationInView(): void {
   const page = useContext(LabContext);
   const [isJustMet, setJustMet] = useState(false);
   useEffect(() => page?.lesson && watchGoal(page, page.lesson, setJustMet), [page]);
+  useEffect(() => watchAnswers(), []);
   const command = isJustMet ? commandLeft(page!) : undefined;
   useEffect(() => {
     if (!isJustMet) return undefined;

@@ -13,6 +13,10 @@ export const textColumn = (): HTMLElement | null => shownStep()?.closest('.body,
 /** Whether the shown step is followed by the ending of its lesson or challenge. */
 export const isAtEnding = (): boolean => document.querySelector('.ending[data-now]') !== null;
 
+/** The question that follows the shown step's goal, until it's answered. */
+export const openQuestion = (): HTMLElement | null =>
+  document.querySelector('.step[data-now] .afterwards .explain > .box:not(:has(:checked, [open]))');
+
 /** The Run buttons of the commands that lead to the step's goal. */
 export const commandButtons = (): HTMLElement[] => [
   ...(shownStep()?.querySelectorAll<HTMLElement>(
@@ -32,11 +36,20 @@ export function continueAt(element: HTMLElement): void {
   element.focus({ preventScroll: true });
 }
 
-/** Scrolls just far enough to show a part of the text, or its start if it doesn't fit, and gives it the focus. */
-export function reveal(element: HTMLElement): void {
+/** Scrolls just far enough to show the text from one part to another, or its start if it doesn't fit. */
+export function bringIntoView(first: Element, last: Element): void {
   const column = textColumn()!;
-  const [view, { top, bottom }] = [column.getBoundingClientRect(), element.getBoundingClientRect()];
+  const [view, { top }, { bottom }] = [
+    column.getBoundingClientRect(),
+    first.getBoundingClientRect(),
+    last.getBoundingClientRect(),
+  ];
   scrollText(column, Math.min(top - margin - view.top, Math.max(0, bottom + margin - view.bottom)));
+}
+
+/** Brings a part of the text into view, and gives it the focus. */
+export function reveal(element: HTMLElement): void {
+  bringIntoView(element, element);
   // It may have come so late that the learner is typing again.
   if (!document.activeElement?.closest('.screen')) continueAt(element);
 }

@@ -11,13 +11,13 @@ function open(mark: Element): void {
 }
 
 /**
- * Keeps the progress bars above the steps up to date, and their text for screen readers. A click on one goes to its step; the
+ * Keeps the progress bars up to date, and their text for screen readers. A click on one goes to its step; the
  * menu has the same for keys, and reads from the sections of the steps which are solved, or not opened by a teacher yet. The
  * lesson's ending shows below the last step once that is solved, and below a skipped step that completes the lesson.
  */
 export function startStepBars(runner: LessonRunner, locale: Locale): void {
   const t = commonWords[locale];
-  document.querySelector<HTMLElement>('.body')!.addEventListener('click', ({ target, clientX }) => {
+  document.body.addEventListener('click', ({ target, clientX }) => {
     const marks = [...((target as Element).closest('[data-steps]')?.children ?? [])];
     const mark = marks.find((each) => clientX <= each.getBoundingClientRect().right);
     if (mark) open(mark);
@@ -42,6 +42,9 @@ export function startStepBars(runner: LessonRunner, locale: Locale): void {
       section?.toggleAttribute('data-solved', runner.progress.isSolved(id));
       section?.toggleAttribute('data-closed', i >= (runner.openSteps.value ?? Infinity));
     }
+    document
+      .querySelector('.step-place > a')
+      ?.replaceChildren(fill(t.stepNo, { n: runner.indexOf(now) + 1, all: steps.length }));
     for (const bar of document.querySelectorAll('[data-steps]')) {
       bar.setAttribute('aria-label', fill(t.stepsDone, { now: runner.indexOf(now) + 1, all: steps.length, done }));
       for (const [i, mark] of [...bar.children].entries()) {

@@ -8,7 +8,7 @@ export const challenges = {
   colleague: 'A colleague says',
   rules: "Removing the service doesn't count. You're done once the swarm has stayed healthy for 15 seconds.",
   hardware:
-    'In any challenge, the fault could be in the hardware, such as a loose cable that no command can fix. You’ll find each host’s power, disk and cables in its ⋯ menu in the cluster view.',
+    'In any challenge, the fault could be in the hardware, such as a loose cable that no command can fix. Press a host in the cluster view to get at its power, disk and cables.',
   stuck: 'Not sure where to start?',
   solved: 'Fixed',
   took: 'Time taken: {time}',

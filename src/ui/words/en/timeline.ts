@@ -17,5 +17,5 @@ export const timeline = {
   next: 'Next: {what}',
   calm: 'nothing changed',
   past: "You're viewing an earlier moment. Press Now to return, or type to continue from here.",
-  rest: 'What you did after this point is kept under “Earlier labs” in the ⋯ menu.',
+  rest: 'What you did after this point is kept under “Earlier labs” in the Lab menu.',
 };

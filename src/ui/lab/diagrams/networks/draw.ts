@@ -28,11 +28,17 @@ export const draw: Diagram<NetworksDetails> = (given) => {
   const chosen = chosenTopics(topics, given);
   const journey = details && ownJourney(details.journeys, given);
   const followed = topicNamed(subject, topics) ? undefined : journey;
-  const isInternal = chosen.length > 0 && chosen.every(({ is }) => is === 'network') && !(followed?.onward ?? followed)?.entry;
+  const isInternal =
+    chosen.length > 0 && chosen.every(({ is }) => is === 'network') && !(followed?.onward ?? followed)?.entry;
   const hasPorts = details !== undefined && !isInternal;
   const scene = { ...given, bands: bandsOf(topics, chosen, hasPorts, given), chosen, hasPorts, w };
   const picture = pictureOf(followed ? journeyOf(followed, scene) : overviewOf(scene), scene);
-  const offered = topics.filter((topic) => topic.is === 'ports' || !topic.isBuiltIn || (topic.name !== 'bridge' && (isAboutNetworks(scene) || given.focus.length === 0)));
+  const offered = topics.filter(
+    (topic) =>
+      topic.is === 'ports' ||
+      !topic.isBuiltIn ||
+      (topic.name !== 'bridge' && (isAboutNetworks(scene) || given.focus.length === 0)),
+  );
   const buttons = topicButtons(offered, chosen, journey && (followed ? 'shown' : 'offered'), given, w);
   return {
     ...picture,

@@ -18,7 +18,7 @@ function errorOf({ name, word, task }: TaskRow): Shape {
 const failureOf = ({ past, view }: ServiceScene): TaskRow | undefined =>
   fold(past, view.clock.now).rows.find(({ task }) => task!.error !== '');
 
-/** One line about the setting that is at work now, or about the tasks that aren't on any host. */
+/** The setting that is at work now, and the error of a task that has failed or isn't on any host. */
 export function ruleOf(scene: ServiceScene): Shape[] {
   const { service, wanted, details, w } = scene;
   const waiting = wanted.find(({ task }) => task?.nodeId === '' && task.state === 'pending');
@@ -36,17 +36,17 @@ export function ruleOf(scene: ServiceScene): Shape[] {
     ];
   if (isUpdating(service)) return [updateOf(scene)];
   const failure = failureOf(scene);
-  if (failure) return [errorOf(failure)];
+  const errors = failure ? [errorOf(failure)] : [];
   const restart = details?.services[service.id]?.restart;
   if (restart && wanted.some(({ task }) => !task) && (restart.condition !== 'any' || restart.maxAttempts > 0)) {
     const text = fill(restart.maxAttempts > 0 ? w.restart.limited : w.restart.policy, {
       condition: code(restart.condition),
       n: restart.maxAttempts,
     });
-    return [{ is: 'text', text, tone: 'warn' }];
+    return [...errors, { is: 'text', text, tone: 'warn' }];
   }
   const health = wanted.flatMap(({ id }) => details?.health[id] ?? [])[0];
-  if (!health) return [];
+  if (!health || failure) return errors;
   return [
     { is: 'text', text: fill(w.health.rule, { interval: seconds(health.interval), n: health.retries }), tone: 'quiet' },
   ];

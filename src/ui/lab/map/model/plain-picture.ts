@@ -24,5 +24,5 @@ export const plainPicture = (view: View, hosts: readonly HostRow[], t: Messages)
   above: separateSwarms(hosts, t),
   hosts: Object.fromEntries(hosts.map((host) => [host.name, { tiers: [[workloadsOn(host)]] }])),
   hasVisitorPaths: true,
-  sentence: view.swarm || hosts.length === 1 ? '' : t.noSwarm,
+  sentence: view.swarm ? '' : t.noSwarm,
 });

@@ -28,8 +28,8 @@ const scrollback = 5000;
 
 const names = ['black', 'red', 'green', 'yellow', 'blue', 'magenta', 'cyan', 'white'] as const;
 
-function theme(): ITheme {
-  const style = getComputedStyle(document.documentElement);
+function theme(element: Element): ITheme {
+  const style = getComputedStyle(element);
   const token = (name: string): string => style.getPropertyValue(`--${name}`).trim();
   const result: Record<string, string> = {
     background: token('term-bg'),
@@ -56,7 +56,7 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
   const reduced = matchMedia('(prefers-reduced-motion: reduce)').matches;
   const { fontFamily } = getComputedStyle(element);
   const terminal = new Terminal({
-    theme: theme(),
+    theme: theme(element),
     fontFamily,
     fontSize: 12,
     lineHeight: 1.15,
@@ -141,8 +141,8 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
   };
   element.addEventListener('keydown', enter);
 
-  const recolour = new MutationObserver(() => (terminal.options.theme = theme()));
-  recolour.observe(document.documentElement, { attributeFilter: ['data-theme'] });
+  const recolour = new MutationObserver(() => (terminal.options.theme = theme(element)));
+  recolour.observe(document.documentElement, { attributeFilter: ['data-terminal'] });
   const refit = new ResizeObserver(() => {
     isShown = element.clientWidth > 0;
     if (isShown) fit();

@@ -6,6 +6,7 @@ export const editor = {
   files: 'Files on the host',
   folderAbove: 'Parent directory',
   openFile: 'Open',
+  fullHeight: 'Use the full height',
   save: 'Save',
   saved: 'Saved {path} on {host}',
   notSaved: 'Not saved',

@@ -32,7 +32,7 @@ export const lesson = {
   projectDone: 'Project passed',
   commandToRun: 'There’s a command to try.',
   commandLeft: 'There’s another command to try.',
-  forward: { ending: 'Wrap up', explanation: 'See what happened', text: 'Keep reading' },
+  forward: { question: 'One more question', ending: 'Wrap up', explanation: 'See what happened', text: 'Keep reading' },
   stepProgress: 'Progress in this step',
   stepMenu: 'More options for this step',
   checks: 'Checks',

@@ -3,7 +3,6 @@ export const map = {
   map: 'Cluster',
   cluster: 'Cluster',
   allControls: 'Show all controls',
-  mapMenu: 'Cluster view options',
   asTable: 'Show as a table',
   asMap: 'Show as a map',
   diagrams: {

@@ -24,8 +24,6 @@ export const managersDiagram = {
   },
   silent: 'Election in {n} s',
   retry: 'Tries again in {n} s',
-  runs: '{task} running',
-  runsMany: '{n} tasks running',
   log: 'Stored changes',
   logLabel: '{committed} committed, {pending} not committed, {missing} missing',
   links: { ask: 'vote?', vote: 'vote', change: 'change', stored: 'stored', heartbeat: 'heartbeat' },

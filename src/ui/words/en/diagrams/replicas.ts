@@ -18,7 +18,6 @@ export const replicasDiagram = {
   heartbeat: { recent: 'Heartbeat {n} s ago', silent: 'No heartbeat for {n} s', downAt: 'Down at {n} s' },
   health: {
     rule: 'A health check runs every {interval} s. After {n} {n|failure|failures in a row}, the task is replaced.',
-    checks: 'Checks',
     unchecked: 'Waiting for its first check',
     results: 'Latest checks: {passed} passed, {failed} failed',
     startPeriod: 'Start period: failures don’t count',

@@ -1,9 +1,6 @@
 export const swarmDiagram = {
   swarm: 'One swarm, {n} {n|node|nodes}',
   firstSwarm: 'A swarm of {n}',
-  tasks: '{n} {n|task|tasks}',
-  containers: '+{n} standalone',
-  noContainers: 'No containers',
   labels: '{n|Label|Labels}: {labels}',
   former: 'The swarm still lists {n} old {n|node|nodes} that no host answers for: {names}',
   roles: {

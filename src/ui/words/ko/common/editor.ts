@@ -8,6 +8,7 @@ export const editor: typeof en.editor = {
   files: '호스트의 파일',
   folderAbove: '상위 디렉터리',
   openFile: '열기',
+  fullHeight: '전체 높이로 보기',
   save: '저장',
   saved: '{host}의 {path}에 저장했어요',
   notSaved: '저장 안 됨',

@@ -34,7 +34,7 @@ export const lesson: typeof en.lesson = {
   projectDone: '프로젝트 통과',
   commandToRun: '실행해 볼 명령이 있어요.',
   commandLeft: '실행해 볼 명령이 남았어요.',
-  forward: { ending: '마무리하기', explanation: '결과 살펴보기', text: '이어서 읽기' },
+  forward: { question: '질문 하나 더', ending: '마무리하기', explanation: '결과 살펴보기', text: '이어서 읽기' },
   stepProgress: '이 단계의 진행 상황',
   stepMenu: '이 단계의 다른 기능',
   checks: '조건',

@@ -5,7 +5,6 @@ export const map: typeof en.map = {
   map: '클러스터',
   cluster: '클러스터',
   allControls: '모든 기능 보기',
-  mapMenu: '클러스터 화면 옵션',
   asTable: '표로 보기',
   asMap: '그림으로 보기',
   diagrams: {

@@ -20,7 +20,6 @@ export const replicasDiagram: typeof en.replicasDiagram = {
   heartbeat: { recent: '{n}초 전 하트비트', silent: '{n}초째 하트비트 없음', downAt: '{n}초 지나면 Down' },
   health: {
     rule: '헬스 체크는 {interval}초마다 실행돼요. {n}번 연속 실패하면 태스크를 교체해요.',
-    checks: '체크',
     unchecked: '첫 체크를 기다리는 중',
     results: '최근 체크: 통과 {passed}번, 실패 {failed}번',
     startPeriod: '유예 시간: 실패해도 세지 않음',

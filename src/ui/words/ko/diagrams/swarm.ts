@@ -3,9 +3,6 @@ import type * as en from '../../en/diagrams/swarm.ts';
 export const swarmDiagram: typeof en.swarmDiagram = {
   swarm: '스웜 하나, 노드 {n}대',
   firstSwarm: '노드 {n}대인 스웜',
-  tasks: '태스크 {n}개',
-  containers: '+일반 컨테이너 {n}개',
-  noContainers: '컨테이너 없음',
   labels: '라벨 {n}개: {labels}',
   former: '호스트 없이 목록에만 남은 노드 {n}대: {names}',
   roles: {

@@ -41,7 +41,9 @@ test('a secret follows its task to another node, and a volume stays behind', asy
 test('a secret goes only to the node that needs it, and its value is never read', async () => {
   expect(wordsOf((await swarm.picture('data')).above)).toContain('Secret password, unused');
   await create('--secret source=password,target=/etc/key');
-  expect((await swarm.picture('data', { step: 2 })).links).toMatchObject([{ to: first, step: 2 }]);
+  expect((await swarm.picture('data', { step: 2 })).links).toMatchObject([
+    { from: 'secret password', to: first, step: 2 },
+  ]);
   expect(wordsIn(await swarm.picture('data', { step: 2 }), first)).not.toContain('/etc/key');
   expect(wordsIn(await swarm.picture('data', { step: 3 }), first)).toContain('/etc/key');
   expect(JSON.stringify(readDetails(swarm.lab.cluster, 'data'))).not.toMatch(new RegExp(`hunter2|${btoa('hunter')}`));
@@ -78,7 +80,7 @@ test('a standalone container’s volume outlives it', async () => {
 test('a secret is in use while any container has it, and isn’t said to be on one node only if it’s on two', async () => {
   await create('--secret password');
   await swarm.run(`docker service create -q --name api --constraint ${on(second)} --secret password nginx`);
-  expect((await swarm.picture('data')).sentence).toBe('`password` went to the 1 node where `api` runs.');
+  expect((await swarm.picture('data')).sentence).toBe(`\`password\` also went to \`${second}\`, where \`api\` runs.`);
   await swarm.run('docker service rm api; docker service update -d --update-order start-first --secret-rm password db');
   expect(wordsOf((await swarm.picture('data')).above)).toContain('Secret password');
 });
@@ -112,7 +114,7 @@ test('a crowded disk still shows the volume whose files were left behind', async
   await swarm.run('docker service update -q --force db');
   const picture = await swarm.picture('data');
   expect(picture.sentence).toContain('The old files are left behind');
-  expect(wordsIn(picture, first)).toEqual(expect.arrayContaining(['left behind, holds memo', '+2 more']));
+  expect(wordsIn(picture, first)).toEqual(expect.arrayContaining(['left behind, holds memo', 'Volume orders']));
 });
 
 test('a crowded disk still shows the path that is missing', async () => {

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { Picture } from '../../../../../src/ui/lab/map/model/picture.ts';
-import { allShapes, DrawnLab, wordsIn, wordsOf } from './drawn-lab.ts';
+import { allShapes, DrawnLab, wordsIn, wordsOf, workloadsIn } from './drawn-lab.ts';
 
 const [manager, near, far] = ['swarm-manager', 'swarm-worker1', 'swarm-worker2'];
 const on = (host: string): string => `--constraint node.hostname==${host}`;
@@ -16,8 +16,9 @@ beforeEach(async () => {
 const inClient = (line: string): Promise<string> =>
   swarm.run(`docker exec $(docker ps -q -f name=client) ${line}`, near);
 const drawn = (): Promise<Picture> => swarm.picture('networks');
+const told = async (): Promise<string[]> => wordsOf((await drawn()).below);
 const crosses = ({ links = [] }: Picture): string[] =>
-  links.flatMap(({ from, to, stops }) => (stops ? `${from} ${to} ${stops}` : []));
+  links.flatMap(({ lanes, leg, stops }) => (stops ? `${lanes![0]}: ${leg} ${stops}` : []));
 const addressOf = async (service: string, host: string): Promise<string> =>
   (
     await swarm.run(
@@ -32,38 +33,38 @@ test('an overlay has its tasks and standalone containers, with the addresses tha
   await swarm.run('docker run -d --name probe --network app alpine sleep 1d');
   const [api, probe] = [await addressOf('api', far), await addressOf('probe', manager)];
   const picture = await swarm.picture('networks', { subject: 'app' });
-  expect(wordsIn(picture, far)).toEqual([`api.1 ${api}`]);
-  expect(wordsIn(picture, manager)).toEqual([`probe ${probe}`]);
+  expect(wordsIn(picture, far)).toEqual(['app', api, 'No other here']);
+  expect(wordsIn(picture, manager)).toEqual(['app', probe, 'other']);
   expect(wordsOf(picture.below)).toContain(`api ${await virtualIp()}`);
 });
 
 test('a request goes from the name to the virtual IP, through the tunnel, to the task', async () => {
-  const [vip, address] = [await virtualIp(), await addressOf('api', far)];
-  await inClient('wget -qO- api');
+  const [vip, own] = [await virtualIp(), await addressOf('client', near)];
+  const before = await drawn();
+  const [, seen] = /from ([\d.]+\d)/.exec(await inClient('wget -qO- api'))!;
   const picture = await drawn();
-  expect(wordsIn(picture, near)).toEqual(['client.1 asks', `api = ${vip}`, 'virtual IP: 1 task', 'Out: 4789/udp']);
-  expect(wordsIn(picture, far)).toEqual([`api.1 ${address}`, 'Answered: 200', 'In: unwrapped']);
-  expect(picture.links!.map(({ to, step }) => `${step} ${to}`)).toEqual([
-    '1 balancer',
-    '2 departure',
-    '3 arrival',
-    '4 target',
-  ]);
-  expect(wordsIn(await swarm.picture('networks', { step: 1 }), far)).not.toContain('Answered: 200');
+  expect(picture.tiers).toEqual(before.tiers);
+  expect(wordsOf(picture.below).join(' | ').replaceAll('\u00a0', ' ')).toBe(
+    `client.1 | → api:80 | api = ${vip} | virtual IP: 1 task | Sender replaced | ${own} → ${seen} | ` +
+      `VXLAN, 4789/udp | → ${far} | api.1 | Answered: 200`,
+  );
+  expect(picture.links!.map(({ leg, step }) => `${step} ${leg}`)).toEqual(['1 out', '4 along', '5 in']);
+  expect(workloadsIn(picture, far)).toMatchObject([{ id: picture.links![2]!.to, tone: 'good' }]);
+  expect(workloadsIn(await swarm.picture('networks', { step: 1 }), far)[0]!.tone).toBeUndefined();
   await swarm.run('true');
   expect((await drawn()).event).toBeUndefined();
 });
 
 test.each([
-  [far, 'INPUT', 'departure arrival at end', 'Firewall blocks 4789/udp'],
-  [near, 'OUTPUT', 'balancer departure at end', 'Firewall blocks 4789/udp'],
-  [near, 'INPUT', 'arrival departure at end', 'Firewall blocks the reply: 4789/udp'],
+  [far, 'INPUT', `app on ${near}: along at end`, 'Firewall blocks 4789/udp'],
+  [near, 'OUTPUT', `app on ${near}: out at end`, 'Firewall blocks 4789/udp'],
+  [near, 'INPUT', `app on ${far}: along at end`, 'Firewall blocks the reply: 4789/udp'],
 ])('a request that its client gives up on stops at the firewall of %s (%s)', async (host, chain, cross, note) => {
   await swarm.run(`iptables -A ${chain} -p udp --dport 4789 -j DROP`, host);
   expect(await inClient('wget -qO- -T 3 api')).toContain('timed out');
   const picture = await drawn();
   expect(crosses(picture)).toEqual([cross]);
-  expect(wordsIn(picture, host)).toContain(note);
+  expect(wordsOf(picture.below)).toContain(note);
   const neutral = await swarm.picture('networks', { withheld: true });
   expect(JSON.stringify([wordsOf(allShapes(neutral)), neutral.sentence, neutral.tiers])).not.toMatch(/firewall|4789/i);
 });
@@ -74,13 +75,13 @@ test('a cut link and a small MTU stop a packet between the hosts', async () => {
   expect((await drawn()).sentence).toContain('MTU of 1400');
   await swarm.wait(0, { type: 'link', between: [near, far], cut: true });
   await inClient('wget -qO- -T 1 api');
-  expect(crosses(await drawn())).toEqual(['departure arrival midway']);
+  expect(crosses(await drawn())).toEqual([`app on ${near}: along midway`]);
   expect((await drawn()).sentence).toContain('is cut');
 });
 
 test('a wrong port is refused by the task', async () => {
   await inClient('wget -qO- api:81');
-  expect(wordsIn(await drawn(), far)).toContain('Listens on 80, not 81');
+  expect(await told()).toContain('Listens on 80, not 81');
 });
 
 test('lookups tell a virtual IP from the tasks’ own addresses', async () => {
@@ -88,7 +89,7 @@ test('lookups tell a virtual IP from the tasks’ own addresses', async () => {
   await inClient('nslookup api');
   expect((await drawn()).sentence).toContain(`one virtual IP, ${vip}`);
   await inClient('getent hosts tasks.api');
-  expect(wordsIn(await drawn(), near)).toContain(`tasks.api = ${address}`);
+  expect(await told()).toContain(`tasks.api = ${address}`);
 });
 
 test('a name that isn’t found has its reason', async () => {
@@ -96,7 +97,7 @@ test('a name that isn’t found has its reason', async () => {
   const reasons = [];
   for (const name of ['db', 'api', 'nobody']) {
     expect(await inClient(`wget -qO- ${name}`)).toContain('bad address');
-    reasons.push(wordsIn(await drawn(), near)[2]);
+    reasons.push((await told()).at(-1));
   }
   expect(reasons).toEqual(['They share no network', 'It has no running task', 'No service has this name']);
 });
@@ -105,9 +106,9 @@ test('the mesh opens a port on every host, and host mode only beside a task', as
   await swarm.run(`docker service create -q --name web -p 8080:80 ${on(far)} demo/web:1.0
     docker service create -q --name local -p published=9090,target=80,mode=host ${on(far)} demo/web:1.0`);
   expect(wordsIn(await swarm.picture('networks', { subject: 'web' }), near)[0]).toBe(':8080 open, to the mesh');
-  expect(wordsIn(await drawn(), near)[0]).toBe(':9090 closed');
+  expect(wordsIn(await drawn(), near).slice(0, 2)).toEqual([':8080', ':9090 closed']);
   expect(await swarm.run(`curl ${near}:9090`)).toContain('Failed to connect');
-  expect(wordsIn(await drawn(), near)).toContain('Refused: no task here');
+  expect(await told()).toContain('Refused: no task here');
 
   await swarm.wait(1, { type: 'request', id: 'page', url: `http://${near}:8080` });
   const { id } = swarm.lab.view().requests.at(-1)!;
@@ -122,14 +123,14 @@ test('what a task asks by itself isn’t taken for the learner’s request', asy
   );
   await inClient("sh -c 'wget -qO- api; sleep 5'");
   expect(crosses(await drawn())).toEqual([]);
-  expect(wordsIn(await drawn(), far)).toContain('Answered: 200');
+  expect(await told()).toContain('Answered: 200');
 });
 
 test('a request that its client gave up on is mentioned, but not explained, during a diagnosis', async () => {
   await swarm.run('iptables -A INPUT -p udp --dport 4789 -j DROP', far);
   await inClient('wget -qO- -T 3 api');
   expect((await swarm.picture('networks', { withheld: true })).sentence).toContain('didn’t get a complete answer');
-  expect(wordsIn(await swarm.picture('networks', { step: 1 }), far)).toContain('In: 4789/udp');
+  expect(crosses(await swarm.picture('networks', { step: 1 }))).toEqual([]);
 });
 
 test('a request counts as abandoned because of what happened, whatever the flags of its command', async () => {
@@ -144,7 +145,28 @@ test('a request counts as abandoned because of what happened, whatever the flags
 test('the requests of a loop are counted for each container that answered', async () => {
   await swarm.run('docker service create -q --name web --replicas 3 -p 80:80 nginx; sleep 3');
   await swarm.run('for i in $(seq 6); do curl -s localhost; done');
-  const { below, sentence } = await swarm.picture('networks');
-  expect(wordsOf(below).join()).toMatch(/web\.1 \(\w{12}\) ×2,web\.2 .* ×2,web\.3 .* ×2/);
-  expect(sentence).toBe('Your 6 requests were answered by 3 different containers.');
+  const picture = await drawn();
+  const tasks = [manager, near, far]
+    .flatMap((host) => workloadsIn(picture, host))
+    .filter(({ owner }) => owner === 'web');
+  expect(tasks.map(({ note }) => note)).toEqual(tasks.map(({ container }) => `${container!.id.slice(0, 6)}… ×2`));
+  expect(picture.sentence).toBe('Your 6 requests were answered by 3 different containers.');
+});
+
+test('a packet for another overlay stops on its own, and the address stays with its owner', async () => {
+  const address = await addressOf('api', far);
+  await swarm.run('docker service update -q --network-rm app --network-add other client');
+  await inClient(`wget -qO- -T 1 ${address}`);
+  expect(crosses(await drawn())).toEqual([`other on ${near}: along at end`]);
+  expect(workloadsIn(await drawn(), far)).toMatchObject([{ note: address }]);
+});
+
+test('a container has the interfaces that it reports itself', async () => {
+  await swarm.run('docker service update -q --publish-add 80:80 client');
+  const reported = [...(await inClient('ifconfig')).matchAll(/^(eth\d).*\s+inet addr:(\S+)/gm)];
+  expect(reported).toHaveLength(3);
+  const words = wordsIn(await swarm.picture('networks', { focus: ['ingress', 'docker_gwbridge'] }), near);
+  expect(words.filter((text) => text.startsWith('eth')).sort()).toEqual(
+    reported.map(([, name, ip]) => `${name} ${ip}`).sort(),
+  );
 });

@@ -3,7 +3,7 @@ import { readDetails } from '../../../../../src/lab/details/index.ts';
 import { taskRows } from '../../../../../src/ui/lab/map/model/tasks.ts';
 import { containerAt } from '../../../../../src/ui/lab/map/visitors/visits.ts';
 import { common } from '../../../../../src/ui/words/en/index.ts';
-import { DrawnLab, shapesIn, wordsIn, wordsOf } from './drawn-lab.ts';
+import { DrawnLab, shapesIn, wordsIn, wordsOf, workloadsIn } from './drawn-lab.ts';
 
 const worker = 'swarm-worker1';
 let swarm: DrawnLab;
@@ -14,21 +14,27 @@ const web = (options = '', image = 'nginx:1.27') =>
 const statusOf = async (host: string) => (await swarm.run(`docker node inspect -f {{.Status.State}} ${host}`)).trim();
 const numberIn = (words: string[], pattern: RegExp): number => Number(pattern.exec(words.join())![1]);
 
-test('each slot has a line to the host that Docker lists for it', async () => {
+test('each task is on the host that Docker lists for it', async () => {
   await web();
-  const { links = [], sentence } = await swarm.picture('replicas');
+  const picture = await swarm.picture('replicas');
   const listed = await swarm.run('docker service ps web --format {{.Node}}');
-  expect(links.map(({ to }) => to)).toEqual(listed.trim().split('\n'));
-  expect(sentence).toBe('`web` has 3 tasks running, just as its spec says.');
+  expect(
+    listed
+      .trim()
+      .split('\n')
+      .map((host) => workloadsIn(picture, host)[0]!.name),
+  ).toEqual(['web.1', 'web.2', 'web.3']);
+  expect(picture.sentence).toBe('`web` has 3 tasks running, just as its spec says.');
 });
 
 test('new tasks are played from their creation to their start, and the others stay', async () => {
   await web();
   await swarm.run('sleep 2; docker service scale web=5');
   expect((await swarm.picture('replicas')).event?.steps[0]).toContain('is 2 tasks short');
-  const first = await swarm.picture('replicas', { step: 1 });
-  expect(wordsOf(first.above)).toContain('3 running');
-  expect(first.links!.map(({ step }) => step)).toEqual([undefined, undefined, undefined, 2, 2]);
+  const picture = await swarm.picture('replicas', { step: 2 });
+  const tasks = Object.keys(picture.hosts!).flatMap((host) => workloadsIn(picture, host));
+  expect(tasks).toHaveLength(5);
+  expect(tasks.flatMap(({ name, tone }) => (tone ? name : [])).sort()).toEqual(['web.4', 'web.5']);
 });
 
 test('the manager counts a dead task until the second at which the meter says its node will be Down', async () => {
@@ -108,7 +114,7 @@ test('a slot that its restart policy leaves empty says so', async () => {
   await swarm.run('docker service create -d --name once --restart-condition none alpine false; sleep 15');
   const picture = await swarm.picture('replicas');
   expect(picture.sentence).toContain('allows no replacement');
-  expect(wordsOf(picture.below)).toEqual(['The restart condition is none.']);
+  expect(wordsOf(picture.below)).toEqual(['once.1 Failed: task: non-zero exit (1)', 'The restart condition is none.']);
 });
 
 test('it is about the service that was changed last, unless the learner picks another', async () => {
@@ -135,7 +141,7 @@ test('without a swarm, visitors reach a standalone container until its host dies
   await alone.wait(5, { type: 'power', host: 'swarm-manager', on: false });
   const picture = await alone.picture('replicas');
   expect(picture.sentence).toContain('no other host takes over');
-  expect(shapesIn(picture, 'swarm-manager')).toEqual([]);
+  expect(workloadsIn(picture, 'swarm-manager')).toEqual([]);
 });
 
 test('standalone containers that share a name are counted', async () => {

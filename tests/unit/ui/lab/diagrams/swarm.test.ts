@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { DrawnLab, shapesIn, wordsIn, wordsOf } from './drawn-lab.ts';
+import { DrawnLab, workloadsIn, wordsIn, wordsOf } from './drawn-lab.ts';
 
 const [manager, first, second] = ['swarm-manager', 'swarm-worker1', 'swarm-worker2'];
 
@@ -20,7 +20,7 @@ test('hosts without a swarm show their own containers', async () => {
   const picture = await lab.picture('swarm');
   expect(picture.enclosure).toBeUndefined();
   expect(wordsIn(picture, second)).toContain('On its own');
-  expect(shapesIn(picture, first).at(-1)).toMatchObject({ containers: [{ name: 'site' }] });
+  expect(workloadsIn(picture, first)).toMatchObject([{ name: 'site' }]);
 });
 
 test.each(['worker', 'manager'])(

@@ -1,7 +1,7 @@
 import type { Signal } from '@preact/signals';
-import type { ComponentChildren, JSX } from 'preact';
+import type { JSX } from 'preact';
 import { Icon, type IconName } from '../../controls/icons.tsx';
-import { MoreMenu } from '../../controls/MoreMenu.tsx';
+import { savePreference } from '../../storage/preferences.ts';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
 
@@ -10,13 +10,14 @@ const sizes = { min: 9, max: 24 };
 interface Props {
   t: Messages;
   hasShortcuts: boolean;
-  /** Further items, which come first. */
-  children: ComponentChildren;
 }
 
 /** The terminal's settings, the transcript, and the list of keyboard shortcuts where the page has one. */
-export function TerminalMenu({ t, hasShortcuts, children }: Props): JSX.Element {
+export function TerminalOptions({ t, hasShortcuts }: Props): JSX.Element {
   const { fontSize, wrapLines, showTranscript, showShortcuts } = useLab().layout;
+  const { dataset } = document.documentElement;
+  const isLight = dataset['terminal'] === 'light';
+  const switchColours = (): void => savePreference('terminal', (dataset['terminal'] = isLight ? 'dark' : 'light'));
   const resize = (icon: IconName, label: string, by: number): JSX.Element => (
     <button
       type="button"
@@ -34,14 +35,17 @@ export function TerminalMenu({ t, hasShortcuts, children }: Props): JSX.Element 
     </button>
   );
   return (
-    <MoreMenu id="terminal-menu" label={t.terminalMenu}>
-      {children}
+    <>
       <div class="menu-row" role="group" aria-label={t.textSize} data-stays-open>
         <span class="grow">{t.textSize}</span>
         {resize('minus', t.smaller, -1)}
         {resize('plus', t.larger, 1)}
       </div>
       {toggle('table', t.wrap, wrapLines)}
+      <button type="button" class="btn quiet" aria-pressed={isLight} onClick={switchColours}>
+        <Icon name="sun" />
+        {t.lightTerminal}
+      </button>
       {toggle('text', t.transcript, showTranscript)}
       {hasShortcuts && (
         <button type="button" class="btn quiet hide-s" onClick={() => (showShortcuts.value = true)}>
@@ -49,6 +53,6 @@ export function TerminalMenu({ t, hasShortcuts, children }: Props): JSX.Element 
           {t.shortcuts}
         </button>
       )}
-    </MoreMenu>
+    </>
   );
 }
