@@ -47,7 +47,7 @@ steps:
 
   host-mode:
     diagram: networks
-    focus: [local, hostname, ingress]
+    focus: [local, mesh, ingress]
     setup:
       - visitors: 9090
     checks:

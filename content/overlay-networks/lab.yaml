@@ -24,8 +24,6 @@ steps:
   cards:
     diagram: networks
     focus: [docker_gwbridge, ingress]
-    # Its diagram has the answers to its questions.
-    diagnosis: true
     checks:
       - question: card
       - question: twice

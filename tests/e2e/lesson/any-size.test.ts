@@ -28,7 +28,7 @@ const steps = [
   'en/node-failure/#stop-engine',
   'ko/secrets/#clean',
   'en/overlay-networks/#attachable',
-  'ko/quorum/#recover',
+  'ko/quorum/#back',
 ];
 
 for (const [seed, step] of steps.entries())

@@ -95,6 +95,11 @@ export class DiagramState {
     return this.#presetFocus?.length ? this.#presetFocus : this.step?.focus;
   }
 
+  get isAsking(): boolean {
+    const { step } = this;
+    return step?.checks.some(({ question }) => question) === true && !this.#lesson!.progress.isSolved(step.id);
+  }
+
   choose(diagram: DiagramName): void {
     batch(() => {
       this.illustration.value = undefined;

@@ -1,4 +1,4 @@
-import type { ServiceView, View } from '../../../../lab/index.ts';
+import type { ServiceView } from '../../../../lab/index.ts';
 import type { Journey, Party } from '../../../../lab/journeys/journey.ts';
 import { fill } from '../../../words/index.ts';
 import { listOf } from '../../map/model/brief.ts';
@@ -8,6 +8,7 @@ import type { Scene } from '../diagram.ts';
 import { attachmentsOf, isOn } from '../focus.ts';
 import type { Emphasis, NetworkScene } from './emphasis.ts';
 import { firstHop, itineraryOf, type Hop } from './itinerary.ts';
+import { virtualAt } from './virtual-ips.ts';
 import type { Words } from './words.ts';
 
 /** What a name turned out to stand for, or why it stands for nothing. */
@@ -16,14 +17,6 @@ interface Finding {
   /** The containers behind the name, and the network on which they have it. */
   readonly parties: readonly Party[];
   readonly network: string | undefined;
-}
-
-/** The service whose virtual IP an address is, and the name of that network. */
-export function virtualAt(address: string | undefined, { swarm }: View): [ServiceView, string | undefined] | undefined {
-  for (const service of Object.values(swarm?.services ?? {}))
-    for (const [id, vip] of Object.entries(service.virtualIps))
-      if (vip.split('/')[0] === address) return [service, swarm!.networks[id]?.name];
-  return undefined;
 }
 
 const answersTo = (service: ServiceView, name: string): boolean =>

@@ -6,7 +6,7 @@ import type { Workload } from '../../map/model/workloads.ts';
 import type { Answers } from './answers.ts';
 import { meshOf, type Emphasis, type NetworkScene } from './emphasis.ts';
 import { firstHop, hopsOf, itineraryOf } from './itinerary.ts';
-import { virtualAt } from './lookup.ts';
+import { virtualAt } from './virtual-ips.ts';
 import { portAnchor, portName, portsTier } from './ports.ts';
 import { endingOf, reaches, stepsOf, type Stage } from './story.ts';
 

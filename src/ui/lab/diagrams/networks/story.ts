@@ -3,7 +3,7 @@ import type { Journey, Place } from '../../../../lab/journeys/journey.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import { publishedPorts } from '../../map/model/published-ports.ts';
-import { virtualAt } from './lookup.ts';
+import { virtualAt } from './virtual-ips.ts';
 import type { Words } from './words.ts';
 
 const order: readonly Place[] = ['client', 'entry', 'balancer', 'departure', 'link', 'arrival', 'target'];

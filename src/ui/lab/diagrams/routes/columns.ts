@@ -4,7 +4,7 @@ import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { Link, Shape, Tone } from '../../map/model/picture.ts';
 import type { Scene } from '../diagram.ts';
-import { virtualAt } from '../networks/lookup.ts';
+import { virtualAt } from '../networks/virtual-ips.ts';
 import type { Route, Selection } from './selection.ts';
 import { isUndelivered, troubleOf } from './story.ts';
 import { shortened, type Words } from './words.ts';

@@ -20,8 +20,11 @@ export function WorkloadList({ shape, drawing, draw }: Props): JSX.Element {
   const now = useFoldClock(view, shape.items);
   const items = new Map(grouped(shape.items.filter(({ foldsAt }) => foldsAt > now)).map((each) => [each.id, each]));
   const seats = useRef<readonly (string | undefined)[]>([]);
-  // On its way to a step, a lab isn't being watched.
-  seats.current = reseat(useLab().lab.isReady ? seats.current : [], [...items.keys()]);
+  // A new step closes the gaps, and so does the way to it, which nobody watches.
+  const { lab, lesson } = useLab();
+  const step = useRef(lesson?.shownStep);
+  seats.current = reseat(lab.isReady && step.current === lesson?.shownStep ? seats.current : [], [...items.keys()]);
+  step.current = lesson?.shownStep;
   if (items.size === 0) return <p class="no-workloads">{view.swarm ? t.noTasks : t.noContainers}</p>;
   return (
     <ul class="cells">
