@@ -44,7 +44,7 @@ test('a challenge from the front page to the next one, by typing', async ({ page
   await expect(report).toContainText('Label the workers');
   expect(await violations(page)).toEqual([]);
   await readToEnd(page);
-  await expect(forwardButton(page)).toHaveText('Next challenge');
+  await expect(forwardButton(page)).toHaveAccessibleName('Next challenge');
   await forwardButton(page).click();
   await expect(page.getByRole('heading', { name: 'Half updated', level: 2 })).toBeVisible();
   await page.goto('/en/challenges/');

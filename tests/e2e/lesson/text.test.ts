@@ -23,6 +23,7 @@ test('each answer gets its own reply, and brings up the explanation', async ({ p
   await expect(reply).toContainText(`${en.explain.wrong} The first rollback ended that update.`);
   await expect(explain.locator('.explained')).toBeVisible();
   await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('Space');
   await expect(reply).toContainText(en.explain.right);
   expect(await violations(page)).toEqual([]);
 });

@@ -95,5 +95,5 @@ test('a lesson with a skipped step is finished at that step', { tag: '@full' }, 
   await manager.run('docker service scale -d myweb=4');
   await goOn(page);
   await expect(card).toContainText(fill(finish.titles.lesson, { n: 3 }));
-  await expect(forwardButton(page)).toHaveText('Project 1Alt+Enter');
+  await expect(forwardButton(page)).toHaveAccessibleName('Project 1');
 });

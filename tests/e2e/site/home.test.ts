@@ -46,12 +46,12 @@ test('visitors keep getting answers through a power cut, and the captions follow
   await button(page, demo.turnOn).click();
   await expect(caption).toContainText("Swarm doesn't move healthy containers");
   await expect(runningTasks(page)).toHaveCount(3);
-  await expect(page.locator('.map .why')).toHaveCount(0);
+  await expect(page.locator('.map .cell.past')).toHaveCount(0);
 
   // On a narrow phone, a task's name still takes only one line.
   const size = page.viewportSize()!;
   await page.setViewportSize({ width: 360, height: 740 });
-  await expect(runningTasks(page).first().locator('.who b')).toHaveCSS('height', '15px');
+  await expect(runningTasks(page).first().locator('.who > :first-child')).toHaveCSS('height', '15px');
   await page.setViewportSize(size);
 
   await button(page, 'Open 192.168.99.102:8080 in the browser').first().click();

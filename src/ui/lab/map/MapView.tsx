@@ -114,9 +114,11 @@ function Drawn(props: {
           data-enclosed={enclosure && ''}
           style={{ '--tiers': tiers.length, '--longest-name': `${longestName}ch` }}
         >
-          {rows.map((row) => (
-            <HostPanel key={row.name} picture={picture.hosts?.[row.name]} {...{ row, tiers, drawing }} />
-          ))}
+          {rows
+            .filter(({ name }) => name === (picture.closeUp ?? name))
+            .map((row) => (
+              <HostPanel key={row.name} picture={picture.hosts?.[row.name]} {...{ row, tiers, drawing }} />
+            ))}
         </div>
       )}
       {across(hasPaths ? [...above, ...below] : below, 'below')}

@@ -1,5 +1,7 @@
 import type { ContainersDetails } from '../../../../lab/details/containers.ts';
 import { containersDiagramWords, networksDiagramWords, replicasDiagramWords } from '../../../words/sections.ts';
+import { choicesOf } from '../../map/model/brief.ts';
+import { code } from '../../map/model/code.ts';
 import type { Diagram } from '../diagram.ts';
 import { endingOf } from '../networks/story.ts';
 import { aboutJourney, ownJourney } from '../own-journey.ts';
@@ -7,22 +9,30 @@ import { sentenceWithoutServices } from '../replicas/standalone.ts';
 import { workloadPicture } from '../workload.ts';
 import { insideOf } from './host.ts';
 
-/** The inside of each host: its images, the containers made from them, and the ports that lead to those. */
+/** The inside of one host: its images, the containers made from them, and the ports that lead to those. */
 export const draw: Diagram<ContainersDetails> = (scene) => {
-  const { view, hosts, details, locale } = scene;
-  const listing = sentenceWithoutServices({ ...view, swarm: undefined }, hosts, replicasDiagramWords[locale]);
+  const { view, hosts, details, subject, focus, command, locale } = scene;
+  const row =
+    hosts.find(({ name }) => name === subject) ??
+    hosts.find(({ workloads }) => workloads.some(({ owner }) => focus.includes(owner))) ??
+    hosts.find(({ name }) => name === command?.host) ??
+    hosts[0]!;
+  const listing = sentenceWithoutServices(
+    { ...view, swarm: undefined },
+    details ? [row] : hosts,
+    replicasDiagramWords[locale],
+  );
   if (!details) return workloadPicture(scene, listing);
   const own = ownJourney(details.journeys, scene);
-  const journey = own?.entry && own.port > 0 ? own : undefined;
-  const drawn = hosts.map((row) => ({
-    name: row.name,
-    ...insideOf(row, { ...scene, details, journey, w: containersDiagramWords[locale] }),
-  }));
+  const journey = own?.entry === row.name && own.port > 0 && !own.balancer ? own : undefined;
+  const { shapes, links } = insideOf(row, { ...scene, details, journey, w: containersDiagramWords[locale] });
   return {
-    hosts: Object.fromEntries(
-      drawn.map(({ name, shapes }) => [name, { tiers: [shapes], isTerse: true, crown: 'none' }]),
+    above: choicesOf(
+      hosts.map(({ name }) => ({ is: 'choice', subject: name, text: code(name), isChosen: name === row.name })),
     ),
-    links: drawn.flatMap(({ links }) => links),
+    closeUp: row.name,
+    hosts: { [row.name]: { tiers: [shapes], isTerse: true, crown: 'none' } },
+    links,
     sentence: journey ? endingOf(journey, view, networksDiagramWords[locale]).says : listing,
     question: aboutJourney(journey),
   };

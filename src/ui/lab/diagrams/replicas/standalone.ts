@@ -16,7 +16,9 @@ export function sentenceWithoutServices(
   const dead = hosts.find(({ name, host }) => !host.powered && visitors?.entries.includes(name));
   if (dead) return fill(says.nobodyTakesOver, { host: code(dead.name) });
   const running = hosts.flatMap(({ workloads }) => workloads.filter(({ look }) => look === 'new' || look === 'old'));
-  const stopped = Object.values(containers).filter(({ state, taskId }) => state === 'exited' && !taskId);
+  const stopped = Object.values(containers).filter(
+    ({ state, taskId, host }) => state === 'exited' && !taskId && hosts.some(({ name }) => name === host),
+  );
   const sentences = [...listing(says.containers, running), ...listing(says.stoppedContainers, stopped)];
   return sentences.join(' ') || (swarm ? says.noServices : says.noContainers);
 }

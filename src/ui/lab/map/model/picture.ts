@@ -161,6 +161,8 @@ export interface Picture {
   readonly below?: readonly Shape[];
   /** By name. All hosts are drawn, in their usual order. */
   readonly hosts?: Readonly<Record<string, HostPicture>>;
+  /** The picture is a close-up of this host, without the others. */
+  readonly closeUp?: string;
   /** Tiers line up across the hosts. */
   readonly tiers?: readonly Tier[];
   /** Take the place of the hosts, where it doesn't matter on which one something runs. */

@@ -28,7 +28,7 @@ export function WorkloadItem({ item, drawing, children }: Props): JSX.Element {
     if (button) button.popoverTargetElement = button.nextElementSibling;
   };
   return (
-    <li class={hasArrived ? 'arrived' : undefined} data-dimmed={isDimmed || undefined}>
+    <li class={hasArrived ? 'arrived' : undefined} data-dimmed={isDimmed || undefined} data-marked={tone}>
       <button
         type="button"
         class={look === 'past' ? 'cell past' : 'cell'}

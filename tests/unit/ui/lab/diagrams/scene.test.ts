@@ -50,7 +50,7 @@ const livingIn = (picture: Picture, host: string): string[] =>
 async function drawnOn(lab: DrawnLab, host: string) {
   const pictures = [];
   for (const name of diagramNames) {
-    const picture = await lab.picture(name);
+    const picture = await lab.picture(name, name === 'containers' ? { subject: host } : {});
     if (!picture.columns) pictures.push(picture, ...(picture.event ? [await lab.picture(name, { step: 1 })] : []));
   }
   const { tiers, hosts: inside } = await lab.picture('networks', { focus: ['ingress', 'docker_gwbridge', 'bridge'] });
