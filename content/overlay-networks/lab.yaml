@@ -35,7 +35,7 @@ steps:
 
   create:
     diagram: networks
-    focus: myoverlay
+    focus: [myoverlay, ingress]
     checks:
       - { network: myoverlay, driver: overlay, subnet: 10.0.9.0/24 }
     solution:

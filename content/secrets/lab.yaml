@@ -44,6 +44,8 @@ steps:
   inside:
     diagram: data
     focus: mysql
+    # Its diagram has the answer to its question.
+    diagnosis: true
     checks:
       - question: where
     solution:

@@ -108,7 +108,13 @@ export function Hex({ colour, label, look = 'new', failed = false }: HexProps): 
   const tint = `var(--svc-${String(colour)}-tint)`;
   const hollow = look !== 'new';
   return (
-    <svg class="hexg" viewBox="0 0 32 28" aria-hidden="true" data-look={look}>
+    <svg
+      class="hexg"
+      viewBox="0 0 32 28"
+      aria-hidden="true"
+      data-look={look}
+      data-square={colour === undefined || undefined}
+    >
       <polygon
         points={colour === undefined ? square : cell}
         fill={look === 'new' ? ink : look === 'old' ? tint : 'none'}

@@ -54,7 +54,7 @@ test('a search that causes a reload returns with its query, the editor and the p
   await manager.run('vi s.yml');
   await expect(page.locator('.monaco-editor .view-lines').first()).toContainText('nginx');
   const text = page.locator('#text');
-  await text.evaluate((column) => (column.scrollTop = 40));
+  await text.evaluate((column) => (column.scrollTop = 20));
 
   server.sites.set(folder, next);
   await page.locator('[data-opens="search"]').click();
@@ -65,7 +65,7 @@ test('a search that causes a reload returns with its query, the editor and the p
   await expect(page.locator('#search a').first()).toBeVisible();
   await expect.poll(() => manager.lastRow(), labTime).toBe(manager.prompt);
   await expect(page.locator('.monaco-editor').first()).toBeVisible();
-  await expect(text).toHaveJSProperty('scrollTop', 40);
+  await expect(text).toHaveJSProperty('scrollTop', 20);
 });
 
 test('a command waits out an outage, and runs in the release that follows it', async ({ page, server, next }) => {

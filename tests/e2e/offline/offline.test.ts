@@ -48,7 +48,7 @@ test('after one visit, the whole course works without the server', async ({ page
   await openMenu(page);
   await expect(page.getByText(w.complete)).toBeVisible();
   await page.keyboard.press('Escape');
-  await page.locator('[data-opens="menu"][data-part="practice"]').click();
+  await page.locator('[data-opens="menu"][data-part="all"]').click();
   await page.locator('#menu a[href$="/challenges/"]').click();
   await page.locator('main a[href*="stuck-at-zero"]').first().click();
   await expect(page).toHaveURL(/\/en\/challenges\/[\w-]+\/$/);

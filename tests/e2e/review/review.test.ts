@@ -38,7 +38,7 @@ test('a finished lesson comes back for review with other names, which leaves the
   await solve('monitor', 'orders', 4);
   await expect(page.locator('.ending')).toContainText('this task will come back tomorrow');
   await readToEnd(page);
-  await expect(forwardButton(page)).toHaveText(review.back);
+  await expect(forwardButton(page)).toHaveAccessibleName(review.back);
   await forwardButton(page).click();
   await expect(page.locator('.review-summary')).toContainText("You're done for today.");
 

@@ -1,12 +1,17 @@
 import { useContext, useEffect } from 'preact/hooks';
 import { LabContext } from '../../lab/context.tsx';
 import { enteredInStep } from '../goal/unrun-command.ts';
-import { bringIntoView, reveal, textColumn } from './reading.ts';
+import { bringIntoView, textColumn } from './reading.ts';
 import { nextCommand } from './way-forward.ts';
 
 const unanswered = (): HTMLElement | null => document.querySelector('.step[data-now] .ask:not(.answered)');
 
-export const showQuestion = (): void => reveal(unanswered() ?? document.querySelector('.step[data-now] .goal')!);
+/** Goes to the first option of the goal's open question. */
+export function showQuestion(): void {
+  const question = unanswered() ?? document.querySelector('.step[data-now] .goal')!;
+  bringIntoView(question, question);
+  question.querySelector('input')?.focus({ preventScroll: true });
+}
 
 /** Brings a goal's question into view once it's all that is left, and the step's commands have been run. */
 export function useQuestionInView(isNext: boolean): void {

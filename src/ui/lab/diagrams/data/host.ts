@@ -34,16 +34,23 @@ export function hostOf(row: HostRow, plan: Plan): HostPicture {
   return { tiers: [[workloads], [...filesOn(row, plan), ...mountsOn(row, plan)], diskOf(row, plan)], isTerse: true };
 }
 
-/** Each file once, in the color of the service that has it. */
+/** Each secret or config once, with its paths, in the color of the service that has it. */
 function filesOn({ name: host, node, workloads }: HostRow, plan: Plan): Shape[] {
   const { scene, subjects, awaiting, w } = plan;
   const tags = new Map<string, Shape>();
-  for (const { taskId, kind, name, path } of scene.details[host]?.files ?? []) {
+  const files = scene.details[host]?.files ?? [];
+  for (const { taskId, kind, name } of files) {
     const user = workloads.find(({ id }) => id === taskId);
     if (!user || awaiting.includes(taskId)) continue;
     const tag = { is: 'tag', icon: kind === 'secret' ? 'key' : 'file', text: code(name) } as const;
     if (!isSubject(user, plan)) tags.set(`${kind} ${name}`, { ...tag, isDimmed: true, isOptional: true });
-    else tags.set(`${user.owner} ${name} ${path}`, { ...tag, note: path, colour: scene.colourOf(user.row!.serviceId) });
+    else {
+      const paths = files.flatMap((each) =>
+        each.taskId === taskId && each.kind === kind && each.name === name ? each.path : [],
+      );
+      const note = paths.join(' ');
+      tags.set(`${user.owner} ${name} ${note}`, { ...tag, note, colour: scene.colourOf(user.row!.serviceId) });
+    }
   }
   if (tags.size > 0) return [{ is: 'row', shapes: [...tags.values()] }];
   const kind = subjects.flatMap(({ references }) => references)[0]?.kind;
@@ -91,5 +98,6 @@ function diskOf({ name: host, trouble }: HostRow, { scene, owner, stored, w }: P
     rest > 0 && { is: 'text', text: fill(w.unnamedVolumes, { n: rest }), tone: 'quiet' },
     here.length === 0 && trouble !== 'diskLost' && { is: 'text', text: w.noVolumes, tone: 'quiet' },
   ];
-  return [{ is: 'row', tone: 'quiet', shapes: shapes.filter((shape) => shape !== false) }];
+  const isOptional = listed.length === 0 && !isAboutDisks(owner) && trouble !== 'diskLost';
+  return [{ is: 'row', tone: 'quiet', isOptional, shapes: shapes.filter((shape) => shape !== false) }];
 }

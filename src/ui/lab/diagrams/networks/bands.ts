@@ -38,7 +38,7 @@ export function hasNetwork(
 }
 
 /** A network on one host: its name, and an interface for each container on it. */
-export function bandOn(row: HostRow, network: NetworkTopic, scene: NetworkScene): Shape[] {
+export function bandOn(row: HostRow, network: NetworkTopic, isEmphasized: boolean, scene: NetworkScene): Shape[] {
   const { name, overlay } = network;
   const { details, chosen, colourOf, w } = scene;
   if (!hasNetwork(row, network, scene))
@@ -47,7 +47,7 @@ export function bandOn(row: HostRow, network: NetworkTopic, scene: NetworkScene)
       : [];
   // Until someone asks about networks, it's enough to know that the mesh joins the hosts.
   if (overlay?.ingress && !isAboutNetworks(scene)) return [{ is: 'text', text: w.bands.ingress }];
-  const namesInterfaces = !scene.isAsking && chosen.some((topic) => topic.name === gatewayBridge);
+  const namesInterfaces = !scene.isAsking && chosen[0]?.name === gatewayBridge;
   const members = grouped(row.workloads.filter((each) => isAttached(each, name, scene))).map((member): Shape => {
     const { id, networks } = member.container!;
     const card = details?.containers[id]?.interfaces[name];
@@ -58,7 +58,7 @@ export function bandOn(row: HostRow, network: NetworkTopic, scene: NetworkScene)
       is: 'row',
       shapes: [
         { is: 'hex', ...symbolOf(member, colourOf), name: member.name },
-        { is: 'text', text, isOptional: member.count === 1 && !chosen.includes(network) },
+        { is: 'text', text, isOptional: member.count === 1 && !(isEmphasized && chosen.includes(network)) },
       ],
     };
   });

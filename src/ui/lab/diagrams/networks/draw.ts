@@ -53,7 +53,7 @@ function pictureOf({ networks, annotate, dialed, ...rest }: Emphasis, scene: Net
   type Layer = readonly [Tier, (row: HostRow) => Shape[]];
   const layerOf = (network: NetworkTopic): Layer => [
     { id: network.name, band: network.overlay ? 'shared' : 'local', isDimmed: !networks.includes(network.name) },
-    (row) => bandOn(row, network, scene),
+    (row) => bandOn(row, network, networks.includes(network.name), scene),
   ];
   const layers: Layer[] = [
     [{ id: portsTier }, (row) => (hasPorts ? portsOn(row, dialed, scene) : [])],

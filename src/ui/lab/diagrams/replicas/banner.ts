@@ -27,12 +27,14 @@ export const believedOf = ({ wanted }: ServiceScene): TaskRow[] =>
   wanted.filter(({ task }) => task?.state === 'running');
 
 /** A button for each service, with its numbers from `docker service ls`. */
-export function serviceChoices({ view, colourOf }: Scene, chosen: ServiceView | undefined): Shape[] {
+export function serviceChoices({ view, colourOf, isAsking }: Scene, chosen: ServiceView | undefined): Shape[] {
   const services = Object.values(view.swarm!.services);
   const choices = services.map((service): Choice => {
     const { id, name, running, desired } = service;
     const count =
-      isJob(service) || (running === desired && services.length > mostCounted) ? '' : ` ${running}/${desired}`;
+      isAsking || isJob(service) || (running === desired && services.length > mostCounted)
+        ? ''
+        : ` ${running}/${desired}`;
     const tone = count && running < desired ? 'warn' : undefined;
     return {
       is: 'choice',
@@ -120,7 +122,8 @@ function beliefOf(scene: ServiceScene): Shape {
     (reallyRuns(scene, row.task) || row.glyph === 'running' || row.glyph === 'stopping');
   const real = [...scene.wanted, ...past].filter(isReal).length;
   if (scene.view.swarm!.leader === undefined) return said(has.unmanaged, { n: real }, 'warn');
-  if (details && real !== service.running) return said(has.mistaken, { n: service.running, real }, 'warn');
+  if (details && !scene.isAsking && real !== service.running)
+    return said(has.mistaken, { n: service.running, real }, 'warn');
   const isAbandoned = (row: TaskRow): boolean => isReal(row) && hostOf(scene, row)?.status?.glyph === 'down';
   if (details && past.some(isAbandoned))
     return said(has.surplus, { n: real, lost: past.filter(isAbandoned).length }, 'warn');

@@ -96,6 +96,9 @@ const aboutJob: Teller = (scene) => {
   return fill(text, { service: code(service.name) });
 };
 
+/** A node that is there reports a task's end within this many microseconds. */
+const reportTime = 2_000_000;
+
 /** The latest change of a service that has all its tasks. */
 const aboutLatest: Teller = (scene) => {
   const {
@@ -111,6 +114,10 @@ const aboutLatest: Teller = (scene) => {
   const old = newest && newest.task!.createdAt > changedAt ? predecessorOf(scene, newest) : undefined;
   const [from, to] = [old, newest].map((row) => row && hostOf(scene, row)?.name);
   if (!newest || !from || !to) return undefined;
+  const { node, trouble } = hostOf(scene, old!)!;
+  const hasEndedLate = old!.task!.since > newest.task!.createdAt + reportTime;
+  if (from !== to && hasEndedLate && !trouble && node?.state === 'ready' && node.availability === 'active')
+    return fill(says.returned, { host: code(from) });
   return fill(from === to ? says.replaced : says.replacedElsewhere, {
     task: code(newest.name),
     from: code(from),

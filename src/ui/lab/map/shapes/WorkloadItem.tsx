@@ -5,6 +5,7 @@ import { Popover } from '../../../controls/Popover.tsx';
 import { Hex, Status } from '../../../controls/status.tsx';
 import { code } from '../model/code.ts';
 import type { Annotation } from '../model/picture.ts';
+import { shortImageName } from '../model/services.ts';
 import { symbolOf, type Workload } from '../model/workloads.ts';
 import type { Drawing } from './drawing.ts';
 import { Label } from './Label.tsx';
@@ -23,6 +24,7 @@ export function WorkloadItem({ item, drawing, children }: Props): JSX.Element {
   const { view, palette, targets, t, isNew } = drawing;
   const [isOpen, setOpen] = useState(false);
   const hasArrived = useRef(isNew(id)).current;
+  const { repository, tag } = shortImageName(image);
   // A replay shows the same tasks as the lab behind it, so the button can't find its popover by ID.
   const connect = (button: HTMLButtonElement | null): void => {
     if (button) button.popoverTargetElement = button.nextElementSibling;
@@ -47,7 +49,9 @@ export function WorkloadItem({ item, drawing, children }: Props): JSX.Element {
             <Status glyph={glyph} word={state} />
           ) : note === undefined ? (
             <i class="image" title={image}>
-              {image.replace(/.*\/|:latest$/g, '')}
+              {repository}
+              <wbr />
+              {tag !== ':latest' && tag}
             </i>
           ) : (
             <i class="note">{note}</i>

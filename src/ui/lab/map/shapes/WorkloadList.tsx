@@ -23,7 +23,9 @@ export function WorkloadList({ shape, drawing, draw }: Props): JSX.Element {
   // A new step closes the gaps, and so does the way to it, which nobody watches.
   const { lab, lesson } = useLab();
   const step = useRef(lesson?.shownStep);
-  seats.current = reseat(lab.isReady && step.current === lesson?.shownStep ? seats.current : [], [...items.keys()]);
+  if (step.current !== lesson?.shownStep || !lab.isReady)
+    seats.current = seats.current.filter((id) => items.has(id ?? ''));
+  seats.current = reseat(seats.current, [...items.keys()]);
   step.current = lesson?.shownStep;
   if (items.size === 0) return <p class="no-workloads">{view.swarm ? t.noTasks : t.noContainers}</p>;
   return (

@@ -165,7 +165,7 @@ test('a container has the interfaces that it reports itself', async () => {
   await swarm.run('docker service update -q --publish-add 80:80 client');
   const reported = [...(await inClient('ifconfig')).matchAll(/^(eth\d).*\s+inet addr:(\S+)/gm)];
   expect(reported).toHaveLength(3);
-  const words = wordsIn(await swarm.picture('networks', { focus: ['ingress', 'docker_gwbridge'] }), near);
+  const words = wordsIn(await swarm.picture('networks', { focus: ['docker_gwbridge', 'ingress'] }), near);
   expect(words.filter((text) => text.startsWith('eth')).sort()).toEqual(
     reported.map(([, name, ip]) => `${name} ${ip}`).sort(),
   );

@@ -4,7 +4,7 @@ import { diagramNames } from '../../../../../src/lab/details/names.ts';
 import type { Input } from '../../../../../src/lab/index.ts';
 import type { Picture } from '../../../../../src/ui/lab/map/model/picture.ts';
 import { grouped, reseat } from '../../../../../src/ui/lab/map/model/seats.ts';
-import { DrawnLab, wordsIn, workloadsIn } from './drawn-lab.ts';
+import { DrawnLab, wordsIn, wordsOf, workloadsIn } from './drawn-lab.ts';
 
 /* What all diagrams have in common: they draw what Docker lists, and things stay where they are. */
 
@@ -112,6 +112,17 @@ test('behind a cut cable, containers stay filled and numbered, unless that is to
   const drawn = async (withheld: boolean) => workloadsIn(await lab.picture('replicas', { withheld }), workers[0]);
   expect(await drawn(false)).toMatchObject([{ look: 'new', label: '1', state: 'still running' }]);
   expect(await drawn(true)).toMatchObject([{ look: 'unknown', word: 'no report', state: undefined }]);
+});
+
+test('the manager’s count waits for a step’s question, and a node’s return is told', async () => {
+  const lab = DrawnLab.of(2);
+  await lab.run('docker service create -q --name web --replicas 2 nginx; docker service create -d nginx');
+  await lab.wait(30, { type: 'power', host: workers[0], on: false });
+  const drawn = (isAsking = false) => lab.picture('replicas', { focus: ['web'], isAsking });
+  expect(wordsOf((await drawn()).above).join()).toMatch(/3\/2.*counts 3/);
+  expect(wordsOf((await drawn(true)).above).join()).not.toContain('3');
+  await lab.wait(30, { type: 'power', host: workers[0], on: true });
+  expect((await drawn()).sentence).toContain('is back');
 });
 
 test('the focus decides what a diagram is about, and the rest is only dimmed', async () => {
