@@ -198,6 +198,19 @@ test('an embedded lab shows the diagram that its attribute names', full, async (
   await expect(lab.frame.locator('.diagram')).toContainText('swarm-manager is the only manager');
 });
 
+test('an embedded lab takes a focus as a property, and keeps the method of that name', async ({ page, baseURL }) => {
+  const run = 'docker service create -d --name web nginx; docker service create -d --name db redis';
+  const host = await openHost(
+    `<script src="${baseURL}/embed/v1/embed.js"></script><swarm-lab diagram="replicas" run="${run}"></swarm-lab>
+    <script>const lab = document.querySelector('swarm-lab'); lab.focus = ['web', 'later']; lab.focus();</script>`,
+  );
+  await page.goto(host.address).finally(host.close);
+  const lab = (await EmbeddedLab.all(page))[0]!;
+  await lab.start();
+  await expect(lab.frame.locator('.cells > [data-dimmed]')).toContainText('db.1', labTime);
+  expect(await page.locator('swarm-lab').evaluate((element) => typeof element.focus)).toBe('function');
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
@@ -210,6 +223,7 @@ test.describe('on a phone', () => {
     await expect(page.locator('.screen:not([hidden])')).toBeInViewport();
     await strip.getByRole('button', { name: en.diagrams.open }).tap();
     await expect(diagramOf(page)).toBeInViewport();
+    await expect(diagramOf(page).getByText('web.3', { exact: true })).toBeInViewport();
   });
 
   test('the end of a request is scrolled into sight', full, async ({ page }) => {
@@ -222,7 +236,7 @@ test.describe('on a phone', () => {
     await page.getByRole('button', { name: en.diagrams.open }).tap();
     const topOf = async (selector: string) => (await page.locator(selector).boundingBox())!.y;
     await expect
-      .poll(async () => (await topOf('.diagram > .diagram-caption')) - (await topOf('[data-anchor=target]')))
+      .poll(async () => (await topOf('.diagram > .diagram-caption')) - (await topOf('.cell[data-tone=good]')))
       .toBeGreaterThan(30);
   });
 });

@@ -65,7 +65,7 @@ for (const size of windows)
 test('fast-forward is offered only while waiting can meet the goal', { tag: '@full' }, async ({ page }) => {
   const manager = await openLesson(page);
   await manager.enter();
-  const offer = page.getByRole('button', { name: en.settleShort, exact: true });
+  const offer = page.locator('.upper:has(~ .lower > .skips-wait)').getByRole('button', { name: en.settle });
   // Pulling the image and the health check take a while: the cluster is busy, but the goal needs another service.
   await manager.run(`docker service create -d --name other --health-cmd 'sleep 1' --health-interval 12s nginx`);
   await manager.run('sleep 6');

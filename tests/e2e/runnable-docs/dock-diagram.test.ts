@@ -28,7 +28,7 @@ for (const language of languages)
     await reader.run(0, /manager/);
     for (const [i, [line, address]] of requests.entries()) {
       await reader.button(i + 1).click();
-      await expect(diagram.locator('.above')).toContainText(address);
+      await expect(diagram.locator('.sequence')).toContainText(address);
       await expect(diagram.locator('.sentence > .pin')).toBeHidden();
       await expect.poll(() => layoutFaults(diagram), { message: line }).toEqual([]);
     }

@@ -14,19 +14,30 @@ export const scrollerOf = (diagram: HTMLElement): HTMLElement =>
 
 const sizeOf = ({ offsetWidth, offsetHeight }: HTMLElement): string => `${offsetWidth} ${offsetHeight} ${innerHeight}`;
 
-/** Tries ever smaller forms of a picture, beginning with the given one. Returns the first that fits, or the last. */
+/**
+ * Tries ever smaller forms of a picture, beginning with the given one, and returns the first that fits. If none does, it
+ * gives up only what makes the picture smaller.
+ */
 function shrink(diagram: HTMLElement, from: number): number {
   const [map, scroller] = [diagram.querySelector<HTMLElement>('.map')!, scrollerOf(diagram)];
   const forms = [
     ...[...zooms.filter((zoom) => zoom * naturalWidth <= scroller.offsetWidth), 1].map((zoom) => ({ zoom, fit: '' })),
     ...savings.map((_, i) => ({ zoom: 1, fit: savings.slice(0, i + 1).join(' ') })),
   ];
-  for (let i = Math.min(from, forms.length - 1); ; i++) {
-    const { zoom, fit } = forms[i]!;
+  const overflowOf = (form: number): number => {
+    const { zoom, fit } = forms[form]!;
     diagram.style.setProperty('--zoom', String(zoom));
     if (map.dataset['fit'] !== fit) map.dataset['fit'] = fit;
-    if (i === forms.length - 1 || scroller.scrollHeight <= scroller.clientHeight + 1) return i;
+    return scroller.scrollHeight - scroller.clientHeight;
+  };
+  let best = { form: forms.length - 1, overflow: Infinity };
+  for (let form = from; form < forms.length; form++) {
+    const overflow = overflowOf(form);
+    if (overflow <= 1) return form;
+    if (overflow < best.overflow) best = { form, overflow };
   }
+  overflowOf(best.form);
+  return best.form;
 }
 
 /**

@@ -95,6 +95,7 @@ function visitsOf(scene: NetworkScene): Link[] {
     ports.some(({ PublishedPort, PublishMode }) => PublishedPort === port && PublishMode !== 'host'),
   );
   const lane = (isMeshed && meshOf(scene)) || portsTier;
+  const drawn = scene.hosts.flatMap(({ workloads }) => workloads.map(({ id }) => id));
   const ways = new Map<string, Link>();
   for (const {
     at,
@@ -103,7 +104,7 @@ function visitsOf(scene: NetworkScene): Link[] {
     failure,
   } of recent.slice(-traced)) {
     const to = stop && (taskAt(view, stop) ?? containerAt(view, stop))?.id;
-    if (!to) continue;
+    if (!to || !drawn.includes(to)) continue;
     const lanes = [tierAnchor(lane, entry), tierAnchor(lane, stop.host)] as const;
     const link = { from: portAnchor(entry, portName(port)), to, lanes, pulse: at };
     ways.set(`${entry} ${to}`, failure ? { ...link, tone: 'bad', isDashed: true } : link);

@@ -40,6 +40,6 @@ export function portsOn({ name: host, workloads }: HostRow, dialed: Emphasis['di
     tone: name === own ? dialed!.tone : isChosen && isOpen && !dialed ? 'accent' : undefined,
     isDashed: !isOpen,
     isDimmed: !isChosen && name !== own,
-    isOptional: !isChosen && name !== own && name !== portName(view.visitors?.port ?? 0),
+    isOptional: !isChosen && name !== portName(dialed?.port ?? view.visitors?.port ?? 0),
   }));
 }

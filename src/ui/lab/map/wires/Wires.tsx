@@ -91,7 +91,8 @@ const nameOf = ({ from, to, step, leg }: Link): string => `${from} ${to} ${step}
 function Marks({ link, line, step }: { link: Link; line: readonly Point[]; step: number | undefined }): JSX.Element {
   const { label, stops, pulse } = link;
   const isPlayed = step !== undefined && link.step === step;
-  const number = prefersStill() ? link.step : undefined;
+  // Beside a shape, there's no room for a number.
+  const number = prefersStill() && !link.lanes ? link.step : undefined;
   return (
     <>
       {(isPlayed || (pulse !== undefined && step === undefined)) && (
