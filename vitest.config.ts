@@ -11,10 +11,12 @@ const nativeImports = process.argv.includes('--coverage') ? [] : [new RegExp(`/s
 /** Tests of what happens before the emulator's lazily loaded parts are there. They need a process of their own. */
 const unloaded = 'tests/unit/lab/downloads.test.ts';
 
-/** `npm test` doesn't load the files that have none of its tests. */
+/** A tier doesn't load the files that have none of its tests. */
 const ofOtherTiers = process.argv.includes('--tagsFilter=!slow && !full')
   ? testFilesWith(/^\/\/ @module-tag (slow|full)$/m)
-  : [];
+  : process.argv.includes('--tagsFilter=slow && !full')
+    ? testFilesWith(/^(?!.*\bslow\b)/s)
+    : [];
 
 export default defineConfig({
   // Without `development`, under which the Markdown parser checks itself after each character.
