@@ -29,6 +29,7 @@ steps:
   replaced:
     diagram: replicas
     focus: web
+    diagnosis: true
     checks:
       - { service: web, running: 6 }
       - question: replicas

@@ -11,7 +11,6 @@ steps:
   list:
     diagram: networks
     focus: [ingress, docker_gwbridge]
-    # Its diagram has the answers to its questions.
     diagnosis: true
     checks:
       - question: spanning
@@ -24,6 +23,7 @@ steps:
   cards:
     diagram: networks
     focus: [docker_gwbridge, ingress]
+    diagnosis: true
     checks:
       - question: card
       - question: twice

@@ -44,7 +44,6 @@ steps:
   inside:
     diagram: data
     focus: mysql
-    # Its diagram has the answer to its question.
     diagnosis: true
     checks:
       - question: where

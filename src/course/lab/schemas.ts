@@ -137,7 +137,7 @@ const step = z.strictObject({
     .boolean()
     .optional()
     .describe(
-      "The learner has to find a cause, so the diagram doesn't show it until they've solved the step or asked why.",
+      "The learner has to find a cause or an answer, so the diagram hides it until they've solved the step or asked why.",
     ),
   introduces: z
     .array(z.enum(controlNames))

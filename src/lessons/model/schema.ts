@@ -112,7 +112,7 @@ export interface Step {
   readonly unaided?: true;
   readonly diagram?: DiagramName;
   readonly focus?: Focus;
-  /** The learner has to find a cause, so the diagram doesn't show it until the step is solved or they ask why. */
+  /** The learner has to find a cause or an answer, so the diagram hides it until the step is solved or they ask why. */
   readonly diagnosis?: true;
   /** The second hint; by default the solution with blanks. The third is the solution. */
   readonly secondHint?: Text;

@@ -95,12 +95,6 @@ export class DiagramState {
     return this.#presetFocus?.length ? this.#presetFocus : this.step?.focus;
   }
 
-  /** See `Scene.isAsking`. */
-  get isAsking(): boolean {
-    const { step } = this;
-    return step?.checks.some(({ question }) => question) === true && !this.#lesson!.progress.isSolved(step.id);
-  }
-
   choose(diagram: DiagramName): void {
     batch(() => {
       this.illustration.value = undefined;

@@ -19,8 +19,6 @@ export interface Scene<Details = object> {
   readonly subject: string | undefined;
   /** What the author wants it to be about, unless there's a subject. These may not exist yet. */
   readonly focus: Focus;
-  /** Whether the step has a question that the learner has yet to answer from the terminal. */
-  readonly isAsking: boolean;
   /** The request that `subject` names, or else the learner's own latest one. */
   readonly request: RequestView | undefined;
   /** The learner's latest command. The view doesn't list its lookups and pings. */

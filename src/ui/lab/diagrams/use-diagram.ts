@@ -58,7 +58,6 @@ export function useDiagram(
   // The author's focus goes with the author's diagram.
   const isAuthors = name === (diagrams.preset ?? diagrams.step?.diagram ?? present?.drill?.diagram ?? name);
   const focus = isAuthors ? (diagrams.focus ?? present?.drill?.focus) : undefined;
-  const { isAsking } = diagrams;
   const scene = useMemo(() => {
     if (!isShown) return undefined;
     const view = still ? page.asShown(still.view) : withheld === 'cause' ? withoutTaskErrors(present) : present;
@@ -69,14 +68,13 @@ export function useDiagram(
       details,
       subject,
       focus: focus ?? [],
-      isAsking,
       request,
       command,
       colourOf: drawn.palette.of,
       locale,
       t,
     };
-  }, [isShown, still, page, withheld, present, details, subject, focus, isAsking, command, drawn.palette, locale, t]);
+  }, [isShown, still, page, withheld, present, details, subject, focus, command, drawn.palette, locale, t]);
   const atRest = useMemo(() => scene && draw?.({ ...scene, step: undefined }), [draw, scene]);
   usePlayOnce(still ? undefined : atRest?.event);
   const step = diagrams.playback.stepOf(atRest?.event);

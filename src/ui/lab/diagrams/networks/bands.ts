@@ -47,7 +47,7 @@ export function bandOn(row: HostRow, network: NetworkTopic, isEmphasized: boolea
       : [];
   // Until someone asks about networks, it's enough to know that the mesh joins the hosts.
   if (overlay?.ingress && !isAboutNetworks(scene)) return [{ is: 'text', text: w.bands.ingress }];
-  const namesInterfaces = !scene.isAsking && chosen[0]?.name === gatewayBridge;
+  const namesInterfaces = chosen[0]?.name === gatewayBridge;
   const members = grouped(row.workloads.filter((each) => isAttached(each, name, scene))).map((member): Shape => {
     const { id, networks } = member.container!;
     const card = details?.containers[id]?.interfaces[name];

@@ -27,12 +27,14 @@ export const believedOf = ({ wanted }: ServiceScene): TaskRow[] =>
   wanted.filter(({ task }) => task?.state === 'running');
 
 /** A button for each service, with its numbers from `docker service ls`. */
-export function serviceChoices({ view, colourOf, isAsking }: Scene, chosen: ServiceView | undefined): Shape[] {
+export function serviceChoices({ view, colourOf, details }: Scene, chosen: ServiceView | undefined): Shape[] {
   const services = Object.values(view.swarm!.services);
   const choices = services.map((service): Choice => {
     const { id, name, running, desired } = service;
+    // A surplus gives away that the manager still counts lost tasks.
+    const isWithheld = !details && running > desired;
     const count =
-      isAsking || isJob(service) || (running === desired && services.length > mostCounted)
+      isWithheld || isJob(service) || (running === desired && services.length > mostCounted)
         ? ''
         : ` ${running}/${desired}`;
     const tone = count && running < desired ? 'warn' : undefined;
@@ -122,8 +124,7 @@ function beliefOf(scene: ServiceScene): Shape {
     (reallyRuns(scene, row.task) || row.glyph === 'running' || row.glyph === 'stopping');
   const real = [...scene.wanted, ...past].filter(isReal).length;
   if (scene.view.swarm!.leader === undefined) return said(has.unmanaged, { n: real }, 'warn');
-  if (details && !scene.isAsking && real !== service.running)
-    return said(has.mistaken, { n: service.running, real }, 'warn');
+  if (details && real !== service.running) return said(has.mistaken, { n: service.running, real }, 'warn');
   const isAbandoned = (row: TaskRow): boolean => isReal(row) && hostOf(scene, row)?.status?.glyph === 'down';
   if (details && past.some(isAbandoned))
     return said(has.surplus, { n: real, lost: past.filter(isAbandoned).length }, 'warn');

@@ -17,7 +17,7 @@ import type { Picture, Shape } from '../../../../../src/ui/lab/map/model/picture
 import { createPalette } from '../../../../../src/ui/lab/map/model/services.ts';
 import { commonWords } from '../../../../../src/ui/words/sections.ts';
 
-export type SceneOptions = Partial<Pick<Scene, 'locale' | 'subject' | 'focus' | 'isAsking' | 'step' | 'details'>> & {
+export type SceneOptions = Partial<Pick<Scene, 'locale' | 'subject' | 'focus' | 'step' | 'details'>> & {
   readonly withheld?: boolean;
 };
 
@@ -51,7 +51,7 @@ export class DrawnLab {
 
   async picture(
     name: DiagramName,
-    { locale = 'en', subject, focus = [], isAsking = false, step, withheld, details: given }: SceneOptions = {},
+    { locale = 'en', subject, focus = [], step, withheld, details: given }: SceneOptions = {},
   ): Promise<Picture> {
     const [view, t] = [this.lab.view(), commonWords[locale]];
     this.#palette.learn(view);
@@ -61,7 +61,6 @@ export class DrawnLab {
     const asked = {
       subject,
       focus,
-      isAsking,
       request: requestOf(view, subject, this.#command),
       command: this.#command,
     };

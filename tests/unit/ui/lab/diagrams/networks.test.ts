@@ -169,6 +169,6 @@ test('a container has the interfaces that it reports itself', async () => {
   expect(words.filter((text) => text.startsWith('eth')).sort()).toEqual(
     reported.map(([, name, ip]) => `${name} ${ip}`).sort(),
   );
-  const asking = await swarm.picture('networks', { focus: ['docker_gwbridge'], isAsking: true });
+  const asking = await swarm.picture('networks', { focus: ['docker_gwbridge'], withheld: true });
   expect(wordsIn(asking, near).join()).not.toContain('eth');
 });

@@ -114,11 +114,11 @@ test('behind a cut cable, containers stay filled and numbered, unless that is to
   expect(await drawn(true)).toMatchObject([{ look: 'unknown', word: 'no report', state: undefined }]);
 });
 
-test('the manager’s count waits for a step’s question, and a node’s return is told', async () => {
+test('the manager’s count is held back with the details, and a node’s return is told', async () => {
   const lab = DrawnLab.of(2);
   await lab.run('docker service create -q --name web --replicas 2 nginx; docker service create -d nginx');
   await lab.wait(30, { type: 'power', host: workers[0], on: false });
-  const drawn = (isAsking = false) => lab.picture('replicas', { focus: ['web'], isAsking });
+  const drawn = (withheld = false) => lab.picture('replicas', { focus: ['web'], withheld });
   expect(wordsOf((await drawn()).above).join()).toMatch(/3\/2.*counts 3/);
   expect(wordsOf((await drawn(true)).above).join()).not.toContain('3');
   await lab.wait(30, { type: 'power', host: workers[0], on: true });
