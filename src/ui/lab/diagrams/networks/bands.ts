@@ -26,14 +26,21 @@ export function bandsOf(
     .filter((topic) => !topic.isBuiltIn || chosen.includes(topic) || isInUse(topic));
 }
 
-/** Whether `docker network ls` lists a network on a host. Without details, only its containers give that away. */
+/**
+ * Whether to tell which hosts list a network. An overlay that no host has set up is only a record on the managers, and
+ * where it's going to appear is something for learners to predict.
+ */
+const showsReach = (name: string, { details, hosts }: NetworkScene): boolean =>
+  details !== undefined && hosts.some(({ host }) => host.networks.some((each) => each.name === name));
+
+/** Whether `docker network ls` lists a network on a host. While that isn't told, only its containers give it away. */
 export function hasNetwork(
   { host, apart, workloads }: HostRow,
   { name, overlay }: NetworkTopic,
   scene: NetworkScene,
 ): boolean {
   if (host.engine !== 'running' || (overlay && apart)) return false;
-  if (!scene.details) return workloads.some((each) => isAttached(each, name, scene));
+  if (!showsReach(name, scene)) return workloads.some((each) => isAttached(each, name, scene));
   return (overlay !== undefined && host.swarm.manager) || host.networks.some((each) => each.name === name);
 }
 
@@ -43,7 +50,13 @@ export function bandOn(row: HostRow, network: NetworkTopic, isEmphasized: boolea
   const { details, chosen, colourOf, w } = scene;
   if (!hasNetwork(row, network, scene))
     return overlay
-      ? [{ is: 'text', text: fill(details ? w.bands.absent : w.bands.unused, { name: code(name) }), isDimmed: true }]
+      ? [
+          {
+            is: 'text',
+            text: fill(showsReach(name, scene) ? w.bands.absent : w.bands.unused, { name: code(name) }),
+            isDimmed: true,
+          },
+        ]
       : [];
   // Until someone asks about networks, it's enough to know that the mesh joins the hosts.
   if (overlay?.ingress && !isAboutNetworks(scene)) return [{ is: 'text', text: w.bands.ingress }];

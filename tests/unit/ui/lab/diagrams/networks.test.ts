@@ -33,8 +33,8 @@ test('an overlay has its tasks and standalone containers, with the addresses tha
   await swarm.run('docker run -d --name probe --network app alpine sleep 1d');
   const [api, probe] = [await addressOf('api', far), await addressOf('probe', manager)];
   const picture = await swarm.picture('networks', { subject: 'app' });
-  expect(wordsIn(picture, far)).toEqual(['app', api, 'No other here']);
-  expect(wordsIn(picture, manager)).toEqual(['app', probe, 'other']);
+  expect(wordsIn(picture, far)).toEqual(['app', api, 'Nothing on other']);
+  expect(wordsIn(picture, manager)).toEqual(['app', probe, 'Nothing on other']);
   expect(wordsOf(picture.below)).toContain(`api ${await virtualIp()}`);
 });
 
@@ -171,4 +171,21 @@ test('a container has the interfaces that it reports itself', async () => {
   );
   const asking = await swarm.picture('networks', { focus: ['docker_gwbridge'], withheld: true });
   expect(wordsIn(asking, near).join()).not.toContain('eth');
+});
+
+test('an overlay looks the same on every host until something uses it', async () => {
+  const bands = async () => {
+    const picture = await swarm.picture('networks', { focus: ['other'] });
+    return [manager, far].map((host) => [
+      wordsIn(picture, host).at(-1),
+      picture.hosts![host]!.lacks!.includes('other'),
+    ]);
+  };
+  const unused = ['Nothing on other', true];
+  expect(await bands()).toEqual([unused, unused]);
+  await swarm.run('docker service update -q --network-add other client');
+  expect(await bands()).toEqual([
+    ['other', false],
+    ['No other here', true],
+  ]);
 });

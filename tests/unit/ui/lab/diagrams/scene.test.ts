@@ -68,9 +68,13 @@ async function drawnOn(lab: DrawnLab, host: string) {
 async function listedOn(lab: DrawnLab, host: string) {
   const list = async (line: string): Promise<string[]> =>
     (await lab.run(line, host)).split('\n').filter(Boolean).sort();
+  // Managers also list the overlays that no host has set up, which are drawn empty.
+  const setUp = Object.values(lab.lab.view().hosts).flatMap(({ networks }) => networks.map(({ name }) => name));
   return {
     containers: [(await list('docker ps -q --no-trunc')).join()],
-    networks: (await list('docker network ls --format {{.Name}}')).filter((name) => !/^(host|none)$/.test(name)),
+    networks: (await list('docker network ls --format {{.Name}}')).filter(
+      (name) => !/^(host|none)$/.test(name) && setUp.includes(name),
+    ),
     volumes: (await list('docker volume ls -q')).map((name) => name.replace(/^\w{64}$/, 'unnamed')).sort(),
   };
 }
