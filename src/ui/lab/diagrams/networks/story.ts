@@ -80,7 +80,11 @@ export function stepsOf(journey: Journey, ending: string, w: Words): Map<Stage, 
   const steps: ReturnType<typeof stepsOf> = new Map([['send', fill(first, facts)]]);
   if (balancer && target && reaches(journey, 'departure'))
     steps.set('pick', fill(entry ? w.steps.mesh : w.steps.virtual, facts));
-  if (sender && sender.own !== sender.seen) steps.set('rewrite', fill(w.steps.rewrite, { ...sender }));
+  if (sender && sender.own !== sender.seen)
+    steps.set(
+      'rewrite',
+      fill(balancer ? w.steps.balancerRewrites : w.steps.rewrite, { ...sender, host: code(entry ?? journey.host) }),
+    );
   if (tunnel && reaches(journey, 'link')) steps.set('cross', fill(w.steps.cross, facts));
   return steps.set('end', ending);
 }

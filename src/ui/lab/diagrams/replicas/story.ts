@@ -116,8 +116,9 @@ const aboutLatest: Teller = (scene) => {
   if (!newest || !from || !to) return undefined;
   const { node, trouble } = hostOf(scene, old!)!;
   const hasEndedLate = old!.task!.since > newest.task!.createdAt + reportTime;
+  const isStopping = scene.past.some((row) => reallyRuns(scene, row.task) && hostOf(scene, row)?.name === from);
   if (from !== to && hasEndedLate && !trouble && node?.state === 'ready' && node.availability === 'active')
-    return fill(says.returned, { host: code(from) });
+    return fill(isStopping ? says.returning : says.returned, { host: code(from) });
   return fill(from === to ? says.replaced : says.replacedElsewhere, {
     task: code(newest.name),
     from: code(from),

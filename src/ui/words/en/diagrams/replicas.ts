@@ -76,6 +76,7 @@ export const replicasDiagram = {
     rolledBack: 'The rollback is complete. {service} has its previous spec again.',
     replaced: 'A new {task} has replaced the old one on {to}.',
     replacedElsewhere: 'A new {task} on {to} has replaced the one on {from}.',
+    returning: '{host} is back, and is stopping the tasks that have been replaced.',
     returned: '{host} is back. Its old tasks have ended, and their replacements stay where they are.',
     steady: '{service} has {n} {n|task|tasks} running, just as its spec says.',
     count: '{service} has {n} of {all} {all|task|tasks} running.',

@@ -189,3 +189,17 @@ test('an overlay looks the same on every host until something uses it', async ()
     ['No other here', true],
   ]);
 });
+
+// As in the recordings overlay-networks, ingress and 142-inside-the-mesh.
+test.each([
+  ['app', 'lb-app', () => inClient('wget -qO- api')],
+  ['ingress', 'ingress-sbox', () => swarm.run(`curl -s ${near}`)],
+])('on %s, the sender becomes %s of the first host, before the packet leaves it', async (network, endpoint, ask) => {
+  await swarm.run('docker service update -q --publish-add 80:80 api');
+  const format = `{{(index .Containers "${endpoint}").IPv4Address}}`;
+  const [address] = (await swarm.run(`docker network inspect -f '${format}' ${network}`, near)).split('/');
+  expect(await ask()).toContain(`from ${address}`);
+  const { steps } = (await swarm.picture('networks', { focus: [network] })).event!;
+  expect(steps[2]).toMatch(new RegExp(`^The load balancer on \`${near}\` .* its own, ${address}\\.$`));
+  expect(steps[3]).toContain('leaves for');
+});

@@ -167,3 +167,18 @@ test('whoever comes and goes, the others keep their seats', () => {
     }),
   );
 });
+
+test('the old tasks of a node that is back aren’t said to have ended while one still runs', async () => {
+  const lab = DrawnLab.of(2);
+  await lab.run('docker service create -q --name slow --replicas 4 alpine sleep 1d');
+  const link = { type: 'link', between: [manager, workers[0]] } as const;
+  await lab.wait(40, { ...link, cut: true });
+  await lab.run('docker kill $(docker ps -q | tail -1)', workers[0]);
+  await lab.wait(0, { ...link, cut: false });
+  for (let i = 0; i < 40; i++) {
+    await lab.wait(1);
+    const picture = await lab.picture('replicas');
+    if (livingIn(picture, workers[0]).length > 0) expect(picture.sentence).not.toContain('have ended');
+  }
+  expect((await lab.picture('replicas')).sentence).toContain('have ended');
+});
