@@ -62,3 +62,11 @@ test.each([
 ])('%s written as %s is a mistake', async (right, wrong, message) => {
   expect((await mistakesOf(files(lab.replace(right, wrong)))).join('\n')).toMatch(message);
 });
+
+test.each([
+  ['db', ['db']],
+  ['[db, backup]', ['db', 'backup']],
+])('a drill can have the focus %s', async (written, focus) => {
+  const { step } = await readSample(files(lab.replace('expect:', `focus: ${written}\n          expect:`)));
+  expect(drillOf(step.checks[0]!)).toMatchObject({ focus });
+});

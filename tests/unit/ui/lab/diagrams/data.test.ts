@@ -137,6 +137,15 @@ test("a drill's replay is about the service that has kept data the longest", asy
   expect(sentence).toContain('`orders`');
 });
 
+test("a drill's focus reaches the view, and decides what its replay is about", async () => {
+  await create('--mount source=orders,target=/data');
+  await swarm.run('docker service create -q --name backup --mount source=dumps,target=/dumps nginx');
+  const drill = { port: 80, expect: 'Shop', orders: '/orders', before: [], events: [], focus: ['dumps'] };
+  await swarm.wait(1, { type: 'drill', drill });
+  const { focus = [] } = swarm.lab.view().drill!;
+  expect((await swarm.picture('data', { focus })).question?.name).toBe('backup');
+});
+
 test('a disk that a drill has destroyed is gone with its data, unlike one that is only off', async () => {
   await create('--secret password --mount source=orders,target=/data');
   await swarm.run('docker exec $(docker ps -q) touch /data/memo', first);
