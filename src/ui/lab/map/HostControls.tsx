@@ -6,7 +6,7 @@ import { MoreMenu } from '../../controls/MoreMenu.tsx';
 import { useLab } from '../context.tsx';
 import { aboutHost } from '../why/subjects.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
-import { isCut } from './model/faults.ts';
+import { needsPluggingIn } from './model/faults.ts';
 import type { HostRow } from './model/hosts.ts';
 import { neededAction } from './needed-action.ts';
 
@@ -26,7 +26,7 @@ export function HostAction({
   const page = useLab();
   const action = !row.host.powered
     ? 'power'
-    : isCut(row.view, row.name)
+    : needsPluggingIn(row.view, row.name)
       ? 'cable'
       : neededAction(page, invitesPowerCut);
   return action && !page.lab.isReadOnly ? <Control kind={action} {...{ row, t }} /> : null;
@@ -66,7 +66,7 @@ function Control({
   t,
 }: Props & { kind: 'power' | 'cable' | 'drain' }): JSX.Element {
   const { faults } = useLab();
-  const cut = isCut(view, name);
+  const cut = needsPluggingIn(view, name);
   const active = node?.availability === 'active';
   const [word, label, act] = (
     {

@@ -11,9 +11,9 @@ export function neededAction(
 ): 'power' | 'cable' | undefined {
   const { solution = [], checks = [], diagnosis } = step ?? {};
   const isSecret = lesson?.lesson.kind === 'challenge' || diagnosis;
-  const types = isSecret ? [] : solution.map((action) => typeof action === 'object' && 'type' in action && action.type);
-  if (types.includes('power')) return 'power';
-  if (types.includes('link')) return 'cable';
+  const inputs = isSecret ? [] : solution.filter((action) => typeof action === 'object' && 'type' in action);
+  if (inputs.some(({ type }) => type === 'power')) return 'power';
+  if (inputs.some((input) => input.type === 'link' && input.cut)) return 'cable';
   const isFree = checks.length + solution.length === 0 || layout.showAllControls.value;
   return isFree && invitesPowerCut ? 'power' : undefined;
 }

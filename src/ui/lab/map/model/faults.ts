@@ -18,6 +18,14 @@ export function isCut(view: View, host: string): boolean {
   return others.length > 0 && others.every((name) => view.hosts[host]?.cutFrom.includes(name));
 }
 
+/** Whether a host's cable is pulled, or it's a worker whose links to all plugged-in managers are cut. */
+export function needsPluggingIn(view: View, host: string): boolean {
+  const managers = Object.values(view.hosts).filter(({ name, swarm }) => swarm.manager && !isCut(view, name));
+  return (
+    isCut(view, host) || (managers.length > 0 && managers.every(({ name }) => linkState(view, host, name) === 'cut'))
+  );
+}
+
 /** A link as seen from one of its ends. `oneWay`: what this end sends does not arrive. */
 export function linkState(view: View, from: string, to: string): LinkState {
   const forth = directionOf(view, from, to);
