@@ -6,7 +6,7 @@ import { Status } from '../../controls/status.tsx';
 import { faultWords } from './model/faults.ts';
 import { hostRows, viewsBySwarm, type HostRow } from './model/hosts.ts';
 import { fold, followsReplacement, stateWord, withoutNode, type TaskRow } from './model/tasks.ts';
-import { Containers } from './Containers.tsx';
+import { containerWorkload } from './model/workloads.ts';
 import { HostAction, HostMenu } from './HostControls.tsx';
 import { PastTasks } from './PastTasks.tsx';
 import { QuorumStrip } from './Strips.tsx';
@@ -41,7 +41,6 @@ export default function ClusterTable({ view, palette, t }: { view: View; palette
         {waiting.length > 0 && <Group name="—" state={t.unassigned} tasks={waiting} view={view} t={t} />}
         {hostRows(view, t).map((row) => (
           <Group key={row.name} name={row.name} state={wordsOf(view, row, t)} tasks={row.tasks} view={view} t={t}>
-            <Containers list={row.containers} t={t} />
             <div class="controls">
               <HostAction row={row} t={t} />
               <HostMenu row={row} t={t} />
@@ -82,7 +81,7 @@ function wordsOf(
     .join(' · ');
 }
 
-/** The tasks of a host, or those that no host has. */
+/** A host's tasks and standalone containers, or the tasks that no host has. */
 function Group(props: {
   name: string;
   state: string;
@@ -94,6 +93,7 @@ function Group(props: {
   const { name, state, tasks, view, t, children } = props;
   const [unfolded, setUnfolded] = useState(false);
   const { rows, history } = fold(tasks, useFoldClock(view, tasks));
+  const standalone = Object.values(view.containers).filter(({ host, taskId }) => host === name && !taskId);
   return (
     <tbody>
       <tr>
@@ -105,6 +105,19 @@ function Group(props: {
       </tr>
       {rows.map((row, i) => (
         <TaskRowView key={row.id} row={row} above={rows[i - 1]} />
+      ))}
+      {standalone.map(containerWorkload).map((each) => (
+        <tr key={each.id}>
+          <td />
+          <td class="mono">{each.name}</td>
+          <td class="mono">{each.image}</td>
+          <td>
+            <Status glyph={each.glyph} word={each.word} />
+          </td>
+          <td colSpan={2} class="faint">
+            {view.swarm && t.standalone}
+          </td>
+        </tr>
       ))}
       {history.length > 0 && (
         <tr>
