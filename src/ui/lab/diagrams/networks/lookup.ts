@@ -95,7 +95,7 @@ export function lookupOf(journey: Journey, scene: NetworkScene): Emphasis {
   return {
     networks: isFound ? [network] : [network, ...Object.keys(client?.networks ?? {})],
     annotate: ({ container }) => {
-      if (client && container?.id === client.id) return { tone: 'accent', note: w.asks };
+      if (client && container?.id === client.id) return { tone: 'plain', note: w.asks };
       const party = parties.find((each) => each.id === container?.id);
       return {
         isDimmed: !party,

@@ -34,7 +34,7 @@ export function pathOf(journey: Journey, answers: Answers | undefined, scene: Ne
     if (count && isOver && (tone === 'good' || !isTarget))
       return { tone: 'good', note: `${own.slice(0, 6)}… ×${count}` };
     if (isTarget && isOver && hasArrived) return { tone };
-    if (own === client?.id) return { tone: 'accent', note: w.asks };
+    if (own === client?.id) return { tone: 'plain', note: w.asks };
     if (dialedNetwork(workload)) return { note: addresses[0] };
     return { isDimmed: !isTarget && !balancer?.candidates.some((each) => each.id === own) };
   };
