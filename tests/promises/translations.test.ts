@@ -66,6 +66,7 @@ const outdated: Readonly<Record<string, readonly string[]>> = {
     'networksDiagram.unpacked',
     'networksDiagram.plainTunnel.wire',
     'networksDiagram.plainTunnel.unpacked',
+    'routesDiagram.someRules',
     'dataDiagram.noFiles',
     'dataDiagram.othersFiles',
     'dataDiagram.mounts',

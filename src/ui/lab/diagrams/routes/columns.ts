@@ -7,7 +7,7 @@ import type { Scene } from '../diagram.ts';
 import { virtualAt } from '../networks/virtual-ips.ts';
 import type { Route, Selection } from './selection.ts';
 import { isUndelivered, troubleOf } from './story.ts';
-import { shortened, type Words } from './words.ts';
+import type { Words } from './words.ts';
 
 /** What the columns are drawn from. */
 export interface Routing extends Selection {
@@ -22,6 +22,7 @@ export interface Routing extends Selection {
 }
 
 const line = (text: string, tone?: Tone): Shape => ({ is: 'text', text, tone });
+const longLine = (text: string, tone?: Tone): Shape => ({ is: 'text', text, tone, isLong: true });
 const idOfRequest = ({ asked }: ProxyDecision): string => `asked ${asked}`;
 const idOfRule = (id: string | undefined): string => (id === undefined ? 'no rule' : `rule ${id}`);
 const idOfBackend = (rule: string, server: string): string => `backend ${rule} ${server}`;
@@ -41,11 +42,11 @@ function requestOf(decision: ProxyDecision, { own, isOver, w }: Routing): Shape 
   const { asked, status } = decision;
   const isPending = decision === own && !isOver;
   const note = isPending ? w.yours : fill(decision === own ? w.youGot : w.got, { status });
-  const shapes = [line(code(shortened(asked, 46))), line(note, isPending ? 'quiet' : status < 400 ? 'good' : 'bad')];
+  const shapes = [longLine(code(asked)), line(note, isPending ? 'quiet' : status < 400 ? 'good' : 'bad')];
   return { is: 'column', id: idOfRequest(decision), tone: decision === own ? 'accent' : 'quiet', shapes };
 }
 
-function ruleOf({ rule }: Route, { own, w }: Routing): Shape {
+function ruleOf({ rule, isOptional }: Route, { own, w }: Routing): Shape {
   const { id, match, destination, servers, error } = rule;
   const port = servers?.[0]?.split(':')[1];
   const template =
@@ -58,41 +59,31 @@ function ruleOf({ rule }: Route, { own, w }: Routing): Shape {
           : w.sendsTo;
   const note =
     error === undefined
-      ? line(
-          fill(template, { name: code(shortened(destination?.replace(/:\d+$/, '') ?? '', 24)), port: port ?? '' }),
-          'quiet',
-        )
-      : line(shortened(error, 46), 'bad');
+      ? line(fill(template, { name: code(destination?.replace(/:\d+$/, '') ?? ''), port: port ?? '' }), 'quiet')
+      : longLine(error, 'bad');
   const tone = error !== undefined ? 'bad' : id === own?.rule ? 'accent' : 'quiet';
   return {
     is: 'column',
     id: idOfRule(id),
     tone,
     isDashed: error !== undefined,
-    shapes: [line(code(shortened(match, 38))), note],
+    isOptional,
+    shapes: [longLine(code(match)), note],
   };
 }
 
 function proxyOf(routing: Routing): Shape {
-  const { proxy, routes, decisions, hiddenRules, scene, w } = routing;
+  const { proxy, routes, decisions, scene, w } = routing;
   const [problem, ...more] = proxy.problems;
   const unmatched = decisions.findLast(({ rule }) => rule === undefined);
   const shapes: Shape[] = [
-    partyRow(
-      proxy.party,
-      fill(hiddenRules > 0 ? w.someRules : w.rules, { n: hiddenRules, host: proxy.party.host }),
-      scene,
-    ),
+    partyRow(proxy.party, fill(w.rules, { host: proxy.party.host }), scene),
     ...routes.map((route) => ruleOf(route, routing)),
   ];
+  const n = routes.filter(({ isOptional }) => isOptional).length;
+  if (n > 0) shapes.push({ ...line(fill(w.moreRules, { n }), 'quiet'), counts: 'optional' });
   if (problem !== undefined)
-    shapes.push(
-      line(
-        fill(w.problem, { problem: shortened(problem, routes.length > 0 ? 70 : 170) }) +
-          (more.length > 0 ? ` +${more.length}` : ''),
-        'bad',
-      ),
-    );
+    shapes.push(longLine(fill(w.problem, { problem }) + (more.length > 0 ? ` +${more.length}` : ''), 'bad'));
   else if (routes.length === 0) shapes.push(line(w.noRules, 'quiet'));
   if (unmatched)
     shapes.push({
@@ -107,7 +98,7 @@ function proxyOf(routing: Routing): Shape {
 
 function backendOf(
   backend: Backend,
-  { rule, hiddenBackends, backends }: Route,
+  { rule, backends, mainBackend, isOptional }: Route,
   { own, decisions, isOver, obstacle, scene, w }: Routing,
 ): Shape {
   const { server, parties } = backend;
@@ -119,9 +110,10 @@ function backendOf(
   const trouble =
     (idle ? w.troubles.idle : troubleOf(backend, w)) ??
     (isChosen && isUndelivered(own) ? (obstacle ?? w.troubles.silent) : undefined);
-  const more = backend === backends.at(-1) && hiddenBackends > 0 ? fill(w.more, { n: hiddenBackends }) : undefined;
-  const name =
-    first && !virtual ? partyRow(first, more, scene) : line(`${code(virtual ?? server)} ${more ?? ''}`.trim());
+  const isSpare = backend !== mainBackend;
+  const more: Shape[] =
+    isSpare || backends.length === 1 ? [] : [{ ...line(fill(w.more, { n: backends.length - 1 })), counts: 'spare' }];
+  const name = first && !virtual ? partyRow(first, undefined, scene) : line(code(virtual ?? server));
   const where = virtual ? fill(w.virtual, { n: parties.length }) : first && fill(w.onHost, { host: first.host });
   const note = trouble ?? where;
   const alarm = decisions.some((each) => each.server === server) ? 'bad' : 'warn';
@@ -130,7 +122,9 @@ function backendOf(
     is: 'column',
     id: idOfBackend(rule.id, server),
     tone,
-    shapes: [name, ...(note ? [line(note, trouble ? alarm : 'quiet')] : [])],
+    isSpare,
+    isOptional,
+    shapes: [name, ...(note ? [line(note, trouble ? alarm : 'quiet')] : []), ...more],
   };
 }
 

@@ -2,7 +2,10 @@ import type { Backend, ProxyDecision, ProxyDetails } from '../../../../lab/detai
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import { ownerOf } from './selection.ts';
-import { shortened, type Words } from './words.ts';
+import type { Words } from './words.ts';
+
+/** Sentences are read aloud, so they only quote the start of a long URL or rule. */
+const quoted = (text: string): string => code(text.length > 36 ? `${text.slice(0, 35)}…` : text);
 
 /** Whether the proxy couldn't get an answer from the server that it chose. */
 export const isUndelivered = ({ server, isDelivered }: ProxyDecision): boolean => server !== undefined && !isDelivered;
@@ -22,7 +25,7 @@ export function outcomeOf(decision: ProxyDecision, { rules, backends }: ProxyDet
   const rule = rules.find(({ id }) => id === decision.rule);
   const backend = backends.find((each) => each.server === server);
   const facts = {
-    asked: code(shortened(asked, 30)),
+    asked: quoted(asked),
     status,
     target: nameOf(backend, server),
     port: server?.split(':')[1] ?? '',
@@ -40,8 +43,8 @@ export function outcomeOf(decision: ProxyDecision, { rules, backends }: ProxyDet
 export function stepsOf(decision: ProxyDecision, proxy: ProxyDetails, w: Words): string[] {
   const rule = proxy.rules.find(({ id }) => id === decision.rule);
   const facts = {
-    asked: code(shortened(decision.asked, 30)),
-    rule: code(shortened(rule?.match ?? '', 36)),
+    asked: quoted(decision.asked),
+    rule: quoted(rule?.match ?? ''),
     proxy: code(proxy.party.name),
   };
   const matched = rule && decision.server !== undefined ? [fill(w.steps.matched, facts)] : [];

@@ -45,6 +45,10 @@ export type Shape = {
   readonly isDimmed?: boolean | undefined;
   /** It's left out where the picture wouldn't fit otherwise. */
   readonly isOptional?: boolean | undefined;
+  /** It's one of several like it, and is left out before the optional shapes are. */
+  readonly isSpare?: boolean | undefined;
+  /** It stands for such shapes, and only appears while they're left out. */
+  readonly counts?: 'spare' | 'optional';
 } & (
   | {
       readonly is: 'text';
@@ -52,6 +56,8 @@ export type Shape = {
       readonly tone?: Tone | undefined;
       readonly icon?: IconName;
       readonly isBold?: boolean;
+      /** It can have any length, so it ends in `…` where room is short. */
+      readonly isLong?: boolean;
     }
   | { readonly is: 'workloads'; readonly items: readonly (Workload & Annotation)[] }
   /** `name` is for one that has no name beside it. */

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { Icon } from '../../../controls/icons.tsx';
 import { Hex } from '../../../controls/status.tsx';
 import { useLab } from '../../context.tsx';
+import { partsOf } from '../model/code.ts';
 import type { Cell, Shape } from '../model/picture.ts';
 import { ServicePorts } from '../ServicePorts.tsx';
 import type { Drawing } from './drawing.ts';
@@ -29,11 +30,18 @@ function OneShape({ shape, drawing }: { shape: Shape; drawing: Drawing }): JSX.E
     'data-anchor': shape.id,
     'data-dimmed': shape.isDimmed || undefined,
     'data-optional': shape.isOptional || undefined,
+    'data-spare': shape.isSpare || undefined,
+    'data-counts': shape.counts,
   };
   switch (shape.is) {
     case 'text':
       return (
-        <p class={shape.isBold ? 'shape-text bold' : 'shape-text'} {...anchor} {...paintOf(shape)}>
+        <p
+          class={shape.isBold ? 'shape-text bold' : 'shape-text'}
+          title={shape.isLong ? partsOf(shape.text).join('') : undefined}
+          {...anchor}
+          {...paintOf(shape)}
+        >
           {shape.icon && <Icon name={shape.icon} size={13} />}
           <Label text={shape.text} />
         </p>

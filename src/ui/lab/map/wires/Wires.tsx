@@ -33,7 +33,7 @@ export function Wires({ picture, step }: { picture: Picture; step: number | unde
       map.toggleAttribute('data-stacked', now.isStacked);
       setMeasures((old) => (old && keyOf(old) === keyOf(now) ? old : now));
     });
-    for (const each of [map, ...map.querySelectorAll('.tier, .across')]) observer.observe(each);
+    for (const each of [map, ...map.querySelectorAll('.tier, .across, .columns [data-anchor]')]) observer.observe(each);
     return () => observer.disconnect();
   }, [isNeeded, picture]);
 

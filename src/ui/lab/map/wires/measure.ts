@@ -14,9 +14,13 @@ export function measure(map: HTMLElement): Measures {
     return { left: x(left), top: y(top), right: x(right), bottom: y(bottom) };
   };
   const anchors = new Map(
-    [...map.querySelectorAll<HTMLElement>('[data-anchor]')].map((each) => [each.dataset['anchor']!, boxOf(each)]),
+    [...map.querySelectorAll<HTMLElement>('[data-anchor]')]
+      .filter((each) => each.getClientRects().length > 0)
+      .map((each) => [each.dataset['anchor']!, boxOf(each)]),
   );
-  const hosts = [...map.querySelectorAll<HTMLElement>('.host')].map(({ dataset }) => dataset['anchor']!);
+  const hosts = [...map.querySelectorAll<HTMLElement>('.host')]
+    .map(({ dataset }) => dataset['anchor']!)
+    .filter((name) => anchors.has(name));
   const [first, second] = hosts.map((name) => anchors.get(name)!);
   const isStacked = first !== undefined && second !== undefined && second.top >= first.bottom;
   const frame = first && boxOf(map.querySelector('.hosts')!);

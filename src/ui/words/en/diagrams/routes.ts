@@ -5,7 +5,7 @@ export const routesDiagram = {
   youGot: 'You got status {status}',
   got: 'Got status {status}',
   rules: 'is the proxy, on {host}',
-  someRules: 'on {host} (+{n} {n|rule|rules})',
+  moreRules: '+{n} more {n|rule|rules}',
   noRules: 'It has no rules yet.',
   problem: 'Error in its log: {problem}',
   unmatched: 'No rule matches: answers {status}',

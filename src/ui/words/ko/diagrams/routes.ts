@@ -7,7 +7,7 @@ export const routesDiagram: typeof en.routesDiagram = {
   youGot: '내 요청: 상태 코드 {status}',
   got: '상태 코드 {status}',
   rules: '{host}의 프록시',
-  someRules: '{host}(규칙 +{n}개)',
+  moreRules: '그 밖의 규칙 {n}개',
   noRules: '아직 규칙이 없어요.',
   problem: '로그에 남은 오류: {problem}',
   unmatched: '맞는 규칙 없음: {status} 응답',

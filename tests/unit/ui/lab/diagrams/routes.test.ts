@@ -106,6 +106,7 @@ test('the locations of an nginx that passes requests on are its rules', async ()
     'The proxy answers itself',
     'location /api/',
     'Send to api, port 80',
+    '+1 more rule',
   ]);
   expect(column(picture, 2).slice(1)).toEqual(['api', 'virtual IP for 2 tasks']);
   expect(picture.links![0]).toMatchObject({ from: 'asked any.test/api/', to: 'rule 1' });
@@ -126,4 +127,18 @@ test('a proxy with several tasks is described as a whole, unless one of them has
   const picture = await drawn();
   expect(picture.sentence).toMatch(/^`proxy\.\d` couldn’t read any rules/);
   expect(column(picture, 1)[0]).toContain('swarm-worker1');
+});
+
+test('every rule and task is drawn in full, and only those that aren’t in use may be left out', async () => {
+  const long = 'a-name-that-is-much-longer-than-any-column-on-a-phone';
+  for (const name of ['a', 'b', 'c', 'd', long]) await site(name, 80, '--network edge --replicas 2');
+  await traefik();
+  await statusOf('d');
+  const picture = await drawn();
+  expect(column(picture, 1)).toContain(`Host(\`${long}.test\`)`);
+  const boxes = allShapes(picture).filter(({ id }) => /^(rule|backend) /.test(id ?? ''));
+  expect(boxes).toHaveLength(15);
+  const kept = boxes.filter(({ isOptional, isSpare }) => !isOptional && !isSpare);
+  expect(kept.map(({ id }) => id)).toEqual(picture.links!.filter(({ step }) => step).map(({ to }) => to));
+  expect(wordsOf(allShapes(picture).filter(({ counts }) => counts === 'optional'))).toEqual(['+4 more rules']);
 });
