@@ -26,6 +26,8 @@ export interface ImageDetails {
 export interface ContainersDetails {
   /** By host. */
   readonly images: Readonly<Record<string, readonly ImageDetails[]>>;
+  /** The names of the images that are being downloaded, by host. */
+  readonly pulls: Readonly<Record<string, readonly string[]>>;
   /** By ID. */
   readonly containers: Readonly<Record<string, ContainerDetails>>;
   readonly journeys: readonly Journey[];
@@ -40,8 +42,11 @@ export function readContainers({ machines, journal }: Cluster): ContainersDetail
   const daemons = [...machines.values()].map(({ engine }) => engine.daemon);
   const imagesOf = ({ images }: Daemon): ImageDetails[] =>
     images.all.map(({ id, tags, stored }) => ({ id, tags: [...tags], isNew: stored !== undefined }));
+  const pullsOf = ({ images }: Daemon): string[] =>
+    [...images.pulls].map(({ name, tag = 'latest' }) => (tag === 'latest' ? name : `${name}:${tag}`));
   return {
     images: Object.fromEntries(daemons.map((daemon) => [daemon.host.name, imagesOf(daemon)])),
+    pulls: Object.fromEntries(daemons.map((daemon) => [daemon.host.name, pullsOf(daemon)])),
     containers: Object.fromEntries(
       daemons.flatMap((daemon) => daemon.containers.all.map((each) => [each.id, detailsOf(each, daemon)])),
     ),

@@ -169,7 +169,18 @@ export function* pull(daemon: Daemon, { query, headers }: Call): Co<Answer> {
   if (ref.tag === undefined && ref.digest === undefined)
     return { stream: progressOf(daemon.clock, (report) => pullAllTags(daemon, ref, report)) };
   yield* resolve(daemon, ref);
-  return { stream: progressOf(daemon.clock, (report) => pullImage(daemon, ref, report)) };
+  const { pulls } = daemon.images;
+  pulls.add(ref);
+  const stream = progressOf(daemon.clock, function* (report) {
+    try {
+      yield* pullImage(daemon, ref, report);
+    } finally {
+      pulls.delete(ref);
+    }
+  });
+  // A coroutine that is killed skips its `finally`.
+  stream.onCancel(() => pulls.delete(ref));
+  return { stream };
 }
 
 /**

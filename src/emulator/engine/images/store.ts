@@ -30,6 +30,8 @@ export class ImageStore {
    * layers are stored twice: as they were downloaded, and unpacked.
    */
   readonly isContainerd: boolean;
+  /** The pulls that clients are waiting for. Only diagrams read this. */
+  readonly pulls = new Set<Reference>();
   readonly #stored = new Map<string, Image>();
   /** The registry's images, where the host has them all and nobody has looked yet: their IDs take long to hash. */
   #unread: readonly RemoteImage[] = [];

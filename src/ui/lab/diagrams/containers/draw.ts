@@ -1,4 +1,5 @@
 import type { ContainersDetails } from '../../../../lab/details/containers.ts';
+import { fill } from '../../../words/index.ts';
 import { containersDiagramWords, networksDiagramWords, replicasDiagramWords } from '../../../words/sections.ts';
 import { choicesOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
@@ -25,7 +26,11 @@ export const draw: Diagram<ContainersDetails> = (scene) => {
   if (!details) return workloadPicture(scene, listing);
   const own = ownJourney(details.journeys, scene);
   const journey = own?.entry === row.name && own.port > 0 && !own.balancer ? own : undefined;
-  const { shapes, links } = insideOf(row, { ...scene, details, journey, w: containersDiagramWords[locale] });
+  const w = containersDiagramWords[locale];
+  const pulls = row.host.engine === 'running' ? (details.pulls[row.name] ?? []) : [];
+  const [pulled] = pulls;
+  const atRest = pulled ? fill(w.pulling, { name: code(pulled) }) : listing;
+  const { shapes, links } = insideOf(row, { ...scene, details, journey, pulls, w });
   return {
     above: choicesOf(
       hosts.map(({ name }) => ({ is: 'choice', subject: name, text: code(name), isChosen: name === row.name })),
@@ -33,7 +38,7 @@ export const draw: Diagram<ContainersDetails> = (scene) => {
     closeUp: row.name,
     hosts: { [row.name]: { tiers: [shapes], isTerse: true, crown: 'none' } },
     links,
-    sentence: journey ? endingOf(journey, view, networksDiagramWords[locale]).says : listing,
+    sentence: journey ? endingOf(journey, view, networksDiagramWords[locale]).says : atRest,
     question: aboutJourney(journey),
   };
 };

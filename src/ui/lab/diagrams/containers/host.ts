@@ -13,6 +13,8 @@ interface HostScene extends Scene {
   readonly details: ContainersDetails;
   /** The learner's request to a host's port. */
   readonly journey: Journey | undefined;
+  /** The names of the images that the host is downloading. */
+  readonly pulls: readonly string[];
   readonly w: (typeof containersDiagramWords)['en'];
 }
 
@@ -66,6 +68,14 @@ export function insideOf({ name: host, workloads }: HostRow, scene: HostScene): 
       };
     }),
   );
+  const arriving = scene.pulls.map((name): Shape => ({
+    is: 'tag',
+    icon: 'save',
+    tone: 'accent',
+    isDashed: true,
+    text: fill(w.image, { name: code(name) }),
+    note: w.downloading,
+  }));
   const unused = images.filter(({ id }) => !ids.has(id)).length;
   const isRefused = journey?.entry === host && journey.stop && !journey.target;
   const closed: Shape[] = isRefused
@@ -81,7 +91,7 @@ export function insideOf({ name: host, workloads }: HostRow, scene: HostScene): 
       ]
     : [];
   const others: Shape[] = unused > 0 ? [{ is: 'text', text: fill(w.otherImages, { n: unused }), tone: 'quiet' }] : [];
-  return { shapes: [...closed, stack('row', [...shapes, ...others])], links };
+  return { shapes: [...closed, stack('row', [...shapes, stack('column', arriving), ...others])], links };
 }
 
 /** A container with what is its own, below the host's ports that lead to it. */

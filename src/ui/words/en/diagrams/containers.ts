@@ -1,6 +1,8 @@
 export const containersDiagram = {
   image: 'Image {name}',
   readOnly: 'read-only',
+  downloading: 'downloading…',
+  pulling: 'Docker is downloading the image {name} to this host.',
   otherImages: '{n} unused {n|image|images}',
   hostPort: 'Host port {port}',
   leadsNowhere: 'leads to no container',

@@ -39,3 +39,17 @@ test('a request follows the published port, and another port leads nowhere', asy
   await lab.run('curl localhost');
   expect(wordsIn(await lab.picture('containers'), host).slice(0, 2)).toEqual(['Host port 80', 'leads to no container']);
 });
+
+test.each([
+  ['ends', 'sleep 30'],
+  ['is interrupted', 'pkill -f "docker pul[l]"'],
+  ['loses its engine', 'systemctl stop docker docker.socket'],
+])('a download is drawn until it %s', async (_, end) => {
+  await lab.run('docker rm db; docker rmi postgres');
+  await lab.run('docker pull postgres >/dev/null 2>&1 & sleep 1');
+  const during = await lab.picture('containers');
+  expect(wordsIn(during, host).join()).toContain('Image postgres,downloading…');
+  expect(during.sentence).toBe('Docker is downloading the image `postgres` to this host.');
+  await lab.run(end);
+  expect(wordsIn(await lab.picture('containers'), host).join()).not.toContain('downloading');
+});
