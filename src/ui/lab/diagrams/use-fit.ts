@@ -56,7 +56,7 @@ export function useFit(element: RefObject<HTMLElement>, topic: string | undefine
     const isSame = last.current.topic === topic && last.current.size === sizeOf(scroller);
     const form = shrink(element.current!, isSame ? last.current.form : 0);
     last.current = { topic, size: sizeOf(scroller), form };
-    setMore(scroller.scrollTop + scroller.clientHeight < scroller.scrollHeight - 8);
+    setMore(scroller.scrollTop + scroller.clientHeight < scroller.scrollHeight - 2);
   };
   useLayoutEffect(() => fit.current!());
   useEffect(() => {

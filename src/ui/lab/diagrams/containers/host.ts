@@ -90,7 +90,8 @@ export function insideOf({ name: host, workloads }: HostRow, scene: HostScene): 
         },
       ]
     : [];
-  const others: Shape[] = unused > 0 ? [{ is: 'text', text: fill(w.otherImages, { n: unused }), tone: 'quiet' }] : [];
+  const others: Shape[] =
+    unused > 0 ? [{ is: 'text', text: fill(w.otherImages, { n: unused }), tone: 'quiet', isOptional: true }] : [];
   return { shapes: [...closed, stack('row', [...shapes, stack('column', arriving), ...others])], links };
 }
 
@@ -138,7 +139,9 @@ function cardOf(workload: Workload, image: string, scene: HostScene): Part {
     isDashed: !isRunning,
     isDimmed: focus.length > 0 && !focus.includes(owner),
     shapes: [
-      ...(isRunning && inner.length > 0 ? [{ is: 'row', shapes: inner } as const] : []),
+      ...(isRunning && inner.length > 0
+        ? [{ is: 'row', shapes: inner, isOptional: targets.length === 0 } as const]
+        : []),
       { is: 'workloads', items: [{ ...workload, note: word, tone }] },
       ...belongingsOf(own, scene),
     ],

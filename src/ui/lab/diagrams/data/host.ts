@@ -48,7 +48,7 @@ function filesOn({ name: host, node, workloads }: HostRow, plan: Plan): Shape[] 
       const paths = files.flatMap((each) =>
         each.taskId === taskId && each.kind === kind && each.name === name ? each.path : [],
       );
-      const note = paths.join(' ');
+      const note = paths.join('\n');
       tags.set(`${user.owner} ${name} ${note}`, { ...tag, note, colour: scene.colourOf(user.row!.serviceId) });
     }
   }
@@ -98,6 +98,6 @@ function diskOf({ name: host, trouble }: HostRow, { scene, owner, stored, w }: P
     rest > 0 && { is: 'text', text: fill(w.unnamedVolumes, { n: rest }), tone: 'quiet' },
     here.length === 0 && trouble !== 'diskLost' && { is: 'text', text: w.noVolumes, tone: 'quiet' },
   ];
-  const isOptional = listed.length === 0 && !isAboutDisks(owner) && trouble !== 'diskLost';
+  const isOptional = listed.length === 0 && trouble !== 'diskLost';
   return [{ is: 'row', tone: 'quiet', isOptional, shapes: shapes.filter((shape) => shape !== false) }];
 }

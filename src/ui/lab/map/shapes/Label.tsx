@@ -1,21 +1,28 @@
 import { Fragment, type JSX } from 'preact';
 import { partsOf } from '../model/code.ts';
 
+/** Lets a path or a name wrap after its punctuation, rather than in the middle of a word. */
+export const Breakable = ({ text }: { text: string }): JSX.Element => (
+  <>
+    {text.split(/(?<=\S[-_./])(?=[^\d\s])/).map((piece, n) => (
+      <Fragment key={n}>
+        {n > 0 && <wbr />}
+        {piece}
+      </Fragment>
+    ))}
+  </>
+);
+
 /** A text in a picture. What is between backticks is a name, which users may have chosen. */
 export const Label = ({ text }: { text: string }): JSX.Element => (
   <span>
     {partsOf(text).map((part, i) =>
       i % 2 === 1 ? (
         <b key={i} class="mono">
-          {part.split(/(?<=[-_./])(?=\D)/).map((piece, n) => (
-            <Fragment key={n}>
-              {n > 0 && <wbr />}
-              {piece}
-            </Fragment>
-          ))}
+          <Breakable text={part} />
         </b>
       ) : (
-        part
+        <Breakable key={i} text={part} />
       ),
     )}
   </span>

@@ -8,7 +8,7 @@ import type { Annotation } from '../model/picture.ts';
 import { shortImageName } from '../model/services.ts';
 import { symbolOf, type Workload } from '../model/workloads.ts';
 import type { Drawing } from './drawing.ts';
-import { Label } from './Label.tsx';
+import { Breakable, Label } from './Label.tsx';
 
 const WorkloadDetails = lazy(() => import('./WorkloadDetails.tsx'));
 
@@ -49,7 +49,7 @@ export function WorkloadItem({ item, drawing, children }: Props): JSX.Element {
             <Status glyph={glyph} word={state} />
           ) : note === undefined ? (
             <i class="image" title={image}>
-              {repository}
+              <Breakable text={repository} />
               <wbr />
               {tag !== ':latest' && tag}
             </i>

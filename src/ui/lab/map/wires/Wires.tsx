@@ -18,15 +18,13 @@ const at = ({ x, y }: Point) => ({ left: `${x.toFixed(1)}px`, top: `${y.toFixed(
 
 /** Everything in a picture that depends on where its shapes are: links, outlines and breaks. It must be a child of the map. */
 export function Wires({ picture, step }: { picture: Picture; step: number | undefined }): JSX.Element {
-  const { links = [], breaks = [], enclosure, tiers } = picture;
+  const { links = [], breaks = [], enclosure } = picture;
   const { t } = useLab();
   const layer = useRef<HTMLDivElement>(null);
   const [measures, setMeasures] = useState<Measures>();
-  const isNeeded = links.length + breaks.length > 0 || enclosure !== undefined || tiers !== undefined;
 
   // An observer reports the size once at first, when the browser has just done the layout, so measuring forces none.
   useLayoutEffect(() => {
-    if (!isNeeded) return undefined;
     const map = layer.current!.parentElement!;
     const observer = new ResizeObserver(() => {
       const now = measure(map);
@@ -35,7 +33,7 @@ export function Wires({ picture, step }: { picture: Picture; step: number | unde
     });
     for (const each of [map, ...map.querySelectorAll('.tier, .across, .columns [data-anchor]')]) observer.observe(each);
     return () => observer.disconnect();
-  }, [isNeeded, picture]);
+  }, [picture]);
 
   const shown = measures
     ? links.flatMap((link) => {
