@@ -28,9 +28,15 @@ const files: Readonly<Record<string, readonly string[]>> = {
     'offline/reload.ts',
     'challenge/challenge-result.ts',
     '../client/storage/progress-store.ts',
+    // Small modules that the checks share with other scripts, which would otherwise load all of `checks` for them.
+    '../text/nearest.ts',
+    '../lab/rules/constraints.ts',
+    '../lab/traffic/browser-name.ts',
   ],
-  /** All that the prompt needs. */
-  first: ['lab/start/boot.ts', '../lessons/formats/data.ts'],
+  /** All that the prompt needs. Polling is here because incidents use it without the checks. */
+  first: ['lab/start/boot.ts', '../lessons/formats/data.ts', '../lessons/checks/shared/polling.ts'],
+  /** What a lesson's prompt needs besides. */
+  checks: ['../lessons/checks/definitions/preloaded.ts', '../course/build-published.ts'],
   /** The components around the terminal. */
   components: [
     'lab/LabPanes.tsx',

@@ -1,22 +1,9 @@
-import { asLesson, type Challenge } from '../lessons/model/challenge.ts';
-import type { LessonLogic, PublishedLesson } from '../lessons/formats/data.ts';
-import { fullBuilder } from '../lessons/formats/full-builder.ts';
-import type { Lesson } from '../lessons/model/schema.ts';
+import * as library from '../lessons/checks/definitions/index.ts';
+import type { PublishedLesson } from '../lessons/formats/data.ts';
+import { buildPublished, type LabModule, type LoadedLesson } from './build-published.ts';
 
-/** A lesson or guide, or a challenge together with the lesson that it is run as. */
-export interface LoadedLesson {
-  readonly content: Lesson;
-  readonly challenge?: Challenge;
-}
-
-/** What a `lab.ts` exports. */
-export type LabModule = LessonLogic & { readonly default?: Lesson };
+export type { LabModule, LoadedLesson };
 
 /** Builds a lesson from the data that its site publishes, and from its `lab.ts` if it has one. */
-export function fromPublished(published: PublishedLesson, logic: LabModule = {}): LoadedLesson {
-  if ('number' in published) return { content: { ...logic.default!, number: published.number } };
-  const builder = fullBuilder(logic);
-  if ('lesson' in published) return { content: builder.lesson(published.lesson) };
-  const challenge = builder.challenge(published.challenge);
-  return { content: asLesson(challenge), challenge };
-}
+export const fromPublished = (published: PublishedLesson, logic?: LabModule): LoadedLesson =>
+  buildPublished(library, published, logic);

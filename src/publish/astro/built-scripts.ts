@@ -18,7 +18,7 @@ export class BuiltScripts implements ScriptGraph {
       generateBundle: (_, bundle) => {
         for (const { fileName, moduleIds, imports } of chunksOf(bundle)) {
           this.imports[fileName] = imports;
-          if (moduleIds.some((id) => id.endsWith('/course/bundle/build-lesson.ts'))) this.lessonBuilder = fileName;
+          if (moduleIds.some((id) => id.endsWith('/course/bundle/page-lesson.ts'))) this.lessonBuilder = fileName;
         }
       },
     };

@@ -1,0 +1,25 @@
+/* The checks that every lesson's page loads before its prompt. One that needs a package belongs in `index.ts` instead. */
+
+export * from './availability.ts';
+export { ask, both, confirmed, lasting, never, seen, taughtIn, worded } from './combinations.ts';
+export * from './databases.ts';
+export { afterDrill, survives } from './drills.ts';
+export * from './files.ts';
+export * from './health.ts';
+export * from './hosts.ts';
+export * from './jobs.ts';
+export * from './mounts.ts';
+export * from './networks.ts';
+export * from './nodes.ts';
+export * from './placement.ts';
+export * from './ports.ts';
+export * from './proxies.ts';
+export * from './requests.ts';
+export * from './services.ts';
+export * from './settings.ts';
+export * from './stacks.ts';
+export * from './swarm.ts';
+export * from './tasks.ts';
+export * from './updates.ts';
+export * from './upgrades.ts';
+export * from './volumes.ts';
