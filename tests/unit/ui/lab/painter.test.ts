@@ -31,6 +31,15 @@ function open(pane: number, { rows = 12, scrollback = 1000 } = {}) {
   };
 }
 
+test('the display is reset before it is redrawn, but not for its first prompt', () => {
+  const { model, painter } = open(30);
+  model.write(prompt);
+  painter.invalidate();
+  const first = painter.update(30);
+  painter.invalidate();
+  expect(painter.update(30)).toBe(`\x1bc${first}`);
+});
+
 test('a typed line wraps between words, follows edits, and is copied as one line', () => {
   const { write, rows, cursor, display } = open(30);
   const command = 'docker service create --name 한글 --env A=/a/path/that/is/longer/than/a/row nginx';

@@ -55,6 +55,7 @@ export class Painter {
   #drawnAt: number[] = [];
   #isCursorVisible = true;
   #isAlternate = false;
+  #hasPainted = false;
 
   constructor(source: Terminal) {
     this.#source = source;
@@ -89,6 +90,7 @@ export class Painter {
     const { buffer, modes, cols } = this.#source;
     const widths = { pane, terminal: cols };
     const drawn = buffer.active.type === 'normal' ? this.#updateNormal(widths) : this.#updateAlternate(widths);
+    this.#hasPainted = true;
     const mode = (number: number, isOn: boolean): string => `\x1b[?${number}${isOn ? 'h' : 'l'}`;
     return (
       drawn +
@@ -123,7 +125,8 @@ export class Painter {
     const first = lines.findLast(({ y }) => y <= source.baseY) ?? lines[0]!;
     while (rows.length < Math.max(first.row + height, before?.rows.length ?? 0)) rows.push(emptyRow);
 
-    let output = before ? '' : reset + print(rows);
+    // A new display needs no reset, which would delay the first prompt: xterm rebuilds its buffers and style sheets.
+    let output = before ? '' : (this.#hasPainted ? reset : '') + print(rows);
     if (before) {
       const top = before.rows.length - height;
       const changed = firstChange(before.rows, rows);
