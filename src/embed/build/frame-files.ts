@@ -15,7 +15,7 @@ export function frameFiles(files: BuiltFiles, site: string): FrameFiles {
   const parts = globSync('_astro/{worker,emulator,commands,programs,images}-*.js', { cwd: site });
   const size = (contents: readonly (string | Uint8Array)[]): number =>
     Math.round(contents.reduce((sum, content) => sum + gzipSync(content).length, 0) / 1000);
-  const both = [files.get('lab.js')!, files.get('lab.css')!];
+  const both = ['lab.js', 'diagrams.js', 'lab.css', 'lesson.css'].map((name) => files.get(name)!);
   return {
     version: versionOf(files),
     worker,

@@ -12,7 +12,8 @@ export function embeddedLabs(): AstroIntegration {
     hooks: {
       'astro:config:setup': ({ injectRoute }) => {
         injectRoute({ pattern: `/${folder}[locale]/[...lesson]`, entrypoint: './src/embed/frame/Frame.astro' });
-        injectRoute({ pattern: `/${folder}texts/[lesson].js`, entrypoint: './src/embed/build/text-route.ts' });
+        for (const file of ['[lesson].js', '[locale]/[lesson].js'])
+          injectRoute({ pattern: `/${folder}texts/${file}`, entrypoint: './src/embed/build/text-route.ts' });
       },
       'astro:server:setup': ({ server }) => {
         let built: Promise<BuiltFiles> | undefined;

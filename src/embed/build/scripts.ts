@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
-import { rolldown, type InputOptions, type OutputOptions } from 'rolldown';
+import { rolldown, type InputOptions, type OutputOptions, type Plugin } from 'rolldown';
 import { viteImportGlobPlugin } from 'rolldown/experimental';
 import { build, type Rolldown } from 'vite';
 import { buildWorkers } from './workers.ts';
@@ -16,8 +16,17 @@ const source = (file: string): string => `${root}src/${file}`;
 /** Files by their path below `embed/v1/`. */
 export type BuiltFiles = ReadonlyMap<string, string | Uint8Array>;
 
+/** Replaces the modules of the site that can't work in a frame. */
+const frameEnvironment: Plugin = {
+  name: 'swarmbox:frame-environment',
+  load: {
+    filter: { id: /\/src\/ui\/(lab\/environment|lab\/lazy-panes|storage\/preferences)\.ts$/ },
+    handler: () => `export * from ${JSON.stringify(source('ui/embedded/environment.ts'))};`,
+  },
+};
+
 const optionsFor = (scope: 'page' | 'worker'): InputOptions => ({
-  plugins: [viteImportGlobPlugin({ root })],
+  plugins: [viteImportGlobPlugin({ root }), ...(scope === 'page' ? [frameEnvironment] : [])],
   cwd: root,
   platform: 'browser',
   // Frames get the styles of the site's components from the sheets in styles/.
@@ -42,6 +51,7 @@ const scripts: Readonly<Record<string, Script>> = {
   'embed.js': { input: 'embed/element/index.ts' },
   'frame.js': { input: 'embed/frame/frame.ts' },
   'exercise.js': { input: 'embed/frame/exercise.ts', name: 'swarmboxExercise', exports: 'named' },
+  'reader.js': { input: 'embed/frame/reader.ts', name: 'swarmboxReader' },
   'recorded.js': { input: 'embed/frame/recorded.ts', name: 'swarmboxRecorded' },
   'missing.js': { input: 'embed/frame/missing.ts' },
   'preview.js': { input: 'features/workshop/embed/preview.ts' },
@@ -49,6 +59,7 @@ const scripts: Readonly<Record<string, Script>> = {
   'incident-poster.js': { input: 'features/on-call/embed/incident-poster.ts', name: 'swarmboxIncidentPoster' },
   'incident.js': { input: 'features/on-call/embed/index.tsx', name: 'swarmboxIncident', extendsLab: true },
   'why.js': { input: 'ui/lab/why/WhyAnswer.tsx', name: 'swarmboxWhy', extendsLab: true },
+  'editor.js': { input: 'ui/lab/editor/EditorPane.tsx', name: 'swarmboxEditor', extendsLab: true },
   'diagrams.js': { input: 'ui/lab/diagrams/load.ts', name: 'swarmboxDiagrams' },
   'blocks.js': { input: 'features/runnable-docs/embed/buttons/index.ts', name: 'swarmboxBlocks' },
   'panel.js': { input: 'features/runnable-docs/embed/panel/index.ts' },
@@ -61,6 +72,7 @@ const scripts: Readonly<Record<string, Script>> = {
 const sheets = [
   'embed/styles/frame.css',
   'embed/styles/lab.css',
+  'embed/styles/lesson.css',
   'embed/styles/fonts.css',
   'features/on-call/embed/incident.css',
   'features/runnable-docs/embed/dock/dock-lab.css',
@@ -100,7 +112,7 @@ async function styles(input: string[]): Promise<(readonly [string, string | Uint
   return output.flatMap((file) => (file.type === 'asset' ? [[file.fileName, file.source] as const] : []));
 }
 
-/** The modules that the scripts of incidents, the dock and Why? take from the lab's script, by their names in lab/shared.ts. */
+/** The modules that other scripts take from the lab's script, by their names in lab/shared.ts. */
 const sharedModules = {
   preact: /^preact$/,
   hooks: /^preact\/hooks$/,
@@ -110,10 +122,12 @@ const sharedModules = {
   richText: /\/src\/ui\/controls\/RichText\.tsx$/,
   layout: /\/src\/ui\/embedded\/FrameLayout\.tsx$/,
   framedPage: /\/src\/ui\/embedded\/framed-page\.ts$/,
-  fileEditor: /\/src\/ui\/embedded\/FileEditor\.tsx$/,
+  panes: /\/src\/ui\/lab\/LabPanes\.tsx$/,
+  labMenu: /\/src\/ui\/lab\/LabMenu\.tsx$/,
+  whySlot: /\/src\/ui\/lab\/why\/WhySlot\.tsx$/,
   connectPage: /\/src\/ui\/lab\/connect-page\.ts$/,
   liveRegion: /\/src\/ui\/lab\/accessibility\/LiveRegion\.tsx$/,
-  diagram: /\/src\/ui\/embedded\/FramedDiagram\.tsx$/,
+  diagram: /\/src\/ui\/lab\/diagrams\/DiagramView\.tsx$/,
   phoneInput: /\/src\/ui\/lab\/terminal\/PhoneInput\.tsx$/,
   terminals: /\/src\/ui\/lab\/terminal\/Terminals\.tsx$/,
   tip: /\/src\/ui\/lab\/terminal\/notices\/Tip\.tsx$/,

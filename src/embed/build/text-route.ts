@@ -1,26 +1,35 @@
 import type { APIRoute } from 'astro';
-import { patternOf, type OutputPattern } from '../../lessons/run/own-output.ts';
+import type { LessonDocument } from '../../lessons/model/document.ts';
+import type { LessonText } from '../../ui/embedded/lesson-text.ts';
+import type { ShownDocument } from '../../ui/lesson/text/LessonText.tsx';
+import { passagesOf, referencesOf } from '../../ui/lesson/text/references.ts';
 import { notFound } from '../../ui/render/addresses.ts';
-import { lessonText, textScript } from './lesson-text.ts';
+import { locales } from '../../ui/words/index.ts';
+import { readingPage } from './reading-page.tsx';
 
 /*
- * `embed/v1/texts/LESSON.js`. Unlike the other scripts, these are routes of the site, so they share the outputs that its
- * pages have already recorded.
+ * `embed/v1/texts/LESSON.js` has a lesson's text for its lab, and `texts/LOCALE/LESSON.js` has it as HTML, to read before
+ * the lab starts. They are scripts, because sandboxed frames and pages from files can't fetch anything else. As routes of
+ * the site, they share the outputs that its pages have already recorded.
  */
 
+const shown = ({ introduction, steps, recap }: LessonDocument): ShownDocument => ({
+  introduction,
+  steps: steps.map(({ id, body, afterwards }) => ({ id, body, afterwards })),
+  recap,
+});
+
 export const GET: APIRoute = async ({ params, locals: { site } }) => {
-  const id = params['lesson']!;
-  const documents = site.source.course.documents.get(id);
-  if (!documents) return notFound();
-  const { lessons, guides } = site.source.course;
-  const lesson = [...lessons, ...guides].find((each) => each.id === id)!;
-  const patterns: Record<string, OutputPattern> = {};
-  const text = await lessonText(documents, async (step, name) => {
-    const sample = await site.output(id, step, name);
-    patterns[`${step}/${name}`] = patternOf(lesson, step, name, sample);
-    return sample;
-  });
-  return new Response(textScript({ ...text, patterns }), {
-    headers: { 'content-type': 'text/javascript; charset=utf-8' },
-  });
+  const { lessons, guides, documents } = site.source.course;
+  const lesson = [...lessons, ...guides].find(({ id }) => id === params['lesson']);
+  if (!lesson) return notFound();
+  const { ko, en } = documents.get(lesson.id)!;
+  const course = site.edition(site.languageFor('en'));
+  const references = await referencesOf({ site, course }, lesson, [ko, en].flatMap(passagesOf));
+  const text: LessonText = { documents: { ko: shown(ko), en: shown(en) }, ...references };
+  const locale = locales.find((each) => each === params['locale']);
+  const script = locale
+    ? `self.swarmboxReading=${JSON.stringify(readingPage(lesson, text, locale))}`
+    : `self.swarmboxText=${JSON.stringify(text)}`;
+  return new Response(script, { headers: { 'content-type': 'text/javascript; charset=utf-8' } });
 };

@@ -7,7 +7,8 @@ import { addProperties, attributes, setAttribute, takeEarlierProperties } from '
 import { Channel } from './channel.ts';
 import { isOnDark } from '../../ui/embedded/colours.ts';
 import { ownExercise } from './exercise.ts';
-import { styles } from './styles.ts';
+import { stretch } from '../../ui/embedded/stretch.ts';
+import { border, styles } from './styles.ts';
 
 /*
  * `<swarm-lab>`: a frame with a lab, for pages of other sites. Until readers press the button, they load only this
@@ -20,6 +21,8 @@ const base = new URL('.', (document.currentScript as HTMLScriptElement).src);
 /** Milliseconds to wait for the first message of a frame that has loaded. */
 const greeting = 2_000;
 
+const isAuto = (height: string | null): boolean => /^\s*auto\s*$/i.test(height ?? '');
+
 class SwarmLab extends HTMLElement {
   static readonly observedAttributes = [...attributes, 'lang'];
 
@@ -29,6 +32,8 @@ class SwarmLab extends HTMLElement {
   #isOutdated = false;
   /** The theme and language that were last sent to the frame. */
   #shown = '';
+  /** Set while the frame fills the window. */
+  #collapse: (() => void) | undefined;
   #gone = new AbortController();
 
   connectedCallback(): void {
@@ -49,7 +54,7 @@ class SwarmLab extends HTMLElement {
   attributeChangedCallback(name: string, before: string | null, now: string | null): void {
     if (!this.#frame || before === now) return;
     if (name === 'step' && now) this.goto(now).catch(() => undefined);
-    else if (name === 'height') this.#frame.style.height = this.#height;
+    else if (name === 'height' && !isAuto(before) && !isAuto(now)) this.#setHeight(now);
     else if (name === 'lang' || name === 'theme') this.#follow();
     else {
       // Frameworks change several attributes one after the other.
@@ -94,9 +99,14 @@ class SwarmLab extends HTMLElement {
     return this.#channel.ask(request);
   }
 
-  get #height(): string {
-    const height = Number(this.getAttribute('height'));
-    return height > 0 ? `${height}px` : '';
+  /** The box around the frame has the height, and keeps its place while the frame is expanded. */
+  #setHeight(pixels: string | number | null): void {
+    this.#frame!.parentElement!.style.height = Number(pixels) > 0 ? `${Number(pixels)}px` : '';
+  }
+
+  #expand(isExpanded: boolean): void {
+    this.#collapse?.();
+    this.#collapse = isExpanded ? stretch(this.#frame!) : undefined;
   }
 
   get #theme(): string {
@@ -119,12 +129,13 @@ class SwarmLab extends HTMLElement {
     if (this.hasAttribute('blocks')) return this.#addButtons();
     this.#isOutdated = false;
     const lesson = this.getAttribute('incident') ? incidentFolder : this.getAttribute('lesson');
-    const query: Record<string, string> = {};
+    const query: Record<string, string> = { expands: '1' };
     for (const name of ['incident', 'step', 'text', 'view', 'diagram', 'focus', 'controls']) {
       const value = this.getAttribute(name);
       if (value) query[name] = value;
     }
     if (this.getAttribute('start') === 'visible') query['run'] = 'visible';
+    if (isAuto(this.getAttribute('height'))) query['height'] = 'auto';
     // Makes the frame wait for the exercise, even if the reader has already pressed the button.
     if (!lesson) query['own'] = '1';
     this.#show(lesson ? `${encodeURIComponent(lesson)}/` : '', query, (address) =>
@@ -162,7 +173,6 @@ class SwarmLab extends HTMLElement {
     const texts = [...this.childNodes].map((node) => (node.nodeName === 'SCRIPT' ? '' : node.textContent));
     frame.title = texts.join('').trim().slice(0, 100) || 'Swarmbox';
     frame.allow = 'clipboard-write';
-    frame.style.height = this.#height;
     frame.addEventListener('load', () => {
       setTimeout(() => {
         if (!this.#channel.isOpen && this.#frame === frame) otherwise(href);
@@ -173,15 +183,19 @@ class SwarmLab extends HTMLElement {
     commands.textContent = this.getAttribute('run');
     const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
     root.adoptedStyleSheets = [styles];
-    root.replaceChildren(frame, document.createElement('slot'), commands);
+    const box = document.createElement('div');
+    box.append(frame);
+    root.replaceChildren(box, document.createElement('slot'), commands);
     this.#frame = frame;
+    this.#setHeight(this.getAttribute('height'));
   }
 
   /** Called when the frame has loaded, for the first time or again: opens a new channel to it. */
   #greeted({ source, data }: MessageEvent<unknown>): void {
     const frame = this.#frame;
     if (!source || source !== frame?.contentWindow || readEnvelope(data)?.['type'] !== 'hello') return;
-    frame.className = 'there';
+    frame.parentElement!.className = 'there';
+    this.#expand(false);
     this.#channel.open(source);
     if (!frame.src.includes('missing='))
       ownExercise(this)
@@ -207,12 +221,16 @@ class SwarmLab extends HTMLElement {
     this.#show('', query, () => {
       const text = document.createElement('p');
       text.textContent = elementWords[this.#language].notShown;
-      this.#frame?.replaceWith(text);
+      this.#frame?.parentElement?.replaceWith(text);
     });
     this.shadowRoot!.querySelector('slot')!.className = 'shown';
   }
 
-  #tell({ type, ...detail }: LabEvent & { swarmbox?: number }): void {
+  #tell(event: LabEvent & { swarmbox?: number }): void {
+    if (event.type === 'expand') this.#expand(event.expanded);
+    if (event.type === 'size' && isAuto(this.getAttribute('height')) && !this.#collapse)
+      this.#setHeight(event.height + 2 * border);
+    const { type, ...detail } = event;
     delete detail.swarmbox;
     this.dispatchEvent(new CustomEvent(type, { detail }));
   }

@@ -10,8 +10,10 @@ import { isPackaged } from '../../ui/embedded/packaged.ts';
 import { connect } from './connect.ts';
 import type * as ExerciseScript from './exercise.ts';
 import type showIncident from '../../features/on-call/embed/incident-poster.ts';
-import { loadScript, loadStyles } from '../../ui/embedded/load.ts';
+import { loadFile } from '../../ui/embedded/load.ts';
 import { framePageId, type FramePage } from '../../ui/embedded/frame-page.ts';
+import type { default as showText, Reader } from './reader.ts';
+import { isGrowing } from '../../ui/embedded/growing.ts';
 import type exerciseOf from './recorded.ts';
 import { followTheme } from '../../ui/embedded/theme.ts';
 import { openToWordPress } from './wordpress.ts';
@@ -35,6 +37,9 @@ const inAddress = lesson === undefined && location.hash.startsWith('#exercise=')
 
 const find = (selector: string): HTMLElement | null => document.querySelector(selector);
 const address = (file: string): string => new URL(`${file}?${files.version}`, base).href;
+/** Loads scripts and style sheets. It skips the conditions that are false. */
+const load = (...names: (string | false | undefined)[]): Promise<unknown> =>
+  Promise.all(names.map(async (name) => name && loadFile(address(name))));
 /** The address of a file of the site. A course package has no site, which its missing worker shows. */
 const onSite = (path?: string): string | undefined =>
   path && files.worker ? new URL(`../../${path}`, base).href : undefined;
@@ -68,6 +73,8 @@ class Frame {
   /** Why the incident in the address can't be opened. */
   #badIncident: string | undefined;
   #running: Promise<RunningLab | undefined> | undefined;
+  #reader: Reader | undefined;
+  readonly #hasText = framePage.text && this.#query.get('text') === 'full';
   readonly #begun = deferred<RunningLab>();
 
   readonly #tell = connect({
@@ -117,13 +124,14 @@ class Frame {
   open(): void {
     // These frames have a script of their own in place of the poster.
     const other = ['missing', 'preview', 'dock'].find((name) => this.#query.has(name));
-    if (other) return void loadScript(address(`${other}.js`));
+    if (other) return void load(`${other}.js`);
     this.#badIncident = swarmboxIncidentPoster?.(locale);
     if (this.#badIncident !== undefined) return this.#tell({ type: 'error', message: this.#badIncident });
     this.#showFirstStep();
     this.#showOrigin();
     const [own, whole] = files.sizes;
-    find('#cost')!.textContent = fill(w.cost, { n: (isApart() ? whole : own) + (isIncident ? files.incidentSize : 0) });
+    const size = (isApart() ? whole : own) + (isIncident ? files.incidentSize : 0);
+    find('#cost')!.textContent = fill(w.cost, { n: size });
     find('#run')!.addEventListener('click', ({ detail }) => void this.#run(detail > 0));
     const full = find('#full') as HTMLAnchorElement;
     // Before the lab starts, the link leads to the lesson's page. An exercise has no such page, so its frame itself
@@ -138,14 +146,25 @@ class Frame {
         .then((source) => this.#takeExercise(source!))
         .catch(() => refuse(w.damaged));
     this.#reportHeight();
-    if (this.#query.get('run') === 'visible' && this.#script === undefined) this.#runWhenVisible();
+    if (this.#script !== undefined) return;
+    if (this.#query.get('run') === 'visible') this.#runWhenVisible();
+    // Without the text, the poster still starts the lab.
+    else if (this.#hasText) this.#showText(size).catch(() => undefined);
+  }
+
+  async #showText(size: number): Promise<void> {
+    await load('lab.css', 'lesson.css', `texts/${locale}/${lesson}.js`, 'reader.js');
+    if (this.#running) return;
+    const { swarmboxReader } = self as unknown as { swarmboxReader: typeof showText };
+    this.#reader = swarmboxReader({ lessonPage, size, tell: this.#tell, chooseStep: (id) => this.#chooseStep(id) });
   }
 
   #reportHeight(): void {
+    document.documentElement.classList.toggle('grows', this.#query.get('height') === 'auto');
     const tellWordPress = openToWordPress();
     const heightNow = (): number => Math.ceil(document.body.scrollHeight);
     new ResizeObserver(() => {
-      if (this.#running) return;
+      if (this.#running && !isGrowing()) return;
       this.#tell({ type: 'size', height: heightNow() });
       tellWordPress(heightNow());
     }).observe(document.body);
@@ -200,6 +219,7 @@ class Frame {
       );
       if (!chosen) return false;
       for (const poster of posters()) poster.hidden = poster !== chosen;
+      this.#reader?.follow();
     }
     this.#step = id;
     return true;
@@ -221,7 +241,7 @@ class Frame {
     if (packed === undefined) return;
     find('#note')!.textContent = window.name === windowNameOf(packed) ? w.continues : w.recorded;
     if (lesson !== undefined) return;
-    loadScript(address('recorded.js'))
+    load('recorded.js')
       .then(() => (self as unknown as { swarmboxRecorded: typeof exerciseOf }).swarmboxRecorded(packed))
       .then((source) => source !== undefined && swarmboxExercise!.showExercise(source, framePage, true))
       // Pressing the button reports a damaged lab.
@@ -246,6 +266,7 @@ class Frame {
       button.removeAttribute('aria-busy');
       return;
     }
+    this.#reader?.handOver();
     this.#begun.resolve(lab);
     // The button had the focus and is gone. Give it to the lab, except on touch screens, where that would open the
     // keyboard.
@@ -256,17 +277,17 @@ class Frame {
     const start = (): Promise<Worker> => startWorker(onSite(files.worker) ?? '', address('emulator.js'));
     const worker = start();
     worker.catch(() => undefined);
-    const hasLongText = this.#query.get('text') === 'full';
-    await Promise.all([
-      loadStyles(address('lab.css')),
+    await load(
+      'lab.css',
+      'lesson.css',
       // Sandboxed frames cannot load fonts, which need CORS headers: they use the system's.
-      isApart() || loadStyles(address('fonts.css')),
-      loadScript(address('lab.js')),
-      isIncident && loadStyles(address('incident.css')),
-      lesson && loadScript(address(isIncident ? 'incident.js' : `lessons/${lesson}.js`)),
-      (hasLongText ? framePage.text : framePage.text === 'always') && loadScript(address(`texts/${lesson}.js`)),
-      this.#script === undefined && this.#given?.promise,
-    ]);
+      !isApart() && 'fonts.css',
+      'lab.js',
+      isIncident && 'incident.css',
+      lesson && (isIncident ? 'incident.js' : `lessons/${lesson}.js`),
+      (this.#hasText || framePage.text === 'always') && `texts/${lesson}.js`,
+    );
+    if (this.#script === undefined) await this.#given?.promise;
     const { swarmboxLab, swarmboxLesson, swarmboxChallenge, swarmboxText, swarmboxIncident } = self as unknown as {
       swarmboxLab: StartLab;
       swarmboxLesson?: Lesson;
@@ -282,7 +303,7 @@ class Frame {
       focus: focusFrom(this.#query.getAll('focus')),
       controls: this.#query.get('controls') !== '0',
       lesson: swarmboxLesson,
-      challenge: swarmboxChallenge && { content: swarmboxChallenge, guidePage: onSite(framePage.guide), hasLongText },
+      challenge: swarmboxChallenge && { content: swarmboxChallenge, guidePage: onSite(framePage.guide) },
       incident: swarmboxIncident,
       text: swarmboxText,
       lessonPage,

@@ -1,25 +1,19 @@
 import type { JSX } from 'preact';
-import type { Exercise } from '../../lessons/formats/exercise/index.ts';
-import { useLab } from '../../ui/lab/context.tsx';
-import { TimeBar } from '../../ui/lab/time/TimeBar.tsx';
-import { ShareButton } from '../../ui/sharing/ShareButton.tsx';
-import { commonWords } from '../../ui/words/sections.ts';
 import { FrameLayout } from '../../ui/embedded/FrameLayout.tsx';
 import { shareLab } from '../../ui/embedded/full-size.ts';
-import type { EmbeddedChallenge, ViewName } from '../../ui/embedded/options.ts';
+import { StepChoice } from '../../ui/embedded/header-controls.tsx';
 import { isPackaged } from '../../ui/embedded/packaged.ts';
-import { Steps } from './Steps.tsx';
-import type { TextScope } from './TextNodes.tsx';
+import { useLab } from '../../ui/lab/context.tsx';
+import { MenuBar } from '../../ui/lab/LabMenu.tsx';
+import { LessonPanes } from '../../ui/lab/LessonPanes.tsx';
+import { TimeBar } from '../../ui/lab/time/TimeBar.tsx';
+import { ShareButton } from '../../ui/sharing/ShareButton.tsx';
+import { embedWords, type EmbedWords } from '../../ui/words/sections.ts';
+import { EmbeddedText, type TextProps } from './EmbeddedText.tsx';
 
-interface Props {
-  exercise: Exercise;
-  scope: TextScope;
-  /** Whether the whole text of a lesson is shown, which needs more room than an exercise's. */
-  hasLessonText: boolean;
-  challenge: EmbeddedChallenge | undefined;
+interface Props extends TextProps {
   /** A draft has no address, so it can't be shared or opened in a window. */
   isDraft: boolean;
-  view: ViewName;
   controls: boolean;
   /** The step at which the lab starts, also after a reset. */
   first: string;
@@ -28,26 +22,33 @@ interface Props {
 }
 
 /** A lesson, a challenge or an exercise in a frame. */
-export function EmbeddedLab(props: Props): JSX.Element {
-  const { exercise, scope, hasLessonText, challenge, isDraft, view, controls, first, source } = props;
-  const { locale } = scope;
-  const t = commonWords[locale];
+export function EmbeddedLab({ isDraft, controls, first, source, ...text }: Props): JSX.Element {
   const page = useLab();
-  const { steps, title } = exercise.lesson;
-  // A lab without a task has a single step, whose title is already in the header.
-  const isFree = steps.length === 1 && steps[0]!.checks.length === 0 && exercise.texts.size === 0 && !hasLessonText;
-  const timeBar = controls && (
-    <TimeBar t={t} onReset={() => page.lesson?.restartStep(first)}>
-      {!isDraft && !isPackaged() && <ShareButton t={t} onClick={() => void shareLab(page, source)} />}
-    </TimeBar>
-  );
+  const { t, locale } = page;
+  const w = embedWords[locale];
   return (
-    <FrameLayout
-      {...{ locale, view, isFree, isDraft, source, timeBar }}
-      title={title[locale]}
-      hasLongText={challenge?.hasLongText ?? hasLessonText}
-    >
-      <Steps {...{ exercise, scope, challenge }} />
+    <FrameLayout {...{ isDraft, source }} title={text.exercise.lesson.title[locale]} steps={<Steps w={w} />}>
+      <div class="work">
+        <EmbeddedText {...text} />
+        <section class="lab" aria-label={t.lab}>
+          {/* A package's own page says what is kept. */}
+          <LessonPanes tools={!isPackaged() && <p>{w.notKept}</p>}>
+            {controls ? (
+              <TimeBar t={t} onReset={() => page.lesson!.restartStep(first)}>
+                {!isDraft && !isPackaged() && <ShareButton t={t} onClick={() => void shareLab(page, source)} />}
+              </TimeBar>
+            ) : (
+              <MenuBar t={t} />
+            )}
+          </LessonPanes>
+        </section>
+      </div>
     </FrameLayout>
   );
+}
+
+function Steps({ w }: { w: EmbedWords }): JSX.Element {
+  const runner = useLab().lesson!;
+  const move = (by: number): void => (by < 0 ? runner.previous() : runner.next());
+  return <StepChoice at={runner.indexOf(runner.shownStep)} all={runner.lesson.steps.length} w={w} onMove={move} />;
 }

@@ -20,7 +20,12 @@ import { leaveWheel } from './mouse-wheel.ts';
 import type { LabOptions, RunningLab } from '../../ui/embedded/options.ts';
 import { tellPage, whenPrompted } from './page-events.ts';
 import { answerPage } from '../../ui/embedded/page-requests.ts';
-import { drawMarkup } from './TextNodes.tsx';
+import { parseInline } from '../../lessons/formats/exercise/markup.ts';
+import { startExpanding } from '../../ui/embedded/expand.ts';
+import { markStepSections } from '../../ui/lesson/steps/step-sections.ts';
+import { Prose } from '../../ui/lesson/text/Prose.tsx';
+import { linkInFrame, watchText } from '../frame/text-links.ts';
+import { arrange, type Reading } from './arrange.ts';
 import { localeOf } from '../../i18n/text.ts';
 
 interface Prepared extends Omit<LabOptions, 'exercise'> {
@@ -35,28 +40,28 @@ interface Prepared extends Omit<LabOptions, 'exercise'> {
 export function run(options: Prepared): RunningLab {
   const { source, view, controls, isDraft = false, tell, lessonPage, challenge } = options;
   let { exercise } = options;
-  const hasLessonText = options.text !== undefined;
   let text = options.text ?? textOfExercise(exercise);
   const page = createPage(options);
   const runner = page.lesson!;
   const incident = options.incident?.attach(page);
   /** The step at which the lab starts, also after a reset. */
   const first = isDraft ? exercise.lesson.steps[0]!.id : runner.shownStep;
-  const root = document.createElement('div');
-  root.className = 'frame';
+  const root = Object.assign(document.createElement('div'), { id: 'app', className: 'frame app' });
   /** A lesson in another language, such as Japanese, has the English interface. Its fonts depend on this. */
   const { lang } = document.documentElement;
   const draw = (locale: Locale): void => {
     page.locale = locale;
     document.documentElement.lang = localeOf(lang) === locale ? lang : locale;
-    const scope = { lesson: exercise.lesson, text, locale, lessonPage };
+    const scope = { locale, link: (href: string) => linkInFrame(href, lessonPage) };
+    // An exercise's goals and questions may have links and emphasis besides code.
+    const drawMarkup = (line: string) => <Prose nodes={parseInline(line)} scope={scope} />;
     render(
       <LabContext.Provider value={page}>
         <MarkupContext.Provider value={drawMarkup}>
           {incident ? (
             <incident.Screen {...{ locale, controls, lessonPage }} />
           ) : (
-            <EmbeddedLab {...{ exercise, source, first, view, controls, scope, hasLessonText, challenge, isDraft }} />
+            <EmbeddedLab {...{ exercise, source, first, controls, text, locale, lessonPage, challenge, isDraft }} />
           )}
         </MarkupContext.Provider>
       </LabContext.Provider>,
@@ -64,16 +69,22 @@ export function run(options: Prepared): RunningLab {
     );
   };
   leaveLandmarks();
-  draw(options.locale);
+  arrange(page, incident ? 'split' : view, readingIn(options));
   document.body.replaceChildren(root);
+  draw(options.locale);
 
-  markTaps();
-  if (hasLessonText) showMeanings();
+  markStepSections(runner);
+  watchText((name) => {
+    const step = stepFor(runner.lesson, name);
+    if (step) runner.goTo(step.id);
+  });
+  showMeanings();
+  startExpanding(tell);
   // A draft's author scrolls the preview while the focus stays in the editor.
   if (isDraft) document.documentElement.classList.add('held');
   else leaveWheel();
   connectPage(page);
-  if (hasLessonText) startStepPanes(page, runner);
+  startStepPanes(page, runner);
   const { requests, prompted } = answerPage(page, runner, incident?.start);
   whenPrompted(page, exercise, () => {
     prompted();
@@ -117,6 +128,7 @@ function createPage({
   locale,
   diagram,
   focus,
+  controls,
   worker,
   startWorker,
 }: Prepared): LabPage {
@@ -126,7 +138,7 @@ function createPage({
   return createFramedPage({
     ...{ locale, diagram, focus, header, worker, startWorker },
     name: lesson.id,
-    capabilities: incident?.capabilities,
+    capabilities: { canUndo: controls, ...incident?.capabilities },
     lesson: {
       content: lesson,
       first: { id: first.id, from: 'progress' },
@@ -140,17 +152,14 @@ function createPage({
 function leaveLandmarks(): void {
   const before = preact.vnode?.bind(preact);
   preact.vnode = (vnode) => {
-    if (vnode.type === 'section') Object.assign(vnode.props, { role: 'group' });
+    if (vnode.type === 'section' || vnode.type === 'nav') Object.assign(vnode.props, { role: 'group' });
     // Outside a section, the header of a goal or question would count as the page's banner.
-    if (vnode.type === 'header') Object.assign(vnode.props, { role: 'none' });
+    if (vnode.type === 'header' || vnode.type === 'main') Object.assign(vnode.props, { role: 'none' });
     before?.(vnode);
   };
 }
 
-/** Marks a tapped Run button for command-buttons.ts. On a lesson's page, a script of the document does this. */
-function markTaps(): void {
-  const mark = ({ target }: Event): void => {
-    if (target instanceof Element) target.closest('[data-run]')?.setAttribute('aria-busy', 'true');
-  };
-  document.addEventListener('click', mark);
+function readingIn({ exercise: { lesson, texts }, text, challenge, incident }: Prepared): Reading {
+  if (text || challenge || incident || texts.size > 0) return 'text';
+  return lesson.steps.length > 1 || lesson.steps[0]!.checks.length > 0 ? 'goals' : 'none';
 }

@@ -19,7 +19,18 @@ import type { PackagePage } from './player.ts';
 /** The folder of embedded labs, both on the site and in a package. */
 const folder = 'embed/v1/';
 /** The files that all lessons need. */
-const shared = ['emulator.js', 'frame.js', 'lab.js', 'why.js', 'diagrams.js', 'frame.css', 'lab.css', 'player.js'];
+const shared = [
+  'emulator.js',
+  'frame.js',
+  'lab.js',
+  'why.js',
+  'diagrams.js',
+  'editor.js',
+  'frame.css',
+  'lab.css',
+  'lesson.css',
+  'player.js',
+];
 /** The files that exercises need besides. */
 const forExercises = ['exercise.js', 'recorded.js'];
 /** Packages contain no fonts: the reader's system has some. */
@@ -50,10 +61,13 @@ export function packedExercise(json: string, name: string, others: readonly Pack
 const frameOf = ({ id, exercise }: Packed, locale: Locale): string =>
   `${locale}/${exercise === undefined ? `${id}/` : ''}index.html`;
 
-function scriptsOf({ id, kind, exercise }: Packed): string[] {
+function scriptsOf({ id, kind, exercise }: Packed, locale: Locale): string[] {
   if (exercise !== undefined) return forExercises;
   // A challenge's own script has all its text.
-  return [`lessons/${id}.js`, ...(kind === 'challenge' ? [] : [`texts/${id}.js`])];
+  return [
+    `lessons/${id}.js`,
+    ...(kind === 'challenge' ? [] : [`texts/${id}.js`, `texts/${locale}/${id}.js`, 'reader.js']),
+  ];
 }
 
 /** The page of a lesson: its frame, as large as the window. */
@@ -127,7 +141,8 @@ export async function makePackage(
 ): Promise<Uint8Array> {
   const [first] = lessons;
   const files: Zippable = {};
-  for (const file of new Set([...shared, ...lessons.flatMap(scriptsOf)])) files[folder + file] = await read(file);
+  for (const file of new Set([...shared, ...lessons.flatMap((each) => scriptsOf(each, locale))]))
+    files[folder + file] = await read(file);
   files[folder + fonts] = text.encode('');
   for (const lesson of lessons) {
     const frame = frameOf(lesson, locale);

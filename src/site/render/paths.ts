@@ -15,7 +15,8 @@ export function pathsOf(site: Site): string[] {
   });
   const framed = ['', ...embeddable.map(({ id }) => `${id}/`), ...(site.isBuiltIn ? ['on-call/'] : [])];
   const frames = locales.flatMap((locale) => framed.map((folder) => `${locale}/${folder}`));
-  const embedded = [...frames, ...lessons.map(({ id }) => `texts/${id}.js`)].map((path) => `/embed/v1/${path}`);
+  const texts = lessons.flatMap(({ id }) => [`texts/${id}.js`, ...locales.map((locale) => `texts/${locale}/${id}.js`)]);
+  const embedded = [...frames, ...texts].map((path) => `/embed/v1/${path}`);
   const previews = site.source.address
     ? site.languages.flatMap((language) => embeddable.map(({ id }) => `/oembed/${language}/${id}.json`))
     : [];

@@ -1,22 +1,8 @@
-const windowFilling =
-  'all: initial; position: fixed; inset: 0; width: 100%; height: 100%; z-index: 2147483647; background: Canvas;';
+import { stretch } from './stretch.ts';
 
 /** The frames around a page, as far as they belong to its origin. */
 const framesAround = (page: Window): HTMLElement[] =>
   page.frameElement ? [page.frameElement as HTMLElement, ...framesAround(page.parent)] : [];
-
-/** Stretches a frame over its window, and returns a function that puts it back. */
-function stretch(frame: HTMLElement): () => void {
-  const { cssText } = frame.style;
-  frame.style.cssText = windowFilling.replaceAll(';', ' !important;');
-  // A popover lies above the page's own bars, whatever their z-index. Safari has them from version 17.
-  frame.setAttribute('popover', 'manual');
-  if ('showPopover' in frame) frame.showPopover();
-  return () => {
-    frame.removeAttribute('popover');
-    frame.style.cssText = cssText;
-  };
-}
 
 /**
  * Enlarges a framed page of this origin without reloading it. It fills the screen or, where that's refused or unavailable
@@ -46,6 +32,4 @@ export function enlarge(page: Window, onEnd: () => void): () => void {
   return end;
 }
 
-/** Whether `enlarge` can do anything for this frame's parent. */
-export const canEnlargeParent = (): boolean =>
-  frameElement !== null && (parent.frameElement !== null || parent.document.fullscreenEnabled);
+export const canEnlarge = (page: Window): boolean => page.frameElement !== null || page.document.fullscreenEnabled;

@@ -1,4 +1,4 @@
-import { loadScript, loadStyles } from './load.ts';
+import { loadFile } from './load.ts';
 import { framePageId, type FramePage } from './frame-page.ts';
 import { isApart, startWorker } from './start-worker.ts';
 
@@ -6,8 +6,8 @@ interface FrameScripts {
   /** The folder of embedded labs. */
   readonly base: URL;
   readonly newWorker: () => Promise<Worker>;
-  /** Loads lab.js with its styles, and then the script and style sheet of each name. */
-  readonly loadLab: (...extensions: string[]) => Promise<unknown>;
+  /** Loads lab.js with its styles, and then these scripts and style sheets. */
+  readonly loadLab: (...files: string[]) => Promise<unknown>;
 }
 
 /** For a script that takes the place of the poster in a frame, and starts the lab itself. Call it while that script first runs. */
@@ -18,13 +18,10 @@ export function frameScripts(): FrameScripts {
   return {
     base,
     newWorker: () => startWorker(files.worker && new URL(`../../${files.worker}`, base).href, address('emulator.js')),
-    loadLab: (...extensions) =>
+    loadLab: (...more) =>
       Promise.all([
-        isApart() || loadStyles(address('fonts.css')),
-        ...['lab', ...extensions].flatMap((name) => [
-          loadStyles(address(`${name}.css`)),
-          loadScript(address(`${name}.js`)),
-        ]),
+        isApart() || loadFile(address('fonts.css')),
+        ...['lab.css', 'lab.js', ...more].map((file) => loadFile(address(file))),
       ]),
   };
 }

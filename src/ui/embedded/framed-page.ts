@@ -3,6 +3,7 @@ import { MemoryBackend } from '../../client/storage/memory.ts';
 import type { SavedLab } from '../../client/storage/saved-lab.ts';
 import { LabPage, type LabPageOptions } from '../lab/lab-page.ts';
 import { outliveRelease } from './outlive-release.ts';
+import { submitInSandbox } from './sandboxed-forms.ts';
 import { portTo } from './worker-port.ts';
 
 interface Options extends Omit<LabPageOptions, 'store' | 'connect'> {
@@ -14,14 +15,14 @@ interface Options extends Omit<LabPageOptions, 'store' | 'connect'> {
 }
 
 /** A lab in a frame stores nothing in the browser, and gets its worker from the frame's script. */
-export function createFramedPage({ saved, worker, startWorker, capabilities, ...options }: Options): LabPage {
+export function createFramedPage({ saved, worker, startWorker, ...options }: Options): LabPage {
   const started = [worker];
   const page = new LabPage({
     ...options,
-    capabilities: { ...capabilities, hasBrowser: false },
     store: new LabStore(new MemoryBackend(saved ? { [options.name]: saved } : {})),
     connect: () => portTo(started.pop() ?? startWorker()),
   });
   outliveRelease(page);
+  if (self.origin === 'null') submitInSandbox(document);
   return page;
 }

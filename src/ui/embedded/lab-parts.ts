@@ -1,5 +1,5 @@
 import { framePageId, type FramePage } from './frame-page.ts';
-import { loadScript } from './load.ts';
+import { loadFile } from './load.ts';
 
 /* A frame can't import modules, so the parts of a lab that load on demand are scripts beside lab.js. */
 
@@ -10,7 +10,7 @@ const files = (): FramePage['files'] =>
 /** What a script exports as a global variable: see embed/build/scripts.ts. */
 export async function loadPart<Part>(file: string, variable: string): Promise<Part> {
   const scope = self as unknown as Record<string, Part | undefined>;
-  if (!scope[variable]) await loadScript(new URL(`${file}?${files().version}`, labScript).href);
+  if (!scope[variable]) await loadFile(new URL(`${file}?${files().version}`, labScript).href);
   return scope[variable]!;
 }
 

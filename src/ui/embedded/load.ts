@@ -1,23 +1,11 @@
 /** A script with this nonce is allowed by the page's policy: see build/policy.ts. */
 const nonce = document.currentScript?.nonce ?? '';
 
-/** Loads a classic script. Several scripts run in the order of the calls. Rejects where the file cannot be fetched. */
-export function loadScript(address: string): Promise<void> {
-  const script = document.createElement('script');
-  script.async = false;
-  script.nonce = nonce;
-  script.src = address;
-  return loaded(script);
-}
-
-export function loadStyles(address: string): Promise<void> {
-  const link = document.createElement('link');
-  link.rel = 'stylesheet';
-  link.href = address;
-  return loaded(link);
-}
-
-function loaded(element: HTMLElement): Promise<void> {
+/** Loads a style sheet or a classic script. Scripts run in the order of the calls. Rejects if the file can't be fetched. */
+export function loadFile(address: string): Promise<void> {
+  const element = new URL(address).pathname.endsWith('.css')
+    ? Object.assign(document.createElement('link'), { rel: 'stylesheet', href: address })
+    : Object.assign(document.createElement('script'), { async: false, nonce, src: address });
   return new Promise((resolve, reject) => {
     element.onload = () => resolve();
     element.onerror = () => {

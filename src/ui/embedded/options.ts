@@ -45,8 +45,6 @@ export interface EmbeddedChallenge {
   readonly content: Challenge;
   /** The address of the site's troubleshooting guide, if there is one. */
   readonly guidePage: string | undefined;
-  /** Whether its text gets as much room as a lesson's. It is shown in either case. */
-  readonly hasLongText: boolean;
 }
 
 /** What incident.js exports. It adds everything about incidents to the lab, so that other labs don't load it. */

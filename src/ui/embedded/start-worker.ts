@@ -1,5 +1,5 @@
 import type { FromLab, ToLab } from '../../lab/index.ts';
-import { loadScript } from './load.ts';
+import { loadFile } from './load.ts';
 
 /*
  * The emulator runs in the site's own worker, which loads its parts when they are needed. Sandboxed frames and pages
@@ -38,7 +38,7 @@ function ordinary(address: string): Promise<Worker> {
 }
 
 async function fromBlob(address: string): Promise<Worker> {
-  if (!wholeEmulator()) await loadScript(address);
+  if (!wholeEmulator()) await loadFile(address);
   const url = URL.createObjectURL(new Blob([`(${String(wholeEmulator())})()`], { type: 'text/javascript' }));
   return new Worker(url, { name: 'swarmbox' });
 }

@@ -26,3 +26,11 @@ export function LabMenu({ t, children }: { t: Messages; children?: ComponentChil
     </MoreMenu>
   );
 }
+
+/** Takes the time bar's place in a lab without time controls. */
+export const MenuBar = ({ t }: { t: Messages }): JSX.Element => (
+  <div class="time">
+    <span class="grow" />
+    <LabMenu t={t} />
+  </div>
+);

@@ -1,4 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
 import { Splitter } from '../controls/Splitter.tsx';
 import type { Messages } from '../words/index.ts';
 import { Shortcuts } from './accessibility/Shortcuts.tsx';
@@ -24,16 +25,17 @@ interface Props {
 
 const usualHeight = { property: '--term-h', min: 180, initial: 352 };
 
-/** The layout of every lab on the site: the map and its sibling panes, with the terminals below them. */
+/** The layout of every lab: the map and its sibling panes, with the terminals below them. */
 export function LabPanes({ t, height = usualHeight, tools, notices, suggestions, children }: Props): JSX.Element {
   const { layout } = useLab();
+  const isPaneHidden = usePaneHidden();
   return (
     <>
       <UpperPanes t={t} timeBar={children}>
         {tools}
       </UpperPanes>
       <Splitter label={t.mapAndTerminal} orientation="horizontal" max={720} {...height} />
-      {layout.phoneView.value === 'terminal' && !layout.mapCover.value && <HostStrip t={t} />}
+      {isPaneHidden && !layout.mapCover.value && <HostStrip t={t} />}
       <Terminals t={t}>
         {notices}
         {suggestions}
@@ -42,6 +44,20 @@ export function LabPanes({ t, height = usualHeight, tools, notices, suggestions,
       <Shortcuts t={t} />
     </>
   );
+}
+
+/** Whether the style sheets have left the upper pane no room. */
+function usePaneHidden(): boolean {
+  const [isHidden, setHidden] = useState(false);
+  useEffect(() => {
+    const pane = document.getElementById('upper-pane')!;
+    const measure = (): void => setHidden(pane.offsetWidth === 0);
+    const observer = new ResizeObserver(measure);
+    observer.observe(pane);
+    measure();
+    return () => observer.disconnect();
+  }, []);
+  return isHidden;
 }
 
 /** Resizes the text beside a lab. */

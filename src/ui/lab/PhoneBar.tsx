@@ -18,6 +18,7 @@ export function PhoneBar({ t, textLabel = t.text }: { t: Messages; textLabel?: s
         <button
           type="button"
           key={view}
+          value={view}
           aria-current={layout.phoneView.value === view ? 'true' : undefined}
           onClick={() => layout.showView(view)}
         >

@@ -7,14 +7,14 @@ import { lazy } from '../controls/lazy.tsx';
 import { PaneOptions } from './LabMenu.tsx';
 import { TerminalOptions } from './terminal/TerminalOptions.tsx';
 import { DiagramView } from './diagrams/DiagramView.tsx';
-import { loadDiagram } from './diagrams/load.ts';
+import { loadEditorPane } from './lazy-panes.ts';
 import { RegistryControl } from './map/RegistryControl.tsx';
 import { MapView } from './map/MapView.tsx';
 import { Tabs } from '../controls/Tabs.tsx';
 
 const BrowserPane = lazy(() => import('./browser/BrowserPane.tsx'));
 const ClusterTable = lazy(() => import('./map/ClusterTable.tsx'));
-const EditorPane = lazy(() => import('./editor/EditorPane.tsx'));
+const EditorPane = lazy(loadEditorPane);
 
 interface Props {
   t: Messages;
@@ -39,7 +39,7 @@ export function UpperPanes({ t, picture, timeBar, children }: Props): JSX.Elemen
   const cover = layout.mapCover.value;
   const switchTable = (): void => {
     showTable.value = !table;
-    upperView.value = 'map';
+    layout.showPane('map');
   };
   const options = (
     <>
@@ -76,7 +76,7 @@ export function UpperPanes({ t, picture, timeBar, children }: Props): JSX.Elemen
           ]}
           selected={shown}
           panel="upper-pane"
-          onSelect={(id) => (upperView.value = id as UpperView)}
+          onSelect={(id) => layout.showPane(id as UpperView)}
         />
       </div>
       <PaneOptions.Provider value={options}>{timeBar}</PaneOptions.Provider>
@@ -101,7 +101,7 @@ export function UpperPanes({ t, picture, timeBar, children }: Props): JSX.Elemen
             <MapView hosts={hosts} view={now} palette={palette} t={t} />
           </>
         ) : (
-          <DiagramView view={now} load={loadDiagram} t={t} />
+          <DiagramView view={now} t={t} />
         )}
       </div>
     </section>

@@ -70,8 +70,7 @@ export interface LabPageOptions extends LabOptions {
  * nothing. Components get it from `useLab`.
  */
 export class LabPage {
-  /** An embedding page can change it. */
-  locale: Locale;
+  readonly #locale = signal<Locale>('en');
   readonly store: LabStore;
   readonly lab: LabController;
   readonly terminals: Terminals<Screen>;
@@ -153,6 +152,15 @@ export class LabPage {
     lab.eachRun((run) => this.layout.watchMap(run));
     whenCodeIsMissing(lab, () => globalThis.dispatchEvent?.(new Event(partMissing)));
     if (this.lesson) sendMissingVisitors(lab, this.lesson);
+  }
+
+  /** An embedding page can change it, which redraws the components that have read it. */
+  get locale(): Locale {
+    return this.#locale.value;
+  }
+
+  set locale(locale: Locale) {
+    this.#locale.value = locale;
   }
 
   get hosts(): readonly HostSpec[] {

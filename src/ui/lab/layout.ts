@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import type { ComponentChild } from 'preact';
 import type { LabRun } from '../../client/run.ts';
+import { followInPage } from '../embedded/growing.ts';
 
 /** A phone shows one of them at a time. */
 export type PhoneView = 'text' | 'terminal' | 'map';
@@ -49,10 +50,19 @@ export class Layout {
     this.unseen.value = new Set(isUnseen ? [...views, view] : [...views].filter((each) => each !== view));
   }
 
+  /** Shows one of the upper panes, also where a small window has no room for it beside the text. */
+  showPane(pane: UpperView): void {
+    this.upperView.value = pane;
+    const element = document.getElementById('upper-pane');
+    if (element?.checkVisibility({ visibilityProperty: true })) followInPage(element);
+    else this.showView('map');
+  }
+
   /** Shows the terminal if it is hidden, as on a phone. Tablets show it below the text, and desktops beside it. */
   revealTerminal(): void {
     const glass = document.querySelector('.screen:not([hidden]) .glass');
     if (!glass?.clientHeight) this.showView('terminal');
+    else followInPage(glass);
   }
 
   /** Puts a dot on the map's tab when the swarm changes while the map is hidden. */

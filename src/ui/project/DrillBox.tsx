@@ -4,18 +4,17 @@ import type { SavedLab } from '../../client/storage/saved-lab.ts';
 import { Icon } from '../controls/icons.tsx';
 import { lazy } from '../controls/lazy.tsx';
 import { island, useLab, useLesson } from '../lab/context.tsx';
-import { DiagramView } from '../lab/diagrams/DiagramView.tsx';
-import { loadDiagram } from '../lab/diagrams/load.ts';
+import { loadShareDialog } from '../lab/environment.ts';
 import { pageAddress } from '../layout/site-root.ts';
 import { Checks } from '../lesson/goal/Checks.tsx';
 import type { Locale } from '../words/index.ts';
 import { commonWords, projectWords } from '../words/sections.ts';
 import { DrillPanel } from './DrillPanel.tsx';
 
-const ShareDialog = lazy(() => import('../sharing/ShareDialog.tsx'));
+const ShareDialog = loadShareDialog && lazy(loadShareDialog);
 
-/** A step's `DrillPanel` on the site. Until the page has its lab, it only lists the checks. */
-function DrillBox(props: {
+/** A step's `DrillPanel`. Until the page has its lab, it only lists the checks. */
+export function DrillBox(props: {
   locale: Locale;
   step: string;
   words: string[];
@@ -25,7 +24,7 @@ function DrillBox(props: {
   const step = useLesson()?.lesson.steps.find(({ id }) => id === props.step);
   const linkTo = (id: string) =>
     titles[id] === undefined ? undefined : { title: titles[id], href: pageAddress(`${id}/`) };
-  if (step) return <DrillPanel {...{ step, words, linkTo, Diagram, Share }} />;
+  if (step) return <DrillPanel {...{ step, words, linkTo, Share }} />;
   return (
     <section class="box drills">
       <header>{projectWords[locale].title}</header>
@@ -41,17 +40,13 @@ function DrillBox(props: {
 
 export default island(DrillBox);
 
-function Diagram(): JSX.Element {
-  const { drawn, t } = useLab();
-  return <DiagramView view={drawn.view} load={loadDiagram} t={t} />;
-}
-
-function Share({ replay, name }: { replay: SavedLab; name: string }): JSX.Element {
+function Share({ replay, name }: { replay: SavedLab; name: string }): JSX.Element | null {
   const { locale, t } = useLab();
   const w = projectWords[locale];
   const [isOpen, setOpen] = useState(false);
   const { header, lines, now: until } = replay;
   const [publicCopy] = useState({ script: { header, lines }, until, about: w.shared, hasOwnInput: true });
+  if (!ShareDialog) return null;
   return (
     <>
       <button type="button" class="btn" onClick={() => setOpen(true)}>

@@ -13,14 +13,14 @@ import { richText } from '../controls/RichText.tsx';
 import { LabContext, useLab } from '../lab/context.tsx';
 import { LabPage } from '../lab/lab-page.ts';
 import { tallyOf } from '../lab/map/visitors/DrillStrip.tsx';
+import { DiagramView } from '../lab/diagrams/DiagramView.tsx';
 import { replayProgress } from '../lab/replay-progress.ts';
 import { shortElapsed } from '../lab/time/elapsed.ts';
 import { projectWords } from '../words/sections.ts';
 import type { Requirement } from './requirements.ts';
 
-/** What differs between the site and an embed. Both are rendered with the replay's lab. */
+/** It's rendered with the replay's lab. */
 export interface ReplayParts {
-  Diagram: ComponentType;
   Share?: ComponentType<{ replay: SavedLab; name: string }>;
 }
 
@@ -60,14 +60,7 @@ export function showReplay(props: Props): void {
   render(<DrillReplay {...props} onClose={close} />, container);
 }
 
-function DrillReplay({
-  own,
-  requirement,
-  step,
-  onClose,
-  Diagram,
-  Share,
-}: Props & { onClose: () => void }): JSX.Element {
+function DrillReplay({ own, requirement, step, onClose, Share }: Props & { onClose: () => void }): JSX.Element {
   const { locale, t } = own;
   const w = projectWords[locale];
   const { words, state, reason, run } = requirement;
@@ -183,4 +176,9 @@ function Position({ label, start, from, end }: PositionProps): JSX.Element {
       <span class="num mute">{isReady ? time : `${t.loading} ${replayProgress(lab) ?? ''}`}</span>
     </label>
   );
+}
+
+function Diagram(): JSX.Element {
+  const { drawn, t } = useLab();
+  return <DiagramView view={drawn.view} t={t} />;
 }

@@ -6,7 +6,7 @@ import { Icon } from '../controls/icons.tsx';
 import { richText } from '../controls/RichText.tsx';
 import { saveFile } from '../controls/save-file.ts';
 import { island, LabContext } from '../lab/context.tsx';
-import { pageAddress } from '../layout/site-root.ts';
+import { siteRoot } from '../lab/environment.ts';
 import { fill, type Locale } from '../words/index.ts';
 import { projectWords } from '../words/sections.ts';
 import { collectFiles, folderLimits } from './collect-files.ts';
@@ -20,7 +20,7 @@ async function saveZip(name: string, files: ProjectFiles): Promise<void> {
 }
 
 /** Keeps a project's files for the next one from the moment that its last goal is met, and offers them as a download. */
-function FinishedFiles({ locale, folder }: { locale: Locale; folder: string }): JSX.Element {
+export function FinishedFiles({ locale, folder }: { locale: Locale; folder: string }): JSX.Element {
   const { lab, ownFiles, transcript, lesson: runner } = useContext(LabContext) ?? {};
   const [problem, setProblem] = useState<'tooLarge' | 'notKept' | 'notSaved'>();
   const w = projectWords[locale].files;
@@ -40,7 +40,8 @@ function FinishedFiles({ locale, folder }: { locale: Locale; folder: string }): 
     setProblem(files === 'too large' ? 'tooLarge' : files ? undefined : 'notSaved');
     if (typeof files !== 'object') return;
     const { id, title } = runner!.lesson;
-    const readme = fill(w.readme, { title: title[locale], address: pageAddress(`${id}/`), script: prepareScriptName });
+    const address = siteRoot()?.href.concat(`${document.documentElement.lang}/${id}/`) ?? '';
+    const readme = fill(w.readme, { title: title[locale], address, script: prepareScriptName });
     await saveZip(folder.split('/').at(-1)!, { 'README.txt': readme, ...files });
   };
   return (

@@ -6,7 +6,7 @@ import type { Locale } from '../words/index.ts';
 import { projectWords } from '../words/sections.ts';
 
 /** Says whose files a project's lab began with, and offers the others. */
-function StartingFiles({ locale }: { locale: Locale }): JSX.Element {
+export function StartingFiles({ locale }: { locale: Locale }): JSX.Element {
   const { lab, ownFiles, lesson: runner } = useContext(LabContext) ?? {};
   const [isAsking, setAsking] = useState(false);
   const w = projectWords[locale].files;

@@ -272,6 +272,7 @@ test('every package names its files, and the course stays within what a learning
   const manifest = Buffer.from(files['imsmanifest.xml']!).toString();
   const named = [...manifest.matchAll(/<file href="([^"]+)"/g)].map(([, file]) => file!);
   expect(named.filter((file) => !(file in files))).toEqual([]);
+  // Unless it's configured otherwise, PHP refuses uploads of more than 2 MB.
   for (const language of ['ko', 'en'])
-    expect(readFileSync(`scorm/jobs-${language}.zip`).length).toBeLessThan(1_500_000);
+    expect(readFileSync(`scorm/jobs-${language}.zip`).length).toBeLessThan(2_000_000);
 });

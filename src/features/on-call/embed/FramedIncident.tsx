@@ -5,6 +5,9 @@ import { announceIncident } from '../ui/announce-incident.ts';
 import { useClosedMap } from '../ui/ClosedMap.tsx';
 import { HintBox } from '../ui/HintBox.tsx';
 import { IncidentGoal } from '../ui/IncidentGoal.tsx';
+import { MenuBar } from '../../../ui/lab/LabMenu.tsx';
+import { IncidentLayout } from '../ui/IncidentLayout.tsx';
+import { PhoneSummary } from '../ui/PhoneSummary.tsx';
 import { IncidentPanel } from '../ui/IncidentPanel.tsx';
 import { IncidentTimeBar } from '../ui/IncidentTimeBar.tsx';
 import type { IncidentAttempt } from '../ui/state/incident.ts';
@@ -39,12 +42,20 @@ export function FramedIncident({ attempt, locale, controls, lessonPage, onDebrie
     showDebrief();
   };
   const title = fill(incidentPosterWords[locale].titles[incident.id.difficulty], { n: incident.id.seed });
-  // The site's components take the language from the page, so only a new key makes them follow a change.
-  const timeBar = controls && <IncidentTimeBar key={locale} attempt={attempt} />;
+  const timeBar = controls ? <IncidentTimeBar attempt={attempt} /> : <MenuBar t={page.t} />;
+  const summary = (
+    <PhoneSummary attempt={attempt} time={() => attempt.elapsed}>
+      {ended && (
+        <button type="button" class="btn primary" onClick={showDebrief}>
+          {goal.review}
+        </button>
+      )}
+    </PhoneSummary>
+  );
   return (
     <>
-      <FrameLayout {...{ locale, title, timeBar }} view="split" hasLongText>
-        <div class="incident" key={locale}>
+      <FrameLayout title={title}>
+        <IncidentLayout {...{ page, summary, timeBar }}>
           <IncidentPanel attempt={attempt} eyebrow="" time={() => attempt.elapsed} hasHints>
             <HintBox attempt={attempt} />
           </IncidentPanel>
@@ -56,7 +67,7 @@ export function FramedIncident({ attempt, locale, controls, lessonPage, onDebrie
             onGiveUp={giveUp}
             onContinue={showDebrief}
           />
-        </div>
+        </IncidentLayout>
       </FrameLayout>
       {ended && wantsDebrief && (
         <FramedDebrief {...{ ended, locale }} onCallPage={lessonPage} onClose={() => setWantsDebrief(false)} />

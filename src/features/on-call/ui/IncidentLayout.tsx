@@ -7,7 +7,7 @@ import { PhoneBar } from '../../../ui/lab/PhoneBar.tsx';
 import { Tip } from '../../../ui/lab/terminal/notices/Tip.tsx';
 import './incident.css';
 import { LabPanes, TextSplitter } from '../../../ui/lab/LabPanes.tsx';
-import { WhySlot } from '../../../ui/lab/why/site-slot.ts';
+import { WhySlot } from '../../../ui/lab/why/WhySlot.tsx';
 
 interface Props {
   page: LabPage;

@@ -21,7 +21,7 @@ import { SidePanel } from './SidePanel.tsx';
 import { SuggestedCommands } from './SuggestedCommands.tsx';
 import { displayName } from './lab-title.ts';
 import { LabPanes } from '../../../ui/lab/LabPanes.tsx';
-import { WhySlot } from '../../../ui/lab/why/site-slot.ts';
+import { WhySlot } from '../../../ui/lab/why/WhySlot.tsx';
 
 interface Props {
   locale: Locale;

@@ -21,7 +21,7 @@ const lessonOf = ({ data }: ToPreview): Lesson => globals.swarmboxBuildLesson(da
 async function start(draft: ToPreview): Promise<RunningLab> {
   const worker = newWorker();
   worker.catch(() => undefined);
-  await loadLab();
+  await loadLab('lesson.css');
   const lab = await globals.swarmboxLab({
     locale: draft.locale,
     view: 'split',

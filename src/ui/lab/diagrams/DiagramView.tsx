@@ -6,7 +6,6 @@ import { Icon } from '../../controls/icons.tsx';
 import { useLab } from '../context.tsx';
 import { MapView } from '../map/MapView.tsx';
 import { Caption } from './Caption.tsx';
-import type { LoadDiagram } from './diagram.ts';
 import { DiagramMenu } from './DiagramMenu.tsx';
 import { useDiagram } from './use-diagram.ts';
 import { scrollerOf, useFit } from './use-fit.ts';
@@ -15,15 +14,14 @@ import { useFollow } from './use-follow.ts';
 interface Props {
   /** Absent while the emulator starts. */
   view: View | undefined;
-  load: LoadDiagram;
   t: Messages;
 }
 
 /** The lab's diagram, with its sentence and its menu. */
-export function DiagramView({ view, load, t }: Props): JSX.Element {
+export function DiagramView({ view, t }: Props): JSX.Element {
   const { hosts, drawn, diagrams, lastCommands } = useLab();
   const element = useRef<HTMLDivElement>(null);
-  const shown = useDiagram(element, view, load);
+  const shown = useDiagram(element, view);
   const topic = [shown?.name, shown?.isComplete, diagrams.step?.id, diagrams.subject.value, lastCommands.latest?.id];
   const hasMore = useFit(element, shown?.picture && topic.join());
   useFollow(element, shown);

@@ -6,21 +6,23 @@ import { useLab } from '../context.tsx';
 import { mostPanels } from '../map/MapView.tsx';
 import type { HostRow } from '../map/model/hosts.ts';
 import { isStandalone, symbolOf } from '../map/model/workloads.ts';
+import { VisitorMarks } from '../map/visitors/VisitorStrip.tsx';
 import { Caption } from './Caption.tsx';
-import { loadDiagram } from './load.ts';
 import { useDiagram } from './use-diagram.ts';
 
 /** The most hexagons that a host of the strip shows. */
 const mostTasks = 6;
 
-/** On a phone, the hosts and the diagram's sentence, above the terminal. */
+/** The hosts and the diagram's sentence, above a terminal that has left the diagram no room. */
 export function HostStrip({ t }: { t: Messages }): JSX.Element {
   const page = useLab();
-  const { view } = page.drawn;
+  const { view, palette } = page.drawn;
   const element = useRef<HTMLDivElement>(null);
-  const shown = useDiagram(element, view && page.asShown(view), loadDiagram);
+  const shown = useDiagram(element, view && page.asShown(view));
   return (
     <div class="host-strip" ref={element}>
+      {/* In the terminal's own view, they're with the step above. */}
+      {shown && view && page.layout.phoneView.value === 'text' && <VisitorMarks {...{ view, palette, t }} />}
       {shown && shown.hosts.length <= mostPanels && (
         <button
           type="button"

@@ -11,7 +11,8 @@ import { hostRows, type HostRow } from '../map/model/hosts.ts';
 import type { FastEvent, Picture } from '../map/model/picture.ts';
 import { prefersStill, watchableSpeed } from '../motion.ts';
 import { ownAbandonedRequest, ownRequest } from '../why/problems.ts';
-import { requestOf, type Diagram, type LoadDiagram } from './diagram.ts';
+import { requestOf, type Diagram } from './diagram.ts';
+import { loadDiagram } from '../environment.ts';
 
 /** A diagram as a component shows it. */
 export interface ShownDiagram {
@@ -30,11 +31,7 @@ export interface ShownDiagram {
 }
 
 /** Draws the page's diagram for an element. While that is out of sight, nothing is loaded, read or drawn. */
-export function useDiagram(
-  element: RefObject<HTMLElement>,
-  present: View | undefined,
-  load: LoadDiagram,
-): ShownDiagram | undefined {
+export function useDiagram(element: RefObject<HTMLElement>, present: View | undefined): ShownDiagram | undefined {
   const page = useLab();
   const { diagrams, drawn, locale, t } = page;
   const isShown = useIsInSight(element) && present !== undefined;
@@ -42,7 +39,7 @@ export function useDiagram(
   const name = diagrams.wanted ?? fittingDiagram(page, present);
   const isDrawn = isShown && Object.keys(present.hosts).length <= mostPanels;
   const withheld = diagrams.hidesCause.value ? 'cause' : isDrawn && hidesAnswer(page) ? 'prediction' : undefined;
-  const draw = useLoaded(load, isDrawn ? name : undefined);
+  const draw = useLoaded(isDrawn ? name : undefined);
 
   const isWatching = draw !== undefined && !withheld && !still;
   useEffect(() => (isWatching ? diagrams.watch(name) : undefined), [diagrams, isWatching, name]);
@@ -130,7 +127,7 @@ function useIsInSight(element: RefObject<HTMLElement>): boolean {
 const retryAfter = 5000;
 
 /** A diagram's code. It isn't fetched before the lab is ready, so that the first prompt doesn't wait for it. */
-function useLoaded(load: LoadDiagram, name: DiagramName | undefined): Diagram | undefined {
+function useLoaded(name: DiagramName | undefined): Diagram | undefined {
   const [loaded, setLoaded] = useState<Partial<Record<DiagramName, Diagram>>>({});
   const [attempt, setAttempt] = useState(0);
   const { lab } = useLab();
@@ -138,12 +135,12 @@ function useLoaded(load: LoadDiagram, name: DiagramName | undefined): Diagram | 
   useEffect(() => {
     if (!isMissing) return undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    load(name).then(
+    loadDiagram(name).then(
       (draw) => setLoaded((others) => ({ ...others, [name]: draw })),
       () => (timer = setTimeout(() => setAttempt(attempt + 1), retryAfter)),
     );
     return () => clearTimeout(timer);
-  }, [load, name, isMissing, attempt]);
+  }, [name, isMissing, attempt]);
   return name && loaded[name];
 }
 

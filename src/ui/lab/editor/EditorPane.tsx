@@ -7,6 +7,7 @@ import { lazy } from '../../controls/lazy.tsx';
 import { keyOf } from './editor.ts';
 import type { LabPage } from '../lab-page.ts';
 import { useLab } from '../context.tsx';
+import { loadMonaco } from '../environment.ts';
 import { takeFiles } from './dropped-files.ts';
 import { yamlFault } from './yaml-fault.ts';
 import { FileList } from './FileList.tsx';
@@ -21,11 +22,7 @@ const shortcuts: readonly (readonly [keyof Messages['editorKeys'], string])[] = 
 ];
 
 const LightEditor = lazy(() => import('./LightEditor.tsx'));
-const CodeEditor = lazy(async () => {
-  // Monaco reads its translated messages while it loads.
-  if (document.documentElement.lang === 'ko') await import('monaco-editor/nls/lang/ko');
-  return import('./CodeEditor.tsx');
-});
+const CodeEditor = loadMonaco && lazy(loadMonaco);
 
 const home = '/root';
 
@@ -47,12 +44,12 @@ export default function EditorPane({ hosts, t }: { hosts: readonly HostSpec[]; t
   const [dropProblem, setDropProblem] = useState('');
   const file = editor.opened.value;
   const { edits } = editor;
-  const isTouch = isTouchDevice();
+  const isLight = !CodeEditor || isTouchDevice();
   const [checked, setChecked] = useState<ShownFault>();
-  const reported = file && isTouch ? yamlFault(file, transcript.commands.value) : undefined;
+  const reported = file && isLight ? yamlFault(file, transcript.commands.value) : undefined;
   useEffect(() => openFirst(page), [page]);
   const FileAction = page.fileAction.value;
-  const TextEditor = isTouch ? LightEditor : CodeEditor;
+  const TextEditor = isLight ? LightEditor : CodeEditor;
   return (
     <div
       class="editor"
@@ -116,7 +113,7 @@ export default function EditorPane({ hosts, t }: { hosts: readonly HostSpec[]; t
           <p class="empty mute">{t.noFile}</p>
         )}
       </div>
-      {!isTouch && (
+      {!isLight && (
         <div class={checked ? 'termfoot wrong mono' : 'termfoot'}>
           <span role="status">{checked && shownFault(checked)}</span>
           {!checked &&

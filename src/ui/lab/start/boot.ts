@@ -9,6 +9,7 @@ import { readPageConfig } from './page-config.ts';
 import { removePreference, savePreference } from '../../storage/preferences.ts';
 import { connectSteps, firstStep } from '../../lesson/steps/steps.ts';
 import { startStepBars } from '../../lesson/steps/step-bars.ts';
+import { markStepSections } from '../../lesson/steps/step-sections.ts';
 import { startStepPanes } from '../../lesson/steps/step-panes.ts';
 import { startRecallTicks } from '../../lesson/recall/ticks.ts';
 import { keepAboveKeyboard } from '../keyboard-room.ts';
@@ -41,6 +42,7 @@ export async function boot(): Promise<void> {
   showScreen(page, frame);
   endStartAtPrompt(page, frame);
   if (!page.lesson) return;
+  markStepSections(page.lesson);
   connectSteps(page.lesson);
   startStepBars(page.lesson, locale);
   startStepPanes(page, page.lesson);

@@ -13,20 +13,19 @@ import { Sentence } from './Sentence.tsx';
 import { StaleNotice } from './StaleNotice.tsx';
 import { useIllustration } from './use-illustration.ts';
 import { useWalk } from './use-walk.ts';
-import type { AnswerProps } from './WhySlot.tsx';
+import { siteRoot } from '../environment.ts';
 
 /** A list of only such events would just repeat the answer. */
 const mereOutcomes =
   /^(unknown\.|engine\.refused|program\.(exited|complained|running|interrupted|succeeded)|net\.bad-address)/;
 
 /** The content of the Why? panel. */
-export default function WhyAnswer({ siteRoot }: AnswerProps): JSX.Element | null {
+export default function WhyAnswer(): JSX.Element | null {
   const { why, locale } = useLab();
   const w = whyWords[locale];
   if (!why.inquiry.value) return null;
   const { id, question, answer } = why.inquiry.value;
-  if (typeof answer === 'object')
-    return <Explained key={`${id} ${locale}`} chain={answer} {...{ question, siteRoot }} />;
+  if (typeof answer === 'object') return <Explained key={`${id} ${locale}`} chain={answer} question={question} />;
   return (
     <div class="why-body">
       <p role="status">{answer === 'pending' ? w.working : w.failed}</p>
@@ -39,11 +38,7 @@ export default function WhyAnswer({ siteRoot }: AnswerProps): JSX.Element | null
   );
 }
 
-function Explained({
-  chain,
-  question,
-  siteRoot,
-}: { chain: Chain; question: WhyQuestion } & Pick<AnswerProps, 'siteRoot'>): JSX.Element {
+function Explained({ chain, question }: { chain: Chain; question: WhyQuestion }): JSX.Element {
   const { locale, lesson: runner, advice } = useLab();
   const w = whyWords[locale];
   const explanation = useMemo(() => describe(chain, locale), [chain, locale]);

@@ -1,82 +1,70 @@
-import type { ComponentType, JSX } from 'preact';
+import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { WhyQuestion } from '../../../lab/why/types.ts';
 import { lazy } from '../../controls/lazy.tsx';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
+import { loadWhy } from '../lazy-panes.ts';
 import { useWarmUp } from './use-warm-up.ts';
 import { keyOf } from './WhyButton.tsx';
 
-export interface AnswerProps {
-  t: Messages;
-  /** Returns the address of the site that has the lessons, if there is one. */
-  siteRoot: () => URL | undefined;
-}
+const Answer = lazy<{ t: Messages }>(loadWhy);
 
-/**
- * Makes the place of the Why? panel, for the inside of `.lab`. The panel opens and closes even if its content can't be
- * loaded, which the site and frames do in different ways.
- */
-export function createWhySlot(
-  load: () => Promise<{ default: ComponentType<AnswerProps> }>,
-  siteRoot: AnswerProps['siteRoot'],
-): (props: { t: Messages }) => JSX.Element | null {
-  const Answer = lazy(load);
-  return function WhySlot({ t }) {
-    const { why, lab } = useLab();
-    const { id, question } = why.inquiry.value ?? {};
-    const panel = useRef<HTMLDivElement>(null);
-    const asked = useRef<WhyQuestion>();
-    useLayoutEffect(() => void (why.loadPanel.value = load), [why]);
-    useWarmUp();
-    const shown = question && (why.shownEvent.value === undefined ? 'answer' : 'event');
-    useLayoutEffect(() => {
-      // The page's styles make room for the panel.
-      const { dataset } = document.documentElement;
-      if (shown) dataset['whyPanel'] = shown;
-      return () => void delete dataset['whyPanel'];
-    }, [shown]);
-    useLayoutEffect(() => {
-      const before = asked.current;
-      asked.current = question;
-      if (question) {
-        // A sheet takes room from the map, which should go on showing the subject.
-        document.activeElement?.closest('.host')?.scrollIntoView({ block: 'nearest' });
-        return panel.current!.focus({ preventScroll: true });
-      }
-      if (!before || document.activeElement !== document.body) return;
-      const focused = focusSubject(before);
-      // The subject may not exist until the lab is back in the present.
-      if (!lab.isReady)
-        void lab
-          .arrived()
-          .then(() =>
-            requestAnimationFrame(
-              () => (!focused?.isConnected || document.activeElement === focused) && focusSubject(before),
-            ),
-          );
-    }, [id, question, lab]);
-    if (!question) return null;
-    return (
-      // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- Esc closes a dialog.
-      <div
-        class="why-panel"
-        role="dialog"
-        aria-label={t.why.label}
-        tabIndex={-1}
-        ref={panel}
-        onKeyDown={({ key }) => key === 'Escape' && why.close()}
-      >
-        <div class="why-top">
-          <b>{t.why.label}</b>
-          <button type="button" class="btn s quiet" onClick={() => why.close()}>
-            {t.close}
-          </button>
-        </div>
-        <Answer t={t} siteRoot={siteRoot} />
+/** The place of the Why? panel, inside `.lab`. The panel opens and closes even if its content can't be loaded. */
+export function WhySlot({ t }: { t: Messages }): JSX.Element | null {
+  const { why, lab } = useLab();
+  const { id, question } = why.inquiry.value ?? {};
+  const panel = useRef<HTMLDivElement>(null);
+  const asked = useRef<WhyQuestion>();
+  useLayoutEffect(() => void (why.loadPanel.value = loadWhy), [why]);
+  useWarmUp();
+  const shown = question && (why.shownEvent.value === undefined ? 'answer' : 'event');
+  useLayoutEffect(() => {
+    // The page's styles make room for the panel.
+    const { dataset } = document.documentElement;
+    if (shown) dataset['whyPanel'] = shown;
+    return () => void delete dataset['whyPanel'];
+  }, [shown]);
+  useLayoutEffect(() => {
+    const before = asked.current;
+    asked.current = question;
+    if (question) {
+      // A sheet takes room from the map, which should go on showing the subject.
+      document.activeElement?.closest('.host')?.scrollIntoView({ block: 'nearest' });
+      return panel.current!.focus({ preventScroll: true });
+    }
+    if (!before || document.activeElement !== document.body) return;
+    const focused = focusSubject(before);
+    // The subject may not exist until the lab is back in the present.
+    if (!lab.isReady)
+      void lab
+        .arrived()
+        .then(() =>
+          requestAnimationFrame(
+            () => (!focused?.isConnected || document.activeElement === focused) && focusSubject(before),
+          ),
+        );
+  }, [id, question, lab]);
+  if (!question) return null;
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- Esc closes a dialog.
+    <div
+      class="why-panel"
+      role="dialog"
+      aria-label={t.why.label}
+      tabIndex={-1}
+      ref={panel}
+      onKeyDown={({ key }) => key === 'Escape' && why.close()}
+    >
+      <div class="why-top">
+        <b>{t.why.label}</b>
+        <button type="button" class="btn s quiet" onClick={() => why.close()}>
+          {t.close}
+        </button>
       </div>
-    );
-  };
+      <Answer t={t} />
+    </div>
+  );
 }
 
 /** Moves the focus to a question's button or, if that is gone, to the map or the terminal. */

@@ -30,7 +30,8 @@ export function useWalk(events: Explanation['events']): Walk {
     const isThere = lab.isVisiting && moment === timeline.position;
     if (capabilities.canControlTime && !isThere) lab.visit(moment);
     layout.upperView.value = 'map';
-    if (document.getElementById('map')?.checkVisibility({ visibilityProperty: true }) === false) layout.showView('map');
+    if (document.getElementById('upper-pane')?.checkVisibility({ visibilityProperty: true }) === false)
+      layout.showView('map');
     announcer.say(event.text.replaceAll(/`|\*\*/g, ''));
   }, [event, lab, timeline, layout, announcer, capabilities]);
 

@@ -1,4 +1,4 @@
-import type { ComponentChildren, JSX } from 'preact';
+import type { JSX } from 'preact';
 import { useContext, useRef } from 'preact/hooks';
 import type { Locale } from '../../words/index.ts';
 import { commonWords } from '../../words/sections.ts';
@@ -16,12 +16,10 @@ interface Props {
   step: string;
   /** Undefined for a step without checks, which only has verdicts here. */
   goal: string | undefined;
-  /** Follows the goal. A lesson's page has the checks and buttons in its dock instead. */
-  children?: ComponentChildren;
 }
 
 /** A step's goal in full, with its questions, the hints that are open, and the verdicts on its predictions. */
-export function GoalBox({ locale, step, goal, children }: Props): JSX.Element {
+export function GoalBox({ locale, step, goal }: Props): JSX.Element {
   const t = commonWords[locale];
   const runner = useContext(LabContext)?.lesson;
   const own = runner?.lesson.steps.find((each) => each.id === step);
@@ -45,8 +43,7 @@ export function GoalBox({ locale, step, goal, children }: Props): JSX.Element {
           <Icon name={isMet ? 'check' : 'flag'} size={14} />
           {isMet ? t.goalMet : t.goal}
         </header>
-        {goal !== '' && <p>{richText(goal)}</p>}
-        {children}
+        <p>{richText(goal)}</p>
       </div>
       {questions.map((question, i) => (
         <QuestionBox

@@ -37,7 +37,7 @@ const mostListed = 3;
  * The bar below a lesson's text, with the goal and its checks. A long list, or one in a small window, is folded to the
  * first check that fails. Once the goal is met, it has the way forward instead.
  */
-function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.Element {
+export function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.Element {
   const t = commonWords[locale];
   const page = useContext(LabContext);
   const runner = page?.lesson;
@@ -90,7 +90,7 @@ function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.Element {
             )}
           </small>
         </div>
-        <StepHelp step={step} menuId="step-menu" t={t} isCompact={way !== undefined} hasGoal={hasGoal}>
+        <StepHelp step={step} t={t} isCompact={way !== undefined} hasGoal={hasGoal}>
           {runner && <OtherSteps runner={runner} t={t} />}
         </StepHelp>
         {canTest && <DrillButton step={step} />}
@@ -115,7 +115,8 @@ const checksLabel = (n: number, t: Messages): string =>
 /** The menu's ways out of a step: back, and onward without finishing it. */
 function OtherSteps({ runner, t }: { runner: LessonRunner; t: Messages }): JSX.Element {
   const at = runner.indexOf(runner.shownStep);
-  const link = at === runner.lesson.steps.length - 1 ? nextLessonLink() : undefined;
+  const isLast = at === runner.lesson.steps.length - 1;
+  const link = isLast ? nextLessonLink() : undefined;
   return (
     <>
       {at > 0 && (
@@ -132,10 +133,12 @@ function OtherSteps({ runner, t }: { runner: LessonRunner; t: Messages }): JSX.E
       ) : isNextClosed(runner) ? (
         <p>{t.stepClosed}</p>
       ) : (
-        <button type="button" class="btn quiet" onClick={() => goForward(runner)}>
-          <Icon name="next" size={14} />
-          {t.skip}
-        </button>
+        !isLast && (
+          <button type="button" class="btn quiet" onClick={() => goForward(runner)}>
+            <Icon name="next" size={14} />
+            {t.skip}
+          </button>
+        )
       )}
     </>
   );

@@ -7,7 +7,6 @@ import type { Messages } from '../../words/index.ts';
 
 interface Props {
   step: string;
-  menuId: string;
   t: Messages;
   /** Whether the hints are in the menu too, to leave room for another button. */
   isCompact?: boolean;
@@ -18,7 +17,7 @@ interface Props {
 }
 
 /** A button that opens a step's hints one by one and then its solution, and a menu with what is rarely needed. */
-export function StepHelp({ step, menuId, t, isCompact = false, hasGoal = true, children }: Props): JSX.Element {
+export function StepHelp({ step, t, isCompact = false, hasGoal = true, children }: Props): JSX.Element {
   const runner = useLesson();
   const own = runner?.lesson.steps[runner.indexOf(step)];
   const level = runner?.progress.hintLevel(step) ?? 0;
@@ -45,7 +44,7 @@ export function StepHelp({ step, menuId, t, isCompact = false, hasGoal = true, c
           {label}
         </button>
       )}
-      <MoreMenu id={menuId} label={t.stepMenu}>
+      <MoreMenu id="step-menu" label={t.stepMenu}>
         {children}
         {isCompact && hasHint && (
           <button type="button" class="btn quiet" onClick={openNext}>

@@ -2,21 +2,13 @@ import type { JSX } from 'preact';
 import { fill, type Messages } from '../../words/index.ts';
 import { waitingMessage } from '../../../lessons/run/waiting.ts';
 import { Icon } from '../../controls/icons.tsx';
-import { goForward } from './steps.ts';
 import { useLab } from '../../lab/context.tsx';
-import { SkippedNotice } from './SkippedNotice.tsx';
-
-interface Props {
-  t: Messages;
-  /** Whether another part of the page always shows that the goal is met, and leads on. */
-  hasDock?: boolean;
-}
 
 /**
  * Below the terminal: a notice that the cluster is at another step than the text or is not the learner's own, or that
- * the step's goal will be met by waiting. In an embed that hides its text, also that the goal is met.
+ * the step's goal will be met by waiting.
  */
-export function StepNotice({ t, hasDock = false }: Props): JSX.Element | null {
+export function StepNotice({ t }: { t: Messages }): JSX.Element | null {
   const { lab, lesson: runner, timeline, fastForward, locale } = useLab();
   const now = runner?.results;
   if (!runner || !now) return null;
@@ -51,22 +43,7 @@ export function StepNotice({ t, hasDock = false }: Props): JSX.Element | null {
       </div>
     );
   }
-  if (runner.skipped.value && !hasDock) return <SkippedNotice />;
-  if (isMet) {
-    if (hasDock) return null;
-    const last = now.step === steps.at(-1)?.id;
-    return (
-      <div class="notice met">
-        <Icon name="check" />
-        <p class="grow">{t.said.allMet}</p>
-        {!last && (
-          <button type="button" class="btn s" onClick={() => goForward(runner)}>
-            {t.nextStep}
-          </button>
-        )}
-      </div>
-    );
-  }
+  if (isMet) return null;
   if (!lab.time.isFastForwarding && !(fastForward.isWorthIt.value && !now.met && runner.canOnlyWait())) return null;
   return (
     <div class="notice skips-wait">

@@ -4,7 +4,7 @@ import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import { markedStep } from '../../../client/script.ts';
 import { LabContext } from '../../lab/context.tsx';
 import type { LabPage } from '../../lab/lab-page.ts';
-import { watchAnswers } from './questions.ts';
+import { watchAnswers } from './answers.ts';
 import { continueAt, openQuestion, scrollDownTo, textColumn } from './reading.ts';
 import { commandLeft } from './way-forward.ts';
 

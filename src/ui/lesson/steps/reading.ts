@@ -1,3 +1,4 @@
+import { followInPage } from '../../embedded/growing.ts';
 import { prefersStill } from '../../lab/motion.ts';
 
 /* Finds and scrolls the text of the shown step, on a lesson's page or in an embed. */
@@ -8,7 +9,18 @@ const margin = 24;
 const shownStep = (): HTMLElement | null => document.querySelector('.step[data-now]');
 
 /** The element that scrolls the text. */
-export const textColumn = (): HTMLElement | null => shownStep()?.closest('.body, .steps-side') ?? null;
+export const textColumn = (): HTMLElement | null => shownStep()?.closest('.body') ?? null;
+
+/** Shows a step from its start, without the controls that the course introduces later (introduced-controls.css). */
+export function showSection(step: string): void {
+  const before = shownStep();
+  for (const each of document.querySelectorAll<HTMLElement>('.step'))
+    each.toggleAttribute('data-now', each.dataset['step'] === step);
+  const now = shownStep();
+  if (now === before) return;
+  now?.closest('.work')?.setAttribute('data-hides', now.dataset['hides'] ?? '');
+  textColumn()?.scrollTo({ top: 0 });
+}
 
 /** Whether the shown step is followed by the ending of its lesson or challenge. */
 export const isAtEnding = (): boolean => document.querySelector('.ending[data-now]') !== null;
@@ -34,6 +46,7 @@ function scrollText(column: HTMLElement, distance: number, atOnce = false): void
 export function continueAt(element: HTMLElement): void {
   element.tabIndex = -1;
   element.focus({ preventScroll: true });
+  followInPage(element);
 }
 
 /** Scrolls just far enough to show the text from one part to another, or its start if it doesn't fit. */

@@ -12,8 +12,7 @@ function open(mark: Element): void {
 
 /**
  * Keeps the progress bars up to date, and their text for screen readers. A click on one goes to its step; the
- * menu has the same for keys, and reads from the sections of the steps which are solved, or not opened by a teacher yet. The
- * lesson's ending shows below the last step once that is solved, and below a skipped step that completes the lesson.
+ * menu has the same for keys.
  */
 export function startStepBars(runner: LessonRunner, locale: Locale): void {
   const t = commonWords[locale];
@@ -24,24 +23,10 @@ export function startStepBars(runner: LessonRunner, locale: Locale): void {
   });
   // Clicked before this script was there: EarlyClicks.astro has marked them.
   document.querySelectorAll('[data-steps] > [aria-busy]').forEach(open);
-  const ending = document.querySelector('.ending')!;
-  let wasUnfinished = false;
-  /** The step that was solved last, if the learner has finished the lesson on this page. */
-  let finishedAt: string | undefined;
   effect(() => {
     const { steps } = runner.lesson;
     const now = runner.shownStep;
     const done = steps.filter((step) => runner.progress.isSolved(step.id)).length;
-    const last = steps.at(-1)?.id;
-    const isSolved = runner.progress.isSolved(now);
-    if (wasUnfinished && done === steps.length) finishedAt = now;
-    wasUnfinished = done < steps.length;
-    ending.toggleAttribute('data-now', isSolved && (now === last || now === finishedAt));
-    for (const [i, { id }] of steps.entries()) {
-      const section = document.getElementById(id);
-      section?.toggleAttribute('data-solved', runner.progress.isSolved(id));
-      section?.toggleAttribute('data-closed', i >= (runner.openSteps.value ?? Infinity));
-    }
     document
       .querySelector('.step-place > a')
       ?.replaceChildren(fill(t.stepNo, { n: runner.indexOf(now) + 1, all: steps.length }));

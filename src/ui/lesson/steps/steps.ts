@@ -1,9 +1,8 @@
 import { effect } from '@preact/signals';
 import type { FirstStep, LessonRunner } from '../../../client/lesson-runner.ts';
+import { continueAt } from './reading.ts';
 
-/* The steps as sections of the document, and in its address. */
-
-const sections = (): HTMLElement[] => [...document.querySelectorAll<HTMLElement>('.step')];
+/* The steps in the page's address and history. */
 
 /** The step or former step that the address names. Step IDs contain no characters that addresses escape. */
 const namedInAddress = (): HTMLElement | undefined =>
@@ -37,21 +36,15 @@ export function firstStep(): FirstStep {
   return { id, from: document.getElementById('text')?.hasAttribute('data-placed') ? 'progress' : 'default' };
 }
 
-/**
- * Shows the section of the runner's step, and follows links to other steps. Each step that the learner goes to gets an
- * entry in the browser's history.
- */
+/** Follows links to other steps. Each step that the learner goes to gets an entry in the browser's history. */
 export function connectSteps(runner: LessonRunner): void {
   const noteStep = (): void => history.replaceState({ ...addressState(), step: runner.shownStep }, '');
   noteStep();
   let before = runner.shownStep;
   effect(() => {
     const step = runner.shownStep;
-    for (const each of sections()) each.toggleAttribute('data-now', each.dataset['step'] === step);
-    hideControlsOfStep();
     if (step === before) return;
     before = step;
-    document.querySelector('.work main > .body')?.scrollTo({ top: 0 });
     const state: AddressState = { followed: true, step };
     const address = location.hash === '' || namedInAddress() ? `#${step}` : undefined;
     // After a link, or Back or Forward, the browser is already at the entry for this step.
@@ -69,12 +62,6 @@ export function connectSteps(runner: LessonRunner): void {
   });
 }
 
-/** Hides the lab's controls that the course introduces after the shown step: see introduced-controls.css. */
-function hideControlsOfStep(): void {
-  const section = document.querySelector<HTMLElement>('.step[data-now]');
-  section?.closest('.work')?.setAttribute('data-hides', section.dataset['hides'] ?? '');
-}
-
 /** Goes to the next step, and moves the focus to its heading. */
 export const goForward = (runner: LessonRunner): void => withFocus(runner, () => runner.next());
 
@@ -84,11 +71,6 @@ export const goBack = (runner: LessonRunner): void => withFocus(runner, () => ru
 function withFocus(runner: LessonRunner, navigate: () => void): void {
   const before = runner.shownStep;
   navigate();
-  if (runner.shownStep === before) return;
-  // An embed's sections are drawn by a component, in a microtask.
-  queueMicrotask(() => {
-    const heading = document.querySelector<HTMLElement>('.step[data-now] h2');
-    heading?.setAttribute('tabindex', '-1');
-    heading?.focus({ preventScroll: true });
-  });
+  const heading = document.querySelector<HTMLElement>('.step[data-now] h2');
+  if (heading && runner.shownStep !== before) continueAt(heading);
 }

@@ -71,8 +71,7 @@ function carryOut(
 /** Opens a link of the text in the browser pane. Its author's `localhost` is one of the nodes. */
 function visit({ lab, browser, layout }: LabPage, address: string): void {
   const view = lab.run?.view;
-  layout.upperView.value = 'browser';
-  if (!document.querySelector('.upper')?.clientHeight) layout.showView('map');
+  layout.showPane('browser');
   browser.visit((view && insteadOfLocalhost(address, view)?.url) ?? address);
 }
 

@@ -5,6 +5,9 @@ export const embed = {
   fullSize: 'Open full size',
   fullScreen: 'Full screen',
   exitFullScreen: 'Exit full screen',
+  expand: 'Expand',
+  collapse: 'Collapse',
+  readingCost: 'The lab runs in your browser, and is downloaded when you start it ({n} KB).',
   hosts: '{n} {n|host|hosts}',
   steps: '{n} {n|step|steps}',
   minutes: 'about {n} min',
@@ -33,6 +36,4 @@ export const embed = {
   previous: 'Previous step',
   next: 'Next step',
   stepOf: 'Step {n} of {all}',
-  solved: 'Solved',
-  allSolved: 'All solved',
 };

@@ -6,6 +6,9 @@ export const embed: typeof en.embed = {
   fullSize: '크게 열기',
   fullScreen: '전체 화면',
   exitFullScreen: '전체 화면 종료',
+  expand: '넓게 보기',
+  collapse: '원래대로',
+  readingCost: '실습은 브라우저 안에서 실행돼요. 시작할 때 {n}KB를 내려받아요.',
   hosts: '호스트 {n}대',
   steps: '{n}단계',
   minutes: '약 {n}분',
@@ -34,6 +37,4 @@ export const embed: typeof en.embed = {
   previous: '이전 단계',
   next: '다음 단계',
   stepOf: '{n}/{all}단계',
-  solved: '완료',
-  allSolved: '모두 완료',
 };

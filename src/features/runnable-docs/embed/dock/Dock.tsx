@@ -1,7 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { FileEditor } from '../../../../ui/embedded/FileEditor.tsx';
-import { FramedDiagram } from '../../../../ui/embedded/FramedDiagram.tsx';
+import { DiagramView } from '../../../../ui/lab/diagrams/DiagramView.tsx';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { useLab } from '../../../../ui/lab/context.tsx';
 import { LiveRegion } from '../../../../ui/lab/accessibility/LiveRegion.tsx';
@@ -11,6 +10,7 @@ import { Tip } from '../../../../ui/lab/terminal/notices/Tip.tsx';
 import { UndoButton } from '../../../../ui/lab/time/UndoButton.tsx';
 import { dockWords } from '../../words/index.ts';
 import type { DockBlocks } from './dock-blocks.ts';
+import { FileEditor } from './FileEditor.tsx';
 import { DockNotice } from './DockNotice.tsx';
 
 interface Props {
@@ -32,7 +32,7 @@ const StartOver = ({ label, onClick }: { label: string; onClick: () => void }): 
 
 /** The terminals beside a small diagram. A narrow dock shows one or the other. */
 export function Dock({ blocks, isKept, enter, leave, hide, startOver }: Props): JSX.Element {
-  const { t, locale, editor, layout } = useLab();
+  const { t, locale, editor, layout, drawn } = useLab();
   const isEditing = layout.upperView.value === 'editor' && editor.opened.value !== undefined;
   useEffect(() => void (isEditing && enter()), [isEditing, enter]);
   const w = dockWords[locale];
@@ -84,7 +84,7 @@ export function Dock({ blocks, isKept, enter, leave, hide, startOver }: Props): 
         </div>
         <PhoneInput t={t} />
       </Terminals>
-      <FramedDiagram />
+      <DiagramView view={drawn.view} t={t} />
       <FileEditor t={t} />
       <LiveRegion />
     </main>

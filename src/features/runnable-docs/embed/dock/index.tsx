@@ -46,7 +46,7 @@ function start(
   const header = saved ? { ...saved.header, emulator: cluster.header.emulator } : cluster.header;
   const page = createFramedPage({
     name: 'page',
-    capabilities: { canInjectFaults: false, canControlTime: false },
+    capabilities: { canInjectFaults: false, canControlTime: false, hasBrowser: false },
     header,
     saved,
     locale: frameLocale(),
@@ -75,8 +75,6 @@ function start(
     );
   draw();
   document.body.replaceChildren(root);
-  // The dock isn't part of the page's flow, so the mouse wheel may scroll its panes.
-  document.documentElement.classList.add('held');
   connectPage(page);
   void page.open();
 

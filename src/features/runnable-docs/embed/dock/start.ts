@@ -13,7 +13,7 @@ worker.catch(() => undefined);
 const { port1, port2 } = new MessageChannel();
 parent.postMessage({ swarmbox: version, type: 'dock' }, '*', [port2]);
 
-scripts.loadLab('dock-lab').then(
+scripts.loadLab('dock-lab.css', 'dock-lab.js').then(
   () => (self as unknown as { swarmboxDock: typeof openDock }).swarmboxDock(port1, worker, scripts.newWorker),
   () => port1.postMessage({ type: 'error' } satisfies FromDock),
 );

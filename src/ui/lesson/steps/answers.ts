@@ -1,0 +1,31 @@
+import { bringIntoView, textColumn } from './reading.ts';
+
+/** Choosing an option answers at once, so the arrow keys only move between them. Enter and Space choose. */
+function moveAmongOptions(event: KeyboardEvent): void {
+  const { target, key, altKey } = event;
+  if (!(target instanceof HTMLInputElement && target.matches('.opts [type=radio]')) || altKey) return;
+  if (key === 'Enter') return target.click();
+  const move = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }[key];
+  if (!move) return;
+  event.preventDefault();
+  const options = [...target.closest('.opts')!.querySelectorAll('input')];
+  options.at((options.indexOf(target) + move) % options.length)!.focus();
+}
+
+/** Shows the reply to an answer, and as much as fits of the explanation that opens with it. */
+function showReply({ target }: Event): void {
+  const choice = (target as Element).closest('.explain .opts > div, .explain .tell[open]');
+  if (!choice || !textColumn()?.contains(choice)) return;
+  // After a wrong answer, the other options stay in sight.
+  const isSettled = choice.matches('[data-right], .tell');
+  bringIntoView(isSettled ? choice : choice.parentElement!, choice.closest('.explain')!);
+}
+
+/** Handles the answers to all questions in the text. Returns a function that stops it. */
+export function watchAnswers(): () => void {
+  const listening = new AbortController();
+  const options = { capture: true, signal: listening.signal };
+  document.addEventListener('keydown', moveAmongOptions, options);
+  for (const type of ['change', 'toggle']) document.addEventListener(type, showReply, options);
+  return () => listening.abort();
+}

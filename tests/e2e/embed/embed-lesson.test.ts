@@ -1,0 +1,81 @@
+import { expect } from '@playwright/test';
+import { EmbeddedLab } from '../embed-host.ts';
+import { element, errorsOf, test } from './host-page.ts';
+
+const column = (content: string): string =>
+  `<main style="width: 700px; margin: auto; transform: scale(1)">${content}<a href="#">After</a></main>`;
+
+test('a lesson is read before it starts, grows with its step, and expands', async ({ page, host, baseURL }) => {
+  const errors = errorsOf(page);
+  const paths: string[] = [];
+  page.on('request', (request) => paths.push(request.url()));
+  await host(column(element(baseURL, '', 'lesson="self-healing" text="full" height="auto"')));
+  const [lab] = await EmbeddedLab.all(page);
+  const { frame } = lab!;
+  const step = frame.locator('.step[data-now]');
+  const box = async () => (await page.locator('iframe').boundingBox())!;
+  /** The pixels by which the frame is too low or too high for its content. */
+  const misfit = (): Promise<number> =>
+    frame.evaluate(() => {
+      const text = document.querySelector('#text')!;
+      return Math.abs(document.body.offsetHeight - innerHeight) + text.scrollHeight - text.clientHeight;
+    });
+
+  await step.locator('.quiz label').first().click();
+  await expect.poll(misfit).toBeLessThan(2);
+  expect(paths.filter((path) => /lab\.js|worker|emulator/.test(path))).toEqual([]);
+
+  // Run starts the lab, which keeps both the command and the guess.
+  const run = step.locator('[data-run]').first();
+  const line = (await run.getAttribute('data-run'))!;
+  await run.click();
+  await expect(frame.locator('.screen:not([hidden]) .xterm-rows')).toContainText(line.slice(0, 20));
+  await expect(step.locator('.quiz label').first()).toContainText('guess');
+  await expect(frame.locator('.diagram .host').first()).toBeVisible();
+  await expect.poll(misfit).toBeLessThan(2);
+
+  const { height } = await box();
+  await frame.getByRole('button', { name: 'Next step' }).click();
+  await expect.poll(async () => (await box()).height).not.toBe(height);
+  await expect.poll(misfit).toBeLessThan(2);
+
+  await lab!.type('echo kept');
+  await frame.getByRole('button', { name: 'Expand' }).click();
+  await expect.poll(box).toEqual({ x: 0, y: 0, ...page.viewportSize() });
+  await lab!.expectRow(/^kept$/);
+  await page.keyboard.press('Escape');
+  await expect.poll(async () => (await box()).width).toBe(700);
+  await expect.poll(misfit).toBeLessThan(2);
+  expect(errors).toEqual([]);
+});
+
+test('a sandboxed lab has the browser, and loads the editor when it opens', async ({ page, host, baseURL }) => {
+  const errors = errorsOf(page);
+  const paths: string[] = [];
+  page.on('request', (request) => paths.push(request.url()));
+  await host(`<iframe sandbox="allow-scripts" src="${baseURL}/embed/v1/en/" width="885" height="479"></iframe>`);
+  const [lab] = await EmbeddedLab.all(page);
+  const { frame } = lab!;
+  await lab!.start();
+  const index = '<a href=next.html>On</a><script>document.write("Ran")</script>';
+  await lab!.type(
+    `mkdir w; echo '${index}' > w/index.html; docker run -dq -p 80:80 -v ~/w:/usr/share/nginx/html nginx`,
+  );
+  await lab!.expectRow(/^[\da-f]{64}$/);
+  expect(paths.filter((path) => path.includes('editor.js'))).toEqual([]);
+  await lab!.type('vi w/next.html');
+  await frame.locator('.cm-content').fill('<form action=index.html><input name=q><button>Find</button></form>');
+  await frame.getByRole('button', { name: 'Save' }).click();
+
+  await frame.getByRole('tab', { name: 'Browser' }).click();
+  const address = frame.locator('.browser form input');
+  await address.fill('192.168.99.100');
+  await address.press('Enter');
+  const shown = frame.frameLocator('.browser iframe');
+  await expect(shown.locator('body')).toHaveText('On');
+  await shown.getByRole('link').click();
+  await shown.getByRole('textbox').fill('a b');
+  await shown.getByRole('button').click();
+  await expect(address).toHaveValue(/\/index\.html\?q=a\+b$/);
+  expect(errors.filter((each) => !each.includes('inline script'))).toEqual([]);
+});
