@@ -25,6 +25,7 @@ const outdated: Readonly<Record<string, readonly string[]>> = {
     'common.job',
     'common.overlay',
     'common.forward.command',
+    'common.nextStep',
     'condition.kinds.tmpfs',
     'condition.bounds.!=',
     'condition.combined.both',
@@ -36,6 +37,7 @@ const outdated: Readonly<Record<string, readonly string[]>> = {
   ],
   '1.0.0': [
     'common.mapMenu',
+    'common.nextStep',
     'swarmDiagram.tasks',
     'swarmDiagram.containers',
     'swarmDiagram.noContainers',

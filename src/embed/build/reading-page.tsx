@@ -21,11 +21,12 @@ export function readingPage(lesson: Lesson, text: Text, locale: Locale): Reading
       </>,
     ),
     text: render(
-      <main role="none">
-        <div class="body prose" id="text" tabIndex={-1}>
+      <article>
+        {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls, so the keyboard must reach it. */}
+        <div class="body prose" id="text" tabIndex={0}>
           <LessonText document={text.documents[locale]} scope={scope} />
         </div>
-      </main>,
+      </article>,
     ),
   };
 }

@@ -20,7 +20,7 @@ export type BuiltFiles = ReadonlyMap<string, string | Uint8Array>;
 const frameEnvironment: Plugin = {
   name: 'swarmbox:frame-environment',
   load: {
-    filter: { id: /\/src\/ui\/(lab\/environment|lab\/lazy-panes|storage\/preferences)\.ts$/ },
+    filter: { id: /\/src\/ui\/lab\/(environment|lazy-panes)\.ts$/ },
     handler: () => `export * from ${JSON.stringify(source('ui/embedded/environment.ts'))};`,
   },
 };

@@ -37,8 +37,9 @@ export function EmbeddedText({
     </>
   );
   return (
-    <main>
-      <div class="body prose" id="text" lang={lang} tabIndex={-1}>
+    <article>
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls, so the keyboard must reach it. */}
+      <div class="body prose" id="text" lang={lang} tabIndex={0}>
         <LessonText document={shown} scope={scope} detailsOf={() => ({ belowTitle })} />
         <div class={shown.recap.length > 0 ? 'ending of-lesson' : 'ending'}>
           <div class={challenge && 'challenge-report'}>
@@ -49,6 +50,6 @@ export function EmbeddedText({
       <div class="foot docked">
         <GoalDock {...{ locale, checks }} language={lang ?? document.documentElement.lang} firstGoal="" />
       </div>
-    </main>
+    </article>
   );
 }

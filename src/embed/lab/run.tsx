@@ -21,6 +21,7 @@ import type { LabOptions, RunningLab } from '../../ui/embedded/options.ts';
 import { tellPage, whenPrompted } from './page-events.ts';
 import { answerPage } from '../../ui/embedded/page-requests.ts';
 import { parseInline } from '../../lessons/formats/exercise/markup.ts';
+import { isGrowing } from '../../ui/embedded/growing.ts';
 import { startExpanding } from '../../ui/embedded/expand.ts';
 import { markStepSections } from '../../ui/lesson/steps/step-sections.ts';
 import { Prose } from '../../ui/lesson/text/Prose.tsx';
@@ -69,11 +70,14 @@ export function run(options: Prepared): RunningLab {
     );
   };
   leaveLandmarks();
-  arrange(page, incident ? 'split' : view, readingIn(options));
+  const reading = readingIn(options);
+  arrange(page, incident ? 'split' : view, reading);
   document.body.replaceChildren(root);
   draw(options.locale);
 
   markStepSections(runner);
+  // The poster has just shown the goal.
+  if (reading === 'goals' && page.layout.phoneView.value === 'text' && !isGrowing()) page.layout.revealTerminal();
   watchText((name) => {
     const step = stepFor(runner.lesson, name);
     if (step) runner.goTo(step.id);
@@ -152,9 +156,11 @@ function createPage({
 function leaveLandmarks(): void {
   const before = preact.vnode?.bind(preact);
   preact.vnode = (vnode) => {
-    if (vnode.type === 'section' || vnode.type === 'nav') Object.assign(vnode.props, { role: 'group' });
+    if (vnode.type === 'main') vnode.type = 'article';
+    if (vnode.type === 'nav') vnode.type = 'section';
+    if (vnode.type === 'section') Object.assign(vnode.props, { role: 'group' });
     // Outside a section, the header of a goal or question would count as the page's banner.
-    if (vnode.type === 'header' || vnode.type === 'main') Object.assign(vnode.props, { role: 'none' });
+    if (vnode.type === 'header') Object.assign(vnode.props, { role: 'none' });
     before?.(vnode);
   };
 }

@@ -41,6 +41,7 @@ export interface SwarmLabAttributes {
 export interface SwarmLabEvents {
   ready: CustomEvent<Record<string, never>>;
   size: CustomEvent<{ height: number }>;
+  expand: CustomEvent<{ expanded: boolean }>;
   step: CustomEvent<{ step: string; index: number; steps: number }>;
   check: CustomEvent<{ step: string; met: readonly boolean[] }>;
   complete: CustomEvent<SolvedStep & ReaderProgress & { readonly shown: boolean }>;

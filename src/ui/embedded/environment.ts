@@ -1,9 +1,8 @@
 import type * as Site from '../lab/environment.ts';
 import type * as Panes from '../lab/lazy-panes.ts';
-import type * as Preferences from '../storage/preferences.ts';
 import { loadPart } from './lab-parts.ts';
 
-/* Takes the place of the site's three modules above in the scripts of frames: see embed/build/scripts.ts. */
+/* Takes the place of the site's two modules above in the scripts of frames: see embed/build/scripts.ts. */
 
 export { siteRoot } from './lab-parts.ts';
 
@@ -20,8 +19,3 @@ export const loadEditorPane: typeof Panes.loadEditorPane = async () => ({
 export const loadMonaco: typeof Site.loadMonaco = undefined;
 
 export const loadShareDialog: typeof Site.loadShareDialog = undefined;
-
-// A frame never touches the browser's storage.
-export const preference: typeof Preferences.preference = () => undefined;
-export const savePreference: typeof Preferences.savePreference = () => undefined;
-export const removePreference: typeof Preferences.removePreference = () => undefined;

@@ -47,8 +47,18 @@ function attempt<T>(read: () => T): T | undefined {
   }
 }
 
+/** An embedded lab promises never to touch the browser's storage, so there it acts as if that were blocked. */
+const storeOf = (storage: () => Storage): SafeStore =>
+  new SafeStore(
+    webStorage(() => {
+      if (globalThis.document?.documentElement?.classList?.contains('embedded'))
+        throw new Error('Embeds store nothing.');
+      return storage();
+    }),
+  );
+
 /** The browser's `localStorage`. A key belongs to the whole browser, unless it comes from `inCourse` or `acrossProfiles`. */
-export const localStore = new SafeStore(webStorage(() => localStorage));
+export const localStore = storeOf(() => localStorage);
 
 /** The tab's `sessionStorage`. */
-export const tabStore = new SafeStore(webStorage(() => sessionStorage));
+export const tabStore = storeOf(() => sessionStorage);

@@ -30,14 +30,16 @@ test('an embedded challenge keeps its cause to itself until it is solved, and st
 
   await lab!.start();
   await expect(frame.locator('.symptom')).toContainText('The command gave no error');
+  await frame.locator('.dock .link').click();
   await expect(frame.locator('.checks')).toContainText('api is running 3 tasks');
   await expect(frame.locator('.checks li').nth(1)).toBeInViewport({ ratio: 1 });
   await frame.getByRole('button', { name: en.hint, exact: true }).click();
   await expect(frame.locator('.hints')).toContainText('Troubleshooting step 3');
-  await frame.getByRole('button', { name: en.map, exact: true }).click();
+  await frame.getByRole('tab', { name: en.cluster }).click();
   await expect(frame.locator('.map')).toContainText('api.3');
   expect(await frame.content()).not.toMatch(cause);
 
+  await frame.getByRole('button', { name: en.text, exact: true }).click();
   await lab!.type('docker service update -d --constraint-rm node.rule==worker --constraint-add node.role==worker api');
   await lab!.passTimeUntil(frame.locator('.report'));
   await expect(frame.locator('.report')).toContainText('The constraint said node.rule');

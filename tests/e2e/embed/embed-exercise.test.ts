@@ -48,7 +48,7 @@ test('a page supplies its own exercise, and receives events of what its reader d
   await expect
     .poll(async () => (await heard()).at(-1))
     .toEqual(['complete', { step: 'three', left: 0, shown: false, score: 100, answers: [] }]);
-  await expect(lab!.frame.getByText('Solved', { exact: true })).toBeInViewport();
+  await expect(lab!.frame.locator('.dock.met')).toBeInViewport();
   const types = new Set((await heard()).map(([type]) => type));
   expect([...types].sort()).toEqual(['check', 'complete', 'progress', 'ready', 'size', 'step']);
 
@@ -60,7 +60,7 @@ test('a page supplies its own exercise, and receives events of what its reader d
   await again.start();
   await expect(large.locator('#full')).toBeHidden();
   await expect(large.getByRole('heading', { name: 'Three <b>tasks</b>' })).toBeVisible();
-  await expect(large.locator('.checks .ok')).toHaveCount(1);
+  await expect(large.locator('.dock.met')).toBeVisible();
 });
 
 test(
@@ -121,11 +121,11 @@ test('on request, a lab shows the whole lesson: commands, predictions, outputs a
   await expect(step.locator('.means').first()).toBeVisible();
   await page.keyboard.press('Escape');
   // The output answers the prediction, so it appears only once the step is solved.
-  const output = step.locator('.recorded pre').first();
+  const output = step.locator('.out > pre').first();
   await step.locator('.quiz label').first().click();
   await expect(output).toBeHidden();
   await step.locator('[data-run*="secret create"]').first().click();
-  await expect(lab!.frame.getByText('Solved', { exact: true })).toBeInViewport();
+  await expect(lab!.frame.locator('.dock.met')).toBeInViewport();
   await expect(output).toContainText('my_mysql_password');
   await expect(step.locator('.verdict .because')).toBeVisible();
   expect(errors).toEqual([]);

@@ -1,41 +1,53 @@
 import { expect } from '@playwright/test';
+import fc from 'fast-check';
 import { EmbeddedLab } from '../embed-host.ts';
-import { element, test } from './host-page.ts';
+import { layoutFaults } from '../layout-faults.ts';
+import { test } from './host-page.ts';
+
+/** A docs column, Moodle's frame, and the default height on a wide page. */
+const named = [
+  { width: 698, height: 678 },
+  { width: 885, height: 479 },
+  { width: 1100, height: 578 },
+];
+const anySize = fc.noBias(
+  fc.record({ width: fc.integer({ min: 640, max: 1300 }), height: fc.integer({ min: 480, max: 800 }) }),
+);
 
 test(
-  "a lesson's text is above a terminal of full width, unless the frame is wide or low",
+  'a frame of any size has the text, eight rows and a notice together, and a whole diagram',
   { tag: '@full' },
-  async ({ page, host, baseURL }) => {
-    await host(`<body style="margin: 0">${element(baseURL, '', 'lesson="self-healing" text="full"')}`);
-    const [lab] = await EmbeddedLab.all(page);
-    await lab!.start();
-    const layout = (): Promise<string> =>
-      lab!.frame.evaluate(() => {
-        const [text, terminal] = ['.side', '.lower'].map((part) =>
-          document.querySelector(part)!.getBoundingClientRect(),
-        );
-        if (text!.right <= terminal!.left) return 'beside';
-        return text!.bottom <= terminal!.top && terminal!.width === innerWidth ? 'above' : 'broken';
-      });
-    for (const [width, expected] of [
-      [390, 'above'],
-      [1002, 'beside'],
-      [1001, 'above'],
-      [1100, 'beside'],
-      [688, 'above'],
-    ] as const) {
-      await page.setViewportSize({ width, height: 900 });
-      await expect.poll(layout, `at ${width} px`).toBe(expected);
+  async ({ page }) => {
+    await page.goto('/embed/v1/en/node-failure/?text=full&step=stop-engine');
+    const lab = new EmbeddedLab(page, page.mainFrame());
+    await page.locator('#run').click();
+    await lab.expectRow(/#$/);
+    await lab.type('dokcer ps');
+    const show = async (view: string): Promise<void> => {
+      const button = page.locator(`.mbar [value=${view}]`);
+      if (await button.isVisible()) await button.click();
+    };
+    for (const size of [...named, ...fc.sample(anySize, { seed: 1, numRuns: 12 })]) {
+      const message = JSON.stringify(size);
+      await page.setViewportSize(size);
+      await show('text');
+      for (const part of ['.notice.tip', '.dock', '#text'])
+        await expect(page.locator(part), message).toBeInViewport({ ratio: 0.95 });
+      await expect.poll(async () => (await lab.rows()).length, { message }).toBeGreaterThanOrEqual(8);
+      await show('map');
+      await expect(page.locator('.diagram')).toHaveAttribute('data-diagram');
+      await expect.poll(() => layoutFaults(page.locator('#upper-pane')), { message }).toEqual([]);
     }
-    await expect.poll(async () => (await lab!.rows()).length).toBeGreaterThanOrEqual(10);
-
-    await page.locator('swarm-lab').evaluate((each) => each.setAttribute('height', '420'));
-    await expect.poll(layout).toBe('beside');
-    // In so narrow a column, the badge of the chosen answer must not take the room of its words.
-    const answer = lab!.frame.locator('.step[data-now] .opts label').first();
-    await answer.click();
-    const [words, badge] = [answer.locator('> span').nth(1), answer.locator('.badge')];
-    await expect(badge).toBeVisible();
-    expect((await badge.boundingBox())!.y).toBeGreaterThan((await words.boundingBox())!.y + 10);
   },
 );
+
+test("in a narrow column, an answer's badge doesn't take the room of its words", { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 688, height: 420 });
+  await page.goto('/embed/v1/en/self-healing/?text=full');
+  await new EmbeddedLab(page, page.mainFrame()).start();
+  const answer = page.locator('.step[data-now] .opts label').first();
+  await answer.click();
+  const [words, badge] = [answer.locator('> span').nth(1), answer.locator('.badge')];
+  await expect(badge).toBeVisible();
+  expect((await badge.boundingBox())!.y).toBeGreaterThan((await words.boundingBox())!.y + 10);
+});

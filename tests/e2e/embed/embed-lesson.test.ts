@@ -30,7 +30,7 @@ test('a lesson is read before it starts, grows with its step, and expands', asyn
   const line = (await run.getAttribute('data-run'))!;
   await run.click();
   await expect(frame.locator('.screen:not([hidden]) .xterm-rows')).toContainText(line.slice(0, 20));
-  await expect(step.locator('.quiz label').first()).toContainText('guess');
+  await expect(step.locator('.quiz label').first()).toContainText('my prediction');
   await expect(frame.locator('.diagram .host').first()).toBeVisible();
   await expect.poll(misfit).toBeLessThan(2);
 
@@ -69,7 +69,7 @@ test('a sandboxed lab has the browser, and loads the editor when it opens', asyn
 
   await frame.getByRole('tab', { name: 'Browser' }).click();
   const address = frame.locator('.browser form input');
-  await address.fill('192.168.99.100');
+  await address.fill('192.168.99.101');
   await address.press('Enter');
   const shown = frame.frameLocator('.browser iframe');
   await expect(shown.locator('body')).toHaveText('On');

@@ -35,8 +35,8 @@ for (const view of ['map', 'split'])
     try {
       await page.goto(host.address);
       const frame = page.frameLocator('iframe');
-      await expect(frame.locator('.visits .key')).toContainText('1.0');
-      await expect(frame.locator('.tape i').last()).toBeInViewport();
+      await expect(frame.locator('.visits .key:visible')).toContainText('1.0');
+      await expect(frame.locator('.tape i:visible').last()).toBeInViewport();
     } finally {
       host.close();
     }

@@ -56,7 +56,7 @@ test('search keeps its results while a word is being composed, and leaves Escape
 test('an embedded lesson keeps its fonts and line breaks once its lab runs', async ({ page }) => {
   await page.goto(`${server.address}embed/v1/en/scale/?text=full`);
   await page.getByRole('button', { name: /^Start/ }).click();
-  const text = page.locator('.steps-side').getByText(texts.ja);
+  const text = page.locator('#app #text').getByText(texts.ja);
   await expect(text).toHaveCSS('word-break', 'normal');
   await expect(text).toHaveCSS('font-family', /CJK JP/);
 });

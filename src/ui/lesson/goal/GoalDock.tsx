@@ -91,6 +91,13 @@ export function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.El
           </small>
         </div>
         <StepHelp step={step} t={t} isCompact={way !== undefined} hasGoal={hasGoal}>
+          {/* The short list only says what is wrong with the first check that fails. */}
+          {isListed && failing && (
+            <button type="button" class="btn quiet" onClick={() => setOpenAt(isOpen ? undefined : step)}>
+              <Icon name="flag" size={14} />
+              {isOpen ? t.hideChecks : checksLabel(rows.length, t)}
+            </button>
+          )}
           {runner && <OtherSteps runner={runner} t={t} />}
         </StepHelp>
         {canTest && <DrillButton step={step} />}

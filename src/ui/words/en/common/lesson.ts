@@ -62,7 +62,6 @@ export const lesson = {
   skip: 'Skip',
   stepClosed: 'Wait for your teacher to open the next step.',
   next: 'Next',
-  nextStep: 'Next step',
   nextLesson: 'Next lesson',
   stepsOpen: '{n} {n|step|steps} left to do',
   note: 'Note',

@@ -59,7 +59,6 @@ export const lesson: typeof en.lesson = {
   skip: '건너뛰기',
   stepClosed: '강사가 다음 단계를 열면 계속할 수 있어요.',
   next: '다음',
-  nextStep: '다음 단계',
   nextLesson: '다음 수업',
   stepsOpen: '남은 단계 {n}개',
   note: '참고',

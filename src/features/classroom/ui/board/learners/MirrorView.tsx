@@ -9,7 +9,6 @@ import { commonWords } from '../../../../../ui/words/sections.ts';
 import type { ClassWords } from '../../../words/index.ts';
 import { LabContext, useLab } from '../../../../../ui/lab/context.tsx';
 import { DiagramView } from '../../../../../ui/lab/diagrams/DiagramView.tsx';
-import { loadDiagram } from '../../../../../ui/lab/diagrams/load.ts';
 import { startScrolling } from '../../../../../ui/lab/scrolling.ts';
 import Timeline from '../../../../../ui/lab/time/Timeline.tsx';
 import type { LessonChoice } from '../../teach/LessonOptions.tsx';
@@ -57,7 +56,7 @@ export function MirrorView({ name, w, locale, ask, every, steps, onInput }: Prop
   return (
     <LabContext.Provider value={page}>
       <div class="mirror">
-        {hasMap && <DiagramView view={page.drawn.view} load={loadDiagram} t={t} />}
+        {hasMap && <DiagramView view={page.drawn.view} t={t} />}
         <div class="mirror-terminal">
           <p class="row">
             <b class="mono grow">{page.terminals.active}</b>
