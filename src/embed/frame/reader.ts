@@ -1,6 +1,7 @@
 import { copyText } from '../../ui/controls/clipboard.ts';
 import { startExpanding } from '../../ui/embedded/expand.ts';
 import type { LabEvent } from '../../ui/embedded/messages.ts';
+import { isPackaged } from '../../ui/embedded/packaged.ts';
 import { watchAnswers } from '../../ui/lesson/steps/answers.ts';
 import { showSection } from '../../ui/lesson/steps/reading.ts';
 import { showMeanings } from '../../ui/lesson/text/meanings.ts';
@@ -15,7 +16,7 @@ export interface ReadingPage {
   /** The HTML of the header's buttons, and of the text. */
   readonly controls: string;
   readonly text: string;
-  readonly words: Pick<EmbedWords, 'stepOf' | 'readingCost'>;
+  readonly words: Pick<EmbedWords, 'stepOf' | 'readingCost' | 'notKept'>;
 }
 
 interface Poster {
@@ -45,6 +46,7 @@ export default function showText({ lessonPage, size, chooseStep, tell }: Poster)
   const page = (self as unknown as { swarmboxReading: ReadingPage }).swarmboxReading;
   const text = insert(page, lessonPage);
   find('#cost').textContent = fill(page.words.readingCost, { n: size });
+  if (!isPackaged()) find('#cost').append(` ${page.words.notKept}`);
   const steps = all('[data-poster]').map(({ dataset }) => dataset['poster']!);
   const follow = (): void => {
     const at = all('[data-poster]').findIndex(({ hidden }) => !hidden);

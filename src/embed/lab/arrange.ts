@@ -1,21 +1,48 @@
+import { effect } from '@preact/signals';
 import { followInPage, isGrowing } from '../../ui/embedded/growing.ts';
 import type { ViewName } from '../../ui/embedded/options.ts';
 import type { LabPage } from '../../ui/lab/lab-page.ts';
-import { shownFrame } from '../../ui/lab/terminal/enter.ts';
 
 /** How much there is to read: nothing, only goals, or a text. */
 export type Reading = 'none' | 'goals' | 'text';
 
 /** Tells layout.css what the frame has to show, and chooses the view that a small one starts with. */
-export function arrange({ layout, diagrams }: LabPage, view: ViewName, reading: Reading): void {
+export function arrange(page: LabPage, view: ViewName, reading: Reading): void {
+  const { layout, diagrams } = page;
   const { dataset, classList } = document.documentElement;
   classList.add('lesson');
   dataset['reading'] = reading;
   if (view !== 'split') dataset['only'] = view;
   const wantsMap = diagrams.preset !== undefined && reading !== 'text';
   layout.showView(view !== 'split' ? view : wantsMap ? 'map' : reading === 'none' ? 'terminal' : 'text');
-  // The text above the lab grows when a goal is met, which must not push the terminal away from a reader who is typing.
-  addEventListener('resize', () => {
-    if (isGrowing() && document.activeElement?.closest('.lower')) followInPage(shownFrame()!);
+  // The poster has just shown the goal.
+  if (reading === 'goals' && layout.phoneView.value === 'text' && !isGrowing()) layout.revealTerminal();
+  if (view === 'split' && reading === 'text') showTextOfEachStep(page);
+  keepTerminalInView();
+}
+
+function showTextOfEachStep({ lesson: runner, layout }: LabPage): void {
+  let before = runner!.shownStep;
+  effect(() => {
+    const step = runner!.shownStep;
+    // Going back in time changes the step too.
+    if (step !== before && runner!.isStepChosen) layout.showView('text');
+    before = step;
   });
+}
+
+/** Milliseconds within which a frame follows a change of its content. */
+const resizeDelay = 500;
+
+/** In a frame that grows, an explanation must not push the terminal away from a reader who is watching it. */
+function keepTerminalInView(): void {
+  const terminals = document.querySelector('.lower')!;
+  let isInUse = false;
+  let seenUntil = 0;
+  for (const type of ['click', 'keydown'])
+    addEventListener(type, ({ target }) => (isInUse = (target as Element).matches('.lower *, [data-run]')), true);
+  new IntersectionObserver((entries) => {
+    seenUntil = entries.at(-1)!.isIntersecting ? Infinity : performance.now() + resizeDelay;
+  }).observe(terminals);
+  addEventListener('resize', () => isInUse && performance.now() < seenUntil && followInPage(terminals));
 }

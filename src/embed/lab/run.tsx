@@ -21,7 +21,6 @@ import type { LabOptions, RunningLab } from '../../ui/embedded/options.ts';
 import { tellPage, whenPrompted } from './page-events.ts';
 import { answerPage } from '../../ui/embedded/page-requests.ts';
 import { parseInline } from '../../lessons/formats/exercise/markup.ts';
-import { isGrowing } from '../../ui/embedded/growing.ts';
 import { startExpanding } from '../../ui/embedded/expand.ts';
 import { markStepSections } from '../../ui/lesson/steps/step-sections.ts';
 import { Prose } from '../../ui/lesson/text/Prose.tsx';
@@ -70,14 +69,11 @@ export function run(options: Prepared): RunningLab {
     );
   };
   leaveLandmarks();
-  const reading = readingIn(options);
-  arrange(page, incident ? 'split' : view, reading);
   document.body.replaceChildren(root);
   draw(options.locale);
 
   markStepSections(runner);
-  // The poster has just shown the goal.
-  if (reading === 'goals' && page.layout.phoneView.value === 'text' && !isGrowing()) page.layout.revealTerminal();
+  arrange(page, incident ? 'split' : view, readingIn(options));
   watchText((name) => {
     const step = stepFor(runner.lesson, name);
     if (step) runner.goTo(step.id);

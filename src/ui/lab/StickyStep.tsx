@@ -43,6 +43,9 @@ export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
             <b>{title}</b>
             {detail && <small>{richText(detail)}</small>}
           </span>
+          <span class="way-back" aria-hidden="true">
+            {t.text}
+          </span>
           {!way && <Icon name="down" />}
         </button>
         {layout.unseen.value.has('text') ? (

@@ -34,6 +34,9 @@ test('a lesson is read before it starts, grows with its step, and expands', asyn
   await expect(frame.locator('.diagram .host').first()).toBeVisible();
   await expect.poll(misfit).toBeLessThan(2);
 
+  await expect(frame.locator('.screens')).toBeInViewport({ ratio: 0.9 });
+  await expect(frame.locator('.dock')).toBeInViewport();
+
   const { height } = await box();
   await frame.getByRole('button', { name: 'Next step' }).click();
   await expect.poll(async () => (await box()).height).not.toBe(height);

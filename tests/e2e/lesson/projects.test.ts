@@ -135,7 +135,7 @@ test('an embedded project runs its test and shows the replay', async ({ page, ba
   await page.goto(site.address);
   const [lab] = await EmbeddedLab.all(page);
   await lab!.start();
-  await lab!.frame.getByRole('button', { name: 'Run the test' }).click();
+  await lab!.frame.locator('.dock').getByRole('button', { name: 'Run the test' }).click();
   await expect(lab!.frame.locator('dialog .drill-strip')).toContainText('loses power', labTime);
   site.close();
 });

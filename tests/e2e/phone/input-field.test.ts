@@ -109,3 +109,17 @@ test(
     await expect.poll(async () => (await page.locator('.screens').boundingBox())!.height).toBeGreaterThan(150);
   },
 );
+
+test('pressing Run for a command that is still running only shows it', { tag: '@full' }, async ({ page }) => {
+  await page.goto('/en/service-modes/');
+  const run = page.locator('.step[data-now] [data-run]').first();
+  await run.evaluate((button) => button.setAttribute('data-run', 'echo busy$((1+1)); sleep 1d'));
+  await run.tap();
+  const rows = page.locator('.xterm-rows');
+  await expect(rows).toContainText('busy2');
+  await page.locator('.mbar [value=text]').tap();
+  // A tap that follows at once counts as half of a double tap.
+  await expect.poll(() => run.tap().then(() => rows.isVisible())).toBe(true);
+  await expect(run).not.toHaveAttribute('aria-busy');
+  await expect(page.locator('.notice .queued')).toHaveCount(0);
+});

@@ -161,6 +161,6 @@ test.describe('a lesson in plain Markdown', { tag: '@full' }, () => {
     await page.goto(`${server.address}embed/v1/en/our-shop/`);
     await page.getByRole('button', { name: /^Start/ }).click();
     await expect(page.locator('.step[data-now] [data-run]')).toHaveCount(2);
-    await expect(page.locator('[data-step="scale"] p').first()).toContainText('the shop (http://localhost:8080)');
+    await expect(page.locator('[data-step="scale"] [data-visit="http://localhost:8080"]')).toHaveText('the shop');
   });
 });

@@ -1,8 +1,11 @@
 import { fillLine } from '../../../lessons/model/actions.ts';
 import { hostAt } from '../../../lessons/model/places.ts';
+import { onOneLine } from '../../../shell/command-kind.ts';
 import type { LabPage } from '../../lab/lab-page.ts';
 import { copyText } from '../../controls/clipboard.ts';
 import { insteadOfLocalhost } from '../../lab/browser/localhost.ts';
+import { shownFrame } from '../../lab/terminal/enter.ts';
+import { enteredInStep } from '../goal/unrun-command.ts';
 
 /**
  * A second tap within this many milliseconds is part of a double tap, and ignored. A double click may take longer, where
@@ -54,7 +57,7 @@ export function startCommandButtons(page: LabPage, until: AddEventListenerOption
 }
 
 function carryOut(
-  { lab, hosts, faults, commands, layout }: LabPage,
+  { lab, hosts, faults, commands, layout, terminals, timeline }: LabPage,
   { dataset }: HTMLElement,
   onLeave: () => void,
 ): void {
@@ -64,7 +67,14 @@ function carryOut(
     onLeave();
     return faults.setPower(power, !view.hosts[power]?.powered);
   }
-  commands.add({ host: hostAt(host, view) ?? hosts[0]!.name, line: run, onLeave });
+  const target = hostAt(host, view) ?? hosts[0]!.name;
+  const last = enteredInStep(timeline.moments()).at(-1) ?? '';
+  // A learner who can't see the terminal doesn't know that the command is still running.
+  const isRunning = commands.ignoresInput(target) && onOneLine(last) === onOneLine(run);
+  if (isRunning && !shownFrame()?.checkVisibility({ visibilityProperty: true })) {
+    onLeave();
+    terminals.show(target);
+  } else commands.add({ host: target, line: run, onLeave });
   layout.revealTerminal();
 }
 

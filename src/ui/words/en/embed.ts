@@ -7,7 +7,7 @@ export const embed = {
   exitFullScreen: 'Exit full screen',
   expand: 'Expand',
   collapse: 'Collapse',
-  readingCost: 'The lab runs in your browser, and is downloaded when you start it ({n} KB).',
+  readingCost: 'Starting downloads {n} KB.',
   hosts: '{n} {n|host|hosts}',
   steps: '{n} {n|step|steps}',
   minutes: 'about {n} min',

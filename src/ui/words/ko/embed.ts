@@ -8,7 +8,7 @@ export const embed: typeof en.embed = {
   exitFullScreen: '전체 화면 종료',
   expand: '넓게 보기',
   collapse: '원래대로',
-  readingCost: '실습은 브라우저 안에서 실행돼요. 시작할 때 {n}KB를 내려받아요.',
+  readingCost: '시작할 때 {n}KB를 내려받아요.',
   hosts: '호스트 {n}대',
   steps: '{n}단계',
   minutes: '약 {n}분',

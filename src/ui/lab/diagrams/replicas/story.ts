@@ -144,6 +144,8 @@ export function sentenceOf(scene: ServiceScene): string {
   ];
   const told = details && tellers.reduce<string | undefined>((text, tell) => text ?? tell(scene), undefined);
   const values = { service: code(service.name), n: believedOf(scene).length, all: service.desired };
+  // The manager's own count is held back, and another one would be taken for it.
+  if (!details && !isJob(service) && service.running > service.desired) return fill(says.located, values);
   return (
     told ??
     (isJob(service)

@@ -5,7 +5,7 @@ export const networksDiagram = {
     onward: 'You got status {status} after {who} tried to reach {target}',
   },
   bands: {
-    absent: 'No {name} here',
+    absent: "{name} isn't here",
     unused: 'Nothing on {name}',
     overlay: 'Overlay network {name} {subnet}',
     ingress: 'Routing mesh',

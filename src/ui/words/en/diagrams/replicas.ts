@@ -79,6 +79,7 @@ export const replicasDiagram = {
     returning: '{host} is back, and is stopping the tasks that have been replaced.',
     returned: '{host} is back. Its old tasks have ended, and their replacements stay where they are.',
     steady: '{service} has {n} {n|task|tasks} running, just as its spec says.',
+    located: 'This is where the tasks of {service} are.',
     count: '{service} has {n} of {all} {all|task|tasks} running.',
   },
   event: {

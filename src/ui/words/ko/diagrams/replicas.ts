@@ -80,6 +80,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
     replacedElsewhere: '{to}의 새 {task|이/가} {from}에 있던 태스크를 대신해요.',
     returning: '{host|이/가} 돌아와서, 이미 교체된 태스크를 내리고 있어요.',
     returned: '{host|이/가} 돌아왔어요. 예전 태스크는 종료됐고, 대신 뜬 태스크는 지금 자리에 그대로 있어요.',
+    located: '{service} 태스크는 지금 이렇게 배치돼 있어요.',
     steady: '요청한 대로 {service} 태스크 {n}개가 실행 중이에요.',
     count: '{service}의 태스크 {all}개 중 {n}개가 돌고 있어요.',
   },

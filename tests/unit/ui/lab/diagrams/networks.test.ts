@@ -186,7 +186,7 @@ test('an overlay looks the same on every host until something uses it', async ()
   await swarm.run('docker service update -q --network-add other client');
   expect(await bands()).toEqual([
     ['other', false],
-    ['No other here', true],
+    ["other isn't here", true],
   ]);
 });
 
