@@ -112,7 +112,7 @@ function sidewaysPan(more: string): string {
 
 /** The vertical pans that the terminal has no use for, so that they scroll the page. A lesson's page doesn't scroll. */
 function verticalPan({ buffer: { active } }: Terminal): string {
-  if (active.type !== 'normal' || document.documentElement.classList.contains('lesson')) return '';
+  if (active.type !== 'normal' || document.documentElement.matches('.lesson:not(.embedded)')) return '';
   if (active.baseY === 0) return 'pan-y';
   if (active.viewportY === 0) return ifSupported('pan-up') ?? '';
   return (active.viewportY === active.baseY ? ifSupported('pan-down') : undefined) ?? '';

@@ -35,7 +35,7 @@ test('an exercise is written, checked, tried and taken away', async ({ page }) =
   await page.getByRole('button', { name: w.tryIt }).click();
   const [lab] = await EmbeddedLab.all(page);
   await lab!.expectRow(/^root@swarm-manager:~#$/);
-  await expect(lab!.frame.getByText('shop is running 7 tasks')).toBeVisible();
+  await expect(lab!.frame.locator('.dock').getByText('shop is running 7 tasks')).toBeVisible();
 
   // The draft stays.
   await page.reload();
@@ -61,7 +61,7 @@ test('a lesson is edited beside its preview, checked and exported', { tag: '@ful
     await page.keyboard.insertText((exampleIn('en').files.get(name) as string).replace(before, after));
   };
   await preview.getByRole('button', { name: 'Run', exact: true }).click();
-  await expect(preview.getByText('Solved', { exact: true })).toBeVisible();
+  await expect(preview.locator('.dock.met')).toBeVisible();
   await preview.getByLabel('Next step').click();
 
   // New words leave the lab as it is.
@@ -69,7 +69,7 @@ test('a lesson is edited beside its preview, checked and exported', { tag: '@ful
   await expect(preview.getByText('Start three copies')).toBeVisible();
   await expect(terminal).toContainText('docker stack deploy');
   await preview.getByText('One on each node').click();
-  await expect(preview.locator('.recorded')).toContainText('shop_web.3');
+  await expect(preview.locator('.out:not(.listing)')).toContainText('shop_web.3');
 
   await edit('lab.yaml', 'running: 3', 'runing: 4');
   await page.getByRole('tab', { name: 'en.mdx' }).click();
@@ -80,7 +80,8 @@ test('a lesson is edited beside its preview, checked and exported', { tag: '@ful
 
   // A new check gets a new lab, at the same step.
   await edit('lab.yaml', 'running: 3', 'running: 4');
-  await expect(preview.getByText('shop_web is running 4 tasks')).toBeVisible();
+  await preview.locator('.dock', { hasText: /\b4\b/ }).locator('.link').click();
+  await expect(preview.locator('.dock-checks .checks')).toContainText('shop_web is running 4 tasks');
   await page.getByRole('button', { name: words.prove }).click();
   await expect(page.getByRole('button', { name: /^lab\.yaml:6 .*not met by the solution/ })).toBeVisible();
 

@@ -43,16 +43,18 @@ export function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.El
   const runner = page?.lesson;
   const step = runner?.shownStep ?? '';
   for (const [id, words] of Object.entries(checks)) page?.checkTexts.set(id, words);
-  const goal = (
-    <bdi lang={language}>{richText(runner?.lesson.steps[runner.indexOf(step)]?.goal[locale] ?? firstGoal)}</bdi>
-  );
+  const shown = runner?.lesson.steps[runner.indexOf(step)];
+  // Where the author has written no goal, it's the title. A single check says more, and isn't listed.
+  const onlyCheck =
+    shown?.checks.length === 1 && shown.goal[locale] === shown.title[locale] ? checks[step]?.[0] : undefined;
+  const goal = <bdi lang={language}>{richText(onlyCheck ?? shown?.goal[locale] ?? firstGoal)}</bdi>;
   const rows = checksOf(page, step, checks[step]);
   const hasGoal = (checks[step] ?? Object.values(checks)[0]!).length > 0;
   const failing = nextToMeet(rows);
   const way = useWayForward();
   useExplanationInView();
   const status = way && solvedStatus(page!, way);
-  const canTest = !way && hasDrills(runner?.lesson.steps[runner.indexOf(step)]);
+  const canTest = !way && hasDrills(shown);
   const isListed = !way && !canTest && rows.length > 1 && rows.length <= mostListed && !failing?.isQuestion;
   useQuestionInView(failing?.isQuestion === true);
   const [openAt, setOpenAt] = useState<string>();
