@@ -1,7 +1,8 @@
 import { effect } from '@preact/signals';
-import { followInPage, isGrowing } from '../../ui/embedded/growing.ts';
+import { isGrowing } from '../../ui/embedded/growing.ts';
 import type { ViewName } from '../../ui/embedded/options.ts';
 import type { LabPage } from '../../ui/lab/lab-page.ts';
+import { placeLabInText } from './lab-in-text.ts';
 
 /** How much there is to read: nothing, only goals, or a text. */
 export type Reading = 'none' | 'goals' | 'text';
@@ -18,7 +19,7 @@ export function arrange(page: LabPage, view: ViewName, reading: Reading): void {
   // The poster has just shown the goal.
   if (reading === 'goals' && layout.phoneView.value === 'text' && !isGrowing()) layout.revealTerminal();
   if (view === 'split' && reading === 'text') showTextOfEachStep(page);
-  keepTerminalInView();
+  if (reading === 'text' && document.querySelector('.step')) placeLabInText();
 }
 
 function showTextOfEachStep({ lesson: runner, layout }: LabPage): void {
@@ -29,20 +30,4 @@ function showTextOfEachStep({ lesson: runner, layout }: LabPage): void {
     if (step !== before && runner!.isStepChosen) layout.showView('text');
     before = step;
   });
-}
-
-/** Milliseconds within which a frame follows a change of its content. */
-const resizeDelay = 500;
-
-/** In a frame that grows, an explanation must not push the terminal away from a reader who is watching it. */
-function keepTerminalInView(): void {
-  const terminals = document.querySelector('.lower')!;
-  let isInUse = false;
-  let seenUntil = 0;
-  for (const type of ['click', 'keydown'])
-    addEventListener(type, ({ target }) => (isInUse = (target as Element).matches('.lower *, [data-run]')), true);
-  new IntersectionObserver((entries) => {
-    seenUntil = entries.at(-1)!.isIntersecting ? Infinity : performance.now() + resizeDelay;
-  }).observe(terminals);
-  addEventListener('resize', () => isInUse && performance.now() < seenUntil && followInPage(terminals));
 }

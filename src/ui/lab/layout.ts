@@ -62,7 +62,7 @@ export class Layout {
   revealTerminal(): void {
     const glass = document.querySelector('.screen:not([hidden]) .glass');
     if (!glass?.clientHeight) this.showView('terminal');
-    else followInPage(glass);
+    else followInPage(glass.closest('.lower')!);
   }
 
   /** Puts a dot on the map's tab when the swarm changes while the map is hidden. */

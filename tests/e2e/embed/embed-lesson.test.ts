@@ -35,7 +35,9 @@ test('a lesson is read before it starts, grows with its step, and expands', asyn
   await expect.poll(misfit).toBeLessThan(2);
 
   await expect(frame.locator('.screens')).toBeInViewport({ ratio: 0.9 });
-  await expect(frame.locator('.dock')).toBeInViewport();
+  await expect(run).toBeInViewport();
+  const lower = (await frame.locator('.lab').boundingBox())!;
+  expect((await step.locator('.goal').boundingBox())!.y).toBeGreaterThan(lower.y + lower.height);
 
   const { height } = await box();
   await frame.getByRole('button', { name: 'Next step' }).click();

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { WhyQuestion } from '../../../lab/why/types.ts';
 import { lazy } from '../../controls/lazy.tsx';
+import { followInPage } from '../../embedded/growing.ts';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
 import { loadWhy } from '../lazy-panes.ts';
@@ -31,6 +32,7 @@ export function WhySlot({ t }: { t: Messages }): JSX.Element | null {
     if (question) {
       // A sheet takes room from the map, which should go on showing the subject.
       document.activeElement?.closest('.host')?.scrollIntoView({ block: 'nearest' });
+      followInPage(panel.current!);
       return panel.current!.focus({ preventScroll: true });
     }
     if (!before || document.activeElement !== document.body) return;

@@ -1,0 +1,32 @@
+import { isGrowing } from '../../ui/embedded/growing.ts';
+
+/**
+ * In a frame that grows, the lab sits below the command that was run last, or else below the goal. Its reader then
+ * scrolls in one direction only. Moving the lab's elements would reset them, so growing.css lays it over a gap.
+ */
+export function placeLabInText(): void {
+  const find = (selector: string): HTMLElement => document.querySelector(selector)!;
+  const [work, text, lab] = [find('.work'), find('#text'), find('.lab')];
+  let pressed: Element | undefined;
+  let above: Element | undefined;
+  const place = (): void => {
+    if (!isGrowing()) return;
+    const goal = find('.step[data-now] .goal');
+    if (!pressed?.checkVisibility()) pressed = undefined;
+    above?.removeAttribute('data-above-lab');
+    above = pressed ?? goal.querySelector('.goal-text') ?? goal.previousElementSibling!;
+    above.toggleAttribute('data-above-lab', true);
+    work.style.setProperty('--lab-height', `${lab.offsetHeight}px`);
+    work.style.setProperty('--lab-top', `${above.getBoundingClientRect().bottom - work.getBoundingClientRect().top}px`);
+  };
+  work.toggleAttribute('data-lab-in-text', true);
+  place();
+  // Placing the lab resizes the text, which mustn't happen within the observer's own call.
+  const observer = new ResizeObserver(() => requestAnimationFrame(place));
+  for (const each of [text, lab]) observer.observe(each);
+  text.addEventListener('click', ({ target }) => {
+    pressed =
+      (target as Element).closest('[data-run], [data-edit], [data-visit]')?.closest('.cmd, figure, p') ?? pressed;
+    place();
+  });
+}
