@@ -102,7 +102,7 @@ test('long commands, errors and the errors in a table can be read without scroll
   ] as const) {
     await terminal.clear();
     await terminal.run(command);
-    for (const text of [command, output]) expect(await inSight()).toContain(text.replace(/\s/g, ''));
+    for (const text of [command, output]) await expect.poll(inSight).toContain(text.replace(/\s/g, ''));
   }
   await terminal.run('docker service rm nowhere');
 });
