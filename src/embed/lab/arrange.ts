@@ -14,7 +14,7 @@ export function arrange(page: LabPage, view: ViewName, reading: Reading): void {
   classList.add('lesson');
   dataset['reading'] = reading;
   if (view !== 'split') dataset['only'] = view;
-  const wantsMap = diagrams.preset !== undefined && reading !== 'text';
+  const wantsMap = diagrams.preset !== undefined;
   layout.showView(view !== 'split' ? view : wantsMap ? 'map' : reading === 'none' ? 'terminal' : 'text');
   // The poster has just shown the goal.
   if (reading === 'goals' && layout.phoneView.value === 'text' && !isGrowing()) layout.revealTerminal();

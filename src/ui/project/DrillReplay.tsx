@@ -19,8 +19,8 @@ import { shortElapsed } from '../lab/time/elapsed.ts';
 import { projectWords } from '../words/sections.ts';
 import type { Requirement } from './requirements.ts';
 
-/** It's rendered with the replay's lab. */
 export interface ReplayParts {
+  /** It's rendered with the replay's lab. */
   Share?: ComponentType<{ replay: SavedLab; name: string }>;
 }
 

@@ -123,7 +123,7 @@ function Busy({ host, t }: { host: string; t: Messages }): JSX.Element | null {
 }
 
 /** How to leave the terminal by keyboard. It keeps its room, and is visible while the focus is there. */
-export const LeaveHint = ({ t }: { t: Messages }): JSX.Element => (
+const LeaveHint = ({ t }: { t: Messages }): JSX.Element => (
   <span class="leave-hint">
     <kbd>Esc</kbd> {t.leave.then} <kbd>Tab</kbd> {t.leave.does}
   </span>
