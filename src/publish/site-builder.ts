@@ -11,7 +11,7 @@ import type { SiteSource } from '../ui/render/site.ts';
 import { readPage } from './html.ts';
 import { lessonFiles } from './lesson-files.ts';
 import { addTranslation } from './not-found-page.ts';
-import { addPreloads } from './preloads.ts';
+import { addPreloads, removeLazyStyles } from './preloads.ts';
 import { makeRelative } from './relative-addresses.ts';
 import { searchIndex } from './search-index.ts';
 import { addPolicy } from './security-policy.ts';
@@ -111,6 +111,7 @@ export class SiteBuilder {
     for (const language of file === '404.html' ? languages : [])
       addTranslation(page, language, readPage(await this.#renderer.render(`${path}?language=${language}`)));
     addPreloads(page, scripts);
+    removeLazyStyles(page, scripts);
     makeRelative(page, file);
     if (file === '404.html') await makeSelfContained(page, siteFolder);
     addPolicy(page);

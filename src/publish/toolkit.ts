@@ -18,6 +18,8 @@ export const manifestFile = new URL('toolkit.json', rendererFolder);
 export interface ScriptGraph {
   /** For each script of the pages, those that it imports, without `import()`. */
   readonly imports: Readonly<Record<string, readonly string[]>>;
+  /** The style sheets that only scripts behind an `import()` need. They load them by themselves. */
+  readonly lazyStyles: readonly string[];
   /** The script that builds lessons from their data. */
   readonly lessonBuilder: string;
   /** The file that the lab's worker starts with. */

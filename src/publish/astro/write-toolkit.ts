@@ -35,10 +35,10 @@ export async function writeToolkit(scripts: BuiltScripts, embedded: BuiltFiles, 
     [linkPicture.plainPath, await drawLinkPicture({ hasName: false })],
     ['licenses.txt', licenses],
   ]);
-  const { imports, lessonBuilder, worker } = scripts;
+  const { imports, lazyStyles, lessonBuilder, worker } = scripts;
   const manifest: ToolkitManifest = {
     assets: filesIn(siteFolder).map((path) => relative(siteFolder, path).replaceAll(sep, '/')),
-    scripts: { imports, lessonBuilder, worker },
+    scripts: { imports, lazyStyles, lessonBuilder, worker },
     frames: frameFiles(embedded, siteFolder),
     serviceWorker: await bundleServiceWorker(),
     colours: { background: colour('bg'), accent: colour('accent') },

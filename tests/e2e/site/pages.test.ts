@@ -234,6 +234,13 @@ test("a lesson's prompt waits for only a few scripts, and not for fflate", { tag
   expect(preloaded.length, `Group these in page-chunks.ts: ${preloaded.join(', ')}`).toBeLessThanOrEqual(6);
 });
 
+test("no page waits for Monaco's styles", () => {
+  const sheets = globSync('dist/_astro/*.css').filter((file) => readFileSync(file, 'utf8').includes('.monaco-editor'));
+  expect(sheets).toHaveLength(1);
+  const name = basename(sheets[0]!);
+  expect(globSync('dist/**/*.html').filter((page) => readFileSync(page, 'utf8').includes(name))).toEqual([]);
+});
+
 test("a lesson starts although one of its checks isn't preloaded", async ({ page }) => {
   await page.goto('/en/upgrades/');
   await expect(page.locator('html')).toHaveAttribute('data-prompt', '', labTime);
