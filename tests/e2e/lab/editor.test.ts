@@ -45,6 +45,11 @@ test.describe('in Korean', () => {
     await manager.run('echo new > other.txt; nano other.txt');
     await expect(text(page)).toHaveText('new');
     await expect(files(page, t).getByRole('button', { name: 'stack.yml' })).toBeVisible();
+    const path = page.getByRole('textbox', { name: t.editorFile, exact: true });
+    await path.fill('stack.yml');
+    await path.press('Enter');
+    await expect(path).toHaveValue('/root/stack.yml');
+    await expect(path).toBeFocused();
   });
 
   test('it completes, explains and checks Compose files', { tag: '@full' }, async ({ page }) => {

@@ -1,10 +1,9 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { fill, type Messages } from '../../words/index.ts';
 import type { HostSpec } from '../../../lab/index.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { lazy } from '../../controls/lazy.tsx';
-import { keyOf } from './editor.ts';
 import type { LabPage } from '../lab-page.ts';
 import { useLab } from '../context.tsx';
 import { loadMonaco } from '../environment.ts';
@@ -66,7 +65,7 @@ export default function EditorPane({ hosts, t }: { hosts: readonly HostSpec[]; t
       }}
     >
       <div class="bar">
-        <FileChoice key={file ? keyOf(file) : editor.folder.value.host} hosts={hosts} t={t} />
+        <FileChoice hosts={hosts} t={t} />
         <span class="grow" />
         <Status t={t} />
         {file && FileAction && <FileAction path={file.path} text={edits?.text ?? file.content ?? ''} />}
@@ -155,8 +154,15 @@ function Status({ t }: { t: Messages }): JSX.Element {
 
 function FileChoice({ hosts, t }: { hosts: readonly HostSpec[]; t: Messages }): JSX.Element {
   const { editor } = useLab();
-  const [host, setHost] = useState(editor.opened.value?.host ?? (editor.folder.value.host || (hosts[0]?.name ?? '')));
-  const [typed, setPath] = useState(editor.opened.value?.path);
+  const file = editor.opened.value;
+  const [shownHost, shownPath] = [file?.host ?? (editor.folder.value.host || (hosts[0]?.name ?? '')), file?.path];
+  const [host, setHost] = useState(shownHost);
+  const [typed, setPath] = useState(shownPath);
+  // A key would reset the fields too, but take the focus from them.
+  useLayoutEffect(() => {
+    setHost(shownHost);
+    setPath(shownPath);
+  }, [shownHost, shownPath]);
   const { path: folder, names } = editor.folder.value;
   const stackFile = folder === home ? names.find((name) => /^[^.].*\.ya?ml$/.test(name)) : undefined;
   const path = typed ?? `${home}/${stackFile ?? 'docker-compose.yml'}`;
