@@ -13,8 +13,8 @@ setup:
 
 steps:
   power-off:
-    diagram: replicas
-    focus: web
+    # Replicas would show the count that the next step asks about.
+    diagram: swarm
     checks:
       - { node: swarm-worker1, status: down }
       - { host: swarm-worker1, power: off }

@@ -7,6 +7,7 @@ import { restartOf } from '../../emulator/swarm/service.ts';
 import type { Wait } from '../../emulator/swarm/wait.ts';
 import type { Cluster } from '../cluster.ts';
 import { leadersOf } from './leaders.ts';
+import { readHeartbeats, waitsById, type HeartbeatDetails } from './waits.ts';
 
 export interface HealthDetails {
   readonly status: 'starting' | 'healthy' | 'unhealthy';
@@ -28,12 +29,8 @@ export interface ServiceDetails {
 }
 
 /** All keys are IDs, and all waits are on the view's clock. */
-export interface ReplicasDetails {
+export interface ReplicasDetails extends HeartbeatDetails {
   readonly services: Readonly<Record<string, ServiceDetails>>;
-  /** From each node's last heartbeat until the leader will mark it as down. */
-  readonly heartbeats: Readonly<Record<string, Wait>>;
-  /** The nodes whose next heartbeat is overdue. The page can't tell, because its view may be newer than these details. */
-  readonly overdue: readonly string[];
   /** The restart delays of the tasks that may not start yet. */
   readonly delays: Readonly<Record<string, Wait>>;
   /** For the tasks whose running containers have a health check. */
@@ -41,16 +38,8 @@ export interface ReplicasDetails {
 }
 
 export function readReplicas(cluster: Cluster): ReplicasDetails {
-  const { machines, clock } = cluster;
-  const running = [...machines.values()].filter(({ host }) => host.powered).map(({ engine }) => engine);
+  const running = [...cluster.machines.values()].filter(({ host }) => host.powered).map(({ engine }) => engine);
   const leaders = [...leadersOf(cluster).values()];
-  const skipped = clock.now - clock.steady;
-  const byId = (waits: (ReadonlyMap<string, Wait> | undefined)[]): Record<string, Wait> =>
-    Object.fromEntries(
-      waits.flatMap((each = new Map<string, Wait>()) =>
-        [...each].map(([id, { from, until }]) => [id, { from: from + skipped, until: until + skipped }]),
-      ),
-    );
   const services = leaders.flatMap(({ store }) =>
     store.all('service').map(({ id, meta, spec, updateStatus }) => {
       const task: Task | undefined = store.tasksOf(id).at(-1);
@@ -61,14 +50,13 @@ export function readReplicas(cluster: Cluster): ReplicasDetails {
       ] as const;
     }),
   );
-  const heartbeats = byId(leaders.map(({ dispatcher }) => dispatcher!.heartbeatWaits));
-  // A node is given three periods, and its next heartbeat is due after one.
-  const isOverdue = ({ from, until }: Wait): boolean => clock.now - from > 0.42 * (until - from);
   return {
     services: Object.fromEntries(services),
-    heartbeats,
-    overdue: Object.keys(heartbeats).filter((id) => isOverdue(heartbeats[id]!)),
-    delays: byId(leaders.map(({ starts }) => starts?.delays)),
+    ...readHeartbeats(cluster),
+    delays: waitsById(
+      cluster,
+      leaders.map(({ starts }) => starts?.delays),
+    ),
     health: Object.fromEntries(running.flatMap(({ daemon }) => daemon.containers.all.flatMap(healthOf))),
   };
 }

@@ -6,6 +6,7 @@ import { endpoint } from '../../emulator/swarm/rpc.ts';
 import { same } from '../../emulator/swarm/same.ts';
 import type { Cluster } from '../cluster.ts';
 import { leadersOf } from './leaders.ts';
+import { readHeartbeats, type HeartbeatDetails } from './waits.ts';
 
 export interface Join extends JoinRecord {
   readonly host: string;
@@ -31,7 +32,7 @@ export interface NodeNews {
   readonly at: Micros;
 }
 
-export interface SwarmDetails {
+export interface SwarmDetails extends HeartbeatDetails {
   /** The latest attempt of each host, oldest first. */
   readonly joins: readonly Join[];
   /** For each host whose heartbeats get through, the manager that it sends them to, and when one was last answered. */
@@ -64,6 +65,7 @@ export function readSwarm(cluster: Cluster): SwarmDetails {
   return {
     joins: joins.sort((a, b) => a.at - b.at),
     sessions,
+    ...readHeartbeats(cluster),
     news: Object.fromEntries(leaders.map(([id, { log }]) => [id, latestNews(log)])),
     versions: Object.fromEntries(nodes.map(({ id, description }) => [id, description?.Engine.EngineVersion])),
   };

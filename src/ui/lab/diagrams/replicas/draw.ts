@@ -6,10 +6,11 @@ import { plainPicture, separateSwarms, workloadsOn } from '../../map/model/plain
 import { aboutTask } from '../../why/subjects.ts';
 import type { Diagram } from '../diagram.ts';
 import { eligibleServices, nothingInFocus } from '../focus.ts';
+import { heartbeatOf, isSilent } from '../silence.ts';
 import { workloadPicture } from '../workload.ts';
 import { bannerOf, serviceChoices } from './banner.ts';
 import { serviceScene, type ServiceScene } from './service.ts';
-import { annotationOf, heartbeatOf, isSilent } from './host.ts';
+import { annotationOf } from './host.ts';
 import { ruleOf } from './rules.ts';
 import { sentenceWithoutServices } from './standalone.ts';
 import { batchOf, sentenceOf } from './story.ts';

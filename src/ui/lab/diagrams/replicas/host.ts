@@ -1,22 +1,20 @@
 import type { HealthDetails } from '../../../../lab/details/replicas.ts';
 import { fill } from '../../../words/index.ts';
-import type { HostRow } from '../../map/model/hosts.ts';
 import type { Annotation, Cell, Shape } from '../../map/model/picture.ts';
 import { isUpdating } from '../../map/model/services.ts';
 import type { TaskRow } from '../../map/model/tasks.ts';
 import type { Workload } from '../../map/model/workloads.ts';
 import { isFocused, isInFocus } from '../focus.ts';
-import { seconds, type ServiceScene } from './service.ts';
+import { fateOf } from '../silence.ts';
+import { seconds, shareOf } from '../waits.ts';
+import type { ServiceScene } from './service.ts';
 
 /* What really runs on a host, and what the manager is waiting for there. */
 
 /** @param assigned the tasks that the event being played is about */
-export function annotationOf(
-  scene: ServiceScene,
-  { id, row, glyph, look }: Workload,
-  assigned: readonly TaskRow[],
-): Annotation {
+export function annotationOf(scene: ServiceScene, workload: Workload, assigned: readonly TaskRow[]): Annotation {
   const { view, service, w } = scene;
+  const { id, row } = workload;
   const own = view.swarm!.services[row?.serviceId ?? ''];
   const isSubject = own?.id === service.id;
   const [image, previous] = [service.spec, service.previousSpec].map((spec) => spec?.TaskTemplate.ContainerSpec?.Image);
@@ -24,7 +22,7 @@ export function annotationOf(
   const namesSpec = isSubject && isUpdating(service) && image === previous;
   return {
     isDimmed: !isSubject && !(own && isFocused(scene) && isInFocus(own, scene)),
-    state: glyph !== 'orphaned' || look === 'unknown' ? undefined : w.notes[look === 'past' ? 'gone' : 'stillRunning'],
+    state: fateOf(scene, workload),
     note: namesSpec ? w.update[row!.task!.upToDate ? 'new' : 'old'] : undefined,
     tone: assigned.some((each) => each.id === id) ? 'accent' : undefined,
     below: isSubject ? belowTask(scene, row!) : [],
@@ -47,9 +45,6 @@ function belowTask(scene: ServiceScene, { id, look }: TaskRow): Shape[] {
     ];
   return health ? checksOf(health, scene) : [];
 }
-
-export const shareOf = ({ from, until }: { from: number; until: number }, now: number): number =>
-  (now - from) / (until - from);
 
 export const isInStartPeriod = ({ status, startPeriod }: HealthDetails, now: number): boolean =>
   status === 'starting' && now < startPeriod.until;
@@ -82,34 +77,4 @@ function checksOf(health: HealthDetails, { view: { clock }, w: { health: w } }: 
       isBold: true,
     },
   ];
-}
-
-/** Whether the manager is waiting for a heartbeat that is overdue, or that won't come. */
-export function isSilent({ details }: ServiceScene, { node, trouble, status }: HostRow): boolean {
-  const wait = node && status && details?.heartbeats[node.id];
-  return (
-    wait !== undefined && status!.glyph !== 'down' && (trouble !== undefined || details!.overdue.includes(node!.id))
-  );
-}
-
-/** @param isCompared whether to show it for a node that is on time too */
-export function heartbeatOf(scene: ServiceScene, host: HostRow, isCompared: boolean): Shape[] {
-  const { details, view, w } = scene;
-  const wait = details?.heartbeats[host.node?.id ?? ''];
-  if (!wait) return [];
-  const { now } = view.clock;
-  const [n, share] = [Math.floor(Math.max(0, now - wait.from) / 1_000_000), shareOf(wait, now)];
-  if (isSilent(scene, host))
-    return [
-      {
-        is: 'meter',
-        text: fill(w.heartbeat.silent, { n }),
-        end: fill(w.heartbeat.downAt, { n: seconds(wait.until - wait.from) }),
-        share,
-        tone: 'warn',
-      },
-    ];
-  return isCompared && !host.node!.leader
-    ? [{ is: 'meter', text: fill(w.heartbeat.recent, { n }), share, isOptional: true }]
-    : [];
 }

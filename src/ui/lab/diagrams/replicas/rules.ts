@@ -5,8 +5,8 @@ import { code } from '../../map/model/code.ts';
 import type { Shape } from '../../map/model/picture.ts';
 import { imageName, isUpdating, shortImageName } from '../../map/model/services.ts';
 import { fold, type TaskRow } from '../../map/model/tasks.ts';
-import { seconds, type ServiceScene } from './service.ts';
-import { shareOf } from './host.ts';
+import { seconds, shareOf } from '../waits.ts';
+import type { ServiceScene } from './service.ts';
 
 function errorOf({ name, word, task }: TaskRow): Shape {
   const error = briefError(task!.error).replaceAll('`', '');

@@ -22,8 +22,6 @@ const attention = 30_000_000;
 /** A stack's services are changed within this time of each other. */
 const sameCommand = 1_000_000;
 
-export const seconds = (span: number): number => Math.ceil(span / 1_000_000);
-
 export const hostOf = ({ hosts }: Scene<ReplicasDetails>, { id }: TaskRow): HostRow | undefined =>
   hosts.find(({ tasks }) => tasks.some((each) => each.id === id));
 

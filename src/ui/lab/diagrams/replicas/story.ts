@@ -5,7 +5,8 @@ import { isUpdating } from '../../map/model/services.ts';
 import type { TaskRow } from '../../map/model/tasks.ts';
 import { believedOf, isJob, runsOf } from './banner.ts';
 import { hostOf, predecessorOf, reallyRuns, type ServiceScene } from './service.ts';
-import { isInStartPeriod, isSilent } from './host.ts';
+import { isSilent } from '../silence.ts';
+import { isInStartPeriod } from './host.ts';
 
 type Teller = (scene: ServiceScene) => string | undefined;
 

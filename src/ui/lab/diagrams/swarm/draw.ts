@@ -8,6 +8,7 @@ import type { HostPicture, Shape, Tone } from '../../map/model/picture.ts';
 import { separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';
 import { aboutHost } from '../../why/subjects.ts';
 import type { Diagram, Scene } from '../diagram.ts';
+import { fateOf, heartbeatOf, isSilent } from '../silence.ts';
 import { heartbeatsOf, joinLink } from './links.ts';
 import { isMember, membersOf } from './membership.ts';
 import { isAdmitted, storyOf, type Words } from './story.ts';
@@ -59,12 +60,13 @@ function hostOf(row: HostRow, scene: Scene<SwarmDetails>, w: Words): HostPicture
   const { hosts, details } = scene;
   const facts = details && isMember(row) ? factsOf(row, hosts, details, w) : [];
   return {
-    tiers: [[workloadsOn(row)], [...roleOf(row, scene, w), ...facts]],
+    tiers: [[workloadsOn(row, (each) => ({ state: fateOf(scene, each) }))], [...roleOf(row, scene, w), ...facts]],
   };
 }
 
 /** What a host is, and what that means. */
-function roleOf(row: HostRow, { details }: Scene<SwarmDetails>, { roles, duties }: Words): Shape[] {
+function roleOf(row: HostRow, scene: Scene<SwarmDetails>, { roles, duties }: Words): Shape[] {
+  const { details } = scene;
   const { node, host, apart } = row;
   if (host.swarm.state === 'locked') return [title(roles.locked, 'warn'), text(duties.locked, 'quiet')];
   if (!isMember(row)) {
@@ -76,6 +78,7 @@ function roleOf(row: HostRow, { details }: Scene<SwarmDetails>, { roles, duties 
   const name = title(role === desiredRole ? roles[role] : roles.becoming[desiredRole]);
   if (apart) return [name, text(duties.apart, 'warn')];
   if (!details) return [name];
+  if (isSilent(scene, row)) return [name, ...heartbeatOf(scene, row, false)];
   if (!(row.name in details.sessions) && host.swarm.state !== 'pending')
     return [name, text(state === 'down' && row.status ? duties.down : duties.silent, 'warn')];
   return [

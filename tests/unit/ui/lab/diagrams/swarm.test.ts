@@ -50,6 +50,19 @@ test('an old token is refused, and a wrong address gets no answer', async () => 
   expect((await lab.picture('swarm')).sentence).toContain('No manager answered at `192.168.99.103:2377`');
 });
 
+test('a silent node has the same countdown and task labels as in Replicas, but no count of replicas', async () => {
+  const lab = DrawnLab.of(3);
+  await lab.run('docker service create --name web --replicas 3 nginx');
+  await lab.wait(3, { type: 'power', host: first, on: false });
+  const countdown = async (name: 'swarm' | 'replicas') =>
+    wordsIn(await lab.picture(name), first).filter((text) => /^(No heartbeat for|Down at) \d+ s$/.test(text));
+  expect(await countdown('swarm')).toHaveLength(2);
+  expect(await countdown('swarm')).toEqual(await countdown('replicas'));
+  await lab.wait(30);
+  expect(await countdown('swarm')).toEqual([]);
+  expect(workloadsIn(await lab.picture('swarm'), first)).toMatchObject([{ state: 'gone' }]);
+});
+
 test('heartbeats pulse until a host goes silent, which the manager takes a while to notice', async () => {
   const lab = DrawnLab.of(3);
   const heartbeat = async () => (await lab.picture('swarm')).links!.find(({ from }) => from === first)!;
