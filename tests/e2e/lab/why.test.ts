@@ -52,9 +52,11 @@ test('commands and requests are explained, and a stale answer is refreshed', ful
   expect(loaded.filter((url) => /WhyAnswer|explainer/.test(url))).toEqual([]);
   await terminal.start(`${unplaceable} # <b>**x**</b>`);
   await expect(why(page, 'the command docker service create')).toBeVisible(labTime);
-  // Without a diagram, the button is in the terminal's corner.
+  // Without a diagram, the button is above the terminal, where it covers no output.
   await pressInLabMenu(page, en.asTable);
   await expect(page.locator('.command-why')).toContainText(en.why.waiting);
+  const offer = (await page.locator('.command-why').boundingBox())!;
+  expect(offer.y + offer.height).toBeLessThanOrEqual((await terminal.screen.boundingBox())!.y);
   await terminal.screen.click();
   await terminal.press('Control+c');
   await expect(page.locator('.command-why')).toContainText(en.why.interrupted);
@@ -102,7 +104,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   test('a tap on Why? explains the service that is shown', full, async ({ page }) => {
-    await page.goto('/en/node-failure/');
+    await page.goto('/en/self-healing/');
     await expect(page.locator('html')).toHaveAttribute('data-prompt');
     await page.locator('.mbar').getByText(en.map).tap();
     await why(page, 'service web').tap();

@@ -68,6 +68,7 @@ export function Terminals({ t, hasShortcuts = true, note, actions, menu, childre
         <span class="end needs-js">
           {note}
           <LeaveHint t={t} />
+          <CommandWhy host={active} t={t} />
           {layout.showTranscript.value && (
             <button type="button" class="btn s quiet" aria-label={t.closeTranscript} onClick={closeTranscript}>
               <Icon name="cross" />
@@ -86,7 +87,6 @@ export function Terminals({ t, hasShortcuts = true, note, actions, menu, childre
         {opened.map((host) => (
           <ScreenView key={host} host={host} hidden={host !== active} t={t} />
         ))}
-        <CommandWhy host={active} t={t} />
         <Busy host={active} t={t} />
         {lab.snapshot && <SnapshotRows host={active} t={t} />}
         <Transcript t={t} />

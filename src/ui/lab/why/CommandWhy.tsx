@@ -4,15 +4,15 @@ import { useLab } from '../context.tsx';
 import { commandSubject } from './command-trouble.ts';
 import { WhyButton } from './WhyButton.tsx';
 
-/** Offers Why? in the corner of a terminal whose last command failed or hangs, unless a diagram offers it. */
+/** Offers Why? above a terminal whose last command failed or hangs, unless a diagram offers it. */
 export function CommandWhy({ host, t }: { host: string; t: Messages }): JSX.Element | null {
   const { why, lastCommands, drawn, diagrams } = useLab();
   const command = why.isOffered.value && diagrams.viewers.value === 0 && lastCommands.on(host);
   const subject = command && commandSubject(command, drawn.view);
   if (!subject) return null;
   return (
-    <p class="command-why" data-control="why">
-      {t.why[subject.trouble]} <WhyButton {...subject} />
-    </p>
+    <span class="command-why" data-control="why">
+      <span class="hide-s">{t.why[subject.trouble]}</span> <WhyButton {...subject} />
+    </span>
   );
 }
