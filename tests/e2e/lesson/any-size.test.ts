@@ -12,6 +12,7 @@ const named = [
   { width: 1366, height: 650 },
   { width: 885, height: 479 },
   { width: 390, height: 844 },
+  { width: 390, height: 664 },
   { width: 2560, height: 1300 },
 ];
 const anySize = fc.noBias(

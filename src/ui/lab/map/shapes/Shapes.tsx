@@ -61,11 +61,11 @@ function OneShape({ shape, drawing }: { shape: Shape; drawing: Drawing }): JSX.E
           {shape.icon && <Icon name={shape.icon} size={14} />}
           <span>
             <Label text={shape.text} />
-            {shape.note && (
-              <small>
-                <Label text={shape.note} />
+            {shape.note?.split('\n').map((line) => (
+              <small key={line}>
+                <Label text={line} />
               </small>
-            )}
+            ))}
           </span>
         </p>
       );
