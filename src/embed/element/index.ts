@@ -45,6 +45,7 @@ class SwarmLab extends HTMLElement {
   }
 
   disconnectedCallback(): void {
+    this.#expand(false);
     this.#gone.abort();
     this.#frame?.remove();
     this.#frame = undefined;

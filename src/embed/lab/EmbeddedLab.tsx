@@ -10,6 +10,7 @@ import { TimeBar } from '../../ui/lab/time/TimeBar.tsx';
 import { ShareButton } from '../../ui/sharing/ShareButton.tsx';
 import { embedWords, type EmbedWords } from '../../ui/words/sections.ts';
 import { EmbeddedText, type TextProps } from './EmbeddedText.tsx';
+import { GoalStatus } from './GoalStatus.tsx';
 
 interface Props extends TextProps {
   /** A draft has no address, so it can't be shared or opened in a window. */
@@ -32,7 +33,7 @@ export function EmbeddedLab({ isDraft, controls, first, source, ...text }: Props
         <EmbeddedText {...text} />
         <section class="lab" aria-label={t.lab}>
           {/* A package's own page says what is kept. */}
-          <LessonPanes tools={!isPackaged() && <p>{w.notKept}</p>}>
+          <LessonPanes tools={!isPackaged() && <p>{w.notKept}</p>} notice={<GoalStatus />}>
             {controls ? (
               <TimeBar t={t} onReset={() => page.lesson!.restartStep(first)}>
                 {!isDraft && !isPackaged() && <ShareButton t={t} onClick={() => void shareLab(page, source)} />}

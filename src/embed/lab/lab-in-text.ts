@@ -27,6 +27,19 @@ export function placeLabInText(): void {
   text.addEventListener('click', ({ target }) => {
     pressed =
       (target as Element).closest('[data-run], [data-edit], [data-visit]')?.closest('.cmd, figure, p') ?? pressed;
+    // Commands that follow each other stay together.
+    while (pressed?.matches('.cmd:has(+ .cmd)')) pressed = pressed.nextElementSibling!;
     place();
   });
+}
+
+/** Goes to the text that continues below the lab. */
+export function readOnBelowLab(): void {
+  const above = document.querySelector('[data-above-lab]')!;
+  const next = [...document.querySelectorAll<HTMLElement>('article *')].find(
+    (each) => above.compareDocumentPosition(each) === Node.DOCUMENT_POSITION_FOLLOWING && each.offsetHeight > 1,
+  )!;
+  if (!next.matches('a, button, summary, [tabindex]')) next.tabIndex = -1;
+  next.focus({ preventScroll: true });
+  next.scrollIntoView({ block: 'start' });
 }

@@ -3,7 +3,7 @@ import { EmbeddedLab } from '../embed-host.ts';
 import { element, errorsOf, test } from './host-page.ts';
 
 const column = (content: string): string =>
-  `<main style="width: 700px; margin: auto; transform: scale(1)">${content}<a href="#">After</a></main>`;
+  `<main style="width: 700px; margin: auto; transform: scale(1)">${content}<a href="#" style="display: block; height: 100vh">After</a></main>`;
 
 test('a lesson is read before it starts, grows with its step, and expands', async ({ page, host, baseURL }) => {
   const errors = errorsOf(page);
@@ -39,6 +39,12 @@ test('a lesson is read before it starts, grows with its step, and expands', asyn
   const lower = (await frame.locator('.lab').boundingBox())!;
   expect((await step.locator('.goal').boundingBox())!.y).toBeGreaterThan(lower.y + lower.height);
 
+  const status = frame.locator('.goal-status');
+  await expect(status).toBeInViewport();
+  await status.getByRole('button').click();
+  await expect(frame.locator('#text :focus')).toBeInViewport();
+  await expect(frame.locator('.screens')).not.toBeInViewport();
+
   const { height } = await box();
   await frame.getByRole('button', { name: 'Next step' }).click();
   await expect.poll(async () => (await box()).height).not.toBe(height);
@@ -48,8 +54,10 @@ test('a lesson is read before it starts, grows with its step, and expands', asyn
   await frame.getByRole('button', { name: 'Expand' }).click();
   await expect.poll(box).toEqual({ x: 0, y: 0, ...page.viewportSize() });
   await lab!.expectRow(/^kept$/);
+  await expect(page.locator('html')).toHaveCSS('overflow-y', 'hidden');
   await page.keyboard.press('Escape');
   await expect.poll(async () => (await box()).width).toBe(700);
+  await expect(page.locator('html')).toHaveCSS('overflow-y', 'visible');
   await expect.poll(misfit).toBeLessThan(2);
   expect(errors).toEqual([]);
 });
