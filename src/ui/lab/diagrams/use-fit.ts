@@ -30,6 +30,8 @@ function shrink(diagram: HTMLElement, from: number): number {
     if (map.dataset['fit'] !== fit) map.dataset['fit'] = fit;
     return scroller.scrollHeight - scroller.clientHeight;
   };
+  // A scroll bar would narrow the picture while it's measured.
+  diagram.toggleAttribute('data-fits', true);
   let best = { form: forms.length - 1, overflow: Infinity };
   for (let form = from; form < forms.length; form++) {
     const overflow = overflowOf(form);
@@ -37,6 +39,7 @@ function shrink(diagram: HTMLElement, from: number): number {
     if (overflow < best.overflow) best = { form, overflow };
   }
   overflowOf(best.form);
+  diagram.removeAttribute('data-fits');
   return best.form;
 }
 

@@ -54,7 +54,8 @@ export function VisitorMarks(props: Props & { summary?: VisitSummary }): JSX.Ele
         {versions.map((version, i) => (
           <span key={i} aria-hidden="true">
             <i {...look(version)} />
-            {versionName(version, versions, t)}
+            {/* A tag alone would look like a measurement. */}
+            {versions.length === 1 ? version.image : versionName(version, versions, t)}
           </span>
         ))}
       </span>

@@ -11,6 +11,8 @@ export const marksShown = 60;
 export interface Version {
   /** The tag of its image, or the image's name if it has none. */
   readonly name: string;
+  /** Its image's short name, with that tag. */
+  readonly image: string;
   /** Undefined for a standalone container, or a service that has been removed. */
   readonly serviceId: string | undefined;
   /** The name of its service; undefined for a standalone container. */
@@ -59,6 +61,7 @@ function versionOf(view: View, { stops }: VisitView): Omit<Version, 'answeredBy'
   const wanted = service?.spec.TaskTemplate.ContainerSpec?.Image?.replace(/@.*/, '') ?? image;
   return {
     name: tag === ':latest' || tag === '' ? repository : tag.slice(1),
+    image: tag === ':latest' ? repository : repository + tag,
     serviceId: service?.id,
     service: name,
     isOld: isReplaced === true || wanted !== image || (stop !== undefined && hasSuccessor(view, stop)),
