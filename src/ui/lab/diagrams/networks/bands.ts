@@ -26,22 +26,15 @@ export function bandsOf(
     .filter((topic) => !topic.isBuiltIn || chosen.includes(topic) || isInUse(topic));
 }
 
-/**
- * Whether to tell which hosts list a network. An overlay that no host has set up is only a record on the managers, and
- * where it's going to appear is something for learners to predict.
- */
-const showsReach = (name: string, { details, hosts }: NetworkScene): boolean =>
-  details !== undefined && hosts.some(({ host }) => host.networks.some((each) => each.name === name));
+const isOnHost = (name: string, { networks }: HostRow['host']): boolean => networks.some((each) => each.name === name);
 
-/** Whether `docker network ls` lists a network on a host. While that isn't told, only its containers give it away. */
-export function hasNetwork(
-  { host, apart, workloads }: HostRow,
-  { name, overlay }: NetworkTopic,
-  scene: NetworkScene,
-): boolean {
-  if (host.engine !== 'running' || (overlay && apart)) return false;
-  if (!showsReach(name, scene)) return workloads.some((each) => isAttached(each, name, scene));
-  return (overlay !== undefined && host.swarm.manager) || host.networks.some((each) => each.name === name);
+/** An overlay that no host has set up is only a record on the managers. Where it will appear is for learners to predict. */
+const isSetUp = (name: string, { hosts }: NetworkScene): boolean => hosts.some(({ host }) => isOnHost(name, host));
+
+/** Whether `docker network ls` lists a network on a host. */
+export function hasNetwork({ host, apart }: HostRow, { name, overlay }: NetworkTopic, scene: NetworkScene): boolean {
+  if (host.engine !== 'running' || (overlay && apart) || !isSetUp(name, scene)) return false;
+  return (overlay !== undefined && host.swarm.manager) || isOnHost(name, host);
 }
 
 /** A network on one host: its name, and an interface for each container on it. */
@@ -53,7 +46,7 @@ export function bandOn(row: HostRow, network: NetworkTopic, isEmphasized: boolea
       ? [
           {
             is: 'text',
-            text: fill(showsReach(name, scene) ? w.bands.absent : w.bands.unused, { name: code(name) }),
+            text: fill(isSetUp(name, scene) ? w.bands.absent : w.bands.unused, { name: code(name) }),
             isDimmed: true,
           },
         ]
@@ -75,5 +68,6 @@ export function bandOn(row: HostRow, network: NetworkTopic, isEmphasized: boolea
       ],
     };
   });
+  if (!isOnHost(name, row.host)) return [{ is: 'text', text: fill(w.bands.listed, { name: code(name) }) }];
   return [{ is: 'text', text: code(name) }, ...members];
 }

@@ -6,6 +6,7 @@ export const networksDiagram = {
   },
   bands: {
     absent: "{name} isn't here",
+    listed: '{name} is only listed',
     unused: 'Nothing on {name}',
     overlay: 'Overlay network {name} {subnet}',
     ingress: 'Routing mesh',

@@ -190,6 +190,17 @@ test('an overlay looks the same on every host until something uses it', async ()
   ]);
 });
 
+test('a manager only lists an overlay that runs elsewhere, whether or not details are withheld', async () => {
+  const lab = DrawnLab.of(3);
+  await lab.run(`docker network create -d overlay back
+    docker service create -q --name db --network back --constraint node.hostname==${near} redis`);
+  for (const withheld of [false, true]) {
+    const picture = await lab.picture('networks', { focus: ['back'], withheld });
+    expect(wordsIn(picture, manager)).toEqual(['back is only listed']);
+    expect(wordsIn(picture, far)).toEqual(["back isn't here"]);
+  }
+});
+
 // As in the recordings overlay-networks, ingress and 142-inside-the-mesh.
 test.each([
   ['app', 'lb-app', () => inClient('wget -qO- api')],
