@@ -7,6 +7,11 @@ import { layoutFaults } from '../layout-faults.ts';
 
 /* At any size of the window, the diagram is whole and the terminal has eight rows, even while a notice is showing. */
 
+// As on Windows, scroll bars take room.
+test.use({
+  launchOptions: ({ launchOptions }, use) => use({ ...launchOptions, ignoreDefaultArgs: ['--hide-scrollbars'] }),
+});
+
 const named = [
   { width: 1280, height: 585 },
   { width: 1366, height: 650 },
