@@ -25,8 +25,8 @@ const rules: readonly Rule[] = [
     output: /^(?:Cannot connect to the Docker daemon|failed to connect to the docker API) at unix:/m,
     values: (_, { host }) => ({ host }),
     message: text(
-      '{host}의 Docker가 멈춰 있어요. `systemctl start docker`로 시작하거나 다른 호스트의 탭에서 실행하세요.',
-      "Docker isn't running on {host}. Start it with `systemctl start docker`, or switch to another host's tab.",
+      '{host}의 Docker가 멈춰 있어요. 다른 호스트의 탭에서 실행하거나 `systemctl start docker`로 시작하세요.',
+      "Docker isn't running on {host}. Switch to another host's tab, or start it with `systemctl start docker`.",
     ),
   },
   {

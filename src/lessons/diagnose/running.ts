@@ -1,6 +1,6 @@
 import type { ServiceView, TaskView, View } from '../../lab/index.ts';
 import type { Chain, EventKind, WhyQuestion } from '../../lab/why/types.ts';
-import { leadingDocker } from '../../shell/invocations.ts';
+import { leadingDocker, programOf } from '../../shell/invocations.ts';
 import { failedPull, pullTips } from './images.ts';
 import { wrongOrder } from './order.ts';
 import { imageMeant } from './nearest-image.ts';
@@ -52,6 +52,21 @@ export function explainTypeAhead(command: string): Text | undefined {
   const docker = leadingDocker(command, ...waitingCommands);
   return docker && say(typedAhead, { command: `docker ${docker.name}` });
 }
+
+/** Explains a command that is reading the keyboard without a prompt, which looks as if it hung. */
+export function explainSilentReader(command: string): Text | undefined {
+  const docker = leadingDocker(command);
+  const isSilent = docker
+    ? /^(secret create|config create|stack deploy|stack config|(image )?(build|load))$/.test(docker.name) ||
+      docker.has('--password-stdin')
+    : /^(cat|tee|grep|sed|awk|sort|head|tail|wc|base64|jq)$/.test(programOf(command));
+  return isSilent ? readsKeyboard : undefined;
+}
+
+const readsKeyboard: Text = {
+  ko: '이 명령은 파일이나 파이프가 없어서 키보드 입력을 기다리고 있어요. 내용을 입력하고 새 줄에서 Ctrl+D를 누르거나, Ctrl+C로 취소하세요.',
+  en: 'This command has no file or pipe to read, so it’s waiting for you to type. End your text with Ctrl+D on a new line, or cancel with Ctrl+C.',
+};
 
 const inContainer: Text = {
   ko: '지금은 컨테이너 안의 셸이라서 `docker` 명령이 없어요. `exit`로 호스트에 돌아온 뒤 다시 실행하세요.',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { advanceTo, createLab, headerOf, runCommand, topologyOf, type Lab } from '../../../src/lab/index.ts';
-import { explainTypeAhead } from '../../../src/lessons/diagnose/running.ts';
+import { explainSilentReader, explainTypeAhead } from '../../../src/lessons/diagnose/running.ts';
 import { tipAfter } from './tips.ts';
 
 const newLab = (): Lab =>
@@ -60,6 +60,13 @@ test('a web server that is told its port gets no tip about port 80', async () =>
 test('typing into a container that takes no input gets a way out', () => {
   expect(explainTypeAhead('docker run --name web nginx')?.en).toContain('Ctrl+C');
   for (const flags of ['-it', '-d']) expect(explainTypeAhead(`docker run ${flags} alpine`)).toBeUndefined();
+});
+
+test('a command that reads the keyboard without a prompt says how to end it', () => {
+  for (const line of ['docker secret create key -', 'docker login -u me --password-stdin', 'docker load', 'grep web'])
+    expect(explainSilentReader(line)?.en, line).toContain('Ctrl+D');
+  for (const line of ['docker exec -it web sh', 'docker login', 'ssh swarm-worker1'])
+    expect(explainSilentReader(line), line).toBeUndefined();
 });
 
 test('a join that fails because the manager advertises a wrong address says so', async () => {

@@ -35,8 +35,8 @@ interface ShownTip {
 }
 
 /**
- * Gives a tip when a host's last command contains a known mistake, is incomplete, will never finish, or keeps another
- * one waiting.
+ * Gives a tip when a host's last command contains a known mistake, is incomplete, will never finish, waits for keys, or
+ * keeps another one waiting.
  */
 export class Advice {
   /** The tip for the host whose terminal is in front. */
@@ -73,7 +73,12 @@ export class Advice {
         if (lab.isReady && /\bdocker: (command )?not found/.test(data))
           void this.#explainRunning(run.view, terminal, 'explainMissingDocker');
       });
+      let readers: readonly string[] = [];
       run.on('view', (view) => {
+        const before = readers;
+        readers = lab.isReady ? readingTerminals(view) : [];
+        for (const terminal of readers)
+          if (!before.includes(terminal)) void this.#explainRunning(view, terminal, 'explainSilentReader');
         for (const [host, tip] of this.#tips.peek()) if (tip?.applies?.(view) === false) this.#set(host, undefined);
         for (const [host, tip] of this.#lasting) if (!tip.applies?.(view)) this.#lasting.delete(host);
         if (lab.isReady && hasServiceCommand(view)) void this.#checkRunning();
@@ -160,7 +165,7 @@ export class Advice {
   async #explainRunning(
     view: View | undefined,
     terminal: string,
-    rule: 'explainTypeAhead' | 'explainMissingDocker',
+    rule: 'explainTypeAhead' | 'explainMissingDocker' | 'explainSilentReader',
   ): Promise<void> {
     const before = view?.terminals[terminal];
     if (!before || before.idle) return;
@@ -200,6 +205,10 @@ export class Advice {
     this.#tips.value = new Map(this.#tips.peek()).set(host, tip);
   }
 }
+
+/** The terminals in which a command is waiting for keys. */
+const readingTerminals = ({ terminals }: View): string[] =>
+  Object.entries(terminals).flatMap(([name, { idle, ignoresInput }]) => (idle || ignoresInput ? [] : name));
 
 const hasServiceCommand = ({ terminals }: View): boolean =>
   Object.values(terminals).some(({ idle, running }) => !idle && runsDocker(running, 'service', 'stack'));
