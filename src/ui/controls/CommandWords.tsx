@@ -12,15 +12,32 @@ export const pieces = (line: string): string[] => line.match(piece) ?? [];
 /** Whether a word may be wider than its line. It then scrolls sideways, so the keyboard must be able to reach it. */
 export const isLong = (word: string): boolean => word.length > shortestLine;
 
+interface Props {
+  line: string;
+  /** Lets a word that is wider than a whole line wrap after its commas and equals signs. */
+  splitsValues?: boolean;
+}
+
 /** A command that wraps only between its words: see `.w` in base.css. A flag stays with its value if both fit a line. */
-export function CommandWords({ line }: { line: string }): JSX.Element {
+export function CommandWords({ line, splitsValues = false }: Props): JSX.Element {
+  const draw = (text: string): JSX.Element | string => {
+    if (text.trim() === '') return text;
+    if (isLong(text) && text.includes(' ')) return <span class="pair">{text.split(/( )/).map(draw)}</span>;
+    const parts = splitsValues && isLong(text) ? partsOf(text) : [text];
+    return parts.length === 1 ? (
+      drawWord(text)
+    ) : (
+      <span class="parts">{parts.flatMap((part, i) => [i > 0 && <wbr key={i} />, drawWord(part)])}</span>
+    );
+  };
   return <>{pieces(line).map(draw)}</>;
 }
 
-function draw(text: string): JSX.Element | string {
-  if (text.trim() === '') return text;
+const partsOf = (word: string): string[] =>
+  word.split(/(?<=,)/).flatMap((part) => (isLong(part) ? part.split(/(?<==)/) : part));
+
+function drawWord(text: string): JSX.Element {
   if (!isLong(text)) return <span class="w">{text}</span>;
-  if (text.includes(' ')) return <span class="pair">{text.split(/( )/).map(draw)}</span>;
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It may scroll, so the keyboard must reach it.
     <span class="w long" tabIndex={0}>

@@ -30,7 +30,7 @@ export function CommandBlock({ host, line, locale, namesHost = true, fails }: Pr
         {namesHost && <span class="at">{place}</span>}
         <pre class={line.includes('\n') ? undefined : 'one-line'}>
           <code>
-            <CommandWords line={shownLine(line)} />
+            <CommandWords line={shownLine(line)} splitsValues />
           </code>
         </pre>
       </div>
