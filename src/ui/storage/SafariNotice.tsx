@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { noteTold } from './safari-storage.ts';
 import type { Locale, Messages } from '../words/index.ts';
@@ -13,7 +13,7 @@ export default function SafariNotice({ locale, t }: { locale: Locale; t: Message
   const { lab, store } = useLab();
   const [failed, setFailed] = useState(false);
   const [closed, setClosed] = useState(false);
-  useEffect(noteTold, []);
+  useLayoutEffect(noteTold, []);
   if (closed) return null;
   return (
     <div class="notice">
