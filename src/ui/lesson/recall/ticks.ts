@@ -7,6 +7,8 @@ import { commandsOf, matcherOf } from './taught-commands.ts';
 /** Docker's replies to a command that is mistyped or on the wrong host. Other errors may be what a step is about. */
 const refusal = /^unknown (shorthand )?flag|^Usage: |not a swarm manager|No such container/m;
 
+const noEngine = /^(Cannot connect to the Docker daemon|failed to connect to the docker API)/m;
+
 /** Ticks the commands that the text asks for from memory, once the learner has run them. */
 export function startRecallTicks({ lesson, transcript, announcer }: LabPage): void {
   effect(() => {
@@ -25,7 +27,9 @@ export function startRecallTicks({ lesson, transcript, announcer }: LabPage): vo
     for (const button of document.getElementById(step)?.querySelectorAll<HTMLElement>('.recall [data-run]') ?? []) {
       const { run = '', host = '' } = button.dataset;
       const isAnyHost = host.startsWith('@') || isSwarmWide(run);
-      const answers = ran.filter((each) => (isAnyHost || each.host === host) && runsSame(each.command, run));
+      const isOnHost = (each: FinishedCommand): boolean =>
+        each.host === host || (isAnyHost && !noEngine.test(each.output));
+      const answers = ran.filter((each) => isOnHost(each) && runsSame(each.command, run));
       // A command that is asked for twice has to be run twice.
       tick(button.closest('.recall'), answers[asked.filter((each) => each === host + run).length]);
       asked.push(host + run);

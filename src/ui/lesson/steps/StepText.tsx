@@ -1,5 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { allNodes, type StepDocument } from '../../../lessons/model/document.ts';
+import { asCommand } from '../../../lessons/model/actions.ts';
 import { hasDrills } from '../../../lessons/model/drills.ts';
 import type { Lesson, Step } from '../../../lessons/model/schema.ts';
 import { richText } from '../../controls/RichText.tsx';
@@ -37,6 +38,7 @@ export function StepText(props: Props): JSX.Element {
     (node) => node.type !== 'command' || (node.host ?? host) === host,
   );
   const scope = { ...props.scope, step: id, isOnOneHost };
+  const hasCommands = step.solution.some((action) => asCommand(lesson, action));
   const words = conditions(checks, locale);
   // Where the author has written no goal, it's the title, and the checks say more than that.
   const goal = step.goal[locale] === title[locale] ? words.join(' · ') : step.goal[locale];
@@ -53,7 +55,9 @@ export function StepText(props: Props): JSX.Element {
       <h2 id={`${id}-title`}>{richText(title[locale])}</h2>
       {belowTitle}
       <Prose nodes={body} scope={scope} />
-      {text && step.own && !lesson.project && <p class="mute">{recallWords[locale].own}</p>}
+      {text && step.own && !lesson.project && (
+        <p class="mute">{recallWords[locale][hasCommands ? 'own' : 'ownWithoutCommands']}</p>
+      )}
       {live?.({ name: 'GoalBox', props: { locale, step: id, goal: checks.length > 0 ? goal : undefined } })}
       {hasDrills(step) && live?.({ name: 'DrillBox', props: { locale, step: id, words, titles } })}
       {afterwards.length > 0 && (

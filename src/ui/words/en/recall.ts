@@ -4,6 +4,7 @@ export const recall = {
   done: 'That’s the one',
   show: 'Show the command',
   own: 'Your turn: work out the commands yourself. Open a hint if you get stuck.',
+  ownWithoutCommands: 'Your turn: work out what to do. Open a hint if you get stuck.',
   recap: 'Recap',
   showAnswer: 'Show the answer',
   lookBack: 'Remember the last lesson?',

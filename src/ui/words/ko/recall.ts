@@ -5,6 +5,7 @@ export const recall: typeof en.recall = {
   done: '맞아요',
   show: '명령 보기',
   own: '이번에는 배운 명령으로 직접 해 보세요. 막히면 힌트를 열어 보세요.',
+  ownWithoutCommands: '이번에는 직접 해 보세요. 막히면 힌트를 열어 보세요.',
   recap: '정리',
   showAnswer: '답 보기',
   lookBack: '지난 수업, 기억나세요?',
