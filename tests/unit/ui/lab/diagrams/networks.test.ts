@@ -185,7 +185,7 @@ test('an overlay looks the same on every host until something uses it', async ()
   expect(await bands()).toEqual([unused, unused]);
   await swarm.run('docker service update -q --network-add other client');
   expect(await bands()).toEqual([
-    ['other', false],
+    ['other is only listed', false],
     ["other isn't here", true],
   ]);
 });
