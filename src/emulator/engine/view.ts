@@ -89,12 +89,14 @@ export function viewOf(daemon: Daemon): EngineView {
     volumes: () => daemon.volumes.all.map(({ name }) => name),
     volumeDirectories: () =>
       daemon.volumes.all.map((volume) => [volume, boundTo(volume) ?? daemon.volumes.mountpoint(volume)]),
-    volumeFiles: () =>
-      daemon.volumes.all.flatMap((volume) =>
-        textsIn(daemon.host.root.files, daemon.volumes.mountpoint(volume), volume.labels).map(
-          ([path, text]) => [`${volume.name}${path}`, text] as const,
-        ),
-      ),
+    volumeFiles: () => {
+      // A loop, because this runs after every event, and `flatMap` is slow.
+      const files: (readonly [string, string])[] = [];
+      for (const volume of daemon.volumes.all)
+        for (const [path, text] of textsIn(daemon.host.root.files, daemon.volumes.mountpoint(volume), volume.labels))
+          files.push([`${volume.name}${path}`, text]);
+      return files;
+    },
   };
 }
 

@@ -12,6 +12,7 @@ export const isEscape = (unit: number): boolean => unit >= 0xdc80 && unit < 0xdd
 /** The number of bytes that a text represents. */
 export function utf8Length(text: string): number {
   let bytes = text.length;
+  if (!/\P{ASCII}/u.test(text)) return bytes;
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i);
     if (unit < 0x80 || isEscape(unit)) continue;

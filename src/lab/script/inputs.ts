@@ -9,6 +9,7 @@ import type { DrillRun } from '../drill/drill-run.ts';
 import type { Drill, FromLab, Input } from '../port.ts';
 import type { Traffic } from '../traffic/traffic.ts';
 import type { Visitors } from '../traffic/visitors.ts';
+import { Cached } from '../view/cached.ts';
 import type { TerminalView } from '../view/view.ts';
 
 /** What inputs change of a lab. */
@@ -168,9 +169,19 @@ interface Session {
   shell: Process | undefined;
 }
 
+type NamedView = readonly [name: string, view: TerminalView];
+
+const areAlike = ([name, a]: NamedView, [otherName, b]: NamedView): boolean =>
+  name === otherName &&
+  a.host === b.host &&
+  a.running === b.running &&
+  a.idle === b.idle &&
+  a.ignoresInput === b.ignoresInput;
+
 /** The open terminals of a lab. */
 export class Terminals {
   #sessions = new Map<string, Session>();
+  readonly #view = new Cached((views: readonly NamedView[]) => Object.fromEntries(views), areAlike);
   #lastTypedIn: string | undefined;
   readonly #output: (terminal: string, data: string) => void;
 
@@ -230,15 +241,16 @@ export class Terminals {
     }
   }
 
+  /** It's the same object until a terminal changes. */
   view(): Record<string, TerminalView> {
-    return Object.fromEntries(
-      [...this.#sessions].map(([name, { host, master, shell }]) => {
-        const front = [...host.root.processes.values()].find(({ pgid }) => pgid === master.terminal.foreground);
-        const idle = shell !== undefined && front === shell;
-        const ignoresInput = front !== undefined && !idle && !master.hasReader;
-        return [name, { host: host.name, running: (front ?? shell)?.argv.join(' ') ?? '', idle, ignoresInput }];
-      }),
-    );
+    const views: NamedView[] = [];
+    for (const [name, { host, master, shell }] of this.#sessions) {
+      const front = [...host.root.processes.values()].find(({ pgid }) => pgid === master.terminal.foreground);
+      const idle = shell !== undefined && front === shell;
+      const ignoresInput = front !== undefined && !idle && !master.hasReader;
+      views.push([name, { host: host.name, running: (front ?? shell)?.argv.join(' ') ?? '', idle, ignoresInput }]);
+    }
+    return this.#view.of(views);
   }
 
   /** Starts a shell, and another one when it ends, as getty does on a console. */

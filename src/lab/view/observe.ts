@@ -54,6 +54,10 @@ export class Observer {
   readonly #otherSwarms = new Cached((swarms: readonly SwarmView[]) => swarms);
   /** Undefined after a link may have changed. */
   #cuts: Cluster['fabric']['cuts'] | undefined;
+  readonly #parts = new Cached((parts: readonly unknown[]) => parts);
+  #untimed: { readonly parts: readonly unknown[]; readonly view: View } | undefined;
+  /** The untimed view that `changes` last saw. */
+  #compared: View | undefined;
   /** The view that the next patches are based on. */
   #published: View | undefined;
   #differ: ViewDiffer | undefined;
@@ -86,9 +90,17 @@ export class Observer {
 
   /** The whole view, at this instant. */
   observe(): View {
+    return this.#timed(this.#observeUntimed());
+  }
+
+  #observeUntimed(): View {
     const hosts = this.hostViews();
-    const swarm = this.swarm(hosts);
-    return this.around(hosts, swarm, this.#containers.of(this.#containersOf.map((containers) => containers())));
+    const containers = this.#containersOf.map((containersOnHost) => containersOnHost());
+    return this.#untimedAround(hosts, this.swarm(hosts), this.#containers.of(containers));
+  }
+
+  #timed(untimed: View): View {
+    return { ...untimed, clock: { now: this.#cluster.clock.now, start: this.#header.start } };
   }
 
   hostViews(): readonly HostView[] {
@@ -98,31 +110,57 @@ export class Observer {
 
   /** The view with this swarm and these containers. */
   around(hosts: readonly HostView[], swarm: SwarmView | undefined, containers: View['containers']): View {
-    const { clock, machines } = this.#cluster;
-    const otherSwarms = this.#others([...machines.values()], swarm);
+    return this.#timed(this.#untimedAround(hosts, swarm, containers));
+  }
+
+  /** The view with an outdated clock. It's the same object until anything else changes. */
+  #untimedAround(hosts: readonly HostView[], swarm: SwarmView | undefined, containers: View['containers']): View {
+    const otherSwarms = this.#others([...this.#cluster.machines.values()], swarm);
     const traffic = this.#outside.traffic();
     const visitors = this.#outside.visitors();
     const drill = this.#outside.drill();
-    return {
+    const terminals = this.#outside.terminals();
+    const hostsByName = this.#hostsByName.of(hosts);
+    const faults = this.#faults();
+    const requests = this.#requests();
+    const parts = this.#parts.of([
+      hostsByName,
+      swarm,
+      otherSwarms,
+      containers,
+      faults,
+      requests,
+      traffic,
+      visitors,
+      drill,
+      terminals,
+    ]);
+    if (parts === this.#untimed?.parts) return this.#untimed.view;
+    const view: View = {
       version: 1,
-      clock: { now: clock.now, start: this.#header.start },
-      hosts: this.#hostsByName.of(hosts),
+      clock: { now: this.#cluster.clock.now, start: this.#header.start },
+      hosts: hostsByName,
       swarm,
       ...(otherSwarms.length > 0 ? { otherSwarms } : {}),
       containers,
-      faults: this.#faults(),
-      ...this.#requests(),
+      faults,
+      ...requests,
       ...(traffic ? { traffic } : {}),
       ...(visitors ? { visitors } : {}),
       ...(drill ? { drill } : {}),
-      terminals: this.#outside.terminals(),
+      terminals,
     };
+    this.#untimed = { parts, view };
+    return view;
   }
 
   /** Changes since the last call; none if only the clock moved. */
   changes(): Patch[] {
     if (this.#differ) return this.#differ.changes();
-    const after = this.observe();
+    const untimed = this.#observeUntimed();
+    if (untimed === this.#compared) return [];
+    this.#compared = untimed;
+    const after = this.#timed(untimed);
     const patches = this.#published ? diff(this.#published, after) : [{ path: [], value: after }];
     if (patches.every(({ path }) => path[0] === 'clock')) return [];
     this.#published = after;

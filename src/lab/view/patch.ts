@@ -17,6 +17,7 @@ export function diff(before: unknown, after: unknown, path: Patch['path'] = []):
     Array.isArray(before) === Array.isArray(after) &&
     !(Array.isArray(before) && Array.isArray(after) && before.length !== after.length && !begins(after, before));
   if (!comparable) return after === undefined ? [{ path }] : [{ path, value: after }];
+  if (Array.isArray(before) && Array.isArray(after)) return diffItems(before, after, path);
   const patches: Patch[] = [];
   for (const key of Object.keys(before))
     if (own(after, key) === undefined && before[key] !== undefined) patches.push({ path: [...path, key] });
@@ -25,6 +26,17 @@ export function diff(before: unknown, after: unknown, path: Patch['path'] = []):
     const old = own(before, key);
     if (value !== undefined && value !== old) for (const patch of diff(old, value, [...path, key])) patches.push(patch);
   }
+  return patches;
+}
+
+/** Lists such as the requests have hundreds of items, and `Object.keys` would make a string of each index. */
+function diffItems(before: readonly unknown[], after: readonly unknown[], path: Patch['path']): Patch[] {
+  const patches: Patch[] = [];
+  for (let i = 0; i < before.length; i++)
+    if (after[i] === undefined && before[i] !== undefined) patches.push({ path: [...path, String(i)] });
+  for (let i = 0; i < after.length; i++)
+    if (after[i] !== undefined && after[i] !== before[i])
+      for (const patch of diff(before[i], after[i], [...path, String(i)])) patches.push(patch);
   return patches;
 }
 

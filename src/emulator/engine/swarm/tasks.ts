@@ -1,6 +1,7 @@
 import { ApiError } from '../../api/index.ts';
 import { lazy, type Co } from '../../sim/index.ts';
 import { isOutdated } from '../../swarm/index.ts';
+import type { Task } from '../../swarm/objects.ts';
 import { Filters } from '../api/parameters.ts';
 import type { Answer, Call, Route } from '../api/call.ts';
 import type { Daemon } from '../daemon.ts';
@@ -31,10 +32,12 @@ export function routes(daemon: Daemon): Route[] {
       nodes.push((yield* swarm.find('node', name === 'self' ? swarm.member.nodeId : name)).id);
     const serviceOf = new Map((yield* control.list('service')).map((service) => [service.id, service]));
     const nodeOf = new Map((yield* control.list('node')).map((node) => [node.id, node]));
-    const tasks = (yield* control.list('task')).filter((task) => {
+    const isUpToDate = (task: Task): boolean => {
       const service = serviceOf.get(task.serviceId);
-      const upToDate = service !== undefined && !isOutdated(service, task, nodeOf.get(task.nodeId));
-      return (
+      return service !== undefined && !isOutdated(service, task, nodeOf.get(task.nodeId));
+    };
+    const tasks = (yield* control.list('task')).filter(
+      (task) =>
         (services.length === 0 || services.includes(task.serviceId)) &&
         (nodes.length === 0 || nodes.includes(task.nodeId)) &&
         filters.prefix('id', task.id) &&
@@ -43,9 +46,8 @@ export function routes(daemon: Daemon): Route[] {
         desired(task.desiredState) &&
         filters.is('runtime', 'container') &&
         task.serviceId !== '' &&
-        filters.any('_up-to-date', (value) => ['1', 'true'].includes(value) === upToDate)
-      );
-    });
+        filters.any('_up-to-date', (value) => ['1', 'true'].includes(value) === isUpToDate(task)),
+    );
     return { body: tasks.map(presentTask) };
   }
 

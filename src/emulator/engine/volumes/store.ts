@@ -31,6 +31,7 @@ export class VolumeStore {
   readonly #host: Host;
   readonly #events: Events;
   readonly #volumes = new Map<string, Volume>();
+  #sorted: readonly Volume[] | undefined;
   /** The volumes whose devices are mounted, with the IDs of the containers that use them. */
   readonly #mounted = new Map<Volume, Set<string>>();
 
@@ -40,7 +41,7 @@ export class VolumeStore {
   }
 
   get all(): readonly Volume[] {
-    return [...this.#volumes.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
+    return (this.#sorted ??= [...this.#volumes.values()].sort((a, b) => (a.name < b.name ? -1 : 1)));
   }
 
   mountpoint(volume: Volume): string {
@@ -96,6 +97,7 @@ export class VolumeStore {
 
   add(volume: Volume): void {
     this.#volumes.set(volume.name, volume);
+    this.#sorted = undefined;
     this.#host.root.files.mkdir(this.mountpoint(volume), { parents: true });
     const { type: MountType, o: MountOpts = '', device: MountDevice } = volume.options ?? {};
     if (MountType !== undefined)
@@ -120,6 +122,7 @@ export class VolumeStore {
     const users = this.users(volume, containers);
     if (users.length > 0) throw new ApiError(409, `remove ${volume.name}: volume is in use - [${users.join(', ')}]`);
     this.#volumes.delete(volume.name);
+    this.#sorted = undefined;
     this.#host.root.files.remove(`${root}/${volume.name}`, { recursive: true });
     this.emit(volume, 'destroy');
   }
