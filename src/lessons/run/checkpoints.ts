@@ -28,6 +28,14 @@ function* track(step: Step): Walkthrough {
   yield { type: 'begin', step };
 }
 
+/** A new lab at the checkpoint at which a step has just begun. It tracks that step's checks. */
+export function* stepLabFrom(checkpoint: Checkpoint, step: Step): LabWork<LocalLab> {
+  const copy = new LocalLab(yield* labFrom(checkpoint));
+  copy.lab.publishAllChanges();
+  yield* copy.run(track(step));
+  return copy;
+}
+
 /** Makes labs at the beginning of a lesson's steps. However many are needed, the lesson is solved only once. */
 export class StepLabs {
   readonly #lesson: Lesson;
@@ -48,10 +56,7 @@ export class StepLabs {
       yield* this.#solver.run(this.#toNextStep(this.#solver.view));
       this.#checkpoints.push(yield* checkpointOf(this.#solver.lab));
     }
-    const copy = new LocalLab(yield* labFrom(this.#checkpoints[index]!));
-    copy.lab.publishAllChanges();
-    yield* copy.run(track(step));
-    return copy;
+    return yield* stepLabFrom(this.#checkpoints[index]!, step);
   }
 
   *#toNextStep(view: View): Walkthrough<View> {

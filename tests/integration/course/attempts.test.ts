@@ -1,21 +1,39 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import { begin, perform } from '../../../src/lessons/index.ts';
+import { begin, perform, type Step } from '../../../src/lessons/index.ts';
+import { stepLabFrom, type Checkpoint } from '../../../src/lessons/run/checkpoints.ts';
+import type { LocalLab } from '../../../src/lessons/run/local-lab.ts';
 import { recordOutputs, type StepOutputs } from '../../../src/lessons/run/outputs.ts';
 import { asRead, attempt } from './attempt.ts';
+import { drawEachStep } from './diagrams.ts';
 import { describeLessons } from './lessons.ts';
 import { allHold, rulesFor, runWork, second, sharedLabs, solveStep, checkResults } from './lesson-lab.ts';
 
-/* Checks that alternatives solve a step, near misses do not at any moment, and claims about outputs are true. */
+/*
+ * Checks that alternatives solve a step, near misses do not at any moment, and claims about outputs are true. The
+ * diagrams are tested here too, so that one play of each lesson serves both.
+ */
 
 /** Shows each wait by the name of its check, rather than with everything in it. */
 const titleOf = (actions: unknown): string =>
   JSON.stringify(actions, (key, value: { name?: string }) => (key === 'until' ? value.name : value));
 
 describeLessons(({ lesson }) => {
-  const labAt = sharedLabs(lesson);
+  /** Left by the test of the diagrams, if it has run. */
+  let checkpoints: ReadonlyMap<Step, Checkpoint> | undefined;
+  const sharedLabAt = sharedLabs(lesson);
+  const labAt = (step: Step): Promise<LocalLab> =>
+    checkpoints ? runWork(stepLabFrom(checkpoints.get(step)!, step)) : sharedLabAt(step);
   /** Recorded once for all steps, as the site's build does. */
   let outputs: Promise<ReadonlyMap<string, StepOutputs>> | undefined;
+
+  it('has a diagram for every step', () => {
+    expect(lesson.steps.filter(({ diagram }) => !diagram).map(({ id }) => id)).toEqual([]);
+  });
+
+  it('can be drawn as any diagram, before and after each step', async () => {
+    checkpoints = await drawEachStep(lesson);
+  });
 
   describe.each(lesson.steps)('$id', (step) => {
     it.each(step.alternatives ?? [])('is solved by alternative %#: %j', { tags: 'full' }, async (...actions) => {

@@ -1,12 +1,11 @@
-// @module-tag slow
-import { expect, it } from 'vitest';
+import { expect } from 'vitest';
 import { diagramNames } from '../../../src/lab/details/names.ts';
-import { begin, perform } from '../../../src/lessons/index.ts';
+import { begin, perform, type Lesson, type Step } from '../../../src/lessons/index.ts';
+import { checkpointOf, type Checkpoint } from '../../../src/lessons/run/checkpoints.ts';
 import { localLabFor } from '../../../src/lessons/run/outputs.ts';
 import { tierAnchor } from '../../../src/ui/lab/map/model/picture.ts';
 import { allShapes, DrawnLab, wordsOf } from '../../unit/ui/lab/diagrams/drawn-lab.ts';
 import { runWork, solveStep } from './lesson-lab.ts';
-import { describeLessons } from './lessons.ts';
 
 /** Draws every diagram in every way, and expects complete texts and links that end somewhere. */
 async function expectWellDrawn(drawn: DrawnLab, moment: string, focus: readonly string[] = []): Promise<void> {
@@ -38,22 +37,24 @@ async function expectWellDrawn(drawn: DrawnLab, moment: string, focus: readonly 
   }
 }
 
-describeLessons(({ lesson }) => {
-  it('has a diagram for every step', () => {
-    expect(lesson.steps.filter(({ diagram }) => !diagram).map(({ id }) => id)).toEqual([]);
-  });
-
-  it('can be drawn as any diagram, before and after each step', async () => {
-    const local = localLabFor(lesson, 'proof');
-    const drawn = new DrawnLab(local.lab);
-    await runWork(local.run(perform(lesson, lesson.setup ?? [], 'setup', local.view)));
-    for (const step of lesson.steps) {
-      await runWork(local.run(begin(lesson, step, local.view)));
-      await expectWellDrawn(drawn, `before ${step.id}`, step.focus);
-      await solveStep(local, lesson, step);
-      await expectWellDrawn(drawn, `after ${step.id}`, step.focus);
-      const { sentence } = await drawn.picture(step.diagram!, { focus: step.focus ?? [] });
-      expect(sentence, step.id).not.toContain('nothing to show');
-    }
-  });
-});
+/**
+ * Solves a lesson, and expects every diagram to be well drawn before and after each step.
+ *
+ * @returns the moment at which each step began
+ */
+export async function drawEachStep(lesson: Lesson): Promise<ReadonlyMap<Step, Checkpoint>> {
+  const checkpoints = new Map<Step, Checkpoint>();
+  const local = localLabFor(lesson, 'proof');
+  const drawn = new DrawnLab(local.lab);
+  await runWork(local.run(perform(lesson, lesson.setup ?? [], 'setup', local.view)));
+  for (const step of lesson.steps) {
+    await runWork(local.run(begin(lesson, step, local.view)));
+    checkpoints.set(step, await runWork(checkpointOf(local.lab)));
+    await expectWellDrawn(drawn, `before ${step.id}`, step.focus);
+    await solveStep(local, lesson, step);
+    await expectWellDrawn(drawn, `after ${step.id}`, step.focus);
+    const { sentence } = await drawn.picture(step.diagram!, { focus: step.focus ?? [] });
+    expect(sentence, step.id).not.toContain('nothing to show');
+  }
+  return checkpoints;
+}
