@@ -68,7 +68,6 @@ test('a restart that only helps for a while is no repair', async () => {
 });
 
 test.each([
-  ['disk-full-of-logs', 'docker service update -d --force clinic_booking', /couldn't run a task on `swarm-worker1`/],
   ['disk-full-of-logs', `ssh swarm-worker1 'truncate -s 0 /var/lib/docker/containers/*/*-json.log'`, /3 busy ones/],
   ['session-folder-owner', 'docker node update --availability drain swarm-worker1', /once `swarm-worker1` took tasks/],
   [
@@ -81,8 +80,10 @@ test.each([
   expect([isResolved, lab.unmet]).toEqual([false, expect.stringMatching(reason)]);
 });
 
-test('the grader refuses a repair that only moves the tasks away from a full disk', async () => {
+test('moving the tasks away from a full disk is no repair, for the grader too', async () => {
   const moved = await attempt('disk-full-of-logs', 'clinic', 'docker service update -d --force clinic_booking');
+  expect(moved.isResolved).toBe(false);
+  expect(moved.lab.unmet).toMatch(/couldn't run a task on `swarm-worker1`/);
   expect(await gradeOf(moved)).toBe('notReached');
   expect((await moved.lab.run({ host: 'swarm-worker1', line: 'du -sxh /' })).output).toBe('20G\t/\n');
 });
