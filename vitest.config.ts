@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { testFilesWith } from './scripts/test/files.ts';
 import { lessonIds } from './scripts/test/subjects.ts';
 
@@ -18,15 +19,36 @@ const ofOtherTiers = process.argv.includes('--tagsFilter=!slow && !full')
     ? testFilesWith(/^(?!.*\bslow\b)/s)
     : [];
 
+/**
+ * In a fresh clone, Vitest starts with the largest files. But a few lines that play every lesson take longest, and would
+ * leave the other worker idle at the end.
+ */
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification): number =>
+      /\/tests\/(integration|promises)\//.test(moduleId) ? 0 : 1;
+    return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b));
+  }
+}
+
 export default defineConfig({
-  // Without `development`, under which the Markdown parser checks itself after each character.
-  ssr: { resolve: { conditions: ['node'] } },
+  plugins: [
+    {
+      // Under `development`, the Markdown parser checks itself after each character. An option would only add to
+      // Vitest's own conditions.
+      name: 'swarmbox:no-development-builds',
+      configEnvironment(name, { resolve }) {
+        if (name === 'ssr' && resolve) resolve.conditions = ['node'];
+      },
+    },
+  ],
   test: {
     // Timeouts only end tests that hang. A busy machine must not reach them.
     testTimeout: 600_000,
     hookTimeout: 600_000,
     expect: { poll: { timeout: 60_000 } },
     maxWorkers: 2,
+    sequence: { sequencer: LongestFirst },
     // Labs allocate many short-lived objects: with more room for them, garbage is collected less often.
     execArgv: ['--min-semi-space-size=128', '--max-semi-space-size=128'],
     server: { deps: { external: nativeImports } },
