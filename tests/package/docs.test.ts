@@ -1,6 +1,6 @@
 import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
 import { missing } from '../support/missing.ts';
 import { createLab } from '../../src/library/index.ts';
 import { manualFiles } from '../../src/publish/manual/manual-files.ts';
@@ -59,6 +59,11 @@ async function typeLines(text: string, folder: string, env: NodeJS.ProcessEnv): 
   const running = [];
   for (const line of text.trim().split('\n')) {
     if (/^npm test\b/.test(line)) continue; // this test itself is part of that command
+    if (folder === clone && /^npm pack *(#|$)/.test(line)) {
+      // packed.ts has run this command for the same files.
+      cpSync(inject('packageFile'), join(clone, basename(inject('packageFile'))));
+      continue;
+    }
     const [, command = line, stays] = /^(.*?)(?: (&))?$/.exec(line) ?? [];
     const end = await user.type(command, folder, env);
     if (stays) running.push(end);

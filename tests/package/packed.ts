@@ -1,8 +1,6 @@
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestProject } from 'vitest/node';
+import { User } from './user.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -11,14 +9,15 @@ declare module 'vitest' {
   }
 }
 
-/** Builds the package once for all test files. */
+/** Builds the package once for all test files, with only the programs and variables that a user has. */
 export default function pack(project: TestProject): () => void {
-  const folder = mkdtempSync(join(tmpdir(), 'swarmbox-packed-'));
-  const made = execFileSync('npm', ['pack', '--json', '--pack-destination', folder], {
-    encoding: 'utf8',
-    stdio: 'pipe',
-  });
-  const [{ filename }] = JSON.parse(made) as [{ filename: string }];
-  project.provide('packageFile', join(folder, filename));
-  return () => rmSync(folder, { recursive: true });
+  const user = new User();
+  const { status, stdout, stderr } = user.run('npm', ['pack', '--json', '--pack-destination', user.folder], {}, '.');
+  if (status !== 0) {
+    user.leave();
+    throw new Error(`npm pack ended with ${status}: ${stderr}`);
+  }
+  const [{ filename }] = JSON.parse(stdout) as [{ filename: string }];
+  project.provide('packageFile', join(user.folder, filename));
+  return () => user.leave();
 }

@@ -34,8 +34,8 @@ export class User {
     for (const folder of [this.folder, join(this.#root, 'home')]) mkdirSync(folder);
   }
 
-  run(command: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): CommandResult {
-    return spawnSync(command, args, { cwd: this.folder, env: { ...this.#env, ...env }, encoding: 'utf8' });
+  run(command: string, args: readonly string[], env: NodeJS.ProcessEnv = {}, cwd = this.folder): CommandResult {
+    return spawnSync(command, args, { cwd, env: { ...this.#env, ...env }, encoding: 'utf8' });
   }
 
   /** Starts a server that runs until it is ended, and waits until it has printed a match, by default any line. */
