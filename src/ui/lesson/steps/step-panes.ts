@@ -20,6 +20,8 @@ export function startStepPanes(page: LabPage, runner: LessonRunner): void {
       const host = firstHostOf(page, step);
       if (host !== undefined) terminals.show(host);
       terminals.forgetChoice();
+      // It may have been scrolled back to the last step's output.
+      terminals.screenOf(terminals.active)?.follow();
     });
   });
   suggestOncePrepared(page, runner);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { rowNames } from '../../../../src/ui/lab/terminal/screen/row-names.ts';
+import { headingsAbove, rowNames } from '../../../../src/ui/lab/terminal/screen/row-names.ts';
 
 const namesOf = (...rows: string[]): (string | undefined)[] => rowNames(rows).map((name) => name?.text);
 
@@ -29,4 +29,17 @@ test('nodes go by their host names, and containers by a short form of theirs', (
 
 test('a table without names has none', () => {
   expect(namesOf('TYPE     TOTAL   ACTIVE', 'Images   1       1')).toEqual([undefined, undefined]);
+});
+
+test('a row finds the headings of its own table only', () => {
+  const table = [
+    '# docker service ps web',
+    'ID     NAME    NODE',
+    'abcd   web.1   one',
+    '  ERROR "exit 1"',
+    'efgh   web.2   two',
+  ];
+  expect(headingsAbove(table)).toBe(1);
+  expect(headingsAbove(table.slice(0, 2))).toBeUndefined();
+  expect(headingsAbove([...table, 'root@swarm-manager:~# ls', 'abcd   web.1   one'])).toBeUndefined();
 });

@@ -3,7 +3,7 @@ import { shortenIds } from '../../../../lessons/model/table.ts';
 import { columnsIn, errorHeading, isNameHeading, isRowOf } from '../output-table.ts';
 import { cellWidth } from './text-width.ts';
 
-/* Keeps the rows of a table apart while the terminal is scrolled sideways. */
+/* Keeps a table's names and headings in sight while the terminal is scrolled away from them. */
 
 export interface RowName {
   /** As wide as the longest name of its table. */
@@ -14,6 +14,9 @@ export interface RowName {
 
 /** How many rows above the screen are searched for a table's headings. */
 const lookBack = 200;
+
+/** line-layout.ts repeats an error below its row. */
+const continuesRow = (row: string): boolean => row === '' || row.startsWith(`  ${errorHeading} `);
 
 /**
  * The name of each row that belongs to a table with names, and the heading above them.
@@ -29,8 +32,7 @@ export function rowNames(rows: readonly string[]): (RowName | undefined)[] {
     const names = new Map<number, string>();
     for (let y = top; y < rows.length; y++) {
       const row = rows[y]!;
-      // line-layout.ts repeats an error below its row.
-      if (row === '' || row.startsWith(`  ${errorHeading} `)) continue;
+      if (continuesRow(row)) continue;
       if (y > top && (columnsIn(row) || !isRowOf(row, columns))) break;
       names.set(y, shortenIds(row.slice(start, columns[column + 1]?.start).trimEnd()));
     }
@@ -40,19 +42,34 @@ export function rowNames(rows: readonly string[]): (RowName | undefined)[] {
   return found;
 }
 
+/** The index of the headings of the table that the last of some rows belongs to, if those are in an earlier row. */
+export function headingsAbove(rows: readonly string[]): number | undefined {
+  const top = rows.findLastIndex((row) => columnsIn(row));
+  const columns = columnsIn(rows[top] ?? '');
+  const below = rows.slice(top + 1).filter((row) => !continuesRow(row));
+  return columns && rows.at(-1) !== '' && below.length > 0 && below.every((row) => isRowOf(row, columns))
+    ? top
+    : undefined;
+}
+
 /**
- * Gives a row the attribute `data-name` while its name is scrolled out of sight. terminal.css shows it at the left edge.
+ * Gives a row the attribute `data-name` while its name is scrolled out of sight, and the first row `data-headings` while
+ * those of its table are. terminal.css shows them at the edges.
  * @param frame the element that scrolls sideways
  */
 export function pinNames(frame: HTMLElement, terminal: Terminal): void {
   const { scrollLeft, clientWidth } = frame;
   const { active } = terminal.buffer;
   const above = Math.min(active.viewportY, lookBack);
-  const rows = Array.from({ length: scrollLeft > 0 ? above + terminal.rows : 0 }, (_, i) => {
+  const rows = Array.from({ length: above + terminal.rows }, (_, i) => {
     const line = active.getLine(active.viewportY - above + i);
     return line && !line.isWrapped ? line.translateToString(true) : '';
   });
-  const names = rowNames(rows).slice(above);
+  // They cover the first row, so they're only worth it for the second.
+  const top = headingsAbove(rows.slice(0, above + 2));
+  const headings = top !== undefined && top < above ? rows[top] : undefined;
+  const all = scrollLeft > 0 ? rowNames(rows) : [];
+  const names = [all[headings === undefined ? above : top!], ...all.slice(above + 1)];
   const cell = cellWidth(terminal);
   const isHidden = ({ text, start }: RowName): boolean =>
     start * cell < scrollLeft || (start + text.length) * cell > scrollLeft + clientWidth;
@@ -60,5 +77,7 @@ export function pinNames(frame: HTMLElement, terminal: Terminal): void {
     const name = names[i];
     if (name && isHidden(name)) row.dataset['name'] = name.text;
     else delete row.dataset['name'];
+    if (i === 0 && headings !== undefined) row.dataset['headings'] = headings;
+    else delete row.dataset['headings'];
   }
 }
