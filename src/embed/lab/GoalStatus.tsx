@@ -5,7 +5,7 @@ import { useLab } from '../../ui/lab/context.tsx';
 import { nextToMeet, statusOf } from '../../ui/lesson/goal/check-rows.ts';
 import { checksOf } from '../../ui/lesson/goal/Checks.tsx';
 import { solvedStatus } from '../../ui/lesson/goal/solved-status.ts';
-import { useWayForward } from '../../ui/lesson/steps/way-forward.ts';
+import { nextCommand, useWayForward } from '../../ui/lesson/steps/way-forward.ts';
 import { readOnBelowLab } from './lab-in-text.ts';
 
 /** Says how the goal stands, below the terminal of a lab that sits in its text. The goal itself may be far below. */
@@ -15,9 +15,9 @@ export function GoalStatus(): JSX.Element {
   const { lesson: runner, checkTexts, t } = page;
   const step = runner!.shownStep;
   const failing = nextToMeet(checksOf(page, step, checkTexts.get(step)));
-  const { title, detail } = way
-    ? solvedStatus(page, way)
-    : { title: undefined, detail: failing && statusOf(failing, t) };
+  // A question comes after the commands, which may be below the lab.
+  const status = failing?.isQuestion && nextCommand(page) ? t.commandLeft : failing && statusOf(failing, t);
+  const { title, detail } = way ? solvedStatus(page, way) : { title: undefined, detail: status };
   return (
     <div class={title ? 'notice goal-status met' : 'notice goal-status'}>
       <Icon name={title ? 'check' : 'flag'} size={14} />

@@ -20,6 +20,7 @@ export function arrange(page: LabPage, view: ViewName, reading: Reading): void {
   if (reading === 'goals' && layout.phoneView.value === 'text' && !isGrowing()) layout.revealTerminal();
   if (view === 'split' && reading === 'text') showTextOfEachStep(page);
   if (reading === 'text' && document.querySelector('.step')) placeLabInText();
+  if (reading !== 'none') markMapFirst(page);
 }
 
 function showTextOfEachStep({ lesson: runner, layout }: LabPage): void {
@@ -29,5 +30,14 @@ function showTextOfEachStep({ lesson: runner, layout }: LabPage): void {
     // Going back in time changes the step too.
     if (step !== before && runner!.isStepChosen) layout.showView('text');
     before = step;
+  });
+}
+
+/** Marks the steps that begin with a fault, whose button is in the diagram. */
+function markMapFirst({ lesson: runner }: LabPage): void {
+  effect(() => {
+    const [first] = runner!.lesson.steps[runner!.indexOf(runner!.shownStep)]?.solution ?? [];
+    const isFault = typeof first === 'object' && 'type' in first && /^(power|link)/.test(first.type);
+    document.querySelector('.work')?.toggleAttribute('data-map-first', isFault);
   });
 }
