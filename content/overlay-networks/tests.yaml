@@ -89,6 +89,12 @@ attach:
         en: api isn't attached to the myoverlay network yet.
         ko: api가 아직 myoverlay 네트워크에 연결되지 않았어요.
     - actions:
+        - docker service create -d --name api --replicas 2 --network myoverlay demo/wbe:1.0
+      unmet: { service: api, network: myoverlay }
+      message:
+        en: api is set to use the myoverlay network, but has no task running on it yet.
+        ko: api를 myoverlay 네트워크에 연결하도록 설정했지만, 거기서 실행 중인 태스크가 아직 없어요.
+    - actions:
         - docker service create --name api --network myoverlay demo/web:1.0
       unmet: { service: api, running: 2 }
       message:

@@ -85,12 +85,18 @@ export const serviceNetwork = defineCheck('service.network', {
       '{service|이/가} 아직 {network} 네트워크에 연결되지 않았어요.',
       "{service} isn't attached to the {network} network yet.",
     ),
+    noTaskOnNetwork: text(
+      '{service|을/를} {network} 네트워크에 연결하도록 설정했지만, 거기서 실행 중인 태스크가 아직 없어요.',
+      '{service} is set to use the {network} network, but has no task running on it yet.',
+    ),
   },
   create: ({ goals, messages }, service, network) => ({
     goal: sentence(goals.attached, { service, network }),
-    judge: withNetwork(service, network, (_, id, now) => {
+    judge: withNetwork(service, network, ({ spec }, id, now) => {
       const running = tasksOf(now, service).filter(({ state }) => state === 'running');
-      return networkIdsOf(running).includes(id) ? met : unmet(messages.joined, { service, network });
+      if (networkIdsOf(running).includes(id)) return met;
+      const isInSpec = spec.TaskTemplate.Networks?.some(({ Target }) => Target === id);
+      return unmet(isInSpec ? messages.noTaskOnNetwork : messages.joined, { service, network });
     }),
   }),
 });
