@@ -37,6 +37,7 @@ function pictureOf(scene: DataScene, w: Words): Picture {
   const { hosts, step, t } = scene;
   const owners = ownersOf(scene);
   const owner = chosenOf(owners, scene);
+  const service = owner?.service;
   const stored = hosts.flatMap((row) => storedOn(row, owner, scene));
   const deliveries = deliveriesOf(owner, scene);
   const kept = keptIn(scene);
@@ -65,7 +66,11 @@ function pictureOf(scene: DataScene, w: Words): Picture {
     links,
     hasLinksAbove: kept.length > 0,
     sentence: sentenceOf(owner, stored, scene, w),
-    question: owner?.service && { question: { about: 'service', id: owner.service.id }, name: owner.subject },
+    // An update is what gives a service other secrets or mounts.
+    question: service && {
+      question: { about: service.update ? 'update' : 'service', id: service.id },
+      name: service.name,
+    },
     // Once a disk is lost, the picture is about what was on it.
     event: scene.view.drill?.lostDisks ? undefined : eventOf(deliveries, w),
   };
