@@ -34,7 +34,7 @@ export function startStepBars(runner: LessonRunner, locale: Locale): void {
       bar.setAttribute('aria-label', fill(t.stepsDone, { now: runner.indexOf(now) + 1, all: steps.length, done }));
       for (const [i, mark] of [...bar.children].entries()) {
         const id = steps[i]?.id ?? '';
-        mark.className = id === now ? 'now' : runner.progress.isSolved(id) ? 'done' : '';
+        mark.className = [id === now && 'now', runner.progress.isSolved(id) && 'done'].filter(Boolean).join(' ');
         mark.setAttribute('title', `${i + 1}. ${steps[i]?.title[locale] ?? ''}`);
       }
     }

@@ -6,7 +6,7 @@ export const networksDiagram = {
   },
   bands: {
     absent: "{name} isn't here",
-    listed: '{name} is only listed',
+    listed: '{name}: no containers',
     unused: 'Nothing on {name}',
     overlay: 'Overlay network {name} {subnet}',
     ingress: 'Routing mesh',

@@ -2,7 +2,7 @@ import type * as en from '../../en/common/terminal.ts';
 
 export const terminal: typeof en.terminal = {
   terminalOf: '{host} 터미널. 입력하려면 Enter, 나가려면 Esc를 누른 뒤 Tab',
-  leave: { then: '다음', does: '나가기' },
+  leave: { then: '누른 뒤', does: '누르면 나가기' },
   terminalMenu: '터미널 메뉴',
   textSize: '글자 크기',
   smaller: '글자 작게',

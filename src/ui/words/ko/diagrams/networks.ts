@@ -8,7 +8,7 @@ export const networksDiagram: typeof en.networksDiagram = {
   },
   bands: {
     absent: '{name} 없음',
-    listed: '{name} 목록에만 있음',
+    listed: '{name}: 컨테이너 없음',
     unused: '{name} 사용 안 함',
     overlay: '오버레이 네트워크 {name} {subnet}',
     ingress: '라우팅 메시',

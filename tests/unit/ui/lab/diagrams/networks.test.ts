@@ -185,7 +185,7 @@ test('an overlay looks the same on every host until something uses it', async ()
   expect(await bands()).toEqual([unused, unused]);
   await swarm.run('docker service update -q --network-add other client');
   expect(await bands()).toEqual([
-    ['other is only listed', false],
+    ['other: no containers', false],
     ["other isn't here", true],
   ]);
 });
@@ -196,7 +196,7 @@ test('a manager only lists an overlay that runs elsewhere, whether or not detail
     docker service create -q --name db --network back --constraint node.hostname==${near} redis`);
   for (const withheld of [false, true]) {
     const picture = await lab.picture('networks', { focus: ['back'], withheld });
-    expect(wordsIn(picture, manager)).toEqual(['back is only listed']);
+    expect(wordsIn(picture, manager)).toEqual(['back: no containers']);
     expect(wordsIn(picture, far)).toEqual(["back isn't here"]);
   }
 });
