@@ -11,5 +11,6 @@ export type LabEvent =
       readonly kind: 'visited';
       readonly about: 'visitors' | 'traffic';
       readonly failure: TrafficFailure | undefined;
+      readonly visitId?: number;
     }
   | { readonly kind: 'untrusted'; readonly reason: string };

@@ -115,7 +115,7 @@ export class Visitors {
     this.digested.set(stops, digestedStops(this.#cluster, reply, meanwhile));
     const failure = customers ? yield* customers.shop(reply, client, address, patience) : reply.failure;
     const visit: VisitView = { id: this.#count++, at: clock.now, entry, stops, ...(failure && { failure }) };
-    if (failure) clock.trace?.record<LabEvent>({ kind: 'visited', about: 'visitors', failure });
+    if (failure) clock.trace?.record<LabEvent>({ kind: 'visited', about: 'visitors', failure, visitId: visit.id });
     const { recent, failed } = crowd.view;
     const earlier = recent.length < kept.most ? recent : recent.slice(1 - kept.least);
     crowd.view = { ...crowd.view, recent: [...earlier, visit], failed: failed + (failure ? 1 : 0) };

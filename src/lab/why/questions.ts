@@ -146,8 +146,13 @@ export function inquire(past: Past, question: WhyQuestion): Inquiry | undefined 
       const end = past.all('request', 'view').find(({ requestId }) => requestId === question.id);
       return end && aboutCall(past.at(end), end.parent);
     }
-    case 'visit':
-      return aboutVisit(past, past.last('visited', 'visitors'));
+    case 'visit': {
+      const ends = past.all('visited', 'visitors');
+      return aboutVisit(
+        past,
+        question.id === undefined ? ends.at(-1) : ends.find(({ visitId }) => visitId === question.id),
+      );
+    }
     case 'traffic':
       return aboutVisit(past, past.last('visited', 'traffic'));
     case 'command':

@@ -10,7 +10,7 @@ const keptSteps = 100;
 const keptEntries: Readonly<Partial<Record<EntryKind, number>>> = {
   request: 400,
   call: 100,
-  visited: 1,
+  visited: 200,
   health: 20,
   'logged-error': 20,
   placement: 20,

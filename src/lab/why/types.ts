@@ -9,8 +9,10 @@ export type WhyQuestion =
   | { readonly about: 'name'; readonly name: string }
   /** One of the view's `requests`. */
   | { readonly about: 'request'; readonly id: number }
-  /** The last failed request of the view's `visitors`, or of its `traffic`. */
-  | { readonly about: 'visit' | 'traffic' }
+  /** A failed request of the view's `visitors`, by default the last. */
+  | { readonly about: 'visit'; readonly id?: number }
+  /** The last failed request of the view's `traffic`. */
+  | { readonly about: 'traffic' }
   /** By the ID of a `command` message, or that of an `exec` input. */
   | { readonly about: 'command'; readonly id: number | string };
 

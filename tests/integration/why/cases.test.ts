@@ -12,6 +12,7 @@ import { nodeCases } from './cases/nodes.ts';
 import { play } from './cases/play.ts';
 import { requestCases } from './cases/requests.ts';
 import { serviceCases } from './cases/services.ts';
+import { update, web } from './cases/steps.ts';
 import { taskCases } from './cases/tasks.ts';
 import { checked } from './checks.ts';
 import { outcomesIn } from './outcomes.ts';
@@ -29,6 +30,23 @@ it.each(Object.entries(cases))('explains %s', async (_, [steps, subject, says, b
   );
   expect.soft(`${explanation.question} ${explanation.answer}`.replaceAll('`', '')).toMatch(says);
   expect(sets.sort().join(' ')).toBe(blamed);
+});
+
+it('explains an earlier visit by its own cause', async () => {
+  const steps = [
+    web('-p 80:80'),
+    3,
+    { type: 'visitors', port: 80 } as const,
+    1,
+    update('--force'),
+    9,
+    update('--replicas 0'),
+    5,
+  ];
+  const { lab, question } = await play(steps, 'visit');
+  const { id } = lab.view().visitors!.recent.find(({ failure }) => failure)!;
+  expect((await checked(lab, { about: 'visit', id })).answer).toContain('forced');
+  expect((await checked(lab, question)).answer).toContain('scaled from 1 to 0');
 });
 
 it('explains an imported swarm without inventing its history', { tags: 'slow' }, async () => {
