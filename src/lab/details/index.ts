@@ -13,6 +13,8 @@ const readers = {
   containers: readContainers,
   swarm: readSwarm,
   replicas: readReplicas,
+  // The page writes the history itself, from the views.
+  history: () => ({}),
   placement: readPlacement,
   managers: readManagers,
   networks: readNetworks,

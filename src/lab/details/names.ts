@@ -1,8 +1,9 @@
-/** The diagrams that a lab can be drawn as. Each has a file in this folder, which reads what the view doesn't have. */
+/** The diagrams that a lab can be drawn as. The files in this folder read what they need besides the view. */
 export const diagramNames = [
   'containers',
   'swarm',
   'replicas',
+  'history',
   'placement',
   'managers',
   'networks',

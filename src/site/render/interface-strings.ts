@@ -68,6 +68,7 @@ export const englishSections: Readonly<Record<string, WordTree>> = {
   placementDiagram: en.placementDiagram,
   managersDiagram: en.managersDiagram,
   networksDiagram: en.networksDiagram,
+  historyDiagram: en.historyDiagram,
   routesDiagram: en.routesDiagram,
   dataDiagram: en.dataDiagram,
   taskState: en.taskStates,

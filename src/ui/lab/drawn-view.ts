@@ -1,5 +1,7 @@
 import { batch, signal } from '@preact/signals';
 import type { LabController } from '../../client/controller.ts';
+import { HistoryRecorder } from '../../client/history/recorder.ts';
+import type { History } from '../../client/history/types.ts';
 import type { FromLab, View } from '../../lab/index.ts';
 import { createPalette } from './map/model/services.ts';
 import { build } from './snapshot.ts';
@@ -19,10 +21,13 @@ const restAfter = (took: number): number => (took < quickFrame ? 0 : Math.min(8 
 export class DrawnView {
   /** The colours of the services. */
   palette = createPalette();
+  /** It may be a little ahead of the view. */
+  history: History = new HistoryRecorder();
   readonly #view = signal<View | undefined>(undefined);
   readonly #details = signal<Details | undefined>(undefined);
   readonly #lab: LabController;
   #latestPalette = this.palette;
+  #latestHistory = this.history;
   #latestDetails: Details | undefined;
   #isScheduled = false;
 
@@ -37,8 +42,10 @@ export class DrawnView {
         this.palette.learn(lab.snapshot.view);
         this.#view.value = lab.snapshot.view;
       }
+      const history = (this.#latestHistory = new HistoryRecorder());
       let services: unknown;
       run.on('view', (view) => {
+        history.noteView(view);
         // Services that come and go during a replay count too, so that colors are the same on every visit.
         if (services !== view.swarm?.services || view.otherSwarms) palette.learn(view);
         services = view.swarm?.services;
@@ -46,6 +53,7 @@ export class DrawnView {
       });
       this.#latestDetails = undefined;
       run.on('message', (message) => {
+        if (message.type === 'command') history.noteCommand(message.at, message.text);
         if (message.type !== 'details') return;
         this.#latestDetails = message;
         this.#drawSoon();
@@ -67,6 +75,7 @@ export class DrawnView {
   drawNow(): void {
     if (!this.#isBehind()) return;
     this.palette = this.#latestPalette;
+    this.history = this.#latestHistory;
     batch(() => {
       this.#view.value = this.#lab.run!.view;
       this.#details.value = this.#latestDetails;

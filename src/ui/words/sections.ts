@@ -15,6 +15,7 @@ export const replicasDiagramWords = { en: en.replicasDiagram, ko: ko.replicasDia
 export const placementDiagramWords = { en: en.placementDiagram, ko: ko.placementDiagram };
 export const managersDiagramWords = { en: en.managersDiagram, ko: ko.managersDiagram };
 export const networksDiagramWords = { en: en.networksDiagram, ko: ko.networksDiagram };
+export const historyDiagramWords = { en: en.historyDiagram, ko: ko.historyDiagram };
 export const routesDiagramWords = { en: en.routesDiagram, ko: ko.routesDiagram };
 export const containersDiagramWords = { en: en.containersDiagram, ko: ko.containersDiagram };
 export const dataDiagramWords = { en: en.dataDiagram, ko: ko.dataDiagram };

@@ -211,6 +211,36 @@ test('an embedded lab takes a focus as a property, and keeps the method of that 
   expect(await page.locator('swarm-lab').evaluate((element) => typeof element.focus)).toBe('function');
 });
 
+test('History explains a failed request, and shows an earlier moment while the lab goes on', async ({ page }) => {
+  await page.goto('/en/rolling-updates/#no-gap');
+  const terminal = new HostTerminal(page, 'swarm-manager');
+  await terminal.enter();
+  await page.getByRole('button', { name: en.diagrams.unveil }).click();
+  await choose(page, 'history');
+  await terminal.enter();
+  await terminal.run('docker service update --force solo', labTime.timeout);
+  await expect(sentenceOf(page)).toContainText(/The update of solo took \d+ s\. \d requests failed/, labTime);
+  expect(await layoutFaults(page.locator('#upper-pane'))).toEqual([]);
+  expect(await violations(page, { within: '#map' })).toEqual([]);
+
+  await diagramOf(page)
+    .getByRole('button', { name: /^0 s: docker service update --force solo/ })
+    .focus();
+  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('Enter');
+  await page.locator('.chart-line .ask-why').first().click();
+  await expect(page.locator('.why-panel')).toContainText('waiting for the old one to stop');
+  await page.keyboard.press('Escape');
+
+  await diagramOf(page)
+    .getByRole('button', { name: /^5 s\./ })
+    .click();
+  await expect(sentenceOf(page)).toContainText('At 5 s');
+  await expect(diagramOf(page)).toContainText('Updating');
+  expect(await terminal.output('docker service inspect -f {{.UpdateStatus.State}} solo')).toBe('completed');
+  await expect(diagramOf(page)).toHaveAttribute('data-diagram', 'history');
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 

@@ -37,20 +37,24 @@ export function Caption({ shown, t, isAlone = false, children }: Props): JSX.Ele
     (withheld === 'cause' ? anySubject(view) : undefined);
   const isPlaying = event !== undefined && step !== undefined;
   const isListed = event !== undefined && prefersStill();
-  const backToNow = (): void =>
-    void (diagrams.illustration.value = { ...diagrams.illustration.value!, still: undefined });
+  const illustration = diagrams.illustration.value;
+  const pressed = illustration?.pressed;
+  const goBack = (): void =>
+    void (diagrams.illustration.value = pressed === undefined ? { ...illustration!, still: undefined } : undefined);
   return (
     <>
       <p class="sentence">
         {isPast && (
-          <b class="badge info">{fill(w.earlier, { time: shortElapsed(view.clock.now - timeline.origin) })}</b>
+          <b class="badge info">
+            {fill(w.earlier, { time: pressed ?? shortElapsed(view.clock.now - timeline.origin) })}
+          </b>
         )}
         {isPlaying && <i class="pin">{step}</i>}
         <Label text={(isPlaying ? event.steps[step - 1] : picture?.sentence) ?? ''} />
       </p>
       {isPast && (
-        <button type="button" class="btn s" onClick={backToNow}>
-          {w.backToNow}
+        <button type="button" class="btn s" onClick={goBack}>
+          {pressed === undefined ? w.backToNow : w.backToHistory}
         </button>
       )}
       {withheld === 'prediction' && !isAlone && picture && (

@@ -1,6 +1,7 @@
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import type { LabController } from '../../../client/controller.ts';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
+import type { Micros } from '../../../client/phase.ts';
 import type { DiagramName, Focus, Still } from '../../../lab/index.ts';
 import type { Illustration } from '../../../lab/why/illustration.ts';
 import type { Step } from '../../../lessons/model/schema.ts';
@@ -8,7 +9,11 @@ import type { WhyState } from '../why/why-state.ts';
 import { Playback } from './playback.ts';
 
 /** What an answer to "Why?" shows in place of the step's diagram. Without a still, it's the lab's own moment. */
-type ShownIllustration = Omit<Illustration, 'at'> & { readonly still?: Still | undefined };
+type ShownIllustration = Omit<Illustration, 'at'> & {
+  readonly still?: Still | undefined;
+  /** The time as History told it, if the learner has pressed a moment there. */
+  readonly pressed?: string;
+};
 
 interface Preset {
   readonly diagram: DiagramName | undefined;
@@ -32,11 +37,14 @@ export class DiagramState {
   /** The diagram that the page's author has asked for, whatever the step. */
   readonly preset: DiagramName | undefined;
 
+  readonly #lab: LabController;
   readonly #presetFocus: Focus | undefined;
   readonly #lesson: LessonRunner | undefined;
+  #momentsAsked = 0;
   readonly #watched = signal<{ diagram: DiagramName } | undefined>(undefined);
 
   constructor(lab: LabController, lesson: LessonRunner | undefined, why: WhyState, preset: Preset) {
+    this.#lab = lab;
     this.#lesson = lesson;
     this.preset = preset.diagram;
     this.#presetFocus = preset.focus;
@@ -53,6 +61,7 @@ export class DiagramState {
       batch(() => {
         this.chosen.value = this.subject.value = undefined;
         this.isUnveiled.value = hasAsked.value = false;
+        if (this.illustration.peek()?.pressed !== undefined) this.illustration.value = undefined;
       });
     });
     effect(() => {
@@ -65,6 +74,7 @@ export class DiagramState {
     });
     lab.eachRun((run) => {
       this.playback.stop();
+      if (this.illustration.peek()?.pressed !== undefined) this.illustration.value = undefined;
       // The worker may be a new one.
       const stop = run.on('view', () => {
         stop();
@@ -100,6 +110,15 @@ export class DiagramState {
       this.illustration.value = undefined;
       this.chosen.value = diagram;
     });
+  }
+
+  /** Shows a service's replicas as they were at an earlier moment. The lab stays in the present. */
+  async showMoment(at: Micros, service: string, pressed: string): Promise<void> {
+    const { run } = this.#lab;
+    const asked = ++this.#momentsAsked;
+    const still = await run?.still('replicas', at);
+    if (still && asked === this.#momentsAsked && this.wanted === 'history')
+      this.illustration.value = { diagram: 'replicas', subject: service, still, pressed };
   }
 
   /** Has the lab send a diagram's details until the returned function is called. */

@@ -1,3 +1,4 @@
+import type { History } from '../../../client/history/types.ts';
 import type { DiagramName, Focus, RequestView, View } from '../../../lab/index.ts';
 import type { Locale, Messages } from '../../words/index.ts';
 import type { HostRow } from '../map/model/hosts.ts';
@@ -15,6 +16,8 @@ export interface Scene<Details = object> {
    * answer away. Without them, a diagram must show nothing that explains a problem or foretells a result.
    */
   readonly details: Details | undefined;
+  /** What has happened until now. It's only shown together with the details. */
+  readonly history: History;
   /** What the learner or an explanation has picked: a service's or network's name, or `request ID`. It may be gone. */
   readonly subject: string | undefined;
   /** What the author wants it to be about, unless there's a subject. These may not exist yet. */

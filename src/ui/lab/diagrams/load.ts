@@ -5,6 +5,7 @@ const modules: Record<DiagramName, () => Promise<{ draw: Diagram<never> }>> = {
   containers: () => import('./containers/draw.ts'),
   swarm: () => import('./swarm/draw.ts'),
   replicas: () => import('./replicas/draw.ts'),
+  history: () => import('./history/draw.ts'),
   placement: () => import('./placement/draw.ts'),
   managers: () => import('./managers/draw.ts'),
   networks: () => import('./networks/draw.ts'),

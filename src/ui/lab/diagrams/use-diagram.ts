@@ -63,6 +63,7 @@ export function useDiagram(element: RefObject<HTMLElement>, present: View | unde
       view,
       hosts: withheld ? hostRows(view, t).map(withoutFates) : hostRows(view, t),
       details,
+      history: drawn.history,
       subject,
       focus: focus ?? [],
       request,
@@ -71,7 +72,21 @@ export function useDiagram(element: RefObject<HTMLElement>, present: View | unde
       locale,
       t,
     };
-  }, [isShown, still, page, withheld, present, details, subject, focus, command, drawn.palette, locale, t]);
+  }, [
+    isShown,
+    still,
+    page,
+    withheld,
+    present,
+    details,
+    subject,
+    focus,
+    command,
+    drawn.palette,
+    drawn.history,
+    locale,
+    t,
+  ]);
   const atRest = useMemo(() => scene && draw?.({ ...scene, step: undefined }), [draw, scene]);
   usePlayOnce(still ? undefined : atRest?.event);
   const step = diagrams.playback.stepOf(atRest?.event);

@@ -20,6 +20,8 @@ import { Wires } from './wires/Wires.tsx';
 
 const DenseMap = lazy(() => import('./dense/DenseMap.tsx'));
 
+const TimeChart = lazy(() => import('./chart/TimeChart.tsx'));
+
 /** The most hosts that get a panel each. More are shown as tiles, whatever the diagram. */
 export const mostPanels = 8;
 
@@ -88,6 +90,13 @@ function Drawn(props: {
       <div class={`across ${place}`}>
         <Shapes {...{ shapes, drawing }} />
       </div>
+    );
+  if (picture.chart)
+    return (
+      <>
+        {across(above, 'above')}
+        <TimeChart chart={picture.chart} {...{ drawing, t }} />
+      </>
     );
   const longestName = Math.max(0, ...rows.flatMap(({ workloads }) => workloads.map(({ name }) => name.length)));
   const hasPaths = hasVisitorPaths(picture, view);

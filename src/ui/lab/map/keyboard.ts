@@ -39,16 +39,18 @@ export function createKeyboardTargets(first: string): KeyboardTargets {
 }
 
 function neighbour(map: HTMLElement, here: HTMLElement, key: string): HTMLElement | undefined {
-  const columns = [...map.querySelectorAll('.host, .tile')].map((host) => [
-    ...host.querySelectorAll<HTMLElement>('[data-target]'),
-  ]);
+  const columns = [...map.querySelectorAll('.host, .tile, .chart-row')]
+    .map((host) => [...host.querySelectorAll<HTMLElement>('[data-target]')])
+    .filter((targets) => targets.length > 0);
   const column = columns.findIndex((each) => each.includes(here));
   const row = columns[column]?.indexOf(here) ?? 0;
   if (key === 'Home') return columns[column]?.[0];
   if (key === 'End') return columns[column]?.at(-1);
-  const move = moves[key];
+  // A chart's targets are in rows rather than columns.
+  const move = here.closest('.chart-row') ? moves[key]?.toReversed() : moves[key];
   if (!move) return undefined;
-  const target = columns[column + move[0]];
+  const [across = 0, along = 0] = move;
+  const target = columns[column + across];
   if (!target) return undefined;
-  return move[0] === 0 ? target[row + move[1]] : target[Math.min(row, target.length - 1)];
+  return across === 0 ? target[row + along] : target[Math.min(row, target.length - 1)];
 }

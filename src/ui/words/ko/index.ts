@@ -32,6 +32,7 @@ export * from './why.ts';
 export * from './diagrams/swarm.ts';
 export * from './diagrams/replicas.ts';
 export * from './diagrams/placement.ts';
+export * from './diagrams/history.ts';
 export * from './diagrams/managers.ts';
 export * from './diagrams/networks.ts';
 export * from './diagrams/routes.ts';

@@ -1,8 +1,9 @@
+import { taskAt } from '../../../../lab/view/visited-task.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import { tierAnchor, type Link, type Shape } from '../../map/model/picture.ts';
 import type { Workload } from '../../map/model/workloads.ts';
-import { containerAt, taskAt } from '../../map/visitors/visits.ts';
+import { containerAt } from '../../map/visitors/visits.ts';
 import { isFocused, nothingInFocus } from '../focus.ts';
 import { isAttached, meshOf, type Emphasis, type NetworkScene } from './emphasis.ts';
 import { portAnchor, portName, portsTier } from './ports.ts';

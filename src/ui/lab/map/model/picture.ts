@@ -2,6 +2,7 @@ import type { Micros } from '../../../../client/phase.ts';
 import type { IconName } from '../../../controls/icons.tsx';
 import type { HexProps } from '../../../controls/status.tsx';
 import type { Subject } from '../../why/subjects.ts';
+import type { Chart } from './chart.ts';
 import type { HostRow } from './hosts.ts';
 import type { PublishedPort } from './published-ports.ts';
 import type { Workload } from './workloads.ts';
@@ -173,6 +174,8 @@ export interface Picture {
   readonly tiers?: readonly Tier[];
   /** Take the place of the hosts, where it doesn't matter on which one something runs. */
   readonly columns?: readonly (readonly Shape[])[];
+  /** Takes the place of the hosts and of the visitors' strip, where it's about time. */
+  readonly chart?: Chart;
   /** An outline around these hosts. */
   readonly enclosure?: { readonly hosts: readonly string[]; readonly label: string } | undefined;
   /** A break in the network between each of these hosts and the next. */

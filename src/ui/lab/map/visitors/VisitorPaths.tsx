@@ -9,7 +9,8 @@ import { PortLink } from '../PortLink.tsx';
 import { Dots } from './dots.ts';
 import { MapGeometry } from './map-geometry.ts';
 import { pathData, routeOf, toPort, toTarget, type Point } from './routes.ts';
-import { containerAt, taskAt } from './visits.ts';
+import { containerAt } from './visits.ts';
+import { taskAt } from '../../../../lab/view/visited-task.ts';
 
 interface Props {
   /** It must have visitors. */

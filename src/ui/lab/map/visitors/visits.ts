@@ -1,4 +1,4 @@
-import type { ContainerView, TaskView, TrafficFailure, View, VisitStop, VisitView } from '../../../../lab/index.ts';
+import type { ContainerView, TrafficFailure, View, VisitStop, VisitView } from '../../../../lab/index.ts';
 import { fill, type Messages } from '../../../words/index.ts';
 import { isUpdating, shortImageName } from '../model/services.ts';
 
@@ -30,14 +30,6 @@ export interface VisitSummary {
   readonly versions: readonly Version[];
   readonly failures: ReadonlyMap<TrafficFailure, number>;
   readonly failed: number;
-}
-
-/** The task at a stop. If it never accepted the connection, only its address tells which one it is. */
-export function taskAt({ swarm }: View, { taskId, address }: VisitStop): TaskView | undefined {
-  if (address === undefined) return swarm?.tasks[taskId ?? ''];
-  const hasAddress = ({ networks, state }: TaskView): boolean =>
-    state === 'running' && networks.some(({ addresses }) => addresses.some((each) => each.startsWith(`${address}/`)));
-  return Object.values(swarm?.tasks ?? {}).find(hasAddress);
 }
 
 /** Whether the standalone container at a stop is gone, and its host runs another tag of the same image. */

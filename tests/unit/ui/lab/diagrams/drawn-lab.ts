@@ -1,3 +1,4 @@
+import { HistoryRecorder } from '../../../../../src/client/history/recorder.ts';
 import { readDetails } from '../../../../../src/lab/details/index.ts';
 import {
   advanceTo,
@@ -24,11 +25,13 @@ export type SceneOptions = Partial<Pick<Scene, 'locale' | 'subject' | 'focus' | 
 /** A lab, and the pictures that a page would draw of it. */
 export class DrawnLab {
   readonly lab: Lab;
+  readonly history = new HistoryRecorder();
   readonly #palette = createPalette();
   #command: Scene['command'];
 
   constructor(lab: Lab) {
     this.lab = lab;
+    lab.output.subscribe(({ type }) => type === 'patch' && this.history.noteView(lab.view()));
   }
 
   static of(nodes: number, managers = 1, swarm = true): DrawnLab {
@@ -38,6 +41,7 @@ export class DrawnLab {
   /** @returns what the line printed */
   async run(line: string, host = 'swarm-manager'): Promise<string> {
     const at = this.lab.now;
+    this.history.noteCommand(at, line);
     const { stdout, stderr, exit } = await runCommand(this.lab, host, line);
     this.#command = { id: this.lab.lineCount, at, text: line, host, exit, endedAt: this.lab.now };
     return stdout + stderr;
@@ -68,6 +72,7 @@ export class DrawnLab {
       view,
       hosts: withheld ? hostRows(view, t).map(withoutFates) : hostRows(view, t),
       details,
+      history: this.history,
       ...asked,
       step,
       colourOf: this.#palette.of,

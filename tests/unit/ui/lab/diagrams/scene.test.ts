@@ -51,7 +51,8 @@ async function drawnOn(lab: DrawnLab, host: string) {
   const pictures = [];
   for (const name of diagramNames) {
     const picture = await lab.picture(name, name === 'containers' ? { subject: host } : {});
-    if (!picture.columns) pictures.push(picture, ...(picture.event ? [await lab.picture(name, { step: 1 })] : []));
+    if (!picture.columns && !picture.chart)
+      pictures.push(picture, ...(picture.event ? [await lab.picture(name, { step: 1 })] : []));
   }
   const { tiers, hosts: inside } = await lab.picture('networks', { focus: ['ingress', 'docker_gwbridge', 'bridge'] });
   const volumes = wordsIn(await lab.picture('data'), host).flatMap((text) => {

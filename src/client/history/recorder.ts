@@ -1,0 +1,153 @@
+import type { ContainerView, ServiceView, View } from '../../lab/index.ts';
+import { taskAt } from '../../lab/view/visited-task.ts';
+import type { Micros } from '../phase.ts';
+import { hasEnded, phaseOf, sharesSlot, silenceOf } from './phases.ts';
+import type { History, Silence, TaskHistory, UpdateHistory, VisitHistory } from './types.ts';
+
+/** Only so many of a service's replicas are followed, and only so many tasks at a time. */
+export const mostSlots = 10;
+const mostLiving = 200;
+
+/** How much is kept of what is over. The visits cover twenty minutes. */
+const kept = { tasks: 400, updates: 100, silences: 100, visits: 2400, commands: 200 };
+
+/** Writes a lab's history. Pass it each view, in order. It needs nothing else, so it works without the emulator. */
+export class HistoryRecorder implements History {
+  since: Micros = 0;
+  tasks: TaskHistory[] = [];
+  updates: UpdateHistory[] = [];
+  silences: Silence[] = [];
+  visits: VisitHistory[] = [];
+  commands: History['commands'][number][] = [];
+  /** By ID, the tasks that the swarm still lists, or that are still running. */
+  readonly #known = new Map<string, TaskHistory>();
+  /** The hosts whose nodes are down. */
+  readonly #down = new Set<string>();
+  #last: View | undefined;
+
+  noteView(view: View): void {
+    const last = this.#last;
+    this.#last = view;
+    if (view.swarm !== last?.swarm || view.containers !== last?.containers) this.#followTasks(view);
+    if (view.swarm !== last?.swarm) this.#followUpdates(view);
+    if (view.swarm?.nodes !== last?.swarm?.nodes || view.hosts !== last?.hosts) this.#followNodes(view);
+    if (view.visitors !== last?.visitors) this.#followVisits(view);
+  }
+
+  noteCommand(at: Micros, text: string): void {
+    this.commands = [...this.commands.slice(1 - kept.commands), { at, text }];
+  }
+
+  #followTasks(view: View): void {
+    const { swarm, clock, containers } = view;
+    const tasks = swarm?.tasks ?? {};
+    const living = [...this.#known.values()].filter(({ until }) => until === undefined);
+    for (const task of Object.values(tasks)) {
+      const { id } = task;
+      if (task.slot > mostSlots || this.#known.has(id) || living.length >= mostLiving || hasEnded(task)) continue;
+      const begun = { task, host: undefined, phases: [] };
+      this.#known.set(id, begun);
+      this.tasks.push(begun);
+      living.push(begun);
+    }
+    const byTask = new Map<string | undefined, ContainerView>();
+    for (const each of Object.values(containers)) if (this.#known.has(each.taskId ?? '')) byTask.set(each.taskId, each);
+
+    for (const [id, life] of this.#known) {
+      const listed = tasks[id];
+      if (listed && (listed.state === 'running' || hasEnded(listed))) life.settledAt ??= clock.now;
+      if (listed) life.task = listed;
+      else if (life.until !== undefined) this.#known.delete(id);
+      if (life.until !== undefined) continue;
+      const task = listed ?? { ...life.task, desiredState: 'remove' };
+      const followsAnother =
+        life.phases.length > 0
+          ? life.phases[0]!.is !== 'delayed'
+          : living.some(
+              (other) =>
+                other !== life &&
+                other.until === undefined &&
+                other.phases.at(-1)?.is !== 'abandoned' &&
+                sharesSlot(other.task, task),
+            );
+      const phase = phaseOf(task, byTask.get(id), followsAnother, view);
+      life.host ??= swarm?.nodes[task.nodeId]?.hostname;
+      life.outdatedAt = task.upToDate ? undefined : (life.outdatedAt ?? clock.now);
+      if (phase !== life.phases.at(-1)?.is || life.phases.length === 0) enter(life, phase, clock.now);
+    }
+    this.tasks = this.#trimmed(this.tasks, kept.tasks);
+  }
+
+  #followUpdates({ swarm, clock: { now } }: View): void {
+    const services = Object.values(swarm?.services ?? {});
+    const open = this.updates.filter(({ until }) => until === undefined);
+    for (const each of open)
+      if (services.find(({ name }) => name === each.service)?.update?.state !== each.state) each.until = now;
+    for (const service of services) {
+      const state = service.update?.state;
+      if (!state) continue;
+      let update = open.find((each) => each.service === service.name && each.until === undefined);
+      if (!update) this.updates.push((update = { service: service.name, state, from: now, delay: delayOf(service) }));
+      if (update.renewedAt !== undefined || !/^(updating|rollback_started)$/.test(state)) continue;
+      const isLeft = Object.values(swarm!.tasks).some(
+        ({ serviceId, upToDate, desiredState }) => serviceId === service.id && !upToDate && desiredState === 'running',
+      );
+      if (!isLeft) update.renewedAt = now;
+    }
+    this.updates = this.#trimmed(this.updates, kept.updates);
+  }
+
+  #followNodes(view: View): void {
+    const { now } = view.clock;
+    const latest = new Map(this.silences.map((each) => [each.host, each]));
+    for (const { name: host, swarm: membership } of Object.values(view.hosts)) {
+      const cause = silenceOf(host, view);
+      const last = latest.get(host);
+      let open = last?.until === undefined ? last : undefined;
+      const isDown = view.swarm?.nodes[membership.nodeId]?.state === 'down';
+      // A node stays down for a moment after its fault has been repaired.
+      if (open && (cause === undefined || (cause === 'unknown' && open.cause !== cause))) open.until = now;
+      else if (!open && cause && (cause !== 'unknown' || !this.#down.has(host)))
+        this.silences.push((open = { host, cause, from: now }));
+      if (open && isDown && !this.#down.has(host)) open.downAt = now;
+      if (isDown) this.#down.add(host);
+      else this.#down.delete(host);
+    }
+    this.silences = this.#trimmed(this.silences, kept.silences);
+  }
+
+  #followVisits(view: View): void {
+    const recent = view.visitors?.recent ?? [];
+    const last = this.visits.at(-1)?.id ?? -1;
+    for (const { id, at, failure, stops } of recent.slice(recent.findLastIndex((each) => each.id <= last) + 1)) {
+      const stop = stops.at(-1);
+      this.visits.push({ id, at, taskId: stop && taskAt(view, stop)?.id, ...(failure && { failure }) });
+    }
+    if (this.visits.length <= 2 * kept.visits) return;
+    this.visits = this.visits.slice(-kept.visits);
+    this.since = Math.max(this.since, this.visits[0]!.at);
+  }
+
+  /** Once a list is twice as long as it needs to be, forgets the older half, apart from what is still going on. */
+  #trimmed<T extends { until?: Micros }>(list: T[], count: number): T[] {
+    if (list.length <= 2 * count) return list;
+    const isForgotten = ({ until }: T, i: number): boolean => until !== undefined && i < list.length - count;
+    this.since = Math.max(this.since, ...list.filter(isForgotten).map(({ until }) => until!));
+    return list.filter((each, i) => !isForgotten(each, i));
+  }
+}
+
+/** A container that keeps changing between healthy and unhealthy would otherwise have no limit. */
+const mostPhases = 40;
+
+function enter(life: TaskHistory, phase: ReturnType<typeof phaseOf>, now: Micros): void {
+  const { phases } = life;
+  if (phases.length === 0 && !phase) phases.push({ from: now, is: 'starting' });
+  if (!phase) life.until = now;
+  else if (phases.push({ from: now, is: phase }) > mostPhases) phases.splice(1, 1);
+}
+
+function delayOf({ spec, update }: ServiceView): Micros {
+  const config = update?.state.startsWith('rollback') ? spec.RollbackConfig : spec.UpdateConfig;
+  return (config?.Delay ?? 0) / 1000;
+}

@@ -1,0 +1,133 @@
+import type { TaskHistory, TaskPhase } from '../../../../client/history/types.ts';
+import type { Micros } from '../../../../client/phase.ts';
+import { fill } from '../../../words/index.ts';
+import type { ChartItem, Piece, PieceLook } from '../../map/model/chart.ts';
+import { code } from '../../map/model/code.ts';
+import { shortImageName } from '../../map/model/services.ts';
+import { stateWord } from '../../map/model/tasks.ts';
+import { clipped, isOn, momentOn, spanOn } from './axis.ts';
+import { isUnderWay } from './episodes.ts';
+import { shortHost, taskName, type HistoryScene } from './scene.ts';
+
+/* A task as a bar. */
+
+interface Stretch {
+  readonly from: Micros;
+  readonly until: Micros;
+  readonly is: TaskPhase | 'refusing' | 'failing';
+}
+
+const looks: Partial<Record<Stretch['is'], PieceLook>> = {
+  pending: 'stuck',
+  delayed: 'wait',
+  starting: 'starting',
+  checking: 'starting',
+  unhealthy: 'failing',
+  refusing: 'failing',
+  failing: 'failing',
+};
+
+/** Divides a stretch where something begins and ends within it. */
+const overlaid = (stretch: Stretch, { from, until, is }: Stretch): Stretch[] =>
+  [
+    { ...stretch, until: Math.min(stretch.until, from) },
+    { is, from: Math.max(stretch.from, from), until: Math.min(stretch.until, until) },
+    { ...stretch, from: Math.max(stretch.from, until) },
+  ].filter((each) => each.until > each.from);
+
+/** From each failure at a task until its next answer. One that never answered before has failed from its start. */
+function failuresOf({ task }: TaskHistory, { history }: HistoryScene): Stretch[] {
+  const visits = history.visits.filter(({ taskId, failure }) => taskId === task.id && failure !== 'timed out');
+  const stretches: Stretch[] = [];
+  for (const [i, { at, failure }] of visits.entries()) {
+    if (!failure) continue;
+    const from = i === 0 ? -Infinity : visits[i - 1]!.failure ? stretches.pop()!.from : at;
+    stretches.push({ from, until: visits[i + 1]?.at ?? at, is: failure === 'refused' ? 'refusing' : 'failing' });
+  }
+  return stretches;
+}
+
+function stretchesOf(life: TaskHistory, scene: HistoryScene): Stretch[] {
+  const { phases, until = Infinity } = life;
+  const own = phases.map(({ from, is }, i): Stretch => ({ from, is, until: phases[i + 1]?.from ?? until }));
+  // Without evidence from before, nothing is known of a task that was running when the visitors came.
+  const firstVisit = scene.history.visits[0]?.at ?? 0;
+  return failuresOf(life, scene).reduce(
+    (all, failure) =>
+      all.flatMap((each) =>
+        each.is === 'running' ? overlaid(each, { ...failure, from: Math.max(failure.from, firstVisit) }) : each,
+      ),
+    own,
+  );
+}
+
+/** Whether an update on the axis replaces it. */
+export const isOld = ({ outdatedAt, until }: TaskHistory, { axis, updates }: HistoryScene): boolean =>
+  outdatedAt !== undefined &&
+  outdatedAt <= axis.until &&
+  updates.some(
+    (each) =>
+      isUnderWay(each.state) &&
+      (until !== undefined || each.until === undefined || updates.at(-1)!.state.endsWith('paused')),
+  );
+
+/** What tells it from the other tasks on the axis. */
+function versionOf(life: TaskHistory, scene: HistoryScene): string[] {
+  const { tasks, w } = scene;
+  const { repository, tag } = shortImageName(life.task.image);
+  if (tasks.some(({ task }) => task.image !== life.task.image)) return [repository + tag];
+  return tasks.some((each) => isOld(each, scene)) ? [isOld(life, scene) ? w.oldSpec : w.newSpec] : [];
+}
+
+function endingOf(
+  { task, host, until }: TaskHistory,
+  { history, w }: HistoryScene,
+): { text: string; hasFailed: boolean } {
+  if (history.silences.some((each) => each.host === host && each.cause === 'power' && each.from === until))
+    return { text: w.lost, hasFailed: true };
+  const state = /^(failed|rejected|complete)$/.test(task.state) ? task.state : 'shutdown';
+  const text = fill(task.exitCode ? w.exited : w.ended, { state: stateWord(state), code: task.exitCode ?? 0 });
+  return { text, hasFailed: state === 'failed' || state === 'rejected' };
+}
+
+/**
+ * @param turn when it has its lane. Before and after, it's thin
+ * @param namesHost whether its lane doesn't say where it runs
+ */
+export function barOf(
+  life: TaskHistory,
+  turn: Pick<Piece, 'from' | 'until'>,
+  namesHost: boolean,
+  scene: HistoryScene,
+): ChartItem {
+  const { axis, colourOf, w } = scene;
+  const { task, host, until } = life;
+  const name = taskName(life);
+  const wordsFor = (is: Stretch['is']): string => (is === 'refusing' || is === 'failing' ? w[is] : w.phases[is]);
+  const identity = [...versionOf(life, scene), ...(namesHost && host ? [shortHost(scene, host)] : [])];
+  const stretches = stretchesOf(life, scene).filter((each) => clipped(axis, [each]).length > 0);
+  const pieces = stretches.flatMap((stretch): Piece[] => {
+    const look = looks[stretch.is] ?? (isOld(life, scene) ? 'old' : 'new');
+    const labels = stretch.is === 'running' ? identity : [wordsFor(stretch.is)];
+    const { from, until: end } = stretch;
+    return [
+      { from, until: Math.min(end, turn.from), look, isThin: true },
+      { from: Math.max(from, turn.from), until: Math.min(end, turn.until), look, labels },
+      { from: Math.max(from, turn.until), until: end, look, isThin: true },
+    ];
+  });
+  const ending = until !== undefined && isOn(axis, until) ? endingOf(life, scene) : undefined;
+  return {
+    id: task.id,
+    title: host ? fill(w.task, { task: code(name), host: code(host) }) : code(name),
+    pieces: clipped(axis, pieces),
+    lines: [
+      { text: code(task.image) },
+      ...stretches.map((each) => ({ text: spanOn(axis, each.from, each.until, wordsFor(each.is)) })),
+      ...(ending ? [{ text: momentOn(axis, until!, ending.text) }] : []),
+    ],
+    question: { question: { about: 'task', id: task.id }, name },
+    colour: colourOf(task.serviceId),
+    hasFailed: ending?.hasFailed ?? false,
+  };
+}

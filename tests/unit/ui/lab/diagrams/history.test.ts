@@ -1,0 +1,169 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { second } from '../../../../../src/lab/time.ts';
+import type { Chart, ChartRow } from '../../../../../src/ui/lab/map/model/chart.ts';
+import { allShapes, DrawnLab, type SceneOptions } from './drawn-lab.ts';
+
+const worker = 'swarm-worker1';
+
+const chartOf = async (lab: DrawnLab, options?: SceneOptions): Promise<Chart> =>
+  (await lab.picture('history', options)).chart!;
+const rowOf = ({ rows }: Chart, id: string): ChartRow => rows.find((each) => each.id === id)!;
+const lanesOf = ({ rows }: Chart): ChartRow[] => rows.filter(({ id }) => id !== 'visitors' && id !== 'waits');
+/** The labeled pieces of a row, with their lengths in whole seconds. */
+const labelsIn = ({ items }: ChartRow): [string, number][] =>
+  items
+    .flatMap(({ pieces }) => pieces)
+    .flatMap(({ labels = [], from, until }): [string, number][] =>
+      labels[0] ? [[labels[0], Math.round((until - from) / second)]] : [],
+    );
+
+async function withService(flags: string, hasVisitors = false): Promise<DrawnLab> {
+  const lab = DrawnLab.of(3);
+  await lab.run(`docker service create -q --name web -p 8080:80 ${flags}`);
+  await lab.wait(30, ...(hasVisitors ? [{ type: 'visitors', port: 8080 } as const] : []));
+  return lab;
+}
+
+test('an update’s time is divided into its batches, its delays and its monitoring period', async () => {
+  const lab = await withService('--replicas 4 --update-delay 10s --update-parallelism 2 nginx:1.10');
+  await lab.run('docker service update -d --image nginx:1.11 web');
+  await lab.wait(8);
+  expect((await lab.picture('history')).sentence).toContain('is replacing the tasks');
+  await lab.wait(12);
+  expect((await lab.picture('history')).sentence).toContain('isn’t complete yet');
+  await lab.wait(20);
+  const { chart, sentence } = await lab.picture('history');
+  expect(labelsIn(rowOf(chart!, 'waits'))).toEqual([
+    ['Update delay', 10],
+    ['Update delay', 10],
+    ['Monitoring period', 11],
+  ]);
+  const { update } = Object.values(lab.lab.view().swarm!.services)[0]!;
+  const took = Number(/took (\d+) s/.exec(sentence)![1]);
+  expect(Math.abs(took - (update!.completedAt! - update!.startedAt!) / second)).toBeLessThan(1);
+  expect(chart!.marks).toMatchObject([{ text: 'docker service update', at: chart!.ticks[0]!.at }]);
+  for (const { items } of lanesOf(chart!)) {
+    expect(items.map(({ pieces }) => pieces.at(-1)!.look)).toEqual(['old', 'new']);
+    expect(JSON.stringify(items)).not.toContain('Restart delay');
+  }
+});
+
+test('visitors fail above the task that refuses them, and each failure has its own question', async () => {
+  const lab = await withService('--replicas 2 demo/web:1.0', true);
+  await lab.run('docker service update -d --image demo/slow:1 web');
+  await lab.wait(38);
+  const { chart, sentence } = await lab.picture('history');
+  const { failed } = lab.lab.view().visitors!;
+  expect(failed).toBeGreaterThan(5);
+  expect(sentence).toContain(`${failed} requests failed`);
+  const refusing = lanesOf(chart!)
+    .flatMap(({ items }) => items.flatMap(({ pieces }) => pieces))
+    .filter(({ look }) => look === 'failing');
+  expect(refusing.map(({ labels }) => labels)).toEqual([['Refuses visitors'], ['Refuses visitors']]);
+  const [first] = rowOf(chart!, 'visitors').items;
+  expect(first!.pieces[0]!.until).toBeGreaterThan(Math.min(...refusing.map(({ from }) => from)));
+  const ids = lab.history.visits.filter(({ failure }) => failure).map(({ id }) => id);
+  expect(first!.lines[1]!.question).toEqual({ question: { about: 'visit', id: ids[1] } });
+});
+
+test('after a power cut, a task ends at once, and is replaced after the heartbeats and the restart delay', async () => {
+  const lab = await withService('--replicas 3 nginx');
+  const cutAt = lab.lab.now;
+  await lab.wait(30, { type: 'power', host: worker, on: false });
+  const chart = await chartOf(lab);
+  expect(chart.marks.map(({ text }) => text)).toEqual(['worker1 loses power', 'worker1 is Down']);
+  expect(rowOf(chart, 'waits').items).toMatchObject([
+    { title: 'Missed heartbeats', pieces: [{ from: cutAt, until: chart.marks[1]!.at }] },
+  ]);
+  const lane = lanesOf(chart).find(({ items }) => items.length === 2)!;
+  expect(lane.items[0]).toMatchObject({ hasFailed: true, pieces: [{ until: cutAt }] });
+  expect(labelsIn(lane)).toContainEqual(['Restart delay', 5]);
+});
+
+test('behind a cut cable, a task stays alive beside its replacement', async () => {
+  const lab = await withService('--replicas 3 nginx');
+  await lab.wait(30, { type: 'link', between: ['swarm-manager', worker], cut: true });
+  const chart = await chartOf(lab);
+  const { items } = lanesOf(chart).find((each) => each.items.length === 2)!;
+  expect(items.map(({ pieces }) => pieces.at(-1))).toMatchObject([
+    { look: 'new', until: chart.now, isThin: true },
+    { look: 'new', until: chart.now },
+  ]);
+  expect(chart.marks[0]!.text).toBe('worker1 is cut off');
+});
+
+test('a global service has a lane for each node, and so has one whose focus names a host', async () => {
+  const lab = await withService('--replicas 4 nginx');
+  await lab.run('docker service create -q --name agent --mode global redis');
+  const names = async (focus: string[]) =>
+    lanesOf(await chartOf(lab, { focus })).flatMap(({ name, isContinued }) => (isContinued ? [] : name));
+  const nodes = ['`manager`', '`worker1`', '`worker2`'];
+  expect(await names(['agent'])).toEqual(nodes);
+  expect(await names(['web', worker])).toEqual(nodes);
+  expect(await names(['web'])).toEqual(['`web.1`', '`web.2`', '`web.3`', '`web.4`']);
+});
+
+test('idle time changes nothing, and earlier episodes can be reached', async () => {
+  const lab = await withService('--replicas 2 nginx');
+  await lab.run('docker service update -q --force web');
+  await lab.wait(30);
+  const { rows, ticks } = await chartOf(lab);
+  await lab.wait(600);
+  const later = await lab.picture('history');
+  expect(later.chart).toMatchObject({ rows, ticks });
+  const earlier = allShapes(later).find((shape) => shape.is === 'choice' && shape.text.includes('Earlier'));
+  const { sentence } = await lab.picture('history', { subject: earlier?.is === 'choice' ? earlier.subject : '' });
+  expect(sentence).toBe('2 tasks of `web` started.');
+});
+
+test('a crash loop stays readable, and its history stays bounded', { tags: ['slow'] }, async () => {
+  const lab = DrawnLab.of(3);
+  await lab.run('docker service create -d --name loop --replicas 4 --restart-delay 100ms alpine false');
+  await lab.wait(420);
+  expect(lab.history.since).toBeGreaterThan(0);
+  expect(lab.history.tasks.length).toBeLessThanOrEqual(800);
+  const chart = await chartOf(lab);
+  for (const { items } of lanesOf(chart)) expect(items.length).toBeLessThanOrEqual(10);
+  expect(chart.now).toBeLessThanOrEqual(chart.until);
+});
+
+test('it shows no history while its details are withheld', async () => {
+  const lab = await withService('--replicas 2 nginx');
+  const picture = await lab.picture('history', { withheld: true });
+  expect(picture.chart).toBeUndefined();
+  expect(picture.hosts).toHaveProperty(worker);
+});
+
+const happening = fc.oneof(
+  fc.constantFrom(
+    'docker service update -d --force web',
+    'docker service update -d --update-order start-first --image demo/web:1.1 web',
+    'docker service update -d --update-failure-action rollback --image demo/web:2.0-crash web',
+    'docker service scale -d web=5',
+    'docker service scale -d web=1',
+    `docker node update --availability drain ${worker}`,
+    'docker rm -f $(docker ps -q)',
+  ),
+  fc.boolean().map((on) => ({ type: 'power', host: worker, on }) as const),
+  fc.boolean().map((cut) => ({ type: 'link', between: ['swarm-manager', worker], cut }) as const),
+);
+
+test('in random labs, a task’s bar is filled exactly while docker ps lists it', { tags: ['slow'] }, async () => {
+  const history = fc.array(fc.tuple(happening, fc.constantFrom(1, 4, 20)), { minLength: 6, maxLength: 6 });
+  const agrees = fc.asyncProperty(history, async (events) => {
+    const lab = await withService('--replicas 3 demo/web:1.0');
+    for (const [event, seconds] of events) {
+      if (typeof event === 'string') await lab.run(event);
+      await lab.wait(seconds, ...(typeof event === 'string' ? [] : [event]));
+      const up = Object.values(lab.lab.view().containers).filter(({ state }) => state === 'running');
+      const chart = await chartOf(lab);
+      const end = Math.min(chart.now, chart.until);
+      const filled = lanesOf(chart)
+        .flatMap(({ items }) => items)
+        .filter(({ pieces }) => pieces.at(-1)!.until === end && /^(new|old|failing)$/.test(pieces.at(-1)!.look));
+      expect(filled.map(({ id }) => id).sort()).toEqual(up.map(({ taskId }) => taskId).sort());
+    }
+  });
+  await fc.assert(agrees, { numRuns: 8 });
+});
