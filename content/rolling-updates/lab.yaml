@@ -40,7 +40,7 @@ steps:
         mark: Parallelism|Delay
 
   timed:
-    diagram: replicas
+    diagram: history
     focus: myweb3
     introduces: [speed, timeline]
     checks:

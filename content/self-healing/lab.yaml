@@ -46,7 +46,7 @@ steps:
       - { service: web, running: 3 }
 
   crash-loop:
-    diagram: replicas
+    diagram: history
     focus: loop
     checks:
       - { tasks: loop, failed: 2, stopped: true }
