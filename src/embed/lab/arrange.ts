@@ -2,6 +2,7 @@ import { effect } from '@preact/signals';
 import { isGrowing } from '../../ui/embedded/growing.ts';
 import type { ViewName } from '../../ui/embedded/options.ts';
 import type { LabPage } from '../../ui/lab/lab-page.ts';
+import { neededAction } from '../../ui/lab/map/needed-action.ts';
 import { placeLabInText } from './lab-in-text.ts';
 
 /** How much there is to read: nothing, only goals, or a text. */
@@ -33,11 +34,11 @@ function showTextOfEachStep({ lesson: runner, layout }: LabPage): void {
   });
 }
 
-/** Marks the steps that begin with a fault, whose button is in the diagram. */
-function markMapFirst({ lesson: runner }: LabPage): void {
+/** Marks the steps that begin with a button in the diagram. */
+function markMapFirst(page: LabPage): void {
   effect(() => {
-    const [first] = runner!.lesson.steps[runner!.indexOf(runner!.shownStep)]?.solution ?? [];
-    const isFault = typeof first === 'object' && 'type' in first && /^(power|link)/.test(first.type);
-    document.querySelector('.work')?.toggleAttribute('data-map-first', isFault);
+    const [first] = page.diagrams.step?.solution ?? [];
+    const isPressed = typeof first === 'object' && 'type' in first && neededAction(page, false) !== undefined;
+    document.querySelector('.work')?.toggleAttribute('data-map-first', isPressed);
   });
 }
