@@ -70,6 +70,7 @@ export function pinNames(frame: HTMLElement, terminal: Terminal): void {
   const headings = top !== undefined && top < above ? rows[top] : undefined;
   const all = scrollLeft > 0 ? rowNames(rows) : [];
   const names = [all[headings === undefined ? above : top!], ...all.slice(above + 1)];
+  frame.toggleAttribute('data-has-headings', headings !== undefined);
   const cell = cellWidth(terminal);
   const isHidden = ({ text, start }: RowName): boolean =>
     start * cell < scrollLeft || (start + text.length) * cell > scrollLeft + clientWidth;
