@@ -9,10 +9,15 @@ import { useRehearsal } from './context.ts';
 
 /* Small pieces that several parts of the page use. */
 
+/** A service's number in the palette. */
+export function colorOf(changes: readonly ServiceChange[], service: string): number {
+  const position = changes.findIndex((each) => each.service === service);
+  return (Math.max(position, 0) % 8) + 1;
+}
+
 /** Gives an element a service's colors, as `--color` and `--tint`. */
 export function colorsOf(changes: readonly ServiceChange[], service: string): Record<string, string> {
-  const position = changes.findIndex((each) => each.service === service);
-  const color = `--svc-${(Math.max(position, 0) % 8) + 1}`;
+  const color = `--svc-${colorOf(changes, service)}`;
   return { '--color': `var(${color})`, '--tint': `var(${color}-tint)` };
 }
 

@@ -19,8 +19,7 @@ import { VisitorStrip } from './visitors/VisitorStrip.tsx';
 import { Wires } from './wires/Wires.tsx';
 
 const DenseMap = lazy(() => import('./dense/DenseMap.tsx'));
-
-const TimeChart = lazy(() => import('./chart/TimeChart.tsx'));
+const LabChart = lazy(() => import('./LabChart.tsx'));
 
 /** The most hosts that get a panel each. More are shown as tiles, whatever the diagram. */
 export const mostPanels = 8;
@@ -95,7 +94,7 @@ function Drawn(props: {
     return (
       <>
         {across(above, 'above')}
-        <TimeChart chart={picture.chart} {...{ drawing, t }} />
+        <LabChart chart={picture.chart} {...{ drawing, t }} />
       </>
     );
   const longestName = Math.max(0, ...rows.flatMap(({ workloads }) => workloads.map(({ name }) => name.length)));

@@ -1,7 +1,7 @@
 import type { TaskHistory, TaskPhase } from '../../../../client/history/types.ts';
 import type { Micros } from '../../../../client/phase.ts';
 import { fill } from '../../../words/index.ts';
-import type { ChartItem, Piece, PieceLook } from '../../map/model/chart.ts';
+import type { ChartItem, Piece, PieceLook } from '../../../charts/chart.ts';
 import { code } from '../../map/model/code.ts';
 import { shortImageName } from '../../map/model/services.ts';
 import { stateWord } from '../../map/model/tasks.ts';

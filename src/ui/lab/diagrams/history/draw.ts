@@ -41,8 +41,8 @@ export const draw: Diagram = (given) => {
   return {
     above: headingOf(service, episodes, scene),
     chart: {
-      ...{ from: axis.from, until: axis.until, now, service: service.name },
-      nowText: w.now,
+      ...{ from: axis.from, until: axis.until, service: service.name },
+      present: { at: now, text: w.now },
       timeOf: (at) => timeOn(axis, at),
       ticks: ticksOf(axis),
       marks: marksOf(scene),

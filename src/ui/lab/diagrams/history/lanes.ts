@@ -1,7 +1,7 @@
 import type { TaskHistory } from '../../../../client/history/types.ts';
 import type { Micros } from '../../../../client/phase.ts';
 import { second } from '../../../../lab/time.ts';
-import type { ChartRow } from '../../map/model/chart.ts';
+import type { ChartRow } from '../../../charts/chart.ts';
 import { code } from '../../map/model/code.ts';
 import { barOf } from './bars.ts';
 import { bornAt, slotOf } from './episodes.ts';

@@ -4,7 +4,7 @@ import { second } from '../../../../lab/time.ts';
 import { effectOf } from '../../../../shell/command-effect.ts';
 import { kindOf, onOneLine } from '../../../../shell/command-kind.ts';
 import { fill } from '../../../words/index.ts';
-import type { ChartMark } from '../../map/model/chart.ts';
+import type { ChartMark } from '../../../charts/chart.ts';
 import { isOn, momentOn } from './axis.ts';
 import type { Episode } from './episodes.ts';
 import { shortHost, type HistoryScene } from './scene.ts';

@@ -1,7 +1,7 @@
 import type { VisitHistory } from '../../../../client/history/types.ts';
 import { second } from '../../../../lab/time.ts';
 import { fill } from '../../../words/index.ts';
-import type { ChartItem, ChartRow, Piece } from '../../map/model/chart.ts';
+import type { ChartItem, ChartRow, Piece } from '../../../charts/chart.ts';
 import { code } from '../../map/model/code.ts';
 import { isOn, momentOn, type Axis } from './axis.ts';
 import { taskName, type HistoryScene } from './scene.ts';

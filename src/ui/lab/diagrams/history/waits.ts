@@ -1,6 +1,6 @@
 import type { UpdateHistory } from '../../../../client/history/types.ts';
 import type { Micros } from '../../../../client/phase.ts';
-import type { ChartItem, ChartRow } from '../../map/model/chart.ts';
+import type { ChartItem, ChartRow } from '../../../charts/chart.ts';
 import { code } from '../../map/model/code.ts';
 import type { Subject } from '../../why/subjects.ts';
 import { clipped, duration, spanOn } from './axis.ts';

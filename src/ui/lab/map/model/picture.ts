@@ -1,8 +1,8 @@
 import type { Micros } from '../../../../client/phase.ts';
+import type { Chart } from '../../../charts/chart.ts';
 import type { IconName } from '../../../controls/icons.tsx';
 import type { HexProps } from '../../../controls/status.tsx';
 import type { Subject } from '../../why/subjects.ts';
-import type { Chart } from './chart.ts';
 import type { HostRow } from './hosts.ts';
 import type { PublishedPort } from './published-ports.ts';
 import type { Workload } from './workloads.ts';
@@ -175,7 +175,12 @@ export interface Picture {
   /** Take the place of the hosts, where it doesn't matter on which one something runs. */
   readonly columns?: readonly (readonly Shape[])[];
   /** Takes the place of the hosts and of the visitors' strip, where it's about time. */
-  readonly chart?: Chart;
+  readonly chart?: Chart & {
+    /** The service that an earlier moment of the cluster is about. */
+    readonly service: string;
+    /** A time as the axis tells it. */
+    readonly timeOf: (at: Micros) => string;
+  };
   /** An outline around these hosts. */
   readonly enclosure?: { readonly hosts: readonly string[]; readonly label: string } | undefined;
   /** A break in the network between each of these hosts and the next. */

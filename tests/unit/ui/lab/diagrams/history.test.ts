@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { second } from '../../../../../src/lab/time.ts';
-import type { Chart, ChartRow } from '../../../../../src/ui/lab/map/model/chart.ts';
+import type { Chart, ChartRow } from '../../../../../src/ui/charts/chart.ts';
 import { allShapes, DrawnLab, type SceneOptions } from './drawn-lab.ts';
 
 const worker = 'swarm-worker1';
@@ -87,8 +87,8 @@ test('behind a cut cable, a task stays alive beside its replacement', async () =
   const chart = await chartOf(lab);
   const { items } = lanesOf(chart).find((each) => each.items.length === 2)!;
   expect(items.map(({ pieces }) => pieces.at(-1))).toMatchObject([
-    { look: 'new', until: chart.now, isThin: true },
-    { look: 'new', until: chart.now },
+    { look: 'new', until: chart.present!.at, isThin: true },
+    { look: 'new', until: chart.present!.at },
   ]);
   expect(chart.marks[0]!.text).toBe('worker1 is cut off');
 });
@@ -125,7 +125,7 @@ test('a crash loop stays readable, and its history stays bounded', { tags: ['slo
   expect(lab.history.tasks.length).toBeLessThanOrEqual(800);
   const chart = await chartOf(lab);
   for (const { items } of lanesOf(chart)) expect(items.length).toBeLessThanOrEqual(10);
-  expect(chart.now).toBeLessThanOrEqual(chart.until);
+  expect(chart.present!.at).toBeLessThanOrEqual(chart.until);
 });
 
 test('it shows no history while its details are withheld', async () => {
@@ -158,7 +158,7 @@ test('in random labs, a task’s bar is filled exactly while docker ps lists it'
       await lab.wait(seconds, ...(typeof event === 'string' ? [] : [event]));
       const up = Object.values(lab.lab.view().containers).filter(({ state }) => state === 'running');
       const chart = await chartOf(lab);
-      const end = Math.min(chart.now, chart.until);
+      const end = Math.min(chart.present!.at, chart.until);
       const filled = lanesOf(chart)
         .flatMap(({ items }) => items)
         .filter(({ pieces }) => pieces.at(-1)!.until === end && /^(new|old|failing)$/.test(pieces.at(-1)!.look));

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
-import type { Micros } from '../../../../client/phase.ts';
-import type { Piece } from '../model/chart.ts';
+import type { Micros } from '../../client/phase.ts';
+import type { Piece } from './chart.ts';
 
 type Span = Pick<Piece, 'from' | 'until'>;
 
@@ -9,6 +9,10 @@ export function placeOf(within: Span, from: Micros, until: Micros): { left: stri
   const share = (span: Micros): string => `${((100 * span) / (within.until - within.from)).toFixed(2)}%`;
   return { left: share(from - within.from), width: share(until - from) };
 }
+
+/** Gives an element's pieces a service's colors. */
+export const paintOf = (colour: number | undefined): Record<string, string> =>
+  colour === undefined ? {} : { '--paint': `var(--svc-${colour})`, '--tint': `var(--svc-${colour}-tint)` };
 
 /** The time at a pointer's position in such an element. */
 export function timeAt({ from, until }: Span, element: Element, x: number): Micros {
@@ -19,12 +23,12 @@ export function timeAt({ from, until }: Span, element: Element, x: number): Micr
 /** Their labels are attributes, because the item that they belong to says it all to screen readers. */
 export const Pieces = ({ pieces, within }: { pieces: readonly Piece[]; within: Span }): JSX.Element => (
   <>
-    {pieces.map(({ from, until, look, labels = [], isThin }, i) => (
+    {pieces.map(({ from, until, look, labels = [], level, isThin }, i) => (
       <span
         key={i}
         class={isThin ? 'piece thin' : 'piece'}
         data-look={look}
-        style={placeOf(within, from, until)}
+        style={{ ...placeOf(within, from, until), '--level': level }}
         aria-hidden="true"
       >
         {labels.map((label) => (

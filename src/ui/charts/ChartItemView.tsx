@@ -1,34 +1,30 @@
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import type { Micros } from '../../../../client/phase.ts';
-import { closeAfterChoice } from '../../../controls/MoreMenu.tsx';
-import { Popover } from '../../../controls/Popover.tsx';
-import { WhyButton } from '../../why/WhyButton.tsx';
-import type { Chart, ChartItem } from '../model/chart.ts';
-import { partsOf } from '../model/code.ts';
-import type { Drawing } from '../shapes/drawing.ts';
-import { Label } from '../shapes/Label.tsx';
-import { Pieces, placeOf, timeAt } from './Pieces.tsx';
+import { closeAfterChoice } from '../controls/MoreMenu.tsx';
+import { Popover } from '../controls/Popover.tsx';
+import { WhyButton } from '../lab/why/WhyButton.tsx';
+import type { Chart, ChartControls, ChartItem } from './chart.ts';
+import { partsOf } from '../lab/map/model/code.ts';
+import { Label } from '../lab/map/shapes/Label.tsx';
+import { paintOf, Pieces, placeOf, timeAt } from './Pieces.tsx';
 
 interface Props {
   item: ChartItem;
   chart: Chart;
-  drawing: Drawing;
-  onShow: (at: Micros) => void;
+  controls: ChartControls;
 }
 
 /** A task, a wait or some failed requests. Pressing it opens its details. */
-export function ChartItemView({ item, chart, drawing: { targets, t }, onShow }: Props): JSX.Element {
+export function ChartItemView({ item, chart, controls: { targets, show, showMoment } }: Props): JSX.Element {
   const { id, title, pieces, lines, question, colour, hasFailed } = item;
   const [isOpen, setOpen] = useState(false);
   const span = { from: pieces[0]!.from, until: pieces.at(-1)!.until };
   const pressedAt = useRef(span.from);
-  const paint = colour !== undefined && { '--paint': `var(--svc-${colour})`, '--tint': `var(--svc-${colour}-tint)` };
   const connect = (button: HTMLButtonElement | null): void => {
     if (button) button.popoverTargetElement = button.nextElementSibling;
   };
   return (
-    <div class="chart-item" style={{ ...placeOf(chart, span.from, span.until), ...paint }}>
+    <div class="chart-item" style={{ ...placeOf(chart, span.from, span.until), ...paintOf(colour) }}>
       <button
         type="button"
         ref={connect}
@@ -60,8 +56,8 @@ export function ChartItemView({ item, chart, drawing: { targets, t }, onShow }: 
               {line.question && <WhyButton {...line.question} isExpected />}
             </p>
           ))}
-          <button type="button" class="btn s" onClick={() => onShow(pressedAt.current)}>
-            {t.diagrams.showMoment}
+          <button type="button" class="btn s" onClick={() => show(pressedAt.current)}>
+            {showMoment}
           </button>
         </section>
       </Popover>

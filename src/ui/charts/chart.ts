@@ -1,10 +1,11 @@
-import type { Micros } from '../../../../client/phase.ts';
-import type { Subject } from '../../why/subjects.ts';
+import type { Micros } from '../../client/phase.ts';
+import type { KeyboardTargets } from '../lab/map/keyboard.ts';
+import type { Subject } from '../lab/why/subjects.ts';
 
-/* A picture with a time axis. All times are the lab's, and lie between the chart's ends. */
+/* A picture with a time axis. All that is drawn lies between the chart's ends. */
 
-/** A filled piece is alive: `new`, or `old` if an update replaces it. `failing` is alive too, but fails its visitors. */
-export type PieceLook = 'new' | 'old' | 'failing' | 'starting' | 'stuck' | 'wait' | 'answered' | 'failed';
+/** A filled piece is alive: `new`, or `old` if an update replaces it. `failing` lets its visitors down. */
+export type PieceLook = 'new' | 'old' | 'failing' | 'starting' | 'stuck' | 'wait' | 'answered' | 'failed' | 'count';
 
 export interface Piece {
   readonly from: Micros;
@@ -12,6 +13,8 @@ export interface Piece {
   readonly look: PieceLook;
   /** Plain words, most important first. As many are shown as there is room for. */
   readonly labels?: readonly string[];
+  /** How much of its height a `count` fills, from 0 to 1. */
+  readonly level?: number;
   /** It makes way for its successor, which has the lane by then. */
   readonly isThin?: boolean;
 }
@@ -37,6 +40,10 @@ export interface ChartRow {
   readonly isContinued?: boolean;
   /** Says in words what its `pieces` show. */
   readonly summary?: string;
+  /** Words at its end. */
+  readonly note?: string;
+  /** The number in the palette that its `pieces` have. */
+  readonly colour?: number;
   /** What is drawn besides the items, and can't be pressed. */
   readonly pieces?: readonly Piece[];
   readonly items: readonly ChartItem[];
@@ -54,14 +61,19 @@ export interface ChartMark {
 export interface Chart {
   readonly from: Micros;
   readonly until: Micros;
-  /** Nothing is drawn after this. It may be later than the chart's end. */
-  readonly now: Micros;
-  readonly nowText: string;
-  /** A time as the axis tells it. */
-  readonly timeOf: (at: Micros) => string;
+  /** Absent if all of it is over. It may be later than the chart's end. */
+  readonly present?: { readonly at: Micros; readonly text: string };
   readonly ticks: readonly ChartMark[];
   readonly marks: readonly ChartMark[];
   readonly rows: readonly ChartRow[];
-  /** The service that an earlier moment of the cluster is about. */
-  readonly service: string;
+}
+
+/** What makes a chart's items and moments pressable. */
+export interface ChartControls {
+  readonly targets: KeyboardTargets;
+  readonly show: (at: Micros) => void;
+  /** The label for that. */
+  readonly showMoment: string;
+  /** The moment that is being worked out. */
+  readonly asked: Micros | undefined;
 }

@@ -1,0 +1,27 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Micros } from '../../../client/phase.ts';
+import { TimeChart } from '../../charts/TimeChart.tsx';
+import type { Messages } from '../../words/index.ts';
+import { useLab } from '../context.tsx';
+import type { Picture } from './model/picture.ts';
+import type { Drawing } from './shapes/drawing.ts';
+
+interface Props {
+  chart: NonNullable<Picture['chart']>;
+  drawing: Drawing;
+  t: Messages;
+}
+
+/** A chart of the page's lab. Pressing a moment shows the cluster as it was then. */
+export default function LabChart({ chart, drawing: { view, targets }, t }: Props): JSX.Element {
+  const { diagrams } = useLab();
+  const [asked, setAsked] = useState<Micros>();
+  const show = (pressed: Micros): void => {
+    if (pressed > view.clock.now) return;
+    const at = Math.max(pressed, view.clock.start);
+    setAsked(at);
+    void diagrams.showMoment(at, chart.service, chart.timeOf(at)).finally(() => setAsked(undefined));
+  };
+  return <TimeChart chart={chart} controls={{ targets, show, asked, showMoment: t.diagrams.showMoment }} />;
+}
