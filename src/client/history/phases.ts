@@ -6,6 +6,10 @@ import type { Silence, TaskPhase } from './types.ts';
 export const hasEnded = ({ state }: TaskView): boolean =>
   /^(complete|shutdown|failed|rejected|remove|orphaned)$/.test(state);
 
+/** Whether a leader has marked a node as down. Without one, the view only guesses. */
+export const isDown = (nodeId: string, swarm: View['swarm']): boolean =>
+  swarm?.leader !== undefined && swarm.nodes[nodeId]?.state === 'down';
+
 const isUp = (container: ContainerView | undefined): boolean =>
   container?.state === 'running' || container?.state === 'paused';
 
@@ -25,13 +29,13 @@ export function phaseOf(
 ): TaskPhase | undefined {
   const isWanted = task.desiredState === 'running' || task.desiredState === 'complete' || task.desiredState === 'ready';
   if (isUp(container)) {
-    if (swarm?.nodes[task.nodeId]?.state === 'down') return 'abandoned';
+    if (isDown(task.nodeId, swarm)) return 'abandoned';
     if (container!.health === 'unhealthy') return 'unhealthy';
     return !isWanted ? 'stopping' : container!.health === 'starting' ? 'checking' : 'running';
   }
   if (!isWanted || hasEnded(task) || task.state === 'running' || container?.state === 'exited') return undefined;
   if (task.state === 'pending' && task.error !== '') return 'pending';
-  return task.desiredState === 'ready' && !followsAnother ? 'delayed' : 'starting';
+  return task.desiredState === 'ready' && task.state === 'ready' && !followsAnother ? 'delayed' : 'starting';
 }
 
 /** Why a node's heartbeats don't reach the leader, if they don't. */
@@ -43,5 +47,5 @@ export function silenceOf(host: string, { hosts, swarm }: View): Silence['cause'
   if (engine === 'stopped') return 'engine';
   const managers = Object.values(swarm.nodes).filter(({ role, id }) => role === 'manager' && id !== node.id);
   if (managers.length > 0 && managers.every(({ hostname }) => cutFrom.includes(hostname))) return 'link';
-  return node.state === 'down' ? 'unknown' : undefined;
+  return isDown(node.id, swarm) ? 'unknown' : undefined;
 }

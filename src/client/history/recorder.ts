@@ -1,7 +1,7 @@
 import type { ContainerView, ServiceView, View } from '../../lab/index.ts';
-import { taskAt } from '../../lab/view/visited-task.ts';
+import { taskAt, visitorPatience } from '../../lab/view/visits.ts';
 import type { Micros } from '../phase.ts';
-import { hasEnded, phaseOf, sharesSlot, silenceOf } from './phases.ts';
+import { hasEnded, isDown, phaseOf, sharesSlot, silenceOf } from './phases.ts';
 import type { History, Silence, TaskHistory, UpdateHistory, VisitHistory } from './types.ts';
 
 /** Only so many of a service's replicas are followed, and only so many tasks at a time. */
@@ -17,6 +17,7 @@ export class HistoryRecorder implements History {
   tasks: TaskHistory[] = [];
   updates: UpdateHistory[] = [];
   silences: Silence[] = [];
+  leaderless: { readonly from: Micros; until?: Micros }[] = [];
   visits: VisitHistory[] = [];
   commands: History['commands'][number][] = [];
   /** By ID, the tasks that the swarm still lists, or that are still running. */
@@ -31,6 +32,7 @@ export class HistoryRecorder implements History {
     if (view.swarm !== last?.swarm || view.containers !== last?.containers) this.#followTasks(view);
     if (view.swarm !== last?.swarm) this.#followUpdates(view);
     if (view.swarm?.nodes !== last?.swarm?.nodes || view.hosts !== last?.hosts) this.#followNodes(view);
+    if (view.swarm?.leader !== last?.swarm?.leader) this.#followLeader(view);
     if (view.visitors !== last?.visitors) this.#followVisits(view);
   }
 
@@ -45,7 +47,10 @@ export class HistoryRecorder implements History {
     for (const task of Object.values(tasks)) {
       const { id } = task;
       if (task.slot > mostSlots || this.#known.has(id) || living.length >= mostLiving || hasEnded(task)) continue;
-      const begun = { task, host: undefined, phases: [] };
+      const followsAnother = living.some(
+        (other) => sharesSlot(other.task, task) && isHoldingSlot(other, tasks[other.task.id], view),
+      );
+      const begun = { task, host: undefined, followsAnother, phases: [] };
       this.#known.set(id, begun);
       this.tasks.push(begun);
       living.push(begun);
@@ -60,17 +65,7 @@ export class HistoryRecorder implements History {
       else if (life.until !== undefined) this.#known.delete(id);
       if (life.until !== undefined) continue;
       const task = listed ?? { ...life.task, desiredState: 'remove' };
-      const followsAnother =
-        life.phases.length > 0
-          ? life.phases[0]!.is !== 'delayed'
-          : living.some(
-              (other) =>
-                other !== life &&
-                other.until === undefined &&
-                other.phases.at(-1)?.is !== 'abandoned' &&
-                sharesSlot(other.task, task),
-            );
-      const phase = phaseOf(task, byTask.get(id), followsAnother, view);
+      const phase = phaseOf(task, byTask.get(id), life.followsAnother, view);
       life.host ??= swarm?.nodes[task.nodeId]?.hostname;
       life.outdatedAt = task.upToDate ? undefined : (life.outdatedAt ?? clock.now);
       if (phase !== life.phases.at(-1)?.is || life.phases.length === 0) enter(life, phase, clock.now);
@@ -104,24 +99,41 @@ export class HistoryRecorder implements History {
       const cause = silenceOf(host, view);
       const last = latest.get(host);
       let open = last?.until === undefined ? last : undefined;
-      const isDown = view.swarm?.nodes[membership.nodeId]?.state === 'down';
+      const isMarked = isDown(membership.nodeId, view.swarm);
       // A node stays down for a moment after its fault has been repaired.
       if (open && (cause === undefined || (cause === 'unknown' && open.cause !== cause))) open.until = now;
       else if (!open && cause && (cause !== 'unknown' || !this.#down.has(host)))
         this.silences.push((open = { host, cause, from: now }));
-      if (open && isDown && !this.#down.has(host)) open.downAt = now;
-      if (isDown) this.#down.add(host);
-      else this.#down.delete(host);
+      if (open && isMarked && open.downAt === undefined && !this.#down.has(host)) open.downAt = now;
+      if (isMarked) this.#down.add(host);
+      else if (view.swarm?.leader !== undefined) this.#down.delete(host);
     }
     this.silences = this.#trimmed(this.silences, kept.silences);
   }
 
+  #followLeader({ swarm, clock: { now } }: View): void {
+    const last = this.leaderless.at(-1);
+    if (last) last.until ??= now;
+    if (swarm && swarm.leader === undefined) this.leaderless.push({ from: now });
+    this.leaderless = this.#trimmed(this.leaderless, kept.silences);
+  }
+
   #followVisits(view: View): void {
+    const publisher = Object.values(view.swarm?.services ?? {}).find(({ ports }) =>
+      ports.some(({ PublishedPort }) => PublishedPort === view.visitors?.port),
+    );
+    const front = publisher?.name ?? this.visits.at(-1)?.front ?? '';
     const recent = view.visitors?.recent ?? [];
     const last = this.visits.at(-1)?.id ?? -1;
     for (const { id, at, failure, stops } of recent.slice(recent.findLastIndex((each) => each.id <= last) + 1)) {
       const stop = stops.at(-1);
-      this.visits.push({ id, at, taskId: stop && taskAt(view, stop)?.id, ...(failure && { failure }) });
+      this.visits.push({
+        id,
+        at: failure === 'timed out' ? at - visitorPatience : at,
+        front,
+        taskId: stop && taskAt(view, stop)?.id,
+        ...(failure && { failure }),
+      });
     }
     if (this.visits.length <= 2 * kept.visits) return;
     this.visits = this.visits.slice(-kept.visits);
@@ -136,6 +148,10 @@ export class HistoryRecorder implements History {
     return list.filter((each, i) => !isForgotten(each, i));
   }
 }
+
+/** Whether a successor has to wait for a task to stop. Its end may only be in the same view as that successor. */
+const isHoldingSlot = ({ task }: TaskHistory, listed = task, { swarm }: View): boolean =>
+  !hasEnded(listed) && !isDown(listed.nodeId, swarm);
 
 /** A container that keeps changing between healthy and unhealthy would otherwise have no limit. */
 const mostPhases = 40;

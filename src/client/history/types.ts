@@ -21,6 +21,8 @@ export interface TaskHistory {
   task: TaskView;
   /** Undefined until it has a node. */
   host: string | undefined;
+  /** Whether another task in its slot was still up when it began. */
+  readonly followsAnother: boolean;
   /** Each lasts until the next. */
   readonly phases: { readonly from: Micros; readonly is: TaskPhase }[];
   /** When the manager learned that it was running, or that it had ended before that. */
@@ -53,7 +55,11 @@ export interface Silence {
   until?: Micros;
 }
 
-export interface VisitHistory extends Pick<VisitView, 'id' | 'at' | 'failure'> {
+export interface VisitHistory extends Pick<VisitView, 'id' | 'failure'> {
+  /** When it ended, or for one that timed out, when it was sent. */
+  readonly at: Micros;
+  /** The service that publishes the visitors' port, or did so last. */
+  readonly front: string;
   /** The last task that it reached, or was on its way to. */
   readonly taskId: string | undefined;
 }
@@ -65,6 +71,8 @@ export interface History {
   readonly tasks: readonly Readonly<TaskHistory>[];
   readonly updates: readonly Readonly<UpdateHistory>[];
   readonly silences: readonly Readonly<Silence>[];
+  /** The times in which the swarm had no leader. */
+  readonly leaderless: readonly { readonly from: Micros; readonly until?: Micros }[];
   readonly visits: readonly VisitHistory[];
   /** Those that were entered in a terminal. */
   readonly commands: readonly { readonly at: Micros; readonly text: string }[];

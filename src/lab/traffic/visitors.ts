@@ -7,14 +7,13 @@ import { digestedStops } from './digested-stops.ts';
 import type { Input } from '../port.ts';
 import { rethrow, SiteClient } from './site-client.ts';
 import type { VisitorsView, VisitStop, VisitView } from '../view/view.ts';
+import { visitorPatience } from '../view/visits.ts';
 import { stopsOf } from './visit-stops.ts';
 import type { LabEvent } from '../trace-events.ts';
 
 type VisitorsInput = Extract<Input, { type: 'visitors' }>;
 
 const requestEvery: Micros = second / 2;
-/** A visitor gives up after this long. A proxy takes three seconds to report that it can't reach a container. */
-const patience: Micros = 4 * second;
 /** Visitors rest after this long without an input. Otherwise a tab that was left open would be slow to replay. */
 const restAfter: Micros = 600 * second;
 /** Old visits are dropped in blocks, so that most changes of the list are one new item. */
@@ -109,11 +108,11 @@ export class Visitors {
     const stopListening = fabric.exchanged.subscribe((each) => meanwhile.push(each));
     const { client, customers } = crowd;
     const { address } = machines.get(entry)!.host;
-    const reply = yield* client.get(address, patience);
+    const reply = yield* client.get(address, visitorPatience);
     stopListening();
     const stops = stopsOf(this.#cluster, reply);
     this.digested.set(stops, digestedStops(this.#cluster, reply, meanwhile));
-    const failure = customers ? yield* customers.shop(reply, client, address, patience) : reply.failure;
+    const failure = customers ? yield* customers.shop(reply, client, address, visitorPatience) : reply.failure;
     const visit: VisitView = { id: this.#count++, at: clock.now, entry, stops, ...(failure && { failure }) };
     if (failure) clock.trace?.record<LabEvent>({ kind: 'visited', about: 'visitors', failure, visitId: visit.id });
     const { recent, failed } = crowd.view;

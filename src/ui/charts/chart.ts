@@ -15,7 +15,7 @@ export interface Piece {
   readonly labels?: readonly string[];
   /** How much of its height a `count` fills, from 0 to 1. */
   readonly level?: number;
-  /** It makes way for its successor, which has the lane by then. */
+  /** It's waiting for its predecessor, which still has the row. */
   readonly isThin?: boolean;
 }
 

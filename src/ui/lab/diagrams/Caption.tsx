@@ -31,8 +31,10 @@ export function Caption({ shown, t, isAlone = false, children }: Props): JSX.Ele
   const { picture, step, withheld, isPast, view, hosts } = shown;
   const w = t.diagrams;
   const event = isAlone ? undefined : picture?.event;
+  const problem = useCurrentProblem(view, hosts, isPast);
+  // A chart may be about an earlier time than the present problem.
   const subject =
-    useCurrentProblem(view, hosts, isPast) ??
+    (picture?.chart ? undefined : problem) ??
     picture?.question ??
     (withheld === 'cause' ? anySubject(view) : undefined);
   const isPlaying = event !== undefined && step !== undefined;

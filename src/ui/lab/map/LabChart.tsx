@@ -4,17 +4,20 @@ import type { Micros } from '../../../client/phase.ts';
 import { TimeChart } from '../../charts/TimeChart.tsx';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
+import { HostMenus } from './HostMenus.tsx';
+import type { HostRow } from './model/hosts.ts';
 import type { Picture } from './model/picture.ts';
 import type { Drawing } from './shapes/drawing.ts';
 
 interface Props {
   chart: NonNullable<Picture['chart']>;
+  rows: readonly HostRow[];
   drawing: Drawing;
   t: Messages;
 }
 
 /** A chart of the page's lab. Pressing a moment shows the cluster as it was then. */
-export default function LabChart({ chart, drawing: { view, targets }, t }: Props): JSX.Element {
+export default function LabChart({ chart, rows, drawing: { view, targets }, t }: Props): JSX.Element {
   const { diagrams } = useLab();
   const [asked, setAsked] = useState<Micros>();
   const show = (pressed: Micros): void => {
@@ -23,5 +26,10 @@ export default function LabChart({ chart, drawing: { view, targets }, t }: Props
     setAsked(at);
     void diagrams.showMoment(at, chart.service, chart.timeOf(at)).finally(() => setAsked(undefined));
   };
-  return <TimeChart chart={chart} controls={{ targets, show, asked, showMoment: t.diagrams.showMoment }} />;
+  return (
+    <>
+      <TimeChart chart={chart} controls={{ targets, show, asked, showMoment: t.diagrams.showMoment }} />
+      <HostMenus rows={rows} t={t} />
+    </>
+  );
 }

@@ -94,7 +94,7 @@ function Drawn(props: {
     return (
       <>
         {across(above, 'above')}
-        <LabChart chart={picture.chart} {...{ drawing, t }} />
+        <LabChart chart={picture.chart} {...{ rows, drawing, t }} />
       </>
     );
   const longestName = Math.max(0, ...rows.flatMap(({ workloads }) => workloads.map(({ name }) => name.length)));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { advanceTo, createLab, headerOf, runCommand, topologyOf, type Lab } from '../../../../src/lab/index.ts';
 import { routeOf, sharesOf } from '../../../../src/ui/lab/map/visitors/routes.ts';
-import { taskAt } from '../../../../src/lab/view/visited-task.ts';
+import { taskAt } from '../../../../src/lab/view/visits.ts';
 import { sentenceOf, summarize } from '../../../../src/ui/lab/map/visitors/visits.ts';
 import { commonWords } from '../../../../src/ui/words/sections.ts';
 

@@ -2,11 +2,12 @@ import type { TaskHistory, TaskPhase } from '../../../../client/history/types.ts
 import type { Micros } from '../../../../client/phase.ts';
 import { fill } from '../../../words/index.ts';
 import type { ChartItem, Piece, PieceLook } from '../../../charts/chart.ts';
+import { briefError } from '../../map/brief-error.ts';
 import { code } from '../../map/model/code.ts';
 import { shortImageName } from '../../map/model/services.ts';
 import { stateWord } from '../../map/model/tasks.ts';
-import { clipped, isOn, momentOn, spanOn } from './axis.ts';
-import { isUnderWay } from './episodes.ts';
+import { clipped, duration, isOn, momentOn, spanOn } from './axis.ts';
+import { bornAt, isUnderWay, predecessorOf } from './episodes.ts';
 import { shortHost, taskName, type HistoryScene } from './scene.ts';
 
 /* A task as a bar. */
@@ -37,7 +38,7 @@ const overlaid = (stretch: Stretch, { from, until, is }: Stretch): Stretch[] =>
 
 /** From each failure at a task until its next answer. One that never answered before has failed from its start. */
 function failuresOf({ task }: TaskHistory, { history }: HistoryScene): Stretch[] {
-  const visits = history.visits.filter(({ taskId, failure }) => taskId === task.id && failure !== 'timed out');
+  const visits = history.visits.filter(({ taskId }) => taskId === task.id);
   const stretches: Stretch[] = [];
   for (const [i, { at, failure }] of visits.entries()) {
     if (!failure) continue;
@@ -50,6 +51,14 @@ function failuresOf({ task }: TaskHistory, { history }: HistoryScene): Stretch[]
 function stretchesOf(life: TaskHistory, scene: HistoryScene): Stretch[] {
   const { phases, until = Infinity } = life;
   const own = phases.map(({ from, is }, i): Stretch => ({ from, is, until: phases[i + 1]?.from ?? until }));
+  // The successor of a rejected task is only created once the restart delay is over.
+  const before = predecessorOf(life, scene.tasks);
+  if (
+    before?.task.state === 'rejected' &&
+    before.task.specVersion === life.task.specVersion &&
+    before.until !== undefined
+  )
+    own.unshift({ is: 'delayed', from: before.until, until: bornAt(life) });
   // Without evidence from before, nothing is known of a task that was running when the visitors came.
   const firstVisit = scene.history.visits[0]?.at ?? 0;
   return failuresOf(life, scene).reduce(
@@ -80,23 +89,24 @@ function versionOf(life: TaskHistory, scene: HistoryScene): string[] {
 }
 
 function endingOf(
-  { task, host, until }: TaskHistory,
+  { task, host, until, phases }: TaskHistory,
   { history, w }: HistoryScene,
 ): { text: string; hasFailed: boolean } {
   if (history.silences.some((each) => each.host === host && each.cause === 'power' && each.from === until))
     return { text: w.lost, hasFailed: true };
   const state = /^(failed|rejected|complete)$/.test(task.state) ? task.state : 'shutdown';
   const text = fill(task.exitCode ? w.exited : w.ended, { state: stateWord(state), code: task.exitCode ?? 0 });
-  return { text, hasFailed: state === 'failed' || state === 'rejected' };
+  const hasFailed = state === 'failed' || state === 'rejected' || phases.at(-1)!.is === 'unhealthy';
+  return { text: task.error ? `${text}: ${code(briefError(task.error))}` : text, hasFailed };
 }
 
 /**
- * @param turn when it has its lane. Before and after, it's thin
+ * @param before the task before it in its row. Until that has stopped, it's thin
  * @param namesHost whether its lane doesn't say where it runs
  */
 export function barOf(
   life: TaskHistory,
-  turn: Pick<Piece, 'from' | 'until'>,
+  before: TaskHistory | undefined,
   namesHost: boolean,
   scene: HistoryScene,
 ): ChartItem {
@@ -106,14 +116,15 @@ export function barOf(
   const wordsFor = (is: Stretch['is']): string => (is === 'refusing' || is === 'failing' ? w[is] : w.phases[is]);
   const identity = [...versionOf(life, scene), ...(namesHost && host ? [shortHost(scene, host)] : [])];
   const stretches = stretchesOf(life, scene).filter((each) => clipped(axis, [each]).length > 0);
+  const turn = before ? (before.until ?? Infinity) : 0;
   const pieces = stretches.flatMap((stretch): Piece[] => {
     const look = looks[stretch.is] ?? (isOld(life, scene) ? 'old' : 'new');
-    const labels = stretch.is === 'running' ? identity : [wordsFor(stretch.is)];
-    const { from, until: end } = stretch;
+    const { is, from, until: end } = stretch;
+    const length = is === 'delayed' && end <= axis.now ? [duration(end - from, w)] : [];
+    const labels = is === 'running' ? identity : [wordsFor(is), ...length];
     return [
-      { from, until: Math.min(end, turn.from), look, isThin: true },
-      { from: Math.max(from, turn.from), until: Math.min(end, turn.until), look, labels },
-      { from: Math.max(from, turn.until), until: end, look, isThin: true },
+      { from, until: Math.min(end, turn), look, isThin: true },
+      { from: Math.max(from, turn), until: end, look, labels },
     ];
   });
   const ending = until !== undefined && isOn(axis, until) ? endingOf(life, scene) : undefined;

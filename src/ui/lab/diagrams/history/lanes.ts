@@ -1,5 +1,4 @@
 import type { TaskHistory } from '../../../../client/history/types.ts';
-import type { Micros } from '../../../../client/phase.ts';
 import { second } from '../../../../lab/time.ts';
 import type { ChartRow } from '../../../charts/chart.ts';
 import { code } from '../../map/model/code.ts';
@@ -7,45 +6,48 @@ import { barOf } from './bars.ts';
 import { bornAt, slotOf } from './episodes.ts';
 import { shortHost, taskName, type HistoryScene } from './scene.ts';
 
-/** A task has its lane from its start, unless it only waits for its predecessor to stop. */
-function handoverOf({ phases, until = Infinity }: TaskHistory, next: TaskHistory): Micros {
+/** Whether a task can follow another in one row: that has ended, or it only waits for that to stop. */
+function follows(next: TaskHistory, { phases, until = Infinity }: TaskHistory): boolean {
   const last = phases.at(-1)!;
-  const isWaiting =
-    last.is === 'stopping' && last.from <= bornAt(next) + second && (next.phases[1]?.from ?? Infinity) >= until;
-  return isWaiting ? Math.max(until, bornAt(next)) : bornAt(next);
+  const upAt = next.phases.find(({ is }) => is !== 'starting' && is !== 'delayed')?.from ?? Infinity;
+  return until <= bornAt(next) || (last.is === 'stopping' && last.from <= bornAt(next) + second && upAt >= until);
 }
 
-function rowOf(
+/** Tasks that are there at the same time get a row each. */
+function rowsOf(
   id: string,
   name: string,
   tasks: readonly TaskHistory[],
-  scene: HistoryScene,
   namesHost: boolean,
-): ChartRow {
-  const handovers = tasks.map((life, i) => (tasks[i + 1] ? handoverOf(life, tasks[i + 1]!) : Infinity));
-  const items = tasks.map((life, i) =>
-    barOf(life, { from: handovers[i - 1] ?? 0, until: handovers[i]! }, namesHost, scene),
-  );
-  return { id, name: code(name), items: items.filter(({ pieces }) => pieces.length > 0) };
+  scene: HistoryScene,
+): ChartRow[] {
+  const rows: TaskHistory[][] = [[]];
+  for (const life of tasks) {
+    const hasRoom = (row: readonly TaskHistory[]): boolean => row.length === 0 || follows(life, row.at(-1)!);
+    const row =
+      rows.find((each) => hasRoom(each) && each.some((other) => slotOf(other) === slotOf(life))) ?? rows.find(hasRoom);
+    if (row) row.push(life);
+    else rows.push([life]);
+  }
+  return rows.map((row, i) => ({
+    id: `${id} ${i}`,
+    name: code(name),
+    isContinued: i > 0,
+    items: row.map((life, j) => barOf(life, row[j - 1], namesHost, scene)).filter(({ pieces }) => pieces.length > 0),
+  }));
 }
-
-const bySlot = (tasks: readonly TaskHistory[]): [string, TaskHistory[]][] =>
-  [...new Set(tasks.map(slotOf))]
-    .sort((a, b) => Number(a) - Number(b))
-    .map((slot) => [slot, tasks.filter((each) => slotOf(each) === slot)]);
 
 /** A lane for each replica. A global service has one for each node, and so has any service if the focus names a host. */
 export function lanesOf(scene: HistoryScene): ChartRow[] {
   const { tasks, hosts, focus } = scene;
-  const isByNode = tasks.some(({ task }) => task.slot === 0) || hosts.some(({ name }) => focus.includes(name));
-  if (!isByNode) return bySlot(tasks).map(([slot, own]) => rowOf(`slot ${slot}`, taskName(own[0]!), own, scene, true));
-  return hosts.flatMap(({ name: host, node }) => {
-    const name = shortHost(scene, host);
-    const slots = bySlot(tasks.filter((each) => each.host === host));
-    if (slots.length === 0) return node ? [rowOf(host, name, [], scene, false)] : [];
-    return slots.map(([slot, own], i) => ({
-      ...rowOf(`${host} ${slot}`, name, own, scene, false),
-      isContinued: i > 0,
-    }));
+  if (tasks.every(({ task }) => task.slot === 0) || hosts.some(({ name }) => focus.includes(name)))
+    return hosts.flatMap(({ name: host, node }) => {
+      const own = tasks.filter((each) => each.host === host);
+      return node || own.length > 0 ? rowsOf(host, shortHost(scene, host), own, false, scene) : [];
+    });
+  const slots = [...new Set(tasks.map(({ task }) => task.slot))].sort((a, b) => a - b);
+  return slots.flatMap((slot) => {
+    const own = tasks.filter(({ task }) => task.slot === slot);
+    return rowsOf(`slot ${slot}`, taskName(own[0]!), own, true, scene);
   });
 }

@@ -1,66 +1,119 @@
 import type { TaskHistory } from '../../../../client/history/types.ts';
 import type { Micros } from '../../../../client/phase.ts';
+import { second } from '../../../../lab/time.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
+import type { Subject } from '../../why/subjects.ts';
 import { duration } from './axis.ts';
-import { bornAt, isUnderWay, slotOf } from './episodes.ts';
-import type { HistoryScene } from './scene.ts';
+import { bornAt, isUnderWay, loop, predecessorOf, slotOf } from './episodes.ts';
+import { taskName, type HistoryScene } from './scene.ts';
 import { visitsOn } from './visits.ts';
 import { waitsOf } from './waits.ts';
 
-/** So many tasks in one slot make a crash loop. */
-const loop = 3;
-
 const runningFrom = ({ phases }: TaskHistory): Micros | undefined => phases.find(({ is }) => is === 'running')?.from;
 
+const isWithin = ({ episode }: HistoryScene, at: Micros | undefined): boolean =>
+  at !== undefined && at >= episode.from && at <= episode.until;
+
+const begunIn = (scene: HistoryScene): TaskHistory[] => scene.tasks.filter((life) => isWithin(scene, bornAt(life)));
+const endedIn = (scene: HistoryScene): TaskHistory[] => scene.tasks.filter(({ until }) => isWithin(scene, until));
+
+/** A task that ended by itself, and that the restart policy left without a successor. */
+export const unreplacedIn = (scene: HistoryScene): TaskHistory | undefined =>
+  endedIn(scene).find((life) => {
+    const { task, until } = life;
+    // The successor of a rejected task is only created once the restart delay is over.
+    const patience = task.state === 'rejected' ? 6 * second : second;
+    return (
+      scene.present?.mode.endsWith('job') === false &&
+      /^(failed|rejected|complete)$/.test(task.state) &&
+      scene.axis.now > until! + patience &&
+      scene.history.tasks.findLast((each) => slotOf(each) === slotOf(life)) === life &&
+      !scene.history.tasks.some((each) => slotOf(each) === slotOf(life) && each.until === undefined)
+    );
+  });
+
 /** What is going on in the episode. It has no figures, because screen readers announce each change. */
-function whileItLasts(scene: HistoryScene, begun: readonly TaskHistory[]): string | undefined {
+function whileItLasts(scene: HistoryScene): string | undefined {
   const { service, updates, episode, axis, w } = scene;
   const says = (text: string, host = ''): string => fill(text, { service: code(service), host: code(host) });
-  const isLasting = episode.until >= axis.now;
+  const begun = begunIn(scene);
+  const waits = waitsOf(scene).filter(({ from, until }) => from <= axis.until && until > axis.now);
+  if (waits.some(({ is }) => is === 'leader')) return w.says.noLeader;
+  if (episode.until < axis.now) return undefined;
   const update = updates.find(({ state, until }) => isUnderWay(state) && until === undefined);
-  const waits = waitsOf(scene).filter(({ from, until }) => from <= axis.now && until > axis.now);
-  if (update && isLasting) {
-    if (update.state === 'rollback_started') return says(w.says.rollingBack);
+  if (update?.state === 'rollback_started') return says(w.says.rollingBack);
+  if (update) {
     const isRenewed = update.renewedAt !== undefined && begun.every(({ settledAt }) => settledAt !== undefined);
     return says(isRenewed ? w.says.watching : w.says.updating);
   }
   const silent = waits.find(({ is }) => is === 'heartbeats')?.host;
-  if (silent && isLasting) return says(w.says.silent, silent);
-  const isLooping = begun.some((life) => begun.filter((each) => slotOf(each) === slotOf(life)).length >= loop);
-  if (isLooping && !updates.some(({ state }) => isUnderWay(state))) return says(w.says.restarting);
+  if (silent) return says(w.says.silent, silent);
   const isOnItsWay = (life: TaskHistory): boolean => life.until === undefined && runningFrom(life) === undefined;
-  return isLasting && begun.some(isOnItsWay) ? says(w.says.starting) : undefined;
+  const isPaused = waits.some(({ is }) => is === 'paused');
+  return begun.some(isOnItsWay) && !isPaused && !isLooping(begun) ? says(w.says.starting) : undefined;
 }
 
-function outcomeOf(scene: HistoryScene, begun: readonly TaskHistory[]): string {
-  const { service, tasks, updates, episode, axis, w } = scene;
-  const says = (text: string, n = 0, end = 0): string =>
-    fill(text, { service: code(service), n, time: duration(end - axis.origin, w) }, scene.locale);
-  const isWithin = (at: Micros | undefined): boolean => at !== undefined && at >= episode.from && at <= episode.until;
-  const last = updates.findLast(({ state, from }) => !isUnderWay(state) && isWithin(from));
-  if (last) {
-    const text =
-      last.state === 'completed' ? w.says.updated : last.state.endsWith('paused') ? w.says.paused : w.says.rolledBack;
-    return says(text, 0, last.from);
-  }
-  const started = begun.filter((life) => runningFrom(life) !== undefined);
-  const successors = started.filter((life) =>
-    tasks.some((each) => slotOf(each) === slotOf(life) && bornAt(each) < bornAt(life)),
+const isLooping = (begun: readonly TaskHistory[]): boolean =>
+  begun.some((life) => begun.filter((each) => slotOf(each) === slotOf(life)).length >= loop);
+
+/** When a task stopped being of use: at its host's fault, or when it was told to stop, or else when it ended. */
+function lostAt(life: TaskHistory, next: TaskHistory, { history }: HistoryScene): Micros {
+  const silence = history.silences.findLast(
+    ({ host, from, until = Infinity }) => host === life.host && from <= bornAt(next) && until >= bornAt(next),
   );
-  if (successors.length > 0)
-    return says(w.says.replaced, successors.length, Math.max(...successors.map((life) => runningFrom(life)!)));
+  return Math.min(silence?.from ?? Infinity, life.until ?? Infinity, bornAt(next));
+}
+
+function outcomeOf(scene: HistoryScene): string {
+  const { service, present, history, updates, w } = scene;
+  const says = (text: string, n = 0, span = 0): string =>
+    fill(text, { service: code(service), n, time: duration(span, w) }, scene.locale);
+  const [begun, ended, unreplaced] = [begunIn(scene), endedIn(scene), unreplacedIn(scene)];
+  if (unreplaced) return fill(w.says.unreplaced, { task: code(taskName(unreplaced)) });
+  const last = updates.findLast(({ state, from }) => !isUnderWay(state) && isWithin(scene, from));
+  if (last?.state.endsWith('paused')) return says(w.says.paused);
+  if (last) {
+    const begunAt = history.updates.findLast(({ until }) => until === last.from)?.from ?? last.from;
+    return says(last.state === 'completed' ? w.says.updated : w.says.rolledBack, 0, last.from - begunAt);
+  }
+  if (isLooping(begun)) return says(w.says.restarting);
+  const completed = ended.filter(({ task }) => task.state === 'complete');
+  if (present?.mode.endsWith('job') && completed.length > 0) return says(w.says.completed, completed.length);
+  const started = begun.filter((life) => runningFrom(life) !== undefined);
+  const losses = started.flatMap((life) => {
+    const before = predecessorOf(life, scene.tasks);
+    return before ? [{ from: lostAt(before, life, scene), until: runningFrom(life)! }] : [];
+  });
+  if (losses.length > 0) {
+    const span = Math.max(...losses.map(({ until }) => until)) - Math.min(...losses.map(({ from }) => from));
+    return says(w.says.replaced, losses.length, span);
+  }
   if (started.length > 0) return says(w.says.started, started.length);
-  const ended = tasks.filter(({ until }) => isWithin(until));
   return says(ended.length > 0 ? w.says.ended : w.says.steady, ended.length);
 }
 
+const failuresIn = (scene: HistoryScene) =>
+  visitsOn(scene).filter(({ failure, at }) => failure && at >= scene.axis.origin);
+
 export function sentenceOf(scene: HistoryScene): string {
-  const { tasks, episode, w } = scene;
-  const begun = tasks.filter((life) => bornAt(life) >= episode.from && bornAt(life) <= episode.until);
+  const { axis, w } = scene;
   const visits = visitsOn(scene);
-  const n = visits.filter(({ failure, at }) => failure && at >= scene.axis.origin).length;
-  const isFailing = visits.slice(-4).some(({ failure }) => failure) && scene.axis.now < scene.axis.until;
+  const n = failuresIn(scene).length;
+  const isFailing = visits.slice(-4).some(({ failure }) => failure) && axis.now < axis.until;
   const visitors = visits.length === 0 || isFailing ? [] : [n === 0 ? w.says.noFailures : fill(w.says.failures, { n })];
-  return whileItLasts(scene, begun) ?? [outcomeOf(scene, begun), ...visitors].join(' ');
+  return whileItLasts(scene) ?? [outcomeOf(scene), ...visitors].join(' ');
+}
+
+/** Something in the episode on screen, whatever has happened since. */
+export function questionOf(scene: HistoryScene): Subject | undefined {
+  const { present, service: name, history, updates } = scene;
+  const update = updates.findLast(({ from }) => isWithin(scene, from));
+  const [failure] = failuresIn(scene);
+  const life = unreplacedIn(scene) ?? endedIn(scene)[0] ?? begunIn(scene)[0];
+  if (present && update && update === history.updates.at(-1) && !unreplacedIn(scene))
+    return { question: { about: 'update', id: present.id }, name };
+  if (failure) return { question: { about: 'visit', id: failure.id } };
+  if (life) return { question: { about: 'task', id: life.task.id }, name: taskName(life) };
+  return present && { question: { about: 'service', id: present.id }, name };
 }

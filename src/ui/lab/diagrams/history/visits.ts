@@ -40,9 +40,10 @@ function itemOf(failed: readonly VisitHistory[], { axis, history, w }: HistorySc
 }
 
 export function visitsRow(scene: HistoryScene): ChartRow[] {
-  const { axis, view, t, w } = scene;
+  const { axis, view, present, t, w } = scene;
   const visits = visitsOn(scene);
-  if (visits.length === 0 && !view.visitors) return [];
+  const isVisited = present?.ports.some(({ PublishedPort }) => PublishedPort === view.visitors?.port);
+  if (visits.length === 0 && !(view.visitors && isVisited)) return [];
   const failed = visits.filter(({ failure }) => failure);
   const groups: VisitHistory[][] = [];
   for (const [i, visit] of failed.entries())

@@ -4,13 +4,13 @@ import type { ChartItem, ChartRow } from '../../../charts/chart.ts';
 import { code } from '../../map/model/code.ts';
 import type { Subject } from '../../why/subjects.ts';
 import { clipped, duration, spanOn } from './axis.ts';
-import { bornAt, isUnderWay, slotOf } from './episodes.ts';
+import { bornAt, isUnderWay, predecessorOf } from './episodes.ts';
 import type { HistoryScene } from './scene.ts';
 
 /* What the manager waited for. A restart delay is part of its task's bar instead. */
 
 interface Wait {
-  readonly is: 'heartbeats' | 'delay' | 'monitor' | 'paused';
+  readonly is: 'heartbeats' | 'leader' | 'delay' | 'monitor' | 'paused';
   readonly from: Micros;
   /** Infinite while nobody knows. */
   until: Micros;
@@ -18,13 +18,9 @@ interface Wait {
 }
 
 /** A slot's turn ends when its new task has settled and the delay is over. After the last, the new tasks are monitored. */
-function waitsIn(
-  { from, until = Infinity, delay, renewedAt }: UpdateHistory,
-  { history, service }: HistoryScene,
-): Wait[] {
-  const own = history.tasks.filter(({ task }) => task.serviceName === service);
-  const renewed = own.filter((life) => {
-    const before = own.findLast((each) => slotOf(each) === slotOf(life) && bornAt(each) < bornAt(life));
+function waitsIn({ from, until = Infinity, delay, renewedAt }: UpdateHistory, { history }: HistoryScene): Wait[] {
+  const renewed = history.tasks.filter((life) => {
+    const before = predecessorOf(life, history.tasks);
     return bornAt(life) >= from && bornAt(life) < until && before && before.task.specVersion !== life.task.specVersion;
   });
   const settled = renewed.map(({ settledAt = Infinity }) => settledAt).sort((a, b) => a - b);
@@ -41,23 +37,30 @@ function waitsIn(
 }
 
 export function waitsOf(scene: HistoryScene): Wait[] {
-  const { history, updates, view } = scene;
-  const heartbeats = history.silences.flatMap(({ host, from, downAt, until }): Wait[] => {
-    // Without a leader, nobody is waiting.
-    const end = downAt ?? until ?? (view.swarm?.leader === undefined ? from : Infinity);
-    return [{ is: 'heartbeats', host, from, until: end }];
+  const { history, updates } = scene;
+  const elections = history.leaderless.map(({ from, until = Infinity }): Wait => ({ is: 'leader', from, until }));
+  const heartbeats = history.silences.map(({ host, from, downAt, until }): Wait => {
+    const end = downAt ?? until ?? Infinity;
+    // Without a leader, nobody is waiting. A new one starts over.
+    const election = elections.findLast((each) => each.from < end && each.until > from);
+    const isOpen = election?.until === Infinity;
+    return {
+      is: 'heartbeats',
+      host,
+      from: isOpen ? from : (election?.until ?? from),
+      until: isOpen ? election.from : end,
+    };
   });
   const ofUpdates = updates.flatMap((update): Wait[] => {
     if (update.state.endsWith('paused')) return [{ is: 'paused', from: update.from, until: update.until ?? Infinity }];
     return isUnderWay(update.state) ? waitsIn(update, scene) : [];
   });
-  return [...heartbeats, ...ofUpdates].sort((a, b) => a.from - b.from);
+  return [...elections, ...heartbeats, ...ofUpdates].sort((a, b) => a.from - b.from);
 }
 
-function questionAbout({ host }: Wait, { view, service }: HistoryScene): Subject | undefined {
+function questionAbout({ is, host }: Wait, { present }: HistoryScene): Subject | undefined {
   if (host) return { question: { about: 'name', name: host }, name: host };
-  const id = Object.values(view.swarm?.services ?? {}).find(({ name }) => name === service)?.id;
-  return id === undefined ? undefined : { question: { about: 'update', id }, name: service };
+  return present && { question: { about: is === 'leader' ? 'service' : 'update', id: present.id }, name: present.name };
 }
 
 /** The row stays while it's empty, so that the lanes don't move when a wait begins. */
@@ -67,7 +70,9 @@ export function waitsRow(scene: HistoryScene): ChartRow {
     const { is, from, until, host } = wait;
     const isOver = until <= axis.now;
     const labels = [w.waits[is], ...(isOver && is !== 'paused' ? [duration(until - from, w)] : [])];
-    const pieces = clipped(axis, [{ from, until, labels, look: is === 'paused' ? 'stuck' : 'wait' } as const]);
+    const pieces = clipped(axis, [
+      { from, until, labels, look: is === 'paused' || is === 'leader' ? 'stuck' : 'wait' } as const,
+    ]);
     if (pieces.length === 0) return [];
     const lines = [{ text: spanOn(axis, from, until, code(host ?? scene.service)) }];
     return [{ id: `${is} ${host} ${from}`, title: w.waits[is], pieces, lines, question: questionAbout(wait, scene) }];

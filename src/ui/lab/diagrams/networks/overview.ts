@@ -1,4 +1,4 @@
-import { taskAt } from '../../../../lab/view/visited-task.ts';
+import { taskAt } from '../../../../lab/view/visits.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import { tierAnchor, type Link, type Shape } from '../../map/model/picture.ts';

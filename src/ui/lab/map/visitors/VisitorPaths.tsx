@@ -10,7 +10,7 @@ import { Dots } from './dots.ts';
 import { MapGeometry } from './map-geometry.ts';
 import { pathData, routeOf, toPort, toTarget, type Point } from './routes.ts';
 import { containerAt } from './visits.ts';
-import { taskAt } from '../../../../lab/view/visited-task.ts';
+import { taskAt } from '../../../../lab/view/visits.ts';
 
 interface Props {
   /** It must have visitors. */

@@ -37,12 +37,12 @@ test('an update’s time is divided into its batches, its delays and its monitor
   expect(labelsIn(rowOf(chart!, 'waits'))).toEqual([
     ['Update delay', 10],
     ['Update delay', 10],
-    ['Monitoring period', 11],
+    ['Monitoring', 11],
   ]);
   const { update } = Object.values(lab.lab.view().swarm!.services)[0]!;
   const took = Number(/took (\d+) s/.exec(sentence)![1]);
   expect(Math.abs(took - (update!.completedAt! - update!.startedAt!) / second)).toBeLessThan(1);
-  expect(chart!.marks).toMatchObject([{ text: 'docker service update', at: chart!.ticks[0]!.at }]);
+  expect(chart!.marks).toMatchObject([{ text: 'service update', at: chart!.ticks[0]!.at }]);
   for (const { items } of lanesOf(chart!)) {
     expect(items.map(({ pieces }) => pieces.at(-1)!.look)).toEqual(['old', 'new']);
     expect(JSON.stringify(items)).not.toContain('Restart delay');
@@ -85,12 +85,75 @@ test('behind a cut cable, a task stays alive beside its replacement', async () =
   const lab = await withService('--replicas 3 nginx');
   await lab.wait(30, { type: 'link', between: ['swarm-manager', worker], cut: true });
   const chart = await chartOf(lab);
-  const { items } = lanesOf(chart).find((each) => each.items.length === 2)!;
-  expect(items.map(({ pieces }) => pieces.at(-1))).toMatchObject([
-    { look: 'new', until: chart.present!.at, isThin: true },
+  const lanes = lanesOf(chart);
+  const added = lanes.findIndex(({ isContinued }) => isContinued);
+  expect(lanes.slice(added - 1, added + 1).map(({ items }) => items[0]!.pieces.at(-1))).toMatchObject([
+    { look: 'new', until: chart.present!.at, labels: ['Still running, although Down'] },
     { look: 'new', until: chart.present!.at },
   ]);
   expect(chart.marks[0]!.text).toBe('worker1 is cut off');
+});
+
+test('a drain is timed from its own command, however soon it follows another', async () => {
+  const lab = DrawnLab.of(3);
+  await lab.run('docker service create -d --name web --replicas 3 demo/web:1.0');
+  await lab.wait(8);
+  await lab.run(`docker node update --availability drain ${worker}`);
+  await lab.wait(10);
+  const { chart, sentence } = await lab.picture('history');
+  expect(sentence).toMatch(/^It took [1-3] s to replace 1 task/);
+  expect(chart!.marks).toMatchObject([{ text: 'node update', at: chart!.ticks[0]!.at }]);
+});
+
+test('another service has neither its visitors nor its commands, and a removed one keeps its history', async () => {
+  const lab = await withService('--replicas 2 nginx', true);
+  await lab.run('docker service create -d --name cache redis');
+  await lab.wait(3);
+  await lab.run('docker service rm web');
+  await lab.wait(8);
+  const cache = await chartOf(lab, { subject: 'cache' });
+  expect(cache.rows.map(({ id }) => id)).not.toContain('visitors');
+  expect(cache.marks.map(({ text }) => text)).toEqual(['service create']);
+  const web = await chartOf(lab);
+  expect(web.marks.map(({ text }) => text)).toEqual(['service rm']);
+  expect(rowOf(web, 'visitors').items).not.toEqual([]);
+});
+
+test('without a quorum, nobody is marked as Down', async () => {
+  const lab = DrawnLab.of(3, 3);
+  await lab.run('docker service create -q --name web --replicas 3 nginx');
+  await lab.wait(
+    60,
+    ...['swarm-manager2', 'swarm-manager3'].map((host) => ({ type: 'power', host, on: false }) as const),
+  );
+  const { chart, sentence } = await lab.picture('history');
+  expect(sentence).toContain('no leader');
+  expect(chart!.marks.map(({ text }) => text).join()).not.toContain('Down');
+  expect(rowOf(chart!, 'waits').items.at(-1)!.title).toBe('No leader');
+});
+
+test('a rejected task has its reason, and is followed by the restart delay', async () => {
+  const lab = DrawnLab.of(3);
+  await lab.run('docker service create -d --name web demo/web:9.9');
+  await lab.wait(18);
+  const [lane] = lanesOf(await chartOf(lab));
+  expect(lane!.items[0]!.lines.at(-1)!.text).toMatch(/Rejected: .*not found/);
+  expect(
+    labelsIn(lane!).filter(([label, seconds]) => label === 'Restart delay' && seconds >= 4).length,
+  ).toBeGreaterThan(1);
+});
+
+test('used-up restarts are the outcome, although they have paused an update too', async () => {
+  const lab = await withService('-d demo/web:2.0-crash');
+  await lab.run('docker service update -d --restart-max-attempts 1 web');
+  await lab.wait(40);
+  const { chart, sentence, question } = await lab.picture('history');
+  expect(sentence).toContain('allows no replacement');
+  expect(chart!.marks).toMatchObject([
+    { text: 'service update', at: chart!.ticks[0]!.at },
+    { text: 'No more restarts' },
+  ]);
+  expect(question?.question).toEqual({ about: 'task', id: lab.history.tasks.at(-1)!.task.id });
 });
 
 test('a global service has a lane for each node, and so has one whose focus names a host', async () => {
@@ -113,8 +176,12 @@ test('idle time changes nothing, and earlier episodes can be reached', async () 
   const later = await lab.picture('history');
   expect(later.chart).toMatchObject({ rows, ticks });
   const earlier = allShapes(later).find((shape) => shape.is === 'choice' && shape.text.includes('Earlier'));
-  const { sentence } = await lab.picture('history', { subject: earlier?.is === 'choice' ? earlier.subject : '' });
+  const subject = earlier?.is === 'choice' ? earlier.subject : '';
+  const { sentence, question } = await lab.picture('history', { subject });
   expect(sentence).toBe('2 tasks of `web` started.');
+  expect(question?.question).toEqual({ about: 'task', id: lab.history.tasks[0]!.task.id });
+  await lab.wait(2, { type: 'power', host: worker, on: false });
+  expect((await lab.picture('history', { subject })).sentence).toContain('has gone silent');
 });
 
 test('a crash loop stays readable, and its history stays bounded', { tags: ['slow'] }, async () => {
