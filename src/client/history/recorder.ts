@@ -1,4 +1,4 @@
-import type { ContainerView, ServiceView, View } from '../../lab/index.ts';
+import type { ContainerView, ServiceView, TaskView, View } from '../../lab/index.ts';
 import { taskAt, visitorPatience } from '../../lab/view/visits.ts';
 import type { Micros } from '../phase.ts';
 import { hasEnded, isDown, phaseOf, sharesSlot, silenceOf } from './phases.ts';
@@ -29,10 +29,10 @@ export class HistoryRecorder implements History {
   noteView(view: View): void {
     const last = this.#last;
     this.#last = view;
-    if (view.swarm !== last?.swarm || view.containers !== last?.containers) this.#followTasks(view);
+    if (view.swarm !== last?.swarm || view.containers !== last?.containers) this.#followTasks(view, last);
     if (view.swarm !== last?.swarm) this.#followUpdates(view);
     if (view.swarm?.nodes !== last?.swarm?.nodes || view.hosts !== last?.hosts) this.#followNodes(view);
-    if (view.swarm?.leader !== last?.swarm?.leader) this.#followLeader(view);
+    if (isLeaderless(view) !== isLeaderless(last)) this.#followLeader(view);
     if (view.visitors !== last?.visitors) this.#followVisits(view);
   }
 
@@ -40,11 +40,11 @@ export class HistoryRecorder implements History {
     this.commands = [...this.commands.slice(1 - kept.commands), { at, text }];
   }
 
-  #followTasks(view: View): void {
+  #followTasks(view: View, last: View | undefined): void {
     const { swarm, clock, containers } = view;
     const tasks = swarm?.tasks ?? {};
     const living = [...this.#known.values()].filter(({ until }) => until === undefined);
-    for (const task of Object.values(tasks)) {
+    for (const task of tasks === last?.swarm?.tasks ? [] : Object.values(tasks)) {
       const { id } = task;
       if (task.slot > mostSlots || this.#known.has(id) || living.length >= mostLiving || hasEnded(task)) continue;
       const followsAnother = living.some(
@@ -55,8 +55,11 @@ export class HistoryRecorder implements History {
       this.tasks.push(begun);
       living.push(begun);
     }
-    const byTask = new Map<string | undefined, ContainerView>();
-    for (const each of Object.values(containers)) if (this.#known.has(each.taskId ?? '')) byTask.set(each.taskId, each);
+    // A host has a container a moment before the manager knows.
+    const containerOf = ({ id, containerId, nodeId }: TaskView): ContainerView | undefined =>
+      containerId !== undefined || nodeId === ''
+        ? containers[containerId ?? '']
+        : Object.values(containers).find(({ taskId }) => taskId === id);
 
     for (const [id, life] of this.#known) {
       const listed = tasks[id];
@@ -65,7 +68,7 @@ export class HistoryRecorder implements History {
       else if (life.until !== undefined) this.#known.delete(id);
       if (life.until !== undefined) continue;
       const task = listed ?? { ...life.task, desiredState: 'remove' };
-      const phase = phaseOf(task, byTask.get(id), life.followsAnother, view);
+      const phase = phaseOf(task, containerOf(task), life.followsAnother, view);
       life.host ??= swarm?.nodes[task.nodeId]?.hostname;
       life.outdatedAt = task.upToDate ? undefined : (life.outdatedAt ?? clock.now);
       if (phase !== life.phases.at(-1)?.is || life.phases.length === 0) enter(life, phase, clock.now);
@@ -111,10 +114,11 @@ export class HistoryRecorder implements History {
     this.silences = this.#trimmed(this.silences, kept.silences);
   }
 
-  #followLeader({ swarm, clock: { now } }: View): void {
+  #followLeader(view: View): void {
+    const { now } = view.clock;
     const last = this.leaderless.at(-1);
     if (last) last.until ??= now;
-    if (swarm && swarm.leader === undefined) this.leaderless.push({ from: now });
+    if (isLeaderless(view)) this.leaderless.push({ from: now });
     this.leaderless = this.#trimmed(this.leaderless, kept.silences);
   }
 
@@ -148,6 +152,8 @@ export class HistoryRecorder implements History {
     return list.filter((each, i) => !isForgotten(each, i));
   }
 }
+
+const isLeaderless = (view: View | undefined): boolean => view?.swarm !== undefined && view.swarm.leader === undefined;
 
 /** Whether a successor has to wait for a task to stop. Its end may only be in the same view as that successor. */
 const isHoldingSlot = ({ task }: TaskHistory, listed = task, { swarm }: View): boolean =>

@@ -3,6 +3,7 @@ import type { LabController } from '../../client/controller.ts';
 import { HistoryRecorder } from '../../client/history/recorder.ts';
 import type { History } from '../../client/history/types.ts';
 import type { FromLab, View } from '../../lab/index.ts';
+import { mostPanels } from './map/model/hosts.ts';
 import { createPalette } from './map/model/services.ts';
 import { build } from './snapshot.ts';
 
@@ -45,7 +46,8 @@ export class DrawnView {
       const history = (this.#latestHistory = new HistoryRecorder());
       let services: unknown;
       run.on('view', (view) => {
-        history.noteView(view);
+        // Larger labs have no diagrams, and following all their nodes would slow them down.
+        if (lab.hosts.length <= mostPanels) history.noteView(view);
         // Services that come and go during a replay count too, so that colors are the same on every visit.
         if (services !== view.swarm?.services || view.otherSwarms) palette.learn(view);
         services = view.swarm?.services;

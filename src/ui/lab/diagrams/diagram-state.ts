@@ -61,7 +61,7 @@ export class DiagramState {
       batch(() => {
         this.chosen.value = this.subject.value = undefined;
         this.isUnveiled.value = hasAsked.value = false;
-        if (this.illustration.peek()?.pressed !== undefined) this.illustration.value = undefined;
+        this.#leaveMoment();
       });
     });
     effect(() => {
@@ -74,7 +74,7 @@ export class DiagramState {
     });
     lab.eachRun((run) => {
       this.playback.stop();
-      if (this.illustration.peek()?.pressed !== undefined) this.illustration.value = undefined;
+      this.#leaveMoment();
       // The worker may be a new one.
       const stop = run.on('view', () => {
         stop();
@@ -119,6 +119,10 @@ export class DiagramState {
     const still = await run?.still('replicas', at);
     if (still && asked === this.#momentsAsked && this.wanted === 'history')
       this.illustration.value = { diagram: 'replicas', subject: service, still, pressed };
+  }
+
+  #leaveMoment(): void {
+    if (this.illustration.peek()?.pressed !== undefined) this.illustration.value = undefined;
   }
 
   /** Has the lab send a diagram's details until the returned function is called. */

@@ -5,7 +5,7 @@ import type { HostSpec, View } from '../../../lab/index.ts';
 import { lazy } from '../../controls/lazy.tsx';
 import { HostPanel } from './HostPanel.tsx';
 import { createKeyboardTargets } from './keyboard.ts';
-import { hostRows, viewsBySwarm, type HostRow } from './model/hosts.ts';
+import { hostRows, mostPanels, viewsBySwarm, type HostRow } from './model/hosts.ts';
 import { keep } from './model/keep.ts';
 import type { Picture, Shape } from './model/picture.ts';
 import { plainPicture } from './model/plain-picture.ts';
@@ -20,9 +20,6 @@ import { Wires } from './wires/Wires.tsx';
 
 const DenseMap = lazy(() => import('./dense/DenseMap.tsx'));
 const LabChart = lazy(() => import('./LabChart.tsx'));
-
-/** The most hosts that get a panel each. More are shown as tiles, whatever the diagram. */
-export const mostPanels = 8;
 
 interface Props {
   hosts: readonly HostSpec[];

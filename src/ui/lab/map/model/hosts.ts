@@ -136,3 +136,6 @@ export function atQuorumLimit({ swarm }: View): ManagerCount | undefined {
   const count = countManagers(swarm.nodes);
   return count.reachable < count.all && count.reachable === Math.floor(count.all / 2) + 1 ? count : undefined;
 }
+
+/** The most hosts that get a panel each. More are shown as tiles, whatever the diagram. */
+export const mostPanels = 8;
