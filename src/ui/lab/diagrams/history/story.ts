@@ -18,16 +18,19 @@ const isWithin = ({ episode }: HistoryScene, at: Micros | undefined): boolean =>
 const begunIn = (scene: HistoryScene): TaskHistory[] => scene.tasks.filter((life) => isWithin(scene, bornAt(life)));
 const endedIn = (scene: HistoryScene): TaskHistory[] => scene.tasks.filter(({ until }) => isWithin(scene, until));
 
+/** A replacement that is rejected keeps its slot until the restart delay is over. */
+const isWaitingOutDelay = ({ task }: TaskHistory): boolean =>
+  task.state === 'rejected' && task.desiredState === 'ready';
+
 /** A task that ended by itself, and that the restart policy left without a successor. */
 export const unreplacedIn = (scene: HistoryScene): TaskHistory | undefined =>
   endedIn(scene).find((life) => {
     const { task, until } = life;
-    // The successor of a rejected task is only created once the restart delay is over.
-    const patience = task.state === 'rejected' ? 6 * second : second;
     return (
       scene.present?.mode.endsWith('job') === false &&
       /^(failed|rejected|complete)$/.test(task.state) &&
-      scene.axis.now > until! + patience &&
+      !isWaitingOutDelay(life) &&
+      scene.axis.now > until! + second &&
       scene.history.tasks.findLast((each) => slotOf(each) === slotOf(life)) === life &&
       !scene.history.tasks.some((each) => slotOf(each) === slotOf(life) && each.until === undefined)
     );
@@ -78,6 +81,8 @@ function outcomeOf(scene: HistoryScene): string {
     return says(last.state === 'completed' ? w.says.updated : w.says.rolledBack, 0, last.from - begunAt);
   }
   if (isLooping(begun)) return says(w.says.restarting);
+  const waiting = ended.find(isWaitingOutDelay);
+  if (waiting && present) return fill(w.says.delayed, { task: code(taskName(waiting)) });
   const completed = ended.filter(({ task }) => task.state === 'complete');
   if (present?.mode.endsWith('job') && completed.length > 0) return says(w.says.completed, completed.length);
   const started = begun.filter((life) => runningFrom(life) !== undefined);

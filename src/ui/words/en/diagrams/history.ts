@@ -70,6 +70,7 @@ export const historyDiagram = {
     rolledBack: 'Rolling {service} back took {time}.',
     noLeader: 'The swarm has no leader, so no task can be replaced.',
     unreplaced: '{task} has ended, and its restart policy allows no replacement.',
+    delayed: '{task} was rejected, and is waiting for its restart delay to end.',
     completed: '{n} {n|task|tasks} of {service} ran to completion.',
     silent: '{host} has gone silent, and the manager is waiting for its heartbeats.',
     restarting: 'The tasks of {service} keep ending, and are replaced each time.',

@@ -72,6 +72,7 @@ export const historyDiagram: typeof en.historyDiagram = {
     rolledBack: '{service} 롤백에 {time|이/가} 걸렸어요.',
     noLeader: '스웜에 리더가 없어서 태스크를 교체할 수 없어요.',
     unreplaced: '{task|이/가} 끝났지만 재시작 정책에 따라 더는 교체하지 않아요.',
+    delayed: '{task|이/가} 거부돼서 재시작 대기 시간이 끝나기를 기다리고 있어요.',
     completed: '{service} 태스크 {n}개가 실행을 마쳤어요.',
     silent: '{host}의 응답이 끊겨서 매니저가 하트비트를 기다리고 있어요.',
     restarting: '{service}의 태스크가 자꾸 종료돼서 그때마다 교체되고 있어요.',

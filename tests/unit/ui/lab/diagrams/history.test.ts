@@ -143,6 +143,19 @@ test('a rejected task has its reason, and is followed by the restart delay', asy
   ).toBeGreaterThan(1);
 });
 
+test('a rejected task is only given up on after the service’s own restart delay', async () => {
+  const lab = DrawnLab.of(3);
+  await lab.run('docker service create -d --name web --restart-delay 30s demo/web:9.9');
+  await lab.run('docker service create -d --name once --restart-condition none demo/web:9.9');
+  for (const seconds of [15, 20]) {
+    await lab.wait(seconds);
+    const { chart, sentence } = await lab.picture('history', { subject: 'web' });
+    expect(sentence).toContain('waiting for its restart delay');
+    expect(chart!.marks.map(({ text }) => text)).not.toContain('No more restarts');
+    expect((await lab.picture('history', { subject: 'once' })).sentence).toContain('allows no replacement');
+  }
+});
+
 test('used-up restarts are the outcome, although they have paused an update too', async () => {
   const lab = await withService('-d demo/web:2.0-crash');
   await lab.run('docker service update -d --restart-max-attempts 1 web');
