@@ -130,3 +130,6 @@ registries:
   public-registries: registries
   repositories-and-sites-outside-the-lab: networks#outside-the-lab
   layers: registries#how-much-of-an-image-is-emulated
+
+explanations:
+  experiments: explanations#counterfactuals

@@ -4,7 +4,7 @@ import { isOfOtherVersion } from '../lab/script/header.ts';
 import type { FromLab, HostSpec, Input, LabHeader, LabPort, ScriptLine, ToLab, View } from '../lab/index.ts';
 import { isInput, isLine } from '../lab/script/valid-input.ts';
 import type { DownloadDelay } from '../lab/port.ts';
-import type { Chain, Claim, Experiment, WhyQuestion } from '../lab/why/types.ts';
+import type { Chain, Claim, Counterfactual, WhyQuestion } from '../lab/why/types.ts';
 import type { Walkthrough } from '../lessons/run/walkthrough.ts';
 import { InputQueue, type Reply, type Request } from './input-queue.ts';
 import { isReady, nextPhase, scriptEnd, type Failure, type Micros, type Phase, type PhaseEvent } from './phase.ts';
@@ -279,7 +279,7 @@ export class LabController {
   }
 
   /** Tests an answer of `explain` by replaying the lab without what it blames. It fails as that does. */
-  async experiment(claim: Claim): Promise<readonly Experiment[] | undefined> {
+  async counterfactuals(claim: Claim): Promise<readonly Counterfactual[] | undefined> {
     const id = ++this.#questionCount;
     const isAnswer = (message: FromLab): message is Extract<FromLab, { type: 'experiment.done' }> =>
       message.type === 'experiment.done' && message.id === id;

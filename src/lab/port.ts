@@ -6,7 +6,7 @@ import type { Micros } from '../emulator/sim/index.ts';
 import type { DiagramName } from './details/names.ts';
 import type { Drill, DrillView } from './drill/types.ts';
 import type { Patch, View } from './view/view.ts';
-import type { Chain, Claim, Experiment, WhyQuestion } from './why/types.ts';
+import type { Chain, Claim, Counterfactual, WhyQuestion } from './why/types.ts';
 
 export { diagramNames, isDiagramName, type DiagramName } from './details/names.ts';
 export type { Drill, DrillEvent, DrillView } from './drill/types.ts';
@@ -340,7 +340,7 @@ export type FromLab =
   | { type: 'probe.done'; id: number; results: readonly ProbeResult[] | undefined }
   /** Undefined: the explanation could not be worked out. */
   | { type: 'explain.done'; id: number; chain: Chain | undefined }
-  | { type: 'experiment.done'; id: number; experiments: readonly Experiment[] | undefined }
+  | { type: 'experiment.done'; id: number; experiments: readonly Counterfactual[] | undefined }
   /** What the watched diagram needs besides the view: see `details`. Sent when it has changed, at most once a slice. */
   | { type: 'details'; diagram: DiagramName; details: object }
   /** Code that no command is waiting for could not be fetched. The lab goes on. */

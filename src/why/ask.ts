@@ -1,10 +1,10 @@
 import type { Lab } from '../lab/lab.ts';
 import { settleHolds } from '../lab/run/pace.ts';
-import { runExperiments } from '../lab/why/experiments.ts';
+import { runCounterfactuals } from '../lab/why/counterfactuals.ts';
 import type { Explainer } from '../lab/why/explainer.ts';
 import type { WhyQuestion } from '../lab/why/types.ts';
 import type { Language } from '../i18n/text.ts';
-import { describeExperiments } from './describe-experiments.ts';
+import { describeCounterfactuals } from './describe-counterfactuals.ts';
 import { describe } from './describe.ts';
 import type { Explanation } from './types.ts';
 
@@ -35,6 +35,6 @@ export async function askAndTest(
 ): Promise<Explanation | undefined> {
   const chain = await finish(explainer.ask(question));
   if (chain.question.kind === 'unknown') return undefined;
-  const experiments = chain.claim && (await finish(runExperiments(explainer.lab, chain.claim)));
-  return { ...describe(chain, language), ...(experiments && describeExperiments(chain, experiments, language)) };
+  const tried = chain.claim && (await finish(runCounterfactuals(explainer.lab, chain.claim)));
+  return { ...describe(chain, language), ...(tried && describeCounterfactuals(chain, tried, language)) };
 }

@@ -1,4 +1,4 @@
-import type { ChainEvent, Experiment } from '../lab/why/types.ts';
+import type { ChainEvent, Counterfactual } from '../lab/why/types.ts';
 
 /** Texts mark `code` with backticks, and **who acted** with asterisks. Quotes and commands are plain text. */
 export interface Explanation {
@@ -19,7 +19,7 @@ export interface Explanation {
   /** Sets of script lines, by their `seq`, without which the outcome would differ. A set has several if each is enough. */
   readonly blamed: readonly (readonly number[])[];
   /** The results of replaying the lab without what the chain blames. Their texts count the events from 1. */
-  readonly experiments?: readonly (Pick<Experiment, 'without' | 'result'> & {
+  readonly experiments?: readonly (Pick<Counterfactual, 'without' | 'result'> & {
     readonly text: string;
     readonly others: Explanation['events'];
   })[];

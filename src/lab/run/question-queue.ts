@@ -1,7 +1,7 @@
 import type { Lab } from '../lab.ts';
 import { inSlices } from './pace.ts';
 import type { Explainer } from '../why/explainer.ts';
-import type { Chain, Claim, Experiment, WhyQuestion } from '../why/types.ts';
+import type { Chain, Claim, Counterfactual, WhyQuestion } from '../why/types.ts';
 
 /** Answers "Why?" about a running lab, one question at a time. Nothing is loaded or replayed before the first. */
 export class QuestionQueue {
@@ -27,11 +27,12 @@ export class QuestionQueue {
     }));
   }
 
-  /** Runs a claim's experiments, which don't hold up questions. They end early if another claim is tested. */
-  test(claim: Claim, isWanted: () => boolean): Promise<Experiment[] | undefined> {
+  /** Runs a claim's counterfactuals, which don't hold up questions. They end early if another claim is tested. */
+  test(claim: Claim, isWanted: () => boolean): Promise<Counterfactual[] | undefined> {
     this.#tested = claim;
     return inSlices(
-      async (shouldPause) => (await import('../why/experiments.ts')).runExperiments(this.lab, claim, shouldPause),
+      async (shouldPause) =>
+        (await import('../why/counterfactuals.ts')).runCounterfactuals(this.lab, claim, shouldPause),
       () => this.#tested === claim && isWanted(),
     );
   }

@@ -33,7 +33,7 @@ class UnreadKeys {
 
 /** A recording that also notes what a lab announces anyway: power cuts, engine events, commands and requests. */
 export class LabRecording extends Recording implements Recorder {
-  /** The inputs that an experiment leaves out. */
+  /** The inputs that a counterfactual leaves out. */
   omitted: readonly number[] = [];
 
   get omitsCommand(): boolean {

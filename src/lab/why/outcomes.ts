@@ -14,7 +14,7 @@ import { isOver, whyStale } from './causes/tasks.ts';
 import type { Outcome, Subject } from './types.ts';
 
 /*
- * What an experiment compares. Outcomes say nothing about causes, and leave out what differs by chance: IDs, times, and
+ * What a counterfactual compares. Outcomes say nothing about causes, and leave out what differs by chance: IDs, times, and
  * the stage and node that a crash loop happens to be at.
  */
 

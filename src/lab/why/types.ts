@@ -122,7 +122,7 @@ export interface Outcome {
   readonly details: string;
 }
 
-/** What experiments can test: that a subject would have had another outcome without any one of the blamed sets. */
+/** What counterfactuals can test: that a subject would have had another outcome without any one of the blamed sets. */
 export interface Claim extends Pick<Chain, 'blamed'> {
   readonly subject: Subject;
   readonly outcome: Outcome;
@@ -135,7 +135,7 @@ export interface Claim extends Pick<Chain, 'blamed'> {
 }
 
 /** A replay without one blamed set. */
-export interface Experiment {
+export interface Counterfactual {
   readonly without: readonly number[];
   /** An `overdetermined` outcome only changes if the `others` are left out too. */
   readonly result: 'different' | 'overdetermined' | 'same' | 'untested';

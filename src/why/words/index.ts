@@ -1,4 +1,4 @@
-import type { DecisionTable, EventKind, Experiment, QuestionKind, TermKind } from '../../lab/why/types.ts';
+import type { DecisionTable, EventKind, Counterfactual, QuestionKind, TermKind } from '../../lab/why/types.ts';
 import type { Language, Text } from '../../i18n/text.ts';
 import { containerWords } from './containers.ts';
 import { deliveryWords } from './delivery.ts';
@@ -167,7 +167,7 @@ export const tableWords: Readonly<Record<DecisionTable['kind'], Record<Language,
   },
 };
 
-export const experimentWords: Readonly<Record<Experiment['result'], Text>> = {
+export const counterfactualWords: Readonly<Record<Counterfactual['result'], Text>> = {
   different: { en: 'Without {n|event|events} {numbers}, {instead}.', ko: '{numbers}번이 없었다면 {instead}.' },
   overdetermined: {
     en: 'Without {n|event|events} {numbers}, the outcome would be the same. It only changes if this is left out too:',

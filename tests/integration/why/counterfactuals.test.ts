@@ -13,9 +13,9 @@ async function failuresIn(seeds: readonly number[]): Promise<Record<number, numb
   }
   const { sets, withdrawn, untested, questions, blameless, blamelessReadyNodes, unknown, controls, controlsSurvived } =
     tally(all);
-  // Blaming nothing would pass every experiment, and so would outcomes that any change upsets.
+  // Blaming nothing would pass every counterfactual, and so would outcomes that any change upsets.
   expect((blameless - blamelessReadyNodes + unknown) / questions).toBeLessThan(0.02);
-  // The page shows its answer before any experiment, so that must seldom need a correction.
+  // The page shows its answer before any counterfactual, so that must seldom need a correction.
   expect((withdrawn + untested) / sets).toBeLessThan(0.05);
   expect(controlsSurvived / controls).toBeGreaterThan(0.7);
   return failures;

@@ -78,8 +78,8 @@ test('an answer can be tested later, but not from before it was given', async ()
   const { lab } = await open();
   const { claim } = (await lab.explain({ about: 'name', name: host }))!;
   lab.send({ type: 'power', host, on: true });
-  expect(await lab.experiment(claim!)).toMatchObject([{ without: [0], result: 'different' }]);
+  expect(await lab.counterfactuals(claim!)).toMatchObject([{ without: [0], result: 'different' }]);
   lab.seek(header.start + 5e6);
   await lab.arrived();
-  expect(await lab.experiment(claim!)).toBeUndefined();
+  expect(await lab.counterfactuals(claim!)).toBeUndefined();
 });

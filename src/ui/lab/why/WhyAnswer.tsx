@@ -7,7 +7,7 @@ import { CommandBlock } from '../../lesson/text/CommandBlock.tsx';
 import { whyWords } from '../../words/sections.ts';
 import { useLab } from '../context.tsx';
 import { EventChain, ReplayBar } from './EventChain.tsx';
-import { Experiments } from './Experiments.tsx';
+import { Counterfactuals } from './Counterfactuals.tsx';
 import { lessonLink } from './lesson-links.ts';
 import { Sentence } from './Sentence.tsx';
 import { StaleNotice } from './StaleNotice.tsx';
@@ -71,7 +71,7 @@ function Explained({ chain, question }: { chain: Chain; question: WhyQuestion })
             <EventChain {...{ events, walk }} />
           </>
         )}
-        {chain.claim && <Experiments chain={chain} claim={chain.claim} />}
+        {chain.claim && <Counterfactuals chain={chain} claim={chain.claim} />}
         {table && <DecisionTable {...table} />}
         {commands.length > 0 && <Commands commands={commands} />}
         {link && (

@@ -1,20 +1,20 @@
-import type { Chain, Experiment } from '../lab/why/types.ts';
+import type { Chain, Counterfactual } from '../lab/why/types.ts';
 import { fill, type Language } from '../i18n/text.ts';
 import { sentence, wordsFor } from './sentence.ts';
 import type { Explanation } from './types.ts';
-import { eventWords, experimentWords } from './words/index.ts';
+import { eventWords, counterfactualWords } from './words/index.ts';
 
-const inputsOf = ({ without, others }: Experiment): number[] =>
+const inputsOf = ({ without, others }: Counterfactual): number[] =>
   [...without, ...others.map(({ input }) => input!)].sort((a, b) => a - b);
 
-/** Puts experiments into words, and corrects what the chain blames. */
-export function describeExperiments(
+/** Puts counterfactuals into words, and corrects what the chain blames. */
+export function describeCounterfactuals(
   { events, claim }: Chain,
-  experiments: readonly Experiment[],
+  counterfactuals: readonly Counterfactual[],
   language: Language,
 ): Required<Pick<Explanation, 'blamed' | 'experiments'>> {
   const numberOf = (seq: number): number => events.findIndex(({ input }) => input === seq) + 1;
-  const distinct = [...new Map(experiments.map((each) => [inputsOf(each).join(), each])).values()].sort(
+  const distinct = [...new Map(counterfactuals.map((each) => [inputsOf(each).join(), each])).values()].sort(
     (a, b) => inputsOf(a)[0]! - inputsOf(b)[0]!,
   );
   return {
@@ -31,7 +31,7 @@ export function describeExperiments(
         return {
           without,
           result,
-          text: fill(experimentWords[result][language], values, language),
+          text: fill(counterfactualWords[result][language], values, language),
           others: others
             .filter(({ quote }, n) => !quote || quote !== others[n - 1]?.quote)
             .map((event) => ({ ...event, text: sentence(eventWords[event.kind], event.facts, language) })),

@@ -1,16 +1,16 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Chain, Claim, Experiment } from '../../../lab/why/types.ts';
-import { describeExperiments } from '../../../why/describe-experiments.ts';
+import type { Chain, Claim, Counterfactual } from '../../../lab/why/types.ts';
+import { describeCounterfactuals } from '../../../why/describe-counterfactuals.ts';
 import { whyWords } from '../../words/sections.ts';
 import { useLab } from '../context.tsx';
 import { Sentence } from './Sentence.tsx';
 
 /** Tests an answer on request, since that takes a replay for each cause. */
-export function Experiments({ chain, claim }: { chain: Chain; claim: Claim }): JSX.Element | null {
+export function Counterfactuals({ chain, claim }: { chain: Chain; claim: Claim }): JSX.Element | null {
   const { lab, locale } = useLab();
   const w = whyWords[locale];
-  const [state, setState] = useState<readonly Experiment[] | 'idle' | 'running' | 'failed'>('idle');
+  const [state, setState] = useState<readonly Counterfactual[] | 'idle' | 'running' | 'failed'>('idle');
   const list = useRef<HTMLUListElement>(null);
   useLayoutEffect(() => {
     // The results replace the button, which may have had the focus.
@@ -23,10 +23,10 @@ export function Experiments({ chain, claim }: { chain: Chain; claim: Claim }): J
     setState('running');
     lab.endVisit();
     await lab.arrived();
-    setState((await lab.experiment({ ...claim, blamed })) ?? 'failed');
+    setState((await lab.counterfactuals({ ...claim, blamed })) ?? 'failed');
   };
   return (
-    <div class="why-experiments">
+    <div class="why-counterfactuals">
       <h3>{w.whatIf}</h3>
       {typeof state === 'string' ? (
         <>
@@ -37,7 +37,7 @@ export function Experiments({ chain, claim }: { chain: Chain; claim: Claim }): J
         </>
       ) : (
         <ul ref={list} tabIndex={-1}>
-          {describeExperiments(chain, state, locale).experiments.map(({ text, others }) => (
+          {describeCounterfactuals(chain, state, locale).experiments.map(({ text, others }) => (
             <li key={text}>
               <Sentence text={text} />
               {others.map((event) => (

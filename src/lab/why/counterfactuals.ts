@@ -5,7 +5,7 @@ import { LabRecording } from './lab-recording.ts';
 import { outcomeOf } from './outcomes.ts';
 import { Past } from './past.ts';
 import { findSubject } from './subjects.ts';
-import type { Chain, ChainEvent, Claim, Experiment, Outcome } from './types.ts';
+import type { Chain, ChainEvent, Claim, Counterfactual, Outcome } from './types.ts';
 
 /*
  * Tests an explanation by replaying the lab without the inputs that it blames. One run only shows what did happen. If the
@@ -50,14 +50,18 @@ function* replayWithout(
 }
 
 /** A few words on how another outcome differs from the real one, if they can tell. */
-function contrast(real: Outcome, other: Outcome): Experiment['instead'] {
+function contrast(real: Outcome, other: Outcome): Counterfactual['instead'] {
   if (real.opposite && real.opposite.kind !== other.opposite?.kind && other.summary.kind !== 'would.be-absent')
     return real.opposite;
   return JSON.stringify(other.summary) === JSON.stringify(real.summary) ? undefined : other.summary;
 }
 
-/** Returns one experiment for each blamed set. It yields as `Explainer.ask` does. */
-export function* runExperiments(lab: Lab, claim: Claim, shouldPause?: () => boolean): Generator<Lab, Experiment[]> {
+/** Returns one counterfactual for each blamed set. It yields as `Explainer.ask` does. */
+export function* runCounterfactuals(
+  lab: Lab,
+  claim: Claim,
+  shouldPause?: () => boolean,
+): Generator<Lab, Counterfactual[]> {
   if (lab.now < claim.at || lab.script().lines.length < claim.lineCount)
     throw new Error('The lab was rewound to before the question.');
   const replays = new Map<string, Replay>();
@@ -96,13 +100,13 @@ export function* runExperiments(lab: Lab, claim: Claim, shouldPause?: () => bool
 
   // The searches only get the replays that are left after these.
   for (const without of claim.blamed) if ((yield* replay(without))?.differs) confirmed.push(without);
-  const experiments: Experiment[] = [];
+  const counterfactuals: Counterfactual[] = [];
   for (const without of claim.blamed) {
     const first = yield* replay(without);
     const others = (yield* takeovers(without, [], 0)) ?? [];
     const result = !first ? 'untested' : first.differs ? 'different' : others.length > 0 ? 'overdetermined' : 'same';
     const instead = first?.differs && contrast(claim.outcome, first.outcome);
-    experiments.push({ without, result, others, ...(instead && { instead }) });
+    counterfactuals.push({ without, result, others, ...(instead && { instead }) });
   }
-  return experiments;
+  return counterfactuals;
 }

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { second } from '../../../src/emulator/sim/index.ts';
 import { advanceTo, createLab, headerOf, topologyOf } from '../../../src/lab/index.ts';
-import { runExperiments } from '../../../src/lab/why/experiments.ts';
+import { runCounterfactuals } from '../../../src/lab/why/counterfactuals.ts';
 import { Explainer } from '../../../src/lab/why/explainer.ts';
 import * as library from '../../../src/library/index.ts';
 import { askAndTest, finish } from '../../../src/why/ask.ts';
@@ -44,14 +44,14 @@ it('leaves out a command that was typed ahead over two lines, and says what happ
 it('clears an input that made no difference', async () => {
   const lab = await typed(create, 'ls');
   const { claim } = await finish(new Explainer(lab).ask({ about: 'name', name: 'web' }));
-  const work = runExperiments(lab, { ...claim!, blamed: [[2], [1]] });
+  const work = runCounterfactuals(lab, { ...claim!, blamed: [[2], [1]] });
   expect(await finish(work)).toMatchObject([{ result: 'same' }, { result: 'different' }]);
 });
 
 it('says what it left untested in a lab that takes too long to replay', async () => {
   const lab = await typed(create);
   const { claim } = await finish(new Explainer(lab).ask({ about: 'name', name: 'web' }));
-  expect(await finish(runExperiments(lab, { ...claim!, cost: 1e9 }))).toMatchObject([{ result: 'untested' }]);
+  expect(await finish(runCounterfactuals(lab, { ...claim!, cost: 1e9 }))).toMatchObject([{ result: 'untested' }]);
 });
 
 it('blames all deployments of a faulty file, without reporting that the service needs one', async () => {
