@@ -1,0 +1,39 @@
+import type { Micros } from '../../emulator/sim/index.ts';
+import type { DiagramName } from '../details/names.ts';
+import type { Patch, View } from '../view/view.ts';
+
+/*
+ * A recording is a cache of what diagrams need to draw a stretch of a run. Only the build that made it reads it, so its
+ * format can change freely.
+ */
+
+/** A command that was entered in a terminal. */
+export interface RecordedCommand {
+  readonly id: number;
+  readonly terminal: string;
+  readonly host: string;
+  readonly at: Micros;
+  readonly text: string;
+  readonly exit?: number;
+  readonly endedAt?: Micros;
+}
+
+export type RecordedDetails = Readonly<Partial<Record<DiagramName, object>>>;
+
+/** What changed at one moment. */
+export interface RecordedChange {
+  readonly at: Micros;
+  readonly view?: readonly Patch[];
+  readonly details?: readonly Patch[];
+  /** A command as it began, or as it ended. */
+  readonly command?: RecordedCommand;
+}
+
+export interface RunRecording {
+  readonly from: Micros;
+  readonly until: Micros;
+  /** The state at `from`. */
+  readonly view: View;
+  readonly details: RecordedDetails;
+  readonly changes: readonly RecordedChange[];
+}
