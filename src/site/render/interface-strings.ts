@@ -30,6 +30,7 @@ export const englishSections: Readonly<Record<string, WordTree>> = {
   cheatSheet: en.cheatSheet,
   challenge: en.challenges,
   project: en.project,
+  player: en.player,
   revision: en.revisions,
   // The rest is only on our own front page.
   home: {

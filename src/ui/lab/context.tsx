@@ -5,6 +5,7 @@ import { LabStore } from '../../client/storage/lab-store.ts';
 import { MemoryBackend } from '../../client/storage/memory.ts';
 import { headerOf } from '../../lab/script/header.ts';
 import type { HostSpec } from '../../lab/index.ts';
+import type { Stage } from './diagrams/stage.ts';
 import { LabPage } from './lab-page.ts';
 import type { Locale } from '../words/index.ts';
 
@@ -16,6 +17,20 @@ export function useLab(): LabPage {
   if (!page) throw new Error('This component must be inside a LabContext or a LabPlaceholder.');
   return page;
 }
+
+/** Undefined where a recording is played, whose pictures have no controls. */
+export const useLiveLab = (): LabPage | undefined => useContext(LabContext);
+
+/** A player provides it. A lab's page has its own. */
+export const StageContext = createContext<Stage | undefined>(undefined);
+
+/** Undefined outside both a lab and a player. */
+export function useOptionalStage(): Stage | undefined {
+  const [stage, page] = [useContext(StageContext), useContext(LabContext)];
+  return page?.stage ?? stage;
+}
+
+export const useStage = (): Stage => useOptionalStage()!;
 
 /** The running lesson; undefined on a page without one, when the site is built, and during hydration. */
 export const useLesson = (): LessonRunner | undefined => useContext(LabContext)?.lesson;

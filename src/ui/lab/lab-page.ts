@@ -25,6 +25,8 @@ import { Editor } from './editor/editor.ts';
 import { Faults } from './map/faults.ts';
 import { Layout } from './layout.ts';
 import { DiagramState } from './diagrams/diagram-state.ts';
+import type { Stage } from './diagrams/stage.ts';
+import { stageOf } from './page-stage.ts';
 import type { Screen } from './terminal/screen/screen.ts';
 import { partMissing } from '../offline/protocol.ts';
 import { OwnFiles } from '../project/own-files.ts';
@@ -91,6 +93,7 @@ export class LabPage {
   readonly faults: Faults;
   readonly why: WhyState;
   readonly diagrams: DiagramState;
+  readonly stage: Stage;
   readonly lastCommands: LastCommands;
   /** The checks of each step in words. They are written when the site is built, and the goal boxes enter them here. */
   readonly checkTexts = new Map<string, readonly string[]>();
@@ -148,6 +151,7 @@ export class LabPage {
     this.faults = new Faults(lab, this.commands, this.announcer, t);
     this.why = new WhyState(lab, this.timeline, this.lesson, this.capabilities.canExplain);
     this.diagrams = new DiagramState(lab, this.lesson, this.why, { diagram, focus });
+    this.stage = stageOf(this);
     this.lastCommands = new LastCommands(lab);
     lab.eachRun((run) => this.layout.watchMap(run));
     whenCodeIsMissing(lab, () => globalThis.dispatchEvent?.(new Event(partMissing)));

@@ -44,5 +44,6 @@ export const embedWords = { en: en.embed, ko: ko.embed };
 export const notFoundWords = { en: en.notFound, ko: ko.notFound };
 export const noticeWords = { en: en.notices, ko: ko.notices };
 export const revisionWords = { en: en.revisions, ko: ko.revisions };
+export const playerWords = { en: en.player, ko: ko.player };
 
 export type EmbedWords = typeof en.embed;

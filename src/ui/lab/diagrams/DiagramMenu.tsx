@@ -1,19 +1,23 @@
 import type { JSX } from 'preact';
-import { diagramNames } from '../../../lab/details/names.ts';
-import { fill, type Messages } from '../../words/index.ts';
+import { diagramNames, type DiagramName } from '../../../lab/details/names.ts';
+import { fill } from '../../words/index.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { MoreMenu } from '../../controls/MoreMenu.tsx';
-import { useLab } from '../context.tsx';
-import type { ShownDiagram } from './use-diagram.ts';
+import { useStage } from '../context.tsx';
+
+interface Props {
+  chosen: DiagramName;
+  onChoose: (name: DiagramName) => void;
+  /** Why no other diagram can be chosen. */
+  locked?: string | undefined;
+}
 
 /** Chooses another diagram. */
-export function DiagramMenu({ shown, t }: { shown: ShownDiagram; t: Messages }): JSX.Element {
-  const { diagrams, why } = useLab();
-  const w = t.diagrams;
-  const isLocked = shown.withheld === 'cause';
+export function DiagramMenu({ chosen, onChoose, locked }: Props): JSX.Element {
+  const w = useStage().t.diagrams;
   const content = (
     <>
-      {w.names[shown.name]}
+      {w.names[chosen]}
       <Icon name="down" size={12} />
     </>
   );
@@ -21,18 +25,18 @@ export function DiagramMenu({ shown, t }: { shown: ShownDiagram; t: Messages }):
     <span data-control="layers">
       <MoreMenu
         id="diagram-menu"
-        label={fill(w.menu, { name: w.names[shown.name] })}
+        label={fill(w.menu, { name: w.names[chosen] })}
         button={{ class: 'btn s quiet', content }}
       >
-        {isLocked && <p class="diagram-locked">{why.isOffered.value ? w.locked : w.lockedWithoutWhy}</p>}
+        {locked && <p class="diagram-locked">{locked}</p>}
         {diagramNames.map((name) => (
           <button
             type="button"
             key={name}
             class="btn quiet diagram-choice"
-            aria-pressed={name === shown.name}
-            disabled={isLocked}
-            onClick={() => diagrams.choose(name)}
+            aria-pressed={name === chosen}
+            disabled={locked !== undefined}
+            onClick={() => onChoose(name)}
           >
             <b>{w.names[name]}</b> <small>{w.about[name]}</small>
           </button>

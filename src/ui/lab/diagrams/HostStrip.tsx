@@ -6,7 +6,7 @@ import { useLab } from '../context.tsx';
 import { mostPanels, type HostRow } from '../map/model/hosts.ts';
 import { isStandalone, symbolOf } from '../map/model/workloads.ts';
 import { VisitorMarks } from '../map/visitors/VisitorStrip.tsx';
-import { Caption } from './Caption.tsx';
+import { LabCaption } from './LabCaption.tsx';
 import { useDiagram } from './use-diagram.ts';
 
 /** The most hexagons that a host of the strip shows. */
@@ -34,7 +34,7 @@ export function HostStrip({ t }: { t: Messages }): JSX.Element {
           ))}
         </button>
       )}
-      <div class="diagram-caption">{shown && <Caption shown={shown} t={t} isAlone />}</div>
+      <div class="diagram-caption">{shown && <LabCaption shown={shown} t={t} isAlone />}</div>
     </div>
   );
 }

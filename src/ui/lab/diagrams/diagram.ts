@@ -1,4 +1,5 @@
 import type { History } from '../../../client/history/types.ts';
+import type { Micros } from '../../../client/phase.ts';
 import type { DiagramName, Focus, RequestView, View } from '../../../lab/index.ts';
 import type { Locale, Messages } from '../../words/index.ts';
 import type { HostRow } from '../map/model/hosts.ts';
@@ -18,6 +19,8 @@ export interface Scene<Details = object> {
   readonly details: Details | undefined;
   /** What has happened until now. It's only shown together with the details. */
   readonly history: History;
+  /** The time that a recording is about. History then keeps to that axis, instead of dividing time into episodes. */
+  readonly span?: { readonly origin: Micros; readonly until: Micros } | undefined;
   /** What the learner or an explanation has picked: a service's or network's name, or `request ID`. It may be gone. */
   readonly subject: string | undefined;
   /** What the author wants it to be about, unless there's a subject. These may not exist yet. */

@@ -1,33 +1,16 @@
 import type { RefObject } from 'preact';
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { DiagramName, View } from '../../../lab/index.ts';
 import { awaitsPrediction } from '../../lesson/goal/prediction-state.ts';
 import { useLab } from '../context.tsx';
 import { withoutFates, withoutTaskErrors } from '../hidden-causes.ts';
 import type { LabPage } from '../lab-page.ts';
 import { partsOf } from '../map/model/code.ts';
-import { hostRows, mostPanels, type HostRow } from '../map/model/hosts.ts';
-import type { FastEvent, Picture } from '../map/model/picture.ts';
-import { prefersStill, watchableSpeed } from '../motion.ts';
+import { hostRows, mostPanels } from '../map/model/hosts.ts';
 import { ownAbandonedRequest, ownRequest } from '../why/problems.ts';
 import { requestOf, type Diagram } from './diagram.ts';
 import { loadDiagram } from '../environment.ts';
-
-/** A diagram as a component shows it. */
-export interface ShownDiagram {
-  readonly name: DiagramName;
-  readonly view: View;
-  readonly hosts: readonly HostRow[];
-  /** Undefined until its code has loaded, and for a cluster that is too large. */
-  readonly picture: Picture | undefined;
-  /** False while its code or its details are on their way. */
-  readonly isComplete: boolean;
-  /** The step of the picture's event that is being played. */
-  readonly step: number | undefined;
-  /** Why it's drawn without its details. */
-  readonly withheld: 'cause' | 'prediction' | undefined;
-  readonly isPast: boolean;
-}
+import { usePicture, type ShownDiagram } from './use-picture.ts';
 
 /** Draws the page's diagram for an element. While that is out of sight, nothing is loaded, read or drawn. */
 export function useDiagram(element: RefObject<HTMLElement>, present: View | undefined): ShownDiagram | undefined {
@@ -86,13 +69,7 @@ export function useDiagram(element: RefObject<HTMLElement>, present: View | unde
     locale,
     t,
   ]);
-  const atRest = useMemo(() => scene && draw?.({ ...scene, step: undefined }), [draw, scene]);
-  usePlayOnce(still ? undefined : atRest?.event);
-  const step = diagrams.playback.stepOf(atRest?.event);
-  const picture = useMemo(
-    () => (step === undefined ? atRest : draw!({ ...scene!, step })),
-    [atRest, draw, scene, step],
-  );
+  const { atRest, picture, step } = usePicture(draw, scene, { playsEvents: !still, run: page.lab.run });
 
   const isComplete = atRest !== undefined && (details ?? withheld) !== undefined;
   const sentence = isComplete ? atRest.sentence : undefined;
@@ -156,23 +133,4 @@ function useLoaded(name: DiagramName | undefined): Diagram | undefined {
     return () => clearTimeout(timer);
   }, [name, isMissing, attempt]);
   return name && loaded[name];
-}
-
-/** An event that is older than this, in microseconds of the lab's time, isn't played unless the learner asks. */
-const freshFor = 2_000_000;
-
-/** Plays each event that happens while the learner is watching. */
-function usePlayOnce(event: FastEvent | undefined): void {
-  const { lab, diagrams } = useLab();
-  const played = useRef(new Set<string>());
-  useLayoutEffect(() => {
-    if (!event || played.current.has(event.id)) return;
-    played.current.add(event.id);
-    const { now = Infinity, rate = 0 } = lab.clock.peek() ?? {};
-    const isWatched =
-      lab.isReady && rate > 0 && rate <= watchableSpeed && now - event.at < freshFor * Math.max(1, rate);
-    if (isWatched && !prefersStill()) diagrams.playback.play(event, 'usual');
-  }, [event, lab, diagrams]);
-  // After an undo, the same event can happen again.
-  useEffect(() => lab.eachRun(() => played.current.clear()), [lab]);
 }

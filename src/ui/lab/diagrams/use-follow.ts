@@ -1,7 +1,7 @@
 import type { RefObject } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { prefersStill } from '../motion.ts';
-import type { ShownDiagram } from './use-diagram.ts';
+import type { ShownDiagram } from './use-picture.ts';
 import { scrollerOf } from './use-fit.ts';
 
 /** Milliseconds in which a diagram that has just appeared finds its layout. */

@@ -3,7 +3,7 @@ import { fill, type Messages } from '../../words/index.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { lazy } from '../../controls/lazy.tsx';
 import { MoreMenu } from '../../controls/MoreMenu.tsx';
-import { useLab } from '../context.tsx';
+import { useLab, useLiveLab } from '../context.tsx';
 import { aboutHost } from '../why/subjects.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
 import { needsPluggingIn } from './model/faults.ts';
@@ -23,7 +23,8 @@ export function HostAction({
   t,
   invitesPowerCut = true,
 }: Props & { invitesPowerCut?: boolean }): JSX.Element | null {
-  const page = useLab();
+  const page = useLiveLab();
+  if (!page) return null;
   const action = !row.host.powered
     ? 'power'
     : needsPluggingIn(row.view, row.name)
@@ -33,8 +34,9 @@ export function HostAction({
 }
 
 /** Everything that can be done with a host. */
-export function HostMenu({ row, t }: Props): JSX.Element {
-  const { capabilities } = useLab();
+export function HostMenu({ row, t }: Props): JSX.Element | null {
+  const capabilities = useLiveLab()?.capabilities;
+  if (!capabilities) return null;
   const { name, address, node, view } = row;
   return (
     <MoreMenu

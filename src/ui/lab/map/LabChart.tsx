@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import type { Micros } from '../../../client/phase.ts';
 import { TimeChart } from '../../charts/TimeChart.tsx';
 import type { Messages } from '../../words/index.ts';
-import { useLab } from '../context.tsx';
+import { useLiveLab, useStage } from '../context.tsx';
 import { HostMenus } from './HostMenus.tsx';
 import type { HostRow } from './model/hosts.ts';
 import type { Picture } from './model/picture.ts';
@@ -16,20 +16,20 @@ interface Props {
   t: Messages;
 }
 
-/** A chart of the page's lab. Pressing a moment shows the cluster as it was then. */
+/** A chart of a lab or a recording. Pressing a moment shows the cluster as it was then. */
 export default function LabChart({ chart, rows, drawing: { view, targets }, t }: Props): JSX.Element {
-  const { diagrams } = useLab();
+  const [stage, page] = [useStage(), useLiveLab()];
   const [asked, setAsked] = useState<Micros>();
   const show = (pressed: Micros): void => {
     if (pressed > view.clock.now) return;
     const at = Math.max(pressed, view.clock.start);
     setAsked(at);
-    void diagrams.showMoment(at, chart.service, chart.timeOf(at)).finally(() => setAsked(undefined));
+    void Promise.resolve(stage.showMoment(at, chart.service, chart.timeOf(at))).finally(() => setAsked(undefined));
   };
   return (
     <>
       <TimeChart chart={chart} controls={{ targets, show, asked, showMoment: t.diagrams.showMoment }} />
-      <HostMenus rows={rows} t={t} />
+      {page && <HostMenus rows={rows} t={t} />}
     </>
   );
 }

@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { fill, type Messages } from '../../words/index.ts';
-import { useLab } from '../context.tsx';
+import { useLiveLab } from '../context.tsx';
 
 /** The address of the page at a host's port. */
 export const pageAt = (address: string, port: number): string => `http://${address}${port === 80 ? '' : `:${port}`}/`;
@@ -15,9 +15,10 @@ interface Props {
 
 /** A published port, which opens in the browser pane. It's no real link, since its address exists only in the lab. */
 export function PortLink({ address, port, t, children }: Props): JSX.Element {
-  const { browser, layout, capabilities } = useLab();
+  const page = useLiveLab();
   if (address === undefined) return <span class="port">{children}</span>;
-  if (!capabilities.hasBrowser) return <span class="port open">{children}</span>;
+  if (!page?.capabilities.hasBrowser) return <span class="port open">{children}</span>;
+  const { browser, layout } = page;
   const label = fill(t.openPort, { address: `${address}:${port}` });
   const open = (): void => {
     layout.upperView.value = 'browser';

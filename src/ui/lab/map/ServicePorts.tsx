@@ -3,14 +3,14 @@ import { Fragment } from 'preact';
 import type { View } from '../../../lab/index.ts';
 import { fill, type Messages } from '../../words/index.ts';
 import { Icon } from '../../controls/icons.tsx';
-import { useLab } from '../context.tsx';
+import { useLiveLab } from '../context.tsx';
 import type { PublishedPort } from './model/published-ports.ts';
 import { PortLink } from './PortLink.tsx';
 
 /** A service's published TCP ports, each with a button that sends visitors to it where the learner may do that. */
 export function ServicePorts(props: { ports: readonly PublishedPort[]; view: View; t: Messages }): JSX.Element {
   const { ports, view, t } = props;
-  const { lab, capabilities } = useLab();
+  const page = useLiveLab();
   return (
     <>
       {ports.map(({ protocol, number, at: [first] }) => {
@@ -23,13 +23,13 @@ export function ServicePorts(props: { ports: readonly PublishedPort[]; view: Vie
             <PortLink address={first?.host.address} port={port} t={t}>
               :{port}
             </PortLink>
-            {capabilities.canSendVisitors && (
+            {page?.capabilities.canSendVisitors && (
               <button
                 type="button"
                 class="btn quiet s send-visitors"
                 aria-label={label}
                 title={label}
-                onClick={() => lab.send({ type: 'visitors', manual: true, ...(!isVisited && { port }) })}
+                onClick={() => page.lab.send({ type: 'visitors', manual: true, ...(!isVisited && { port }) })}
               >
                 <Icon name={isVisited ? 'stop' : 'visitors'} size={14} />
                 <span>{isVisited ? t.visitors.stop : t.visitors.send}</span>

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { View } from '../../../lab/index.ts';
-import { useLab } from '../context.tsx';
+import { useStage } from '../context.tsx';
 import type { TaskRow } from './model/tasks.ts';
 
 /**
@@ -8,15 +8,15 @@ import type { TaskRow } from './model/tasks.ts';
  * the next of these tasks is due to fold.
  */
 export function useFoldClock(view: View, tasks: readonly Pick<TaskRow, 'foldsAt'>[]): number {
-  const { lab } = useLab();
+  const stage = useStage();
   const [reached, setReached] = useState<{ view: View; now: number }>();
   const now = reached?.view === view ? reached.now : view.clock.now;
   const next = Math.min(...tasks.map(({ foldsAt }) => (foldsAt > now ? foldsAt : Infinity)));
   useEffect(() => {
     if (next === Infinity) return undefined;
-    return lab.clock.subscribe((clock) => {
-      if (clock && clock.now >= next && lab.isReady) setReached({ view, now: clock.now });
+    return stage.clock.subscribe((clock) => {
+      if (clock && clock.now >= next && stage.isReady) setReached({ view, now: clock.now });
     });
-  }, [lab, view, next]);
+  }, [stage, view, next]);
   return now;
 }

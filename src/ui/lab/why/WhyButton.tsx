@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
-import { useContext, useEffect, useRef } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import type { WhyQuestion } from '../../../lab/why/types.ts';
 import { fill } from '../../words/index.ts';
-import { LabContext } from '../context.tsx';
+import { useOptionalStage } from '../context.tsx';
 import type { Subject } from './subjects.ts';
 
 /** Finds a question's button again after the map has been redrawn. */
@@ -17,18 +17,18 @@ interface Props extends Subject {
 
 /** Asks why something is as it is. It's absent where the lab doesn't answer. */
 export function WhyButton({ question, name = '', isExpected = false, label }: Props): JSX.Element | null {
-  const page = useContext(LabContext);
-  const why = page?.why.isOffered.value ? page.why : undefined;
+  const stage = useOptionalStage();
+  const why = stage?.why;
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     // The course may still be hiding the button.
-    if (isExpected && button.current?.offsetParent) why?.prepare();
+    if (isExpected && button.current?.offsetParent) why?.prepare?.();
   }, [isExpected, why]);
-  if (!page || !why) return null;
-  const w = page.t.why;
+  if (!stage || !why) return null;
+  const w = stage.t.why;
   const { about } = question;
   const purpose = label ?? fill(w[about === 'name' ? 'node' : about === 'traffic' ? 'visit' : about], { name });
-  const prepare = (): void => why.prepare();
+  const prepare = (): void => why.prepare?.();
   return (
     <button
       type="button"

@@ -1,11 +1,11 @@
 import type { JSX } from 'preact';
-import { useLab } from '../context.tsx';
+import { useLiveLab } from '../context.tsx';
 
 /** While the learner walks through an answer's events, the numbers of those that have happened on a host so far. */
 export function WhyPins({ host }: { host: string }): JSX.Element | null {
-  const { inquiry, shownEvent } = useLab().why;
-  const answer = inquiry.value?.answer;
-  const shown = shownEvent.value;
+  const why = useLiveLab()?.why;
+  const answer = why?.inquiry.value?.answer;
+  const shown = why?.shownEvent.value;
   if (typeof answer !== 'object' || shown === undefined) return null;
   const pins = answer.events.flatMap((event, i) =>
     event.host === host && i <= shown ? (

@@ -38,3 +38,4 @@ export * from './diagrams/networks.ts';
 export * from './diagrams/routes.ts';
 export * from './diagrams/containers.ts';
 export * from './diagrams/data.ts';
+export * from './player.ts';

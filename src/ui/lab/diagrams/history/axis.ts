@@ -28,6 +28,12 @@ export function axisOf(origin: Micros, end: Micros, now: Micros, w: Words): Axis
   return { origin, from: origin - lead * span, until: origin + span, step: step * second, now, w };
 }
 
+/** An axis of exactly the given length. */
+export function fixedAxis({ origin, until }: Pick<Axis, 'origin' | 'until'>, now: Micros, w: Words): Axis {
+  const [, step] = lengths.find(([each]) => origin + each * second >= until) ?? lengths.at(-1)!;
+  return { origin, from: origin - lead * (until - origin), until, step: step * second, now, w };
+}
+
 /** A span of time in round figures. */
 export function duration(span: Micros, w: Words): string {
   const seconds = Math.round(span / second);
@@ -65,7 +71,7 @@ export const clipped = <T extends Pick<Piece, 'from' | 'until'>>(
     .filter((each) => each.until > each.from);
 
 export const ticksOf = (axis: Axis): ChartMark[] =>
-  Array.from({ length: Math.round((axis.until - axis.origin) / axis.step) + 1 }, (_, i) => {
+  Array.from({ length: Math.floor((axis.until - axis.origin) / axis.step) + 1 }, (_, i) => {
     const at = axis.origin + i * axis.step;
     return { at, text: timeOn(axis, at), description: timeOn(axis, at) };
   });

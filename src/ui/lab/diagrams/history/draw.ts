@@ -3,8 +3,8 @@ import { historyDiagramWords } from '../../../words/sections.ts';
 import type { Diagram } from '../diagram.ts';
 import { isFocused, nothingInFocus } from '../focus.ts';
 import { workloadPicture } from '../workload.ts';
-import { axisOf, ticksOf, timeOn } from './axis.ts';
-import { bornAt, episodesOf } from './episodes.ts';
+import { axisOf, fixedAxis, ticksOf, timeOn } from './axis.ts';
+import { bornAt, episodeFrom, episodesOf } from './episodes.ts';
 import { chosenEpisode, chosenService, headingOf, servicesIn } from './heading.ts';
 import { lanesOf } from './lanes.ts';
 import { marksOf } from './marks.ts';
@@ -16,7 +16,7 @@ import { waitsRow } from './waits.ts';
 
 /** A service's tasks over time, with its visitors, the commands and faults that changed it, and the manager's waits. */
 export const draw: Diagram = (given) => {
-  const { view, details, locale } = given;
+  const { view, details, span, locale } = given;
   const w = historyDiagramWords[locale];
   const { now } = view.clock;
   if (!details) return workloadPicture(given, w.says.withheld);
@@ -24,9 +24,9 @@ export const draw: Diagram = (given) => {
   if (service === undefined) return workloadPicture(given, isFocused(given) ? nothingInFocus(given) : w.says.nothing);
 
   const history = historyOf(service, given.history);
-  const episodes = episodesOf(history, now);
+  const episodes = span ? [episodeFrom(span.origin, history, now)] : episodesOf(history, now);
   const episode = chosenEpisode(episodes, given);
-  const axis = axisOf(episode.origin, episode.until, now, w);
+  const axis = span ? fixedAxis(span, now, w) : axisOf(episode.origin, episode.until, now, w);
   const isDrawn = (from: Micros, until = Infinity): boolean => from <= Math.min(axis.until, now) && until >= axis.from;
   const scene: HistoryScene = {
     ...{ ...given, history, service, episode, axis, w },

@@ -95,3 +95,10 @@ export function episodesOf(history: History, now: Micros): Episode[] {
   }
   return episodes.length > 0 ? episodes : [{ origin: now, from: now, until: now }];
 }
+
+/** All that has happened since a moment, as one episode. */
+export const episodeFrom = (origin: Micros, history: History, now: Micros): Episode => ({
+  origin,
+  from: origin,
+  until: Math.max(origin, ...activitiesOf(history, now).map(({ until }) => until)),
+});

@@ -10,7 +10,7 @@ import { fill, type Messages } from '../../../words/index.ts';
 import { denseMapWords } from '../../../words/sections.ts';
 import { Icon } from '../../../controls/icons.tsx';
 import { Status } from '../../../controls/status.tsx';
-import { useLab } from '../../context.tsx';
+import { useLiveLab, useStage } from '../../context.tsx';
 import { HostPanel } from '../HostPanel.tsx';
 import { createKeyboardTargets, type KeyboardTargets } from '../keyboard.ts';
 import { workloadsOn } from '../model/plain-picture.ts';
@@ -36,7 +36,8 @@ interface Props {
  */
 export function DenseHosts(props: Props): JSX.Element {
   const { rows, swarms, waiting, palette, targets, t } = props;
-  const { locale, terminals } = useLab();
+  const { locale } = useStage();
+  const terminals = useLiveLab()?.terminals;
   const w = denseMapWords[locale];
   const tiles = useRef<HTMLDivElement>(null);
   const [chosen, setChosen] = useState<{ host: string; taskId?: string | undefined }>();
@@ -142,7 +143,7 @@ export function DenseHosts(props: Props): JSX.Element {
               label={w.tasks}
               isChosen={each === row}
               onChoose={(taskId) => setChosen({ host: each.name, taskId })}
-              onOpen={() => terminals.show(each.name)}
+              onOpen={() => terminals?.show(each.name)}
             />
           ))}
         </div>

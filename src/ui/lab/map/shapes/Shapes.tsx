@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { Icon } from '../../../controls/icons.tsx';
 import { Hex } from '../../../controls/status.tsx';
-import { useLab } from '../../context.tsx';
+import { useStage } from '../../context.tsx';
 import { partsOf } from '../model/code.ts';
 import type { Cell, Shape } from '../model/picture.ts';
 import { ServicePorts } from '../ServicePorts.tsx';
@@ -25,7 +25,7 @@ export function Shapes({ shapes, drawing }: { shapes: readonly Shape[]; drawing:
 }
 
 function OneShape({ shape, drawing }: { shape: Shape; drawing: Drawing }): JSX.Element | null {
-  const { diagrams } = useLab();
+  const { subject } = useStage();
   const anchor = {
     'data-anchor': shape.id,
     'data-dimmed': shape.isDimmed || undefined,
@@ -94,7 +94,7 @@ function OneShape({ shape, drawing }: { shape: Shape; drawing: Drawing }): JSX.E
           class="shape-choice"
           aria-pressed={shape.isChosen}
           data-tone={shape.tone}
-          onClick={() => (diagrams.subject.value = shape.subject)}
+          onClick={() => (subject.value = shape.subject)}
           {...anchor}
         >
           {shape.colour !== undefined && <Hex colour={shape.colour} />}

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
-import { useLab } from '../../context.tsx';
+import { useStage } from '../../context.tsx';
 import { useFoldClock } from '../fold-clock.ts';
 import type { Shape } from '../model/picture.ts';
 import { grouped, reseat } from '../model/seats.ts';
@@ -21,12 +21,11 @@ export function WorkloadList({ shape, drawing, draw }: Props): JSX.Element {
   const items = new Map(grouped(shape.items.filter(({ foldsAt }) => foldsAt > now)).map((each) => [each.id, each]));
   const seats = useRef<readonly (string | undefined)[]>([]);
   // A new step closes the gaps, and so does the way to it, which nobody watches.
-  const { lab, lesson } = useLab();
-  const step = useRef(lesson?.shownStep);
-  if (step.current !== lesson?.shownStep || !lab.isReady)
-    seats.current = seats.current.filter((id) => items.has(id ?? ''));
+  const { chapter, isReady } = useStage();
+  const seated = useRef(chapter);
+  if (seated.current !== chapter || !isReady) seats.current = seats.current.filter((id) => items.has(id ?? ''));
   seats.current = reseat(seats.current, [...items.keys()]);
-  step.current = lesson?.shownStep;
+  seated.current = chapter;
   if (items.size === 0) return <p class="no-workloads">{view.swarm ? t.noTasks : t.noContainers}</p>;
   return (
     <ul class="cells">

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import type { DrillView } from '../../../../lab/index.ts';
 import { richText } from '../../../controls/RichText.tsx';
 import { fill, type Locale, type Messages } from '../../../words/index.ts';
-import { useLab } from '../../context.tsx';
+import { useStage } from '../../context.tsx';
 
 /**
  * A drill's two numbers in words. Missing orders only count as lost at the end, because a restore may bring them back.
@@ -28,7 +28,7 @@ export function headline(
 
 /** What is happening in a drill, and what it has cost so far. */
 export function DrillStrip({ drill }: { drill: DrillView }): JSX.Element {
-  const { locale, t } = useLab();
+  const { locale, t } = useStage();
   const { end, output } = drill;
   return (
     <div class="drill-strip">

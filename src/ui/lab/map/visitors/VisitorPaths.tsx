@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { View, VisitView } from '../../../../lab/index.ts';
 import type { Messages } from '../../../words/index.ts';
-import { useLab } from '../../context.tsx';
+import { useStage } from '../../context.tsx';
 import { publishedPorts } from '../model/published-ports.ts';
 import type { HostRow } from '../model/hosts.ts';
 import { PortLink } from '../PortLink.tsx';
@@ -24,7 +24,7 @@ interface Props {
  * the tasks that get their requests, with a dot for each request.
  */
 export function VisitorPaths({ view, hosts, t }: Props): JSX.Element {
-  const { lab } = useLab();
+  const stage = useStage();
   const { port, entries, recent } = view.visitors!;
   const published = publishedPorts(view).find(
     ({ protocol, number, at }) => protocol === 'tcp' && (number === port || at.some((open) => open.number === port)),
@@ -56,8 +56,8 @@ export function VisitorPaths({ view, hosts, t }: Props): JSX.Element {
         stops.flatMap((stop) => map.target(stop.host, (taskAt(view, stop) ?? containerAt(view, stop))?.id) ?? []),
       );
     const flying = (dots.current ??= new Dots(element.querySelector('.dots')!));
-    return lab.clock.subscribe((clock) => {
-      if (clock && lab.isReady) flying.show(recent, Math.max(clock.now, view.clock.now), clock.rate, route);
+    return stage.clock.subscribe((clock) => {
+      if (clock && stage.isReady) flying.show(recent, Math.max(clock.now, view.clock.now), clock.rate, route);
       else flying.clear();
     });
   });

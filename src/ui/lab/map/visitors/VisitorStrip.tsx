@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { View } from '../../../../lab/index.ts';
 import { fill, type Messages } from '../../../words/index.ts';
-import { useLab } from '../../context.tsx';
+import { useStage } from '../../context.tsx';
 import type { Palette } from '../model/services.ts';
 import { marksShown, sentenceOf, summarize, versionName, type Version, type VisitSummary } from './visits.ts';
 
@@ -67,13 +67,12 @@ export function VisitorMarks(props: Props & { summary?: VisitSummary }): JSX.Ele
 
 /** Tells screen readers when requests start to fail, and when they work again. */
 function useFailureAnnouncements({ marks }: VisitSummary, t: Messages): void {
-  const { announcer } = useLab();
+  const stage = useStage();
   const isFailing = marks.slice(-answersToRecover).some(({ version }) => !version);
   const announced = useRef(isFailing);
   const hasMarks = marks.length > 0;
   useEffect(() => {
-    if (announced.current !== isFailing && hasMarks)
-      announcer.say(isFailing ? t.visitors.failing : t.visitors.recovered);
+    if (announced.current !== isFailing && hasMarks) stage.say?.(isFailing ? t.visitors.failing : t.visitors.recovered);
     announced.current = isFailing;
-  }, [announcer, isFailing, hasMarks, t]);
+  }, [stage, isFailing, hasMarks, t]);
 }

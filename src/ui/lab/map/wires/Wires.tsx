@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Icon } from '../../../controls/icons.tsx';
-import { useLab } from '../../context.tsx';
+import { useStage } from '../../context.tsx';
 import { prefersStill, watchableSpeed } from '../../motion.ts';
 import type { Link, Picture } from '../model/picture.ts';
 import { Label } from '../shapes/Label.tsx';
@@ -19,7 +19,7 @@ const at = ({ x, y }: Point) => ({ left: `${x.toFixed(1)}px`, top: `${y.toFixed(
 /** Everything in a picture that depends on where its shapes are: links, outlines and breaks. It must be a child of the map. */
 export function Wires({ picture, step }: { picture: Picture; step: number | undefined }): JSX.Element {
   const { links = [], breaks = [], enclosure } = picture;
-  const { t } = useLab();
+  const { t } = useStage();
   const layer = useRef<HTMLDivElement>(null);
   const [measures, setMeasures] = useState<Measures>();
 
@@ -113,12 +113,12 @@ function Marks({ link, line, step }: { link: Link; line: readonly Point[]; step:
 
 /** Travels once. The browser moves it without any script. */
 function Dot({ line, link, isPlayed }: { line: readonly Point[]; link: Link; isPlayed: boolean }): JSX.Element {
-  const { lab, diagrams } = useLab();
+  const { clock, playback } = useStage();
   const dot = useRef<HTMLElement>(null);
   const first = useRef({ line, pulse: link.pulse ?? 0 });
   useEffect(() => {
     const { line: way, pulse } = first.current;
-    const { now = 0, rate = 0 } = lab.clock.peek() ?? {};
+    const { now = 0, rate = 0 } = clock.peek() ?? {};
     const isFresh = rate > 0 && rate <= watchableSpeed && Math.abs(now - pulse) < rate * 1_000_000;
     const hasLength = way.some(({ x, y }) => x !== way[0]!.x || y !== way[0]!.y);
     if (prefersStill() || !hasLength || !(isPlayed || isFresh)) return;
@@ -128,7 +128,7 @@ function Dot({ line, link, isPlayed }: { line: readonly Point[]; link: Link; isP
       offset: shares[i]!,
       opacity: 1,
     }));
-    dot.current!.animate(frames, isPlayed ? 0.75 * diagrams.playback.stepTime : travelTime);
-  }, [lab, diagrams, isPlayed]);
+    dot.current!.animate(frames, isPlayed ? 0.75 * playback.stepTime : travelTime);
+  }, [clock, playback, isPlayed]);
   return <i class={isPlayed ? 'wire-dot played' : 'wire-dot'} ref={dot} />;
 }

@@ -1,0 +1,5 @@
+export const player = {
+  play: 'Play',
+  position: 'Time in the recording',
+  seconds: '{n} s',
+};
