@@ -7,13 +7,12 @@ import { digestedStops } from './digested-stops.ts';
 import type { Input } from '../port.ts';
 import { rethrow, SiteClient } from './site-client.ts';
 import type { VisitorsView, VisitStop, VisitView } from '../view/view.ts';
-import { visitorPatience } from '../view/visits.ts';
+import { visitorPatience, visitsEvery } from '../view/visits.ts';
 import { stopsOf } from './visit-stops.ts';
 import type { LabEvent } from '../trace-events.ts';
 
 type VisitorsInput = Extract<Input, { type: 'visitors' }>;
 
-const requestEvery: Micros = second / 2;
 /** Visitors rest after this long without an input. Otherwise a tab that was left open would be slow to replay. */
 const restAfter: Micros = 600 * second;
 /** Old visits are dropped in blocks, so that most changes of the list are one new item. */
@@ -80,7 +79,7 @@ export class Visitors {
       this.#chooseEntries(crowd);
       const { entries } = crowd.view;
       if (entries.length > 0) run(clock, this.#visit(crowd, entries[crowd.turn++ % entries.length]!), rethrow);
-      yield* sleep(clock, requestEvery);
+      yield* sleep(clock, visitsEvery);
     }
     if (crowd.view.state === 'arriving') crowd.view = { ...crowd.view, state: 'resting' };
     this.#arrivals = undefined;

@@ -1,5 +1,8 @@
 import type { TaskView, View, VisitStop } from './view.ts';
 
+/** The time from one visitor to the next. */
+export const visitsEvery = 500_000;
+
 /** A visitor gives up after this long. A proxy takes three seconds to report that it can't reach a container. */
 export const visitorPatience = 4_000_000;
 

@@ -16,7 +16,7 @@ interface Props {
 
 /** Rows of bars along one time axis. */
 export function TimeChart({ chart, controls }: Props): JSX.Element {
-  const { rows, marks, ticks, from, until, present } = chart;
+  const { rows, marks, ticks, from, until, present, legend } = chart;
   const now = present && present.at <= until ? present : undefined;
   const line = (kind: string, at: Micros, label?: string): JSX.Element => (
     <i class={kind} style={placeOf(chart, at, at)} data-label={label} />
@@ -53,6 +53,16 @@ export function TimeChart({ chart, controls }: Props): JSX.Element {
           ))}
         </div>
       </div>
+      {legend && (
+        <p class="chart-legend" aria-hidden="true">
+          {legend.map(({ look, text, colour }) => (
+            <span key={text} style={paintOf(colour)}>
+              {look && <i class="piece" data-look={look} />}
+              <span data-label={text} />
+            </span>
+          ))}
+        </p>
+      )}
       <div class="chart-lines" aria-hidden="true">
         {ticks.map(({ at }) => line('tick', at))}
         {marks.map(({ at, isFault }) => line(isFault ? 'mark fault' : 'mark', at))}

@@ -13,6 +13,8 @@ export interface Piece {
   readonly look: PieceLook;
   /** Plain words, most important first. As many are shown as there is room for. */
   readonly labels?: readonly string[];
+  /** How far its labels may reach, if beyond its end. */
+  readonly labelsUntil?: Micros;
   /** How much of its height a `count` fills, from 0 to 1. */
   readonly level?: number;
   /** It's waiting for its predecessor, which still has the row. */
@@ -58,6 +60,13 @@ export interface ChartMark {
   readonly isFault?: boolean;
 }
 
+/** An entry of a legend. */
+export interface ChartKey {
+  readonly text: string;
+  readonly look?: PieceLook;
+  readonly colour?: number | undefined;
+}
+
 export interface Chart {
   readonly from: Micros;
   readonly until: Micros;
@@ -66,6 +75,7 @@ export interface Chart {
   readonly ticks: readonly ChartMark[];
   readonly marks: readonly ChartMark[];
   readonly rows: readonly ChartRow[];
+  readonly legend?: readonly ChartKey[];
 }
 
 /** What makes a chart's items and moments pressable. */

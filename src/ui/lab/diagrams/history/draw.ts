@@ -7,6 +7,7 @@ import { axisOf, fixedAxis, ticksOf, timeOn } from './axis.ts';
 import { bornAt, episodeFrom, episodesOf } from './episodes.ts';
 import { chosenEpisode, chosenService, headingOf, servicesIn } from './heading.ts';
 import { lanesOf } from './lanes.ts';
+import { legendOf } from './legend.ts';
 import { marksOf } from './marks.ts';
 import { historyOf } from './own-history.ts';
 import type { HistoryScene } from './scene.ts';
@@ -34,15 +35,20 @@ export const draw: Diagram = (given) => {
     tasks: history.tasks.filter((life) => isDrawn(bornAt(life), life.until)),
     updates: history.updates.filter(({ from, until }) => isDrawn(from, until)),
   };
+  const rows = [...visitsRow(scene), waitsRow(scene), ...lanesOf(scene)];
+  const services = servicesIn(given);
+  // A recording of one service has nothing to choose there.
+  const hasHeading = !span || (services.length > 1 && !isFocused(given));
   return {
-    above: [headingOf(servicesIn(given), episodes, scene)],
+    above: hasHeading ? [headingOf(services, episodes, scene)] : [],
     chart: {
       ...{ from: axis.from, until: axis.until, service },
-      present: { at: now, text: w.now },
+      ...(now !== span?.until && { present: { at: now, text: span ? timeOn(axis, now) : w.now } }),
       timeOf: (at) => timeOn(axis, at),
       ticks: ticksOf(axis),
       marks: marksOf(scene),
-      rows: [...visitsRow(scene), waitsRow(scene), ...lanesOf(scene)],
+      rows,
+      legend: legendOf(rows, w),
     },
     sentence: sentenceOf(scene),
     question: questionOf(scene),

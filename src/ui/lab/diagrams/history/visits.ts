@@ -1,5 +1,5 @@
 import type { VisitHistory } from '../../../../client/history/types.ts';
-import { second } from '../../../../lab/time.ts';
+import { visitsEvery } from '../../../../lab/view/visits.ts';
 import { fill } from '../../../words/index.ts';
 import type { ChartItem, ChartRow, Piece } from '../../../charts/chart.ts';
 import { code } from '../../map/model/code.ts';
@@ -8,7 +8,6 @@ import { taskName, type HistoryScene } from './scene.ts';
 
 /** On a long axis, one mark stands for several requests. */
 const mostMarks = 140;
-const visitsEvery = second / 2;
 /** Failures this close together are pressed as one, as a share of the axis. */
 const nearby = 0.04;
 const mostListed = 6;

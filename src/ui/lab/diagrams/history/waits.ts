@@ -66,13 +66,14 @@ function questionAbout({ is, host }: Wait, { present }: HistoryScene): Subject |
 /** The row stays while it's empty, so that the lanes don't move when a wait begins. */
 export function waitsRow(scene: HistoryScene): ChartRow {
   const { axis, w } = scene;
-  const items = waitsOf(scene).flatMap((wait): ChartItem[] => {
+  const items = waitsOf(scene).flatMap((wait, i, all): ChartItem[] => {
     const { is, from, until, host } = wait;
     const isOver = until <= axis.now;
     const labels = [w.waits[is], ...(isOver && is !== 'paused' ? [duration(until - from, w)] : [])];
-    const pieces = clipped(axis, [
-      { from, until, labels, look: is === 'paused' || is === 'leader' ? 'stuck' : 'wait' } as const,
-    ]);
+    // Most waits are shorter than their names.
+    const labelsUntil = Math.min(all[i + 1]?.from ?? Infinity, axis.until);
+    const look = is === 'paused' || is === 'leader' ? 'stuck' : 'wait';
+    const pieces = clipped(axis, [{ from, until, labels, look, ...(look === 'wait' && { labelsUntil }) } as const]);
     if (pieces.length === 0) return [];
     const lines = [{ text: spanOn(axis, from, until, code(host ?? scene.service)) }];
     return [{ id: `${is} ${host} ${from}`, title: w.waits[is], pieces, lines, question: questionAbout(wait, scene) }];

@@ -42,6 +42,11 @@ export const historyDiagram = {
   ended: 'Ended as {state}',
   exited: 'Ended as {state}, with exit code {code}',
   lost: 'Lost with its host',
+  legend: {
+    unchecked: 'Starting, until its health check passes',
+    failedRequest: 'Failed request',
+    failedTask: 'Failed task',
+  },
   waits: {
     row: 'Waits',
     heartbeats: 'Missed heartbeats',

@@ -44,6 +44,11 @@ export const historyDiagram: typeof en.historyDiagram = {
   ended: '{state} 상태로 끝남',
   exited: '{state} 상태로 끝남(종료 코드 {code})',
   lost: '호스트와 함께 멈춤',
+  legend: {
+    unchecked: '시작 중(헬스 체크 통과 전)',
+    failedRequest: '실패한 요청',
+    failedTask: '실패한 태스크',
+  },
   waits: {
     row: '대기',
     heartbeats: '하트비트 끊김',

@@ -1,0 +1,25 @@
+import type { ChartKey, ChartRow, PieceLook } from '../../../charts/chart.ts';
+import type { Words } from './axis.ts';
+
+/** Names the looks that are drawn, because most bars are too short for their labels. Waits are named where they are. */
+export function legendOf(rows: readonly ChartRow[], w: Words): ChartKey[] {
+  const items = rows.flatMap((row) => (row.id === 'waits' ? [] : row.items));
+  const pieces = items.flatMap(({ pieces: own, colour }) => own.map((piece) => ({ ...piece, colour })));
+  const keyOf = (look: PieceLook, text?: string): ChartKey[] => {
+    const drawn = pieces.filter((each) => each.look === look);
+    const names = text ?? [...new Set(drawn.flatMap(({ labels }) => labels?.[0] ?? []))].join(' / ');
+    return drawn[0] && names ? [{ look, text: names, colour: drawn[0].colour }] : [];
+  };
+  const old = keyOf('old', w.oldSpec);
+  const isChecked = pieces.some(({ labels }) => labels?.[0] === w.phases.checking);
+  return [
+    ...old,
+    ...keyOf('stuck'),
+    ...keyOf('wait'),
+    ...keyOf('starting', isChecked ? w.legend.unchecked : w.phases.starting),
+    ...keyOf('failing'),
+    ...keyOf('new', old.length > 0 ? w.newSpec : w.phases.running),
+    ...keyOf('failed', w.legend.failedRequest),
+    ...(items.some(({ hasFailed }) => hasFailed) ? [{ text: `✕ ${w.legend.failedTask}` }] : []),
+  ];
+}
