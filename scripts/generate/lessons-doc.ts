@@ -1,4 +1,4 @@
-/* `node scripts/generate/lessons-doc.ts`: updates the tables in docs/reference/lessons.md from the components and the YAML schemas. */
+/* `node scripts/generate/lessons-doc.ts`: updates the tables in docs/reference/lessons.md and experiments.md from the components and the YAML schemas. */
 import { writeFileSync } from 'node:fs';
 import { jsonSchemas } from '../../src/course/json-schemas.ts';
 import { components, htmlTags, type ComponentSpec } from '../../src/course/text/components.ts';
@@ -7,6 +7,7 @@ import { code, table } from './markdown.ts';
 import { fieldsOf, type Schema } from './schema-fields.ts';
 
 export const lessonsDocPath = new URL('../../docs/reference/lessons.md', import.meta.url);
+export const experimentsDocPath = new URL('experiments.md', lessonsDocPath);
 
 /** Descriptions mention tags without backticks, but Markdown would take those for HTML. */
 const prose = (text: string): string => text.replace(/`[^`]*`|<[A-Z]\w*>/g, (it) => (it[0] === '<' ? code(it) : it));
@@ -21,7 +22,11 @@ function componentRow([name, spec]: [string, ComponentSpec]): string[] {
 function fieldTable(schema: Schema, elsewhere: readonly string[] = []): string {
   const rows = fieldsOf(schema, elsewhere).map(({ path, isRequired, type, description, fallback }) => {
     if (description === undefined) throw new Error(`The field "${path}" needs a description in its schema.`);
-    const more = isRequired ? ' Required.' : fallback === undefined ? '' : ` Default: ${code(fallback)}.`;
+    const more = isRequired
+      ? ' Required.'
+      : fallback === undefined || fallback === '{}'
+        ? ''
+        : ` Default: ${code(fallback)}.`;
     return [code(path), type, `${prose(description)}${more}`];
   });
   return table(['Field', 'Value', 'Meaning'], rows);
@@ -51,7 +56,7 @@ function tables(): Record<string, string> {
     image: fieldTable(lesson.properties!['images']!.additionalProperties as Schema, ['answers']),
     components: table(['Tag', 'Where', 'Meaning'], Object.entries(components).map(componentRow)),
     html: `These HTML tags work too, without attributes: ${htmlTags.map((tag) => code(`<${tag}>`)).join(', ')}.`,
-    lesson: fieldTable(lesson, ['images', 'steps', 'removed']),
+    lesson: fieldTable(lesson, ['images', 'steps', 'experiments', 'removed']),
     removed: fieldTable(lesson.properties!['removed']!.additionalProperties as Schema, ['title']),
     step: fieldTable(step, ['outputs']),
     output: fieldTable(step.properties!['outputs']!.additionalProperties as Schema),
@@ -64,4 +69,20 @@ function tables(): Record<string, string> {
 
 export const lessonsDoc = (): Promise<string> => withGeneratedParts(lessonsDocPath, tables());
 
-if (import.meta.main) writeFileSync(lessonsDocPath, await lessonsDoc());
+export function experimentsDoc(): Promise<string> {
+  const experiment = (jsonSchemas()['lesson.json'] as Schema).properties!['experiments']!
+    .additionalProperties as Schema;
+  const results = (experiment.properties!['results']!.additionalProperties as Schema).anyOf!;
+  return withGeneratedParts(experimentsDocPath, {
+    experiment: fieldTable(experiment, ['choices', 'hosts', 'events', 'results', 'expects']).replaceAll(
+      '(#',
+      '(lessons.md#',
+    ),
+    results: table(['Field', 'Value', 'Meaning', 'Other fields'], results.map(actionRow)),
+  });
+}
+
+if (import.meta.main) {
+  writeFileSync(lessonsDocPath, await lessonsDoc());
+  writeFileSync(experimentsDocPath, await experimentsDoc());
+}

@@ -2,6 +2,7 @@
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Challenge } from '../lessons/model/challenge.ts';
+import type { ExperimentSpec } from '../lessons/experiments/types.ts';
 import type { PublishedLesson } from '../lessons/formats/data.ts';
 import type { LessonDocument } from '../lessons/model/document.ts';
 import type { Lesson } from '../lessons/model/schema.ts';
@@ -33,6 +34,8 @@ export interface Course extends Pick<
   readonly challenges: readonly Challenge[];
   /** The texts of the lessons and guides, by ID. */
   readonly documents: ReadonlyMap<string, Translations<LessonDocument>>;
+  /** Those of its lessons and guides, in the order of the course. */
+  readonly experiments: readonly ExperimentSpec[];
   /** The commands that its lessons and guides mean to fail, by ID. They are kept where the tests are left out. */
   readonly intendedFailures: ReadonlyMap<string, readonly IntendedFailure[]>;
   /** The links and terms in the texts of its own lessons and guides, by ID. */
@@ -118,6 +121,11 @@ export async function loadCourse(folder = contentFolder, builtIn?: Course): Prom
       ...own.map(([name, { documents }]) => [name, documents] as const),
       ...included.map((lesson) => [lesson.id, builtIn!.documents.get(lesson.id)!] as const),
     ]),
+    experiments: [...lessons, ...guides].flatMap((lesson) =>
+      outline.included.has(lesson.id)
+        ? builtIn!.experiments.filter((each) => each.lesson === lesson.id)
+        : folder.lesson(lesson.id, outline).experiments,
+    ),
     intendedFailures: new Map(
       [...lessons, ...guides].map((lesson) => [
         lesson.id,

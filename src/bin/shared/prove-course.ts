@@ -5,6 +5,7 @@ import { CourseError, type Course } from '../../course/index.ts';
 import { warningLine } from '../../course/mistakes.ts';
 import { isTextFile } from '../../course/files/names.ts';
 import { proveLesson } from '../../course/prove/prove.ts';
+import { proveExperiment } from '../../course/prove/prove-experiments.ts';
 import { isSingleLesson } from '../../course/read/single-lesson.ts';
 import { withHealthyClaims } from '../../lessons/model/challenge.ts';
 import { CourseReader } from '../../publish/course-reader.ts';
@@ -60,7 +61,12 @@ export async function proveLessons(course: Course, root: string, path = root): P
   let allPassed = chosen.length > 0 || path === root;
   if (!allPassed) process.stdout.write(`${path}: a lesson needs a text file, such as en.md or en.mdx\n`);
   for (const { lesson, folder } of chosen) {
-    const warnings = await printMistakes(() => proveLesson(lesson, new DiskFolder(folder)));
+    const warnings = await printMistakes(async () => {
+      const found = await proveLesson(lesson, new DiskFolder(folder));
+      for (const spec of course.experiments.filter((each) => each.lesson === lesson.id))
+        await proveExperiment(spec, new DiskFolder(folder));
+      return found;
+    });
     for (const warning of [...(course.warnings.get(lesson.id) ?? []), ...(warnings ?? [])])
       process.stdout.write(`${warningLine(warning)}\n`);
     const hasChecks = lesson.steps.some(({ checks }) => checks.length > 0);

@@ -32,7 +32,7 @@ export class ActionReader {
   }
 
   read(path: Path, values: readonly unknown[]): ActionData[] {
-    return values.flatMap((value, i) => this.#action([...path, i], value) ?? []);
+    return values.flatMap((value, i) => this.readOne([...path, i], value) ?? []);
   }
 
   /** A command with an optional host, as outputs and claims have it too. */
@@ -44,7 +44,7 @@ export class ActionReader {
     return { host, line };
   }
 
-  #action(path: Path, value: unknown): ActionData | undefined {
+  readOne(path: Path, value: unknown): ActionData | undefined {
     if (typeof value === 'string') return value.trim();
     if (!isPlain(value)) return this.#file.report(path, 'An action must be a command. Put it in quotes.');
     const kind = kinds.find((each) => Object.hasOwn(value, each));

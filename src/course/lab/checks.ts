@@ -7,7 +7,7 @@ import { explain, withPeriod, type Code, type Flaw } from '../../validation/mist
 import type { Path, YamlFile } from '../files/yaml-file.ts';
 import { suggest } from '../../text/nearest.ts';
 import { drillCall, drillSchema } from './drills.ts';
-import { identifier } from './schemas.ts';
+import { identifier } from './fields.ts';
 
 /** The author's own words for a check. */
 export interface CheckWords {

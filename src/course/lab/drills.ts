@@ -5,7 +5,8 @@ import { callOf, type CheckCall } from '../../lessons/checks/index.ts';
 import { suggest } from '../../text/nearest.ts';
 import type { Path, YamlFile } from '../files/yaml-file.ts';
 import { duration, microseconds } from './duration.ts';
-import { focusSchema, text } from './schemas.ts';
+import { focusSchema } from './fields.ts';
+import { text } from './schemas.ts';
 import { textOf } from './text-entry.ts';
 
 const event = z.strictObject({

@@ -3,23 +3,14 @@ import { imageFields } from '../../lab/script/image-schemas.ts';
 import { diagramNames } from '../../lab/details/names.ts';
 import { controlNames } from '../../lessons/model/controls.ts';
 import { featureNames } from '../features.ts';
-
-export const focusSchema = z.union([z.string(), z.array(z.string())], 'must be a name, or a list of names.').optional();
+import { experimentSchema } from './experiment-schema.ts';
+import { actions, check, command, focusSchema, identifier } from './fields.ts';
 
 /*
  * The shape of `course.yaml`, `lab.yaml` and `tests.yaml`. The JSON Schemas for editors and the tables in
  * docs/reference/lessons.md are generated from it, so the descriptions are what authors read.
  */
 
-export const identifier = z
-  .string()
-  .regex(/^[a-z\d]+(-[a-z\d]+)*$/, 'may only have lowercase letters, digits and hyphens.');
-
-// Actions and checks are read by `actions.ts` and `checks.ts`, which give better messages than a union would.
-const action = z.unknown().meta({ $ref: 'common.json#/definitions/action' });
-const check = z.unknown().meta({ $ref: 'common.json#/definitions/check' });
-
-const actions = (description: string) => z.array(action).max(100).describe(description);
 const checks = z.array(check).min(1).max(20);
 
 const pattern = z.string().refine(isPattern, 'must be a regular expression. Put a \\ before any (, [ or + to match.');
@@ -61,7 +52,7 @@ const hosts = z
   .optional();
 
 /** What `course.yaml` can set for all labs, and each `lab.yaml` for its own. */
-const cluster = z.object({
+export const cluster = z.object({
   hosts: hosts.describe(
     "The hosts. Commands run on the first one unless they name another. By default, the course's hosts.",
   ),
@@ -94,13 +85,6 @@ const lab = {
   setup: actions('Performed once, before the learner starts.').default([]),
 };
 
-const command = {
-  run: z.string().min(1).describe('A command line.'),
-  host: z
-    .string()
-    .optional()
-    .describe('Where it runs: a host, or `@web` for the host that runs the service `web`. By default, the first host.'),
-};
 const at = z
   .enum(['start', 'end'])
   .optional()
@@ -198,6 +182,7 @@ export const lessonLab = z.strictObject({
     .record(z.string(), step)
     .optional()
     .describe('The steps that need any of the fields below, by their IDs. The text sets their order.'),
+  experiments: z.record(identifier, experimentSchema).optional().describe('Its [experiments](experiments.md), by ID.'),
   revisions: z
     .array(z.array(identifier).min(1))
     .max(30)

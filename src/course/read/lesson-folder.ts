@@ -1,4 +1,5 @@
 import { readPage } from '../../blocks/machines.ts';
+import type { ExperimentSpec } from '../../lessons/experiments/types.ts';
 import type { LessonData } from '../../lessons/formats/data.ts';
 import type { Topology } from '../../lab/index.ts';
 import { fileWrites, hostNames, type CourseLab } from '../../lessons/model/course-lab.ts';
@@ -10,9 +11,12 @@ import { readRegistries } from '../lab/course-lab.ts';
 import { readRevisions } from '../lab/revisions.ts';
 import { readTopology } from '../lab/hosts.ts';
 import { labFile, openOptionalYaml } from '../lab/lab-file.ts';
-import { identifier, lessonLab, type StepEntry } from '../lab/schemas.ts';
+import { readExperiment } from '../lab/experiments.ts';
+import { identifier } from '../lab/fields.ts';
+import { lessonLab, type StepEntry } from '../lab/schemas.ts';
 import { topologyFor } from '../markdown/hosts.ts';
 import { Mistakes, type Mistake } from '../mistakes.ts';
+import { matchExperiments, withFiles } from './experiments.ts';
 import { shownBlocks } from './shown-commands.ts';
 import { mergeStep, type StepContext, type StepSource } from './step.ts';
 import { readLessonText, type LessonText } from '../text/lesson-text.ts';
@@ -28,6 +32,7 @@ export interface LessonSource {
   /** Undefined where the folder has no `lab.yaml`: the default export of its `lab.ts` is then the whole lesson. */
   readonly data: LessonData | undefined;
   readonly steps: readonly StepSource[];
+  readonly experiments: readonly ExperimentSpec[];
   readonly references: readonly Reference[];
   /** What its texts have, and the lesson can't show. */
   readonly warnings: readonly Mistake[];
@@ -54,7 +59,7 @@ export function readLessonFolder(folder: Folder, place: LessonPlace): LessonSour
     mistakes.throwIfAny();
     const documents = mapLanguages(files, (file) => readLessonText(file, { isDefinedInCode: true }).document);
     mistakes.throwIfAny();
-    return { folder: folder.path, documents, data: undefined, steps: [], ...notesOn(files) };
+    return { folder: folder.path, documents, data: undefined, steps: [], experiments: [], ...notesOn(files) };
   }
 
   // Each stage stops at its mistakes, because the next one would only report their consequences.
@@ -83,7 +88,14 @@ export function readLessonFolder(folder: Folder, place: LessonPlace): LessonSour
   const own = readRegistries(yaml, place.courseLab?.own);
   const steps = mergeSteps(texts, entry!.steps ?? {}, { files, lab, hasLogic, hosts: hosts!, logins: own?.logins });
   const revisions = readRevisions(lab, entry!, [...texts.en.steps.keys()], place.edition);
-  setup.unshift(...fileWrites([...(place.courseLab?.files ?? []), ...lab.files.rest(hosts!)], hosts!));
+  const context = { lesson: folder.name, yaml, files: lab.files, start: start!, own };
+  const specs = new Map(
+    Object.entries(entry!.experiments ?? {}).map(([id, each]) => [id, readExperiment(id, each, context)]),
+  );
+  matchExperiments(texts, specs, yaml);
+  // Only now is it known which files no action uses.
+  const startFiles = [...(place.courseLab?.files ?? []), ...lab.files.rest(hosts!)];
+  setup.unshift(...fileWrites(startFiles, hosts!));
   mistakes.throwIfAny();
 
   const data: LessonData = {
@@ -108,6 +120,7 @@ export function readLessonFolder(folder: Folder, place: LessonPlace): LessonSour
     documents: mapLanguages(texts, ({ document }) => document),
     data,
     steps,
+    experiments: [...specs.values()].map((spec) => withFiles(spec!, startFiles)),
     ...notesOn(files),
   };
 }

@@ -14,6 +14,7 @@ export interface ComponentSpec extends Attributes {
 const topLevel = 'outside any other tag';
 const directlyInStep = 'directly inside a <Step>';
 const inStep = 'inside a <Step>';
+const inExperiment = 'inside an <Experiment>';
 const inQuestion = 'inside a <Predict> or <Question>';
 
 /** The tags of a lesson's text. The parser reads them by this table, and `scripts/generate/lessons-doc.ts` documents it. */
@@ -54,9 +55,9 @@ export const components = {
       '[Asks why](lessons.md#ask-before-explaining) something has happened, before the text that follows says so.',
   },
   Option: {
-    place: 'inside a <Predict>, <Question> or <Explain>',
+    place: 'inside a <Predict>, <Question>, <Explain> or <Choice>',
     required: ['id'],
-    description: 'A possible answer. A question needs at least two.',
+    description: "A possible answer, of which a question needs at least two. In a <Choice>, it's an option's label.",
   },
   Reply: {
     place: 'inside an <Option> of an <Explain>',
@@ -76,6 +77,12 @@ export const components = {
     optional: ['file'],
     description: "Shows one of the step's `outputs`. `file` adds a button that opens that file in the editor.",
   },
+  Experiment: {
+    required: ['id', 'title'],
+    description: "One of the lesson's [experiments](experiments.md), with its question or caption.",
+  },
+  Choice: { place: inExperiment, required: ['id'], description: 'Names one of its choices.' },
+  Result: { place: inExperiment, required: ['id'], description: 'Names one of its results.' },
   Afterwards: { place: directlyInStep, description: 'The explanation, which appears once the step is solved.' },
   Note: {
     optional: ['kind'],
@@ -101,7 +108,10 @@ export const components = {
     place: topLevel,
     description: 'A question about this lesson, asked when the learner starts the next one on a later day.',
   },
-  Answer: { place: 'inside a <Review>', description: 'The answer to the review question.' },
+  Answer: {
+    place: 'inside a <Review> or <Experiment>',
+    description: 'The answer to its question, which stays folded until the learner asks.',
+  },
   TeacherNotes: { place: topLevel, description: 'Notes that appear in teaching plans and beside the slides.' },
 } as const satisfies Readonly<Record<string, ComponentSpec>>;
 

@@ -10,6 +10,7 @@ import { languageOf } from '../files/names.ts';
 import { listing, readCodeBlock } from './code-block.ts';
 import { components } from './components.ts';
 import { isInstruction, readExplain, withExplanations } from './explain.ts';
+import { readExperimentText, type ExperimentText } from './experiment.ts';
 import { hintText } from './hint-text.ts';
 import { blocksOf, isComponent, type Component, type MdxFile } from './mdx-file.ts';
 import { plainText } from './plain-text.ts';
@@ -39,6 +40,7 @@ export interface LessonText {
   readonly title: string;
   readonly minutes: number | undefined;
   readonly steps: ReadonlyMap<string, StepText>;
+  readonly experiments: ReadonlyMap<string, ExperimentText>;
   readonly teacherNotes: string | undefined;
   readonly review: { readonly question: string; readonly answer: string } | undefined;
   readonly document: LessonDocument;
@@ -112,13 +114,22 @@ function structureOf(file: MdxFile, { start, stepIds }: TextOptions): Structure 
 export function readLessonText(file: MdxFile, options: TextOptions): LessonText {
   const { title, description, minutes, keywords, content, ...readers } = structureOf(file, options);
   const tags = new Tags(file, content);
+  const experiments = new Map<string, ExperimentText>();
+  const readExperiment = (tag: Component): DocumentNode | undefined => {
+    if (options.isDefinedInCode) return file.report(tag, 'An experiment needs a lab.yaml.') ?? '';
+    const text = readExperimentText(file, tag);
+    if (experiments.has(text.id)) file.report(tag, `Another <Experiment> already has the id "${text.id}". Change one.`);
+    experiments.set(text.id, text);
+    return text.node;
+  };
   const hooks: ProseHooks = {
     ...readers,
     hosts: options.start?.hosts,
-    tag: (tag, prose) =>
-      options.isDefinedInCode && tag.name === 'Hint'
-        ? { type: 'folded', kind: 'hint', children: prose.convert(blocksOf(tag)) }
-        : undefined,
+    tag(tag, prose) {
+      if (tag.name === 'Experiment') return readExperiment(tag);
+      if (!options.isDefinedInCode || tag.name !== 'Hint') return undefined;
+      return { type: 'folded', kind: 'hint', children: prose.convert(blocksOf(tag)) };
+    },
   };
   const prose = new Prose(file, hooks);
   const [teacherNotes] = tags.takeTexts('TeacherNotes');
@@ -145,7 +156,7 @@ export function readLessonText(file: MdxFile, options: TextOptions): LessonText 
   if (options.start) requireHosts(file, hostNames(options.start));
   const language = languageOf(file.source.name);
   const document = { language, description, keywords, introduction, steps: stepDocuments, recap, usages };
-  return { file, title, minutes, steps, teacherNotes, review, document };
+  return { file, title, minutes, steps, experiments, teacherNotes, review, document };
 }
 
 function readReview(file: MdxFile, tag: Component): LessonText['review'] {

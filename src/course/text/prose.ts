@@ -43,7 +43,8 @@ export class Prose {
     const root = { type: 'root' as const, children: blocks.map((block) => structuredClone(block)) };
     // Questions are plain text, which keeps its straight quotes.
     for (const block of root.children)
-      if (!('name' in block && block.name === 'Predict') && hasPunctuation(block)) typography.runSync(block);
+      if (!('name' in block && /^(Predict|Experiment)$/.test(block.name ?? '')) && hasPunctuation(block))
+        typography.runSync(block);
     return this.convert(root.children);
   }
 

@@ -21,3 +21,6 @@ export type Focus = readonly string[];
 /** Authors write one name, a list, or names with commas or spaces between them. */
 export const focusFrom = (written: string | readonly string[]): Focus =>
   [written].flat().flatMap((text) => text.match(/[^\s,]+/g) ?? []);
+
+/** The diagrams that a player needs to show one. A moment of History is drawn as Replicas. */
+export const diagramsFor = (name: DiagramName): DiagramName[] => (name === 'history' ? [name, 'replicas'] : [name]);

@@ -72,6 +72,3 @@ export class RunRecorder {
     return JSON.parse(JSON.stringify(Object.fromEntries(all))) as RecordedDetails;
   }
 }
-
-/** The diagrams whose details a player needs to show one. A moment of History is drawn as Replicas. */
-export const diagramsFor = (name: DiagramName): DiagramName[] => (name === 'history' ? [name, 'replicas'] : [name]);

@@ -65,6 +65,24 @@ export interface ExplainNode {
   readonly children: readonly DocumentNode[];
 }
 
+interface Label {
+  readonly id: string;
+  readonly text: string;
+}
+
+/** The words of one of the lesson's experiments. Code is between backticks, and an empty line separates paragraphs. */
+export interface ExperimentNode {
+  readonly type: 'experiment';
+  readonly id: string;
+  readonly title: string;
+  /** Without choices, it's a caption. */
+  readonly question: string;
+  /** An option without a label is shown as its ID. */
+  readonly choices: readonly (Label & { readonly options: readonly Label[] })[];
+  readonly results: readonly Label[];
+  readonly answer?: string;
+}
+
 export interface NoteNode {
   readonly type: 'note';
   readonly kind: NoteKind;
@@ -95,6 +113,7 @@ export type DocumentNode =
   | OutputNode
   | PredictionNode
   | ExplainNode
+  | ExperimentNode
   | NoteNode
   | TermNode
   | FoldedNode;
@@ -128,6 +147,11 @@ export function allNodes(nodes: readonly DocumentNode[]): Exclude<DocumentNode, 
     typeof node === 'string' ? [] : [node, ...('children' in node ? allNodes(node.children) : [])],
   );
 }
+
+export const experimentsIn = ({ introduction, steps, recap }: LessonDocument): ExperimentNode[] =>
+  allNodes([...introduction, ...steps.flatMap(({ body, afterwards }) => [...body, ...afterwards]), ...recap]).filter(
+    (node) => node.type === 'experiment',
+  );
 
 /** The commands that a step's text shows, in reading order. */
 export const commandsOfStep = ({ body, afterwards }: StepDocument): CommandNode[] =>

@@ -1,10 +1,11 @@
 import type { Folder } from '../../../course/files/folder.ts';
-import { readLessonFolder } from '../../../course/read/lesson-folder.ts';
+import { readLessonFolder, type LessonSource } from '../../../course/read/lesson-folder.ts';
 import { withTests } from '../../../course/read/lesson-tests.ts';
 import { MemoryFolder } from '../../../course/files/memory-folder.ts';
 import { CourseError, Mistakes, type Mistake } from '../../../course/mistakes.ts';
 import { languageOf } from '../../../course/files/names.ts';
 import { finish, proveLesson } from '../../../course/prove/prove.ts';
+import { proveExperiment } from '../../../course/prove/prove-experiments.ts';
 import { textFilesIn } from '../../../course/text/translations.ts';
 import { fullBuilder } from '../../../lessons/formats/full-builder.ts';
 import { recordOutputs } from '../../../lessons/run/outputs.ts';
@@ -50,6 +51,7 @@ async function attempt(
 
   if (kind === 'record') return { outputs: await outputsOf(main.lesson) };
   if (kind === 'prove') for (const warning of await proveLesson(main.lesson, folder)) warnings.add(warning);
+  if (kind === 'prove') for (const spec of main.experiments) await proveExperiment(spec, folder);
   return { lesson: (editions.get(language) ?? main).parsed };
 }
 
@@ -57,8 +59,11 @@ async function attempt(
 function readEdition(
   folder: Folder,
   edition: string | undefined,
-): { lesson: Lesson; parsed: ParsedLesson; broken: Mistake[]; warnings: readonly Mistake[] } {
-  const { data, documents, steps, references, warnings } = readLessonFolder(folder, { number: 1, edition });
+): Pick<LessonSource, 'experiments' | 'warnings'> & { lesson: Lesson; parsed: ParsedLesson; broken: Mistake[] } {
+  const { data, documents, steps, experiments, references, warnings } = readLessonFolder(folder, {
+    number: 1,
+    edition,
+  });
   const builder = fullBuilder();
   const lesson = withTests(builder.lesson(data!), folder, steps, builder);
   const broken = brokenReferences({
@@ -73,7 +78,13 @@ function readEdition(
     .flatMap((part) => part.terms)
     .filter(({ id }) => references.some(({ kind, target }) => kind === 'term' && target === id))
     .map(({ id, means }) => [id, means] as const);
-  return { lesson, parsed: { data: data!, documents, terms: Object.fromEntries(terms) }, broken, warnings };
+  return {
+    lesson,
+    parsed: { data: data!, documents, terms: Object.fromEntries(terms) },
+    broken,
+    experiments,
+    warnings,
+  };
 }
 
 async function outputsOf(lesson: Lesson): Promise<Outputs> {

@@ -21,7 +21,7 @@ export interface Problem {
   readonly taskError?: string;
 }
 
-const failed: Text = { ko: '종료 코드 {exit}: {line}', en: 'exit {exit}: {line}' };
+export const failed: Text = { ko: '종료 코드 {exit}: {line}', en: 'exit {exit}: {line}' };
 export const solvedBefore: Text = {
   ko: '아무것도 하지 않아도 조건이 모두 맞아요',
   en: 'all hold before the reader has done anything',

@@ -1,0 +1,97 @@
+import { isPlain } from '../../lab/script/guards.ts';
+import { experimentLimits as limits } from '../../lessons/experiments/types.ts';
+import type { Path, YamlFile } from '../files/yaml-file.ts';
+import type { ExperimentEntry } from './experiment-schema.ts';
+
+/** The options of each choice, with what each of them stands for. */
+export type Choices = ReadonlyMap<string, ReadonlyMap<string, unknown>>;
+
+/** The value of each choice's placeholder. */
+type Values = ReadonlyMap<string, unknown>;
+
+/** Bash's `${NAME}` and Go's `{{NAME}}` are no placeholders. */
+const placeholder = /(?<![${])\{([a-z\d-]+)\}/g;
+
+/** Undefined if they're beyond the limits. */
+export function readChoices(file: YamlFile, path: Path, entry: ExperimentEntry): Choices | undefined {
+  const choices = new Map(
+    Object.entries(entry.choices).map(([id, options]) => [
+      id,
+      new Map(Array.isArray(options) ? options.map((each) => [String(each), each]) : Object.entries(options)),
+    ]),
+  );
+  const at = [...path, 'choices'];
+  if (choices.size > limits.choices)
+    return file.report(at, `An experiment can have ${limits.choices} choices, and this one has ${choices.size}.`);
+  const counts = [...choices.values()].map(({ size }) => size);
+  const total = counts.reduce((product, count) => product * count, 1);
+  if (total > limits.combinations)
+    return file.report(
+      at,
+      `These choices make ${counts.join(' × ')} = ${total} combinations, and each has to be recorded. ` +
+        `The limit is ${limits.combinations}, so remove some options, or split the experiment.`,
+    );
+  const { hosts, swarm, setup, events, results } = entry;
+  const used = placeholdersIn([hosts, swarm, setup, events, results, Object.values(entry.choices)]);
+  for (const [id, { size }] of choices) {
+    if (size < 2) return file.report([...at, id], 'A choice needs at least two different options.');
+    if (!used.includes(id)) file.report([...at, id], `This choice changes nothing. Write {${id}} where it belongs.`);
+  }
+  return choices;
+}
+
+/** Every way to pick one option of each choice. The last choice changes fastest. */
+export const combinationsOf = (choices: Choices): string[][] =>
+  [...choices.values()].reduce<string[][]>(
+    (picks, options) => picks.flatMap((earlier) => [...options.keys()].map((option) => [...earlier, option])),
+    [[]],
+  );
+
+export const valuesOf = (choices: Choices, picked: readonly string[]): Values =>
+  new Map([...choices].map(([id, options], i) => [id, options.get(picked[i]!)]));
+
+/** The choice that a value consists of. Without quotes, YAML reads `{order}` as a mapping. */
+function wholePlaceholder(value: unknown): string | undefined {
+  if (typeof value === 'string') return /^\{([a-z\d-]+)\}$/.exec(value.trim())?.[1];
+  const [[key, inside] = [], other] = isPlain(value) ? Object.entries(value) : [];
+  return inside === null && !other ? key : undefined;
+}
+
+function placeholdersIn(value: unknown): string[] {
+  const whole = wholePlaceholder(value);
+  if (whole !== undefined) return [whole];
+  if (typeof value === 'string') return [...value.matchAll(placeholder)].map(([, id]) => id!);
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(placeholdersIn) : [];
+}
+
+/**
+ * Fills in placeholders, also those inside options. A placeholder that is a whole value keeps its option's type, and one
+ * that is an item of a list can stand for any number of items.
+ *
+ * @param onMismatch called with a choice whose option is a list or a mapping, but is used inside a text
+ */
+export function fillIn(value: unknown, values: Values, onMismatch: (choice: string) => void): unknown {
+  // An option can't contain its own choice.
+  const optionOf = (id: string): unknown =>
+    fillIn(values.get(id), new Map([...values].filter(([other]) => other !== id)), onMismatch);
+  const whole = wholePlaceholder(value);
+  if (whole !== undefined && values.has(whole)) return optionOf(whole);
+  if (typeof value === 'string')
+    return value.replace(new RegExp(`( ?)${placeholder.source}`, 'g'), (text, space: string, id: string) => {
+      if (!values.has(id)) return text;
+      const option = optionOf(id) ?? '';
+      if (typeof option === 'object') onMismatch(id);
+      const word = typeof option === 'string' ? option : JSON.stringify(option);
+      return word === '' ? '' : space + word;
+    });
+  if (Array.isArray(value)) return value.flatMap((item) => itemsOf(item, values, onMismatch));
+  if (!isPlain(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, fillIn(each, values, onMismatch)]));
+}
+
+/** What one item of a list becomes. */
+export function itemsOf(item: unknown, values: Values, onMismatch: (choice: string) => void): unknown[] {
+  const filled = fillIn(item, values, onMismatch);
+  if (!values.has(wholePlaceholder(item) ?? '')) return [filled];
+  return [filled].flat().filter((each) => each !== null && each !== '');
+}
