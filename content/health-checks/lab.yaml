@@ -97,3 +97,28 @@ steps:
       - { service: shop, running: 2 }
     solution:
       - docker service update --health-cmd 'wget -qO- http://localhost/health || exit 1' --health-interval 2s shop
+
+experiments:
+  fast-release:
+    choices:
+      parallelism: [1, 2, 4]
+      order: [stop-first, start-first]
+      check:
+        off: ''
+        on: --health-cmd 'wget -qO- http://localhost/' --health-interval 2s --health-start-period 15s
+    setup:
+      - docker service create --name shop --replicas 4 -p 80:80 {check} demo/slow:1
+      - sleep 10
+      - visitors: 80
+    events:
+      - docker service update --force --update-parallelism {parallelism} --update-order {order} shop
+    length: 75s
+    results:
+      failed: { requests: failed }
+      done: { until: { service: shop, update: completed } }
+    expects:
+      - { when: { check: off }, failed: '> 0' }
+      - { when: { check: on, order: start-first }, failed: 0 }
+      - { when: { check: on, order: start-first, parallelism: 4 }, done: '< 20s' }
+      - { when: { check: on, parallelism: [1, 2] }, failed: 0, done: '> 20s' }
+      - { when: { check: on, order: stop-first, parallelism: 4 }, failed: '> 0' }
