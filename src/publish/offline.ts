@@ -8,11 +8,24 @@ import { partsOf } from './offline-parts.ts';
 import { manifestLinks } from './web-app-manifest.ts';
 
 /**
- * The files that the offline copy leaves out: those for other sites and tools, the laptop kit, and embedded labs, except for the
- * worker of the rehearsal and the workshop.
+ * The files that the offline copy leaves out: those for other sites and tools, and the laptop kit.
  */
 const notStored =
-  /^(?:\.nojekyll|_headers$|_redirects$|CNAME$|oembed\/|schemas\/|sitemap-|swarmbox-kit[./]|link(?:-plain)?\.png|licenses\.txt|service-worker\.js|embed\/(?!v1\/(?:tools|emulator)\.js))/;
+  /^(?:\.nojekyll|_headers$|_redirects$|CNAME$|oembed\/|schemas\/|sitemap-|swarmbox-kit[./]|link(?:-plain)?\.png|licenses\.txt|service-worker\.js)/;
+
+/** Of embedded labs, it only has the worker of the rehearsal and the workshop, and what experiments need. */
+const toolsWorker = /^embed\/v1\/(?:tools|emulator)\.js$/;
+const experimentFile = /^embed\/v1\/(?:experiments\/|[^/]+\/[^/]+\/[^/]+\/index\.html$)/;
+const usedByExperiments =
+  /^embed\/v1\/(?:diagrams\/|(?:figure|lab|diagrams|why|editor)\.js$|(?:figure|lesson|fonts)\.css$)/;
+
+function storedOf(files: readonly string[]): string[] {
+  const hasExperiments = files.some((file) => experimentFile.test(file));
+  const embedded = [toolsWorker, ...(hasExperiments ? [experimentFile, usedByExperiments] : [])];
+  return files.filter((file) =>
+    file.startsWith('embed/') ? embedded.some((each) => each.test(file)) : !notStored.test(file),
+  );
+}
 
 const isCompressed = /\.(?:png|webp|woff2)$/;
 
@@ -49,8 +62,7 @@ export async function makeRelease(
   serviceWorker: string,
 ): Promise<Map<string, CopySize>> {
   const contents = new Map(
-    files
-      .filter((file) => !notStored.test(file))
+    storedOf(files)
       .sort()
       .sort((a, b) => rankOf(a) - rankOf(b))
       .map((file) => {
@@ -68,7 +80,7 @@ export async function makeRelease(
   const sizeFor = measure(byPath, await compressing, { files: untagged, parts });
 
   for (const [file, content] of contents) {
-    if (!isPage(file)) continue;
+    if (!isPage(file) || experimentFile.test(file)) continue;
     // The 404 page is served at any depth, where relative addresses lead nowhere.
     const links = file === '404.html' ? '' : manifestLinks('../'.repeat(file.split('/').length - 1));
     const megabytes = Math.round(sizeFor(file).download / 1e6);

@@ -14,12 +14,20 @@ export function embeddedLabs(): AstroIntegration {
         injectRoute({ pattern: `/${folder}[locale]/[...lesson]`, entrypoint: './src/embed/frame/Frame.astro' });
         for (const file of ['[lesson].js', '[locale]/[lesson].js'])
           injectRoute({ pattern: `/${folder}texts/${file}`, entrypoint: './src/embed/build/text-route.ts' });
+        injectRoute({
+          pattern: `/${folder}[language]/[lesson]/[experiment]`,
+          entrypoint: './src/embed/experiment/ExperimentFrame.astro',
+        });
+        injectRoute({
+          pattern: `/${folder}experiments/[lesson]/[experiment]/[run].js`,
+          entrypoint: './src/embed/experiment/run-route.ts',
+        });
       },
       'astro:server:setup': ({ server }) => {
         let built: Promise<BuiltFiles> | undefined;
         server.middlewares.use(`/${folder}`, (request, response, next) => {
           const name = (request.url ?? '').slice(1).replace(/\?.*/, '');
-          if (!(extname(name) in types) || /^(lessons|texts)\//.test(name)) return next();
+          if (!(extname(name) in types) || /^(lessons|texts|experiments)\//.test(name)) return next();
           void (built ??= buildScripts()).then((files) => {
             const file = files.get(name);
             response.writeHead(file ? 200 : 404, { 'content-type': types[extname(name)] }).end(file);

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { rolldown, type InputOptions, type OutputOptions, type Plugin } from 'rolldown';
 import { viteImportGlobPlugin } from 'rolldown/experimental';
 import { build, type Rolldown } from 'vite';
+import { diagramNames } from '../../lab/details/names.ts';
 import { buildWorkers } from './workers.ts';
 
 /*
@@ -61,6 +62,14 @@ const scripts: Readonly<Record<string, Script>> = {
   'why.js': { input: 'ui/lab/why/WhyAnswer.tsx', name: 'swarmboxWhy', extendsLab: true },
   'editor.js': { input: 'ui/lab/editor/EditorPane.tsx', name: 'swarmboxEditor', extendsLab: true },
   'diagrams.js': { input: 'ui/lab/diagrams/load.ts', name: 'swarmboxDiagrams' },
+  'figure.js': { input: 'embed/experiment/figure.tsx' },
+  // A figure only has one diagram, and no room for the others.
+  ...Object.fromEntries(
+    diagramNames.map((name) => [
+      `diagrams/${name}.js`,
+      { input: `ui/lab/diagrams/${name}/draw.ts`, name: `swarmboxDiagram.${name}` },
+    ]),
+  ),
   'blocks.js': { input: 'features/runnable-docs/embed/buttons/index.ts', name: 'swarmboxBlocks' },
   'panel.js': { input: 'features/runnable-docs/embed/panel/index.ts' },
   'dock.js': { input: 'features/runnable-docs/embed/dock/start.ts' },
@@ -73,6 +82,7 @@ const sheets = [
   'embed/styles/frame.css',
   'embed/styles/lab.css',
   'embed/styles/lesson.css',
+  'embed/styles/figure.css',
   'embed/styles/fonts.css',
   'features/on-call/embed/incident.css',
   'features/runnable-docs/embed/dock/dock-lab.css',

@@ -1,10 +1,11 @@
 import type { APIRoute } from 'astro';
 import type { LessonDocument } from '../../lessons/model/document.ts';
 import type { LessonText } from '../../ui/embedded/lesson-text.ts';
+import { cardsOf, diagramFiles, runFiles } from '../../ui/experiment/recorded-experiment.ts';
 import type { ShownDocument } from '../../ui/lesson/text/LessonText.tsx';
 import { passagesOf, referencesOf } from '../../ui/lesson/text/references.ts';
 import { notFound } from '../../ui/render/addresses.ts';
-import { locales } from '../../ui/words/index.ts';
+import { locales, type Locale } from '../../ui/words/index.ts';
 import { readingPage } from './reading-page.tsx';
 
 /*
@@ -26,7 +27,16 @@ export const GET: APIRoute = async ({ params, locals: { site } }) => {
   const { ko, en } = documents.get(lesson.id)!;
   const course = site.edition(site.languageFor('en'));
   const references = await referencesOf({ site, course }, lesson, [ko, en].flatMap(passagesOf));
-  const text: LessonText = { documents: { ko: shown(ko), en: shown(en) }, ...references };
+  const cardsIn = (locale: Locale) => cardsOf(site, course, lesson.id, locale);
+  const specs = site.source.course.experiments.filter((each) => each.lesson === lesson.id);
+  const text: LessonText = {
+    documents: { ko: shown(ko), en: shown(en) },
+    ...references,
+    ...(specs.length > 0 && {
+      experiments: { ko: await cardsIn('ko'), en: await cardsIn('en') },
+      experimentFiles: specs.flatMap((spec) => [...runFiles(spec), ...diagramFiles(spec)]),
+    }),
+  };
   const locale = locales.find((each) => each === params['locale']);
   const script = locale
     ? `self.swarmboxReading=${JSON.stringify(readingPage(lesson, text, locale))}`

@@ -6,6 +6,7 @@
 /** The attributes; `lang` is a property of every element. */
 export const attributes = [
   'lesson',
+  'experiment',
   'incident',
   'step',
   'text',

@@ -21,8 +21,6 @@ const base = new URL('.', (document.currentScript as HTMLScriptElement).src);
 /** Milliseconds to wait for the first message of a frame that has loaded. */
 const greeting = 2_000;
 
-const isAuto = (height: string | null): boolean => /^\s*auto\s*$/i.test(height ?? '');
-
 class SwarmLab extends HTMLElement {
   static readonly observedAttributes = [...attributes, 'lang'];
 
@@ -55,7 +53,7 @@ class SwarmLab extends HTMLElement {
   attributeChangedCallback(name: string, before: string | null, now: string | null): void {
     if (!this.#frame || before === now) return;
     if (name === 'step' && now) this.goto(now).catch(() => undefined);
-    else if (name === 'height' && !isAuto(before) && !isAuto(now)) this.#setHeight(now);
+    else if (name === 'height' && !this.#isAuto(before) && !this.#isAuto(now)) this.#setHeight(now);
     else if (name === 'lang' || name === 'theme') this.#follow();
     else {
       // Frameworks change several attributes one after the other.
@@ -100,6 +98,11 @@ class SwarmLab extends HTMLElement {
     return this.#channel.ask(request);
   }
 
+  /** Whether the frame is as high as its content. An experiment's is by default. */
+  #isAuto(height = this.getAttribute('height')): boolean {
+    return height ? /^\s*auto\s*$/i.test(height) : Boolean(this.getAttribute('experiment'));
+  }
+
   /** The box around the frame has the height, and keeps its place while the frame is expanded. */
   #setHeight(pixels: string | number | null): void {
     this.#frame!.parentElement!.style.height = Number(pixels) > 0 ? `${Number(pixels)}px` : '';
@@ -136,12 +139,13 @@ class SwarmLab extends HTMLElement {
       if (value) query[name] = value;
     }
     if (this.getAttribute('start') === 'visible') query['run'] = 'visible';
-    if (isAuto(this.getAttribute('height'))) query['height'] = 'auto';
+    if (this.#isAuto()) query['height'] = 'auto';
     // Makes the frame wait for the exercise, even if the reader has already pressed the button.
     if (!lesson) query['own'] = '1';
-    this.#show(lesson ? `${encodeURIComponent(lesson)}/` : '', query, (address) =>
+    const folders = lesson ? [lesson, this.getAttribute('experiment') ?? ''].filter(Boolean) : [];
+    this.#show(folders.map((name) => `${encodeURIComponent(name)}/`).join(''), query, (address) =>
       // The lesson does not exist, or the page's policy blocks the frame.
-      this.#explain(`no lab at ${address}`, { missing: lesson ?? '' }),
+      this.#explain(`no lab at ${address}`, { missing: folders.join('/') }),
     );
     const { signal } = this.#gone;
     addEventListener('message', (event) => this.#greeted(event), { signal });
@@ -229,8 +233,7 @@ class SwarmLab extends HTMLElement {
 
   #tell(event: LabEvent & { swarmbox?: number }): void {
     if (event.type === 'expand') this.#expand(event.expanded);
-    if (event.type === 'size' && isAuto(this.getAttribute('height')) && !this.#collapse)
-      this.#setHeight(event.height + 2 * border);
+    if (event.type === 'size' && this.#isAuto() && !this.#collapse) this.#setHeight(event.height + 2 * border);
     const { type, ...detail } = event;
     delete detail.swarmbox;
     this.dispatchEvent(new CustomEvent(type, { detail }));

@@ -13,7 +13,7 @@ export const styles = new CSSStyleSheet();
 styles.replaceSync(`:host { display: block; margin: 1em 0; container-type: inline-size; min-width: min(100%, 300px) }
 iframe { display: block; box-sizing: border-box; width: 100%; border: ${border}px solid #768389; border-radius: 6px; color-scheme: normal; height: 100% }
 div { height: 420px }
-:host(:is([text=full], [incident], [diagram])) div { height: 580px }
+:host(:is([text=full], [incident], [diagram], [experiment])) div { height: 580px }
 @container (max-width: 1001px) { :host([text=full]) div { height: 680px } }
 @container (max-width: 560px) { div { height: 560px } :host(:is([text=full], [incident], [diagram])) div { height: 680px } }
 slot, pre { display: none }

@@ -2,6 +2,7 @@ import { copyText } from '../../ui/controls/clipboard.ts';
 import { startExpanding } from '../../ui/embedded/expand.ts';
 import type { LabEvent } from '../../ui/embedded/messages.ts';
 import { isPackaged } from '../../ui/embedded/packaged.ts';
+import { openExperiments } from '../../ui/experiment/open-experiments.ts';
 import { watchAnswers } from '../../ui/lesson/steps/answers.ts';
 import { showSection } from '../../ui/lesson/steps/reading.ts';
 import { showMeanings } from '../../ui/lesson/text/meanings.ts';
@@ -64,6 +65,7 @@ export default function showText({ lessonPage, size, chooseStep, tell }: Poster)
   const until = { signal: reading.signal };
   watchText(chooseStep, until);
   showMeanings(until);
+  openExperiments(until);
   startExpanding(tell);
   const stopAnswers = watchAnswers();
   text.addEventListener('click', ({ target }) => {

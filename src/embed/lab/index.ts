@@ -6,6 +6,7 @@ import { unpack } from '../../ui/embedded/fragment.ts';
 import type { LabOptions, Refusal, RunningLab } from '../../ui/embedded/options.ts';
 import { embedWords, mistakeWords } from '../../ui/words/sections.ts';
 import { mistakeLine } from '../../validation/mistake.ts';
+import { takeOver } from '../experiment/take-over.tsx';
 import { run } from './run.tsx';
 import * as shared from './shared.ts';
 
@@ -13,6 +14,8 @@ import * as shared from './shared.ts';
 
 // A lesson's script and the workshop's preview call this with their data.
 Object.assign(self, { swarmboxBuildLesson: buildLesson });
+// An experiment's figure calls this.
+Object.assign(self, { swarmboxTakeOver: takeOver });
 // The script of incidents reads these.
 Object.assign(self, { swarmboxShared: shared });
 

@@ -6,6 +6,8 @@ import type { LabRequest, ReaderProgress, SolvedStep, Theme } from '../../ui/emb
 /** The attributes of the element, which are its properties too: docs/reference/embedding-api.md describes them. */
 export interface SwarmLabAttributes {
   lesson?: string | undefined;
+  /** The ID of one of that lesson's experiments, to show in place of the lesson. */
+  experiment?: string | undefined;
   /** The ID of an on-call incident, such as `1-medium-4127`. It takes the place of a lesson. */
   incident?: string | undefined;
   step?: string | undefined;
@@ -51,6 +53,7 @@ export interface SwarmLabEvents {
 
 export interface SwarmLabElement extends HTMLElement {
   lesson: string;
+  experiment: string;
   incident: string;
   step: string;
   text: string;

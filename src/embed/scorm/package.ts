@@ -3,6 +3,7 @@ import { formerIds } from '../../lessons/model/revisions.ts';
 import { readExercise } from '../../lessons/formats/exercise/index.ts';
 import { mistakeLine } from '../../validation/mistake.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
+import type { LessonText } from '../../ui/embedded/lesson-text.ts';
 import { fill, type Locale } from '../../ui/words/index.ts';
 import { scormWords } from '../../ui/words/sections.ts';
 import { exerciseFragment } from '../../sharing/exercise-address.ts';
@@ -68,6 +69,15 @@ function scriptsOf({ id, kind, exercise }: Packed, locale: Locale): string[] {
     `lessons/${id}.js`,
     ...(kind === 'challenge' ? [] : [`texts/${id}.js`, `texts/${locale}/${id}.js`, 'reader.js']),
   ];
+}
+
+/** @param script the lesson's `texts/LESSON.js`, which names what its experiments need */
+function experimentsOf({ id }: Packed, locale: Locale, script: Uint8Array | undefined) {
+  const source = new TextDecoder().decode(script);
+  if (!source.includes('"experimentFiles"')) return { frames: [], files: [] };
+  const { experiments, experimentFiles = [] } = JSON.parse(source.slice(source.indexOf('=') + 1)) as LessonText;
+  const frames = Object.keys(experiments?.[locale] ?? {}).map((name) => `${locale}/${id}/${name}/index.html`);
+  return { frames, files: frames.length > 0 ? ['figure.js', 'figure.css', ...experimentFiles] : [] };
 }
 
 /** The page of a lesson: its frame, as large as the window. */
@@ -145,10 +155,17 @@ export async function makePackage(
     files[folder + file] = await read(file);
   files[folder + fonts] = text.encode('');
   for (const lesson of lessons) {
-    const frame = frameOf(lesson, locale);
-    // A package does not contain the site's worker. The emulator is in one file, as for sandboxed frames.
-    const html = new TextDecoder().decode(await read(frame)).replace(/"worker":"[^"]*"/, '"worker":""');
-    files[folder + frame] = text.encode(html);
+    const experiments = experimentsOf(
+      lesson,
+      locale,
+      files[`${folder}texts/${lesson.id}.js`] as Uint8Array | undefined,
+    );
+    for (const file of experiments.files) files[folder + file] ??= await read(file);
+    for (const frame of [frameOf(lesson, locale), ...experiments.frames]) {
+      // A package does not contain the site's worker. The emulator is in one file, as for sandboxed frames.
+      const html = new TextDecoder().decode(await read(frame)).replace(/"worker":"[^"]*"/, '"worker":""');
+      files[folder + frame] = text.encode(html);
+    }
     files[pageOf(lesson)] = text.encode(await page(lesson, locale));
   }
   files['imsmanifest.xml'] = text.encode(manifest(nameOf(lessons, locale, title), lessons, locale, Object.keys(files)));

@@ -10,6 +10,7 @@ import { embeddableIn } from '../../lessons/model/embeddable.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import type { Recordings } from '../../lessons/run/outputs.ts';
 import type { LabRecordings } from '../../ui/render/site.ts';
+import { ExperimentRecorder } from './experiment-recorder.ts';
 import { clusterOf, record } from './record.ts';
 
 /** Whether a value is a `Text`. Words have no effect on a lab. */
@@ -28,6 +29,7 @@ export class Recorder {
   readonly #root: string;
   readonly #cache: DiskCache<Recordings> | undefined;
   readonly #play: typeof record;
+  readonly #experiments: ExperimentRecorder;
   readonly #latest = new Map<string, { revision: string; recordings: Promise<Recordings> }>();
 
   /**
@@ -35,7 +37,8 @@ export class Recorder {
    * @param cache keeps the recordings for later builds
    * @param play records a lesson; by default in this thread
    */
-  constructor(root: string, cache?: DiskCache<Recordings>, play = record) {
+  constructor(root: string, cache?: DiskCache<Recordings>, play = record, experiments = new ExperimentRecorder()) {
+    this.#experiments = experiments;
     this.#root = root;
     this.#cache = cache;
     this.#play = play;
@@ -54,8 +57,13 @@ export class Recorder {
     return {
       outputsOf: async (id) => (await get(id)).outputs,
       clustersOf: async (id) => (await get(id)).clusters,
+      runsOf: (spec) => this.#experiments.runsOf(spec, this.#folderOf(lessons.get(spec.lesson)!)),
       clusterOf,
     };
+  }
+
+  #folderOf(lesson: Lesson): DiskFolder {
+    return new DiskFolder(isSingleLesson(this.#root) ? this.#root : join(this.#root, folderOf(lesson)));
   }
 
   async #record(lesson: Lesson, revision: string): Promise<Recordings> {
@@ -66,8 +74,7 @@ export class Recorder {
       // Lines may have moved by the next time, so the message is not kept.
       this.#latest.delete(lesson.id);
       // The proof fails for the same reason, and names the file and line.
-      const folder = isSingleLesson(this.#root) ? this.#root : join(this.#root, folderOf(lesson));
-      await proveLesson(lesson, new DiskFolder(folder));
+      await proveLesson(lesson, this.#folderOf(lesson));
       throw error;
     });
     this.#cache?.write(lesson.id, revision, recordings);

@@ -31,6 +31,7 @@ export const englishSections: Readonly<Record<string, WordTree>> = {
   challenge: en.challenges,
   project: en.project,
   player: en.player,
+  experiment: en.experiment,
   revision: en.revisions,
   // The rest is only on our own front page.
   home: {

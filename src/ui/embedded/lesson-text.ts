@@ -10,6 +10,8 @@ import type { Locale } from '../words/index.ts';
  */
 export interface LessonText extends References {
   readonly documents: Readonly<Record<Locale, ShownDocument>>;
+  /** What a package has to contain for the lesson's experiments, besides their frames. */
+  readonly experimentFiles?: readonly string[];
 }
 
 /** The texts of a JSON exercise's steps. */

@@ -1,3 +1,5 @@
+import { effect } from '@preact/signals';
+import { openExperiments } from '../experiment/open-experiments.ts';
 import type { LabPage } from './lab-page.ts';
 import { startCommandButtons } from '../lesson/text/command-buttons.ts';
 import { keepFocus } from './accessibility/keep-focus.ts';
@@ -30,5 +32,11 @@ export function connectPage(page: LabPage, until: AddEventListenerOptions = {}):
   guardUnsavedEdits(page, until);
   startShortcuts(page, until);
   startCommandButtons(page, until);
+  const closeExperiment = openExperiments(until);
+  const stop = effect(() => {
+    void page.lesson?.shownStep;
+    return closeExperiment;
+  });
+  until.signal?.addEventListener('abort', stop);
   keepFocus(document.querySelector('.lab')!);
 }

@@ -71,3 +71,6 @@ export const isHashed = (path: string): boolean => path.startsWith('_astro/');
 
 /** The parameter with which the tools' worker asks for emulator.js. Only that request uses the offline copy. */
 export const toolsQuery = 'tools';
+
+/** The parameter that tells an experiment's frame where a lesson has opened it. Only such frames use the offline copy. */
+export const placeQuery = 'in';

@@ -36,23 +36,27 @@ export function PlayerView(props: Props): JSX.Element {
   const { player, origin, children } = props;
   useEffect(() => () => player.pause(), [player]);
   return (
-    // A lab around the player mustn't lend the picture its controls.
-    <LabContext.Provider value={undefined}>
-      <StageContext.Provider value={player}>
-        <div class="player">
-          <div class="player-picture">
-            <Picture {...props} />
-          </div>
-          <div class="player-controls">
-            <PlayButton player={player} />
-            <Position {...{ player, origin }} />
-            {children}
-          </div>
-        </div>
-      </StageContext.Provider>
-    </LabContext.Provider>
+    <div class="player">
+      <div class="player-picture">
+        <PlayerPicture {...props} />
+      </div>
+      <div class="player-controls">
+        <PlayButton player={player} />
+        <Position {...{ player, origin }} />
+        {children}
+      </div>
+    </div>
   );
 }
+
+/** The moment that a player is at. A lab around it doesn't lend it any controls. */
+export const PlayerPicture = (props: Props): JSX.Element => (
+  <LabContext.Provider value={undefined}>
+    <StageContext.Provider value={props.player}>
+      <Picture {...props} />
+    </StageContext.Provider>
+  </LabContext.Provider>
+);
 
 function Picture({ player, diagram, drawings, focus, origin, hasFixedAxis, menu }: Props): JSX.Element {
   const { run, at, palette, locale, t } = player;

@@ -1,5 +1,6 @@
 import type { Course } from '../../course/index.ts';
 import type { View } from '../../lab/index.ts';
+import type { CombinationRun, ExperimentSpec } from '../../lessons/experiments/types.ts';
 import type { StepOutputs } from '../../lessons/run/outputs.ts';
 import type { ShownLine } from '../../lessons/run/shown.ts';
 import { localeOf } from '../../i18n/text.ts';
@@ -14,6 +15,8 @@ export interface LabRecordings {
   outputsOf(lesson: string): Promise<ReadonlyMap<string, StepOutputs>>;
   /** The cluster at the beginning of each step. */
   clustersOf(lesson: string): Promise<ReadonlyMap<string, View>>;
+  /** An experiment's runs, in the order of its combinations, and a short name that changes with them. */
+  runsOf(spec: ExperimentSpec): Promise<{ readonly runs: readonly CombinationRun[]; readonly revision: string }>;
   /** The cluster of a lab without a lesson, after its set-up. */
   clusterOf(lab: Pick<PageLab, 'header' | 'setup'>): Promise<View>;
 }

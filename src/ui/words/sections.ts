@@ -45,5 +45,6 @@ export const notFoundWords = { en: en.notFound, ko: ko.notFound };
 export const noticeWords = { en: en.notices, ko: ko.notices };
 export const revisionWords = { en: en.revisions, ko: ko.revisions };
 export const playerWords = { en: en.player, ko: ko.player };
+export const experimentWords = { en: en.experiment, ko: ko.experiment };
 
 export type EmbedWords = typeof en.embed;

@@ -17,7 +17,7 @@ interface Props {
 }
 
 /** A chart of a lab or a recording. Pressing a moment shows the cluster as it was then. */
-export default function LabChart({ chart, rows, drawing: { view, targets }, t }: Props): JSX.Element {
+export function LabChart({ chart, rows, drawing: { view, targets }, t }: Props): JSX.Element {
   const [stage, page] = [useStage(), useLiveLab()];
   const [asked, setAsked] = useState<Micros>();
   const show = (pressed: Micros): void => {

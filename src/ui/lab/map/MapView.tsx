@@ -4,6 +4,7 @@ import type { Messages } from '../../words/index.ts';
 import type { HostSpec, View } from '../../../lab/index.ts';
 import { lazy } from '../../controls/lazy.tsx';
 import { HostPanel } from './HostPanel.tsx';
+import { LabChart } from './LabChart.tsx';
 import { createKeyboardTargets } from './keyboard.ts';
 import { hostRows, mostPanels, viewsBySwarm, type HostRow } from './model/hosts.ts';
 import { keep } from './model/keep.ts';
@@ -19,7 +20,6 @@ import { VisitorStrip } from './visitors/VisitorStrip.tsx';
 import { Wires } from './wires/Wires.tsx';
 
 const DenseMap = lazy(() => import('./dense/DenseMap.tsx'));
-const LabChart = lazy(() => import('./LabChart.tsx'));
 
 interface Props {
   hosts: readonly HostSpec[];

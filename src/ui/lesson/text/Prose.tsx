@@ -2,6 +2,7 @@ import { h, type ComponentChild, type JSX } from 'preact';
 import type { CommandNode, DocumentNode, ElementNode, TermNode } from '../../../lessons/model/document.ts';
 import { CommandWords } from '../../controls/CommandWords.tsx';
 import { richText } from '../../controls/RichText.tsx';
+import { ExperimentCard } from '../../experiment/ExperimentCard.tsx';
 import { commonWords } from '../../words/sections.ts';
 import { CommandBlock } from './CommandBlock.tsx';
 import { Explain } from './Explain.tsx';
@@ -34,6 +35,10 @@ function draw(node: Exclude<DocumentNode, string>, scope: TextScope): ComponentC
       return drawTerm(node, content, scope);
     case 'explain':
       return <Explain {...{ node, step, t }}>{content}</Explain>;
+    case 'experiment': {
+      const data = scope.references?.experiments?.[locale]?.[node.id];
+      return <ExperimentCard {...{ node, data, locale }} hasLab={scope.live !== undefined} />;
+    }
     case 'note':
       return (
         <div class={`callout ${node.kind}`} role="note">

@@ -4,6 +4,7 @@ import type { DocumentNode, Token } from '../../../lessons/model/document.ts';
 import type { Lesson } from '../../../lessons/model/schema.ts';
 import type { OutputPattern } from '../../../lessons/run/own-output.ts';
 import type { ShownLine } from '../../../lessons/run/shown.ts';
+import type { CardData } from '../../experiment/ExperimentCard.tsx';
 import type { Locale } from '../../words/index.ts';
 
 /** What a lesson's text refers to. Outputs are keyed by `STEP/NAME`. */
@@ -15,6 +16,8 @@ export interface References {
   readonly tokens?: Readonly<Record<string, Token[][] | undefined>>;
   /** The commands that are meant to fail, as `STEP/LINE`. */
   readonly failing?: readonly string[];
+  /** By language of the interface, and then by ID. A draft has none. */
+  readonly experiments?: Readonly<Partial<Record<Locale, Readonly<Record<string, CardData>>>>>;
   /** The glossary's definitions, by ID. */
   readonly terms: Readonly<Record<string, Text>>;
 }

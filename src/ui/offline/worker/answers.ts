@@ -1,4 +1,4 @@
-import { isHashed, isPage, toolsQuery, type Release } from '../protocol.ts';
+import { isHashed, isPage, placeQuery, toolsQuery, type Release } from '../protocol.ts';
 import type { FetchEvent } from './events.ts';
 import { checked, requestFor } from './fetch-file.ts';
 import type { Store } from './store.ts';
@@ -8,6 +8,13 @@ const patience = 3000;
 
 /** The folders that belong to the course in every release. */
 const folders = /^(?:_astro|search)\//;
+
+/** Other sites' frames share files with our tools, and with the experiments that our lessons open. */
+const isForSite = (path: string, { searchParams }: URL, referrer: string): boolean =>
+  path === 'embed/v1/tools.js' ||
+  searchParams.has(toolsQuery) ||
+  searchParams.has(placeQuery) ||
+  (URL.canParse(referrer) && new URL(referrer).searchParams.has(placeQuery));
 
 /** Answers the requests of the site's pages and their workers, each with files of the page's own release. */
 export class Answers {
@@ -21,11 +28,11 @@ export class Answers {
    * The path in the site that an address stands for. Undefined for all that the service worker leaves alone: the class
    * server's API, embedded labs, and whatever else shares the origin.
    */
-  pathOf(address: URL): string | undefined {
+  pathOf(address: URL, referrer = ''): string | undefined {
     const { root, own } = this.#store;
     if (address.origin !== root.origin || !address.pathname.startsWith(root.pathname)) return undefined;
     const path = address.pathname.slice(root.pathname.length).replace(/(^|\/)index\.html$/, '$1');
-    if (path === 'embed/v1/emulator.js' && !address.searchParams.has(toolsQuery)) return undefined;
+    if (path.startsWith('embed/') && !isForSite(path, address, referrer)) return undefined;
     // A language's folder is known by its front page.
     const isInFolder = folders.test(path) || Object.hasOwn(own.files, path.slice(0, path.indexOf('/') + 1) || '/');
     return isInFolder || Object.hasOwn(own.files, path) || this.#lacksSlash(path) ? path : undefined;

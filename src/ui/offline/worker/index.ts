@@ -18,8 +18,8 @@ export function start(scope: WorkerScope<WorkerQuestion>, release: Release): voi
   clientsClaim();
 
   registerRoute(
-    ({ url }) => answers.pathOf(url) !== undefined,
-    ({ url, request, event }) => answers.answer(request, answers.pathOf(url)!, event as FetchEvent),
+    ({ url, request }) => answers.pathOf(url, request.referrer) !== undefined,
+    ({ url, request, event }) => answers.answer(request, answers.pathOf(url, request.referrer)!, event as FetchEvent),
   );
   setCatchHandler(async ({ url, event }) => {
     // Pages are also requested ahead of a click, which a reload would interrupt.

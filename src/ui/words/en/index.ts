@@ -44,3 +44,4 @@ export * from './diagrams/routes.ts';
 export * from './diagrams/containers.ts';
 export * from './diagrams/data.ts';
 export * from './player.ts';
+export * from './experiment.ts';

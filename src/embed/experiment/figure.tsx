@@ -1,0 +1,140 @@
+import { render } from 'preact';
+import type { DiagramName } from '../../lab/index.ts';
+import { framePageId } from '../../ui/embedded/frame-page.ts';
+import { loadFile } from '../../ui/embedded/load.ts';
+import { isApart, startWorker } from '../../ui/embedded/start-worker.ts';
+import { followTheme } from '../../ui/embedded/theme.ts';
+import { ExperimentState, type ExperimentOptions } from '../../ui/experiment/experiment-state.ts';
+import { ExperimentView } from '../../ui/experiment/ExperimentView.tsx';
+import { closeMessage } from '../../ui/experiment/open-experiments.ts';
+import { unpackRun } from '../../ui/experiment/packed-run.ts';
+import { optionsText } from '../../ui/experiment/shown-experiment.ts';
+import type { Diagram } from '../../ui/lab/diagrams/diagram.ts';
+import { prefersStill } from '../../ui/lab/motion.ts';
+import { placeQuery } from '../../ui/offline/protocol.ts';
+import { connect } from '../frame/connect.ts';
+import type { ExperimentPage, TakeOverOptions } from './experiment-page.ts';
+
+/* The script of an experiment's frame. It plays recordings, and only loads a lab when the reader takes over. */
+
+const base = new URL('.', (document.currentScript as HTMLScriptElement).src);
+const { locale, experiment, runs, revision, files } = JSON.parse(
+  document.getElementById(framePageId)!.textContent,
+) as ExperimentPage;
+const query = new URLSearchParams(location.search);
+const root = document.documentElement;
+/** What the scripts that are loaded later define. */
+const loaded = self as unknown as {
+  swarmboxRuns: string[];
+  swarmboxDiagram: Record<DiagramName, { draw: Diagram }>;
+  swarmboxTakeOver: (options: TakeOverOptions) => void;
+};
+
+const address = (file: string): string => new URL(`${file}?${files.version}`, base).href;
+const load = (...names: (string | false)[]): Promise<unknown> =>
+  Promise.all(names.map(async (name) => name && loadFile(address(name))));
+
+/** The combination that the address asks for, with one parameter `option` for each choice. */
+const first = experiment.combinations.findIndex(({ options }) => options.join() === query.getAll('option').join());
+
+/** Loads this page again, or its translation, with the same options chosen. */
+function reopen(path = location.pathname): void {
+  query.delete('option');
+  for (const option of state.combination.options) query.append('option', option);
+  query.set('theme', root.dataset['theme']!);
+  location.replace(`${path}?${query}`);
+}
+
+const takeOver: ExperimentOptions['takeOver'] = async (lab, question) => {
+  const own = files.worker && new URL(`../../${files.worker}`, base).href;
+  const start = (): Promise<Worker> => startWorker(own, address('emulator.js'));
+  const worker = start();
+  try {
+    await Promise.all([worker, load(!('swarmboxTakeOver' in self) && 'lab.js')]);
+    await load('lesson.css', !isApart() && 'fonts.css');
+  } catch (error) {
+    void worker.then((unused) => unused.terminate()).catch(() => undefined);
+    throw error;
+  }
+  // A lab has no height of its own.
+  if (root.classList.contains('grows')) tell({ type: 'size', height: Math.max(document.body.scrollHeight, 560) });
+  sizes.disconnect();
+  root.classList.remove('grows');
+  render(null, document.getElementById('experiment')!);
+  const { diagram, focus, choices, title } = experiment;
+  loaded.swarmboxTakeOver({
+    ...{ locale, lab, question, diagram, focus, worker },
+    title: optionsText(choices, state.combination.options) || title,
+    onBack: () => reopen(),
+    startWorker: start,
+  });
+};
+
+const state = new ExperimentState({
+  experiment,
+  locale,
+  takeOver,
+  first: Math.max(0, first),
+  async loadRun(index) {
+    await loadFile(`${address(`${runs}${index}.js`)}-${revision}`);
+    return unpackRun(loaded.swarmboxRuns[index]!);
+  },
+  async loadDiagram(name) {
+    await load(`diagrams/${name}.js`);
+    return loaded.swarmboxDiagram[name].draw;
+  },
+});
+
+const showTheme = followTheme(query.get('theme') ?? 'auto');
+const refuse = (): never => {
+  throw new Error('this frame shows an experiment, which has no lab to control');
+};
+const { tell } = connect({
+  ...{ run: refuse, exec: refuse, read: refuse, write: refuse, goal: refuse, goto: refuse },
+  ...{ script: refuse, exercise: refuse },
+  reset: () => reopen(),
+  theme: ({ theme }) => showTheme(theme),
+  lang({ lang }) {
+    const wanted = /^ko\b/i.test(lang) ? 'ko' : 'en';
+    if (wanted !== locale)
+      reopen(base.pathname + location.pathname.slice(base.pathname.length).replace(/^[^/]+/, wanted));
+  },
+});
+
+/** The picture keeps its greatest height so far, or the page around it would jump while it plays. */
+const sizes = new ResizeObserver(() => {
+  const picture = document.querySelector<HTMLElement>('.grows .experiment-picture');
+  if (picture?.dataset['width'] !== String(innerWidth)) picture?.style.removeProperty('min-height');
+  if (picture) Object.assign(picture.dataset, { width: innerWidth });
+  picture?.style.setProperty('min-height', `${picture.offsetHeight}px`);
+  tell({ type: 'size', height: Math.ceil(document.body.scrollHeight) });
+});
+
+/** A figure without choices plays by itself, once, when it comes into sight. */
+function playWhenVisible(): void {
+  const watch = new IntersectionObserver(
+    (entries) => {
+      if (!entries.some(({ intersectionRatio }) => intersectionRatio >= 0.5)) return;
+      watch.disconnect();
+      state.playing.value?.player.play();
+    },
+    { threshold: 0.5 },
+  );
+  watch.observe(document.querySelector('.experiment-picture')!);
+}
+
+root.classList.add('js');
+root.classList.toggle('grows', query.get('height') === 'auto');
+const place = query.get(placeQuery);
+if (place) root.dataset['in'] = place;
+const shown = state.show();
+document.addEventListener('DOMContentLoaded', () => {
+  render(<ExperimentView state={state} />, document.getElementById('experiment')!);
+  if (root.classList.contains('grows')) sizes.observe(document.body);
+  if (experiment.choices.length === 0 && !prefersStill()) void shown.then(playWhenVisible);
+});
+addEventListener('keydown', ({ key }) => {
+  // In a lab, and in a menu, the key has a job already.
+  if (place && key === 'Escape' && !document.querySelector('.lab, :popover-open'))
+    parent.postMessage(closeMessage, '*');
+});

@@ -1,0 +1,123 @@
+import type { JSX } from 'preact';
+import { useEffect } from 'preact/hooks';
+import type { Measurement } from '../../lessons/experiments/types.ts';
+import { Icon } from '../controls/icons.tsx';
+import { richText } from '../controls/RichText.tsx';
+import { PlayerView } from '../player/PlayerView.tsx';
+import { fill } from '../words/index.ts';
+import { experimentWords } from '../words/sections.ts';
+import { Actions } from './Actions.tsx';
+import type { ExperimentState } from './experiment-state.ts';
+import { resultText } from './shown-experiment.ts';
+
+interface Props {
+  state: ExperimentState;
+}
+
+/** An experiment's choices, its results beside the previous ones, its diagram and its commands. */
+export function ExperimentView({ state }: Props): JSX.Element {
+  const { experiment, locale } = state;
+  const w = experimentWords[locale];
+  const retry = state.retry.value;
+  return (
+    <div class="experiment">
+      <div class="experiment-top">
+        {experiment.choices.length > 0 && <Choices state={state} />}
+        {experiment.results.length > 0 && <Results state={state} />}
+      </div>
+      {retry && (
+        <p class="experiment-problem" role="alert">
+          {w.notLoaded}
+          <button type="button" class="btn s" onClick={retry}>
+            {w.retry}
+          </button>
+        </p>
+      )}
+      <Picture state={state} />
+      <Actions state={state} />
+    </div>
+  );
+}
+
+function Choices({ state }: Props): JSX.Element {
+  const { experiment, combination } = state;
+  return (
+    <div class="experiment-choices">
+      {experiment.choices.map(({ id, label, options }, i) => (
+        <fieldset key={id}>
+          <legend>{richText(label)}</legend>
+          <div>
+            {options.map((option) => (
+              <label key={option.id} onPointerEnter={() => state.prepare(i, option.id)}>
+                <input
+                  class="vh"
+                  type="radio"
+                  name={`choice ${id}`}
+                  checked={combination.options[i] === option.id}
+                  onChange={() => state.choose(i, option.id)}
+                />
+                {richText(option.label)}
+              </label>
+            ))}
+          </div>
+        </fieldset>
+      ))}
+    </div>
+  );
+}
+
+const isBad = ({ kind, value }: Measurement): boolean => (kind === 'failures' ? value > 0 : value === null);
+
+function Results({ state }: Props): JSX.Element {
+  const { experiment, combination, locale } = state;
+  const w = experimentWords[locale];
+  const previous = state.previous.value;
+  const textOf = (result: Measurement): string => resultText(result, experiment.length, locale);
+  return (
+    <div class="experiment-results" role="status" aria-label={w.results}>
+      {combination.results.map((result, i) => (
+        <p key={i} data-kind={result.value === null ? 'never' : result.kind}>
+          <span>{richText(experiment.results[i]!)}</span>{' '}
+          <b class={isBad(result) ? 'bad' : undefined}>{textOf(result)}</b>{' '}
+          {previous && <small>{fill(w.was, { value: textOf(previous.results[i]!) })}</small>}
+        </p>
+      ))}
+    </div>
+  );
+}
+
+function Picture({ state }: Props): JSX.Element {
+  const { experiment, locale } = state;
+  const w = experimentWords[locale];
+  const playing = state.playing.value;
+  const isShowingMoment = playing?.player.isShowingMoment;
+  useEffect(() => (isShowingMoment ? state.prepareMoments() : undefined), [state, isShowingMoment]);
+  const isBusy = state.isTakingOver.value;
+  return (
+    <div class="experiment-picture" aria-busy={playing?.index !== state.index.value}>
+      {playing ? (
+        <PlayerView
+          player={playing.player}
+          diagram={experiment.diagram}
+          drawings={state.drawings.value}
+          focus={experiment.focus}
+          origin={playing.run.origin}
+          hasFixedAxis
+        >
+          <button
+            type="button"
+            class="btn"
+            title={w.takeOverHelp}
+            aria-busy={isBusy}
+            onClick={() => void state.takeOver()}
+          >
+            <Icon name="terminal" size={14} />
+            {isBusy ? w.loading : w.takeOver}
+          </button>
+        </PlayerView>
+      ) : (
+        !state.retry.value && <p class="none">{w.loading}</p>
+      )}
+    </div>
+  );
+}
