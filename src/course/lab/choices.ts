@@ -9,8 +9,10 @@ export type Choices = ReadonlyMap<string, ReadonlyMap<string, unknown>>;
 /** The value of each choice's placeholder. */
 type Values = ReadonlyMap<string, unknown>;
 
-/** Bash's `${NAME}` and Go's `{{NAME}}` are no placeholders. */
-const placeholder = /(?<![${])\{([a-z\d-]+)\}/g;
+/** `{CHOICE}` or `{CHOICE.FIELD}`. Bash's `${NAME}` and Go's `{{NAME}}` are no placeholders. */
+const placeholder = /(?<![${])\{([a-z\d-]+(?:\.[a-z\d-]+)?)\}/g;
+
+const choiceOf = (name: string): string => name.split('.')[0]!;
 
 /** Undefined if they're beyond the limits. */
 export function readChoices(file: YamlFile, path: Path, entry: ExperimentEntry): Choices | undefined {
@@ -35,7 +37,8 @@ export function readChoices(file: YamlFile, path: Path, entry: ExperimentEntry):
   const used = placeholdersIn([hosts, swarm, setup, events, results, Object.values(entry.choices)]);
   for (const [id, { size }] of choices) {
     if (size < 2) return file.report([...at, id], 'A choice needs at least two different options.');
-    if (!used.includes(id)) file.report([...at, id], `This choice changes nothing. Write {${id}} where it belongs.`);
+    if (!used.map(choiceOf).includes(id))
+      file.report([...at, id], `This choice changes nothing. Write {${id}} where it belongs.`);
   }
   return choices;
 }
@@ -52,7 +55,7 @@ export const valuesOf = (choices: Choices, picked: readonly string[]): Values =>
 
 /** The choice that a value consists of. Without quotes, YAML reads `{order}` as a mapping. */
 function wholePlaceholder(value: unknown): string | undefined {
-  if (typeof value === 'string') return /^\{([a-z\d-]+)\}$/.exec(value.trim())?.[1];
+  if (typeof value === 'string') return new RegExp(`^${placeholder.source}$`).exec(value.trim())?.[1];
   const [[key, inside] = [], other] = isPlain(value) ? Object.entries(value) : [];
   return inside === null && !other ? key : undefined;
 }
@@ -64,23 +67,22 @@ function placeholdersIn(value: unknown): string[] {
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(placeholdersIn) : [];
 }
 
+/** Is told of a choice whose option doesn't fit a place where it's used. */
+type OnMismatch = (choice: string, message: string) => void;
+
 /**
  * Fills in placeholders, also those inside options. A placeholder that is a whole value keeps its option's type, and one
  * that is an item of a list can stand for any number of items.
- *
- * @param onMismatch called with a choice whose option is a list or a mapping, but is used inside a text
  */
-export function fillIn(value: unknown, values: Values, onMismatch: (choice: string) => void): unknown {
-  // An option can't contain its own choice.
-  const optionOf = (id: string): unknown =>
-    fillIn(values.get(id), new Map([...values].filter(([other]) => other !== id)), onMismatch);
+export function fillIn(value: unknown, values: Values, onMismatch: OnMismatch): unknown {
   const whole = wholePlaceholder(value);
-  if (whole !== undefined && values.has(whole)) return optionOf(whole);
+  if (whole !== undefined && values.has(choiceOf(whole))) return optionOf(whole, values, onMismatch);
   if (typeof value === 'string')
-    return value.replace(new RegExp(`( ?)${placeholder.source}`, 'g'), (text, space: string, id: string) => {
-      if (!values.has(id)) return text;
-      const option = optionOf(id) ?? '';
-      if (typeof option === 'object') onMismatch(id);
+    return value.replace(new RegExp(`( ?)${placeholder.source}`, 'g'), (text, space: string, name: string) => {
+      if (!values.has(choiceOf(name))) return text;
+      const option = optionOf(name, values, onMismatch) ?? '';
+      if (typeof option === 'object')
+        onMismatch(choiceOf(name), `{${name}} is used inside a text, so its options must be text too.`);
       const word = typeof option === 'string' ? option : JSON.stringify(option);
       return word === '' ? '' : space + word;
     });
@@ -89,9 +91,20 @@ export function fillIn(value: unknown, values: Values, onMismatch: (choice: stri
   return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, fillIn(each, values, onMismatch)]));
 }
 
+function optionOf(name: string, values: Values, onMismatch: OnMismatch): unknown {
+  const [choice = '', field] = name.split('.');
+  const option = values.get(choice);
+  // An option can't contain its own choice.
+  const others = new Map([...values].filter(([id]) => id !== choice));
+  if (field === undefined) return fillIn(option, others, onMismatch);
+  if (isPlain(option) && Object.hasOwn(option, field)) return fillIn(option[field], others, onMismatch);
+  onMismatch(choice, `{${name}} is used, so each of these options needs a field "${field}".`);
+  return null;
+}
+
 /** What one item of a list becomes. */
-export function itemsOf(item: unknown, values: Values, onMismatch: (choice: string) => void): unknown[] {
+export function itemsOf(item: unknown, values: Values, onMismatch: OnMismatch): unknown[] {
   const filled = fillIn(item, values, onMismatch);
-  if (!values.has(wholePlaceholder(item) ?? '')) return [filled];
+  if (!values.has(choiceOf(wholePlaceholder(item) ?? ''))) return [filled];
   return [filled].flat().filter((each) => each !== null && each !== '');
 }

@@ -67,8 +67,7 @@ function readCombination(
   { yaml, files, own, start: inherited }: Context,
 ): Combination | undefined {
   const values = valuesOf(choices, options);
-  const onMismatch = (choice: string): void =>
-    yaml.report([...path, 'choices', choice], `{${choice}} is used inside a text, so its options must be text too.`);
+  const onMismatch = (choice: string, message: string): void => yaml.report([...path, 'choices', choice], message);
   const hosts = yaml.readAt(path, fillIn({ hosts: entry.hosts, swarm: entry.swarm }, values, onMismatch), cluster);
   if (!hosts) return undefined;
   const start = readTopology(yaml, hosts, { ...inherited, swarm: hostNames(inherited) }, path);

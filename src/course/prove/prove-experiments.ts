@@ -71,8 +71,13 @@ function alwaysFailing({ combinations }: ExperimentSpec, runs: readonly Combinat
   return new Map(exits.filter(fails).map(({ index, exit }) => [index, exit]));
 }
 
+/** `1` isn't a part of `12`, nor `completed` of `rollback_completed`. */
+const isPartOf = (line: string, part: string): boolean => spaced(line).includes(spaced(part));
+
+const spaced = (text: string): string => ` ${(text.match(/\w+|\S/g) ?? []).join(' ')} `;
+
 function holds(expected: ResultClaim['expected'], { value }: Measurement): boolean {
-  if (typeof expected === 'string') return String(value).includes(expected);
+  if (typeof expected === 'string') return isPartOf(String(value), expected);
   if (typeof expected !== 'object' || expected === null) return value === expected;
   return typeof value === 'number' && satisfies(value, expected);
 }

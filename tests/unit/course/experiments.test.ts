@@ -63,6 +63,17 @@ events:
     ]);
   });
 
+  test('can have several fields, and contain other choices', () => {
+    const values = new Map<string, unknown>([
+      ['store', { flag: '--secret key', file: '/run/secrets/key' }],
+      ['reader', 'cat {store.file}'],
+    ]);
+    const mismatches: string[] = [];
+    const filled = fillIn(['run {store.flag}', '{reader}', '{store.path}'], values, (_, text) => mismatches.push(text));
+    expect(filled).toEqual(['run --secret key', 'cat /run/secrets/key']);
+    expect(mismatches).toEqual([expect.stringContaining('needs a field "path"')]);
+  });
+
   test('leave everything else as it is', () => {
     fc.assert(
       fc.property(fc.jsonValue(), (value) => {
@@ -167,10 +178,12 @@ expects: [{ said: last, saved: yes }]`;
   test.each([
     ['setup: [docker node rm nobody]\nevents: [ls]', /:12: This fails with exit 1: .*nobody/],
     ['events:\n  - docker service scale wbe=2', /:13: This command exits with 1\./],
+    ['events: [ls]\nresults: { n: { run: echo 12 } }\nexpects: [{ n: 1 }]', /:14: "n" is "12"/],
     ['events:\n  - sleep 20\n  - ls', /:13: This lasts until the experiment ends/],
     ['events:\n  - until: { service: web }\n  - ls', /:13: This still waits .*web/],
   ])('reports what goes wrong: %s', async (fields, message) => {
-    await expect((await read(withExperiment(`${fields}\nlength: 5s`))).prove()).rejects.toThrow(message);
+    const labels = fields.includes('results') ? named('Result', 'n') : '';
+    await expect((await read(withExperiment(`${fields}\nlength: 5s`, labels))).prove()).rejects.toThrow(message);
   });
 
   test("proves the manual's example", async () => {

@@ -24,7 +24,8 @@ export const draw: Diagram = (given) => {
   const service = chosenService(given);
   if (service === undefined) return workloadPicture(given, isFocused(given) ? nothingInFocus(given) : w.says.nothing);
 
-  const history = historyOf(service, given.history);
+  // All commands of an experiment are part of its story.
+  const history = { ...historyOf(service, given.history), ...(span && { commands: given.history.commands }) };
   const episodes = span ? [episodeFrom(span.origin, history, now)] : episodesOf(history, now);
   const episode = chosenEpisode(episodes, given);
   const axis = span ? fixedAxis(span, now, w) : axisOf(episode.origin, episode.until, now, w);

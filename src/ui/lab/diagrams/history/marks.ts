@@ -8,9 +8,10 @@ import { unreplacedIn } from './story.ts';
 
 /** The commands that changed something, the faults, and where the manager rolled back or gave up. */
 export function marksOf(scene: HistoryScene): ChartMark[] {
-  const { history, axis, updates, w } = scene;
+  const { history, span, axis, updates, w } = scene;
   const mark = (at: Micros | undefined, text: string, whole = text, isFault = false): ChartMark[] =>
     at !== undefined && isOn(axis, at) ? [{ at, text, description: momentOn(axis, at, whole), isFault }] : [];
+  const labelOf = span ? onOneLine : kindOf;
   const faults = history.silences.flatMap(({ host, cause, from, downAt, until }) => {
     const about = (at: Micros | undefined, text: string, isFault: boolean): ChartMark[] =>
       mark(at, fill(text, { host: shortHost(scene, host) }), fill(text, { host }), isFault);
@@ -21,7 +22,7 @@ export function marksOf(scene: HistoryScene): ChartMark[] {
     ];
   });
   return [
-    ...history.commands.flatMap(({ at, text }) => mark(at, kindOf(text).replace(/^docker /, ''), onOneLine(text))),
+    ...history.commands.flatMap(({ at, text }) => mark(at, labelOf(text).replace(/^docker /, ''), onOneLine(text))),
     ...faults,
     ...mark(unreplacedIn(scene)?.until, w.marks.unreplaced),
     ...updates.flatMap(({ state, from }) => (state === 'rollback_started' ? mark(from, w.marks.rollback) : [])),
