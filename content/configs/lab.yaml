@@ -82,3 +82,42 @@ steps:
     solution:
       - echo bye | docker config create page-v2 -
       - docker service update --config-rm page --config-add source=page-v2,target=/usr/share/nginx/html/index.html site
+
+experiments:
+  who-can-read:
+    choices:
+      store:
+        variable:
+          create: []
+          flag: -e PASSWORD=1q2w3e4r
+          inspect: docker service inspect --pretty app
+          read: printenv PASSWORD
+        config:
+          create: printf 1q2w3e4r | docker config create password -
+          flag: --config password
+          inspect: docker config inspect --pretty password
+          read: cat /password
+        secret:
+          create: printf 1q2w3e4r | docker secret create password -
+          flag: --secret password
+          inspect: docker secret inspect --pretty password
+          read: cat /run/secrets/password
+      reader:
+        inspect: '{store.inspect}'
+        log: docker service logs --raw app
+        shell: docker exec $(docker ps -q -f name=app) {store.read}
+    setup:
+      - '{store.create}'
+      - docker service create --name app --constraint node.role==manager {store.flag} alpine sh -c 'env; sleep 1d'
+    events: ['{reader}']
+    length: 5s
+    diagram: data
+    results:
+      found: { holds: { run: '{reader}', prints: 1q2w3e4r } }
+      line: { run: '{reader} | grep 1q2w3e4r' }
+    expects:
+      - { when: { store: variable }, found: true }
+      - { when: { reader: shell }, found: true }
+      - { when: { store: config, reader: inspect }, found: true }
+      - { when: { store: config, reader: log }, found: false }
+      - { when: { store: secret, reader: [inspect, log] }, found: false }

@@ -109,3 +109,26 @@ steps:
       - { service: web, image: demo/web:1.1, running: 3, update-failure-action: rollback }
     solution:
       - docker service update --update-failure-action rollback --image demo/web:1.1 web
+
+experiments:
+  bad-release:
+    choices:
+      crash: { soon: 2, late: 15 }
+      monitor: [5s, 30s]
+      action: [pause, rollback, continue]
+    setup:
+      - docker swarm update --task-history-limit 20
+      - docker service create --name web --replicas 3 -p 80:80 demo/web:1.0
+      - docker service update --update-monitor {monitor} --update-failure-action {action} web
+      - visitors: 80
+    events:
+      - docker service update -d --args "sh -c 'web & sleep {crash}; exit 1'" web
+    length: 60s
+    results:
+      crashes:
+        run: docker service ps web | grep -c Failed
+      state:
+        run: docker service inspect -f '{{.UpdateStatus.State}}' web
+    expects:
+      - { when: { monitor: 30s, action: rollback }, state: rollback_completed }
+      - { when: { crash: late, monitor: 5s }, state: completed }

@@ -77,3 +77,28 @@ steps:
     solution:
       - docker service create --name shop --replicas 2 -p 8000:80 demo/web:1.0
       - for i in 1 2 3 4; do curl -s 192.168.99.102:8000; done
+
+experiments:
+  which-node:
+    choices:
+      mode: [ingress, host]
+      node: { with: 192.168.99.102, without: 192.168.99.103 }
+    setup:
+      - >-
+        docker service create --name web --replicas 2 --constraint node.hostname!=swarm-worker2
+        --publish published=80,target=80,mode={mode} demo/web:1.0
+      - sleep 1
+    events:
+      - curl -sS {node}
+    length: 5s
+    diagram: networks
+    focus: web
+    results:
+      answering:
+        run: for i in 1 2 3 4; do curl -s {node}; done | cut -d' ' -f3 | sort -u | wc -l
+      client:
+        run: curl -s {node} | cut -d' ' -f5
+    expects:
+      - { when: { mode: ingress }, answering: 2, client: 10.0.0. }
+      - { when: { mode: host, node: with }, answering: 1, client: 192.168.99.101 }
+      - { when: { mode: host, node: without }, answering: 0 }

@@ -109,3 +109,31 @@ steps:
       - { service: web, running: 6 }
     solution:
       - { link: restore, between: [swarm-manager, swarm-worker2] }
+
+experiments:
+  spare-replicas:
+    choices:
+      replicas: [1, 3, 6]
+      fault:
+        power: { power: off, host: swarm-worker1 }
+        cable:
+          - { link: cut, between: [swarm-worker1, swarm-manager] }
+          - { link: cut, between: [swarm-worker1, swarm-worker2] }
+    setup:
+      # The first replica has to be on the node that fails.
+      - for node in swarm-manager swarm-worker2; do docker node update --availability pause $node; done
+      - docker service create --name web -p 80:80 nginx:1.25
+      - for node in swarm-manager swarm-worker2; do docker node update --availability active $node; done
+      - docker service scale web={replicas}
+      - visitors: 80
+    events: ['{fault}']
+    length: 40s
+    results:
+      failed: { requests: failed }
+      extra: { holds: { tasks: web, node: swarm-worker1, containers: '> 0' } }
+    expects:
+      - { failed: '> 0' }
+      - { when: { replicas: 1 }, failed: '> 25' }
+      - { when: { replicas: [3, 6] }, failed: '< 8' }
+      - { when: { fault: power }, extra: false }
+      - { when: { fault: cable }, extra: true }

@@ -156,3 +156,31 @@ steps:
       - until: { swarm: { managers: 4 } }
       - host: swarm-manager2
         run: docker node demote swarm-manager3
+
+experiments:
+  how-many:
+    choices:
+      managers:
+        2: [swarm-manager, swarm-manager2, swarm-worker1]
+        3: [swarm-manager, swarm-manager2, swarm-manager3, swarm-worker1]
+        4: [swarm-manager, swarm-manager2, swarm-manager3, swarm-manager4, swarm-worker1]
+        5: [swarm-manager, swarm-manager2, swarm-manager3, swarm-manager4, swarm-manager5, swarm-worker1]
+      lost:
+        1: { power: off, host: swarm-manager }
+        2: [{ power: off, host: swarm-manager }, { power: off, host: swarm-manager2 }]
+    hosts: '{managers}'
+    setup:
+      - docker service create --name web --constraint node.role==worker -p 80:80 nginx
+      - { visitors: 80, hosts: [swarm-worker1] }
+    events: ['{lost}']
+    length: 40s
+    diagram: managers
+    results:
+      leader: { until: { swarm: { leader: true }, confirmed: true } }
+      failed: { requests: failed }
+    expects:
+      - { failed: 0 }
+      - { when: { managers: 2 }, leader: never }
+      - { when: { managers: [3, 4], lost: 2 }, leader: never }
+      - { when: { managers: [3, 4, 5], lost: 1 }, leader: '< 30s' }
+      - { when: { managers: 5 }, leader: '< 30s' }

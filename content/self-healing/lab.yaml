@@ -91,3 +91,35 @@ steps:
       - { service: flaky, restart-delay: 20s }
     solution:
       - docker service update -d --restart-delay 20s flaky
+
+experiments:
+  restart-policy:
+    choices:
+      condition: [on-failure, any]
+      delay: [5s, 20s]
+      attempts: { three: 3, unlimited: 0 }
+    setup:
+      - docker swarm update --task-history-limit 20
+      - docker network create -d overlay back
+      - docker service create --name db --network back demo/web:1.0
+      - { file: /root/app.sh, content: "trap 'exit 0' TERM\nwhile timeout 2 wget -qO- db; do sleep 1; done\nexit 1\n" }
+      - docker config create app.sh /root/app.sh
+      - docker service create --name app --network back --config app.sh --constraint node.role==manager alpine sh /app.sh
+      - docker service update --restart-condition {condition} --restart-delay {delay} --restart-max-attempts {attempts} app
+    events:
+      - docker service scale -d db=0
+      - wait: 30s
+      - docker service scale -d db=1
+      - wait: 25s
+      - docker stop $(docker ps -q -f name=app)
+    length: 90s
+    focus: app
+    results:
+      crashes:
+        run: docker service ps app | grep -c Failed
+      up: { holds: { service: app, running: 1 } }
+    expects:
+      - { when: { condition: on-failure }, up: false }
+      - { when: { delay: 5s, attempts: three }, up: false }
+      - { when: { condition: any, delay: 5s, attempts: unlimited }, up: true, crashes: 6 }
+      - { when: { condition: any, delay: 20s }, up: true, crashes: 2 }

@@ -64,3 +64,33 @@ steps:
       - docker service create --name shop --network app --replicas 2 demo/web:1.1
       - host: '@client'
         run: docker exec $(docker ps -q -f name=client) sh -c 'for i in 1 2 3 4; do wget -qO- http://shop; done'
+
+experiments:
+  cached-address:
+    choices:
+      mode: [vip, dnsrr]
+      client: { fresh: api, cached: $(cat /tmp/address) }
+    setup:
+      - docker network create -d overlay app
+      - docker service create --name client --network app --constraint node.role==manager alpine sleep 1d
+      - docker service create --name api --network app --replicas 3 --endpoint-mode {mode} demo/web:1.0
+      - >-
+        docker exec $(docker ps -q -f name=client) sh -c
+        "getent hosts api | head -1 | cut -d' ' -f1 > /tmp/address"
+    events:
+      - docker service update --image demo/web:1.1 api
+      - docker exec $(docker ps -q -f name=client) sh -c 'timeout 5 wget -qO- {client}'
+    length: 30s
+    diagram: networks
+    focus: app
+    results:
+      answered:
+        holds:
+          run: docker exec $(docker ps -q -f name=client) sh -c 'timeout 5 wget -qO- {client}'
+          prints: web 1.1
+      addresses:
+        run: docker exec $(docker ps -q -f name=client) nslookup api | grep -c '^Name:'
+    expects:
+      - { when: { mode: vip }, answered: true, addresses: 1 }
+      - { when: { mode: dnsrr, client: fresh }, answered: true, addresses: 3 }
+      - { when: { mode: dnsrr, client: cached }, answered: false }

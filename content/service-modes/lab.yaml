@@ -100,3 +100,32 @@ steps:
     solution:
       - docker service create --name agent --mode global nginx
       - docker service create --name api --replicas 5 nginx
+
+experiments:
+  coming-and-going:
+    choices:
+      mode:
+        replicated: --replicas 3
+        global: --mode global
+      event:
+        join: { run: 'docker swarm join --token {worker-token} 192.168.99.101:2377', host: swarm-worker3 }
+        loss: { power: off, host: swarm-worker1 }
+        reboot: [{ power: off, host: swarm-worker1 }, { wait: 25s }, { power: on, host: swarm-worker1 }]
+    swarm: [swarm-manager, swarm-worker1, swarm-worker2]
+    setup:
+      - docker service create --name collector {mode} nginx
+    events: ['{event}']
+    length: 40s
+    focus: [collector, swarm-manager]
+    results:
+      without:
+        run: >-
+          docker node ls --format '{{.Hostname}} {{.Status}}' | awk '/Ready/ { print $1 }' |
+          grep -cvxF "$(docker service ps -f desired-state=running --format '{{.Node}}' collector)"
+      double:
+        run: docker service ps -f desired-state=running --format '{{.Node}}' collector | sort | uniq -d | wc -l
+    expects:
+      - { when: { mode: global }, without: 0, double: 0 }
+      - { when: { mode: replicated, event: join }, without: 1, double: 0 }
+      - { when: { mode: replicated, event: loss }, without: 0, double: 1 }
+      - { when: { mode: replicated, event: reboot }, without: 1, double: 1 }

@@ -81,3 +81,33 @@ steps:
       - { service: cache, stable-for: 5s }
     solution:
       - docker service create --name cache --mount type=volume,source=cachedata,target=/data --constraint node.hostname==swarm-worker1 redis
+
+experiments:
+  keep-the-memo:
+    choices:
+      volume: { off: '', on: '--mount type=volume,source=notes,target=/data' }
+      constraint: { off: '', on: --constraint node.hostname==swarm-worker1 }
+      event:
+        crash: { run: docker kill $(docker ps -q -f name=store), host: swarm-worker1 }
+        reboot: [{ power: off, host: swarm-worker1 }, { wait: 40s }, { power: on, host: swarm-worker1 }]
+    setup:
+      # Every combination starts on swarm-worker1.
+      - for node in swarm-manager swarm-worker2; do docker node update --availability pause $node; done
+      - docker service create --name store {volume} {constraint} alpine sleep 1d
+      - for node in swarm-manager swarm-worker2; do docker node update --availability active $node; done
+      - run: docker exec $(docker ps -q -f name=store) sh -c 'mkdir -p /data; echo buy milk > /data/memo'
+        host: swarm-worker1
+    events: ['{event}']
+    length: 60s
+    diagram: data
+    focus: store
+    results:
+      memo:
+        run: docker exec $(docker ps -q -f name=store) cat /data/memo
+        host: '@store'
+      back: { until: { tasks: store, running: 1, confirmed: true } }
+    expects:
+      - { when: { volume: off }, memo: No such file }
+      - { when: { constraint: off, event: reboot }, memo: No such file, back: '< 25s' }
+      - { when: { volume: on, constraint: on }, memo: buy milk }
+      - { when: { constraint: on, event: reboot }, back: '> 40s' }
