@@ -1,10 +1,12 @@
 /*
  * `node bench/open.ts`: how long the first visit of a page with a lab takes, from following a link until the lab is ready
- * and its shell has printed the prompt, compared with the first lesson. The pages of a round take turns, so their ratios
- * mean something on a machine that others use. Needs `npm run build`.
+ * and its shell has printed the prompt, compared with the first lesson. It also reports when the diagram is complete,
+ * compared with that lesson's prompt. The pages of a round take turns, so their ratios mean something on a machine that
+ * others use. Needs `npm run build`.
  *
  *   --latency 100     delays each response by this many milliseconds; may be repeated, and is 0 and 100 by default
  *   --against FOLDER  also measures another build, such as the dist/ of an earlier release
+ *   --only late       compares only the pages with this text in their name with lesson 1
  *   --runs 9          takes medians of 9 rounds instead of 5. Each round has another incident.
  */
 import { once } from 'node:events';
@@ -22,6 +24,7 @@ const { values } = parseArgs({
   options: {
     latency: { type: 'string', multiple: true, default: ['0', '100'] },
     against: { type: 'string', multiple: true, default: [] },
+    only: { type: 'string', default: '' },
     runs: { type: 'string', default: '5' },
   },
 });
@@ -37,6 +40,26 @@ const pages: Readonly<Record<string, (round: number) => string>> = {
   'a late step': () => 'rolling-updates/#on-your-own',
 };
 
+declare global {
+  // The measured page sets this when it shows a complete diagram: milliseconds from the start of navigation.
+  var diagramTime: number | undefined;
+}
+
+function watchDiagram(): void {
+  const look = (): void => {
+    if (document.querySelector('.diagram[data-diagram]')) globalThis.diagramTime = performance.now();
+    else requestAnimationFrame(look);
+  };
+  requestAnimationFrame(look);
+}
+
+interface Visit {
+  readonly prompt: number;
+  /** NaN if the page begins without a diagram, as an incident may. */
+  readonly diagram: number;
+  readonly scripts: number;
+}
+
 /** Milliseconds that a browser needs for its own new window. Opening the window would slow the page down. */
 const windowOpens = 1000;
 
@@ -44,7 +67,7 @@ const { executablePath, args } = await findBrowser();
 const browser = await chromium.launch({ executablePath, args: [...args] });
 
 /** Opens a page in a new browser profile. The site is served over HTTP/1.1, as by `npm start`. */
-async function firstVisit(folder: string, path: string, latency: number): Promise<{ time: number; scripts: number }> {
+async function firstVisit(folder: string, path: string, latency: number): Promise<Visit> {
   const files = siteFiles(folder);
   const scripts = new Set<string>();
   const server = createServer((request, response) => {
@@ -56,8 +79,14 @@ async function firstVisit(folder: string, path: string, latency: number): Promis
   const page = await browser.newPage({ serviceWorkers: 'block' });
   try {
     await page.waitForTimeout(windowOpens);
-    const time = await timeToPrompt(page, `http://127.0.0.1:${(server.address() as AddressInfo).port}/en/${path}`);
-    return { time, scripts: scripts.size };
+    await page.addInitScript(watchDiagram);
+    const prompt = await timeToPrompt(page, `http://127.0.0.1:${(server.address() as AddressInfo).port}/en/${path}`);
+    const { size } = scripts;
+    const diagram = await page
+      .waitForFunction(() => globalThis.diagramTime, undefined, { timeout: 3000, polling: 50 })
+      .then((time) => time.jsonValue())
+      .catch(() => undefined);
+    return { prompt, diagram: diagram ?? NaN, scripts: size };
   } finally {
     await page.close();
     server.close();
@@ -66,21 +95,24 @@ async function firstVisit(folder: string, path: string, latency: number): Promis
 
 async function compare(latency: number): Promise<void> {
   const cases = ['dist', ...values.against].flatMap((folder) =>
-    Object.entries(pages).map(([name, pathOf]) => ({ folder, name, pathOf, times: [] as number[], scripts: 0 })),
+    Object.entries(pages)
+      .filter(([name], i) => i === 0 || name.includes(values.only))
+      .map(([name, pathOf]) => ({ folder, name, pathOf, visits: [] as Visit[] })),
   );
   for (let round = 1; round <= Number(values.runs); round++) {
     // No page is always the first of a round.
     const first = round % cases.length;
-    for (const each of [...cases.slice(first), ...cases.slice(0, first)]) {
-      const { time, scripts } = await firstVisit(each.folder, each.pathOf(round), latency);
-      each.times.push(time);
-      each.scripts = scripts;
-    }
+    for (const each of [...cases.slice(first), ...cases.slice(0, first)])
+      each.visits.push(await firstVisit(each.folder, each.pathOf(round), latency));
   }
   console.log(`With ${latency} ms of latency:`);
-  for (const { folder, name, times, scripts } of cases) {
-    const ratio = median(times) / median(cases.find((other) => other.folder === folder)!.times);
-    console.log(`  ${folder}, ${name}: ${median(times).toFixed(0)} ms, ${ratio.toFixed(2)} times, ${scripts} scripts`);
+  for (const { folder, name, visits } of cases) {
+    const unit = median(cases.find((other) => other.folder === folder)!.visits.map(({ prompt }) => prompt));
+    const timeOf = (what: 'prompt' | 'diagram'): string => {
+      const time = median(visits.map((visit) => visit[what]));
+      return Number.isNaN(time) ? `no ${what}` : `${what} ${time.toFixed(0)} ms, ${(time / unit).toFixed(2)} times`;
+    };
+    console.log(`  ${folder}, ${name}: ${timeOf('prompt')}; ${timeOf('diagram')}; ${visits.at(-1)!.scripts} scripts`);
   }
 }
 
