@@ -14,7 +14,7 @@ import { MoreMenu } from '../../controls/MoreMenu.tsx';
 import { TerminalOptions } from './TerminalOptions.tsx';
 import { Transcript } from './Transcript.tsx';
 import { Troubles } from './notices/Troubles.tsx';
-import { typedText } from './typed-text.ts';
+import { useTypedAhead } from './use-typed-ahead.ts';
 import { Unanswered } from './notices/Unanswered.tsx';
 import { UndoNotice } from './notices/UndoNotice.tsx';
 import { VersionNotice } from './notices/VersionNotice.tsx';
@@ -102,9 +102,9 @@ export function Terminals({ t, hasShortcuts = true, note, actions, menu, childre
 
 /** Covers the terminal while the lab is restored or prepared, and shows the keys that wait for it. */
 function Busy({ host, t }: { host: string; t: Messages }): JSX.Element | null {
-  const { lab, terminals } = useLab();
+  const { lab } = useLab();
   const { phase } = lab;
-  const typed = typedText(terminals.queuedKeys(host));
+  const typed = useTypedAhead(host);
   const keys = !lab.snapshot && <span class="keys">{typed}</span>;
   if (phase.is === 'preparing')
     return (

@@ -11,6 +11,9 @@ const prompt = /^(?:(.*)(?=root@)|)[\w-]+@[\w-]+:[^#$]*[#$](?: (.*))?$/;
 /** The prompts of shells in containers, such as `/ #` or a bare `#`. Comments in a file look the same. */
 const shortPrompt = /^()\S* ?[#$](?: (.*))?$/;
 
+/** Whether a line has the prompt of a host's shell. */
+export const hasPrompt = (line: string): boolean => prompt.test(line);
+
 /** What has been typed after the prompt of a host's shell; empty if the line has none. */
 export const typedAtPrompt = (line: string): string => prompt.exec(line)?.[2] ?? '';
 

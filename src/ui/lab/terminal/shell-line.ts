@@ -1,4 +1,4 @@
-import { typedAtPrompt } from './commands.ts';
+import { hasPrompt, typedAtPrompt } from './commands.ts';
 
 /**
  * Keeps a phone's input field and the shell's line in agreement. The shell only gets the field's text with a key such as
@@ -37,6 +37,12 @@ export class ShellLine {
 
   /** Returns the field's text after the terminal has printed something. What was typed in the meantime is kept. */
   follow(field: string, cursorLine: string): string {
+    // A line that was handed over while the lab was starting comes after a prompt that wasn't there yet.
+    if (this.#prompt === '' && hasPrompt(cursorLine)) {
+      const typed = typedAtPrompt(cursorLine);
+      if (typed === '') return field;
+      this.#prompt = cursorLine.slice(0, -typed.length);
+    }
     if (this.#prompt === undefined || !cursorLine.startsWith(this.#prompt)) return field;
     const before = this.#text;
     this.#text = cursorLine.slice(this.#prompt.length);

@@ -43,3 +43,10 @@ test.each([prompt, 'Password: ', '# a comment'])('there is nothing to adopt from
   expect(line.adopt('ls', cursorLine)).toBe('ls');
   expect(line.isShared).toBe(false);
 });
+
+test('a line that is handed over before there is a prompt does not take the prompt into the field', () => {
+  const line = new ShellLine();
+  expect(line.handOver('docker ser', '')).toBe('docker ser');
+  expect(line.follow('docker ser', prompt)).toBe('docker ser');
+  expect(line.follow('docker serls', `${prompt}docker service `)).toBe('docker service ls');
+});

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { useLab } from '../../context.tsx';
-import { typedText } from '../typed-text.ts';
+import { useTypedAhead } from '../use-typed-ahead.ts';
 import { fill, type Messages } from '../../../words/index.ts';
 import { enterTerminal, typeOn } from '../enter.ts';
 
@@ -19,10 +19,10 @@ function showEnd(element: HTMLElement): void {
  * them for the shell; they are shown here meanwhile.
  */
 export function SnapshotRows({ host, t }: { host: string; t: Messages }): JSX.Element {
-  const { lab, terminals, layout } = useLab();
+  const { lab, layout } = useLab();
   const element = useRef<HTMLDivElement>(null);
   const parts = (lab.snapshot?.terminals.get(host) ?? '').split(/^(root@[\w.-]+)(?=:)/m);
-  const typed = typedText(terminals.queuedKeys(host));
+  const typed = useTypedAhead(host);
   useLayoutEffect(() => {
     const rows = element.current!;
     // The room changes while the page's other parts arrive. The observer also reports the size at first.

@@ -8,12 +8,16 @@ import { typedText } from '../typed-text.ts';
  * Shows a host's terminal in its element, where it stays for as long as the page does. The page's entry calls this for
  * the first host, before the components are hydrated.
  */
-export function showScreen({ terminals, layout, editor }: LabPage, element: HTMLElement): Screen {
+export function showScreen({ lab, terminals, layout, editor }: LabPage, element: HTMLElement): Screen {
   const host = element.dataset['host']!;
   const known = terminals.screenOf(host);
   if (known) return known;
   const screen = createScreen(element, {
-    onInput: (data) => terminals.type(host, data),
+    onInput: (data) => {
+      // Until the components are there, the first terminal is in front even if the step begins on another host.
+      if (terminals.active !== host && ['opening', 'preparing'].includes(lab.phase.is)) terminals.show(host);
+      terminals.type(host, data);
+    },
     onResize: () => terminals.fit(host),
     onEdit: (on, path) => editor.open(on, path),
   });

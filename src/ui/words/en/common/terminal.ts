@@ -8,7 +8,7 @@ export const terminal = {
   transcript: 'Transcript',
   closeTranscript: 'Close transcript',
   transcriptEmpty: 'No commands yet.',
-  preparing: 'Preparing the cluster.',
+  preparing: 'Preparing the cluster. You can start typing.',
   replaying: 'Restoring your lab by running your commands again.',
   stopped: 'The emulator stopped: {message}',
   silent: "The emulator isn't responding.",

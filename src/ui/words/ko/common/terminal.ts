@@ -10,7 +10,7 @@ export const terminal: typeof en.terminal = {
   transcript: '기록',
   closeTranscript: '기록 닫기',
   transcriptEmpty: '아직 실행한 명령이 없어요.',
-  preparing: '클러스터를 준비하고 있어요.',
+  preparing: '클러스터를 준비하고 있어요. 명령은 미리 입력해도 돼요.',
   replaying: '입력했던 명령을 다시 실행해서 실습을 복원하고 있어요.',
   stopped: '에뮬레이터가 멈췄어요: {message}',
   silent: '에뮬레이터가 몇 초째 응답하지 않아요.',
