@@ -38,6 +38,8 @@ export function predictionState(page: LabPage | undefined, step: string, id: str
 export function awaitsPrediction(page: LabPage, step: string, id: string): boolean {
   const { picked, isTested } = predictionState(page, step, id);
   if (picked !== undefined || isTested || !boxOf(`${step}/${id}`)) return false;
+  // The solutions of earlier steps may switch hosts off too.
+  if (page.lab.phase.is === 'preparing') return true;
   // Some predictions are settled with a host's button rather than a command.
   const { lines } = page.lab;
   const began = lines.findLastIndex(({ input }) => markedStep(input, 'step') !== undefined);
