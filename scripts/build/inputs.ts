@@ -16,7 +16,10 @@ const toolkit = [
 const inputs = {
   toolkit,
   /** Each recording also depends on its lesson's data. */
-  recordings: [...everyStage, 'src/{emulator,lab,lessons,shell,validation,i18n,text,publish/recordings}'],
+  recordings: [
+    ...everyStage,
+    'src/{emulator,lab,lessons,shell,validation,i18n,text,client/history,publish/recordings}',
+  ],
   manual: ['{docs,*.md}'],
   site: [...toolkit, '{content,docs,kit,*.md,LICENSE,NOTICE}'],
 };

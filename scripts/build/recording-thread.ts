@@ -5,14 +5,14 @@ import { MessageChannel, Worker } from 'node:worker_threads';
 import { contentFolder, type Course } from '../../src/course/index.ts';
 import { folderOf } from '../../src/lessons/model/folder.ts';
 import type { Lesson } from '../../src/lessons/model/schema.ts';
-import type { Recordings } from '../../src/lessons/run/outputs.ts';
+import type { SiteRecordings } from '../../src/publish/recordings/record.ts';
 import type { Job, Result } from './recording-worker.ts';
 
 /** Labs allocate many short-lived objects: with more room for them, garbage is collected less often. */
 const resourceLimits = { maxYoungGenerationSizeMb: 384 };
 
 /** Returns a function that records a lesson. The thread starts with the first one. */
-export function recordingThread(course: Course): (lesson: Lesson) => Promise<Recordings> {
+export function recordingThread(course: Course): (lesson: Lesson) => Promise<SiteRecordings> {
   let worker: Worker | undefined;
   return async (lesson) => {
     worker ??= new Worker(new URL('recording-worker.ts', import.meta.url), { resourceLimits });

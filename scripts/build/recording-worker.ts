@@ -4,8 +4,7 @@ import { parentPort, type MessagePort } from 'node:worker_threads';
 import { importLogic } from '../../src/course/files/import-logic.ts';
 import { fromPublished } from '../../src/course/published.ts';
 import type { PublishedLesson } from '../../src/lessons/formats/data.ts';
-import type { Recordings } from '../../src/lessons/run/outputs.ts';
-import { record } from '../../src/publish/recordings/record.ts';
+import { record, type SiteRecordings } from '../../src/publish/recordings/record.ts';
 
 export interface Job {
   readonly folder: string;
@@ -14,7 +13,7 @@ export interface Job {
   readonly port: MessagePort;
 }
 
-export type Result = Recordings | { readonly error: unknown };
+export type Result = SiteRecordings | { readonly error: unknown };
 
 for await (const [{ folder, published, port }] of on(parentPort!, 'message') as AsyncIterable<[Job]>) {
   const { content } = fromPublished(published, await importLogic(folder));

@@ -8,11 +8,11 @@ import { partsOf } from './offline-parts.ts';
 import { manifestLinks } from './web-app-manifest.ts';
 
 /**
- * The files that the offline copy leaves out: those for other sites and tools, the laptop kit, and embedded labs, except for the
- * worker of the rehearsal and the workshop.
+ * The files that the offline copy leaves out: those for other sites and tools, the laptop kit, recorded steps, and
+ * embedded labs, except for the worker of the rehearsal and the workshop.
  */
 const notStored =
-  /^(?:\.nojekyll|_headers$|_redirects$|CNAME$|oembed\/|schemas\/|sitemap-|swarmbox-kit[./]|link(?:-plain)?\.png|licenses\.txt|service-worker\.js|embed\/(?!v1\/(?:tools|emulator)\.js))/;
+  /^(?:\.nojekyll|_headers$|_redirects$|CNAME$|oembed\/|recorded\/|schemas\/|sitemap-|swarmbox-kit[./]|link(?:-plain)?\.png|licenses\.txt|service-worker\.js|embed\/(?!v1\/(?:tools|emulator)\.js))/;
 
 const isCompressed = /\.(?:png|webp|woff2)$/;
 

@@ -57,6 +57,7 @@ export class SiteBuilder {
       version: packageVersion(),
       repository: packageRepository(),
       lessonsVersion,
+      recordedVersion: shortHash([lessonsVersion, JSON.stringify(toolkit.scripts)]),
     });
     this.#makers = this.#renderer.paths().then((paths) => new Map(this.#entries(paths, lessons)));
   }

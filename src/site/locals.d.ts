@@ -21,7 +21,10 @@ declare global {
 
 declare module 'astro' {
   interface AstroClientDirectives {
-    /** Hydrates a component after the terminal's prompt: see build/after-prompt.ts. */
-    'client:prompt'?: boolean;
+    /**
+     * Hydrates a component after the terminal's prompt: see build/after-prompt.ts. The one that draws a recorded step
+     * comes before the others if the page begins with one.
+     */
+    'client:prompt'?: boolean | 'or for a picture';
   }
 }

@@ -1,4 +1,4 @@
-import { createLab, type View } from '../../lab/index.ts';
+import { createLab, type Lab, type View } from '../../lab/index.ts';
 import { onlyReads } from '../../shell/command-effect.ts';
 import { asCommand } from '../model/actions.ts';
 import { begin, perform, solve } from './walkthrough.ts';
@@ -25,18 +25,27 @@ export interface Recordings {
   readonly outputs: ReadonlyMap<string, StepOutputs>;
 }
 
+/** Follows the lab in which a lesson is recorded. It must change nothing there. */
+export interface LabObserver {
+  /** Gets each change of the view, in order. */
+  noteView(view: View): void;
+  /** A step has begun. The view is its entry in `Recordings.clusters`. */
+  noteStep(step: Step, view: View, lab: Lab): void;
+}
+
 /**
  * Plays a lesson once, in the lab that learners get. An output's command runs in a copy of that lab unless it only
  * reads, so that it can't disturb the rest of the lesson.
  *
  * @param steps how far to play: the lesson's first steps
  */
-export function* recordLesson(lesson: Lesson, steps = lesson.steps): LabWork<Recordings> {
+export function* recordLesson(lesson: Lesson, steps = lesson.steps, observer?: LabObserver): LabWork<Recordings> {
   const clusters = new Map<string, View>();
   const outputs = new Map(lesson.steps.map(({ id }): [string, StepOutputs] => [id, new Map<string, ShownLine[]>()]));
   if (steps.length === 0) return { clusters, outputs };
 
   const main = localLabFor(lesson);
+  main.lab.output.subscribe(({ type }) => type === 'patch' && observer?.noteView(main.view));
   function* record(step: Step, at: Moment): LabWork<void> {
     for (const [name, source] of outputsAt(step, at)) {
       const { view } = main;
@@ -50,6 +59,7 @@ export function* recordLesson(lesson: Lesson, steps = lesson.steps): LabWork<Rec
   for (const step of steps) {
     yield* main.run(begin(lesson, withoutDrills(step), main.view));
     clusters.set(step.id, main.view);
+    observer?.noteStep(step, main.view, main.lab);
     yield* record(step, 'start');
     if (step === steps.at(-1) && outputsAt(step, 'end').length === 0) break;
     yield* main.run(solve(lesson, step, main.view));

@@ -8,9 +8,8 @@ import { isSingleLesson } from '../../course/read/single-lesson.ts';
 import { folderOf } from '../../lessons/model/folder.ts';
 import { embeddableIn } from '../../lessons/model/embeddable.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
-import type { Recordings } from '../../lessons/run/outputs.ts';
 import type { LabRecordings } from '../../ui/render/site.ts';
-import { clusterOf, record } from './record.ts';
+import { clusterOf, record, type SiteRecordings } from './record.ts';
 
 /** Whether a value is a `Text`. Words have no effect on a lab. */
 const isText = (value: unknown): boolean => typeof value === 'object' && value !== null && 'ko' in value;
@@ -26,16 +25,16 @@ export class Recorder {
   /** The IDs of the lessons that it has had to play. */
   readonly played = new Set<string>();
   readonly #root: string;
-  readonly #cache: DiskCache<Recordings> | undefined;
+  readonly #cache: DiskCache<SiteRecordings> | undefined;
   readonly #play: typeof record;
-  readonly #latest = new Map<string, { revision: string; recordings: Promise<Recordings> }>();
+  readonly #latest = new Map<string, { revision: string; recordings: Promise<SiteRecordings> }>();
 
   /**
    * @param root the course's folder, for messages
    * @param cache keeps the recordings for later builds
    * @param play records a lesson; by default in this thread
    */
-  constructor(root: string, cache?: DiskCache<Recordings>, play = record) {
+  constructor(root: string, cache?: DiskCache<SiteRecordings>, play = record) {
     this.#root = root;
     this.#cache = cache;
     this.#play = play;
@@ -45,7 +44,7 @@ export class Recorder {
   of(course: Course): LabRecordings {
     const lessons = new Map([...embeddableIn(course), ...course.guides].map((lesson) => [lesson.id, lesson]));
     const revisions = new Map([...lessons.keys()].map((id) => [id, revisionOf(course, id)]));
-    const get = (id: string): Promise<Recordings> => {
+    const get = (id: string): Promise<SiteRecordings> => {
       const revision = revisions.get(id)!;
       if (this.#latest.get(id)?.revision !== revision)
         this.#latest.set(id, { revision, recordings: this.#record(lessons.get(id)!, revision) });
@@ -54,11 +53,12 @@ export class Recorder {
     return {
       outputsOf: async (id) => (await get(id)).outputs,
       clustersOf: async (id) => (await get(id)).clusters,
+      stepsOf: async (id) => (await get(id)).steps,
       clusterOf,
     };
   }
 
-  async #record(lesson: Lesson, revision: string): Promise<Recordings> {
+  async #record(lesson: Lesson, revision: string): Promise<SiteRecordings> {
     const cached = this.#cache?.read(lesson.id, revision);
     if (cached) return cached;
     this.played.add(lesson.id);

@@ -1,6 +1,7 @@
 import { locales } from '../../ui/words/index.ts';
 import { kitPages, planPages } from './built-in-pages.ts';
 import { embeddableIn } from '../../lessons/model/embeddable.ts';
+import { hasRecording } from '../../ui/lab/recorded-steps.ts';
 import { manualPath } from '../../ui/render/manual.ts';
 import type { Site } from '../../ui/render/site.ts';
 
@@ -20,6 +21,9 @@ export function pathsOf(site: Site): string[] {
   const previews = site.source.address
     ? site.languages.flatMap((language) => embeddable.map(({ id }) => `/oembed/${language}/${id}.json`))
     : [];
+  const recorded = embeddable.flatMap((lesson) =>
+    lesson.steps.flatMap(({ id }) => (hasRecording(lesson, id) ? `${site.recordedFolder(lesson.id)}${id}.json` : [])),
+  );
   const manual = site.source.manual?.pages.map(({ name }) => manualPath(name)) ?? [];
-  return ['/', '/404', ...pages, ...manual, ...embedded, ...previews];
+  return ['/', '/404', ...pages, ...manual, ...embedded, ...previews, ...recorded];
 }

@@ -5,6 +5,7 @@ import type { History } from '../../client/history/types.ts';
 import type { FromLab, View } from '../../lab/index.ts';
 import { mostPanels } from './map/model/hosts.ts';
 import { createPalette } from './map/model/services.ts';
+import type { RecordedStep } from './recorded-steps.ts';
 import { build } from './snapshot.ts';
 
 type Details = Extract<FromLab, { type: 'details' }>;
@@ -26,6 +27,7 @@ export class DrawnView {
   history: History = new HistoryRecorder();
   readonly #view = signal<View | undefined>(undefined);
   readonly #details = signal<Details | undefined>(undefined);
+  readonly #isRecorded = signal(false);
   readonly #lab: LabController;
   #latestPalette = this.palette;
   #latestHistory = this.history;
@@ -35,6 +37,7 @@ export class DrawnView {
   constructor(lab: LabController) {
     this.#lab = lab;
     lab.eachRun((run) => {
+      this.dropRecorded();
       const palette = createPalette();
       // The view of the previous run stays on the page until this one is ready, and so do its colors.
       this.#latestPalette = palette;
@@ -73,14 +76,40 @@ export class DrawnView {
     return this.#details.value;
   }
 
+  /** Whether the view is a step's recording, which the lab has yet to reach. */
+  get isRecorded(): boolean {
+    return this.#isRecorded.value;
+  }
+
+  /** Draws a recording until the lab's preparation is over. */
+  showRecorded({ view, diagram, details, services, history = new HistoryRecorder() }: RecordedStep): void {
+    this.palette = createPalette();
+    for (const name of services) this.palette.of(name);
+    this.palette.learn(view);
+    this.history = history;
+    this.#draw(view, { type: 'details', diagram, details }, true);
+  }
+
+  /** Removes a recording, because the lab is going elsewhere. */
+  dropRecorded(): void {
+    if (!this.#isRecorded.peek()) return;
+    this.palette = createPalette();
+    this.#draw(undefined, undefined);
+  }
+
   /** Draws the latest view together with whatever else changes at this moment. */
   drawNow(): void {
     if (!this.#isBehind()) return;
     this.palette = this.#latestPalette;
     this.history = this.#latestHistory;
+    this.#draw(this.#lab.run!.view, this.#latestDetails);
+  }
+
+  #draw(view: View | undefined, details: Details | undefined, isRecorded = false): void {
     batch(() => {
-      this.#view.value = this.#lab.run!.view;
-      this.#details.value = this.#latestDetails;
+      this.#view.value = view;
+      this.#details.value = details;
+      this.#isRecorded.value = isRecorded;
     });
   }
 

@@ -3,6 +3,7 @@ import type { View } from '../../lab/index.ts';
 import type { StepOutputs } from '../../lessons/run/outputs.ts';
 import type { ShownLine } from '../../lessons/run/shown.ts';
 import { localeOf } from '../../i18n/text.ts';
+import type { RecordedStep } from '../lab/recorded-steps.ts';
 import type { Locale } from '../words/index.ts';
 import { Edition, type OwnInterface } from './edition.ts';
 import type { Manual } from './manual.ts';
@@ -14,6 +15,8 @@ export interface LabRecordings {
   outputsOf(lesson: string): Promise<ReadonlyMap<string, StepOutputs>>;
   /** The cluster at the beginning of each step. */
   clustersOf(lesson: string): Promise<ReadonlyMap<string, View>>;
+  /** The same with what else each step's diagram needs. */
+  stepsOf(lesson: string): Promise<ReadonlyMap<string, RecordedStep>>;
   /** The cluster of a lab without a lesson, after its set-up. */
   clusterOf(lab: Pick<PageLab, 'header' | 'setup'>): Promise<View>;
 }
@@ -31,6 +34,8 @@ export interface SiteSource {
   readonly version?: string;
   /** A hash of the lessons' data, so that a page never gets an older copy from the browser's cache. */
   readonly lessonsVersion?: string;
+  /** A hash of the lessons and the scripts, so that a page never draws a step that another release has recorded. */
+  readonly recordedVersion?: string;
   /** The web page of Swarmbox's repository, for the footer. */
   readonly repository?: string | undefined;
   /** Only our own site has it. */
@@ -88,6 +93,11 @@ export class Site {
   lessonData(language: string, id?: string): string {
     const { lessonsVersion } = this.source;
     return `/lessons/${language}/${id === undefined ? '' : `${id}.json`}${lessonsVersion ? `?v=${lessonsVersion}` : ''}`;
+  }
+
+  /** The folder with a file for each of a lesson's recorded steps. */
+  recordedFolder(lesson: string): string {
+    return `/recorded/${this.source.recordedVersion ?? 'latest'}/${lesson}/`;
   }
 
   /** One of the outputs that a step shows. */

@@ -6,6 +6,7 @@ import { writeFiles } from '../../../src/publish/write-site.ts';
 import { serveIn, type FileServer } from '../file-server.ts';
 import { test } from '../fixtures.ts';
 import { dockOf } from '../goal-dock.ts';
+import { hold } from '../hold.ts';
 import { swarmbox } from '../starter-course.ts';
 
 /* A German course with its own hosts, images and interface, and no feature but the playground. */
@@ -83,6 +84,13 @@ test(
     await expect(screen).toContainText(/for every lab.*shop is ready/s);
   },
 );
+
+test('a later step is drawn before its lab has started', { tag: '@full' }, async ({ page }) => {
+  const release = await hold(page, /\/emulator-[^/]*\.js$/);
+  await page.goto(`${server.address}de/first-service/#scale`);
+  await expect(page.locator('.diagram[data-diagram]')).toContainText('web.1');
+  await release();
+});
 
 test('the site has no other features, no markup from the translation, and English embeds', { tag: '@full' }, () => {
   const site = join(folder, 'site');

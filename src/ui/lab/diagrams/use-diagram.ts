@@ -1,5 +1,6 @@
 import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { usualDiagram } from '../../../lab/details/usual-diagram.ts';
 import type { DiagramName, View } from '../../../lab/index.ts';
 import { awaitsPrediction } from '../../lesson/goal/prediction-state.ts';
 import { useLab } from '../context.tsx';
@@ -116,7 +117,7 @@ function fittingDiagram({ lastCommands }: LabPage, view: View | undefined): Diag
   if (view?.drill?.diagram) return view.drill.diagram;
   const command = lastCommands.latest;
   if (view && (ownRequest(view, command) ?? ownAbandonedRequest(view, command))) return 'networks';
-  return Object.keys(view?.swarm?.services ?? {}).length > 0 ? 'replicas' : 'swarm';
+  return usualDiagram(view);
 }
 
 function hidesAnswer(page: LabPage): boolean {
@@ -140,12 +141,12 @@ function useIsInSight(element: RefObject<HTMLElement>): boolean {
 /** Milliseconds before a diagram that couldn't be fetched is tried again. */
 const retryAfter = 5000;
 
-/** A diagram's code. It isn't fetched before the lab is ready, so that the first prompt doesn't wait for it. */
+/** A diagram's code. It isn't fetched before the lab or a recording of it is there, so that the first prompt doesn't wait for it. */
 function useLoaded(name: DiagramName | undefined): Diagram | undefined {
   const [loaded, setLoaded] = useState<Partial<Record<DiagramName, Diagram>>>({});
   const [attempt, setAttempt] = useState(0);
-  const { lab } = useLab();
-  const isMissing = name !== undefined && !loaded[name] && lab.isReady;
+  const { lab, drawn } = useLab();
+  const isMissing = name !== undefined && !loaded[name] && (lab.isReady || drawn.isRecorded);
   useEffect(() => {
     if (!isMissing) return undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;

@@ -1,10 +1,13 @@
-import { effect } from '@preact/signals';
 import type { LabStore } from '../../../client/storage/lab-store.ts';
 import { readFragment } from './class-link.ts';
 import { pageProfile } from '../../storage/course-storage.ts';
 import type { LabPage } from '../lab-page.ts';
 import type { LoadedLesson } from '../../../course/published.ts';
 import { loadFromCourse } from './load-lesson.ts';
+import { endStart, endStartWhenShown } from './end-start.ts';
+import { loadRecordedStep, recordedFolder } from './load-recorded-step.ts';
+import { hasRecording } from '../recorded-steps.ts';
+import { showRecordedSteps } from './show-recorded-steps.ts';
 import { readPageConfig } from './page-config.ts';
 import { removePreference, savePreference } from '../../storage/preferences.ts';
 import { connectSteps, firstStep } from '../../lesson/steps/steps.ts';
@@ -14,7 +17,6 @@ import { startStepPanes } from '../../lesson/steps/step-panes.ts';
 import { startRecallTicks } from '../../lesson/recall/ticks.ts';
 import { keepAboveKeyboard } from '../keyboard-room.ts';
 import { createSitePage, startSitePage } from './site-page.ts';
-import { startsWithSetUp } from './starts-with-set-up.ts';
 import { showScreen } from '../terminal/screen/screens.ts';
 
 /** A lesson, with its own store if it must not be saved in the browser. */
@@ -27,7 +29,7 @@ export async function boot(): Promise<void> {
   const lesson: PageLesson | undefined = name === undefined ? undefined : await load(name).catch(() => undefined);
   if (name !== undefined && !lesson) return reportMissingCode();
   // A class link has a seed of its own. Its lab is saved apart from the learner's.
-  const seed = readFragment(location.hash)?.seed;
+  const { seed, files = [] } = readFragment(location.hash) ?? {};
   const page = createSitePage({
     locale,
     header: { ...header, seed: seed ?? header.seed },
@@ -37,10 +39,11 @@ export async function boot(): Promise<void> {
     setup,
   });
   if (!lesson) rememberHomeLab(page);
+  const isRecorded = seed === undefined && files.length === 0 && startRecordings(page);
   startSitePage(page);
   const frame = document.querySelector<HTMLElement>('.screen')!;
   showScreen(page, frame);
-  endStartAtPrompt(page, frame);
+  endStartWhenShown(page, frame, isRecorded);
   if (!page.lesson) return;
   markStepSections(page.lesson);
   connectSteps(page.lesson);
@@ -54,6 +57,18 @@ export async function boot(): Promise<void> {
 async function loadReview(name: string): Promise<PageLesson | undefined> {
   const [lesson, { reviewLab }] = await Promise.all([loadFromCourse(name), import('./review-lab.ts')]);
   return lesson && reviewLab(lesson.content, firstStep().id);
+}
+
+/** Draws the lesson's recorded steps while its lab is prepared. Returns whether the step that is shown has one. */
+function startRecordings(page: LabPage): boolean {
+  const [folder, runner] = [recordedFolder(), page.lesson];
+  if (folder === undefined || !runner) return false;
+  showRecordedSteps(page, async (step) => {
+    const recorded = await loadRecordedStep(folder, step);
+    if (!recorded) endStart();
+    return recorded;
+  });
+  return hasRecording(runner.lesson, runner.shownStep);
 }
 
 /** Notes whether the home page has a saved lab, which it must know before it is drawn: see Home.astro. */
@@ -73,22 +88,4 @@ function rememberHomeLab({ lab }: LabPage): void {
 function reportMissingCode(): void {
   document.querySelector<HTMLElement>('[data-unloaded]')!.hidden = false;
   endStart();
-}
-
-/** Lets the page load its components and fonts: see `starting` in Head.astro. */
-const endStart = (): void => document.documentElement.classList.remove('starting');
-
-/** Ends the start as soon as the prompt has been painted, or it is clear that the prompt will take longer. */
-function endStartAtPrompt({ lab, lesson }: LabPage, frame: HTMLElement): void {
-  const isPrepared = !lesson || lesson.lesson.steps[0]?.id !== lesson.shownStep || startsWithSetUp(lesson.lesson);
-  // A phone shows the text first.
-  if (isPrepared || frame.querySelector('.glass')?.clientHeight === 0) return endStart();
-  effect(() => {
-    if (lab.phase.is === 'replaying' || lab.phase.is === 'failed') endStart();
-  });
-  new MutationObserver((_, observer) => {
-    if (!frame.querySelector('.xterm-rows')?.textContent.trim()) return;
-    observer.disconnect();
-    requestAnimationFrame(() => setTimeout(endStart));
-  }).observe(frame, { childList: true, characterData: true, subtree: true });
 }

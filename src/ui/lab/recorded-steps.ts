@@ -1,0 +1,16 @@
+import type { History } from '../../client/history/types.ts';
+import type { Still } from '../../lab/index.ts';
+import type { Lesson } from '../../lessons/model/schema.ts';
+import { startsWithSetUp } from './start/starts-with-set-up.ts';
+
+/** A step's diagram at its beginning, as the site's build has recorded it. */
+export interface RecordedStep extends Still {
+  /** The names of all services so far, in the order that gives them their colours. Some may be gone. */
+  readonly services: readonly string[];
+  /** Only if the diagram is History. */
+  readonly history?: History;
+}
+
+/** Without a set-up, the first step is there at once. That of a project may begin with the learner's own files. */
+export const hasRecording = (lesson: Lesson, step: string): boolean =>
+  step !== lesson.steps[0]!.id || (startsWithSetUp(lesson) && lesson.project?.continues === undefined);
