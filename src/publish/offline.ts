@@ -8,10 +8,10 @@ import { partsOf } from './offline-parts.ts';
 import { manifestLinks } from './web-app-manifest.ts';
 
 /**
- * The files that the offline copy leaves out: those for other sites and tools, and the laptop kit.
+ * The files that the offline copy leaves out: those for other sites and tools, the laptop kit, and recorded steps.
  */
 const notStored =
-  /^(?:\.nojekyll|_headers$|_redirects$|CNAME$|oembed\/|schemas\/|sitemap-|swarmbox-kit[./]|link(?:-plain)?\.png|licenses\.txt|service-worker\.js)/;
+  /^(?:\.nojekyll|_headers$|_redirects$|CNAME$|oembed\/|recorded\/|schemas\/|sitemap-|swarmbox-kit[./]|link(?:-plain)?\.png|licenses\.txt|service-worker\.js)/;
 
 /** Of embedded labs, it only has the worker of the rehearsal and the workshop, and what experiments need. */
 const toolsWorker = /^embed\/v1\/(?:tools|emulator)\.js$/;
