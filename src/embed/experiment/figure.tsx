@@ -2,6 +2,7 @@ import { render } from 'preact';
 import type { DiagramName } from '../../lab/index.ts';
 import { framePageId } from '../../ui/embedded/frame-page.ts';
 import { loadFile } from '../../ui/embedded/load.ts';
+import type { Theme } from '../../ui/embedded/messages.ts';
 import { isApart, startWorker } from '../../ui/embedded/start-worker.ts';
 import { followTheme } from '../../ui/embedded/theme.ts';
 import { ExperimentState, type ExperimentOptions } from '../../ui/experiment/experiment-state.ts';
@@ -22,6 +23,8 @@ const { locale, experiment, runs, revision, files } = JSON.parse(
   document.getElementById(framePageId)!.textContent,
 ) as ExperimentPage;
 const query = new URLSearchParams(location.search);
+/** Where a page of our own has opened it. */
+const place = query.get(placeQuery);
 const root = document.documentElement;
 /** What the scripts that are loaded later define. */
 const loaded = self as unknown as {
@@ -57,7 +60,7 @@ const takeOver: ExperimentOptions['takeOver'] = async (lab, question) => {
     throw error;
   }
   // A lab has no height of its own.
-  if (root.classList.contains('grows')) tell({ type: 'size', height: Math.max(document.body.scrollHeight, 560) });
+  if (root.classList.contains('grows')) setHeight(Math.max(document.body.scrollHeight, 580));
   sizes.disconnect();
   root.classList.remove('grows');
   render(null, document.getElementById('experiment')!);
@@ -101,13 +104,25 @@ const { tell } = connect({
   },
 });
 
+function setHeight(height: number): void {
+  if (place === 'page') (frameElement as HTMLElement | null)?.style.setProperty('height', `${height}px`);
+  else tell({ type: 'size', height });
+}
+
+/** The site's own pages don't send their theme. */
+function followPageTheme({ documentElement: page }: Document): void {
+  const follow = (): void => showTheme((page.dataset['theme'] ?? 'auto') as Theme);
+  new MutationObserver(follow).observe(page, { attributeFilter: ['data-theme'] });
+  follow();
+}
+
 /** The picture keeps its greatest height so far, or the page around it would jump while it plays. */
 const sizes = new ResizeObserver(() => {
   const picture = document.querySelector<HTMLElement>('.grows .experiment-picture');
   if (picture?.dataset['width'] !== String(innerWidth)) picture?.style.removeProperty('min-height');
   if (picture) Object.assign(picture.dataset, { width: innerWidth });
   picture?.style.setProperty('min-height', `${picture.offsetHeight}px`);
-  tell({ type: 'size', height: Math.ceil(document.body.scrollHeight) });
+  setHeight(Math.ceil(document.body.scrollHeight));
 });
 
 /** A figure without choices plays by itself, once, when it comes into sight. */
@@ -125,8 +140,8 @@ function playWhenVisible(): void {
 
 root.classList.add('js');
 root.classList.toggle('grows', query.get('height') === 'auto');
-const place = query.get(placeQuery);
 if (place) root.dataset['in'] = place;
+if (place && frameElement) followPageTheme(frameElement.ownerDocument);
 const shown = state.show();
 document.addEventListener('DOMContentLoaded', () => {
   render(<ExperimentView state={state} />, document.getElementById('experiment')!);

@@ -148,10 +148,11 @@ export function allNodes(nodes: readonly DocumentNode[]): Exclude<DocumentNode, 
   );
 }
 
-export const experimentsIn = ({ introduction, steps, recap }: LessonDocument): ExperimentNode[] =>
-  allNodes([...introduction, ...steps.flatMap(({ body, afterwards }) => [...body, ...afterwards]), ...recap]).filter(
-    (node) => node.type === 'experiment',
-  );
+export const nodesOf = ({ introduction, steps, recap }: LessonDocument): Exclude<DocumentNode, string>[] =>
+  allNodes([...introduction, ...steps.flatMap(({ body, afterwards }) => [...body, ...afterwards]), ...recap]);
+
+export const experimentsIn = (document: LessonDocument): ExperimentNode[] =>
+  nodesOf(document).filter((node) => node.type === 'experiment');
 
 /** The commands that a step's text shows, in reading order. */
 export const commandsOfStep = ({ body, afterwards }: StepDocument): CommandNode[] =>

@@ -58,13 +58,16 @@ export function ExperimentCard({ node, data, locale, hasLab }: Props): JSX.Eleme
             <ResultTable experiment={data.table} locale={locale} />
           </div>
         )}
-        {answer && (
-          <details class="experiment-answer">
-            <summary>{w.answer}</summary>
-            <Paragraphs text={answer} />
-          </details>
-        )}
+        <ExperimentAnswer {...{ answer, locale }} />
       </div>
     </div>
   );
 }
+
+export const ExperimentAnswer = ({ answer, locale }: { answer: string | undefined; locale: Locale }): JSX.Element | null =>
+  answer ? (
+    <details class="experiment-answer">
+      <summary>{experimentWords[locale].answer}</summary>
+      <Paragraphs text={answer} />
+    </details>
+  ) : null;

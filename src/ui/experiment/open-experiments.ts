@@ -49,8 +49,8 @@ function open(link: HTMLAnchorElement): void {
     lab.offsetWidth >= leastRoom.width &&
     lab.offsetHeight >= leastRoom.height;
   const place = isGrowing() ? 'text' : hasRoom() ? 'lab' : 'window';
-  const themeNow = (): string => document.documentElement.dataset['theme'] ?? 'auto';
-  const query = new URLSearchParams({ theme: themeNow(), [placeQuery]: place });
+  const theme = document.documentElement.dataset['theme'] ?? 'auto';
+  const query = new URLSearchParams({ theme, [placeQuery]: place });
   const frame = Object.assign(document.createElement('iframe'), { title, src: `${link.href}?${query}` });
   const button = Object.assign(document.createElement('button'), { className: 'btn s', textContent: label });
   const header = document.createElement('header');
@@ -71,10 +71,6 @@ function open(link: HTMLAnchorElement): void {
     ({ source, data }) => source === frame.contentWindow && data === closeMessage && close(),
     until,
   );
-  const themes = new MutationObserver(() =>
-    frame.contentDocument?.documentElement.setAttribute('data-theme', themeNow()),
-  );
-  themes.observe(document.documentElement, { attributeFilter: ['data-theme'] });
   const sizes = new ResizeObserver(() => {
     const { top, left, width, height } = lab!.getBoundingClientRect();
     dialog.style.cssText = hasRoom()
@@ -87,7 +83,6 @@ function open(link: HTMLAnchorElement): void {
   }
   dialog.onclose = () => {
     closed.abort();
-    themes.disconnect();
     sizes.disconnect();
     dialog.remove();
     if (lab && !document.querySelector('.experiment-dialog')) lab.inert = false;

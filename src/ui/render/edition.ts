@@ -2,7 +2,7 @@ import { isOffered, offers, type Feature } from '../../course/features.ts';
 import type { Course } from '../../course/index.ts';
 import type { Challenge } from '../../lessons/model/challenge.ts';
 import { hiddenControls, type Control } from '../../lessons/model/controls.ts';
-import type { LessonDocument } from '../../lessons/model/document.ts';
+import { nodesOf, type LessonDocument } from '../../lessons/model/document.ts';
 import { roleOf, withRole } from '../../lessons/model/roles.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { localeOf } from '../../i18n/text.ts';
@@ -112,6 +112,14 @@ export class Edition {
 
   documentOf({ id }: Lesson): LessonDocument {
     return this.#course.documents.get(id)![this.locale];
+  }
+
+  /** Whether it's a guide that only shows experiments, and so has no use for a lab. */
+  isForReading(lesson: Lesson): boolean {
+    const kinds = nodesOf(this.documentOf(lesson)).map(({ type }) => type);
+    const needsLab = kinds.some((kind) => ['command', 'prediction'].includes(kind));
+    const hasGoals = lesson.steps.some(({ checks }) => checks.length > 0);
+    return lesson.kind === 'guide' && kinds.includes('experiment') && !needsLab && !hasGoals;
   }
 
   /** The commands that a lesson teaches. */

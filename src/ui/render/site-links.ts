@@ -54,6 +54,7 @@ const groups = {
 } as const satisfies Record<string, readonly LinkName[]>;
 
 const answers = [
+  ['guide/how-swarm-works', 'overview'],
   ['guide/common-errors', 'errors'],
   ['guide/diagnosis', 'diagnosis'],
   ['swarm-vs-kubernetes', 'comparison'],

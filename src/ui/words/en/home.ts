@@ -2,6 +2,7 @@
 export const home = {
   headline: 'Learn Docker Swarm by breaking one',
   lead: "Three emulated servers are running in this tab. There's nothing to install, and no account.",
+  overview: 'How Swarm works',
   honest:
     "An emulator with the same `docker` commands and output as a real Docker Swarm. There's nothing to install, no account and no time limit.",
   all: 'See {n|the|all} {n} {n|lesson|lessons}',

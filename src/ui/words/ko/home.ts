@@ -3,6 +3,7 @@ import type * as en from '../en/home.ts';
 export const home: typeof en.home = {
   headline: '직접 고장\u00a0내며 배우는 Docker\u00a0Swarm',
   lead: '이 탭 안에서 가상의 서버 세\u00a0대가 돌아가고 있어요. 설치할 것도, 가입할 것도 없어요.',
+  overview: '스웜의 동작 원리',
   honest: '`docker` 명령과 출력을 실제 Docker Swarm처럼 재현한 에뮬레이터예요. 설치도 계정도 시간 제한도 없어요.',
   all: '수업 {n}개 모두 보기',
   begin: '{n}과 시작하기',
