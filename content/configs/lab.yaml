@@ -112,6 +112,7 @@ experiments:
     events: ['{reader}']
     length: 5s
     diagram: data
+    focus: app
     results:
       found: { holds: { run: '{reader}', prints: 1q2w3e4r } }
       line: { run: '{reader} | grep 1q2w3e4r' }

@@ -14,6 +14,7 @@ import {
   chosenOf,
   isSame,
   focusedOf,
+  onlyVariablesOf,
   ownersOf,
   referencesOf,
   type DataScene,
@@ -59,6 +60,7 @@ function pictureOf(scene: DataScene, w: Words): Picture {
     above: [
       ...separateSwarms(hosts, t),
       ...ownerChoices(owners, owner, scene, w),
+      ...variablesOf(owner, w),
       ...(kept.length > 0 ? [storeOf(kept, subjects, scene, w)] : []),
     ],
     hosts: Object.fromEntries(hosts.map((row) => [row.name, hostOf(row, plan)])),
@@ -96,6 +98,17 @@ const ownerChoices = (owners: readonly Owner[], chosen: Owner | undefined, { col
       ...(owner.service ? { text: code(owner.subject), colour: colourOf(owner.service.id) } : { text: w.standalone }),
     })),
   );
+
+const mostVariables = 4;
+
+function variablesOf(owner: Owner | undefined, w: Words): Shape[] {
+  const tags = onlyVariablesOf(owner)
+    .slice(0, mostVariables)
+    .map((name): Shape => ({ is: 'tag', text: fill(w.variable, { name: code(name) }), tone: 'accent' }));
+  if (tags.length === 0) return [];
+  const text = fill(w.spec, { service: code(owner!.subject) });
+  return [{ is: 'row', tone: 'quiet', shapes: [{ is: 'text', text, isBold: true }, ...tags] }];
+}
 
 const keptIn = ({ view: { swarm } }: Scene): Reference[] => [
   ...Object.values(swarm?.secrets ?? {}).map(({ name }) => ({ kind: 'secret', name }) as const),

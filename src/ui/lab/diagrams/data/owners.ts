@@ -100,3 +100,9 @@ export function chosenOf(all: readonly Owner[], scene: Scene): Owner | undefined
   const [latest] = owners.toSorted((a, b) => isMeant(b) - isMeant(a) || timeOf(b) - timeOf(a));
   return owners.find((owner) => owner.subject === subject) ?? (view.drill && keeperOf(owners)) ?? latest;
 }
+
+/** The names of a service's environment variables, if those are all that it's given. */
+export const onlyVariablesOf = (owner: Owner | undefined): string[] =>
+  owner && !isDeclared(owner)
+    ? (owner.service?.spec.TaskTemplate.ContainerSpec?.Env ?? []).map((each) => each.split('=')[0]!)
+    : [];

@@ -5,7 +5,7 @@ import { code } from '../../map/model/code.ts';
 import type { FastEvent } from '../../map/model/picture.ts';
 import { isFocused, nothingInFocus } from '../focus.ts';
 import { isFresh, isStranded, isSuccessor, type Stored } from './disk.ts';
-import { isSame, referencesOf, type DataScene, type Owner, type Words } from './owners.ts';
+import { isSame, onlyVariablesOf, referencesOf, type DataScene, type Owner, type Words } from './owners.ts';
 
 export interface Delivery extends DeliveredFile {
   readonly host: string;
@@ -102,7 +102,7 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
     return fill(text, { service, name: code(idle.name), host: code(idle.host) });
   }
   if (owner.references.length > 0) return fill(says.notSent, { service });
-  return usage ?? fill(says.noData, { service });
+  return usage ?? fill(onlyVariablesOf(owner).length > 0 ? says.onlyVariables : says.noData, { service });
 }
 
 /** Whether the latest update has put one secret or config in the place of another. */

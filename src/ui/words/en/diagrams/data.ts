@@ -1,6 +1,8 @@
 export const dataDiagram = {
   store: 'The managers’ store',
   kept: { secret: 'Secret {name}', config: 'Config {name}', unused: '{text}, unused' },
+  spec: 'The spec of {service}',
+  variable: 'Variable {name}',
   standalone: 'Standalone containers',
   none: { secret: 'No secrets here', config: 'No configs here' },
   mountsNamed: '{name} mounted at {path}',
@@ -35,6 +37,7 @@ export const dataDiagram = {
     unused: 'A volume stays on its host, even when no container uses it.',
     notRunning: '{service} isn’t running. Its volume {name} is still on {host}.',
     outOfReach: '{service} isn’t running. Its volume {name} is on {host}, which is off.',
+    onlyVariables: '{service} only has environment variables, which are part of its spec.',
     noData: 'No volume, secret or config is in use by {service}.',
     missing: '{path} is missing on {n} {n|host|hosts}, so the tasks there can’t start.',
     remote: 'This volume’s files are on a file server, which each host has to mount.',

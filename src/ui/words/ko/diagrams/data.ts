@@ -3,6 +3,8 @@ import type * as en from '../../en/diagrams/data.ts';
 export const dataDiagram: typeof en.dataDiagram = {
   store: '매니저의 저장소',
   kept: { secret: '시크릿 {name}', config: '컨피그 {name}', unused: '{text}, 미사용' },
+  spec: '{service}의 스펙',
+  variable: '환경 변수 {name}',
   standalone: '일반 컨테이너',
   none: { secret: '시크릿 없음', config: '컨피그 없음' },
   mountsNamed: '{name|을/를} {path}에 마운트',
@@ -37,6 +39,7 @@ export const dataDiagram: typeof en.dataDiagram = {
     unused: '볼륨은 쓰는 컨테이너가 없어도 그 호스트에 남아 있어요.',
     notRunning: '{service|이/가} 실행 중이 아니에요. {name} 볼륨은 {host}에 그대로 있어요.',
     outOfReach: '{service|이/가} 실행 중이 아니에요. {name} 볼륨은 꺼져 있는 {host}에 있어요.',
+    onlyVariables: '{service}에는 환경 변수만 있고, 그 값은 스펙에 그대로 들어 있어요.',
     noData: '{service|이/가} 지금 쓰는 볼륨, 시크릿, 컨피그가 없어요.',
     missing: '호스트 {n}대에 {path} 경로가 없어서 그곳의 태스크는 시작하지 못해요.',
     remote: '이 볼륨의 파일은 파일 서버에 있어서 호스트마다 따로 마운트해야 해요.',
