@@ -63,6 +63,9 @@ function Picture({ player, diagram, drawings, focus, origin, hasFixedAxis, menu 
   const isMoment = diagram === 'history' && player.isShowingMoment;
   const name = isMoment ? 'replicas' : diagram;
   const subject = player.subject.value;
+  // A task's bar turns red in hindsight, which would keep repainting the past while the recording plays.
+  const { until } = run;
+  const visits = useMemo(() => (diagram === 'history' ? [...run.historyAt(until).visits] : []), [run, until, diagram]);
   const scene = useMemo((): Omit<Scene, 'step'> => {
     const { view, details, command } = run.momentAt(at);
     return {
@@ -70,13 +73,13 @@ function Picture({ player, diagram, drawings, focus, origin, hasFixedAxis, menu 
       hosts: hostRows(view, t),
       details: details[name],
       // Only History reads it, and writing it takes time.
-      history: run.historyAt(name === 'history' ? at : run.from),
+      history: { ...run.historyAt(name === 'history' ? at : run.from), visits },
       span: hasFixedAxis ? { origin, until: run.until } : undefined,
       focus: focus ?? [],
       request: requestOf(view, subject, command),
       colourOf: palette.of,
     };
-  }, [run, at, name, subject, focus, origin, hasFixedAxis, palette, locale, t]);
+  }, [run, at, visits, name, subject, focus, origin, hasFixedAxis, palette, locale, t]);
   const { view, hosts } = scene;
   const draw = hosts.length <= mostPanels ? drawings[name] : undefined;
   const { picture, step } = usePicture(draw, scene, { playsEvents: true, run: player.chapter });
@@ -101,7 +104,7 @@ function PlayButton({ player }: { player: Player }): JSX.Element {
   return (
     <button type="button" class="btn player-play" onClick={() => (isPlaying ? player.pause() : player.play())}>
       <Icon name={isPlaying ? 'pause' : 'play'} size={14} />
-      {isPlaying ? t.pause : playerWords[locale].play}
+      <span>{isPlaying ? t.pause : playerWords[locale].play}</span>
     </button>
   );
 }

@@ -1,5 +1,6 @@
 import type { TaskHistory, TaskPhase } from '../../../../client/history/types.ts';
 import type { Micros } from '../../../../client/phase.ts';
+import { visitsEvery } from '../../../../lab/view/visits.ts';
 import { fill } from '../../../words/index.ts';
 import type { ChartItem, Piece, PieceLook } from '../../../charts/chart.ts';
 import { briefError } from '../../map/brief-error.ts';
@@ -36,14 +37,18 @@ const overlaid = (stretch: Stretch, { from, until, is }: Stretch): Stretch[] =>
     { ...stretch, from: Math.max(stretch.from, until) },
   ].filter((each) => each.until > each.from);
 
-/** From each failure at a task until its next answer. One that never answered before has failed from its start. */
+/** For as long as a task's requests failed, and no longer than there's evidence of that. One that never answered before has failed from its start. */
 function failuresOf({ task }: TaskHistory, { history }: HistoryScene): Stretch[] {
   const visits = history.visits.filter(({ taskId }) => taskId === task.id);
   const stretches: Stretch[] = [];
   for (const [i, { at, failure }] of visits.entries()) {
     if (!failure) continue;
     const from = i === 0 ? -Infinity : visits[i - 1]!.failure ? stretches.pop()!.from : at;
-    stretches.push({ from, until: visits[i + 1]?.at ?? at, is: failure === 'refused' ? 'refusing' : 'failing' });
+    stretches.push({
+      from,
+      until: Math.min(visits[i + 1]?.at ?? Infinity, at + visitsEvery),
+      is: failure === 'refused' ? 'refusing' : 'failing',
+    });
   }
   return stretches;
 }
@@ -121,7 +126,7 @@ export function barOf(
     const look = looks[stretch.is] ?? (isOld(life, scene) ? 'old' : 'new');
     const { is, from, until: end } = stretch;
     const length = is === 'delayed' && end <= axis.now ? [duration(end - from, w)] : [];
-    const labels = is === 'running' ? identity : [wordsFor(is), ...length];
+    const labels = is === 'running' ? identity : [...length, wordsFor(is)];
     return [
       { from, until: Math.min(end, turn), look, isThin: true },
       { from: Math.max(from, turn), until: end, look, labels },

@@ -10,15 +10,14 @@ export function legendOf(rows: readonly ChartRow[], w: Words): ChartKey[] {
     const names = text ?? [...new Set(drawn.flatMap(({ labels }) => labels?.[0] ?? []))].join(' / ');
     return drawn[0] && names ? [{ look, text: names, colour: drawn[0].colour }] : [];
   };
-  const old = keyOf('old', w.oldSpec);
   const isChecked = pieces.some(({ labels }) => labels?.[0] === w.phases.checking);
   return [
-    ...old,
+    ...keyOf('old', w.legend.replaced),
     ...keyOf('stuck'),
-    ...keyOf('wait'),
+    ...keyOf('wait', w.phases.delayed),
     ...keyOf('starting', isChecked ? w.legend.unchecked : w.phases.starting),
     ...keyOf('failing'),
-    ...keyOf('new', old.length > 0 ? w.newSpec : w.phases.running),
+    ...keyOf('new', w.phases.running),
     ...keyOf('failed', w.legend.failedRequest),
     ...(items.some(({ hasFailed }) => hasFailed) ? [{ text: `✕ ${w.legend.failedTask}` }] : []),
   ];

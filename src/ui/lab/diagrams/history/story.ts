@@ -10,6 +10,9 @@ import { taskName, type HistoryScene } from './scene.ts';
 import { visitsOn } from './visits.ts';
 import { waitsOf } from './waits.ts';
 
+/** A crash loop is taken to be over once its latest task has run for this long. */
+const steady = 20 * second;
+
 const runningFrom = ({ phases }: TaskHistory): Micros | undefined => phases.find(({ is }) => is === 'running')?.from;
 
 const isWithin = ({ episode }: HistoryScene, at: Micros | undefined): boolean =>
@@ -80,7 +83,10 @@ function outcomeOf(scene: HistoryScene): string {
     const begunAt = history.updates.findLast(({ until }) => until === last.from)?.from ?? last.from;
     return says(last.state === 'completed' ? w.says.updated : w.says.rolledBack, 0, last.from - begunAt);
   }
-  if (isLooping(begun)) return says(w.says.restarting);
+  const alive = begun.filter(({ until }) => until === undefined);
+  const hasRecovered =
+    alive.length > 0 && alive.every((life) => scene.axis.now - (runningFrom(life) ?? Infinity) > steady);
+  if (isLooping(begun)) return hasRecovered ? says(w.says.recovered, ended.length) : says(w.says.restarting);
   const waiting = ended.find(isWaitingOutDelay);
   if (waiting && present) return fill(w.says.delayed, { task: code(taskName(waiting)) });
   const completed = ended.filter(({ task }) => task.state === 'complete');
@@ -116,7 +122,9 @@ export function questionOf(scene: HistoryScene): Subject | undefined {
   const update = updates.findLast(({ from }) => isWithin(scene, from));
   const [failure] = failuresIn(scene);
   const life = unreplacedIn(scene) ?? endedIn(scene)[0] ?? begunIn(scene)[0];
-  if (present && update && update === history.updates.at(-1) && !unreplacedIn(scene))
+  // Failed requests are more of a puzzle than an update that went as planned.
+  const isRoutine = failure !== undefined && /^(updating|completed)$/.test(update?.state ?? '');
+  if (present && update && update === history.updates.at(-1) && !unreplacedIn(scene) && !isRoutine)
     return { question: { about: 'update', id: present.id }, name };
   if (failure) return { question: { about: 'visit', id: failure.id } };
   if (life) return { question: { about: 'task', id: life.task.id }, name: taskName(life) };

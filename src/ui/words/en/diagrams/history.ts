@@ -43,6 +43,7 @@ export const historyDiagram = {
   exited: 'Ended as {state}, with exit code {code}',
   lost: 'Lost with its host',
   legend: {
+    replaced: 'Running, until the update replaces it',
     unchecked: 'Starting, until its health check passes',
     failedRequest: 'Failed request',
     failedTask: 'Failed task',
@@ -79,6 +80,7 @@ export const historyDiagram = {
     completed: '{n} {n|task|tasks} of {service} ran to completion.',
     silent: '{host} has gone silent, and the manager is waiting for its heartbeats.',
     restarting: 'The tasks of {service} keep ending, and are replaced each time.',
+    recovered: '{service} is running again, after {n} of its tasks had ended.',
     starting: 'New tasks of {service} are on their way.',
     replaced: 'It took {time} to replace {n} {n|task|tasks} of {service}.',
     ended: '{n} {n|task|tasks} of {service} ended, and {n|wasn’t|weren’t} replaced.',

@@ -45,6 +45,7 @@ export const historyDiagram: typeof en.historyDiagram = {
   exited: '{state} 상태로 끝남(종료 코드 {code})',
   lost: '호스트와 함께 멈춤',
   legend: {
+    replaced: '실행 중(업데이트로 교체)',
     unchecked: '시작 중(헬스 체크 통과 전)',
     failedRequest: '실패한 요청',
     failedTask: '실패한 태스크',
@@ -81,6 +82,7 @@ export const historyDiagram: typeof en.historyDiagram = {
     completed: '{service} 태스크 {n}개가 실행을 마쳤어요.',
     silent: '{host}의 응답이 끊겨서 매니저가 하트비트를 기다리고 있어요.',
     restarting: '{service}의 태스크가 자꾸 종료돼서 그때마다 교체되고 있어요.',
+    recovered: '태스크 {n}개가 끝난 뒤에 {service|이/가} 다시 실행 중이에요.',
     starting: '{service}의 새 태스크를 준비하고 있어요.',
     replaced: '{service} 태스크 {n}개를 교체하는 데 {time|이/가} 걸렸어요.',
     ended: '{service} 태스크 {n}개가 끝났고, 교체되지 않았어요.',
