@@ -122,7 +122,7 @@ experiments:
       - docker service update --update-monitor {monitor} --update-failure-action {action} web
       - visitors: 80
     events:
-      - docker service update -d --args "sh -c 'web & sleep {crash}; exit 1'" web
+      - docker service update -d --image demo/web:1.1 --args "sh -c 'web & sleep {crash}; exit 1'" web
     length: 60s
     results:
       crashes:

@@ -1,3 +1,4 @@
+import type { Micros } from '../../client/phase.ts';
 import type { SavedLab } from '../../client/storage/saved-lab.ts';
 import type { DiagramName, Focus } from '../../lab/index.ts';
 import type { WhyQuestion } from '../../lab/why/types.ts';
@@ -20,12 +21,12 @@ export interface ExperimentPage {
 export interface TakeOverOptions {
   readonly locale: Locale;
   readonly lab: SavedLab;
-  /** If there is one, the lab is paused and answers it. */
+  /** The moment from which the figure told its times. */
+  readonly origin: Micros;
+  /** If there is one, the lab is paused and answers it. Closing the answer leads back. */
   readonly question: WhyQuestion | undefined;
   readonly diagram: DiagramName;
   readonly focus: Focus | undefined;
-  /** Says which combination it is. */
-  readonly title: string;
   readonly onBack: () => void;
   readonly worker: Promise<Worker>;
   readonly startWorker: () => Promise<Worker>;

@@ -9,7 +9,6 @@ import { ExperimentState, type ExperimentOptions } from '../../ui/experiment/exp
 import { ExperimentView } from '../../ui/experiment/ExperimentView.tsx';
 import { closeMessage } from '../../ui/experiment/open-experiments.ts';
 import { unpackRun } from '../../ui/experiment/packed-run.ts';
-import { optionsText } from '../../ui/experiment/shown-experiment.ts';
 import type { Diagram } from '../../ui/lab/diagrams/diagram.ts';
 import { prefersStill } from '../../ui/lab/motion.ts';
 import { placeQuery } from '../../ui/offline/protocol.ts';
@@ -33,6 +32,9 @@ const loaded = self as unknown as {
   swarmboxTakeOver: (options: TakeOverOptions) => void;
 };
 
+/** In pixels. It's enough for the diagram and the terminal. */
+const labHeight = 620;
+
 const address = (file: string): string => new URL(`${file}?${files.version}`, base).href;
 const load = (...names: (string | false)[]): Promise<unknown> =>
   Promise.all(names.map(async (name) => name && loadFile(address(name))));
@@ -40,15 +42,16 @@ const load = (...names: (string | false)[]): Promise<unknown> =>
 /** The combination that the address asks for, with one parameter `option` for each choice. */
 const first = experiment.combinations.findIndex(({ options }) => options.join() === query.getAll('option').join());
 
-/** Loads this page again, or its translation, with the same options chosen. */
+/** Loads this page again, or its translation, as the reader has set it. */
 function reopen(path = location.pathname): void {
   query.delete('option');
   for (const option of state.combination.options) query.append('option', option);
+  query.set('tried', [...state.tried.value].join());
   query.set('theme', root.dataset['theme']!);
   location.replace(`${path}?${query}`);
 }
 
-const takeOver: ExperimentOptions['takeOver'] = async (lab, question) => {
+const takeOver: ExperimentOptions['takeOver'] = async (lab, origin, question) => {
   const own = files.worker && new URL(`../../${files.worker}`, base).href;
   const start = (): Promise<Worker> => startWorker(own, address('emulator.js'));
   const worker = start();
@@ -59,15 +62,17 @@ const takeOver: ExperimentOptions['takeOver'] = async (lab, question) => {
     void worker.then((unused) => unused.terminate()).catch(() => undefined);
     throw error;
   }
-  // A lab has no height of its own.
-  if (root.classList.contains('grows')) setHeight(Math.max(document.body.scrollHeight, 580));
+  // A lab has no height of its own, and all of it has to fit a phone's screen.
+  if (root.classList.contains('grows')) {
+    setHeight(Math.min(labHeight, Math.round(0.8 * screen.height)));
+    addEventListener('resize', () => root.scrollIntoView({ block: 'nearest' }), { once: true });
+  }
   sizes.disconnect();
   root.classList.remove('grows');
   render(null, document.getElementById('experiment')!);
-  const { diagram, focus, choices, title } = experiment;
+  const { diagram, focus } = experiment;
   loaded.swarmboxTakeOver({
-    ...{ locale, lab, question, diagram, focus, worker },
-    title: optionsText(choices, state.combination.options) || title,
+    ...{ locale, lab, origin, question, diagram, focus, worker },
     onBack: () => reopen(),
     startWorker: start,
   });
@@ -78,6 +83,7 @@ const state = new ExperimentState({
   locale,
   takeOver,
   first: Math.max(0, first),
+  tried: query.get('tried')?.split(',').map(Number) ?? [],
   async loadRun(index) {
     await loadFile(`${address(`${runs}${index}.js`)}-${revision}`);
     return unpackRun(loaded.swarmboxRuns[index]!);

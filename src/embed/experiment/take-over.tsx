@@ -1,9 +1,14 @@
+import { effect } from '@preact/signals';
 import { render, type JSX } from 'preact';
+import type { Micros } from '../../client/phase.ts';
+import { isByLearner } from '../../client/script.ts';
+import type { WhyQuestion } from '../../lab/why/types.ts';
 import { Icon } from '../../ui/controls/icons.tsx';
 import { createFramedPage } from '../../ui/embedded/framed-page.ts';
 import { LiveRegion } from '../../ui/lab/accessibility/LiveRegion.tsx';
 import { connectPage } from '../../ui/lab/connect-page.ts';
 import { LabContext, useLab } from '../../ui/lab/context.tsx';
+import type { LabPage } from '../../ui/lab/lab-page.ts';
 import { LabPanes } from '../../ui/lab/LabPanes.tsx';
 import { PhoneBar } from '../../ui/lab/PhoneBar.tsx';
 import { enterTerminal } from '../../ui/lab/terminal/enter.ts';
@@ -16,13 +21,14 @@ import { leaveWheel } from '../lab/mouse-wheel.ts';
 import type { TakeOverOptions } from './experiment-page.ts';
 
 /** Replaces an experiment's figure with a live lab that has its cluster. */
-export function takeOver({ lab, question, title, onBack, ...options }: TakeOverOptions): void {
+export function takeOver({ lab, origin, question, onBack, ...options }: TakeOverOptions): void {
   const page = createFramedPage({ ...options, name: 'experiment', header: lab.header, start: lab, saved: undefined });
+  page.timeline.origin = origin;
   const root = Object.assign(document.createElement('div'), { id: 'app', className: 'frame app' });
   document.body.replaceChildren(root);
   render(
     <LabContext.Provider value={page}>
-      <TakenOver {...{ title, onBack }} />
+      <TakenOver onBack={onBack} />
     </LabContext.Provider>,
     root,
   );
@@ -32,20 +38,30 @@ export function takeOver({ lab, question, title, onBack, ...options }: TakeOverO
   if (question) page.lab.time.setPaused(true);
   else if (!matchMedia('(min-width: 640px) and (min-height: 570px)').matches) page.layout.showView('terminal');
   void page.open({ isFirstVisit: true });
-  if (question) void page.why.ask(question);
+  if (question) answer(page, question, lab.now, onBack);
   else if (!matchMedia('(pointer: coarse)').matches) void page.lab.arrived().then(() => enterTerminal());
 }
 
-function TakenOver({ title, onBack }: Pick<TakeOverOptions, 'title' | 'onBack'>): JSX.Element {
+/** The reader only came for the answer, unless they've begun to work in the lab. */
+function answer({ why, lab }: LabPage, question: WhyQuestion, since: Micros, onBack: () => void): void {
+  void why.ask(question);
+  const stop = effect(() => {
+    if (why.inquiry.value) return;
+    stop();
+    if (!lab.lines.some(({ at, input }) => at >= since && isByLearner({ input }))) onBack();
+  });
+}
+
+function TakenOver({ onBack }: Pick<TakeOverOptions, 'onBack'>): JSX.Element {
   const { t, locale } = useLab();
   return (
     <>
-      <div class="frame-top">
+      <div class="frame-top taken-over">
         <button type="button" class="btn s" onClick={onBack}>
           <Icon name="back" size={14} />
           {experimentWords[locale].back}
         </button>
-        <span class="clip grow mute">{title}</span>
+        <span class="clip grow mute">{experimentWords[locale].notKept}</span>
       </div>
       <div class="work">
         <section class="lab" aria-label={t.lab}>

@@ -1,14 +1,12 @@
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { Measurement } from '../../lessons/experiments/types.ts';
 import { Icon } from '../controls/icons.tsx';
 import { richText } from '../controls/RichText.tsx';
 import { PlayerView } from '../player/PlayerView.tsx';
-import { fill } from '../words/index.ts';
 import { experimentWords } from '../words/sections.ts';
 import { Actions } from './Actions.tsx';
 import type { ExperimentState } from './experiment-state.ts';
-import { resultText } from './shown-experiment.ts';
+import { Results } from './Results.tsx';
 
 interface Props {
   state: ExperimentState;
@@ -61,26 +59,6 @@ function Choices({ state }: Props): JSX.Element {
             ))}
           </div>
         </fieldset>
-      ))}
-    </div>
-  );
-}
-
-const isBad = ({ kind, value }: Measurement): boolean => (kind === 'failures' ? value > 0 : value === null);
-
-function Results({ state }: Props): JSX.Element {
-  const { experiment, combination, locale } = state;
-  const w = experimentWords[locale];
-  const previous = state.previous.value;
-  const textOf = (result: Measurement): string => resultText(result, experiment.length, locale);
-  return (
-    <div class="experiment-results" role="status" aria-label={w.results}>
-      {combination.results.map((result, i) => (
-        <p key={i} data-kind={result.value === null ? 'never' : result.kind}>
-          <span>{richText(experiment.results[i]!)}</span>{' '}
-          <b class={isBad(result) ? 'bad' : undefined}>{textOf(result)}</b>{' '}
-          {previous && <small>{fill(w.was, { value: textOf(previous.results[i]!) })}</small>}
-        </p>
       ))}
     </div>
   );

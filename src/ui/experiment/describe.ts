@@ -32,6 +32,7 @@ export function describeExperiment(
   const { diagram, focus, length, combinations } = spec;
   const lines = combinations.map((each, i) => linesOf(each, runs[i]!, spec, locale));
   const isCommon = commonTo(lines.map((each) => each.flatMap(({ text }) => keysOf(text))));
+  const isCommonLine = commonTo(lines.map((each) => each.map(({ text }) => text)));
   return {
     ...{ title, question, answer, diagram, focus, length },
     choices: spec.choices.map(({ id, options }) => {
@@ -43,7 +44,10 @@ export function describeExperiment(
     combinations: combinations.map(({ options }, i) => ({
       options,
       results: runs[i]!.results,
-      actions: lines[i]!.map(({ text, ...line }) => ({ ...line, pieces: piecesOf(text, isCommon) })),
+      actions: lines[i]!.map(({ text, ...line }) => ({
+        ...line,
+        pieces: line.isCommand ? piecesOf(text, isCommon) : isCommonLine(text) ? [text] : ['', text],
+      })),
     })),
   };
 }

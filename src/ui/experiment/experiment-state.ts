@@ -1,4 +1,5 @@
 import { batch, signal } from '@preact/signals';
+import type { Micros } from '../../client/phase.ts';
 import { RecordedRun } from '../../client/player/recorded-run.ts';
 import type { SavedLab } from '../../client/storage/saved-lab.ts';
 import type { DiagramName } from '../../lab/index.ts';
@@ -15,10 +16,12 @@ export interface ExperimentOptions {
   readonly locale: Locale;
   /** The index of the combination to begin with. */
   readonly first: number;
+  /** Those of the combinations that the reader has seen before. */
+  readonly tried: readonly number[];
   readonly loadRun: (index: number) => Promise<PlayableRun>;
   readonly loadDiagram: LoadDiagram;
   /** Opens a lab with a terminal, and perhaps asks it a question. Rejects if the lab can't be loaded. */
-  readonly takeOver: (lab: SavedLab, question?: WhyQuestion) => Promise<void>;
+  readonly takeOver: (lab: SavedLab, origin: Micros, question?: WhyQuestion) => Promise<void>;
 }
 
 /** A run is sped up to take about this long. */
@@ -31,6 +34,8 @@ export class ExperimentState {
   readonly index;
   /** The combination that was chosen before this one. */
   readonly previous = signal<ShownCombination | undefined>(undefined);
+  /** The indexes of the combinations that the reader has seen. */
+  readonly tried;
   /** What is drawn. Until the chosen run has been loaded, it's the one before. */
   readonly playing = signal<{ index: number; run: PlayableRun; player: Player } | undefined>(undefined);
   readonly drawings = signal<Partial<Record<DiagramName, Diagram>>>({});
@@ -45,6 +50,7 @@ export class ExperimentState {
     this.experiment = options.experiment;
     this.locale = options.locale;
     this.index = signal(options.first);
+    this.tried = signal<ReadonlySet<number>>(new Set([...options.tried, options.first]));
   }
 
   get combination(): ShownCombination {
@@ -75,6 +81,7 @@ export class ExperimentState {
     batch(() => {
       this.previous.value = this.combination;
       this.index.value = index;
+      this.tried.value = new Set([...this.tried.value, index]);
     });
     void this.show();
   }
@@ -101,7 +108,7 @@ export class ExperimentState {
     const lab = { header, lines: lines.filter(({ at }) => at <= player.at), now: player.at };
     this.isTakingOver.value = true;
     await this.#attempt(
-      () => this.#options.takeOver(lab, question),
+      () => this.#options.takeOver(lab, run.origin, question),
       () => void this.takeOver(question),
     );
     this.isTakingOver.value = false;

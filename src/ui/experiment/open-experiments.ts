@@ -9,26 +9,38 @@ export const closeMessage = 'swarmbox:close-experiment';
 /** In pixels. Over a smaller lab, an experiment takes the whole window instead. */
 const leastRoom = { width: 560, height: 440 };
 
+const findDialog = (): HTMLDialogElement | null => document.querySelector('.experiment-dialog');
+
 /**
- * Makes the buttons of the text's experiments work, and prints their stills.
- * @returns a function that closes the open experiment
+ * Makes the buttons of the text's experiments work, and prints their stills. A closed experiment stays as the reader left
+ * it until another one is opened.
+ *
+ * @returns a function that ends the latest experiment
  */
 export function openExperiments(until: AddEventListenerOptions = {}): () => void {
-  const close = (): void => document.querySelector<HTMLDialogElement>('.experiment-dialog')?.close();
   const onClick = (event: MouseEvent): void => {
     const target = event.target instanceof Element ? event.target : undefined;
     // These act on the lab, so the reader has to see it.
-    if (target?.closest('[data-run], [data-power], [data-edit], [data-visit]')) return close();
+    if (target?.closest('[data-run], [data-power], [data-edit], [data-visit]')) return findDialog()?.close();
     const link = target?.closest<HTMLAnchorElement>('a[data-experiment]');
     if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    close();
-    open(link);
+    if (findDialog()?.dataset['href'] !== link.href) discard();
+    show(findDialog() ?? createDialog(link), link);
+  };
+  const onMessage = ({ source, data }: MessageEvent): void => {
+    if (data === closeMessage && source === findDialog()?.querySelector('iframe')!.contentWindow) findDialog()!.close();
   };
   document.addEventListener('click', onClick, until);
+  addEventListener('message', onMessage, until);
   addEventListener('beforeprint', showStills, until);
   addEventListener('afterprint', hideStills, until);
-  return close;
+  return discard;
+}
+
+function discard(): void {
+  findDialog()?.close();
+  findDialog()?.remove();
 }
 
 function showStills(): void {
@@ -41,52 +53,57 @@ function hideStills(): void {
   for (const each of document.querySelectorAll('noscript + .experiment-still')) each.remove();
 }
 
-function open(link: HTMLAnchorElement): void {
+const findLab = (): HTMLElement | null => document.querySelector('.lab');
+
+function placeNow(): 'text' | 'lab' | 'window' {
+  if (isGrowing()) return 'text';
+  const lab = findLab();
+  const isShown = lab?.checkVisibility({ visibilityProperty: true });
+  return isShown && lab!.offsetWidth >= leastRoom.width && lab!.offsetHeight >= leastRoom.height ? 'lab' : 'window';
+}
+
+function createDialog(link: HTMLAnchorElement): HTMLDialogElement {
   const { experiment: title = '', close: label = '' } = link.dataset;
-  const lab = document.querySelector<HTMLElement>('.lab');
-  const hasRoom = (): boolean =>
-    lab?.checkVisibility({ visibilityProperty: true }) === true &&
-    lab.offsetWidth >= leastRoom.width &&
-    lab.offsetHeight >= leastRoom.height;
-  const place = isGrowing() ? 'text' : hasRoom() ? 'lab' : 'window';
-  const theme = document.documentElement.dataset['theme'] ?? 'auto';
-  const query = new URLSearchParams({ theme, [placeQuery]: place });
+  const query = new URLSearchParams({
+    theme: document.documentElement.dataset['theme'] ?? 'auto',
+    [placeQuery]: placeNow(),
+  });
   const frame = Object.assign(document.createElement('iframe'), { title, src: `${link.href}?${query}` });
   const button = Object.assign(document.createElement('button'), { className: 'btn s', textContent: label });
   const header = document.createElement('header');
   header.append(Object.assign(document.createElement('b'), { textContent: title }), button);
   const dialog = Object.assign(document.createElement('dialog'), { className: 'experiment-dialog', ariaLabel: title });
-  dialog.dataset['place'] = place;
+  dialog.dataset['href'] = link.href;
   dialog.append(header, frame);
-  if (place === 'text') link.closest('.experiment-card')!.after(dialog);
+  button.addEventListener('click', () => dialog.close());
+  dialog.addEventListener('keydown', ({ key }) => key === 'Escape' && dialog.close());
+  if (isGrowing()) link.closest('.experiment-card')!.after(dialog);
   else document.body.append(dialog);
+  return dialog;
+}
 
-  const closed = new AbortController();
-  const until = { signal: closed.signal };
-  const close = (): void => dialog.close();
-  button.onclick = close;
-  dialog.onkeydown = ({ key }) => key === 'Escape' && close();
-  addEventListener(
-    'message',
-    ({ source, data }) => source === frame.contentWindow && data === closeMessage && close(),
-    until,
-  );
+function show(dialog: HTMLDialogElement, link: HTMLElement): void {
+  if (dialog.open) return dialog.querySelector('iframe')!.focus();
+  const [place, lab] = [placeNow(), findLab()];
+  dialog.dataset['place'] = place;
   const sizes = new ResizeObserver(() => {
     const { top, left, width, height } = lab!.getBoundingClientRect();
-    dialog.style.cssText = hasRoom()
-      ? `inset: ${top}px auto auto ${left}px; width: ${width}px; height: ${height}px`
-      : '';
+    const cover = `inset: ${top}px auto auto ${left}px; width: ${width}px; height: ${height}px`;
+    dialog.style.cssText = placeNow() === 'lab' ? cover : '';
   });
   if (place === 'lab') {
     lab!.inert = true;
     sizes.observe(lab!);
   }
-  dialog.onclose = () => {
-    closed.abort();
+  const onClose = (): void => {
     sizes.disconnect();
-    dialog.remove();
-    if (lab && !document.querySelector('.experiment-dialog')) lab.inert = false;
+    dialog.style.cssText = '';
+    if (lab && !findDialog()?.open) lab.inert = false;
+    // The focus may have been in the frame, from where the browser doesn't return it.
+    if (document.activeElement === document.body || dialog.contains(document.activeElement))
+      link.focus({ preventScroll: true });
   };
+  dialog.addEventListener('close', onClose, { once: true });
   if (place === 'window') dialog.showModal();
   else dialog.show();
 }

@@ -32,10 +32,10 @@ export function connectPage(page: LabPage, until: AddEventListenerOptions = {}):
   guardUnsavedEdits(page, until);
   startShortcuts(page, until);
   startCommandButtons(page, until);
-  const closeExperiment = openExperiments(until);
+  const endExperiment = openExperiments(until);
   const stop = effect(() => {
     void page.lesson?.shownStep;
-    return closeExperiment;
+    return endExperiment;
   });
   until.signal?.addEventListener('abort', stop);
   keepFocus(document.querySelector('.lab')!);

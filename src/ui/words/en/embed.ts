@@ -25,6 +25,7 @@ export const embed = {
   address: 'Link to this lab',
   large: 'This lab is too large to fit in a link.',
   noLesson: 'There is no lesson “{name}”.',
+  noExperiment: 'There is no experiment “{name}”.',
   nearLesson: 'Did you mean “{name}”?',
   noFile: "Couldn't read this lab's file: {name}",
   own: 'Docker Swarm lab',

@@ -1,0 +1,55 @@
+import type { JSX } from 'preact';
+import type { Measurement } from '../../lessons/experiments/types.ts';
+import { Icon } from '../controls/icons.tsx';
+import { MoreMenu } from '../controls/MoreMenu.tsx';
+import { richText } from '../controls/RichText.tsx';
+import { fill } from '../words/index.ts';
+import { experimentWords } from '../words/sections.ts';
+import type { ExperimentState } from './experiment-state.ts';
+import { ResultTable } from './ResultTable.tsx';
+import { resultText } from './shown-experiment.ts';
+
+const isBad = ({ kind, value }: Measurement): boolean => (kind === 'failures' ? value > 0 : value === null);
+
+/** Whether it's a line of output or a phrase, which would be too wide in large type. */
+const isLong = ({ kind, value }: Measurement): boolean => value === null || (kind === 'output' && !/^\d+$/.test(value));
+
+/** The chosen combination's results beside the previous ones, and a table of all that the reader has tried. */
+export function Results({ state }: { state: ExperimentState }): JSX.Element {
+  const { experiment, combination, locale } = state;
+  const w = experimentWords[locale];
+  const previous = state.previous.value;
+  const textOf = (result: Measurement): string => resultText(result, experiment.length, locale);
+  const tried = experiment.combinations.filter((_, i) => state.tried.value.has(i));
+  const count = { n: tried.length, all: experiment.combinations.length };
+  const content = (
+    <>
+      <Icon name="table" size={14} />
+      <span class="num">{`${count.n}/${count.all}`}</span>
+    </>
+  );
+  return (
+    <div class="experiment-results">
+      <div role="status" aria-label={w.results}>
+        {combination.results.map((result, i) => {
+          const before = previous && textOf(previous.results[i]!);
+          return (
+            <p key={i}>
+              <span class="result-name">{richText(experiment.results[i]!)}</span>{' '}
+              <b class={isBad(result) ? 'bad' : undefined} data-long={isLong(result) ? result.kind : undefined}>
+                {textOf(result)}
+              </b>{' '}
+              {before && <small>{before === textOf(result) ? w.same : fill(w.was, { value: before })}</small>}
+            </p>
+          );
+        })}
+      </div>
+      {count.all > 2 && (
+        <MoreMenu id="tried" label={fill(w.tried, count)} button={{ class: 'btn s', content }}>
+          <b>{fill(w.tried, count)}</b>
+          <ResultTable experiment={{ ...experiment, combinations: tried }} locale={locale} />
+        </MoreMenu>
+      )}
+    </div>
+  );
+}
