@@ -1,4 +1,7 @@
-import type { DiagramName, FromLab, Input, LabHeader, ScriptLine, ToLab, View, Still } from '../lab/index.ts';
+import type { DiagramName, FromLab, Input, LabHeader, LabPort, ScriptLine, ScriptMoment } from '../lab/index.ts';
+import type { Still, ToLab, View } from '../lab/index.ts';
+import type { RecordingPart } from '../lab/recording/types.ts';
+import type { Chain, Claim, Counterfactual, WhyQuestion } from '../lab/why/types.ts';
 import { apply } from '../lab/view/patch.ts';
 import type { ProbeRequest } from '../lessons/checks/predicate.ts';
 import { second } from '../lab/time.ts';
@@ -28,6 +31,8 @@ interface RunEvents {
   /** The replay or the preparation is over, or the lab has left the past. Queued input is sent right after this. */
   ready: [];
 }
+
+type Answer = Extract<FromLab, { id: number }>;
 
 interface Terminal extends TerminalSize {
   /** Undefined until the emulator has opened the terminal. */
@@ -65,6 +70,7 @@ export class LabRun {
   readonly #terminals = new Map<string, Terminal>();
   /** Each function takes a message, and returns whether it was waiting for it. Undefined means that the run is over. */
   readonly #waiting = new Set<(message: FromLab | undefined) => boolean>();
+  readonly #recordingIds = new WeakMap<ScriptMoment, number>();
   #rate: number | undefined;
   #probeCount = 0;
   #hasEnded = false;
@@ -137,14 +143,40 @@ export class LabRun {
   }
 
   /** A diagram at an earlier moment. Resolves to undefined if that fails, or if the run ends first. */
-  still(diagram: DiagramName, at: Micros): Promise<Still | undefined> {
-    const id = ++this.#probeCount;
-    return new Promise((resolve) => {
+  async still(diagram: DiagramName, at: Micros): Promise<Still | undefined> {
+    return (await this.#ask({ type: 'still.get', id: ++this.#probeCount, diagram, at }, 'still'))?.still;
+  }
+
+  /** The next part of a drill's recording. The same `start` object continues the same recording. It fails like `still`. */
+  async recordingPart(start: ScriptMoment): Promise<RecordingPart | undefined> {
+    const id = this.#recordingIds.get(start) ?? ++this.#probeCount;
+    this.#recordingIds.set(start, id);
+    return (await this.#ask({ type: 'recording.get', id, start }, 'recording'))?.part;
+  }
+
+  /** Answers "Why?" about a moment of any script. It fails like `still`. A later question may leave it unanswered. */
+  async explainAt(at: ScriptMoment, question: WhyQuestion): Promise<Chain | undefined> {
+    return (await this.#ask({ type: 'explain', id: this.#questionId(), question, at }, 'explain.done'))?.chain;
+  }
+
+  /** Tests an answer of `explainAt`. */
+  async testAt(at: ScriptMoment, claim: Claim): Promise<readonly Counterfactual[] | undefined> {
+    return (await this.#ask({ type: 'experiment', id: this.#questionId(), claim, at }, 'experiment.done'))?.experiments;
+  }
+
+  /** The controller's questions have the positive numbers. */
+  #questionId(): number {
+    return -++this.#probeCount;
+  }
+
+  #ask<Type extends Answer['type']>(request: Extract<ToLab, { id: number }>, type: Type) {
+    return new Promise<Extract<Answer, { type: Type }> | undefined>((resolve) => {
+      if (this.#hasEnded) return resolve(undefined);
       this.await(
-        (message) => message.type === 'still' && message.id === id,
-        (message) => resolve(message?.type === 'still' ? message.still : undefined),
+        (message) => message.type === type && message.id === request.id,
+        (message) => resolve(message as Extract<Answer, { type: Type }> | undefined),
       );
-      this.#post({ type: 'still.get', id, diagram, at });
+      this.#post(request);
     });
   }
 
@@ -223,4 +255,11 @@ export class LabRun {
     if (terminal && terminal.output.length > 2 * scrollback) terminal.output = terminal.output.slice(-scrollback);
     this.emit('output', id, data);
   }
+}
+
+/** For a page that only has an emulator record and explain scripts. The run ends if that fails. */
+export function runWithoutLab(header: LabHeader, port: Pick<LabPort, 'post' | 'listen'>): LabRun {
+  const run = new LabRun(header, 'new', port.post);
+  port.listen((message) => (message.type === 'failed' ? run.end() : run.receive(message)));
+  return run;
 }

@@ -37,6 +37,9 @@ const applyInitialState = lazy(initialState, 'applyInitialState');
 /** The number of lines between two digests of the view in the script. */
 const digestEvery = 50;
 
+/** All that it takes to replay a lab in copies, up to its present moment. */
+export type Replayable = Pick<Lab, 'now' | 'script' | 'blankCopy'>;
+
 /** The result of an advance: complete, stopped by the caller, or held by a lazy import (see `holds`). */
 export type Advance = 'reached' | 'stopped' | 'held';
 

@@ -5,6 +5,7 @@ import type { NetFault } from '../emulator/net/index.ts';
 import type { Micros } from '../emulator/sim/index.ts';
 import type { DiagramName } from './details/names.ts';
 import type { Drill, DrillView } from './drill/types.ts';
+import type { RecordingPart } from './recording/types.ts';
 import type { Patch, View } from './view/view.ts';
 import type { Chain, Claim, Counterfactual, WhyQuestion } from './why/types.ts';
 
@@ -183,6 +184,12 @@ export interface Script {
   lines: readonly ScriptLine[];
 }
 
+/** A moment of a script that needn't be the lab's own, such as that of a drill's replay. */
+export interface ScriptMoment {
+  readonly script: Script;
+  readonly until: Micros;
+}
+
 /** A question about a lab that its view doesn't answer. Asking it has no effect on the lab or its script. */
 export type Probe =
   | { readonly type: 'file'; readonly host: string; readonly path: string }
@@ -281,14 +288,20 @@ export type ToLab =
   | { type: 'folder.get'; host: string; path: string }
   /** Carries out probes, now or at an earlier moment; answered by `probe.done`. */
   | { type: 'probe'; id: number; probes: readonly Probe[]; at?: ProbeMoment }
-  /** Asks why something is as it is now; answered by `explain.done`. It has no effect on the lab. */
-  | { type: 'explain'; id: number; question: WhyQuestion }
+  /** Asks why something is as it is now, or was `at` a moment; answered by `explain.done`. It has no effect on the lab. */
+  | { type: 'explain'; id: number; question: WhyQuestion; at?: ScriptMoment }
   /** Tests an answer of this lab by replaying it; answered by `experiment.done`. A later one cancels it. */
-  | { type: 'experiment'; id: number; claim: Claim }
+  | { type: 'experiment'; id: number; claim: Claim; at?: ScriptMoment }
   /** Says which diagram the page shows, if any. The lab then sends its `details`, in this run and in later ones. */
   | { type: 'watch'; diagram: DiagramName | undefined }
   /** Requests a diagram at an earlier moment; answered by `still`. */
   | { type: 'still.get'; id: number; diagram: DiagramName; at: Micros }
+  /**
+   * Requests the next part of a recording of the drill that a script ends with; answered by `recording`. The first part
+   * reaches to `start.until`. Use the same `id` for all parts, and wait for each. After a `drill.request` or in a new run,
+   * the recording starts over. It needs no lab.
+   */
+  | { type: 'recording.get'; id: number; start: ScriptMoment }
   /** Requests the script so far, answered by `script`. */
   | { type: 'script.get' };
 
@@ -347,6 +360,8 @@ export type FromLab =
   | { type: 'download.failed' }
   /** Undefined: it could not be worked out. */
   | { type: 'still'; id: number; still: Still | undefined }
+  /** Undefined: it could not be worked out. */
+  | { type: 'recording'; id: number; part: RecordingPart | undefined }
   | { type: 'script.line'; line: ScriptLine }
   /** A replayed script has led to another state than when it was recorded, by another version of the emulator. */
   | { type: 'diverged'; seq: number }

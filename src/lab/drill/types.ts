@@ -38,6 +38,9 @@ export interface DrillEvent {
 /** The most events in each of a drill's lists, and the longest `within`, `timeout` and `wait`. */
 export const drillLimits = { events: 12, span: 600_000_000 };
 
+/** A drill is given up after this many simulation events, or microseconds. */
+export const drillBudget = { events: 1_000_000, span: 3_600_000_000 };
+
 /** What has become of a drill's customers and their orders. */
 export interface Tally {
   readonly customers: number;

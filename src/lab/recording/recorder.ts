@@ -9,10 +9,10 @@ import type { RecordedChange, RecordedCommand, RecordedDetails, RunRecording } f
 /** Details can change while the view doesn't, as when a heartbeat is overdue. So they're also read this often. */
 const readEvery: Micros = second / 2;
 
-/** Records a lab from its present moment on. The lab must publish its view, and only be advanced through `advance`. */
+/** Records a lab from its present moment on. Unless it's advanced through `advance`, details are only read when its view changes. */
 export class RunRecorder {
   readonly #lab: Lab;
-  readonly #diagrams: readonly DiagramName[];
+  #diagrams: readonly DiagramName[];
   readonly #start: Omit<RunRecording, 'until' | 'changes'>;
   readonly #changes: RecordedChange[] = [];
   readonly #running = new Map<number, RecordedCommand>();
@@ -38,6 +38,17 @@ export class RunRecorder {
       this.#add({});
       if (next >= until) return outcome;
     }
+  }
+
+  /** Reads the details of these diagrams from now on. */
+  switchTo(diagrams: readonly DiagramName[]): void {
+    this.#diagrams = diagrams;
+    this.#add({});
+  }
+
+  /** Hands over the recording so far. Later results lack these changes. */
+  take(): RunRecording {
+    return { ...this.#start, until: this.#lab.now, changes: this.#changes.splice(0) };
   }
 
   /** Ends the recording. The lab can go on. */

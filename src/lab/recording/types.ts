@@ -32,8 +32,21 @@ export interface RecordedChange {
 export interface RunRecording {
   readonly from: Micros;
   readonly until: Micros;
-  /** The state at `from`. */
+  /** Where its changes begin, if before `from`. That time is only there for History, and has fewer details. */
+  readonly since?: Micros;
+  /** The state before the first change. */
   readonly view: View;
   readonly details: RecordedDetails;
   readonly changes: readonly RecordedChange[];
+}
+
+/** What a recording goes on with. */
+export type Continuation = Pick<RunRecording, 'until' | 'changes'>;
+
+/** A piece of a recording that is played while it's being made. The first is a recording by itself. */
+export interface RecordingPart {
+  readonly content: RunRecording | Continuation;
+  readonly isLast: boolean;
+  /** Whether the script has led to another state than when it was written. */
+  readonly hasDiverged: boolean;
 }

@@ -111,11 +111,13 @@ export async function inSlices<Result>(
     let began = 0;
     const work = await start(() => performance.now() - began > sliceLimit);
     while (isWanted()) {
+      // Browsers delay a chain of timers by 4 ms each. That passes during the work if the next timer is set first.
+      const pause = new Promise((resume) => setTimeout(resume));
       began = performance.now();
       const next = work.next();
       if (next.done) return next.value;
       await settleHolds(next.value);
-      await new Promise((resume) => setTimeout(resume));
+      await pause;
     }
   } catch {
     // The learner's own lab is not affected, and the caller will ask again.

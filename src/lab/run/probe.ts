@@ -1,6 +1,7 @@
 import { second, type Micros } from '../../emulator/sim/index.ts';
 import { mayChangeResults } from '../script/effective-input.ts';
 import { designOf } from '../drill/design.ts';
+import { drillBudget } from '../drill/types.ts';
 import type { Lab } from '../lab.ts';
 import type { Drill, Probe, ProbeMoment, ProbeResult, ScriptLine, Trial } from '../port.ts';
 
@@ -8,7 +9,6 @@ import type { Drill, Probe, ProbeMoment, ProbeResult, ScriptLine, Trial } from '
 
 /** A command is given up after this much virtual time, or after this many events if it computes without end. */
 const timeout: Micros = 30 * second;
-const drillTimeout: Micros = 3600 * second;
 const maxEvents = { command: 100_000, trial: 1_000_000 };
 /** The characters of a file or an output that are kept. */
 const maxLength = 1_000_000;
@@ -58,13 +58,13 @@ function* runDrill(
   yield* advance(copy, start.now, () => false, shouldPause, isWanted);
   const design = designOf(copy.view());
   const { clock } = copy.cluster;
-  const lastEvent = clock.steps + maxEvents.trial;
+  const lastEvent = clock.steps + drillBudget.events;
   const staged = () => copy.drill;
   // The script may have had a drill of its own.
   copy.drill = undefined;
   copy.input({ type: 'drill', drill });
   const isOver = (): boolean => staged()?.view.end !== undefined || clock.steps > lastEvent;
-  yield* advance(copy, start.now + drillTimeout, isOver, shouldPause, isWanted);
+  yield* advance(copy, start.now + drillBudget.span, isOver, shouldPause, isWanted);
   if (!isWanted()) return {};
   const { view, playFrom } = staged()!;
   return { drill: { ...view, start, playFrom, design }, afterDrill: copy.view() };

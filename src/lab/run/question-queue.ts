@@ -1,16 +1,16 @@
-import type { Lab } from '../lab.ts';
+import type { Replayable } from '../lab.ts';
 import { inSlices } from './pace.ts';
 import type { Explainer } from '../why/explainer.ts';
 import type { Chain, Claim, Counterfactual, WhyQuestion } from '../why/types.ts';
 
 /** Answers "Why?" about a running lab, one question at a time. Nothing is loaded or replayed before the first. */
 export class QuestionQueue {
-  readonly lab: Lab;
+  readonly lab: Replayable;
   #explainer: Explainer | undefined;
   #last: Promise<Chain | undefined> = Promise.resolve(undefined);
   #tested: Claim | undefined;
 
-  constructor(lab: Lab) {
+  constructor(lab: Replayable) {
     this.lab = lab;
   }
 

@@ -1,10 +1,11 @@
 import type { Micros } from '../../emulator/sim/index.ts';
-import { Lab, type LabOptions } from '../lab.ts';
+import { Lab, type LabOptions, type Replayable } from '../lab.ts';
 import { DetailFeed, stillOf } from './detail-feed.ts';
 import { probeInSlices } from './pace.ts';
 import type { FromLab, LabHeader, Script, ToLab } from '../port.ts';
 import { QuestionQueue } from './question-queue.ts';
 import { Run } from './run.ts';
+import { WatchedScripts } from './watched-scripts.ts';
 
 /** Inputs of a set-up that leave a stopped clock stopped. At full speed, it would run on until the next message. */
 const timeless: ReadonlySet<string> = new Set([
@@ -43,6 +44,7 @@ export class LabSession {
   readonly #send: (message: FromLab) => void;
   readonly #createLab: (header: LabHeader) => Lab;
   readonly #details: DetailFeed;
+  readonly #watched: WatchedScripts;
   #run: Run | undefined;
   /** Belongs to the lab that was last asked, so its recorded copy outlasts a visit to the past. */
   #questions: QuestionQueue | undefined;
@@ -64,6 +66,7 @@ export class LabSession {
   ) {
     this.#createLab = createLab;
     this.#details = new DetailFeed(send);
+    this.#watched = new WatchedScripts(options);
     this.#send = (message) => {
       if (message.type === 'terminal.output') this.#output.sent += message.data.length;
       send(message);
@@ -105,6 +108,7 @@ export class LabSession {
         return;
       case 'input':
         if (message.input.type === 'exec') this.#runningExec = message.input.id;
+        if (message.input.type === 'drill.request') this.#watched.forget();
         this.#run?.lab.input(message.input);
         this.#updateRush();
         if (!this.#stopsAfterExec || !timeless.has(message.input.type)) this.#run?.pace.wake();
@@ -147,9 +151,18 @@ export class LabSession {
         return;
       }
       case 'explain':
-      case 'experiment':
-        if (this.#run) this.#answer(this.#run.lab, message);
+      case 'experiment': {
+        const lab = message.at ? this.#watched.labAt(message.at) : this.#run?.lab;
+        if (lab) this.#answer(lab, message);
         return;
+      }
+      case 'recording.get': {
+        const run = this.#run;
+        void this.#watched.nextPart(message.id, message.start).then((part) => {
+          if (this.#run === run) this.#send({ type: 'recording', id: message.id, part });
+        });
+        return;
+      }
       case 'watch':
         void this.#details.watch(message.diagram).then(() => this.receive({ type: 'clock.get' }));
         return;
@@ -168,10 +181,10 @@ export class LabSession {
     }
   }
 
-  #answer(lab: Lab, message: Extract<ToLab, { type: 'explain' | 'experiment' }>): void {
+  #answer(lab: Replayable, message: Extract<ToLab, { type: 'explain' | 'experiment' }>): void {
     if (this.#questions?.lab !== lab) this.#questions = new QuestionQueue(lab);
-    const questions = this.#questions;
-    const isWanted = (): boolean => this.#questions === questions && this.#run?.lab === lab;
+    const [questions, shown] = [this.#questions, this.#run?.lab];
+    const isWanted = (): boolean => this.#questions === questions && this.#run?.lab === shown;
     const { id } = message;
     const send = (answer: FromLab): void => void (isWanted() && this.#send(answer));
     if (message.type === 'explain')
@@ -185,6 +198,7 @@ export class LabSession {
   /** Stops the lab for good, even in the middle of a replay. */
   close(): void {
     this.#questions = undefined;
+    this.#watched.forget();
     this.#run?.pace.dispose();
   }
 
@@ -233,6 +247,7 @@ export class LabSession {
   #show(run: Run, rate = 1): void {
     const before = this.#run;
     this.#run = run;
+    this.#watched.forget();
     if (before && this.checkpoints) this.checkpoints.keep(before);
     else before?.pace.dispose();
     this.#stopsAfterExec = false;

@@ -1,4 +1,4 @@
-import type { Lab } from '../lab.ts';
+import type { Lab, Replayable } from '../lab.ts';
 import type { ScriptLine } from '../port.ts';
 import { chainFor } from './chain.ts';
 import { LabRecording } from './lab-recording.ts';
@@ -28,7 +28,7 @@ const omit = (line: ScriptLine): ScriptLine =>
   line.input.type === 'terminal.input' ? line : { ...line, input: { type: 'mark', name: 'omitted' } };
 
 function* replayWithout(
-  lab: Lab,
+  lab: Replayable,
   claim: Claim,
   omitted: readonly number[],
   shouldPause?: () => boolean,
@@ -58,7 +58,7 @@ function contrast(real: Outcome, other: Outcome): Counterfactual['instead'] {
 
 /** Returns one counterfactual for each blamed set. It yields as `Explainer.ask` does. */
 export function* runCounterfactuals(
-  lab: Lab,
+  lab: Replayable,
   claim: Claim,
   shouldPause?: () => boolean,
 ): Generator<Lab, Counterfactual[]> {

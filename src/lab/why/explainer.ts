@@ -1,4 +1,4 @@
-import type { Lab } from '../lab.ts';
+import type { Lab, Replayable } from '../lab.ts';
 import { chainFor } from './chain.ts';
 import { LabRecording } from './lab-recording.ts';
 import { outcomeOf } from './outcomes.ts';
@@ -11,12 +11,12 @@ import type { Chain, WhyQuestion } from './types.ts';
  * and only has to catch up for later questions.
  */
 export class Explainer {
-  readonly lab: Lab;
+  readonly lab: Replayable;
   readonly #recording = new LabRecording();
   readonly copy: Lab;
   #replayed = 0;
 
-  constructor(lab: Lab) {
+  constructor(lab: Replayable) {
     this.lab = lab;
     this.copy = lab.blankCopy(this.#recording);
     this.#recording.watchCommands(this.copy);

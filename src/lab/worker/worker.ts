@@ -26,7 +26,8 @@ const { header, needsAllCode } = (scope.name.startsWith('{') ? JSON.parse(scope.
 const early: ToLab[] = [];
 let receive = (message: ToLab): void => void early.push(message);
 scope.onmessage = ({ data }) => {
-  if (data.type === 'replay' || (data.type === 'input' && data.input.type === 'exec')) fetchAllAtOnce();
+  const replays = data.type === 'replay' || data.type === 'recording.get';
+  if (replays || (data.type === 'input' && data.input.type === 'exec')) fetchAllAtOnce();
   receive(data);
 };
 
