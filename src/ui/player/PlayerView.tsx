@@ -19,12 +19,14 @@ interface Props {
   player: Player;
   diagram: DiagramName;
   /** The code of that diagram and, for History, of Replicas. */
-  drawings: Partial<Record<DiagramName, Diagram>>;
+  drawings: Partial<Record<DiagramName, Diagram | undefined>>;
   focus?: Focus | undefined;
   /** The moment from which times are told. */
   origin: Micros;
   /** Whether History shows all the time from `origin` on, on an axis that never changes. */
   hasFixedAxis?: boolean;
+  /** Labels in place of the usual ones: of the button at the end, and of the slider. */
+  labels?: { readonly again: string; readonly position: string } | undefined;
   /** More for the caption, such as a menu. */
   menu?: ComponentChildren;
   /** More for the row of controls. */
@@ -33,7 +35,7 @@ interface Props {
 
 /** A recording's diagram, above the controls that play it. */
 export function PlayerView(props: Props): JSX.Element {
-  const { player, origin, children } = props;
+  const { player, origin, labels, children } = props;
   useEffect(() => () => player.pause(), [player]);
   return (
     <div class="player">
@@ -41,8 +43,8 @@ export function PlayerView(props: Props): JSX.Element {
         <PlayerPicture {...props} />
       </div>
       <div class="player-controls">
-        <PlayButton player={player} />
-        <Position {...{ player, origin }} />
+        <PlayButton {...{ player, labels }} />
+        <Position {...{ player, origin, labels }} />
         {children}
       </div>
     </div>
@@ -96,12 +98,12 @@ function Picture({ player, diagram, drawings, focus, origin, hasFixedAxis, menu 
   );
 }
 
-function PlayButton({ player }: { player: Player }): JSX.Element {
+function PlayButton({ player, labels }: Pick<Props, 'player' | 'labels'>): JSX.Element {
   const { isPlaying, locale, t } = player;
   return (
     <button type="button" class="btn player-play" onClick={() => (isPlaying ? player.pause() : player.play())}>
       <Icon name={isPlaying ? 'pause' : 'play'} size={14} />
-      {isPlaying ? t.pause : playerWords[locale].play}
+      {isPlaying ? t.pause : player.isAtEnd && labels ? labels.again : playerWords[locale].play}
     </button>
   );
 }
@@ -109,7 +111,7 @@ function PlayButton({ player }: { player: Player }): JSX.Element {
 /** The slider's steps. An arrow key has to move it far enough to show something. */
 const notch = second / 2;
 
-function Position({ player, origin }: Pick<Props, 'player' | 'origin'>): JSX.Element {
+function Position({ player, origin, labels }: Pick<Props, 'player' | 'origin' | 'labels'>): JSX.Element {
   const { run, at, locale } = player;
   const w = playerWords[locale];
   const seconds = Math.round((10 * (at - origin)) / second) / 10;
@@ -118,7 +120,7 @@ function Position({ player, origin }: Pick<Props, 'player' | 'origin'>): JSX.Ele
     <label class="player-position">
       <input
         type="range"
-        aria-label={w.position}
+        aria-label={labels?.position ?? w.position}
         aria-valuetext={time}
         min={Math.floor((run.from - origin) / notch)}
         max={Math.ceil((run.until - origin) / notch)}

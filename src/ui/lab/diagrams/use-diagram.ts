@@ -22,7 +22,7 @@ export function useDiagram(element: RefObject<HTMLElement>, present: View | unde
   const name = diagrams.wanted ?? fittingDiagram(page, present);
   const isDrawn = isShown && Object.keys(present.hosts).length <= mostPanels;
   const withheld = diagrams.hidesCause.value ? 'cause' : isDrawn && hidesAnswer(page) ? 'prediction' : undefined;
-  const draw = useLoaded(isDrawn ? name : undefined);
+  const draw = useLoaded(isDrawn ? name : undefined, page.lab.isReady || drawn.isRecorded);
 
   const isWatching = draw !== undefined && !withheld && !still;
   useEffect(() => (isWatching ? diagrams.watch(name) : undefined), [diagrams, isWatching, name]);
@@ -119,11 +119,10 @@ function useIsInSight(element: RefObject<HTMLElement>): boolean {
 const retryAfter = 5000;
 
 /** A diagram's code. It isn't fetched before the lab or a recording of it is there, so that the first prompt doesn't wait for it. */
-function useLoaded(name: DiagramName | undefined): Diagram | undefined {
+export function useLoaded(name: DiagramName | undefined, isReady = true): Diagram | undefined {
   const [loaded, setLoaded] = useState<Partial<Record<DiagramName, Diagram>>>({});
   const [attempt, setAttempt] = useState(0);
-  const { lab, drawn } = useLab();
-  const isMissing = name !== undefined && !loaded[name] && (lab.isReady || drawn.isRecorded);
+  const isMissing = name !== undefined && !loaded[name] && isReady;
   useEffect(() => {
     if (!isMissing) return undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
