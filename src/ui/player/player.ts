@@ -31,12 +31,12 @@ export class Player implements Stage {
   readonly playback = new Playback();
   readonly palette = createPalette();
   readonly why: Stage['why'];
-  readonly clock = computed(() => ({ now: this.at, rate: this.isPlaying ? this.#speed : 0 }));
+  readonly clock = computed(() => ({ now: this.at, rate: this.isPlaying && !this.isWaiting ? this.#speed.value : 0 }));
   readonly #run: Signal<RecordedRun>;
   readonly #at: Signal<Micros>;
   /** From the recording's start to where playing begins. */
   readonly #leadIn: Micros;
-  readonly #speed: number;
+  readonly #speed: Signal<number>;
   /** The request for the next frame, while it plays. */
   #frame: number | undefined;
   readonly #isPlaying = signal(false);
@@ -50,7 +50,7 @@ export class Player implements Stage {
     this.#run = signal(run);
     this.#at = signal(startAt);
     this.#leadIn = startAt - run.from;
-    this.#speed = speed;
+    this.#speed = signal(speed);
     this.load(run);
   }
 
@@ -71,7 +71,16 @@ export class Player implements Stage {
   }
 
   get isAtEnd(): boolean {
-    return this.at >= this.run.until;
+    return this.run.isComplete && this.at >= this.run.until;
+  }
+
+  /** Whether it was sent to a moment that its recording has yet to reach. */
+  get isWaiting(): boolean {
+    return this.at > this.run.recordedUntil;
+  }
+
+  setSpeed(speed: number): void {
+    this.#speed.value = speed;
   }
 
   get chapter(): number {
@@ -94,11 +103,22 @@ export class Player implements Stage {
     });
   }
 
+  /** Goes on with more of the same recording. */
+  extend(run: RecordedRun): void {
+    const { recordedUntil } = this.#run.peek();
+    for (const view of run.views) if (view.clock.now >= recordedUntil) this.palette.learn(view);
+    this.#run.value = run;
+  }
+
   seek(at: Micros): void {
-    const { from, until } = this.run;
+    this.#jumpTo(Math.max(at, this.run.from));
+  }
+
+  #jumpTo(at: Micros): void {
+    const { since, until } = this.run;
     batch(() => {
       this.playback.stop();
-      this.#at.value = Math.min(Math.max(at, from), until);
+      this.#at.value = Math.min(Math.max(at, since), until);
       this.#jumps.value++;
     });
   }
@@ -106,7 +126,7 @@ export class Player implements Stage {
   /** At the end, it starts over. */
   play(): void {
     if (this.isPlaying) return;
-    if (this.isAtEnd) this.seek(this.run.from + this.#leadIn);
+    if (this.isAtEnd || this.at < this.run.from) this.seek(this.run.from + this.#leadIn);
     this.#isPlaying.value = true;
     let drawnAt: number | undefined;
     const onFrame = (time: number): void => {
@@ -114,8 +134,8 @@ export class Player implements Stage {
       const passed = time - (drawnAt ??= time);
       if (passed < drawEvery) return;
       drawnAt = time;
-      const step = Math.round(1000 * this.#speed * Math.min(passed, longestFrame));
-      this.#at.value = Math.min(this.at + step, this.run.until);
+      const step = Math.round(1000 * this.#speed.value * Math.min(passed, longestFrame));
+      if (!this.isWaiting) this.#at.value = Math.min(this.at + step, this.run.recordedUntil);
       if (this.isAtEnd) this.pause();
     };
     this.#frame = requestAnimationFrame(onFrame);
@@ -132,7 +152,7 @@ export class Player implements Stage {
       this.pause();
       this.#leftHistoryAt.value = this.at;
       this.subject.value = service;
-      this.seek(at);
+      this.#jumpTo(at);
     });
   }
 
