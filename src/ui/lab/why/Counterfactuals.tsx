@@ -3,12 +3,23 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Chain, Claim, Counterfactual } from '../../../lab/why/types.ts';
 import { describeCounterfactuals } from '../../../why/describe-counterfactuals.ts';
 import { whyWords } from '../../words/sections.ts';
-import { useLab } from '../context.tsx';
+import { useStage } from '../context.tsx';
 import { Sentence } from './Sentence.tsx';
 
+/** Resolves to undefined if the test fails. */
+export type TestClaim = (claim: Claim) => Promise<readonly Counterfactual[] | undefined>;
+
 /** Tests an answer on request, since that takes a replay for each cause. */
-export function Counterfactuals({ chain, claim }: { chain: Chain; claim: Claim }): JSX.Element | null {
-  const { lab, locale } = useLab();
+export function Counterfactuals({
+  chain,
+  claim,
+  test,
+}: {
+  chain: Chain;
+  claim: Claim;
+  test: TestClaim;
+}): JSX.Element | null {
+  const { locale } = useStage();
   const w = whyWords[locale];
   const [state, setState] = useState<readonly Counterfactual[] | 'idle' | 'running' | 'failed'>('idle');
   const list = useRef<HTMLUListElement>(null);
@@ -21,9 +32,7 @@ export function Counterfactuals({ chain, claim }: { chain: Chain; claim: Claim }
   const run = async (): Promise<void> => {
     if (state === 'running') return;
     setState('running');
-    lab.endVisit();
-    await lab.arrived();
-    setState((await lab.counterfactuals({ ...claim, blamed })) ?? 'failed');
+    setState((await test({ ...claim, blamed })) ?? 'failed');
   };
   return (
     <div class="why-counterfactuals">

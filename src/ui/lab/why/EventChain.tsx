@@ -1,10 +1,11 @@
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
+import type { Micros } from '../../../client/phase.ts';
 import type { Explanation } from '../../../why/types.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { fill } from '../../words/index.ts';
 import { whyWords } from '../../words/sections.ts';
-import { useLab } from '../context.tsx';
+import { useLab, useStage } from '../context.tsx';
 import { shortElapsed } from '../time/elapsed.ts';
 import { Sentence } from './Sentence.tsx';
 import type { Walk } from './use-walk.ts';
@@ -14,20 +15,29 @@ interface Props {
   walk: Walk;
 }
 
+/** Times are told from `origin`. Those before `start` can't be shown. */
+export interface ChainTimes {
+  readonly start: Micros;
+  readonly origin: Micros;
+  /** The index of the event that is shown. */
+  readonly shown: number | undefined;
+  /** Undefined where time can't be controlled. */
+  readonly goTo: ((index: number) => void) | undefined;
+}
+
 /** The keyboard must reach a quote that is too long to be shown whole. */
 const mayScroll = (quote: string): boolean => quote.length > 160 || quote.split('\n').length > 4;
 
 /** The events in order, with the numbers of their pins. An event's time leads to its moment, if the lab can go there. */
-export function EventChain({ events, walk }: Props): JSX.Element {
-  const { why, timeline, capabilities, locale } = useLab();
-  const w = whyWords[locale];
-  const { start, origin } = timeline;
+export function EventChain({ events, times }: Pick<Props, 'events'> & { times: ChainTimes }): JSX.Element {
+  const w = whyWords[useStage().locale];
+  const { start, origin, shown, goTo } = times;
   return (
     <ol class="why-chain">
       {events.map(({ at, role, text, detail, quote }, i) => {
         const time = at < start ? w.earlier : shortElapsed(at - origin);
         return (
-          <li key={i} data-role={role} aria-current={i === why.shownEvent.value ? 'step' : undefined}>
+          <li key={i} data-role={role} aria-current={i === shown ? 'step' : undefined}>
             <i class="pin" data-role={role} aria-hidden="true">
               {i + 1}
             </i>
@@ -39,12 +49,12 @@ export function EventChain({ events, walk }: Props): JSX.Element {
               )}
               <Sentence text={text} />
             </p>
-            {at >= start && capabilities.canControlTime ? (
+            {at >= start && goTo ? (
               <button
                 type="button"
                 class="why-time"
                 aria-label={fill(w.goTo, { time, n: i + 1 })}
-                onClick={() => walk.goTo(i)}
+                onClick={() => goTo(i)}
               >
                 {time}
               </button>

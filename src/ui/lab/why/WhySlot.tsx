@@ -1,17 +1,15 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { WhyQuestion } from '../../../lab/why/types.ts';
-import { lazy } from '../../controls/lazy.tsx';
 import { followInPage } from '../../embedded/growing.ts';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
 import { loadWhy } from '../lazy-panes.ts';
 import { useWarmUp } from './use-warm-up.ts';
 import { keyOf } from './WhyButton.tsx';
+import { WhyPanel } from './WhyPanel.tsx';
 
-const Answer = lazy<{ t: Messages }>(loadWhy);
-
-/** The place of the Why? panel, inside `.lab`. The panel opens and closes even if its content can't be loaded. */
+/** The place of the Why? panel, inside `.lab`. */
 export function WhySlot({ t }: { t: Messages }): JSX.Element | null {
   const { why, lab } = useLab();
   const { id, question } = why.inquiry.value ?? {};
@@ -48,25 +46,7 @@ export function WhySlot({ t }: { t: Messages }): JSX.Element | null {
         );
   }, [id, question, lab]);
   if (!question) return null;
-  return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- Esc closes a dialog.
-    <div
-      class="why-panel"
-      role="dialog"
-      aria-label={t.why.label}
-      tabIndex={-1}
-      ref={panel}
-      onKeyDown={({ key }) => key === 'Escape' && why.close()}
-    >
-      <div class="why-top">
-        <b>{t.why.label}</b>
-        <button type="button" class="btn s quiet" onClick={() => why.close()}>
-          {t.close}
-        </button>
-      </div>
-      <Answer t={t} />
-    </div>
-  );
+  return <WhyPanel t={t} panel={panel} onClose={() => why.close()} />;
 }
 
 /** Moves the focus to a question's button or, if that is gone, to the map or the terminal. */

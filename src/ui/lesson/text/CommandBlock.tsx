@@ -16,10 +16,12 @@ interface Props {
   namesHost?: boolean;
   /** Whether the lesson means it to fail. */
   fails?: boolean;
+  /** False where there is no lab that it's meant for. */
+  hasButtons?: boolean;
 }
 
 /** A command with its buttons. `command-buttons.ts` handles their clicks, so it also works as static HTML. */
-export function CommandBlock({ host, line, locale, namesHost = true, fails }: Props): JSX.Element {
+export function CommandBlock({ host, line, locale, namesHost = true, fails, hasButtons = true }: Props): JSX.Element {
   const t = commonWords[locale];
   const place = placeName(host)[locale];
   const file = fileSavedBy(line);
@@ -34,20 +36,22 @@ export function CommandBlock({ host, line, locale, namesHost = true, fails }: Pr
           </code>
         </pre>
       </div>
-      <div class="acts needs-js">
-        <button
-          type="button"
-          data-run={line}
-          data-host={host}
-          data-fails={fails ? '' : undefined}
-          title={fill(t.runOn, { host: place })}
-        >
-          {t.run}
-        </button>
-        <button type="button" data-copy={line} aria-label={t.copy} title={t.copy}>
-          <Icon name="copy" size={14} />
-        </button>
-      </div>
+      {hasButtons && (
+        <div class="acts needs-js">
+          <button
+            type="button"
+            data-run={line}
+            data-host={host}
+            data-fails={fails ? '' : undefined}
+            title={fill(t.runOn, { host: place })}
+          >
+            {t.run}
+          </button>
+          <button type="button" data-copy={line} aria-label={t.copy} title={t.copy}>
+            <Icon name="copy" size={14} />
+          </button>
+        </div>
+      )}
     </div>
   );
 }
