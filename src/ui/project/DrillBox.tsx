@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { SavedLab } from '../../client/storage/saved-lab.ts';
+import type { ScriptMoment } from '../../lab/index.ts';
 import { Icon } from '../controls/icons.tsx';
 import { lazy } from '../controls/lazy.tsx';
 import { island, useLab, useLesson } from '../lab/context.tsx';
@@ -40,12 +40,11 @@ export function DrillBox(props: {
 
 export default island(DrillBox);
 
-function Share({ replay, name }: { replay: SavedLab; name: string }): JSX.Element | null {
+function Share({ replay, name }: { replay: ScriptMoment; name: string }): JSX.Element | null {
   const { locale, t } = useLab();
   const w = projectWords[locale];
   const [isOpen, setOpen] = useState(false);
-  const { header, lines, now: until } = replay;
-  const [publicCopy] = useState({ script: { header, lines }, until, about: w.shared, hasOwnInput: true });
+  const [publicCopy] = useState({ ...replay, about: w.shared, hasOwnInput: true, isReplay: true });
   if (!ShareDialog) return null;
   return (
     <>

@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Step } from '../../lessons/model/schema.ts';
 import { Icon } from '../controls/icons.tsx';
 import { richText } from '../controls/RichText.tsx';
@@ -10,7 +10,7 @@ import { reveal } from '../lesson/steps/reading.ts';
 import { fill } from '../words/index.ts';
 import { projectWords } from '../words/sections.ts';
 import { DrillButton } from './DrillButton.tsx';
-import { showReplay, type ReplayParts } from './DrillReplay.tsx';
+import { showReplay, type Recordings, type ReplayParts } from './DrillReplay.tsx';
 import { drillToPlay, requirementsOf, type Requirement } from './requirements.ts';
 
 /** The page of a lesson that a check points to, if the course has it. */
@@ -32,8 +32,9 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
     runner!.resultsOf(step.id)?.verdicts ??
     step.checks.map(() => ({ met: runner!.progress.isSolved(step.id), result: undefined }));
   const rows = requirementsOf(step, words, verdicts, locale);
+  const [recordings] = useState((): Recordings => new WeakMap());
   const watch = (requirement: Requirement | undefined) =>
-    requirement && showReplay({ ...parts, own: page, requirement, step });
+    requirement && showReplay({ ...parts, own: page, requirement, step, recordings });
   const reported = verdicts.find(({ result }) => result?.drill)?.result?.drill?.start.lines;
   const isSavedSince = lab.lines.slice(reported ?? Infinity).some(({ input }) => input.type === 'file.write');
   const warning = editor.unsaved.value.size > 0 ? w.unsaved : isSavedSince && w.savedSince;

@@ -26,6 +26,8 @@ export interface PublicCopy {
   readonly about: string;
   /** Whether it still has what the user has typed, which may include secrets. */
   readonly hasOwnInput?: boolean;
+  /** A replay can't be handed in, embedded or continued as a lesson. */
+  readonly isReplay?: boolean;
 }
 
 /** Makes a link or a file of the lab, in its present state or at an earlier moment. */
@@ -41,10 +43,10 @@ export default function ShareDialog(props: {
   const { lab, timeline, locale } = page;
   const { header } = lab;
   // A review task is shared as a plain lab.
-  const own = page.lesson?.lesson.kind === 'review' ? undefined : page.lesson?.lesson;
+  const own = page.lesson?.lesson.kind === 'review' || publicCopy?.isReplay ? undefined : page.lesson?.lesson;
   const lesson = own?.id;
   const commands = page.transcript.commands.value;
-  const Section = page.shareSection.value;
+  const Section = publicCopy?.isReplay ? undefined : page.shareSection.value;
   const w = sharingWords[locale];
   const [moments] = useState(() => timeline.moments());
   const [isTooLarge, setTooLarge] = useState(false);
