@@ -29,29 +29,30 @@ test('a design that fails is replayed, can be shared, and leads to the lessons',
   await expect(replay).toContainText('Failed.', labTime);
   await expect(replay.locator('.drill-strip')).toContainText(/loses power[1-9]\d* of \d+ customers noticed/, labTime);
   await replay.getByRole('button', { name: 'Pause' }).click();
-  // A drag doesn't always end with a change event.
-  await replay.getByRole('slider').evaluate((slider: HTMLInputElement) => {
-    slider.value = '1';
+  await replay.getByRole('slider').fill('40');
+  await expect(replay.locator('.player-picture')).toContainText('loses power');
+  // A drag doesn't always end with a change event. Going back needs no replay, so it's drawn before the next frame.
+  const drawn = await replay.getByRole('slider').evaluate(async (slider: HTMLInputElement) => {
+    slider.value = '2';
     slider.dispatchEvent(new Event('input'));
+    await new Promise(requestAnimationFrame);
+    return slider.closest('.player')!.textContent;
   });
-  await expect(replay.locator('.drill-strip')).not.toContainText('loses power');
-  await expect(replay.locator('.drill-position .num')).toHaveText('0:01');
-  // Only a seek backward replays the lab from its start, which is over too soon here to wait for its progress.
-  const labels = await replay.locator('.drill-position .num').evaluateHandle((label) => {
-    const seen: string[] = [];
-    new MutationObserver(() => seen.push(label.textContent)).observe(label, { characterData: true, subtree: true });
-    return seen;
-  });
-  await replay.getByRole('slider').fill('20');
-  await expect(replay.locator('.drill-strip')).toContainText('loses power');
-  await expect(replay.getByRole('slider')).toHaveValue('20');
-  const loading = expect.stringMatching(/^Loading \d+ %$/);
-  expect(await labels.jsonValue()).not.toContainEqual(loading);
-  await replay.getByRole('slider').fill('3');
-  await expect(replay.locator('.drill-strip')).toContainText('Customers are shopping', labTime);
-  await expect(replay.getByRole('slider')).toHaveValue('3');
-  expect(await labels.jsonValue()).toContainEqual(loading);
+  expect(drawn).toMatch(/Customers are shopping.*1\.0 s/);
+
+  await replay.getByRole('slider').fill('40');
+  await replay.getByRole('button', { name: /^Why\?/ }).click();
+  const why = replay.getByRole('dialog', { name: 'Why?' });
+  await expect(why.locator('.why-chain')).toContainText('swarm-manager', labTime);
+  await why
+    .getByRole('button', { name: /go to event/ })
+    .first()
+    .click();
+  await expect(replay.getByRole('slider')).toHaveValue('11');
   expect(await violations(page, { within: 'dialog[open]' })).toEqual([]);
+  await page.keyboard.press('Escape');
+  await expect(why).toBeHidden();
+  await expect(replay.getByRole('slider')).toHaveValue('40');
   await replay.getByRole('button', { name: 'Share the replay' }).click();
   const link = page.locator('dialog.share input');
   await expect(link).toHaveValue(/\/lab\/#/);
@@ -73,8 +74,12 @@ test('a design that fails is replayed, can be shared, and leads to the lessons',
 
   await page.goto(address);
   await expect(page.getByRole('main')).toContainText(/Keep the shop open: \d+ of \d+ customers noticed, .*\. Failed/);
-  await page.getByRole('button', { name: 'Open this lab' }).click();
-  await expect(page.locator('.drill-strip')).toContainText('swarm-manager loses power', labTime);
+  await page.getByRole('button', { name: 'Watch the replay' }).click();
+  await expect(page.locator('.player .drill-strip')).toContainText('swarm-manager loses power', labTime);
+  await page.getByRole('dialog').getByRole('button', { name: 'Open this lab' }).click();
+  await expect(page.locator('.lab .drill-strip')).toContainText('swarm-manager loses power', labTime);
+  await page.getByRole('button', { name: 'Watch the replay' }).click();
+  await expect(page.locator('.player .drill-strip')).toContainText('Customers are shopping', labTime);
 });
 
 test('a shared replay opens in the diagram that its sender saw', { tag: '@full' }, async ({ page }) => {
@@ -86,8 +91,10 @@ test('a shared replay opens in the diagram that its sender saw', { tag: '@full' 
   const link = page.locator('dialog.share input');
   await expect(link).toHaveValue(/\/lab\/#/);
   await page.goto(await link.inputValue());
-  await page.getByRole('button', { name: 'Open this lab' }).click();
-  await expect(page.locator('.diagram')).toContainText('No reverse proxy', labTime);
+  await page.getByRole('button', { name: 'Watch the replay' }).click();
+  await expect(replay.locator('.diagram')).toContainText('No reverse proxy', labTime);
+  await replay.getByRole('button', { name: 'Open this lab' }).click();
+  await expect(page.locator('.lab .diagram')).toContainText('No reverse proxy', labTime);
 });
 
 testOnDisk("the learner's stack file can be downloaded, and starts the next project", async ({ page }) => {
@@ -137,6 +144,8 @@ test('an embedded project runs its test and shows the replay', async ({ page, ba
   await lab!.start();
   await lab!.frame.locator('.dock').getByRole('button', { name: 'Run the test' }).click();
   await expect(lab!.frame.locator('dialog .drill-strip')).toContainText('loses power', labTime);
+  await lab!.frame.locator('dialog .ask-why').click();
+  await expect(lab!.frame.locator('dialog .why-chain')).toContainText('swarm-manager', labTime);
   site.close();
 });
 

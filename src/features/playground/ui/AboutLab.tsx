@@ -11,6 +11,7 @@ import { playgroundWords } from '../words/index.ts';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { addressOf } from './address.ts';
 import { labTitle } from './lab-title.ts';
+import { replayIn, WatchReplay } from './WatchReplay.tsx';
 
 interface Props {
   current: PlaygroundLab;
@@ -21,13 +22,15 @@ interface Props {
 
 /** What runs in the open lab, with shortcuts to its stack file and web page. A lab from a link can be saved here. */
 export function AboutLab({ current, app, labs, onError }: Props): JSX.Element | null {
-  const { lab, timeline, editor, browser, layout, locale } = useLab();
+  const page = useLab();
+  const { lab, timeline, editor, browser, layout, locale } = page;
   const w = playgroundWords[locale];
   const { name, header, start } = current;
   const host = header.topology.hosts[0]!;
   const stack = app ? sampleApps[app].stack : current.stack;
   const file = stack === undefined ? undefined : `${stack}.yml`;
   const isFromLink = name === undefined && start !== undefined;
+  const replay = isFromLink && replayIn(current);
   // The editor opens with the stack file rather than empty.
   useEffect(() => {
     if (file === undefined) return undefined;
@@ -61,6 +64,7 @@ export function AboutLab({ current, app, labs, onError }: Props): JSX.Element | 
               {w.save}
             </button>
           )}
+          {replay && <WatchReplay class="btn s" lab={current} {...{ locale, replay, page }} />}
           {file !== undefined && (
             <button type="button" class="btn s" data-edit={file} data-host={host.name}>
               {fill(w.editFile, { file })}

@@ -9,6 +9,7 @@ import { fill, lookUp, type Locale } from '../../../ui/words/index.ts';
 import { commonWords, sharingWords } from '../../../ui/words/sections.ts';
 import { playgroundWords } from '../words/index.ts';
 import { labTitle } from './lab-title.ts';
+import { replayIn, WatchReplay } from './WatchReplay.tsx';
 import { LabPoster } from './LabPoster.tsx';
 import { useSkipLinksWithoutLab } from '../../../ui/lab/accessibility/skip-links.ts';
 
@@ -30,6 +31,7 @@ export function LinkPreview({ locale, lab, content, onOpen }: Props): JSX.Elemen
   useEffect(() => heading.current?.focus(), []);
   useSkipLinksWithoutLab();
   const isStack = 'stack' in content;
+  const replay = replayIn(lab);
   return (
     <main class="link-preview" id="text" tabIndex={-1}>
       <div>
@@ -40,9 +42,12 @@ export function LinkPreview({ locale, lab, content, onOpen }: Props): JSX.Elemen
           {isStack ? fill(w.stackPreviewTitle, { name: content.stack.name }) : labTitle(lab, locale)}
         </h1>
         <p>{isStack ? w.stackPreviewIntro : s.ask}</p>
-        <button type="button" class="btn primary" onClick={onOpen}>
-          {isStack ? w.deploy : s.open}
-        </button>
+        <div class="row wrapping">
+          {replay && <WatchReplay class="btn primary" {...{ locale, lab, replay, onOpen }} />}
+          <button type="button" class={replay ? 'btn' : 'btn primary'} onClick={onOpen}>
+            {isStack ? w.deploy : s.open}
+          </button>
+        </div>
         {isStack ? <StackPreview stack={content.stack} /> : <LabPreview locale={locale} lab={content.shared} />}
       </div>
     </main>

@@ -29,6 +29,8 @@ export const playground = {
   suggestions: 'Commands to try',
   try: 'Try',
   fromLink: 'This lab came from a link. Save it to find it again without the link.',
+  watchReplay: 'Watch the replay',
+  aboutReplay: 'This is a test that someone ran on their cluster. Open the lab to look around with a terminal.',
   save: 'Save to my labs',
   // Saved labs
   savedLabs: 'Your labs',
