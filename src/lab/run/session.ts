@@ -46,8 +46,11 @@ export class LabSession {
   readonly #details: DetailFeed;
   readonly #watched: WatchedScripts;
   #run: Run | undefined;
-  /** Belongs to the lab that was last asked, so its recorded copy outlasts a visit to the past. */
-  #questions: QuestionQueue | undefined;
+  /**
+   * Each belongs to the lab that was last asked, so its recorded copy outlasts a visit to the past. A page goes on asking
+   * its own lab while it plays a replay.
+   */
+  #questions: { own?: QuestionQueue; watched?: QuestionQueue } = {};
   /** A lab that waits at its start for the first request. */
   #anticipated: Run | undefined;
   /** Whether time stops when a command of an `exec` is done. */
@@ -182,9 +185,10 @@ export class LabSession {
   }
 
   #answer(lab: Replayable, message: Extract<ToLab, { type: 'explain' | 'experiment' }>): void {
-    if (this.#questions?.lab !== lab) this.#questions = new QuestionQueue(lab);
-    const [questions, shown] = [this.#questions, this.#run?.lab];
-    const isWanted = (): boolean => this.#questions === questions && this.#run?.lab === shown;
+    const whose = message.at ? 'watched' : 'own';
+    if (this.#questions[whose]?.lab !== lab) this.#questions[whose] = new QuestionQueue(lab);
+    const [questions, shown] = [this.#questions[whose], this.#run?.lab];
+    const isWanted = (): boolean => this.#questions[whose] === questions && this.#run?.lab === shown;
     const { id } = message;
     const send = (answer: FromLab): void => void (isWanted() && this.#send(answer));
     if (message.type === 'explain')
@@ -197,7 +201,7 @@ export class LabSession {
 
   /** Stops the lab for good, even in the middle of a replay. */
   close(): void {
-    this.#questions = undefined;
+    this.#questions = {};
     this.#watched.forget();
     this.#run?.pace.dispose();
   }

@@ -122,3 +122,19 @@ test('Why? is answered about any moment of the script, in any order', async () =
   const { claim } = (await run.explainAt(moment, { about: 'name', name: 'web' }))!;
   expect(await run.testAt(moment, claim!)).toHaveLength(claim!.blamed.length);
 });
+
+test("a question about a replay and one about the page's own lab don't cancel each other", async ({
+  onTestFinished,
+}) => {
+  const { run, port } = emulator();
+  onTestFinished(() => port.close());
+  port.post({ type: 'create', header: script.header, rate: 0 });
+  const question = { about: 'name', name: 'web' } as const;
+  const aboutReplay = run.explainAt({ script, until: openedAt }, question);
+  const aboutLab = new Promise((resolve) =>
+    run.await((each) => each.type === 'explain.done' && each.id === 1, resolve),
+  );
+  port.post({ type: 'explain', id: 1, question });
+  expect(await aboutLab).toHaveProperty('chain');
+  expect(await aboutReplay).toHaveProperty('claim');
+});
