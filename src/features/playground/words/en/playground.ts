@@ -30,7 +30,7 @@ export const playground = {
   try: 'Try',
   fromLink: 'This lab came from a link. Save it to find it again without the link.',
   watchReplay: 'Watch the replay',
-  aboutReplay: 'This is a test that someone ran on their cluster. Open the lab to look around with a terminal.',
+  aboutReplay: 'This is a test that someone ran on their cluster. In the lab, you can look around it with a terminal.',
   save: 'Save to my labs',
   // Saved labs
   savedLabs: 'Your labs',

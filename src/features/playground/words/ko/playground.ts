@@ -31,7 +31,7 @@ export const playground: typeof en.playground = {
   try: '추천',
   fromLink: '링크로 연 실습이에요. 저장해 두면 링크 없이도 다시 열 수 있어요.',
   watchReplay: '리플레이 보기',
-  aboutReplay: '다른 사람이 자기 클러스터에서 실행한 테스트예요. 실습을 열면 터미널로 직접 살펴볼 수 있어요.',
+  aboutReplay: '다른 사람이 자기 클러스터에서 실행한 테스트예요. 실습에서는 터미널로 직접 살펴볼 수 있어요.',
   save: '내 실습에 저장',
   // Saved labs
   savedLabs: '내 실습',
