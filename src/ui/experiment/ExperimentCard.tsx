@@ -64,7 +64,13 @@ export function ExperimentCard({ node, data, locale, hasLab }: Props): JSX.Eleme
   );
 }
 
-export const ExperimentAnswer = ({ answer, locale }: { answer: string | undefined; locale: Locale }): JSX.Element | null =>
+export const ExperimentAnswer = ({
+  answer,
+  locale,
+}: {
+  answer: string | undefined;
+  locale: Locale;
+}): JSX.Element | null =>
   answer ? (
     <details class="experiment-answer">
       <summary>{experimentWords[locale].answer}</summary>
