@@ -268,6 +268,18 @@ test('the command packs one lesson of a course in any of its languages', { tag: 
   expect(Buffer.from(packed['embed/v1/texts/two.js']!).toString()).toContain('Text in ru');
 });
 
+test('a package has the experiments of its lessons', () => {
+  const paths = Object.keys(unzipSync(readFileSync('scorm/course-en.zip')));
+  expect(paths).toEqual(
+    expect.arrayContaining([
+      'embed/v1/en/ingress/which-node/index.html',
+      'embed/v1/experiments/ingress/which-node/3.js',
+      'embed/v1/diagrams/networks.js',
+      'embed/v1/figure.js',
+    ]),
+  );
+});
+
 test('every package names its files, and the course stays within what a learning system stores', () => {
   const manifest = Buffer.from(files['imsmanifest.xml']!).toString();
   const named = [...manifest.matchAll(/<file href="([^"]+)"/g)].map(([, file]) => file!);

@@ -54,6 +54,11 @@ test('after one visit, the whole course works without the server', async ({ page
   await expect(page).toHaveURL(/\/en\/challenges\/[\w-]+\/$/);
   await manager.enter();
 
+  await page.goto(`${site}en/guide/how-swarm-works/#release`);
+  const figure = page.frameLocator('iframe[src*="/release/"]');
+  await figure.getByText('is broken').click();
+  await expect(figure.locator('.experiment-picture[aria-busy="false"] .chart')).toBeVisible();
+
   // Korean was never opened, so it isn't stored.
   await page.goto(`${site}ko/nodes?slides`);
   await expect(page).toHaveURL(`${site}en/nodes/?slides`);

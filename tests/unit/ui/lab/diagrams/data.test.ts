@@ -59,6 +59,14 @@ test('a rotation names both secrets, and leaves the old one unused', async () =>
   expect(wordsOf(picture.above)).toEqual(expect.arrayContaining(['Secret v2', 'Secret password, unused']));
 });
 
+test('a service that only has variables shows their names, but not their values', async () => {
+  await create('-e PASSWORD=hunter2');
+  const picture = await swarm.picture('data', { focus: ['db'] });
+  expect(picture.sentence).toContain('only has environment variables');
+  expect(JSON.stringify(picture.above)).toContain('Variable `PASSWORD`');
+  expect(JSON.stringify(picture)).not.toContain('hunter2');
+});
+
 test('a bound path is looked for on each host', async () => {
   await swarm.run(
     'mkdir -p /srv/conf; docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf nginx; sleep 9',

@@ -53,7 +53,7 @@ test('visitors fail above the task that refuses them, and each failure has its o
   const lab = await withService('--replicas 2 demo/web:1.0', true);
   await lab.run('docker service update -d --image demo/slow:1 web');
   await lab.wait(38);
-  const { chart, sentence } = await lab.picture('history');
+  const { chart, sentence, question } = await lab.picture('history');
   const { failed } = lab.lab.view().visitors!;
   expect(failed).toBeGreaterThan(5);
   expect(sentence).toContain(`${failed} requests failed`);
@@ -65,6 +65,10 @@ test('visitors fail above the task that refuses them, and each failure has its o
   expect(first!.pieces[0]!.until).toBeGreaterThan(Math.min(...refusing.map(({ from }) => from)));
   const ids = lab.history.visits.filter(({ failure }) => failure).map(({ id }) => id);
   expect(first!.lines[1]!.question).toEqual({ question: { about: 'visit', id: ids[1] } });
+  expect(question).toEqual({ question: { about: 'visit', id: ids[0] } });
+  // Each red stretch ends with its last failed request, not with the next one that happened to reach the task.
+  const failedAt = lab.history.visits.filter(({ failure }) => failure).map(({ at }) => at);
+  for (const { until } of refusing) expect(failedAt.some((at) => at <= until && until - at <= second / 2)).toBe(true);
 });
 
 test('after a power cut, a task ends at once, and is replaced after the heartbeats and the restart delay', async () => {
@@ -78,7 +82,8 @@ test('after a power cut, a task ends at once, and is replaced after the heartbea
   ]);
   const lane = lanesOf(chart).find(({ items }) => items.length === 2)!;
   expect(lane.items[0]).toMatchObject({ hasFailed: true, pieces: [{ until: cutAt }] });
-  expect(labelsIn(lane)).toContainEqual(['Restart delay', 5]);
+  expect(lane.items[1]!.pieces).toContainEqual(expect.objectContaining({ labels: ['5 s', 'Restart delay'] }));
+  expect(chart.legend!.map(({ text }) => text)).toEqual(['Restart delay', 'Starting', 'Running', '✕ Failed task']);
 });
 
 test('behind a cut cable, a task stays alive beside its replacement', async () => {
@@ -138,9 +143,8 @@ test('a rejected task has its reason, and is followed by the restart delay', asy
   await lab.wait(18);
   const [lane] = lanesOf(await chartOf(lab));
   expect(lane!.items[0]!.lines.at(-1)!.text).toMatch(/Rejected: .*not found/);
-  expect(
-    labelsIn(lane!).filter(([label, seconds]) => label === 'Restart delay' && seconds >= 4).length,
-  ).toBeGreaterThan(1);
+  const delays = lane!.items.flatMap(({ pieces }) => pieces).filter(({ labels }) => labels?.includes('Restart delay'));
+  expect(delays.filter(({ from, until }) => until - from >= 3.5 * second).length).toBeGreaterThan(1);
 });
 
 test('a rejected task is only given up on after the service’s own restart delay', async () => {
@@ -154,6 +158,17 @@ test('a rejected task is only given up on after the service’s own restart dela
     expect(chart!.marks.map(({ text }) => text)).not.toContain('No more restarts');
     expect((await lab.picture('history', { subject: 'once' })).sentence).toContain('allows no replacement');
   }
+});
+
+test('a service that has come out of a crash loop is said to run again', async () => {
+  const lab = DrawnLab.of(3);
+  const pinned = '--constraint node.role==manager --mount type=bind,source=/root,target=/host';
+  await lab.run(`docker service create -d --name app ${pinned} alpine sh -c 'test -f /host/ready && sleep 1d'`);
+  await lab.wait(30);
+  expect((await lab.picture('history')).sentence).not.toContain('running again');
+  await lab.run('touch /root/ready');
+  await lab.wait(25);
+  expect((await lab.picture('history')).sentence).toContain('is running again');
 });
 
 test('used-up restarts are the outcome, although they have paused an update too', async () => {
