@@ -168,6 +168,11 @@ it('builds a site without dead links, which keeps its own progress and works off
   }
 });
 
+it.each(['de', 'en', 'ko'])("has an included lesson's experiment for pages in %s", async (language) => {
+  const page = await open(`${origin}/site/embed/v1/${language}/service-modes/coming-and-going/`);
+  await see(page.getByRole('radio').first()).toBeChecked();
+});
+
 it('embeds a lesson with its text, in a page and in a SCORM package', { tags: 'full' }, async () => {
   const element = '<swarm-lab lesson="first-service" text="full"></swarm-lab>';
   writeFileSync(inProject('blog.html'), `<!doctype html><script src="site/embed/v1/embed.js"></script>${element}`);

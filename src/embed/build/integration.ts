@@ -14,8 +14,9 @@ export function embeddedLabs(): AstroIntegration {
         injectRoute({ pattern: `/${folder}[locale]/[...lesson]`, entrypoint: './src/embed/frame/Frame.astro' });
         for (const file of ['[lesson].js', '[locale]/[lesson].js'])
           injectRoute({ pattern: `/${folder}texts/${file}`, entrypoint: './src/embed/build/text-route.ts' });
+        // Not `[language]`: the middleware would refuse English and Korean in a course that has neither.
         injectRoute({
-          pattern: `/${folder}[language]/[lesson]/[experiment]`,
+          pattern: `/${folder}[tag]/[lesson]/[experiment]`,
           entrypoint: './src/embed/experiment/ExperimentFrame.astro',
         });
         injectRoute({
