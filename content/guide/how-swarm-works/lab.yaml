@@ -28,7 +28,7 @@ experiments:
     events:
       - visitors: 80
     length: 15s
-    diagram: networks
+    diagram: replicas
 
   server-dies:
     setup:

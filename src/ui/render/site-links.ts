@@ -24,6 +24,7 @@ type LinkName = keyof typeof siteLinkWords.en.links;
 
 /** Each link's address, from the folder of a language. */
 const addresses: Readonly<Record<LinkName, string>> = {
+  overview: 'guide/how-swarm-works/',
   lessons: '#course',
   challenges: 'challenges/',
   onCall: 'on-call/',
@@ -46,7 +47,7 @@ const addresses: Readonly<Record<LinkName, string>> = {
 };
 
 const groups = {
-  learn: ['lessons'],
+  learn: ['overview', 'lessons'],
   practice: ['challenges', 'review', 'onCall', 'rehearse'],
   playground: ['playground', 'import'],
   teach: ['teach', 'plans', 'handouts', 'workshop', 'embed'],
@@ -54,7 +55,6 @@ const groups = {
 } as const satisfies Record<string, readonly LinkName[]>;
 
 const answers = [
-  ['guide/how-swarm-works', 'overview'],
   ['guide/common-errors', 'errors'],
   ['guide/diagnosis', 'diagnosis'],
   ['swarm-vs-kubernetes', 'comparison'],

@@ -161,7 +161,9 @@ describeLessons(({ lesson, texts: documents }) => {
     });
 
     it('ko: uses 해요체', () => {
-      const all = [...(written?.text ?? []), step.goal.ko, ...hints.ko.text].flatMap(sentences);
+      // A step without checks has its title for a goal.
+      const goals = step.checks.length > 0 ? [step.goal.ko] : [];
+      const all = [...(written?.text ?? []), ...goals, ...hints.ko.text].flatMap(sentences);
       for (const sentence of all) expect(sentence).toMatch(/(요|죠)[.?:]$/);
     });
 

@@ -1,7 +1,6 @@
 /** The pages that answer common questions, as the menu, the footer and the front page list them. */
 export const answers = {
   title: 'Questions and errors',
-  overview: { name: 'How Swarm works', about: 'The whole idea in ten minutes, with nothing to type.' },
   errors: {
     name: 'Common errors',
     about: 'Reproduce “no suitable node”, “No such image” and others in a lab, and fix them.',

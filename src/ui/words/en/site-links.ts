@@ -8,6 +8,7 @@ export const siteLinks = {
     reference: 'Reference',
   },
   links: {
+    overview: { name: 'How Swarm works', about: 'The whole idea in ten minutes, with nothing to type.' },
     lessons: { name: 'All lessons', about: 'The whole course, and how far you’ve come.' },
     challenges: { name: 'Challenges', about: 'Repair a broken swarm, given only the symptom.' },
     onCall: { name: 'On call', about: 'Get paged for a new outage every day, find the cause, and fix it.' },

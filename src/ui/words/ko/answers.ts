@@ -2,7 +2,6 @@ import type * as en from '../en/answers.ts';
 
 export const answers: typeof en.answers = {
   title: '자주 묻는 질문과 오류',
-  overview: { name: '스웜의 동작 원리', about: '명령 입력 없이 10분 만에 전체 그림을 살펴봐요.' },
   errors: {
     name: '자주 만나는 오류',
     about: '“no suitable node”, “No such image” 같은 오류를 직접 재현하고 고쳐 봐요.',

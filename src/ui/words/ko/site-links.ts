@@ -9,6 +9,7 @@ export const siteLinks: typeof en.siteLinks = {
     reference: '참고 자료',
   },
   links: {
+    overview: { name: '스웜의 동작 원리', about: '명령 입력 없이 10분 만에 전체 그림을 살펴봐요.' },
     lessons: { name: '모든 수업', about: '전체 과정과 내 진도를 확인해요.' },
     challenges: { name: '챌린지', about: '증상만 보고 고장 난 스웜을 고쳐요.' },
     onCall: { name: '온콜', about: '매일 새로운 장애를 맡아 원인을 찾고 복구해 보세요.' },
