@@ -69,7 +69,8 @@ export class HistoryRecorder implements History {
       if (life.until !== undefined) continue;
       const task = listed ?? { ...life.task, desiredState: 'remove' };
       const phase = phaseOf(task, containerOf(task), life.followsAnother, view);
-      life.host ??= swarm?.nodes[task.nodeId]?.hostname;
+      // A node that has just joined has an empty name.
+      life.host ||= swarm?.nodes[task.nodeId]?.hostname;
       life.outdatedAt = task.upToDate ? undefined : (life.outdatedAt ?? clock.now);
       if (phase !== life.phases.at(-1)?.is || life.phases.length === 0) enter(life, phase, clock.now);
     }

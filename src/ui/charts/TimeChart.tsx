@@ -104,11 +104,18 @@ function Moment(props: PartProps & { mark: ChartMark; id: string; end: Micros })
 }
 
 function Row({ row, chart, controls }: PartProps & { row: ChartRow }): JSX.Element {
-  const { id, name, isContinued, summary, note, colour, pieces = [], items } = row;
+  const { id, name, isContinued, isSpacer, summary, note, colour, pieces = [], items } = row;
   return (
-    <div class="chart-row" role="group" aria-label={name.replaceAll('`', '')} data-row={id} style={paintOf(colour)}>
+    <div
+      class="chart-row"
+      role="group"
+      aria-label={name.replaceAll('`', '')}
+      aria-hidden={isSpacer}
+      data-row={id}
+      style={paintOf(colour)}
+    >
       <span class="chart-name" aria-hidden="true">
-        {!isContinued && <Label text={name} />}
+        {!isContinued && !isSpacer && <Label text={name} />}
       </span>
       {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions, jsx-a11y/click-events-have-key-events -- Keyboards use the marks and the ticks. */}
       <div

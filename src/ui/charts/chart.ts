@@ -40,6 +40,8 @@ export interface ChartRow {
   readonly name: string;
   /** Whether the row above has shown this name. */
   readonly isContinued?: boolean;
+  /** It only keeps a place free for now, so it has no name on screen. */
+  readonly isSpacer?: boolean;
   /** Says in words what its `pieces` show. */
   readonly summary?: string;
   /** Words at its end. */

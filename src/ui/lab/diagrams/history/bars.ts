@@ -37,13 +37,15 @@ const overlaid = (stretch: Stretch, { from, until, is }: Stretch): Stretch[] =>
     { ...stretch, from: Math.max(stretch.from, until) },
   ].filter((each) => each.until > each.from);
 
-/** For as long as a task's requests failed, and no longer than there's evidence of that. One that never answered before has failed from its start. */
-function failuresOf({ task }: TaskHistory, { history }: HistoryScene): Stretch[] {
-  const visits = history.visits.filter(({ taskId }) => taskId === task.id);
+/** For as long as a task's requests failed, and no longer than there's evidence of that. */
+function failuresOf(life: TaskHistory, { history }: HistoryScene): Stretch[] {
+  const visits = history.visits.filter(({ taskId }) => taskId === life.task.id);
+  // A task that starts while visitors are coming, and fails its first one, has never worked. A timeout says nothing of that.
+  const hasNeverWorked = bornAt(life) >= (history.visits[0]?.at ?? 0) && visits[0]?.failure !== 'timed out';
   const stretches: Stretch[] = [];
   for (const [i, { at, failure }] of visits.entries()) {
     if (!failure) continue;
-    const from = i === 0 ? -Infinity : visits[i - 1]!.failure ? stretches.pop()!.from : at;
+    const from = i === 0 && hasNeverWorked ? -Infinity : visits[i - 1]?.failure ? stretches.pop()!.from : at;
     stretches.push({
       from,
       until: Math.min(visits[i + 1]?.at ?? Infinity, at + visitsEvery),
@@ -64,13 +66,8 @@ function stretchesOf(life: TaskHistory, scene: HistoryScene): Stretch[] {
     before.until !== undefined
   )
     own.unshift({ is: 'delayed', from: before.until, until: bornAt(life) });
-  // Without evidence from before, nothing is known of a task that was running when the visitors came.
-  const firstVisit = scene.history.visits[0]?.at ?? 0;
   return failuresOf(life, scene).reduce(
-    (all, failure) =>
-      all.flatMap((each) =>
-        each.is === 'running' ? overlaid(each, { ...failure, from: Math.max(failure.from, firstVisit) }) : each,
-      ),
+    (all, failure) => all.flatMap((each) => (each.is === 'running' ? overlaid(each, failure) : each)),
     own,
   );
 }

@@ -11,7 +11,7 @@ export function marksOf(scene: HistoryScene): ChartMark[] {
   const { history, span, axis, updates, w } = scene;
   const mark = (at: Micros | undefined, text: string, whole = text, isFault = false): ChartMark[] =>
     at !== undefined && isOn(axis, at) ? [{ at, text, description: momentOn(axis, at, whole), isFault }] : [];
-  const labelOf = span ? onOneLine : kindOf;
+  const labelOf = span ? (line: string) => onOneLine(line).replace(/SWMTKN-1-\S+/, '…') : kindOf;
   const faults = history.silences.flatMap(({ host, cause, from, downAt, until }) => {
     const about = (at: Micros | undefined, text: string, isFault: boolean): ChartMark[] =>
       mark(at, fill(text, { host: shortHost(scene, host) }), fill(text, { host }), isFault);

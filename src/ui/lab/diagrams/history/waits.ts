@@ -78,5 +78,5 @@ export function waitsRow(scene: HistoryScene): ChartRow {
     const lines = [{ text: spanOn(axis, from, until, code(host ?? scene.service)) }];
     return [{ id: `${is} ${host} ${from}`, title: w.waits[is], pieces, lines, question: questionAbout(wait, scene) }];
   });
-  return { id: 'waits', name: w.waits.row, items };
+  return { id: 'waits', name: w.waits.row, items, isSpacer: items.length === 0 };
 }

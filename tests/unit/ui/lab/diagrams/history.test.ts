@@ -184,6 +184,27 @@ test('used-up restarts are the outcome, although they have paused an update too'
   expect(question?.question).toEqual({ about: 'task', id: lab.history.tasks.at(-1)!.task.id });
 });
 
+test('a task that no visitor has reached yet isn’t red before its node is cut off', async () => {
+  const lab = await withService('--replicas 9 demo/web:1.0');
+  await lab.wait(2, { type: 'visitors', port: 8080, hosts: ['swarm-manager'] });
+  const cutAt = lab.lab.now;
+  await lab.wait(25, { type: 'link', between: [worker, 'swarm-manager'], cut: true });
+  const red = lanesOf(await chartOf(lab))
+    .flatMap(({ items }) => items.flatMap(({ pieces }) => pieces))
+    .filter(({ look }) => look === 'failing');
+  expect(red).not.toEqual([]);
+  expect(red.filter(({ from }) => from < cutAt - second / 10)).toEqual([]);
+});
+
+test('a node that joins gets a bar for its global task, which is created before the node has a name', async () => {
+  const lab = DrawnLab.of(2, 1, false);
+  const join = /docker swarm join .*/.exec(await lab.run('docker swarm init --advertise-addr 192.168.99.101'))![0];
+  await lab.run('docker service create -q --name agent --mode global redis');
+  await lab.run(join, worker);
+  await lab.wait(10);
+  expect(lanesOf(await chartOf(lab)).map(({ items }) => items.length)).toEqual([1, 1]);
+});
+
 test('a global service has a lane for each node, and so has one whose focus names a host', async () => {
   const lab = await withService('--replicas 4 nginx');
   await lab.run('docker service create -q --name agent --mode global redis');
