@@ -23,11 +23,13 @@ const usualSilence = 2;
 
 /** Votes, the majority, a partition, and whether a change is committed. */
 export const draw: Diagram<ManagersDetails> = (scene) => {
-  const { view, hosts, details, step, locale, t } = scene;
+  const { view, hosts, details, step, span, locale, t } = scene;
   const w = managersDiagramWords[locale];
   if (!view.swarm) return plainPicture(view, hosts, t);
-  const group = details?.[view.swarm.clusterId];
-  if (!group) return withoutDetails(scene, w);
+  const whole = details?.[view.swarm.clusterId];
+  if (!whole) return withoutDetails(scene, w);
+  // A recording's set-up isn't part of its story.
+  const group = { ...whole, changes: whole.changes.filter(({ at = Infinity }) => at >= (span?.origin ?? 0)) };
 
   const leader = hosts.find(({ node }) => node && node.id === view.swarm!.leader);
   const quorum = quorumOf(group, leader?.name);

@@ -18,7 +18,7 @@ import type { Picture, Shape } from '../../../../../src/ui/lab/map/model/picture
 import { createPalette } from '../../../../../src/ui/lab/map/model/services.ts';
 import { commonWords } from '../../../../../src/ui/words/sections.ts';
 
-export type SceneOptions = Partial<Pick<Scene, 'locale' | 'subject' | 'focus' | 'step' | 'details'>> & {
+export type SceneOptions = Partial<Pick<Scene, 'locale' | 'subject' | 'focus' | 'step' | 'details' | 'span'>> & {
   readonly withheld?: boolean;
 };
 
@@ -55,7 +55,7 @@ export class DrawnLab {
 
   async picture(
     name: DiagramName,
-    { locale = 'en', subject, focus = [], step, withheld, details: given }: SceneOptions = {},
+    { locale = 'en', subject, focus = [], step, span, withheld, details: given }: SceneOptions = {},
   ): Promise<Picture> {
     const [view, t] = [this.lab.view(), commonWords[locale]];
     this.#palette.learn(view);
@@ -75,6 +75,7 @@ export class DrawnLab {
       history: this.history,
       ...asked,
       step,
+      span,
       colourOf: this.#palette.of,
       locale,
       t,

@@ -31,6 +31,15 @@ test('a change is played as it spreads from the leader to a majority', async () 
   expect(wordsIn(sent, second).join()).toContain('1 missing');
 });
 
+test('a recording leaves out the changes of its set-up', async () => {
+  await swarm.wait(5);
+  const span = { origin: swarm.lab.now, until: Infinity };
+  const before = await swarm.picture('managers', { span });
+  expect([before.below, before.event]).toEqual([[], undefined]);
+  await swarm.run('docker service scale -d web=2; sleep 2');
+  expect(wordsOf((await swarm.picture('managers', { span })).below).join()).toContain('scale web to 2');
+});
+
 test('the followers count down to an election, and its winner is the leader that Docker reports', async () => {
   await swarm.wait(5, power(first, false));
   const waiting = await swarm.picture('managers');
