@@ -112,7 +112,7 @@ experiments:
       - docker service scale -d db=1
       - wait: 25s
       - docker stop $(docker ps -q -f name=app)
-    length: 90s
+    length: 105s
     focus: app
     results:
       crashes:

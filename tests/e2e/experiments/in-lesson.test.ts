@@ -27,7 +27,7 @@ test('an experiment is compared by keyboard and taken over, and the lesson’s l
   await expect(frame.locator('[data-diagram]')).toBeVisible();
   for (const key of ['Tab', 'ArrowRight']) await page.keyboard.press(key);
   await expect(frame.getByRole('radio', { name: 'host' })).toBeChecked();
-  await expect(results).toContainText(/192\.168\.99\.101 was 10\.0\.0\./);
+  await expect(results).toContainText(/192\.168\.99\.101 before: 10\.0\.0\./);
   await expect(frame.getByRole('list', { name: w.commands }).locator('mark').first()).toHaveText(/mode=host/);
   expect((await new AxeBuilder({ page }).include('.experiment-dialog').analyze()).violations).toEqual([]);
 

@@ -8,6 +8,7 @@ export const experiment = {
   answer: 'Answer',
   results: 'Results',
   was: 'was {value}',
+  wasPhrase: 'before: {value}',
   same: 'as before',
   tried: 'What you’ve tried: {n} of {all}',
   seconds: '{n} s',

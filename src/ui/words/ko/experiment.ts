@@ -10,6 +10,7 @@ export const experiment: typeof en.experiment = {
   answer: '정답과 해설',
   results: '결과',
   was: '이전 {value}',
+  wasPhrase: '이전: {value}',
   same: '이전과 같음',
   tried: '지금까지 해 본 조합: {all}개 중 {n}개',
   seconds: '{n}초',
