@@ -5,7 +5,17 @@ import type { Subject } from '../lab/why/subjects.ts';
 /* A picture with a time axis. All that is drawn lies between the chart's ends. */
 
 /** A filled piece is alive: `new`, or `old` if an update replaces it. `failing` lets its visitors down. */
-export type PieceLook = 'new' | 'old' | 'failing' | 'starting' | 'stuck' | 'wait' | 'answered' | 'failed' | 'count';
+export type PieceLook =
+  | 'new'
+  | 'old'
+  | 'stopping'
+  | 'failing'
+  | 'starting'
+  | 'stuck'
+  | 'wait'
+  | 'answered'
+  | 'failed'
+  | 'count';
 
 export interface Piece {
   readonly from: Micros;

@@ -10,13 +10,14 @@ import { stateWord } from '../../map/model/tasks.ts';
 import { clipped, duration, isOn, momentOn, spanOn } from './axis.ts';
 import { bornAt, isUnderWay, predecessorOf } from './episodes.ts';
 import { shortHost, taskName, type HistoryScene } from './scene.ts';
+import { visitsOn } from './visits.ts';
 
 /* A task as a bar. */
 
 interface Stretch {
   readonly from: Micros;
   readonly until: Micros;
-  readonly is: TaskPhase | 'refusing' | 'failing';
+  readonly is: TaskPhase | 'refusing' | 'failing' | 'cutOff';
 }
 
 const looks: Partial<Record<Stretch['is'], PieceLook>> = {
@@ -24,6 +25,7 @@ const looks: Partial<Record<Stretch['is'], PieceLook>> = {
   delayed: 'wait',
   starting: 'starting',
   checking: 'starting',
+  stopping: 'stopping',
   unhealthy: 'failing',
   refusing: 'failing',
   failing: 'failing',
@@ -66,8 +68,11 @@ function stretchesOf(life: TaskHistory, scene: HistoryScene): Stretch[] {
     before.until !== undefined
   )
     own.unshift({ is: 'delayed', from: before.until, until: bornAt(life) });
-  return failuresOf(life, scene).reduce(
-    (all, failure) => all.flatMap((each) => (each.is === 'running' ? overlaid(each, failure) : each)),
+  const cuts = scene.history.silences.flatMap(({ host, cause, from, until: end = Infinity }): Stretch[] =>
+    host === life.host && cause === 'link' ? [{ is: 'cutOff', from, until: end }] : [],
+  );
+  return [...failuresOf(life, scene), ...cuts].reduce(
+    (all, cover) => all.flatMap((each) => (each.is === 'running' ? overlaid(each, cover) : each)),
     own,
   );
 }
@@ -115,7 +120,8 @@ export function barOf(
   const { axis, colourOf, w } = scene;
   const { task, host, until } = life;
   const name = taskName(life);
-  const wordsFor = (is: Stretch['is']): string => (is === 'refusing' || is === 'failing' ? w[is] : w.phases[is]);
+  const wordsFor = (is: Stretch['is']): string =>
+    is === 'refusing' || is === 'failing' || is === 'cutOff' ? w[is] : w.phases[is];
   const identity = [...versionOf(life, scene), ...(namesHost && host ? [shortHost(scene, host)] : [])];
   const stretches = stretchesOf(life, scene).filter((each) => clipped(axis, [each]).length > 0);
   const turn = before ? (before.until ?? Infinity) : 0;
@@ -130,6 +136,10 @@ export function barOf(
     ];
   });
   const ending = until !== undefined && isOn(axis, until) ? endingOf(life, scene) : undefined;
+  // Why its requests failed is more of a puzzle than where it runs.
+  const failure = ending?.hasFailed
+    ? undefined
+    : visitsOn(scene).find((each) => each.failure && each.taskId === task.id);
   return {
     id: task.id,
     title: host ? fill(w.task, { task: code(name), host: code(host) }) : code(name),
@@ -139,7 +149,9 @@ export function barOf(
       ...stretches.map((each) => ({ text: spanOn(axis, each.from, each.until, wordsFor(each.is)) })),
       ...(ending ? [{ text: momentOn(axis, until!, ending.text) }] : []),
     ],
-    question: { question: { about: 'task', id: task.id }, name },
+    question: failure
+      ? { question: { about: 'visit', id: failure.id } }
+      : { question: { about: 'task', id: task.id }, name },
     colour: colourOf(task.serviceId),
     hasFailed: ending?.hasFailed ?? false,
   };

@@ -1,16 +1,35 @@
 import type { TaskHistory } from '../../../../client/history/types.ts';
 import { second } from '../../../../lab/time.ts';
-import type { ChartRow } from '../../../charts/chart.ts';
+import type { ChartItem, ChartRow } from '../../../charts/chart.ts';
 import { code } from '../../map/model/code.ts';
+import { clipped, spanOn } from './axis.ts';
 import { barOf } from './bars.ts';
 import { bornAt, slotOf } from './episodes.ts';
 import { shortHost, taskName, type HistoryScene } from './scene.ts';
+import { unreplacedIn } from './story.ts';
 
 /** Whether a task can follow another in one row: that has ended, or it only waits for that to stop. */
 function follows(next: TaskHistory, { phases, until = Infinity }: TaskHistory): boolean {
   const last = phases.at(-1)!;
   const upAt = next.phases.find(({ is }) => is !== 'starting' && is !== 'delayed')?.from ?? Infinity;
   return until <= bornAt(next) || (last.is === 'stopping' && last.from <= bornAt(next) + second && upAt >= until);
+}
+
+/** Where the restart policy has left a row empty. */
+function gapAfter(life: TaskHistory | undefined, scene: HistoryScene): ChartItem[] {
+  const { axis, w } = scene;
+  if (!life || life !== unreplacedIn(scene)) return [];
+  const { task, until: from = 0 } = life;
+  const name = taskName(life);
+  return [
+    {
+      id: `after ${task.id}`,
+      title: w.unreplaced,
+      pieces: clipped(axis, [{ from, until: Infinity, look: 'stuck', labels: [w.unreplaced] } as const]),
+      lines: [{ text: spanOn(axis, from, Infinity, code(name)) }],
+      question: { question: { about: 'task', id: task.id }, name },
+    },
+  ];
 }
 
 /** Tasks that are there at the same time get a row each. */
@@ -33,7 +52,9 @@ function rowsOf(
     id: `${id} ${i}`,
     name: code(name),
     isContinued: i > 0,
-    items: row.map((life, j) => barOf(life, row[j - 1], namesHost, scene)).filter(({ pieces }) => pieces.length > 0),
+    items: [...row.map((life, j) => barOf(life, row[j - 1], namesHost, scene)), ...gapAfter(row.at(-1), scene)].filter(
+      ({ pieces }) => pieces.length > 0,
+    ),
   }));
 }
 

@@ -13,6 +13,7 @@ export function legendOf(rows: readonly ChartRow[], w: Words): ChartKey[] {
   const isChecked = pieces.some(({ labels }) => labels?.[0] === w.phases.checking);
   return [
     ...keyOf('old', w.legend.replaced),
+    ...keyOf('stopping', w.phases.stopping),
     ...keyOf('stuck'),
     ...keyOf('wait', w.phases.delayed),
     ...keyOf('starting', isChecked ? w.legend.unchecked : w.phases.starting),

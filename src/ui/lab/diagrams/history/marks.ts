@@ -4,9 +4,8 @@ import { fill } from '../../../words/index.ts';
 import type { ChartMark } from '../../../charts/chart.ts';
 import { isOn, momentOn } from './axis.ts';
 import { shortHost, type HistoryScene } from './scene.ts';
-import { unreplacedIn } from './story.ts';
 
-/** The commands that changed something, the faults, and where the manager rolled back or gave up. */
+/** The commands that changed something, the faults, and where the manager rolled back. */
 export function marksOf(scene: HistoryScene): ChartMark[] {
   const { history, span, axis, updates, w } = scene;
   const mark = (at: Micros | undefined, text: string, whole = text, isFault = false): ChartMark[] =>
@@ -24,7 +23,6 @@ export function marksOf(scene: HistoryScene): ChartMark[] {
   return [
     ...history.commands.flatMap(({ at, text }) => mark(at, labelOf(text).replace(/^docker /, ''), onOneLine(text))),
     ...faults,
-    ...mark(unreplacedIn(scene)?.until, w.marks.unreplaced),
     ...updates.flatMap(({ state, from }) => (state === 'rollback_started' ? mark(from, w.marks.rollback) : [])),
   ].sort((a, b) => a.at - b.at);
 }

@@ -76,12 +76,20 @@ function outcomeOf(scene: HistoryScene): string {
   const says = (text: string, n = 0, span = 0): string =>
     fill(text, { service: code(service), n, time: duration(span, w) }, scene.locale);
   const [begun, ended, unreplaced] = [begunIn(scene), endedIn(scene), unreplacedIn(scene)];
-  if (unreplaced) return fill(w.says.unreplaced, { task: code(taskName(unreplaced)) });
+  if (unreplaced) {
+    const isOnFailure = present?.spec.TaskTemplate.RestartPolicy?.Condition === 'on-failure';
+    const text = isOnFailure && unreplaced.task.state === 'complete' ? w.says.endedWell : w.says.unreplaced;
+    return fill(text, { task: code(taskName(unreplaced)) });
+  }
   const last = updates.findLast(({ state, from }) => !isUnderWay(state) && isWithin(scene, from));
   if (last?.state.endsWith('paused')) return says(w.says.paused);
   if (last) {
     const begunAt = history.updates.findLast(({ until }) => until === last.from)?.from ?? last.from;
-    return says(last.state === 'completed' ? w.says.updated : w.says.rolledBack, 0, last.from - begunAt);
+    const n = ended.filter(
+      (life) => life.task.state === 'failed' && bornAt(life) >= begunAt && life.outdatedAt === undefined,
+    ).length;
+    const updated = n > 0 ? w.says.updatedBadly : w.says.updated;
+    return says(last.state === 'completed' ? updated : w.says.rolledBack, n, last.from - begunAt);
   }
   const alive = begun.filter(({ until }) => until === undefined);
   const hasRecovered =

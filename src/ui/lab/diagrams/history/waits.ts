@@ -10,7 +10,7 @@ import type { HistoryScene } from './scene.ts';
 /* What the manager waited for. A restart delay is part of its task's bar instead. */
 
 interface Wait {
-  readonly is: 'heartbeats' | 'leader' | 'delay' | 'monitor' | 'paused';
+  readonly is: 'heartbeats' | 'leader' | 'delay' | 'monitor' | 'monitorFailed' | 'monitorRollback' | 'paused';
   readonly from: Micros;
   /** Infinite while nobody knows. */
   until: Micros;
@@ -18,7 +18,8 @@ interface Wait {
 }
 
 /** A slot's turn ends when its new task has settled and the delay is over. After the last, the new tasks are monitored. */
-function waitsIn({ from, until = Infinity, delay, renewedAt }: UpdateHistory, { history }: HistoryScene): Wait[] {
+function waitsIn(update: UpdateHistory, { history }: HistoryScene): Wait[] {
+  const { state, from, until = Infinity, delay, renewedAt } = update;
   const renewed = history.tasks.filter((life) => {
     const before = predecessorOf(life, history.tasks);
     return bornAt(life) >= from && bornAt(life) < until && before && before.task.specVersion !== life.task.specVersion;
@@ -31,7 +32,10 @@ function waitsIn({ from, until = Infinity, delay, renewedAt }: UpdateHistory, { 
     else delays.push({ is: 'delay', from: at, until: at + delay });
   }
   const monitoredFrom = Math.max(renewedAt ?? Infinity, (settled.at(-1) ?? from) + delay);
-  return [...delays, { is: 'monitor', from: monitoredFrom, until } as const]
+  const next = history.updates[history.updates.indexOf(update) + 1];
+  const hasFailed = next?.from === until && /^(paused|rollback_started)$/.test(next.state);
+  const is = state === 'rollback_started' ? 'monitorRollback' : hasFailed ? 'monitorFailed' : 'monitor';
+  return [...delays, { is, from: monitoredFrom, until } as const]
     .map((each) => ({ ...each, until: Math.min(each.until, until) }))
     .filter((each) => each.from < each.until);
 }
@@ -69,7 +73,10 @@ export function waitsRow(scene: HistoryScene): ChartRow {
   const items = waitsOf(scene).flatMap((wait, i, all): ChartItem[] => {
     const { is, from, until, host } = wait;
     const isOver = until <= axis.now;
-    const labels = [w.waits[is], ...(isOver && is !== 'paused' ? [duration(until - from, w)] : [])];
+    const labels = [
+      w.waits[is],
+      ...(isOver && is !== 'paused' && is !== 'monitorFailed' ? [duration(until - from, w)] : []),
+    ];
     // Most waits are shorter than their names.
     const labelsUntil = Math.min(all[i + 1]?.from ?? Infinity, axis.until);
     const look = is === 'paused' || is === 'leader' ? 'stuck' : 'wait';

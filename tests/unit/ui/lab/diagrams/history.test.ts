@@ -44,7 +44,8 @@ test('an update’s time is divided into its batches, its delays and its monitor
   expect(Math.abs(took - (update!.completedAt! - update!.startedAt!) / second)).toBeLessThan(1);
   expect(chart!.marks).toMatchObject([{ text: 'service update', at: chart!.ticks[0]!.at }]);
   for (const { items } of lanesOf(chart!)) {
-    expect(items.map(({ pieces }) => pieces.at(-1)!.look)).toEqual(['old', 'new']);
+    expect(items[0]!.pieces.map(({ look }) => look)).toEqual(['old', 'stopping']);
+    expect(items.map(({ pieces }) => pieces.at(-1)!.look)).toEqual(['stopping', 'new']);
     expect(JSON.stringify(items)).not.toContain('Restart delay');
   }
 });
@@ -60,12 +61,14 @@ test('visitors fail above the task that refuses them, and each failure has its o
   const refusing = lanesOf(chart!)
     .flatMap(({ items }) => items.flatMap(({ pieces }) => pieces))
     .filter(({ look }) => look === 'failing');
-  expect(refusing.map(({ labels }) => labels)).toEqual([['Refuses visitors'], ['Refuses visitors']]);
+  expect(refusing.map(({ labels }) => labels)).toEqual([['Refuses connections'], ['Refuses connections']]);
   const [first] = rowOf(chart!, 'visitors').items;
   expect(first!.pieces[0]!.until).toBeGreaterThan(Math.min(...refusing.map(({ from }) => from)));
   const ids = lab.history.visits.filter(({ failure }) => failure).map(({ id }) => id);
   expect(first!.lines[1]!.question).toEqual({ question: { about: 'visit', id: ids[1] } });
   expect(question).toEqual({ question: { about: 'visit', id: ids[0] } });
+  const red = lanesOf(chart!)[0]!.items.find(({ pieces }) => pieces.some(({ look }) => look === 'failing'))!;
+  expect(red.question!.question.about).toBe('visit');
   // Each red stretch ends with its last failed request, not with the next one that happened to reach the task.
   const failedAt = lab.history.visits.filter(({ failure }) => failure).map(({ at }) => at);
   for (const { until } of refusing) expect(failedAt.some((at) => at <= until && until - at <= second / 2)).toBe(true);
@@ -93,7 +96,7 @@ test('behind a cut cable, a task stays alive beside its replacement', async () =
   const lanes = lanesOf(chart);
   const added = lanes.findIndex(({ isContinued }) => isContinued);
   expect(lanes.slice(added - 1, added + 1).map(({ items }) => items[0]!.pieces.at(-1))).toMatchObject([
-    { look: 'new', until: chart.present!.at, labels: ['Still running, although Down'] },
+    { look: 'new', until: chart.present!.at, labels: ['Node is Down, container still running'] },
     { look: 'new', until: chart.present!.at },
   ]);
   expect(chart.marks[0]!.text).toBe('worker1 is cut off');
@@ -155,7 +158,7 @@ test('a rejected task is only given up on after the service’s own restart dela
     await lab.wait(seconds);
     const { chart, sentence } = await lab.picture('history', { subject: 'web' });
     expect(sentence).toContain('waiting for its restart delay');
-    expect(chart!.marks.map(({ text }) => text)).not.toContain('No more restarts');
+    expect(JSON.stringify(chart!.rows)).not.toContain('No more restarts');
     expect((await lab.picture('history', { subject: 'once' })).sentence).toContain('allows no replacement');
   }
 });
@@ -171,16 +174,35 @@ test('a service that has come out of a crash loop is said to run again', async (
   expect((await lab.picture('history')).sentence).toContain('is running again');
 });
 
+test.each([
+  ['5s', /counts as complete after \d+ s, although \d tasks have failed/, ['Monitoring']],
+  ['30s', /Rolling `web` back/, ['Monitoring, cut short', 'Monitoring the rollback']],
+])('a release that crashes after 15 s, with a monitoring period of %s', async (monitor, says, waits) => {
+  const lab = await withService(
+    `--replicas 2 --update-monitor ${monitor} --update-failure-action rollback demo/web:1.0`,
+  );
+  const span = { origin: lab.lab.now, until: lab.lab.now + 50 * second };
+  await lab.run(`docker service update -d --args "sh -c 'web & sleep 15; exit 1'" web`);
+  await lab.wait(50);
+  const { chart, sentence } = await lab.picture('history', { span });
+  expect(sentence).toMatch(says);
+  expect(labelsIn(rowOf(chart!, 'waits')).map(([label]) => label)).toEqual(waits);
+});
+
+test('a clean exit is named as the reason why on-failure restarts nothing', async () => {
+  const lab = await withService('--restart-condition on-failure alpine sleep 40');
+  await lab.wait(15);
+  expect((await lab.picture('history')).sentence).toContain('exited with code 0');
+});
+
 test('used-up restarts are the outcome, although they have paused an update too', async () => {
   const lab = await withService('-d demo/web:2.0-crash');
   await lab.run('docker service update -d --restart-max-attempts 1 web');
   await lab.wait(40);
   const { chart, sentence, question } = await lab.picture('history');
   expect(sentence).toContain('allows no replacement');
-  expect(chart!.marks).toMatchObject([
-    { text: 'service update', at: chart!.ticks[0]!.at },
-    { text: 'No more restarts' },
-  ]);
+  expect(chart!.marks).toMatchObject([{ text: 'service update', at: chart!.ticks[0]!.at }]);
+  expect(labelsIn(lanesOf(chart!)[0]!).at(-1)![0]).toBe('No more restarts');
   expect(question?.question).toEqual({ about: 'task', id: lab.history.tasks.at(-1)!.task.id });
 });
 
@@ -277,7 +299,9 @@ test('in random labs, a task’s bar is filled exactly while docker ps lists it'
       const end = Math.min(chart.present!.at, chart.until);
       const filled = lanesOf(chart)
         .flatMap(({ items }) => items)
-        .filter(({ pieces }) => pieces.at(-1)!.until === end && /^(new|old|failing)$/.test(pieces.at(-1)!.look));
+        .filter(
+          ({ pieces }) => pieces.at(-1)!.until === end && /^(new|old|stopping|failing)$/.test(pieces.at(-1)!.look),
+        );
       expect(filled.map(({ id }) => id).sort()).toEqual(up.map(({ taskId }) => taskId).sort());
     }
   });
