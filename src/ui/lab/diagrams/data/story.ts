@@ -96,7 +96,8 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
       n,
     });
   }
-  const idle = own.find(({ kind }) => kind === 'volume');
+  // A replacement has its new volume before it starts.
+  const [idle] = own.filter(({ kind }) => kind === 'volume').sort((a, b) => a.createdAt! - b.createdAt!);
   if (idle && owner.service && own.every(({ users }) => users.length === 0)) {
     const text = scene.view.hosts[idle.host]?.powered ? says.notRunning : says.outOfReach;
     return fill(text, { service, name: code(idle.name), host: code(idle.host) });

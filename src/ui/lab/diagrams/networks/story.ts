@@ -15,6 +15,15 @@ export const reaches = ({ stop }: Journey, place: Place): boolean =>
 /** Whether the client gave a name, and not an address. */
 export const isByName = ({ to, addresses }: Journey): boolean => to !== addresses[0] && to !== 'localhost';
 
+/** Whether the address is next to one of the client's own, and belongs to no container. */
+function isVacant({ client, addresses: [address = ''] }: Journey, { containers }: View): boolean {
+  const subnetOf = (each: string): string => each.replace(/\d+$/, '');
+  return (
+    Object.values(client?.networks ?? {}).some((own) => subnetOf(own) === subnetOf(address)) &&
+    !Object.values(containers).some(({ networks }) => Object.values(networks).includes(address))
+  );
+}
+
 /** How a journey ended: a few words for the place where it did, and a sentence. */
 export function endingOf(journey: Journey, view: View, w: Words): { readonly note: string; readonly says: string } {
   const { stop, status, target, entry, to, port, addresses, kind, balancer } = journey;
@@ -46,8 +55,11 @@ export function endingOf(journey: Journey, view: View, w: Words): { readonly not
       if (published?.mode === 'host') return filled(endings.hostMode);
       return filled(published && !published.isServed ? endings['no task'] : endings.closed);
     }
-    case 'no route':
-      return filled(virtualAt(addresses[0], view)?.[0].running === 0 ? endings['no task'] : endings['no route']);
+    case 'no route': {
+      const virtual = virtualAt(addresses[0], view);
+      if (virtual) return filled(virtual[0].running === 0 ? endings['no task'] : endings['no route']);
+      return filled(isVacant(journey, view) ? endings.vacant : endings['no route']);
+    }
     case 'firewall':
       return filled(isReply ? endings.replyFiltered : endings.firewall, {
         host: code(obstacle.host),

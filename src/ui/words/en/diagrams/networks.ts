@@ -94,6 +94,7 @@ export const networksDiagram = {
     },
     'no task': { note: 'No task is ready', says: 'The service has no task that is ready to take the request.' },
     'no route': { note: 'Can’t be reached', says: 'Nothing could be reached at {address} from there.' },
+    vacant: { note: 'Address not in use', says: 'No running container has the address {address}.' },
     firewall: { note: 'Firewall blocks {port}', says: 'The firewall on {host} stopped the packet to {port}.' },
     replyFiltered: {
       note: 'Firewall blocks the reply: {port}',

@@ -25,7 +25,7 @@ export const dataDiagram: typeof en.dataDiagram = {
   holds: '{name} 있음',
   holdsMany: '항목 {n}개',
   notes: {
-    left: '남겨짐',
+    left: '이 노드에 남음',
     lost: '유실됨',
     fresh: '빈 채로 새로 생김',
     unused: '마운트 안 됨',

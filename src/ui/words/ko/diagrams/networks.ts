@@ -90,6 +90,7 @@ export const networksDiagram: typeof en.networksDiagram = {
     hostMode: { note: '거부: 태스크 없음', says: '{port}번 포트는 호스트 모드인데, {who}에는 응답할 태스크가 없어요.' },
     'no task': { note: '준비된 태스크 없음', says: '이 서비스에는 요청을 받을 준비가 된 태스크가 없어요.' },
     'no route': { note: '닿을 수 없음', says: '거기서는 {address} 주소에 닿을 수 없었어요.' },
+    vacant: { note: '쓰이지 않는 주소', says: '실행 중인 컨테이너 중에 {address} 주소를 쓰는 것은 없어요.' },
     firewall: { note: '방화벽이 {port} 차단', says: '{host}의 방화벽이 {port} 패킷을 막았어요.' },
     replyFiltered: {
       note: '방화벽이 응답 차단: {port}',

@@ -38,6 +38,15 @@ test('a secret follows its task to another node, and a volume stays behind', asy
   );
 });
 
+test('while a replacement waits to start, the volume with the data is the one that is named', async () => {
+  await create('--mount source=orders,target=/data --restart-delay 1m');
+  await swarm.run(`docker service update -q --constraint-rm ${on(first)} db`);
+  await swarm.wait(25, { type: 'power', host: first, on: false });
+  const picture = await swarm.picture('data');
+  expect([manager, second].flatMap((host) => wordsIn(picture, host))).toContain('Volume orders');
+  expect(picture.sentence).toContain(`is on \`${first}\`, which is off`);
+});
+
 test('a secret goes only to the node that needs it, and its value is never read', async () => {
   expect(wordsOf((await swarm.picture('data')).above)).toContain('Secret password, unused');
   await create('--secret source=password,target=/etc/key');

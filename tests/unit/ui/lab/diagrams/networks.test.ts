@@ -38,6 +38,13 @@ test('an overlay has its tasks and standalone containers, with the addresses tha
   expect(wordsOf(picture.below)).toContain(`api ${await virtualIp()}`);
 });
 
+test('the address of a task that has been replaced is said to be unused', async () => {
+  const old = await addressOf('api', far);
+  await swarm.run('docker service update -q --force api');
+  await inClient(`timeout 9 wget -qO- ${old}`);
+  expect((await drawn()).sentence).toBe(`No running container has the address ${old}.`);
+});
+
 test('a request goes from the name to the virtual IP, through the tunnel, to the task', async () => {
   const [vip, own] = [await virtualIp(), await addressOf('client', near)];
   const before = await drawn();
