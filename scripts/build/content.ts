@@ -5,6 +5,7 @@ import { contentFolder } from '../../src/course/index.ts';
 import { CourseReader } from '../../src/publish/course-reader.ts';
 import { readManual } from '../../src/publish/manual/read-manual.ts';
 import { OutputFolder } from '../../src/publish/output-folder.ts';
+import { proveExperiment } from '../../src/course/prove/prove-experiments.ts';
 import { ExperimentRecorder } from '../../src/publish/recordings/experiment-recorder.ts';
 import { Recorder } from '../../src/publish/recordings/recorder.ts';
 import { SiteBuilder } from '../../src/publish/site-builder.ts';
@@ -29,7 +30,10 @@ export async function readContent(cacheFolder: string, code: string): Promise<Si
     contentFolder.root,
     new DiskCache(join(cacheFolder, 'recordings'), hashOfInputs('recordings')),
     recordingThread(course),
-    new ExperimentRecorder(new DiskCache(join(cacheFolder, 'experiments'), hashOfInputs('recordings'))),
+    new ExperimentRecorder(
+      new DiskCache(join(cacheFolder, 'experiments'), hashOfInputs('recordings')),
+      proveExperiment,
+    ),
   );
   const recordings = recorder.of(course);
   // The page that needs a recording reports its error.

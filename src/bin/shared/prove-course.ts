@@ -5,7 +5,7 @@ import { CourseError, type Course } from '../../course/index.ts';
 import { warningLine } from '../../course/mistakes.ts';
 import { isTextFile } from '../../course/files/names.ts';
 import { proveLesson } from '../../course/prove/prove.ts';
-import { proveExperiment } from '../../course/prove/prove-experiments.ts';
+import { proveExperiment, resultLines } from '../../course/prove/prove-experiments.ts';
 import { isSingleLesson } from '../../course/read/single-lesson.ts';
 import { withHealthyClaims } from '../../lessons/model/challenge.ts';
 import { CourseReader } from '../../publish/course-reader.ts';
@@ -61,17 +61,18 @@ export async function proveLessons(course: Course, root: string, path = root): P
   let allPassed = chosen.length > 0 || path === root;
   if (!allPassed) process.stdout.write(`${path}: a lesson needs a text file, such as en.md or en.mdx\n`);
   for (const { lesson, folder } of chosen) {
+    const results: string[] = [];
     const warnings = await printMistakes(async () => {
       const found = await proveLesson(lesson, new DiskFolder(folder));
       for (const spec of course.experiments.filter((each) => each.lesson === lesson.id))
-        await proveExperiment(spec, new DiskFolder(folder));
+        results.push(...resultLines(spec, await proveExperiment(spec, new DiskFolder(folder))));
       return found;
     });
     for (const warning of [...(course.warnings.get(lesson.id) ?? []), ...(warnings ?? [])])
       process.stdout.write(`${warningLine(warning)}\n`);
     const hasChecks = lesson.steps.some(({ checks }) => checks.length > 0);
     const result = hasChecks ? 'every step starts unsolved and can be solved' : 'no mistakes, and no checks yet';
-    if (warnings) process.stdout.write(`${folder}: ${result}\n`);
+    if (warnings) process.stdout.write(`${[`${folder}: ${result}`, ...results].join('\n  ')}\n`);
     else allPassed = false;
   }
   return allPassed;

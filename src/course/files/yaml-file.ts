@@ -5,6 +5,7 @@ import {
   isSeq,
   LineCounter,
   parseDocument,
+  visit,
   type Document,
   type Pair,
   type YAMLError,
@@ -44,6 +45,20 @@ export class YamlFile {
 
   lineOf(path: Path): number {
     return this.#lineAt(this.#offsetOf(path));
+  }
+
+  /** Reports the numbers below a path that would read differently as text, such as the version 1.10. */
+  reportAlteredNumbers(path: Path): void {
+    const node = this.#document.getIn(path, true);
+    visit(isNode(node) ? node : null, {
+      Scalar: (_, { value, source, range }) => {
+        if (typeof value === 'number' && String(value) !== source)
+          this.#source.report(
+            this.#lineAt(range![0]),
+            `YAML reads ${source} as the number ${value}. Put it in quotes.`,
+          );
+      },
+    });
   }
 
   /** The whole file as the schema reads it; undefined if it doesn't fit. */
@@ -139,6 +154,8 @@ function explainSyntax({ code, message, pos }: YAMLError, text: string): string 
   if (/^[ \w-]*(?:：|:?\u3000)/.test(fromLine))
     return 'This line has a full-width colon or space. YAML needs ordinary ones.';
   const needsQuotes = ['BLOCK_AS_IMPLICIT_KEY', 'BLOCK_IN_FLOW', 'BAD_SCALAR_START', 'UNEXPECTED_TOKEN'].includes(code);
+  if ((needsQuotes || code === 'MISSING_CHAR') && /^[^\n]*\{[\w.-]+\}/.test(fromLine))
+    return 'YAML reads the braces on this line as a mapping. Put the whole value in quotes.';
   return `${message}.${needsQuotes ? ' If this is a command or other text, put it in quotes.' : ''}`;
 }
 

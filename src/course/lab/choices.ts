@@ -1,5 +1,6 @@
 import { isPlain } from '../../lab/script/guards.ts';
 import { experimentLimits as limits } from '../../lessons/experiments/types.ts';
+import { nearest } from '../../text/nearest.ts';
 import type { Path, YamlFile } from '../files/yaml-file.ts';
 import type { ExperimentEntry } from './experiment-schema.ts';
 
@@ -10,7 +11,7 @@ export type Choices = ReadonlyMap<string, ReadonlyMap<string, unknown>>;
 type Values = ReadonlyMap<string, unknown>;
 
 /** `{CHOICE}` or `{CHOICE.FIELD}`. Bash's `${NAME}` and Go's `{{NAME}}` are no placeholders. */
-const placeholder = /(?<![${])\{([a-z\d-]+(?:\.[a-z\d-]+)?)\}/g;
+const placeholder = /(?<![${])\{([\w-]+(?:\.[\w-]+)?)\}/g;
 
 const choiceOf = (name: string): string => name.split('.')[0]!;
 
@@ -34,11 +35,18 @@ export function readChoices(file: YamlFile, path: Path, entry: ExperimentEntry):
         `The limit is ${limits.combinations}, so remove some options, or split the experiment.`,
     );
   const { hosts, swarm, setup, events, results } = entry;
-  const used = placeholdersIn([hosts, swarm, setup, events, results, Object.values(entry.choices)]);
+  file.reportAlteredNumbers(at);
+  const ids = [...choices.keys()];
+  const used = placeholdersIn({ hosts, swarm, setup, events, results, choices: entry.choices }, path).map((each) => {
+    const id = choiceOf(each.name);
+    const meant = choices.has(id) ? id : nearest(id, ids);
+    if (meant !== undefined && meant !== id)
+      file.report(each.path, `There is no choice "${id}". Did you mean {${meant}}?`);
+    return meant;
+  });
   for (const [id, { size }] of choices) {
     if (size < 2) return file.report([...at, id], 'A choice needs at least two different options.');
-    if (!used.map(choiceOf).includes(id))
-      file.report([...at, id], `This choice changes nothing. Write {${id}} where it belongs.`);
+    if (!used.includes(id)) file.report([...at, id], `This choice changes nothing. Write {${id}} where it belongs.`);
   }
   return choices;
 }
@@ -60,11 +68,12 @@ function wholePlaceholder(value: unknown): string | undefined {
   return inside === null && !other ? key : undefined;
 }
 
-function placeholdersIn(value: unknown): string[] {
+function placeholdersIn(value: unknown, path: Path): { name: string; path: Path }[] {
   const whole = wholePlaceholder(value);
-  if (whole !== undefined) return [whole];
-  if (typeof value === 'string') return [...value.matchAll(placeholder)].map(([, id]) => id!);
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(placeholdersIn) : [];
+  if (whole !== undefined) return [{ name: whole, path }];
+  if (typeof value === 'string') return [...value.matchAll(placeholder)].map(([, name]) => ({ name: name!, path }));
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([key, each]) => placeholdersIn(each, [...path, key]));
 }
 
 /** Is told of a choice whose option doesn't fit a place where it's used. */

@@ -35,9 +35,10 @@ export function readClaims(
       const kind = results.get(result);
       if (!kind)
         return file.report(at, `There is no result "${result}". ${suggest(result, [...results.keys()])}`) ?? [];
-      const expected = expectedOf(kind, String(value).trim());
+      const written = String(value).trim();
+      const expected = expectedOf(kind, written);
       if (expected === undefined) return file.report([...at, result], `"${result}" must be ${forms[kind]}.`) ?? [];
-      return { index, when, result, expected };
+      return { index, when, result, expected, written };
     });
   });
 }

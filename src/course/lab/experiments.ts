@@ -82,6 +82,7 @@ function readCombination(
     );
   const setup = read('setup', (at, value) => actions.readOne(at, value));
   const events = read('events', (at, value): ExperimentEvent | undefined => {
+    if (isPlain(value) && 'sleep' in value) return yaml.report(at, 'A pause is written as "wait: 10s".');
     if (!isPlain(value) || !('wait' in value)) return actions.readOne(at, value);
     const pause = yaml.readAt(at, value, waitSchema);
     return pause && { wait: Math.max(0, microseconds(pause.wait)) };

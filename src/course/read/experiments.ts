@@ -27,11 +27,12 @@ export function matchExperiments(
   }
 }
 
-function matchLabels(file: MdxFile, { tag, node }: ExperimentText, { choices, results }: ExperimentSpec): void {
+function matchLabels(file: MdxFile, { tag, node, labels }: ExperimentText, { choices, results }: ExperimentSpec): void {
   const idsOf = (items: readonly { readonly id: string }[]): string[] => items.map(({ id }) => id);
-  const reportUnknown = (name: string, given: readonly string[], known: readonly string[]): boolean => {
+  const reportUnknown = (name: string, given: readonly string[], known: readonly string[], kind = name): boolean => {
     const unknown = given.filter((each) => !known.includes(each));
-    for (const id of unknown) file.report(tag, `lab.yaml has no ${name} "${id}". ${suggest(id, known)}`);
+    for (const id of unknown)
+      file.report(labels.get(`${kind} ${id}`)!, `lab.yaml has no ${name} "${id}". ${suggest(id, known)}`);
     return unknown.length > 0;
   };
   for (const [name, given, known] of [
@@ -42,7 +43,7 @@ function matchLabels(file: MdxFile, { tag, node }: ExperimentText, { choices, re
       for (const id of known.filter((each) => !given.includes(each)))
         file.report(tag, `Add <${name} id="${id}">…</${name}> to this experiment, to give it a name.`);
   for (const { id, options } of choices)
-    reportUnknown('option', idsOf(node.choices.find((each) => each.id === id)?.options ?? []), options);
+    reportUnknown('option', idsOf(node.choices.find((each) => each.id === id)?.options ?? []), options, `option ${id}`);
 }
 
 /** Puts files on the hosts of each combination. */

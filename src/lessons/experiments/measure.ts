@@ -14,16 +14,23 @@ const longestOutput = 120;
 /** Begins to follow a result that depends on the whole run, and returns a function that reads it. */
 export function meterOf(
   measure: Measure,
+  index: number,
   clock: WatchedTime,
   origin: Micros,
   builder: LessonBuilder,
 ): (() => Measurement) | undefined {
   if (measure.kind === 'failures') {
     const visits = new Set<number>();
+    let [port, hasAnyoneCome] = [0, false];
     clock.watch(({ visitors }) => {
+      port = visitors?.port ?? port;
+      hasAnyoneCome ||= visitors !== undefined && visitors.state !== 'waiting';
       for (const { id, at, failure } of visitors?.recent ?? []) if (failure && at >= origin) visits.add(id);
     });
-    return () => ({ kind: 'failures', value: visits.size });
+    return () => {
+      if (hasAnyoneCome) return { kind: 'failures', value: visits.size };
+      throw new CombinationError('results', index, `No visitor came, because nothing publishes port ${port}.`);
+    };
   }
   if (measure.kind === 'output') return undefined;
   const check = builder.check(measure.check);

@@ -1,8 +1,9 @@
-import { createLab } from '../../lab/index.ts';
+import { createLab, type Lab } from '../../lab/index.ts';
 import { diagramsFor } from '../../lab/details/names.ts';
 import { RunRecorder } from '../../lab/recording/recorder.ts';
 import { keysFor, terminalOf } from '../../lab/script/tabs.ts';
 import { second, type Micros } from '../../lab/time.ts';
+import { tailOf } from '../../lab/why/quotes.ts';
 import { say } from '../../i18n/text.ts';
 import { goalOf } from '../checks/definitions/combinations.ts';
 import type { LessonBuilder } from '../formats/data.ts';
@@ -19,6 +20,7 @@ import {
   isWait,
   type Combination,
   type CombinationRun,
+  type EventOutcome,
   type ExperimentEvent,
   type ExperimentSpec,
   type Measurement,
@@ -56,15 +58,11 @@ export function* runCombination(
   yield* clock.advance(lab.now + leadIn(spec.length));
   const origin = lab.now;
   const end = origin + spec.length;
-  const meters = measures.map((measure) => meterOf(measure, clock, origin, builder));
-  const happened = events.map((): { after: Micros; exit?: number } => ({ after: 0 }));
+  const meters = measures.map((measure, i) => meterOf(measure, i, clock, origin, builder));
+  const happened = events.map((): EventOutcome => ({ after: 0 }));
   /** The event whose command each terminal is running. */
-  const typed = new Map<string, (typeof happened)[number]>();
-  const commands = new Map<number, (typeof happened)[number] | undefined>();
-  lab.output.subscribe((message) => {
-    if (message.type === 'command') commands.set(message.id, typed.get(message.terminal));
-    if (message.type === 'command.done') Object.assign(commands.get(message.id) ?? {}, { exit: message.exit });
-  });
+  const typed = new Map<string, EventOutcome>();
+  followCommands(lab, typed);
 
   for (const [i, { action, index }] of events.entries()) {
     const event = Object.assign(happened[i]!, { after: lab.now - origin });
@@ -97,6 +95,22 @@ export function* runCombination(
   return { ...run, results: results as Measurement[] };
 }
 
+/** Notes how each command ends. */
+function followCommands(lab: Lab, typed: ReadonlyMap<string, EventOutcome>): void {
+  const running = new Map<number, { terminal: string; event: EventOutcome | undefined; output: string }>();
+  lab.output.subscribe((message) => {
+    if (message.type === 'command')
+      running.set(message.id, { terminal: message.terminal, event: typed.get(message.terminal), output: '' });
+    if (message.type === 'terminal.output')
+      for (const each of running.values()) if (each.terminal === message.terminal) each.output += message.data;
+    if (message.type !== 'command.done') return;
+    const { event = {}, output = '' } = running.get(message.id) ?? {};
+    const error = message.exit !== 0 && errorLine(tailOf(output));
+    Object.assign(event, { exit: message.exit }, error && { error });
+    running.delete(message.id);
+  });
+}
+
 function outlasts(event: ExperimentEvent, builder: LessonBuilder): string {
   if (typeof event === 'object' && 'until' in event)
     return `This still waits when the experiment ends: ${goalOf(builder.check(event.until)).en}`;
@@ -112,6 +126,8 @@ function* setUp(local: LocalLab, lesson: Lesson, { files, setup }: Combination, 
       const what = say(failed, { exit: result.exit, line: errorLine(result.stderr || result.stdout) });
       throw new CombinationError('setup', index, `This fails with ${what.en}`);
     } catch (error) {
-      throw error instanceof UnendedError ? new CombinationError('setup', index, `This ${error.what.en}`) : error;
+      if (!(error instanceof UnendedError)) throw error;
+      const advice = error.what === endless ? ". If it waits for a service that isn't meant to start, add -d." : '';
+      throw new CombinationError('setup', index, `This ${error.what.en}${advice}`);
     }
 }

@@ -60,6 +60,8 @@ export interface ResultClaim {
   readonly result: string;
   /** A string is part of an output, and null means never. */
   readonly expected: Compared | boolean | string | null;
+  /** As the author wrote that. */
+  readonly written: string;
 }
 
 export interface ExperimentSpec {
@@ -77,6 +79,15 @@ export interface ExperimentSpec {
   readonly claims: readonly ResultClaim[];
 }
 
+export interface EventOutcome {
+  /** When it began, after the first event. */
+  after: Micros;
+  /** Absent unless it's a command that has ended. */
+  exit?: number;
+  /** The line in which a failed command says why. */
+  error?: string;
+}
+
 /** What became of one combination. */
 export interface CombinationRun {
   readonly recording: RunRecording;
@@ -84,8 +95,7 @@ export interface CombinationRun {
   readonly script: Script;
   /** When the first event took place. */
   readonly origin: Micros;
-  /** For each event: when it began, after `origin`, and how its command ended. */
-  readonly events: readonly { readonly after: Micros; readonly exit?: number }[];
+  readonly events: readonly EventOutcome[];
   readonly results: readonly Measurement[];
 }
 

@@ -1,17 +1,22 @@
 import { createHash } from 'node:crypto';
 import type { DiskCache } from '../../course/files/disk-cache.ts';
 import type { Folder } from '../../course/files/folder.ts';
-import { proveExperiment } from '../../course/prove/prove-experiments.ts';
+import { runExperiment } from '../../course/prove/prove-experiments.ts';
 import type { CombinationRun, ExperimentSpec } from '../../lessons/experiments/types.ts';
 import type { LabRecordings } from '../../ui/render/site.ts';
 
 /** Runs an experiment when a page needs it, and again only after it has changed. */
 export class ExperimentRecorder {
   readonly #cache: DiskCache<CombinationRun[]> | undefined;
+  readonly #run: typeof runExperiment;
   readonly #latest = new Map<string, { revision: string; runs: Promise<CombinationRun[]> }>();
 
-  /** @param cache keeps the runs for later builds */
-  constructor(cache?: DiskCache<CombinationRun[]>) {
+  /**
+   * @param cache keeps the runs for later builds
+   * @param run by default, claims aren't checked, so that a preview can show why one is wrong
+   */
+  constructor(cache?: DiskCache<CombinationRun[]>, run = runExperiment) {
+    this.#run = run;
     this.#cache = cache;
   }
 
@@ -23,7 +28,7 @@ export class ExperimentRecorder {
     const name = `${spec.lesson}/${spec.id}`;
     const revision = createHash('sha256').update(JSON.stringify(spec)).digest('hex').slice(0, 8);
     if (this.#latest.get(name)?.revision !== revision) {
-      const runs = this.#record(name, revision, () => proveExperiment(spec, folder));
+      const runs = this.#record(name, revision, () => this.#run(spec, folder));
       this.#latest.set(name, { revision, runs });
       // Lines may have moved by the next time, so the message is not kept.
       runs.catch(() => this.#latest.delete(name));

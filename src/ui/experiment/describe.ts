@@ -60,9 +60,10 @@ function linesOf(combination: Combination, run: CombinationRun, spec: Experiment
     ...combination.setup.flatMap((each) =>
       isCommon(JSON.stringify(each)) ? [] : lineOf(each.action, firstHost, locale),
     ),
-    ...combination.events.flatMap(({ action }, i) =>
-      lineOf(action, firstHost, locale).map((line) => ({ ...line, after: run.events[i]!.after })),
-    ),
+    ...combination.events.flatMap(({ action }, i) => {
+      const { after, error } = run.events[i]!;
+      return lineOf(action, firstHost, locale).map((line) => ({ ...line, after, ...(error && { error }) }));
+    }),
   ];
 }
 

@@ -20,6 +20,8 @@ export interface ShownAction {
   readonly host?: string;
   /** When it begins, after the first event. Absent in the set-up. */
   readonly after?: Micros;
+  /** Why a command failed. */
+  readonly error?: string;
 }
 
 export interface ShownCombination {

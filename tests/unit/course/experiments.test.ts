@@ -91,7 +91,22 @@ test.each([
   ],
   ['choices: { a: [1, 2], b: [1, 2], c: [1, 2], d: [1, 2] }\nevents: [ls]', '', /:12: .*can have 3 choices/],
   ['choices: { a: [1, 1] }\nevents: ["echo {a}"]', '', /:12: A choice needs at least two different/],
-  ['choices: { size: [1, 2] }\nevents: ["echo {sise}"]', named('Choice', 'size'), /:12: .*Write \{size\} where/],
+  ['choices: { size: [1, 2] }\nevents: [ls]', named('Choice', 'size'), /:12: .*Write \{size\} where/],
+  ['choices: { size: [1, 2] }\nevents: ["echo {sise}"]', named('Choice', 'size'), /:13: .*Did you mean \{size\}/],
+  [
+    'choices: { size: [1, 2] }\nevents:\n  - echo {size}\n  - echo {Size}',
+    named('Choice', 'size'),
+    /:15: .*mean \{size\}/,
+  ],
+  ['choices: { v: [1.0, 1.1] }\nevents: ["echo {v}"]', named('Choice', 'v'), /:12: YAML reads 1\.0 as the number 1\./],
+  ['choices: { v: [1, 2] }\nevents: [echo {v}]', named('Choice', 'v'), /:13: .*braces.*quotes/],
+  ['events: [ls]\nlength: 60', '', /:13: "length" must be a duration with its unit/],
+  ['events:\n  - sleep: 10s', '', /:13: .*"wait: 10s"/],
+  [
+    'choices: { a: [one, two] }\nevents: ["echo {a}"]',
+    '<Choice id="a">\n  A\n  <Option id="tow">2</Option>\n</Choice>',
+    /en\.mdx:34: lab\.yaml has no option "tow"/,
+  ],
   [
     'choices: { a: { x: [ls], y: [] } }\nevents: ["echo {a}"]',
     named('Choice', 'a'),
@@ -172,18 +187,38 @@ expects: [{ said: last, saved: yes }]`;
   test('reports a claim that is wrong, with the combination', async () => {
     const expects = 'expects:\n  - { when: { n: 2 }, failed: 0, up: < 5s }\n  - { up: < 5s }';
     const { prove } = await read(withExperiment(scaling + expects, labels));
-    await expect(prove()).rejects.toThrow(/^\S+lab\.yaml:24: With \{ n: 0 \}, "up" is never\.$/);
+    await expect(prove()).rejects.toThrow(
+      /^\S+lab\.yaml:24: With \{ n: 0 \}, the check for "up" never holds, but you expect < 5s\.$/,
+    );
   });
 
   test.each([
     ['setup: [docker node rm nobody]\nevents: [ls]', /:12: This fails with exit 1: .*nobody/],
-    ['events:\n  - docker service scale wbe=2', /:13: This command exits with 1\./],
+    ['events:\n  - docker service scale wbe=2', /:13: This command fails with exit 1: .*wbe not found/],
+    [
+      'events: [docker node rm nobody]\nresults: { n: { run: echo 1 } }\nexpects: [{ n: 2 }]',
+      /^\S+:12: This command fails[^\n]*$/,
+    ],
+    ['events: [visitors: 8080]\nresults: { n: { requests: failed } }', /:13: No visitor came.*8080/],
+    ['events: [docker run -d --name shop nginx]\nfocus: shpo', /:13: .*"shpo".*Did you mean "shop"/],
+    ['events: [ls]\nresults: { n: { until: { service: shpo } } }', /:13: This never holds.*shpo/],
+    ['setup: [docker service create demo/web:2.0-crash]\nevents: [ls]', /:12: This does not end\. .*-d/],
     ['events: [ls]\nresults: { n: { run: echo 12 } }\nexpects: [{ n: 1 }]', /:14: "n" is "12"/],
     ['events:\n  - sleep 20\n  - ls', /:13: This lasts until the experiment ends/],
     ['events:\n  - until: { service: web }\n  - ls', /:13: This still waits .*web/],
   ])('reports what goes wrong: %s', async (fields, message) => {
     const labels = fields.includes('results') ? named('Result', 'n') : '';
     await expect((await read(withExperiment(`${fields}\nlength: 5s`, labels))).prove()).rejects.toThrow(message);
+  });
+
+  test('shows the error of a command that only fails with some options', async () => {
+    const fields = 'choices: { n: [1, two] }\nevents: ["docker service create -d --replicas {n} nginx"]\nlength: 5s';
+    const { spec, node, prove } = await read(withExperiment(fields, named('Choice', 'n')));
+    const { combinations } = describeExperiment(spec, node, await prove(), 'en');
+    expect(combinations.map(({ actions }) => actions[0]!.error)).toEqual([
+      undefined,
+      expect.stringMatching(/^invalid argument "two"/),
+    ]);
   });
 
   test("proves the manual's example", async () => {
