@@ -111,7 +111,7 @@ experiments:
       - wait: 30s
       - docker service scale -d db=1
       - wait: 25s
-      - docker stop $(docker ps -q -f name=app)
+      - docker stop $(docker ps -lq -f name=app)
     length: 105s
     focus: app
     results:

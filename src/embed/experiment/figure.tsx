@@ -1,3 +1,4 @@
+import { effect } from '@preact/signals';
 import { render } from 'preact';
 import type { DiagramName } from '../../lab/index.ts';
 import { framePageId } from '../../ui/embedded/frame-page.ts';
@@ -42,10 +43,14 @@ const load = (...names: (string | false)[]): Promise<unknown> =>
 /** The combination that the address asks for, with one parameter `option` for each choice. */
 const first = experiment.combinations.findIndex(({ options }) => options.join() === query.getAll('option').join());
 
-/** Loads this page again, or its translation, as the reader has set it. */
-function reopen(path = location.pathname): void {
+function noteOptions(): void {
   query.delete('option');
   for (const option of state.combination.options) query.append('option', option);
+}
+
+/** Loads this page again, or its translation, as the reader has set it. */
+function reopen(path = location.pathname): void {
+  noteOptions();
   query.set('tried', [...state.tried.value].join());
   query.set('theme', root.dataset['theme']!);
   location.replace(`${path}?${query}`);
@@ -110,9 +115,9 @@ const { tell } = connect({
   },
 });
 
-function setHeight(height: number): void {
+function setHeight(height: number, printHeight?: number): void {
   if (place === 'page') (frameElement as HTMLElement | null)?.style.setProperty('height', `${height}px`);
-  else tell({ type: 'size', height });
+  else tell({ type: 'size', height, ...(printHeight && { printHeight }) });
 }
 
 /** The site's own pages don't send their theme. */
@@ -128,7 +133,8 @@ const sizes = new ResizeObserver(() => {
   if (picture?.dataset['width'] !== String(innerWidth)) picture?.style.removeProperty('min-height');
   if (picture) Object.assign(picture.dataset, { width: innerWidth });
   picture?.style.setProperty('min-height', `${picture.offsetHeight}px`);
-  setHeight(Math.ceil(document.body.scrollHeight));
+  const height = Math.ceil(document.body.scrollHeight);
+  setHeight(height, height + document.querySelector<HTMLElement>('.figure-still')!.offsetHeight);
 });
 
 /** A figure without choices plays by itself, once, when it comes into sight. */
@@ -154,6 +160,13 @@ document.addEventListener('DOMContentLoaded', () => {
   if (root.classList.contains('grows')) sizes.observe(document.body);
   if (experiment.choices.length === 0 && !prefersStill()) void shown.then(playWhenVisible);
 });
+// As a page of its own, it can be reloaded and linked to as the reader has set it.
+if (window === top && !isApart() && experiment.choices.length > 0)
+  effect(() => {
+    noteOptions();
+    history.replaceState(null, '', `?${query}`);
+  });
+addEventListener('beforeprint', () => state.playing.value?.player.seek(Infinity));
 addEventListener('keydown', ({ key }) => {
   // In a lab, and in a menu, the key has a job already.
   if (place && key === 'Escape' && !document.querySelector('.lab, :popover-open'))

@@ -61,7 +61,7 @@ function TakenOver({ onBack }: Pick<TakeOverOptions, 'onBack'>): JSX.Element {
           <Icon name="back" size={14} />
           {experimentWords[locale].back}
         </button>
-        <span class="clip grow mute">{experimentWords[locale].notKept}</span>
+        <span class="grow mute">{experimentWords[locale].notKept}</span>
       </div>
       <div class="work">
         <section class="lab" aria-label={t.lab}>

@@ -13,13 +13,20 @@ const w = embedWords[locale];
 const query = new URLSearchParams(location.search);
 const name = (query.get('missing') ?? '').slice(0, 200);
 const near = nearest(name, lessons, { loose: true });
+function suggestion(found: string): string {
+  const [lesson = '', experiment] = found.split('/');
+  return experiment
+    ? fill(w.nearExperiment, { name: `lesson="${lesson}" experiment="${experiment}"` })
+    : fill(w.nearLesson, { name: found });
+}
+
 document.getElementById('full')!.hidden = true;
 const text = document.createElement('h1');
 text.textContent = query.has('file')
   ? fill(w.noFile, { name })
   : [
-      fill(name.includes('/') ? w.noExperiment : w.noLesson, { name }),
-      near !== undefined && fill(w.nearLesson, { name: near }),
+      fill(name.includes('/') ? w.noExperiment : w.noLesson, { name: name.replace(/^\//, '') }),
+      near !== undefined && suggestion(near),
     ]
       .filter(Boolean)
       .join(' ');

@@ -11,8 +11,8 @@ export const version = 1;
 export type LabEvent =
   /** The terminal has a prompt. */
   | { type: 'ready' }
-  /** The height in pixels at which the poster needs no scrolling, or with `height=auto` the lab. */
-  | { type: 'size'; height: number }
+  /** The height in pixels at which the poster needs no scrolling, or with `height=auto` the lab. An experiment also needs room for its table on paper. */
+  | { type: 'size'; height: number; printHeight?: number }
   /** The reader wants the frame to fill the window, or no longer does. Only where its address has `expands`. */
   | { type: 'expand'; expanded: boolean }
   /** A step is shown. */

@@ -27,7 +27,7 @@ export function Results({ state }: { state: ExperimentState }): JSX.Element {
   const previous = state.previous.value;
   const textOf = (result: Measurement): string => resultText(result, experiment.length, locale);
   const comparison = (now: Measurement, before: Measurement): string =>
-    textOf(before) === textOf(now) ? w.same : fill(isLong(before) ? w.wasPhrase : w.was, { value: textOf(before) });
+    textOf(before) === textOf(now) ? w.same : fill(w.was, { value: textOf(before) });
   const tried = experiment.combinations.filter((_, i) => state.tried.value.has(i));
   const count = { n: tried.length, all: experiment.combinations.length };
   const content = (
@@ -48,7 +48,7 @@ export function Results({ state }: { state: ExperimentState }): JSX.Element {
               <b class={isBad(result) ? 'bad' : undefined} data-long={isLong(result) ? result.kind : undefined}>
                 {textOf(result)}
               </b>{' '}
-              {before && <small>{comparison(result, before)}</small>}
+              {count.all > 1 && <small>{before && comparison(result, before)}</small>}
             </p>
           );
         })}

@@ -70,7 +70,7 @@ function createDialog(link: HTMLAnchorElement): HTMLDialogElement {
   });
   const frame = Object.assign(document.createElement('iframe'), { title, src: `${link.href}?${query}` });
   const button = Object.assign(document.createElement('button'), { className: 'btn s', textContent: label });
-  const header = document.createElement('header');
+  const header = document.createElement('div');
   header.append(Object.assign(document.createElement('b'), { textContent: title }), button);
   const dialog = Object.assign(document.createElement('dialog'), { className: 'experiment-dialog', ariaLabel: title });
   dialog.dataset['href'] = link.href;
@@ -106,4 +106,15 @@ function show(dialog: HTMLDialogElement, link: HTMLElement): void {
   dialog.addEventListener('close', onClose, { once: true });
   if (place === 'window') dialog.showModal();
   else dialog.show();
+  if (place === 'window' && window === top) closeOnBack(dialog);
+}
+
+/** What fills the window looks like another page, so Back has to lead to the lesson. */
+function closeOnBack(dialog: HTMLDialogElement): void {
+  const ended = new AbortController();
+  const once = (target: EventTarget, type: string, act: () => void): void =>
+    target.addEventListener(type, () => (ended.abort(), act()), { signal: ended.signal });
+  history.pushState(history.state, '');
+  once(window, 'popstate', () => dialog.close());
+  once(dialog, 'close', () => history.back());
 }

@@ -45,6 +45,13 @@ test('on another site, a figure fits its content, and costs a tenth of a lab', a
     await expect.poll(() => frame.evaluate(() => Math.abs(document.body.scrollHeight - innerHeight))).toBeLessThan(2);
   }
 
+  await page.emulateMedia({ media: 'print' });
+  await expect(frame.getByRole('row')).toHaveCount(13);
+  expect(
+    await frame.evaluate(() => document.querySelector('table')!.getBoundingClientRect().bottom - innerHeight),
+  ).toBeLessThan(0);
+  await page.emulateMedia({ media: 'screen' });
+
   await page.route(/\/experiments\//, (route) => route.abort(), { times: 1 });
   await frame.getByRole('radio', { name: 'start-first' }).press('Space');
   await frame.getByRole('alert').getByRole('button', { name: w.retry }).click();

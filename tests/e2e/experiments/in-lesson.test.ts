@@ -27,7 +27,7 @@ test('an experiment is compared by keyboard and taken over, and the lesson’s l
   await expect(frame.locator('[data-diagram]')).toBeVisible();
   for (const key of ['Tab', 'ArrowRight']) await page.keyboard.press(key);
   await expect(frame.getByRole('radio', { name: 'host' })).toBeChecked();
-  await expect(results).toContainText(/192\.168\.99\.101 before: 10\.0\.0\./);
+  await expect(results).toContainText(/192\.168\.99\.101 last run: 10\.0\.0\./);
   await expect(frame.getByRole('list', { name: w.commands }).locator('mark').first()).toHaveText(/mode=host/);
   expect((await new AxeBuilder({ page }).include('.experiment-dialog').analyze()).violations).toEqual([]);
 
@@ -53,6 +53,25 @@ test('an experiment is compared by keyboard and taken over, and the lesson’s l
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('.experiment-still [data-diagram]')).toBeVisible();
   await expect(page.locator('.experiment-card tbody tr:visible')).toHaveCount(4);
+});
+
+test('on a phone, Back leads from an experiment to its lesson', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 750 });
+  await page.goto('/en/ingress/#host-mode');
+  await page.locator('html[data-prompt]').waitFor(labTime);
+  const dialog = page.locator('.experiment-dialog');
+  const open = () => page.locator('[data-experiment]').dispatchEvent('click');
+  await open();
+  await expect(dialog).toBeVisible();
+  await page.goBack();
+  await expect(dialog).toBeHidden();
+  await expect(page).toHaveURL(/ingress\/#host-mode$/);
+
+  // Its own button leaves no entry behind.
+  await open();
+  await page.getByRole('button', { name: w.backToLab }).click();
+  await expect.poll(() => page.evaluate('navigation.canGoForward')).toBe(true);
+  await expect(page).toHaveURL(/ingress\/#host-mode$/);
 });
 
 test('without JavaScript, an experiment is a still and a table', async ({ browser }) => {

@@ -26,6 +26,7 @@ export const embed = {
   large: 'This lab is too large to fit in a link.',
   noLesson: 'There is no lesson “{name}”.',
   noExperiment: 'There is no experiment “{name}”.',
+  nearExperiment: 'Did you mean {name}?',
   nearLesson: 'Did you mean “{name}”?',
   noFile: "Couldn't read this lab's file: {name}",
   own: 'Docker Swarm lab',

@@ -27,6 +27,7 @@ export const embed: typeof en.embed = {
   large: '실습이 너무 커서 링크에 담을 수 없어요.',
   noLesson: '“{name}” 수업을 찾을 수 없어요.',
   noExperiment: '“{name}” 실험을 찾을 수 없어요.',
+  nearExperiment: '혹시 {name} 실험을 찾으세요?',
   nearLesson: '혹시 “{name}” 수업을 찾으세요?',
   noFile: '이 실습의 파일을 읽을 수 없어요: {name}',
   own: 'Docker Swarm 실습',
