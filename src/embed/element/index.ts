@@ -148,12 +148,12 @@ class SwarmLab extends HTMLElement {
     // Makes the frame wait for the exercise, even if the reader has already pressed the button.
     if (!lesson) query['own'] = '1';
     const folders = [lesson ?? '', this.getAttribute('experiment') ?? ''].filter(Boolean);
-    if (!lesson && folders[0])
-      return this.#explain('an experiment needs the attribute lesson', { missing: `/${folders[0]}` });
-    this.#show(folders.map((name) => `${encodeURIComponent(name)}/`).join(''), query, (address) =>
-      // The lesson does not exist, or the page's policy blocks the frame.
-      this.#explain(`no lab at ${address}`, { missing: folders.join('/') }),
-    );
+    if (!lesson && folders[0]) this.#explain('an experiment needs the attribute lesson', { missing: `/${folders[0]}` });
+    else
+      this.#show(folders.map((name) => `${encodeURIComponent(name)}/`).join(''), query, (address) =>
+        // The lesson does not exist, or the page's policy blocks the frame.
+        this.#explain(`no lab at ${address}`, { missing: folders.join('/') }),
+      );
     const { signal } = this.#gone;
     addEventListener('message', (event) => this.#greeted(event), { signal });
     const changes = new MutationObserver(() => this.#follow());

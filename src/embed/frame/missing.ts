@@ -12,11 +12,13 @@ const { locale, lessons = [] } = JSON.parse(document.getElementById(framePageId)
 const w = embedWords[locale];
 const query = new URLSearchParams(location.search);
 const name = (query.get('missing') ?? '').slice(0, 200);
-const near = nearest(name, lessons, { loose: true });
+const [, experiment] = name.split('/');
+const known = lessons.filter((each) => each.includes('/') === (experiment !== undefined));
+const near = known.find((each) => each.endsWith(`/${experiment}`)) ?? nearest(name, known, { loose: true });
 function suggestion(found: string): string {
-  const [lesson = '', experiment] = found.split('/');
-  return experiment
-    ? fill(w.nearExperiment, { name: `lesson="${lesson}" experiment="${experiment}"` })
+  const [lesson = '', id] = found.split('/');
+  return id
+    ? fill(w.nearExperiment, { name: `lesson="${lesson}" experiment="${id}"` })
     : fill(w.nearLesson, { name: found });
 }
 
@@ -25,7 +27,7 @@ const text = document.createElement('h1');
 text.textContent = query.has('file')
   ? fill(w.noFile, { name })
   : [
-      fill(name.includes('/') ? w.noExperiment : w.noLesson, { name: name.replace(/^\//, '') }),
+      fill(experiment ? w.noExperiment : w.noLesson, { name: name.replace(/^\//, '') }),
       near !== undefined && suggestion(near),
     ]
       .filter(Boolean)

@@ -61,6 +61,13 @@ test('on another site, a figure fits its content, and costs a tenth of a lab', a
   expect(errors.filter((error) => !error.includes('ERR_FAILED'))).toEqual([]);
 });
 
+test('an experiment without its lesson is told which attributes it needs', async ({ page, host, baseURL }) => {
+  await host(element(baseURL, '', 'experiment="which-node"'));
+  await expect(page.frameLocator('iframe').getByRole('heading')).toContainText(
+    'lesson="ingress" experiment="which-node"',
+  );
+});
+
 test('“How Swarm works” plays each figure when it’s reached, unless motion is unwelcome', async ({ page }) => {
   const downloads: string[] = [];
   page.on('request', (request) => downloads.push(request.url()));

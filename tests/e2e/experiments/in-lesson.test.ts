@@ -52,6 +52,7 @@ test('an experiment is compared by keyboard and taken over, and the lesson’s l
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('.experiment-still [data-diagram]')).toBeVisible();
+  await expect(page.locator('.experiment-still button', { hasText: 'web.1' }).first()).toBeVisible();
   await expect(page.locator('.experiment-card tbody tr:visible')).toHaveCount(4);
 });
 
