@@ -13,7 +13,7 @@ export default defineConfig({
     'src/emulator/images/hub/table.json',
     'tests/conformance/compare.mjs',
     'tests/conformance/course/coverage.json',
-    'tests/conformance/course/recordings',
+    'tests/conformance/{course,experiments}/recordings',
     'tests/conformance/deploys/cases',
     'tests/conformance/transcripts',
     'tests/e2e/**/*.json',
