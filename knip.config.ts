@@ -11,10 +11,10 @@ export default {
         '{content,src/features/*}/pages/**/*.{mdx,astro}',
         'src/lab/worker/worker.ts',
         'src/ui/words/{from-page,rendered-translation}.ts', // put in place by src/ui/words/plugin.ts
-        'src/embed/{element/index.ts,frame/{exercise,frame,missing,reader,recorded}.ts,lab/index.ts,scorm/{make,player}.ts,tools/worker.ts}', // bundled by src/embed/build/scripts.ts
+        'src/embed/{element/index.ts,experiment/figure.tsx,frame/{exercise,frame,missing,reader,recorded}.ts,lab/index.ts,scorm/{make,player}.ts,tools/worker.ts}', // bundled by src/embed/build/scripts.ts
         'src/features/{on-call/embed/{index.tsx,incident-poster.ts},workshop/embed/preview.ts,runnable-docs/embed/{buttons/index.ts,panel/index.ts,dock/{start.ts,index.tsx}}}', // bundled by src/embed/build/scripts.ts
         'src/ui/embedded/environment.ts', // substituted by src/embed/build/scripts.ts
-        'src/embed/{frame/Frame.astro,build/text-route.ts}', // routes of src/embed/build/integration.ts
+        'src/embed/{frame/Frame.astro,build/text-route.ts,experiment/{ExperimentFrame.astro,run-route.ts}}', // routes of src/embed/build/integration.ts
         'src/ui/offline/worker/index.ts', // bundled by src/publish/astro/write-toolkit.ts
         'src/course/bundle/packaged-course.ts', // put in place by scripts/build/compile.ts
         'src/{site/render/entry.ts,site/ContentPage.astro,publish/astro/dev-site.ts}', // given to Astro by src/publish/astro/integration.ts
@@ -22,7 +22,7 @@ export default {
         'scripts/build/recording-worker.ts', // started by recording-thread.ts
         'scripts/{size/main,stacks/main,test/coverage}.ts',
         'scripts/generate/{daily-schedule,image-table,emulated-doc,schemas,screenshots,power-cut-animation,real-options}.ts',
-        'bench/{index,answers,page,map,class,emulator,offline,build,preview,rehearsal,open,visitors,reload,docs-test,term,why,diagrams}.ts',
+        'bench/{index,answers,page,map,class,emulator,offline,build,preview,rehearsal,open,visitors,reload,docs-test,term,why,diagrams,replay}.ts',
         'tests/{fuzz,browsers,tour,conformance/differential,integration/{on-call,why}}/run.ts',
         'tests/tour/{config,tour}.ts', // given to Playwright by run.ts
         'tests/conformance/*.ts',

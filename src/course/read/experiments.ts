@@ -32,7 +32,7 @@ function matchLabels(file: MdxFile, { tag, node, labels }: ExperimentText, { cho
   const reportUnknown = (name: string, given: readonly string[], known: readonly string[], kind = name): boolean => {
     const unknown = given.filter((each) => !known.includes(each));
     for (const id of unknown)
-      file.report(labels.get(`${kind} ${id}`)!, `lab.yaml has no ${name} "${id}". ${suggest(id, known)}`);
+      file.report(labels.get(`${kind} ${id}`), `lab.yaml has no ${name} "${id}". ${suggest(id, known)}`);
     return unknown.length > 0;
   };
   for (const [name, given, known] of [

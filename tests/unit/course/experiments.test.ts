@@ -202,13 +202,17 @@ expects: [{ said: last, saved: yes }]`;
     ['events: [visitors: 8080]\nresults: { n: { requests: failed } }', /:13: No visitor came.*8080/],
     ['events: [docker run -d --name shop nginx]\nfocus: shpo', /:13: .*"shpo".*Did you mean "shop"/],
     ['events: [ls]\nresults: { n: { until: { service: shpo } } }', /:13: This never holds.*shpo/],
-    ['setup: [docker service create demo/web:2.0-crash]\nevents: [ls]', /:12: This does not end\. .*-d/],
     ['events: [ls]\nresults: { n: { run: echo 12 } }\nexpects: [{ n: 1 }]', /:14: "n" is "12"/],
     ['events:\n  - sleep 20\n  - ls', /:13: This lasts until the experiment ends/],
     ['events:\n  - until: { service: web }\n  - ls', /:13: This still waits .*web/],
   ])('reports what goes wrong: %s', async (fields, message) => {
     const labels = fields.includes('results') ? named('Result', 'n') : '';
     await expect((await read(withExperiment(`${fields}\nlength: 5s`, labels))).prove()).rejects.toThrow(message);
+  });
+
+  test('suggests -d for a set-up that waits for a service in vain', { tags: 'slow' }, async () => {
+    const { prove } = await read(withExperiment('setup: [docker service create demo/web:2.0-crash]\nevents: [ls]'));
+    await expect(prove()).rejects.toThrow(/:12: This does not end\. .*-d/);
   });
 
   test('shows the error of a command that only fails with some options', async () => {
