@@ -39,18 +39,20 @@ export function clusterProblem(view: View, hosts: readonly HostRow[], since: num
     const asked = managers.find(({ trouble }) => !trouble) ?? managers[0];
     if (asked) return aboutHost(asked);
   }
-  if (visitors?.recent.some(({ failure, at }) => failure && at >= since)) return { question: { about: 'visit' } };
+  const tasks = Object.values(swarm?.tasks ?? {});
+  const pending = tasks.findLast(
+    ({ state, desiredState, since: reached }) =>
+      state === 'pending' && desiredState === 'running' && clock.now - reached > patience,
+  );
+  // A task that is still stuck matters more than failures that are over.
+  const from = pending ? Math.max(since, clock.now - patience) : since;
+  if (visitors?.recent.some(({ failure, at }) => failure && at >= from)) return { question: { about: 'visit' } };
   const services = Object.values(swarm?.services ?? {}).reverse();
   const stalled = services.find(
     ({ update }) =>
       /paused|rollback/.test(update?.state ?? '') && (update!.state.endsWith('paused') || update!.startedAt! >= since),
   );
   if (stalled) return { question: { about: 'update', id: stalled.id }, name: stalled.name };
-  const tasks = Object.values(swarm?.tasks ?? {});
-  const pending = tasks.findLast(
-    ({ state, desiredState, since: reached }) =>
-      state === 'pending' && desiredState === 'running' && clock.now - reached > patience,
-  );
   if (pending) {
     const { id, serviceName, slot } = pending;
     return { question: { about: 'task', id }, name: slot ? `${serviceName}.${slot}` : serviceName };

@@ -121,7 +121,18 @@ export function sentenceOf(scene: HistoryScene): string {
   const n = failuresIn(scene).length;
   const isFailing = visits.slice(-4).some(({ failure }) => failure) && axis.now < axis.until;
   const visitors = visits.length === 0 || isFailing ? [] : [n === 0 ? w.says.noFailures : fill(w.says.failures, { n })];
-  return whileItLasts(scene) ?? [outcomeOf(scene), ...visitors].join(' ');
+  return whileItLasts(scene) ?? [outcomeOf(scene), ...visitors, ...othersStranded(scene)].join(' ');
+}
+
+/** After a fault, one service's recovery mustn't pass for that of all. */
+function othersStranded(scene: HistoryScene): string[] {
+  const { view, history, service, w } = scene;
+  const stranded = Object.values(view.swarm?.tasks ?? {}).find(
+    ({ serviceName, state, desiredState, error }) =>
+      serviceName !== service && state === 'pending' && desiredState === 'running' && error !== '',
+  );
+  const hasFault = history.silences.some(({ from }) => isWithin(scene, from));
+  return stranded && hasFault ? [fill(w.says.stranded, { service: code(stranded.serviceName) })] : [];
 }
 
 /** Something in the episode on screen, whatever has happened since. */

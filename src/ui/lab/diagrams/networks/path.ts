@@ -8,7 +8,7 @@ import { meshOf, type Emphasis, type NetworkScene } from './emphasis.ts';
 import { firstHop, hopsOf, itineraryOf } from './itinerary.ts';
 import { virtualAt } from './virtual-ips.ts';
 import { portAnchor, portName, portsTier } from './ports.ts';
-import { endingOf, reaches, stepsOf, type Stage } from './story.ts';
+import { endingOf, isVacant, reaches, stepsOf, type Stage } from './story.ts';
 
 /** A request's way over the hosts, from its client to the container that answered, or to where it stopped. */
 export function pathOf(journey: Journey, answers: Answers | undefined, scene: NetworkScene): Emphasis {
@@ -57,7 +57,7 @@ export function pathOf(journey: Journey, answers: Answers | undefined, scene: Ne
         ? []
         : [
             ...others.map((each): Link => ({ ...wayOf(journey, each, lane, scene), isArrow: true })),
-            ...legsOf(journey, wayOf(journey, target, lane, scene), stages, isOver),
+            ...legsOf(journey, wayOf(journey, target, lane, scene), stages, isOver, isVacant(journey, view)),
           ],
     below: [itineraryOf([firstHop(journey, w), ...hopsOf(journey, w), end], stage)],
     sentence:
@@ -98,6 +98,7 @@ function legsOf(
   way: ReturnType<typeof wayOf>,
   stages: readonly Stage[],
   isOver: boolean,
+  isToNobody: boolean,
 ): Link[] {
   // The port itself shows that it's closed.
   if (entry && !target && !balancer) return [];
@@ -116,6 +117,8 @@ function legsOf(
       { ...back, leg: stop.place === 'arrival' ? 'out' : 'along', tone: 'bad', stops, step: stages.length },
     ];
   }
+  // Along the network, the cross would land on whichever address is drawn there.
+  if (isToNobody && !target && stop.obstacle.is === 'no route') return [{ ...whole[0]!, stops }];
   const last = !target || stop.place === 'link' || stop.place === 'arrival' ? 1 : stop.place === 'target' ? 2 : 0;
   const intended: Link[] = target ? [{ ...way, tone: 'quiet', isDashed: true }] : [];
   return [...intended, ...whole.slice(0, last), { ...whole[last]!, stops }];

@@ -16,7 +16,7 @@ export const reaches = ({ stop }: Journey, place: Place): boolean =>
 export const isByName = ({ to, addresses }: Journey): boolean => to !== addresses[0] && to !== 'localhost';
 
 /** Whether the address is next to one of the client's own, and belongs to no container. */
-function isVacant({ client, addresses: [address = ''] }: Journey, { containers }: View): boolean {
+export function isVacant({ client, addresses: [address = ''] }: Journey, { containers }: View): boolean {
   const subnetOf = (each: string): string => each.replace(/\d+$/, '');
   return (
     Object.values(client?.networks ?? {}).some((own) => subnetOf(own) === subnetOf(address)) &&

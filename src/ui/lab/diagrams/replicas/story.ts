@@ -16,12 +16,17 @@ const aboutNodes: Teller = (scene) => {
   const {
     view,
     hosts,
+    wanted,
     past,
     w: { says },
   } = scene;
   if (view.swarm!.leader === undefined) return says.noLeader;
   const silent = hosts.find((host) => isSilent(scene, host));
   if (silent) return fill(silent.host.powered ? says.silent : says.unnoticed, { host: code(silent.name) });
+  // For an instant after a node is marked as down, its tasks have no successors yet.
+  const lost = wanted.find((row) => row.task?.state === 'running' && hostOf(scene, row)?.status?.glyph === 'down');
+  if (lost && scene.service.mode === 'replicated')
+    return fill(says.replacingLost, { task: code(lost.name), host: code(hostOf(scene, lost)!.name) });
   const abandoned = past.find((row) => reallyRuns(scene, row.task) && hostOf(scene, row)?.status?.glyph === 'down');
   return abandoned && fill(says.abandoned, { task: code(abandoned.name), host: code(hostOf(scene, abandoned)!.name) });
 };

@@ -93,6 +93,7 @@ export const historyDiagram: typeof en.historyDiagram = {
     ended: '{service} 태스크 {n}개가 끝났고, 교체되지 않았어요.',
     started: '{service} 태스크 {n}개가 시작됐어요.',
     steady: '{service}의 태스크는 그대로였어요.',
+    stranded: '{service|은/는} 실행할 노드가 없어요.',
     noFailures: '실패한 요청은 없어요.',
     failures: '요청 {n}건이 실패했어요.',
   },

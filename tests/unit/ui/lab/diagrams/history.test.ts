@@ -189,6 +189,20 @@ test.each([
   expect(labelsIn(rowOf(chart!, 'waits')).map(([label]) => label)).toEqual(waits);
 });
 
+test('one service’s recovery doesn’t hide that another is stranded, and the moment of Down is about that', async () => {
+  const lab = await withService('--replicas 3 nginx');
+  await lab.run(`docker service create -q --name db --constraint node.hostname==${worker} redis`);
+  await lab.wait(20);
+  const atDown: Promise<{ sentence: string }>[] = [];
+  lab.lab.output.subscribe(() => {
+    if (atDown.length === 0 && lab.history.silences[0]?.downAt)
+      atDown.push(lab.picture('replicas', { subject: 'web' }));
+  });
+  await lab.wait(40, { type: 'power', host: worker, on: false });
+  expect((await lab.picture('history', { subject: 'web' })).sentence).toMatch(/to replace 1 task.*`db` has no node/);
+  expect((await atDown[0]!).sentence).toContain(worker);
+});
+
 test('a clean exit is named as the reason why on-failure restarts nothing', async () => {
   const lab = await withService('--restart-condition on-failure alpine sleep 40');
   await lab.wait(15);

@@ -43,6 +43,7 @@ test('the address of a task that has been replaced is said to be unused', async 
   await swarm.run('docker service update -q --force api');
   await inClient(`timeout 9 wget -qO- ${old}`);
   expect((await drawn()).sentence).toBe(`No running container has the address ${old}.`);
+  expect(crosses(await drawn())).toEqual([`app on ${near}: out at end`]);
 });
 
 test('a request goes from the name to the virtual IP, through the tunnel, to the task', async () => {
