@@ -11,6 +11,9 @@ import { Recorder, revisionOf } from './recordings/recorder.ts';
 import { SiteBuilder, type Content } from './site-builder.ts';
 import type { Toolkit } from './toolkit.ts';
 
+/** Unlike a lab's frame, it can be opened as a page of its own. */
+const experimentFrame = /^embed\/v1(\/[^/]+){3}\/index\.html$/;
+
 /** What the preview has for an address. */
 export interface PreviewFile {
   readonly status: number;
@@ -74,7 +77,8 @@ export class Preview {
       site = await this.site(version);
       const content = await site.read(file);
       if (content === undefined) return page(404, (await site.read('404.html'))!);
-      return file.endsWith('.html') && !file.startsWith('embed/') ? page(200, content) : { status: 200, file, content };
+      const isReloaded = file.startsWith('embed/') ? experimentFrame.test(file) : file.endsWith('.html');
+      return isReloaded ? page(200, content) : { status: 200, file, content };
     } catch (error) {
       const { message, stack = message } = error as Error;
       // A lab that doesn't work is only noticed when a page needs it.

@@ -46,7 +46,11 @@ export function readChoices(file: YamlFile, path: Path, entry: ExperimentEntry):
   });
   for (const [id, { size }] of choices) {
     if (size < 2) return file.report([...at, id], 'A choice needs at least two different options.');
-    if (!used.includes(id)) file.report([...at, id], `This choice changes nothing. Write {${id}} where it belongs.`);
+    if (!used.includes(id))
+      file.report(
+        [...at, id],
+        `This choice changes nothing. Write {${id}} where it belongs, without a "$". In a file, it only works in an action's "content".`,
+      );
   }
   return choices;
 }

@@ -15,7 +15,9 @@ const options = z.union(
 
 export const resultSchemas = {
   requests: z.strictObject({ requests: z.literal('failed').describe("The number of the visitors' failed requests.") }),
-  until: z.strictObject({ until: check.describe('The seconds from the first event until a check holds for good.') }),
+  until: z.strictObject({
+    until: check.describe('The seconds from the first event until a check becomes true and stays true.'),
+  }),
   holds: z.strictObject({ holds: check.describe('Whether a check holds at the end.') }),
   run: z.strictObject({
     ...command,

@@ -63,25 +63,8 @@ export async function proveExperiment(spec: ExperimentSpec, folder: Folder): Pro
   // After such a command, the results mean nothing.
   throwIfAny();
 
-  // Some names appear in no command, such as those in a stack. So only one that is nearly there counts as mistyped.
-  const words =
-    JSON.stringify(spec.combinations.map(commandsOf))
-      .replaceAll('\\n', ' ')
-      .match(/[\w.-]+/g) ?? [];
-  for (const name of spec.focus ?? []) {
-    const meant = words.some((word) => hasSameLetters(word, name)) ? undefined : nearest(name, words);
-    if (meant) report(['focus'], `Nothing in this experiment is called "${name}". Did you mean "${meant}"?`);
-  }
-  for (const [i, id] of spec.results.entries()) {
-    const measure = spec.combinations[0]!.measures[i]!;
-    const isUnexpected =
-      runs.every(({ results }) => results[i]!.value === null) && !spec.claims.some(({ result }) => result === id);
-    if (measure.kind === 'time' && isUnexpected)
-      report(
-        ['results', id],
-        `This never holds, and "expects" doesn't say so: ${goalOf(fullBuilder().check(measure.check)).en}`,
-      );
-  }
+  for (const [path, message] of [...wrongFocus(spec, runs), ...emptyResults(spec, runs)]) report(path, message);
+  throwIfAny();
   for (const claim of spec.claims) {
     const result = spec.results.indexOf(claim.result);
     const wrong = spec.combinations.findIndex(
@@ -104,6 +87,39 @@ export const resultLines = (
     const found = results.map((name, n) => `${name}: ${inWords(runs[i]!.results[n]!)}`).join(', ');
     return [id, choices.length > 0 && chosenIn(choices, options), found && `→ ${found}`].filter(Boolean).join(' ');
   });
+
+const servicesOf = (runs: readonly CombinationRun[]): string[] => [
+  ...new Set(
+    runs.flatMap(({ recording }) => Object.values(recording.view.swarm?.services ?? {}).map(({ name }) => name)),
+  ),
+];
+
+/** Some names appear in no command. So only one that is nearly there, or lacks its stack's prefix, counts as wrong. */
+function wrongFocus(spec: ExperimentSpec, runs: readonly CombinationRun[]): [Path, string][] {
+  const services = servicesOf(runs);
+  const text = JSON.stringify(spec.combinations.map(commandsOf)).replaceAll('\\n', ' ');
+  const words = text.match(/[\w.-]+/g) ?? [];
+  return (spec.focus ?? []).flatMap((name): [Path, string][] => {
+    if (services.includes(name)) return [];
+    const mistyped = words.some((word) => hasSameLetters(word, name)) ? undefined : nearest(name, words);
+    const meant = services.find((each) => each.endsWith(`_${name}`)) ?? mistyped;
+    return meant ? [[['focus'], `Nothing in this experiment is called "${name}". Did you mean "${meant}"?`]] : [];
+  });
+}
+
+/** The results that never come about, although the author doesn't expect that. */
+function emptyResults(spec: ExperimentSpec, runs: readonly CombinationRun[]): [Path, string][] {
+  return spec.results.flatMap((id, i): [Path, string][] => {
+    const [measure, found] = [spec.combinations[0]!.measures[i]!, runs.map(({ results }) => results[i]!)];
+    if (spec.claims.some(({ result, expected }) => result === id && holds(expected, found[0]!))) return [];
+    if (found.every((each) => each.kind === 'output' && each.isError))
+      return [[['results', id], withPeriod(`This command always fails: ${found[0]!.value}`)]];
+    if (measure.kind !== 'time' || found.some(({ value }) => value !== null)) return [];
+    const services = servicesOf(runs).join(', ');
+    const goal = goalOf(fullBuilder().check(measure.check)).en;
+    return [[['results', id], `This never holds: ${goal}.${services && ` The set-up's services are: ${services}.`}`]];
+  });
+}
 
 const commandsOf = ({ start, files, setup, events }: Combination): unknown[] => [
   hostNames(start),

@@ -56,6 +56,13 @@ function reopen(path = location.pathname): void {
   location.replace(`${path}?${query}`);
 }
 
+/** The lab chooses its panes by the frame's size. A page may ignore the request for another one. */
+const resized = (): Promise<unknown> =>
+  new Promise((resolve) => {
+    addEventListener('resize', resolve, { once: true });
+    setTimeout(resolve, 500);
+  });
+
 const takeOver: ExperimentOptions['takeOver'] = async (lab, origin, question) => {
   const own = files.worker && new URL(`../../${files.worker}`, base).href;
   const start = (): Promise<Worker> => startWorker(own, address('emulator.js'));
@@ -68,11 +75,12 @@ const takeOver: ExperimentOptions['takeOver'] = async (lab, origin, question) =>
     throw error;
   }
   // A lab has no height of its own, and all of it has to fit a phone's screen.
+  sizes.disconnect();
   if (root.classList.contains('grows')) {
     setHeight(Math.min(labHeight, Math.round(0.8 * screen.height)));
-    addEventListener('resize', () => root.scrollIntoView({ block: 'nearest' }), { once: true });
+    await resized();
+    root.scrollIntoView({ block: 'nearest' });
   }
-  sizes.disconnect();
   root.classList.remove('grows');
   render(null, document.getElementById('experiment')!);
   const { diagram, focus } = experiment;

@@ -29,7 +29,7 @@ export function meterOf(
     });
     return () => {
       if (hasAnyoneCome) return { kind: 'failures', value: visits.size };
-      throw new CombinationError('results', index, `No visitor came, because nothing publishes port ${port}.`);
+      throw new CombinationError('results', index, `No requests were sent, because nothing publishes port ${port}.`);
     };
   }
   if (measure.kind === 'output') return undefined;
@@ -60,7 +60,12 @@ export function* measureAtEnd(
   try {
     const [result] = yield* local.run(perform(lesson, [measure.command], `result.${index}`, local.view));
     const line = (result!.stdout.trim() || result!.stderr.trim()).split('\n').at(-1)!.trim();
-    return { kind: 'output', value: line.length > longestOutput ? `${line.slice(0, longestOutput - 1)}…` : line };
+    const value = line.length > longestOutput ? `${line.slice(0, longestOutput - 1)}…` : line;
+    return {
+      kind: 'output',
+      value,
+      ...(result!.exit !== 0 && result!.stdout.trim() === '' && line && { isError: true }),
+    };
   } catch (error) {
     throw error instanceof UnendedError ? new CombinationError('results', index, `This ${error.what.en}.`) : error;
   }

@@ -31,7 +31,7 @@ export type Measurement =
   | { readonly kind: 'failures'; readonly value: number }
   | { readonly kind: 'time'; readonly value: number | null }
   | { readonly kind: 'holds'; readonly value: boolean }
-  | { readonly kind: 'output'; readonly value: string };
+  | { readonly kind: 'output'; readonly value: string; readonly isError?: true };
 
 /** An action or event, and the index of the entry in `lab.yaml` that it comes from. */
 export interface Sourced<T> {

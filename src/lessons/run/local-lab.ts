@@ -16,7 +16,7 @@ const timeout = 1800 * second;
 const mostEvents = 300_000;
 
 export const endless: Text = { ko: '끝나지 않아요', en: 'does not end' };
-const vain: Text = { ko: '기다려도 이 조건이 맞지 않아요: {what}', en: 'waits in vain for this: {what}' };
+const vain: Text = { ko: '기다려도 이 조건이 맞지 않아요: {what}', en: 'times out waiting until: {what}' };
 
 export interface CommandResult {
   readonly stdout: string;

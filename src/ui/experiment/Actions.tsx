@@ -12,11 +12,17 @@ export function Actions({ state }: { state: ExperimentState }): JSX.Element {
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It may scroll, so the keyboard must reach it.
     <ol class="experiment-actions" aria-label={w.commands} tabIndex={0}>
-      {state.combination.actions.map(({ pieces, isCommand, host, after, error }, i) => {
-        const notes = [after === undefined && w.before, host && fill(w.on, { host })].filter(Boolean).join(', ');
+      {state.combination.actions.map(({ pieces, isCommand, isInFile, host, after, error }, i) => {
+        const notes = [after === undefined && !isInFile && w.before, host && fill(w.on, { host })]
+          .filter(Boolean)
+          .join(', ');
         const draw = (piece: string) => (isCommand ? <CommandWords line={piece} /> : piece);
         return (
-          <li key={i} data-sign={isCommand ? '$' : '#'} data-ahead={(after ?? -Infinity) > reached || undefined}>
+          <li
+            key={i}
+            data-sign={isCommand ? '$' : isInFile ? '│' : '#'}
+            data-ahead={(after ?? -Infinity) > reached || undefined}
+          >
             {pieces.map((piece, n) => (n % 2 === 1 ? <mark key={n}>{draw(piece)}</mark> : draw(piece)))}
             {notes && <small> # {notes}</small>}
             {error && <samp>{error}</samp>}

@@ -44,9 +44,9 @@ export function describeExperiment(
     combinations: combinations.map(({ options }, i) => ({
       options,
       results: runs[i]!.results,
-      actions: lines[i]!.map(({ text, ...line }) => ({
+      actions: lines[i]!.filter(({ text, isInFile }) => !(isInFile && isCommonLine(text))).map(({ text, ...line }) => ({
         ...line,
-        pieces: line.isCommand ? piecesOf(text, isCommon) : isCommonLine(text) ? [text] : ['', text],
+        pieces: line.isCommand ? piecesOf(text, isCommon) : isCommonLine(text) ? [text] : ['', text.trim()],
       })),
     })),
   };
@@ -74,7 +74,13 @@ function lineOf(action: ExperimentEvent, firstHost: string, locale: Locale): Lin
   if (isWait(action)) return note(fill(w.wait, { n: action.wait / second }));
   if ('until' in action)
     return note(fill(w.until, { what: goalOf(fullBuilder().check(action.until))[locale].replaceAll('`', '') }));
-  if (!('line' in action)) return note(inputText(action, locale));
+  if (!('line' in action)) {
+    const saved = action.type === 'file.write' ? action.content.split('\n').filter((each) => each.trim()) : [];
+    return [
+      ...note(inputText(action, locale)),
+      ...saved.map((text): Line => ({ text, isCommand: false, isInFile: true })),
+    ];
+  }
   const { line, host = firstHost } = action;
   return [{ text: shownLine(line), isCommand: true, ...(host !== firstHost && { host: placeName(host)[locale] }) }];
 }

@@ -16,6 +16,8 @@ export interface ShownAction {
   /** Every second piece, from the second on, depends on the choices. */
   readonly pieces: readonly string[];
   readonly isCommand: boolean;
+  /** It's a line of the file that the action before it saves. */
+  readonly isInFile?: true;
   /** Absent for the first host. */
   readonly host?: string;
   /** When it begins, after the first event. Absent in the set-up. */

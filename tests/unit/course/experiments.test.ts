@@ -199,8 +199,10 @@ expects: [{ said: last, saved: yes }]`;
       'events: [docker node rm nobody]\nresults: { n: { run: echo 1 } }\nexpects: [{ n: 2 }]',
       /^\S+:12: This command fails[^\n]*$/,
     ],
-    ['events: [visitors: 8080]\nresults: { n: { requests: failed } }', /:13: No visitor came.*8080/],
+    ['events: [visitors: 8080]\nresults: { n: { requests: failed } }', /:13: No requests were sent.*8080/],
     ['events: [docker run -d --name shop nginx]\nfocus: shpo', /:13: .*"shpo".*Did you mean "shop"/],
+    ['setup: [docker service create -d --name shop_web nginx]\nevents: [ls]\nfocus: web', /:14: .*mean "shop_web"/],
+    ['events: [ls]\nresults: { n: { run: cat none } }', /:13: This command always fails: cat: none/],
     ['events: [ls]\nresults: { n: { until: { service: shpo } } }', /:13: This never holds.*shpo/],
     ['events: [ls]\nresults: { n: { run: echo 12 } }\nexpects: [{ n: 1 }]', /:14: "n" is "12"/],
     ['events:\n  - sleep 20\n  - ls', /:13: This lasts until the experiment ends/],
@@ -213,6 +215,14 @@ expects: [{ said: last, saved: yes }]`;
   test('suggests -d for a set-up that waits for a service in vain', { tags: 'slow' }, async () => {
     const { prove } = await read(withExperiment('setup: [docker service create demo/web:2.0-crash]\nevents: [ls]'));
     await expect(prove()).rejects.toThrow(/:12: This does not end\. .*-d/);
+  });
+
+  test('shows the lines of a file that depend on a choice', async () => {
+    const fields =
+      'choices: { n: [1, 2] }\nevents: [{ file: /root/a.yml, content: "same:\\n  replicas: {n}" }]\nlength: 5s';
+    const { spec, node, prove } = await read(withExperiment(fields, named('Choice', 'n')));
+    const { actions } = describeExperiment(spec, node, await prove(), 'en').combinations[1]!;
+    expect(actions.map(({ pieces }) => pieces)).toEqual([['/root/a.yml is saved'], ['', 'replicas: 2']]);
   });
 
   test('shows the error of a command that only fails with some options', async () => {

@@ -243,7 +243,7 @@ describe('a proof', () => {
   it('names a command that does not end, and a condition that is never met', async () => {
     expect(await problems({ setup: ['true', 'sleep 1h'] })).toEqual(['setup[1]: does not end']);
     const step = { title: 'Wait', setup: [{ until: ['svc', 'shop'] }], checks: [['svc', 'web']], solution: ['true'] };
-    expect(await problems({ steps: [step] })).toEqual(['steps[0].setup[0]: waits in vain for this: `shop` exists']);
+    expect(await problems({ steps: [step] })).toEqual(['steps[0].setup[0]: times out waiting until: `shop` exists']);
   });
 
   it('shows the line that names an error, not the advice after it', async () => {
