@@ -32,8 +32,9 @@ export function partsOf(contents: ReadonlyMap<string, Buffer>): Release['parts']
     const language = folder.slice(0, -1);
     const own = paths.filter(
       (path) =>
-        [folder, `lessons/${folder}`, `search/${language}.json`].some((start) => path.startsWith(start)) &&
-        !rarelyNeeded.some(([files]) => files.test(path)),
+        [folder, `lessons/${folder}`, `embed/v1/${folder}`, `search/${language}.json`].some((start) =>
+          path.startsWith(start),
+        ) && !rarelyNeeded.some(([files]) => files.test(path)),
     );
     // The scripts have the interface's words in both languages.
     const words = language === 'ko' ? bundled('.js').map((code) => code.match(hangul)?.join('') ?? '') : [];

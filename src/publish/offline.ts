@@ -80,9 +80,10 @@ export async function makeRelease(
   const sizeFor = measure(byPath, await compressing, { files: untagged, parts });
 
   for (const [file, content] of contents) {
-    if (!isPage(file) || experimentFile.test(file)) continue;
-    // The 404 page is served at any depth, where relative addresses lead nowhere.
-    const links = file === '404.html' ? '' : manifestLinks('../'.repeat(file.split('/').length - 1));
+    if (!isPage(file)) continue;
+    // The 404 page is served at any depth, where relative addresses lead nowhere. A frame can't be installed.
+    const links =
+      file === '404.html' || experimentFile.test(file) ? '' : manifestLinks('../'.repeat(file.split('/').length - 1));
     const megabytes = Math.round(sizeFor(file).download / 1e6);
     const tag = `<meta name="${releaseTag}" content="${id}" data-megabytes="${megabytes}">`;
     const page = content.toString().replace('</head>', `${tag}${links}</head>`);

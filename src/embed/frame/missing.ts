@@ -12,24 +12,10 @@ const { locale, lessons = [] } = JSON.parse(document.getElementById(framePageId)
 const w = embedWords[locale];
 const query = new URLSearchParams(location.search);
 const name = (query.get('missing') ?? '').slice(0, 200);
-const [, experiment] = name.split('/');
-const known = lessons.filter((each) => each.includes('/') === (experiment !== undefined));
-const near = known.find((each) => each.endsWith(`/${experiment}`)) ?? nearest(name, known, { loose: true });
-function suggestion(found: string): string {
-  const [lesson = '', id] = found.split('/');
-  return id
-    ? fill(w.nearExperiment, { name: `lesson="${lesson}" experiment="${id}"` })
-    : fill(w.nearLesson, { name: found });
-}
-
+const near = nearest(name, lessons, { loose: true });
 document.getElementById('full')!.hidden = true;
 const text = document.createElement('h1');
 text.textContent = query.has('file')
   ? fill(w.noFile, { name })
-  : [
-      fill(experiment ? w.noExperiment : w.noLesson, { name: name.replace(/^\//, '') }),
-      near !== undefined && suggestion(near),
-    ]
-      .filter(Boolean)
-      .join(' ');
+  : [fill(w.noLesson, { name }), near !== undefined && fill(w.nearLesson, { name: near })].filter(Boolean).join(' ');
 document.getElementById('poster')!.replaceChildren(text);

@@ -27,7 +27,7 @@ export interface FramePage {
   facts?: Pick<EmbedWords, 'hosts' | 'steps' | 'minutes'>;
   /** The page's folder: the ID of a lesson or challenge, or `incidentFolder`. Absent where the frame shows an exercise of the embedding page. */
   lesson: string | undefined;
-  /** The names of all lessons, challenges and experiments, to suggest one in place of a wrong name. Only where the frame shows no lesson. */
+  /** The names of all lessons and challenges, to suggest one in place of a wrong name. Only where the frame shows no lesson. */
   lessons?: readonly string[];
   files: FrameFiles;
 }

@@ -56,7 +56,7 @@ test('after one visit, the whole course works without the server', async ({ page
 
   await page.goto(`${site}en/guide/how-swarm-works/#release`);
   const figure = page.frameLocator('iframe[src*="/release/"]');
-  await figure.getByText('is broken').click();
+  await figure.locator('label', { hasText: 'is broken' }).click();
   await expect(figure.locator('.experiment-picture[aria-busy="false"] .chart')).toBeVisible();
 
   // Korean was never opened, so it isn't stored.

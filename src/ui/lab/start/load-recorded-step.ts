@@ -8,7 +8,7 @@ export const recordedFolder = (): string | undefined =>
 export async function loadRecordedStep(folder: string, step: string): Promise<RecordedStep | undefined> {
   try {
     const response = await fetch(new URL(`${step}.json`, folder));
-    return response.ok ? ((await response.json()) as RecordedStep) : undefined;
+    return response.ok ? (((await response.json()) as RecordedStep | null) ?? undefined) : undefined;
   } catch {
     return undefined;
   }

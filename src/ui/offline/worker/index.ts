@@ -17,6 +17,11 @@ export function start(scope: WorkerScope<WorkerQuestion>, release: Release): voi
   scope.addEventListener('install', () => void scope.skipWaiting());
   clientsClaim();
 
+  // Recorded steps aren't stored. A page does without them, so being offline is no error here.
+  registerRoute(
+    ({ url }) => url.href.startsWith(`${store.root.href}recorded/`),
+    ({ request }) => fetch(request).catch(() => Response.json(null)),
+  );
   registerRoute(
     ({ url, request }) => answers.pathOf(url, request.referrer) !== undefined,
     ({ url, request, event }) => answers.answer(request, answers.pathOf(url, request.referrer)!, event as FetchEvent),
