@@ -103,11 +103,6 @@ class SwarmLab extends HTMLElement {
     return height ? /^\s*auto\s*$/i.test(height) : Boolean(this.getAttribute('experiment'));
   }
 
-  #setPrintHeight(pixels: number | undefined): void {
-    const { classList, style } = this.#frame!.parentElement!;
-    if (classList.toggle('printed', pixels !== undefined)) style.setProperty('--print-height', `${pixels}px`);
-  }
-
   /** The box around the frame has the height, and keeps its place while the frame is expanded. */
   #setHeight(pixels: string | number | null): void {
     this.#frame!.parentElement!.style.height = Number(pixels) > 0 ? `${Number(pixels)}px` : '';
@@ -147,13 +142,13 @@ class SwarmLab extends HTMLElement {
     if (this.#isAuto()) query['height'] = 'auto';
     // Makes the frame wait for the exercise, even if the reader has already pressed the button.
     if (!lesson) query['own'] = '1';
-    const folders = [lesson ?? '', this.getAttribute('experiment') ?? ''].filter(Boolean);
-    if (!lesson && folders[0]) this.#explain('an experiment needs the attribute lesson', { missing: `/${folders[0]}` });
-    else
-      this.#show(folders.map((name) => `${encodeURIComponent(name)}/`).join(''), query, (address) =>
-        // The lesson does not exist, or the page's policy blocks the frame.
-        this.#explain(`no lab at ${address}`, { missing: folders.join('/') }),
-      );
+    const experiment = this.getAttribute('experiment');
+    // No lesson has this name, so the frame explains what is missing.
+    const folders = experiment ? [lesson || '-', experiment] : lesson ? [lesson] : [];
+    this.#show(folders.map((name) => `${encodeURIComponent(name)}/`).join(''), query, (address) =>
+      // The lesson does not exist, or the page's policy blocks the frame.
+      this.#explain(`no lab at ${address}`, { missing: folders.join('/') }),
+    );
     const { signal } = this.#gone;
     addEventListener('message', (event) => this.#greeted(event), { signal });
     const changes = new MutationObserver(() => this.#follow());
@@ -241,7 +236,7 @@ class SwarmLab extends HTMLElement {
   #tell(event: LabEvent & { swarmbox?: number }): void {
     if (event.type === 'expand') this.#expand(event.expanded);
     if (event.type === 'size' && this.#isAuto() && !this.#collapse) this.#setHeight(event.height + 2 * border);
-    if (event.type === 'size') this.#setPrintHeight(event.printHeight);
+    if (event.type === 'size') this.#frame!.parentElement!.style.setProperty('--print', `${event.printHeight ?? 0}px`);
     const { type, ...detail } = event;
     delete detail.swarmbox;
     this.dispatchEvent(new CustomEvent(type, { detail }));

@@ -16,7 +16,7 @@ div { height: 420px }
 :host(:is([text=full], [incident], [diagram], [experiment])) div { height: 580px }
 @container (max-width: 1001px) { :host([text=full]) div { height: 680px } }
 @container (max-width: 560px) { div { height: 560px } :host(:is([text=full], [incident], [diagram])) div { height: 680px } }
-@media print { div.printed { height: var(--print-height) !important; break-inside: avoid } }
+@media print { div { min-height: var(--print) } }
 slot, pre { display: none }
 slot.shown { display: contents }
 pre { white-space: pre-wrap }

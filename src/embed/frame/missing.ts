@@ -17,5 +17,7 @@ document.getElementById('full')!.hidden = true;
 const text = document.createElement('h1');
 text.textContent = query.has('file')
   ? fill(w.noFile, { name })
-  : [fill(w.noLesson, { name }), near !== undefined && fill(w.nearLesson, { name: near })].filter(Boolean).join(' ');
+  : name.includes('/')
+    ? fill(w.noExperiment, { name: name.split('/').at(-1)! })
+    : [fill(w.noLesson, { name }), near !== undefined && fill(w.nearLesson, { name: near })].filter(Boolean).join(' ');
 document.getElementById('poster')!.replaceChildren(text);

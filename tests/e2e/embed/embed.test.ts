@@ -52,7 +52,8 @@ test("if the site's worker can't load the emulator, the lab uses the embed's own
 test('a page loads at most 17 KB for a lab that nobody has started, 4 of them for the element', () => {
   const sizeOf = (file: string): number => gzipSync(readFileSync(`dist/embed/v1/${file}`)).length;
   expect(sizeOf('embed.js')).toBeLessThan(4_000);
-  for (const page of globSync('{ko,en}/**/index.html', { cwd: 'dist/embed/v1' })) {
+  // The folders below a lesson's hold its experiments, which have a budget of their own.
+  for (const page of globSync('{ko,en}/{,*/}index.html', { cwd: 'dist/embed/v1' })) {
     const html = readFileSync(`dist/embed/v1/${page}`, 'utf8');
     const own = [...html.matchAll(/(?:src|href)="[./]*\/embed\/v1\/([\w.-]+)\?/g)].map(([, file]) => file!);
     expect(own, page).toEqual(expect.arrayContaining(['frame.js', 'frame.css']));

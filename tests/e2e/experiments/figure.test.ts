@@ -64,7 +64,7 @@ test('on another site, a figure fits its content, and costs a tenth of a lab', a
 test('an experiment without its lesson is told which attributes it needs', async ({ page, host, baseURL }) => {
   await host(element(baseURL, '', 'experiment="which-node"'));
   await expect(page.frameLocator('iframe').getByRole('heading')).toContainText(
-    'lesson="ingress" experiment="which-node"',
+    'Check the attributes lesson and experiment',
   );
 });
 
