@@ -9,7 +9,7 @@ const blocks = new Set(
 );
 /** Headings, controls, questions with wrong explanations, and text that is the same in every step. */
 const unsearched =
-  '[popover], nav, h1, button, form, footer, figcaption, .eyebrow, .steps, .kind, .goal header, .recap > h2, .explain > .box, .experiment-start, .experiment-card .still, .recall :is(.show, .does code)';
+  '[popover], nav, h1, button, form, footer, figcaption, .eyebrow, .steps, .kind, .goal header, .recap > h2, .explain > .box, .experiment-start, :is(.experiment-card, .experiment-figure) .still, .recall :is(.show, .does code)';
 
 /**
  * The search entries of a page: one for each step of a lesson, section of the manual, term of the glossary or task

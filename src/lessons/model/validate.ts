@@ -14,11 +14,15 @@ export function validateLesson(lesson: Lesson): string[] {
     ...textProblems(`${lesson.id} title`, lesson.title),
     ...(lesson.minutes > 0 && lesson.minutes <= longest ? [] : [`${lesson.id}: minutes must be 1–${longest}`]),
     ...duplicates(lesson.steps.map((step) => step.id)).map((id) => `step ${id} occurs twice`),
-    ...lesson.steps.flatMap(stepProblems),
+    ...lesson.steps.flatMap((step) => stepProblems(step, !isGuideWithoutGoals(lesson))),
   ];
 }
 
-function stepProblems(step: Step): string[] {
+/** Such a guide is only read, so there's nothing to solve. */
+export const isGuideWithoutGoals = ({ kind, steps }: Lesson): boolean =>
+  kind === 'guide' && steps.every(({ checks }) => checks.length === 0);
+
+function stepProblems(step: Step, needsGoal: boolean): string[] {
   const at = `step ${step.id}`;
   const names = step.checks.map((check) => check.name);
   return [
@@ -29,9 +33,9 @@ function stepProblems(step: Step): string[] {
     ...languages
       .filter((language) => step.goal[language].replaceAll('`', '').length > goalLimit[language])
       .map((language) => `${at}: goal too long (${language})`),
-    ...(names.length > 0 ? [] : [`${at}: no checks`]),
+    ...(names.length > 0 || !needsGoal ? [] : [`${at}: no checks`]),
     ...duplicates(names).map((name) => `${at}: check ${name} occurs twice`),
-    ...(step.solution.length > 0 ? [] : [`${at}: no solution`]),
+    ...(step.solution.length > 0 || !needsGoal ? [] : [`${at}: no solution`]),
     ...(step.nearMisses ?? [])
       .filter((miss) => !names.includes(miss.unmet))
       .map((miss) => `${at}: near miss names no check: ${miss.unmet}`),

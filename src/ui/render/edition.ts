@@ -1,5 +1,6 @@
 import { isOffered, offers, type Feature } from '../../course/features.ts';
 import type { Course } from '../../course/index.ts';
+import { isGuideWithoutGoals } from '../../lessons/model/validate.ts';
 import type { Challenge } from '../../lessons/model/challenge.ts';
 import { hiddenControls, type Control } from '../../lessons/model/controls.ts';
 import { nodesOf, type LessonDocument } from '../../lessons/model/document.ts';
@@ -118,8 +119,7 @@ export class Edition {
   isForReading(lesson: Lesson): boolean {
     const kinds = nodesOf(this.documentOf(lesson)).map(({ type }) => type);
     const needsLab = kinds.some((kind) => ['command', 'prediction'].includes(kind));
-    const hasGoals = lesson.steps.some(({ checks }) => checks.length > 0);
-    return lesson.kind === 'guide' && kinds.includes('experiment') && !needsLab && !hasGoals;
+    return isGuideWithoutGoals(lesson) && kinds.includes('experiment') && !needsLab;
   }
 
   /** The commands that a lesson teaches. */

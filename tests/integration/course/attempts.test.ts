@@ -6,7 +6,7 @@ import type { LocalLab } from '../../../src/lessons/run/local-lab.ts';
 import { recordOutputs, type StepOutputs } from '../../../src/lessons/run/outputs.ts';
 import { asRead, attempt } from './attempt.ts';
 import { drawEachStep } from './diagrams.ts';
-import { describeLessons } from './lessons.ts';
+import { describeLessons, withGoals } from './lessons.ts';
 import { allHold, rulesFor, runWork, second, sharedLabs, solveStep, checkResults } from './lesson-lab.ts';
 
 /*
@@ -98,4 +98,4 @@ describeLessons(({ lesson }) => {
       }
     });
   });
-});
+}, withGoals);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { begin, perform, type Lesson } from '../../../src/lessons/index.ts';
 import { localLabFor } from '../../../src/lessons/run/outputs.ts';
 import type { View } from '../../../src/lab/index.ts';
-import { describeLessons } from './lessons.ts';
+import { describeLessons, withGoals } from './lessons.ts';
 import { allHold, runWork, second, sharedLabs, solveStep, checkResults } from './lesson-lab.ts';
 
 /* Checks that each step begins unsolved, is solved by its solution on several seeds, and can be opened directly. */
@@ -75,4 +75,4 @@ describeLessons(({ lesson }) => {
       expect(comparable(direct.view)).toEqual((await solvedOn('proof')).get(step.id));
     },
   );
-});
+}, withGoals);
