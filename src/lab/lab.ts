@@ -119,7 +119,7 @@ export class Lab {
     const known = (key: string, value: unknown) =>
       /^(otherSwarms|hostPorts|abandonedRequests|createdWith|advertisedAddress|ignoresInput|sentBy)$/.test(key)
         ? undefined
-        : (key === 'stops' && this.visitors?.digested.get(value as object)) || value;
+        : value;
     return [...mix('view', JSON.stringify(this.view(), known))]
       .map((word) => word.toString(16).padStart(8, '0'))
       .join('');

@@ -1,3 +1,4 @@
+import type { OlderRule } from './older-rules.ts';
 import type { Releases } from '../api/releases.ts';
 import type {
   Certified,
@@ -371,8 +372,8 @@ export interface Host {
   clockSkew: Micros;
   /** Whether the disk is full: files cannot grow, and no image or container can be added. */
   diskFull: boolean;
-  /** The behavior that an older script depends on. A lenient unit doesn't retry a failed start, and restarts to reload. */
-  olderRules?: ReadonlySet<'indexer never slows down' | 'dumps are lists of INSERTs' | 'units are lenient'>;
+  /** The behavior that an older script depends on. */
+  olderRules?: ReadonlySet<OlderRule>;
   /** Bytes of the disk. Whoever stores data other than files changes `used`. */
   readonly storage: {
     readonly size: number;

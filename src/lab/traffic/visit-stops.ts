@@ -9,11 +9,9 @@ import type { VisitStop } from '../view/view.ts';
  */
 export function stopsOf(cluster: Cluster, reply: Reply): VisitStop[] {
   const { decision, lastChild, failedChild } = reply.tag;
-  return stopsAlong(cluster, reply, decision?.server ? lastChild : reply.failure && failedChild);
+  const onward = decision?.server ? lastChild : reply.failure && failedChild;
+  return [reply, onward].flatMap((leg) => (leg && stopAt(cluster, leg)) ?? []);
 }
-
-export const stopsAlong = (cluster: Cluster, reply: Reply, onward: Exchange | undefined): VisitStop[] =>
-  [reply, onward].flatMap((leg) => (leg && stopAt(cluster, leg)) ?? []);
 
 /** The container at the end of a path. Undefined if the path ends at a host or a load balancer. */
 function stopAt({ machines }: Cluster, { path, server }: Reply | Exchange): VisitStop | undefined {

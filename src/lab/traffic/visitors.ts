@@ -1,12 +1,10 @@
-import type { Exchange } from '../../emulator/net/index.ts';
 import { run, second, sleep, type Co, type Micros, type Routine } from '../../emulator/sim/index.ts';
 import { isUnplugged } from './browse.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Customers } from './customers.ts';
-import { digestedStops } from './digested-stops.ts';
 import type { Input } from '../port.ts';
 import { rethrow, SiteClient } from './site-client.ts';
-import type { VisitorsView, VisitStop, VisitView } from '../view/view.ts';
+import type { VisitorsView, VisitView } from '../view/view.ts';
 import { visitorPatience, visitsEvery } from '../view/visits.ts';
 import { stopsOf } from './visit-stops.ts';
 import type { LabEvent } from '../trace-events.ts';
@@ -30,8 +28,6 @@ interface Crowd {
 
 /** Simulated users of a published port. The view shows each of their requests, with the way that it took. */
 export class Visitors {
-  /** For each visit's `stops`, what the digest hashes in their place. */
-  readonly digested = new WeakMap<object, readonly VisitStop[]>();
   readonly #cluster: Cluster;
   #crowd: Crowd | undefined;
   /** Undefined while nobody is arriving. */
@@ -101,16 +97,12 @@ export class Visitors {
   }
 
   *#visit(crowd: Crowd, entry: string): Co<void> {
-    const { clock, machines, fabric } = this.#cluster;
+    const { clock, machines } = this.#cluster;
     clock.trace?.begin<LabEvent>({ kind: 'visit' });
-    const meanwhile: Exchange[] = [];
-    const stopListening = fabric.exchanged.subscribe((each) => meanwhile.push(each));
     const { client, customers } = crowd;
     const { address } = machines.get(entry)!.host;
     const reply = yield* client.get(address, visitorPatience);
-    stopListening();
     const stops = stopsOf(this.#cluster, reply);
-    this.digested.set(stops, digestedStops(this.#cluster, reply, meanwhile));
     const failure = customers ? yield* customers.shop(reply, client, address, visitorPatience) : reply.failure;
     const visit: VisitView = { id: this.#count++, at: clock.now, entry, stops, ...(failure && { failure }) };
     if (failure) clock.trace?.record<LabEvent>({ kind: 'visited', about: 'visitors', failure, visitId: visit.id });

@@ -1,0 +1,14 @@
+/** The rules that solutions in older scripts may rely on, each with the minor version of the emulator that ended it. */
+export const olderRules = {
+  /** A unit doesn't retry a failed start, and restarts to reload. So `docker ps` started a failed engine. */
+  'units are lenient': 4,
+  'indexer never slows down': 5,
+  /** Learners picked their rows from the output of `pg_dump` with `grep`. */
+  'dumps are lists of INSERTs': 6,
+  /** Containers start and run where a real engine would refuse them, or end them. */
+  'containers are lenient': 7,
+  /** Databases and web servers don't check who may log in, or read a file. */
+  'servers are lenient': 7,
+} as const;
+
+export type OlderRule = keyof typeof olderRules;
