@@ -48,10 +48,13 @@ for (const language of languages)
     await setSpeed(page, 10);
     for (const line of sixServices) await terminal.run(line, labTime.timeout);
     const expectAllToFit = async (): Promise<void> => {
+      // A fast lab would keep the page busy while it's measured.
+      await setSpeed(page, 1);
       for (const name of diagramNames) {
         await choose(page, name);
         await expect.poll(() => layoutFaults(page.locator('#upper-pane')), { message: name }).toEqual([]);
       }
+      await setSpeed(page, 10);
     };
     await expectAllToFit();
     await page.emulateMedia({ reducedMotion: 'reduce' });

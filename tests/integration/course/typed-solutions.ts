@@ -35,6 +35,7 @@ function* solve(lesson: Lesson, solutions: Map<string, SharedLab>): LabWork<void
     }
     yield* local.advance(1800 * second, isSolved);
     if (!isSolved()) throw new Error(`Typing the solution doesn't solve ${lesson.id}/${step.id}`);
+    lab.input({ type: 'mark', name: `goal ${step.id}` });
   }
 }
 
