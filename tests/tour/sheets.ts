@@ -18,7 +18,7 @@ const style = `
   h2 { margin: 12px 0 4px }
   .scene { display: flex; flex-wrap: wrap; gap: 8px 16px }
   figure { margin: 0 }
-  img { display: block; height: 450px }`;
+  img { display: block; height: 385px }`;
 
 function sceneHtml(scene: string, files: readonly string[]): string {
   const figures = files

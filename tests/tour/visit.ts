@@ -1,4 +1,5 @@
 import { expect, type Page } from '@playwright/test';
+import { commonWords } from '../../src/ui/words/sections.ts';
 import type { Language } from '../e2e/host-terminal.ts';
 import { visibleFaults } from './faults.ts';
 import { screenshotPath } from './sheets.ts';
@@ -56,6 +57,17 @@ export class Visit {
     await devtools.send('Emulation.setTouchEmulationEnabled', { enabled: false });
     await devtools.detach();
     await page.setViewportSize(desktop);
+  }
+
+  nextScene(): void {
+    this.#scenes++;
+  }
+
+  /** Checks and photographs one moment of the scene, at the page's present size. On a phone, it shows the diagram. */
+  async shootStep(scene: string, moment: string): Promise<void> {
+    const map = this.page.locator('.mbar:visible').getByRole('button', { name: commonWords[this.language].map });
+    if (await map.isVisible()) await map.click();
+    await this.#take(scene, `${this.language}-${moment}`);
   }
 
   /** Photographs the page at which the visit got stuck. */

@@ -1,0 +1,101 @@
+import { expect, type Page } from '@playwright/test';
+import { course } from '../../src/course/built-in.ts';
+import { second } from '../../src/lab/time.ts';
+import { asCommand, asInput } from '../../src/lessons/model/actions.ts';
+import { rightAnswer } from '../../src/lessons/model/answers.ts';
+import { asLesson } from '../../src/lessons/model/challenge.ts';
+import type { Action, Lesson, Step, Wait } from '../../src/lessons/model/schema.ts';
+import { condition } from '../../src/lessons/run/tracker.ts';
+import { effectOf } from '../../src/shell/command-effect.ts';
+import { labTime } from '../e2e/fixtures.ts';
+import { setSpeed } from '../e2e/lab-menus.ts';
+import type { Visit } from './visit.ts';
+
+/* Plays a lesson in its page, and photographs each step on arrival, while it happens and afterwards. */
+
+const often = { intervals: [100], ...labTime };
+
+const viewOf = (page: Page) => page.evaluate(() => document.labPage!.lab.run!.view!);
+
+async function letPass(page: Page, seconds: number): Promise<void> {
+  const now = () => page.evaluate(() => document.labPage!.lab.run!.now);
+  await expect.poll(now, often).toBeGreaterThan((await now()) + seconds * second);
+}
+
+const isWait = (action: Action): action is Wait => typeof action === 'object' && 'until' in action;
+
+/** Begins an action, and returns a function that waits for its end. */
+async function start(page: Page, lesson: Lesson, action: Action): Promise<() => Promise<void>> {
+  if (isWait(action)) {
+    const holds = condition(action.until);
+    return () => expect.poll(async () => holds(await viewOf(page)), often).toBe(true);
+  }
+  const input = asInput(lesson, action, await viewOf(page), 'tour');
+  if (input.type !== 'exec') {
+    await page.evaluate((each) => void document.labPage!.lab.send(each), input);
+    return () => letPass(page, 1);
+  }
+  const { host, command: line } = input;
+  await page.evaluate((command) => document.labPage!.commands.add(command), { host, line });
+  await letPass(page, 0.3);
+  const isIdle = async (): Promise<boolean> =>
+    Object.values((await viewOf(page)).terminals).every((each) => each.host !== host || each.idle);
+  return () => expect.poll(isIdle, often).toBe(true);
+}
+
+/** The action that the step is about: the last one that changes something, or else the last of all. */
+const climaxOf = (lesson: Lesson, { solution }: Step): Action | undefined =>
+  solution.findLast((action) => {
+    const command = asCommand(lesson, action);
+    return command ? effectOf(command.line) === 'changed' : !isWait(action);
+  }) ?? solution.at(-1);
+
+async function playStep(visit: Visit, lesson: Lesson, step: Step): Promise<void> {
+  const { page, language } = visit;
+  const section = page.locator(`[data-step="${step.id}"]`);
+  const hasArrived = () => page.evaluate((id) => Boolean(document.labPage?.lesson?.resultsOf(id)), step.id);
+  await expect.poll(hasArrived, often).toBe(true);
+  await letPass(page, 1);
+  visit.nextScene();
+  await visit.shootStep(`${lesson.id}-${step.id}`, '1-arrival');
+
+  for (const prediction of await section.locator('[data-prediction]').all())
+    await prediction.locator('label').first().dispatchEvent('click');
+  for (const action of step.solution) {
+    const isClimax = action === climaxOf(lesson, step);
+    await setSpeed(page, isClimax ? 1 : 10);
+    const finish = await start(page, lesson, action);
+    if (isClimax) {
+      await letPass(page, 2);
+      await visit.shootStep(`${lesson.id}-${step.id}`, '2-during');
+      await setSpeed(page, 10);
+    }
+    await finish();
+  }
+
+  const areMet = () => page.evaluate(() => document.labPage!.lesson!.results?.verdicts.map(({ met }) => met));
+  const questions = step.checks.flatMap(({ question }) => question ?? []);
+  await expect.poll(async () => (await areMet())?.every((met, i) => met || step.checks[i]!.question), often).toBe(true);
+  for (const question of questions) {
+    const right = question.options[rightAnswer(question, await viewOf(page))]![language].replaceAll('`', '');
+    const name = question.question[language].replaceAll('`', '');
+    await page.getByRole('radiogroup', { name }).getByText(right, { exact: true }).dispatchEvent('click');
+  }
+  await setSpeed(page, 1);
+  await letPass(page, 1.5);
+  await visit.shootStep(`${lesson.id}-${step.id}`, '3-afterwards');
+}
+
+export async function playLesson(visit: Visit, lesson: Lesson): Promise<void> {
+  await visit.open(`${lesson.kind === 'challenge' ? 'challenges/' : ''}${lesson.id}/`);
+  for (const step of lesson.steps) {
+    if (step !== lesson.steps[0]) await visit.page.evaluate(() => document.labPage!.lesson!.next());
+    await playStep(visit, lesson, step);
+  }
+}
+
+/** The lessons and challenges that the tour can play. A project is played by its own test. */
+export const playable: readonly Lesson[] = [
+  ...course.lessons.filter(({ project }) => !project),
+  ...course.challenges.map(asLesson),
+];
