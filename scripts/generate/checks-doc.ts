@@ -115,6 +115,14 @@ ${table(
       '`after`',
       'Goes next to a subject, in a step with [drills](lessons.md#drills). The check is judged in the copy of the drill with this ID, at its end.',
     ],
+    [
+      '`quiet`',
+      'With `true`, the goal only lists the check while it fails and all the listed ones hold. Use it for a rare mistake that your text rules out, such as another image.',
+    ],
+    [
+      '`since`',
+      'Goes next to a check that you add to a published step, so that [earlier work keeps its mark](lessons.md#stricter-checks).',
+    ],
   ],
 )}
 
@@ -148,7 +156,8 @@ A \`run\` check never touches the learner's lab. The command runs as root in a s
 - A command that hasn't finished after 30 seconds of lab time fails. The commands of one step run in order in the same copy.
 - A hand-in is graded by running the command again, so choose one whose result doesn't depend on the exact moment.
 - A file on a host is read once a second, whether or not the other checks hold. Only the first million characters of a file or an output count.
-- Commands and files on hosts are sampled rather than watched, so they don't work with \`seen\`, \`never\` or \`for\`.
+- \`reachable-on\` sends its requests in such a copy too. \`printed\` searches the first 50,000 characters that each of the last 100 commands printed.
+- Commands, printed text and files on hosts are sampled rather than watched, so they don't work with \`seen\`, \`never\` or \`for\`.
 
 ## Subjects
 

@@ -12,8 +12,14 @@ const nested = (schema: z.ZodType): Record<string, unknown> => ({ ...convert(sch
 
 /** The JSON Schemas that give editors completion for a course's YAML, by their file name in `public/schemas/`. */
 export function jsonSchemas(): Record<string, unknown> {
-  const { id, taughtIn, after } = checkSchemas.custom.shape;
-  const named = checkSchema({ id: nested(id), taughtIn: nested(taughtIn), after: nested(after) });
+  const { id, taughtIn, after, since, quiet } = checkSchemas.custom.shape;
+  const named = checkSchema({
+    id: nested(id),
+    taughtIn: nested(taughtIn),
+    after: nested(after),
+    since: nested(since),
+    quiet: nested(quiet),
+  });
   const command = { type: 'string', description: 'A command to run on the first host.' };
   return {
     'course.json': convert(courseFile),

@@ -1,5 +1,6 @@
 import { Errno, type FileSystem, type HubLoader, type ImageDefinition } from '../emulator/host/index.ts';
 import { lazy, mix, run, Signal, type Hold, type Micros } from '../emulator/sim/index.ts';
+import { PrintedText } from './run/printed-text.ts';
 import { reportCommands } from './run/command-reports.ts';
 import { Commands } from './run/exec.ts';
 import { applyInput, Terminals } from './script/inputs.ts';
@@ -53,6 +54,7 @@ export class Lab {
   readonly terminals: Terminals;
   readonly commands = new Commands();
   readonly output = new Signal<FromLab>();
+  readonly printed = new PrintedText(this.output, () => this.now);
   /** The simulated users, once an input has started them. */
   traffic: Traffic | undefined;
   visitors: Visitors | undefined;

@@ -194,6 +194,10 @@ export interface ScriptMoment {
 export type Probe =
   | { readonly type: 'file'; readonly host: string; readonly path: string }
   | { readonly type: 'command'; readonly host: string; readonly command: string; readonly trial?: Trial }
+  /** Whether a command that succeeded has printed this text. */
+  | { readonly type: 'printed'; readonly text: string }
+  /** Sends requests to a port of every host, in a copy of the lab. */
+  | { readonly type: 'port'; readonly port: number }
   /** Starts at the script's latest `drill.request`, so a grader gets the same result as the page. */
   | { readonly type: 'drill'; readonly drill: Drill };
 
@@ -214,6 +218,10 @@ export interface ProbeResult {
   readonly text?: string;
   /** Absent for a file, and for a command that did not end in time. */
   readonly exit?: number;
+  /** When the latest command that printed the text ended. */
+  readonly printedAt?: Micros | undefined;
+  /** The hosts at which a request to the port failed. */
+  readonly failingHosts?: readonly string[];
   /** For a trial: when its command began, and the cluster when it ended. */
   readonly trial?: { readonly began: Micros; readonly view: View };
   readonly drill?: DrillReport;

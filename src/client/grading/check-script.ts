@@ -1,6 +1,7 @@
 import { second } from '../../emulator/sim/index.ts';
 import { mayLoseMarks } from '../../lab/script/header.ts';
 import type { Input, LabPort, ScriptLine, View } from '../../lab/index.ts';
+import { asBegun } from '../../lessons/model/check-versions.ts';
 import { gradedStep } from '../../lessons/model/revisions.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import type { Text } from '../../i18n/text.ts';
@@ -50,11 +51,11 @@ export async function checkScript(lesson: Lesson, lab: SharedLab, port: LabPort)
   /** Some steps take no input, such as a question or a wait. They count if the learner stayed until the goal was met. */
   const judgeUnattended = (view: View, now: number): void => judge?.look(viewAt(view, now), !probed);
   const note = ({ input, at }: ScriptLine, view: View): void => {
-    if (judge && gradedStep(lesson, markedStep(input, 'goal')) === judge.step) judgeUnattended(view, at);
+    if (judge && gradedStep(lesson, markedStep(input, 'goal'))?.id === judge.step.id) judgeUnattended(view, at);
     const step = gradedStep(lesson, markedStep(input, 'step'));
     if (step) {
       probed = probedSteps.get(lineCount);
-      judge = new StepJudge(step, view, probed?.resultOf);
+      judge = new StepJudge(asBegun(step, script.lines.slice(0, lineCount)), view, probed?.resultOf);
       judges.push(judge);
       isOwn = false;
     } else if (!isByPage(input)) isOwn = true;

@@ -34,6 +34,18 @@ const after = z
   .optional()
   .describe("The ID of one of the step's drills. The check is judged in that drill's copy of the lab, at its end.");
 
+const since = z
+  .int()
+  .min(2)
+  .max(99)
+  .optional()
+  .describe("For a check that you add to a published step: 2, and 3 the next time. Earlier work isn't graded by it.");
+
+const quiet = z
+  .boolean()
+  .optional()
+  .describe("Leaves the check out of the goal's list until it fails while all the listed ones hold.");
+
 /** The kinds of check that only lessons have. The others are in `src/lessons/checks`. */
 export const checkSchemas = {
   question: z.strictObject({ question: z.string().describe('The learner has answered the <Question> with this ID.') }),
@@ -42,11 +54,14 @@ export const checkSchemas = {
     id,
     taughtIn,
     after,
+    since,
+    quiet,
   }),
   drill: z.strictObject({
     drill: drillSchema.describe('A test of the design, in a copy of the lab.'),
     id: id.unwrap().describe('The <Check> that says what it tests.'),
     taughtIn,
+    since,
   }),
 };
 
@@ -82,16 +97,22 @@ export class CheckReader {
     return values.flatMap((value, i) => {
       const at = [...path, i];
       if (!isPlain(value)) return this.#goalEntry(at, value, texts);
-      const { taughtIn: givenLessons, after: givenDrill, ...check } = value;
+      const { taughtIn: givenLessons, after: givenDrill, since: givenVersion, quiet: givenQuiet, ...check } = value;
       const lessons = this.#file.readAt([...at, 'taughtIn'], givenLessons, taughtIn);
       const drill = this.#file.readAt([...at, 'after'], givenDrill, after);
+      const version = this.#file.readAt([...at, 'since'], givenVersion, since);
+      const isQuiet = this.#file.readAt([...at, 'quiet'], givenQuiet, quiet);
       if (drill !== undefined && ['drill', 'question', 'run', 'file'].some((key) => key in check))
         this.#file.report([...at, 'after'], '"after" only goes with checks on the state of the cluster.');
       else if (drill !== undefined && !drills.includes(drill))
         this.#file.report([...at, 'after'], `This step has no drill "${drill}". ${suggest(drill, drills)}`);
       return this.#goalEntry(at, check, texts).map(({ call, ...rest }) => {
         const judged = drill === undefined ? call : callOf('afterDrill', call, drill);
-        return { ...rest, call: lessons ? callOf('taughtIn', judged, lessons) : judged };
+        const taught = lessons ? callOf('taughtIn', judged, lessons) : judged;
+        // A question is always shown, and no grader asks for its answer.
+        if (call.kind === 'ask') return { ...rest, call: taught };
+        const shown = isQuiet ? callOf('quiet', taught) : taught;
+        return { ...rest, call: version ? callOf('addedIn', shown, version) : shown };
       });
     });
   }

@@ -1,11 +1,13 @@
-import { second, type Micros } from '../../emulator/sim/index.ts';
+import { run, second, type Micros } from '../../emulator/sim/index.ts';
 import { mayChangeResults } from '../script/effective-input.ts';
 import { designOf } from '../drill/design.ts';
 import { drillBudget } from '../drill/types.ts';
+import { hostsFailingOn } from '../traffic/try-port.ts';
+import { rethrow } from '../traffic/site-client.ts';
 import type { Lab } from '../lab.ts';
 import type { Drill, Probe, ProbeMoment, ProbeResult, ScriptLine, Trial } from '../port.ts';
 
-/* Reads files and runs commands for checks, without any effect on the lab or its script. */
+/* Reads files, runs commands and sends requests for checks, without any effect on the lab or its script. */
 
 /** A command is given up after this much virtual time, or after this many events if it computes without end. */
 const timeout: Micros = 30 * second;
@@ -37,6 +39,22 @@ function* advance(
   isWanted = () => true,
 ): Generator<Lab, void> {
   while (isWanted() && lab.advance(until, () => isDone() || shouldPause()) !== 'reached' && !isDone()) yield lab;
+}
+
+/** @param copy a lab that nobody else uses */
+function* tryPort(copy: Lab, port: number, shouldPause: () => boolean): Generator<Lab, ProbeResult> {
+  const { swarm } = copy.view();
+  const service = Object.values(swarm?.services ?? {}).find(({ ports }) =>
+    ports.some((each) => each.PublishedPort === port),
+  );
+  let failingHosts: string[] | undefined;
+  run(copy.cluster.clock, hostsFailingOn(copy.cluster, port, (service?.running ?? 0) + 1), (outcome) => {
+    rethrow(outcome);
+    if (outcome.ok) failingHosts = outcome.value;
+  });
+  // Each request has a time limit of its own.
+  yield* advance(copy, Infinity, () => failingHosts !== undefined, shouldPause);
+  return { failingHosts: failingHosts! };
 }
 
 const latestRequest = (lines: readonly ScriptLine[]): number =>
@@ -91,18 +109,20 @@ export function* runProbes(
   const advanceProbed = (until: Micros, isDone = () => false) =>
     advance(probed, until, isDone, shouldPause, () => !isObsolete());
 
-  if (probes.some(({ type }) => type === 'command' || (at && type === 'file'))) {
+  if (probes.some(({ type }) => type === 'command' || type === 'port' || (at && type !== 'drill'))) {
     probed = copyOf(lab, start.lines);
     yield* advanceProbed(start.now);
   }
 
   // Files are read first, so that no command can change them.
   const results = probes.map((probe): ProbeResult => {
+    if (probe.type === 'printed') return { printedAt: probed.printed.lastTime(probe.text) };
     const text = probe.type === 'file' ? probed.file(probe.host, probe.path) : undefined;
     return text === undefined ? {} : { text: text.slice(0, maxLength) };
   });
   for (const [i, probe] of probes.entries()) {
     if (probe.type === 'drill') results[i] = yield* runDrill(lab, probe.drill, at, shouldPause, isLatest);
+    if (probe.type === 'port') results[i] = yield* tryPort(probed, probe.port, shouldPause);
     if (probe.type !== 'command') continue;
     const id = probed.commands.newId();
     let result: ProbeResult | undefined;

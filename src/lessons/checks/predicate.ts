@@ -45,6 +45,10 @@ export interface Predicate {
   readonly onRealSwarm?: RealCondition;
   /** The IDs of the lessons that teach what it takes. */
   readonly taughtIn?: readonly string[];
+  /** It guards against a rare mistake, so the page only lists it while it's what keeps the step unsolved. */
+  readonly isQuiet?: true;
+  /** The version of its step's checks that added it: see `model/check-versions.ts`. */
+  readonly since?: number;
   /** Set for `ask`: the question to the learner. */
   readonly question?: Question;
   /** Set for predicates that are made of others. */
@@ -55,6 +59,8 @@ export interface Predicate {
   };
   /** Set for checks on a host's files and on commands: what the predicate needs to know besides the view. */
   readonly probe?: Probe;
+  /** Set if it can do without its probe, as it must where it's watched over time. It then infers what it can. */
+  readonly isProbeOptional?: true;
   /** Set for checks that look at what a drill has left behind. */
   readonly followsDrill?: true;
   /** Set along with `probe`. The predicate brings this code with it, so that pages without a lesson don't load it. */
@@ -95,6 +101,10 @@ export const withParts = (predicate: Predicate): Predicate[] => [
   predicate,
   ...(predicate.combination?.parts.flatMap(withParts) ?? []),
 ];
+
+/** Whether a predicate can only be judged with the results of a probe. */
+export const needsProbe = (predicate: Predicate): boolean =>
+  withParts(predicate).some(({ probe, isProbeOptional }) => probe && !isProbeOptional);
 
 export const met: Judgement = { met: true };
 

@@ -54,6 +54,11 @@ export const subjects = {
     description: 'A shell command, which runs in a copy of the lab.',
     example: '{ run: curl -s localhost, prints: Welcome }',
   },
+  printed: {
+    type: is.text,
+    description: 'Text in a terminal, for a step whose work is to look. Any white space matches any other.',
+    example: '{ printed: db_password }',
+  },
   port: {
     type: is.port,
     description: 'The requests that were sent to a port during the step.',

@@ -1,5 +1,5 @@
 import { second, type Micros } from '../../lab/time.ts';
-import { withParts } from '../checks/predicate.ts';
+import { needsProbe } from '../checks/predicate.ts';
 import type { LessonBuilder } from '../formats/data.ts';
 import type { Lesson } from '../model/schema.ts';
 import { UnendedError, type LabWork, type LocalLab } from '../run/local-lab.ts';
@@ -34,7 +34,7 @@ export function meterOf(
   }
   if (measure.kind === 'output') return undefined;
   const check = builder.check(measure.check);
-  if (withParts(check).some(({ probe }) => probe)) return undefined;
+  if (needsProbe(check)) return undefined;
   const holds = condition(check);
   let since: Micros | undefined;
   clock.watch((view) => (since = holds(view) ? (since ?? view.clock.now) : undefined));

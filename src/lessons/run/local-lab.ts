@@ -102,27 +102,28 @@ export class LocalLab {
 
   /**
    * Runs a walkthrough to its end and returns the results of its commands, in order.
-   * @throws UnendedError where a command does not end within half an hour of virtual time, or a condition is not met
+   * @param patience the virtual microseconds that each command or wait may take; half an hour by default
+   * @throws UnendedError where a command does not end in that time, or a condition is not met
    */
-  *run(walkthrough: Walkthrough<unknown>): LabWork<CommandResult[]> {
+  *run(walkthrough: Walkthrough<unknown>, patience = timeout): LabWork<CommandResult[]> {
     const results: CommandResult[] = [];
     for (const pause of interpret(walkthrough, this.#driver))
-      if (pause?.type === 'command') results.push(yield* this.#resultOf(pause.id));
-      else if (pause) yield* this.#waitFor(pause);
+      if (pause?.type === 'command') results.push(yield* this.#resultOf(pause.id, patience));
+      else if (pause) yield* this.#waitFor(pause, patience);
     return results;
   }
 
   /** A step that stays unsolved is no error: the caller reads its tracker. */
-  *#waitFor(pause: Exclude<Pause, { type: 'command' }>): LabWork<void> {
+  *#waitFor(pause: Exclude<Pause, { type: 'command' }>, patience: number): LabWork<void> {
     let met = false;
-    yield* this.#advance(timeout, () => (met = pause.holds()), pause.tracker);
+    yield* this.#advance(patience, () => (met = pause.holds()), pause.tracker);
     if (!met && pause.type === 'wait') throw new UnendedError(pause.id, say(vain, { what: goalOf(pause.until) }));
   }
 
-  *#resultOf(id: string): LabWork<CommandResult> {
+  *#resultOf(id: string, patience: number): LabWork<CommandResult> {
     const { clock } = this.lab.cluster;
     const last = clock.steps + mostEvents;
-    yield* this.#advance(timeout, () => this.#results.has(id) || clock.steps > last);
+    yield* this.#advance(patience, () => this.#results.has(id) || clock.steps > last);
     const result = this.#results.get(id);
     if (!result) throw new UnendedError(id, endless);
     this.#results.delete(id);

@@ -1,5 +1,6 @@
 import type { Input, View } from '../../lab/index.ts';
 import { asInput } from '../model/actions.ts';
+import { versionMark } from '../model/check-versions.ts';
 import type { Predicate } from '../checks/predicate.ts';
 import type { Action, Lesson, Step } from '../model/schema.ts';
 
@@ -39,6 +40,8 @@ export function* perform(lesson: Lesson, actions: readonly Action[], name: strin
 /** Begins a step: performs its set-up and writes its mark into the lab's script. */
 export function* begin(lesson: Lesson, step: Step, view: View): Walkthrough<View> {
   yield* perform(lesson, step.setup ?? [], `${step.id}.setup`, view);
+  const version = versionMark(step);
+  if (version) yield { type: 'send', input: version };
   yield { type: 'send', input: { type: 'mark', name: `step ${step.id}` } };
   return yield { type: 'begin', step };
 }

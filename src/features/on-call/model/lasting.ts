@@ -2,7 +2,7 @@ import { second } from '../../../emulator/sim/time.ts';
 import type { Probe, ProbeResult, View } from '../../../lab/index.ts';
 import type { Text } from '../../../i18n/text.ts';
 import { runningTasks, serviceNamed } from '../../../lessons/checks/shared/lookup.ts';
-import { StepPolling } from '../../../lessons/checks/shared/polling.ts';
+import { polled } from '../../../lessons/checks/shared/polling.ts';
 import { met, unmet, type Predicate, type Judgement } from '../../../lessons/checks/predicate.ts';
 import { condition } from '../../../lessons/run/tracker.ts';
 import type { App } from './app.ts';
@@ -151,8 +151,7 @@ export function repairLasts(
 
   return {
     name: `lasts(${app.name})`,
-    probe,
-    createPolling: (...parts) => new StepPolling(...parts),
+    ...polled(probe),
     begin:
       () =>
       ({ now, resultOf }) => {

@@ -3,7 +3,7 @@ import type { View } from '../../../lab/index.ts';
 import { second } from '../../../lab/time.ts';
 import { rightAnswer } from '../../model/answers.ts';
 import type { Question } from '../../model/question.ts';
-import { met, sentence, unmet, type Judgement, type Predicate, type RealCondition } from '../predicate.ts';
+import { met, sentence, unmet, type Judgement, type Moment, type Predicate, type RealCondition } from '../predicate.ts';
 import { nodesOf } from '../shared/lookup.ts';
 import { plain } from '../shared/sentences.ts';
 
@@ -77,6 +77,9 @@ export function both(first: Predicate, other: Predicate): Predicate {
   };
 }
 
+/** A probe is only a sample, so it can't tell what held at other times. */
+const unprobed = ({ now, answers }: Moment): Moment => ({ now, answers });
+
 /**
  * The check has held at some time since the step began.
  * @param what describes it to the learner, in place of its own goal
@@ -92,7 +95,7 @@ export function seen(check: Predicate, what?: Text): Predicate {
       let happened = false;
       return (moment) => {
         if (happened) return met;
-        const judgement = judge(moment);
+        const judgement = judge(unprobed(moment));
         happened = judgement.met;
         return happened || !what ? judgement : unmet(messages.unseen, { event: what });
       };
@@ -114,7 +117,7 @@ export function never(check: Predicate, what?: Text): Predicate {
       const judge = check.begin(start);
       let happened = false;
       return (moment) => {
-        happened ||= judge(moment).met;
+        happened ||= judge(unprobed(moment)).met;
         if (!happened) return met;
         return what ? unmet(messages.happened, { event: what }) : unmet(messages.forbidden);
       };
@@ -132,7 +135,7 @@ export function lasting(check: Predicate, seconds: number): Predicate {
       const judge = check.begin(start);
       let since: number | undefined;
       return (moment) => {
-        const judgement = judge(moment);
+        const judgement = judge(unprobed(moment));
         const { now } = moment.now.clock;
         const lasted = since !== undefined && now - since >= seconds * second;
         since = judgement.met ? (since ?? now) : undefined;
@@ -191,6 +194,10 @@ export const worded = (check: Predicate, words: Text, message?: Text): Predicate
   );
 
 export const taughtIn = (check: Predicate, lessons: readonly string[]): Predicate => ({ ...check, taughtIn: lessons });
+
+export const quiet = (check: Predicate): Predicate => ({ ...check, isQuiet: true });
+
+export const addedIn = (check: Predicate, since: number): Predicate => ({ ...check, since });
 
 /** The learner has answered a question about the lab correctly. The correct option is computed when the answer is given. */
 export function ask(id: string, question: Question): Predicate {

@@ -3,7 +3,7 @@ import { designOf } from '../../../lab/drill/design.ts';
 import type { Drill, DrillView, Probe, ProbeResult, View } from '../../../lab/index.ts';
 import { second } from '../../../lab/time.ts';
 import { met, sentence, unmet, type Judgement, type Predicate } from '../predicate.ts';
-import { StepPolling } from '../shared/polling.ts';
+import { polled } from '../shared/polling.ts';
 import { stuckMessages, stuckServices } from '../shared/stuck-services.ts';
 
 /** The most customers who may notice, and the most orders that may be lost. */
@@ -130,8 +130,7 @@ export function survives(id: string, drill: Drill, allowed: Allowance): Predicat
   const probe: Probe = { type: 'drill', drill };
   return {
     name: nameOf(id),
-    probe,
-    createPolling: (...parts) => new StepPolling(...parts),
+    ...polled(probe),
     begin:
       () =>
       ({ now, resultOf }) => {

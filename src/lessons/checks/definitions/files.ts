@@ -3,7 +3,7 @@ import type { Probe, ProbeResult, ServiceView, TaskView, View } from '../../../l
 import { defineCheck, type Rule, type ValueTypes } from '../define.ts';
 import { met, sentence, unmet, type Judgement } from '../predicate.ts';
 import { configText, mountsOf, runningTasks, volumeFiles } from '../shared/lookup.ts';
-import { StepPolling } from '../shared/polling.ts';
+import { polled } from '../shared/polling.ts';
 import { withService } from '../shared/sentences.ts';
 
 /* Checks on the content of files and on the output of commands. Hosts' files and commands aren't in the view, and need probes. */
@@ -24,8 +24,7 @@ const includes = (whole: string, part: string): boolean =>
 function probing(goal: Text, probe: Probe, judge: (result: ProbeResult | undefined, now: View) => Judgement): Rule {
   return {
     goal,
-    probe,
-    createPolling: (checks, start, onResults) => new StepPolling(checks, start, onResults),
+    ...polled(probe),
     begin: () => {
       // Searching a long text on each change of the view would be slow.
       let last: { result: ProbeResult | undefined; hosts: View['hosts']; judgement: Judgement } | undefined;
@@ -186,5 +185,24 @@ export const runAlone = defineCheck('run', {
       if (values.have === '') return unmet(messages.silent, values);
       return unmet(result.exit === 0 && !exit ? messages.otherOutput : messages.otherExit, values);
     });
+  },
+});
+
+export const printedAlone = defineCheck('printed', {
+  description: 'A command of this step has printed it, and has succeeded or been ended with Ctrl+C.',
+  goals: { printed: text('터미널에서 {want} 확인', "You've seen {want} in a terminal") },
+  messages: {
+    notPrinted: text('아직 어떤 명령도 {want} 내용을 출력하지 않았어요.', 'No command has printed {want} yet.'),
+  },
+  create: ({ goals, messages }, part) => {
+    const [probe, values] = [{ type: 'printed', text: part } as const, { want: excerpt(part) }];
+    return {
+      goal: sentence(goals.printed, values),
+      ...polled(probe),
+      begin:
+        (start) =>
+        ({ resultOf }) =>
+          (resultOf?.(probe)?.printedAt ?? -Infinity) > start.clock.now ? met : unmet(messages.notPrinted, values),
+    };
   },
 });

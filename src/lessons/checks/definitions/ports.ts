@@ -4,6 +4,7 @@ import { browserName } from '../../../lab/traffic/browser-name.ts';
 import { defineCheck } from '../define.ts';
 import { met, sentence, unmet } from '../predicate.ts';
 import { hostOf, readyNodes, runningTasks } from '../shared/lookup.ts';
+import { polled } from '../shared/polling.ts';
 import { entryHost, watchRequests } from '../shared/requests.ts';
 import { withService } from '../shared/sentences.ts';
 
@@ -63,7 +64,7 @@ const areConnected = ({ hosts }: View, one: string, other: string): boolean =>
 
 export const serviceReachableOn = defineCheck('service.reachable-on', {
   description:
-    'Every Ready node would answer every request to this published port. This follows from the links between the hosts, and needs no requests.',
+    'Every Ready node answers requests to this published port. They are sent in a copy of the lab. With `seen`, `never`, `for` or `after`, only the tasks and the links between hosts count.',
   value: (is) => is.port,
   goals: {
     portAlwaysAnswers: text(
@@ -77,10 +78,18 @@ export const serviceReachableOn = defineCheck('service.reachable-on', {
       '{port}번 포트로 보낸 요청 중 일부가 응답을 받지 못해요.',
       'Some requests to port {port} get no response.',
     ),
+    noNodeAnswers: text(
+      '{port}번 포트는 공개돼 있지만, 모든 노드에서 요청이 실패해요.',
+      'Port {port} is published, but requests to it fail on every node.',
+    ),
+    notRequested: text(
+      '다른 조건이 모두 맞으면 {port}번 포트로 요청을 보내서 확인해요.',
+      'Port {port} will be tested once everything else is in place.',
+    ),
   },
-  create: ({ goals, messages }, service, port) => ({
-    goal: sentence(goals.portAlwaysAnswers, { port }),
-    judge: withService(service, ({ ports }, now) => {
+  create: ({ goals, messages }, service, port) => {
+    const probe = { type: 'port', port } as const;
+    const infer = withService(service, ({ ports }, now) => {
       const published = ports.find(({ PublishedPort }) => PublishedPort === port);
       if (!published) return unmet(messages.notPublished, { port });
       const tasks = runningTasks(now, service);
@@ -90,8 +99,27 @@ export const serviceReachableOn = defineCheck('service.reachable-on', {
           : tasks.every((task) => areConnected(now, hostname, hostOf(now, task) ?? '')),
       );
       return answers && tasks.length > 0 ? met : unmet(messages.someUnanswered, { port });
-    }),
-  }),
+    });
+    return {
+      goal: sentence(goals.portAlwaysAnswers, { port }),
+      ...polled(probe),
+      isProbeOptional: true,
+      begin:
+        () =>
+        ({ now, resultOf }) => {
+          // The view shows some faults at once, and a probe only a moment later.
+          const inferred = infer(now);
+          if (!inferred.met || !resultOf) return inferred;
+          const failing = resultOf(probe)?.failingHosts;
+          if (!failing) return { ...unmet(messages.notRequested, { port }), waitsForOthers: true };
+          const nodes = readyNodes(now);
+          const count = nodes.filter(({ hostname }) => failing.includes(hostname)).length;
+          return count === 0
+            ? met
+            : unmet(count < nodes.length ? messages.someUnanswered : messages.noNodeAnswers, { port });
+        },
+    };
+  },
 });
 
 export const portAnswered = defineCheck('port.answered', {

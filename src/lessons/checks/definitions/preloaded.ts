@@ -1,7 +1,7 @@
 /* The checks that every lesson's page loads before its prompt. One that needs a package belongs in `index.ts` instead. */
 
 export * from './availability.ts';
-export { ask, both, confirmed, lasting, never, seen, taughtIn, worded } from './combinations.ts';
+export { addedIn, ask, both, confirmed, lasting, never, quiet, seen, taughtIn, worded } from './combinations.ts';
 export * from './databases.ts';
 export { afterDrill, survives } from './drills.ts';
 export * from './files.ts';
@@ -14,6 +14,7 @@ export * from './nodes.ts';
 export * from './placement.ts';
 export * from './ports.ts';
 export * from './proxies.ts';
+export * from './repositories.ts';
 export * from './requests.ts';
 export * from './services.ts';
 export * from './settings.ts';

@@ -93,10 +93,11 @@ function defineSetting(flag: string, { name, read, format = String, ...rest }: S
 }
 
 export const replicasSetting = defineSetting('replicas', {
-  description: 'The desired number of tasks, whether or not they are running.',
+  description:
+    "The desired number of tasks, whether or not they are running. For a job, it's how many are to complete.",
   value: (is) => is.count,
   name: text('레플리카 수', 'replica count'),
-  read: (spec) => spec.Mode.Replicated?.Replicas,
+  read: (spec) => spec.Mode.Replicated?.Replicas ?? spec.Mode.ReplicatedJob?.TotalCompletions,
 });
 
 export const imageSetting = defineSetting('spec-image', {

@@ -4,7 +4,7 @@ import { mustBe, validate } from '../../../validation/schemas.ts';
 import { allOf, callOf, type CheckCall } from '../call.ts';
 import * as library from '../definitions/index.ts';
 import { makeCheck } from '../make.ts';
-import { withParts } from '../predicate.ts';
+import { needsProbe } from '../predicate.ts';
 import { positionalCheck } from './positional.ts';
 import { combinators, modifiers, requiredBy, subjects, usersOf, type Check } from './table.ts';
 import type { ValueType } from './values.ts';
@@ -88,7 +88,7 @@ class CheckReader {
 
   /** Joins the checks that `key` watches over time. Probes are only samples, so they would miss moments. */
   #overTime(key: string, calls: readonly CheckCall[], path: Path): CheckCall[] {
-    if (!calls.some((call) => withParts(makeCheck(call, library)).some(({ probe }) => probe))) return together(calls);
+    if (!calls.some((call) => needsProbe(makeCheck(call, library)))) return together(calls);
     return this.#fail([...path, key], phrase('checks.sampled', { key }));
   }
 

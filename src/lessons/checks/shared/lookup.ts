@@ -45,6 +45,10 @@ export function tagged(image: string): string {
   return /:[^/]*$/.test(bare) ? bare : `${bare}:latest`;
 }
 
+/** An image reference without its tag, its digest and the name of Docker Hub. */
+export const repositoryOf = (image: string): string =>
+  tagged(image).replace(/^(docker\.io\/)?(library\/)?|:[^/]*$/g, '');
+
 /** The number of a service's slots whose newest task uses an image. */
 export function slotsOn(view: View, service: string, image: string): number {
   const newest = new Map<number, TaskView>();

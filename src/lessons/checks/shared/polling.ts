@@ -8,10 +8,14 @@ import { withParts, type Polling, type Predicate, type ProbeRequest, type Judgem
  * without a lesson don't load it.
  */
 
-const probesIn = (check: Predicate, type: Probe['type']): Probe[] =>
-  withParts(check).flatMap(({ probe }) => (probe?.type === type ? [probe] : []));
+/** What only reads the lab is polled like a file, and what needs a copy of it like a command. */
+const kinds = { file: 'file', printed: 'file', command: 'command', port: 'command', drill: 'drill' } as const;
+type Kind = (typeof kinds)[Probe['type']];
 
-/** The probes of one type, which are carried out together. */
+const probesIn = (check: Predicate, kind: Kind): Probe[] =>
+  withParts(check).flatMap(({ probe }) => (probe && kinds[probe.type] === kind ? [probe] : []));
+
+/** The probes of one kind, which are carried out together. */
 class Batch {
   readonly probes: readonly Probe[];
   results: readonly ProbeResult[] | undefined;
@@ -23,8 +27,8 @@ class Batch {
   #version = 0;
   #isPending = false;
 
-  constructor(checks: readonly Predicate[], type: Probe['type']) {
-    this.probes = [...new Set(checks.flatMap((check) => probesIn(check, type)))];
+  constructor(checks: readonly Predicate[], kind: Kind) {
+    this.probes = [...new Set(checks.flatMap((check) => probesIn(check, kind)))];
   }
 
   get isTrial(): boolean {
@@ -61,7 +65,7 @@ class Batch {
  * checks hold: a second after each input, and then at growing intervals until they pass. Drills run when the learner
  * asks for them, and their results stay until the next time.
  */
-export class StepPolling implements Polling {
+class StepPolling implements Polling {
   readonly #checks: readonly Predicate[];
   readonly #onResults: () => void;
   readonly #files: Batch;
@@ -96,7 +100,7 @@ export class StepPolling implements Polling {
   }
 
   resultOf(probe: Probe): ProbeResult | undefined {
-    const { probes, results } = { file: this.#files, command: this.#commands, drill: this.#drills }[probe.type];
+    const { probes, results } = { file: this.#files, command: this.#commands, drill: this.#drills }[kinds[probe.type]];
     // A drill that is under way has a result without a report.
     if (probe.type === 'drill' && !results && this.#isDrillRequested) return {};
     return results?.[probes.indexOf(probe)];
@@ -158,3 +162,9 @@ export class StepPolling implements Polling {
     return now >= startedAt + Math.max(second, (startedAt - this.#quietSince) / (isChanging ? 4 : 1));
   }
 }
+
+/** The fields of a check that has a probe. */
+export const polled = (probe: Probe): Required<Pick<Predicate, 'probe' | 'createPolling'>> => ({
+  probe,
+  createPolling: (checks, start, onResults) => new StepPolling(checks, start, onResults),
+});

@@ -25,6 +25,7 @@ export const statusOf = ({ now, words, isQuestion }: CheckRow, t: Pick<Messages,
 
 /**
  * A step's checks with their results. Its questions share one row, and a state that fails several checks is told once.
+ * A quiet check only gets a row while it's all that is left.
  *
  * @param words the checks in words, in the step's order
  * @param results a verdict for each check or, if the lab is at another step, whether this one is solved
@@ -36,14 +37,20 @@ export function checkRows(
   locale: Locale,
 ): CheckRow[] {
   const verdicts: readonly Judgement[] = typeof results === 'boolean' ? words.map(() => ({ met: results })) : results;
-  const told = verdicts.map(({ met, message }) => (met || !message ? undefined : checkText(message, locale)));
-  const rows = words.map((each, i) => ({
+  const areListedMet = checks.every(({ isQuiet, question }, i) => isQuiet ?? question ?? verdicts[i]?.met);
+  const isListed = (i: number): boolean =>
+    !checks[i]?.isQuiet || (areListedMet && verdicts[i]?.met === false && !verdicts[i].waitsForOthers);
+  const told = verdicts.map(({ met, message }, i) =>
+    met || !message || !isListed(i) ? undefined : checkText(message, locale),
+  );
+  const all = words.map((each, i) => ({
     words: each,
     isMet: verdicts[i]?.met ?? false,
     now: told.indexOf(told[i]) === i ? told[i] : undefined,
     isQuestion: checks[i]?.question !== undefined,
     ...(told[i] !== undefined && checks[i]?.combination?.type === 'never' && { isSpoiled: true as const }),
   }));
+  const rows = all.filter((_, i) => isListed(i));
   const questions = rows.filter(({ isQuestion }) => isQuestion);
   if (questions.length < 2) return rows;
   const t = commonWords[locale];

@@ -6,7 +6,7 @@ import { readExercise, type Exercise } from '../../../../src/lessons/formats/exe
 import { prove } from '../../../../src/lessons/formats/exercise/prove.ts';
 import type { LabWork } from '../../../../src/lessons/run/local-lab.ts';
 import { localLabFor } from '../../../../src/lessons/run/outputs.ts';
-import { perform } from '../../../../src/lessons/run/walkthrough.ts';
+import { begin, perform } from '../../../../src/lessons/run/walkthrough.ts';
 import { connect, eventually, Page, stopEmulator } from '../../../support/lesson-page/page.ts';
 
 async function finish<T>(work: LabWork<T>): Promise<T> {
@@ -78,6 +78,46 @@ describe('prove', () => {
       'steps[0].checks[0]: not met by the solution: Right now, `echo no` prints `no`.',
       "steps[0].checks[1]: not met by the solution: `sleep 1h` didn't finish within 30 seconds.",
     ]);
+  });
+});
+
+describe('reachable-on', () => {
+  const checks = [{ service: 'web', 'reachable-on': 80 }];
+  const create = 'docker service create --name web';
+
+  it.each([`${create} -p 80:80 nginx`, `${create} -p 80:6379 redis`])('holds after %s', async (line) => {
+    expect(await problems({ checks, solution: [line] })).toEqual([]);
+  });
+
+  it.each([`${create} -p 80:8080 nginx`, `${create} -p 80:80 nginx; iptables -I DOCKER-USER -j DROP`])(
+    'fails after %s',
+    async (line) => {
+      expect(await problems({ checks, solution: [line] })).toEqual([expect.stringContaining('fail on every node')]);
+    },
+  );
+
+  it('can still be watched over time', async () => {
+    const solution = [`${create} -p 80:80 nginx`, 'docker service rm web'];
+    expect(await problems({ checks: [{ seen: checks }], solution })).toEqual([]);
+  });
+});
+
+describe('printed', () => {
+  const checks = [{ printed: 'tea pot' }];
+
+  it('ignores the set-up, what is typed, and the messages of a command that fails', async () => {
+    const { lesson } = exerciseOf({ id: 'look', setup: ['echo tea pot'], checks, solution: ['echo tea pot'] });
+    const local = localLabFor(lesson);
+    await finish(local.run(begin(lesson, lesson.steps[0]!, local.view)));
+    local.lab.input({ type: 'terminal.open', terminal: 'a', host, cols: 80, rows: 24 });
+    const isMetAfter = async (line: string): Promise<boolean> => {
+      local.lab.input({ type: 'terminal.input', terminal: 'a', data: `${line}\r` });
+      await finish(local.advance(10_000_000));
+      return local.tracker.standing.met;
+    };
+    for (const line of ['true tea pot', "ls 'tea pot'", 'docker run -it alpine sh'])
+      expect(await isMetAfter(line), line).toBe(false);
+    expect(await isMetAfter("printf 'tea\\t\\033[1m%s\\n' pot")).toBe(true);
   });
 });
 

@@ -37,3 +37,13 @@ test('a check that only undo can meet comes before one that is merely still open
   expect(next(failing)).toMatch(/^never/);
   expect(next([...failing.slice(0, -1), { met: true }])).toBe(words[0]);
 });
+
+test('a quiet check is only listed while it fails, and nothing else is left to do', () => {
+  const checks = [check!, { ...check!, isQuiet: true as const }];
+  const listed = (...verdicts: Judgement[]): string[] =>
+    checkRows({ checks }, ['runs', 'image'], verdicts, 'en').map(({ words }) => words);
+  expect(listed({ met: false }, { met: false })).toEqual(['runs']);
+  expect(listed({ met: true }, { met: false, waitsForOthers: true })).toEqual(['runs']);
+  expect(listed({ met: true }, { met: false })).toEqual(['runs', 'image']);
+  expect(listed({ met: true }, { met: true })).toEqual(['runs']);
+});
