@@ -24,6 +24,7 @@ steps:
     focus: registry-config
     checks:
       - question: addr
+      - { id: decoded, printed: 'addr: :', since: 2 }
     outputs:
       pretty:
         run: docker config inspect --pretty registry-config
@@ -36,6 +37,7 @@ steps:
     checks:
       - { service: yml_registry, config: registry-config, target: /etc/docker/registry/config.yml }
       - { service: yml_registry, running: 1 }
+      - { service: yml_registry, repository: registry, quiet: true, since: 2 }
     outputs:
       read:
         host: '@yml_registry'
@@ -79,6 +81,7 @@ steps:
       - { file: /usr/share/nginx/html/index.html, service: site, contains: bye }
       - { service: site, running: all }
       - { tasks: site, per-active-node: 1 }
+      - { service: site, reachable-on: 8080, quiet: true, since: 2 }
     solution:
       - echo bye | docker config create page-v2 -
       - docker service update --config-rm page --config-add source=page-v2,target=/usr/share/nginx/html/index.html site

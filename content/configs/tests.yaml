@@ -51,6 +51,10 @@ decode:
     - run: echo aGVsbG93b3JsZAo= | base64 -d
       stdout: |
         helloworld
+  nearMisses:
+    - actions:
+        - docker config inspect registry-config
+      unmet: decoded
 
 use:
   alternatives:
@@ -71,6 +75,9 @@ use:
       message:
         en: yml_registry doesn't mount registry-config at /etc/docker/registry/config.yml yet.
         ko: yml_registry의 /etc/docker/registry/config.yml에 아직 registry-config가 마운트되지 않았어요.
+    - actions:
+        - docker service create --name yml_registry --config source=registry-config,target=/etc/docker/registry/config.yml nginx
+      unmet: { service: yml_registry, repository: registry }
   expects:
     - at: start
       run: docker service create --name yml_registry -p 5000:5000 --config source=registry-config, target=/etc/docker/registry/config.yml registry:2.6
@@ -176,3 +183,7 @@ on-your-own:
         - echo bye | docker config create page-v2 -
         - docker service create --name site --config source=page-v2,target=/usr/share/nginx/html/index.html nginx
       unmet: { tasks: site, per-active-node: 1 }
+    - actions:
+        - docker service rm site; echo bye | docker config create page-v2 -
+        - docker service create --name site --mode global --config source=page-v2,target=/usr/share/nginx/html/index.html nginx
+      unmet: { service: site, reachable-on: 8080 }

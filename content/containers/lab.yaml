@@ -14,6 +14,7 @@ steps:
       - { container: web, host: swarm-manager }
       # A `+` marks the processes that have their terminal.
       - { id: background, run: "! ps -eo stat,args | grep -E '[+] +docker (container )?run'" }
+      - { container: web, repository: nginx, quiet: true, since: 2 }
     outputs:
       running:
         run: docker ps
@@ -45,6 +46,7 @@ steps:
     checks:
       - { container: web2, host: swarm-manager }
       - question: note
+      - { container: web2, repository: nginx, quiet: true, since: 2 }
 
   logs:
     diagram: containers
@@ -52,6 +54,8 @@ steps:
     checks:
       - { id: created, run: docker logs db }
       - question: cause
+      - { container: db, repository: postgres, quiet: true, since: 2 }
+      - { id: read, printed: POSTGRES_PASSWORD, since: 2 }
 
   env:
     diagram: containers
@@ -74,7 +78,7 @@ steps:
     checks:
       - { container: shop, host: swarm-manager }
       - { id: version, run: 'curl -s localhost:9000', prints: web 1.1 }
-      - { id: mode, run: docker exec shop env, prints: MODE=live }
+      - { id: mode, run: docker exec shop env, prints: "MODE=live\n" }
     solution:
       - docker rm -f shop
       - docker run -d --name shop -p 9000:80 -e MODE=live demo/web:1.1

@@ -11,6 +11,9 @@ run:
       message:
         en: The container web has stopped. Remove it with `docker rm -f web` before you run another with that name.
         ko: web 컨테이너가 멈춰 있어요. 같은 이름으로 다시 띄우려면 먼저 `docker rm -f web` 명령으로 지우세요.
+    - actions:
+        - docker run -d --name web redis
+      unmet: { container: web, repository: nginx }
   expects:
     - run: docker ps --format '{{.Names}} {{.Image}} {{.State}}'
       stdout: web nginx running
@@ -59,6 +62,9 @@ second:
   nearMisses:
     - actions: ['docker run -d --name web2 -p 8080:80 nginx']
       unmet: { container: web2, host: swarm-manager }
+    - actions:
+        - docker run -d --name web2 redis
+      unmet: { container: web2, repository: nginx }
   expects:
     - { run: docker exec web2 test -e /note, exit: 1 }
     - { run: docker exec web test -e /note }
@@ -66,9 +72,17 @@ second:
 logs:
   alternatives:
     - - docker run -d --name db postgres:16
+      - sleep 3; docker logs db 2>&1 | head -5
   nearMisses:
     - actions: [docker pull postgres]
       unmet: created
+    - actions:
+        - docker run -d --name db nginx
+        - docker logs db
+      unmet: { container: db, repository: postgres }
+    - actions:
+        - docker run -d --name db postgres
+      unmet: read
   expects:
     - { run: 'sleep 3; docker ps -a -f name=db', stdout: Exited (1) }
     - { run: docker logs db, stderr: password is not specified }

@@ -14,6 +14,7 @@ steps:
     checks:
       - { service: web, update: paused }
       - question: reached
+      - { service: web, spec-image: demo/web:2.0-crash, quiet: true, since: 2 }
     outputs:
       stopped:
         run: sleep 2; docker service ps web
@@ -54,6 +55,7 @@ steps:
       - id: automatic-rollback
         seen: { service: web, update: rollback_started }
       - { service: web, update: rollback_completed, running: 3 }
+      - { id: released, seen: { service: web, spec-image: demo/web:2.0-crash }, quiet: true, since: 2 }
     solution:
       - docker service update --update-failure-action rollback web
       - docker service update --image demo/web:2.0-crash web
@@ -107,6 +109,7 @@ steps:
       - sleep 15
     checks:
       - { service: web, image: demo/web:1.1, running: 3, update-failure-action: rollback }
+      - { service: web, reachable-on: 8080, quiet: true, since: 2 }
     solution:
       - docker service update --update-failure-action rollback --image demo/web:1.1 web
 

@@ -16,6 +16,9 @@ paused:
       message:
         en: A question is waiting for your answer.
         ko: 아직 답하지 않은 질문이 있어요.
+    - actions:
+        - docker service update -d --image demo/web:2.1-crash web
+      unmet: { service: web, spec-image: demo/web:2.0-crash }
   expects:
     - at: start
       run: docker service update --image demo/web:2.0-crash web
@@ -91,6 +94,10 @@ automatic:
       message:
         en: With the failure action set, release the broken version again.
         ko: 실패 시 동작을 바꾼 뒤 고장 난 버전을 다시 배포하세요.
+    - actions:
+        - docker service update -d --update-failure-action rollback web
+        - docker service update -d --image demo/web:2.1-crash web
+      unmet: released
   expects:
     - at: start
       run: docker service update --update-failure-action rollback web >/dev/null; docker service update --image demo/web:2.0-crash web
@@ -170,3 +177,7 @@ on-your-own:
     - actions:
         - docker service update --image demo/web:1.1 web
       unmet: { service: web, update-failure-action: rollback }
+    - actions:
+        - docker service rm web
+        - docker service create -d --name web --replicas 3 --update-failure-action rollback demo/web:1.1
+      unmet: { service: web, reachable-on: 8080 }

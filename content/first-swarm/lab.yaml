@@ -63,6 +63,7 @@ steps:
       - { web: shop, demo/web:1.0: nginx, 3: 5, three: five, 8080: 9000 }
     checks:
       - { service: web, running: 3, publish: 8080:80 }
+      - { service: web, image: demo/web:1.0, quiet: true, since: 2 }
     outputs:
       placed:
         run: docker service ps web

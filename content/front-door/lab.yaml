@@ -92,6 +92,13 @@ steps:
         run: ssh swarm-manager 'cat *.crt' > site.crt
     checks:
       - { proxy: front_proxy, passes-client-ip-to: site_shop }
+      - {
+          id: still-redirects,
+          run: 'curl -sI -m 3 http://shop.lab.test',
+          prints: 'Location: https',
+          quiet: true,
+          since: 2,
+        }
     solution:
       - host: swarm-worker1
         run: curl --cacert site.crt https://shop.lab.test
@@ -140,6 +147,7 @@ steps:
       - until: { service: docs, running: 1 }
     checks:
       - { proxy: front_proxy, forwards-to: docs, port: 443 }
+      - { tasks: front_proxy, kept: true, quiet: true, since: 2 }
     solution:
       - docker service update -q --label-add traefik.enable=true --label-add 'traefik.http.routers.docs.rule=Host(`docs.lab.test`)' --label-add traefik.http.services.docs.loadbalancer.server.port=80 docs
       - until: { service: front_proxy, stable-for: 16s }

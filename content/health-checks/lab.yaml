@@ -10,6 +10,7 @@ steps:
       - visitors: 8081
     checks:
       - { requests: slow, refused: true }
+      - { service: slow, publish: 8081:80, quiet: true, since: 2 }
     outputs:
       up:
         at: start
@@ -51,6 +52,7 @@ steps:
         seen: { service: web, update: rollback_started }
       - { service: web, image: demo/web:1.0, running: 2 }
       - { service: web, update: rollback_completed, zero-downtime: true }
+      - { id: released, seen: { service: web, spec-image: demo/web:2.0-sick }, quiet: true, since: 2 }
     outputs:
       undone:
         run: docker service inspect --pretty web

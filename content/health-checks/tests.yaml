@@ -16,6 +16,9 @@ too-early:
         - sleep 3
         - curl -sS localhost:8081
       unmet: { requests: slow, refused: true }
+    - actions:
+        - docker service create -d --name slow -p 8081:81 demo/slow:1
+      unmet: { service: slow, publish: 8081:80 }
   expects:
     - at: start
       run: docker service create -d --name slow -p 8081:80 demo/slow:1 >/dev/null; sleep 4; docker service ls --format '{{.Replicas}}'; curl -sS localhost:8081; sleep 8; curl -sS localhost:8081
@@ -79,6 +82,10 @@ safe-release:
       message:
         en: web still runs demo/web:2.0-sick, not demo/web:1.0.
         ko: web의 이미지가 아직 demo/web:1.0이 아니라 demo/web:2.0-sick이에요.
+    - actions:
+        - docker service update -d --update-order start-first --update-failure-action rollback web
+        - docker service update -d --image demo/web:2.1-sick web
+      unmet: released
   expects:
     - at: start
       run: docker service update -q --update-order start-first --update-failure-action rollback web; docker service update --image demo/web:2.0-sick web

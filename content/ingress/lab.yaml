@@ -10,6 +10,7 @@ steps:
     introduces: [browser]
     checks:
       - { service: hostname, running: 4, publish: 80:80 }
+      - { service: hostname, spec-image: alicek106/book:hostname, quiet: true, since: 2 }
     outputs:
       ports:
         run: docker service ls
@@ -54,6 +55,7 @@ steps:
       - { service: local, publish: 9090:80, publish-mode: host }
       - { port: 9090, answered: 1 }
       - { service: local, running: all }
+      - { service: local, repository: demo/web, quiet: true, since: 2 }
     solution:
       - docker service create --name local --mode global --publish published=9090,target=80,mode=host demo/web:1.0
       - curl -s 192.168.99.102:9090
@@ -74,6 +76,7 @@ steps:
     checks:
       - { service: shop, publish: 8000:80, running: 2 }
       - { requests: shop, answered-by: 2 }
+      - { service: shop, image: demo/web:1.0, quiet: true, since: 2 }
     solution:
       - docker service create --name shop --replicas 2 -p 8000:80 demo/web:1.0
       - for i in 1 2 3 4; do curl -s 192.168.99.102:8000; done

@@ -17,6 +17,9 @@ publish:
       message:
         en: hostname publishes 8080:80, but it should publish 80:80.
         ko: hostname의 포트가 8080:80으로 공개돼 있어요. 80:80이어야 해요.
+    - actions:
+        - docker service create -d --name hostname -p 80:80 --replicas 4 nginx
+      unmet: { service: hostname, spec-image: alicek106/book:hostname }
   expects:
     - run: docker service ls --format "{{.Ports}}"
       stdout: |
@@ -158,3 +161,10 @@ host-mode:
     - at: start
       run: docker service create --name local --publish published=9090,target=80,mode=host -d --replicas 4 demo/web:1.0 >/dev/null; sleep 5; docker service ps --no-trunc --format "{{.Error}}" local
       stdout: '"no suitable node (host-mode port already in use on 3 nodes)"'
+
+on-your-own:
+  nearMisses:
+    - actions:
+        - docker service create --name shop --replicas 2 -p 8000:80 nginx
+        - for i in 1 2 3 4; do curl -s 192.168.99.102:8000; done
+      unmet: { service: shop, image: demo/web:1.0 }

@@ -24,6 +24,7 @@ steps:
       - { service: batch, completed: 5 }
       - id: more-than-two
         never: { tasks: batch, concurrent: '> 2' }
+      - { service: batch, replicas: 5, quiet: true, since: 2 }
     outputs:
       counted:
         run: docker service ls
@@ -66,5 +67,6 @@ steps:
       - { service: load, completed: 4 }
       - id: more-than-one
         never: { tasks: load, concurrent: '> 1' }
+      - { service: load, replicas: 4, quiet: true, since: 2 }
     solution:
       - docker service create --name load --mode replicated-job --replicas 4 --max-concurrent 1 alpine sleep 2

@@ -43,6 +43,9 @@ batch:
       message:
         en: 2 of 5 batch tasks have completed.
         ko: batch의 태스크 5개 중 2개가 완료됐어요.
+    - actions:
+        - docker service create -d --name batch --mode replicated-job --replicas 6 --max-concurrent 2 alpine sleep 3
+      unmet: { service: batch, replicas: 5 }
   expects:
     - run: docker service ls -f name=batch --format '{{.Replicas}}'
       stdout: |
@@ -108,3 +111,6 @@ on-your-own:
     - actions:
         - docker service create --name load --mode replicated-job --replicas 4 alpine sleep 2
       unmet: more-than-one
+    - actions:
+        - docker service create -d --name load --mode replicated-job --replicas 5 --max-concurrent 1 alpine sleep 2
+      unmet: { service: load, replicas: 4 }

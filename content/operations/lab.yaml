@@ -23,6 +23,7 @@ steps:
     checks:
       - question: which
       - question: howMany
+      - { id: read, printed: replicas.old, since: 2 }
     solution:
       - docker events --since 30m --until 0s --filter type=service
     outputs:

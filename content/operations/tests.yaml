@@ -2,7 +2,7 @@
 events:
   alternatives:
     - - docker events --since 30m --until 0s --filter event=update
-    - - docker service inspect -f '{{.PreviousSpec.Mode.Replicated}} {{.Spec.Mode.Replicated}}' cache
+    - - docker system events --since 1h --until 0s | grep replicas
   nearMisses:
     - actions:
         - docker service ls
@@ -13,6 +13,9 @@ events:
     - actions:
         - docker events --since 1m --until 0s --filter type=service
       unmet: howMany
+    - actions:
+        - docker service ls
+      unmet: read
   expects:
     - run: docker events --since 30m --until 0s --filter type=service --filter event=update | sed 's/^.*(//' | tail -1
       stdout: |

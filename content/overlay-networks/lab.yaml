@@ -15,6 +15,7 @@ steps:
     checks:
       - question: spanning
       - question: gateway
+      - { id: listed, printed: docker_gwbridge, since: 2 }
     outputs:
       networks:
         run: docker network ls
@@ -27,6 +28,7 @@ steps:
     checks:
       - question: card
       - question: twice
+      - { id: listed, printed: eth1, since: 2 }
     outputs:
       cards:
         run: docker exec $(docker ps -q -f name=hostname | tail -1) ifconfig
@@ -47,6 +49,7 @@ steps:
     focus: myoverlay
     checks:
       - { service: api, network: myoverlay, running: 2 }
+      - { service: api, repository: demo/web, quiet: true, since: 2 }
     solution:
       - docker service create --name api --network myoverlay --replicas 2 demo/web:1.0
     outputs:
@@ -79,6 +82,7 @@ steps:
     focus: [lab, myoverlay]
     checks:
       - { container: probe, on-overlay: true }
+      - { container: probe, on-overlay: true, for: 2s, quiet: true, since: 2 }
     solution:
       - docker network create -d overlay --attachable lab
       - docker run -d --name probe --network lab alpine sleep 10000
@@ -94,6 +98,10 @@ steps:
       - { network: backend, driver: overlay }
       - { service: app, network: backend }
       - { service: store, network: backend }
+      - { service: store, publish: none, quiet: true, since: 2 }
+      - { service: app, publish: none, quiet: true, since: 2 }
+      - { service: app, repository: nginx, quiet: true, since: 2 }
+      - { service: store, repository: redis, quiet: true, since: 2 }
     solution:
       - docker network create -d overlay backend
       - docker service create --name app --network backend nginx

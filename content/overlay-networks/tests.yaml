@@ -15,6 +15,9 @@ list:
       message:
         en: A question is waiting for your answer.
         ko: 아직 답하지 않은 질문이 있어요.
+    - actions:
+        - docker node ls
+      unmet: listed
   expects:
     - run: docker network ls -f name=ingress -f name=docker_gwbridge --format '{{.Name}} {{.Driver}} {{.Scope}}'
       stdout: |
@@ -32,6 +35,9 @@ cards:
       message:
         en: A question is waiting for your answer.
         ko: 아직 답하지 않은 질문이 있어요.
+    - actions:
+        - docker ps
+      unmet: listed
   expects:
     - run: docker exec $(docker ps -q -f name=hostname | tail -1) ifconfig eth0
       stdout: inet addr:10.0.0.
@@ -169,6 +175,10 @@ attachable:
         - docker network create -d overlay --attachable lab
         - docker service create --name probe --network lab alpine sleep 10000
       unmet: { container: probe, on-overlay: true }
+    - actions:
+        - docker network create -d overlay --attachable lab
+        - docker run -d --name probe --network lab alpine
+      unmet: { container: probe, on-overlay: true, for: 2s }
   expects:
     - at: start
       run: docker run --rm --network myoverlay alpine hostname -i
@@ -181,3 +191,8 @@ on-your-own:
         - docker network create backend
         - docker service create -d --name app --network backend nginx
       unmet: { network: backend, driver: overlay }
+    - actions:
+        - docker network create -d overlay backend
+        - docker service create -d --name app --network backend nginx
+        - docker service create -d --name store --network backend -p 6379:6379 redis
+      unmet: { service: store, publish: none }

@@ -13,6 +13,7 @@ steps:
       - until: { service: monitor, running: 1 }
     checks:
       - { service: portainer, running: 1, constraint: node.role==manager }
+      - { service: portainer, repository: portainer/portainer-ce, quiet: true, since: 2 }
     outputs:
       placed:
         run: docker service ps portainer

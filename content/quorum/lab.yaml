@@ -96,6 +96,7 @@ steps:
       - { swarm: { managers: 1, leader: true } }
       - { node: swarm-manager3, listed: 0 }
       - { service: web, running: 4 }
+      - { node: swarm-manager2, advertises: own, quiet: true, since: 2 }
     solution:
       - host: swarm-manager2
         run: docker swarm init --force-new-cluster --advertise-addr 192.168.99.104

@@ -167,6 +167,10 @@ two-are-worse:
       message:
         en: The swarm has no leader right now.
         ko: 지금은 스웜에 리더가 없어요.
+    - actions:
+        - host: swarm-manager2
+          run: docker swarm init --force-new-cluster --advertise-addr 192.168.99.105; sleep 40; docker node rm swarm-manager3
+      unmet: { node: swarm-manager2, advertises: own }
   expects:
     - at: start
       host: swarm-manager2

@@ -33,6 +33,7 @@ steps:
     focus: myweb3
     checks:
       - { service: myweb3, update-delay: 10s, update-parallelism: 2, running: 4 }
+      - { service: myweb3, spec-image: nginx:1.10, quiet: true, since: 2 }
     outputs:
       policy:
         run: docker service inspect --pretty myweb3

@@ -74,6 +74,9 @@ policy:
       message:
         en: myweb3's update parallelism is 1, but it should be 2.
         ko: myweb3의 동시 업데이트 수는 지금 1이에요. 2여야 해요.
+    - actions:
+        - docker service create -d --name myweb3 --replicas 4 --update-delay 10s --update-parallelism 2 nginx:1.11
+      unmet: { service: myweb3, spec-image: nginx:1.10 }
   expects:
     - at: start
       run: 'docker service create --replicas 4 --name myweb3 --update-delay 10s --update-parallelism 2 nginx: 1.10'

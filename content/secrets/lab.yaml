@@ -36,6 +36,8 @@ steps:
       - { service: mysql, secret: my_mysql_password, target: /run/secrets/mysql_password }
       # It also ends at once, when it finds no password.
       - { service: mysql, password-in-env: false, stable-for: 5s }
+      - { service: mysql, env: MYSQL_PASSWORD_FILE=/run/secrets/mysql_password, quiet: true, since: 2 }
+      - { service: mysql, repository: mysql, quiet: true, since: 2 }
     outputs:
       environment:
         run: docker service inspect -f '{{json .Spec.TaskTemplate.ContainerSpec.Env}}' mysql
@@ -47,6 +49,7 @@ steps:
     diagnosis: true
     checks:
       - question: where
+      - { id: found, printed: mysql_root_password, since: 2 }
     solution:
       - docker service ps mysql
       - host: '@mysql'
@@ -104,6 +107,7 @@ steps:
     checks:
       - { secret: api_key }
       - { service: app, secret: api_key, stable-for: 5s }
+      - { service: app, repository: nginx, quiet: true, since: 2 }
     solution:
       - printf k3y | docker secret create api_key -
       - docker service create --name app --secret api_key nginx

@@ -50,6 +50,9 @@ use:
       message:
         en: No mysql task is running.
         ko: 실행 중인 mysql 태스크가 없어요.
+    - actions:
+        - docker service create --name mysql --secret source=my_mysql_password,target=mysql_root_password --secret source=my_mysql_password,target=mysql_password -e MYSQL_ROOT_PASSWORD_FILE=/run/secrets/mysql_root_password mysql:8.4
+      unmet: { service: mysql, env: MYSQL_PASSWORD_FILE=/run/secrets/mysql_password }
   expects:
     # The real client lists the secrets in a random order.
     - run: docker service inspect -f "{{range .Spec.TaskTemplate.ContainerSpec.Secrets}}{{.File.Name}} {{end}}" mysql
@@ -70,6 +73,10 @@ inside:
     - run: docker run --secret my_mysql_password alpine
       stderr: 'unknown flag: --secret'
       exit: 125
+  nearMisses:
+    - actions:
+        - docker service ps mysql
+      unmet: found
 
 rotate:
   alternatives:
@@ -167,6 +174,10 @@ on-your-own:
         - printf k3y | docker secret create api_key -
         - docker service create --name app -e API_KEY=k3y nginx
       unmet: { service: app, secret: api_key }
+    - actions:
+        - printf k3y | docker secret create api_key -
+        - docker service create -d --name app --secret api_key redis
+      unmet: { service: app, repository: nginx }
   expects:
     - at: start
       run: docker service create --name app --secret api_key nginx

@@ -89,6 +89,12 @@ steps:
       - docker service create -d --name flaky demo/web:2.0-crash
     checks:
       - { service: flaky, restart-delay: 20s }
+      - {
+          id: keeps-trying,
+          all: [{ tasks: flaky, restarting: true }, { service: flaky, restart-max-attempts: 0 }],
+          quiet: true,
+          since: 2,
+        }
     solution:
       - docker service update -d --restart-delay 20s flaky
 

@@ -195,3 +195,6 @@ on-your-own:
         - docker service update -d --restart-delay 20 flaky
       unmet: { service: flaky, restart-delay: 20s }
       diagnosis: unit-missing
+    - actions:
+        - docker service update -d --restart-delay 20s --restart-condition none flaky
+      unmet: keeps-trying

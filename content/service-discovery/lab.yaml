@@ -31,6 +31,7 @@ steps:
     diagram: networks
     checks:
       - question: listed
+      - { id: looked-up, printed: tasks.api, since: 2 }
 
   two-vips:
     diagram: networks
@@ -42,6 +43,7 @@ steps:
     diagram: networks
     checks:
       - { service: direct, endpoint-mode: dnsrr, network: app, running: 3 }
+      - { service: direct, repository: demo/web, quiet: true, since: 2 }
     solution:
       - docker service create --name direct --network app --endpoint-mode dnsrr --replicas 3 demo/web:1.0
     outputs:
@@ -60,6 +62,7 @@ steps:
     checks:
       - { service: shop, running: 2 }
       - { requests: shop, from: client, answered-by: 2 }
+      - { service: shop, image: demo/web:1.1, quiet: true, since: 2 }
     solution:
       - docker service create --name shop --network app --replicas 2 demo/web:1.1
       - host: '@client'

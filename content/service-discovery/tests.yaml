@@ -75,6 +75,9 @@ tasks-name:
       message:
         en: A question is waiting for your answer.
         ko: 아직 답하지 않은 질문이 있어요.
+    - actions:
+        - nslookup tasks.api
+      unmet: looked-up
   expects:
     - host: '@client'
       run: "docker exec $(docker ps -q -f name=client) nslookup tasks.api | grep -c 'Address: 10'"
@@ -150,3 +153,11 @@ dnsrr:
       run: docker service create --name direct --network app --endpoint-mode dnsrr -p 8080:80 --replicas 3 demo/web:1.0
       stderr: port published with ingress mode can't be used with dnsrr mode
       exit: 1
+
+on-your-own:
+  nearMisses:
+    - actions:
+        - docker service create --name shop --network app --replicas 2 nginx
+        - host: '@client'
+          run: docker exec $(docker ps -q -f name=client) sh -c 'for i in 1 2 3 4; do wget -qO- shop; done'
+      unmet: { service: shop, image: demo/web:1.1 }

@@ -10,6 +10,7 @@ steps:
     diagram: replicas
     checks:
       - { service: myweb, mode: replicated, running: 2 }
+      - { service: myweb, reachable-on: 80, since: 2 }
     solution:
       - docker service create --name myweb --replicas 2 -p 80:80 nginx
     outputs:
@@ -47,6 +48,7 @@ steps:
     focus: global_web
     checks:
       - { service: global_web, mode: global, running: 3 }
+      - { service: global_web, repository: nginx, quiet: true, since: 2 }
     solution:
       - docker service create --name global_web --mode "global" nginx
       - docker service ps global_web
@@ -75,6 +77,7 @@ steps:
     focus: myweb
     checks:
       - { service: myweb, mode: global, running: 4 }
+      - { service: myweb, reachable-on: 80, since: 2 }
     solution:
       - docker service rm myweb && docker service create --name myweb --mode global -p 80:80 nginx
     outputs:
@@ -97,6 +100,8 @@ steps:
       - { service: agent, mode: global }
       - { tasks: agent, per-active-node: 1 }
       - { service: api, running: 5 }
+      - { service: api, repository: nginx, quiet: true, since: 2 }
+      - { service: agent, repository: nginx, quiet: true, since: 2 }
     solution:
       - docker service create --name agent --mode global nginx
       - docker service create --name api --replicas 5 nginx

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/schemas/lesson-tests.json
 replicated:
   alternatives:
-    - - docker service create -d --name myweb --mode replicated --replicas=2 nginx
+    - - docker service create -d --name myweb --mode replicated --replicas=2 -p 80:80 nginx
     - - docker service create --name myweb -p 80:80 nginx
       - docker service update -d --replicas 2 myweb
   nearMisses:
@@ -23,6 +23,12 @@ replicated:
       message:
         en: There's no service named myweb.
         ko: myweb 서비스가 없어요.
+    - actions:
+        - docker service create -d --name myweb --replicas 2 nginx
+      unmet: { service: myweb, reachable-on: 80 }
+    - actions:
+        - docker service create -d --name myweb --replicas 2 -p 80:8080 nginx
+      unmet: { service: myweb, reachable-on: 80 }
   expects:
     - run: docker service create -d --name plain nginx && docker service inspect -f '{{.Spec.Mode.Replicated.Replicas}}' plain
       stdout: |
@@ -159,7 +165,7 @@ new-node:
 switch-mode:
   alternatives:
     - - docker service rm myweb
-      - docker service create -d --name myweb --mode global nginx
+      - docker service create -d --name myweb --mode global --publish published=80,target=80,mode=host nginx
     - - docker service rm myweb global_web
       - docker service create -d --name myweb --mode global -p 80:80 nginx
   nearMisses:
@@ -177,6 +183,10 @@ switch-mode:
         - docker service create --name myweb --mode global nginx
       unmet: { service: myweb, mode: global }
       diagnosis: name-taken
+    - actions:
+        - docker service rm myweb
+        - docker service create -d --name myweb --mode global nginx
+      unmet: { service: myweb, reachable-on: 80 }
   expects:
     - at: start
       run: docker service update --mode global myweb
@@ -201,3 +211,7 @@ on-your-own:
         - docker service create --name agent --replicas 4 nginx
         - docker service create --name api --replicas 5 nginx
       unmet: { service: agent, mode: global }
+    - actions:
+        - docker service create -d --name agent --mode global nginx
+        - docker service create -d --name api --replicas 5 redis
+      unmet: { service: api, repository: nginx }

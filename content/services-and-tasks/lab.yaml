@@ -9,6 +9,7 @@ steps:
     introduces: [why]
     checks:
       - { service: myweb, running: 2, publish: 80:80 }
+      - { service: myweb, repository: nginx, quiet: true, since: 2 }
     outputs:
       listed:
         run: docker service ls
@@ -20,6 +21,7 @@ steps:
     checks:
       - question: where
       - question: named
+      - { id: listed, printed: myweb.1, since: 2 }
     outputs:
       container:
         host: '@myweb'

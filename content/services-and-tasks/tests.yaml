@@ -17,6 +17,9 @@ create:
       message:
         en: myweb is set to run 1 task, but it should run 2.
         ko: myweb의 태스크가 1개로 설정돼 있어요. 2개여야 해요.
+    - actions:
+        - docker service create -d --name myweb --replicas 2 -p 80:80 redis
+      unmet: { service: myweb, repository: nginx }
   expects:
     - at: start
       run: docker service create --name myweb --replicas 2 -p 80:80 nginx
@@ -37,6 +40,9 @@ find-it:
     - actions:
         - docker service ps myweb
       unmet: named
+    - actions:
+        - docker service ls
+      unmet: listed
   expects:
     - host: '@myweb'
       run: docker ps --format '{{.Ports}} {{.Names}}' | sed 's/\.[0-9a-z]\{25\}$/.ID/'

@@ -54,6 +54,7 @@ steps:
       - { node: swarm-worker1, status: ready }
       - { secret: key }
       - { tasks: web, on-ready-nodes: 4 }
+      - { node: swarm-manager, advertises: own, quiet: true, since: 2 }
     solution:
       - scp swarm-worker1:/backup/swarm.tgz .
       - systemctl stop docker docker.socket; tar -C /var/lib/docker -xzf swarm.tgz; systemctl start docker
@@ -77,6 +78,8 @@ steps:
       - { swarm: { managers: 3 } }
       - id: two-managers-stopped
         never: { swarm: { stopped-managers: 2, among: [swarm-manager, swarm-manager2, swarm-manager3] } }
+      - { node: swarm-manager2, status: ready, confirmed: true, quiet: true, since: 2 }
+      - { id: drained, seen: { node: swarm-manager2, availability: drain }, quiet: true, since: 2 }
     solution:
       - docker node update --availability drain swarm-manager2
       - host: swarm-manager2

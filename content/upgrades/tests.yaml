@@ -54,8 +54,10 @@ disaster:
 
 roll:
   alternatives:
-    - - host: swarm-manager2
+    - - docker node update --availability drain swarm-manager2
+      - host: swarm-manager2
         run: apt-get upgrade -y
+      - docker node update --availability active swarm-manager2
   nearMisses:
     - actions:
         - docker node update --availability drain swarm-manager2
@@ -75,6 +77,10 @@ roll:
           run: systemctl stop docker docker.socket; sleep 25; systemctl start docker
         - sleep 30
       unmet: two-managers-stopped
+    - actions:
+        - host: swarm-manager2
+          run: apt-get install -y docker-ce=5:29.7.2* docker-ce-cli=5:29.7.2* containerd.io
+      unmet: drained
   expects:
     - at: start
       run: docker node ls

@@ -54,6 +54,7 @@ steps:
       - { service: conf, running: all }
       # Without this, draining the nodes that reject the tasks would solve the step.
       - { swarm: { active-workers: [swarm-worker1, swarm-worker2] } }
+      - { tasks: conf, per-active-node: 1, quiet: true, since: 2 }
     solution:
       - docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf alpine sleep 10000
       - until: { tasks: conf, rejected: 1 }
@@ -79,6 +80,7 @@ steps:
       - { service: cache, volume: cachedata, target: /data, pinned: true }
       - { tasks: cache, node: swarm-worker1, running: 1 }
       - { service: cache, stable-for: 5s }
+      - { service: cache, repository: redis, quiet: true, since: 2 }
     solution:
       - docker service create --name cache --mount type=volume,source=cachedata,target=/data --constraint node.hostname==swarm-worker1 redis
 

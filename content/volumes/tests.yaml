@@ -126,9 +126,6 @@ bind:
   alternatives:
     - - docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf alpine sleep 10000
       - until: { tasks: conf, rejected: 1 }
-      - docker service update -d --constraint-add node.hostname==swarm-manager conf
-    - - docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf alpine sleep 10000
-      - until: { tasks: conf, rejected: 1 }
       - host: swarm-worker1
         run: docker run --rm -v /srv/conf:/c alpine true
       - host: swarm-worker2
@@ -155,6 +152,16 @@ bind:
       message:
         en: conf doesn't mount /srv/conf at /conf yet.
         ko: conf의 /conf에 아직 /srv/conf가 마운트되지 않았어요.
+    - actions:
+        - ssh swarm-worker2 mkdir -p /srv/conf
+        - docker service create -d --name conf --constraint node.hostname==swarm-worker1 --mount type=bind,source=/srv/conf,target=/conf alpine sleep 10000
+        - sleep 10; ssh swarm-worker1 mkdir -p /srv/conf
+      unmet: { tasks: conf, per-active-node: 1 }
+    - actions:
+        - docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf alpine sleep 10000
+        - until: { tasks: conf, rejected: 1 }
+        - docker service update -d --constraint-add node.hostname==swarm-manager conf
+      unmet: { tasks: conf, per-active-node: 1 }
   expects:
     - at: start
       run: docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf alpine sleep 10000 >/dev/null; sleep 3; docker service ps --no-trunc --format "{{.Error}}" conf | sort -u
@@ -178,3 +185,6 @@ on-your-own:
     - actions:
         - docker service create --name cache --mount source=cachedata,target=/data --constraint node.ip==192.168.99.0/24 redis
       unmet: { service: cache, pinned: true }
+    - actions:
+        - docker service create -d --name cache --mount source=cachedata,target=/data --constraint node.hostname==swarm-worker1 nginx
+      unmet: { service: cache, repository: redis }

@@ -55,6 +55,7 @@ steps:
     diagram: replicas
     checks:
       - { service: mon_prometheus, alert-firing: NodeDown }
+      - { host: swarm-worker2, power: off, quiet: true, since: 2 }
     solution:
       - file: /root/prometheus/rules.yml
         from: alerts/rules.yml
@@ -74,6 +75,7 @@ steps:
       - until: { service: mon_exporter, running: 3 }
     checks:
       - { service: clean, mode: global-job, completed: 3 }
+      - { id: pruned, run: docker service logs --raw clean, prints: reclaimed, quiet: true, since: 2 }
     solution:
       - docker service create --name clean --mode global-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af --filter until=168h
       - until: { service: clean, completed: 3 }

@@ -109,6 +109,9 @@ clean:
     - actions:
         - docker service create --name clean --mode global -d --restart-condition none --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af --filter until=168h
       unmet: { service: clean, mode: global-job }
+    - actions:
+        - docker service create --name clean --mode global-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli
+      unmet: pruned
 
 on-your-own:
   alternatives:

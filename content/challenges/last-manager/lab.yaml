@@ -19,6 +19,7 @@ checks:
   - { swarm: { leader: true, ready: all, managers: odd } }
   - { service: web, min-replicas: 3 }
   - { tasks: web, kept: true }
+  - { node: swarm-manager, advertises: own, quiet: true, since: 2 }
 
 solutions:
   form-new-cluster:

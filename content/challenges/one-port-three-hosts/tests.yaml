@@ -11,6 +11,12 @@ healthy:
 
 nearMisses:
   - actions:
+      - docker service update --publish-rm mode=host,published=8080,target=80 --publish-add 8080:8080 edge
+    unmet: { service: edge, reachable-on: 8080 }
+    message:
+      en: Port 8080 is published, but requests to it fail on every node.
+      ko: 8080번 포트는 공개돼 있지만, 모든 노드에서 요청이 실패해요.
+  - actions:
       - docker service update --publish-rm 80 --publish-add 8080:80 edge
     unmet: { service: edge, min-replicas: 4 }
     diagnosis: host-port-stays

@@ -16,6 +16,10 @@ healthy:
       36
 
 nearMisses:
+  - actions:
+      - { host: swarm-worker1, run: iptables -A INPUT -p udp --dport 4789 -j DROP }
+      - { link: restore, between: [swarm-worker1, swarm-worker2] }
+    unmet: { service: web, reachable-on: 8080 }
   # Requests are answered, but the cut link would affect the next service.
   - actions:
       - docker service update --constraint-add node.role==manager web

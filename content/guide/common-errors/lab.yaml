@@ -126,6 +126,7 @@ steps:
     checks:
       - { service: cache, running: 1 }
       - { container: toolbox, on-overlay: true }
+      - { container: toolbox, on-overlay: true, for: 2s, quiet: true, since: 2 }
     solution:
       - docker network create -d overlay --attachable debug
       - docker service update --network-add debug cache

@@ -15,12 +15,14 @@ steps:
     diagnosis: true
     checks:
       - question: outside
+      - { id: looked, printed: api.1, since: 2 }
 
   inside:
     diagram: replicas
     diagnosis: true
     checks:
       - question: inside
+      - { id: looked, printed: '6380', since: 2 }
 
   one-change:
     diagram: replicas
