@@ -138,7 +138,7 @@ everywhere:
     - - echo hello > index.html
       - docker config create page index.html
       - docker service create --name site -p 8080:80 --replicas 3 --config source=page,target=/usr/share/nginx/html/index.html nginx
-      - for i in 1 2 3 4 5 6; do curl -s localhost:8080; done
+      - for i in 1 2 3 4 5 6; do curl -s 127.0.0.1:8080; done
     - - echo "hello, all" | docker config create page -
       - docker service create --name site -p 8080:80 -d --mode global --config source=page,target=/usr/share/nginx/html/index.html nginx
       - until: { service: site, running: 3 }
@@ -149,11 +149,11 @@ everywhere:
     - actions:
         - echo hello | docker config create greeting -
         - docker service create --name site -p 8080:80 --mode global --config source=greeting,target=/usr/share/nginx/html/index.html nginx
-        - for i in 1 2 3 4 5 6; do curl -s localhost:8080; done
+        - for i in 1 2 3 4 5 6; do curl -s 127.0.0.1:8080; done
       unmet: { service: site, config: page, target: /usr/share/nginx/html/index.html }
     - actions:
         - docker service create --name site -p 8080:80 --mode global nginx
-        - for i in 1 2 3 4 5 6; do curl -s localhost:8080; done
+        - for i in 1 2 3 4 5 6; do curl -s 127.0.0.1:8080; done
       unmet: { file: /usr/share/nginx/html/index.html, service: site, contains: hello }
       message:
         en: /usr/share/nginx/html/index.html in site doesn't contain hello yet.
@@ -161,13 +161,13 @@ everywhere:
     - actions:
         - echo hello | docker config create page -
         - docker service create --name site -p 8080:80 --config source=page,target=/usr/share/nginx/html/index.html nginx
-        - for i in 1 2 3 4 5 6; do curl -s localhost:8080; done
+        - for i in 1 2 3 4 5 6; do curl -s 127.0.0.1:8080; done
       unmet: { requests: site, answered-by: 3 }
       message:
         en: So far, 1 site task has answered, and you need 3.
         ko: 지금까지 site의 태스크 1개가 응답했어요. 3개가 응답해야 해요.
   expects:
-    - run: for i in 1 2 3 4 5 6; do curl -s localhost:8080; done
+    - run: for i in 1 2 3 4 5 6; do curl -s 127.0.0.1:8080; done
       stdout: |
         hello
         hello

@@ -60,10 +60,10 @@ steps:
     review: true
     variants:
       - { web: site, demo/web:1.0: demo/web:1.1, 3: 2, three: two, 8080: 8000 }
-      - { web: shop, demo/web:1.0: nginx, 3: 5, three: five, 8080: 9000 }
+      - { web: shop, demo/web:1.0: nginx:1.25, 3: 5, three: five, 8080: 9000 }
     checks:
       - { service: web, running: 3, publish: 8080:80 }
-      - { service: web, image: demo/web:1.0, quiet: true, since: 2 }
+      - { service: web, spec-image: demo/web:1.0, quiet: true, since: 2 }
     outputs:
       placed:
         run: docker service ps web

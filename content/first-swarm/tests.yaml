@@ -162,7 +162,7 @@ first-service:
       diagnosis: on-a-worker
     - actions:
         - docker service create -d --name web --replicas 3 -p 8080:80 nginx
-      unmet: { service: web, image: demo/web:1.0 }
+      unmet: { service: web, spec-image: demo/web:1.0 }
   expects:
     - at: start
       run: docker service create --name web --replicas 3 -p 8080:80 demo/web:1.0

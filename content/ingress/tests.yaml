@@ -167,4 +167,4 @@ on-your-own:
     - actions:
         - docker service create --name shop --replicas 2 -p 8000:80 nginx
         - for i in 1 2 3 4; do curl -s 192.168.99.102:8000; done
-      unmet: { service: shop, image: demo/web:1.0 }
+      unmet: { service: shop, spec-image: demo/web:1.0 }

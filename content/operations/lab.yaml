@@ -15,7 +15,7 @@ setup:
   - docker service create -d --name report --constraint node.hostname==swarm-worker2 demo/web:1.1
   - sleep 60; docker exec $(docker ps -q -f name=web) rm /usr/share/nginx/html/index.html
   - host: swarm-worker1
-    run: for i in $(seq 9); do curl -s -o /dev/null localhost; sleep 1; done
+    run: for i in $(seq 9); do curl -s -o /dev/null 127.0.0.1; sleep 1; done
 
 steps:
   events:

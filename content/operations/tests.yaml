@@ -150,7 +150,7 @@ autolock:
       stdout: |
         0
     - host: swarm-worker1
-      run: curl -s -o /dev/null -w '%{http_code}\n' localhost
+      run: curl -s -o /dev/null -w '%{http_code}\n' 127.0.0.1
       stdout: |
         200
 

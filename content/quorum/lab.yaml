@@ -54,7 +54,7 @@ steps:
       - host: swarm-manager2
         run: docker node ls
       - host: swarm-worker1
-        run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' localhost; done
+        run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' 127.0.0.1; done
     outputs:
       leaderless:
         host: swarm-manager2
@@ -62,7 +62,7 @@ steps:
         mark: does not have a leader
       served:
         host: swarm-worker1
-        run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' localhost; done
+        run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' 127.0.0.1; done
 
   back:
     diagram: managers

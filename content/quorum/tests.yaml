@@ -60,7 +60,7 @@ leader-dies:
       stdout: |
         swarm-manager Unreachable
     - host: swarm-worker1
-      run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' localhost; done
+      run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' 127.0.0.1; done
       stdout: |
         200
         200
@@ -77,14 +77,14 @@ no-quorum:
         - { link: cut, between: [swarm-manager2, swarm-manager3] }
         - until: { swarm: { leader: false } }
         - host: swarm-worker1
-          run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' localhost; done
+          run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' 127.0.0.1; done
       unmet: { host: swarm-manager3, power: off }
       message:
         en: swarm-manager3 is still powered on.
         ko: swarm-manager3의 전원이 아직 켜져 있어요.
     - actions:
         - host: swarm-worker1
-          run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' localhost; done
+          run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' 127.0.0.1; done
       unmet: { swarm: { leader: false } }
       message:
         en: The last manager needs about 20 seconds to notice that it's alone.
@@ -104,7 +104,7 @@ no-quorum:
       stderr: The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.
       exit: 1
     - host: swarm-worker1
-      run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' localhost; done
+      run: for i in 1 2 3 4; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' 127.0.0.1; done
       stdout: |
         200
 

@@ -62,7 +62,7 @@ steps:
     checks:
       - { service: shop, running: 2 }
       - { requests: shop, from: client, answered-by: 2 }
-      - { service: shop, image: demo/web:1.1, quiet: true, since: 2 }
+      - { service: shop, spec-image: demo/web:1.1, quiet: true, since: 2 }
     solution:
       - docker service create --name shop --network app --replicas 2 demo/web:1.1
       - host: '@client'

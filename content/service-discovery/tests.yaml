@@ -160,4 +160,4 @@ on-your-own:
         - docker service create --name shop --network app --replicas 2 nginx
         - host: '@client'
           run: docker exec $(docker ps -q -f name=client) sh -c 'for i in 1 2 3 4; do wget -qO- shop; done'
-      unmet: { service: shop, image: demo/web:1.1 }
+      unmet: { service: shop, spec-image: demo/web:1.1 }

@@ -97,7 +97,7 @@ steps:
       - file: /root/app.yml
         from: release/app.yml
       - docker stack deploy -c app.yml app
-      - curl -s localhost:5000 | grep title
+      - curl -s 127.0.0.1:5000 | grep title
 
   storm:
     diagram: managers

@@ -82,7 +82,7 @@ write:
 
 vote:
   alternatives:
-    - - curl -s -d vote=b localhost:5000 | grep title
+    - - curl -s -d vote=b 127.0.0.1:5000 | grep title
       - open: http://192.168.99.103:5001/
     - - open: http://swarm-worker1:5000/
         form: vote=b
@@ -265,7 +265,7 @@ release:
         - docker stack deploy -c app.yml app
       unmet: { service: app_vote, health-check: true }
   expects:
-    - run: curl -s localhost:5000 | grep title
+    - run: curl -s 127.0.0.1:5000 | grep title
       stdout: Java vs .NET
 
 storm:

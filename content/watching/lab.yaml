@@ -61,7 +61,7 @@ steps:
         from: alerts/rules.yml
       - docker service update -q --force mon_prometheus
       - { power: off, host: swarm-worker2 }
-      - until curl -s localhost:9090/api/v1/alerts | grep firing; do sleep 5; done
+      - until curl -s 127.0.0.1:9090/api/v1/alerts | grep firing; do sleep 5; done
     outputs:
       alert:
         run: grep -A 1 NodeDown prometheus/rules.yml

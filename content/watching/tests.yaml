@@ -84,19 +84,19 @@ alerts:
     - - sed -i "s/#//" prometheus/rules.yml
       - docker service update -q --force mon_prometheus
       - { power: off, host: swarm-worker2 }
-      - until curl -s localhost:9090/api/v1/alerts | grep firing; do sleep 5; done
+      - until curl -s 127.0.0.1:9090/api/v1/alerts | grep firing; do sleep 5; done
   nearMisses:
     - actions:
         - { power: off, host: swarm-worker2 }
         - sleep 90
-        - curl -s localhost:9090/api/v1/alerts
+        - curl -s 127.0.0.1:9090/api/v1/alerts
       unmet: { service: mon_prometheus, alert-firing: NodeDown }
     - actions:
         - file: /root/prometheus/rules.yml
           from: alerts/rules.yml
         - docker service update -q --force mon_prometheus
         - sleep 60
-        - curl -s localhost:9090/api/v1/alerts
+        - curl -s 127.0.0.1:9090/api/v1/alerts
       unmet: { service: mon_prometheus, alert-firing: NodeDown }
 
 clean:

@@ -66,7 +66,7 @@ async function playStep(visit: Visit, lesson: Lesson, step: Step): Promise<void>
     await setSpeed(page, isClimax ? 1 : 10);
     const finish = await start(page, lesson, action);
     if (isClimax) {
-      await letPass(page, 2);
+      await letPass(page, 0.7);
       await visit.shootStep(`${lesson.id}-${step.id}`, '2-during');
       await setSpeed(page, 10);
     }
@@ -87,6 +87,8 @@ async function playStep(visit: Visit, lesson: Lesson, step: Step): Promise<void>
 }
 
 export async function playLesson(visit: Visit, lesson: Lesson): Promise<void> {
+  // Most learners see events played, rather than listed.
+  await visit.page.emulateMedia({ reducedMotion: 'no-preference' });
   await visit.open(`${lesson.kind === 'challenge' ? 'challenges/' : ''}${lesson.id}/`);
   for (const step of lesson.steps) {
     if (step !== lesson.steps[0]) await visit.page.evaluate(() => document.labPage!.lesson!.next());
