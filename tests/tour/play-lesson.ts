@@ -43,8 +43,9 @@ async function start(page: Page, lesson: Lesson, action: Action): Promise<() => 
   return () => expect.poll(isIdle, often).toBe(true);
 }
 
-/** The action that the step is about: the last one that changes something, or else the last of all. */
+/** The action that the step is about: its first wait, or else the last one that changes something, or the last of all. */
 const climaxOf = (lesson: Lesson, { solution }: Step): Action | undefined =>
+  solution.find(isWait) ??
   solution.findLast((action) => {
     const command = asCommand(lesson, action);
     return command ? effectOf(command.line) === 'changed' : !isWait(action);
@@ -63,14 +64,14 @@ async function playStep(visit: Visit, lesson: Lesson, step: Step): Promise<void>
     await prediction.locator('label').first().dispatchEvent('click');
   for (const action of step.solution) {
     const isClimax = action === climaxOf(lesson, step);
-    await setSpeed(page, isClimax ? 1 : 10);
+    await setSpeed(page, isClimax && !isWait(action) ? 1 : 10);
     const finish = await start(page, lesson, action);
     if (isClimax) {
-      await letPass(page, 0.7);
+      await (isWait(action) ? finish() : letPass(page, 0.7));
       await visit.shootStep(`${lesson.id}-${step.id}`, '2-during');
       await setSpeed(page, 10);
     }
-    await finish();
+    if (!isClimax || !isWait(action)) await finish();
   }
 
   const areMet = () => page.evaluate(() => document.labPage!.lesson!.results?.verdicts.map(({ met }) => met));
