@@ -1,5 +1,6 @@
 import { Errno } from '../../host/index.ts';
 import { formatted } from './format.ts';
+import { integerOf, isInteger } from './integers.ts';
 import { decoded, encoded, sorted } from './methods.ts';
 import {
   Bytes,
@@ -107,7 +108,7 @@ const functions: Readonly<Record<string, Call>> = {
     return yield* py.text(value);
   },
   repr: ([value = null]) => shown(value),
-  int: ([value = 0, base = 10]) => integer(value, Number(base)),
+  int: ([value = 0, base = 10]) => (typeof value === 'bigint' ? value : integer(value, Number(base))),
   float: ([value = 0]) => float(value),
   bool: ([value = false]) => truth(value),
   bytes: ([value = '']) =>
@@ -159,12 +160,16 @@ const functions: Readonly<Record<string, Call>> = {
   },
   sum: ([items = [], start = 0]) => {
     const list = [start, ...itemsOf(items)];
+    if (list.every(isInteger)) return integerOf(list.reduce((total: bigint, item) => total + BigInt(item), 0n));
     const sum = list.reduce((total: number, item) => total + (numberOf(item) ?? 0), 0);
     return list.some((item) => item instanceof Float) ? new Float(sum) : sum;
   },
   min: best(-1),
   max: best(1),
-  abs: ([value = 0]) => (value instanceof Float ? new Float(Math.abs(value.n)) : Math.abs(Number(value))),
+  abs: ([value = 0]) => {
+    if (typeof value === 'bigint') return value < 0 ? -value : value;
+    return value instanceof Float ? new Float(Math.abs(value.n)) : Math.abs(Number(value));
+  },
   round: ([value = 0, digits]) => {
     const n = numberOf(value) ?? 0;
     return digits === undefined || digits === null ? Math.round(n) : new Float(Number(n.toFixed(Number(digits))));

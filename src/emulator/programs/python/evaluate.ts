@@ -1,5 +1,6 @@
 import type { Co } from '../../sim/index.ts';
 import { formatted, percent } from './format.ts';
+import { exactly } from './integers.ts';
 import { Unsupported, type Clause, type Node, type Parameter } from './syntax.ts';
 import {
   Bytes,
@@ -73,6 +74,7 @@ export function* evaluate(py: Interpreter, node: Node, scope: Scope): Co<Value> 
       if (node.op === 'not') return !truth(of);
       const n = numberOf(of);
       if (n === undefined) return raise('TypeError', `bad operand type for unary ${node.op}: '${typeName(of)}'`);
+      if (typeof of === 'bigint') return node.op === '-' ? -of : node.op === '~' ? ~of : of;
       const result = node.op === '-' ? -n : node.op === '~' ? ~n : n;
       return of instanceof Float ? new Float(result) : result;
     }
@@ -219,6 +221,8 @@ export function operate(op: string, a: Value, b: Value): Value {
   const [x, y] = [numberOf(a), numberOf(b)];
   if (x !== undefined && y !== undefined) {
     if (y === 0 && (op === '/' || op === '//' || op === '%')) raise('ZeroDivisionError', 'division by zero');
+    const exact = exactly(op, a, b);
+    if (exact !== undefined) return exact;
     const result = arithmetic[op]?.(x, y) ?? NaN;
     return op === '/' || a instanceof Float || b instanceof Float || (op === '**' && y < 0)
       ? new Float(result)

@@ -1,3 +1,4 @@
+import { integerOf } from './integers.ts';
 import { unescaped } from './lexer.ts';
 import { Reader } from './reader.ts';
 import { Unsupported, type Argument, type Clause, type Field, type Node, type Parameter } from './syntax.ts';
@@ -154,8 +155,8 @@ function atom(r: Reader): Node {
   if (t === 'string') return strings(r);
   if (t === 'number') {
     const clean = r.take().text.replaceAll('_', '');
-    const value = Number(clean);
-    return /^0[xob]/i.test(clean) || !/[.e]/i.test(clean) ? { k: 'constant', value } : { k: 'float', value };
+    const isWhole = /^0[xob]/i.test(clean) || !/[.e]/i.test(clean);
+    return isWhole ? { k: 'constant', value: integerOf(BigInt(clean)) } : { k: 'float', value: Number(clean) };
   }
   if (t === 'name') {
     if (/^(?:yield|await|async)$/.test(text)) throw new Unsupported(text);

@@ -14,14 +14,15 @@ export function formatted(value: Value, format: string): string {
   if (n === undefined) text = textOf(value).slice(0, precision === undefined ? undefined : Number(precision));
   else {
     const size = Math.abs(n);
+    const whole = typeof value === 'bigint' ? (value < 0 ? -value : value) : size;
     const bases: Readonly<Record<string, number>> = { x: 16, X: 16, o: 8, b: 2 };
     const digits = bases[type]
-      ? size.toString(bases[type])
+      ? whole.toString(bases[type])
       : type === '%'
         ? `${(size * 100).toFixed(Number(precision ?? 6))}%`
         : /[feg]/i.test(type) || precision !== undefined
           ? size.toFixed(Number(precision ?? 6))
-          : shown(value instanceof Float ? new Float(size) : size);
+          : shown(value instanceof Float ? new Float(size) : whole);
     const before = n < 0 ? '-' : sign === '-' ? '' : sign;
     text = before + grouped(type === 'X' ? digits.toUpperCase() : digits, mark);
     if (zero) text = before + text.slice(before.length).padStart(Number(width) - before.length, '0');

@@ -8,7 +8,7 @@ export function dumps(value: Value, indent = 0, marks: readonly [string, string]
   if (value === null) return 'null';
   if (typeof value === 'boolean') return String(value);
   const n = numberOf(value);
-  if (n !== undefined) return value instanceof Float ? textOf(value) : String(n);
+  if (n !== undefined) return textOf(value);
   if (typeof value === 'string') return text(value);
   const inner = `${lead}${' '.repeat(indent)}`;
   const wrap = (open: string, parts: readonly string[], close: string): string =>

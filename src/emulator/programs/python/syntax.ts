@@ -28,7 +28,7 @@ export interface Field {
 }
 
 export type Node =
-  | { readonly k: 'constant'; readonly value: null | boolean | number | string }
+  | { readonly k: 'constant'; readonly value: null | boolean | number | bigint | string }
   | { readonly k: 'float'; readonly value: number }
   | { readonly k: 'bytes'; readonly value: string }
   | { readonly k: 'text'; readonly parts: readonly (string | Field)[] }

@@ -1,5 +1,6 @@
 import type { Co } from '../../sim/index.ts';
 import type { Process } from '../../host/index.ts';
+import { isInteger } from './integers.ts';
 import type { Block, Node, Parameter } from './syntax.ts';
 
 /** Python values. None, bool, int and str are JavaScript's own, and a list is an array. */
@@ -7,6 +8,7 @@ export type Value =
   | null
   | boolean
   | number
+  | bigint
   | string
   | Value[]
   | Float
@@ -230,7 +232,7 @@ export function raise(type: string | Class, message: Value): never {
 export const typeName = (value: Value): string => {
   if (value === null) return 'NoneType';
   if (typeof value === 'boolean') return 'bool';
-  if (typeof value === 'number') return 'int';
+  if (typeof value === 'number' || typeof value === 'bigint') return 'int';
   if (typeof value === 'string') return 'str';
   if (Array.isArray(value)) return 'list';
   if (value instanceof Float) return 'float';
@@ -251,7 +253,7 @@ export const truth = (value: Value): boolean => {
 
 /** The value as a number; undefined if it is none. */
 export const numberOf = (value: Value): number | undefined =>
-  typeof value === 'number' || typeof value === 'boolean'
+  typeof value === 'number' || typeof value === 'bigint' || typeof value === 'boolean'
     ? Number(value)
     : value instanceof Float
       ? value.n
@@ -267,7 +269,7 @@ const idOf = (value: object): number => {
 /** A key for dicts, which is the same for equal values. */
 function keyOf(value: Value): string {
   const n = numberOf(value);
-  if (n !== undefined) return `n${String(n)}`;
+  if (n !== undefined) return `n${typeof value === 'bigint' ? value : n}`;
   if (value === null) return 'None';
   if (typeof value === 'string') return `s${value}`;
   if (value instanceof Bytes) return `b${value.text}`;
@@ -277,6 +279,7 @@ function keyOf(value: Value): string {
 }
 
 export function equal(a: Value, b: Value): boolean {
+  if (isInteger(a) && isInteger(b)) return order(a, b) === 0;
   const [x, y] = [numberOf(a), numberOf(b)];
   if (x !== undefined || y !== undefined) return x === y;
   if (Array.isArray(a) && Array.isArray(b))
@@ -290,6 +293,7 @@ export function equal(a: Value, b: Value): boolean {
 
 /** Compares two values for sorting: less than 0, 0 or greater than 0. */
 export function order(a: Value, b: Value): number {
+  if (isInteger(a) && isInteger(b)) return a < b ? -1 : Number(a > b);
   const [x, y] = [numberOf(a), numberOf(b)];
   if (x !== undefined && y !== undefined) return x - y;
   if (typeof a === 'string' && typeof b === 'string') return a < b ? -1 : Number(a > b);
@@ -332,7 +336,7 @@ function quoted(text: string): string {
 export function shown(value: Value): string {
   if (value === null) return 'None';
   if (typeof value === 'boolean') return value ? 'True' : 'False';
-  if (typeof value === 'number') return String(value);
+  if (typeof value === 'number' || typeof value === 'bigint') return String(isInteger(value) ? BigInt(value) : value);
   if (typeof value === 'string') return quoted(value);
   if (value instanceof Float) return floated(value.n);
   if (value instanceof Bytes)
