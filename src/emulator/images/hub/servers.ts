@@ -59,10 +59,12 @@ export const servers: readonly Repository[] = [
               lazy(() => import('../sql/dump.ts'), 'postgres'),
             ]),
           ),
+          '/usr/bin/createdb': lazy(() => import('../sql/createdb.ts'), 'createdb'),
+          '/usr/bin/dropdb': lazy(() => import('../sql/createdb.ts'), 'dropdb'),
           '/usr/bin/pg_basebackup': lazy(() => import('../sql/replication.ts'), 'basebackup'),
           ...unemulatedIn(
             bin,
-            `createdb createuser dropdb dropuser initdb pg_controldata pg_ctl pg_resetwal pg_restore pg_rewind pg_upgrade
+            `createuser dropuser initdb pg_controldata pg_ctl pg_resetwal pg_restore pg_rewind pg_upgrade
             pgbench reindexdb vacuumdb`,
           ),
         },

@@ -2,7 +2,6 @@ import { Errno, NetError, type HttpRequest, type HttpResponse, type Process } fr
 import { rfc3339, second, within, type Co } from '../../sim/index.ts';
 import { askSql } from '../sql/client.ts';
 import type { FragilePool } from '../sql/fragile-pool.ts';
-import { refusal } from '../sql/login.ts';
 import { untilSignal } from './daemon.ts';
 
 /** How long it waits for a dependency. */
@@ -121,8 +120,8 @@ export abstract class AppServer {
     if (typeof answer === 'string') throw new NetError(answer);
     // Another kind of server listens there.
     if (typeof answer !== 'object') throw new AppError('unexpected response');
-    if ('refused' in answer)
-      throw new AppError(refusal({ ...login, host, port: 5432 }, answer.refused).replace(/^.*?failed: /, ''));
+    if ('refused' in answer) throw new AppError(answer.refused);
+    if (answer.error?.kind === 'denied') throw new AppError(answer.error.subject);
     if (answer.error) throw new AppError(`relation "${answer.error.subject}" does not exist`);
     const result = answer.results.at(-1);
     return result && 'rows' in result ? result.rows.map(([cell]) => String(cell)) : [];

@@ -1,35 +1,82 @@
-/* Reads statements that change accounts, for MySQL and PostgreSQL. */
+import type { FileSystem } from '../../host/index.ts';
+import { SqlError } from './model.ts';
 
-export interface AccountChange {
-  /** The server's answer: `CREATE USER`. */
-  readonly done: string;
-  /** Undefined means the user who is logged in. */
-  readonly user: string | undefined;
-  /** Undefined if the statement removes the account. */
-  readonly password: string | undefined;
+/** Something that a user may do or is, and the object that it applies to: `['joe', 'SELECT', 'table shop.orders']`. */
+export type Grant = readonly [user: string, privilege: string, object: string];
+
+export interface AccountData {
+  /** By user. Empty for one who has none. */
+  readonly passwords: Readonly<Record<string, string>>;
+  readonly grants: readonly Grant[];
 }
 
-const name = `['"\`]?([\\w.-]+)['"\`]?(?:@['"\`]?[^\\s'"\`]*['"\`]?)?`;
+/** The paths at which a server stores each part. */
+export type AccountFiles = Readonly<Record<keyof AccountData, string>>;
 
-const patterns: readonly RegExp[] = [
-  new RegExp(
-    `^(?<done>(?:create|alter) user)(?: if (?:not )?exists)? (?:user\\(\\)|current_user(?:\\(\\))?|${name}) identified (?:with \\S+ )?(?:by|as) '(?<password>[^']*)'`,
-    'i',
-  ),
-  new RegExp(`^(?<done>set password)(?: for ${name})? ?= ?(?:password ?\\()?'(?<password>[^']*)'`, 'i'),
-  new RegExp(`^(?<done>(?:create|alter) (?:user|role)) ${name} .*?\\bpassword '(?<password>[^']*)'`, 'i'),
-  new RegExp(`^(?<done>drop (?:user|role))(?: if exists)? ${name}`, 'i'),
-];
+export function readAccounts(files: FileSystem, paths: AccountFiles): AccountData {
+  const read = <T>(path: string, none: T): T => (files.exists(path) ? (JSON.parse(files.readFile(path)) as T) : none);
+  return { passwords: read(paths.passwords, {}), grants: read(paths.grants, []) };
+}
 
-/** The change that a statement makes to an account; undefined for all other statements. */
-export function accountChange(statement: string): AccountChange | undefined {
-  const flat = statement.trim().replace(/\s+/g, ' ');
-  const match = patterns.map((pattern) => pattern.exec(flat)).find((found) => found !== null);
-  if (!match) return undefined;
-  const { done = '', password } = match.groups ?? {};
-  return {
-    done: done.toUpperCase().replace('USER', flat.includes(' identified ') ? 'USER' : 'ROLE'),
-    user: match[2],
-    password,
-  };
+export function saveAccounts(files: FileSystem, paths: AccountFiles, { passwords, grants }: AccountData): void {
+  files.writeFile(paths.passwords, JSON.stringify(passwords));
+  files.writeFile(paths.grants, JSON.stringify(grants));
+}
+
+/** The users of a database server, and their privileges. */
+export class Accounts {
+  readonly passwords: Map<string, string>;
+  /** Whether it runs an older script, in which only passwords are checked. */
+  readonly isLenient: boolean;
+  #grants: readonly Grant[];
+  readonly #asRead: string;
+
+  constructor({ passwords, grants }: AccountData, isLenient = false) {
+    this.passwords = new Map(Object.entries(passwords));
+    this.#grants = grants;
+    this.isLenient = isLenient;
+    this.#asRead = JSON.stringify(this.data);
+  }
+
+  get data(): AccountData {
+    return { passwords: Object.fromEntries(this.passwords), grants: this.#grants };
+  }
+
+  /** The data with empty passwords. */
+  get publicData(): AccountData {
+    return { ...this.data, passwords: Object.fromEntries([...this.passwords.keys()].map((user) => [user, ''])) };
+  }
+
+  get isChanged(): boolean {
+    return JSON.stringify(this.data) !== this.#asRead;
+  }
+
+  /** The grants that match. Undefined matches anything. */
+  find(...wanted: Partial<Grant>): Grant[] {
+    return this.#grants.filter((grant) => wanted.every((part, at) => part === undefined || part === grant[at]));
+  }
+
+  has(...wanted: Partial<Grant>): boolean {
+    return this.find(...wanted).length > 0;
+  }
+
+  grant(...grant: Grant): void {
+    if (!this.has(...grant)) this.#grants = [...this.#grants, grant];
+  }
+
+  /** Removes the grants that match. */
+  revoke(...wanted: Partial<Grant>): void {
+    const gone = this.find(...wanted);
+    this.#grants = this.#grants.filter((grant) => !gone.includes(grant));
+  }
+
+  remove(user: string): void {
+    this.passwords.delete(user);
+    this.revoke(user);
+  }
+
+  /** Fails the statement with the server's message. A lenient server goes on. */
+  deny(message: string): void {
+    if (!this.isLenient) throw new SqlError('denied', message);
+  }
 }

@@ -44,7 +44,8 @@ export function columnOf(session: Session, table: string, definition: string): C
   const column: Column = { name: unquoted(word), type: session.unmask(type) };
   setDefault(session, column, new RegExp(`(?<!by) default (.+?)${option}`, 'i').exec(rest)?.[1]);
   const counts = declared.includes('serial') || / (auto_increment|as identity)\b/i.test(rest);
-  if (counts) column.sequence = { name: `${table}_${column.name}_seq`, last: 0 };
+  const isIdentity = / as identity\b/i.test(rest);
+  if (counts) column.sequence = { name: `${table}_${column.name}_seq`, last: 0, ...(isIdentity && { isIdentity }) };
   if (counts || / not null\b/i.test(rest)) column.required = true;
   return column;
 }

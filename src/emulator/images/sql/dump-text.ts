@@ -10,8 +10,10 @@ export interface DumpOptions {
 }
 
 export interface PostgresOptions extends DumpOptions {
-  /** Undefined leaves the owners out. */
-  readonly owner: string | undefined;
+  /** A table's owner. Undefined leaves it out. */
+  readonly ownerOf: (table: string) => string | undefined;
+  /** The privileges on a table or on its sequences, as pairs such as `SELECT,INSERT` and a role. */
+  readonly grantsOn: (kind: 'table' | 'sequence', table: string) => readonly (readonly [string, string])[];
   readonly rows: 'copy' | 'inserts' | 'column inserts';
   readonly clean: 'no' | 'always' | 'if exists';
 }
@@ -22,7 +24,7 @@ const escaped = (cell: Cell, special: RegExp): string =>
 
 /** Quotes the reserved words that people use as names. */
 const named = (name: string): string =>
-  /^(user|order|group|table|desc|end|from|to|limit|default|check|column|primary|unique)$|\W/.test(name)
+  /^(user|order|group|table|desc|end|from|to|limit|default|check|column|primary|unique)$|[^a-z\d_]/.test(name)
     ? `"${name}"`
     : name;
 
@@ -59,7 +61,16 @@ SET row_security = off;
 `;
 
 /** The kinds of entries in the order of a dump. Keys come after the data. */
-const stages = [/^(TABLE|SEQUENCE( OWNED BY)?)$/, /^DEFAULT/, /DATA$/, /SET$/, /^(CHECK )?CONSTRAINT/, /^INDEX/, /^FK/];
+const stages = [
+  /^(TABLE|SEQUENCE( OWNED BY)?)$/,
+  /^DEFAULT/,
+  /DATA$/,
+  /SET$/,
+  /^(CHECK )?CONSTRAINT/,
+  /^INDEX/,
+  /^FK/,
+  /^ACL/,
+];
 
 interface Entry {
   readonly name: string;
@@ -83,9 +94,20 @@ function keyEntry(name: string, table: string, key: Key): Entry {
   };
 }
 
-function* entriesOf(name: string, content: Table, { owner, rows }: PostgresOptions): Generator<Entry> {
+function* entriesOf(name: string, content: Table, { ownerOf, grantsOn, rows }: PostgresOptions): Generator<Entry> {
+  const owner = ownerOf(name);
   const table = `public.${named(name)}`;
-  const owned = (what: string): string => (owner === undefined ? '' : `\n\n\nALTER TABLE ${what} OWNER TO ${owner};`);
+  const owned = (what: string): string =>
+    owner === undefined ? '' : `\n\n\nALTER TABLE ${what} OWNER TO ${named(owner)};`;
+  const granted = (kind: 'table' | 'sequence', own: string): Entry[] => {
+    const what = kind.toUpperCase();
+    const lines = grantsOn(kind, name).map(
+      ([privileges, role]) =>
+        `GRANT ${privileges} ON ${what} public.${named(own)} TO ${role === 'public' ? 'PUBLIC' : named(role)};`,
+    );
+    return lines.length > 0 ? [{ name: `${what} ${own}`, type: 'ACL', sql: lines.join('\n') }] : [];
+  };
+  yield* granted('table', name);
   const columns = content.columns.map(
     (each) =>
       `    ${named(each.name)} ${each.type}${each.fallback ? ` DEFAULT ${each.fallback}` : ''}${each.required ? ' NOT NULL' : ''}`,
@@ -96,6 +118,7 @@ function* entriesOf(name: string, content: Table, { owner, rows }: PostgresOptio
   for (const { name: column, type, sequence } of content.columns) {
     if (!sequence) continue;
     const [own, full] = [sequence.name, `public.${sequence.name}`];
+    yield* granted('sequence', own);
     const rules = [
       ...(type === 'bigint' ? [] : [`AS ${type}`]),
       'START WITH 1',
@@ -119,8 +142,10 @@ function* entriesOf(name: string, content: Table, { owner, rows }: PostgresOptio
 }
 
 export function postgresDump(tables: Tables, version: string, options: PostgresOptions): string {
-  const { hasSchema, hasData, clean, owner = '-' } = options;
-  const all = tables.flatMap(([name, table]) => [...entriesOf(name, table, options)]);
+  const { hasSchema, hasData, clean, ownerOf } = options;
+  const all = tables.flatMap(([name, table]) =>
+    [...entriesOf(name, table, options)].map((entry) => ({ ...entry, owner: ownerOf(name) ?? '-' })),
+  );
   const entries = stages
     .flatMap((stage) => all.filter(({ type }) => stage.test(type)))
     .filter(({ type }) => (/(DATA|SET)$/.test(type) ? hasData : hasSchema));
@@ -135,7 +160,7 @@ export function postgresDump(tables: Tables, version: string, options: PostgresO
       ? "SET default_tablespace = '';\n\nSET default_table_access_method = heap;\n\n"
       : '',
     ...entries.map(
-      ({ name, type, sql }) =>
+      ({ name, type, sql, owner }) =>
         `--\n-- ${type === 'TABLE DATA' ? 'Data for ' : ''}Name: ${name}; Type: ${type}; Schema: public; Owner: ${owner}\n--\n\n${sql}\n\n${/ OWNER TO \S+$/.test(sql) ? '' : '\n'}`,
     ),
     '--\n-- PostgreSQL database dump complete\n--\n\n',

@@ -1,6 +1,7 @@
-import { done, NAME, SqlError, type Dialect, type Result } from './model.ts';
+import { done, NAME, SqlError, type Access, type Dialect, type Result } from './model.ts';
 import { copy, rowStatements } from './rows.ts';
 import { schemaStatements } from './schema.ts';
+import { selectStatements } from './select.ts';
 import type { Session, Statement } from './session.ts';
 
 /* A small subset of SQL: tables of typed values, filtered by comparisons. */
@@ -11,8 +12,26 @@ const list = (header: string, values: readonly string[]): Result => ({
 });
 
 const statements: readonly Statement[] = [
-  [/^show databases$/i, ({ all }) => list('Database', Object.keys(all)), 'mysql'],
-  [/^show tables$/i, (session) => list(`Tables_in_${session.database}`, Object.keys(session.locate('')[0])), 'mysql'],
+  [
+    /^show databases$/i,
+    ({ all, access }) =>
+      list(
+        'Database',
+        Object.keys(all).filter((name) => access.sees(name)),
+      ),
+    'mysql',
+  ],
+  [
+    /^show tables$/i,
+    (session) => {
+      const { database, access } = session;
+      return list(
+        `Tables_in_${database}`,
+        Object.keys(session.locate('')[0]).filter((name) => access.sees(database, name)),
+      );
+    },
+    'mysql',
+  ],
   [
     /^show (databases|tables)$/i,
     (_, [name = '']) => {
@@ -23,6 +42,7 @@ const statements: readonly Statement[] = [
     new RegExp(`^use ${NAME}$`, 'i'),
     (session, [text = '']) => {
       const database = text.replaceAll('`', '');
+      session.access.demand('USE', database);
       if (!Object.hasOwn(session.all, database)) throw new SqlError('database', database);
       session.database = database;
       return done('USE');
@@ -36,15 +56,16 @@ const statements: readonly Statement[] = [
   ],
   ...schemaStatements,
   ...rowStatements,
+  ...selectStatements,
 ];
 
 /** Statements whose effect can't be seen on these servers, or about which the clients warn by themselves. */
 const harmless =
-  /^(?:(?:comment|set|begin|commit|start transaction|flush|analyze|vacuum|(?:un)?lock tables|drop sequence)\b|alter sequence(?= \S+ owne[dr] ))/i;
+  /^(?:(?:comment|set(?! (?:default )?role| session authorization)|begin|commit|start transaction|flush|analyze|vacuum|(?:un)?lock tables|drop sequence)\b|alter sequence(?= \S+ owne[dr] ))/i;
 
 /** Statements about features that these servers lack. They succeed with a warning, so that set-up scripts go on. */
 const ignored =
-  /^(?:(grant|revoke|alter (?!table)\w+)|(create|drop) (?:or replace |unique )*(index|extension|type|role|user|(?:materialized )?view|function|trigger|sequence|procedure|policy|domain|aggregate|cast|rule))\b/i;
+  /^(?:(grant|revoke|set (?:default )?role|set session authorization|alter (?!table)\w+)|(create|drop) (?:or replace |unique )*(index|extension|type|role|user|(?:materialized )?view|function|trigger|sequence|procedure|policy|domain|aggregate|cast|rule))\b/i;
 
 const shared =
   'alter begin call commit create deallocate delete do drop execute explain insert lock prepare release reset rollback savepoint select show start table truncate update values with';
@@ -61,13 +82,20 @@ const verbs: Readonly<Record<Dialect, readonly string[]>> = {
     ),
 };
 
-/** Runs one statement, as `split` returns it. Throws SqlError. */
-export function runStatement(session: Session, text: string): Result {
+/**
+ * Runs one statement, as `split` returns it. Throws SqlError.
+ * @param own the server's statements about accounts
+ */
+export function runStatement<A extends Access>(
+  session: Session<A>,
+  text: string,
+  own: readonly Statement<A>[],
+): Result {
   const copied = session.dialect === 'postgres' && copy(session, text);
   if (copied) return copied;
   const flat = session.mask(text);
   if (flat.includes('\\')) throw new SqlError('syntax', '\\');
-  for (const [pattern, act, only = session.dialect] of statements) {
+  for (const [pattern, act, only = session.dialect] of [...own, ...statements]) {
     const match = only === session.dialect && pattern.exec(flat);
     if (match) return act(session, match.slice(1));
   }

@@ -56,29 +56,21 @@ export function loginOf(
   return { ...who, password: said['password'] ?? passwordOf(self, who) };
 }
 
+const placeOf = (host: string | undefined, port: number): string =>
+  host === undefined ? `on socket "${socket}/.s.PGSQL.${port}"` : `at "${host}", port ${port}`;
+
 /** The error of a client that cannot reach a server, without the program's name. */
 export function unreachable(host: string | undefined, port: number, fault: NetError['fault']): string {
   if (fault === 'no such host')
     return `could not translate host name "${host ?? ''}" to address: Name or service not known`;
-  const place = host === undefined ? `on socket "${socket}/.s.PGSQL.${port}"` : `at "${host}", port ${port}`;
   const where =
     host === undefined
       ? 'locally and accepting connections on that socket?'
       : 'on that host and accepting TCP/IP connections?';
   const why = host === undefined ? 'No such file or directory' : fault.replace(/^c/, 'C');
-  return `connection to server ${place} failed: ${why}\n\tIs the server running ${where}`;
+  return refusal({ host, port }, `${why}\n\tIs the server running ${where}`);
 }
 
 /** The error for a client that the server refuses. */
-export function refusal({ host, port, user, database, password }: Login, refused: string): string {
-  const place = host === undefined ? `on socket "${socket}/.s.PGSQL.${port}"` : `at "${host}", port ${port}`;
-  const why =
-    refused === 'database'
-      ? `FATAL:  database "${database}" does not exist`
-      : refused !== 'password'
-        ? refused
-        : password === ''
-          ? 'fe_sendauth: no password supplied'
-          : `FATAL:  password authentication failed for user "${user}"`;
-  return `connection to server ${place} failed: ${why}`;
-}
+export const refusal = ({ host, port }: Pick<Login, 'host' | 'port'>, why: string): string =>
+  `connection to server ${placeOf(host, port)} failed: ${why}`;

@@ -21,7 +21,7 @@ export interface Column {
   /** The default value, as SQL. */
   fallback?: string | undefined;
   /** The counter of a serial, identity or AUTO_INCREMENT column. */
-  sequence?: { readonly name: string; last: number } | undefined;
+  sequence?: { readonly name: string; last: number; readonly isIdentity?: true } | undefined;
 }
 
 export interface Table {
@@ -51,7 +51,7 @@ export type Result =
     };
 
 export class SqlError extends Error {
-  /** `beyond` means not emulated. The subject of `invalid` is the server's whole message. */
+  /** `beyond` means not emulated. The subject of `invalid` and `denied` is the server's whole message. */
   readonly kind:
     | 'syntax'
     | 'table'
@@ -62,6 +62,7 @@ export class SqlError extends Error {
     | 'standby'
     | 'duplicate'
     | 'invalid'
+    | 'denied'
     | 'rollback';
   readonly subject: string;
 
@@ -75,13 +76,42 @@ export class SqlError extends Error {
 /** Functions without arguments: `version()`, `now()`. */
 export type Facts = Readonly<Record<string, Cell>>;
 
+export type Privilege =
+  | 'SELECT'
+  | 'INSERT'
+  | 'UPDATE'
+  | 'DELETE'
+  | 'TRUNCATE'
+  | 'CREATE'
+  | 'DROP'
+  | 'ALTER'
+  | 'INDEX'
+  | 'USE';
+
+/** What the user of a session may do. Without a table, each function is about the database. */
+export interface Access {
+  /** The functions that depend on the session, such as `current_user`. */
+  factsIn: (database: string) => Facts;
+  /** Whether lists show it. */
+  sees: (database: string, table?: string) => boolean;
+  /** Throws SqlError if the user lacks the privilege. */
+  demand: (privilege: Privilege, database: string, table?: string) => void;
+  demandSequences: (privilege: 'USAGE', database: string, table: string, sequence: string) => void;
+  created: (database: string, table?: string) => void;
+  dropped: (database: string, table?: string) => void;
+}
+
+/** MySQL's sentence about a word that it didn't expect. */
+export const syntaxError = (near: string): string =>
+  `You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '${near}' at line 1`;
+
 export const done = (what: string, count = 0): Result => ({ done: what, count });
 
 export const isNumeric = ({ type }: Column): boolean =>
   /^((tiny|small|medium|big)?int(eger)?|numeric|decimal|real|double|float)\b(?!.*\[)/.test(type);
 
 /** A table's name in a pattern. */
-export const NAME = '([\\w.`"]+)';
+export const NAME = '((?:"[^"]*"|`[^`]*`|[\\w.])+)';
 
 export const unquoted = (text: string): string => text.trim().replace(/[`"]/g, '').toLowerCase();
 

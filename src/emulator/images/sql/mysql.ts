@@ -2,7 +2,7 @@ import type { Process, Program } from '../../host/index.ts';
 import { program, readOptions, type Declared, type Options } from '../../programs/shared/options.ts';
 import { second, within, type Co } from '../../sim/index.ts';
 import { askSql, cellText, converse, isRows, NO_ROLLBACK, warnOfLimits } from './client.ts';
-import type { Result, SqlError } from './model.ts';
+import { syntaxError, type Result, type SqlError } from './model.ts';
 
 const socket = '/var/run/mysqld/mysqld.sock';
 export const MYSQL_LOGIN = 'h|host= P|port= u|user= p|password=? connect-timeout|connect_timeout=';
@@ -34,7 +34,7 @@ function table(result: Result, human: boolean, named: boolean): string {
 /** An error of a statement as the client prints it. */
 export const errorText = ({ kind, subject }: Pick<SqlError, 'kind' | 'subject'>, database: string): string =>
   ({
-    syntax: `ERROR 1064 (42000) at line 1: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '${subject}' at line 1`,
+    syntax: `ERROR 1064 (42000) at line 1: ${syntaxError(subject)}`,
     table: `ERROR 1146 (42S02) at line 1: Table '${database}.${subject}' doesn't exist`,
     exists: `ERROR 1050 (42S01) at line 1: Table '${subject}' already exists`,
     database:
@@ -45,6 +45,7 @@ export const errorText = ({ kind, subject }: Pick<SqlError, 'kind' | 'subject'>,
     beyond: 'ERROR: this statement is not emulated by Swarmbox',
     duplicate: `ERROR 1062 (23000) at line 1: Duplicate entry for key '${subject.replace(/_pkey$/, '.PRIMARY')}'`,
     invalid: `ERROR ${subject.replace(':', ' at line 1:')}`,
+    denied: `ERROR ${subject.replace(':', ' at line 1:')}`,
     rollback: `ERROR: ${NO_ROLLBACK}`,
     standby:
       'ERROR 1290 (HY000) at line 1: The MySQL server is running with the --read-only option so it cannot execute this statement',
@@ -67,7 +68,9 @@ export function* clientOf(
   options: Pick<Options<Declared<typeof MYSQL_LOGIN>>, 'value'>,
 ): Co<{
   ask: (text: string, database: string, readsAll?: boolean) => ReturnType<typeof askSql>;
-  refusal: (fault: string) => string;
+  /** The error for a server that can't be reached, or that refuses the login. */
+  refusal: (answer: string | { readonly refused: string }) => string;
+  user: string;
 }> {
   const host = options.value('h') ?? self.env.get('MYSQL_HOST');
   const port = Number(options.value('P') ?? 3306);
@@ -82,17 +85,14 @@ export function* clientOf(
     terminal.echo = true;
     yield* self.print('\n');
   } else if (options.value('p')) yield* self.printError(insecure(self));
-  const from = host === undefined || host === 'localhost' ? 'localhost' : (host ?? '');
   const limit = Number(options.value('connect-timeout')) * second;
   return {
     ask(text, database, readsAll = false) {
       const asking = askSql(self, host ?? '127.0.0.1', port, { user, password, database, text, readsAll });
       return limit > 0 ? within(self.clock, asking, limit, () => 'connection timed out' as const) : asking;
     },
-    refusal: (fault) =>
-      fault === 'password'
-        ? `1045 (28000): Access denied for user '${user}'@'${from}' (using password: ${password === '' ? 'NO' : 'YES'})`
-        : unreachable(host, port, fault),
+    refusal: (answer) => (typeof answer === 'string' ? unreachable(host, port, answer) : answer.refused),
+    user,
   };
 }
 
@@ -124,10 +124,7 @@ export const mysql: Program = program(function* (self) {
   function* run(text: string): Co<boolean> {
     const answer = yield* ask(text, database);
     if (typeof answer === 'string' || 'refused' in answer) {
-      const why = typeof answer === 'string' ? answer : answer.refused;
-      yield* self.printError(
-        why === 'database' ? `ERROR 1049 (42000): Unknown database '${database}'\n` : `ERROR ${refusal(why)}\n`,
-      );
+      yield* self.printError(`ERROR ${refusal(answer)}\n`);
       return false;
     }
     database = answer.database ?? database;
@@ -205,7 +202,7 @@ export const admin: Program = program(function* (self) {
   }
   if ('refused' in answer) {
     yield* self.printError(
-      `${name}: connect to server at 'localhost' failed\nerror: '${refusal(answer.refused).replace(/^\d+ \(\w+\): /, '')}'\n`,
+      `${name}: connect to server at 'localhost' failed\nerror: '${refusal(answer).replace(/^\d+ \(\w+\): /, '')}'\n`,
     );
     return 1;
   }

@@ -5,7 +5,10 @@ import { clockTime, dateOf } from '../shared/dates.ts';
 import { claimMemory } from '../shared/memory.ts';
 import { orTaken } from '../shared/port-taken.ts';
 import { isReadOnly } from '../shared/read-only.ts';
+import { Accounts, saveAccounts } from './accounts.ts';
 import type { Databases } from './model.ts';
+import { allPrivileges, MysqlAccess } from './mysql-access.ts';
+import { userStatements } from './mysql-users.ts';
 import { askSql } from './client.ts';
 import { errorText } from './mysql.ts';
 import { serveSql } from './server.ts';
@@ -110,9 +113,8 @@ function* serve(self: Process, flavour: Flavour): Co<number> {
   );
   const password = yield* named('ROOT_PASSWORD');
   const [user, userPassword, database] = [yield* named('USER'), yield* named('PASSWORD'), yield* named('DATABASE')];
-  const users = `${data}/users.json`;
+  const accountFiles = { passwords: `${data}/users.json`, grants: `${data}/grants.json` };
   const file = `${data}/databases.json`;
-  const known = (): Record<string, string> => JSON.parse(files.readFile(users)) as Record<string, string>;
   const listen = (): void =>
     serveSql(self, {
       dialect: 'mysql',
@@ -125,10 +127,11 @@ function* serve(self: Process, flavour: Flavour): Co<number> {
         '@@hostname': self.space.hostname,
         'now()': `${dateOf(self.clock.now)} ${clockTime(self.clock.now)}`,
       }),
-      admits: (name, given) => known()[name] === given,
-      account: (name, given) => {
-        const { [name]: _, ...others } = known();
-        files.writeFile(users, JSON.stringify(given === undefined ? others : { ...others, [name]: given }));
+      accountFiles,
+      statements: userStatements,
+      *logIn({ user: name, password: given, database: wanted }, from, accounts, all) {
+        const access = new MysqlAccess(accounts, name, from);
+        return access.refusalAt(given, wanted, all) ?? access;
       },
     });
   yield* claimMemory(self, maria ? 'mariadb' : 'mysql', version);
@@ -137,7 +140,7 @@ function* serve(self: Process, flavour: Flavour): Co<number> {
     yield* self.printError(lastWords);
     return 1;
   }
-  if (!files.exists(users)) {
+  if (!files.exists(accountFiles.passwords)) {
     const excused = ['ALLOW_EMPTY_PASSWORD', 'ALLOW_EMPTY_ROOT_PASSWORD', 'RANDOM_ROOT_PASSWORD'].some(
       (name) => self.env.get(`MYSQL_${name}`) ?? self.env.get(`MARIADB_${name}`),
     );
@@ -157,7 +160,16 @@ function* serve(self: Process, flavour: Flavour): Co<number> {
     const system = ['information_schema', 'mysql', 'performance_schema', 'sys'];
     const fresh: Databases = Object.fromEntries([...system, ...(database ? [database] : [])].map((name) => [name, {}]));
     files.writeFile(file, JSON.stringify(fresh), { parents: true });
-    files.writeFile(users, JSON.stringify({ root, ...(user ? { [user]: userPassword } : {}) }));
+    files.writeFile(
+      `${data}/README.swarmbox`,
+      "Swarmbox stores this server's data as JSON. A real one has binary files.\n",
+    );
+    const accounts = new Accounts({ passwords: { root, ...(user && { [user]: userPassword }) }, grants: [] });
+    for (const host of ['localhost', '%']) accounts.grant('root', 'HOST', host);
+    for (const privilege of [...allPrivileges, 'GRANT OPTION']) accounts.grant('root', privilege, '*.*');
+    if (user) accounts.grant(user, 'HOST', '%');
+    if (user && database) for (const privilege of allPrivileges) accounts.grant(user, privilege, `${database}.*`);
+    saveAccounts(files, accountFiles, accounts.data);
     if (database) yield* note(`Creating database ${database}`);
     if (user) yield* note(`Creating user ${user}`);
     if (user && database) yield* note(`Giving user ${user} access to schema ${database}`);

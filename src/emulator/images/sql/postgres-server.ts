@@ -5,10 +5,14 @@ import { clockTime, dateOf, millis } from '../shared/dates.ts';
 import { claimMemory } from '../shared/memory.ts';
 import { orTaken } from '../shared/port-taken.ts';
 import { isReadOnly } from '../shared/read-only.ts';
+import { Accounts, saveAccounts } from './accounts.ts';
 import type { Databases } from './model.ts';
+import { PostgresAccess, SERVER } from './postgres-access.ts';
+import { roleStatements } from './postgres-roles.ts';
 import { askSql } from './client.ts';
-import { errorText, table } from './psql.ts';
-import { copyFor, filesOf, follow, ownRules, primaryOf } from './replication.ts';
+import { table } from './psql-table.ts';
+import { errorText } from './psql.ts';
+import { copyFor, filesOf, follow, ownRules, primaryOf, writeNotes } from './replication.ts';
 import { serveSql } from './server.ts';
 import { firstStart, leftOut } from '../shared/start-files.ts';
 import { EntrypointStopped, setting } from './setting.ts';
@@ -138,7 +142,7 @@ function* serve(self: Process, version: string): Co<number> {
   const database = (yield* setting(self, 'POSTGRES_DB', both)) || user;
   const data = folderOf(self);
   const trust = self.env.get('POSTGRES_HOST_AUTH_METHOD') === 'trust';
-  const { databases: file, accounts, hba } = filesOf(data);
+  const { databases: file, accounts: accountFiles, hba } = filesOf(data);
   const say = (text: string, pid = 1): string => `${stamp(self.clock.now)} [${pid}] LOG:  ${text}\n`;
   const words = self.argv.join(' ');
   const rules = /(?:-c ?|--)hba_file=(\S+)/.exec(words)?.[1] ?? hba;
@@ -146,10 +150,16 @@ function* serve(self: Process, version: string): Co<number> {
   // PostgreSQL turns keepalive on for every client. The setting's default, 0, means the kernel's.
   const [, idle, minutes] = /(?:-c ?|--)tcp[_-]keepalives[_-]idle=(\d+)(min)?/.exec(words) ?? [];
   self.onAccept((connection) => connection.setKeepAlive(Number(idle) * (minutes ? 60 : 1) * second || undefined));
-  const known = (): Record<string, string> => JSON.parse(files.readFile(accounts)) as Record<string, string>;
+  const major = Number(majorOf(version));
   let listens = false;
   /** Each connection is served by a process of its own. */
   let backend = 60;
+  /** Logs a refused login, and returns what the client is told. */
+  function* refuse(why: string, detail = ''): Co<string> {
+    const prefix = `${stamp(self.clock.now)} [${++backend}]`;
+    yield* self.printError(`FATAL:  ${why}\n${detail && `DETAIL:  ${detail}\n`}`.replace(/^(?=\w)/gm, `${prefix} `));
+    return `FATAL:  ${why}`;
+  }
   const listen = (primary?: ReturnType<typeof primaryOf>): void => {
     const trustsAll =
       files.exists(rules) && /^host\s+all\s+all\s+all\s+(\S+)/m.exec(files.readFile(rules))?.[1] === 'trust';
@@ -161,7 +171,6 @@ function* serve(self: Process, version: string): Co<number> {
       facts: () => ({
         'version()': build(version),
         'now()': `${stamp(self.clock.now).slice(0, -4)}+00`,
-        current_user: user,
         'pg_is_in_recovery()': primary ? 't' : 'f',
       }),
       copy: (request, from) => copyFor(files, data, rules, request, from),
@@ -170,20 +179,20 @@ function* serve(self: Process, version: string): Co<number> {
         function* () {
           yield* follow(self, data, primary);
         },
-      admits: (name, given, from) => trust || from === '127.0.0.1' || given === known()[name] || trustsAll,
-      *logRefusal(name, given) {
+      accountFiles,
+      statements: roleStatements,
+      *logIn({ user: name, password: given, database: wanted }, from, accounts, all) {
+        const isTrusted = trust || trustsAll || from === '127.0.0.1';
         // A client that has no password hangs up when it's asked for one, which the server doesn't log.
-        if (given === '') return;
-        const prefix = `${stamp(self.clock.now)} [${++backend}]`;
-        const role = Object.hasOwn(known(), name) ? '' : `Role "${name}" does not exist.\n\t`;
+        if (!isTrusted && given === '') return 'fe_sendauth: no password supplied';
+        if (isTrusted || given === accounts.passwords.get(name)) {
+          const access = new PostgresAccess(accounts, name, all, major);
+          const why = access.refusalAt(wanted);
+          return why === undefined ? access : yield* refuse(why);
+        }
+        const role = accounts.passwords.has(name) ? '' : `Role "${name}" does not exist.\n\t`;
         const detail = role + matchedRule(files.exists(rules) ? files.readFile(rules) : '', rules, version);
-        yield* self.printError(
-          `${prefix} FATAL:  password authentication failed for user "${name}"\n${detail && `${prefix} DETAIL:  ${detail}\n`}`,
-        );
-      },
-      account: (name, given) => {
-        const { [name]: _, ...others } = known();
-        files.writeFile(accounts, JSON.stringify(given === undefined ? others : { ...others, [name]: given }));
+        return yield* refuse(`password authentication failed for user "${name}"`, detail);
       },
     });
     listens = true;
@@ -197,11 +206,11 @@ function* serve(self: Process, version: string): Co<number> {
       : undefined;
   yield* claimMemory(self, 'postgres', version);
   if (files.exists(`${data}/PG_VERSION`)) {
-    const major = files.readFile(`${data}/PG_VERSION`).trim();
+    const written = files.readFile(`${data}/PG_VERSION`).trim();
     yield* self.print('\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n');
-    if (major !== majorOf(version)) {
+    if (written !== majorOf(version)) {
       yield* self.printError(
-        `${stamp(self.clock.now)} [1] FATAL:  database files are incompatible with server\n${stamp(self.clock.now)} [1] DETAIL:  The data directory was initialized by PostgreSQL version ${major}, which is not compatible with this version ${version}.\n`,
+        `${stamp(self.clock.now)} [1] FATAL:  database files are incompatible with server\n${stamp(self.clock.now)} [1] DETAIL:  The data directory was initialized by PostgreSQL version ${written}, which is not compatible with this version ${version}.\n`,
       );
       return 1;
     }
@@ -211,7 +220,7 @@ function* serve(self: Process, version: string): Co<number> {
       return 1;
     }
     const isMounted = files.mounts.some(({ target }) => target === '/var/lib/postgresql/data');
-    if (/^\/var\/lib\/postgresql\/\d+\/docker$/.test(data) && Number(majorOf(version)) >= 18 && isMounted) {
+    if (/^\/var\/lib\/postgresql\/\d+\/docker$/.test(data) && major >= 18 && isMounted) {
       yield* self.printError(oldMount);
       return 1;
     }
@@ -220,7 +229,12 @@ function* serve(self: Process, version: string): Co<number> {
     const fresh: Databases = { postgres: {}, [database]: {} };
     files.writeFile(`${data}/PG_VERSION`, `${majorOf(version)}\n`, { parents: true });
     files.writeFile(hba, ownRules(self.env.get('POSTGRES_HOST_AUTH_METHOD') ?? 'scram-sha-256'));
-    files.writeFile(accounts, JSON.stringify({ [user]: password }));
+    writeNotes(files, data);
+    const accounts = new Accounts({ passwords: { [user]: password }, grants: [] });
+    for (const attribute of ['SUPERUSER', 'CREATEROLE', 'CREATEDB', 'REPLICATION', 'BYPASSRLS'])
+      accounts.grant(user, attribute, SERVER);
+    for (const name of Object.keys(fresh)) new PostgresAccess(accounts, user, fresh, major).created(name);
+    saveAccounts(files, accountFiles, accounts.data);
     files.writeFile(file, JSON.stringify(fresh), { parents: true });
     if (unlocked) {
       yield* self.print(`waiting for server to start....${unlocked} stopped waiting\n`);

@@ -1,49 +1,14 @@
 import type { Program } from '../../host/index.ts';
 import { Failure, oneOf, program, readOptions } from '../../programs/shared/options.ts';
 import { second, within, type Co } from '../../sim/index.ts';
-import { askSql, cellText, converse, isRows, NO_ROLLBACK, warnOfLimits, type Conversation } from './client.ts';
-import type { Cell, Databases, Result, SqlError } from './model.ts';
+import { askSql, converse, isRows, NO_ROLLBACK, warnOfLimits, type Conversation } from './client.ts';
+import { describe } from './describe.ts';
+import type { SqlError } from './model.ts';
 import { LOGIN_OPTIONS, loginOf, refusal, unreachable } from './login.ts';
+import { table } from './psql-table.ts';
 import type { SqlAnswer } from './server.ts';
 
 const socket = '/var/run/postgresql';
-
-/** `-t`: rows alone; `-A`: not aligned. */
-interface Layout {
-  readonly bare: boolean;
-  readonly loose: boolean;
-  readonly mark: string;
-}
-
-/** Formats a result as psql does, with numbers aligned to the right. */
-export function table(result: Result, { bare, loose, mark }: Layout): string {
-  if (!isRows(result))
-    return `${result.done}${/^(INSERT|UPDATE|DELETE|COPY)/.test(result.done) ? ` ${result.count}` : ''}\n`;
-  const { columns, rows, numbers } = result;
-  const widths = columns.map((name, i) =>
-    Math.max(name.length, ...rows.map((row) => cellText(row[i] ?? null, '').length)),
-  );
-  const center = (text: string, width: number): string =>
-    text.padStart(text.length + Math.floor((width - text.length) / 2)).padEnd(width);
-  const cell = (value: Cell, i: number): string =>
-    cellText(value, '')[typeof value === 'number' || numbers?.[i] ? 'padStart' : 'padEnd'](widths[i] ?? 0);
-  const line = (cells: readonly string[]): string => ` ${cells.join(' | ')}`;
-  const last = columns.length - 1;
-  const count = `(${rows.length} row${rows.length === 1 ? '' : 's'})`;
-  if (loose) {
-    const lines = rows.map((row) => row.map((value) => cellText(value, '')).join(mark));
-    return [...(bare ? [] : [columns.join(mark)]), ...lines, ...(bare ? [] : [count])]
-      .map((text) => `${text}\n`)
-      .join('');
-  }
-  if (bare) return `${rows.map((row) => `${line(row.map(cell)).trimEnd()}\n`).join('')}\n`;
-  return `${[
-    `${line(columns.map((name, i) => center(name, widths[i] ?? 0)))} `,
-    widths.map((width) => '-'.repeat(width + 2)).join('+'),
-    ...rows.map((row) => line(row.map(cell)).replace(last >= 0 ? / +$/ : /$^/, '')),
-    count,
-  ].join('\n')}\n\n`;
-}
 
 /** An error of a statement as the client prints it. */
 export const errorText = ({ kind, subject }: Pick<SqlError, 'kind' | 'subject'>): string =>
@@ -56,6 +21,7 @@ export const errorText = ({ kind, subject }: Pick<SqlError, 'kind' | 'subject'>)
     beyond: `this statement is not emulated by Swarmbox`,
     duplicate: `duplicate key value violates unique constraint "${subject}"`,
     invalid: subject,
+    denied: subject,
     rollback: NO_ROLLBACK,
     standby: `cannot execute ${subject.toUpperCase()} in a read-only transaction`,
   })[kind];
@@ -63,23 +29,6 @@ export const errorText = ({ kind, subject }: Pick<SqlError, 'kind' | 'subject'>)
 /** The backslash commands in the help of psql 15, and those added up to 18. */
 const realCommands =
   /^\\(d([aAbcCdDeEfFgilLmnoOpPrRsStTuvxXy]\w*)?|[aCcefgHhiloprstTwxz?!]|c(d|onnect|onninfo|opy(right)?|rosstabview|lose_prepared)|e(cho|dit|f|v|lif|lse|ncoding|ndif|rrverbose)|g(desc|etenv|exec|set|x)|help|i[fr]|include\w*|list|lo_\w+|out|p(assword|rint|rompt|set|arse)|qecho|reset|s(et|etenv|f|v)|timing|unset|w(arn|atch|rite)|bind\w*|\w*pipeline)\+?$/;
-
-/** The output of `\l` or `\dt`. */
-function listing(all: Databases, database: string | undefined, owner: string, layout: Layout): string {
-  const names = Object.keys(database === undefined ? all : (all[database] ?? {})).sort();
-  if (names.length === 0) return 'Did not find any relations.\n';
-  const [title, columns, row] =
-    database === undefined
-      ? [
-          'List of databases',
-          'Name Owner Encoding Collate Ctype',
-          (name: string) => [name, owner, 'UTF8', 'en_US.utf8', 'en_US.utf8'],
-        ]
-      : ['List of relations', 'Schema Name Type Owner', (name: string) => ['public', name, 'table', owner]];
-  const text = table({ columns: columns.split(' '), rows: names.map(row) }, layout);
-  const indent = layout.loose ? 0 : Math.max(0, Math.floor((text.indexOf('\n') - title.length) / 2));
-  return layout.bare ? text : `${' '.repeat(indent)}${title}\n${text}`;
-}
 
 /** `psql`: runs `-c`, `-f` or standard input, or reads from a prompt. */
 export const psql: Program = program(function* (self) {
@@ -103,16 +52,15 @@ export const psql: Program = program(function* (self) {
   }
 
   const layout = { bare: options.has('t'), loose: options.has('A'), mark: options.value('F') ?? '|' };
-  const login = loginOf(self, options);
-  const { host, port, user } = login;
-  let { database } = login;
+  let login = loginOf(self, options);
+  const { host, port } = login;
 
   let hasFailed = false;
 
   function* ask(text: string, readsAll = false): Co<Exclude<SqlAnswer, { refused: unknown }>> {
-    const answer = yield* askSql(self, host ?? '127.0.0.1', port, { ...login, database, text, readsAll });
+    const answer = yield* askSql(self, host ?? '127.0.0.1', port, { ...login, text, readsAll });
     if (typeof answer === 'string') throw new Failure(`error: ${unreachable(host, port, answer)}`, 2);
-    if ('refused' in answer) throw new Failure(`error: ${refusal({ ...login, database }, answer.refused)}`, 2);
+    if ('refused' in answer) throw new Failure(`error: ${refusal(login, answer.refused)}`, 2);
     return answer;
   }
 
@@ -143,24 +91,32 @@ export const psql: Program = program(function* (self) {
     if (/^\\(q|quit|exit)$/i.test(name)) return false;
     // Newer dumps forbid other commands between these two, and have none.
     if (/^\\(un)?restrict$/.test(name)) return true;
-    const isConnect = /^\\c(onnect)?$/.test(name) && args.length < 2;
-    if (!isConnect && !/^\\(l|list|dt?)\+?$/.test(line))
+    if (/^\\c(onnect)?$/.test(name) && args.length < 3)
+      return yield* connect(...args.map((arg) => arg.replaceAll('"', '')));
+    const describer = describe(name, args);
+    if (!describer)
       return yield* fail(
         realCommands.test(name)
-          ? `psql: ${line} is not emulated by Swarmbox. \\l, \\dt and \\c are.`
+          ? `psql: ${line} is not emulated by Swarmbox. \\l, \\d, \\dt, \\du and \\c are.`
           : `invalid command ${name}`,
       );
-    const { all = {} } = yield* ask('', true);
-    if (!isConnect) {
-      yield* self.print(listing(all, name.startsWith('\\l') ? undefined : database, user, layout));
-      return true;
-    }
-    const next = args[0]?.replaceAll('"', '') ?? database;
+    const { text, complaint, isError } = describer((yield* ask('', true)).catalog!, login.database, layout);
+    if (isError) return yield* fail(complaint ?? '');
+    yield* complaint === undefined ? self.print(text ?? '') : self.printError(`${complaint}\n`);
+    return true;
+  }
+
+  /** `\c`, in which `-` keeps a value. */
+  function* connect(database = '-', user = '-'): Co<boolean> {
+    const next = { ...login, ...(database !== '-' && { database }), ...(user !== '-' && { user }) };
+    const answer = yield* askSql(self, host ?? '127.0.0.1', port, { ...next, text: '', readsAll: true });
+    if (typeof answer === 'string') throw new Failure(`error: ${unreachable(host, port, answer)}`, 2);
     // A script must not go on in the wrong database.
-    if (!Object.hasOwn(all, next))
-      return (yield* fail(`\\connect: ${refusal({ ...login, database: next }, 'database')}`)) && !!self.stdin.terminal;
-    database = next;
-    if (!options.has('q')) yield* self.print(`You are now connected to database "${next}" as user "${user}".\n`);
+    if ('refused' in answer)
+      return (yield* fail(`\\connect: ${refusal(next, answer.refused)}`)) && !!self.stdin.terminal;
+    login = next;
+    if (!options.has('q'))
+      yield* self.print(`You are now connected to database "${next.database}" as user "${next.user}".\n`);
     return true;
   }
 
@@ -172,10 +128,12 @@ export const psql: Program = program(function* (self) {
     if (!(yield* text.startsWith('\\') ? command(text.replace(/;$/, '')) : sql(text, false))) return Number(hasFailed);
   }
   if (commands.length > 0 && files.length === 0) return Number(hasFailed);
-  yield* ask('');
+  const { catalog } = yield* ask('', self.stdin.terminal !== undefined);
+  const mark = (): string =>
+    catalog?.accounts.grants.some(([user, what]) => user === login.user && what === 'SUPERUSER') ? '#' : '>';
   const conversation: Conversation = {
     dialect: 'postgres',
-    prompt: (isContinued) => `${database}${isContinued ? '-' : '='}# `,
+    prompt: (isContinued) => `${login.database}${isContinued ? '-' : '='}${mark()} `,
     sql,
     command,
   };
@@ -187,12 +145,12 @@ export const psql: Program = program(function* (self) {
   return 0;
 });
 
-/** `pg_isready`: whether the server accepts connections. It needs no login. */
+/** `pg_isready`: whether the server accepts connections. A refused login counts too, but shows in the server's log. */
 export const ready: Program = program(function* (self) {
   const options = yield* readOptions(self, `${LOGIN_OPTIONS} q|quiet t|timeout=`, { status: 3 });
-  const { host, port } = loginOf(self, options);
-  const request = { user: '', password: '', database: '', text: '' };
-  const asking = askSql(self, host ?? '127.0.0.1', port, request);
+  const login = loginOf(self, options);
+  const { host, port } = login;
+  const asking = askSql(self, host ?? '127.0.0.1', port, { ...login, text: '' });
   const limit = Number(options.value('t')) * second;
   const answer = yield* limit > 0 ? within(self.clock, asking, limit, () => 'timed out') : asking;
   const up = typeof answer !== 'string';

@@ -1,6 +1,7 @@
 import { NetError, type FileSystem, type HttpRequest, type Process, type Program } from '../../host/index.ts';
 import { oneOf, program, readOptions } from '../../programs/shared/options.ts';
 import { second, type Co } from '../../sim/index.ts';
+import { readAccounts, saveAccounts, type AccountData } from './accounts.ts';
 import type { Databases } from './model.ts';
 import { LOGIN_OPTIONS, loginOf, refusal, unreachable } from './login.ts';
 
@@ -19,7 +20,7 @@ interface Standby {
 export interface Copy {
   readonly version: string;
   readonly databases: Databases;
-  readonly accounts: Readonly<Record<string, string>>;
+  readonly accounts: AccountData;
   readonly rules: string;
 }
 
@@ -28,10 +29,20 @@ type Answer = Copy | { readonly refused: string };
 /** The files of a server in its data folder. */
 export const filesOf = (data: string) => ({
   databases: `${data}/base/databases.json`,
-  accounts: `${data}/accounts.json`,
+  accounts: { passwords: `${data}/accounts.json`, grants: `${data}/grants.json` },
   version: `${data}/PG_VERSION`,
   hba: `${data}/pg_hba.conf`,
 });
+
+/** The files that somebody looks for in a data folder, with what they should know about them. */
+export function writeNotes(files: FileSystem, data: string): void {
+  const notes = {
+    'README.swarmbox':
+      "Swarmbox stores this server's data as JSON. A real one has binary files, in base, global and pg_wal.",
+    'postgresql.conf': '# Swarmbox abridges this file, and reads no setting from it except primary_conninfo.',
+  };
+  for (const [name, note] of Object.entries(notes)) files.writeFile(`${data}/${name}`, `${note}\n`);
+}
 
 /** The lines that initdb and the image's entrypoint write into pg_hba.conf. */
 export const ownRules = (
@@ -82,9 +93,10 @@ export function copyFor(files: FileSystem, data: string, hba: string, { body }: 
     return {
       refused: `FATAL:  ${method ? 'pg_hba.conf rejects' : 'no pg_hba.conf entry for'} replication connection ${method ? 'for' : 'from'} host "${from}", user "${user}", no encryption`,
     };
-  const accounts = JSON.parse(files.readFile(own.accounts)) as Copy['accounts'];
+  const accounts = readAccounts(files, own.accounts);
+  const { passwords } = accounts;
   if (method !== 'trust' && password === '') return { refused: 'fe_sendauth: no password supplied' };
-  if (!Object.hasOwn(accounts, user) || (method !== 'trust' && accounts[user] !== password))
+  if (!Object.hasOwn(passwords, user) || (method !== 'trust' && passwords[user] !== password))
     return {
       refused:
         method === 'trust'
@@ -119,7 +131,7 @@ function store(files: FileSystem, data: string, { version, databases, accounts, 
   const own = filesOf(data);
   files.writeFile(own.version, version, { parents: true });
   files.writeFile(own.databases, JSON.stringify(databases), { parents: true });
-  files.writeFile(own.accounts, JSON.stringify(accounts));
+  saveAccounts(files, own.accounts, accounts);
   files.writeFile(own.hba, rules);
 }
 
@@ -180,6 +192,7 @@ export const basebackup: Program = program(function* (self) {
   if ('refused' in answer) return yield* fail(refusal(login, answer.refused));
   yield* self.sleep(second);
   store(files, data, answer);
+  writeNotes(files, data);
   if (options.has('R')) {
     const said = `user=${user} password=${password} host=${host} port=${port} sslmode=prefer`;
     const isOld = Number(answer.version) < 12;

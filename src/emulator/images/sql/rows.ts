@@ -1,13 +1,13 @@
 import { converted, defaultOf } from './columns.ts';
 import { done, isNumeric, NAME, parts, SqlError, unquoted } from './model.ts';
-import type { Cell, Column, Result, Table } from './model.ts';
+import type { Cell, Column, Privilege, Result, Table } from './model.ts';
 import { unescaped, type Session, type Statement } from './session.ts';
 
-/* The statements that read and change rows. */
+/* The statements that change rows, and the conditions that choose them. */
 
-type Row = Cell[];
+export type Row = Cell[];
 
-function placeOf(session: Session, { columns }: Table, text: string): number {
+export function placeOf(session: Session, { columns }: Table, text: string): number {
   const at = columns.findIndex(({ name }) => name === unquoted(text));
   if (at < 0) throw session.unknown(text);
   return at;
@@ -19,12 +19,12 @@ function operandOf(session: Session, { columns }: Table, text: string): Cell {
   return session.valueOf(text);
 }
 
-function compare(column: Column, a: Cell, b: Cell): number {
+export function compare(column: Column, a: Cell, b: Cell): number {
   const [left, right] = isNumeric(column) ? [Number(a), Number(b)] : [String(a), String(b)];
   return left < right ? -1 : Number(left !== right);
 }
 
-function whereOf(session: Session, table: Table, text: string | undefined): (row: Row) => boolean {
+export function whereOf(session: Session, table: Table, text: string | undefined): (row: Row) => boolean {
   const tests = (text?.split(/ and /i) ?? []).map((clause) => {
     const [, name = '', sign, value = ''] = /^([`"]?\w+[`"]?) ?(<>|[!<>]?=|<|>) ?(.+)$/.exec(clause) ?? [];
     if (sign === undefined) throw new SqlError('beyond', clause);
@@ -64,7 +64,7 @@ function checkRequired(session: Session, table: string, { name, required }: Colu
 
 /** Adds rows, in which undefined stands for the default value. Returns their number. */
 function insert(session: Session, name: string, names: string | undefined, given: (Cell | undefined)[][]): number {
-  const table = session.table(name);
+  const table = session.table(name, 'INSERT');
   const places = names ? parts(names).map((each) => placeOf(session, table, each)) : [...table.columns.keys()];
   const isMysql = session.dialect === 'mysql';
   const fresh = given.map((values) => {
@@ -79,6 +79,8 @@ function insert(session: Session, name: string, names: string | undefined, given
       // Only MySQL's counter replaces NULL, and follows the numbers that it is given.
       const counter = isMysql ? column.sequence : undefined;
       const isLeftOut = value === undefined || (counter && value === null);
+      if (isLeftOut && column.sequence && !column.sequence.isIdentity)
+        session.access.demandSequences('USAGE', ...session.placeOf(name), column.sequence.name);
       const cell = isLeftOut ? defaultOf(session, column) : converted(session, column, value);
       if (counter) counter.last = Math.max(counter.last, Number(cell));
       return checkRequired(session, name, column, cell);
@@ -99,11 +101,14 @@ export function copy(session: Session, text: string): Result | undefined {
   return done('COPY', insert(session, name, names, rows));
 }
 
+/** A condition reads rows, which needs a privilege of its own. */
+const toRead = (where: string | undefined): Privilege[] => (where === undefined ? [] : ['SELECT']);
+
 export const rowStatements: readonly Statement[] = [
   [
     new RegExp(`^insert into ${NAME} ?(?:\\(([^)]*)\\))? ?values ?(.*)$`, 'i'),
     (session, [name = '', names, values = '']) => {
-      session.table(name);
+      session.table(name, 'INSERT');
       const rows = parts(values).map((row) => {
         if (!/^\((?:[^()]|\(\))*\)$/.test(row)) throw new SqlError('beyond', row);
         return parts(row.slice(1, -1)).map((text) => (/^default$/i.test(text) ? undefined : session.valueOf(text)));
@@ -113,8 +118,8 @@ export const rowStatements: readonly Statement[] = [
   ],
   [
     new RegExp(`^delete from ${NAME}(?: where (.*))?$`, 'i'),
-    (session, [name, where]) => {
-      const table = session.table(name);
+    (session, [name = '', where]) => {
+      const table = session.table(name, 'DELETE', ...toRead(where));
       const isGone = whereOf(session, table, where);
       const before = table.rows.length;
       table.rows = table.rows.filter((row) => !isGone(row));
@@ -123,8 +128,8 @@ export const rowStatements: readonly Statement[] = [
   ],
   [
     new RegExp(`^truncate (?:table )?${NAME}$`, 'i'),
-    (session, [name]) => {
-      const table = session.table(name);
+    (session, [name = '']) => {
+      const table = session.table(name, 'TRUNCATE');
       table.rows = [];
       if (session.dialect === 'mysql') for (const { sequence } of table.columns) if (sequence) sequence.last = 0;
       return done('TRUNCATE TABLE');
@@ -133,7 +138,7 @@ export const rowStatements: readonly Statement[] = [
   [
     new RegExp(`^update ${NAME} set (.*?)(?: where (.*))?$`, 'i'),
     (session, [name = '', changes = '', where]) => {
-      const table = session.table(name);
+      const table = session.table(name, 'UPDATE', ...toRead(where));
       const test = whereOf(session, table, where);
       const wanted = parts(changes).map((change) => {
         const [target = '', value = ''] = change.split(/ ?= ?(.*)/);
@@ -151,52 +156,6 @@ export const rowStatements: readonly Statement[] = [
       );
       for (const row of rows) for (const [at, value] of wanted) row[at] = value;
       return done('UPDATE', rows.length);
-    },
-  ],
-  [
-    new RegExp(
-      `^select (.*?) from ${NAME}(?: where (.*?))?(?: order by ([\`"]?\\w+[\`"]?)( desc| asc)?)?(?: limit (\\d+))?$`,
-      'i',
-    ),
-    (session, [what = '', name, where, order, direction, limit]) => {
-      const table = session.table(name);
-      const { columns } = table;
-      const rows = table.rows.filter(whereOf(session, table, where));
-      const at = (column: string): number => placeOf(session, table, column);
-      const [, counted] = /^count\( ?(\*|\w+) ?\)$/i.exec(what) ?? [];
-      if (counted !== undefined) {
-        const place = /^[*\d]/.test(counted) ? -1 : at(counted);
-        return { columns: ['count'], expressions: [what], rows: [[rows.filter((row) => row[place] !== null).length]] };
-      }
-      const wanted = what === '*' ? [...columns.keys()] : parts(what).map(at);
-      if (order !== undefined) {
-        const key = wanted[Number(order) - 1] ?? at(order);
-        const sign = /desc/i.test(direction ?? '') ? -1 : 1;
-        // NULL comes last in PostgreSQL, and first in MySQL.
-        const rank = (cell: Cell): number => (cell !== null ? 0 : session.dialect === 'mysql' ? -1 : 1);
-        rows.sort(
-          ({ [key]: a = null }, { [key]: b = null }) => sign * (rank(a) - rank(b) || compare(columns[key]!, a, b)),
-        );
-      }
-      return {
-        columns: wanted.map((i) => columns[i]!.name),
-        numbers: wanted.map((i) => isNumeric(columns[i]!)),
-        rows: rows
-          .slice(0, limit === undefined ? undefined : Number(limit))
-          .map((row) => wanted.map((i) => row[i] ?? null)),
-      };
-    },
-  ],
-  [
-    /^select (.*)$/i,
-    (session, [what = '']) => {
-      if (/ from /i.test(what)) throw new SqlError('beyond', what);
-      const texts = parts(what);
-      return {
-        columns: texts.map((text) => /^([a-z_@]+)(\(\))?$/i.exec(text)?.[1]?.toLowerCase() ?? '?column?'),
-        expressions: texts.map((text) => session.unmask(text)),
-        rows: [texts.map((text) => session.valueOf(text))],
-      };
     },
   ],
 ];

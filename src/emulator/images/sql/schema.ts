@@ -86,7 +86,7 @@ function alter(session: Session, name: string, table: Table, change: string): vo
   const [, target = '', value] = /^alter (?:column )?(\S+) (?:set default (.*)|drop default)$/i.exec(change) ?? [];
   const column = table.columns.find((each) => each.name === unquoted(target));
   if (column) return setDefault(session, column, value);
-  if (!/^(owner to|(dis|en)able keys)/i.test(change)) throw new SqlError('beyond', change);
+  if (!/^(dis|en)able keys/i.test(change)) throw new SqlError('beyond', change);
 }
 
 /** The counter of the column that uses a sequence. */
@@ -97,36 +97,46 @@ function sequenceNamed(session: Session, text: string): Column['sequence'] {
     .find(({ sequence }) => sequence?.name === name)?.sequence;
 }
 
+export function createDatabase(session: Session, text: string, calmly: boolean): Result {
+  const name = text.replace(/[`"]/g, '');
+  session.access.demand('CREATE', name);
+  if (!Object.hasOwn(session.all, name)) {
+    session.all[name] = {};
+    session.access.created(name);
+  } else if (!calmly)
+    throw session.invalid(
+      `database "${name}" already exists`,
+      `1007 (HY000): Can't create database '${name}'; database exists`,
+    );
+  return done('CREATE DATABASE', 1);
+}
+
 export const schemaStatements: readonly Statement[] = [
   [
     new RegExp(`^create (database|schema) (if not exists )?${NAME}`, 'i'),
     (session, [kind = '', calmly, text = '']) => {
       if (session.dialect === 'postgres' && /^s/i.test(kind))
         return { ...done('CREATE SCHEMA'), ignored: 'CREATE SCHEMA' };
-      const name = text.replace(/[`"]/g, '');
-      if (!Object.hasOwn(session.all, name)) session.all[name] = {};
-      else if (!calmly)
-        throw session.invalid(
-          `database "${name}" already exists`,
-          `1007 (HY000): Can't create database '${name}'; database exists`,
-        );
-      return done('CREATE DATABASE', 1);
+      return createDatabase(session, text, calmly !== undefined);
     },
   ],
   [
     new RegExp(`^drop database (if exists )?${NAME}$`, 'i'),
-    ({ all, database, dialect }, [calmly, text = '']) => {
+    ({ all, database, dialect, access }, [calmly, text = '']) => {
       const name = text.replace(/[`"]/g, '');
+      access.demand('DROP', name);
       if (!Object.hasOwn(all, name) && !calmly) throw new SqlError('database', name);
       if (dialect === 'postgres' && name === database)
         throw new SqlError('invalid', 'cannot drop the currently open database');
       Reflect.deleteProperty(all, name);
+      access.dropped(name);
       return done('DROP DATABASE');
     },
   ],
   [
     new RegExp(`^create table (if not exists )?${NAME} ?\\((.*)\\)([^)]*)$`, 'i'),
     (session, [calmly, text = '', body = '', options = '']) => {
+      session.access.demand('CREATE', ...session.placeOf(text));
       const [tables, name] = session.locate(text);
       if (session.find(text)) {
         if (calmly) return done('CREATE TABLE');
@@ -137,12 +147,14 @@ export const schemaStatements: readonly Statement[] = [
       const next = Number(/auto_increment ?= ?(\d+)/i.exec(options)?.[1] ?? 1);
       for (const { sequence } of table.columns) if (sequence) sequence.last = next - 1;
       tables[name] = table;
+      session.access.created(...session.placeOf(text));
       return defined('CREATE TABLE', body);
     },
   ],
   [
     /^drop table (if exists )?(.+?)(?: cascade)?$/i,
     (session, [calmly, names = '']) => {
+      for (const text of parts(names)) session.access.demand('DROP', ...session.placeOf(text));
       const missing = parts(names).find((text) => !session.find(text));
       if (missing !== undefined && !calmly) {
         const [, name] = session.locate(missing);
@@ -151,16 +163,19 @@ export const schemaStatements: readonly Statement[] = [
           `1051 (42S02): Unknown table '${session.database}.${name}'`,
         );
       }
-      for (const text of parts(names)) Reflect.deleteProperty(...session.locate(text));
+      for (const text of parts(names)) {
+        Reflect.deleteProperty(...session.locate(text));
+        session.access.dropped(...session.placeOf(text));
+      }
       return done('DROP TABLE');
     },
   ],
   [
     new RegExp(`^alter table (if exists )?(?:only )?${NAME} (.*)$`, 'i'),
     (session, [calmly, text = '', changes = '']) => {
-      // Dumps also give sequences their owners in this way.
-      if (/^owner to \S+$/i.test(changes) || (calmly && !session.find(text))) return done('ALTER TABLE');
-      for (const change of parts(changes)) alter(session, session.locate(text)[1], session.table(text), change);
+      if (calmly && !session.find(text)) return done('ALTER TABLE');
+      const table = session.table(text, 'ALTER');
+      for (const change of parts(changes)) alter(session, session.locate(text)[1], table, change);
       return defined('ALTER TABLE', changes);
     },
   ],
@@ -170,7 +185,11 @@ export const schemaStatements: readonly Statement[] = [
       'i',
     ),
     (session, [unique, calmly, index, text = '', names = '']) => {
-      const [table, name, columns] = [session.table(text), session.locate(text)[1], parts(names).map(unquoted)];
+      const [table, name, columns] = [
+        session.table(text, 'INDEX'),
+        session.locate(text)[1],
+        parts(names).map(unquoted),
+      ];
       const own = unquoted(index ?? [name, ...columns, 'idx'].join('_'));
       if (!calmly || !table.keys.some((key) => key.name === own))
         addKeys(session, name, table, [{ name: own, kind: unique ? 'UNIQUE INDEX' : 'INDEX', columns }]);
@@ -181,7 +200,8 @@ export const schemaStatements: readonly Statement[] = [
     new RegExp(`^drop index (?:concurrently |if exists )*${NAME}`, 'i'),
     (session, [index = '']) => {
       const [tables, name] = session.locate(index);
-      for (const table of Object.values(tables)) dropKey(table, name);
+      for (const [table, { keys }] of Object.entries(tables))
+        if (keys.some((key) => key.name === name)) dropKey(session.table(table, 'INDEX'), name);
       return done('DROP INDEX');
     },
   ],

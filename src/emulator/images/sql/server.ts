@@ -1,10 +1,10 @@
 import type { HttpRequest, Process } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
-import { accountChange } from './accounts.ts';
+import { Accounts, readAccounts, saveAccounts, type AccountData, type AccountFiles } from './accounts.ts';
 import { runStatement } from './engine.ts';
-import { done, SqlError, type Databases, type Dialect, type Facts, type Result } from './model.ts';
+import { done, SqlError, type Access, type Databases, type Dialect, type Facts, type Result } from './model.ts';
 import { split } from './script.ts';
-import { Session } from './session.ts';
+import { Session, type Statement } from './session.ts';
 
 /** A client's request: its login, the database, and the SQL text. */
 export interface SqlRequest {
@@ -14,18 +14,28 @@ export interface SqlRequest {
   readonly text: string;
   /** Skips statements that are not emulated, for files that were written for a real server. */
   readonly lenient?: true;
-  /** Asks for all databases, in place of the queries with which real clients read the system tables. */
+  /** Asks for the catalog. */
   readonly readsAll?: boolean;
 }
 
+/** What real clients read from the system tables. */
+export interface Catalog {
+  readonly all: Databases;
+  /** Without the passwords. */
+  readonly accounts: AccountData;
+  readonly version: string;
+  /** The client's address. */
+  readonly from: string;
+}
+
 export type SqlAnswer =
-  | { readonly refused: 'password' | 'database' }
+  /** Why the login failed, in the server's words. */
+  | { readonly refused: string }
   | {
       readonly results: readonly Result[];
       /** The database in use afterwards. */
       readonly database?: string;
-      readonly all?: Databases;
-      readonly version?: string;
+      readonly catalog?: Catalog;
       readonly left?: readonly string[];
       readonly error?: { kind: SqlError['kind']; subject: string };
       /** The statements after the one that failed. */
@@ -33,7 +43,7 @@ export type SqlAnswer =
     };
 
 /** The properties in which database servers differ. */
-export interface DatabaseServer {
+export interface DatabaseServer<A extends Access> {
   readonly dialect: Dialect;
   readonly port: number;
   /** The file with the databases. */
@@ -41,12 +51,11 @@ export interface DatabaseServer {
   /** The databases of a new server. */
   readonly fresh: Databases;
   readonly facts: () => Facts;
-  /** Whether a client may log in; `from` is its address. */
-  readonly admits: (user: string, password: string, from: string) => boolean;
-  /** Logs a login that was refused. */
-  readonly logRefusal?: (user: string, password: string) => Co<void>;
-  /** Sets the password of a user, or (undefined) removes it. */
-  readonly account: (user: string, password: string | undefined) => void;
+  readonly accountFiles: AccountFiles;
+  /** Returns what the client may do, or why it's refused. `from` is its address. */
+  readonly logIn: (request: SqlRequest, from: string, accounts: Accounts, all: Databases) => Co<A | string>;
+  /** The statements about accounts. */
+  readonly statements: readonly Statement<A>[];
   /** Answers a standby's request for a copy of the files. */
   readonly copy?: (request: HttpRequest, from: string) => unknown;
   /** Updates the files of a standby, which refuses changes by clients. */
@@ -57,12 +66,17 @@ export interface DatabaseServer {
 const changing = /^(insert|update|delete|create|drop|alter|truncate|grant|revoke|vacuum|copy)\b/i;
 
 /** Runs a statement, or one of the clients' commands that a start-up file needs. */
-function run(session: Session, statement: string, isFile: boolean): Result {
+function run<A extends Access>(
+  session: Session<A>,
+  statement: string,
+  isFile: boolean,
+  own: readonly Statement<A>[],
+): Result {
   const [, database] = (isFile && /^\\c(?:onnect)? +"?([\w-]+)/.exec(statement)) || [];
   if (database === undefined) {
     const text = statement.replace(/^\\(use [^;]*);?$/i, '$1');
     if (isFile && text.startsWith('\\')) throw new SqlError('beyond', text);
-    return runStatement(session, text);
+    return runStatement(session, text, own);
   }
   if (!Object.hasOwn(session.all, database)) throw new SqlError('database', database);
   session.database = database;
@@ -70,10 +84,11 @@ function run(session: Session, statement: string, isFile: boolean): Result {
 }
 
 /** Whether a start-up file goes on after an error, because a real server may well have accepted the statement. */
-const isExcused = ({ kind }: SqlError, statement: string, hasSkipped: boolean): boolean =>
+const isExcused = ({ kind }: SqlError, statement: string, hasSkipped: boolean, hasIgnored: boolean): boolean =>
   kind === 'beyond' ||
   (/^(duplicate|invalid)$/.test(kind) && !/^(create|drop)/i.test(statement)) ||
-  (hasSkipped && /^(table|column|syntax)$/.test(kind));
+  (hasSkipped && /^(table|column|syntax|denied)$/.test(kind)) ||
+  (hasIgnored && /^(grant|revoke)/i.test(statement));
 
 /** The statements without the first transaction that has a ROLLBACK; undefined if there's none. */
 function withoutRollback(statements: readonly string[]): string[] | undefined {
@@ -85,25 +100,27 @@ function withoutRollback(statements: readonly string[]): string[] | undefined {
 }
 
 /** Answers clients on the server's port. Every change is written to disk at once. */
-export function serveSql(self: Process, server: DatabaseServer): void {
-  const { dialect, port, file, fresh, facts, admits, logRefusal, account, copy, follow } = server;
+export function serveSql<A extends Access>(self: Process, server: DatabaseServer<A>): void {
+  const { dialect, port, file, fresh, facts, accountFiles, logIn, copy, follow } = server;
   const { files } = self.space;
   const read = (): Databases => (files.exists(file) ? (JSON.parse(files.readFile(file)) as Databases) : fresh);
   self.serve(port, function* (request, from) {
     const { method, body } = request;
     if (method === 'COPY' && copy) return { status: 200, headers: {}, body: copy(request, from) };
     if (method !== 'SQL') return { status: 400, headers: {}, body: '' };
-    const { user, password, database, text, lenient = false, readsAll } = body as SqlRequest;
+    const { database, text, lenient = false, readsAll } = body as SqlRequest;
     const reply = (answer: SqlAnswer) => ({ status: 200, headers: {}, body: answer });
     if (follow && (text !== '' || readsAll)) yield* follow();
-    if (!admits(user, password, from)) {
-      if (logRefusal) yield* logRefusal(user, password);
-      return reply({ refused: 'password' });
-    }
     const all = read();
-    if (database !== '' && !(database in all)) return reply({ refused: 'database' });
-    if (readsAll) return reply({ results: [], all, version: String(facts()['version()']) });
-    const session = new Session(all, database, facts(), dialect);
+    const accounts = new Accounts(readAccounts(files, accountFiles), self.host.olderRules?.has('servers are lenient'));
+    const access = yield* logIn(body as SqlRequest, from, accounts, all);
+    if (typeof access === 'string') return reply({ refused: access });
+    if (readsAll)
+      return reply({
+        results: [],
+        catalog: { all, accounts: accounts.publicData, version: String(facts()['version()']), from },
+      });
+    const session = new Session(all, database, facts(), dialect, access);
     const results: Result[] = [];
     const left: string[] = [];
     const statements = split(text, dialect).pieces;
@@ -114,14 +131,14 @@ export function serveSql(self: Process, server: DatabaseServer): void {
       for (const statement of statements) {
         next++;
         if (follow && changing.test(statement)) throw new SqlError('standby', statement.split(/\s/)[0] ?? '');
-        const change = accountChange(statement);
-        if (change) account(change.user ?? user, change.password);
         // Even an INSERT that fails uses up a number of its sequence.
         isChanged ||= changing.test(statement) || /setval\(/i.test(statement);
         try {
-          results.push(change ? done(change.done) : run(session, statement, lenient));
+          results.push(run(session, statement, lenient, server.statements));
         } catch (error) {
-          if (!lenient || !(error instanceof SqlError) || !isExcused(error, statement, left.length > 0)) throw error;
+          if (!lenient || !(error instanceof SqlError)) throw error;
+          const hasIgnored = results.some((result) => 'ignored' in result);
+          if (!isExcused(error, statement, left.length > 0, hasIgnored)) throw error;
           left.push(statement);
         }
       }
@@ -133,6 +150,7 @@ export function serveSql(self: Process, server: DatabaseServer): void {
       return reply({ results, ...(rest && { rest }), error: { kind, subject }, database: session.database });
     } finally {
       if (isChanged) files.writeFile(file, JSON.stringify(all), { parents: true });
+      if (accounts.isChanged) saveAccounts(files, accountFiles, accounts.data);
     }
   });
 }

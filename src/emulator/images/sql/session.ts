@@ -1,11 +1,11 @@
 import { SqlError, unquoted, type Cell, type Databases, type Dialect, type Facts } from './model.ts';
-import type { Result, Table } from './model.ts';
+import type { Access, Privilege, Result, Table } from './model.ts';
 import { literals } from './script.ts';
 
 /** A kind of statement. Its pattern is matched against the text that `Session.mask` returns. */
-export type Statement = readonly [
+export type Statement<A extends Access = Access> = readonly [
   pattern: RegExp,
-  run: (session: Session, match: readonly (string | undefined)[]) => Result,
+  run: (session: Session<A>, match: readonly (string | undefined)[]) => Result,
   only?: Dialect,
 ];
 
@@ -16,14 +16,16 @@ const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b
 export const unescaped = (text: string): string => text.replace(/\\([^])/g, (_, char: string) => escapes[char] ?? char);
 
 /** A client's session: the server's databases, and the one in use. */
-export class Session {
+export class Session<A extends Access = Access> {
+  readonly access: A;
   readonly all: Databases;
   readonly facts: Facts;
   readonly dialect: Dialect;
   database: string;
   readonly #literals: string[] = [];
 
-  constructor(all: Databases, database: string, facts: Facts, dialect: Dialect) {
+  constructor(all: Databases, database: string, facts: Facts, dialect: Dialect, access: A) {
+    this.access = access;
     this.all = all;
     this.database = database;
     this.facts = facts;
@@ -57,7 +59,8 @@ export class Session {
     if (/^(true|false)$/.test(word)) return this.dialect === 'mysql' ? Number(word === 'true') : word.charAt(0);
     if (/^[+-]?\d+(\.\d+)?$/.test(word)) return Number.isSafeInteger(Math.trunc(Number(word))) ? Number(word) : word;
     const name = word.replace(/^current_timestamp(\(\))?$/, 'now()');
-    if (Object.hasOwn(this.facts, name)) return this.facts[name] ?? null;
+    const facts = { ...this.facts, ...this.access.factsIn(this.database) };
+    if (Object.hasOwn(facts, name)) return facts[name] ?? null;
     throw this.unknown(text);
   }
 
@@ -73,13 +76,19 @@ export class Session {
     return new SqlError('invalid', this.dialect === 'mysql' ? mysql : postgres);
   }
 
-  /** The tables among which a name is looked up, and the name without its database or the default schema. */
-  locate(text: string): [tables: Record<string, Table>, name: string] {
+  /** The database of a table, and its name without that or the default schema. */
+  placeOf(text: string): [database: string, name: string] {
     const name = unquoted(text).replace(/^public\./, '');
     const [database = '', own = ''] =
       this.dialect === 'mysql' && name.includes('.') ? name.split('.') : [this.database, name];
+    return [database, own];
+  }
+
+  /** The tables among which a name is looked up, and the name as `placeOf` returns it. */
+  locate(text: string): [tables: Record<string, Table>, name: string] {
+    const [database, own] = this.placeOf(text);
     if (systemTable.test(own) || (this.dialect === 'mysql' && systemTable.test(`${database}.`)))
-      throw new SqlError('beyond', name);
+      throw new SqlError('beyond', own);
     if (!Object.hasOwn(this.all, database)) throw new SqlError('database', database);
     return [this.all[database]!, own];
   }
@@ -89,7 +98,9 @@ export class Session {
     return Object.hasOwn(tables, name) ? tables[name] : undefined;
   }
 
-  table(text = ''): Table {
+  /** A table for a statement that needs these privileges on it. */
+  table(text: string, ...privileges: Privilege[]): Table {
+    for (const privilege of privileges) this.access.demand(privilege, ...this.placeOf(text));
     const table = this.find(text);
     if (!table) throw new SqlError('table', unquoted(text));
     return table;

@@ -41,11 +41,14 @@ performance-schema=OFF
     '[ -n "$MYSQL_ROOT_PASSWORD" ] || exit 1',
     `echo "ALTER USER root@localhost IDENTIFIED BY '$MYSQL_ROOT_PASSWORD';" > /tmp/users.sql`,
     `[ -z "$MYSQL_USER" ] || echo "CREATE USER $MYSQL_USER IDENTIFIED BY '$MYSQL_PASSWORD';" >> /tmp/users.sql`,
+    '[ -z "$MYSQL_DATABASE" ] || echo "CREATE DATABASE $MYSQL_DATABASE;" >> /tmp/users.sql',
+    '[ -z "$MYSQL_DATABASE" ] || [ -z "$MYSQL_USER" ] || echo "GRANT ALL ON $MYSQL_DATABASE.* TO $MYSQL_USER;" >> /tmp/users.sql',
     'mysqld --initialize-insecure --init-file=/tmp/users.sql && exec "$@"',
   );
   const files = [
     ...programs.unpacked('/mysql/bin/mysqld', '/usr/sbin/mysqld'),
     ...programs.unpacked('/mysql/bin/mysql', '/usr/bin/mysql'),
+    ...programs.unpacked('/mysql/bin/mysqldump', '/usr/bin/mysqldump'),
     programs.data('/mysql/share/mysql/english', '/usr/share/mysql/english'),
     { path: '/etc/my.cnf', content: settings },
     entrypoint,
@@ -79,7 +82,7 @@ function postgres(programs: Programs): Image[] {
     ...['bin/postgres', 'bin/initdb', 'lib/plpgsql.so', 'lib/dict_snowball.so'].flatMap((file) =>
       programs.unpacked(`${home}/${file}`),
     ),
-    ...['psql', 'pg_dump', 'pg_isready'].flatMap((name) =>
+    ...['psql', 'pg_dump', 'pg_isready', 'createdb', 'dropdb'].flatMap((name) =>
       programs.unpacked(`${home}/bin/${name}`, `/usr/bin/${name}`),
     ),
     programs.data('/usr/share/postgresql/15'),

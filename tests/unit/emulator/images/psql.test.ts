@@ -21,8 +21,8 @@ test.each([
 test.each([
   'BEGIN',
   'ROLLBACK',
-  'SELECT n, count(*) FROM t GROUP BY n',
-  'SELECT count(*), max(n) FROM t',
+  'SELECT n, count(*) FROM t GROUP BY n HAVING count(*) > 1',
+  'SELECT max(length(n)) FROM t',
   'SELECT * FROM pg_stat_activity',
 ])("%s says that it isn't emulated", async (statement) => {
   expect((await psql(`${statement};`)).stderr).toContain('not emulated by Swarmbox');

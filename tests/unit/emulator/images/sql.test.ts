@@ -102,7 +102,7 @@ test.each([
 });
 
 test.each([
-  [psql, String.raw`select 1; \d orders`],
+  [psql, String.raw`select 1; \di orders`],
   [psql, String.raw`\timing`],
   [psql, 'select current_date;'],
   [psql, 'reindex table orders;'],

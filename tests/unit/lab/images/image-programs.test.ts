@@ -100,7 +100,7 @@ describe('start-up files', () => {
     expect(await typed('docker logs db 2>&1 | tail -2')).toMatch(
       /FATAL: {2}password authentication failed for user "joe"\n.* DETAIL: {2}Connection matched file ".*pg_hba.conf" line \d+: "host all all all scram-sha-256"\n$/,
     );
-    expect(await typed("docker exec db psql -U postgres -c '\\du'")).toMatch(/^psql: \\du is not emulated by Swarmbox/);
+    expect(await typed("docker exec db psql -U postgres -c '\\dn'")).toMatch(/^psql: \\dn is not emulated by Swarmbox/);
     await typed(`echo 'insert into nosuch values (1)' > init/b.sql; ${run} two postgres:16; sleep 5`);
     expect(await typed('docker logs two 2>&1 | tail -1')).toBe(
       'psql:/docker-entrypoint-initdb.d/b.sql:1: ERROR:  relation "nosuch" does not exist\n',
