@@ -229,7 +229,8 @@ export const roleStatements: readonly Statement<PostgresAccess>[] = [
       const owner = heirIn(session, role);
       const result = createDatabase(session, text, false);
       setOwner(session.access.accounts, objects.database(text.replaceAll('"', '')), owner);
-      return result;
+      const copies = / template(?: ?= ?| )(?![= ]|"?template[01]\b|default\b)/i.test(options);
+      return copies ? { ...result, ignored: 'TEMPLATE' } : result;
     },
   ],
 ];

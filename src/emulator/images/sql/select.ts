@@ -26,8 +26,14 @@ function columnAt({ columns }: Table, at: number): Output {
 
 function outputOf(session: Session, table: Table, text: string): Output {
   const [, expression, alias] = /^(?!distinct )([\w`"]+|\w+ ?\([^()]*\)) (?:as )?([\w`"]+)$/i.exec(text) ?? [];
-  if (expression && alias)
-    return { ...outputOf(session, table, expression), name: unquoted(alias), written: alias.replace(/[`"]/g, '') };
+  if (expression && alias) {
+    const written = alias.replace(/[`"]/g, '');
+    return {
+      ...outputOf(session, table, expression),
+      name: written === alias ? alias.toLowerCase() : written,
+      written,
+    };
+  }
   const [, word, distinct, argument = ''] =
     /^(count|sum|avg|min|max) ?\( ?(distinct )?(\*|[\w`"]+) ?\)$/i.exec(text) ?? [];
   if (word === undefined) return columnAt(table, placeOf(session, table, text));
@@ -94,7 +100,7 @@ export const selectStatements: readonly Statement[] = [
       /** An output by its number or name, or another expression. */
       const meant = (text: string): Output => {
         if (text.includes(' ')) throw new SqlError('beyond', text);
-        const named = outputs.find((output) => output.name === unquoted(text));
+        const named = outputs.find((output) => output.name.toLowerCase() === unquoted(text));
         return outputs[Number(text) - 1] ?? named ?? outputOf(session, table, text);
       };
       const keys = grouping === undefined ? [] : parts(grouping).map(meant);

@@ -34,12 +34,14 @@ test.each([
   expect(await run(`docker inspect -f '{{.State.Status}}' ${name}`)).toBe(`${state}\n`);
 });
 
-test.each(['SET ROLE postgres', 'GRANT SELECT (n) ON t TO joe', 'GRANT USAGE ON SCHEMA other TO joe'])(
-  '%s says that it has no effect',
-  async (sql) => {
-    expect(await run(`docker exec pg16 psql -U postgres -c '${sql}'`)).toContain('not emulated by Swarmbox');
-  },
-);
+test.each([
+  'SET ROLE postgres',
+  'CREATE DATABASE copy TEMPLATE postgres',
+  'GRANT SELECT (n) ON t TO joe',
+  'GRANT USAGE ON SCHEMA other TO joe',
+])('%s says that it has no effect', async (sql) => {
+  expect(await run(`docker exec pg16 psql -U postgres -c '${sql}'`)).toContain('not emulated by Swarmbox');
+});
 
 test.each(['mysql:5.7', 'mariadb:10.11'])('in %s, GRANT can create an account', async (image) => {
   const name = image.replace(/\W/g, '');
