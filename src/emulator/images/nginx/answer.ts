@@ -8,8 +8,9 @@ import { all, find, type Block } from './config.ts';
 import { page, pageText, type Reply } from './pages.ts';
 import { proxied } from './proxy.ts';
 import { runRewrites } from './rewrite.ts';
-import { enterLocation, type Configuration, type Site } from './sites.ts';
+import { enterLocation, slashRedirect, type Configuration, type Site } from './sites.ts';
 import type { Visit } from './variables.ts';
+import { DENIED, failureOf, MISSING } from './worker.ts';
 
 /* Takes a request through nginx's phases: rewrites, location, access control, content, error pages. */
 
@@ -71,20 +72,24 @@ function isAllowed({ blocks, from }: Visit): boolean | undefined {
 }
 
 /** `auth_basic`: 'passed', the answer to a client without a valid login, or undefined if there is no such check. */
-function checkLogin(visit: Visit): Reply | 'passed' | undefined {
+function checkLogin(visit: Visit, { worker }: Configuration): Reply | 'passed' | undefined {
   const [realm = 'off', name] = [visit.setting('auth_basic'), visit.setting('auth_basic_user_file')];
   if (realm === 'off' || name === undefined) return undefined;
   const { files } = visit.self.space;
   const path = name.startsWith('/') ? name : `/etc/nginx/${name}`;
   const [user, password = ''] = basicOf(visit.request.headers['authorization']) ?? [];
-  if (user !== undefined && !files.exists(path))
-    return page(403, `open() "${path}" failed (2: No such file or directory)`);
+  const failure = user === undefined ? undefined : failureOf(visit.self, worker, 'open', path);
+  if (failure === MISSING) return page(403, `open() "${path}" failed (${failure})`);
+  if (failure === DENIED) {
+    visit.critical.push(`open() "${path}" failed (${failure})`);
+    return page(500);
+  }
   if (user !== undefined && knowsUser(files.readFile(path), user, password)) return 'passed';
   return page(401, undefined, { 'www-authenticate': `Basic realm="${realm}"` });
 }
 
-function checkAccess(visit: Visit): Reply | undefined {
-  const [allowed, login] = [isAllowed(visit), checkLogin(visit)];
+function checkAccess(visit: Visit, configuration: Configuration): Reply | undefined {
+  const [allowed, login] = [isAllowed(visit), checkLogin(visit, configuration)];
   const forbidden = allowed === false ? page(403, 'access forbidden by rule') : undefined;
   const unauthorized = login === 'passed' ? undefined : login;
   if (visit.setting('satisfy') !== 'any') return forbidden ?? unauthorized;
@@ -100,14 +105,16 @@ function checkSize(visit: Visit): Reply | undefined {
 }
 
 /** `try_files`: changes the URI to the first file that exists, or returns its last argument. */
-function tryFiles(visit: Visit, own: Block): PhaseResult | undefined {
+function tryFiles(visit: Visit, { worker }: Configuration, own: Block): PhaseResult | undefined {
   const { files } = visit.self.space;
   const attempts = find('try_files', own)?.args.map((each) => visit.expand(each));
   const fallback = attempts?.pop();
   if (fallback === undefined) return undefined;
   const found = attempts?.find((uri) => {
     const path = visit.pathOf(uri);
-    return files.exists(path) && (files.stat(path).kind === 'directory') === uri.endsWith('/');
+    const failure = failureOf(visit.self, worker, 'stat', path);
+    if (failure === DENIED) visit.critical.push(`stat() "${path}" failed (${failure})`);
+    return !failure && (files.stat(path).kind === 'directory') === uri.endsWith('/');
   });
   if (found === undefined) return fallback.startsWith('=') ? page(Number(fallback.slice(1))) : fallback;
   visit.uri = found === '/' ? found : found.replace(/\/$/, '');
@@ -115,7 +122,7 @@ function tryFiles(visit: Visit, own: Block): PhaseResult | undefined {
 }
 
 /** Models `ngx_http_static_module` and `ngx_http_index_module`. */
-function staticFile(visit: Visit): PhaseResult {
+function staticFile(visit: Visit, { worker }: Configuration): PhaseResult {
   const { files } = visit.self.space;
   const { uri, request } = visit;
   const path = visit.pathOf(uri);
@@ -124,17 +131,18 @@ function staticFile(visit: Visit): PhaseResult {
     const named = all('index', ...visit.blocks).flatMap(({ args }) => args);
     const indexes = named.length > 0 ? named : ['index.html'];
     const folder = path.replace(/\/?$/, '/');
-    const index = indexes.find((name) => name.startsWith('/') || files.exists(folder + name));
+    const failureFor = (name: string) =>
+      name.startsWith('/') ? undefined : failureOf(visit.self, worker, 'stat', folder + name);
+    const index = indexes.find((name) => failureFor(name) !== MISSING);
+    if (index !== undefined && failureFor(index)) return page(403, `"${folder}${index}" is forbidden (${DENIED})`);
     if (index !== undefined) return (index.startsWith('/') ? '' : uri) + index + query;
     if (files.exists(folder.slice(0, -1))) return page(403, `directory index of "${folder}" is forbidden`);
-    return page(404, `"${folder}${indexes[0] ?? ''}" is not found (2: No such file or directory)`);
+    return page(404, `"${folder}${indexes[0] ?? ''}" is not found (${MISSING})`);
   }
-  if (!files.exists(path)) return page(404, `open() "${path}" failed (2: No such file or directory)`);
+  const failure = failureOf(visit.self, worker, 'open', path);
+  if (failure) return page(failure === DENIED ? 403 : 404, `open() "${path}" failed (${failure})`);
   const { kind, mtime, size } = files.stat(path);
-  if (kind === 'directory')
-    return page(301, undefined, {
-      location: `${visit.expand('$scheme')}://${request.headers['host'] ?? 'localhost'}${uri}/${query}`,
-    });
+  if (kind === 'directory') return page(301, undefined, { location: `${uri}/${query}` });
   if (!['GET', 'HEAD'].includes(request.method)) return page(405);
   const headers = {
     'content-type': types[path.replace(/^.*\./, '')] ?? visit.setting('default_type') ?? 'text/plain',
@@ -157,7 +165,11 @@ function* inLocation(visit: Visit, configuration: Configuration, site: Site): Co
   if (typeof outcome === 'object') return outcome;
   if (outcome === 'last' || (outcome === undefined && visit.uri !== before)) return '';
   if (visit.uri !== before) visit.prefix = undefined;
-  const step = blocked(visit, configuration) ?? checkSize(visit) ?? checkAccess(visit) ?? tryFiles(visit, own);
+  const step =
+    blocked(visit, configuration) ??
+    checkSize(visit) ??
+    checkAccess(visit, configuration) ??
+    tryFiles(visit, configuration, own);
   if (step !== undefined) return step;
   const standIn = [...(visit.blocks[0] ?? []), ...own]
     .flatMap((directive) => configuration.unsupported.get(directive) ?? [])
@@ -165,7 +177,7 @@ function* inLocation(visit: Visit, configuration: Configuration, site: Site): Co
   if (standIn) return plainText(200, notEmulated(standIn));
   if (find('stub_status', own)) return stubStatus(visit);
   const pass = find('proxy_pass', visit.blocks[0] ?? [], own);
-  return pass ? yield* proxied(visit, configuration, pass.args[0] ?? '') : staticFile(visit);
+  return pass ? yield* proxied(visit, configuration, pass.args[0] ?? '') : staticFile(visit, configuration);
 }
 
 /** Follows internal redirects until there is an answer. @param start a Step; '' keeps the URI and skips the server's rewrites */
@@ -185,6 +197,8 @@ function* follow(visit: Visit, configuration: Configuration, site: Site, start: 
     }
     if (!enterLocation(visit, site, next?.startsWith('@') ? next : undefined))
       return page(500, `could not find named location "${next ?? ''}"`);
+    const slashed = next?.startsWith('@') ? undefined : slashRedirect(visit, site);
+    if (slashed !== undefined) return page(301, undefined, { location: slashed });
     const step = yield* inLocation(visit, configuration, site);
     if (typeof step !== 'string') return step;
     next = step;
@@ -232,6 +246,7 @@ function finished(visit: Visit, { response, isPage }: Reply): HttpResponse {
     ...rest,
   };
   headers['server'] = server;
+  if (isPage && headers['location'] !== undefined) headers['location'] = visit.absolute(headers['location']);
   visit.response = { ...response, headers, ...(body === undefined ? {} : { body }) };
   for (const { args } of all('add_header', ...visit.blocks)) {
     const [name = '', template = '', always] = args;

@@ -49,7 +49,8 @@ const parameters: Readonly<Record<string, Parameters>> = {
   add_header: { after: 2, accepted: /^always$/ },
   access_log: { after: 2, accepted: /^(buffer|flush)=/, reported: /^(gzip|if=)/ },
   error_log: { after: 1, accepted: /^(debug\w*|info|notice|warn|error)$/, reported: /^(crit|alert|emerg)$/ },
-  resolver: { after: 0, accepted: /^(127\.0\.0\.11(:53)?|ipv6=.*|ipv4=on)$/, reported: /./ },
+  resolver: { after: 0, accepted: /^(127\.0\.0\.11(:53)?|ipv6=.*|ipv4=on|valid=(\d+[smhd]?)+)$/, reported: /./ },
+  proxy_redirect: { after: 0, accepted: /^(off|default)$/, reported: /^/ },
   satisfy: { after: 0, accepted: /^(all|any)$/ },
   log_format: { after: 1, accepted: /^(?!escape=)/, reported: /./ },
 };

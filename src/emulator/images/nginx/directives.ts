@@ -35,6 +35,8 @@ const emulated = `
   l 1: alias
   lfx 1: proxy_pass
   hsl 1: client_max_body_size default_type satisfy server_tokens
+  hsl flag: absolute_redirect port_in_redirect server_name_in_redirect
+  hsl 12*: proxy_redirect
   hsl 1*: proxy_hide_header
   hsl 1+: resolver
   hsl 1+*: index
@@ -48,6 +50,7 @@ const emulated = `
   mhsl 1+*: error_log
   hsl 1234: client_body_temp_path fastcgi_temp_path proxy_temp_path scgi_temp_path uwsgi_temp_path
   m 1: pid
+  m 12: user
   m flag: daemon`;
 
 /** Tuning that nothing in a lab can observe, and the parameters of features that are reported where they are turned on. */
@@ -56,7 +59,6 @@ const noEffect = `
   m 1: debug_points lock_file ssl_engine ssl_object_cache_inheritable timer_resolution worker_priority
     worker_processes worker_rlimit_core worker_rlimit_nofile worker_shutdown_timeout working_directory
   m 1*: env
-  m 12: user
   m 1+*: thread_pool worker_cpu_affinity
   e flag: accept_mutex multi_accept
   e 1: accept_mutex_delay epoll_events use worker_aio_requests worker_connections
@@ -112,15 +114,15 @@ const notEmulated = `
   l flag: random_index=off
   l 0: flv mp4
   hsl 0{*: types
-  hsl flag: absolute_redirect=off autoindex=off etag=on gunzip=off log_not_found=on port_in_redirect=on
+  hsl flag: autoindex=off etag=on gunzip=off log_not_found=on
     proxy_force_ranges=off proxy_intercept_errors=off proxy_pass_request_body=on proxy_pass_request_headers=on
-    proxy_pass_trailers=off recursive_error_pages=off server_name_in_redirect=off
+    proxy_pass_trailers=off recursive_error_pages=off
   hsl 1: add_after_body add_before_body auth_delay gzip_static=off if_modified_since max_ranges proxy_cache=off
     proxy_connect_timeout proxy_limit_rate proxy_method proxy_next_upstream_timeout proxy_next_upstream_tries
     proxy_read_timeout proxy_send_timeout proxy_set_body proxy_store=off slice userid=off
   hsl 1+*: add_header_inherit@29- add_trailer_inherit@29- auth_request_set dav_methods=off early_hints@29- limit_conn
     limit_req mirror=off proxy_bind proxy_cookie_domain proxy_cookie_flags proxy_cookie_path proxy_ignore_headers
-    proxy_next_upstream proxy_pass_header proxy_redirect=off proxy_store_access set_real_ip_from sub_filter proxy_ssl_*
+    proxy_next_upstream proxy_pass_header proxy_store_access set_real_ip_from sub_filter proxy_ssl_*
   hslf flag: gzip=off ssi=off
   hslf 1: charset=off limit_rate post_action
   hslf 12: expires=off

@@ -25,3 +25,26 @@ set by the files in <code>/etc/nginx/conf.d</code>.</p>
 /** The image's own `default.conf`. */
 export const packaged =
   'server {\n    listen       80;\n    server_name  localhost;\n\n    location / {\n        root   /usr/share/nginx/html;\n        index  index.html index.htm;\n    }\n}\n';
+
+export const mainConfiguration = `# Swarmbox abridges this file: the real one also sets the content types, the log format and some tuning.
+user  nginx;
+worker_processes  auto;
+
+events {
+    worker_connections  1024;
+}
+
+http {
+    include /etc/nginx/conf.d/*.conf;
+}
+`;
+
+export const START_FOLDER = '/docker-entrypoint.d';
+
+/** The image's own scripts in that folder. */
+export const startScripts = {
+  ipv6: '10-listen-on-ipv6-by-default.sh',
+  resolvers: '15-local-resolvers.envsh',
+  templates: '20-envsubst-on-templates.sh',
+  workers: '30-tune-worker-processes.sh',
+};

@@ -1,8 +1,8 @@
 import type { ImageDefinition, Program, TreeSource } from '../../host/index.ts';
 import { curl, envsubst } from '../../programs/index.ts';
 import { image, type ImageOptions } from '../define.ts';
-import { packaged, welcome } from './files.ts';
-import { load } from '../../sim/index.ts';
+import { mainConfiguration, packaged, START_FOLDER, startScripts, welcome } from './files.ts';
+import { lazy, load } from '../../sim/index.ts';
 
 const root = '/usr/share/nginx/html';
 
@@ -14,6 +14,10 @@ const later = (name: 'nginx' | 'configured', version: string): Program =>
     const code = yield* load(server);
     return yield* code[name](version)(self);
   };
+
+const scripts = Object.fromEntries(
+  Object.values(startScripts).map((name) => [`${START_FOLDER}/${name}`, lazy(server, 'startScript')]),
+);
 
 /** The options of an nginx image. From 1.19 on it has an entrypoint that prepares the configuration. */
 export function nginxOptions(
@@ -34,11 +38,14 @@ export function nginxOptions(
     },
     files: {
       '/usr/sbin/nginx': later('nginx', version),
-      ...(old ? {} : { '/docker-entrypoint.sh': later('configured', version) }),
-      '/etc/nginx/nginx.conf':
-        'worker_processes  auto;\n\nevents {\n    worker_connections  1024;\n}\n\nhttp {\n    include /etc/nginx/conf.d/*.conf;\n}\n',
+      ...(old ? {} : { '/docker-entrypoint.sh': later('configured', version), ...scripts }),
+      '/etc/nginx/nginx.conf': mainConfiguration,
+      '/etc/nginx/mime.types':
+        '# Swarmbox has the common content types built in. The real file lists about a hundred.\n',
       '/etc/nginx/conf.d/default.conf': packaged,
       '/var/cache/nginx': { directory: true },
+      '/var/log/nginx/access.log': { link: '/dev/stdout' },
+      '/var/log/nginx/error.log': { link: '/dev/stderr' },
       [`${root}/index.html`]: welcome,
     },
   };

@@ -1,9 +1,10 @@
 import { NetError, type HttpRequest } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
 import { parseRange } from '../shared/address-ranges.ts';
-import { all } from './config.ts';
+import { all, find } from './config.ts';
 import { page, type Reply } from './pages.ts';
-import { originOf, targetOf, Upstream, type Configuration } from './sites.ts';
+import { originOf, targetOf, type Configuration } from './sites.ts';
+import type { Upstream } from './upstream.ts';
 import type { Visit } from './variables.ts';
 
 const errorNumbers: Readonly<Record<string, number>> = {
@@ -22,21 +23,30 @@ function uriFor(visit: Visit, template: string): string {
 }
 
 /** Looks up a name that came from a variable. Returns the line for the error log if that fails. */
-function resolve(visit: Visit, target: string, defaultPort: number): Upstream | string {
+function resolve(visit: Visit, { resolvers }: Configuration, target: string, defaultPort: number): Upstream | string {
   const [host = '', port = defaultPort] = target.split(':');
-  if (!parseRange(host) && visit.setting('resolver') === undefined) return `no resolver defined to resolve ${host}`;
-  const addresses = visit.self.space.lookup(host);
-  if (!addresses) return `${host} could not be resolved (3: Host not found)`;
-  return new Upstream(addresses.map((address) => ({ address, port: Number(port), weight: 1, isBackup: false })));
+  const resolver = find('resolver', ...visit.blocks);
+  if (!parseRange(host) && !resolver) return `no resolver defined to resolve ${host}`;
+  return (
+    resolvers.resolve(visit.self, resolver, host, Number(port)) ?? `${host} could not be resolved (3: Host not found)`
+  );
+}
+
+/** `proxy_redirect default`: a redirect to the address in `proxy_pass` becomes one to the location. */
+function ownRedirect(visit: Visit, template: string, location: string): string {
+  const isOff = visit.setting('proxy_redirect') === 'off' || visit.self.host.olderRules?.has('servers are lenient');
+  const [theirs, ours] = template === originOf(template) ? [`${template}/`, '/'] : [template, visit.prefix ?? '/'];
+  return isOff || !location.startsWith(theirs) ? location : visit.absolute(ours + location.slice(theirs.length));
 }
 
 /** Forwards a request as `proxy_pass` says, and tries the next server if one cannot be reached. */
-export function* proxied(visit: Visit, { upstreams }: Configuration, template: string): Co<Reply> {
+export function* proxied(visit: Visit, configuration: Configuration, template: string): Co<Reply> {
   visit.proxiedBy ??= visit.blocks;
   const url = visit.expand(template);
   const isSecure = url.startsWith('https:');
   const target = targetOf(url);
-  const upstream = upstreams.get(originOf(url)) ?? resolve(visit, target, isSecure ? 443 : 80);
+  const upstream =
+    configuration.upstreams.get(originOf(url)) ?? resolve(visit, configuration, target, isSecure ? 443 : 80);
   if (typeof upstream === 'string') return page(502, upstream);
   visit.upstream.host = target;
   const { method, body } = visit.request;
@@ -63,7 +73,9 @@ export function* proxied(visit: Visit, { upstreams }: Configuration, template: s
     });
     try {
       const response = yield* visit.self.request(`tcp://${address}:${port}`, request);
-      const shown = Object.entries(response.headers).filter(([name]) => !hidden.includes(name));
+      const shown = Object.entries(response.headers)
+        .filter(([name]) => !hidden.includes(name))
+        .map(([name, value]) => [name, name === 'location' ? ownRedirect(visit, template, value) : value] as const);
       if (response.status !== 0) return { response: { ...response, headers: Object.fromEntries(shown) } };
       failure = failed(502, 'SSL_do_handshake() failed while SSL handshaking to upstream');
     } catch (error) {

@@ -14,14 +14,13 @@ import {
   readConfiguration,
   type Block,
 } from './config.ts';
-import { packaged } from './files.ts';
 import { parseOptions, USAGE, type Options } from './options.ts';
 import { page, plainRequest } from './pages.ts';
 import { proxyRulesOf } from './proxy-rules.ts';
 import { configurationOf, siteFor, type Configuration } from './sites.ts';
+import { prepare } from './start-scripts.ts';
 import { Visit, type Traffic } from './variables.ts';
-import { checkWrites, whyUnwritable } from './writes.ts';
-import { byVersion, filesIn, isExecutable, runScript } from '../shared/start-files.ts';
+import { checkWrites } from './writes.ts';
 
 /* The programs of the nginx images; loaded when the first one runs. */
 
@@ -116,6 +115,10 @@ function* giveUp(self: Process, ports: ReadonlySet<number>): Co<number> {
   return 1;
 }
 
+/** Whether one of the image's links to the container's output is still there. A mounted folder hides them. */
+const isLinked = ({ space: { files } }: Process, path: string): boolean =>
+  files.exists(path) && files.stat(path, { followLink: false }).kind === 'symlink';
+
 /** Counts a request as active while it is answered. */
 function* counted<T>(traffic: Traffic, answering: Co<T>): Co<T> {
   traffic.active++;
@@ -160,6 +163,10 @@ export function nginx(version: string, talks = false): Program {
       yield* self.printError(
         'nginx: running in the background is not emulated by Swarmbox: it acts as with "daemon off;"\n',
       );
+    if (!isLinked(self, '/var/log/nginx/access.log'))
+      yield* self.printError(
+        "nginx: logging to files in /var/log/nginx is not emulated by Swarmbox: the logs go to the container's output\n",
+      );
     if (talks) yield* self.printError(started(self, version));
     const traffic = { active: 0, total: 0 };
     const ports = new Set<number>();
@@ -197,10 +204,12 @@ export function nginx(version: string, talks = false): Program {
         const [rule] = (visit.proxiedBy ?? visit.blocks).flatMap((block) => rules.get(block)?.id ?? []);
         table.note(self.clock, request, { rule, server: visit.upstream.address || undefined, status: response.status });
       }
-      if (error !== undefined)
-        yield* self.printError(
-          `${errorTime(self.clock.now)} [error] 29#29: *${count} ${error.text}, client: ${from}, server: ${site.names[0] ?? ''}, request: "${request.method} ${request.target} HTTP/1.1"${error.upstream ?? ''}, host: "${host}"\n`,
+      const log = (level: string, text: string, upstream = ''): Co<void> =>
+        self.printError(
+          `${errorTime(self.clock.now)} [${level}] 29#29: *${count} ${text}, client: ${from}, server: ${site.names[0] ?? ''}, request: "${request.method} ${request.target} HTTP/1.1"${upstream}, host: "${host}"\n`,
         );
+      for (const text of visit.critical) yield* log('crit', text);
+      if (error !== undefined) yield* log('error', error.text, error.upstream);
       const line = accessLine(visit);
       if (line !== '') yield* self.print(line);
       return response;
@@ -211,7 +220,7 @@ export function nginx(version: string, talks = false): Program {
       self.spawn({
         argv: ['nginx: worker process'],
         program: worker,
-        user: self.user.uid === 0 ? { name: 'nginx', uid: 101, gid: 101 } : self.user,
+        user: configuration.worker,
       });
     while ((yield* untilSignal(self, ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP'])) === 'SIGHUP')
       try {
@@ -224,75 +233,7 @@ export function nginx(version: string, talks = false): Program {
   };
 }
 
-/** Writes the configuration files from templates, with the values of variables (models 20-envsubst-on-templates.sh). */
-function* fillTemplates(self: Process): Co<void> {
-  const { files } = self.space;
-  const folder = self.env.get('NGINX_ENVSUBST_TEMPLATE_DIR') ?? '/etc/nginx/templates';
-  const suffix = self.env.get('NGINX_ENVSUBST_TEMPLATE_SUFFIX') ?? '.template';
-  const target = self.env.get('NGINX_ENVSUBST_OUTPUT_DIR') ?? '/etc/nginx/conf.d';
-  const filter = new RegExp(self.env.get('NGINX_ENVSUBST_FILTER') ?? '');
-  if (files.exists(folder) && whyUnwritable(self, target))
-    return yield* self.print(`20-envsubst-on-templates.sh: ERROR: ${folder} exists, but ${target} is not writable\n`);
-  for (const path of filesIn(self, folder).filter((name) => name.endsWith(suffix))) {
-    const output = `${target}/${path.slice(folder.length + 1, -suffix.length)}`;
-    yield* self.print(`20-envsubst-on-templates.sh: Running envsubst on ${path} to ${output}\n`);
-    const filled = files.readFile(path).replace(/\$(?:\{(\w+)\}|(\w+))/g, (whole, braced?: string, plain?: string) => {
-      const name = braced ?? plain ?? '';
-      return self.env.has(name) && filter.test(name) ? (self.env.get(name) ?? '') : whole;
-    });
-    files.writeFile(output, filled, { parents: true });
-  }
-}
-
-/**
- * The work of the image's `/docker-entrypoint.sh` before it starts nginx: it runs its own scripts, and those that users
- * have added.
- */
-function* prepare(self: Process): Co<number> {
-  const script = '/docker-entrypoint.sh:';
-  const folder = '/docker-entrypoint.d';
-  const conf = '/etc/nginx/conf.d/default.conf';
-  const listen = '10-listen-on-ipv6-by-default.sh';
-  const { files } = self.space;
-  yield* self.print(
-    `${script} ${folder}/ is not empty, will attempt to perform configuration\n${script} Looking for shell scripts in ${folder}/\n`,
-  );
-  const own: Readonly<Record<string, () => Co<void>>> = {
-    *[listen]() {
-      const text = files.exists(conf) ? files.readFile(conf) : undefined;
-      if (text !== undefined && whyUnwritable(self, conf))
-        return yield* self.print(`${listen}: info: can not modify ${conf} (read-only file system?)\n`);
-      yield* self.print(
-        text === undefined
-          ? `${listen}: info: ${conf} is not a file or does not exist\n`
-          : `${listen}: info: Getting the checksum of ${conf}\n${listen}: info: ${text === packaged ? `Enabled listen on IPv6 in ${conf}` : `${conf} differs from the packaged version`}\n`,
-      );
-    },
-    *'15-local-resolvers.envsh'() {
-      // Has an effect only with NGINX_ENTRYPOINT_LOCAL_RESOLVERS, for templates.
-    },
-    '20-envsubst-on-templates.sh': () => fillTemplates(self),
-    *'30-tune-worker-processes.sh'() {
-      // Has an effect only with NGINX_ENTRYPOINT_WORKER_PROCESSES_AUTOTUNE.
-    },
-  };
-  const paths = [...filesIn(self, folder), ...Object.keys(own).map((name) => `${folder}/${name}`)];
-  for (const path of paths.sort(byVersion)) {
-    const step = own[path.slice(folder.length + 1)];
-    if (!step && (!/\.(env)?sh$/.test(path) || !isExecutable(self, path))) {
-      yield* self.print(`${script} Ignoring ${path}${/\.(env)?sh$/.test(path) ? ', not executable' : ''}\n`);
-      continue;
-    }
-    yield* self.print(`${script} ${path.endsWith('.envsh') ? 'Sourcing' : 'Launching'} ${path}\n`);
-    if (step) yield* step();
-    else {
-      const status = yield* runScript(self, path);
-      if (status !== 0) return status;
-    }
-  }
-  yield* self.print(`${script} Configuration complete; ready for start up\n`);
-  return 0;
-}
+export { startScript } from './start-scripts.ts';
 
 /** The entrypoint of images from 1.19 on, which then starts nginx. */
 export const configured = (version: string): Program =>

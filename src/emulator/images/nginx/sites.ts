@@ -1,9 +1,12 @@
-import type { FileSystem, Process } from '../../host/index.ts';
+import type { FileSystem, Process, User } from '../../host/index.ts';
 import { isPair, publicKeyOf, readCertificates } from '../../text/certificate.ts';
 import type { Unsupported } from './check.ts';
 import { all, BadConfiguration, descendants, find, type Block, type Directive } from './config.ts';
 import { patternOf } from './patterns.ts';
+import { Resolvers } from './resolver.ts';
+import { Upstream, type Backend } from './upstream.ts';
 import type { Visit } from './variables.ts';
+import { workerUser } from './worker.ts';
 
 /* The servers of a configuration with their locations, and the servers that they forward to. */
 
@@ -21,45 +24,12 @@ export interface Site {
   readonly blocks: readonly Block[];
 }
 
-interface Backend {
-  readonly address: string;
-  readonly port: number;
-  readonly weight: number;
-  readonly isBackup: boolean;
-}
-
-/** The servers that requests are forwarded to. nginx looks up their addresses only when it starts. */
-export class Upstream {
-  /** A server gains its weight with each request, and the one with the most credit pays for being chosen. */
-  readonly #credit: Map<Backend, number>;
-
-  constructor(backends: readonly Backend[]) {
-    this.#credit = new Map(backends.map((backend) => [backend, 0]));
-  }
-
-  /** `10.0.1.5:80`. */
-  get servers(): string[] {
-    return [...this.#credit.keys()].map(({ address, port }) => `${address}:${port}`);
-  }
-
-  /** The servers to try for one request, in weighted turns. Backup servers come last. */
-  *attempts(): Generator<Backend> {
-    const credit = (backend: Backend): number => this.#credit.get(backend) ?? 0;
-    for (const isBackup of [false, true])
-      for (let left = [...this.#credit.keys()].filter((each) => each.isBackup === isBackup); left.length > 0;) {
-        for (const each of left) this.#credit.set(each, credit(each) + each.weight);
-        const chosen = left.reduce((best, each) => (credit(each) > credit(best) ? each : best));
-        this.#credit.set(chosen, credit(chosen) - left.reduce((sum, { weight }) => sum + weight, 0));
-        left = left.filter((each) => each !== chosen);
-        yield chosen;
-      }
-  }
-}
-
 export interface Configuration {
   readonly sites: readonly Site[];
-  /** By the scheme and name in `proxy_pass`: `http://app`. */
+  /** By the scheme and name in `proxy_pass`: `http://app`. nginx looks up their addresses only when it starts. */
   readonly upstreams: ReadonlyMap<string, Upstream>;
+  readonly resolvers: Resolvers;
+  readonly worker: User;
   readonly unsupported: ReadonlyMap<Directive, readonly Unsupported[]>;
 }
 
@@ -126,10 +96,11 @@ export function configurationOf(
   directives: Block,
   unsupported: Configuration['unsupported'],
 ): Configuration {
+  const worker = workerUser(self, directives);
   const http = find('http', directives)?.block ?? [];
   const upstreams = upstreamsOf(self, http);
   const sites = all('server', http).map((server) => siteOf(self.space.files, server, http));
-  return { sites, upstreams, unsupported };
+  return { sites, upstreams, resolvers: new Resolvers(), worker, unsupported };
 }
 
 function textOf(files: FileSystem, path: string, what: string): string {
@@ -213,6 +184,14 @@ function search(visit: Visit, block: Block): Location[] {
     (each) => isPattern(each) && visit.matches(each.path, each.modifier === '~*', visit.uri),
   );
   return pattern ? [...search(visit, pattern.block), pattern] : byPrefix;
+}
+
+/** Where nginx sends a request for `/api` if only `location /api/` exists and has `proxy_pass`; else undefined. */
+export function slashRedirect({ uri, args, self }: Visit, { blocks: [own = []] }: Site): string | undefined {
+  const prefixes = locationsIn(own).filter((each) => !isPattern(each));
+  const isProxied = prefixes.some(({ path, block }) => path === `${uri}/` && find('proxy_pass', block));
+  if (!isProxied || prefixes.some(({ path }) => path === uri)) return undefined;
+  return self.host.olderRules?.has('servers are lenient') ? undefined : `${uri}/${args && `?${args}`}`;
 }
 
 /** Moves a visit to the location for its URI, or to a named one. Returns false if there is none with this name. */

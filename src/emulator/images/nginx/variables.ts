@@ -102,6 +102,8 @@ export class Visit implements Received {
   prefix: string | undefined = '';
   readonly upstream: { host?: string; address?: string } = {};
   response: HttpResponse | undefined;
+  /** Lines for the error log about failures that didn't end the request. */
+  readonly critical: string[] = [];
   /** The values of `set` and of the groups of regular expressions. */
   readonly #values = new Map<string, string>();
   readonly #maps: readonly Directive[];
@@ -149,6 +151,17 @@ export class Visit implements Received {
       VARIABLE,
       (_, braced?: string, bare?: string) => this.#value(braced ?? bare ?? '') || empty,
     );
+  }
+
+  /** The address for a redirect. A path gets the port that nginx listens on, whichever one the client has used. */
+  absolute(location: string): string {
+    if (!location.startsWith('/') || this.setting('absolute_redirect') === 'off') return location;
+    const scheme = this.expand('$scheme');
+    if (this.self.host.olderRules?.has('servers are lenient'))
+      return `${scheme}://${this.expand('$http_host') || 'localhost'}${location}`;
+    const name = this.expand(this.setting('server_name_in_redirect') === 'on' ? '$server_name' : '$host');
+    const hasPort = this.setting('port_in_redirect') !== 'off' && this.port !== (scheme === 'https' ? 443 : 80);
+    return `${scheme}://${name || this.expand('$server_addr')}${hasPort ? `:${this.port}` : ''}${location}`;
   }
 
   /** The file for a URI, by `alias` or `root`. */

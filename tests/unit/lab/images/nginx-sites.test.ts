@@ -52,7 +52,7 @@ server {
     expect(new Set(answers.match(/^Hostname: .*/gm)).size).toBe(2);
     expect(answers.match(/^X-Real-Ip: /gim)).toHaveLength(4);
     expect(await typed('curl -s localhost/name')).toMatch(/^[\da-f]{12}\n$/);
-    expect(await typed('curl -sI localhost/old')).toContain('Location: /new\r\n');
+    expect(await typed('curl -sI localhost/old')).toContain('Location: http://localhost/new\r\n');
   });
 
   it('does not start with a name that cannot be resolved', async () => {

@@ -41,7 +41,7 @@ describe('nginx follows its configuration', () => {
     await type('docker service create --name web --network front traefik/whoami; sleep 9');
     expect(await type('curl -s localhost')).toMatch(/Host: app\n[^]*X-Real-Ip: 10\.0\.0\.2\n/);
     expect(await type('curl -s localhost/hello')).toBe('hello from localhost\n');
-    expect(await type('curl -sI localhost/old')).toContain('Location: /new\r\n');
+    expect(await type('curl -sI localhost/old')).toContain('Location: http://localhost/new\r\n');
   });
 
   it('uses TLS with a certificate from a secret, and does not start without it', async () => {
