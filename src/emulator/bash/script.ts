@@ -1,10 +1,14 @@
 import { parse } from 'unbash';
 import { superviseChild } from '../host/index.ts';
+import { PROGRAM_TEXT } from '../host/files/inode.ts';
 import type { Co } from '../sim/index.ts';
 import { evaluate } from './evaluate.ts';
 import { complain, readLine, write } from './io.ts';
 import type { Io, Shell } from './state.ts';
 import { explain, malformed } from './syntax.ts';
+
+/** Whether a text was read from a program, or from its copy in an exported container. */
+export const isProgram = (text: string): boolean => text.startsWith(PROGRAM_TEXT) || text.startsWith('\u007fELF');
 
 /**
  * Runs a program in place of a script: `sh /docker-entrypoint.sh` does so, because the start scripts of images are
@@ -21,7 +25,7 @@ function* runProgram(sh: Shell, path: string, io: Io): Co<number> {
 
 /** Runs a script. Commands before the line of a syntax error still run. */
 export function* runScript(sh: Shell, text: string, where: string, io: Io): Co<number> {
-  if (text.startsWith('\u007fELF')) return yield* runProgram(sh, where, io);
+  if (isProgram(text)) return yield* runProgram(sh, where, io);
   const script = parse(text);
   const error = malformed(text, script, sh.flavour);
   sh.source = text;

@@ -422,7 +422,7 @@ export interface Host {
         | string
         | Program
         | { link: string }
-        | { directory: true; mode?: number; uid?: number; gid?: number }
+        | { directory: true; mode?: number; uid?: number; gid?: number; refusal?: string }
         | { content: string; mode?: number; uid?: number; gid?: number }
       >
     >,

@@ -50,9 +50,11 @@ export const isPublicNameServer = (address: string): boolean => ['8.8.8.8', '8.8
 
 export const isOutside = (address: string): boolean => Object.hasOwn(names, address);
 
-/** The answer for a page that does not exist: it tells the user that this is an emulator. */
+const notEmulated = 'This page is not emulated by Swarmbox, whose hosts have no real Internet access.';
+
+/** The answer for a page that does not exist. A header repeats the reason, for clients that don't show the body. */
 export const noPage: HttpResponse = {
   status: 501,
-  headers: { 'content-type': 'text/plain' },
-  body: 'Swarmbox has no Internet behind its hosts: of this name there are only pings.\n',
+  headers: { 'content-type': 'text/plain', 'x-swarmbox': notEmulated },
+  body: `${notEmulated}\n`,
 };

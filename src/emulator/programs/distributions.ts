@@ -129,6 +129,7 @@ function busyboxTree(folders: string, placeOf: (name: string) => string, more: P
 /** The programs and files of the busybox image, with all programs in /bin. */
 export const busybox = (): TreeSource => ({
   ...busyboxTree('/lib /lib64', () => '/bin'),
+  ...unemulatedIn('/bin', 'httpd'),
   '/usr/bin/env': { link: '/bin/env' },
 });
 

@@ -9,4 +9,5 @@ export const htpasswd = lazy(() => import('./users/htpasswd.ts'), 'main');
 
 /** Programs in images that every host has, in addition to those of the system. */
 export const curl = lazy(() => import('./http/curl.ts'), 'main');
+export const python = lazy(() => import('./python/command.ts'), 'main');
 export const envsubst = lazy(() => import('./shell/envsubst.ts'), 'main');

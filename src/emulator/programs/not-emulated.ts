@@ -4,6 +4,7 @@ import type { Program } from '../host/index.ts';
 const instead: Readonly<Record<string, string>> = {
   'docker-compose': 'Use docker stack deploy.',
   'docker-machine': 'It is retired; the hosts of the lab are ready to use.',
+  crontab: "Use a loop with sleep, or BusyBox's crond in a container.",
   dd: 'Use head -c or truncate -s.',
   'dpkg-query': 'Use dpkg -l.',
   findmnt: 'Use mount.',

@@ -6,6 +6,7 @@ import { builtinError } from '../dialect.ts';
 import { runProgram } from '../evaluate.ts';
 import { Exit, Leave, Return, ShellError } from '../flow.ts';
 import { complain, write } from '../io.ts';
+import { isProgram } from '../script.ts';
 import type { Io, Shell } from '../state.ts';
 import { explain, malformed } from '../syntax.ts';
 import { readFlags } from './flags.ts';
@@ -60,7 +61,7 @@ function* source(sh: Shell, args: string[], io: Io): Co<number> {
     return 1;
   }
   // The start scripts of images are programs here. The official scripts only define functions when they are sourced.
-  if (text.startsWith('\u007fELF')) text = /docker-entrypoint/.test(path) ? '' : `${path} "$@"\nexit $?`;
+  if (isProgram(text)) text = /docker-entrypoint/.test(path) ? '' : `${path} "$@"\nexit $?`;
   const [args0, outer] = [sh.args, sh.sourced];
   sh.sourced = path;
   if (rest.length > 0) sh.args = rest;

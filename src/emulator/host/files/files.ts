@@ -2,6 +2,7 @@ import type { HttpHandler } from '../../net/index.ts';
 import type { Micros } from '../../sim/index.ts';
 import {
   isSmallFile,
+  PROGRAM_TEXT,
   rootOf,
   statOf,
   treeOf,
@@ -305,6 +306,7 @@ export class Files implements FileSystem {
     if (spot.mount.readOnly) throw new Errno('EROFS');
     if (!spot.directory) throw new Errno('EBUSY');
     if (spot.directory.isRemoved) throw new Errno('ENOENT');
+    if (spot.directory.refusal) throw new Errno('EPERM', spot.directory.refusal);
     spot.directory.entries.set(spot.name, node);
     spot.directory.mtime = spot.directory.ctime = node.ctime = this.disk.now;
   }
@@ -349,7 +351,7 @@ export function contentOf(node: Inode): string {
   if (node.kind === 'file') return node.content;
   if (node.kind === 'generated') return node.content();
   if (node.kind === 'directory') throw new Errno('EISDIR');
-  if (node.kind === 'program') return '\u007fELF';
+  if (node.kind === 'program') return PROGRAM_TEXT;
   throw new Errno(node.kind === 'socket' ? 'ENXIO' : 'EACCES');
 }
 
@@ -386,6 +388,7 @@ export function createTree(disk: Disk, source: Source): DiskTree {
       files.mkdir(path, { parents: true });
       if (entry.mode !== undefined) files.chmod(path, entry.mode);
       if (entry.uid !== undefined) files.chown(path, entry.uid, entry.gid ?? entry.uid);
+      if (entry.refusal) Object.assign(files.node(path), { refusal: entry.refusal });
     } else if ('link' in entry) {
       files.mkdir(path.slice(0, path.lastIndexOf('/')), { parents: true });
       files.symlink(entry.link, path);

@@ -18,6 +18,8 @@ export type Directory = Attributes & {
   readonly entries: Map<string, Inode>;
   /** It has no name any more, but a mount may still lead to it. Nothing can be created in it. */
   isRemoved?: true;
+  /** Why nothing can be created in it, for a folder whose files would have no effect here. */
+  refusal?: string;
 };
 
 /** The rest of an inode, by kind of file. `generated` is a file as in /proc: its content is computed when it is read. */
@@ -134,6 +136,9 @@ export function statOf(node: Inode): Stat {
     ...('namespace' in node && { namespace: node.namespace }),
   };
 }
+
+/** What reading a program gives, whether the real one is a script or a binary. */
+export const PROGRAM_TEXT = 'Swarmbox emulates this program, so its file has no code to show.\n';
 
 /** The displayed size of a program, which has no bytes here: that of a small binary. */
 const PROGRAM_SIZE = 43_808;

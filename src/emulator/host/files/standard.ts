@@ -7,6 +7,8 @@ import { memoryShares } from '../process/usage.ts';
 
 const folder = { directory: true } as const;
 
+const noCron = "cron is not emulated by Swarmbox on hosts, so scheduled jobs wouldn't run";
+
 /** The disk of a fresh Debian 12 machine, before programs are installed. */
 export function standardTree(
   host: Host,
@@ -15,6 +17,8 @@ export function standardTree(
   const names = peers.map(({ name, address }) => `${address}\t${name}\n`).join('');
   return {
     '/boot': folder,
+    '/etc/cron.d': { ...folder, refusal: noCron },
+    '/etc/crontab': `# ${noCron}.\n`,
     '/etc/debian_version': '12.5\n',
     '/etc/group': 'root:x:0:\ndaemon:x:1:\nsudo:x:27:\ndocker:x:998:\nnogroup:x:65534:\n',
     '/etc/issue': 'Debian GNU/Linux 12 \\n \\l\n\n',

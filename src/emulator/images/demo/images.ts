@@ -1,10 +1,14 @@
 import type { ImageDefinition, Program } from '../../host/index.ts';
+import { python } from '../../programs/index.ts';
 import { image } from '../define.ts';
 import { lazy } from '../../sim/index.ts';
 
 /* The lessons' own images: small servers, each of which demonstrates one behaviour. */
 
 const layers = [3_640_000, 1_200_000];
+
+/** The images whose real programs in `kit/demo` are written in Python. */
+const inPython = /^(api|pool|shop)$/;
 
 export const demo = (repository: string, tag: string, program: Program, owner = 'demo'): ImageDefinition =>
   image(`${owner}/${repository}`, {
@@ -14,7 +18,10 @@ export const demo = (repository: string, tag: string, program: Program, owner = 
     layers,
     content: tag,
     config: { Cmd: [repository], ExposedPorts: ['80/tcp'] },
-    files: { [`/usr/local/bin/${repository}`]: program },
+    files: {
+      [`/usr/local/bin/${repository}`]: program,
+      ...(inPython.test(repository) && { '/usr/local/bin/python': python, '/usr/local/bin/python3': python }),
+    },
   });
 
 const servers = () => import('./servers.ts');

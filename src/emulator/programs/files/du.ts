@@ -57,16 +57,21 @@ export const main = program(function* (self, name) {
     return size;
   }
 
+  const paths = options.operands.length > 0 ? options.operands : ['.'];
   let total = 0;
   const status = yield* eachOperand(
     self,
     name,
-    options.operands.length > 0 ? options.operands : ['.'],
+    paths,
     (path) => `cannot access '${path}'`,
     function* (path) {
       total += yield* measure(path, 0);
     },
   );
   if (options.has('c')) yield* show(total, 'total');
+  const isOfImage = (path: string): boolean =>
+    /^\/($|(usr|lib|s?bin)(\/|$))/.test(path) && files.exists(path) && files.mountOf(path).target === '/';
+  if (self.space.base !== root && paths.some((path) => isOfImage(self.resolve(path))))
+    yield* self.printError(`${name}: Swarmbox's images lack most of their real files, so these sizes are too small.\n`);
   return status;
 });
