@@ -60,7 +60,7 @@ function pictureOf(scene: DataScene, w: Words): Picture {
     above: [
       ...separateSwarms(hosts, t),
       ...ownerChoices(owners, owner, scene, w),
-      ...variablesOf(owner, w),
+      ...[...new Set([owner, ...subjects])].flatMap((each) => variablesOf(each, w)),
       ...(kept.length > 0 ? [storeOf(kept, subjects, scene, w)] : []),
     ],
     hosts: Object.fromEntries(hosts.map((row) => [row.name, hostOf(row, plan)])),

@@ -83,7 +83,10 @@ const isAboutDisks = (owner: Owner | undefined): boolean =>
 /** Unnamed volumes pile up, so they're only counted, apart from one in use and one that was left behind. */
 function diskOf({ name: host, trouble }: HostRow, { scene, owner, stored, w }: Plan): Shape[] {
   const { secrets, configs } = scene.view.swarm ?? {};
-  if (stored.length === 0 && Object.keys({ ...secrets, ...configs }).length > 0) return [];
+  const kept = Object.values({ ...secrets, ...configs });
+  if (stored.length === 0 && kept.length > 0) return [];
+  const isAboutKept = kept.some(({ name }) => scene.focus.includes(name));
+  if (isAboutKept && stored.every(({ kind }) => kind === 'unnamed')) return [];
   const here = stored.filter((item) => item.host === host);
   const unnamed = here.filter(({ kind, isOwn }) => kind === 'unnamed' && isOwn && isAboutDisks(owner));
   const telling = [unnamed.findLast((item) => isStranded(item, stored)), unnamed.find(({ users }) => users.length > 0)];

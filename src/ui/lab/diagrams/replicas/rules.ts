@@ -46,10 +46,18 @@ export function ruleOf(scene: ServiceScene): Shape[] {
     return [...errors, { is: 'text', text, tone: 'warn' }];
   }
   const health = wanted.flatMap(({ id }) => details?.health[id] ?? [])[0];
-  if (!health || failure) return errors;
+  if (failure) return errors;
+  if (!health) return paceOf(scene);
   return [
     { is: 'text', text: fill(w.health.rule, { interval: seconds(health.interval), n: health.retries }), tone: 'quiet' },
   ];
+}
+
+/** An update policy with a delay, which would otherwise be invisible until the next update. */
+function paceOf({ service, details, w }: ServiceScene): Shape[] {
+  const { Parallelism: n = 1, Delay: nanoseconds = 0 } = service.spec.UpdateConfig ?? {};
+  if (!details || n === 0 || nanoseconds === 0) return [];
+  return [{ is: 'text', text: fill(w.update.policy, { n, delay: seconds(nanoseconds / 1000) }), tone: 'quiet' }];
 }
 
 function updateOf(scene: ServiceScene): Shape {

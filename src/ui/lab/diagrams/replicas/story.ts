@@ -48,9 +48,10 @@ const aboutHealth: Teller = ({ wanted, details, view, w: { says } }) => {
   return fill(isExcused ? says.excused : says.unproven, { task: starting.task });
 };
 
-const aboutUpdate: Teller = ({ service, w: { says } }) => {
+const aboutUpdate: Teller = ({ service, wanted, w: { says } }) => {
+  const areAllNew = wanted.every(({ task }) => task?.upToDate && task.state === 'running');
   const texts: Partial<Record<string, string>> = {
-    updating: says.updating,
+    updating: areAllNew ? says.watching : says.updating,
     paused: says.paused,
     rollback_started: says.rollingBack,
     rollback_paused: says.rollbackPaused,
@@ -152,11 +153,12 @@ export function sentenceOf(scene: ServiceScene): string {
   const values = { service: code(service.name), n: believedOf(scene).length, all: service.desired };
   // The manager's own count is held back, and another one would be taken for it.
   if (!details && !isJob(service) && service.running > service.desired) return fill(says.located, values);
+  const steady = service.mode === 'global' && values.n > 0 ? says.everywhere : says.steady;
   return (
     told ??
     (isJob(service)
       ? fill(says.jobCount, { ...values, n: service.completed })
-      : fill(details && values.n === values.all ? says.steady : says.count, values))
+      : fill(details && values.n === values.all ? steady : says.count, values))
   );
 }
 

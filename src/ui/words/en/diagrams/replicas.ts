@@ -14,7 +14,7 @@ export const replicasDiagram = {
     completed: '{n} of {all} completed',
   },
   notes: { gone: 'gone', stillRunning: 'still running' },
-  restartsIn: 'Restart delay: {n} s left',
+  restartsIn: 'Restart delay: {n}\u00a0s left',
   heartbeat: { recent: 'Heartbeat {n} s ago', silent: 'No heartbeat for {n} s', downAt: 'Down at {n} s' },
   health: {
     rule: 'A health check runs every {interval} s. After {n} {n|failure|failures in a row}, the task is replaced.',
@@ -42,6 +42,7 @@ export const replicasDiagram = {
     startFirst: 'new one starts first',
     nextIn: 'Delay: next in {n} s',
     watching: 'Watching for failures',
+    policy: 'Updates replace {n} {n|task|tasks} at a time, {delay} s apart.',
   },
   says: {
     noContainers: 'No containers are running.',
@@ -59,6 +60,7 @@ export const replicasDiagram = {
     excused: '{task} isn’t ready yet. Failed checks don’t count during its start period.',
     unproven: '{task} gets no requests until it has passed a health check.',
     updating: 'The manager is replacing the tasks of {service} with new ones.',
+    watching: 'Every task of {service} is new, but the update isn’t complete yet.',
     paused: 'A new task failed, so the update of {service} has paused.',
     rollingBack: 'The manager is rolling {service} back to its previous spec.',
     rollbackPaused: 'A task failed during the rollback of {service}, so that has paused too.',
@@ -79,6 +81,7 @@ export const replicasDiagram = {
     returning: '{host} is back, and is stopping the tasks that have been replaced.',
     returned: '{host} is back. Its old tasks have ended, and their replacements stay where they are.',
     steady: '{service} has {n} {n|task|tasks} running, just as its spec says.',
+    everywhere: '{service} has a task on every eligible node.',
     located: 'This is where the tasks of {service} are.',
     count: '{service} has {n} of {all} {all|task|tasks} running.',
   },

@@ -44,6 +44,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
     startFirst: '새 태스크부터 시작',
     nextIn: '다음 교체까지 {n}초',
     watching: '실패하는지 지켜보는 중',
+    policy: '업데이트할 때는 {n}개씩, {delay}초 간격으로 교체해요.',
   },
   says: {
     noContainers: '실행 중인 컨테이너가 없어요.',
@@ -62,6 +63,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
     unproven: '{task|은/는} 헬스 체크를 통과해야 요청을 받아요.',
     updating: '매니저가 {service}의 태스크를 새것으로 교체하고 있어요.',
     paused: '새 태스크가 실패해서 {service}의 업데이트가 멈췄어요.',
+    watching: '{service}의 태스크는 모두 바뀌었지만 업데이트는 아직 끝나지 않았어요.',
     rollingBack: '매니저가 {service|을/를} 이전 스펙으로 되돌리고 있어요.',
     rollbackPaused: '{service|을/를} 롤백하다가 태스크가 실패해서 롤백도 멈췄어요.',
     pending: '{task|을/를} 받아 줄 노드가 없어서 기다리고 있어요.',
@@ -80,6 +82,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
     replacedElsewhere: '{to}의 새 {task|이/가} {from}에 있던 태스크를 대신해요.',
     returning: '{host|이/가} 돌아와서, 이미 교체된 태스크를 내리고 있어요.',
     returned: '{host|이/가} 돌아왔어요. 예전 태스크는 종료됐고, 대신 뜬 태스크는 지금 자리에 그대로 있어요.',
+    everywhere: '조건에 맞는 노드마다 {service} 태스크가 하나씩 실행 중이에요.',
     located: '{service} 태스크는 지금 이렇게 배치돼 있어요.',
     steady: '요청한 대로 {service} 태스크 {n}개가 실행 중이에요.',
     count: '{service}의 태스크 {all}개 중 {n}개가 돌고 있어요.',

@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { readDetails } from '../../../../../src/lab/details/index.ts';
 import { hostRows } from '../../../../../src/ui/lab/map/model/hosts.ts';
 import { commonWords } from '../../../../../src/ui/words/sections.ts';
-import { DrawnLab, wordsIn, wordsOf } from './drawn-lab.ts';
+import { allShapes, DrawnLab, wordsIn, wordsOf } from './drawn-lab.ts';
 
 const [manager, first, second] = ['swarm-manager', 'swarm-worker1', 'swarm-worker2'];
 const on = (host: string): string => `node.hostname==${host}`;
@@ -191,4 +191,13 @@ test('a disk that a drill has destroyed is gone with its data, unlike one that i
   );
   expect(wordsIn(moved, first).join()).not.toContain('left behind');
   expect(moved.event).toBeUndefined();
+});
+
+test("a step about a secret shows the variable that it replaces, and not the image's unnamed volumes", async () => {
+  await swarm.run('docker service create -q --name cache --secret password redis');
+  await swarm.run('docker service create -q --name reports -e DB_PASSWORD=tea nginx');
+  await swarm.run('docker service update -q --force cache');
+  const words = wordsOf(allShapes(await swarm.picture('data', { focus: ['reports', 'password'] })));
+  expect(words).toContain('Variable `DB_PASSWORD`');
+  expect(words.join()).not.toContain('unnamed');
 });

@@ -3,7 +3,7 @@ import { readDetails } from '../../../../../src/lab/details/index.ts';
 import { taskRows } from '../../../../../src/ui/lab/map/model/tasks.ts';
 import { containerAt } from '../../../../../src/ui/lab/map/visitors/visits.ts';
 import { common } from '../../../../../src/ui/words/en/index.ts';
-import { DrawnLab, shapesIn, wordsIn, wordsOf, workloadsIn } from './drawn-lab.ts';
+import { allShapes, DrawnLab, shapesIn, wordsIn, wordsOf, workloadsIn } from './drawn-lab.ts';
 
 const worker = 'swarm-worker1';
 let swarm: DrawnLab;
@@ -55,7 +55,7 @@ test('the manager counts a dead task until the second at which the meter says it
     Object.keys(replacing.hosts!)
       .flatMap((host) => wordsIn(replacing, host))
       .join(),
-  ).toMatch(/Restart delay: [1-5] s/);
+  ).toMatch(/Restart delay: [1-5]\ss/);
   await swarm.wait(10);
   const { sentence, above } = await swarm.picture('replicas');
   expect(sentence).toMatch(/has replaced the one on `swarm-worker1`/);
@@ -173,4 +173,16 @@ test("a task that was stopped for its health check isn't ticked off, although it
   );
   const ended = taskRows(swarm.lab.view(), common).find(({ look }) => look === 'past');
   expect(ended).toMatchObject({ word: 'Complete', glyph: 'shutdown' });
+});
+
+test('an update policy shows before any update, and the last wait is no longer called replacing', async () => {
+  await web('--update-parallelism 3 --update-delay 10s');
+  expect(wordsOf(allShapes(await swarm.picture('replicas')))).toContain('Updates replace 3 tasks at a time, 10 s apart.');
+  await swarm.run('docker service update -d --force web; sleep 8');
+  expect((await swarm.picture('replicas')).sentence).toContain('Every task of `web` is new');
+});
+
+test("a global service isn't said to have the number that its spec asks for", async () => {
+  await swarm.run('docker service create -q --name agent --mode global nginx');
+  expect((await swarm.picture('replicas')).sentence).toBe('`agent` has a task on every eligible node.');
 });
