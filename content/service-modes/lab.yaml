@@ -37,11 +37,6 @@ steps:
       - id: myweb-no-tasks
         seen: { service: myweb, scaled-to-zero: true }
       - { service: myweb, running: 2 }
-    outputs:
-      emptying:
-        at: start
-        run: docker service scale -d myweb=0 > /dev/null; docker service ls
-        mark: 4/0
 
   global:
     diagram: replicas
@@ -58,7 +53,7 @@ steps:
 
   new-node:
     diagram: replicas
-    focus: global_web
+    focus: [global_web, myweb]
     checks:
       # Their usual words would answer the prediction.
       - { id: new-node-works, tasks: global_web, node: swarm-worker3, running: 1 }
@@ -85,9 +80,6 @@ steps:
         at: start
         run: docker service update --mode global myweb
         mark: unknown flag
-      both:
-        run: docker service ls
-        mark: myweb
 
   on-your-own:
     diagram: replicas
@@ -96,6 +88,8 @@ steps:
     variants:
       - { agent: monitor, api: orders, 5: 4, five: four }
       - { agent: probe, api: search, 5: 6, five: six }
+    setup:
+      - docker service ls -q | xargs -r docker service rm; sleep 3
     checks:
       - { service: agent, mode: global }
       - { tasks: agent, per-active-node: 1 }
