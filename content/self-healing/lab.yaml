@@ -61,8 +61,10 @@ steps:
         columns: [NAME, CURRENT STATE, ERROR]
 
   exits-zero:
-    diagram: replicas
+    diagram: history
     focus: shell
+    setup:
+      - docker service ls -q | xargs -r docker service rm; sleep 3
     checks:
       - { tasks: shell, complete: 1 }
       - { service: shell, stable-for: 10s }
@@ -79,14 +81,16 @@ steps:
         columns: [NAME, CURRENT STATE, ERROR]
 
   on-your-own:
-    diagram: replicas
+    diagram: history
     focus: flaky
     own: true
     variants:
       - { flaky: cart, 20: 45 }
       - { flaky: search, 20: 30 }
     setup:
+      - docker service ls -q | xargs -r docker service rm; sleep 3
       - docker service create -d --name flaky demo/web:2.0-crash
+      - sleep 20
     checks:
       - { service: flaky, restart-delay: 20s }
       - {
