@@ -45,7 +45,7 @@ steps:
 
   comes-back:
     diagram: replicas
-    focus: web
+    focus: [web, agent]
     checks:
       - { node: swarm-worker1, status: ready }
       - { id: back-at-work, tasks: agent, node: swarm-worker1, running: 1 }
@@ -64,6 +64,8 @@ steps:
     diagram: replicas
     focus: web
     introduces: [tools]
+    setup:
+      - visitors: 8080
     checks:
       - id: swarm-worker2-down
         seen:
@@ -84,7 +86,9 @@ steps:
     focus: web
     introduces: [cable]
     setup:
-      - docker service update --force web
+      # After an update, the diagram would still be talking about that.
+      - docker service scale web=0 && docker service scale web=6
+      - visitors: 8080
     checks:
       - { node: swarm-worker2, status: down }
       - { id: cut-off-only, tasks: web, node: swarm-worker2, containers: '>= 1' }
@@ -102,8 +106,8 @@ steps:
 
   on-your-own:
     diagram: replicas
-    focus: web
     own: true
+    focus: web
     checks:
       - { swarm: { ready: 3 } }
       - { service: web, running: 6 }
