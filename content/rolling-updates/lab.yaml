@@ -18,7 +18,7 @@ steps:
         mark: sha256
 
   update:
-    diagram: replicas
+    diagram: history
     focus: myweb2
     checks:
       - { service: myweb2, image: nginx:1.11, update: completed }
@@ -31,6 +31,8 @@ steps:
   policy:
     diagram: replicas
     focus: myweb3
+    setup:
+      - docker service ls -q | xargs -r docker service rm; sleep 3
     checks:
       - { service: myweb3, update-delay: 10s, update-parallelism: 2, running: 4 }
       - { service: myweb3, spec-image: nginx:1.10, quiet: true, since: 2 }
@@ -61,6 +63,7 @@ steps:
     focus: solo
     # Nodes learn of a published port a moment after its task has started.
     setup:
+      - docker service ls -q | xargs -r docker service rm; sleep 3
       - docker service create -d --name solo -p 8080:80 demo/web:1.0
       - until: { service: solo, running: 1 }
       - sleep 1
@@ -71,8 +74,10 @@ steps:
       - { service: solo, zero-downtime: true }
 
   what-replaces:
-    diagram: replicas
+    diagram: history
     focus: solo
+    setup:
+      - visitors: off
     checks:
       - { service: solo, label: team=a, env: A=1 }
       - question: keeper
@@ -83,7 +88,7 @@ steps:
         mark: Running
 
   on-your-own:
-    diagram: replicas
+    diagram: history
     focus: myweb3
     own: true
     variants:
@@ -91,6 +96,8 @@ steps:
       - { nginx:1.25: nginx:alpine, 5: 10, five: ten }
     setup:
       - visitors: off
+      - docker service ls -q | xargs -r docker service rm; sleep 3
+      - docker service create --replicas 4 --name myweb3 --update-delay 10s --update-parallelism 2 nginx:1.11
     checks:
       - { service: myweb3, image: nginx:1.25, update-parallelism: 1, update-delay: 5s }
       - { service: myweb3, update: completed }
