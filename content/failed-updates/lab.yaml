@@ -46,10 +46,12 @@ steps:
         columns: [NAME, IMAGE]
 
   automatic:
-    diagram: replicas
+    diagram: history
+    focus: web
     setup:
       - docker service update -d --image demo/web:1.0 web
       - until: { service: web, image: demo/web:1.0, running: 3 }
+      - visitors: 8080
     checks:
       - { service: web, update-failure-action: rollback }
       - id: automatic-rollback
@@ -66,7 +68,8 @@ steps:
         mark: rollback_
 
   canary:
-    diagram: replicas
+    diagram: history
+    focus: web
     checks:
       - id: web-paused-one
         seen:
@@ -80,7 +83,8 @@ steps:
         columns: [NAME, IMAGE, CURRENT STATE]
 
   continue:
-    diagram: replicas
+    diagram: history
+    focus: web
     checks:
       - id: every-slot-web
         seen: { tasks: web, image: demo/web:2.0-crash, slots: 3 }
