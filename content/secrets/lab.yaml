@@ -13,6 +13,7 @@ setup:
 steps:
   make:
     diagram: data
+    focus: [reports, my_mysql_password]
     checks:
       - { secret: my_mysql_password }
     outputs:
@@ -45,10 +46,8 @@ steps:
 
   inside:
     diagram: data
-    focus: mysql
-    diagnosis: true
+    focus: my_mysql_password
     checks:
-      - question: where
       - { id: found, printed: mysql_root_password, since: 2 }
     solution:
       - docker service ps mysql
@@ -62,7 +61,7 @@ steps:
 
   rotate:
     diagram: data
-    focus: mysql
+    focus: [my_mysql_password, my_mysql_password_v2]
     checks:
       - { service: mysql, secret: my_mysql_password_v2, target: /run/secrets/mysql_root_password }
       - { service: mysql, secret: my_mysql_password_v2, target: /run/secrets/mysql_password }
@@ -77,7 +76,7 @@ steps:
 
   clean:
     diagram: data
-    focus: mysql
+    focus: [my_mysql_password, my_mysql_password_v2]
     checks:
       - { secret: my_mysql_password, exists: false }
       - { service: mysql, running: 1 }
@@ -87,7 +86,7 @@ steps:
 
   fix-reports:
     diagram: data
-    focus: [reports, mysql]
+    focus: [reports, my_mysql_password_v2]
     checks:
       - { service: reports, password-in-env: false }
       - { service: reports, secret: my_mysql_password_v2, target: /run/secrets/db_password }

@@ -27,8 +27,8 @@ it('builds the same lessons for pages, including those with checks that are not 
 });
 
 it("doesn't give our lab.ts to another author's lesson of the same name", () => {
-  const { lesson } = course.published.get('secrets') as { lesson: LessonData };
-  expect(() => buildLesson('secrets', { lesson })).toThrow('lab.ts must export "answers"');
+  const { lesson } = course.published.get('configs') as { lesson: LessonData };
+  expect(() => buildLesson('configs', { lesson })).toThrow('lab.ts must export "answers"');
 });
 
 it('takes a lesson without data from its lab.ts', () => {
