@@ -1,7 +1,8 @@
 # The kit's two kinds of container, both built on Docker's official Docker-in-Docker image.
 # Files that have been on Windows may have its line endings and aren't executable, hence the sed and chmod.
 
-FROM docker:29-dind AS base
+# The release that the lessons emulate and were recorded on.
+FROM docker:29.7.2-dind AS base
 RUN apk add --no-cache bash curl
 COPY host/systemctl /usr/local/sbin/
 # docker-init reaps orphaned processes, and dind prepares the container for running an engine.

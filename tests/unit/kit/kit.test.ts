@@ -2,6 +2,7 @@ import { globSync, readFileSync, statSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { course } from '../../../src/course/built-in.ts';
+import { releasesFor } from '../../../src/emulator/api/releases.ts';
 import { demoImages as emulated } from '../../../src/emulator/images/demo/images.ts';
 import { shopImages } from '../../../src/emulator/images/demo/shop-images.ts';
 import { head } from '../../../src/emulator/images/demo/shop-pages.ts';
@@ -75,6 +76,12 @@ test("every host reaches Docker Hub only through the kit's hub", () => {
 test('the laptop pulls only official images', () => {
   expect(Object.values(services).flatMap(({ image }) => image ?? [])).toEqual([]);
   expect(read('kit/Dockerfile') + read('kit/demo/Dockerfile')).not.toMatch(/(^FROM |--from=)\S*\//m);
+});
+
+test('the hosts run the release of Engine 29 that we emulate', () => {
+  expect(read('kit/Dockerfile').match(/^FROM docker:\S+/gm)).toEqual([
+    `FROM docker:${releasesFor(29)[0].version}-dind`,
+  ]);
 });
 
 test("ports are bound to localhost, don't collide, and never lead to an engine or to SSH", () => {

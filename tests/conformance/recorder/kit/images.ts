@@ -8,7 +8,7 @@ import { Programs, script, setOf, withLibraries } from '../real-images/programs.
 
 /* What Docker Hub has while the laptop kit runs in the recorder. */
 
-/** The laptop makes `docker:29-dind` from this image, by adding the certificate of the lab's Docker Hub. */
+/** The laptop makes the kit's base image from this one, by adding the certificate of the lab's Docker Hub. */
 export const dindStandIn = 'stand-in/dind:29';
 
 /** Where `install.sh` puts Compose and buildx, and where the client looks for them. */
@@ -27,7 +27,7 @@ const apk = script(
   'for name; do case $name in',
   '  add | --no-cache | bash | coreutils | curl | findutils | grep | iproute2 | iputils | jq | nginx | openssh | openssh-keygen | sed | tar) ;;',
   '  nano) echo "The stand-in leaves out $name." ;;',
-  '  *) echo "The stand-in for docker:29-dind has no $name." >&2; exit 1 ;;',
+  '  *) echo "The stand-in for docker:dind has no $name." >&2; exit 1 ;;',
   'esac; done',
 );
 

@@ -8,7 +8,7 @@ export interface Kit {
   folder: string;
   /** The folder with the client's plugins. */
   plugins: string;
-  /** The preloaded image that becomes `docker:29-dind`. */
+  /** The preloaded image that becomes the base image of the kit's Dockerfile. */
   dind: string;
 }
 

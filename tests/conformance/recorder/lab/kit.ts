@@ -1,4 +1,4 @@
-import { appendFileSync, cpSync } from 'node:fs';
+import { appendFileSync, cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { kitOnLaptop, laptop } from '../kit/hosts.ts';
 import type { HostAddress } from '../scenario.ts';
@@ -18,10 +18,11 @@ export async function startKit(job: Job, kit: Kit, nodes: readonly HostAddress[]
   const machine = lab.host(laptop.host);
   cpSync(kit.folder, join(machine.disk, kitOnLaptop), { recursive: true });
   cpSync(kit.plugins, join(machine.disk, 'root/.docker/cli-plugins'), { recursive: true });
+  const [base] = /(?<=^FROM )docker:\S+/m.exec(readFileSync(join(kit.folder, 'Dockerfile'), 'utf8'))!;
   const certificates = '/etc/ssl/certs/ca-certificates.crt';
   await machine.output(
     `docker create --name dind ${kit.dind} sh && docker cp ${certificates} dind:${certificates} && ` +
-      `docker commit dind docker:29-dind && docker rm --volumes dind && docker rmi ${kit.dind}`,
+      `docker commit dind ${base} && docker rm --volumes dind && docker rmi ${kit.dind}`,
   );
 
   const inKit = (line: string): string => `cd ${kitOnLaptop}\n${line}`;
