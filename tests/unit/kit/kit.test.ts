@@ -84,6 +84,11 @@ test('the hosts run the release of Engine 29 that we emulate', () => {
   ]);
 });
 
+test('each step that installs packages upgrades the installed ones first', () => {
+  const steps = read('kit/Dockerfile').match(/^RUN .*apk add.*/gm)!;
+  expect(steps.filter((step) => !step.startsWith('RUN apk upgrade --no-cache && '))).toEqual([]);
+});
+
 test("ports are bound to localhost, don't collide, and never lead to an engine or to SSH", () => {
   for (const entry of Object.values(services).flatMap(({ ports = [] }) => ports))
     expect(entry).toMatch(/^127\.0\.0\.1:[\d-]+:[\d-]+$/);

@@ -25,7 +25,7 @@ const machinePrograms = ['bash', 'df', 'du', 'env', 'find', 'grep', 'install', '
 const apk = script(
   '/sbin/apk',
   'for name; do case $name in',
-  '  add | --no-cache | bash | coreutils | curl | findutils | grep | iproute2 | iputils | jq | nginx | openssh | openssh-keygen | sed | tar) ;;',
+  '  add | upgrade | --no-cache | bash | coreutils | curl | findutils | grep | iproute2 | iputils | jq | nginx | openssh | openssh-keygen | sed | tar) ;;',
   '  nano) echo "The stand-in leaves out $name." ;;',
   '  *) echo "The stand-in for docker:dind has no $name." >&2; exit 1 ;;',
   'esac; done',
