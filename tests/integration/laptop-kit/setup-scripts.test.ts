@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { course } from '../../../src/course/built-in.ts';
 import { lessonFiles } from '../../../src/features/laptop-kit/build/downloads.ts';
+import { withSubstitutes } from '../../../src/features/laptop-kit/model/images.ts';
 import { kitLesson, type KitLesson } from '../../../src/features/laptop-kit/model/kit-lesson.ts';
 import { resetCommand } from '../../../src/features/laptop-kit/model/kit.ts';
 import type { Setup } from '../../../src/features/laptop-kit/model/setup-script.ts';
@@ -81,7 +82,7 @@ for (const lesson of [...course.lessons, ...course.challenges.map(asLesson)])
       const kit = freshKit(lesson);
       await prepare(kit, setup);
       const usual = localLabFor(lesson, 'kit');
-      await runWork(usual.run(perform(lesson, lesson.setup ?? [], 'setup', usual.view)));
+      await runWork(usual.run(perform(lesson, withSubstitutes(lesson.setup ?? []), 'setup', usual.view)));
       expect(stateOf(kit.view)).toEqual(stateOf(usual.view));
       for (const action of lesson.setup ?? [])
         if (typeof action === 'object' && 'path' in action)
@@ -93,7 +94,9 @@ for (const lesson of [...course.lessons, ...course.challenges.map(asLesson)])
           if (typeof action === 'object' && 'type' in action && action.type === 'visitors') kit.lab.input(action);
       };
       visit(lesson.setup);
-      for (const { step, limit, setup: own } of steps) {
+      for (const [i, { limit, setup: own }] of steps.entries()) {
+        // Its checks look for the lesson's own images, so it's solved with those.
+        const step = lesson.steps[i]!;
         if (limit && limit.kind !== 'fault') continue;
         // A step whose set-up only waits has no script, because reading it takes a learner longer.
         await (own ? prepare(kit, own) : runWork(kit.advance(5 * second)));

@@ -1,6 +1,7 @@
 import { commandsOfStep, type LessonDocument } from '../../../lessons/model/document.ts';
 import type { Action, Lesson, Step } from '../../../lessons/model/schema.ts';
 import { startOf } from '../../../lessons/model/starts.ts';
+import { substitutesIn, withSubstitutes, type Substitute } from './images.ts';
 import { isWait, limitOfAction, limitOfStep, type Limit } from './limits.ts';
 import { OperationWriter, type Operation } from './operations.ts';
 import { setupOf, type KitFile, type Setup } from './setup-script.ts';
@@ -25,6 +26,8 @@ export interface KitLesson {
   readonly setup: Setup;
   /** Whether the set-up cuts long pauses short, so that the swarm's past is shorter than in the lesson. */
   readonly isShortened: boolean;
+  /** The images that the kit replaces. Its scripts and steps already have the substitutes. */
+  readonly substitutes: readonly Substitute[];
   readonly steps: readonly KitStep[];
 }
 
@@ -66,8 +69,9 @@ const writtenFiles = ({ setup = [], steps }: Lesson): Map<string, string> =>
  * How to take a lesson or a challenge on the kit, or the limit that keeps it from even beginning there.
  * @param document its text in any language, since they have the same commands. A challenge has none
  */
-export function kitLesson(lesson: Lesson, document?: LessonDocument): KitLesson | Limit {
-  if (lesson.own) return { kind: 'images' };
+export function kitLesson(original: Lesson, document?: LessonDocument): KitLesson | Limit {
+  if (original.own) return { kind: 'images' };
+  const lesson = withSubstitutes(original);
   const files = writtenFiles(lesson);
   const limitOf = (action: Action): Limit | undefined => limitOfAction(lesson, action, files);
   const first = (lesson.setup ?? []).map((action) => (limitOf(action)?.kind === 'time' ? shortPause : action));
@@ -125,7 +129,8 @@ export function kitLesson(lesson: Lesson, document?: LessonDocument): KitLesson 
     for (const path of pathsIn([...(step.setup ?? []), ...step.solution])) written.add(path);
     return { step, limit, setup: own, tasks };
   });
-  return { hosts: names, setup, isShortened: first.some((action, i) => action !== lesson.setup![i]), steps };
+  const isShortened = first.some((action, i) => action !== lesson.setup![i]);
+  return { hosts: names, setup, isShortened, substitutes: substitutesIn([original, document]), steps };
 }
 
 /** The scripts and files of a lesson and its steps. */

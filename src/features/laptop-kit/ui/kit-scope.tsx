@@ -2,12 +2,15 @@ import { h } from 'preact';
 import { shownLine } from '../../../lessons/model/actions.ts';
 import { placeName } from '../../../lessons/model/places.ts';
 import { CommandWords } from '../../../ui/controls/CommandWords.tsx';
+import { Output } from '../../../ui/lesson/text/figures.tsx';
 import { ListingText } from '../../../ui/lesson/text/ListingText.tsx';
 import type { TextScope } from '../../../ui/lesson/text/scope.ts';
+import { withSubstitutes } from '../model/images.ts';
 import { KitQuestion } from './KitQuestion.tsx';
 
 /**
- * How a lesson's text differs beside the kit: commands are there to be copied, and nothing waits for a goal.
+ * How a lesson's text differs beside the kit: commands are there to be copied, outputs have the kit's images, and nothing
+ * waits for a goal.
  *
  * @param lessonPage the page to which its links are relative
  */
@@ -15,7 +18,10 @@ export const kitScope = (lessonPage: URL): Pick<TextScope, 'link' | 'override'> 
   link: (href) => ({
     href: href.startsWith('.') ? new URL(href, lessonPage).href.slice(lessonPage.origin.length) : href,
   }),
-  override: (node, { lesson, step, locale, host }) => {
+  override: (node, scope) => {
+    const { lesson, step, locale, host, references } = scope;
+    if (node.type === 'output')
+      return <Output node={node} scope={{ ...scope, ...withSubstitutes(references && { references }) }} />;
     if (node.type === 'prediction')
       return (
         <KitQuestion question={lesson!.steps.find(({ id }) => id === step)!.predictions![node.id]!} locale={locale} />

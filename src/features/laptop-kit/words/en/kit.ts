@@ -25,6 +25,10 @@ export const kit = {
   steps: "What's different",
   allAsWritten: 'Nothing: the commands work as written.',
   restAsWritten: 'The other steps work as written.',
+  otherwiseAsWritten: 'Apart from that, the commands work as written.',
+  substitute: 'On the kit, `{substitute}` takes the place of `{image}`.',
+  substitutesWhy:
+    "The lesson's original doesn't run on Arm processors such as Apple silicon, so make the same swap wherever you still see it.",
   step: 'Step {n}: {title}',
   needsEmulator: 'Needs the emulator.',
   skipStep: 'Skip this step.',

@@ -26,6 +26,10 @@ export const kit: typeof english = {
   steps: '달라지는 점',
   allAsWritten: '없어요. 명령을 그대로 실행하면 돼요.',
   restAsWritten: '나머지 단계는 본문 그대로 하면 돼요.',
+  otherwiseAsWritten: '그 밖에는 명령을 그대로 실행하면 돼요.',
+  substitute: '키트에서는 `{image}` 대신 `{substitute}` 이미지를 써요.',
+  substitutesWhy:
+    '원래 이미지는 Apple 실리콘 같은 Arm 프로세서에서 실행되지 않거든요. 본문에 원래 이름이나 태그가 나오면 바꿔서 읽고 입력하세요.',
   step: '{n}단계: {title}',
   needsEmulator: '에뮬레이터가 필요해요.',
   skipStep: '이 단계는 건너뛰세요.',
