@@ -6,9 +6,9 @@ setup:
 steps:
   deface:
     checks:
-      - { run: 'curl -s localhost:8080', prints: hacked }
+      - { run: 'curl -s 127.0.0.1:8080', prints: hacked }
     outputs:
-      page: { run: 'curl -s localhost:8080', at: end }
+      page: { run: 'curl -s 127.0.0.1:8080', at: end }
   lock:
     checks:
       - { file: /root/shop.yml, contains: 'read_only: true' }
@@ -22,7 +22,7 @@ steps:
     own: true
     checks:
       - { service: shop_web, running: 1, stable-for: 5s }
-      - { run: 'curl -s localhost:8080', prints: Welcome to nginx }
+      - { run: 'curl -s 127.0.0.1:8080', prints: Welcome to nginx }
       - id: locked
         run: &attack docker exec $(docker ps -qf name=shop_web) sh -c 'echo hacked > /usr/share/nginx/html/index.html'
         prints: Read-only file system

@@ -5,7 +5,7 @@ steps:
   deploy:
     checks:
       - { service: shop_web, running: 2 }
-      - { run: 'curl -s localhost:8080', prints: Welcome }
+      - { run: 'curl -s 127.0.0.1:8080', prints: Welcome }
   upgrade:
     checks:
       - { file: /root/shop.yml, contains: 'nginx:1.27' }
