@@ -27,7 +27,7 @@ FROM base AS hub
 RUN apk upgrade --no-cache && apk add --no-cache bash curl nginx openssh-keygen
 COPY --from=registry:2 /bin/registry /usr/local/bin/
 COPY hub/boot /usr/local/sbin/
-COPY hub/nginx.conf hub/registry.yml /etc/hub/
+COPY hub/cache.yml hub/nginx.conf hub/registry.yml /etc/hub/
 COPY demo /demo
 RUN sed -i 's/\r$//' /usr/local/sbin/boot /usr/local/sbin/systemctl \
  && chmod +x /usr/local/sbin/boot /usr/local/sbin/systemctl

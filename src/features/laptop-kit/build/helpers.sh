@@ -67,7 +67,8 @@ expect_fresh() {
     [ "$state" = inactive ] ||
       fail "$host is already in a swarm, but this lesson needs fresh hosts." \
         'These commands on your laptop erase everything on the hosts, and start them again:' \
-        '  docker compose --profile extra down -v' "$start"
+        '  docker compose down -v swarm-manager swarm-worker1 swarm-worker2 swarm-manager2 swarm-manager3 swarm-worker3 builder office' \
+        "$start"
   done
 }
 

@@ -18,7 +18,10 @@ export const guidePage = (lesson: string): string => `${kitPage}/${lesson}`;
 
 const defaultHosts = ['swarm-manager', 'swarm-worker1', 'swarm-worker2'];
 
-export const resetCommand = 'docker compose --profile extra down -v';
+const extraHosts = ['swarm-manager2', 'swarm-manager3', 'swarm-worker3', 'builder', 'office'];
+
+/** It names the hosts, because otherwise it would erase the hub too, and every image would be downloaded again. */
+export const resetCommand = ['docker compose down -v', ...defaultHosts, ...extraHosts].join(' ');
 
 export function startCommand(hosts: readonly string[]): string {
   const isDefault = hosts.every((host) => defaultHosts.includes(host));

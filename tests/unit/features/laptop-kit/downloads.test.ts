@@ -54,19 +54,33 @@ interface Service {
   networks: { lab: { ipv4_address: string } };
 }
 
-test("the commands for the laptop start each lesson's hosts at their addresses, and reset them all", () => {
-  const { services } = parse(readFileSync('kit/compose.yaml', 'utf8'), { merge: true }) as {
-    services: Record<string, Service>;
-  };
+const { services } = parse(readFileSync('kit/compose.yaml', 'utf8'), { merge: true }) as {
+  services: Record<string, Service>;
+};
+
+test("the commands for the laptop start each lesson's hosts at their addresses", () => {
   for (const { start } of subjects) {
     const { hosts } = startOf(start);
     const named = startCommand(hosts.map(({ name }) => name)).split(' ');
     for (const { name, address } of hosts) {
       const { networks, profiles } = services[name]!;
       expect(networks.lab.ipv4_address).toBe(address);
-      if (!profiles) continue;
-      expect(named).toContain(name);
-      expect(resetCommand).toContain(`--profile ${profiles[0]} `);
+      if (profiles) expect(named).toContain(name);
     }
   }
+});
+
+test('starting over erases every host, but not the hub with its images', () => {
+  const hosts = Object.keys(services).filter((name) => name !== 'hub');
+  expect(resetCommand).toBe(`docker compose down -v ${hosts.join(' ')}`);
+});
+
+test.each([
+  'kit/README.md',
+  'content/pages/real/laptop/en.mdx',
+  'content/pages/real/laptop/ko.mdx',
+  'src/features/laptop-kit/build/helpers.sh',
+  'tests/conformance/recorder/kit/cache.scenario',
+])('%s starts over with the same command', (path) => {
+  expect(readFileSync(path, 'utf8')).toContain(resetCommand);
 });
