@@ -61,7 +61,7 @@ export const kit = {
     token:
       "The token in the text belongs to the emulator's swarm. Get your own with `docker swarm join-token {role}` on a manager.",
     project:
-      "Open the shop in your laptop's browser, at `http://localhost:21080`. There's no button that runs the test, so the kit's version of the whole text lists what to do below the goal.",
+      "Open the shop in your laptop's browser, at `http://127.0.0.1:21080`. There's no button that runs the test, so the kit's version of the whole text lists what to do below the goal.",
     projectFiles: 'You start from our files in `{folder}`, not from those of your last project. Edit them with `nano`.',
     customers:
       'To play the customers, leave this running in a second shell on `{host}`. It prints `.` for each order and `X` for each failure. Wait until it only prints dots.',
