@@ -25,6 +25,10 @@ export const kit = {
   steps: "What's different",
   allAsWritten: 'Nothing: the commands work as written.',
   restAsWritten: 'The other steps work as written.',
+  otherwiseAsWritten: 'Apart from that, the commands work as written.',
+  substitute: 'On the kit, `{substitute}` takes the place of `{image}`.',
+  substitutesWhy:
+    "The lesson's original doesn't run on Arm processors such as Apple silicon, so make the same swap wherever you still see it.",
   step: 'Step {n}: {title}',
   needsEmulator: 'Needs the emulator.',
   skipStep: 'Skip this step.',
@@ -57,7 +61,7 @@ export const kit = {
     token:
       "The token in the text belongs to the emulator's swarm. Get your own with `docker swarm join-token {role}` on a manager.",
     project:
-      "Open the shop in your laptop's browser, at `http://localhost:21080`. There's no button that runs the test, so the kit's version of the whole text lists what to do below the goal.",
+      "Open the shop in your laptop's browser, at `http://127.0.0.1:21080`. There's no button that runs the test, so the kit's version of the whole text lists what to do below the goal.",
     projectFiles: 'You start from our files in `{folder}`, not from those of your last project. Edit them with `nano`.',
     customers:
       'To play the customers, leave this running in a second shell on `{host}`. It prints `.` for each order and `X` for each failure. Wait until it only prints dots.',

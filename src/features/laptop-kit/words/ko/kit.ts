@@ -26,6 +26,10 @@ export const kit: typeof english = {
   steps: '달라지는 점',
   allAsWritten: '없어요. 명령을 그대로 실행하면 돼요.',
   restAsWritten: '나머지 단계는 본문 그대로 하면 돼요.',
+  otherwiseAsWritten: '그 밖에는 명령을 그대로 실행하면 돼요.',
+  substitute: '키트에서는 `{image}` 대신 `{substitute}` 이미지를 써요.',
+  substitutesWhy:
+    '원래 이미지는 Apple 실리콘 같은 Arm 프로세서에서 실행되지 않거든요. 본문에 원래 이름이나 태그가 나오면 바꿔서 읽고 입력하세요.',
   step: '{n}단계: {title}',
   needsEmulator: '에뮬레이터가 필요해요.',
   skipStep: '이 단계는 건너뛰세요.',
@@ -58,7 +62,7 @@ export const kit: typeof english = {
     token:
       '본문의 토큰은 에뮬레이터의 스웜에서만 통해요. 매니저에서 `docker swarm join-token {role}` 명령으로 내 토큰을 확인하세요.',
     project:
-      '쇼핑몰은 노트북의 브라우저에서 `http://localhost:21080` 주소로 여세요. 테스트 버튼은 없으니, 키트용 본문의 목표 아래에 나오는 순서대로 직접 확인하세요.',
+      '쇼핑몰은 노트북의 브라우저에서 `http://127.0.0.1:21080` 주소로 여세요. 테스트 버튼은 없으니, 키트용 본문의 목표 아래에 나오는 순서대로 직접 확인하세요.',
     projectFiles: '`{folder}` 폴더에는 지난 프로젝트에서 만든 파일 대신 기본 파일이 들어 있어요. `nano`로 편집하세요.',
     customers:
       '고객 대신 주문을 넣으려면 `{host}`의 셸을 하나 더 열고 다음 명령을 켜 두세요. 성공하면 점이, 실패하면 `X`가 찍혀요. 점만 찍힐 때까지 기다리세요.',
