@@ -31,9 +31,9 @@ export const components = {
     description: 'What the learner has to achieve. In MDX, every step with checks needs one.',
   },
   Hint: {
-    place: directlyInStep,
+    place: `${directlyInStep} or <Question>`,
     description:
-      'A hint, up to two per step. The second defaults to the solution with blanks. After both, the page offers the solution.',
+      'A hint, up to two per step. The second defaults to the solution with blanks. After both, the page offers the solution. In a question, it says where to look after a wrong answer.',
   },
   Predict: {
     place: inStep,

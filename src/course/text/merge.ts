@@ -42,11 +42,13 @@ export function mergeQuestion(
     );
   if (answer === undefined && !canCompute) files.en.report(tag, 'Name the correct option with answer="…".');
   const labelOf = (id: string) => mapLanguages(texts, ({ options }) => options.get(id)?.text ?? '');
+  const hint = optionalText(texts, ({ hint }) => hint);
   return {
     question: mapLanguages(texts, ({ question }) => question),
     options: Object.fromEntries(ids.en.map((id) => [id, labelOf(id)])),
     ...(answer !== undefined && { answer }),
     reason: mapLanguages(texts, ({ reason }) => reason),
+    ...(hint && { hint }),
   };
 }
 

@@ -13,6 +13,7 @@ export interface QuestionText {
   /** Absent where `lab.ts` computes it from the lab. */
   readonly answer: string | undefined;
   readonly reason: string;
+  readonly hint: string | undefined;
 }
 
 /** A `<Check>` in one language: the author's own words for a check of `lab.yaml`. */
@@ -29,16 +30,17 @@ export function readQuestion(file: MdxFile, tag: Component): QuestionText {
   const tags = new Tags(file, tag);
   const options = byId(file, tags.take('Option'), (option) => readLabel(file, option));
   const [reason] = tags.takeTexts('Why');
+  const [hint] = tag.name === 'Question' ? tags.takeTexts('Hint') : [];
   const question = plainText(file, tags.rest);
   if (reason === undefined) file.report(tag, `Add a <Why> to this <${tag.name}> that explains the answer.`);
   checkQuestion(file, { tag, question, options, answer });
-  return { id, tag, question, options, answer, reason: reason ?? '' };
+  return { id, tag, question, options, answer, reason: reason ?? '', hint };
 }
 
 /** Reports what any kind of question may lack. */
 export function checkQuestion(
   file: MdxFile,
-  { tag, question, options, answer }: Omit<QuestionText, 'id' | 'reason'>,
+  { tag, question, options, answer }: Omit<QuestionText, 'id' | 'reason' | 'hint'>,
 ): void {
   if (question === '') file.report(tag, `Write the question inside <${tag.name}>, before its options.`);
   if (options.size < 2) file.report(tag, 'A question needs at least two answers: <Option id="…">…</Option>.');

@@ -9,4 +9,6 @@ export interface Question {
   readonly answer: string | ((view: View) => string);
   /** One sentence that explains the answer, shown once it was found. */
   readonly reason: Text;
+  /** Where to look, shown after a wrong answer. */
+  readonly hint?: Text;
 }

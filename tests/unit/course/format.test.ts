@@ -224,3 +224,26 @@ test.each([
   const { document } = await readSample({ 'scaling/en.mdx': inStep(markdown) });
   expect(document.steps[0]!.body.at(-1)).toMatchObject(node);
 });
+
+test("a question's hint is its own, and isn't one of the step's", async () => {
+  const question = `<Question id="many" answer="two">
+
+How many run?
+
+<Option id="one">One</Option>
+<Option id="two">Two</Option>
+
+<Hint>Read REPLICAS.</Hint>
+<Why>You asked for two.</Why>
+
+</Question>`;
+  const { step } = await readSample({
+    'scaling/en.mdx': inStep(question),
+    'scaling/lab.yaml': lab.replace('    outputs:', '      - question: many\n    outputs:'),
+  });
+  expect(step.checks.at(-1)!.question).toMatchObject({
+    question: { en: 'How many run?' },
+    hint: { en: 'Read REPLICAS.' },
+  });
+  expect(step.secondHint).toBeUndefined();
+});

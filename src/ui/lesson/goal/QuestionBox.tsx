@@ -19,6 +19,7 @@ export function QuestionBox(props: {
   const given = runner?.progress.answerTo(question);
   // An author may have numbered the questions too.
   const text = question.question[locale].replace(new RegExp(`^${number}[.)] `), '');
+  const reply = given?.right ? question.reason : given?.right === false && question.hint;
   return (
     <div class={given?.right ? 'ask answered' : 'ask'}>
       <p>
@@ -35,7 +36,7 @@ export function QuestionBox(props: {
         onPick={(id) => runner?.answer(question, id)}
       />
       <p class="because" role="status">
-        {given?.right && richText(question.reason[locale])}
+        {reply && richText(reply[locale])}
       </p>
     </div>
   );

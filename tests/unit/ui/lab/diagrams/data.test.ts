@@ -198,6 +198,6 @@ test("a step about a secret shows the variable that it replaces, and not the ima
   await swarm.run('docker service create -q --name reports -e DB_PASSWORD=tea nginx');
   await swarm.run('docker service update -q --force cache');
   const words = wordsOf(allShapes(await swarm.picture('data', { focus: ['reports', 'password'] })));
-  expect(words).toContain('Variable `DB_PASSWORD`');
+  expect(words).toContain('Variable DB_PASSWORD');
   expect(words.join()).not.toContain('unnamed');
 });

@@ -177,7 +177,9 @@ test("a task that was stopped for its health check isn't ticked off, although it
 
 test('an update policy shows before any update, and the last wait is no longer called replacing', async () => {
   await web('--update-parallelism 3 --update-delay 10s');
-  expect(wordsOf(allShapes(await swarm.picture('replicas')))).toContain('Updates replace 3 tasks at a time, 10 s apart.');
+  expect(wordsOf(allShapes(await swarm.picture('replicas')))).toContain(
+    'Updates replace 3 tasks at a time, 10 s apart.',
+  );
   await swarm.run('docker service update -d --force web; sleep 8');
   expect((await swarm.picture('replicas')).sentence).toContain('Every task of `web` is new');
 });
