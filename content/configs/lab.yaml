@@ -33,7 +33,7 @@ steps:
 
   use:
     diagram: data
-    focus: [yml_registry, registry-config]
+    focus: [registry-config, registry-config-v2]
     checks:
       - { service: yml_registry, config: registry-config, target: /etc/docker/registry/config.yml }
       - { service: yml_registry, running: 1 }
@@ -46,7 +46,7 @@ steps:
 
   replace:
     diagram: data
-    focus: yml_registry
+    focus: [registry-config, registry-config-v2]
     setup:
       # Learners may have deleted the file, since the swarm has its content. They need it again for this edit.
       - test -e config.yml || docker config inspect -f "{{json .Spec.Data}}" registry-config | tr -d \" | base64 -d > config.yml
@@ -63,7 +63,10 @@ steps:
 
   everywhere:
     diagram: data
-    focus: site
+    focus: [page, site]
+    setup:
+      - docker service ls -q | xargs -r docker service rm; sleep 3
+      - docker config ls -q | xargs -r docker config rm
     checks:
       - { service: site, config: page, target: /usr/share/nginx/html/index.html }
       - { file: /usr/share/nginx/html/index.html, service: site, contains: hello }
@@ -72,7 +75,7 @@ steps:
 
   on-your-own:
     diagram: data
-    focus: site
+    focus: [page, site]
     own: true
     variants:
       - { bye: sorry }
