@@ -38,6 +38,8 @@ steps:
   create:
     diagram: networks
     focus: [myoverlay, ingress]
+    setup:
+      - docker service ls -q | xargs -r docker service rm; sleep 3
     checks:
       - { network: myoverlay, driver: overlay, subnet: 10.0.9.0/24 }
     solution:
@@ -94,6 +96,10 @@ steps:
     variants:
       - { backend: private, store: sessions }
       - { backend: internal, store: queue }
+    setup:
+      - docker ps -aq -f name=probe | xargs -r docker rm -f
+      - docker service ls -q | xargs -r docker service rm; sleep 3
+      - docker network prune -f
     checks:
       - { network: backend, driver: overlay }
       - { service: app, network: backend }
