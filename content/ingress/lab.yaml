@@ -46,11 +46,23 @@ steps:
       - docker service update --publish-rm 80 --publish-add 8080:80 hostname
       - curl -s 192.168.99.102:8080; echo
 
+  firewall:
+    diagram: networks
+    focus: hostname
+    setup:
+      - visitors: off
+    checks:
+      - { id: closed, run: '! curl -s -m 3 192.168.99.102:8080' }
+      - { id: open, run: 'curl -s -m 3 192.168.99.103:8080' }
+      - { node: swarm-worker1, status: ready, confirmed: true, quiet: true }
+      - { service: hostname, publish: 8080:80, quiet: true }
+
   host-mode:
     diagram: networks
     focus: [local, mesh, ingress]
     setup:
-      - visitors: 9090
+      - visitors: off
+      - docker service ls -q | xargs -r docker service rm; sleep 3
     checks:
       - { service: local, publish: 9090:80, publish-mode: host }
       - { port: 9090, answered: 1 }
@@ -72,7 +84,7 @@ steps:
       - { shop: forum, 쇼핑몰: 게시판, 8000: 9000 }
       - { shop: store, 8000: 8500 }
     setup:
-      - visitors: off
+      - docker service ls -q | xargs -r docker service rm; sleep 3
     checks:
       - { service: shop, publish: 8000:80, running: 2 }
       - { requests: shop, answered-by: 2 }
@@ -80,6 +92,9 @@ steps:
     solution:
       - docker service create --name shop --replicas 2 -p 8000:80 demo/web:1.0
       - for i in 1 2 3 4; do curl -s 192.168.99.102:8000; done
+
+revisions:
+  - [publish, any-door, empty-node, busy-port, host-mode, on-your-own]
 
 experiments:
   which-node:

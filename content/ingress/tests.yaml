@@ -118,14 +118,24 @@ busy-port:
       exit: 7
     - run: docker service update -q --publish-rm 8080 hostname && docker service ls
       stdout: 8080->80
-    # The experiment with the firewall.
-    - run: >-
-        ask() { curl -s -m 3 -o /dev/null -w '%{http_code} ' 192.168.99.$1:8080; };
-        ssh swarm-worker1 'ufw allow 22,7946/tcp && ufw allow 4789,7946/udp && ufw deny 8080 && ufw --force enable' >/dev/null;
-        ask 102;
-        ssh swarm-worker1 iptables -I DOCKER-USER -i eth0 -p tcp -m conntrack --ctorigdstport 8080 --ctdir ORIGINAL -j DROP;
-        ask 102; ask 101; ask 103
-      stdout: 200 000 200 200
+
+firewall:
+  alternatives:
+    - - { host: swarm-worker1, run: iptables -I DOCKER-USER -p tcp -m conntrack --ctorigdstport 8080 -j REJECT }
+  nearMisses:
+    - actions:
+        - host: swarm-worker1
+          run: ufw allow 22,7946/tcp && ufw allow 4789,7946/udp && ufw deny 8080 && ufw deny 80 && ufw --force enable
+      unmet: closed
+    - actions:
+        - docker service scale hostname=0
+      unmet: open
+    - actions:
+        - { power: off, host: swarm-worker1 }
+      unmet: { node: swarm-worker1, status: ready, confirmed: true }
+  expects:
+    - run: for h in 102 101 103; do curl -s -m 3 -o /dev/null -w '%{http_code} ' 192.168.99.$h:8080; done
+      stdout: 000 200 200
 
 host-mode:
   alternatives:
