@@ -49,7 +49,8 @@ const climaxOf = (lesson: Lesson, { solution }: Step): Action | undefined =>
   solution.findLast((action) => {
     const command = asCommand(lesson, action);
     return command ? effectOf(command.line) === 'changed' : !isWait(action);
-  }) ?? solution.at(-1);
+  }) ??
+  solution.at(-1);
 
 async function playStep(visit: Visit, lesson: Lesson, step: Step): Promise<void> {
   const { page, language } = visit;
