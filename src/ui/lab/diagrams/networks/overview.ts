@@ -69,11 +69,11 @@ function sentenceOf(topic: Topic | undefined, scene: NetworkScene): string {
   return fill(members.length === 0 ? says.empty : says.overlay, facts);
 }
 
-/** An overlay's subnet, and the virtual IPs in it. */
-function factsOf({ name, overlay, services }: NetworkTopic, { w }: NetworkScene): Shape[] {
+/** An overlay's subnet, and the virtual IPs in it, which would answer a prediction about a name. */
+function factsOf({ name, overlay, services }: NetworkTopic, { w, details }: NetworkScene): Shape[] {
   if (!overlay) return [];
   const addresses = services.flatMap(({ name: service, virtualIps }) =>
-    overlay.id in virtualIps ? `${code(service)} ${virtualIps[overlay.id]!.split('/')[0]!}` : [],
+    details && overlay.id in virtualIps ? `${code(service)} ${virtualIps[overlay.id]!.split('/')[0]!}` : [],
   );
   const shapes: Shape[] = [
     { is: 'text', text: fill(w.bands.overlay, { name: code(name), subnet: overlay.subnet ?? '' }) },

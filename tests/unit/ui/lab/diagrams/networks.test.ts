@@ -222,3 +222,10 @@ test.each([
   expect(steps[2]).toMatch(new RegExp(`^The load balancer on \`${near}\` .* its own, ${address}\\.$`));
   expect(steps[3]).toContain('leaves for');
 });
+
+test("an overlay's virtual IPs are held back while a prediction is open", async () => {
+  const words = async (withheld: boolean): Promise<string> =>
+    wordsOf(allShapes(await swarm.picture('networks', { focus: ['app'], withheld }))).join();
+  expect(await words(false)).toContain('Virtual IPs');
+  expect(await words(true)).not.toContain('Virtual IPs');
+});
