@@ -85,6 +85,7 @@ async function playStep(visit: Visit, lesson: Lesson, step: Step): Promise<void>
   }
   await setSpeed(page, 1);
   await letPass(page, 1.5);
+  await expect(page.locator('.diagram-caption .sentence .pin')).toHaveCount(0);
   await visit.shootStep(`${lesson.id}-${step.id}`, '3-afterwards');
 }
 
