@@ -30,17 +30,18 @@ steps:
   tasks-name:
     diagram: networks
     checks:
-      - question: listed
       - { id: looked-up, printed: tasks.api, since: 2 }
 
   two-vips:
     diagram: networks
+    focus: [app, extra]
     checks:
       - { service: api, vip-on: extra }
       - { service: api, vip-on: app, running: 3 }
 
   dnsrr:
     diagram: networks
+    focus: [direct, app]
     checks:
       - { service: direct, endpoint-mode: dnsrr, network: app, running: 3 }
       - { service: direct, repository: demo/web, quiet: true, since: 2 }
@@ -55,6 +56,7 @@ steps:
 
   on-your-own:
     diagram: networks
+    focus: shop
     own: true
     variants:
       - { shop: cart }

@@ -71,10 +71,7 @@ tasks-name:
     - actions:
         - host: '@client'
           run: docker exec $(docker ps -q -f name=client) nslookup api
-      unmet: listed
-      message:
-        en: A question is waiting for your answer.
-        ko: 아직 답하지 않은 질문이 있어요.
+      unmet: looked-up
     - actions:
         - nslookup tasks.api
       unmet: looked-up
