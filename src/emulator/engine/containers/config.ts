@@ -1,6 +1,6 @@
-import type { ContainerCreate, HostConfig } from '../../api/index.ts';
+import type { ContainerCreate, HealthConfig, HostConfig } from '../../api/index.ts';
 import { sortedMap } from '../api/body.ts';
-import type { ImageUse } from '../../host/index.ts';
+import type { Host, ImageUse } from '../../host/index.ts';
 import type { Image } from '../images/store.ts';
 import type { ContainerConfig, ContainerTask } from './container.ts';
 import { checkCapabilities } from './kernel.ts';
@@ -8,10 +8,17 @@ import { checkCapabilities } from './kernel.ts';
 const asObject = (keys: readonly string[] = []): Record<string, Record<string, never>> =>
   Object.fromEntries(keys.map((key) => [key, {}]));
 
+/** A health check whose missing, empty and zero fields come from the image's (recording 203). */
+function mergeHealth(own: HealthConfig | undefined, base: HealthConfig | undefined): HealthConfig | undefined {
+  if (!own || !base) return own ?? base;
+  const isSet = ([, value]: [string, unknown]): boolean => (Array.isArray(value) ? value.length > 0 : Boolean(value));
+  return { ...base, ...Object.fromEntries(Object.entries(own).filter(isSet)) };
+}
+
 /**
  * A container's configuration: what the request leaves out comes from the image (models moby daemon/commit.go merge).
  */
-export function mergeConfig(body: ContainerCreate, image: Image, id: string): ContainerConfig {
+export function mergeConfig(host: Host, body: ContainerCreate, image: Image, id: string): ContainerConfig {
   const base = image.remote.definition.config;
   const env = body.Env ?? [];
   const named = new Set(env.map((pair) => pair.split('=')[0]));
@@ -19,9 +26,8 @@ export function mergeConfig(body: ContainerCreate, image: Image, id: string): Co
   const none = body.Entrypoint?.length === 1 && body.Entrypoint[0] === '';
   const ownEntrypoint = body.Entrypoint && body.Entrypoint.length > 0;
   const cmd = body.Cmd?.length ? body.Cmd : ownEntrypoint ? null : (base.Cmd ?? null);
-  const health = body.Healthcheck?.Test?.length
-    ? body.Healthcheck
-    : base.Healthcheck && { ...base.Healthcheck, ...body.Healthcheck };
+  const standsAlone = body.Healthcheck?.Test?.length && host.olderRules?.has('containers are lenient');
+  const health = mergeHealth(body.Healthcheck, standsAlone ? undefined : base.Healthcheck);
   const StopSignal = body.StopSignal || base.StopSignal;
   return {
     Hostname: body.Hostname || id.slice(0, 12),

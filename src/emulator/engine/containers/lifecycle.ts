@@ -61,7 +61,7 @@ export function createContainer(
         : `mkdir /var/lib/docker/overlay2/${daemon.chance.hex('layer', id)}-init: no space left on device`,
     );
   }
-  const config = mergeConfig(body, image, id);
+  const config = mergeConfig(daemon.host, body, image, id);
   if (config.WorkingDir && !config.WorkingDir.startsWith('/'))
     throw new ApiError(400, `the working directory '${config.WorkingDir}' is invalid, it needs to be an absolute path`);
   if (config.StopSignal) parseSignal(config.StopSignal);
