@@ -2,6 +2,7 @@ import type { Release } from '../api/releases.ts';
 import type { Host } from '../host/index.ts';
 import type { Chance, Clock, Co, Micros } from '../sim/index.ts';
 import type { Logger } from '../swarm/logger.ts';
+import type { Scope } from '../swarm/scope.ts';
 import type { PortTable } from './containers/ports.ts';
 import type { ContainerStore } from './containers/store.ts';
 import type { Events } from './events.ts';
@@ -32,6 +33,8 @@ export interface Daemon {
   readonly mesh: Mesh;
   readonly swarm: SwarmMembership;
   readonly log: Logger;
+  /** Ends when dockerd is killed or loses power, and with it the pulls, pushes and builds that are under way. */
+  life: Scope;
   /** That of the latest dockerd process. */
   pid: number;
   settings: Settings;

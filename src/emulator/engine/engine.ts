@@ -2,6 +2,7 @@ import { installService, standIn, type Host } from '../host/index.ts';
 import type { Co } from '../sim/index.ts';
 import { createMember, type Control, type Member } from '../swarm/index.ts';
 import type { Logger } from '../swarm/logger.ts';
+import { Scope } from '../swarm/scope.ts';
 import { PortTable } from './containers/ports.ts';
 import { ContainerStore } from './containers/store.ts';
 import type { Daemon } from './daemon.ts';
@@ -79,6 +80,7 @@ export function createEngine({ host, registry, cached }: EngineOptions): Engine 
     mesh: new Mesh(host, networks, log),
     swarm: new SwarmMembership(clock, member),
     log,
+    life: new Scope(clock),
     pid: 0,
     settings: {},
     ...installed,

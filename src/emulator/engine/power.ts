@@ -1,8 +1,10 @@
 import { lazy, run } from '../sim/index.ts';
+import { wantsRestart } from './containers/restart-policy.ts';
 import type { Daemon } from './daemon.ts';
 import { parts } from './parts.ts';
 
 const startContainer = lazy(parts.containers, 'startContainer');
+const removeContainer = lazy(parts.containers, 'removeContainer');
 
 /** The exit code of a container whose machine lost power. */
 const lostExitCode = 255;
@@ -34,16 +36,23 @@ export function losePower(daemon: Daemon): void {
   }
 }
 
-/** The daemon starts: restarts the containers whose policy says so. */
-export function restartContainers(daemon: Daemon): void {
+/** The daemon starts: restarts the containers whose policy says so, and removes those that were run with `--rm`. */
+export function restoreContainers(daemon: Daemon): void {
+  const isLenient = daemon.host.olderRules?.has('containers are lenient');
   daemon.swarm.attachments.clear();
   for (const container of daemon.containers.all) {
     if (container.status === 'exited') container.finishedAt ??= daemon.clock.now;
     daemon.containers.touched.add(container.id);
-    const policy = container.hostConfig.RestartPolicy?.Name;
-    const wanted = policy === 'always' || (policy === 'unless-stopped' && !container.manuallyStopped);
-    container.isRestoring = wanted && !container.task && !container.running;
-    if (container.isRestoring)
+    container.isRestoring = false;
+    if (container.task || container.running) continue;
+    const { RestartPolicy, AutoRemove } = container.hostConfig;
+    const mayRestart = isLenient ? RestartPolicy?.Name !== 'on-failure' : container.startedAt !== undefined;
+    if (mayRestart && wantsRestart(container)) {
+      container.isRestoring = true;
+      container.restartCount = 0;
       run(daemon.clock, startContainer(daemon, container), () => (container.isRestoring = false));
+    } else if (AutoRemove && !isLenient)
+      // The daemon hasn't loaded the container's volumes yet, so anonymous ones stay behind (recording 204).
+      run(daemon.clock, removeContainer(daemon, container, { force: true, volumes: false }), () => undefined);
   }
 }

@@ -1,11 +1,12 @@
 import type { ExitStatus, Launch, Process, Service } from '../host/index.ts';
 import type { HttpHandler } from '../net/index.ts';
 import { lazy, millisecond, second, sleep, wait, type Co } from '../sim/index.ts';
+import { Scope } from '../swarm/scope.ts';
 import { createRouter } from './api/router.ts';
 import { daemonParts } from './daemon-parts.ts';
 import { durationOf, type Daemon } from './daemon.ts';
 import { printLine } from './log.ts';
-import { losePower, restartContainers } from './power.ts';
+import { losePower, restoreContainers } from './power.ts';
 import { routes } from './routes.ts';
 import { isDefaultSocket, listed, SETTINGS_FILE } from './settings.ts';
 import { DockerSocket } from './socket.ts';
@@ -124,7 +125,7 @@ export class DockerService implements Service {
     this.active = true;
     this.#trace('running');
     daemon.networks.firewall.start(settings['iptables'] !== false, daemon.traits);
-    restartContainers(daemon);
+    restoreContainers(daemon);
     yield* this.#startNode(damage?.error);
     this.#onChange();
     if (process.exit) return 0;
@@ -180,6 +181,9 @@ export class DockerService implements Service {
 
   powerLost(): void {
     if (this.#daemon.host.powered) this.#trace('stopped');
+    this.#daemon.life.end();
+    this.#daemon.life = new Scope(this.#daemon.clock);
+    this.#daemon.images.pulls.clear();
     if (!this.#daemon.host.powered || this.#daemon.settings['live-restore'] !== true) losePower(this.#daemon);
     this.#daemon.mesh.close();
     this.#daemon.swarm.member.powerLost();

@@ -15,7 +15,7 @@ export function* stopContainers(daemon: Daemon): Co<void> {
 }
 
 function* stopOne(daemon: Daemon, container: Container): Co<void> {
-  if (container.running) {
+  if (container.running || container.status === 'restarting') {
     const wasWanted = !container.manuallyStopped;
     yield* stopContainer(daemon, container);
     // This stop was not a user's: the restart policy applies at the next start.

@@ -27,6 +27,7 @@ import {
   type MountReader,
 } from './mounts.ts';
 import { chooseName } from './names.ts';
+import { wantsRestart } from './restart-policy.ts';
 import { notCreated, runcFailure, unstartable } from './runc.ts';
 import { parseSignal, signalSpace } from './signals.ts';
 import { standardFiles } from './streams.ts';
@@ -108,7 +109,9 @@ export function* startContainer(daemon: Daemon, container: Container): Co<void> 
     ({ networkId }) => daemon.networks.byId(networkId)?.driver === 'overlay',
   ).length;
   const extra = overlays * OVERLAY;
+  const { life } = daemon;
   yield* work(daemon, 'start', 310 + extra, 450 + extra);
+  if (life.ended) throw new ApiError(500, 'unexpected EOF');
   const health = container.config.Healthcheck ? yield* load(onDemand.health) : undefined;
   try {
     if (container.hostConfig['Devices'] || container.hostConfig['DeviceRequests'])
@@ -374,15 +377,6 @@ export function unpause(daemon: Daemon, container: Container): void {
   daemon.events.emit('container', 'unpause', container.id, container.attributes());
 }
 
-/** Whether the restart policy asks for a restart of a container that has ended. */
-function wantsRestart(container: Container): boolean {
-  const { Name = 'no', MaximumRetryCount = 0 } = container.hostConfig.RestartPolicy ?? {};
-  if (container.manuallyStopped) return false;
-  if (Name === 'on-failure')
-    return container.exitCode !== 0 && (MaximumRetryCount === 0 || container.restartCount < MaximumRetryCount);
-  return Name === 'always' || Name === 'unless-stopped';
-}
-
 /**
  * After the end of a container: removes it if it was run with `--rm`, or restarts it by its policy. The delay is 100
  * ms, twice as long each time up to a minute, and starts again at 100 ms once the container has run for 10 s (models
@@ -395,7 +389,7 @@ function scheduleRestart(daemon: Daemon, container: Container, ran: Micros): voi
     });
     return;
   }
-  if (!wantsRestart(container)) return;
+  if (container.manuallyStopped || !wantsRestart(container)) return;
   container.restartDelay =
     ran >= 10 * second || container.restartDelay === 0
       ? 100 * millisecond

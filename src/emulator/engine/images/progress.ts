@@ -1,4 +1,5 @@
-import { Channel, run, type Clock, type Co } from '../../sim/index.ts';
+import { Channel, type Co } from '../../sim/index.ts';
+import type { Scope } from '../../swarm/scope.ts';
 
 /** A progress message of a pull or a push, as the API streams it. */
 export interface Progress {
@@ -12,20 +13,34 @@ export interface Progress {
 
 export type Report = (progress: Progress) => void;
 
-/** The progress of a pull or a push as a stream for a client; a failure comes as its last item. */
-export function progressOf(clock: Clock, work: (report: Report) => Co<unknown>): Channel<unknown> {
+const failure = (error: unknown): unknown => {
+  const message = error instanceof Error ? error.message : String(error);
+  return { errorDetail: { message }, error: message };
+};
+
+/**
+ * The progress of a pull, push or build as a stream for a client; a failure comes as its last item. The work ends if the
+ * client hangs up, or with the daemon's `life`.
+ */
+export function progressOf<Item = Progress>(
+  life: Scope,
+  work: (report: (item: Item) => void) => Co<unknown>,
+  failureOf = failure,
+): Channel<unknown> {
   const out = new Channel<unknown>();
-  const routine = run(
-    clock,
-    work((progress) => out.push(progress)),
+  const scope = life.child();
+  let last: unknown = failure('unexpected EOF');
+  scope.adopt(() => {
+    if (last !== undefined) out.push(last);
+    out.close();
+  });
+  scope.run(
+    work((item) => out.push(item)),
     (outcome) => {
-      if (!outcome.ok) {
-        const message = outcome.error instanceof Error ? outcome.error.message : String(outcome.error);
-        out.push({ errorDetail: { message }, error: message });
-      }
-      out.close();
+      last = outcome.ok ? undefined : failureOf(outcome.error);
+      scope.end();
     },
   );
-  out.onCancel(() => routine.kill());
+  out.onCancel(() => scope.end());
   return out;
 }

@@ -167,11 +167,13 @@ export function* pull(daemon: Daemon, { query, headers }: Call): Co<Answer> {
   const name = query.get('fromImage') ?? '';
   const ref = withAuth(requireReference(tag ? `${name}${tag.startsWith('sha256:') ? '@' : ':'}${tag}` : name), headers);
   if (ref.tag === undefined && ref.digest === undefined)
-    return { stream: progressOf(daemon.clock, (report) => pullAllTags(daemon, ref, report)) };
+    return { stream: progressOf(daemon.life, (report) => pullAllTags(daemon, ref, report)) };
+  const { life } = daemon;
   yield* resolve(daemon, ref);
+  if (life.ended) throw new ApiError(500, 'unexpected EOF');
   const { pulls } = daemon.images;
   pulls.add(ref);
-  const stream = progressOf(daemon.clock, function* (report) {
+  const stream = progressOf(life, function* (report) {
     try {
       yield* pullImage(daemon, ref, report);
     } finally {

@@ -205,7 +205,7 @@ function* push(daemon: Daemon, { id, query, headers }: Call): Co<Answer> {
   const ref = withAuth(requireReference(tag ? `${id}:${tag}` : id), headers);
   if (ref.digest) throw new ApiError(400, 'cannot push a digest reference');
   const { pushImage } = yield* load(() => import('./remote/push.ts'));
-  return { stream: progressOf(daemon.clock, (report) => pushImage(daemon, ref, report)) };
+  return { stream: progressOf(daemon.life, (report) => pushImage(daemon, ref, report)) };
 }
 
 const tar = { 'content-type': 'application/x-tar' };
@@ -220,7 +220,7 @@ const textOf = (body: unknown): string => (typeof body === 'string' ? body : '')
 function* loading(daemon: Daemon, { query, body }: Call): Co<Answer> {
   const { loadImages } = yield* load(bundle);
   const quiet = !query.has('quiet') || flag(query, 'quiet');
-  return { stream: progressOf(daemon.clock, (report) => loadImages(daemon, textOf(body), quiet, report)) };
+  return { stream: progressOf(daemon.life, (report) => loadImages(daemon, textOf(body), quiet, report)) };
 }
 
 function* importing(daemon: Daemon, { query, body }: Call): Co<Answer> {
@@ -232,7 +232,7 @@ function* importing(daemon: Daemon, { query, body }: Call): Co<Answer> {
   const { importImage } = yield* load(bundle);
   const id = yield* importImage(daemon, textOf(body), ref, query.all('changes'));
   return {
-    stream: progressOf(daemon.clock, function* (report) {
+    stream: progressOf(daemon.life, function* (report) {
       report({ status: id });
     }),
   };

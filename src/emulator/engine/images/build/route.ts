@@ -1,7 +1,8 @@
 import { ApiError, type BuildItem, type BuildSource } from '../../../api/index.ts';
 import type { TreeSource } from '../../../host/index.ts';
 import { unpackArchive, type ArchiveEntry } from '../../../host/archives/tar.ts';
-import { Channel, run, type Co } from '../../../sim/index.ts';
+import type { Co } from '../../../sim/index.ts';
+import { progressOf } from '../progress.ts';
 import { flag, type Query } from '../../api/query.ts';
 import type { Answer, Call } from '../../api/call.ts';
 import type { Daemon } from '../../daemon.ts';
@@ -42,14 +43,12 @@ export function* buildImage(daemon: Daemon, { query, body }: Call): Co<Answer> {
   if (!entries) throw new ApiError(400, 'Error processing tar file(exit status 1): archive/tar: invalid tar header');
   const sent = sentOf(entries, query.get('dockerfile') || 'Dockerfile', buildKit);
   const options = optionsOf(query);
-  const out = new Channel<BuildItem>();
   const quiet = flag(query, 'q');
-  const push = (item: BuildItem): void => out.push(item);
-  const say = (stream: string): void => (quiet ? undefined : push({ stream }));
-  const report = buildKit
-    ? traceReporter(daemon.clock, daemon.chance, push)
-    : classicReporter(daemon.chance, quiet ? () => undefined : push);
-  const work = function* (): Co<void> {
+  const work = function* (push: (item: BuildItem) => void): Co<void> {
+    const say = (stream: string): void => (quiet ? undefined : push({ stream }));
+    const report = buildKit
+      ? traceReporter(daemon.clock, daemon.chance, push)
+      : classicReporter(daemon.chance, quiet ? () => undefined : push);
     const file = yield* definitionOf(daemon, sent, report);
     const image = yield* solve(daemon, file, contextOf(daemon, sent, report, query), options, report);
     report.made(image.id);
@@ -60,12 +59,7 @@ export function* buildImage(daemon: Daemon, { query, body }: Call): Co<Answer> {
     for (const { name, tag = 'latest' } of names) say(`Successfully tagged ${name}:${tag}\n`);
     if (quiet) push({ stream: `${image.id}\n` });
   };
-  const routine = run(daemon.clock, work(), (outcome) => {
-    if (!outcome.ok) push(failureOf(outcome.error, sent, buildKit));
-    out.close();
-  });
-  out.onCancel(() => routine.kill());
-  return { stream: out };
+  return { stream: progressOf(daemon.life, work, (error) => failureOf(error, sent, buildKit)) };
 }
 
 function failureOf(error: unknown, { definition, filename }: Sent, buildKit: boolean): BuildItem {
