@@ -2,6 +2,7 @@ import type { ImageConfig, ImageDefinition, ImageUse, TreeSource } from '../host
 import { alpine, busybox, debian } from '../programs/index.ts';
 import { parseRfc3339 } from '../sim/index.ts';
 import { withHelp } from './shared/about.ts';
+import { withOptionsChecked } from './shared/checked-entrypoint.ts';
 
 const path = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
@@ -70,7 +71,8 @@ export function image(
         ...(base === 'debian' ? startFiles : {}),
         ...system((additions[`${repository}:${tags[0] ?? ''}`] ?? additions[repository])?.split(' ')),
       };
-      const tree = { ...baseFiles, ...withHelp(config, typeof files === 'function' ? files(use) : files) };
+      const own = withOptionsChecked(config, typeof files === 'function' ? files(use) : files);
+      const tree = { ...baseFiles, ...withHelp(config, own) };
       const add = ([name, id]: NonNullable<ImageOptions['user']>): void => {
         const line = (path: string, text: string): void => {
           tree[path] = `${(tree[path] as string | undefined) ?? ''}${name}:x:${id}:${text}\n`;

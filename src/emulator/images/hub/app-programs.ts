@@ -11,6 +11,7 @@ import type { HttpHandler } from '../../net/index.ts';
 import { selfSigned } from '../../programs/openssl/self-signed.ts';
 import { rfc3339, second, within, type Co } from '../../sim/index.ts';
 import { answerAbout, baseOf, questionIn } from '../shared/about.ts';
+import { misplacedOption } from '../shared/docker-options.ts';
 import { execRest, untilSignal } from '../shared/daemon.ts';
 import { clockTime, dateOf, millis } from '../shared/dates.ts';
 import { claimMemory } from '../shared/memory.ts';
@@ -248,5 +249,10 @@ export function* run(self: Process, app: App): Co<number> {
     yield* self.printError(`Swarmbox skips a step that it can't run: ${baseOf(self.argv[0] ?? name)}\n`);
     return 0;
   }
+  const misplaced = misplacedOption(args);
+  if (misplaced !== undefined)
+    yield* self.printError(
+      `Swarmbox doesn't check this program's options, but Docker's own, such as ${misplaced}, go before the image's name.\n`,
+    );
   return yield* serve(self, app);
 }

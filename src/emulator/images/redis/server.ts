@@ -30,7 +30,8 @@ function* settingsOf(self: Process, version: string): Co<ReturnType<typeof readS
   const [first = '', ...rest] = self.argv.slice(1);
   const isFile = first !== '' && !first.startsWith('-');
   const file = isFile ? yield* self.readAll(yield* self.open(first, 'r')) : '';
-  return readSettings(file, isFile ? rest : self.argv.slice(1), version);
+  const checksNames = !self.host.olderRules?.has('containers are lenient');
+  return readSettings(file, isFile ? rest : self.argv.slice(1), version, checksNames);
 }
 
 /** redis-server of a version. */

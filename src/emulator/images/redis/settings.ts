@@ -2,6 +2,8 @@
  * Reads the settings of redis-server: the lines of a configuration file, followed by the options of the command line.
  */
 
+import { isDockerOption } from '../shared/docker-options.ts';
+
 /** Directives that take more than one value. */
 const several = new Set(
   'save bind client-output-buffer-limit include loadmodule oom-score-adj-values rename-command replicaof sentinel slaveof user'.split(
@@ -34,11 +36,16 @@ function linesOf(options: readonly string[], major: number): string[] {
 
 const unquoted = (word: string): string => word.replace(/^(["'])(.*)\1$/, '$2').replace(/\\(["\\])/g, '$1');
 
-/** The error of redis for a directive; undefined if it is valid. Names of directives are not checked. */
+const badDirective = 'Bad directive or wrong number of arguments';
+
+/** Whether a name can't be a directive's. Other names are not checked. */
+const isForeign = (name: string): boolean => !/^[a-z][\w.-]*$/i.test(name) || isDockerOption(name);
+
+/** The error of redis for a directive; undefined if it is valid. */
 function fault(name: string, values: readonly string[], major: number): string | undefined {
   if (name === 'sentinel') return undefined;
   if (values.length === 0 || (values.length > 1 && !several.has(name)))
-    return major >= 7 ? 'wrong number of arguments' : 'Bad directive or wrong number of arguments';
+    return major >= 7 ? 'wrong number of arguments' : badDirective;
   if (name !== 'port') return undefined;
   const [port = ''] = values;
   if (major < 6) return /^\d+$/.test(port) && Number(port) < 65_536 ? undefined : 'Invalid port';
@@ -51,6 +58,7 @@ export function readSettings(
   file: string,
   options: readonly string[],
   version: string,
+  checksNames = true,
 ): ReadonlyMap<string, string> | string {
   const major = Number.parseInt(version, 10);
   const settings = new Map<string, string>();
@@ -59,7 +67,7 @@ export function readSettings(
     if (text === '' || text.startsWith('#')) continue;
     const [name = '', ...words] = text.match(/"(?:\\.|[^"\\])*"|'[^']*'|\S+/g) ?? [];
     const values = words.map(unquoted);
-    const why = fault(name.toLowerCase(), values, major);
+    const why = checksNames && isForeign(unquoted(name)) ? badDirective : fault(name.toLowerCase(), values, major);
     if (why !== undefined) {
       const of = major >= 6 ? ` (Redis ${version})` : '';
       return `\n*** FATAL CONFIG FILE ERROR${of} ***\nReading the configuration file, at line ${i + 1}\n>>> '${text}'\n${why}\n`;

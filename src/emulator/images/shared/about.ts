@@ -1,5 +1,6 @@
 import type { ImageConfig, Process, Program, TreeSource } from '../../host/index.ts';
 import { load, type Co } from '../../sim/index.ts';
+import { passesOptions } from './daemon.ts';
 
 /* The flags with which a program prints its version or its help, and exits. */
 
@@ -44,7 +45,7 @@ export function withHelp({ Cmd = [] }: ImageConfig, files: TreeSource = {}): Tre
       // An entrypoint passes flags to its server, and runs anything else as a command.
       const [asked = '', ...rest] = names.includes(name)
         ? [name, ...args]
-        : args[0]?.startsWith('-') || (main === 'traefik' && args[0] === 'healthcheck')
+        : (args[0]?.startsWith('-') && passesOptions(self, main)) || (main === 'traefik' && args[0] === 'healthcheck')
           ? [main, ...args]
           : args;
       const helps = names.includes(asked) && questionIn(asked, rest) === 'help';

@@ -1,5 +1,5 @@
 import { defaultPath, type Image, type ImageFile } from '../image.ts';
-import { script, setOf, type Programs } from './programs.ts';
+import { optionsFor, script, setOf, type Programs } from './programs.ts';
 
 /* MySQL and PostgreSQL, with entrypoints that do the part of the official ones that the lessons rely on. */
 
@@ -35,6 +35,7 @@ performance-schema=OFF
 `;
   const entrypoint = script(
     entrypointPath,
+    optionsFor('mysqld'),
     fromFile('MYSQL_ROOT_PASSWORD'),
     fromFile('MYSQL_PASSWORD'),
     `[ -d ${data}/mysql ] && exec "$@"`,
@@ -57,6 +58,7 @@ function postgres(programs: Programs): Image[] {
   const [home, data] = ['/usr/lib/postgresql/15', '/var/lib/postgresql/data'];
   const entrypoint = script(
     entrypointPath,
+    optionsFor('postgres'),
     '[ "$1" = postgres ] || exec "$@"',
     fromFile('POSTGRES_PASSWORD'),
     `if [ ! -f ${data}/PG_VERSION ]; then`,
@@ -73,7 +75,8 @@ function postgres(programs: Programs): Image[] {
     '  for file in /docker-entrypoint-initdb.d/*.sql; do [ ! -f "$file" ] || sql "$name" < "$file"; done',
     `  echo "host all all all \${POSTGRES_HOST_AUTH_METHOD:-scram-sha-256}" >> ${data}/pg_hba.conf`,
     'fi',
-    `exec su postgres -c 'exec ${home}/bin/postgres -D ${data} -h 0.0.0.0'`,
+    'shift',
+    `exec su postgres -c "exec ${home}/bin/postgres -D ${data} -h 0.0.0.0 $*"`,
   );
   const files: ImageFile[] = [
     ...['bin/postgres', 'bin/initdb', 'lib/plpgsql.so', 'lib/dict_snowball.so'].flatMap((file) =>

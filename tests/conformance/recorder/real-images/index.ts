@@ -1,6 +1,6 @@
 import { defaultPath, type Image, type ImageConfig, type ImageFile } from '../image.ts';
 import { databaseImages } from './databases.ts';
-import { plainEntrypoint, Programs, script, setOf } from './programs.ts';
+import { optionsFor, plainEntrypoint, Programs, script, setOf } from './programs.ts';
 import { votingImages } from './voting.ts';
 import { webImages } from './web.ts';
 
@@ -27,7 +27,10 @@ const registryConfig =
 
 function servers(programs: Programs): Image[] {
   // Debian's redis-server is a link to this program, which acts on the name that it is called by.
-  const redis = [entrypoint, ...programs.unpacked('/usr/bin/redis-check-rdb', '/usr/local/bin/redis-server')];
+  const redis = [
+    ...programs.unpacked('/usr/bin/redis-check-rdb', '/usr/local/bin/redis-server'),
+    script('/usr/local/bin/docker-entrypoint.sh', optionsFor('redis-server'), 'exec "$@"'),
+  ];
   const registry = [
     ...programs.unpacked('/usr/bin/docker-registry', '/bin/registry'),
     script('/entrypoint.sh', 'exec registry serve "$@"'),

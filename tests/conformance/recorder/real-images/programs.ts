@@ -59,5 +59,8 @@ export const script = (path: string, ...lines: string[]): ImageFile => ({
 /** The entrypoint of images that run their command as it is. */
 export const plainEntrypoint = (path: string): ImageFile => script(path, 'exec "$@"');
 
+/** The line with which an entrypoint puts its server's name before options that were given without a command. */
+export const optionsFor = (server: string): string => `case $1 in -*) set -- ${server} "$@";; esac`;
+
 /** A set of ports or volumes, as an image's configuration has it. */
 export const setOf = (...keys: string[]): Record<string, object> => Object.fromEntries(keys.map((key) => [key, {}]));
