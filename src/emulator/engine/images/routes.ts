@@ -157,7 +157,13 @@ function matchesReference(tag: string, pattern: string): boolean {
 function history(image: Image): unknown[] {
   const { history: recorded, layers } = image.remote;
   const entries: NonNullable<typeof recorded> = recorded ?? layers.map((layer) => ({ ...layer, comment: '' }));
-  return [...entries].reverse().map(({ createdBy, size, created = image.created, comment }, i) => ({
+  // A catalogue image's layers are named after its command, which has no size in a real history.
+  const shown = entries.flatMap((entry, i) => {
+    if (entry.size === 0 || !entry.createdBy.startsWith('CMD ')) return [entry];
+    const layer = { ...entry, createdBy: 'COPY / / # buildkit' };
+    return entries[i + 1]?.createdBy === entry.createdBy ? [layer] : [layer, { ...entry, size: 0 }];
+  });
+  return shown.reverse().map(({ createdBy, size, created = image.created, comment }, i) => ({
     Comment: comment ?? 'buildkit.dockerfile.v0',
     Created: Math.floor(created / 1_000_000),
     CreatedBy: createdBy,
