@@ -143,8 +143,8 @@ export class DockerService implements Service {
     const { member } = this.#daemon.swarm;
     member.start(damage);
     const error = member.state === 'locked' ? texts.locked : member.error;
+    if (error || !this.#daemon.host.olderRules?.has('containers are lenient')) dropIdleNetworks(this.#daemon);
     if (error) {
-      dropIdleNetworks(this.#daemon);
       log('error', `cluster exited with error: ${error}`);
       log('error', 'swarm component could not be started', { error });
     }

@@ -107,7 +107,7 @@ function taskLogs(daemon: Daemon, task: Task, query: LogQuery): Source<TaskLogLi
   return out;
 }
 
-/** A locked node has none of the swarm's networks, until the managers assign them again. */
+/** A daemon starts without the swarm's networks, until the managers assign them again (recording 208). */
 export function dropIdleNetworks({ networks }: Daemon): void {
   for (const network of networks.all)
     if (network.scope === 'swarm' && (network.spec.Ingress || network.endpoints.size === 0)) networks.delete(network);
