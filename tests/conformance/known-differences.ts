@@ -42,7 +42,7 @@ export const knownDifferences: readonly KnownDifference[] = [
   },
   {
     cause: 'not emulated',
-    steps: { '170': [32, 41, 42], '172': [26], '29/172': [26] },
+    steps: { '170': [32, 41, 42], '172': [26], '202': [10], '29/172': [26] },
     reason:
       "A few errors of the shells and of BusyBox's `cat` have the right status, but name another line or token, or are worded differently.",
   },

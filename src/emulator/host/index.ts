@@ -7,6 +7,7 @@ export { History } from './history.ts';
 export { utf8Length } from '../sim/index.ts';
 export { createHost, Processors } from './machine.ts';
 export { superviseChild } from './process/container-command.ts';
+export { checkSearch } from './files/user-files.ts';
 export { ScriptError } from './process/execute.ts';
 export { frameBytes } from './kernel/network-files.ts';
 export { createPipe } from './files/pipe.ts';

@@ -92,7 +92,7 @@ export interface User {
   name: string;
   uid: number;
   gid: number;
-  /** Supplementary groups besides those of /etc/group. */
+  /** Supplementary groups. */
   groups?: readonly number[];
 }
 

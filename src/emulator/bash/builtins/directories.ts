@@ -1,4 +1,4 @@
-import { Errno } from '../../host/index.ts';
+import { checkSearch, Errno } from '../../host/index.ts';
 import { printable } from '../../text/quote.ts';
 import type { Co } from '../../sim/index.ts';
 import { notEmulated, ShellError } from '../flow.ts';
@@ -14,6 +14,7 @@ function change(sh: Shell, path: string, physical: boolean): void {
   try {
     const { kind } = self.space.files.stat(target);
     if (kind !== 'directory') throw new Errno('ENOTDIR');
+    checkSearch(self, target);
   } catch (error) {
     if (!(error instanceof Errno)) throw error;
     if (sh.flavour === 'bash') throw new ShellError(`${printable(path)}: ${error.message}`);

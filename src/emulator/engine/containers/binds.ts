@@ -3,7 +3,7 @@ import type { Daemon } from '../daemon.ts';
 import { mergeConfig, useOf } from './config.ts';
 import type { ContainerMount } from './container.ts';
 import { filesOfImage } from './etc-files.ts';
-import { invalid, propagations, targetProblem, type MountReader } from './mounts.ts';
+import { invalid, propagations, targetProblem, type MountReader, type WantedMount } from './mounts.ts';
 
 /** Reads `-v`, `--tmpfs` and `--volumes-from` of `docker run`. Throws ApiError 400. */
 export const readMounts: MountReader = (daemon, body) => {
@@ -70,7 +70,7 @@ function parseBind(daemon: Daemon, bind: string, driver: Mount['VolumeOptions'])
 }
 
 /** `--tmpfs /run:size=64m,mode=1770`. A size with `%` is a share of the host's memory. */
-function parseTmpfs(Target: string, text: string, memory: number): Mount {
+function parseTmpfs(Target: string, text: string, memory: number): WantedMount {
   const value = (name: string): string | undefined => new RegExp(`(?:^|,)${name}=([\\w%]+)`).exec(text)?.[1];
   const [, digits = '', unit = ''] = /^(\d+)([kmg%]?)/i.exec(value('size') ?? '') ?? [];
   const scale = { '': 1, k: 1024, m: 1024 ** 2, g: 1024 ** 3, '%': memory / 100 }[unit.toLowerCase()] ?? 1;
@@ -79,6 +79,7 @@ function parseTmpfs(Target: string, text: string, memory: number): Mount {
     Type: 'tmpfs',
     Target,
     ReadOnly: text.split(',').includes('ro'),
+    owner: { uid: Number(value('uid')) || 0, gid: Number(value('gid')) || 0 },
     TmpfsOptions: {
       ...(digits ? { SizeBytes: Number(digits) * scale } : {}),
       ...(mode ? { Mode: parseInt(mode, 8) } : {}),

@@ -7,7 +7,7 @@ import type {
   LogFrame,
   MountPoint,
 } from '../../api/index.ts';
-import type { MountEntry, Process, Space, TerminalMaster, Tree, TreeSource } from '../../host/index.ts';
+import type { MountEntry, Process, Space, Stat, TerminalMaster, Tree, TreeSource } from '../../host/index.ts';
 import type { Netns, Station } from '../../net/index.ts';
 import { Signal, type Cancel, type Channel, type Micros } from '../../sim/index.ts';
 import type { Endpoint as TaskEndpoint } from '../../swarm/objects.ts';
@@ -83,11 +83,12 @@ export interface Exec {
 export interface ContainerMount {
   readonly point: MountPoint;
   readonly anonymous: boolean;
-  /** Whether an empty volume is filled with the image's files at the target. */
-  readonly populate: boolean;
+  /** Whether an empty volume has yet to be filled with the image's files at the target. */
+  populate: boolean;
   /** Type and source as `mount` prints them. */
   readonly device: { readonly type: string; readonly source: string; readonly options?: string };
-  readonly tree: () => Tree;
+  /** @param covered the folder at the target, whose mode a tmpfs takes unless it's given one (recording 201) */
+  readonly tree: (covered?: Stat) => Tree;
   /** What else is mounted inside a directory of the host, such as /proc in `/`. */
   readonly below?: () => readonly MountEntry[];
 }

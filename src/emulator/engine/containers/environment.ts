@@ -63,13 +63,17 @@ function groupOf({ files }: Space, name: string, begin = 'unable'): number {
  * @param more further groups, by name or number (`--group-add`)
  */
 export function userOf(space: Space, text: string, more?: readonly string[] | null): User {
-  const groups = more?.length ? { groups: more.map((name) => groupOf(space, name, 'Unable')) } : {};
+  const added = (more ?? []).map((name) => groupOf(space, name, 'Unable'));
   const [who = '', group = ''] = text.split(':');
-  if (who + group === '') return { name: 'root', uid: 0, gid: 0, ...groups };
+  if (who + group === '') return { name: 'root', uid: 0, gid: 0, groups: added };
   const row = passwd(space.files).find((fields) => fields[isNumber(who || '0') ? 2 : 0] === (who || '0'));
   if (!row && !isNumber(who || '0'))
     throw new ApiError(400, `unable to find user ${who}: no matching entries in passwd file`);
   const uid = inRange(Number(row?.[2] ?? who));
   const gid = group === '' ? Number(row?.[3] ?? 0) : groupOf(space, group);
-  return { name: row?.[0] ?? who, uid, gid, ...groups };
+  // Naming a group leaves out those of which /etc/group makes the user a member.
+  const joined = rowsOf(space.files, '/etc/group')
+    .filter((fields) => row && group === '' && fields[3]?.split(',').includes(row[0] ?? ''))
+    .map((fields) => Number(fields[2]));
+  return { name: row?.[0] ?? who, uid, gid, groups: [...joined, ...added] };
 }

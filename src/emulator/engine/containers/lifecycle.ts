@@ -27,6 +27,7 @@ import {
   type MountReader,
 } from './mounts.ts';
 import { chooseName } from './names.ts';
+import { populateVolumes } from './populate.ts';
 import { wantsRestart } from './restart-policy.ts';
 import { notCreated, runcFailure, unstartable } from './runc.ts';
 import { parseSignal, signalSpace } from './signals.ts';
@@ -81,6 +82,9 @@ export function createContainer(
     task,
     root: daemon.host.makeTree(filesOfImage(image, useOf(config, body.HostConfig, task), task?.programs)),
   });
+  // A volume with options has no device before the container starts.
+  const plain = container.mounts.filter(({ point }) => !daemon.volumes.find(point.Name ?? '')?.options?.['type']);
+  populateVolumes(daemon, container, plain);
   planEndpoints(daemon, container, body);
   createFolder(daemon, container);
   daemon.containers.add(container);
@@ -171,8 +175,9 @@ function launch(daemon: Daemon, container: Container): void {
   // The mount points are created in a writable space first, because the container's own may be read-only.
   const options = { id: container.id, hostname, root: container.root, hostNetwork, network: owner?.space };
   const writable = daemon.host.createSpace(options);
-  prepareTaskFiles(container, writable);
+  populateVolumes(daemon, container, container.mounts);
   prepareMounts(container, writable);
+  prepareTaskFiles(container, writable);
   const space = container.hostConfig.ReadonlyRootfs
     ? daemon.host.createSpace({ ...options, readOnly: true })
     : writable;

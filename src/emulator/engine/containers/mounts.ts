@@ -1,11 +1,10 @@
 import { ApiError, type ContainerCreate, type Mount } from '../../api/index.ts';
-import { Errno, PAGE, type FileSystem, type MountEntry, type Space } from '../../host/index.ts';
+import { Errno, PAGE, type FileSystem, type MountEntry, type Space, type Stat } from '../../host/index.ts';
 import { atoi } from '../api/parameters.ts';
 import type { Daemon } from '../daemon.ts';
 import { createVolume } from '../volumes/create.ts';
 import { anonymousLabel } from '../volumes/store.ts';
 import type { Container, ContainerMount } from './container.ts';
-import { copyTree } from './files.ts';
 import { runcFailure } from './runc.ts';
 import type { EngineEvent } from '../trace-events.ts';
 
@@ -25,12 +24,15 @@ export const invalid = (type: string, problem: string): ApiError =>
 /** The kinds of propagation of a bind mount. */
 export const propagations = ['private', 'rprivate', 'slave', 'rslave', 'shared', 'rshared'];
 
+/** A mount as the API has it, or with the owner that only `--tmpfs` can name. */
+export type WantedMount = Mount & { owner?: { uid: number; gid: number } };
+
 /** Reads the mounts that only `docker run` can request: `-v`, `--tmpfs`, and the mounts of other containers. */
 export type MountReader = (
   daemon: Daemon,
   body: ContainerCreate,
 ) => {
-  own: Mount[];
+  own: WantedMount[];
   borrowed: ContainerMount[];
   ofImage?: (daemon: Daemon, mount: Mount) => ContainerMount;
 };
@@ -44,7 +46,7 @@ export function resolveMounts(
 ): ContainerMount[] {
   const driver = body.HostConfig?.VolumeDriver ? { DriverConfig: { Name: body.HostConfig.VolumeDriver } } : {};
   const { own, borrowed, ofImage }: ReturnType<MountReader> = read?.(daemon, body) ?? { own: [], borrowed: [] };
-  const wanted: Mount[] = [...own, ...(body.HostConfig?.Mounts ?? [])];
+  const wanted: WantedMount[] = [...own, ...(body.HostConfig?.Mounts ?? [])];
   const targets = new Set<string>();
   for (const mount of wanted) {
     if (targets.has(mount.Target)) throw new ApiError(400, `Duplicate mount point: ${mount.Target}`);
@@ -82,7 +84,7 @@ function isRoot(path: string): boolean {
 /** Whether a relative path stays within its starting directory. */
 const isLocal = (path: string): boolean => !path.startsWith('/') && !/^(\.\/)*\.\.(\/|$)/.test(path);
 
-function resolveMount(daemon: Daemon, mount: Mount, ofImage: ReturnType<MountReader>['ofImage']): ContainerMount {
+function resolveMount(daemon: Daemon, mount: WantedMount, ofImage: ReturnType<MountReader>['ofImage']): ContainerMount {
   const { Type, Source = '', Target } = mount;
   const problem = Target === '' ? 'field Target must not be empty' : targetProblem(Target);
   if (problem) throw invalid(Type, problem);
@@ -147,7 +149,11 @@ function resolveMount(daemon: Daemon, mount: Mount, ofImage: ReturnType<MountRea
         anonymous: false,
         populate: false,
         device: { type: 'tmpfs', source: 'tmpfs', options: tmpfsOptions(mount.TmpfsOptions) },
-        tree: () => daemon.host.emptyTree(mount.TmpfsOptions?.Mode ?? 0o1777),
+        tree: (covered) => {
+          const inherited = daemon.host.olderRules?.has('containers are lenient') ? undefined : covered?.mode;
+          const mode = mount.TmpfsOptions?.Mode ?? inherited ?? 0o1777;
+          return daemon.host.makeTree({ '/': { directory: true, mode, ...mount.owner } });
+        },
       };
     default:
       // `--mount type=image`, which services cannot use.
@@ -171,45 +177,25 @@ function mountsBelow(files: FileSystem, { Source = '', Target, ReadOnly, BindOpt
 }
 
 /** The path on the host of a file in the container's root. */
-const mergedPath = ({ id }: Container, path: string): string => `/var/lib/docker/overlay2/${id}/merged${path}`;
+export const mergedPath = ({ id }: Container, path: string): string => `/var/lib/docker/overlay2/${id}/merged${path}`;
 
-/** Creates the mount points, and fills new volumes with the image's files there. */
-export function prepareMounts(container: Container, space: Space): void {
-  const { files } = space;
+/** Creates the mount points. */
+export function prepareMounts(container: Container, { files }: Space): void {
   for (const mount of container.mounts) {
-    const target = mount.point.Destination;
-    if (!files.exists(target)) {
-      files.mount(entryOf(mount));
-      files.unmount(target);
-    } else if (mount.populate) {
-      if (files.stat(target).kind !== 'directory')
-        throw new ApiError(500, `source ${mergedPath(container, target)} is not directory`);
-      populate(files, mount, target);
-    }
+    const { Type, Destination } = mount.point;
+    if (files.exists(Destination)) continue;
+    files.mount(entryOf(mount));
+    files.unmount(Destination);
+    if (Type === 'tmpfs') files.chmod(Destination, 0o1777);
   }
 }
 
-const entryOf = ({ device, point, tree }: ContainerMount): MountEntry => ({
+const entryOf = ({ device, point, tree }: ContainerMount, covered?: Stat): MountEntry => ({
   ...device,
   target: point.Destination,
   readOnly: !point.RW,
-  tree: tree(),
+  tree: tree(covered),
 });
-
-const staging = '/.populate';
-
-function populate(files: FileSystem, mount: ContainerMount, target: string): void {
-  // The directory is listed before the staging directory is created: if the target is a link to the root, the staging
-  // directory would otherwise be copied into itself.
-  const names = files.list(target);
-  if (names.length === 0) return;
-  files.mkdir(staging);
-  files.mount({ ...mount.device, target: staging, readOnly: false, tree: mount.tree() });
-  if (files.list(staging).length === 0)
-    for (const name of names) copyTree(files, `${target}/${name}`, files, `${staging}/${name}`);
-  files.unmount(staging);
-  files.remove(staging);
-}
 
 /** The size of /dev/shm without `--shm-size`. */
 export const defaultShmSize = 64 * 1024 ** 2;
@@ -226,10 +212,11 @@ export function mountSharedMemory({ host }: Daemon, { hostConfig, mounts }: Cont
  * Mounts the container's volumes into its root. Throws ApiError if a file would be mounted on a directory, or a
  * directory on a file.
  */
-export function mountAll(container: Container, space: Space): void {
-  for (const mount of container.mounts)
+export function mountAll(container: Container, space: Space, mounts = container.mounts): void {
+  for (const mount of mounts)
     try {
-      space.files.mount(entryOf(mount));
+      const { Destination } = mount.point;
+      space.files.mount(entryOf(mount, space.files.exists(Destination) ? space.files.stat(Destination) : undefined));
       for (const entry of mount.below?.() ?? []) space.files.mount(entry);
     } catch (error) {
       if (!(error instanceof Errno) || error.code !== 'ENOTDIR') throw error;

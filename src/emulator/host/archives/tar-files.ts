@@ -30,6 +30,7 @@ export function extract(files: FileSystem, directory: string, entries: readonly 
     if (kind === 'directory') {
       if (!files.exists(path)) files.mkdir(path, { parents: true, mode });
       files.chown(path, uid, gid);
+      files.chmod(path, mode);
       continue;
     }
     if (kind === 'symlink') {

@@ -21,6 +21,9 @@ import type { HostEvent } from '../trace-events.ts';
 
 type WriteOptions = NonNullable<Parameters<FileSystem['writeFile']>[2]>;
 
+/** The bit with which a directory passes its group on to new files, and itself to new directories. */
+export const SETGID = 0o2000;
+
 /** The file system of one space: a tree with mounts. */
 export class Files implements FileSystem {
   readonly disk: Disk;
@@ -64,6 +67,10 @@ export class Files implements FileSystem {
     const spot = this.spot(path, body.kind !== 'symlink' && body.kind !== 'directory');
     if (spot.node) throw new Errno('EEXIST');
     const node = this.disk.make(body, options.mode, options.uid, options.gid);
+    if (spot.directory && spot.directory.mode & SETGID) {
+      node.gid = spot.directory.gid;
+      if (body.kind === 'directory') node.mode |= SETGID;
+    }
     this.#enter(spot, node);
     return node;
   }
@@ -389,7 +396,11 @@ export function createTree(disk: Disk, source: Source): DiskTree {
     } else if ('link' in entry) {
       files.mkdir(path.slice(0, path.lastIndexOf('/')), { parents: true });
       files.symlink(entry.link, path);
-    } else files.writeFile(path, entry.content, { ...entry, parents: true });
+    } else {
+      files.writeFile(path, entry.content, { ...entry, parents: true });
+      // The file keeps its own group, even in a directory that passes one on.
+      if (entry.gid !== undefined) files.node(path).gid = entry.gid;
+    }
   }
   return tree;
 }

@@ -5,6 +5,7 @@ import { contentOf, storeOf, type Files } from './files.ts';
 import type { Disk, Inode } from './inode.ts';
 import { adopt, Handle, type Owner, type Stream } from './open-file.ts';
 import { roomFor } from './tmpfs.ts';
+import { checkSearch, parentOf } from './user-files.ts';
 import { Errno } from '../errno.ts';
 import type { LockKind, MountEntry, OpenFile } from './file-types.ts';
 import type { Process } from '../types.ts';
@@ -21,6 +22,7 @@ export function openPath(self: Opener, path: string, mode: keyof typeof RIGHTS):
   const { files } = self.space;
   const { user } = self;
   const absolute = self.resolve(path);
+  checkSearch(self, parentOf(absolute));
   const spot = files.spot(absolute);
   const { node: there, directory, mount } = spot;
   // Creating a file needs write access to its directory.

@@ -1,25 +1,45 @@
-import { permits } from '../process/execute.ts';
+import { isInGroup, permits } from '../process/execute.ts';
 import { Errno } from '../errno.ts';
 import type { Stat } from './file-types.ts';
-import type { FileSystem, User } from '../types.ts';
+import { SETGID } from './files.ts';
+import type { FileSystem, Process } from '../types.ts';
 
-const [READ, WRITE] = [4, 2];
+const [READ, WRITE, SEARCH] = [4, 2, 1];
 const STICKY = 0o1000;
 
-const parentOf = (path: string): string => path.replace(/\/+$/, '').replace(/\/[^/]*$/, '') || '/';
+export const parentOf = (path: string): string => path.replace(/\/+$/, '').replace(/\/[^/]*$/, '') || '/';
 
 /**
- * A file system with the rights of a user: calls that the rights of a file or its directory forbid throw EACCES or
+ * Throws EACCES unless a process may enter a directory and all those above it (recording 202). Paths are absolute here,
+ * so those above the working directory count as entered: a relative path wouldn't lead through them.
+ */
+export function checkSearch({ user, cwd, space, host }: Process, directory: string): void {
+  if (user.uid === 0 || host.olderRules?.has('containers are lenient')) return;
+  const { files } = space;
+  for (let at = directory; at !== '/' && !cwd.startsWith(`${at}/`); at = parentOf(at)) {
+    const stat = files.exists(at) ? files.stat(at) : undefined;
+    if (stat?.kind === 'directory' && !permits(stat, user, SEARCH)) throw new Errno('EACCES');
+  }
+}
+
+/**
+ * A file system with the rights of a process's user: calls that the rights of a file or its directory forbid throw EACCES or
  * EPERM, and new files belong to the user. Root may do everything, but it changes owners only with `mayChown`.
  */
-export function filesFor(files: FileSystem, user: User, mayChown = true): FileSystem {
-  if (user.uid === 0) return mayChown ? files : withoutChown(files);
+export function filesFor(files: FileSystem, self: Process): FileSystem {
+  const { user } = self;
+  if (user.uid === 0) return self.space.mayChown === false ? withoutChown(files) : files;
   const own = { uid: user.uid, gid: user.gid };
-  const check = (stat: Stat, bits: number): void => {
-    if (!permits(stat, user, bits)) throw new Errno('EACCES');
+  const reach = (path: string): void => checkSearch(self, parentOf(path));
+  const check = (path: string, bits: number): void => {
+    reach(path);
+    if (!permits(files.stat(path), user, bits)) throw new Errno('EACCES');
   };
+  /** Gives the user a new file, which keeps the group that its directory has passed on. */
+  const claim = (path: string): void =>
+    files.chown(path, own.uid, files.stat(parentOf(path)).mode & SETGID ? files.stat(path).gid : own.gid);
   /** Adding and removing names needs write access to the directory. */
-  const change = (path: string): void => check(files.stat(parentOf(path)), WRITE);
+  const change = (path: string): void => check(parentOf(path), WRITE);
   const lstat = (path: string): Stat => files.stat(path, { followLink: false });
   const take = (path: string): void => {
     change(path);
@@ -27,34 +47,39 @@ export function filesFor(files: FileSystem, user: User, mayChown = true): FileSy
     if ((folder.mode & STICKY) !== 0 && ![lstat(path).uid, folder.uid].includes(user.uid)) throw new Errno('EPERM');
   };
   const owned = (path: string): void => {
+    reach(path);
     if (files.stat(path).uid !== user.uid) throw new Errno('EPERM');
   };
   /** The first directory of a path that exists. */
   const above = (path: string): string => (files.exists(path) ? path : above(parentOf(path)));
   const guarded: Partial<FileSystem> = {
+    stat(path, options) {
+      reach(path);
+      return files.stat(path, options);
+    },
     readFile(path) {
-      check(files.stat(path), READ);
+      check(path, READ);
       return files.readFile(path);
     },
     list(path) {
-      check(files.stat(path), READ);
+      check(path, READ);
       return files.list(path);
     },
     writeFile(path, content, options) {
-      if (files.exists(path)) check(files.stat(path), WRITE);
-      else check(files.stat(above(parentOf(path))), WRITE);
+      if (files.exists(path)) check(path, WRITE);
+      else check(above(parentOf(path)), WRITE);
       files.writeFile(path, content, files.exists(path) ? options : { ...options, ...own });
     },
     writeProgram(path, program) {
       change(path);
       files.writeProgram(path, program);
-      files.chown(path, own.uid, own.gid);
+      claim(path);
     },
     mkdir(path, options) {
       const first = above(path);
-      if (first !== path) check(files.stat(first), WRITE);
+      if (first !== path) check(first, WRITE);
       files.mkdir(path, options);
-      for (let made = path; made !== first && made !== '/'; made = parentOf(made)) files.chown(made, own.uid, own.gid);
+      for (let made = path; made !== first && made !== '/'; made = parentOf(made)) claim(made);
     },
     symlink(target, path) {
       change(path);
@@ -68,8 +93,7 @@ export function filesFor(files: FileSystem, user: User, mayChown = true): FileSy
     },
     remove(path, options) {
       take(path);
-      if (options?.recursive && lstat(path).kind === 'directory' && files.list(path).length > 0)
-        check(files.stat(path), WRITE);
+      if (options?.recursive && lstat(path).kind === 'directory' && files.list(path).length > 0) check(path, WRITE);
       files.remove(path, options);
     },
     chmod(path, mode) {
@@ -78,12 +102,11 @@ export function filesFor(files: FileSystem, user: User, mayChown = true): FileSy
     },
     chown(path, uid, gid) {
       owned(path);
-      if (uid !== user.uid) throw new Errno('EPERM');
+      if (uid !== user.uid || !(isInGroup(user, gid) || gid === files.stat(path).gid)) throw new Errno('EPERM');
       files.chown(path, uid, gid);
     },
     touch(path, mtime) {
-      const stat = files.stat(path);
-      if (stat.uid !== user.uid) check(stat, WRITE);
+      if (files.stat(path).uid !== user.uid) check(path, WRITE);
       files.touch(path, mtime);
     },
   };

@@ -14,12 +14,14 @@ export interface Caller {
 const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const MAX_INTERPRETERS = 4;
 
+export const isInGroup = (user: User, gid: number): boolean => user.gid === gid || user.groups?.includes(gid) === true;
+
 /**
  * Whether a user may access a file (r 4, w 2, x 1) as in access(2). Root may execute a file that any user may execute.
  */
 export function permits(node: { mode: number; uid: number; gid: number }, user: User, bits: number): boolean {
   if (user.uid === 0) return bits !== 1 || (node.mode & 0o111) !== 0;
-  const shift = user.uid === node.uid ? 6 : user.gid === node.gid ? 3 : 0;
+  const shift = user.uid === node.uid ? 6 : isInGroup(user, node.gid) ? 3 : 0;
   return ((node.mode >> shift) & bits) === bits;
 }
 

@@ -121,7 +121,7 @@ export class LinuxProcess implements Process, Owner {
   }
 
   get disk(): FileSystem {
-    return filesFor(withUmask(this.space.files, this.umask), this.user, this.space.mayChown);
+    return filesFor(withUmask(this.space.files, this.umask), this);
   }
 
   get clock(): Clock {

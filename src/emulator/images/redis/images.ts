@@ -28,6 +28,7 @@ export const redisOptions = (
     WorkingDir: '/data',
   },
   files: {
+    '/data': { directory: true, uid: 999 },
     '/usr/local/bin/docker-entrypoint.sh': later('configured', version),
     '/usr/local/bin/redis-server': later('server', version),
     '/usr/local/bin/redis-sentinel': later('server', version),

@@ -4,6 +4,7 @@ import { inColumns } from '../../text/columns.ts';
 import { human, tenths } from '../../text/size.ts';
 import { strftime } from '../../text/strftime.ts';
 import { errorSubject, isBusybox } from '../shared/busybox.ts';
+import { permits } from '../../host/process/execute.ts';
 import { kilobytesOf } from '../shared/disk-usage.ts';
 import { modeText } from '../shared/file-mode.ts';
 import { oneOf, program, readOptions, type Declared, type Options } from '../shared/options.ts';
@@ -156,7 +157,7 @@ export const main = program(function* (self) {
   for (const path of operands) {
     try {
       const followLink = options.has('L') || path.endsWith('/') || (!isLong(options) && !options.has('d'));
-      const stat = self.space.files.stat(self.resolve(path), { followLink });
+      const stat = self.disk.stat(self.resolve(path), { followLink });
       if (stat.kind === 'directory' && !options.has('d')) directories.push(path);
       else plain.push({ name: path, stat });
     } catch (error) {
@@ -167,7 +168,15 @@ export const main = program(function* (self) {
   }
   let out = show(self, sorted(plain, options), options);
   const heading = operands.length > 1 || options.has('R');
-  for (const path of directories.sort()) out += `${out ? '\n' : ''}${yield* directory(self, path, options, heading)}`;
+  for (const path of directories.sort())
+    if (permits(self.disk.stat(self.resolve(path)), self.user, 4))
+      out += `${out ? '\n' : ''}${yield* directory(self, path, options, heading)}`;
+    else {
+      yield* self.printError(
+        `ls: ${isBusybox(self) ? "can't open" : 'cannot open directory'} '${path}': Permission denied\n`,
+      );
+      status = isBusybox(self) ? 1 : 2;
+    }
   yield* self.print(out);
   return status;
 });
