@@ -130,11 +130,9 @@ export class Machine implements Host {
   }
 
   createSpace(options: Parameters<Host['createSpace']>[0]): Space {
-    const readOnly = options.readOnly ?? false;
     const root = { target: '/', source: 'overlay', type: 'overlay', readOnly: false, tree: options.root };
     const files = new Files(this.#disk, root);
     mountKernel(this, this.#disk, files);
-    if (readOnly) files.mount({ ...root, readOnly });
     return new LinuxSpace({
       id: options.id,
       hostname: options.hostname,

@@ -404,7 +404,6 @@ export interface Host {
     id: string;
     hostname: string;
     root: Tree;
-    readOnly?: boolean;
     /** Whether the container shares the host's network namespace. */
     hostNetwork?: boolean;
     /** Another space whose network namespace the container shares. */

@@ -15,6 +15,14 @@ const additions: Readonly<Record<string, string>> = {
   'ubuntu:14.04': `${procps} ping ifconfig route netstat arp ip vi less sudo`,
 };
 
+/** Folders into which people mount files. A file that is mounted on the folder itself fails the container. */
+const emptyFolders: Readonly<Record<string, readonly string[]>> = {
+  httpd: ['/usr/local/apache2/htdocs'],
+  postgres: ['/docker-entrypoint-initdb.d'],
+  mysql: ['/docker-entrypoint-initdb.d', '/etc/mysql/conf.d'],
+  mariadb: ['/docker-entrypoint-initdb.d', '/etc/mysql/conf.d'],
+};
+
 /** The files of Debian and Ubuntu in /root, which contain only comments and settings for login shells. */
 const startFiles: TreeSource = {
   '/root/.bashrc': '# ~/.bashrc: executed by bash(1) for non-login shells.\n',
@@ -69,6 +77,7 @@ export function image(
     files: (use) => {
       baseFiles ??= {
         ...(base === 'debian' ? startFiles : {}),
+        ...Object.fromEntries((emptyFolders[repository] ?? []).map((folder) => [folder, { directory: true }])),
         ...system((additions[`${repository}:${tags[0] ?? ''}`] ?? additions[repository])?.split(' ')),
       };
       const own = withOptionsChecked(config, typeof files === 'function' ? files(use) : files);

@@ -9,18 +9,29 @@ import type { Daemon } from '../daemon.ts';
 import { reportMounts } from '../volumes/mount.ts';
 import { withLayers } from './changes.ts';
 import type { Container } from './container.ts';
-import { mountAll } from './mounts.ts';
+import { etcFiles } from './etc-files.ts';
+import { mountableOf, mountAll } from './mounting.ts';
 
 /**
- * A container's files with its volumes, whether it runs or not: the daemon mounts the volumes for each request (models
- * moby daemon/containerfs_linux.go).
+ * A container's files with its volumes, whether it runs or not. The daemon mounts them again for each request, without
+ * what is only in memory: secrets, configs, tmpfs and /proc (recording 207).
  */
 function withFiles<T>(daemon: Daemon, container: Container, use: (files: FileSystem) => T): T {
   reportMounts(daemon, container, true);
   try {
-    if (container.space) return use(container.space.files);
-    return withLayers(daemon, container, (files, space) => {
-      mountAll(container, space);
+    const running = container.space?.files;
+    if (running && daemon.host.olderRules?.has('containers are lenient')) return use(running);
+    return withLayers(daemon, container, (files) => {
+      for (const { target } of files.mounts.slice(1)) files.unmount(target);
+      const onDisk = container.mounts.filter(({ point }) => point.Type !== 'tmpfs');
+      for (const entry of running?.mounts ?? [])
+        if (etcFiles.includes(entry.target) && entry.type !== 'tmpfs') files.mount(entry);
+      mountAll(
+        daemon,
+        container,
+        files,
+        onDisk.map((mount) => mountableOf(daemon, mount)),
+      );
       return use(files);
     });
   } finally {

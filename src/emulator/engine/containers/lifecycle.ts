@@ -17,15 +17,8 @@ import { setKernel, withDefaultLimits } from './kernel.ts';
 import { linkVariables } from './links.ts';
 import { Log } from './log.ts';
 import { isReadable, limitsOf, logConfigOf } from './log-options.ts';
-import {
-  mountAll,
-  mountSharedMemory,
-  mountTaskFiles,
-  prepareMounts,
-  prepareTaskFiles,
-  resolveMounts,
-  type MountReader,
-} from './mounts.ts';
+import { mountableOf, mountAll, taskFilesOf } from './mounting.ts';
+import { mountSharedMemory, resolveMounts, type MountReader } from './mounts.ts';
 import { chooseName } from './names.ts';
 import { populateVolumes } from './populate.ts';
 import { wantsRestart } from './restart-policy.ts';
@@ -172,23 +165,22 @@ function launch(daemon: Daemon, container: Container): void {
   const owner = networkOwner(daemon, container);
   if (owner) config.Hostname = owner.config.Hostname;
   const hostname = hostNetwork || container.hostConfig.UTSMode === 'host' ? daemon.host.root.hostname : config.Hostname;
-  // The mount points are created in a writable space first, because the container's own may be read-only.
-  const options = { id: container.id, hostname, root: container.root, hostNetwork, network: owner?.space };
-  const writable = daemon.host.createSpace(options);
   populateVolumes(daemon, container, container.mounts);
-  prepareMounts(container, writable);
-  prepareTaskFiles(container, writable);
-  const space = container.hostConfig.ReadonlyRootfs
-    ? daemon.host.createSpace({ ...options, readOnly: true })
-    : writable;
+  const space = daemon.host.createSpace({
+    id: container.id,
+    hostname,
+    root: container.root,
+    hostNetwork,
+    network: owner?.space,
+  });
   container.space = space;
   plugIn(daemon, container, space);
   setKernel(space, hostConfig, traitsOf(daemon.runtime));
   mountSharedMemory(daemon, container, space);
   setSysctls(space, hostConfig);
   mountEtcFiles(daemon, container, space, owner?.space);
-  mountAll(container, space);
-  mountTaskFiles(daemon, container, space);
+  const volumes = container.mounts.map((mount) => mountableOf(daemon, mount));
+  mountAll(daemon, container, space.files, [...taskFilesOf(daemon, container), ...volumes]);
   container.oomKilled = false;
   space.memory = hostConfig.Memory || undefined;
   space.onOutOfMemory = () => {

@@ -1,11 +1,9 @@
 import { ApiError, type ContainerCreate, type Mount } from '../../api/index.ts';
-import { Errno, PAGE, type FileSystem, type MountEntry, type Space, type Stat } from '../../host/index.ts';
-import { atoi } from '../api/parameters.ts';
+import { PAGE, type FileSystem, type MountEntry, type Space } from '../../host/index.ts';
 import type { Daemon } from '../daemon.ts';
 import { createVolume } from '../volumes/create.ts';
 import { anonymousLabel } from '../volumes/store.ts';
 import type { Container, ContainerMount } from './container.ts';
-import { runcFailure } from './runc.ts';
 import type { EngineEvent } from '../trace-events.ts';
 
 /** The device that `mount` shows for everything on the host's disk. */
@@ -179,24 +177,6 @@ function mountsBelow(files: FileSystem, { Source = '', Target, ReadOnly, BindOpt
 /** The path on the host of a file in the container's root. */
 export const mergedPath = ({ id }: Container, path: string): string => `/var/lib/docker/overlay2/${id}/merged${path}`;
 
-/** Creates the mount points. */
-export function prepareMounts(container: Container, { files }: Space): void {
-  for (const mount of container.mounts) {
-    const { Type, Destination } = mount.point;
-    if (files.exists(Destination)) continue;
-    files.mount(entryOf(mount));
-    files.unmount(Destination);
-    if (Type === 'tmpfs') files.chmod(Destination, 0o1777);
-  }
-}
-
-const entryOf = ({ device, point, tree }: ContainerMount, covered?: Stat): MountEntry => ({
-  ...device,
-  target: point.Destination,
-  readOnly: !point.RW,
-  tree: tree(covered),
-});
-
 /** The size of /dev/shm without `--shm-size`. */
 export const defaultShmSize = 64 * 1024 ** 2;
 
@@ -206,54 +186,4 @@ export function mountSharedMemory({ host }: Daemon, { hostConfig, mounts }: Cont
   if (mounts.some(({ point }) => point.Destination === target)) return;
   const options = tmpfsOptions({ SizeBytes: Number(hostConfig['ShmSize'] ?? 0) || defaultShmSize });
   space.files.mount({ target, source: 'shm', type: 'tmpfs', readOnly: false, options, tree: host.emptyTree(0o1777) });
-}
-
-/**
- * Mounts the container's volumes into its root. Throws ApiError if a file would be mounted on a directory, or a
- * directory on a file.
- */
-export function mountAll(container: Container, space: Space, mounts = container.mounts): void {
-  for (const mount of mounts)
-    try {
-      const { Destination } = mount.point;
-      space.files.mount(entryOf(mount, space.files.exists(Destination) ? space.files.stat(Destination) : undefined));
-      for (const entry of mount.below?.() ?? []) space.files.mount(entry);
-    } catch (error) {
-      if (!(error instanceof Errno) || error.code !== 'ENOTDIR') throw error;
-      const { Source, Destination } = mount.point;
-      const where = mergedPath(container, Destination);
-      const problem =
-        space.files.stat(Destination).kind === 'directory'
-          ? `mount src=${Source}, dst=${Destination}, dstFd=/proc/thread-self/fd/8, flags=0x5000`
-          : `create mountpoint for ${Destination} mount: cannot create subdirectories in ${JSON.stringify(where)}`;
-      throw runcFailure(
-        `error mounting ${JSON.stringify(Source)} to rootfs at ${JSON.stringify(Destination)}: ${problem}: not a directory`,
-        ': Are you trying to mount a directory onto a file (or vice-versa)? Check if the specified host path exists and is the expected type',
-      );
-    }
-}
-
-/**
- * Creates empty files as mount points for a task's secrets and configs. The container's own layer contains only these
- * empty files.
- */
-export function prepareTaskFiles(container: Container, space: Space): void {
-  for (const { path } of container.task?.files ?? [])
-    if (!space.files.exists(path)) space.files.writeFile(path, '', { parents: true });
-}
-
-/**
- * Mounts the secrets and configs, each read-only and in memory. References to the same object share a file, so the last
- * one's owner and mode apply (models moby daemon/container_operations_unix setupSecretDir).
- *
- * @throws Error for one that is gone, ApiError for an owner that is no number
- */
-export function mountTaskFiles(daemon: Daemon, container: Container, space: Space): void {
-  const files = container.task?.files ?? [];
-  const last = new Map(files.map((file) => [file.id, file]));
-  for (const { path, content, id } of files) {
-    const { UID = '', GID = '', Mode = 0o444 } = last.get(id)?.target ?? {};
-    const tree = daemon.host.fileTree(content(), { mode: Mode, uid: atoi(UID), gid: atoi(GID) });
-    space.files.mount({ target: path, source: 'tmpfs', type: 'tmpfs', readOnly: true, tree });
-  }
 }

@@ -1,10 +1,22 @@
 import { ApiError } from '../../api/index.ts';
+import { Errno, type FileSystem, type Stat } from '../../host/index.ts';
 import type { Daemon } from '../daemon.ts';
 import type { Container, ContainerMount } from './container.ts';
 import { copyAccess, copyTree } from './files.ts';
 import { mergedPath } from './mounts.ts';
 
 const staging = '/.populate';
+
+/** What the image has at a path, if anything. Throws ApiError 500 if the path leads through a file. */
+function statOf(files: FileSystem, container: Container, path: string): Stat | undefined {
+  try {
+    return files.stat(path);
+  } catch (error) {
+    if (!(error instanceof Errno)) throw error;
+    if (error.code === 'ENOTDIR') throw new ApiError(500, `lstat ${mergedPath(container, path)}: not a directory`);
+    return undefined;
+  }
+}
 
 /**
  * Gives each empty volume the files, owner and mode of the image's folder at its target, once for each container
@@ -18,7 +30,7 @@ export function populateVolumes({ host }: Daemon, container: Container, mounts: 
   const { files } = host.createSpace({ id: container.id, hostname: '', root: container.root, hostNetwork: true });
   for (const mount of due) {
     const target = mount.point.Destination;
-    const folder = files.exists(target) ? files.stat(target) : undefined;
+    const folder = statOf(files, container, target);
     if (folder && folder.kind !== 'directory')
       throw new ApiError(500, `source ${mergedPath(container, target)} is not directory`);
     if (folder) {

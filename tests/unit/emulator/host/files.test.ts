@@ -116,7 +116,8 @@ describe('files', () => {
   it('on a read-only mount cannot change', () => {
     const { host } = testHost();
     const root = host.makeTree({ '/file': 'x', '/dir': { directory: true } });
-    const { files } = host.createSpace({ id: 'c', hostname: 'c', root, readOnly: true });
+    const { files } = host.createSpace({ id: 'c', hostname: 'c', root });
+    files.mount({ ...files.mountOf('/'), readOnly: true });
     for (const call of [
       () => files.writeFile('/file', 'y'),
       () => files.writeFile('/new', 'y'),

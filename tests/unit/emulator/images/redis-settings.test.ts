@@ -21,7 +21,7 @@ it('reads options, also several words in one, and a file before them', () => {
 // Outputs of redis from the issues of projects that use it.
 it.each<[string, string[], string, string]>([
   ['7.4.1', ['--port'], '2', `>>> 'port'\nwrong number of arguments`],
-  ['7.4.6', ['--port=7000'], '2', `>>> 'port=7000'\nwrong number of arguments`],
+  ['7.4.6', ['--port=7000'], '2', `>>> 'port=7000'\nBad directive or wrong number of arguments`],
   ['7.4.6', ['--port', 'db'], '2', `>>> 'port "db"'\nargument couldn't be parsed into an integer`],
   ['7.4.6', ['--port', '70000'], '2', `>>> 'port "70000"'\nargument must be between 0 and 65535 inclusive`],
   [

@@ -77,11 +77,11 @@ it.each<readonly [string, string]>([
   // Mounts.
   [
     '-v ./folder:/etc/passwd alpine true',
-    `${init}error mounting "/root/folder" to rootfs at "/etc/passwd": create mountpoint for /etc/passwd mount: cannot create subdirectories in "/var/lib/docker/overlay2/<id>/merged/etc/passwd": not a directory${kinds} [125]`,
+    `${init}error mounting "/root/folder" to rootfs at "/etc/passwd": mount src=/root/folder, dst=/etc/passwd, dstFd=/proc/thread-self/fd/14, flags=MS_BIND|MS_REC: not a directory${kinds} [125]`,
   ],
   [
     '-v ./file:/etc alpine true',
-    `${init}error mounting "/root/file" to rootfs at "/etc": mount src=/root/file, dst=/etc, dstFd=/proc/thread-self/fd/8, flags=0x5000: not a directory${kinds} [125]`,
+    `${init}error mounting "/root/file" to rootfs at "/etc": mount src=/root/file, dst=/etc, dstFd=/proc/thread-self/fd/14, flags=MS_BIND|MS_REC: not a directory${kinds} [125]`,
   ],
   ['-v ./file:/new/file alpine ls -d /new/file', '/new/file\n [0]'],
   ['-v data:/etc/passwd alpine true', 'source /var/lib/docker/overlay2/<id>/merged/etc/passwd is not directory [125]'],
