@@ -149,6 +149,12 @@ export const knownDifferences: readonly KnownDifference[] = [
   },
   {
     cause: 'chance',
+    steps: { '209': [6] },
+    reason:
+      "A restarted engine reports its ended tasks again, with the present time and in no fixed order, so a full history may lose any of them. Six services on one engine didn't all lose the same one. Swarmbox keeps their times, and drops the oldest.",
+  },
+  {
+    cause: 'chance',
     steps: { '07': [37] },
     reason: 'The only task happened to run on the node that was then drained.',
   },

@@ -108,8 +108,13 @@ function writeArchive(daemon: Daemon, container: Container, call: Call): Answer 
       files.mounts.some(({ target }) => target === `${files.realpath(path).replace(/\/$/, '')}/${name}`);
     const busy = entries.find(({ kind, name }) => kind !== 'directory' && isMounted(name));
     if (busy) throw new ApiError(500, `RemoveAll ${busy.name}: device or resource busy`);
+    // A secret or config is mounted only in the container, which loses the mount with the file below it.
+    const covered = entries
+      .map(({ name }) => `${path.replace(/\/$/, '')}/${name}`)
+      .filter((file) => container.task?.files.some((each) => each.path === file));
     const owned = flag(call.query, 'copyUIDGID');
     try {
+      for (const file of covered) if (files.exists(file)) files.remove(file);
       extract(files, path, owned ? entries : entries.map((entry) => ({ ...entry, uid: 0, gid: 0 })));
     } catch (error) {
       if (!(error instanceof Errno)) throw error;
