@@ -96,6 +96,7 @@ function ofImage(daemon: Daemon, { Type, Source = '', Target }: Mount): Containe
     anonymous: false,
     populate: false,
     device: { type: 'overlay', source: 'overlay' },
-    tree: () => daemon.host.makeTree(filesOfImage(image, useOf(mergeConfig(daemon.host, { Image: Source }, image, '')))),
+    tree: () =>
+      daemon.host.makeTree(filesOfImage(image, useOf(mergeConfig(daemon.host, { Image: Source }, image, '')))),
   };
 }
