@@ -42,7 +42,7 @@ export const knownDifferences: readonly KnownDifference[] = [
   },
   {
     cause: 'not emulated',
-    steps: { '170': [32, 41, 42], '172': [26], '29/172': [26] },
+    steps: { '170': [32, 41, 42], '172': [26], '202': [10], '29/172': [26] },
     reason:
       "A few errors of the shells and of BusyBox's `cat` have the right status, but name another line or token, or are worded differently.",
   },
@@ -146,6 +146,12 @@ export const knownDifferences: readonly KnownDifference[] = [
     steps: { '06': [16, 17, 19, 21, 46, 50], '29/06': [17, 19, 21, 24, 27, 30, 46, 50] },
     reason:
       'Three services are updated at once to an image that fails after 2 seconds. How far each update gets before the first failure differs in every recording.',
+  },
+  {
+    cause: 'chance',
+    steps: { '209': [6] },
+    reason:
+      "A restarted engine reports its ended tasks again, with the present time and in no fixed order, so a full history may lose any of them. Six services on one engine didn't all lose the same one. Swarmbox keeps their times, and drops the oldest.",
   },
   {
     cause: 'chance',

@@ -2,6 +2,7 @@ import type { ImageConfig, ImageDefinition, ImageUse, TreeSource } from '../host
 import { alpine, busybox, debian } from '../programs/index.ts';
 import { parseRfc3339 } from '../sim/index.ts';
 import { withHelp } from './shared/about.ts';
+import { withOptionsChecked } from './shared/checked-entrypoint.ts';
 
 const path = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
@@ -12,6 +13,14 @@ const additions: Readonly<Record<string, string>> = {
   'alicek106/book': `curl ping ip ifconfig route netstat arp ${procps}`,
   ubuntu: procps,
   'ubuntu:14.04': `${procps} ping ifconfig route netstat arp ip vi less sudo`,
+};
+
+/** Folders into which people mount files. A file that is mounted on the folder itself fails the container. */
+const emptyFolders: Readonly<Record<string, readonly string[]>> = {
+  httpd: ['/usr/local/apache2/htdocs'],
+  postgres: ['/docker-entrypoint-initdb.d'],
+  mysql: ['/docker-entrypoint-initdb.d', '/etc/mysql/conf.d'],
+  mariadb: ['/docker-entrypoint-initdb.d', '/etc/mysql/conf.d'],
 };
 
 /** The files of Debian and Ubuntu in /root, which contain only comments and settings for login shells. */
@@ -68,9 +77,11 @@ export function image(
     files: (use) => {
       baseFiles ??= {
         ...(base === 'debian' ? startFiles : {}),
+        ...Object.fromEntries((emptyFolders[repository] ?? []).map((folder) => [folder, { directory: true }])),
         ...system((additions[`${repository}:${tags[0] ?? ''}`] ?? additions[repository])?.split(' ')),
       };
-      const tree = { ...baseFiles, ...withHelp(config, typeof files === 'function' ? files(use) : files) };
+      const own = withOptionsChecked(config, typeof files === 'function' ? files(use) : files);
+      const tree = { ...baseFiles, ...withHelp(config, own) };
       const add = ([name, id]: NonNullable<ImageOptions['user']>): void => {
         const line = (path: string, text: string): void => {
           tree[path] = `${(tree[path] as string | undefined) ?? ''}${name}:x:${id}:${text}\n`;

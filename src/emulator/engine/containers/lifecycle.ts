@@ -17,16 +17,11 @@ import { setKernel, withDefaultLimits } from './kernel.ts';
 import { linkVariables } from './links.ts';
 import { Log } from './log.ts';
 import { isReadable, limitsOf, logConfigOf } from './log-options.ts';
-import {
-  mountAll,
-  mountSharedMemory,
-  mountTaskFiles,
-  prepareMounts,
-  prepareTaskFiles,
-  resolveMounts,
-  type MountReader,
-} from './mounts.ts';
+import { mountableOf, mountAll, taskFilesOf } from './mounting.ts';
+import { mountSharedMemory, resolveMounts, type MountReader } from './mounts.ts';
 import { chooseName } from './names.ts';
+import { populateVolumes } from './populate.ts';
+import { wantsRestart } from './restart-policy.ts';
 import { notCreated, runcFailure, unstartable } from './runc.ts';
 import { parseSignal, signalSpace } from './signals.ts';
 import { standardFiles } from './streams.ts';
@@ -61,7 +56,7 @@ export function createContainer(
         : `mkdir /var/lib/docker/overlay2/${daemon.chance.hex('layer', id)}-init: no space left on device`,
     );
   }
-  const config = mergeConfig(body, image, id);
+  const config = mergeConfig(daemon.host, body, image, id);
   if (config.WorkingDir && !config.WorkingDir.startsWith('/'))
     throw new ApiError(400, `the working directory '${config.WorkingDir}' is invalid, it needs to be an absolute path`);
   if (config.StopSignal) parseSignal(config.StopSignal);
@@ -80,6 +75,9 @@ export function createContainer(
     task,
     root: daemon.host.makeTree(filesOfImage(image, useOf(config, body.HostConfig, task), task?.programs)),
   });
+  // A volume with options has no device before the container starts.
+  const plain = container.mounts.filter(({ point }) => !daemon.volumes.find(point.Name ?? '')?.options?.['type']);
+  populateVolumes(daemon, container, plain);
   planEndpoints(daemon, container, body);
   createFolder(daemon, container);
   daemon.containers.add(container);
@@ -108,7 +106,9 @@ export function* startContainer(daemon: Daemon, container: Container): Co<void> 
     ({ networkId }) => daemon.networks.byId(networkId)?.driver === 'overlay',
   ).length;
   const extra = overlays * OVERLAY;
+  const { life } = daemon;
   yield* work(daemon, 'start', 310 + extra, 450 + extra);
+  if (life.ended) throw new ApiError(500, 'unexpected EOF');
   const health = container.config.Healthcheck ? yield* load(onDemand.health) : undefined;
   try {
     if (container.hostConfig['Devices'] || container.hostConfig['DeviceRequests'])
@@ -165,22 +165,22 @@ function launch(daemon: Daemon, container: Container): void {
   const owner = networkOwner(daemon, container);
   if (owner) config.Hostname = owner.config.Hostname;
   const hostname = hostNetwork || container.hostConfig.UTSMode === 'host' ? daemon.host.root.hostname : config.Hostname;
-  // The mount points are created in a writable space first, because the container's own may be read-only.
-  const options = { id: container.id, hostname, root: container.root, hostNetwork, network: owner?.space };
-  const writable = daemon.host.createSpace(options);
-  prepareTaskFiles(container, writable);
-  prepareMounts(container, writable);
-  const space = container.hostConfig.ReadonlyRootfs
-    ? daemon.host.createSpace({ ...options, readOnly: true })
-    : writable;
+  populateVolumes(daemon, container, container.mounts);
+  const space = daemon.host.createSpace({
+    id: container.id,
+    hostname,
+    root: container.root,
+    hostNetwork,
+    network: owner?.space,
+  });
   container.space = space;
   plugIn(daemon, container, space);
   setKernel(space, hostConfig, traitsOf(daemon.runtime));
   mountSharedMemory(daemon, container, space);
   setSysctls(space, hostConfig);
   mountEtcFiles(daemon, container, space, owner?.space);
-  mountAll(container, space);
-  mountTaskFiles(daemon, container, space);
+  const volumes = container.mounts.map((mount) => mountableOf(daemon, mount));
+  mountAll(daemon, container, space.files, [...taskFilesOf(daemon, container), ...volumes]);
   container.oomKilled = false;
   space.memory = hostConfig.Memory || undefined;
   space.onOutOfMemory = () => {
@@ -374,15 +374,6 @@ export function unpause(daemon: Daemon, container: Container): void {
   daemon.events.emit('container', 'unpause', container.id, container.attributes());
 }
 
-/** Whether the restart policy asks for a restart of a container that has ended. */
-function wantsRestart(container: Container): boolean {
-  const { Name = 'no', MaximumRetryCount = 0 } = container.hostConfig.RestartPolicy ?? {};
-  if (container.manuallyStopped) return false;
-  if (Name === 'on-failure')
-    return container.exitCode !== 0 && (MaximumRetryCount === 0 || container.restartCount < MaximumRetryCount);
-  return Name === 'always' || Name === 'unless-stopped';
-}
-
 /**
  * After the end of a container: removes it if it was run with `--rm`, or restarts it by its policy. The delay is 100
  * ms, twice as long each time up to a minute, and starts again at 100 ms once the container has run for 10 s (models
@@ -395,7 +386,7 @@ function scheduleRestart(daemon: Daemon, container: Container, ran: Micros): voi
     });
     return;
   }
-  if (!wantsRestart(container)) return;
+  if (container.manuallyStopped || !wantsRestart(container)) return;
   container.restartDelay =
     ran >= 10 * second || container.restartDelay === 0
       ? 100 * millisecond

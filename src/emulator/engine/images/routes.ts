@@ -157,7 +157,13 @@ function matchesReference(tag: string, pattern: string): boolean {
 function history(image: Image): unknown[] {
   const { history: recorded, layers } = image.remote;
   const entries: NonNullable<typeof recorded> = recorded ?? layers.map((layer) => ({ ...layer, comment: '' }));
-  return [...entries].reverse().map(({ createdBy, size, created = image.created, comment }, i) => ({
+  // A catalogue image's layers are named after its command, which has no size in a real history.
+  const shown = entries.flatMap((entry, i) => {
+    if (entry.size === 0 || !entry.createdBy.startsWith('CMD ')) return [entry];
+    const layer = { ...entry, createdBy: 'COPY / / # buildkit' };
+    return entries[i + 1]?.createdBy === entry.createdBy ? [layer] : [layer, { ...entry, size: 0 }];
+  });
+  return shown.reverse().map(({ createdBy, size, created = image.created, comment }, i) => ({
     Comment: comment ?? 'buildkit.dockerfile.v0',
     Created: Math.floor(created / 1_000_000),
     CreatedBy: createdBy,
@@ -205,7 +211,7 @@ function* push(daemon: Daemon, { id, query, headers }: Call): Co<Answer> {
   const ref = withAuth(requireReference(tag ? `${id}:${tag}` : id), headers);
   if (ref.digest) throw new ApiError(400, 'cannot push a digest reference');
   const { pushImage } = yield* load(() => import('./remote/push.ts'));
-  return { stream: progressOf(daemon.clock, (report) => pushImage(daemon, ref, report)) };
+  return { stream: progressOf(daemon.life, (report) => pushImage(daemon, ref, report)) };
 }
 
 const tar = { 'content-type': 'application/x-tar' };
@@ -220,7 +226,7 @@ const textOf = (body: unknown): string => (typeof body === 'string' ? body : '')
 function* loading(daemon: Daemon, { query, body }: Call): Co<Answer> {
   const { loadImages } = yield* load(bundle);
   const quiet = !query.has('quiet') || flag(query, 'quiet');
-  return { stream: progressOf(daemon.clock, (report) => loadImages(daemon, textOf(body), quiet, report)) };
+  return { stream: progressOf(daemon.life, (report) => loadImages(daemon, textOf(body), quiet, report)) };
 }
 
 function* importing(daemon: Daemon, { query, body }: Call): Co<Answer> {
@@ -232,7 +238,7 @@ function* importing(daemon: Daemon, { query, body }: Call): Co<Answer> {
   const { importImage } = yield* load(bundle);
   const id = yield* importImage(daemon, textOf(body), ref, query.all('changes'));
   return {
-    stream: progressOf(daemon.clock, function* (report) {
+    stream: progressOf(daemon.life, function* (report) {
       report({ status: id });
     }),
   };
