@@ -308,4 +308,10 @@ export const knownDifferences: readonly KnownDifference[] = [
     steps: { '167': [14] },
     reason: 'After `exec` in an entrypoint script, the shell is still PID 1, and forwards signals to the program.',
   },
+  {
+    cause: 'chance',
+    steps: { '222': [8] },
+    reason:
+      'For an account that does not exist, MySQL 8.4 pretends to use one of its plugins, and sometimes picks one that is not loaded. Swarmbox always denies access in the usual words.',
+  },
 ];

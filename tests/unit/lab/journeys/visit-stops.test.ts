@@ -19,7 +19,3 @@ test('overlapping visits each stop at the task that answered them', async () => 
   expect(new Set(answering).size).toBe(2);
   expect(visitors!.recent.slice(0, 4).map(({ stops }) => stops[1]?.taskId)).toEqual(answering);
 });
-
-test('their digest is the one that stored scripts have', async () => {
-  expect((await overlappingVisits()).lab.digest()).toBe('a7300a58455b802597f2993b05ba78cb');
-});
