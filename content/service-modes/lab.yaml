@@ -10,7 +10,6 @@ steps:
     diagram: replicas
     checks:
       - { service: myweb, mode: replicated, running: 2 }
-      - { service: myweb, reachable-on: 80, since: 2 }
     solution:
       - docker service create --name myweb --replicas 2 -p 80:80 nginx
     outputs:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/schemas/lesson-tests.json
 replicated:
   alternatives:
-    - - docker service create -d --name myweb --mode replicated --replicas=2 -p 80:80 nginx
+    - - docker service create -d --name myweb --mode replicated --replicas=2 nginx
     - - docker service create --name myweb -p 80:80 nginx
       - docker service update -d --replicas 2 myweb
   nearMisses:
@@ -23,12 +23,6 @@ replicated:
       message:
         en: There's no service named myweb.
         ko: myweb 서비스가 없어요.
-    - actions:
-        - docker service create -d --name myweb --replicas 2 nginx
-      unmet: { service: myweb, reachable-on: 80 }
-    - actions:
-        - docker service create -d --name myweb --replicas 2 -p 80:8080 nginx
-      unmet: { service: myweb, reachable-on: 80 }
   expects:
     - run: docker service create -d --name plain nginx && docker service inspect -f '{{.Spec.Mode.Replicated.Replicas}}' plain
       stdout: |
@@ -186,6 +180,10 @@ switch-mode:
     - actions:
         - docker service rm myweb
         - docker service create -d --name myweb --mode global nginx
+      unmet: { service: myweb, reachable-on: 80 }
+    - actions:
+        - docker service rm myweb
+        - docker service create -d --name myweb --mode global -p 80:8080 nginx
       unmet: { service: myweb, reachable-on: 80 }
   expects:
     - at: start

@@ -19,5 +19,5 @@ test.for([
   await runWork(local.advance(60 * second));
   await runWork(local.probe());
   expect(Object.values(local.view.containers)).toMatchObject([{ name: 'web', state: 'running' }]);
-  expect(local.tracker.standing.verdicts.map(({ met }) => met)).toEqual([true, counts]);
+  expect(local.tracker.standing.verdicts.map(({ met }) => met)).toEqual([true, counts, true]);
 });

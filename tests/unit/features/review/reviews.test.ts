@@ -85,8 +85,8 @@ test('a variant of a review task has other names and numbers in its goal, checks
   expect(task!.steps).toMatchObject([
     {
       goal: { en: 'Make `cart` wait 45 seconds before each restart.' },
-      setup: ['docker service create -d --name cart demo/web:2.0-crash'],
-      checks: [{ name: expect.stringMatching(/cart.*45/) }],
+      setup: expect.arrayContaining(['docker service create -d --name cart demo/web:2.0-crash']) as unknown,
+      checks: [{ name: expect.stringMatching(/cart.*45/) }, { name: expect.stringContaining('cart') }],
       solution: ['docker service update -d --restart-delay 45s cart'],
     },
   ]);

@@ -35,7 +35,7 @@ describe('the Internet', () => {
 
   it('has no other names, and no other pages', async () => {
     expect(await type('docker run --rm alpine ping -c 1 nosuch.example')).toBe("ping: bad address 'nosuch.example'\n");
-    expect(await type('curl -s http://naver.com')).toMatch(/^Swarmbox has no Internet/);
+    expect(await type('curl -s http://naver.com')).toMatch(/^This page is not emulated by Swarmbox/);
   });
 
   it('is unreachable when the host’s links are cut', async () => {
