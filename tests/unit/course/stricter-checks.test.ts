@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkScript } from '../../../src/client/grading/check-script.ts';
+import { judgeSteps } from '../../../src/client/grading/judge-steps.ts';
 import { openLocalLab } from '../../../src/lab/run/local-port.ts';
 import { steady } from '../../../src/lessons/checks/definitions/combinations.ts';
 import type { Lesson } from '../../../src/lessons/index.ts';
@@ -33,4 +34,12 @@ test("an added check isn't part of the steady state that an earlier challenge ha
   });
   const work = await handIn(asChallenge(await lessonWith()));
   expect(await solved(asChallenge(await lessonWith(port(2))), work)).toEqual(['create']);
+});
+
+test('a step that had nothing to check keeps its mark when the set-up is edited too', async () => {
+  const { steps, ...lesson } = await lessonWith(image);
+  const [before, after] = [[], steps[0]!.checks.slice(-1)].map((checks) => [{ ...steps[0]!, checks }]);
+  const work = await handIn({ ...lesson, setup: ['echo one'], steps: before! });
+  const grade = await judgeSteps({ ...lesson, setup: ['echo two'], steps: after! }, ['create'], work, openLocalLab());
+  expect(grade).toEqual({ verdict: 'resolved', solved: ['create'] });
 });
