@@ -6,6 +6,7 @@ import { updatingOf, type Updating } from '../../emulator/swarm/orchestrator/upd
 import { restartOf } from '../../emulator/swarm/service.ts';
 import type { Wait } from '../../emulator/swarm/wait.ts';
 import type { Cluster } from '../cluster.ts';
+import { keyOf, shown, specDifferences, type Difference } from '../rules/spec-differences.ts';
 import { leadersOf } from './leaders.ts';
 import { readHeartbeats, waitsById, type HeartbeatDetails } from './waits.ts';
 
@@ -20,8 +21,16 @@ export interface HealthDetails {
   readonly startPeriod: Wait;
 }
 
+/** A setting of a service's tasks, by its key in stack files. Only numbers have their value, since text may be secret. */
+export interface Setting {
+  readonly key: string;
+  readonly value: string | undefined;
+}
+
 export interface ServiceDetails {
   readonly changedAt: Micros;
+  /** What its tasks' settings have that those in its previous spec didn't. */
+  readonly changes: readonly Setting[];
   /** The settings of its update, or of its rollback during one. */
   readonly updating: Updating;
   /** Undefined if it has never had a task. */
@@ -41,12 +50,17 @@ export function readReplicas(cluster: Cluster): ReplicasDetails {
   const running = [...cluster.machines.values()].filter(({ host }) => host.powered).map(({ engine }) => engine);
   const leaders = [...leadersOf(cluster).values()];
   const services = leaders.flatMap(({ store }) =>
-    store.all('service').map(({ id, meta, spec, updateStatus }) => {
+    store.all('service').map(({ id, meta, spec, previousSpec = spec, updateStatus }) => {
       const task: Task | undefined = store.tasksOf(id).at(-1);
       const config = updateStatus?.state.startsWith('rollback') ? spec.RollbackConfig : spec.UpdateConfig;
       return [
         id,
-        { changedAt: meta.updatedAt, updating: updatingOf(config), restart: task && restartOf(task) },
+        {
+          changedAt: meta.updatedAt,
+          changes: specDifferences(previousSpec, spec).flatMap(settingOf),
+          updating: updatingOf(config),
+          restart: task && restartOf(task),
+        },
       ] as const;
     }),
   );
@@ -60,6 +74,11 @@ export function readReplicas(cluster: Cluster): ReplicasDetails {
     health: Object.fromEntries(running.flatMap(({ daemon }) => daemon.containers.all.flatMap(healthOf))),
   };
 }
+
+const settingOf = ([path, , value]: Difference): Setting[] =>
+  path.startsWith('TaskTemplate.')
+    ? [{ key: keyOf(path), value: typeof value === 'number' ? shown(value, path) : undefined }]
+    : [];
 
 function healthOf({ task, health, config, running, startedAt = 0 }: Container): [string, HealthDetails][] {
   const plan = planOf(config.Healthcheck);

@@ -9,6 +9,7 @@ import { eligibleServices, nothingInFocus } from '../focus.ts';
 import { heartbeatOf, isSilent } from '../silence.ts';
 import { workloadPicture } from '../workload.ts';
 import { bannerOf, serviceChoices } from './banner.ts';
+import { changesOf } from './changes.ts';
 import { serviceScene, type ServiceScene } from './service.ts';
 import { annotationOf } from './host.ts';
 import { ruleOf } from './rules.ts';
@@ -48,7 +49,7 @@ function pictureOf(scene: ServiceScene): Picture {
   const pending = wanted.find(({ task }) => task?.state === 'pending');
   return {
     above: [...separateSwarms(hosts, t), ...serviceChoices(scene, service), bannerOf(scene)],
-    below: ruleOf(scene),
+    below: [...changesOf(scene), ...ruleOf(scene)],
     hosts: Object.fromEntries(hosts.map((host) => [host.name, hostOf(host)])),
     tiers: [{}, {}],
     hasVisitorPaths: hasPaths,

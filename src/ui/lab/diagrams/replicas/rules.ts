@@ -47,7 +47,7 @@ export function ruleOf(scene: ServiceScene): Shape[] {
   }
   const health = wanted.flatMap(({ id }) => details?.health[id] ?? [])[0];
   if (failure) return errors;
-  if (!health) return paceOf(scene);
+  if (!health) return [...paceOf(scene), ...retentionOf(scene)];
   return [
     { is: 'text', text: fill(w.health.rule, { interval: seconds(health.interval), n: health.retries }), tone: 'quiet' },
   ];
@@ -58,6 +58,16 @@ function paceOf({ service, details, w }: ServiceScene): Shape[] {
   const { Parallelism: n = 1, Delay: nanoseconds = 0 } = service.spec.UpdateConfig ?? {};
   if (!details || n === 0 || nanoseconds === 0) return [];
   return [{ is: 'text', text: fill(w.update.policy, { n, delay: seconds(nanoseconds / 1000) }), tone: 'quiet' }];
+}
+
+const usualRetention = 5;
+
+/** A task history limit that someone has changed. */
+function retentionOf({ view, details, w }: ServiceScene): Shape[] {
+  const n = view.swarm!.spec.Orchestration.TaskHistoryRetentionLimit ?? usualRetention;
+  return details && n > 0 && n !== usualRetention
+    ? [{ is: 'text', text: fill(w.retention, { n }), tone: 'quiet' }]
+    : [];
 }
 
 function updateOf(scene: ServiceScene): Shape {

@@ -29,9 +29,18 @@ export const hostOf = ({ hosts }: Scene<ReplicasDetails>, { id }: TaskRow): Host
 export const reallyRuns = ({ view }: Scene<ReplicasDetails>, task: TaskView | undefined): boolean =>
   view.containers[task?.containerId ?? '']?.state === 'running';
 
-/** The task whose place another has taken. */
-export const predecessorOf = ({ past }: ServiceScene, { task }: TaskRow): TaskRow | undefined =>
-  past.find(({ task: old }) => old!.slot === task?.slot && (task.slot > 0 || old!.nodeId === task.nodeId));
+/** A node that is there reports a task's end within this many microseconds. */
+export const reportTime = 2_000_000;
+
+/** The task whose place another has taken. That needn't be the newest: a `start-first` update may have left a later one. */
+export function predecessorOf({ past }: ServiceScene, { task }: TaskRow): TaskRow | undefined {
+  const earlier = past.filter(
+    ({ task: old }) => old!.slot === task?.slot && (task.slot > 0 || old!.nodeId === task.nodeId),
+  );
+  const hasJustEnded = ({ task: old }: TaskRow): boolean =>
+    old!.state !== 'running' && Math.abs(old!.since - task!.createdAt) < reportTime;
+  return earlier.find(hasJustEnded) ?? earlier[0];
+}
 
 /** The learner's choice, or else the service that a fault affects, that was just changed, or that last got a new task. */
 export function serviceScene(scene: Scene<ReplicasDetails>, services: readonly ServiceView[], w: Words): ServiceScene {

@@ -4,8 +4,9 @@ import type { FastEvent } from '../../map/model/picture.ts';
 import { isUpdating } from '../../map/model/services.ts';
 import type { TaskRow } from '../../map/model/tasks.ts';
 import { believedOf, isJob, runsOf } from './banner.ts';
-import { hostOf, predecessorOf, reallyRuns, type ServiceScene } from './service.ts';
+import { hostOf, predecessorOf, reallyRuns, reportTime, type ServiceScene } from './service.ts';
 import { isSilent } from '../silence.ts';
+import { isForced } from './changes.ts';
 import { isInStartPeriod } from './host.ts';
 
 type Teller = (scene: ServiceScene) => string | undefined;
@@ -103,9 +104,6 @@ const aboutJob: Teller = (scene) => {
   return fill(text, { service: code(service.name) });
 };
 
-/** A node that is there reports a task's end within this many microseconds. */
-const reportTime = 2_000_000;
-
 /** The latest change of a service that has all its tasks. */
 const aboutLatest: Teller = (scene) => {
   const {
@@ -117,7 +115,9 @@ const aboutLatest: Teller = (scene) => {
   const { update, name } = service;
   const changedAt = details!.services[service.id]?.changedAt ?? 0;
   if (update?.completedAt !== undefined && update.completedAt >= Math.max(changedAt, newest?.task!.createdAt ?? 0))
-    return fill(update.state === 'completed' ? says.updated : says.rolledBack, { service: code(name) });
+    return fill(update.state !== 'completed' ? says.rolledBack : isForced(scene) ? says.forced : says.updated, {
+      service: code(name),
+    });
   const old = newest && newest.task!.createdAt > changedAt ? predecessorOf(scene, newest) : undefined;
   const [from, to] = [old, newest].map((row) => row && hostOf(scene, row)?.name);
   if (!newest || !from || !to) return undefined;

@@ -17,6 +17,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
   },
   notes: { gone: '사라짐', stillRunning: '아직 실행 중' },
   restartsIn: '재시작까지 {n}초',
+  retention: '슬롯마다 현재 태스크를 포함해 {n}개까지 보관해요.',
   heartbeat: { recent: '{n}초 전 하트비트', silent: '{n}초째 하트비트 없음', downAt: '{n}초 지나면 Down' },
   health: {
     rule: '헬스 체크는 {interval}초마다 실행돼요. {n}번 연속 실패하면 태스크를 교체해요.',
@@ -44,6 +45,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
     startFirst: '새 태스크부터 시작',
     nextIn: '다음 교체까지 {n}초',
     watching: '실패하는지 지켜보는 중',
+    changed: '바뀐 설정: {settings}',
     policy: '업데이트할 때는 {n}개씩, {delay}초 간격으로 교체해요.',
   },
   says: {
@@ -77,6 +79,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
     jobFailed: '잡 {service|이/가} 실패했고, 더는 재시도하지 않아요.',
     jobCount: '잡 {service|은/는} 지금까지 {n}번 완료됐어요.',
     updated: '업데이트가 끝났어요. {service}의 모든 태스크가 새 스펙으로 실행 중이에요.',
+    forced: '설정은 그대로지만 강제 업데이트로 {service}의 태스크가 모두 교체됐어요.',
     rolledBack: '롤백이 끝났어요. {service|이/가} 이전 스펙으로 돌아갔어요.',
     replaced: '{to}에서 새 {task|이/가} 옛 태스크를 대신해요.',
     replacedElsewhere: '{to}의 새 {task|이/가} {from}에 있던 태스크를 대신해요.',

@@ -24,7 +24,7 @@ test('each task is on the host that Docker lists for it', async () => {
       .split('\n')
       .map((host) => workloadsIn(picture, host)[0]!.name),
   ).toEqual(['web.1', 'web.2', 'web.3']);
-  expect(picture.sentence).toBe('`web` has 3 tasks running, just as its spec says.');
+  expect(picture.sentence).toBe('`web` has 3 tasks running, as requested.');
 });
 
 test('new tasks are played from their creation to their start, and the others stay', async () => {
@@ -187,4 +187,24 @@ test('an update policy shows before any update, and the last wait is no longer c
 test("a global service isn't said to have the number that its spec asks for", async () => {
   await swarm.run('docker service create -q --name agent --mode global nginx');
   expect((await swarm.picture('replicas')).sentence).toBe('`agent` has a task on every eligible node.');
+});
+
+test('an update without a new image names its settings, but no text that may be secret', async () => {
+  await web();
+  await swarm.run('docker service update -q --limit-memory 64M --env-add KEY=hunter2 web');
+  expect(wordsOf((await swarm.picture('replicas')).below)).toEqual([
+    'Changed: environment, resources.limits.memory: 64M',
+  ]);
+  await swarm.run('docker service update -q --force web');
+  const forced = await swarm.picture('replicas');
+  expect(wordsOf(forced.below)).toEqual([]);
+  expect(forced.sentence).toBe('No setting changed, but the forced update replaced every task of `web`.');
+});
+
+test('a replacement follows the task that ended, not a newer one that was rolled back', async () => {
+  await swarm.run(`docker service create -q --name web --constraint node.role==manager \
+    --update-order start-first --update-failure-action rollback nginx:1.27`);
+  await swarm.run(`docker service update -q --constraint-rm node.role==manager --constraint-add node.role==worker \
+    --image nginx:none web; sleep 9; docker kill $(docker ps -q); sleep 9`);
+  expect((await swarm.picture('replicas')).sentence).toBe('A new `web.1` has replaced the old one on `swarm-manager`.');
 });
