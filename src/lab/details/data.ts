@@ -2,6 +2,7 @@ import { filesOf } from '../../emulator/engine/swarm/task-container.ts';
 import type { FileSystem } from '../../emulator/host/index.ts';
 import type { Micros } from '../../emulator/sim/index.ts';
 import type { Cluster, Machine } from '../cluster.ts';
+import { spaceOf, type DiskSpace } from './disk-space.ts';
 import { leadersOf } from './leaders.ts';
 
 /** The top level of a directory. */
@@ -32,6 +33,7 @@ export interface HostData {
   /** Those of the paths that services and its containers bind which exist on it. A file has no content. */
   readonly paths: Readonly<Record<string, Content | 'file'>>;
   readonly files: readonly DeliveredFile[];
+  readonly space: DiskSpace;
 }
 
 /** By the name of each host. */
@@ -63,6 +65,7 @@ function readHost(machine: Machine, bound: readonly string[]): HostData {
     })),
     paths: Object.fromEntries(paths.map((path) => [path, contentOf(files, path) ?? 'file'])),
     files: running.flatMap(({ taskId }) => (taskId === undefined ? [] : deliveredTo(taskId, machine))),
+    space: spaceOf(machine),
   };
 }
 

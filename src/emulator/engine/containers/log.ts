@@ -199,6 +199,12 @@ export class Log {
     for (const file of this.#files.splice(0, Infinity, newFile())) this.#drop(file);
   }
 
+  /** The bytes that its files take on the disk, and the most that they may. */
+  get usage(): { readonly bytes: number; readonly limit: number } {
+    const { size = 0, files = 0 } = this.#limits ?? {};
+    return { bytes: this.#files.reduce((sum, { bytes }) => sum + bytes, 0), limit: size * files };
+  }
+
   /** The path of the newest file; undefined while there is none. */
   get path(): string | undefined {
     return this.#place?.path;

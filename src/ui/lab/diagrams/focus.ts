@@ -23,6 +23,9 @@ export function isInFocus(service: ServiceView, { focus, view }: Scene): boolean
 /** Whether the author's focus decides, because there is one and nothing else has been picked. */
 export const isFocused = ({ subject, focus }: Scene): boolean => subject === undefined && focus.length > 0;
 
+/** Whether the author's focus names a host, so that the picture is about the machines rather than what runs on them. */
+export const isAboutHosts = ({ hosts, focus }: Scene): boolean => hosts.some(({ name }) => focus.includes(name));
+
 /** The services that a diagram may be about. There are none while those in focus have yet to be created. */
 export const eligibleServices = (scene: Scene): ServiceView[] =>
   Object.values(scene.view.swarm?.services ?? {}).filter((each) => !isFocused(scene) || isInFocus(each, scene));

@@ -18,6 +18,8 @@ export interface Stored {
   readonly isOwn: boolean;
   /** Whether it went with its host's disk. `content` is then what it used to hold. */
   readonly isLost: boolean;
+  /** Whether a task of the owner is about to start on its host. */
+  readonly isAwaited: boolean;
   /** The running containers that have mounted it. */
   readonly users: readonly ContainerView[];
 }
@@ -26,7 +28,7 @@ export const sourceOf = ({ Name, Source }: ContainerView['mounts'][number]): str
 
 /** What is on a host's disk. */
 export function storedOn(
-  { name: host, tasks, trouble }: HostRow,
+  { name: host, tasks, workloads, trouble }: HostRow,
   owner: Owner | undefined,
   { view, details, focus }: DataScene,
 ): Stored[] {
@@ -42,6 +44,7 @@ export function storedOn(
     content,
     isOwn: own.has(name),
     isLost: trouble === 'diskLost' && kind !== 'remote' && kind !== 'missing',
+    isAwaited: workloads.some(({ look, row }) => look === 'pending' && row?.serviceId === owner?.service?.id),
     users: running.filter(({ mounts }) => mounts.some((mount) => sourceOf(mount) === name)),
   });
   const wasTried = tasks.some(({ serviceId, task }) => serviceId === owner?.service?.id && task!.upToDate);
@@ -63,7 +66,7 @@ export function storedOn(
 
 /** Whether its files are out of the owner's reach, because the owner now uses another volume in its place. */
 export const isLeftBehind = (item: Stored, all: readonly Stored[]): boolean =>
-  item.isOwn && item.users.length === 0 && all.some((other) => isSuccessor(other, item));
+  item.isOwn && !item.isAwaited && item.users.length === 0 && all.some((other) => isSuccessor(other, item));
 
 /** Whether it was left behind with files in it. */
 export const isStranded = (item: Stored, all: readonly Stored[]): boolean =>

@@ -6,7 +6,7 @@ import { code } from '../../map/model/code.ts';
 import type { Link, Picture, Shape } from '../../map/model/picture.ts';
 import { separateSwarms } from '../../map/model/plain-picture.ts';
 import type { Diagram, Scene } from '../diagram.ts';
-import { isFocused } from '../focus.ts';
+import { isAboutHosts, isFocused } from '../focus.ts';
 import { workloadPicture } from '../workload.ts';
 import { storedOn } from './disk.ts';
 import { hostOf, type Plan } from './host.ts';
@@ -22,6 +22,7 @@ import {
   type Reference,
   type Words,
 } from './owners.ts';
+import { spacePicture } from './space.ts';
 import { deliveriesOf, eventOf, sentenceOf, type Delivery } from './story.ts';
 
 /** No host's name has a space. */
@@ -31,7 +32,8 @@ const anchorOf = ({ kind, name }: Reference): string => `${kind} ${name}`;
 export const draw: Diagram<DataDetails> = (scene) => {
   const { details, locale } = scene;
   const w = dataDiagramWords[locale];
-  return details ? pictureOf({ ...scene, details }, w) : workloadPicture(scene, w.says.neutral);
+  if (!details) return workloadPicture(scene, w.says.neutral);
+  return (isFocused(scene) && isAboutHosts(scene) ? spacePicture : pictureOf)({ ...scene, details }, w);
 };
 
 function pictureOf(scene: DataScene, w: Words): Picture {

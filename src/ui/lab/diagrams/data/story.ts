@@ -69,7 +69,8 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
       ? fill(says.lostForNew, { host, name: code(fresh.name), other: code(fresh.host) })
       : fill(says.lost, { host, service });
   }
-  if (newest && formerOf(newest.task, scene))
+  const isVolumeFocused = own.some(({ name }) => scene.focus.includes(name));
+  if (newest && !isVolumeFocused && formerOf(newest.task, scene))
     return fill(left ? says.followedAlone[newest.kind] : says.followed[newest.kind], {
       service,
       host: code(newest.host),
@@ -84,7 +85,7 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
   }
   // A drill is about the orders, not about the password.
   const usage = usageOf(own, w);
-  if (newest && drill && usage) return usage;
+  if (newest && (drill || isVolumeFocused) && usage) return usage;
   if (newest) {
     const n = new Set(deliveries.filter((each) => isSame(each, newest)).map(({ host }) => host)).size;
     // Another service may use it too.

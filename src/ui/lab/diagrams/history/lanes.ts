@@ -2,6 +2,7 @@ import type { TaskHistory } from '../../../../client/history/types.ts';
 import { second } from '../../../../lab/time.ts';
 import type { ChartItem, ChartRow } from '../../../charts/chart.ts';
 import { code } from '../../map/model/code.ts';
+import { isAboutHosts } from '../focus.ts';
 import { clipped, spanOn } from './axis.ts';
 import { barOf } from './bars.ts';
 import { bornAt, slotOf } from './episodes.ts';
@@ -60,8 +61,8 @@ function rowsOf(
 
 /** A lane for each replica. A global service has one for each node, and so has any service if the focus names a host. */
 export function lanesOf(scene: HistoryScene): ChartRow[] {
-  const { tasks, hosts, focus } = scene;
-  if (tasks.every(({ task }) => task.slot === 0) || hosts.some(({ name }) => focus.includes(name)))
+  const { tasks, hosts } = scene;
+  if (tasks.every(({ task }) => task.slot === 0) || isAboutHosts(scene))
     return hosts.flatMap(({ name: host, node }) => {
       const own = tasks.filter((each) => each.host === host);
       return node || own.length > 0 ? rowsOf(host, shortHost(scene, host), own, false, scene) : [];

@@ -1,5 +1,6 @@
 import type { Check } from '../../../../lab/details/placement-checks.ts';
 import { fill } from '../../../words/index.ts';
+import { sizeText } from '../../map/model/bytes.ts';
 import { code } from '../../map/model/code.ts';
 import type { Candidate, Words } from './situation.ts';
 
@@ -10,8 +11,7 @@ const rounded = (n: number): number => Math.round(n * 100) / 100;
 
 function amountOf(is: Check['is'], n: number): string {
   if (is === 'cpus') return `${rounded(n / 1e9)}\u00a0CPU`;
-  if (is !== 'memory') return String(n);
-  return n >= 2 ** 30 ? `${rounded(n / 2 ** 30)}\u00a0GiB` : `${Math.round(n / 2 ** 20)}\u00a0MiB`;
+  return is === 'memory' ? sizeText(n) : String(n);
 }
 
 /** What a requirement asks for. Undefined for those that every task has. */

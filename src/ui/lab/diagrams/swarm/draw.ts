@@ -8,6 +8,7 @@ import type { HostPicture, Shape, Tone } from '../../map/model/picture.ts';
 import { separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';
 import { aboutHost } from '../../why/subjects.ts';
 import type { Diagram, Scene } from '../diagram.ts';
+import { isAboutHosts } from '../focus.ts';
 import { fateOf, heartbeatOf, isSilent } from '../silence.ts';
 import { heartbeatsOf, joinLink } from './links.ts';
 import { isMember, membersOf } from './membership.ts';
@@ -57,8 +58,8 @@ function applicantOf(row: HostRow, { outcome }: Join, scene: Scene<SwarmDetails>
 }
 
 function hostOf(row: HostRow, scene: Scene<SwarmDetails>, w: Words): HostPicture {
-  const { hosts, details } = scene;
-  const facts = details && isMember(row) ? factsOf(row, hosts, details, w) : [];
+  const { details } = scene;
+  const facts = details && isMember(row) ? factsOf(row, scene, details, w) : [];
   return {
     tiers: [[workloadsOn(row, (each) => ({ state: fateOf(scene, each) }))], [...roleOf(row, scene, w), ...facts]],
   };
@@ -89,15 +90,17 @@ function roleOf(row: HostRow, scene: Scene<SwarmDetails>, { roles, duties }: Wor
   ];
 }
 
-/** A node's labels, and its engine's version if the nodes differ in that. */
-function factsOf({ node }: HostRow, hosts: readonly HostRow[], details: SwarmDetails, w: Words): Shape[] {
+/** A node's labels, and its engine's version if the nodes differ in that or a host is in focus. */
+function factsOf({ node }: HostRow, scene: Scene, details: SwarmDetails, w: Words): Shape[] {
+  const { hosts } = scene;
   const versions = hosts.filter(isMember).flatMap((row) => details.versions[row.node!.id] ?? []);
   const newest = versions.toSorted((a, b) => b.localeCompare(a, 'en', { numeric: true }))[0];
   const version = details.versions[node!.id];
+  const isMixed = new Set(versions).size > 1;
   const labels = Object.entries(node!.labels).map(([key, value]) => code(value ? `${key}=${value}` : key));
   return [
-    ...(version !== undefined && new Set(versions).size > 1
-      ? [{ is: 'tag', text: `Docker ${version}`, tone: version === newest ? 'good' : undefined } as const]
+    ...(version !== undefined && (isMixed || isAboutHosts(scene))
+      ? [{ is: 'tag', text: `Docker ${version}`, tone: isMixed && version === newest ? 'good' : undefined } as const]
       : []),
     ...(labels.length > 0 ? [text(fill(w.labels, { n: labels.length, labels: listOf(labels, 1) }))] : []),
   ];

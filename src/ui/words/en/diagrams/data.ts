@@ -30,6 +30,21 @@ export const dataDiagram = {
     missing: 'not on this host',
     remote: 'on a file server',
   },
+  space: {
+    used: 'Disk: {used} of {size} used',
+    images: 'Images: {size}',
+    unusedImages: '{n} unused {n|image|images}',
+    log: 'Log of {name}: {size}',
+    unlimited: 'no limit',
+    limit: 'at most {size}',
+    says: {
+      filledByLog: 'The log of {name} has filled the disk of {host}.',
+      full: 'The disk of {host} is full.',
+      limited: '{host} has room, and the log of {name} can’t grow beyond {size}.',
+      unusedImages: 'Each host keeps its own images, including those that no container uses.',
+      pruned: 'The hosts have no unused images left.',
+    },
+  },
   says: {
     neutral: 'This is what runs on each host now.',
     nothing: 'There are no volumes, secrets or configs yet.',

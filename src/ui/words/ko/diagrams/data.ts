@@ -32,6 +32,21 @@ export const dataDiagram: typeof en.dataDiagram = {
     missing: '이 호스트에 없음',
     remote: '파일 서버에 있음',
   },
+  space: {
+    used: '디스크: {size} 중 {used} 사용',
+    images: '이미지: {size}',
+    unusedImages: '안 쓰는 이미지 {n}개',
+    log: '{name}의 로그: {size}',
+    unlimited: '제한 없음',
+    limit: '최대 {size}',
+    says: {
+      filledByLog: '{name}의 로그가 {host}의 디스크를 가득 채웠어요.',
+      full: '{host}의 디스크가 가득 찼어요.',
+      limited: '{host}에 여유 공간이 있고, {name}의 로그는 {size}까지만 쌓여요.',
+      unusedImages: '이미지는 쓰는 컨테이너가 없어도 호스트마다 남아 있어요.',
+      pruned: '이제 어느 호스트에도 안 쓰는 이미지가 없어요.',
+    },
+  },
   says: {
     neutral: '지금 각 호스트에서 실행 중인 것들이에요.',
     nothing: '아직 볼륨도, 시크릿도, 컨피그도 없어요.',

@@ -201,3 +201,24 @@ test("a step about a secret shows the variable that it replaces, and not the ima
   expect(words).toContain('Variable DB_PASSWORD');
   expect(words.join()).not.toContain('unnamed');
 });
+
+test('a focus on a host shows the log that has filled its disk, and then its limit', async () => {
+  await swarm.run(
+    `docker service create -q --name api --constraint ${on(first)} -e MEGABYTES=20 demo/chatty:1; sleep 480`,
+  );
+  const focus = [first];
+  expect((await swarm.picture('data', { focus })).sentence).toBe(
+    `The log of \`api.1\` has filled the disk of \`${first}\`.`,
+  );
+  await swarm.run('truncate -s 0 /var/lib/docker/containers/*/*-json.log', first);
+  await swarm.run('docker service update -q --log-driver json-file --log-opt max-size=10m --log-opt max-file=3 api');
+  expect(wordsIn(await swarm.picture('data', { focus }), first).at(-1)).toMatch(/^at most 2\d.MiB$/);
+});
+
+test('a focus on several hosts counts the images that pruning removes', async () => {
+  const unused = async () => wordsIn(await swarm.picture('data', { focus: [first, second] }), first).at(-1);
+  const listed = new Set((await swarm.run('docker images -q', first)).trim().split('\n'));
+  expect(await unused()).toBe(`${listed.size} unused images`);
+  await swarm.run('docker image prune -af', first);
+  expect(await unused()).toBe('0 unused images');
+});

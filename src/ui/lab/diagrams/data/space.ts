@@ -1,0 +1,76 @@
+import type { DiskSpace } from '../../../../lab/details/disk-space.ts';
+import { fill } from '../../../words/index.ts';
+import { sizeText } from '../../map/model/bytes.ts';
+import { code } from '../../map/model/code.ts';
+import type { HostRow } from '../../map/model/hosts.ts';
+import type { HostPicture, Picture, Shape } from '../../map/model/picture.ts';
+import { separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';
+import { aboutHost } from '../../why/subjects.ts';
+import type { DataScene, Words } from './owners.ts';
+
+interface Disk extends DiskSpace {
+  readonly row: HostRow;
+  readonly isFull: boolean;
+  /** The name of the task or container that has the log. */
+  readonly writer: string;
+}
+
+/** How full the hosts' disks are, and with what. */
+export function spacePicture({ hosts, details, focus, t }: DataScene, { space: w }: Words): Picture {
+  const disks = hosts.map((row): Disk => {
+    const { space } = details[row.name]!;
+    const writer = row.workloads.find(({ container }) => container && container.id === space.log?.containerId);
+    return { ...space, row, isFull: space.used >= space.size, writer: code(writer?.name ?? '') };
+  });
+  const focused = disks.filter(({ row }) => focus.includes(row.name));
+  const full = disks.find(({ isFull }) => isFull);
+  return {
+    above: separateSwarms(hosts, t),
+    hosts: Object.fromEntries(disks.map((disk) => [disk.row.name, hostOf(disk, focused.length === 1, w)])),
+    tiers: [{}, {}],
+    sentence: sentenceOf(full ?? (focused.length === 1 ? focused[0] : undefined), disks, w),
+    question: full && aboutHost(full.row),
+  };
+}
+
+/** @param isAboutLogs one host's trouble is its logs, whereas images pile up on all */
+function hostOf(disk: Disk, isAboutLogs: boolean, w: Words['space']): HostPicture {
+  const { row, size, used, images, unusedImages, log, writer, isFull } = disk;
+  const shapes: Shape[] = [
+    {
+      is: 'meter',
+      text: fill(w.used, { used: sizeText(used), size: sizeText(size) }),
+      share: used / size,
+      tone: isFull ? 'bad' : 'accent',
+    },
+  ];
+  if (log && (isAboutLogs || isFull))
+    shapes.push({
+      is: 'tag',
+      icon: 'file',
+      text: fill(w.log, { name: writer, size: sizeText(log.bytes) }),
+      note: log.limit === undefined ? w.unlimited : fill(w.limit, { size: sizeText(log.limit) }),
+      tone: log.limit === undefined ? 'warn' : 'good',
+    });
+  if (!isAboutLogs)
+    shapes.push({
+      is: 'tag',
+      icon: 'copy',
+      text: fill(w.images, { size: sizeText(images) }),
+      note: fill(w.unusedImages, { n: unusedImages }),
+    });
+  const workloads = workloadsOn(row, ({ container }) => ({
+    isDimmed: !isAboutLogs || !container || container.id !== log?.containerId,
+  }));
+  return { tiers: [[workloads], shapes], isTerse: true };
+}
+
+function sentenceOf(subject: Disk | undefined, disks: readonly Disk[], { says }: Words['space']): string {
+  if (subject) {
+    const { row, size, log, writer, isFull } = subject;
+    const values = { host: code(row.name), name: writer, size: sizeText(log?.limit ?? 0) };
+    if (isFull) return fill((log?.bytes ?? 0) > size / 4 ? says.filledByLog : says.full, values);
+    if (log?.limit !== undefined) return fill(says.limited, values);
+  }
+  return disks.some(({ unusedImages }) => unusedImages > 0) ? says.unusedImages : says.pruned;
+}
