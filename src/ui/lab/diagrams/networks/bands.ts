@@ -69,5 +69,6 @@ export function bandOn(row: HostRow, network: NetworkTopic, isEmphasized: boolea
     };
   });
   if (!isOnHost(name, row.host)) return [{ is: 'text', text: fill(w.bands.listed, { name: code(name) }) }];
-  return [{ is: 'text', text: code(name) }, ...members];
+  const mtu = overlay?.createdWith?.options['com.docker.network.driver.mtu'];
+  return [{ is: 'text', text: code(name) + (mtu ? `, MTU\u00a0${mtu}` : '') }, ...members];
 }

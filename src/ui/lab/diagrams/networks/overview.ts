@@ -5,6 +5,7 @@ import { tierAnchor, type Link, type Shape } from '../../map/model/picture.ts';
 import type { Workload } from '../../map/model/workloads.ts';
 import { containerAt } from '../../map/visitors/visits.ts';
 import { isFocused, nothingInFocus } from '../focus.ts';
+import { callsOf } from './calls.ts';
 import { isAttached, meshOf, type Emphasis, type NetworkScene } from './emphasis.ts';
 import { portAnchor, portName, portsTier } from './ports.ts';
 import { gatewayBridge, type NetworkTopic, type PortsTopic, type Topic } from './topics.ts';
@@ -13,6 +14,7 @@ import { gatewayBridge, type NetworkTopic, type PortsTopic, type Topic } from '.
 export function overviewOf(scene: NetworkScene): Emphasis {
   const { chosen, hasPorts, focus, w } = scene;
   const [first] = chosen;
+  const calls = callsOf(scene);
   const isPartOf = (topic: Topic, workload: Workload): boolean =>
     topic.is === 'ports'
       ? workload.owner === topic.name
@@ -27,8 +29,8 @@ export function overviewOf(scene: NetworkScene): Emphasis {
       return { isDimmed: first && !topic && !focus.includes(workload.owner), note };
     },
     below: first?.is === 'network' ? factsOf(first, scene) : [],
-    links: hasPorts ? visitsOf(scene) : [],
-    sentence: sentenceOf(first, scene),
+    links: [...(hasPorts ? visitsOf(scene) : []), ...(calls?.links ?? [])],
+    sentence: calls?.sentence ?? sentenceOf(first, scene),
     question:
       first?.is === 'ports' ? { question: { about: 'service', id: first.service.id }, name: first.name } : undefined,
   };

@@ -32,7 +32,7 @@ export function pathOf(journey: Journey, answers: Answers | undefined, scene: Ne
     const isTarget = own === target?.id;
     // Apps often answer with their host name, which is the start of the container's ID.
     if (count && isOver && (tone === 'good' || !isTarget))
-      return { tone: 'good', note: `${own.slice(0, 6)}… ×${count}` };
+      return { tone: 'good', note: `${answers!.openings?.get(own) ?? `${own.slice(0, 6)}…`} ×${count}` };
     if (isTarget && isOver && hasArrived) return { tone };
     if (own === client?.id) return { tone: 'plain', note: w.asks };
     if (dialedNetwork(workload)) return { note: addresses[0] };
@@ -61,13 +61,15 @@ export function pathOf(journey: Journey, answers: Answers | undefined, scene: Ne
           ],
     below: [itineraryOf([firstHop(journey, w), ...hopsOf(journey, w), end], stage)],
     sentence:
-      answers && tone === 'good' ? fill(w.says.shared, { all: answers.sent, n: answers.counts.size }) : ending.says,
+      answers && tone === 'good'
+        ? fill(answers.openings ? w.says.unlike : w.says.shared, { all: answers.sent, n: answers.counts.size })
+        : ending.says,
     event: { id: `journey ${id} ${at}`, at, steps: [...steps.values()] },
   };
 }
 
 /** The tier that a request traveled along. One that found no route stays on its client's network. */
-function laneOf(
+export function laneOf(
   { entry, port, balancer, network, addresses, client, stop }: Journey,
   scene: NetworkScene,
 ): string | undefined {
@@ -78,7 +80,7 @@ function laneOf(
 }
 
 /** If a container has gone since, the way begins or ends on its host's lane. */
-function wayOf(
+export function wayOf(
   { entry, port, client, host, tunnel }: Journey,
   target: Party | undefined,
   lane: string,

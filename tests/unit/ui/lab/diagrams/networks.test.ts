@@ -229,3 +229,25 @@ test("an overlay's virtual IPs are held back while a prediction is open", async 
   expect(await words(false)).toContain('Virtual IPs');
   expect(await words(true)).not.toContain('Virtual IPs');
 });
+
+test.each([
+  ['api', '`poller.1` calls one virtual IP, which leads to its only task.'],
+  ['tasks.api', '`poller.1` calls one task at its own address.'],
+])('the calls that a service in focus makes to %s are drawn', async (name, sentence) => {
+  await swarm.run(
+    `docker service create -q --name poller --network app alpine sh -c 'while :; do wget -qO- ${name}; sleep 1; done'`,
+  );
+  const picture = await swarm.picture('networks', { focus: ['poller'] });
+  expect(picture.sentence).toBe(sentence);
+  expect(picture.links!.map(({ to }) => to)).toEqual([workloadsIn(picture, far)[0]!.id]);
+  expect((await swarm.picture('networks', { focus: ['poller'], withheld: true })).links).toEqual([]);
+});
+
+test('replicas that answer differently show how their answers begin', async () => {
+  await swarm.run(`docker service create -q --name site --mode global -p 80:80 nginx
+    docker exec $(docker ps -q -f name=site) sh -c 'echo hi > /usr/share/nginx/html/index.html'`);
+  await swarm.run('for i in $(seq 6); do curl -s 127.0.0.1; done');
+  const picture = await drawn();
+  expect(wordsIn(picture, manager)).toContain('hi ×2');
+  expect(wordsIn(picture, far)).toContain('<!DOCTYPE html> ×2');
+});
