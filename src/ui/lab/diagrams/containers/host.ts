@@ -30,7 +30,7 @@ const join = (parts: readonly Part[]): Part => ({
 
 const stack = (is: 'row' | 'column', shapes: readonly Shape[]): Shape => ({ is, shapes, isStack: true });
 
-/** Each image with its containers standing on it. Images that were there from the start and are unused are only counted. */
+/** Each image with its containers standing on it. Images that were there from the start and are unused are left out. */
 export function insideOf({ name: host, workloads }: HostRow, scene: HostScene): Part {
   const { view, details, focus, journey, w } = scene;
   const containers = Object.values(view.containers)
@@ -76,7 +76,6 @@ export function insideOf({ name: host, workloads }: HostRow, scene: HostScene): 
     text: fill(w.image, { name: code(name) }),
     note: w.downloading,
   }));
-  const unused = images.filter(({ id }) => !ids.has(id)).length;
   const isRefused = journey?.entry === host && journey.stop && !journey.target;
   const closed: Shape[] = isRefused
     ? [
@@ -90,9 +89,7 @@ export function insideOf({ name: host, workloads }: HostRow, scene: HostScene): 
         },
       ]
     : [];
-  const others: Shape[] =
-    unused > 0 ? [{ is: 'text', text: fill(w.otherImages, { n: unused }), tone: 'quiet', isOptional: true }] : [];
-  return { shapes: [...closed, stack('row', [...shapes, stack('column', arriving), ...others])], links };
+  return { shapes: [...closed, stack('row', [...shapes, stack('column', arriving)])], links };
 }
 
 /** A container with what is its own, below the host's ports that lead to it. */

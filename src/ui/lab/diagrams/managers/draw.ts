@@ -23,7 +23,7 @@ const usualSilence = 2;
 
 /** Votes, the majority, a partition, and whether a change is committed. */
 export const draw: Diagram<ManagersDetails> = (scene) => {
-  const { view, hosts, details, step, span, locale, t } = scene;
+  const { view, hosts, details, step, span, command, locale, t } = scene;
   const w = managersDiagramWords[locale];
   if (!view.swarm) return plainPicture(view, hosts, t);
   const whole = details?.[view.swarm.clusterId];
@@ -32,7 +32,7 @@ export const draw: Diagram<ManagersDetails> = (scene) => {
   const group = { ...whole, changes: whole.changes.filter(({ at = Infinity }) => at >= (span?.origin ?? 0)) };
 
   const leader = hosts.find(({ node }) => node && node.id === view.swarm!.leader);
-  const quorum = quorumOf(group, leader?.name);
+  const quorum = quorumOf(group, leader?.name, command?.at ?? view.clock.start);
   const event = eventOf(quorum, w);
   const short = (host: string): string => code(host.slice(hosts.find(({ name }) => name === host)?.prefix.length));
   const raft = { ...group, ...quorum, step, short, w };

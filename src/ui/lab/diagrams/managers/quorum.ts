@@ -32,7 +32,8 @@ export interface Quorum {
     | undefined;
 }
 
-export function quorumOf({ managers, changes }: RaftGroup, leaderHost: string | undefined): Quorum {
+/** @param since a change that was committed before this is no longer news */
+export function quorumOf({ managers, changes }: RaftGroup, leaderHost: string | undefined, since: number): Quorum {
   const running = managers.filter(({ state }) => state !== 'stopped');
   // A manager that was away may not know who has joined or left since.
   const informed =
@@ -54,7 +55,9 @@ export function quorumOf({ managers, changes }: RaftGroup, leaderHost: string | 
       .filter((host) => !reached.includes(host))
       .map((host) => ({ is: 'loss', at: leader.heard[host] ?? 0, host }) as const),
   ];
-  return { members, needed, sides, majority, latest: events.sort((a, b) => b.at - a.at)[0] };
+  const [latest] = events.sort((a, b) => b.at - a.at);
+  const isStale = latest?.is === 'commit' && latest.at < since && majority.count === members.length;
+  return { members, needed, sides, majority, latest: isStale ? undefined : latest };
 }
 
 const byTerm = (a: ManagerDetails, b: ManagerDetails): number => b.term - a.term;

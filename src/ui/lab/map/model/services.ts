@@ -38,9 +38,18 @@ export function imageName(image: string): string {
   return image.split('@')[0] ?? image;
 }
 
-/** An image's name for narrow places: `…` stands for its registry, and the tag, with its colon, is separate. */
+const longestRepository = 20;
+
+/**
+ * An image's name for narrow places: `…` stands for its registry or the start of a long name, and the tag, with its
+ * colon, is separate.
+ */
 export function shortImageName(name: string): { repository: string; tag: string } {
   const short = name.replace(/^(?:[^/]*[.:][^/]*|localhost)\//, '…/');
   const tag = /:[^/]*$/.exec(short)?.[0] ?? '';
-  return { repository: short.slice(0, short.length - tag.length), tag };
+  const repository = short.slice(0, short.length - tag.length);
+  return {
+    repository: repository.length > longestRepository ? repository.replace(/^.*(?=[/_])/, '…') : repository,
+    tag,
+  };
 }

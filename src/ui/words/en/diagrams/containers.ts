@@ -3,7 +3,6 @@ export const containersDiagram = {
   readOnly: 'read-only',
   downloading: 'downloading…',
   pulling: 'Docker is downloading the image {name} to this host.',
-  otherImages: '{n} unused {n|image|images}',
   hostPort: 'Host port {port}',
   leadsNowhere: 'leads to no container',
   ownPort: 'Container port {port}',

@@ -5,7 +5,6 @@ export const containersDiagram: typeof en.containersDiagram = {
   readOnly: '읽기 전용',
   downloading: '내려받는 중…',
   pulling: '{name} 이미지를 이 호스트에 내려받고 있어요.',
-  otherImages: '쓰지 않는 이미지 {n}개',
   hostPort: '호스트 포트 {port}',
   leadsNowhere: '연결된 컨테이너 없음',
   ownPort: '컨테이너 포트 {port}',

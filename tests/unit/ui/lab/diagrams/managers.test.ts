@@ -128,3 +128,10 @@ test('no diagram calls a lost leader Down until its successor does', async () =>
 test('while its details are withheld, it says nothing about a majority', async () => {
   expect(JSON.stringify(await swarm.picture('managers', { withheld: true }))).not.toMatch(/majority|needed/);
 });
+
+test('a change is no longer told once another command has run', async () => {
+  await swarm.run('docker node ls');
+  const picture = await swarm.picture('managers');
+  expect(picture.sentence).toMatch(/leads 3 managers/);
+  expect(picture.event).toBeUndefined();
+});
