@@ -1,6 +1,7 @@
 import type { Cluster } from '../cluster.ts';
 import { readContainers } from './containers.ts';
 import { readData } from './data.ts';
+import { readImages } from './images.ts';
 import { readManagers } from './managers.ts';
 import type { DiagramName } from './names.ts';
 import { readNetworks } from './networks.ts';
@@ -20,6 +21,7 @@ const readers = {
   networks: readNetworks,
   routes: readRoutes,
   data: readData,
+  images: readImages,
 } satisfies Record<DiagramName, (cluster: Cluster) => object>;
 
 /**

@@ -9,6 +9,7 @@ export const diagramNames = [
   'networks',
   'routes',
   'data',
+  'images',
 ] as const;
 
 export type DiagramName = (typeof diagramNames)[number];

@@ -73,6 +73,7 @@ export const englishSections: Readonly<Record<string, WordTree>> = {
   historyDiagram: en.historyDiagram,
   routesDiagram: en.routesDiagram,
   dataDiagram: en.dataDiagram,
+  imagesDiagram: en.imagesDiagram,
   taskState: en.taskStates,
   compose: en.compose,
   emulated: en.emulated,

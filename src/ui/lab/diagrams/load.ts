@@ -11,6 +11,7 @@ const modules: Record<DiagramName, () => Promise<{ draw: Diagram<never> }>> = {
   networks: () => import('./networks/draw.ts'),
   routes: () => import('./routes/draw.ts'),
   data: () => import('./data/draw.ts'),
+  images: () => import('./images/draw.ts'),
 };
 
 /** The lab sends a diagram's details under its name, so they have the type that it expects. */

@@ -43,5 +43,6 @@ export * from './diagrams/networks.ts';
 export * from './diagrams/routes.ts';
 export * from './diagrams/containers.ts';
 export * from './diagrams/data.ts';
+export * from './diagrams/images.ts';
 export * from './player.ts';
 export * from './experiment.ts';

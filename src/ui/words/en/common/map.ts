@@ -17,6 +17,7 @@ export const map = {
       networks: 'Networks',
       routes: 'Routes',
       data: 'Data',
+      images: 'Images',
     },
     about: {
       containers: 'images, ports and files on a host',
@@ -28,6 +29,7 @@ export const map = {
       networks: 'overlays, ports and requests',
       routes: "a proxy's rules",
       data: 'volumes, secrets and configs',
+      images: 'your builds, and the registry',
     },
     locked: "The diagrams would give the cause away. They open once you've solved this or asked why.",
     lockedWithoutWhy: "The diagrams would give the cause away, so they open once you've solved this.",

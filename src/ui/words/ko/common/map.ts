@@ -19,6 +19,7 @@ export const map: typeof en.map = {
       networks: '네트워크',
       routes: '라우팅',
       data: '데이터',
+      images: '이미지',
     },
     about: {
       containers: '호스트의 이미지와 포트, 파일',
@@ -30,6 +31,7 @@ export const map: typeof en.map = {
       networks: '오버레이와 포트, 요청 경로',
       routes: '프록시의 규칙',
       data: '볼륨과 시크릿, 컨피그',
+      images: '빌드한 이미지와 레지스트리',
     },
     locked: '다이어그램을 보면 원인이 드러나요. 문제를 해결하거나 ‘왜?’를 누르면 열려요.',
     lockedWithoutWhy: '원인이 드러나지 않도록, 다른 다이어그램은 문제를 푼 뒤에 열려요.',

@@ -1,0 +1,93 @@
+import type { Build, ImagesDetails } from '../../../../lab/details/images.ts';
+import { fill } from '../../../words/index.ts';
+import { imagesDiagramWords } from '../../../words/sections.ts';
+import { code } from '../../map/model/code.ts';
+import type { HostRow } from '../../map/model/hosts.ts';
+import type { HostPicture, Link, Shape } from '../../map/model/picture.ts';
+import { separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';
+import type { Diagram } from '../diagram.ts';
+import { workloadPicture } from '../workload.ts';
+import { releaseOf, shortName, type Release } from './release.ts';
+import { sentenceOf } from './story.ts';
+
+/** A host shows this many of its builds, and a registry twice as many. */
+const mostBuilds = 2;
+
+/** No host's name has a space. */
+const registryAnchor = 'the registry';
+
+/** The way of an image: from the host that built it to a registry, and from there to the nodes that run it. */
+export const draw: Diagram<ImagesDetails> = (scene) => {
+  const { hosts, details, locale, t } = scene;
+  const w = imagesDiagramWords[locale];
+  if (!details) return workloadPicture(scene, w.says.neutral);
+  const release = releaseOf(scene, details, w);
+  const { service } = release;
+  return {
+    above: [...separateSwarms(hosts, t), ...details.registries.map((each, i) => registryOf(each, i === 0, release))],
+    hosts: Object.fromEntries(hosts.map((row) => [row.name, hostOf(row, release)])),
+    tiers: [{}, {}],
+    links: details.registries.length > 0 ? linksOf(release) : [],
+    hasLinksAbove: details.registries.length > 0,
+    sentence: sentenceOf(release),
+    question: service && { question: { about: 'service', id: service.id }, name: service.name },
+  };
+};
+
+const digestText = (digest: string, { w }: Release): string =>
+  fill(w.digest, { digest: digest.replace('sha256:', '').slice(0, 6) });
+
+function tagOf({ name, digest }: Build, release: Release): Shape {
+  const isSubject = shortName(name) === release.name || digest === release.digest;
+  return {
+    is: 'tag',
+    icon: 'copy',
+    text: code(shortName(name)),
+    note: digestText(digest, release),
+    tone: !isSubject ? undefined : digest === release.digest ? 'accent' : 'warn',
+    isDimmed: !isSubject,
+  };
+}
+
+/** The last few, and the subject in any case. */
+const shownOf = <T extends Build>(builds: readonly T[], most: number, { name, digest }: Release): T[] =>
+  builds.filter((each, i) => i >= builds.length - most || each.digest === digest || each.name === name);
+
+function registryOf({ host, builds }: ImagesDetails['registries'][number], isFirst: boolean, release: Release): Shape {
+  const { w } = release;
+  return {
+    is: 'row',
+    id: isFirst ? registryAnchor : undefined,
+    tone: 'quiet',
+    shapes: [
+      { is: 'text', text: fill(w.registry, { host: code(host) }), isBold: true },
+      ...shownOf(builds, 2 * mostBuilds, release).map((each) => tagOf(each, release)),
+      ...(builds.length === 0 ? [{ is: 'text', text: w.empty, tone: 'quiet' } as const] : []),
+    ],
+  };
+}
+
+function hostOf(row: HostRow, release: Release): HostPicture {
+  const { details, service } = release;
+  const workloads = workloadsOn(row, ({ row: task, container }) => {
+    const isSubject = service !== undefined && task?.serviceId === service.id;
+    const digest = details.digests[container?.id ?? ''];
+    return { isDimmed: !isSubject, note: isSubject && digest ? digestText(digest, release) : undefined };
+  });
+  const builds = shownOf(details.builds[row.name] ?? [], mostBuilds, release).map((each): Shape => ({
+    ...tagOf(each, release),
+    isOptional: each.digest !== release.digest,
+  }));
+  return { tiers: [[workloads], builds], isTerse: true };
+}
+
+function linksOf({ holders, refused, pushed, w }: Release): Link[] {
+  const pull = (to: string): Link => ({ from: registryAnchor, to, label: w.pull });
+  return [
+    ...holders.flatMap(({ host, isOriginal }): Link[] => {
+      if (!isOriginal) return [{ ...pull(host), tone: 'accent', isArrow: true }];
+      return pushed ? [{ from: host, to: registryAnchor, label: w.push, tone: 'accent', isArrow: true }] : [];
+    }),
+    ...refused.map((host): Link => ({ from: registryAnchor, to: host, tone: 'bad', isDashed: true, stops: 'midway' })),
+  ];
+}

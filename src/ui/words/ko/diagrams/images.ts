@@ -1,0 +1,19 @@
+import type * as en from '../../en/diagrams/images.ts';
+
+export const imagesDiagram: typeof en.imagesDiagram = {
+  registry: '{host}의 레지스트리',
+  empty: '비어 있음',
+  digest: '다이제스트 {digest}',
+  push: 'push',
+  pull: 'pull',
+  says: {
+    neutral: '지금 각 호스트에서 실행 중인 것들이에요.',
+    nothing: '아직 빌드하거나 푸시한 이미지가 없어요.',
+    local: '{name} 이미지는 {host}에만 있어요.',
+    pushed: '{name} 이미지가 레지스트리에 올라가서 어느 노드든 받아 갈 수 있어요.',
+    pulled: '{service|을/를} 실행하는 노드들이 레지스트리에서 {name} 이미지를 받아 갔어요.',
+    refused: '{host|이/가} 레지스트리에서 {name} 이미지를 받지 못했어요.',
+    refusedMany: '노드 {n}대가 레지스트리에서 {name} 이미지를 받지 못했어요.',
+    pinned: '{name} 태그는 이제 다른 빌드를 가리키지만, {service|은/는} 예전 다이제스트에 고정돼 있어요.',
+  },
+};
