@@ -2,6 +2,8 @@
 number: 9
 after: volumes
 stars: 3
+diagram: data
+focus: guestbook
 diagnosisStep: 3
 
 setup:

@@ -2,6 +2,8 @@
 number: 8
 after: service-discovery
 stars: 2
+diagram: networks
+focus: [front_api, data_db]
 diagnosisStep: 6
 
 setup:

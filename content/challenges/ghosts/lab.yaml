@@ -2,6 +2,7 @@
 number: 12
 after: nodes
 stars: 2
+diagram: swarm
 diagnosisStep: 1
 
 setup:

@@ -2,6 +2,8 @@
 number: 2
 after: failed-updates
 stars: 1
+diagram: history
+focus: web
 diagnosisStep: 3
 
 setup:

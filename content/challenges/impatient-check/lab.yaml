@@ -2,6 +2,8 @@
 number: 6
 after: health-checks
 stars: 2
+diagram: replicas
+focus: slow
 diagnosisStep: 4
 
 setup:

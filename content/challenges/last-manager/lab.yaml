@@ -2,6 +2,7 @@
 number: 7
 after: quorum
 stars: 3
+diagram: managers
 diagnosisStep: 1
 hosts: [swarm-manager, swarm-manager2, swarm-worker1, swarm-worker2]
 

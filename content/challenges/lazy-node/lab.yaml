@@ -2,6 +2,8 @@
 number: 3
 after: rebalancing
 stars: 1
+diagram: placement
+focus: web
 diagnosisStep: 1
 
 setup:

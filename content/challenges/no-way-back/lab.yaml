@@ -2,6 +2,8 @@
 number: 10
 after: failed-updates
 stars: 3
+diagram: history
+focus: web
 diagnosisStep: 5
 
 setup:

@@ -2,6 +2,8 @@
 number: 11
 after: ingress
 stars: 2
+diagram: networks
+focus: edge
 diagnosisStep: 3
 hosts: [swarm-manager, swarm-worker1, swarm-worker2, swarm-worker3]
 swarm: [swarm-manager, swarm-worker1, swarm-worker2]

@@ -2,6 +2,8 @@
 number: 4
 after: overlay-networks
 stars: 2
+diagram: networks
+focus: web
 diagnosisStep: 6
 
 setup:

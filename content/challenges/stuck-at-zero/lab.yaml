@@ -2,6 +2,8 @@
 number: 1
 after: placement
 stars: 1
+diagram: placement
+focus: api
 diagnosisStep: 3
 
 setup:

@@ -2,6 +2,8 @@
 number: 5
 after: secrets
 stars: 2
+diagram: data
+focus: mysql
 diagnosisStep: 4
 
 setup:

@@ -198,6 +198,8 @@ export const challengeLab = z.strictObject({
   ...lab,
   after: identifier.describe('The lesson that teaches what it takes to solve it.'),
   stars: z.literal([1, 2, 3]).describe('How hard it is.'),
+  diagram: z.enum(diagramNames).optional().describe('The [diagram](diagrams.md) that it shows once it is solved.'),
+  focus: focusSchema.describe('What that diagram is [about](diagrams.md#choosing-its-focus), by name.'),
   diagnosisStep: z
     .int()
     .min(1)

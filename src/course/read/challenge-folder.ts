@@ -1,3 +1,4 @@
+import { focusFrom } from '../../lab/details/names.ts';
 import type { CheckCall } from '../../lessons/checks/index.ts';
 import type { ChallengeData } from '../../lessons/formats/data.ts';
 import { fileWrites, hostNames } from '../../lessons/model/course-lab.ts';
@@ -35,7 +36,7 @@ export function readChallengeFolder(folder: Folder, place: LessonPlace): Challen
   const entry = yaml.read(challengeLab);
   if (!entry || !hasSoundText) mistakes.throwIfAny();
 
-  const { number = place.number, after, stars, diagnosisStep, solutions } = entry!;
+  const { number = place.number, after, stars, diagnosisStep, diagram, focus, solutions } = entry!;
   const start = readTopology(yaml, entry!, courseLab?.start);
   const hosts = hostNames(start);
   const lab = labFile(yaml, folder, hosts, mistakes);
@@ -66,6 +67,8 @@ export function readChallengeFolder(folder: Folder, place: LessonPlace): Challen
     ...(own && { own }),
     setup,
     checks: checks.map(({ call }) => call),
+    ...(diagram && { diagram }),
+    ...(focus && { focus: focusFrom(focus) }),
     ...(diagnosisStep !== undefined && { rung: diagnosisStep }),
     hints: [mapLanguages(texts, ({ hints }) => hints[0]!), mapLanguages(texts, ({ hints }) => hints[1]!)],
     ways,

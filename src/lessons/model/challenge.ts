@@ -1,4 +1,4 @@
-import type { OwnRegistries, Topology } from '../../lab/index.ts';
+import type { DiagramName, Focus, OwnRegistries, Topology } from '../../lab/index.ts';
 import { steady } from '../checks/definitions/combinations.ts';
 import { servicesKept } from '../checks/definitions/services.ts';
 import type { Predicate } from '../checks/predicate.ts';
@@ -29,6 +29,9 @@ export interface Challenge {
   readonly goal: Text;
   readonly start: StartName | Topology;
   readonly own?: OwnRegistries;
+  /** What the picture shows once the cause is known. Until then, it shows the replicas. */
+  readonly diagram?: DiagramName;
+  readonly focus?: Focus;
   /** Breaks the swarm. */
   readonly setup: readonly Action[];
   /** Commands that show the symptom. */
@@ -58,7 +61,8 @@ export const challengeStep = 'repair';
 
 /** A challenge as a lesson with one step, for everything that runs lessons. */
 export function asLesson(challenge: Challenge): Lesson {
-  const { id, number, title, goal, start, own, setup, shows, rung, hints, ways, nearMisses } = challenge;
+  const { id, number, title, goal, start, own, diagram, focus, setup, shows, rung, hints, ways, nearMisses } =
+    challenge;
   const checks = [...challenge.checks, servicesKept(true)];
   const [first, ...others] = ways;
   return {
@@ -75,6 +79,8 @@ export function asLesson(challenge: Challenge): Lesson {
         id: challengeStep,
         title,
         goal,
+        ...(diagram && { diagram }),
+        ...(focus && { focus }),
         checks: [...checks, steady(checks, healthyFor)],
         hint:
           rung === undefined

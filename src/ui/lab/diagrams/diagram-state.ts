@@ -96,7 +96,8 @@ export class DiagramState {
   get wanted(): DiagramName | undefined {
     const { step } = this;
     // Even without details, a diagram of the learner's choice could show what is wrong.
-    if (this.hidesCause.value) return step?.diagram ?? 'replicas';
+    // In a challenge, so could the diagram's name.
+    if (this.hidesCause.value) return (this.#lesson?.lesson.kind !== 'challenge' && step?.diagram) || 'replicas';
     return this.illustration.value?.diagram ?? this.chosen.value ?? this.preset ?? step?.diagram;
   }
 
