@@ -22,13 +22,24 @@ async function letPass(page: Page, seconds: number): Promise<void> {
   await expect.poll(now, often).toBeGreaterThan((await now()) + seconds * second);
 }
 
+/** Milliseconds to wait for a goal before the lab is sped up further. */
+const patience = 8000;
+
+/** Whether only a step's questions are left. */
+async function areChecksMet(page: Page, { checks }: Step): Promise<boolean> {
+  const verdicts = await page.evaluate(() => document.labPage!.lesson!.results?.verdicts.map(({ met }) => met));
+  return verdicts?.every((met, i) => met || checks[i]!.question !== undefined) ?? false;
+}
+
 const isWait = (action: Action): action is Wait => typeof action === 'object' && 'until' in action;
 
 /** Begins an action, and returns a function that waits for its end. */
-async function start(page: Page, lesson: Lesson, action: Action): Promise<() => Promise<void>> {
+async function start(page: Page, lesson: Lesson, step: Step, action: Action): Promise<() => Promise<void>> {
   if (isWait(action)) {
     const holds = condition(action.until);
-    return () => expect.poll(async () => holds(await viewOf(page)), often).toBe(true);
+    // What it waits for may have come and gone between two looks.
+    const isOver = async (): Promise<boolean> => holds(await viewOf(page)) || (await areChecksMet(page, step));
+    return () => expect.poll(isOver, often).toBe(true);
   }
   const input = asInput(lesson, action, await viewOf(page), 'tour');
   if (input.type !== 'exec') {
@@ -66,7 +77,7 @@ async function playStep(visit: Visit, lesson: Lesson, step: Step): Promise<void>
   for (const action of step.solution) {
     const isClimax = action === climaxOf(lesson, step);
     await setSpeed(page, isClimax && !isWait(action) ? 1 : 10);
-    const finish = await start(page, lesson, action);
+    const finish = await start(page, lesson, step, action);
     if (isClimax) {
       await (isWait(action) ? finish() : letPass(page, 0.7));
       await visit.shootStep(`${lesson.id}-${step.id}`, '2-during');
@@ -75,9 +86,14 @@ async function playStep(visit: Visit, lesson: Lesson, step: Step): Promise<void>
     if (!isClimax || !isWait(action)) await finish();
   }
 
-  const areMet = () => page.evaluate(() => document.labPage!.lesson!.results?.verdicts.map(({ met }) => met));
   const questions = step.checks.flatMap(({ question }) => question ?? []);
-  await expect.poll(async () => (await areMet())?.every((met, i) => met || step.checks[i]!.question), often).toBe(true);
+  const since = Date.now();
+  const isDone = async (): Promise<boolean> => {
+    // Some goals take many minutes of the lab's time.
+    if (Date.now() - since > patience) await setSpeed(page, 100);
+    return areChecksMet(page, step);
+  };
+  await expect.poll(isDone, often).toBe(true);
   for (const question of questions) {
     const right = question.options[rightAnswer(question, await viewOf(page))]![language].replaceAll('`', '');
     const name = question.question[language].replaceAll('`', '');
