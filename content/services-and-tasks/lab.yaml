@@ -16,8 +16,7 @@ steps:
         mark: 2/2
 
   find-it:
-    diagram: replicas
-    focus: myweb
+    diagram: containers
     checks:
       - question: where
       - question: named
@@ -30,7 +29,7 @@ steps:
         columns: [IMAGE, PORTS, NAMES]
 
   mark-one:
-    diagram: replicas
+    diagram: networks
     focus: myweb
     checks:
       - { requests: myweb, answered-by: 2 }
@@ -41,7 +40,7 @@ steps:
         mark: hi
 
   bad-image:
-    diagram: replicas
+    diagram: history
     focus: typo
     checks:
       - { tasks: typo, rejected: 1 }
