@@ -65,7 +65,7 @@ steps:
         columns: [NAME, NODE, CURRENT STATE]
 
   shrink:
-    diagram: placement
+    diagram: replicas
     checks:
       - { service: web, running: 4 }
       - { id: survivors, tasks: web, balanced: true }
