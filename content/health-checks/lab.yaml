@@ -5,7 +5,8 @@ highlights: [--health-cmd]
 
 steps:
   too-early:
-    diagram: replicas
+    diagram: history
+    focus: slow
     setup:
       - visitors: 8081
     checks:
@@ -19,7 +20,7 @@ steps:
         columns: [NAME, DESIRED STATE, CURRENT STATE]
 
   add-check:
-    diagram: replicas
+    diagram: history
     focus: slow
     checks:
       - { service: slow, health-check: true, running: all }
@@ -40,7 +41,7 @@ steps:
         mark: healthy
 
   safe-release:
-    diagram: replicas
+    diagram: history
     focus: web
     setup:
       - docker service create -d --name web --replicas 2 -p 8080:80 --health-cmd 'wget -qO- http://localhost/health || exit 1' --health-interval 2s --health-retries 2 demo/web:1.0
