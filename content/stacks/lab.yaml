@@ -10,6 +10,7 @@ setup:
 steps:
   deploy:
     diagram: replicas
+    focus: [shop_web, shop_redis]
     introduces: [editor]
     checks:
       - { service: shop_web, running: 2 }
@@ -21,6 +22,7 @@ steps:
 
   edit:
     diagram: replicas
+    focus: [shop_web, shop_redis]
     checks:
       # docker stack deploy also updates unchanged services, but commands for shop_web don't touch redis.
       - { stack: shop, redeployed: redis }
@@ -46,6 +48,7 @@ steps:
 
   compose-keys:
     diagram: replicas
+    focus: shop_web
     setup:
       - file: /root/shop.yml
         from: compose-keys/shop.yml
