@@ -18,6 +18,8 @@ steps:
   mount:
     diagram: data
     focus: store
+    setup:
+      - docker ps -q | xargs -r docker rm -f; docker volume prune -af
     checks:
       - { service: store, volume: notes, target: /data }
       - { file: /data/memo, service: store, contains: memo }
@@ -45,8 +47,8 @@ steps:
   bind:
     diagram: data
     focus: conf
-    diagnosis: true
     setup:
+      - docker service ls -q | xargs -r docker service rm; sleep 3
       - mkdir -p /srv/conf; echo on > /srv/conf/mode
     checks:
       - { service: conf, bind: /srv/conf, target: /conf }
@@ -76,6 +78,8 @@ steps:
     variants:
       - { cache: cart, cachedata: cartdata, swarm-worker1: swarm-worker2 }
       - { cache: queue, cachedata: queuedata }
+    setup:
+      - docker service ls -q | xargs -r docker service rm; sleep 3
     checks:
       - { service: cache, volume: cachedata, target: /data, pinned: true }
       - { tasks: cache, node: swarm-worker1, running: 1 }
