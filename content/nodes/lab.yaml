@@ -55,6 +55,8 @@ steps:
 
   return:
     diagram: swarm
+    setup:
+      - visitors: off
     checks:
       - { node: swarm-worker1, availability: active }
       - { node: swarm-worker2, availability: active }
@@ -70,11 +72,13 @@ steps:
     checks:
       - { node: swarm-worker2, rejoined: true, listed: 1 }
       - { swarm: { ready: 3 } }
+      - { swarm: { changed: worker-token }, since: 2 }
     solution:
       - host: swarm-worker2
         run: docker swarm leave
       - until: { node: swarm-worker2, status: down }
       - docker node rm swarm-worker2
+      - docker swarm join-token --rotate worker
       - host: swarm-worker2
         run: docker swarm join --token {worker-token} 192.168.99.101:2377
     outputs:

@@ -111,7 +111,9 @@ leave:
       - host: swarm-worker2
         run: docker swarm join --token {worker-token} 192.168.99.101:2377
       - docker node rm $(docker node ls --format '{{.ID}} {{.Status}}' | grep Down | cut -d' ' -f1)
+      - docker swarm join-token --rotate worker
     - - docker node rm --force swarm-worker2
+      - docker swarm join-token --rotate worker
       - host: swarm-worker2
         run: docker swarm leave --force
       - host: swarm-worker2
@@ -143,6 +145,12 @@ leave:
         en: swarm-worker2 hasn't joined as a new node yet.
         ko: swarm-worker2가 아직 새 노드로 참가하지 않았어요.
       diagnosis: node-is-up
+    - actions:
+        - { host: swarm-worker2, run: docker swarm leave }
+        - until: { node: swarm-worker2, status: down }
+        - docker node rm swarm-worker2
+        - { host: swarm-worker2, run: 'docker swarm join --token {worker-token} 192.168.99.101:2377' }
+      unmet: { swarm: { changed: worker-token } }
   expects:
     - at: start
       run: docker node rm swarm-worker2
