@@ -22,6 +22,8 @@ steps:
   label:
     diagram: placement
     focus: cache
+    setup:
+      - docker service ls -q | xargs -r docker service rm; sleep 3
     checks:
       - id: cache-waiting-pending
         seen: { tasks: cache, pending: true }
@@ -54,6 +56,7 @@ steps:
     diagram: placement
     focus: wide
     setup:
+      - docker service ls -q | xargs -r docker service rm; sleep 3
       - docker node update --label-add rack=r1 swarm-manager
       - docker node update --label-add rack=r1 swarm-worker1
       - docker node update --label-add rack=r2 swarm-worker2
@@ -69,6 +72,8 @@ steps:
   max:
     diagram: placement
     focus: one
+    setup:
+      - docker service ls -q | xargs -r docker service rm; sleep 3
     checks:
       - id: one-three-four
         seen: { tasks: one, pending: true, running: 3 }
@@ -88,8 +93,8 @@ steps:
   reserve:
     diagram: placement
     focus: mem
-    diagnosis: true
     setup:
+      - docker service ls -q | xargs -r docker service rm; sleep 3
       - docker service create -d --name mem --reserve-memory 900G nginx
       - until: { tasks: mem, pending: true }
     checks:
@@ -111,6 +116,8 @@ steps:
     variants:
       - { report: backup, 4: 2, four: two, r1: r2, r2: r1, swarm-worker2: swarm-worker1 }
       - { report: render, 4: 5, four: five }
+    setup:
+      - docker service ls -q | xargs -r docker service rm; sleep 3
     checks:
       - { service: report, running: 4, constraint: node.labels.rack==r1 }
     solution:
