@@ -12,6 +12,7 @@ setup:
 steps:
   deploy:
     diagram: data
+    focus: [shop_redis, shop_web]
     checks:
       - { service: shop_web, running: 1 }
       - { service: shop_api, running: 1 }
