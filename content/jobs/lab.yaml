@@ -6,7 +6,7 @@ highlights: [--mode replicated-job]
 steps:
   once:
     diagram: replicas
-    focus: migrate
+    focus: [migrate, trial]
     checks:
       - { service: migrate, mode: replicated-job, completed: 1 }
     solution:
@@ -18,7 +18,7 @@ steps:
         mark: completed
 
   batch:
-    diagram: replicas
+    diagram: history
     focus: batch
     checks:
       - { service: batch, completed: 5 }
@@ -34,6 +34,8 @@ steps:
   per-node:
     diagram: replicas
     focus: sweep
+    setup:
+      - docker service rm batch; sleep 3
     checks:
       - { service: sweep, mode: global-job, completed: 3 }
     outputs:
@@ -45,6 +47,8 @@ steps:
   again:
     diagram: replicas
     focus: migrate
+    setup:
+      - docker service rm sweep; sleep 3
     checks:
       - { service: migrate, reruns: '>= 1', completed: 1 }
     solution:
@@ -57,7 +61,7 @@ steps:
         columns: [NAME, CURRENT STATE]
 
   on-your-own:
-    diagram: replicas
+    diagram: history
     focus: load
     own: true
     variants:
