@@ -19,7 +19,9 @@ setup:
 
 steps:
   events:
-    diagram: replicas
+    diagram: history
+    diagnosis: true
+    focus: cache
     checks:
       - question: which
       - question: howMany
@@ -75,6 +77,7 @@ steps:
 
   history:
     diagram: replicas
+    focus: web
     checks:
       - { swarm: { task-history-limit: 2 } }
     outputs:
