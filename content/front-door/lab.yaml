@@ -32,7 +32,6 @@ steps:
 
   route:
     diagram: routes
-    diagnosis: true
     checks:
       - { proxy: front_proxy, forwards-to: site_shop }
     solution:
@@ -87,6 +86,7 @@ steps:
 
   caller:
     diagram: networks
+    focus: front_proxy
     setup:
       - host: swarm-worker1
         run: ssh swarm-manager 'cat *.crt' > site.crt
