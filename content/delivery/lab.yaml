@@ -24,7 +24,7 @@ setup:
 
 steps:
   push:
-    diagram: replicas
+    diagram: images
     checks:
       - { volume: tags, pushed: shop:7c1f }
     solution:
@@ -36,7 +36,7 @@ steps:
         run: docker push swarm-manager:5000/shop:7c1f
 
   who-pulls:
-    diagram: replicas
+    diagram: images
     focus: trial
     setup:
       - echo s3cret > password; docker login -u ci --password-stdin swarm-manager:5000 < password
@@ -53,8 +53,10 @@ steps:
         mark: denied
 
   remote:
-    diagram: replicas
+    diagram: images
     focus: shop_web
+    setup:
+      - docker service rm trial; sleep 3
     checks:
       - { service: shop_web, running: 3, image: swarm-manager:5000/shop:7c1f }
     solution:
@@ -64,7 +66,7 @@ steps:
         run: TAG=7c1f docker --context prod stack deploy --with-registry-auth -c shop.yml shop
 
   verdict:
-    diagram: replicas
+    diagram: history
     focus: shop_web
     setup:
       # The step before can be solved without the context.
@@ -85,7 +87,7 @@ steps:
         run: docker --context prod service inspect -f '{{json .UpdateStatus}}' shop_web | grep -v rollback; echo status $?
 
   same-tag:
-    diagram: replicas
+    diagram: images
     focus: shop_web
     setup:
       - file: /root/Dockerfile
@@ -105,7 +107,7 @@ steps:
         run: curl swarm-manager:8080
 
   on-your-own:
-    diagram: replicas
+    diagram: images
     focus: shop_web
     own: true
     variants:
