@@ -62,6 +62,7 @@ steps:
 
   roll:
     diagram: swarm
+    focus: swarm-manager2
     setup:
       - { power: on, host: swarm-manager2 }
       - { power: on, host: swarm-manager3 }
@@ -89,6 +90,7 @@ steps:
 
   on-your-own:
     diagram: swarm
+    focus: [swarm-manager, swarm-manager3, swarm-worker1]
     own: true
     review: false # It continues the upgrade of the steps before, with a script that the text shows.
     setup:
