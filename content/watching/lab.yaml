@@ -21,7 +21,8 @@ setup:
 
 steps:
   full:
-    diagram: replicas
+    diagram: data
+    focus: swarm-worker1
     diagnosis: true
     checks:
       - { host: swarm-worker1, disk-full: false }
@@ -35,7 +36,7 @@ steps:
 
   metrics:
     diagram: networks
-    focus: mon_exporter
+    focus: [mon_prometheus, mon_exporter]
     checks:
       - { service: mon_exporter, running: 3 }
       - { requests: mon_exporter, from: mon_prometheus, every-task: true }
@@ -53,6 +54,7 @@ steps:
 
   alerts:
     diagram: replicas
+    focus: shop
     checks:
       - { service: mon_prometheus, alert-firing: NodeDown }
       - { host: swarm-worker2, power: off, quiet: true, since: 2 }
@@ -67,8 +69,8 @@ steps:
         run: grep -A 1 NodeDown prometheus/rules.yml
 
   clean:
-    diagram: replicas
-    focus: clean
+    diagram: data
+    focus: [swarm-manager, swarm-worker1, swarm-worker2]
     setup:
       - { power: on, host: swarm-worker2 }
       - until: { swarm: { ready: 3 } }
@@ -82,7 +84,8 @@ steps:
       - docker service logs --raw clean | grep reclaimed
 
   on-your-own:
-    diagram: replicas
+    diagram: data
+    focus: swarm-worker2
     diagnosis: true
     own: true
     variants:
