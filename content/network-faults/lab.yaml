@@ -40,6 +40,7 @@ steps:
 
   large:
     diagram: networks
+    focus: [api, client]
     diagnosis: true
     setup:
       - { degrade: [swarm-worker1, swarm-worker2], mtu: 1400 }
@@ -57,6 +58,7 @@ steps:
 
   idle:
     diagram: networks
+    focus: pool
     diagnosis: true
     setup:
       - docker service create -d --name pool --network narrow -e EVERY=1200 demo/pool:1
