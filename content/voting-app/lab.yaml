@@ -13,7 +13,8 @@ setup:
 
 steps:
   write:
-    diagram: replicas
+    diagram: networks
+    focus: [app_front, app_back]
     checks:
       - { stack: app, services: 5 }
       - { service: app_db, publish: none }
@@ -32,6 +33,7 @@ steps:
 
   vote:
     diagram: networks
+    focus: [app_front, app_back]
     checks:
       - { database: app_db, votes: 1 }
       - { port: 5001, opened-in-browser: true }
@@ -68,7 +70,7 @@ steps:
 
   data:
     diagram: data
-    focus: app_db
+    focus: [app_db, app_votes]
     checks:
       - { service: app_db, pinned: true }
       - { database: app_db, votes-survived: true }
@@ -84,7 +86,7 @@ steps:
         run: docker rm -f $(docker ps -q -f name=app_db)
 
   release:
-    diagram: replicas
+    diagram: history
     focus: app_vote
     setup:
       - visitors: 5000
@@ -100,7 +102,8 @@ steps:
       - curl -s 127.0.0.1:5000 | grep title
 
   storm:
-    diagram: managers
+    diagram: replicas
+    focus: app_vote
     setup:
       - { power: off, host: swarm-manager }
       - { power: off, host: swarm-worker1 }
