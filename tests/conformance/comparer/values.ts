@@ -42,6 +42,7 @@ const masks: [pattern: RegExp, kind: string][] = [
   // Measurements: round trips of ping and curl, traffic and numbers of interfaces, memory of the machine.
   [/\b\d+\.\d{3}(?=(\/\d+\.\d{3})* ms\b|\/\d+\.\d{3})/g, '<measured>'],
   [/(?<=^curl: .* after )\d{1,2}(?= ms\b)/gm, '<measured>'],
+  [/(?<=^curl: .* after \d+)\d\d(?= milliseconds\b)/gm, '<measured>'],
   [/\b([RT]X (packets|bytes)):\d+( \([\d.]+ \w+\))?/g, '$1:<measured>'],
   [/^\d+(?=: eth)|(?<=@if)\d+/gm, '<n>'],
   [/(?<=Memory:\s+)[\d.]+GiB/g, '<memory>'],
