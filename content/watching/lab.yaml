@@ -36,7 +36,7 @@ steps:
 
   metrics:
     diagram: networks
-    focus: [mon_prometheus, mon_exporter]
+    focus: mon_exporter
     checks:
       - { service: mon_exporter, running: 3 }
       - { requests: mon_exporter, from: mon_prometheus, every-task: true }
@@ -77,9 +77,9 @@ steps:
       - until: { service: mon_exporter, running: 3 }
     checks:
       - { service: clean, mode: global-job, completed: 3 }
-      - { id: pruned, run: docker service logs --raw clean, prints: reclaimed, quiet: true, since: 2 }
+      - { id: pruned, run: "docker service logs --raw clean | grep reclaimed | grep -v ': 0B'", quiet: true, since: 2 }
     solution:
-      - docker service create --name clean --mode global-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af --filter until=168h
+      - docker service create --name clean --mode global-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af
       - until: { service: clean, completed: 3 }
       - docker service logs --raw clean | grep reclaimed
 
