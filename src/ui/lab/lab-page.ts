@@ -150,9 +150,9 @@ export class LabPage {
     this.browser = new BrowserPane(lab, locale);
     this.faults = new Faults(lab, this.commands, this.announcer, t);
     this.why = new WhyState(lab, this.timeline, this.lesson, this.capabilities.canExplain);
-    this.diagrams = new DiagramState(lab, this.lesson, this.why, { diagram, focus });
-    this.stage = stageOf(this);
     this.lastCommands = new LastCommands(lab);
+    this.diagrams = new DiagramState(lab, this.lesson, this.why, this.lastCommands, { diagram, focus });
+    this.stage = stageOf(this);
     lab.eachRun((run) => this.layout.watchMap(run));
     whenCodeIsMissing(lab, () => globalThis.dispatchEvent?.(new Event(partMissing)));
     if (this.lesson) sendMissingVisitors(lab, this.lesson);

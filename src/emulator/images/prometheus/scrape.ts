@@ -1,5 +1,15 @@
 import { NetError, type Process } from '../../host/index.ts';
-import { exchange, opening, type Exchange, type NetEvent } from '../../net/index.ts';
+import {
+  attempting,
+  newTag,
+  exchange,
+  opening,
+  type Exchange,
+  type NetEvent,
+  type Attempt,
+  type Connection,
+  type HttpResponse,
+} from '../../net/index.ts';
 import { second, within, type Co } from '../../sim/index.ts';
 import { readMetrics } from './exposition.ts';
 import type { Labels, Sample } from './promql/values.ts';
@@ -120,11 +130,19 @@ export class Scraper {
     const [name, port] = placeOf(address);
     const [ip] = this.#self.space.lookup(name) ?? [];
     if (ip === undefined) throw new NetError('no such host');
-    const connection = yield* this.#self.space.plug.dial(ip, port);
-    const request = { method: 'GET', target: target.path, headers: { host: address, accept: 'text/plain' } };
-    const response = yield* exchange(this.#self.clock, connection, request, false);
+    const { clock, space, hostPid } = this.#self;
+    const program = { space: space.id, ancestor: hostPid };
+    const attempt: Attempt = {
+      tag: newTag(clock),
+      kind: 'request',
+      began: clock.now,
+      from: space.plug,
+      program,
+      to: name,
+      port,
+    };
+    const { path, server, ...response } = yield* attempting(attempt, this.#fetch(target, ip, attempt));
     const { status, body } = response;
-    const { path, server } = connection;
     if (health !== 'up') this.#note(target, { status, answer: opening(response), path, server });
     if (status !== 200) throw new Error(`server returned HTTP status ${status}`);
     if (typeof body !== 'string' || /^\s*</.test(body))
@@ -132,6 +150,13 @@ export class Scraper {
         'received unsupported Content-Type "text/html" and no fallback_scrape_protocol specified for target',
       );
     return body;
+  }
+
+  *#fetch(target: Target, ip: string, attempt: Attempt): Co<HttpResponse & Pick<Connection, 'path' | 'server'>> {
+    const connection = yield* attempt.from.dial(ip, attempt.port, { onFlow: (flow) => (attempt.flow = flow) });
+    const request = { method: 'GET', target: target.path, headers: { host: target.address, accept: 'text/plain' } };
+    const response = yield* exchange(this.#self.clock, connection, request, false);
+    return { ...response, path: connection.path, server: connection.server };
   }
 
   /** A target's labels win over those that it sends, which get another name. */

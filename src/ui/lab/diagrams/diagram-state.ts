@@ -5,6 +5,7 @@ import type { Micros } from '../../../client/phase.ts';
 import type { DiagramName, Focus, Still } from '../../../lab/index.ts';
 import type { Illustration } from '../../../lab/why/illustration.ts';
 import type { Step } from '../../../lessons/model/schema.ts';
+import type { LastCommand, LastCommands } from '../why/last-commands.ts';
 import type { WhyState } from '../why/why-state.ts';
 import { Playback } from './playback.ts';
 
@@ -14,6 +15,8 @@ type ShownIllustration = Omit<Illustration, 'at'> & {
   /** The time as History told it, if the learner has pressed a moment there. */
   readonly pressed?: string;
 };
+
+const noCommand = -1;
 
 interface Preset {
   readonly diagram: DiagramName | undefined;
@@ -34,18 +37,32 @@ export class DiagramState {
   readonly playback = new Playback();
   /** Whether the learner has yet to find a cause that a diagram would give away. */
   readonly hidesCause;
+  /** The learner's latest command. If that was in another step, it keeps its time, but no request counts as its own. */
+  readonly command;
   /** The diagram that the page's author has asked for, whatever the step. */
   readonly preset: DiagramName | undefined;
 
   readonly #lab: LabController;
   readonly #presetFocus: Focus | undefined;
   readonly #lesson: LessonRunner | undefined;
+  /** The last command before the learner came to this step. */
+  readonly #earlier = signal<LastCommand | undefined>(undefined);
   #momentsAsked = 0;
   readonly #watched = signal<{ diagram: DiagramName } | undefined>(undefined);
 
-  constructor(lab: LabController, lesson: LessonRunner | undefined, why: WhyState, preset: Preset) {
+  constructor(
+    lab: LabController,
+    lesson: LessonRunner | undefined,
+    why: WhyState,
+    commands: LastCommands,
+    preset: Preset,
+  ) {
     this.#lab = lab;
     this.#lesson = lesson;
+    this.command = computed(() => {
+      const [{ latest }, earlier] = [commands, this.#earlier.value];
+      return latest && latest.id === earlier?.id && latest.at === earlier.at ? { ...latest, id: noCommand } : latest;
+    });
     this.preset = preset.diagram;
     this.#presetFocus = preset.focus;
     const hasAsked = signal(false);
@@ -61,6 +78,7 @@ export class DiagramState {
       batch(() => {
         this.chosen.value = this.subject.value = undefined;
         this.isUnveiled.value = hasAsked.value = false;
+        this.#earlier.value = untracked(() => commands.latest);
         this.#leaveMoment();
       });
     });

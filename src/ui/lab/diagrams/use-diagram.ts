@@ -34,7 +34,7 @@ export function useDiagram(element: RefObject<HTMLElement>, present: View | unde
 
   const sent = still ?? drawn.details;
   const details = !withheld && sent?.diagram === name ? sent.details : undefined;
-  const command = page.lastCommands.latest;
+  const command = diagrams.command.value;
   // The author's focus goes with the author's diagram.
   const isAuthors = name === (diagrams.preset ?? diagrams.step?.diagram ?? present?.drill?.diagram ?? name);
   const focus = isAuthors ? (diagrams.focus ?? present?.drill?.focus) : undefined;

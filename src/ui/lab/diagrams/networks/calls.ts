@@ -1,4 +1,4 @@
-import type { Journey } from '../../../../lab/journeys/journey.ts';
+import type { Journey, Party } from '../../../../lab/journeys/journey.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { Link } from '../../map/model/picture.ts';
@@ -7,20 +7,19 @@ import type { NetworkScene } from './emphasis.ts';
 import { laneOf, wayOf } from './path.ts';
 import { endingOf } from './story.ts';
 
-/** The requests that a running task in focus sends by itself over an overlay: the latest to each address. */
+/** The requests that a running task sends by itself over an overlay, from or to a service in focus: the latest to each address. */
 export function callsOf(scene: NetworkScene): { links: Link[]; sentence: string } | undefined {
   const { view, hosts, details, focus, w } = scene;
   if (!details || !isFocused(scene)) return undefined;
-  const callers = hosts.flatMap(({ workloads }) =>
-    workloads.flatMap(({ owner, container }) =>
-      focus.includes(owner) && container?.state === 'running' ? container.id : [],
-    ),
-  );
+  const running = hosts.flatMap(({ workloads }) => workloads).filter(({ container }) => container?.state === 'running');
+  const workloadOf = (party: Party | undefined) => running.find(({ container }) => container!.id === party?.id);
+  const isInFocus = (party: Party | undefined): boolean => focus.includes(workloadOf(party)?.owner ?? '');
   const isCall = (each: Journey): boolean =>
     each.origin === 'app' &&
     each.kind !== 'lookup' &&
     !each.entry &&
-    callers.includes(each.client?.id ?? '') &&
+    workloadOf(each.client) !== undefined &&
+    (isInFocus(each.client) || isInFocus(each.target)) &&
     laneOf(each, scene) !== undefined;
   const own = details.journeys.filter(isCall);
   const last = own.at(-1);
