@@ -61,7 +61,7 @@ steps:
         mark: rollback_
 
   falls-ill:
-    diagram: replicas
+    diagram: history
     focus: web
     checks:
       - { tasks: web, unhealthy: 1 }

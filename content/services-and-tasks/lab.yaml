@@ -16,7 +16,8 @@ steps:
         mark: 2/2
 
   find-it:
-    diagram: containers
+    diagram: replicas
+    focus: myweb
     checks:
       - question: where
       - question: named

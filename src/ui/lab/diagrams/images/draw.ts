@@ -10,8 +10,7 @@ import { workloadPicture } from '../workload.ts';
 import { releaseOf, shortName, type Release } from './release.ts';
 import { sentenceOf } from './story.ts';
 
-/** A host shows this many of its builds, and a registry twice as many. */
-const mostBuilds = 2;
+const mostTags = 4;
 
 /** No host's name has a space. */
 const registryAnchor = 'the registry';
@@ -38,7 +37,7 @@ const digestText = (digest: string, { w }: Release): string =>
   fill(w.digest, { digest: digest.replace('sha256:', '').slice(0, 6) });
 
 function tagOf({ name, digest }: Build, release: Release): Shape {
-  const isSubject = shortName(name) === release.name || digest === release.digest;
+  const isSubject = isSubjectOf({ name, digest }, release);
   return {
     is: 'tag',
     icon: 'copy',
@@ -49,9 +48,9 @@ function tagOf({ name, digest }: Build, release: Release): Shape {
   };
 }
 
-/** The last few, and the subject in any case. */
-const shownOf = <T extends Build>(builds: readonly T[], most: number, { name, digest }: Release): T[] =>
-  builds.filter((each, i) => i >= builds.length - most || each.digest === digest || each.name === name);
+/** The build that the picture is about, and the one that has taken its tag. */
+const isSubjectOf = ({ digest }: Build, release: Release): boolean =>
+  digest === release.digest || digest === release.pushed?.digest;
 
 function registryOf({ host, builds }: ImagesDetails['registries'][number], isFirst: boolean, release: Release): Shape {
   const { w } = release;
@@ -61,7 +60,9 @@ function registryOf({ host, builds }: ImagesDetails['registries'][number], isFir
     tone: 'quiet',
     shapes: [
       { is: 'text', text: fill(w.registry, { host: code(host) }), isBold: true },
-      ...shownOf(builds, 2 * mostBuilds, release).map((each) => tagOf(each, release)),
+      ...builds
+        .filter((each, i) => i >= builds.length - mostTags || isSubjectOf(each, release))
+        .map((each) => tagOf(each, release)),
       ...(builds.length === 0 ? [{ is: 'text', text: w.empty, tone: 'quiet' } as const] : []),
     ],
   };
@@ -74,10 +75,9 @@ function hostOf(row: HostRow, release: Release): HostPicture {
     const digest = details.digests[container?.id ?? ''];
     return { isDimmed: !isSubject, note: isSubject && digest ? digestText(digest, release) : undefined };
   });
-  const builds = shownOf(details.builds[row.name] ?? [], mostBuilds, release).map((each): Shape => ({
-    ...tagOf(each, release),
-    isOptional: each.digest !== release.digest,
-  }));
+  const builds = (details.builds[row.name] ?? [])
+    .filter((each) => isSubjectOf(each, release))
+    .map((each) => tagOf(each, release));
   return { tiers: [[workloads], builds], isTerse: true };
 }
 

@@ -35,7 +35,7 @@ export const historyDiagram = {
     stopping: 'Stopping',
     abandoned: 'Node is Down, container still running',
   },
-  refusing: 'Refuses connections',
+  refusing: 'Running, but refuses connections',
   failing: 'Requests fail',
   cutOff: 'Cut off',
   unreplaced: 'No more restarts',

@@ -37,7 +37,7 @@ export const historyDiagram: typeof en.historyDiagram = {
     stopping: '종료 중',
     abandoned: '노드는 Down, 컨테이너는 실행 중',
   },
-  refusing: '연결 거부',
+  refusing: '실행 중이지만 연결 거부',
   failing: '요청 실패',
   cutOff: '고립됨',
   unreplaced: '재시작 중단',

@@ -212,7 +212,7 @@ test('a focus on a host shows the log that has filled its disk, and then its lim
   );
   await swarm.run('truncate -s 0 /var/lib/docker/containers/*/*-json.log', first);
   await swarm.run('docker service update -q --log-driver json-file --log-opt max-size=10m --log-opt max-file=3 api');
-  expect(wordsIn(await swarm.picture('data', { focus }), first).at(-1)).toMatch(/^at most 2\d.MiB$/);
+  expect(wordsIn(await swarm.picture('data', { focus }), first).at(-1)).toBe('at most 30\u00a0MB');
 });
 
 test('a focus on several hosts counts the images that pruning removes', async () => {

@@ -61,7 +61,10 @@ test('visitors fail above the task that refuses them, and each failure has its o
   const refusing = lanesOf(chart!)
     .flatMap(({ items }) => items.flatMap(({ pieces }) => pieces))
     .filter(({ look }) => look === 'failing');
-  expect(refusing.map(({ labels }) => labels)).toEqual([['Refuses connections'], ['Refuses connections']]);
+  expect(refusing.map(({ labels }) => labels)).toEqual([
+    ['Running, but refuses connections'],
+    ['Running, but refuses connections'],
+  ]);
   const [first] = rowOf(chart!, 'visitors').items;
   expect(first!.pieces[0]!.until).toBeGreaterThan(Math.min(...refusing.map(({ from }) => from)));
   const ids = lab.history.visits.filter(({ failure }) => failure).map(({ id }) => id);

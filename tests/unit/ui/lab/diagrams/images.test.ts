@@ -24,12 +24,12 @@ test('an image goes from the host that built it to the registry, and from there 
   const digest = digestOf(await lab.run(`docker push ${name}`));
   const pushed = await lab.picture('images');
   expect(wordsOf(pushed.above)).toEqual(['Registry on swarm-manager', 'shop:1', `digest ${digest}`]);
-  expect(pushed.links!.map(({ from, label }) => [from, label])).toEqual([[manager, 'push']]);
+  expect(pushed.links!.map(({ from, label }) => [from, label])).toEqual([[manager, '↑ push']]);
   expect(wordsIn(pushed, worker)).toEqual([]);
 
   await lab.run(`docker service create --name shop --constraint node.role==worker ${name}`);
   const pulled = await lab.picture('images');
-  expect(pulled.links!.filter(({ label }) => label === 'pull').map(({ to }) => to)).toEqual([worker]);
+  expect(pulled.links!.filter(({ label }) => label === '↓ pull').map(({ to }) => to)).toEqual([worker]);
   expect(wordsIn(pulled, worker)).toContain(`digest ${digest}`);
   expect(pulled.sentence).toBe('The nodes that run `shop` have pulled `shop:1` from the registry.');
   expect(wordsIn(await lab.picture('images', { withheld: true }), worker)).toEqual([]);
