@@ -34,6 +34,8 @@ export class DiagramState {
   readonly isUnveiled = signal(false);
   /** How many places show a diagram with its sentence now. */
   readonly viewers = signal(0);
+  /** See `Scene.since`. */
+  readonly since = signal<Micros | undefined>(undefined);
   readonly playback = new Playback();
   /** Whether the learner has yet to find a cause that a diagram would give away. */
   readonly hidesCause;
@@ -79,6 +81,7 @@ export class DiagramState {
         this.chosen.value = this.subject.value = undefined;
         this.isUnveiled.value = hasAsked.value = false;
         this.#earlier.value = untracked(() => commands.latest);
+        this.since.value = untracked(() => commands.latest && lab.run?.now);
         this.#leaveMoment();
       });
     });
@@ -92,6 +95,7 @@ export class DiagramState {
     });
     lab.eachRun((run) => {
       this.playback.stop();
+      this.since.value = undefined;
       this.#leaveMoment();
       // The worker may be a new one.
       const stop = run.on('view', () => {

@@ -29,6 +29,8 @@ export interface Scene<Details = object> {
   readonly request: RequestView | undefined;
   /** The learner's latest command. The view doesn't list its lookups and pings. */
   readonly command: LastCommand | undefined;
+  /** When the learner came to the lesson's step. What happened before is no longer news. */
+  readonly since?: Micros | undefined;
   /** The step of the picture's event to draw, counted from 1. Undefined: the event is over. */
   readonly step: number | undefined;
   readonly colourOf: (serviceId: string) => number;

@@ -35,6 +35,7 @@ export function useDiagram(element: RefObject<HTMLElement>, present: View | unde
   const sent = still ?? drawn.details;
   const details = !withheld && sent?.diagram === name ? sent.details : undefined;
   const command = diagrams.command.value;
+  const since = still ? undefined : diagrams.since.value;
   // The author's focus goes with the author's diagram.
   const isAuthors = name === (diagrams.preset ?? diagrams.step?.diagram ?? present?.drill?.diagram ?? name);
   const focus = isAuthors ? (diagrams.focus ?? present?.drill?.focus) : undefined;
@@ -51,6 +52,7 @@ export function useDiagram(element: RefObject<HTMLElement>, present: View | unde
       focus: focus ?? [],
       request,
       command,
+      since,
       colourOf: drawn.palette.of,
       locale,
       t,
@@ -58,6 +60,7 @@ export function useDiagram(element: RefObject<HTMLElement>, present: View | unde
   }, [
     isShown,
     still,
+    since,
     page,
     withheld,
     present,

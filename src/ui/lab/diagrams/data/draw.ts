@@ -1,18 +1,19 @@
 import type { DataDetails } from '../../../../lab/details/data.ts';
 import { fill } from '../../../words/index.ts';
 import { dataDiagramWords } from '../../../words/sections.ts';
-import { choicesOf } from '../../map/model/brief.ts';
+import { choicesOf, listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { Link, Picture, Shape } from '../../map/model/picture.ts';
 import { separateSwarms } from '../../map/model/plain-picture.ts';
 import type { Diagram, Scene } from '../diagram.ts';
 import { isAboutHosts, isFocused } from '../focus.ts';
-import { workloadPicture } from '../workload.ts';
+import { unassignedOf, workloadPicture } from '../workload.ts';
 import { storedOn } from './disk.ts';
 import { hostOf, type Plan } from './host.ts';
 import {
   chosenOf,
   isSame,
+  mountsOf,
   focusedOf,
   onlyVariablesOf,
   ownersOf,
@@ -65,6 +66,7 @@ function pictureOf(scene: DataScene, w: Words): Picture {
       ...[...new Set([owner, ...subjects])].flatMap((each) => variablesOf(each, w)),
       ...(kept.length > 0 ? [storeOf(kept, subjects, scene, w)] : []),
     ],
+    below: placementOf(owner, scene, w),
     hosts: Object.fromEntries(hosts.map((row) => [row.name, hostOf(row, plan)])),
     tiers: [{}, {}, {}],
     links,
@@ -100,6 +102,19 @@ const ownerChoices = (owners: readonly Owner[], chosen: Owner | undefined, { col
       ...(owner.service ? { text: code(owner.subject), colour: colourOf(owner.service.id) } : { text: w.standalone }),
     })),
   );
+
+/** What keeps a service with a mount near its data, and its tasks that have found no node. */
+function placementOf(owner: Owner | undefined, scene: Scene, w: Words): Shape[] {
+  const constraints =
+    mountsOf(owner?.service).length > 0 ? (owner!.service!.spec.TaskTemplate.Placement?.Constraints ?? []) : [];
+  const text = fill(w.constraint, {
+    service: code(owner?.subject ?? ''),
+    constraints: listOf(constraints.map(code), 2),
+  });
+  const rule: Shape[] =
+    constraints.length > 0 ? [{ is: 'text', icon: 'flag', text, tone: 'accent', isOptional: true }] : [];
+  return [...rule, ...unassignedOf(scene)];
+}
 
 const mostVariables = 4;
 

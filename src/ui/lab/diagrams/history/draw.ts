@@ -37,7 +37,13 @@ export const draw: Diagram = (given) => {
     updates: history.updates.filter(({ from, until }) => isDrawn(from, until)),
   };
   const rows = [...visitsRow(scene), waitsRow(scene), ...lanesOf(scene)];
-  const services = servicesIn(given);
+  // A step that is about one service has no use for those that were removed.
+  const services = servicesIn(given).filter(
+    (name) =>
+      given.focus.length === 0 ||
+      name === service ||
+      Object.values(view.swarm?.services ?? {}).some((each) => each.name === name),
+  );
   // A recording of one service has nothing to choose there.
   const hasHeading = !span || (services.length > 1 && !isFocused(given));
   return {

@@ -1,6 +1,7 @@
 import type { History, TaskHistory } from '../../../../client/history/types.ts';
 import type { Micros } from '../../../../client/phase.ts';
 import { second } from '../../../../lab/time.ts';
+import { kindOf } from '../../../../shell/command-kind.ts';
 
 interface Span {
   readonly from: Micros;
@@ -22,6 +23,8 @@ interface Activity extends Readonly<Span> {
 
 /** A command shows its effect within this time. */
 const reaction = 5 * second;
+/** Most do within this. */
+const promptReaction = 2 * second;
 const quiet = 15 * second;
 /** So many tasks in one slot make a crash loop. */
 export const loop = 3;
@@ -70,7 +73,13 @@ function activitiesOf(history: History, now: Micros): Activity[] {
   });
   const arrival = history.visits.slice(0, 1).map(({ at }) => instant(at));
   // Causes come first, so that they precede what happens at the same instant.
-  return [...updates, ...silences, ...tasks, ...failures, ...arrival]
+  const all = [...updates, ...silences, ...tasks, ...failures, ...arrival];
+  // That an update replaces nothing is worth seeing too.
+  const idle = history.commands
+    .filter(({ at, text }) => now > at + promptReaction && kindOf(text) === 'docker service update')
+    .filter(({ at }) => !all.some(({ from, until }) => until >= at && from <= at + reaction))
+    .map(({ at }) => ({ ...instant(at), isCause: true }));
+  return [...all, ...idle]
     .filter(({ from, until }) => from <= now && until >= history.since)
     .sort((a, b) => a.from - b.from);
 }

@@ -5,12 +5,26 @@ import type { ChartMark } from '../../../charts/chart.ts';
 import { isOn, momentOn } from './axis.ts';
 import { shortHost, type HistoryScene } from './scene.ts';
 
+/** What a line does. Updates are told apart by their first setting. */
+function briefly(line: string): string {
+  const kind = kindOf(line);
+  const flag =
+    kind === 'docker service update' &&
+    /\s(--(?!detach|quiet)[a-z-]+)/.exec(
+      line
+        .split(/\bupdate\b/)
+        .slice(1)
+        .join(),
+    )?.[1];
+  return flag ? `update ${flag}` : kind;
+}
+
 /** The commands that changed something, the faults, and where the manager rolled back. */
 export function marksOf(scene: HistoryScene): ChartMark[] {
   const { history, span, axis, updates, w } = scene;
   const mark = (at: Micros | undefined, text: string, whole = text, isFault = false): ChartMark[] =>
     at !== undefined && isOn(axis, at) ? [{ at, text, description: momentOn(axis, at, whole), isFault }] : [];
-  const labelOf = span ? (line: string) => onOneLine(line).replace(/SWMTKN-1-\S+/, '…') : kindOf;
+  const labelOf = span ? (line: string) => onOneLine(line).replace(/SWMTKN-1-\S+/, '…') : briefly;
   const faults = history.silences.flatMap(({ host, cause, from, downAt, until }) => {
     const about = (at: Micros | undefined, text: string, isFault: boolean): ChartMark[] =>
       mark(at, fill(text, { host: shortHost(scene, host) }), fill(text, { host }), isFault);

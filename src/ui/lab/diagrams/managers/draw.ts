@@ -32,7 +32,7 @@ export const draw: Diagram<ManagersDetails> = (scene) => {
   const group = { ...whole, changes: whole.changes.filter(({ at = Infinity }) => at >= (span?.origin ?? 0)) };
 
   const leader = hosts.find(({ node }) => node && node.id === view.swarm!.leader);
-  const quorum = quorumOf(group, leader?.name, command?.at ?? view.clock.start);
+  const quorum = quorumOf(group, leader?.name, Math.max(command?.at ?? 0, scene.since ?? view.clock.start));
   const event = eventOf(quorum, w);
   const short = (host: string): string => code(host.slice(hosts.find(({ name }) => name === host)?.prefix.length));
   const raft = { ...group, ...quorum, step, short, w };

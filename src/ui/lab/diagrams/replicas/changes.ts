@@ -9,6 +9,13 @@ import type { ServiceScene } from './service.ts';
 
 const mostSettings = 2;
 
+/** A setting that no task shows. */
+export const settingTag = (text: string): Shape => ({
+  is: 'row',
+  isOptional: true,
+  shapes: [{ is: 'tag', icon: 'tools', tone: 'accent', text }],
+});
+
 const settingsOf = ({ service, details }: ServiceScene): readonly Setting[] =>
   details?.services[service.id]?.changes ?? [];
 
@@ -23,8 +30,11 @@ export function changesOf(scene: ServiceScene): Shape[] {
   const { service, wanted, w } = scene;
   const { state, completedAt = Infinity } = service.update ?? {};
   const settings = settingsOf(scene).filter((each) => !isForce(each));
-  const isLatest = state === 'completed' && wanted.every(({ task }) => task && task.createdAt < completedAt);
+  const isLatest =
+    state === 'completed' &&
+    completedAt >= (scene.since ?? 0) &&
+    wanted.every(({ task }) => task && task.createdAt < completedAt);
   if (!isLatest || settings.length === 0 || settings.some(({ key }) => key === 'image')) return [];
   const texts = settings.map(({ key, value }) => code(key.replace(/^deploy\./, '') + (value ? `: ${value}` : '')));
-  return [{ is: 'text', text: fill(w.update.changed, { settings: listOf(texts, mostSettings) }), isOptional: true }];
+  return [settingTag(fill(w.update.changed, { settings: listOf(texts, mostSettings) }))];
 }

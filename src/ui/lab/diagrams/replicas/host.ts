@@ -3,7 +3,7 @@ import { fill } from '../../../words/index.ts';
 import type { Annotation, Cell, Shape } from '../../map/model/picture.ts';
 import { isUpdating } from '../../map/model/services.ts';
 import type { TaskRow } from '../../map/model/tasks.ts';
-import type { Workload } from '../../map/model/workloads.ts';
+import { isUp, type Workload } from '../../map/model/workloads.ts';
 import { isFocused, isInFocus } from '../focus.ts';
 import { fateOf } from '../silence.ts';
 import { seconds, shareOf } from '../waits.ts';
@@ -17,12 +17,13 @@ export function annotationOf(scene: ServiceScene, workload: Workload, assigned: 
   const { id, row } = workload;
   const own = view.swarm!.services[row?.serviceId ?? ''];
   const isSubject = own?.id === service.id;
+  const isEarlierRun = isSubject && row!.task!.jobIteration !== service.jobIteration;
   const [image, previous] = [service.spec, service.previousSpec].map((spec) => spec?.TaskTemplate.ContainerSpec?.Image);
   // Otherwise, the images tell the versions apart.
   const namesSpec = isSubject && isUpdating(service) && image === previous;
   return {
-    isDimmed: !isSubject && !(own && isFocused(scene) && isInFocus(own, scene)),
-    state: fateOf(scene, workload),
+    isDimmed: isEarlierRun || (!isSubject && !(own && isFocused(scene) && isInFocus(own, scene))),
+    state: isEarlierRun && !isUp(workload.container) ? w.notes.earlierRun : fateOf(scene, workload),
     note: namesSpec ? w.update[row!.task!.upToDate ? 'new' : 'old'] : undefined,
     tone: assigned.some((each) => each.id === id) ? 'accent' : undefined,
     below: isSubject ? belowTask(scene, row!) : [],

@@ -6,6 +6,7 @@ import type { Shape } from '../../map/model/picture.ts';
 import { imageName, isUpdating, shortImageName } from '../../map/model/services.ts';
 import { fold, type TaskRow } from '../../map/model/tasks.ts';
 import { seconds, shareOf } from '../waits.ts';
+import { settingTag } from './changes.ts';
 import type { ServiceScene } from './service.ts';
 
 function errorOf({ name, word, task }: TaskRow): Shape {
@@ -57,7 +58,7 @@ export function ruleOf(scene: ServiceScene): Shape[] {
 function paceOf({ service, details, w }: ServiceScene): Shape[] {
   const { Parallelism: n = 1, Delay: nanoseconds = 0 } = service.spec.UpdateConfig ?? {};
   if (!details || n === 0 || nanoseconds === 0) return [];
-  return [{ is: 'text', text: fill(w.update.policy, { n, delay: seconds(nanoseconds / 1000) }), tone: 'quiet' }];
+  return [settingTag(fill(w.update.policy, { n, delay: seconds(nanoseconds / 1000) }))];
 }
 
 const usualRetention = 5;
@@ -65,9 +66,7 @@ const usualRetention = 5;
 /** A task history limit that someone has changed. */
 function retentionOf({ view, details, w }: ServiceScene): Shape[] {
   const n = view.swarm!.spec.Orchestration.TaskHistoryRetentionLimit ?? usualRetention;
-  return details && n > 0 && n !== usualRetention
-    ? [{ is: 'text', text: fill(w.retention, { n }), tone: 'quiet' }]
-    : [];
+  return details && n > 0 && n !== usualRetention ? [settingTag(fill(w.retention, { n }))] : [];
 }
 
 function updateOf(scene: ServiceScene): Shape {

@@ -3,6 +3,7 @@ import { fill } from '../../../words/index.ts';
 import { countedNames } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
+import { isStandalone } from '../../map/model/workloads.ts';
 import type { ServiceScene } from './service.ts';
 
 const mostNames = 4;
@@ -16,6 +17,7 @@ export function sentenceWithoutServices(
   const dead = hosts.find(({ name, host }) => !host.powered && visitors?.entries.includes(name));
   if (dead) return fill(says.nobodyTakesOver, { host: code(dead.name) });
   const running = hosts.flatMap(({ workloads }) => workloads.filter(({ look }) => look === 'new' || look === 'old'));
+  if (swarm && running.some((each) => !isStandalone(each))) return says.removed;
   const stopped = Object.values(containers).filter(
     ({ state, taskId, host }) => state === 'exited' && !taskId && hosts.some(({ name }) => name === host),
   );

@@ -87,6 +87,11 @@ const aboutShortage: Teller = (scene) => {
   return isJob(service) ? undefined : fill(says.starting, { service: code(service.name) });
 };
 
+const hasRunBefore = ({ view, service }: ServiceScene): boolean =>
+  Object.values(view.swarm!.tasks).some(
+    (task) => task.serviceId === service.id && task.jobIteration !== service.jobIteration,
+  );
+
 const aboutJob: Teller = (scene) => {
   const {
     service,
@@ -97,7 +102,9 @@ const aboutJob: Teller = (scene) => {
   const isActive = wanted.some(({ task }) => task?.state !== 'complete');
   const text =
     service.completed >= runsOf(scene)
-      ? says.jobDone
+      ? hasRunBefore(scene)
+        ? says.jobDoneAgain
+        : says.jobDone
       : isActive || !scene.past.some(hasFailed)
         ? says.jobRunning
         : says.jobFailed;
@@ -114,6 +121,11 @@ const aboutLatest: Teller = (scene) => {
   const [newest] = believedOf(scene).sort((a, b) => b.task!.createdAt - a.task!.createdAt);
   const { update, name } = service;
   const changedAt = details!.services[service.id]?.changedAt ?? 0;
+  const lastEnd = Math.max(
+    update?.completedAt ?? 0,
+    ...[...scene.wanted, ...scene.past].map(({ task }) => task?.since ?? 0),
+  );
+  if (lastEnd < (scene.since ?? 0)) return undefined;
   if (update?.completedAt !== undefined && update.completedAt >= Math.max(changedAt, newest?.task!.createdAt ?? 0))
     return fill(update.state !== 'completed' ? says.rolledBack : isForced(scene) ? says.forced : says.updated, {
       service: code(name),

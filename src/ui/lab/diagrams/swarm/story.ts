@@ -24,10 +24,10 @@ export const isAdmitted = ({ outcome }: Join): boolean => outcome === 'worker' |
 
 /** What has just happened. Whatever the swarm is in the middle of comes before what is over. */
 export function storyOf(scene: Scene<SwarmDetails>, w: Words): Story {
-  const { view, hosts, details, subject } = scene;
+  const { view, hosts, details, subject, since = view.clock.start } = scene;
   if (!details) return { sentence: summaryOf(scene, w) };
   const asked = hosts.find(({ name }) => name === subject);
-  const isFresh = ({ at }: { at: number }): boolean => at > view.clock.start && view.clock.now - at < freshFor;
+  const isFresh = ({ at }: { at: number }): boolean => at > since && view.clock.now - at < freshFor;
   const join = details.joins.findLast((each) => (asked ? each.host === asked.name : isFresh(each)));
   const latest = details.news[view.swarm?.clusterId ?? ''];
   const news = latest && isFresh(latest) && (!asked || latest.hostname === asked.name) ? latest : undefined;

@@ -120,7 +120,7 @@ function rowOf(view: View, task: TaskView, words: TaskWords, slot: readonly Task
     serviceId: task.serviceId,
     task,
     name: global ? task.serviceName : `${task.serviceName}.${task.slot}`,
-    label: global && service?.mode !== 'replicated-job' ? 'G' : String(task.slot),
+    label: service?.mode === 'replicated-job' ? 'J' : global ? 'G' : String(task.slot),
     image: imageName(task.image),
     ...state,
     look: isPast(task) ? 'past' : isWanted ? 'pending' : isUpdating(service) && !task.upToDate ? 'old' : 'new',

@@ -3,6 +3,7 @@ export const dataDiagram = {
   kept: { secret: 'Secret {name}', config: 'Config {name}', unused: '{text}, unused' },
   spec: 'The spec of {service}',
   variable: 'Variable {name}',
+  constraint: '{service} may only run where {constraints}',
   standalone: 'Standalone containers',
   none: { secret: 'No secrets here', config: 'No configs here' },
   mountsNamed: '{name} mounted at {path}',

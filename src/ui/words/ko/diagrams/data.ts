@@ -5,6 +5,7 @@ export const dataDiagram: typeof en.dataDiagram = {
   kept: { secret: '시크릿 {name}', config: '컨피그 {name}', unused: '{text}, 미사용' },
   spec: '{service}의 스펙',
   variable: '환경 변수 {name}',
+  constraint: '{service}의 제약 조건: {constraints}',
   standalone: '일반 컨테이너',
   none: { secret: '시크릿 없음', config: '컨피그 없음' },
   mountsNamed: '{name|을/를} {path}에 마운트',

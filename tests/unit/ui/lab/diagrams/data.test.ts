@@ -222,3 +222,13 @@ test('a focus on several hosts counts the images that pruning removes', async ()
   await swarm.run('docker image prune -af', first);
   expect(await unused()).toBe('0 unused images');
 });
+
+test('a service with a volume shows its constraint, and waits if no node meets it', async () => {
+  await swarm.run(
+    'docker service create -d --name db --mount source=orders,target=/data --constraint node.hostname==typo redis; sleep 2',
+  );
+  expect(wordsOf((await swarm.picture('data')).below)).toEqual([
+    'db may only run where node.hostname==typo',
+    'Unassigned tasks: db.1 Pending',
+  ]);
+});

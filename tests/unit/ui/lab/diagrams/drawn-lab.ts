@@ -18,7 +18,9 @@ import type { Picture, Shape } from '../../../../../src/ui/lab/map/model/picture
 import { createPalette } from '../../../../../src/ui/lab/map/model/services.ts';
 import { commonWords } from '../../../../../src/ui/words/sections.ts';
 
-export type SceneOptions = Partial<Pick<Scene, 'locale' | 'subject' | 'focus' | 'step' | 'details' | 'span'>> & {
+export type SceneOptions = Partial<
+  Pick<Scene, 'locale' | 'subject' | 'focus' | 'step' | 'details' | 'span' | 'since'>
+> & {
   readonly withheld?: boolean;
 };
 
@@ -55,7 +57,7 @@ export class DrawnLab {
 
   async picture(
     name: DiagramName,
-    { locale = 'en', subject, focus = [], step, span, withheld, details: given }: SceneOptions = {},
+    { locale = 'en', subject, focus = [], step, span, since, withheld, details: given }: SceneOptions = {},
   ): Promise<Picture> {
     const [view, t] = [this.lab.view(), commonWords[locale]];
     this.#palette.learn(view);
@@ -76,6 +78,7 @@ export class DrawnLab {
       ...asked,
       step,
       span,
+      since,
       colourOf: this.#palette.of,
       locale,
       t,

@@ -42,7 +42,7 @@ test('an update’s time is divided into its batches, its delays and its monitor
   const { update } = Object.values(lab.lab.view().swarm!.services)[0]!;
   const took = Number(/took (\d+) s/.exec(sentence)![1]);
   expect(Math.abs(took - (update!.completedAt! - update!.startedAt!) / second)).toBeLessThan(1);
-  expect(chart!.marks).toMatchObject([{ text: 'service update', at: chart!.ticks[0]!.at }]);
+  expect(chart!.marks).toMatchObject([{ text: 'update --image', at: chart!.ticks[0]!.at }]);
   for (const { items } of lanesOf(chart!)) {
     expect(items[0]!.pieces.map(({ look }) => look)).toEqual(['old', 'stopping']);
     expect(items.map(({ pieces }) => pieces.at(-1)!.look)).toEqual(['stopping', 'new']);
@@ -218,7 +218,7 @@ test('used-up restarts are the outcome, although they have paused an update too'
   await lab.wait(40);
   const { chart, sentence, question } = await lab.picture('history');
   expect(sentence).toContain('allows no replacement');
-  expect(chart!.marks).toMatchObject([{ text: 'service update', at: chart!.ticks[0]!.at }]);
+  expect(chart!.marks).toMatchObject([{ text: 'update --restart-max-attempts', at: chart!.ticks[0]!.at }]);
   expect(labelsIn(lanesOf(chart!)[0]!).at(-1)![0]).toBe('No more restarts');
   expect(question?.question).toEqual({ about: 'task', id: lab.history.tasks.at(-1)!.task.id });
 });
@@ -323,4 +323,13 @@ test('in random labs, a task’s bar is filled exactly while docker ps lists it'
     }
   });
   await fc.assert(agrees, { numRuns: 8 });
+});
+
+test('an update that replaces nothing gets a part of its own, named by its setting', async () => {
+  const lab = DrawnLab.of(2);
+  await lab.run('docker service create -q --name solo nginx; sleep 9');
+  await lab.run('docker service update -d --label-add team=a solo; sleep 3');
+  const { chart, sentence } = await lab.picture('history');
+  expect(chart!.marks.map(({ text }) => text)).toEqual(['update --label-add']);
+  expect(sentence).toBe('The tasks of `solo` didn’t change.');
 });

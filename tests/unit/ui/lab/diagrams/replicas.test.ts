@@ -208,3 +208,20 @@ test('a replacement follows the task that ended, not a newer one that was rolled
     --image nginx:none web; sleep 9; docker kill $(docker ps -q); sleep 9`);
   expect((await swarm.picture('replicas')).sentence).toBe('A new `web.1` has replaced the old one on `swarm-manager`.');
 });
+
+test('a replacement from before the step began is no longer told', async () => {
+  await web();
+  await swarm.run('docker kill $(docker ps -q); sleep 9');
+  expect((await swarm.picture('replicas')).sentence).toMatch(/has replaced/);
+  expect((await swarm.picture('replicas', { since: swarm.lab.now })).sentence).toMatch(/as requested/);
+});
+
+test('a job that has run again tells its runs apart', async () => {
+  await swarm.run(
+    'docker service create -q --name once --mode replicated-job --constraint node.role==manager alpine true',
+  );
+  await swarm.run('docker service update -q --force once');
+  const picture = await swarm.picture('replicas');
+  expect(workloadsIn(picture, 'swarm-manager').filter(({ state }) => state === 'earlier run')).toHaveLength(1);
+  expect(picture.sentence).toBe('The job `once` has run again. Its count only includes this run.');
+});
