@@ -22,8 +22,7 @@ steps:
     focus: batch
     checks:
       - { service: batch, completed: 5 }
-      - id: more-than-two
-        never: { tasks: batch, concurrent: '> 2' }
+      - { id: more-than-two, tasks: batch, most-at-once: '<= 2' }
       - { service: batch, replicas: 5, quiet: true, since: 2 }
     outputs:
       counted:
@@ -69,8 +68,7 @@ steps:
       - { load: copy, 4: 3, four: three, 네 번: 세 번 }
     checks:
       - { service: load, completed: 4 }
-      - id: more-than-one
-        never: { tasks: load, concurrent: '> 1' }
+      - { id: more-than-one, tasks: load, most-at-once: '<= 1' }
       - { service: load, replicas: 4, quiet: true, since: 2 }
     solution:
       - docker service create --name load --mode replicated-job --replicas 4 --max-concurrent 1 alpine sleep 2

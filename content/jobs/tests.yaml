@@ -35,8 +35,8 @@ batch:
         - docker service create -d --name batch --mode replicated-job --replicas 5 alpine sleep 3
       unmet: more-than-two
       message:
-        en: 'More than two tasks ran at once. Press Undo and try again.'
-        ko: '태스크가 동시에 3개 이상 실행됐어요. 실행 취소를 누르고 다시 해 보세요.'
+        en: 'Create batch with a limit of two. If more have already run at once, remove it first.'
+        ko: '동시 실행을 2개로 제한해서 batch를 만드세요. 이미 더 많이 실행됐다면 먼저 지우세요.'
     - actions:
         - docker service create -d --name batch --mode replicated-job --replicas 2 alpine sleep 3
       unmet: { service: batch, completed: 5 }
@@ -107,6 +107,10 @@ again:
       exit: 1
 
 on-your-own:
+  alternatives:
+    - - docker service create --name load --mode replicated-job --replicas 4 alpine sleep 2
+      - docker service rm load
+      - docker service create --name load --mode replicated-job --replicas 4 --max-concurrent 1 alpine sleep 2
   nearMisses:
     - actions:
         - docker service create --name load --mode replicated-job --replicas 4 alpine sleep 2

@@ -77,3 +77,27 @@ export const tasksConcurrent = defineCheck('tasks.concurrent', {
     },
   }),
 });
+
+export const tasksMostAtOnce = defineCheck('tasks.most-at-once', {
+  description: "The most tasks that have overlapped in a job's latest run.",
+  value: (is) => is.count,
+  goals: {
+    mostAtOnce: text(
+      '동시에 실행된 {service}의 태스크 수: {bound}',
+      'The most tasks that {service} has run at once is {bound}',
+    ),
+  },
+  create: ({ goals }, service, wanted) => ({
+    goal: countGoal(wanted, { other: goals.mostAtOnce }, { service }),
+    judge: withService(service, ({ jobIteration }, now) => {
+      const tasks = tasksOf(now, service).filter((task) => task.jobIteration === jobIteration);
+      const thereAt = (at: number): number =>
+        tasks.filter(
+          ({ createdAt, state, since }) =>
+            createdAt <= at && (since > at || !/^(complete|failed|rejected|shutdown)$/.test(state)),
+        ).length;
+      const have = Math.max(0, ...tasks.map(({ createdAt }) => thereAt(createdAt)));
+      return satisfies(have, wanted) ? met : wrongTaskCount(service, have, wanted);
+    }),
+  }),
+});

@@ -48,11 +48,13 @@ export const servicePinned = defineCheck('service.pinned', {
       '{service|을/를} 한 노드에 고정하는 제약 조건이 없어요.',
       'No constraint pins {service} to one node.',
     ),
+    nowhere: text('{service}의 제약 조건에 맞는 노드가 없어요.', 'No node meets the constraints of {service}.'),
   },
   create: ({ goals, messages }, service) => ({
     goal: sentence(goals.pinned, { service }),
     judge: withService(service, (found, now) => {
       const nodes = allowedNodes(now, found);
+      if (nodes.length === 0) return unmet(messages.nowhere, { service });
       const runsThere = nodesRunning(now, service).every((id) => id === nodes[0]?.id);
       return nodes.length === 1 && runsThere ? met : unmet(messages.notPinned, { service });
     }),
