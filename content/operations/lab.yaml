@@ -39,7 +39,8 @@ steps:
     focus: web
     diagnosis: true
     checks:
-      - { tasks: web, replaced-on: swarm-manager, kept: true, except: swarm-manager }
+      - { tasks: web, replaced-on: swarm-manager }
+      - { id: others-kept, tasks: web, kept: true, except: swarm-manager }
       - { service: web, running: 3 }
     solution:
       - docker service logs --tail 5 web

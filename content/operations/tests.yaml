@@ -31,7 +31,7 @@ logs:
   nearMisses:
     - actions:
         - docker service update --force web
-      unmet: { tasks: web, kept: true, except: swarm-manager }
+      unmet: others-kept
       message:
         en: That replaced the running web tasks. Press Undo and try again.
         ko: web의 기존 태스크가 교체됐어요. 실행 취소를 누르고 다시 해 보세요.

@@ -61,7 +61,7 @@ steps:
         columns: [NAME, CURRENT STATE, ERROR]
 
   exits-zero:
-    diagram: history
+    diagram: replicas
     focus: shell
     setup:
       - docker service ls -q | xargs -r docker service rm; sleep 3
@@ -95,7 +95,14 @@ steps:
       - { service: flaky, restart-delay: 20s }
       - {
           id: keeps-trying,
-          all: [{ tasks: flaky, restarting: true }, { service: flaky, restart-max-attempts: 0 }],
+          all:
+            [
+              { tasks: flaky, restarting: true },
+              { service: flaky, restart-max-attempts: 0 },
+              {
+                run: "docker service inspect -f '{{.Spec.TaskTemplate.RestartPolicy.Condition}}' flaky | grep -v none",
+              },
+            ],
           quiet: true,
           since: 2,
         }

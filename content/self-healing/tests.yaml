@@ -198,3 +198,6 @@ on-your-own:
     - actions:
         - docker service update -d --restart-delay 20s --restart-condition none flaky
       unmet: keeps-trying
+    - actions:
+        - docker service update -d --restart-delay 20s --restart-condition none flaky
+      unmet: keeps-trying

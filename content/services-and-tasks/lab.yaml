@@ -41,7 +41,7 @@ steps:
         mark: hi
 
   bad-image:
-    diagram: history
+    diagram: replicas
     focus: typo
     checks:
       - { tasks: typo, rejected: 1 }
