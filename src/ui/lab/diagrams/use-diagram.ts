@@ -10,6 +10,7 @@ import { partsOf } from '../map/model/code.ts';
 import { hostRows, mostPanels } from '../map/model/hosts.ts';
 import { ownAbandonedRequest, ownRequest } from '../why/problems.ts';
 import { requestOf, type Diagram } from './diagram.ts';
+import { withoutLeftovers } from './leftovers.ts';
 import { loadDiagram } from '../environment.ts';
 import { usePicture, type ShownDiagram } from './use-picture.ts';
 
@@ -41,7 +42,8 @@ export function useDiagram(element: RefObject<HTMLElement>, present: View | unde
   const focus = isAuthors ? (diagrams.focus ?? present?.drill?.focus) : undefined;
   const scene = useMemo(() => {
     if (!isShown) return undefined;
-    const view = still ? page.asShown(still.view) : withheld === 'cause' ? withoutTaskErrors(present) : present;
+    const whole = still ? page.asShown(still.view) : withheld === 'cause' ? withoutTaskErrors(present) : present;
+    const view = withoutLeftovers(whole, focus ?? []);
     const request = requestOf(view, subject, command);
     return {
       view,
