@@ -91,6 +91,10 @@ export const components = {
   },
   Term: { required: ['id'], description: "Marks the first use of a term, and shows the glossary's definition." },
   Solution: { description: 'Text that stays folded until the learner opens it.' },
+  Outcome: {
+    description:
+      'Text that would give away the result of the command above it. It unfolds when the learner has run that command.',
+  },
   Still: {
     description:
       "A picture of what the step's [diagram](diagrams.md) shows. It only appears in print, without JavaScript, and on pages without a lab.",

@@ -142,6 +142,9 @@ export class Prose {
       case 'Solution':
         file.attributes(tag);
         return { type: 'folded', kind: 'solution', children: this.convert(blocksOf(tag)) };
+      case 'Outcome':
+        file.attributes(tag);
+        return { type: 'folded', kind: 'outcome', children: this.convert(blocksOf(tag)) };
       case 'Still':
         file.attributes(tag);
         return element('div', this.convert(blocksOf(tag)), { class: 'still' });

@@ -96,10 +96,10 @@ export interface TermNode {
   readonly children: readonly DocumentNode[];
 }
 
-/** Text that stays folded until the learner opens it. */
+/** Text that stays folded until the learner opens it. An outcome also opens when the command above it has run. */
 export interface FoldedNode {
   readonly type: 'folded';
-  readonly kind: 'hint' | 'solution' | 'details';
+  readonly kind: 'hint' | 'solution' | 'outcome' | 'details';
   /** The author's own label. */
   readonly summary?: string;
   readonly children: readonly DocumentNode[];

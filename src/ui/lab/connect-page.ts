@@ -2,6 +2,7 @@ import { effect } from '@preact/signals';
 import { openExperiments } from '../experiment/open-experiments.ts';
 import type { LabPage } from './lab-page.ts';
 import { startCommandButtons } from '../lesson/text/command-buttons.ts';
+import { unfoldOutcomes } from '../lesson/text/outcomes.ts';
 import { keepFocus } from './accessibility/keep-focus.ts';
 import { startShortcuts } from './accessibility/shortcuts.ts';
 import { guardUnsavedEdits } from './unsaved-edits.ts';
@@ -38,5 +39,7 @@ export function connectPage(page: LabPage, until: AddEventListenerOptions = {}):
     return endExperiment;
   });
   until.signal?.addEventListener('abort', stop);
+  const stopUnfolding = unfoldOutcomes(page);
+  until.signal?.addEventListener('abort', stopUnfolding);
   keepFocus(document.querySelector('.lab')!);
 }

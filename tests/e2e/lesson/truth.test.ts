@@ -89,8 +89,8 @@ test('a question shows at once whether the answer is right, and why', async ({ p
   const [right, wrong] = [question.locator('label').nth(rightAt), question.locator('label').nth(rightAt > 0 ? 0 : 1)];
   await wrong.click();
   await expect(wrong).toContainText(en.wrong);
-  // The reason would give the answer away.
-  await expect(question.locator('.because')).toBeEmpty();
+  // The reason would give the answer away, so a wrong answer only says where to look.
+  await expect(question.locator('.because')).toHaveText(asked.hint!.en.replaceAll('`', ''));
   await expect(dockOf(page)).toContainText('Answer the 2 questions');
   await right.click();
   await expect(right).toContainText(en.right);

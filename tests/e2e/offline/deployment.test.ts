@@ -46,6 +46,8 @@ test('a search that causes a reload returns with its query, the editor and the p
   server,
   next,
 }) => {
+  // In a taller window, the text would have no need to scroll.
+  await page.setViewportSize({ width: 1280, height: 600 });
   await page.goto(`${server.origin}${folder}en/service-modes/`);
   const manager = new HostTerminal(page, 'swarm-manager');
   await manager.enter();

@@ -48,10 +48,8 @@ function draw(node: Exclude<DocumentNode, string>, scope: TextScope): ComponentC
       );
     case 'folded':
       return (
-        <details class="callout">
-          <summary>
-            {richText(node.summary ?? { hint: t.hint, solution: t.solutionTitle, details: t.details }[node.kind])}
-          </summary>
+        <details class={node.kind === 'outcome' ? 'callout outcome' : 'callout'}>
+          <summary>{richText(node.summary ?? t[node.kind === 'solution' ? 'solutionTitle' : node.kind])}</summary>
           {content}
         </details>
       );

@@ -22,6 +22,7 @@ export const lesson = {
   nextHint: 'Next hint',
   solution: 'Show solution',
   details: 'Details',
+  outcome: 'What happened',
   solutionTitle: 'Solution',
   resetStep: 'Restart this step',
   predict: 'Predict first',

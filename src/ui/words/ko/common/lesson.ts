@@ -24,6 +24,7 @@ export const lesson: typeof en.lesson = {
   nextHint: '다음 힌트',
   solution: '풀이 보기',
   details: '자세히',
+  outcome: '결과 해설',
   solutionTitle: '풀이',
   resetStep: '이 단계 다시 시작',
   predict: '먼저 예측해 보세요',
