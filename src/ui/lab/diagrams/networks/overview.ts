@@ -7,6 +7,7 @@ import { containerAt } from '../../map/visitors/visits.ts';
 import { isFocused, nothingInFocus } from '../focus.ts';
 import { callsOf } from './calls.ts';
 import { isAttached, meshOf, type Emphasis, type NetworkScene } from './emphasis.ts';
+import { membershipOf } from './membership.ts';
 import { portAnchor, portName, portsTier } from './ports.ts';
 import { gatewayBridge, type NetworkTopic, type PortsTopic, type Topic } from './topics.ts';
 
@@ -30,7 +31,7 @@ export function overviewOf(scene: NetworkScene): Emphasis {
     },
     below: first?.is === 'network' ? factsOf(first, scene) : [],
     links: [...(hasPorts ? visitsOf(scene) : []), ...(calls?.links ?? [])],
-    sentence: calls?.sentence ?? sentenceOf(first, scene),
+    sentence: calls?.sentence ?? membershipOf(scene) ?? sentenceOf(first, scene),
     question:
       first?.is === 'ports' ? { question: { about: 'service', id: first.service.id }, name: first.name } : undefined,
   };
@@ -74,8 +75,8 @@ function sentenceOf(topic: Topic | undefined, scene: NetworkScene): string {
 /** An overlay's subnet, and the virtual IPs in it, which would answer a prediction about a name. */
 function factsOf({ name, overlay, services }: NetworkTopic, { w, details }: NetworkScene): Shape[] {
   if (!overlay) return [];
-  const addresses = services.flatMap(({ name: service, virtualIps }) =>
-    details && overlay.id in virtualIps ? `${code(service)} ${virtualIps[overlay.id]!.split('/')[0]!}` : [],
+  const addresses = (details ? services : []).map(
+    ({ name: service, virtualIps }) => `${code(service)} ${virtualIps[overlay.id]?.split('/')[0] ?? w.noVirtualIp}`,
   );
   const shapes: Shape[] = [
     { is: 'text', text: fill(w.bands.overlay, { name: code(name), subnet: overlay.subnet ?? '' }) },

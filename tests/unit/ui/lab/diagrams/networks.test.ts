@@ -53,7 +53,7 @@ test('a request goes from the name to the virtual IP, through the tunnel, to the
   const picture = await drawn();
   expect(picture.tiers).toEqual(before.tiers);
   expect(wordsOf(picture.below).join(' | ').replaceAll('\u00a0', ' ')).toBe(
-    `client.1 | → api:80 | api = ${vip} | virtual IP: 1 task | Sender replaced | ${own} → ${seen} | ` +
+    `client.1 | → api:80 | api = ${vip} | virtual IP: 1 task | New source address | ${own} → ${seen} | ` +
       `VXLAN, 4789/udp | → ${far} | api.1 | Answered: 200`,
   );
   expect(picture.links!.map(({ leg, step }) => `${step} ${leg}`)).toEqual(['1 out', '4 along', '5 in']);
@@ -221,6 +221,21 @@ test.each([
   const { steps } = (await swarm.picture('networks', { focus: [network] })).event!;
   expect(steps[2]).toMatch(new RegExp(`^The load balancer on \`${near}\` .* its own, ${address}\\.$`));
   expect(steps[3]).toContain('leaves for');
+});
+
+test('a service in focus that has no virtual IP stands out', async () => {
+  await swarm.run('docker service create -q --name direct --network app --endpoint-mode dnsrr nginx');
+  const picture = await swarm.picture('networks', { focus: ['direct', 'app'] });
+  expect(picture.sentence).toContain('`direct` has no virtual IP');
+  expect(wordsOf(picture.below)).toContain('direct none');
+});
+
+test('two overlays in focus are told by who is on both', async () => {
+  const sentence = async (): Promise<string> => (await swarm.picture('networks', { focus: ['app', 'other'] })).sentence;
+  await swarm.run('docker service create -q --name far --network other nginx');
+  expect(await sentence()).toContain('none is on both');
+  await swarm.run('docker service update -q --network-add other api');
+  expect(await sentence()).toContain('`api` is on both `app` and `other`');
 });
 
 test("an overlay's virtual IPs are held back while a prediction is open", async () => {
