@@ -110,6 +110,7 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
   secrets: [{ steps: ['inside'], matching: /ls -l/, reason: busyBox('ls') }],
   volumes: [
     { steps: ['run-v'], matching: /ubuntu:14.04 ls /, outcome: true, reason: busyBox('ls') },
+    { steps: ['mount'], matching: /docker volume prune/, reason: otherImages },
     { steps: ['mount', 'pin'], matching: /\$NODE 'docker volume ls'|\$BEFORE$/, reason: otherNodes },
   ],
   ingress: [
@@ -159,6 +160,7 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       },
     },
   ],
+  placement: [{ steps: ['spread'], matching: /docker service ps .*wide/, reason: otherNodes }],
   operations: [
     {
       steps: ['logs'],
