@@ -38,6 +38,9 @@ steps:
     diagram: replicas
     focus: web
     diagnosis: true
+    setup:
+      # On the manager, they would upset the pattern in the learner's own requests.
+      - { visitors: 80, hosts: [swarm-worker1] }
     checks:
       - { tasks: web, replaced-on: swarm-manager }
       - { id: others-kept, tasks: web, kept: true, except: swarm-manager }
@@ -59,6 +62,8 @@ steps:
     diagram: placement
     focus: report
     diagnosis: true
+    setup:
+      - visitors: off
     checks:
       - { service: report, running: 1 }
     solution:

@@ -7,6 +7,7 @@ import type { Illustration } from '../../../lab/why/illustration.ts';
 import type { Step } from '../../../lessons/model/schema.ts';
 import type { LastCommand, LastCommands } from '../why/last-commands.ts';
 import type { WhyState } from '../why/why-state.ts';
+import { noCommand } from './diagram.ts';
 import { Playback } from './playback.ts';
 
 /** What an answer to "Why?" shows in place of the step's diagram. Without a still, it's the lab's own moment. */
@@ -15,8 +16,6 @@ type ShownIllustration = Omit<Illustration, 'at'> & {
   /** The time as History told it, if the learner has pressed a moment there. */
   readonly pressed?: string;
 };
-
-const noCommand = -1;
 
 interface Preset {
   readonly diagram: DiagramName | undefined;

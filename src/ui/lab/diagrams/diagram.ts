@@ -38,6 +38,9 @@ export interface Scene<Details = object> {
   readonly t: Messages;
 }
 
+/** The ID of the scene's command if the learner ran it in another step. */
+export const noCommand = -1;
+
 /** A pure function. Each folder beside this file has one in its `draw.ts`. */
 export type Diagram<Details = object> = (scene: Scene<Details>) => Picture;
 

@@ -24,6 +24,7 @@ import {
   type Words,
 } from './owners.ts';
 import { spacePicture } from './space.ts';
+import { aboutStore } from './store-commands.ts';
 import { deliveriesOf, eventOf, sentenceOf, type Delivery } from './story.ts';
 
 /** No host's name has a space. */
@@ -71,7 +72,7 @@ function pictureOf(scene: DataScene, w: Words): Picture {
     tiers: [{}, {}, {}],
     links,
     hasLinksAbove: kept.length > 0,
-    sentence: sentenceOf(owner, stored, scene, w),
+    sentence: aboutStore(scene, w) ?? sentenceOf(owner, stored, scene, w),
     // An update is what gives a service other secrets or mounts.
     question: service && {
       question: { about: service.update ? 'update' : 'service', id: service.id },

@@ -50,6 +50,11 @@ export const dataDiagram = {
     neutral: 'This is what runs on each host now.',
     nothing: 'There are no volumes, secrets or configs yet.',
     storedOnly: 'Secrets and configs stay in the managers’ store until a task needs them.',
+    inspected: {
+      secret: 'The managers show the name and labels of {name}, but never its value.',
+      config: 'The managers show the content of {name} to anyone who can inspect it.',
+    },
+    removed: '{name} is gone from the managers’ store, and no task can get it anymore.',
     unused: 'A volume stays on its host, even when no container uses it.',
     notRunning: '{service} isn’t running. Its volume {name} is still on {host}.',
     outOfReach: '{service} isn’t running. Its volume {name} is on {host}, which is off.',

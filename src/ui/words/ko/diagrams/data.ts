@@ -51,6 +51,11 @@ export const dataDiagram: typeof en.dataDiagram = {
   says: {
     neutral: '지금 각 호스트에서 실행 중인 것들이에요.',
     nothing: '아직 볼륨도, 시크릿도, 컨피그도 없어요.',
+    inspected: {
+      secret: '매니저는 {name}의 이름과 라벨만 보여 주고, 값은 보여 주지 않아요.',
+      config: '조회할 수 있는 사람은 누구나 {name}의 내용을 읽을 수 있어요.',
+    },
+    removed: '{name|은/는} 매니저의 저장소에서 지워졌고, 이제 어떤 태스크도 받을 수 없어요.',
     storedOnly: '시크릿과 컨피그는 필요한 태스크가 생길 때까지 매니저의 저장소에만 있어요.',
     unused: '볼륨은 쓰는 컨테이너가 없어도 그 호스트에 남아 있어요.',
     notRunning: '{service|이/가} 실행 중이 아니에요. {name} 볼륨은 {host}에 그대로 있어요.',

@@ -17,6 +17,17 @@ beforeEach(async () => {
 const create = (options: string): Promise<string> =>
   swarm.run(`docker service create -q --name db --init --constraint ${on(first)} ${options} alpine sleep 9999`);
 
+test.each([
+  ['docker secret inspect password', 'but never its value'],
+  ['docker config inspect -f "{{json .Spec.Data}}" page | base64 -d; true', 'the content of `page` to anyone'],
+  ['docker secret rm password', '`password` is gone'],
+  ['docker secret rm missing', 'until a task needs them'],
+])('after %s, the sentence has "%s"', async (line, words) => {
+  await swarm.run('echo hello | docker config create page -');
+  await swarm.run(line);
+  expect((await swarm.picture('data')).sentence).toContain(words);
+});
+
 test('a secret follows its task to another node, and a volume stays behind', async () => {
   await create('--secret password --mount source=orders,target=/data');
   await swarm.run('docker exec $(docker ps -q) touch /data/memo', first);
