@@ -4,10 +4,10 @@ import { course } from '../../../src/course/built-in.ts';
 import { lessonFiles } from '../../../src/features/laptop-kit/build/downloads.ts';
 import { withSubstitutes } from '../../../src/features/laptop-kit/model/images.ts';
 import { kitLesson, type KitLesson } from '../../../src/features/laptop-kit/model/kit-lesson.ts';
-import { resetCommand } from '../../../src/features/laptop-kit/model/kit.ts';
+import { linkCommand, resetCommand } from '../../../src/features/laptop-kit/model/kit.ts';
 import type { Setup } from '../../../src/features/laptop-kit/model/setup-script.ts';
 import type { View } from '../../../src/lab/index.ts';
-import { perform, startOf, type Lesson, type Step, type Walkthrough } from '../../../src/lessons/index.ts';
+import { perform, startOf, type Action, type Lesson, type Step, type Walkthrough } from '../../../src/lessons/index.ts';
 import { asLesson } from '../../../src/lessons/model/challenge.ts';
 import type { LocalLab } from '../../../src/lessons/run/local-lab.ts';
 import { localLabFor } from '../../../src/lessons/run/outputs.ts';
@@ -68,6 +68,14 @@ const stateOf = ({ swarm }: View): unknown => ({
     .sort(),
 });
 
+/** The kit has no cables. Its scripts and pages cut and mend a link with firewall rules. */
+const withKitLinks =
+  ({ view }: LocalLab) =>
+  (action: Action): Action =>
+    typeof action === 'object' && 'type' in action && action.type === 'link'
+      ? { host: action.between[0], line: linkCommand(view.hosts[action.between[1]]!.address, action.cut) }
+      : action;
+
 /** Starts to track a step's checks, without its set-up. */
 function* track(step: Step): Walkthrough<View> {
   return yield { type: 'begin', step };
@@ -103,7 +111,7 @@ for (const lesson of [...course.lessons, ...course.challenges.map(asLesson)])
         visit(step.setup);
         await runWork(kit.run(track(step)));
         if (!limit) expect(kit.tracker.standing.met, `${step.id} at its beginning`).toBe(false);
-        await solveStep(kit, lesson, step);
+        await solveStep(kit, lesson, step, step.solution.map(withKitLinks(kit)));
         if (!limit) expect(checkResults(kit, step), step.id).toEqual(allHold(step));
       }
     },
