@@ -4,6 +4,7 @@ import type { HostRow } from '../../map/model/hosts.ts';
 import type { HostPicture, Shape } from '../../map/model/picture.ts';
 import { workloadsOn } from '../../map/model/plain-picture.ts';
 import { isUp, type Workload } from '../../map/model/workloads.ts';
+import { isFocused } from '../focus.ts';
 import { isStranded, sourceOf, tagOf, type Stored } from './disk.ts';
 import { mountsOf, type DataScene, type Owner, type Words } from './owners.ts';
 
@@ -84,6 +85,9 @@ const isAboutDisks = (owner: Owner | undefined): boolean =>
 function diskOf({ name: host, trouble }: HostRow, { scene, owner, stored, w }: Plan): Shape[] {
   const { secrets, configs } = scene.view.swarm ?? {};
   const kept = Object.values({ ...secrets, ...configs });
+  // What is in focus and doesn't exist yet may well be a secret.
+  const isAwaited = !owner && isFocused(scene) && !stored.some(({ kind }) => kind !== 'unnamed');
+  if (trouble !== 'diskLost' && isAwaited) return [];
   if (stored.length === 0 && kept.length > 0) return [];
   const isAboutKept = kept.some(({ name }) => scene.focus.includes(name));
   if (isAboutKept && stored.every(({ kind }) => kind === 'unnamed')) return [];

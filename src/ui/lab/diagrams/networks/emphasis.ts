@@ -20,7 +20,9 @@ export interface Emphasis extends Pick<Picture, 'below' | 'links' | 'sentence' |
   readonly networks: readonly (string | undefined)[];
   readonly annotate: (workload: Workload) => Annotation;
   /** The port that a request came to, whether it's open or not. */
-  readonly dialed?: { readonly host: string; readonly port: number; readonly tone: Tone } | undefined;
+  readonly dialed?:
+    | { readonly host: string; readonly port: number; readonly tone: Tone; readonly isBlocked: boolean }
+    | undefined;
 }
 
 /** Otherwise it's about published ports, which learners meet long before networks. */

@@ -48,10 +48,12 @@ export function pathOf(journey: Journey, answers: Answers | undefined, scene: Ne
     isOver && !stop
       ? (balancer?.candidates ?? []).filter((each) => each.id !== target?.id && answers?.counts.has(each.id))
       : [];
+  const isTurnedAway = stop !== undefined && !target && isOver;
+  const isBlocked = isTurnedAway && stop.obstacle.is === 'firewall' && stop.obstacle.host === entry;
   return {
     networks: [lane, ...scene.hosts.flatMap(({ workloads }) => workloads.map(dialedNetwork))],
     annotate,
-    dialed: entry && port > 0 ? { host: entry, port, tone: stop && !target && isOver ? 'bad' : 'accent' } : undefined,
+    dialed: entry && port > 0 ? { host: entry, port, tone: isTurnedAway ? 'bad' : 'accent', isBlocked } : undefined,
     links:
       lane === undefined
         ? []

@@ -31,7 +31,8 @@ export function portsOn({ name: host, workloads }: HostRow, dialed: Emphasis['di
     for (const { published, protocol } of details?.containers[id]?.ports ?? [])
       add(portName(published, protocol), '{port}', chosen.length === 0);
   const own = dialed?.host === host ? portName(dialed.port) : undefined;
-  if (own) add(own, '{port}', true, dialed!.tone !== 'bad');
+  if (own && dialed!.isBlocked) ports.set(own, { wording: w.ports.blocked, isChosen: true, isOpen: false });
+  else if (own) add(own, '{port}', true, dialed!.tone !== 'bad');
   return [...ports].map(([name, { wording, isChosen, isOpen }]) => ({
     is: 'tag',
     id: portAnchor(host, name),

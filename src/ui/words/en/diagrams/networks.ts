@@ -15,6 +15,7 @@ export const networksDiagram = {
     ingress: '{port} open, to the mesh',
     host: '{port} open, in host mode',
     closed: '{port} closed',
+    blocked: '{port} blocked by the firewall',
     target: 'target port {port}',
   },
   virtualIps: 'Virtual IPs on {name}:',

@@ -17,6 +17,7 @@ export const networksDiagram: typeof en.networksDiagram = {
     ingress: '{port} 열림, 메시로',
     host: '{port} 열림, 호스트 모드',
     closed: '{port} 닫힘',
+    blocked: '{port} 방화벽에 막힘',
     target: '대상 포트 {port}',
   },
   virtualIps: '{name}의 가상 IP:',

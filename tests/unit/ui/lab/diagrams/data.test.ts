@@ -28,6 +28,12 @@ test.each([
   expect((await swarm.picture('data')).sentence).toContain(words);
 });
 
+test('no disks are drawn while what is in focus has yet to be created', async () => {
+  await swarm.run('docker secret rm password');
+  expect(wordsIn(await swarm.picture('data'), first)).toContain('No volumes');
+  expect(wordsIn(await swarm.picture('data', { focus: ['page'] }), first)).not.toContain('No volumes');
+});
+
 test('a secret follows its task to another node, and a volume stays behind', async () => {
   await create('--secret password --mount source=orders,target=/data');
   await swarm.run('docker exec $(docker ps -q) touch /data/memo', first);

@@ -77,6 +77,15 @@ test.each([
   expect(JSON.stringify([wordsOf(allShapes(neutral)), neutral.sentence, neutral.tiers])).not.toMatch(/firewall|4789/i);
 });
 
+test('a published port that a firewall has blocked is not drawn as open', async () => {
+  await swarm.run('docker service update -q --publish-add 8080:80 api');
+  await swarm.run('iptables -I DOCKER-USER -p tcp --dport 8080 -j DROP', near);
+  await swarm.run(`curl -m 2 ${near}:8080`);
+  const picture = await swarm.picture('networks', { focus: ['api'] });
+  expect(wordsIn(picture, near)).toContain(':8080 blocked by the firewall');
+  expect(wordsIn(picture, far)).toContain(':8080 open, to the mesh');
+});
+
 test('a cut link and a small MTU stop a packet between the hosts', async () => {
   await swarm.wait(0, { type: 'link.quality', between: [near, far], latency: 0, loss: 0, mtu: 1400 });
   expect(await inClient('ping -c 1 -W 1 -s 1400 tasks.api')).toContain('100% packet loss');
