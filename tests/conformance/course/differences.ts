@@ -141,6 +141,7 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
     },
   ],
   nodes: [
+    { steps: ['leave'], matching: /^\$ for s in /, reason: justBack },
     {
       steps: ['pause', 'drain', 'return'],
       matching: /uniq -c \| sed|^\$ docker node ps swarm-worker1$/,
