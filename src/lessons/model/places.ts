@@ -59,6 +59,6 @@ export function placeName(place: string): Text {
   const [, before, service] = ofService.exec(place) ?? [];
   if (service === undefined) return { ko: place, en: place };
   return before
-    ? say({ ko: '{service|이/가} 있던 호스트', en: 'the host that ran {service} before' }, { service })
-    : say({ ko: '{service|이/가} 실행 중인 호스트', en: 'the host that runs {service}' }, { service });
+    ? say({ ko: '{service|이/가} 있던 호스트', en: 'the host where {service} was running' }, { service })
+    : say({ ko: '{service|이/가} 실행 중인 호스트', en: 'a host that runs {service}' }, { service });
 }

@@ -90,6 +90,8 @@ export function createTracker(step: Pick<Step, 'checks'>, start: View, knownResu
     wouldHold: (views) =>
       step.checks.every((check, i) => {
         if (standing.verdicts[i]?.met) return true;
+        // A new judge wouldn't know what has happened since the step began.
+        if (check.combination?.type === 'never') return false;
         const later = check.begin(start);
         return [now, ...views].map((view) => later({ now: view, answers, resultOf, probeOf }).met).at(-1) === true;
       }),

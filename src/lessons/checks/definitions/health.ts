@@ -121,6 +121,10 @@ export const serviceHealthCheck = defineCheck('service.health-check', {
       '{service}의 서버가 응답하는지 확인하는 헬스 체크가 아직 없어요.',
       '{service} has no working health check that tests its server yet.',
     ),
+    cannotFail: text(
+      '{service}의 헬스 체크는 서버가 응답하지 않아도 항상 통과해요.',
+      "{service}'s health check would pass even if its server didn't answer.",
+    ),
     otherPath: text(
       '{service}의 헬스 체크가 {path} 경로를 확인하지 않아요.',
       "{service}'s health check doesn't request {path}.",
@@ -140,8 +144,8 @@ export const serviceHealthCheck = defineCheck('service.health-check', {
           const task = now.swarm?.tasks[now.containers[from]?.taskId ?? ''];
           if (task?.serviceName === service && task.upToDate && command) answered.add(command);
         }
-        if (!command || !answered.has(command) || cannotFail.test(command))
-          return unmet(messages.unprobed, { service });
+        if (!command || !answered.has(command)) return unmet(messages.unprobed, { service });
+        if (cannotFail.test(command)) return unmet(messages.cannotFail, { service });
         // The view doesn't have the paths of requests, so look for the path in the command.
         if (path === true || command.split(/[\s'"]/).some((word) => word.endsWith(path))) return met;
         return unmet(messages.otherPath, { service, path });

@@ -1,5 +1,6 @@
 import { say, text, type Text } from '../../../i18n/text.ts';
 import type { ServiceView } from '../../../lab/index.ts';
+import { mostLogBytes } from '../../../lab/rules/logs.ts';
 import { defineCheck, type ValueTypes } from '../define.ts';
 import { met, satisfies, sentence, unmet, type Compared, type Comparison } from '../predicate.ts';
 import type { ValueType } from '../reading/values.ts';
@@ -309,17 +310,30 @@ export const passwordInEnv = defineCheck('service.password-in-env', {
 });
 
 export const logRotation = defineCheck('service.log-rotation', {
-  description: "The service's log files can't grow without limit: its driver rotates them, or writes none.",
-  value: (is) => is.yes,
-  goals: { logsLimited: text('{service}의 로그 크기에 제한이 있음', '{service} has a log size limit') },
+  description:
+    "The service's log files can't grow without limit, or beyond this size in all: its driver rotates them, or writes none.",
+  value: (is) => is.either(is.yes, is.bytes),
+  goals: {
+    logsLimited: text('{service}의 로그 크기에 제한이 있음', '{service} has a log size limit'),
+    logsSmall: text(
+      '{service}의 로그가 디스크를 채울 만큼 커지지 않음',
+      "{service}'s logs can't grow large enough to fill the disk",
+    ),
+  },
   messages: {
     unlimited: text('{service}의 로그 크기에 아직 제한이 없어요.', '{service} has no limit on its log size yet.'),
+    tooLarge: text(
+      '{service}의 로그 크기 제한이 너무 커서 디스크가 또 찰 수 있어요.',
+      "{service}'s log size limit is so high that its logs could still fill the disk.",
+    ),
   },
-  create: ({ goals, messages }, service) => ({
-    goal: sentence(goals.logsLimited, { service }),
+  create: ({ goals, messages }, service, most) => ({
+    goal: sentence(most === true ? goals.logsLimited : goals.logsSmall, { service }),
     judge: (now) => {
       const { Name = 'json-file', Options = {} } = serviceNamed(now, service)?.spec.TaskTemplate.LogDriver ?? {};
-      return Name !== 'json-file' || Options['max-size'] !== undefined ? met : unmet(messages.unlimited, { service });
+      const bytes = mostLogBytes(Name, Options);
+      if (bytes === Infinity) return unmet(messages.unlimited, { service });
+      return most === true || bytes <= most ? met : unmet(messages.tooLarge, { service });
     },
   }),
 });

@@ -27,7 +27,7 @@ describe('places', () => {
     expect(hostAt('swarm-worker1', now)).toBe('swarm-worker1');
     expect(hostAt('@web', now)).toBe('swarm-worker2');
     expect(hostAt('@gone', now)).toBeUndefined();
-    expect(placeName('@web')).toEqual({ ko: 'web이 실행 중인 호스트', en: 'the host that runs web' });
+    expect(placeName('@web')).toEqual({ ko: 'web이 실행 중인 호스트', en: 'a host that runs web' });
   });
 
   it('replace placeholders in commands, which show samples before the lab runs', () => {

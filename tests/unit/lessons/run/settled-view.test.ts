@@ -5,6 +5,7 @@ import {
   createTracker,
   img,
   lasting,
+  never,
   svc,
   type Predicate,
   type Step,
@@ -27,6 +28,15 @@ function canOnlyWait(check: Predicate, now: View): boolean {
 }
 
 describe('whether waiting can meet a goal', () => {
+  it("can't undo what must never happen", () => {
+    const checks = [never(svc('web'))];
+    const step: Step = { id: 's', title: text('s'), goal: text('s'), hint: text('s'), checks, solution: [] };
+    const tracker = createTracker(step, view({}));
+    tracker.update(view({ services: [service('web')] }));
+    tracker.update(view({}));
+    expect(tracker.wouldHold([view({})])).toBe(false);
+  });
+
   const web = [service('web', { desired: 2 })];
   const begun = [task('web', 1, worker, starting), task('web', 2, 'swarm-manager')];
   const newer = service('web', { update: updating });
