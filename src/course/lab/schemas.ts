@@ -123,6 +123,13 @@ const step = z.strictObject({
     .describe(
       "The learner has to find a cause or an answer, so the diagram hides it until they've solved the step or asked why.",
     ),
+  found: z
+    .string()
+    .min(1)
+    .optional()
+    .describe(
+      'With `diagnosis`: once a command has printed this text, the diagram shows the cause, before its repair.',
+    ),
   introduces: z
     .array(z.enum(controlNames))
     .optional()

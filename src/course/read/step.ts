@@ -76,6 +76,7 @@ export function mergeStep(
     ...(entry.diagram && { diagram: entry.diagram }),
     ...(entry.focus && { focus: focusFrom(entry.focus) }),
     ...(entry.diagnosis && { diagnosis: true }),
+    ...(entry.found !== undefined && { found: entry.found }),
     ...(entry.introduces && { introduces: entry.introduces }),
     title: mapLanguages(texts, ({ title }) => title ?? ''),
     goal: mapLanguages(texts, ({ goal, title }) => goal ?? title ?? ''),

@@ -227,6 +227,12 @@ export interface Process {
   boundTo?: Record<number, string>;
 }
 
+/** An alert rule, and the worst state of its alerts. */
+export interface AlertState {
+  readonly name: string;
+  readonly state: 'firing' | 'pending' | 'inactive';
+}
+
 /** The namespaces that a group of processes shares: those of the host or of a container. */
 export interface Space {
   readonly id: string;
@@ -254,6 +260,8 @@ export interface Space {
   resolver?: ((name: string) => string[] | undefined) | undefined;
   /** Set by a reverse proxy that runs in it. */
   proxy?: ProxyTable;
+  /** Set by a Prometheus that runs in it, for as long as that process exists. */
+  monitor?: { readonly pid: number; alerts: () => AlertState[] };
   /** Soft and hard limits of its processes, by ulimit name; the engine sets those of a container. */
   limits?: Readonly<Record<string, Limit>>;
   /** `capabilities` as bits. */

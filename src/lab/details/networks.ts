@@ -14,12 +14,15 @@ export interface Connections {
 export interface NetworksDetails {
   /** The latest requests, pings and lookups, oldest first. */
   readonly journeys: readonly Journey[];
+  /** The latest that failed, for each kind of sender. */
+  readonly failures: readonly Journey[];
   /** By ID. */
   readonly containers: Readonly<Record<string, Connections>>;
 }
 
 export const readNetworks = ({ journal, machines }: Cluster): NetworksDetails => ({
   journeys: journal.recent,
+  failures: journal.failures,
   containers: Object.fromEntries(
     [...machines.values()].flatMap(({ engine: { daemon } }) =>
       daemon.containers.all.filter(({ running }) => running).map((each) => [each.id, connectionsOf(each, daemon)]),

@@ -1,5 +1,6 @@
 import type { Container } from '../../emulator/engine/containers/container.ts';
 import { planOf } from '../../emulator/engine/containers/health.ts';
+import type { AlertState } from '../../emulator/host/types.ts';
 import type { Micros } from '../../emulator/sim/index.ts';
 import type { Task } from '../../emulator/swarm/index.ts';
 import { updatingOf, type Updating } from '../../emulator/swarm/orchestrator/updating.ts';
@@ -44,6 +45,8 @@ export interface ReplicasDetails extends HeartbeatDetails {
   readonly delays: Readonly<Record<string, Wait>>;
   /** For the tasks whose running containers have a health check. */
   readonly health: Readonly<Record<string, HealthDetails>>;
+  /** The alert rules of every running Prometheus. */
+  readonly alerts: readonly AlertState[];
 }
 
 export function readReplicas(cluster: Cluster): ReplicasDetails {
@@ -72,6 +75,7 @@ export function readReplicas(cluster: Cluster): ReplicasDetails {
       leaders.map(({ starts }) => starts?.delays),
     ),
     health: Object.fromEntries(running.flatMap(({ daemon }) => daemon.containers.all.flatMap(healthOf))),
+    alerts: running.flatMap(({ daemon }) => daemon.containers.all.flatMap(alertsIn)),
   };
 }
 
@@ -79,6 +83,9 @@ const settingOf = ([path, , value]: Difference): Setting[] =>
   path.startsWith('TaskTemplate.')
     ? [{ key: keyOf(path), value: typeof value === 'number' ? shown(value, path) : undefined }]
     : [];
+
+const alertsIn = ({ space }: Container): AlertState[] =>
+  space?.monitor && space.processes.has(space.monitor.pid) ? space.monitor.alerts() : [];
 
 function healthOf({ task, health, config, running, startedAt = 0 }: Container): [string, HealthDetails][] {
   const plan = planOf(config.Healthcheck);

@@ -5,6 +5,7 @@ import type { RaftLog } from '../../emulator/swarm/raft/log.ts';
 import { endpoint } from '../../emulator/swarm/rpc.ts';
 import { same } from '../../emulator/swarm/same.ts';
 import type { Cluster } from '../cluster.ts';
+import { swarmBackupsOn } from './backups.ts';
 import { leadersOf } from './leaders.ts';
 import { readHeartbeats, type HeartbeatDetails } from './waits.ts';
 
@@ -41,6 +42,8 @@ export interface SwarmDetails extends HeartbeatDetails {
   readonly news: Readonly<Record<string, NodeNews | undefined>>;
   /** Each node's engine version as its leader knows it, by the node's ID. */
   readonly versions: Readonly<Record<string, string | undefined>>;
+  /** The paths of each host's backups of a manager. */
+  readonly backups: Readonly<Record<string, readonly string[]>>;
 }
 
 /** News is over after this many further entries in the log. */
@@ -68,6 +71,7 @@ export function readSwarm(cluster: Cluster): SwarmDetails {
     ...readHeartbeats(cluster),
     news: Object.fromEntries(leaders.map(([id, { log }]) => [id, latestNews(log)])),
     versions: Object.fromEntries(nodes.map(({ id, description }) => [id, description?.Engine.EngineVersion])),
+    backups: Object.fromEntries(machines.map((machine) => [machine.spec.name, swarmBackupsOn(machine)])),
   };
 }
 

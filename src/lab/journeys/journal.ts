@@ -23,6 +23,7 @@ export class Journal {
   readonly #lists: Record<Journey['origin'], Journey[]> = { browser: [], host: [], exec: [], run: [], app: [] };
   /** For each request, the latest failed journey whose parent it is. */
   readonly #onward = new WeakMap<RequestTag, Journey>();
+  readonly #failures = new Map<Journey['origin'], Journey>();
   #count = 0;
 
   constructor(fabric: Fabric, machines: ReadonlyMap<string, Machine>) {
@@ -37,6 +38,11 @@ export class Journal {
       .sort((a, b) => a.id - b.id);
   }
 
+  /** The latest of each origin that got no answer, however many have followed it. Oldest first. */
+  get failures(): Journey[] {
+    return [...this.#failures.values()].sort((a, b) => a.id - b.id);
+  }
+
   #add(attempt: Attempt): void {
     if (commandPorts.has(attempt.port)) return;
     const origin = this.#originOf(attempt);
@@ -45,6 +51,7 @@ export class Journal {
     if (isLocal && (origin === 'app' ? attempt.outcome === 'answered' : attempt.kind !== 'request')) return;
     const journey = this.#describe(attempt, origin);
     if (journey.stop && attempt.tag.parent) this.#onward.set(attempt.tag.parent, journey);
+    if (journey.stop) this.#failures.set(origin, journey);
     const list = this.#lists[origin];
     if (list.push(journey) > kept[origin]) list.shift();
   }

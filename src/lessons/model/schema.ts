@@ -114,6 +114,8 @@ export interface Step {
   readonly focus?: Focus;
   /** The learner has to find a cause or an answer, so the diagram hides it until the step is solved or they ask why. */
   readonly diagnosis?: true;
+  /** Output that shows that they have found it. From then on, the diagram shows it too. */
+  readonly found?: string;
   /** The second hint; by default the solution with blanks. The third is the solution. */
   readonly secondHint?: Text;
   readonly solution: readonly Action[];

@@ -43,6 +43,8 @@ export interface ChartItem {
   readonly colour?: number;
   /** It ends in a cross. */
   readonly hasFailed?: boolean;
+  /** What the legend calls that cross. */
+  readonly cross?: string;
 }
 
 export interface ChartRow {

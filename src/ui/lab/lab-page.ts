@@ -151,7 +151,10 @@ export class LabPage {
     this.faults = new Faults(lab, this.commands, this.announcer, t);
     this.why = new WhyState(lab, this.timeline, this.lesson, this.capabilities.canExplain);
     this.lastCommands = new LastCommands(lab);
-    this.diagrams = new DiagramState(lab, this.lesson, this.why, this.lastCommands, { diagram, focus });
+    this.diagrams = new DiagramState(lab, this.lesson, this.why, this.lastCommands, this.transcript, {
+      diagram,
+      focus,
+    });
     this.stage = stageOf(this);
     lab.eachRun((run) => this.layout.watchMap(run));
     whenCodeIsMissing(lab, () => globalThis.dispatchEvent?.(new Event(partMissing)));

@@ -184,6 +184,17 @@ test('a diagnosis is not given away until the learner asks why', full, async ({ 
   await expect(diagramOf(page)).toContainText(/firewall/i);
 });
 
+test('a diagnosis shows its cause once a command has printed it', async ({ page }) => {
+  await page.goto('/en/watching/');
+  const terminal = new HostTerminal(page, 'swarm-worker1');
+  await terminal.enter();
+  await terminal.run('df -h /');
+  await expect(diagramOf(page)).toHaveAttribute('data-diagram', 'data');
+  await expect(diagramOf(page)).not.toContainText('Log of');
+  await terminal.run('du -sh /var/lib/docker/containers/*/*.log');
+  await expect(diagramOf(page)).toContainText('Log of api.1');
+});
+
 test("a lesson's still is only for print", full, async ({ page }) => {
   await page.goto('/en/placement/');
   await expect(page.locator('.still img')).toBeHidden();

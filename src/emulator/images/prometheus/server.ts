@@ -1,7 +1,8 @@
 import { Errno, NetError, type HttpRequest, type HttpResponse, type Process, type Program } from '../../host/index.ts';
+import type { AlertState } from '../../host/types.ts';
 import { millisecond, second, type Co } from '../../sim/index.ts';
 import { untilSignal } from '../shared/daemon.ts';
-import { dataOf, type Monitor } from './api.ts';
+import { dataOf, stateOf, type Monitor } from './api.ts';
 import { SettingsError } from './config/decode.ts';
 import { loadConfiguration, noticesAbout, RulesError, type Configuration } from './config/load.ts';
 import type { Group } from './config/rule-file.ts';
@@ -47,6 +48,12 @@ class Server implements Monitor {
   /** In seconds, with Prometheus' precision of a millisecond. */
   get now(): number {
     return Math.ceil(this.#self.clock.now / millisecond) / 1000;
+  }
+
+  get alerts(): AlertState[] {
+    return this.rules.flatMap((each) =>
+      each.rule.kind === 'alerting' ? { name: each.rule.name, state: stateOf(each) } : [],
+    );
   }
 
   /** Reads the configuration and goes on with it. Returns what is wrong with it. */
@@ -178,6 +185,7 @@ export const prometheus = (version: string): Program =>
     });
     yield* log.notify(options.notices);
     if ((yield* server.reload()) !== undefined) return 2;
+    self.space.monitor = { pid: self.pid, alerts: () => server.alerts };
     for (const port of options.ports)
       try {
         self.serve(port, (request) => server.answer(request));

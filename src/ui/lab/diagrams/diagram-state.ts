@@ -5,6 +5,7 @@ import type { Micros } from '../../../client/phase.ts';
 import type { DiagramName, Focus, Still } from '../../../lab/index.ts';
 import type { Illustration } from '../../../lab/why/illustration.ts';
 import type { Step } from '../../../lessons/model/schema.ts';
+import type { Transcript } from '../terminal/transcript.ts';
 import type { LastCommand, LastCommands } from '../why/last-commands.ts';
 import type { WhyState } from '../why/why-state.ts';
 import { noCommand } from './diagram.ts';
@@ -56,6 +57,7 @@ export class DiagramState {
     lesson: LessonRunner | undefined,
     why: WhyState,
     commands: LastCommands,
+    transcript: Transcript,
     preset: Preset,
   ) {
     this.#lab = lab;
@@ -71,6 +73,8 @@ export class DiagramState {
       const [{ step }, access] = [this, why.access.value];
       if (typeof access === 'boolean') return !access;
       if (!lesson || !step || hasAsked.value || lesson.progress.isSolved(step.id)) return false;
+      const { found } = step;
+      if (found && transcript.commandsIn(step.id).some(({ output }) => output.includes(found))) return false;
       return lesson.lesson.kind === 'challenge' || step.diagnosis === true || step.unaided === true;
     });
 

@@ -50,7 +50,8 @@ function filesOn({ name: host, node, workloads }: HostRow, plan: Plan): Shape[] 
         each.taskId === taskId && each.kind === kind && each.name === name ? each.path : [],
       );
       const note = paths.join('\n');
-      tags.set(`${user.owner} ${name} ${note}`, { ...tag, note, colour: scene.colourOf(user.row!.serviceId) });
+      const text = kind === 'secret' ? fill(w.secretInMemory, { name: tag.text }) : tag.text;
+      tags.set(`${user.owner} ${name} ${note}`, { ...tag, text, note, colour: scene.colourOf(user.row!.serviceId) });
     }
   }
   if (tags.size > 0) return [{ is: 'row', shapes: [...tags.values()] }];

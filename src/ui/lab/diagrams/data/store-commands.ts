@@ -4,10 +4,13 @@ import { code } from '../../map/model/code.ts';
 import { noCommand } from '../diagram.ts';
 import type { DataScene, Words } from './owners.ts';
 
-/** What the learner's latest command has shown about the managers' store, since the picture changes little or not at all. */
-export function aboutStore({ command }: DataScene, { says }: Words): string | undefined {
+/** What the learner's latest command has shown about a secret or a config, since the picture changes little or not at all. */
+export function aboutStore({ command, details }: DataScene, { says }: Words): string | undefined {
   if (command?.exit !== 0 || command.id === noCommand) return undefined;
   const last = dockerCommandsIn(command.text).at(-1);
+  const seen = details[command.host]?.files.find(({ path }) => command.text.includes(path.replace(/\/[^/]*$/, '')));
+  if (seen && dockerCommandsIn(command.text).some(({ name }) => name === 'exec'))
+    return fill(says.inside[seen.kind], { name: code(seen.name) });
   const [kind, verb] = last?.name.split(' ') ?? [];
   const [operand] = last?.operands ?? [];
   // The shell would have to expand anything else.

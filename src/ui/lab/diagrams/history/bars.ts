@@ -95,16 +95,23 @@ function versionOf(life: TaskHistory, scene: HistoryScene): string[] {
   return tasks.some((each) => isOld(each, scene)) ? [isOld(life, scene) ? w.oldSpec : w.newSpec] : [];
 }
 
-function endingOf(
-  { task, host, until, phases }: TaskHistory,
-  { history, w }: HistoryScene,
-): { text: string; hasFailed: boolean } {
+export const endsBadly = ({ task, phases }: TaskHistory): boolean =>
+  task.state === 'failed' || task.state === 'rejected' || phases.at(-1)!.is === 'unhealthy';
+
+/** @returns its words, and the name of its cross if it gets one */
+function endingOf(life: TaskHistory, { history, w }: HistoryScene): { text: string; cross: string | undefined } {
+  const { task, host, until } = life;
   if (history.silences.some((each) => each.host === host && each.cause === 'power' && each.from === until))
-    return { text: w.lost, hasFailed: true };
+    return { text: w.lost, cross: w.legend.lostTask };
   const state = /^(failed|rejected|complete)$/.test(task.state) ? task.state : 'shutdown';
   const text = fill(task.exitCode ? w.exited : w.ended, { state: stateWord(state), code: task.exitCode ?? 0 });
-  const hasFailed = state === 'failed' || state === 'rejected' || phases.at(-1)!.is === 'unhealthy';
-  return { text: task.error ? `${text}: ${code(briefError(task.error))}` : text, hasFailed };
+  // One that is stopped for its health check may exit with 0, and then Docker doesn't call it failed.
+  const cross = !endsBadly(life)
+    ? undefined
+    : /^(failed|rejected)$/.test(state)
+      ? w.legend.failedTask
+      : w.legend.unhealthyTask;
+  return { text: task.error ? `${text}: ${code(briefError(task.error))}` : text, cross };
 }
 
 /**
@@ -129,7 +136,10 @@ export function barOf(
     const look = looks[stretch.is] ?? (isOld(life, scene) ? 'old' : 'new');
     const { is, from, until: end } = stretch;
     const length = is === 'delayed' && end <= axis.now ? [duration(end - from, w)] : [];
-    const labels = is === 'running' ? identity : [...length, wordsFor(is)];
+    // A task that never runs has nowhere else to show its version.
+    const version =
+      is === 'checking' && !life.phases.some((each) => each.is === 'running') ? versionOf(life, scene) : [];
+    const labels = is === 'running' ? identity : [...version, ...length, wordsFor(is)];
     return [
       { from, until: Math.min(end, turn), look, isThin: true },
       { from: Math.max(from, turn), until: end, look, labels },
@@ -137,9 +147,7 @@ export function barOf(
   });
   const ending = until !== undefined && isOn(axis, until) ? endingOf(life, scene) : undefined;
   // Why its requests failed is more of a puzzle than where it runs.
-  const failure = ending?.hasFailed
-    ? undefined
-    : visitsOn(scene).find((each) => each.failure && each.taskId === task.id);
+  const failure = ending?.cross ? undefined : visitsOn(scene).find((each) => each.failure && each.taskId === task.id);
   return {
     id: task.id,
     title: host ? fill(w.task, { task: code(name), host: code(host) }) : code(name),
@@ -153,6 +161,7 @@ export function barOf(
       ? { question: { about: 'visit', id: failure.id } }
       : { question: { about: 'task', id: task.id }, name },
     colour: colourOf(task.serviceId),
-    hasFailed: ending?.hasFailed ?? false,
+    hasFailed: ending?.cross !== undefined,
+    ...(ending?.cross && { cross: ending.cross }),
   };
 }

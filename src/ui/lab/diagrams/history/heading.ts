@@ -68,7 +68,11 @@ export function headingOf(names: readonly string[], episodes: readonly Episode[]
     const subject = other === episodes.at(-1) ? service : `${service} ${other?.from} ${lastFaultAt(history)}`;
     return other ? [{ is: 'choice', subject, text, isChosen: false }] : [];
   };
+  const action = present?.spec.UpdateConfig?.FailureAction;
   const notes = [
+    (action === 'rollback' || action === 'continue') &&
+      episode === episodes.at(-1) &&
+      fill(w.onFailure, { action: code(action) }),
     present?.mode === 'replicated' &&
       present.desired > mostSlots &&
       fill(w.omitted, { n: mostSlots, all: present.desired }),

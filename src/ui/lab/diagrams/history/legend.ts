@@ -10,7 +10,8 @@ export function legendOf(rows: readonly ChartRow[], w: Words): ChartKey[] {
     const names = text ?? [...new Set(drawn.flatMap(({ labels }) => labels?.[0] ?? []))].join(' / ');
     return drawn[0] && names ? [{ look, text: names, colour: drawn[0].colour }] : [];
   };
-  const isChecked = pieces.some(({ labels }) => labels?.[0] === w.phases.checking);
+  const isChecked = pieces.some(({ labels }) => labels?.includes(w.phases.checking));
+  const crosses = [...new Set(items.flatMap(({ cross }) => cross ?? []))];
   return [
     ...keyOf('old', w.legend.replaced),
     ...keyOf('stopping', w.phases.stopping),
@@ -20,6 +21,6 @@ export function legendOf(rows: readonly ChartRow[], w: Words): ChartKey[] {
     ...keyOf('failing'),
     ...keyOf('new', w.phases.running),
     ...keyOf('failed', w.legend.failedRequest),
-    ...(items.some(({ hasFailed }) => hasFailed) ? [{ text: `✕ ${w.legend.failedTask}` }] : []),
+    ...(crosses.length > 0 ? [{ text: `✕ ${crosses.join(' / ')}` }] : []),
   ];
 }

@@ -5,6 +5,7 @@ import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { Subject } from '../../why/subjects.ts';
 import { duration } from './axis.ts';
+import { endsBadly } from './bars.ts';
 import { bornAt, isUnderWay, loop, predecessorOf, slotOf } from './episodes.ts';
 import { taskName, type HistoryScene } from './scene.ts';
 import { visitsOn } from './visits.ts';
@@ -39,6 +40,14 @@ export const unreplacedIn = (scene: HistoryScene): TaskHistory | undefined =>
     );
   });
 
+/** Whether the latest update has completed in spite of failures, and those still go on. */
+function isCompletedInVain({ present, history, axis }: HistoryScene): boolean {
+  const { state, startedAt = 0, completedAt = 0 } = present?.update ?? {};
+  const own = history.tasks.filter((life) => life.task.serviceId === present?.id && bornAt(life) >= startedAt);
+  const ends = own.flatMap(({ task, until }) => (task.state === 'failed' ? (until ?? []) : []));
+  return state === 'completed' && ends.some((at) => at < completedAt) && ends.some((at) => at > axis.now - steady);
+}
+
 /** What is going on in the episode. It has no figures, because screen readers announce each change. */
 function whileItLasts(scene: HistoryScene): string | undefined {
   const { service, updates, episode, axis, w } = scene;
@@ -53,6 +62,7 @@ function whileItLasts(scene: HistoryScene): string | undefined {
     const isRenewed = update.renewedAt !== undefined && begun.every(({ settledAt }) => settledAt !== undefined);
     return says(isRenewed ? w.says.watching : w.says.updating);
   }
+  if (isCompletedInVain(scene)) return says(w.says.completedInVain);
   const silent = waits.find(({ is }) => is === 'heartbeats')?.host;
   if (silent) return says(w.says.silent, silent);
   const isOnItsWay = (life: TaskHistory): boolean => life.until === undefined && runningFrom(life) === undefined;
@@ -89,7 +99,10 @@ function outcomeOf(scene: HistoryScene): string {
       (life) => life.task.state === 'failed' && bornAt(life) >= begunAt && life.outdatedAt === undefined,
     ).length;
     const updated = n > 0 ? w.says.updatedBadly : w.says.updated;
-    return says(last.state === 'completed' ? updated : w.says.rolledBack, n, last.from - begunAt);
+    // Requests that failed before a rollback mustn't seem to be its fault.
+    const hasFailed = ended.some((life) => life.until! <= begunAt + second && endsBadly(life));
+    const rolledBack = hasFailed ? w.says.undone : w.says.rolledBack;
+    return says(last.state === 'completed' ? updated : rolledBack, n, last.from - begunAt);
   }
   const alive = begun.filter(({ until }) => until === undefined);
   const hasRecovered =

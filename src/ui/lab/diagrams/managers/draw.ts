@@ -110,7 +110,8 @@ function hostOf(row: HostRow, raft: Raft): HostPicture {
   const { managers, members, majority, latest, step, w } = raft;
   const manager = managers.find(({ host }) => host === row.name);
   if (!manager || !members.includes(row.name)) {
-    const text = manager ? w.roles.removed : row.node && !row.apart ? w.roles.worker : '';
+    const hasLeft = row.node !== undefined && row.node.id !== row.host.swarm.nodeId;
+    const text = manager || hasLeft ? w.roles.removed : row.node && !row.apart ? w.roles.worker : '';
     return { tiers: [tasksOf(row), [{ is: 'text', text, tone: 'quiet' }], []], crown: 'none', isTerse: true };
   }
   const isUndecided = latest?.is === 'election' && step !== undefined && step < 3;

@@ -11,6 +11,7 @@ import { neutralPicture, outcomeOf } from '../neutral-picture.ts';
 import { aboutJourney, ownJourney } from '../own-journey.ts';
 import { answersOf } from './answers.ts';
 import { bandOn, bandsOf, hasNetwork } from './bands.ts';
+import { earlierFailure } from './earlier-failure.ts';
 import { isAboutNetworks, type Emphasis, type NetworkScene } from './emphasis.ts';
 import { lookupOf } from './lookup.ts';
 import { overviewOf } from './overview.ts';
@@ -27,7 +28,9 @@ export const draw: Diagram<NetworksDetails> = (given) => {
   if (topics.length === 0) return neutralPicture(given);
   const chosen = chosenTopics(topics, given);
   const journey = details && ownJourney(details.journeys, given);
-  const followed = topicNamed(subject, topics) ? undefined : journey;
+  // A container that asks itself, as a database's shell does, shows nothing about the networks.
+  const isInward = journey?.client && journey.client.id === journey.target?.id && !journey.balancer && !journey.stop;
+  const followed = topicNamed(subject, topics) || (isInward && !subject) ? undefined : journey;
   const isInternal =
     chosen.length > 0 && chosen.every(({ is }) => is === 'network') && !(followed?.onward ?? followed)?.entry;
   const hasPorts = details !== undefined && !isInternal;
@@ -42,6 +45,7 @@ export const draw: Diagram<NetworksDetails> = (given) => {
   const buttons = topicButtons(offered, chosen, journey && (followed ? 'shown' : 'offered'), given, w);
   return {
     ...picture,
+    below: [...(picture.below ?? []), ...earlierFailure(followed?.onward ?? followed, scene)],
     above: [...separateSwarms(hosts, t), ...(offered.length > 0 ? [buttons] : [])],
     ...(!details && { sentence: outcomeOf(given) ?? picture.sentence, question: neutralPicture(given).question }),
   };

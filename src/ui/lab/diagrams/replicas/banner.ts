@@ -130,6 +130,10 @@ function beliefOf(scene: ServiceScene): Shape {
     return said(has.surplus, { n: real, lost: past.filter(isAbandoned).length }, 'warn');
   const shortage = n < service.desired ? 'warn' : undefined;
   if (isUpdating(service) && n > 0)
-    return said(has.updated, { n, new: believed.filter(({ task }) => task!.upToDate).length }, shortage);
+    return said(
+      service.update!.state.startsWith('rollback') ? has.rolledBack : has.updated,
+      { n, new: believed.filter(({ task }) => task!.upToDate).length },
+      shortage,
+    );
   return said(has.running, { n }, shortage);
 }

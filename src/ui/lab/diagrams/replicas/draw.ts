@@ -8,6 +8,7 @@ import type { Diagram } from '../diagram.ts';
 import { eligibleServices, nothingInFocus } from '../focus.ts';
 import { heartbeatOf, isSilent } from '../silence.ts';
 import { workloadPicture } from '../workload.ts';
+import { alertsOf } from './alerts.ts';
 import { bannerOf, serviceChoices } from './banner.ts';
 import { changesOf } from './changes.ts';
 import { serviceScene, type ServiceScene } from './service.ts';
@@ -49,7 +50,7 @@ function pictureOf(scene: ServiceScene): Picture {
   const pending = wanted.find(({ task }) => task?.state === 'pending');
   return {
     above: [...separateSwarms(hosts, t), ...serviceChoices(scene, service), bannerOf(scene)],
-    below: [...changesOf(scene), ...ruleOf(scene)],
+    below: [...changesOf(scene), ...ruleOf(scene), ...alertsOf(scene)],
     hosts: Object.fromEntries(hosts.map((host) => [host.name, hostOf(host)])),
     tiers: [{}, {}],
     hasVisitorPaths: hasPaths,

@@ -6,7 +6,7 @@ import type { Shape } from '../../map/model/picture.ts';
 import { imageName, isUpdating, shortImageName } from '../../map/model/services.ts';
 import { fold, type TaskRow } from '../../map/model/tasks.ts';
 import { seconds, shareOf } from '../waits.ts';
-import { settingTag } from './changes.ts';
+import { isForced, settingTag } from './changes.ts';
 import type { ServiceScene } from './service.ts';
 
 function errorOf({ name, word, task }: TaskRow): Shape {
@@ -54,11 +54,12 @@ export function ruleOf(scene: ServiceScene): Shape[] {
   ];
 }
 
-/** An update policy with a delay, which would otherwise be invisible until the next update. */
+/** An update policy with a delay or a failure action, which would otherwise be invisible until the next update. */
 function paceOf({ service, details, w }: ServiceScene): Shape[] {
-  const { Parallelism: n = 1, Delay: nanoseconds = 0 } = service.spec.UpdateConfig ?? {};
-  if (!details || n === 0 || nanoseconds === 0) return [];
-  return [settingTag(fill(w.update.policy, { n, delay: seconds(nanoseconds / 1000) }))];
+  const { Parallelism: n = 1, Delay: nanoseconds = 0, FailureAction: action } = service.spec.UpdateConfig ?? {};
+  const pace = n > 0 && nanoseconds > 0 ? [fill(w.update.policy, { n, delay: seconds(nanoseconds / 1000) })] : [];
+  const rules = action === 'rollback' || action === 'continue' ? [...pace, w.update.onFailure[action]] : pace;
+  return details && rules.length > 0 ? [settingTag(rules.join(' '))] : [];
 }
 
 const usualRetention = 5;
@@ -107,9 +108,9 @@ function updateOf(scene: ServiceScene): Shape {
             tone: isPaused ? 'bad' : undefined,
           },
           { is: 'hex', colour: colourOf(id), look: 'old' },
-          { is: 'text', text: `${named(isRollback ? w.abandoned : w.old, from!)} →` },
+          { is: 'text', text: `${named(isRollback ? w.abandoned : isForced(scene) ? w.oldTask : w.old, from!)} →` },
           { is: 'hex', colour: colourOf(id) },
-          { is: 'text', text: named(isRollback ? w.previous : w.new, to!) },
+          { is: 'text', text: named(isRollback ? w.previous : isForced(scene) ? w.newTask : w.new, to!) },
         ],
       },
       ...(!isPaused ? waitOf(scene) : failure ? [errorOf(failure)] : []),

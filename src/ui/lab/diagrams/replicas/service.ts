@@ -35,7 +35,11 @@ export const reportTime = 2_000_000;
 /** The task whose place another has taken. That needn't be the newest: a `start-first` update may have left a later one. */
 export function predecessorOf({ past }: ServiceScene, { task }: TaskRow): TaskRow | undefined {
   const earlier = past.filter(
-    ({ task: old }) => old!.slot === task?.slot && (task.slot > 0 || old!.nodeId === task.nodeId),
+    ({ task: old }) =>
+      old!.slot === task?.slot &&
+      (task.slot > 0 || old!.nodeId === task.nodeId) &&
+      // A slot that is scaled away keeps its history, and may be used again.
+      !(old!.state === 'shutdown' && old!.since < task.createdAt - reportTime),
   );
   const hasJustEnded = ({ task: old }: TaskRow): boolean =>
     old!.state !== 'running' && Math.abs(old!.since - task!.createdAt) < reportTime;

@@ -3,10 +3,12 @@ import { code } from '../../map/model/code.ts';
 import type { FastEvent } from '../../map/model/picture.ts';
 import { isUpdating } from '../../map/model/services.ts';
 import type { TaskRow } from '../../map/model/tasks.ts';
+import { aboutAlerts } from './alerts.ts';
 import { believedOf, isJob, runsOf } from './banner.ts';
 import { hostOf, predecessorOf, reallyRuns, reportTime, type ServiceScene } from './service.ts';
 import { isSilent } from '../silence.ts';
 import { isForced } from './changes.ts';
+import { aboutDeployment } from './deployment.ts';
 import { isInStartPeriod } from './host.ts';
 
 type Teller = (scene: ServiceScene) => string | undefined;
@@ -159,7 +161,9 @@ export function sentenceOf(scene: ServiceScene): string {
     aboutUpdate,
     aboutShortage,
     aboutJob,
+    aboutAlerts,
     aboutLatest,
+    aboutDeployment,
   ];
   const told = details && tellers.reduce<string | undefined>((text, tell) => text ?? tell(scene), undefined);
   const values = { service: code(service.name), n: believedOf(scene).length, all: service.desired };

@@ -6,9 +6,10 @@ import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { HostPicture, Shape, Tone } from '../../map/model/picture.ts';
 import { separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';
+import { isUp } from '../../map/model/workloads.ts';
 import { aboutHost } from '../../why/subjects.ts';
 import type { Diagram, Scene } from '../diagram.ts';
-import { isAboutHosts } from '../focus.ts';
+import { isAboutHosts, isFocused } from '../focus.ts';
 import { fateOf, heartbeatOf, isSilent } from '../silence.ts';
 import { heartbeatsOf, joinLink } from './links.ts';
 import { isMember, membersOf } from './membership.ts';
@@ -60,8 +61,16 @@ function applicantOf(row: HostRow, { outcome }: Join, scene: Scene<SwarmDetails>
 function hostOf(row: HostRow, scene: Scene<SwarmDetails>, w: Words): HostPicture {
   const { details } = scene;
   const facts = details && isMember(row) ? factsOf(row, scene, details, w) : [];
+  const backups = ((isFocused(scene) ? undefined : details?.backups[row.name]) ?? [])
+    .slice(0, 1)
+    .map((path): Shape => ({ is: 'tag', icon: 'save', tone: 'accent', text: w.backup, note: path }));
+  // The swarm may go on listing tasks on a host that has left it, or has been reinstalled.
+  const own = isMember(row) ? row : { ...row, workloads: row.workloads.filter(({ container }) => isUp(container)) };
   return {
-    tiers: [[workloadsOn(row, (each) => ({ state: fateOf(scene, each) }))], [...roleOf(row, scene, w), ...facts]],
+    tiers: [
+      [workloadsOn(own, (each) => ({ state: fateOf(scene, each) }))],
+      [...roleOf(row, scene, w), ...facts, ...backups],
+    ],
   };
 }
 

@@ -5,6 +5,7 @@ import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { FastEvent } from '../../map/model/picture.ts';
 import type { Scene } from '../diagram.ts';
+import { isFocused } from '../focus.ts';
 import { isMember, membersOf } from './membership.ts';
 
 export type Words = (typeof swarmDiagramWords)['en'];
@@ -36,6 +37,8 @@ export function storyOf(scene: Scene<SwarmDetails>, w: Words): Story {
   const isLatest =
     join && (isAdmitted(join) ? news?.is === 'joined' && news.hostname === join.host : join.at > (news?.at ?? 0));
   if (trouble) return trouble;
+  const backup = asked || isFocused(scene) ? undefined : backupStory(scene, details, w);
+  if (backup) return backup;
   if (isLatest) return joinStory(join, scene, w);
   return news ? newsStory(news, scene, w) : { sentence: summaryOf(scene, w), host: asked };
 }
@@ -53,6 +56,23 @@ function summaryOf({ view, hosts, details, t }: Scene<SwarmDetails>, { says }: W
   const resting = details && members.find(({ node }) => node!.availability !== 'active');
   if (resting) return fill(says.news[resting.node!.availability], { host: code(resting.name) });
   return fill(workers > 0 ? says.members : says.onlyManagers, { managers, workers });
+}
+
+/** Where a backup is, or who is left after a restore. */
+function backupStory({ view, hosts }: Scene, { backups, sessions }: SwarmDetails, { says }: Words): Story | undefined {
+  const keepers = hosts.filter(({ name }) => backups[name]?.length);
+  const members = membersOf(hosts);
+  const managers = members.filter(({ node }) => node!.role === 'manager');
+  if (keepers.length === 0 || view.swarm?.leader === undefined) return undefined;
+  const worker = members.find((row) => !managers.includes(row) && row.name in sessions);
+  if (worker && managers.length === 1 && Object.keys(view.swarm.nodes).length > members.length)
+    return {
+      sentence: fill(says.lastManager, { manager: code(managers[0]!.name), host: code(worker.name) }),
+      host: worker,
+    };
+  const safe = keepers.find((row) => !managers.includes(row));
+  const host = safe ?? keepers[0]!;
+  return { sentence: fill(safe ? says.backedUp : says.backedUpOnManager, { host: code(host.name) }), host };
 }
 
 /** A host that is locked, or that the managers are wrong about. */

@@ -6,6 +6,7 @@ export const dataDiagram = {
   constraint: '{service} may only run where {constraints}',
   standalone: 'Standalone containers',
   none: { secret: 'No secrets here', config: 'No configs here' },
+  secretInMemory: '{name}, in memory',
   mountsNamed: '{name} mounted at {path}',
   inMemory: '{path} is only in memory',
   disk: 'The host’s disk',
@@ -53,6 +54,10 @@ export const dataDiagram = {
     inspected: {
       secret: 'The managers show the name and labels of {name}, but never its value.',
       config: 'The managers show the content of {name} to anyone who can inspect it.',
+    },
+    inside: {
+      secret: 'In the container, {name} is a plain-text file that exists only in memory.',
+      config: 'In the container, {name} is an ordinary, read-only file.',
     },
     removed: '{name} is gone from the managers’ store, and no task can get it anymore.',
     unused: 'A volume stays on its host, even when no container uses it.',

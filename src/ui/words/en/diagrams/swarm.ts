@@ -2,6 +2,7 @@ export const swarmDiagram = {
   swarm: 'One swarm, {n} {n|node|nodes}',
   firstSwarm: 'A swarm of {n}',
   labels: '{n|Label|Labels}: {labels}',
+  backup: 'Backup of the swarm',
   former: 'The swarm still lists {n} old {n|node|nodes} that no host answers for: {names}',
   roles: {
     alone: 'On its own',
@@ -42,6 +43,9 @@ export const swarmDiagram = {
     alone: '{host} is the swarm’s manager, and its only node.',
     members: 'The swarm has {managers} {managers|manager|managers} and {workers} {workers|worker|workers}.',
     onlyManagers: 'The swarm has {managers} managers and no workers.',
+    backedUp: '{host} keeps a backup of the managers’ data, which would outlast them all.',
+    backedUpOnManager: 'The backup is only on {host}, and would be lost along with that manager.',
+    lastManager: '{manager} is the only manager now, and {host} sends it heartbeats.',
     separate: 'There are {n} separate swarms, which know nothing about each other.',
     locked: '{host} is locked. It can’t read the swarm’s data without the unlock key.',
     silent: 'The heartbeats from {host} have stopped, but it still counts as Ready.',

@@ -8,6 +8,7 @@ export const dataDiagram: typeof en.dataDiagram = {
   constraint: '{service}의 제약 조건: {constraints}',
   standalone: '일반 컨테이너',
   none: { secret: '시크릿 없음', config: '컨피그 없음' },
+  secretInMemory: '{name} (메모리)',
   mountsNamed: '{name|을/를} {path}에 마운트',
   inMemory: '{path|은/는} 메모리에만 있음',
   disk: '호스트의 디스크',
@@ -49,11 +50,15 @@ export const dataDiagram: typeof en.dataDiagram = {
     },
   },
   says: {
-    neutral: '지금 각 호스트에서 실행 중인 것들이에요.',
+    neutral: '호스트별로 지금 실행 중인 컨테이너예요.',
     nothing: '아직 볼륨도, 시크릿도, 컨피그도 없어요.',
     inspected: {
       secret: '매니저는 {name}의 이름과 라벨만 보여 주고, 값은 보여 주지 않아요.',
       config: '조회할 수 있는 사람은 누구나 {name}의 내용을 읽을 수 있어요.',
+    },
+    inside: {
+      secret: '컨테이너 안에서 {name|은/는} 메모리에만 있는 평문 파일이에요.',
+      config: '컨테이너 안에서 {name|은/는} 읽기 전용인 일반 파일이에요.',
     },
     removed: '{name|은/는} 매니저의 저장소에서 지워졌고, 이제 어떤 태스크도 받을 수 없어요.',
     storedOnly: '시크릿과 컨피그는 필요한 태스크가 생길 때까지 매니저의 저장소에만 있어요.',

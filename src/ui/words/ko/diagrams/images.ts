@@ -7,7 +7,7 @@ export const imagesDiagram: typeof en.imagesDiagram = {
   push: '↑ push',
   pull: '↓ pull',
   says: {
-    neutral: '지금 각 호스트에서 실행 중인 것들이에요.',
+    neutral: '호스트별로 지금 실행 중인 컨테이너예요.',
     nothing: '아직 빌드하거나 푸시한 이미지가 없어요.',
     local: '{name} 이미지는 {host}에만 있어요.',
     pushed: '{name} 이미지가 레지스트리에 올라갔어요.',

@@ -41,14 +41,15 @@ test('a secret follows its task to another node, and a volume stays behind', asy
     expect.arrayContaining(['/run/secrets/password', 'holds memo']),
   );
   await swarm.run(move);
+  const picture = await swarm.picture('data');
   expect(await swarm.run('docker exec $(docker ps -q) ls /data /run/secrets', second)).toBe(
     '/data:\n\n/run/secrets:\npassword\n',
   );
-  const picture = await swarm.picture('data');
+  expect((await swarm.picture('data')).sentence).toContain('exists only in memory');
   expect(picture.sentence).toBe(`The secret followed \`db\` to \`${second}\`. The volume didn’t.`);
   expect(wordsIn(picture, first)).toContain('left behind, holds memo');
-  expect(wordsIn(picture, first)).not.toContain('password');
-  expect(wordsIn(picture, second)).toEqual(expect.arrayContaining(['password', 'Volume orders', 'empty']));
+  expect(wordsIn(picture, first)).not.toContain('password, in memory');
+  expect(wordsIn(picture, second)).toEqual(expect.arrayContaining(['password, in memory', 'Volume orders', 'empty']));
   const withheld = await swarm.picture('data', { withheld: true });
   expect([withheld.sentence, ...wordsIn(withheld, first), ...wordsIn(withheld, second)].join()).not.toMatch(
     /orders|password|volume/i,

@@ -89,7 +89,12 @@ test('after a power cut, a task ends at once, and is replaced after the heartbea
   const lane = lanesOf(chart).find(({ items }) => items.length === 2)!;
   expect(lane.items[0]).toMatchObject({ hasFailed: true, pieces: [{ until: cutAt }] });
   expect(lane.items[1]!.pieces).toContainEqual(expect.objectContaining({ labels: ['5 s', 'Restart delay'] }));
-  expect(chart.legend!.map(({ text }) => text)).toEqual(['Restart delay', 'Starting', 'Running', '✕ Failed task']);
+  expect(chart.legend!.map(({ text }) => text)).toEqual([
+    'Restart delay',
+    'Starting',
+    'Running',
+    '✕ Lost with its host',
+  ]);
 });
 
 test('behind a cut cable, a task stays alive beside its replacement', async () => {
@@ -179,7 +184,7 @@ test('a service that has come out of a crash loop is said to run again', async (
 
 test.each([
   ['5s', /counts as complete after \d+ s, although \d tasks have failed/, ['Monitoring']],
-  ['30s', /Rolling `web` back/, ['Monitoring, cut short', 'Monitoring the rollback']],
+  ['30s', /A new task failed, and `web` has been rolled back/, ['Monitoring, cut short', 'Monitoring the rollback']],
 ])('a release that crashes after 15 s, with a monitoring period of %s', async (monitor, says, waits) => {
   const lab = await withService(
     `--replicas 2 --update-monitor ${monitor} --update-failure-action rollback demo/web:1.0`,
@@ -332,4 +337,23 @@ test('an update that replaces nothing gets a part of its own, named by its setti
   const { chart, sentence } = await lab.picture('history');
   expect(chart!.marks.map(({ text }) => text)).toEqual(['update --label-add']);
   expect(sentence).toBe('The tasks of `solo` didn’t change.');
+});
+
+test("a task that exits with 0 when it's stopped as unhealthy isn't called failed", async () => {
+  const lab = await withService(
+    "--health-cmd 'wget -qO- localhost/health' --health-interval 1s --constraint node.role==manager demo/web:1.0",
+  );
+  await lab.run('docker exec $(docker ps -q) touch /tmp/sick');
+  await lab.wait(15);
+  expect(await lab.run('docker service ps web')).toContain('Complete');
+  expect((await chartOf(lab)).legend!.at(-1)!.text).toBe('✕ Stopped as unhealthy');
+});
+
+test('an update that has ignored its failures is told as completed while its tasks crash, until it is repaired', async () => {
+  const lab = await withService('--replicas 2 --update-failure-action continue demo/web:1.0');
+  await lab.run('docker service update -d --image demo/web:2.0-crash web');
+  await lab.wait(120);
+  expect((await lab.picture('history')).sentence).toContain('counts as completed, but its tasks keep failing');
+  await lab.run('docker service update -q --image demo/web:1.1 web');
+  expect((await lab.picture('history')).sentence).not.toContain('keep failing');
 });

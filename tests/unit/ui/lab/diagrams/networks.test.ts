@@ -239,6 +239,28 @@ test('a service in focus that has no virtual IP stands out', async () => {
   expect(wordsOf(picture.below)).toContain('direct none');
 });
 
+test('a failure of this step stays in sight after its repair', async () => {
+  const since = swarm.lab.now;
+  await swarm.run('iptables -A INPUT -p udp --dport 4789 -j DROP', far);
+  await inClient('wget -qO- -T 1 api');
+  const earlier = async (from: number): Promise<string[]> =>
+    wordsOf((await swarm.picture('networks', { since: from })).below).filter((text) => text.startsWith('Earlier'));
+  expect(await earlier(since)).toEqual([]);
+  await swarm.run('iptables -D INPUT 1', far);
+  await inClient("sh -c 'for i in 1 2 3 4 5; do wget -qO- api; done'");
+  expect(await earlier(since)).toEqual([`Earlier: The firewall on ${far} stopped the packet to 4789/udp.`]);
+  expect(await earlier(swarm.lab.now)).toEqual([]);
+});
+
+test("a container's request to itself leaves the overview in place", async () => {
+  await swarm.run('docker exec $(docker ps -q -f name=api) wget -qO- localhost', far);
+  expect((await swarm.picture('networks', { focus: ['app'] })).sentence).toContain('The overlay network `app` has');
+});
+
+test('a service and its own overlay in focus count as one network', async () => {
+  expect((await swarm.picture('networks', { focus: ['api', 'app'] })).sentence).not.toContain('both');
+});
+
 test('two overlays in focus are told by who is on both', async () => {
   const sentence = async (): Promise<string> => (await swarm.picture('networks', { focus: ['app', 'other'] })).sentence;
   await swarm.run('docker service create -q --name far --network other nginx');
@@ -255,7 +277,7 @@ test("an overlay's virtual IPs are held back while a prediction is open", async 
 });
 
 test.each([
-  ['api', '`poller.1` calls one virtual IP, which leads to its only task.'],
+  ['api', '`poller.1` calls one virtual IP, and reaches the only task behind it.'],
   ['tasks.api', '`poller.1` calls one task at its own address.'],
 ])('the calls that a service in focus makes to %s are drawn', async (name, sentence) => {
   await swarm.run(

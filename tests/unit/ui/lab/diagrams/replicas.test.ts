@@ -225,3 +225,35 @@ test('a job that has run again tells its runs apart', async () => {
   expect(workloadsIn(picture, 'swarm-manager').filter(({ state }) => state === 'earlier run')).toHaveLength(1);
   expect(picture.sentence).toBe('The job `once` has run again. Its count only includes this run.');
 });
+
+test('a task in a slot that was scaled away is no replacement', async () => {
+  await web();
+  await swarm.run(
+    'docker service update -q --force web; docker service scale web=1; sleep 20; docker service scale web=3',
+  );
+  expect((await swarm.picture('replicas')).sentence).toBe('`web` has 3 tasks running, as requested.');
+});
+
+test('a deployment is told by the services that got new tasks', async () => {
+  const deploy = async (replicas: number): Promise<string> => {
+    const file = `services: {web: {image: nginx, deploy: {replicas: ${replicas}}}, cache: {image: redis}}`;
+    await swarm.run(`echo '${file}' > s.yml; docker stack deploy -d -c s.yml s`);
+    await swarm.wait(30);
+    return (await swarm.picture('replicas')).sentence;
+  };
+  expect(await deploy(1)).toContain('as requested');
+  expect(await deploy(2)).toContain('gave `s_web` new tasks');
+  expect(await deploy(2)).toContain('didn’t start or replace any task');
+});
+
+test("a Prometheus's alert rules are drawn with their states, for as long as it runs", async () => {
+  const rules = '{groups: [{name: g, rules: [{alert: Always, expr: vector(1)}, {alert: Never, expr: vector(1) > 2}]}]}';
+  await swarm.run(`mkdir p; echo '${rules}' > p/rules.yml; echo 'rule_files: [rules.yml]' > p/prometheus.yml`);
+  await web();
+  await swarm.run('docker run -d --name monitor -v /root/p:/etc/prometheus prom/prometheus; sleep 90');
+  const picture = await swarm.picture('replicas');
+  expect(wordsOf(picture.below)).toEqual(['Alerts', 'Always is firing', 'Never is quiet']);
+  expect(picture.sentence).toBe('The alert `Always` is firing.');
+  await swarm.run('docker stop monitor');
+  expect(wordsOf((await swarm.picture('replicas')).below)).toEqual([]);
+});

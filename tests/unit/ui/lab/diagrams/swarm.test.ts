@@ -107,3 +107,14 @@ test('a locked manager waits for its key', async () => {
   await lab.run('docker swarm update --autolock=true; systemctl restart docker');
   expect(wordsIn(await lab.picture('swarm'), manager)).toContain('Waits for the unlock key');
 });
+
+test("a backup of a manager's data is drawn on each host that has one, and other archives aren't", async () => {
+  const lab = DrawnLab.of(3);
+  await lab.run('tar -C /var/lib/docker -czf swarm.tgz swarm; echo x > x; tar -czf other.tgz x');
+  expect((await lab.picture('swarm')).sentence).toContain('would be lost along with that manager');
+  await lab.run(`scp swarm.tgz ${first}:/tmp/; scp other.tgz ${second}:/tmp/`);
+  const picture = await lab.picture('swarm');
+  expect(picture.sentence).toContain(`\`${first}\` keeps a backup`);
+  expect(wordsIn(picture, first)).toContain('/tmp/swarm.tgz');
+  expect(wordsIn(picture, second)).not.toContain('Backup of the swarm');
+});
