@@ -38,6 +38,7 @@ steps:
     checks:
       - id: web-back-2
         seen: { service: web, spec-image: demo/web:2.0-crash }
+      - { id: looked, printed: 2.0-crash, since: 2 }
     outputs:
       forward:
         at: start
@@ -53,7 +54,7 @@ steps:
       - until: { service: web, image: demo/web:1.0, running: 3 }
       - visitors: 8080
     checks:
-      - { service: web, update-failure-action: rollback }
+      - { id: protected, service: web, update-failure-action: rollback }
       - id: automatic-rollback
         seen: { service: web, update: rollback_started }
       - { service: web, update: rollback_completed, running: 3 }

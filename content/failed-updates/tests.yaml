@@ -56,10 +56,13 @@ rollback-twice:
   alternatives:
     - - docker service update -d --rollback web
       - until: { tasks: web, image: demo/web:2.0-crash, slots: '>= 1' }
+      - docker service ps web
       - docker service update --image demo/web:1.0 web
     - - docker service rollback web
+      - docker service inspect --pretty web
     - - docker service update -d --image demo/web:2.0-crash web
       - until: { service: web, update: paused }
+      - docker service ls
       - docker service rollback -d web
   nearMisses:
     - actions:
@@ -68,6 +71,9 @@ rollback-twice:
       message:
         en: Run the rollback once more.
         ko: 롤백을 한 번 더 실행하세요.
+    - actions:
+        - docker service rollback -d web
+      unmet: looked
   expects:
     - at: start
       run: docker service rollback -d web; docker service ls --format '{{.Image}}'
@@ -84,10 +90,7 @@ automatic:
   nearMisses:
     - actions:
         - docker service update -d --update-failure-action rollback --image demo/web:2.0-crash web
-      unmet: { service: web, update-failure-action: rollback }
-      message:
-        en: web's update failure action is pause, but it should be rollback.
-        ko: web의 업데이트 실패 시 동작은 지금 pause예요. rollback이어야 해요.
+      unmet: protected
     - actions:
         - docker service update --update-failure-action rollback web
       unmet: automatic-rollback

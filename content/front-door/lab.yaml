@@ -48,6 +48,7 @@ steps:
 
   port-missing:
     diagram: routes
+    found: port is missing
     diagnosis: true
     checks:
       - { proxy: front_proxy, forwards-to: site_blog }
@@ -86,7 +87,7 @@ steps:
 
   caller:
     diagram: networks
-    focus: front_proxy
+    focus: [front_proxy, ingress]
     setup:
       - host: swarm-worker1
         run: ssh swarm-manager 'cat *.crt' > site.crt

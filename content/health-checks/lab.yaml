@@ -54,6 +54,12 @@ steps:
       - { service: web, image: demo/web:1.0, running: 2 }
       - { service: web, update: rollback_completed, zero-downtime: true }
       - { id: released, seen: { service: web, spec-image: demo/web:2.0-sick }, quiet: true, since: 2 }
+      - {
+          id: order,
+          seen: [{ service: web, spec-image: demo/web:2.0-sick }, { service: web, update-order: start-first }],
+          quiet: true,
+          since: 2,
+        }
     outputs:
       undone:
         run: docker service inspect --pretty web

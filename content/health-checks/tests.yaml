@@ -86,6 +86,9 @@ safe-release:
         - docker service update -d --update-order start-first --update-failure-action rollback web
         - docker service update -d --image demo/web:2.1-sick web
       unmet: released
+    - actions:
+        - docker service update --update-failure-action rollback --image demo/web:2.0-sick web
+      unmet: order
   expects:
     - at: start
       run: docker service update -q --update-order start-first --update-failure-action rollback web; docker service update --image demo/web:2.0-sick web

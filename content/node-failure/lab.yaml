@@ -45,7 +45,7 @@ steps:
 
   comes-back:
     diagram: replicas
-    focus: [web, agent]
+    focus: web
     checks:
       - { node: swarm-worker1, status: ready }
       - { id: back-at-work, tasks: agent, node: swarm-worker1, running: 1 }

@@ -60,6 +60,7 @@ steps:
 
   why:
     diagram: placement
+    found: Pause
     focus: report
     diagnosis: true
     setup:
@@ -112,6 +113,7 @@ steps:
 
   on-your-own:
     diagram: placement
+    found: node.labels.
     focus: mail
     diagnosis: true
     own: true

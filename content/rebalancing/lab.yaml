@@ -75,7 +75,7 @@ steps:
         columns: [NAME, NODE, CURRENT STATE]
 
   on-your-own:
-    diagram: replicas
+    diagram: placement
     own: true
     variants:
       - { swarm-worker2: swarm-worker1 }

@@ -66,6 +66,12 @@ steps:
       - { service: mysql, secret: my_mysql_password_v2, target: /run/secrets/mysql_root_password }
       - { service: mysql, secret: my_mysql_password_v2, target: /run/secrets/mysql_password }
       - { service: mysql, without-secret: my_mysql_password, running: 1 }
+      - {
+          id: changed,
+          run: "! ssh $(docker service ps -f desired-state=running --format '{{.Node}}' mysql) 'docker exec $(docker ps -q -f name=mysql) cat /run/secrets/mysql_password' | grep -qx 1q2w3e4r",
+          quiet: true,
+          since: 2,
+        }
     solution:
       - printf n3w | docker secret create my_mysql_password_v2 -
       - docker service update --secret-rm my_mysql_password --secret-add source=my_mysql_password_v2,target=mysql_root_password --secret-add source=my_mysql_password_v2,target=mysql_password mysql
@@ -107,6 +113,12 @@ steps:
       - { secret: api_key }
       - { service: app, secret: api_key, stable-for: 5s }
       - { service: app, repository: nginx, quiet: true, since: 2 }
+      - {
+          id: only-a-file,
+          run: "! docker service inspect -f '{{json .Spec.TaskTemplate.ContainerSpec.Env}}' app | grep -qiE '(key|token|secret)='",
+          quiet: true,
+          since: 2,
+        }
     solution:
       - printf k3y | docker secret create api_key -
       - docker service create --name app --secret api_key nginx

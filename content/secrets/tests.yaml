@@ -97,6 +97,10 @@ rotate:
         - printf n3w | docker secret update my_mysql_password -
       unmet: { service: mysql, without-secret: my_mysql_password }
       diagnosis: misspelt
+    - actions:
+        - printf 1q2w3e4r | docker secret create my_mysql_password_v2 -
+        - docker service update --secret-rm my_mysql_password --secret-add source=my_mysql_password_v2,target=mysql_root_password --secret-add source=my_mysql_password_v2,target=mysql_password mysql
+      unmet: changed
   expects:
     - host: '@mysql'
       run: docker exec $(docker ps -q -f name=mysql) cat /run/secrets/mysql_password
@@ -178,6 +182,10 @@ on-your-own:
         - printf k3y | docker secret create api_key -
         - docker service create -d --name app --secret api_key redis
       unmet: { service: app, repository: nginx }
+    - actions:
+        - printf k3y | docker secret create api_key -
+        - docker service create --name app --secret api_key -e API_KEY=k3y nginx
+      unmet: only-a-file
   expects:
     - at: start
       run: docker service create --name app --secret api_key nginx

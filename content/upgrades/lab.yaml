@@ -24,7 +24,7 @@ setup:
 
 steps:
   backup:
-    diagram: managers
+    diagram: swarm
     checks:
       - { volume: backups, swarm-backup: /swarm.tgz, shown-as: /backup/swarm.tgz }
       - { swarm: { managers: 3 }, confirmed: true }
@@ -33,7 +33,7 @@ steps:
         never: { swarm: { stopped-managers: 2, among: [swarm-manager, swarm-manager2, swarm-manager3] } }
 
   disaster:
-    diagram: managers
+    diagram: swarm
     setup:
       # The learner's archive may have other paths than the text's, which is unpacked in /var/lib/docker. Repack it.
       - host: swarm-worker1
@@ -80,7 +80,12 @@ steps:
       - id: two-managers-stopped
         never: { swarm: { stopped-managers: 2, among: [swarm-manager, swarm-manager2, swarm-manager3] } }
       - { node: swarm-manager2, status: ready, confirmed: true, quiet: true, since: 2 }
-      - { id: drained, seen: { node: swarm-manager2, availability: drain }, quiet: true, since: 2 }
+      - {
+          id: drained,
+          seen: { node: swarm-manager2, availability: drain, engine-version: latest },
+          quiet: true,
+          since: 2,
+        }
     solution:
       - docker node update --availability drain swarm-manager2
       - host: swarm-manager2
@@ -103,6 +108,15 @@ steps:
       - { swarm: { ready: 4 } }
       - { tasks: web, per-active-node: 1 }
       - { service: web, running: 4 }
+      - id: managers-first
+        since: 2
+        all:
+          - never:
+              - { node: swarm-worker1, status: ready, engine-version: latest }
+              - { node: swarm-manager, status: ready, engine-version: 28.2.2 }
+          - never:
+              - { node: swarm-worker1, status: ready, engine-version: latest }
+              - { node: swarm-manager3, status: ready, engine-version: 28.2.2 }
     solution:
       - sh upgrade.sh swarm-manager3
       - sh upgrade.sh swarm-manager

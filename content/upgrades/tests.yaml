@@ -81,6 +81,11 @@ roll:
         - host: swarm-manager2
           run: apt-get install -y docker-ce=5:29.7.2* docker-ce-cli=5:29.7.2* containerd.io
       unmet: drained
+    - actions:
+        - docker node update --availability drain swarm-manager2
+        - docker node update --availability active swarm-manager2
+        - { host: swarm-manager2, run: 'apt-get install -y docker-ce=5:29.7.2* docker-ce-cli=5:29.7.2* containerd.io' }
+      unmet: drained
   expects:
     - at: start
       run: docker node ls
@@ -88,13 +93,13 @@ roll:
 
 on-your-own:
   alternatives:
-    - - host: swarm-worker1
-        run: apt-get upgrade -y
-      - sleep 30
-      - host: swarm-manager3
+    - - host: swarm-manager3
         run: apt-get upgrade -y
       - sleep 30
       - apt-get upgrade -y
+      - sleep 30
+      - host: swarm-worker1
+        run: apt-get upgrade -y
       - sleep 30
       - docker service scale web=0
       - docker service scale web=4
@@ -107,3 +112,6 @@ on-your-own:
     - actions:
         - docker service update --force web
       unmet: { swarm: { engine-version: latest, except: [swarm-manager2] } }
+    - actions:
+        - sh upgrade.sh swarm-worker1
+      unmet: managers-first

@@ -141,7 +141,8 @@ steps:
         mark: Down|Leader
 
   hand-over:
-    diagram: swarm
+    diagram: replicas
+    focus: app_vote
     setup:
       - visitors: off
     checks:

@@ -22,11 +22,13 @@ setup:
 steps:
   full:
     diagram: data
+    found: -json.log
     focus: swarm-worker1
     diagnosis: true
     checks:
       - { host: swarm-worker1, disk-full: false }
       - { service: api, log-rotation: true, running: 1 }
+      - { service: api, log-rotation: 2G, quiet: true, since: 2 }
     solution:
       - host: swarm-worker1
         run: df -h /; du -sh /var/lib/docker/containers/*
@@ -85,6 +87,7 @@ steps:
 
   on-your-own:
     diagram: data
+    found: -json.log
     focus: swarm-worker2
     diagnosis: true
     own: true
@@ -98,6 +101,7 @@ steps:
     checks:
       - { host: swarm-worker2, disk-full: false }
       - { service: audit, log-rotation: true, running: 1 }
+      - { service: audit, log-rotation: 2G, quiet: true, since: 2 }
     solution:
       - host: swarm-worker2
         run: truncate -s 0 /var/lib/docker/containers/*/*-json.log

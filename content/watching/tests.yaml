@@ -22,6 +22,10 @@ full:
         - host: swarm-worker1
           run: rm /var/lib/docker/containers/*/*-json.log
       unmet: { host: swarm-worker1, disk-full: false }
+    - actions:
+        - { host: swarm-worker1, run: 'truncate -s 0 /var/lib/docker/containers/*/*-json.log' }
+        - docker service update -q --log-driver json-file --log-opt max-size=100g api
+      unmet: { service: api, log-rotation: 2G }
   expects:
     - at: start
       host: swarm-worker1
