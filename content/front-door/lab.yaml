@@ -17,6 +17,7 @@ setup:
 steps:
   proxy:
     diagram: routes
+    found: not a swarm manager
     diagnosis: true
     checks:
       - { service: front_proxy, running: 1 }

@@ -8,6 +8,7 @@ import { separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';
 import type { Diagram } from '../diagram.ts';
 import { workloadPicture } from '../workload.ts';
 import { releaseOf, shortName, type Release } from './release.ts';
+import { remoteClientOf } from './remote.ts';
 import { sentenceOf } from './story.ts';
 
 const mostTags = 4;
@@ -22,13 +23,14 @@ export const draw: Diagram<ImagesDetails> = (scene) => {
   if (!details) return workloadPicture(scene, w.says.neutral);
   const release = releaseOf(scene, details, w);
   const { service } = release;
+  const client = service && remoteClientOf(scene);
   return {
     above: [...separateSwarms(hosts, t), ...details.registries.map((each, i) => registryOf(each, i === 0, release))],
-    hosts: Object.fromEntries(hosts.map((row) => [row.name, hostOf(row, release)])),
+    hosts: Object.fromEntries(hosts.map((row) => [row.name, hostOf(row, release, client)])),
     tiers: [{}, {}],
     links: details.registries.length > 0 ? linksOf(release) : [],
     hasLinksAbove: details.registries.length > 0,
-    sentence: sentenceOf(release),
+    sentence: sentenceOf(release, client),
     question: service && { question: { about: 'service', id: service.id }, name: service.name },
   };
 };
@@ -68,8 +70,8 @@ function registryOf({ host, builds }: ImagesDetails['registries'][number], isFir
   };
 }
 
-function hostOf(row: HostRow, release: Release): HostPicture {
-  const { details, service } = release;
+function hostOf(row: HostRow, release: Release, client: string | undefined): HostPicture {
+  const { details, service, w } = release;
   const workloads = workloadsOn(row, ({ row: task, container }) => {
     const isSubject = service !== undefined && task?.serviceId === service.id;
     const digest = details.digests[container?.id ?? ''];
@@ -78,7 +80,8 @@ function hostOf(row: HostRow, release: Release): HostPicture {
   const builds = (details.builds[row.name] ?? [])
     .filter((each) => isSubjectOf(each, release))
     .map((each) => tagOf(each, release));
-  return { tiers: [[workloads], builds], isTerse: true };
+  const sent: Shape[] = row.name === client ? [{ is: 'tag', icon: 'terminal', tone: 'accent', text: w.sentSpec }] : [];
+  return { tiers: [[workloads], [...builds, ...sent]], isTerse: true };
 }
 
 function linksOf({ holders, refused, pushed, w }: Release): Link[] {

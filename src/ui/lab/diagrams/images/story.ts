@@ -2,12 +2,16 @@ import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { Release } from './release.ts';
 
-export function sentenceOf({ name, digest, service, pushed, holders, refused, w: { says } }: Release): string {
+/** @param client the host outside the managers from which it was just deployed */
+export function sentenceOf(release: Release, client: string | undefined): string {
+  const { name, digest, service, pushed, holders, refused } = release;
+  const { says } = release.w;
   if (name === undefined) return says.nothing;
   const values = { name: code(name), service: code(service?.name ?? ''), n: refused.length };
   if (refused.length > 0)
     return fill(refused.length > 1 ? says.refusedMany : says.refused, { ...values, host: code(refused[0]!) });
   if (service && pushed && pushed.digest !== digest) return fill(says.pinned, values);
   if (pushed?.digest !== digest) return fill(says.local, { ...values, host: code(holders[0]?.host ?? '') });
-  return fill(service && holders.some(({ isOriginal }) => !isOriginal) ? says.pulled : says.pushed, values);
+  if (!service || holders.every(({ isOriginal }) => isOriginal)) return fill(says.pushed, values);
+  return client ? fill(says.remote, { ...values, host: code(client) }) : fill(says.pulled, values);
 }

@@ -55,3 +55,12 @@ test('a pull that fails ends in a cross', async () => {
   expect(picture.links).toMatchObject([{ to: worker, stops: 'midway' }]);
   expect(picture.sentence).toBe('`swarm-worker1` couldn’t pull `shop:1` from the registry.');
 });
+
+test('a deployment from another host is told as such', async () => {
+  await build('one');
+  await lab.run(`docker push ${name}`);
+  await lab.run(`docker -H ssh://root@${manager} service create -q --name shop --mode global ${name}`, worker);
+  const picture = await lab.picture('images');
+  expect(picture.sentence).toContain(`\`${worker}\` only sent the spec`);
+  expect(wordsIn(picture, worker)).toContain('Sent the spec to a manager');
+});
