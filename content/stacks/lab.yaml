@@ -9,8 +9,8 @@ setup:
 
 steps:
   deploy:
-    diagram: replicas
-    focus: [shop_web, shop_redis]
+    diagram: stack
+    focus: shop
     introduces: [editor]
     checks:
       - { service: shop_web, running: 2 }
@@ -21,21 +21,27 @@ steps:
         mark: shop_redis
 
   edit:
-    diagram: replicas
-    focus: [shop_web, shop_redis]
+    diagram: stack
+    focus: shop
     checks:
       # docker stack deploy also updates unchanged services, but commands for shop_web don't touch redis.
       - { stack: shop, redeployed: redis }
       - { service: shop_web, running: 4 }
       - { tasks: shop_redis, kept: true }
+      - {
+          id: in-the-file,
+          run: "for f in *.y*ml; do grep -E 'replicas: *.?4' $f; done | grep -q .",
+          quiet: true,
+          since: 2,
+        }
     solution:
       - file: /root/shop.yml
         from: edit/shop.yml
       - docker stack deploy -c shop.yml shop
 
   drift:
-    diagram: replicas
-    focus: shop_web
+    diagram: stack
+    focus: shop
     # The previous step can be solved with another file.
     setup:
       - file: /root/shop.yml
@@ -47,8 +53,8 @@ steps:
       - { service: shop_web, running: 4 }
 
   compose-keys:
-    diagram: replicas
-    focus: shop_web
+    diagram: stack
+    focus: shop
     setup:
       - file: /root/shop.yml
         from: compose-keys/shop.yml
@@ -85,7 +91,8 @@ steps:
       - docker service ps shop_web
 
   tear-down:
-    diagram: replicas
+    diagram: stack
+    focus: shop
     checks:
       # This must last for a moment, because removing the whole stack also removes redis just before web.
       - id: stack-without-shop
@@ -100,14 +107,20 @@ steps:
       - docker stack rm shop
 
   on-your-own:
-    diagram: replicas
-    focus: blog_web
+    diagram: stack
+    focus: blog
     own: true
     variants:
       - { blog: wiki, 블로그: 위키, 2: 3, two: three }
       - { blog: forum, 블로그: 게시판, 2: 4, two: four }
     checks:
       - { service: blog_web, stack: blog, running: 2, image: nginx }
+      - {
+          id: in-the-file,
+          run: "for f in *.y*ml; do grep -E 'replicas: *.?2' $f; done | grep -q .",
+          quiet: true,
+          since: 2,
+        }
     solution:
       - "printf 'services:\\n  web:\\n    image: nginx\\n    deploy:\\n      replicas: 2\\n' > blog.yml"
       - docker stack deploy -c blog.yml blog

@@ -66,6 +66,10 @@ edit:
       message:
         en: That replaced the running shop_redis tasks. Press Undo and try again.
         ko: shop_redis의 기존 태스크가 교체됐어요. 실행 취소를 누르고 다시 해 보세요.
+    - actions:
+        - docker stack deploy -c shop.yml shop
+        - docker service scale shop_web=4
+      unmet: in-the-file
   expects:
     - run: docker stack deploy -c shop.yml shop
       stdout: 'Updating service shop_redis (id: '
@@ -192,3 +196,8 @@ on-your-own:
     - actions:
         - docker service create --name blog_web --replicas 2 nginx
       unmet: { service: blog_web, stack: blog }
+    - actions:
+        - "printf 'services:\\n  web:\\n    image: nginx\\n' > blog.yml"
+        - docker stack deploy -c blog.yml blog
+        - docker service scale blog_web=2
+      unmet: in-the-file

@@ -74,6 +74,7 @@ export class Machine implements Host {
   readonly services = new Map<string, Unit>();
   readonly sockets: Map<string, HttpHandler>;
   readonly reportCommand: Host['reportCommand'];
+  readonly deployments: Host['deployments'] = new Map();
   readonly #disk: Disk;
   /** Coroutines of the machine itself, such as services that are starting. */
   #routines = new Set<Routine>();

@@ -1,3 +1,4 @@
+import type { Deployment } from './deployments.ts';
 import type { OlderRule } from './older-rules.ts';
 import type { Releases } from '../api/releases.ts';
 import type {
@@ -407,6 +408,8 @@ export interface Host {
   readonly sockets: Map<string, HttpHandler>;
   /** Tells whoever watches the machine what runs at a prompt. It takes no time and has no effect on the machine. */
   readonly reportCommand: (report: ShellReport) => void;
+  /** What was deployed from it, by the stack's name. Only watchers read it. */
+  readonly deployments: Map<string, Deployment>;
   /** Creates the namespaces of a container. */
   createSpace: (options: {
     id: string;

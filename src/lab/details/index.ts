@@ -8,6 +8,7 @@ import { readNetworks } from './networks.ts';
 import { readPlacement } from './placement.ts';
 import { readReplicas } from './replicas.ts';
 import { readRoutes } from './routes.ts';
+import { readStack } from './stack.ts';
 import { readSwarm } from './swarm.ts';
 
 const readers = {
@@ -22,6 +23,7 @@ const readers = {
   routes: readRoutes,
   data: readData,
   images: readImages,
+  stack: readStack,
 } satisfies Record<DiagramName, (cluster: Cluster) => object>;
 
 /**

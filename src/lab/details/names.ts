@@ -10,6 +10,7 @@ export const diagramNames = [
   'routes',
   'data',
   'images',
+  'stack',
 ] as const;
 
 export type DiagramName = (typeof diagramNames)[number];

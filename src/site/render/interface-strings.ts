@@ -74,6 +74,7 @@ export const englishSections: Readonly<Record<string, WordTree>> = {
   routesDiagram: en.routesDiagram,
   dataDiagram: en.dataDiagram,
   imagesDiagram: en.imagesDiagram,
+  stackDiagram: en.stackDiagram,
   taskState: en.taskStates,
   compose: en.compose,
   emulated: en.emulated,

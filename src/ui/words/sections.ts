@@ -18,6 +18,7 @@ export const networksDiagramWords = { en: en.networksDiagram, ko: ko.networksDia
 export const historyDiagramWords = { en: en.historyDiagram, ko: ko.historyDiagram };
 export const routesDiagramWords = { en: en.routesDiagram, ko: ko.routesDiagram };
 export const containersDiagramWords = { en: en.containersDiagram, ko: ko.containersDiagram };
+export const stackDiagramWords = { en: en.stackDiagram, ko: ko.stackDiagram };
 export const imagesDiagramWords = { en: en.imagesDiagram, ko: ko.imagesDiagram };
 export const dataDiagramWords = { en: en.dataDiagram, ko: ko.dataDiagram };
 export const sharingWords = { en: en.sharing, ko: ko.sharing };

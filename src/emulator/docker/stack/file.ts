@@ -5,6 +5,7 @@ import { Failure, messageOf } from '../failure.ts';
 import { parseImage } from '../images.ts';
 import type { Call, Command } from '../command.ts';
 import { clientTraits } from '../versions.ts';
+import { noteDeployment } from './record.ts';
 
 const compose = () => import('../compose-file/index.ts');
 export type Composer = Awaited<ReturnType<typeof compose>>;
@@ -22,6 +23,9 @@ function* refusing<T>(work: () => Co<T>): Co<T> {
   }
 }
 
+/** Each notice begins with its key. */
+const keysIn = (notices: string): string[] => notices.match(/^\w+(?=:)/gm) ?? [];
+
 /** Loads the file to deploy and prints which parts a swarm ignores. Models docker/cli stack/loader.LoadComposefile. */
 export function* readStack(call: Call): Co<Compose> {
   const { ForbiddenKeys, ignored, load, sourcesOf } = yield* composer();
@@ -32,9 +36,11 @@ export function* readStack(call: Call): Co<Compose> {
       file = yield* load(call, sources, directory);
     } catch (error) {
       if (!(error instanceof ForbiddenKeys)) throw error;
+      noteDeployment(call, { refused: keysIn(error.notices), ignored: [] });
       throw new Failure(`Compose file contains unsupported options:\n\n${error.notices}\n`);
     }
     const { unsupported, deprecated } = ignored(sources);
+    noteDeployment(call, { refused: [], ignored: [...(unsupported.match(/\w+/g) ?? []), ...keysIn(deprecated)] });
     if (unsupported) yield* call.self.printError(`Ignoring unsupported options: ${unsupported}\n\n`);
     if (deprecated) yield* call.self.printError(`Ignoring deprecated options:\n\n${deprecated}\n\n`);
     for (const [name, { image = '' }] of Object.entries(file.services)) {

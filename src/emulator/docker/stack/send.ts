@@ -9,6 +9,7 @@ import { pinImage } from '../service/create.ts';
 import { pathOf, putService } from '../service/find.ts';
 import type { Composer } from './file.ts';
 import { ofStack, remove } from './list.ts';
+import { noteDeployment } from './record.ts';
 
 /* Makes the objects of a stack in the swarm what its file says, one kind after the other. */
 
@@ -100,12 +101,19 @@ export function* sendServices(target: Target): Co<string[]> {
   const { call, compose, stack, file } = target;
   const specs = yield* compose.servicesOf(call, stack, file);
   const known = new Map((yield* existing<Service>(target, '/services')).map((each) => [each.Spec.Name, each]));
-  const ids: string[] = [];
-  for (const spec of specs.values()) ids.push(yield* sendService(target, spec, known.get(spec.Name)));
-  return ids;
+  const at = call.self.clock.now;
+  const sent: Sent[] = [];
+  for (const spec of specs.values()) sent.push(yield* sendService(target, spec, known.get(spec.Name)));
+  noteDeployment(call, { sent: { at, services: sent.map(({ spec }) => spec) } });
+  return sent.map(({ id }) => id);
 }
 
-function* sendService(target: Target, wanted: ServiceSpec, old: Service | undefined): Co<string> {
+interface Sent {
+  readonly id: string;
+  readonly spec: ServiceSpec;
+}
+
+function* sendService(target: Target, wanted: ServiceSpec, old: Service | undefined): Co<Sent> {
   const { self, api, flags } = target.call;
   const object = `service ${wanted.Name}`;
   yield* self.print(old ? `Updating ${object} (id: ${old.ID})\n` : `Creating ${object}\n`);
@@ -115,10 +123,13 @@ function* sendService(target: Target, wanted: ServiceSpec, old: Service | undefi
   // The nodes pull the image with the client's login.
   const login = flags.is('with-registry-auth') ? yield* api.authFor(spec.TaskTemplate.ContainerSpec?.Image ?? '') : {};
   // The client drops the warnings about a service that it creates (recording 172).
-  if (!old) return (yield* send('create', object, api.post<{ ID: string }>('/services/create', spec, {}, login))).ID;
+  if (!old) {
+    const { ID } = yield* send('create', object, api.post<{ ID: string }>('/services/create', spec, {}, login));
+    return { id: ID, spec };
+  }
   const warnings = yield* send('update', object, putService(api, { ...old, Spec: spec }, {}, login));
   for (const line of [...warnings, warning]) if (line) yield* self.printError(`${line}\n`);
-  return old.ID;
+  return { id: old.ID, spec };
 }
 
 /** Whether the service stays at the digest of its last deployment, because the file still names the same image. */

@@ -29,6 +29,7 @@ export * from './site-links.ts';
 export * from './task-states.ts';
 export * from './timeline.ts';
 export * from './why.ts';
+export * from './diagrams/stack.ts';
 export * from './diagrams/swarm.ts';
 export * from './diagrams/replicas.ts';
 export * from './diagrams/placement.ts';

@@ -18,6 +18,7 @@ export const map = {
       routes: 'Routes',
       data: 'Data',
       images: 'Images',
+      stack: 'Stack',
     },
     about: {
       containers: 'images, ports and files on a host',
@@ -30,6 +31,7 @@ export const map = {
       routes: "a proxy's rules",
       data: 'volumes, secrets and configs',
       images: 'your builds, and the registry',
+      stack: 'a file, and what it has become',
     },
     locked: "The diagrams would give the cause away. They open once you've solved this or asked why.",
     lockedWithoutWhy: "The diagrams would give the cause away, so they open once you've solved this.",

@@ -1,0 +1,70 @@
+import type { ServiceSpec } from '../../emulator/api/index.ts';
+import type { Deployment } from '../../emulator/host/deployments.ts';
+import type { Micros } from '../../emulator/sim/index.ts';
+import type { Cluster } from '../cluster.ts';
+import { keyOf, specDifferences, type Difference } from '../rules/spec-differences.ts';
+import { isPlain } from '../script/guards.ts';
+import { leadersOf } from './leaders.ts';
+
+/** A service as its stack's file described it. */
+export interface FileEntry {
+  /** With the stack's name in front. */
+  readonly name: string;
+  readonly image: string;
+  /** Undefined in the modes that have no number. */
+  readonly replicas: number | undefined;
+  /** The keys of the file whose settings the service no longer has. */
+  readonly drift: readonly string[];
+}
+
+export interface DeploymentDetails extends Pick<Deployment, 'stack' | 'files' | 'ignored' | 'refused'> {
+  /** When its services were sent. Undefined if no attempt has got that far. */
+  readonly at: Micros | undefined;
+  readonly entries: readonly FileEntry[];
+}
+
+export interface StackDetails {
+  /** The latest of each stack, oldest first. */
+  readonly deployments: readonly DeploymentDetails[];
+}
+
+/** What the engine fills in, and networks, whose names it replaces with their IDs. A forced update changes no setting. */
+const notFromTheFile = /\.(Networks|ForceUpdate|Runtime|Isolation)$/;
+
+const defaults: Readonly<Record<string, unknown>> = { 'EndpointSpec.Mode': 'vip', 'Mode.Replicated.Replicas': 1 };
+
+const isEmpty = (value: unknown): boolean => isPlain(value) && Object.values(value).every(isEmpty);
+
+function isDrift([path, sent, present]: Difference): boolean {
+  const isDefault = sent === undefined && (isEmpty(present) || present === defaults[path]);
+  return !notFromTheFile.test(path) && !isDefault;
+}
+
+export function readStack(cluster: Cluster): StackDetails {
+  const attempts = [...cluster.machines.values()]
+    .flatMap(({ host }) => [...host.deployments.values()])
+    .sort((a, b) => a.triedAt - b.triedAt);
+  const services = [...leadersOf(cluster).values()].flatMap(({ store }) => store.all('service'));
+  const entryOf = (sent: ServiceSpec): FileEntry => {
+    const present = services.find(({ spec }) => spec.Name === sent.Name)?.spec ?? sent;
+    const paths = specDifferences(sent, present)
+      .filter(isDrift)
+      .map(([path]) => path);
+    return {
+      name: sent.Name,
+      image: sent.TaskTemplate.ContainerSpec?.Image ?? '',
+      replicas: sent.Mode.Replicated && (sent.Mode.Replicated.Replicas ?? 1),
+      drift: [...new Set(paths.map(keyOf))],
+    };
+  };
+  const latest = new Map(attempts.map((each) => [each.stack, each]));
+  return {
+    deployments: attempts
+      .filter((each) => latest.get(each.stack) === each)
+      .map(({ stack, files, ignored, refused, sent }) => ({
+        ...{ stack, files, ignored, refused },
+        at: sent?.at,
+        entries: (sent?.services ?? []).map(entryOf),
+      })),
+  };
+}

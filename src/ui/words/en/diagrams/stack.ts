@@ -1,0 +1,27 @@
+export const stackDiagram = {
+  file: '{files}, as deployed',
+  services: 'The stack {stack}',
+  networks: 'Its networks',
+  none: 'None',
+  replicas: '{n} {n|replica|replicas}',
+  refused: 'Not allowed in a stack: {keys}',
+  ignored: 'Ignored in a stack: {keys}',
+  standings: {
+    created: 'Created from the file',
+    changed: 'Got new tasks',
+    untouched: 'No new tasks',
+    drifted: 'Differs from the file: {keys}',
+    unlisted: 'Not in the file, but still running',
+  },
+  says: {
+    neutral: 'This is what runs on each host now.',
+    nothing: 'Once you deploy a stack, its file and its services appear here.',
+    created: 'One file has become the services of the stack {stack}.',
+    changed: 'The deployment gave new tasks only to {names}.',
+    matching: 'The services of {stack} match the file that was last deployed.',
+    drifted: 'The swarm no longer runs {names} as the file describes.',
+    unlisted: 'The file no longer has {names}, and a plain deployment removes nothing.',
+    refused: 'Docker refused the file because of {keys}, so nothing has changed.',
+    removed: 'The stack {stack} is gone, but its file could bring it back.',
+  },
+};
