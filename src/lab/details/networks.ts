@@ -1,7 +1,9 @@
 import type { Container } from '../../emulator/engine/containers/container.ts';
 import type { Daemon } from '../../emulator/engine/daemon.ts';
+import { isFirewalled } from '../../emulator/net/index.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Journey } from '../journeys/journey.ts';
+import { leadersOf } from './leaders.ts';
 import { mappingsOf, type PortMapping } from './ports.ts';
 
 /** How a running container is connected. */
@@ -16,15 +18,31 @@ export interface NetworksDetails {
   readonly journeys: readonly Journey[];
   /** The latest that failed, for each kind of sender. */
   readonly failures: readonly Journey[];
+  /** For each host, the published ports that its firewall's INPUT rules would close. */
+  readonly denied: Readonly<Record<string, readonly number[]>>;
   /** By ID. */
   readonly containers: Readonly<Record<string, Connections>>;
 }
 
-export const readNetworks = ({ journal, machines }: Cluster): NetworksDetails => ({
-  journeys: journal.recent,
-  failures: journal.failures,
+function deniedPorts(cluster: Cluster): NetworksDetails['denied'] {
+  const hosts = [...cluster.machines].filter(([, { host }]) => host.powered);
+  const ports = [...leadersOf(cluster).values()]
+    .flatMap(({ store }) => store.all('service'))
+    .flatMap(({ spec }) => spec.EndpointSpec?.Ports?.flatMap(({ PublishedPort }) => PublishedPort ?? []) ?? []);
+  return Object.fromEntries(
+    hosts.map(([name, { host }]) => {
+      const visitor = hosts.find(([other]) => other !== name)?.[1].host;
+      return [name, visitor ? ports.filter((port) => isFirewalled(visitor.plug, host.plug, port)) : []];
+    }),
+  );
+}
+
+export const readNetworks = (cluster: Cluster): NetworksDetails => ({
+  journeys: cluster.journal.recent,
+  failures: cluster.journal.failures,
+  denied: deniedPorts(cluster),
   containers: Object.fromEntries(
-    [...machines.values()].flatMap(({ engine: { daemon } }) =>
+    [...cluster.machines.values()].flatMap(({ engine: { daemon } }) =>
       daemon.containers.all.filter(({ running }) => running).map((each) => [each.id, connectionsOf(each, daemon)]),
     ),
   ),

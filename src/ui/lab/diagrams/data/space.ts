@@ -16,7 +16,7 @@ interface Disk extends DiskSpace {
 }
 
 /** In powers of ten, as `max-size` counts. */
-const logSize = (bytes: number): string =>
+const decimalSize = (bytes: number): string =>
   bytes < 1e9 ? `${Math.round(bytes / 1e6)}\u00a0MB` : `${(bytes / 1e9).toFixed(1)}\u00a0GB`;
 
 /** How full the hosts' disks are, and with what. */
@@ -52,15 +52,15 @@ function hostOf(disk: Disk, isAboutLogs: boolean, w: Words['space']): HostPictur
     shapes.push({
       is: 'tag',
       icon: 'file',
-      text: fill(w.log, { name: writer, size: logSize(log.bytes) }),
-      note: log.limit === undefined ? w.unlimited : fill(w.limit, { size: logSize(log.limit) }),
+      text: fill(w.log, { name: writer, size: decimalSize(log.bytes) }),
+      note: log.limit === undefined ? w.unlimited : fill(w.limit, { size: decimalSize(log.limit) }),
       tone: log.limit === undefined ? 'warn' : 'good',
     });
   if (!isAboutLogs)
     shapes.push({
       is: 'tag',
       icon: 'copy',
-      text: fill(w.images, { size: sizeText(images) }),
+      text: fill(w.images, { size: decimalSize(images) }),
       note: fill(w.unusedImages, { n: unusedImages }),
     });
   const workloads = workloadsOn(row, ({ container }) => ({
@@ -72,7 +72,7 @@ function hostOf(disk: Disk, isAboutLogs: boolean, w: Words['space']): HostPictur
 function sentenceOf(subject: Disk | undefined, disks: readonly Disk[], { says }: Words['space']): string {
   if (subject) {
     const { row, size, log, writer, isFull } = subject;
-    const values = { host: code(row.name), name: writer, size: logSize(log?.limit ?? 0) };
+    const values = { host: code(row.name), name: writer, size: decimalSize(log?.limit ?? 0) };
     if (isFull) return fill((log?.bytes ?? 0) > size / 4 ? says.filledByLog : says.full, values);
     if (log?.limit !== undefined) return fill(says.limited, values);
   }

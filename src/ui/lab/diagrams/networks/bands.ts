@@ -1,11 +1,12 @@
 import type { NetworksDetails } from '../../../../lab/details/networks.ts';
+import { dockerCommandsIn } from '../../../../shell/invocations.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { Shape } from '../../map/model/picture.ts';
 import { grouped } from '../../map/model/seats.ts';
 import { symbolOf } from '../../map/model/workloads.ts';
-import type { Scene } from '../diagram.ts';
+import { noCommand, type Scene } from '../diagram.ts';
 import { isAboutNetworks, isAttached, type NetworkScene } from './emphasis.ts';
 import { gatewayBridge, type NetworkTopic, type Topic } from './topics.ts';
 
@@ -28,8 +29,15 @@ export function bandsOf(
 
 const isOnHost = (name: string, { networks }: HostRow['host']): boolean => networks.some((each) => each.name === name);
 
+/** Whether the learner's latest command has shown which overlays a worker has. */
+export const hasListedOnWorker = ({ hosts, command }: NetworkScene): boolean =>
+  hosts.some(({ name, node }) => name === command?.host && node?.role === 'worker') &&
+  command!.id !== noCommand &&
+  dockerCommandsIn(command!.text).some(({ name }) => name === 'network ls');
+
 /** An overlay that no host has set up is only a record on the managers. Where it will appear is for learners to predict. */
-const isSetUp = (name: string, { hosts }: NetworkScene): boolean => hosts.some(({ host }) => isOnHost(name, host));
+const isSetUp = (name: string, scene: NetworkScene): boolean =>
+  hasListedOnWorker(scene) || scene.hosts.some(({ host }) => isOnHost(name, host));
 
 /** Whether `docker network ls` lists a network on a host. */
 export function hasNetwork({ host, apart }: HostRow, { name, overlay }: NetworkTopic, scene: NetworkScene): boolean {

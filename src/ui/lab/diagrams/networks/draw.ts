@@ -12,7 +12,7 @@ import { aboutJourney, ownJourney } from '../own-journey.ts';
 import { answersOf } from './answers.ts';
 import { bandOn, bandsOf, hasNetwork } from './bands.ts';
 import { earlierFailure } from './earlier-failure.ts';
-import { isAboutNetworks, type Emphasis, type NetworkScene } from './emphasis.ts';
+import { isAboutNetworks, isDenied, type Emphasis, type NetworkScene } from './emphasis.ts';
 import { lookupOf } from './lookup.ts';
 import { overviewOf } from './overview.ts';
 import { pathOf } from './path.ts';
@@ -92,8 +92,10 @@ function journeyOf(own: Journey, scene: NetworkScene): Emphasis {
     target: code(port === 0 ? to : `${to}:${port}`),
     status: own.status ?? 0,
   };
+  const isBypassed = entry !== undefined && !stop && isDenied(entry, port, scene);
   return {
     ...emphasis,
+    ...(isBypassed && { sentence: fill(w.says.bypassed, { host: code(entry), port }) }),
     ...(own.onward && {
       below: [{ is: 'text', text: fill(w.headings.onward, cause), isBold: true }, ...emphasis.below!],
     }),

@@ -40,3 +40,7 @@ export const isAttached = (
   container !== undefined &&
   (look === 'new' || look === 'old') &&
   network in (details?.containers[container.id]?.interfaces ?? container.networks);
+
+/** Whether a host's firewall has a rule against a port. That may not stop what Docker forwards. */
+export const isDenied = (host: string, port: number, { details }: NetworkScene): boolean =>
+  details?.denied[host]?.includes(port) ?? false;

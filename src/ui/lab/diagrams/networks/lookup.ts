@@ -97,6 +97,8 @@ export function lookupOf(journey: Journey, scene: NetworkScene): Emphasis {
     annotate: ({ container }) => {
       if (client && container?.id === client.id) return { tone: 'plain', note: w.asks };
       const party = parties.find((each) => each.id === container?.id);
+      // The answer was a virtual IP, not these containers' addresses.
+      if (is === 'virtual') return { isDimmed: !party };
       return {
         isDimmed: !party,
         note: party?.networks[network],

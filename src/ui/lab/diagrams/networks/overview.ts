@@ -5,8 +5,9 @@ import { tierAnchor, type Link, type Shape } from '../../map/model/picture.ts';
 import type { Workload } from '../../map/model/workloads.ts';
 import { containerAt } from '../../map/visitors/visits.ts';
 import { isFocused, nothingInFocus } from '../focus.ts';
+import { hasListedOnWorker } from './bands.ts';
 import { callsOf } from './calls.ts';
-import { isAttached, meshOf, type Emphasis, type NetworkScene } from './emphasis.ts';
+import { isAttached, isDenied, meshOf, type Emphasis, type NetworkScene } from './emphasis.ts';
 import { membershipOf } from './membership.ts';
 import { portAnchor, portName, portsTier } from './ports.ts';
 import { gatewayBridge, type NetworkTopic, type PortsTopic, type Topic } from './topics.ts';
@@ -29,7 +30,9 @@ export function overviewOf(scene: NetworkScene): Emphasis {
       const note = topic?.is === 'ports' ? fill(w.ports.target, { port: portOf(topic, scene).target }) : undefined;
       return { isDimmed: first && !topic && !focus.includes(workload.owner), note };
     },
-    below: first?.is === 'network' ? factsOf(first, scene) : [],
+    below: [...new Set(chosen)].flatMap((topic, i) =>
+      topic.is === 'network' && (i === 0 || !topic.isBuiltIn) ? factsOf(topic, scene) : [],
+    ),
     links: [...(hasPorts ? visitsOf(scene) : []), ...(calls?.links ?? [])],
     sentence: calls?.sentence ?? membershipOf(scene) ?? sentenceOf(first, scene),
     question:
@@ -58,6 +61,8 @@ function sentenceOf(topic: Topic | undefined, scene: NetworkScene): string {
   if (topic.is === 'ports') {
     const { number, target, protocol, mode, at, isServed } = portOf(topic, scene);
     const port = code(portName(number ?? at[0]?.number ?? target, protocol));
+    const guarded = at.find((each) => isDenied(each.host.name, each.number, scene));
+    if (guarded) return fill(says.guarded, { port, host: code(guarded.host.name) });
     return fill(!isServed ? says.unserved : mode === 'host' ? says.hostMode : says.mesh, {
       port,
       service: name,
@@ -69,6 +74,7 @@ function sentenceOf(topic: Topic | undefined, scene: NetworkScene): string {
     host.apart ? [] : host.workloads.filter((each) => isAttached(each, topic.name, scene)),
   );
   const facts = { name, n: members.length, hosts: new Set(members.map(({ container }) => container!.host)).size };
+  if (members.length === 0 && hasListedOnWorker(scene)) return fill(says.onlyManagers, facts);
   return fill(members.length === 0 ? says.empty : says.overlay, facts);
 }
 

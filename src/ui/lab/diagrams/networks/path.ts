@@ -55,7 +55,7 @@ export function pathOf(journey: Journey, answers: Answers | undefined, scene: Ne
     annotate,
     dialed: entry && port > 0 ? { host: entry, port, tone: isTurnedAway ? 'bad' : 'accent', isBlocked } : undefined,
     links:
-      lane === undefined
+      lane === undefined || isBlocked
         ? []
         : [
             ...others.map((each): Link => ({ ...wayOf(journey, each, lane, scene), isArrow: true })),

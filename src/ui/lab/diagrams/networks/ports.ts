@@ -4,7 +4,7 @@ import type { HostRow } from '../../map/model/hosts.ts';
 import type { Shape } from '../../map/model/picture.ts';
 import { publishedPorts } from '../../map/model/published-ports.ts';
 import { isStandalone } from '../../map/model/workloads.ts';
-import type { Emphasis, NetworkScene } from './emphasis.ts';
+import { isDenied, type Emphasis, type NetworkScene } from './emphasis.ts';
 
 /** The tier of the hosts' ports. No network's name has a space. */
 export const portsTier = 'the ports';
@@ -24,7 +24,10 @@ export function portsOn({ name: host, workloads }: HostRow, dialed: Emphasis['di
   for (const { service, mode, number, protocol, at, isServed } of publishedPorts(view)) {
     const isChosen = chosen.some((topic) => topic.is === 'ports' && topic.service.id === service.id);
     const open = isServed ? at.filter((each) => each.host.name === host) : [];
-    for (const each of open) add(portName(each.number, protocol), isChosen ? w.ports[mode] : '{port}', isChosen);
+    for (const each of open) {
+      const wording = isDenied(host, each.number, scene) ? w.ports.denied : w.ports[mode];
+      add(portName(each.number, protocol), isChosen ? wording : '{port}', isChosen);
+    }
     if (number && isChosen) add(portName(number, protocol), w.ports.closed, true, false);
   }
   for (const { id } of workloads.filter(isStandalone))

@@ -58,6 +58,14 @@ export function endingOf(journey: Journey, view: View, w: Words): { readonly not
     case 'no route': {
       const virtual = virtualAt(addresses[0], view);
       if (virtual) return filled(virtual[0].running === 0 ? endings['no task'] : endings['no route']);
+      const isApart =
+        journey.client &&
+        Object.values(view.containers).some(({ networks }) =>
+          Object.entries(networks).some(
+            ([name, address]) => address === addresses[0] && !(name in journey.client!.networks),
+          ),
+        );
+      if (isApart) return filled(endings.apart);
       return filled(isVacant(journey, view) ? endings.vacant : endings['no route']);
     }
     case 'firewall':

@@ -6,7 +6,7 @@ import type { Link, Shape, Tone } from '../../map/model/picture.ts';
 import type { Scene } from '../diagram.ts';
 import { virtualAt } from '../networks/virtual-ips.ts';
 import type { Route, Selection } from './selection.ts';
-import { isUndelivered, troubleOf } from './story.ts';
+import { isEncrypted, isRedirect, isUndelivered, troubleOf } from './story.ts';
 import type { Words } from './words.ts';
 
 /** What the columns are drawn from. */
@@ -46,12 +46,14 @@ function requestOf(decision: ProxyDecision, { own, isOver, w }: Routing): Shape 
   return { is: 'column', id: idOfRequest(decision), tone: decision === own ? 'accent' : 'quiet', shapes };
 }
 
-function ruleOf({ rule, isOptional }: Route, { own, w }: Routing): Shape {
+function ruleOf({ rule, isOptional }: Route, { own, decisions, w }: Routing): Shape {
   const { id, match, destination, servers, error } = rule;
   const port = servers?.[0]?.split(':')[1];
   const template =
     destination === undefined
-      ? w.answersItself
+      ? decisions.some((each) => each.rule === id && isRedirect(each))
+        ? w.redirects
+        : w.answersItself
       : servers?.length === 0
         ? w.noServers
         : port
@@ -146,7 +148,9 @@ export function linksOf({ routes, decisions, own, isOver }: Routing): Link[] {
     from: idOfRequest(decision),
     to: idOfRule(decision.rule),
     stops: decision.rule === undefined && (isOver || decision !== own) ? 'at end' : undefined,
-    ...(decision === own ? { step: 1, tone: 'accent' } : { pulse: decision.at }),
+    ...(decision === own
+      ? { step: 1, tone: 'accent', label: isEncrypted(own) ? 'TLS' : undefined }
+      : { pulse: decision.at }),
   }));
   const outgoing = routes.flatMap(({ rule, backends }) =>
     backends.map(({ server, trouble }): Link => {
@@ -155,7 +159,13 @@ export function linksOf({ routes, decisions, own, isOver }: Routing): Link[] {
       const latest = used.find((each) => each === own) ?? used.sort((a, b) => a.at - b.at).at(-1);
       if (!latest) return { ...ends, isDashed: trouble !== undefined || rule.error !== undefined };
       const stops = isUndelivered(latest) && (isOver || latest !== own) ? 'at end' : undefined;
-      return { ...ends, stops, ...(latest === own ? { step: 2, tone: 'accent' } : { pulse: latest.at }) };
+      return {
+        ...ends,
+        stops,
+        ...(latest === own
+          ? { step: 2, tone: 'accent', label: isEncrypted(own) ? 'HTTP' : undefined }
+          : { pulse: latest.at }),
+      };
     }),
   );
   return [...incoming, ...outgoing].map((link) => ({ ...link, route: 'side', isArrow: true }));

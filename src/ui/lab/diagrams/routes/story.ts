@@ -10,6 +10,11 @@ const quoted = (text: string): string => code(text.length > 36 ? `${text.slice(0
 /** Whether the proxy couldn't get an answer from the server that it chose. */
 export const isUndelivered = ({ server, isDelivered }: ProxyDecision): boolean => server !== undefined && !isDelivered;
 
+export const isRedirect = ({ server, status }: ProxyDecision): boolean =>
+  server === undefined && status >= 300 && status < 400;
+
+export const isEncrypted = ({ asked }: ProxyDecision): boolean => asked.startsWith('https://');
+
 const nameOf = (backend: Backend | undefined, server = ''): string =>
   code(backend?.virtual ?? backend?.parties[0]?.name ?? server);
 
@@ -32,9 +37,10 @@ export function outcomeOf(decision: ProxyDecision, { rules, backends }: ProxyDet
     listening: backend?.listening.join(', ') ?? '',
   };
   if (decision.rule === undefined) return fill(says.unmatched, facts);
+  if (isRedirect(decision)) return fill(says.redirected, facts);
   if (server === undefined)
     return fill(status === 503 && rule?.servers?.length === 0 ? says.noServer : says.itself, facts);
-  if (!isUndelivered(decision)) return fill(says.passed, facts);
+  if (!isUndelivered(decision)) return fill(isEncrypted(decision) ? says.decrypted : says.passed, facts);
   if (backend?.trouble === 'closed' && backend.listening.length > 0) return fill(says.otherPort, facts);
   return fill(backend?.trouble === 'apart' ? says.apart : says.undelivered, facts);
 }

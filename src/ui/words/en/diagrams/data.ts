@@ -67,7 +67,7 @@ export const dataDiagram = {
     noData: 'No volume, secret or config is in use by {service}.',
     missing: '{path} is missing on {n} {n|host|hosts}, so the tasks there can’t start.',
     remote: 'This volume’s files are on a file server, which each host has to mount.',
-    volume: 'The volume {name} is on the disk of {host}, and it stays there.',
+    volume: 'The volume {name} is on the disk of {host}.',
     volumes: '{n} hosts each have their own volume called {name}. They share no files.',
     unnamed: 'An unnamed volume belongs to one container. The next one gets a new volume.',
     bound: 'A bind mount shows each container the {name} of its own host.',

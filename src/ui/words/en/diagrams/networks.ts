@@ -15,11 +15,12 @@ export const networksDiagram = {
     ingress: '{port} open, to the mesh',
     host: '{port} open, in host mode',
     closed: '{port} closed',
+    denied: '{port} has a firewall rule',
     blocked: '{port} blocked by the firewall',
     target: 'target port {port}',
   },
   virtualIps: 'Virtual IPs on {name}:',
-  noVirtualIp: 'none',
+  noVirtualIp: 'has none',
   earlier: 'Earlier: {what}',
   asks: 'asks',
   fromBrowser: 'Your browser',
@@ -41,8 +42,8 @@ export const networksDiagram = {
   },
   lookups: {
     virtual: {
-      note: 'one virtual IP for all its tasks',
-      says: '{name} resolves to one virtual IP, {address}, which stands for all its tasks.',
+      note: 'the service’s virtual IP',
+      says: '{name} resolves to a single address, {address}, which is its virtual IP.',
     },
     direct: {
       note: '{n|a container’s own address|the containers’ own addresses}',
@@ -84,7 +85,7 @@ export const networksDiagram = {
     reached: { note: 'Answered', says: '{who} answered.' },
     echoed: { note: 'Answered the ping', says: 'The virtual IP answered the ping itself, so no task was involved.' },
     closed: {
-      note: 'Refused: nothing listens',
+      note: 'Refused: port is closed',
       says: '{who} refused the connection, because nothing listens on port {port}.',
     },
     otherPort: {
@@ -97,6 +98,7 @@ export const networksDiagram = {
     },
     'no task': { note: 'No task is ready', says: 'The service has no task that is ready to take the request.' },
     'no route': { note: 'Can’t be reached', says: 'Nothing could be reached at {address} from there.' },
+    apart: { note: 'On another network', says: '{address} is on a network that the client isn’t on.' },
     vacant: { note: 'Address not in use', says: 'No running container has the address {address}.' },
     firewall: { note: 'Firewall blocks {port}', says: 'The firewall on {host} stopped the packet to {port}.' },
     replyFiltered: {
@@ -125,6 +127,9 @@ export const networksDiagram = {
     empty: 'No container is on the overlay network {name} yet.',
     overlay: 'The overlay network {name} has {n} {n|container|containers} on {hosts} {hosts|host|hosts}.',
     attachable: '{name} is attachable, so the standalone container {container} could join it.',
+    guarded: '{host} has a firewall rule against port {port}. Only a request shows whether it works.',
+    bypassed: 'The firewall on {host} denies port {port}, but Docker forwarded the request before that rule.',
+    onlyManagers: 'So far, only the managers know the overlay network {name}.',
     roundRobin: '{service} has no virtual IP, so its name resolves to the addresses of its tasks.',
     onBoth: '{service} is on both {one} and {other}, with separate addresses on each.',
     onEither: 'Services on {one} can’t reach those on {other}, because none is on both.',

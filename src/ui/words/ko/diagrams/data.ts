@@ -69,7 +69,7 @@ export const dataDiagram: typeof en.dataDiagram = {
     noData: '{service|이/가} 지금 쓰는 볼륨, 시크릿, 컨피그가 없어요.',
     missing: '호스트 {n}대에 {path} 경로가 없어서 그곳의 태스크는 시작하지 못해요.',
     remote: '이 볼륨의 파일은 파일 서버에 있어서 호스트마다 따로 마운트해야 해요.',
-    volume: '{name} 볼륨은 {host}의 디스크에 있고, 다른 곳으로 옮겨 가지 않아요.',
+    volume: '{name} 볼륨은 {host}의 디스크에 있어요.',
     volumes: '호스트 {n}대에 {name} 볼륨이 따로따로 있어요. 파일은 공유되지 않아요.',
     unnamed: '익명 볼륨은 컨테이너 하나만 써요. 다음 컨테이너는 새 볼륨을 받아요.',
     bound: '바인드 마운트는 컨테이너가 있는 호스트의 {name} 경로를 보여 줘요.',

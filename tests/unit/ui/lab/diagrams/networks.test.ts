@@ -86,6 +86,30 @@ test('a published port that a firewall has blocked is not drawn as open', async 
   expect(wordsIn(picture, far)).toContain(':8080 open, to the mesh');
 });
 
+test("a firewall that Docker's own rules come before is shown as bypassed", async () => {
+  await swarm.run('docker service update -q --publish-add 8080:80 api');
+  await swarm.run('iptables -A INPUT -p tcp --dport 8080 -j DROP', near);
+  const sentence = async (): Promise<string> => (await swarm.picture('networks', { focus: ['api'] })).sentence;
+  expect(await sentence()).toContain('has a firewall rule against port');
+  expect(await swarm.run(`curl -s -m 2 ${near}:8080`)).toContain('web 1.0');
+  expect(await sentence()).toContain('Docker forwarded the request before that rule');
+});
+
+test('an unused overlay is drawn on the managers alone once a worker has listed its networks', async () => {
+  await swarm.run('docker network ls', near);
+  const picture = await swarm.picture('networks', { focus: ['other'] });
+  expect(wordsIn(picture, manager)).toContain('other: no containers');
+  expect(wordsIn(picture, near)).toContain("other isn't here");
+});
+
+test("a name that wasn't found earlier gets no reason from the repaired swarm", async () => {
+  const since = swarm.lab.now;
+  await swarm.run('docker service create -q --name late nginx');
+  await inClient('wget -qO- late');
+  await swarm.run('docker service update -q --network-add app late');
+  expect(wordsOf((await swarm.picture('networks', { since })).below)).toContain('Earlier: Name late not found');
+});
+
 test('a cut link and a small MTU stop a packet between the hosts', async () => {
   await swarm.wait(0, { type: 'link.quality', between: [near, far], latency: 0, loss: 0, mtu: 1400 });
   expect(await inClient('ping -c 1 -W 1 -s 1400 tasks.api')).toContain('100% packet loss');
@@ -104,7 +128,7 @@ test('a wrong port is refused by the task', async () => {
 test('lookups tell a virtual IP from the tasks’ own addresses', async () => {
   const [vip, address] = [await virtualIp(), await addressOf('api', far)];
   await inClient('nslookup api');
-  expect((await drawn()).sentence).toContain(`one virtual IP, ${vip}`);
+  expect((await drawn()).sentence).toContain(`${vip}, which is its virtual IP`);
   await inClient('getent hosts tasks.api');
   expect(await told()).toContain(`tasks.api = ${address}`);
 });
@@ -236,7 +260,7 @@ test('a service in focus that has no virtual IP stands out', async () => {
   await swarm.run('docker service create -q --name direct --network app --endpoint-mode dnsrr nginx');
   const picture = await swarm.picture('networks', { focus: ['direct', 'app'] });
   expect(picture.sentence).toContain('`direct` has no virtual IP');
-  expect(wordsOf(picture.below)).toContain('direct none');
+  expect(wordsOf(picture.below)).toContain('direct has none');
 });
 
 test('a failure of this step stays in sight after its repair', async () => {

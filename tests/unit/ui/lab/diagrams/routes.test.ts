@@ -120,7 +120,7 @@ test('a proxy with several tasks is described as a whole, unless one of them has
   await site('shop', 80);
   await traefik();
   await swarm.run('docker service scale proxy=3; sleep 20');
-  expect((await drawn()).sentence).toBe('Each of the 3 tasks of `proxy` has 1 rule for passing requests on.');
+  expect((await drawn()).sentence).toBe('Each of the 3 tasks of `proxy` has 1 routing rule.');
 
   await swarm.run('docker node update --availability drain swarm-worker2');
   await swarm.run('docker service update -q --force --replicas 2 --constraint-rm node.role==manager proxy; sleep 20');
