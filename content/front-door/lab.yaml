@@ -22,6 +22,7 @@ steps:
     checks:
       - { service: front_proxy, running: 1 }
       - { service: front_proxy, constraint: node.role==manager, id: on-a-manager }
+      - { id: in-the-file, run: 'grep -q constraints front.yml', quiet: true, since: 2 }
     solution:
       - file: /root/front.yml
         from: proxy/front.yml
@@ -53,6 +54,7 @@ steps:
     diagnosis: true
     checks:
       - { proxy: front_proxy, forwards-to: site_blog }
+      - { id: in-the-file, run: 'test $(grep -c server.port site.yml) -ge 2', quiet: true, since: 2 }
     solution:
       - curl http://blog.lab.test
       - docker service logs --raw --tail 2 front_proxy
@@ -150,6 +152,7 @@ steps:
     checks:
       - { proxy: front_proxy, forwards-to: docs, port: 443 }
       - { tasks: front_proxy, kept: true, quiet: true, since: 2 }
+      - { id: domain, run: 'curl -sk -m 3 https://docs.lab.test | grep -q "^web "', quiet: true, since: 2 }
     solution:
       - docker service update -q --label-add traefik.enable=true --label-add 'traefik.http.routers.docs.rule=Host(`docs.lab.test`)' --label-add traefik.http.services.docs.loadbalancer.server.port=80 docs
       - until: { service: front_proxy, stable-for: 16s }

@@ -3,10 +3,15 @@ proxy:
   alternatives:
     - - docker stack deploy -c front.yml front
       - docker service update -q --constraint-add node.role==manager front_proxy
+      - { file: /root/front.yml, from: proxy/front.yml }
   nearMisses:
     - actions:
         - docker stack deploy -c front.yml front
       unmet: { service: front_proxy, constraint: node.role==manager }
+    - actions:
+        - docker stack deploy -c front.yml front
+        - docker service update -q --constraint-add node.role==manager front_proxy
+      unmet: in-the-file
   expects:
     - at: start
       run: docker service create -q --name t --constraint node.role==worker --mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock traefik:v3.6 --providers.swarm >/dev/null; docker service logs t 2>&1
@@ -65,6 +70,7 @@ route:
 port-missing:
   alternatives:
     - - docker service update -q --label-add traefik.http.services.blog.loadbalancer.server.port=80 site_blog
+      - { file: /root/site.yml, from: port-missing/site.yml }
       - until: { service: front_proxy, stable-for: 16s }
       - curl http://blog.lab.test
   nearMisses:
@@ -73,6 +79,11 @@ port-missing:
         - until: { service: front_proxy, stable-for: 16s }
         - curl http://blog.lab.test
       unmet: { proxy: front_proxy, forwards-to: site_blog }
+    - actions:
+        - docker service update -q --label-add traefik.http.services.blog.loadbalancer.server.port=80 site_blog
+        - until: { service: front_proxy, stable-for: 16s }
+        - curl http://blog.lab.test
+      unmet: in-the-file
   expects:
     - at: start
       run: curl http://blog.lab.test
