@@ -13,8 +13,8 @@ setup:
 
 steps:
   write:
-    diagram: networks
-    focus: [app_front, app_back]
+    diagram: stack
+    focus: app
     checks:
       - { stack: app, services: 5 }
       - { service: app_db, publish: none }
@@ -141,8 +141,8 @@ steps:
         mark: Down|Leader
 
   hand-over:
-    diagram: replicas
-    focus: app_vote
+    diagram: stack
+    focus: app
     setup:
       - visitors: off
     checks:
