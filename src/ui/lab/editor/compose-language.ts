@@ -14,9 +14,9 @@ type Model = monaco.editor.ITextModel;
 const isCompose = (model: Model): boolean => {
   const name = model.uri.path.slice(model.uri.path.lastIndexOf('/') + 1);
   if (!/\.ya?ml$/.test(name)) return false;
-  return (
-    /compose|stack/.test(name) || /^(services|version)\s*:/m.test(model.getValue()) || !/^\w+:/m.test(model.getValue())
-  );
+  // Other formats have a `version` too, such as the registry's 0.1.
+  const text = model.getValue();
+  return /compose|stack/.test(name) || /^(services\s*:|version\s*:\s*["']?[23]\b)/m.test(text) || !/^\w+:/m.test(text);
 };
 
 /** The help for a key, as Markdown. */
