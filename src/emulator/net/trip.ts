@@ -261,13 +261,13 @@ export class Trip implements Packet {
 }
 
 /**
- * Whether a firewall would drop what one machine sends over an open TCP connection to another's port. Nothing is sent,
+ * Whether a firewall would drop what one machine sends over an open connection to another's port. Nothing is sent,
  * counted or logged.
  */
-export function isFirewalled(from: Netns, to: Netns, port: number): boolean {
+export function isFirewalled(from: Netns, to: Netns, port: number, protocol: 'tcp' | 'udp' = 'tcp'): boolean {
   // Any of the clients' ports would do, but taking the next free one would change the machine.
   const header = { source: from.address, sourcePort: 49_152, address: to.address, port };
-  return new Trip('tcp', 'forth', from, header).toMachine(to, 0, true).verdict !== 'allow';
+  return new Trip(protocol, 'forth', from, header).toMachine(to, 0, true).verdict !== 'allow';
 }
 
 /** One packet. Only those of TCP have flags. */

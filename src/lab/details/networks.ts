@@ -3,6 +3,7 @@ import type { Daemon } from '../../emulator/engine/daemon.ts';
 import { isFirewalled } from '../../emulator/net/index.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Journey } from '../journeys/journey.ts';
+import { overlayPorts } from '../rules/overlay-ports.ts';
 import { leadersOf } from './leaders.ts';
 import { mappingsOf, type PortMapping } from './ports.ts';
 
@@ -18,7 +19,7 @@ export interface NetworksDetails {
   readonly journeys: readonly Journey[];
   /** The latest that failed, for each kind of sender. */
   readonly failures: readonly Journey[];
-  /** For each host, the published ports that its firewall's INPUT rules would close. */
+  /** For each host, the published ports and the overlays' own that its firewall's INPUT rules would close. */
   readonly denied: Readonly<Record<string, readonly number[]>>;
   /** By ID. */
   readonly containers: Readonly<Record<string, Connections>>;
@@ -32,7 +33,10 @@ function deniedPorts(cluster: Cluster): NetworksDetails['denied'] {
   return Object.fromEntries(
     hosts.map(([name, { host }]) => {
       const visitor = hosts.find(([other]) => other !== name)?.[1].host;
-      return [name, visitor ? ports.filter((port) => isFirewalled(visitor.plug, host.plug, port)) : []];
+      const isDenied = (port: number, protocol: 'tcp' | 'udp'): boolean =>
+        visitor !== undefined && isFirewalled(visitor.plug, host.plug, port, protocol);
+      const own = Object.values(overlayPorts).filter((port) => isDenied(port, 'udp'));
+      return [name, [...ports.filter((port) => isDenied(port, 'tcp')), ...own]];
     }),
   );
 }

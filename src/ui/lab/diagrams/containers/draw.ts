@@ -1,9 +1,10 @@
 import type { ContainersDetails } from '../../../../lab/details/containers.ts';
+import { dockerCommandsIn } from '../../../../shell/invocations.ts';
 import { fill } from '../../../words/index.ts';
 import { containersDiagramWords, networksDiagramWords, replicasDiagramWords } from '../../../words/sections.ts';
 import { choicesOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
-import type { Diagram } from '../diagram.ts';
+import { noCommand, type Diagram, type Scene } from '../diagram.ts';
 import { endingOf } from '../networks/story.ts';
 import { aboutJourney, ownJourney } from '../own-journey.ts';
 import { sentenceWithoutServices } from '../replicas/standalone.ts';
@@ -29,7 +30,12 @@ export const draw: Diagram<ContainersDetails> = (scene) => {
   const w = containersDiagramWords[locale];
   const pulls = row.host.engine === 'running' ? (details.pulls[row.name] ?? []) : [];
   const [pulled] = pulls;
-  const atRest = pulled ? fill(w.pulling, { name: code(pulled) }) : listing;
+  const ended = endedLogOf(row.name, scene);
+  const atRest = pulled
+    ? fill(w.pulling, { name: code(pulled) })
+    : ended
+      ? fill(w.logKept, { name: code(ended) })
+      : listing;
   const { shapes, links } = insideOf(row, { ...scene, details, journey, pulls, w });
   return {
     above: choicesOf(
@@ -42,3 +48,12 @@ export const draw: Diagram<ContainersDetails> = (scene) => {
     question: aboutJourney(journey),
   };
 };
+
+/** The name of the stopped container whose log the learner has just read. */
+function endedLogOf(host: string, { view, command }: Scene): string | undefined {
+  if (command?.exit !== 0 || command.id === noCommand) return undefined;
+  const asked = dockerCommandsIn(command.text).find(({ name }) => name === 'logs')?.operands[0];
+  return Object.values(view.containers).find(
+    (each) => each.host === host && each.name === asked && each.state === 'exited',
+  )?.name;
+}

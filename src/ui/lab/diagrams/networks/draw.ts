@@ -13,6 +13,7 @@ import { answersOf } from './answers.ts';
 import { bandOn, bandsOf, hasNetwork } from './bands.ts';
 import { earlierFailure } from './earlier-failure.ts';
 import { isAboutNetworks, isDenied, type Emphasis, type NetworkScene } from './emphasis.ts';
+import { blocksOn } from './faults.ts';
 import { lookupOf } from './lookup.ts';
 import { overviewOf } from './overview.ts';
 import { pathOf } from './path.ts';
@@ -60,7 +61,7 @@ function pictureOf({ networks, annotate, dialed, ...rest }: Emphasis, scene: Net
     (row) => bandOn(row, network, networks.includes(network.name), scene),
   ];
   const layers: Layer[] = [
-    [{ id: portsTier }, (row) => (hasPorts ? portsOn(row, dialed, scene) : [])],
+    [{ id: portsTier }, (row) => [...blocksOn(row.name, scene), ...(hasPorts ? portsOn(row, dialed, scene) : [])]],
     ...bands.filter(({ overlay }) => overlay?.ingress).map(layerOf),
     [{}, (row) => [workloadsOn(row, annotate)]],
     ...bands.filter(({ overlay }) => !overlay?.ingress).map(layerOf),

@@ -10,7 +10,8 @@ import { endingOf } from './story.ts';
  * it's solved would otherwise never show it. It only tells what the journey itself records, since the swarm has changed.
  */
 export function earlierFailure(shown: Journey | undefined, scene: NetworkScene): Shape[] {
-  const { view, details, since = Infinity, focus, w } = scene;
+  // In a lesson's first step, everything is news. A recording has no learner.
+  const { view, details, command, since = command ? 0 : Infinity, focus, w } = scene;
   const isOwn = ({ origin, client }: Journey): boolean =>
     origin !== 'app' || focus.includes(view.swarm?.services[client?.serviceId ?? '']?.name ?? '');
   const failure = details?.failures.findLast((each) => each.at >= since && isOwn(each));

@@ -8,6 +8,7 @@ import { isFocused, nothingInFocus } from '../focus.ts';
 import { hasListedOnWorker } from './bands.ts';
 import { callsOf } from './calls.ts';
 import { isAttached, isDenied, meshOf, type Emphasis, type NetworkScene } from './emphasis.ts';
+import { aboutFaults } from './faults.ts';
 import { membershipOf } from './membership.ts';
 import { portAnchor, portName, portsTier } from './ports.ts';
 import { gatewayBridge, type NetworkTopic, type PortsTopic, type Topic } from './topics.ts';
@@ -34,7 +35,7 @@ export function overviewOf(scene: NetworkScene): Emphasis {
       topic.is === 'network' && (i === 0 || !topic.isBuiltIn) ? factsOf(topic, scene) : [],
     ),
     links: [...(hasPorts ? visitsOf(scene) : []), ...(calls?.links ?? [])],
-    sentence: calls?.sentence ?? membershipOf(scene) ?? sentenceOf(first, scene),
+    sentence: aboutFaults(scene) ?? calls?.sentence ?? membershipOf(scene) ?? sentenceOf(first, scene),
     question:
       first?.is === 'ports' ? { question: { about: 'service', id: first.service.id }, name: first.name } : undefined,
   };

@@ -124,7 +124,10 @@ function beliefOf(scene: ServiceScene): Shape {
     (reallyRuns(scene, row.task) || row.glyph === 'running' || row.glyph === 'stopping');
   const real = [...scene.wanted, ...past].filter(isReal).length;
   if (scene.view.swarm!.leader === undefined) return said(has.unmanaged, { n: real }, 'warn');
-  if (details && real !== service.running) return said(has.mistaken, { n: service.running, real }, 'warn');
+  // Once it has given up on a node, its count only needs explaining where the buttons of the services show it.
+  const isCountShown = Object.keys(scene.view.swarm!.services).length > 1;
+  if (details && real !== service.running && (isCountShown || real < n))
+    return said(has.mistaken, { n: service.running, real }, 'warn');
   const isAbandoned = (row: TaskRow): boolean => isReal(row) && hostOf(scene, row)?.status?.glyph === 'down';
   if (details && past.some(isAbandoned))
     return said(has.surplus, { n: real, lost: past.filter(isAbandoned).length }, 'warn');

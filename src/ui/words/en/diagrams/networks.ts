@@ -110,7 +110,7 @@ export const networksDiagram = {
     lossy: { note: 'Link loses packets', says: 'The packet was lost on the unreliable link to {host}.' },
     mtu: {
       note: 'Too big for the link: MTU {mtu}',
-      says: 'Small packets get through, but one over the link’s MTU of {mtu} bytes was lost.',
+      says: 'A packet was lost because it was larger than the link’s MTU of {mtu} bytes.',
     },
     checksum: { note: 'Bad checksum', says: 'The network card of {host} gave the packet a bad checksum.' },
     forwarding: { note: 'Forwarding is off', says: '{host} didn’t pass the packet on, because IP forwarding is off.' },
@@ -130,6 +130,11 @@ export const networksDiagram = {
     guarded: '{host} has a firewall rule against port {port}. Only a request shows whether it works.',
     bypassed: 'The firewall on {host} denies port {port}, but Docker forwarded the request before that rule.',
     onlyManagers: 'So far, only the managers know the overlay network {name}.',
+    blocks: {
+      packets: 'The firewall on {host} keeps out all traffic from other nodes’ containers.',
+      names: 'The firewall on {host} keeps it from learning the names of other nodes’ tasks.',
+    },
+    sharedName: '{service} has the alias {name}, so that name leads to two services.',
     roundRobin: '{service} has no virtual IP, so its name resolves to the addresses of its tasks.',
     onBoth: '{service} is on both {one} and {other}, with separate addresses on each.',
     onEither: 'Services on {one} can’t reach those on {other}, because none is on both.',

@@ -5,6 +5,7 @@ export const containersDiagram: typeof en.containersDiagram = {
   readOnly: '읽기 전용',
   downloading: '내려받는 중…',
   pulling: '{name} 이미지를 이 호스트에 내려받고 있어요.',
+  logKept: '{name|은/는} 종료됐지만, 마지막으로 출력한 내용은 로그에 남아 있어요.',
   hostPort: '호스트 포트 {port}',
   leadsNowhere: '연결된 컨테이너 없음',
   ownPort: '컨테이너 포트 {port}',

@@ -14,7 +14,7 @@ export const dataDiagram: typeof en.dataDiagram = {
   disk: '호스트의 디스크',
   lostDisk: '디스크와 데이터 사라짐',
   noVolumes: '볼륨 없음',
-  unnamedVolumes: '이름 없는 볼륨 {n}개',
+  unnamedVolumes: '익명 볼륨 {n}개',
   kinds: {
     volume: '볼륨 {name}',
     unnamed: '익명 볼륨',

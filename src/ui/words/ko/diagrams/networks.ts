@@ -14,7 +14,7 @@ export const networksDiagram: typeof en.networksDiagram = {
     ingress: '라우팅 메시',
   },
   ports: {
-    ingress: '{port} 열림, 메시로',
+    ingress: '{port} 열림 (라우팅 메시)',
     host: '{port} 열림, 호스트 모드',
     closed: '{port} 닫힘',
     denied: '{port} 방화벽 규칙 있음',
@@ -125,6 +125,11 @@ export const networksDiagram: typeof en.networksDiagram = {
     guarded: '{host}에 {port} 포트를 막는 방화벽 규칙이 있어요. 효과가 있는지는 요청을 보내 봐야 알 수 있어요.',
     bypassed: '{host}의 방화벽이 {port}번 포트를 막고 있지만, Docker가 그 규칙보다 먼저 요청을 넘겼어요.',
     onlyManagers: '{name} 오버레이 네트워크는 아직 매니저만 알고 있어요.',
+    blocks: {
+      packets: '{host}의 방화벽이 다른 노드의 컨테이너에서 오는 트래픽을 모두 막고 있어요.',
+      names: '{host}의 방화벽 때문에 다른 노드에 있는 태스크의 이름을 전달받지 못해요.',
+    },
+    sharedName: '{service}에 {name} 별칭이 있어서, 이 이름이 서비스 2개를 가리켜요.',
     roundRobin: '{service}에는 가상 IP가 없어서, 이름을 조회하면 태스크들의 주소가 나와요.',
     onBoth: '{service} 서비스는 {one}, {other} 두 네트워크에 모두 연결돼 있고, 네트워크마다 주소가 따로 있어요.',
     onEither: '{one}, {other} 두 네트워크에 모두 연결된 서비스가 없어서, 양쪽 서비스는 서로 통신할 수 없어요.',
@@ -138,7 +143,7 @@ export const networksDiagram: typeof en.networksDiagram = {
     unlike: '요청 {all}개에 컨테이너 {n}개가 응답했는데, 내용이 서로 달라요.',
     callsVirtual: '{client|은/는} 가상 IP 하나만 호출하고, 그 뒤의 태스크 {n}개 중 하나가 응답해요.',
     callsDirectly: '{client|은/는} 태스크 {n}개를 각자의 주소로 직접 호출해요.',
-    viaMesh: '{entry}의 메시가 요청을 {who}에 전달했고, 응답을 받았어요.',
+    viaMesh: '{entry}에 온 요청을 라우팅 메시가 {who}에 전달했고, 응답을 받았어요.',
     viaVirtual: '가상 IP {address|이/가} 요청을 {who}에 전달했고, 응답을 받았어요.',
   },
 };

@@ -10,7 +10,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
   has: {
     running: '{n}개 실행 중',
     mistaken: '매니저가 알기로는 {n}개, 실제로는 {real}개',
-    surplus: '{n}개 실행 중, 그중 {lost}개는 끊긴 노드에',
+    surplus: '{n}개 실행 중, 그중 {lost}개는 끊긴 노드에 있음',
     unmanaged: '리더 없이 {n}개 실행 중',
     updated: '{n}개 실행 중, 그중 새 태스크 {new}개',
     rolledBack: '{n}개 실행 중, 그중 이전 스펙 {new}개',

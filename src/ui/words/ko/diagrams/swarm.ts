@@ -20,7 +20,7 @@ export const swarmDiagram: typeof en.swarmDiagram = {
     alone: '평범한 도커 호스트',
     joining: '참가 토큰 제시',
     certified: '인증서 받는 중',
-    manager: '결정하고 태스크도 실행',
+    manager: '스웜을 관리하고 태스크도 실행',
     worker: '맡은 태스크 실행',
     pause: '태스크는 유지, 새로 받지 않음',
     drain: '태스크를 비우고 새로 받지 않음',

@@ -211,7 +211,7 @@ test('a disk that a drill has destroyed is gone with its data, unlike one that i
   expect(moved.event).toBeUndefined();
 });
 
-test("a step about a secret shows the variable that it replaces, and not the image's unnamed volumes", async () => {
+test("a step about a secret shows the variable that it replaces, and not the image's anonymous volumes", async () => {
   await swarm.run('docker service create -q --name cache --secret password redis');
   await swarm.run('docker service create -q --name reports -e DB_PASSWORD=tea nginx');
   await swarm.run('docker service update -q --force cache');

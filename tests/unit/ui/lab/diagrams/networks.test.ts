@@ -110,6 +110,25 @@ test("a name that wasn't found earlier gets no reason from the repaired swarm", 
   expect(wordsOf((await swarm.picture('networks', { since })).below)).toContain('Earlier: Name late not found');
 });
 
+test.each([
+  [4789, 'keeps out all traffic'],
+  [7946, 'from learning the names'],
+])("a rule against the overlay's port %i is drawn on its host, unless it's the cause to find", async (port, words) => {
+  await swarm.run(`iptables -A INPUT -p udp --dport ${port} -j DROP`, far);
+  const picture = await swarm.picture('networks', { focus: ['app'] });
+  expect(picture.sentence).toContain(words);
+  expect(wordsIn(picture, far)).toContain(`Firewall blocks ${port}/udp`);
+  expect(wordsIn(picture, near).join()).not.toContain('Firewall');
+  expect(wordsIn(await swarm.picture('networks', { focus: ['app'], withheld: true }), far).join()).not.toContain(
+    'Firewall',
+  );
+});
+
+test("an alias that is another service's name is pointed out", async () => {
+  await swarm.run('docker service create -q --name old --network name=app,alias=api nginx');
+  expect((await swarm.picture('networks', { focus: ['app'] })).sentence).toContain('`old` has the alias `api`');
+});
+
 test('a cut link and a small MTU stop a packet between the hosts', async () => {
   await swarm.wait(0, { type: 'link.quality', between: [near, far], latency: 0, loss: 0, mtu: 1400 });
   expect(await inClient('ping -c 1 -W 1 -s 1400 tasks.api')).toContain('100% packet loss');

@@ -60,7 +60,11 @@ test('the manager counts a dead task until the second at which the meter says it
   const { sentence, above } = await swarm.picture('replicas');
   expect(sentence).toMatch(/has replaced the one on `swarm-worker1`/);
   expect(await swarm.run('docker service ls --format {{.Replicas}}')).toBe('4/3\n');
-  expect(wordsOf(above)).toContain('The manager counts 4, but 3 really run');
+  expect(wordsOf(above)).toContain('3 running');
+  await swarm.run('docker service create -d --name other nginx');
+  expect(wordsOf((await swarm.picture('replicas', { focus: ['web'] })).above)).toEqual(
+    expect.arrayContaining(['web 4/3', 'The manager counts 4, but 3 really run']),
+  );
 });
 
 test('a task on a host that is cut off still runs after the manager has replaced it', async () => {

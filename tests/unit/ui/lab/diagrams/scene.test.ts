@@ -56,7 +56,7 @@ async function drawnOn(lab: DrawnLab, host: string) {
   }
   const { tiers, hosts: inside } = await lab.picture('networks', { focus: ['ingress', 'docker_gwbridge', 'bridge'] });
   const volumes = wordsIn(await lab.picture('data'), host).flatMap((text) => {
-    const unnamed = text === 'Unnamed volume' ? 1 : Number(/^(\d+) unnamed/.exec(text)?.[1] ?? 0);
+    const unnamed = text === 'Anonymous volume' ? 1 : Number(/^(\d+) anonymous/.exec(text)?.[1] ?? 0);
     return /^Volume (.*)/.exec(text)?.[1] ?? Array<string>(unnamed).fill('unnamed');
   });
   return {

@@ -1,0 +1,37 @@
+import { overlayPorts } from '../../../../lab/rules/overlay-ports.ts';
+import { fill } from '../../../words/index.ts';
+import { code } from '../../map/model/code.ts';
+import type { Shape } from '../../map/model/picture.ts';
+import { attachmentsOf } from '../focus.ts';
+import { isAboutNetworks, isDenied, type NetworkScene } from './emphasis.ts';
+
+/* What is wrong with an overlay, before any request runs into it. */
+
+const blockedOn = (host: string, scene: NetworkScene) =>
+  (['packets', 'names'] as const).filter((use) => isAboutNetworks(scene) && isDenied(host, overlayPorts[use], scene));
+
+export const blocksOn = (host: string, scene: NetworkScene): Shape[] =>
+  blockedOn(host, scene).map((use) => ({
+    is: 'tag',
+    icon: 'cross',
+    tone: 'bad',
+    text: fill(scene.w.endings.firewall.note, { port: `${overlayPorts[use]}/udp` }),
+  }));
+
+export function aboutFaults(scene: NetworkScene): string | undefined {
+  const { hosts, chosen, details } = scene;
+  const { says } = scene.w;
+  for (const { name } of hosts) {
+    const [use] = blockedOn(name, scene);
+    if (use) return fill(says.blocks[use], { host: code(name) });
+  }
+  for (const topic of details ? chosen : []) {
+    if (topic.is !== 'network' || !topic.overlay) continue;
+    for (const service of topic.services) {
+      const own = attachmentsOf(service).find(({ Target }) => Target === topic.overlay!.id || Target === topic.name);
+      const taken = topic.services.find((other) => other !== service && own?.Aliases?.includes(other.name));
+      if (taken) return fill(says.sharedName, { service: code(service.name), name: code(taken.name) });
+    }
+  }
+  return undefined;
+}
