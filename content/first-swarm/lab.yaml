@@ -45,6 +45,7 @@ steps:
     diagram: swarm
     checks:
       - { swarm: { ready: 3 } }
+      - { node: swarm-worker2, role: worker, quiet: true, since: 2 }
     solution:
       - host: swarm-worker2
         run: docker swarm join --token {worker-token} 192.168.99.101:2377

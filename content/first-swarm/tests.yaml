@@ -109,8 +109,6 @@ join-one:
 join-two:
   alternatives:
     - - host: swarm-worker2
-        run: docker swarm join --token {manager-token} 192.168.99.101:2377
-    - - host: swarm-worker2
         run: docker swarm join --token {worker-token} 192.168.99.101:2377 --availability drain
   nearMisses:
     - actions:
@@ -126,6 +124,9 @@ join-two:
           run: docker node ls
       unmet: { swarm: { ready: 3 } }
       diagnosis: on-a-worker
+    - actions:
+        - { host: swarm-worker2, run: 'docker swarm join --token {manager-token} 192.168.99.101:2377' }
+      unmet: { node: swarm-worker2, role: worker }
   expects:
     - host: swarm-worker2
       run: docker node ls

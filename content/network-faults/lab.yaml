@@ -16,6 +16,7 @@ setup:
 steps:
   blocked:
     diagram: networks
+    found: 'dpt:4789'
     diagnosis: true
     setup:
       - host: swarm-worker2
@@ -77,6 +78,7 @@ steps:
 
   dns:
     diagram: networks
+    found: Aliases
     diagnosis: true
     setup:
       - docker service create -d --name old --network name=narrow,alias=api demo/web:1.0
@@ -100,6 +102,7 @@ steps:
 
   on-your-own:
     diagram: networks
+    found: 'dpt:7946'
     diagnosis: true
     own: true
     variants:

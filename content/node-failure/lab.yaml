@@ -91,7 +91,7 @@ steps:
       - visitors: 8080
     checks:
       - { node: swarm-worker2, status: down }
-      - { id: cut-off-only, tasks: web, node: swarm-worker2, containers: '>= 1' }
+      - { id: cut-off-only, tasks: web, node: swarm-worker2, containers: '>= 1', quiet: true }
     solution:
       - { link: cut, between: [swarm-manager, swarm-worker2] }
       - until: { node: swarm-worker2, status: down }

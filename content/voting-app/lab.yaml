@@ -21,6 +21,7 @@ steps:
       - { service: app_vote, isolated-from: app_db }
       - { service: app_worker, shares-network-with: app_redis }
       - { service: app_worker, shares-network-with: app_db }
+      - { id: in-the-file, run: "! grep -v '^ *#' app.yml | grep -q 5432", quiet: true, since: 2 }
     solution:
       - file: /root/app.yml
         from: write/app.yml
@@ -56,6 +57,7 @@ steps:
       - { service: app_db, secret: db_password, password-in-env: false }
       - { database: app_db, password: postgres }
       - { service: app_db, running: 1 }
+      - { id: not-in-the-file, run: "! grep -qE 'PASSWORD *[:=]' app.yml", quiet: true, since: 2 }
     solution:
       - file: /root/app.yml
         from: secret/app.yml
@@ -123,6 +125,7 @@ steps:
       - { swarm: { ready: 5 } }
       - { tasks: app_vote, node: swarm-worker1, running: 1 }
       - { tasks: app_vote, node: swarm-worker2, running: 1 }
+      - { service: app_vote, update: idle, quiet: true, since: 2 }
     solution:
       - host: swarm-manager2
         run: docker node ls

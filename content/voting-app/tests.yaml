@@ -5,6 +5,7 @@ write:
     - - docker stack deploy -c app.yml app
       - docker service update -d --publish-rm 5432 app_db
       - docker service update -d --network-add app_front --network-add app_back app_worker
+      - { file: /root/app.yml, from: write/app.yml }
   nearMisses:
     - actions:
         - docker stack deploy -c app.yml app
@@ -75,6 +76,11 @@ write:
               back:
         - docker stack deploy -c app.yml app
       unmet: { service: app_vote, isolated-from: app_db }
+    - actions:
+        - docker stack deploy -c app.yml app
+        - docker service update -d --publish-rm 5432 app_db
+        - docker service update -d --network-add app_front --network-add app_back app_worker
+      unmet: in-the-file
   expects:
     - at: start
       run: docker stack deploy -c app.yml app; sleep 15; docker service logs --tail 1 app_worker
@@ -116,6 +122,7 @@ secret:
   alternatives:
     - - printf postgres | docker secret create db_password -
       - docker service update -d --secret-add db_password --env-rm POSTGRES_PASSWORD --env-add POSTGRES_PASSWORD_FILE=/run/secrets/db_password app_db
+      - { file: /root/app.yml, from: secret/app.yml }
   nearMisses:
     - actions:
         - file: /root/app.yml
@@ -134,6 +141,12 @@ secret:
       message:
         en: app_db doesn't accept the password postgres.
         ko: 비밀번호 postgres로 app_db에 접속할 수 없어요.
+    - actions:
+        - { file: /root/app.yml, from: secret/app.yml }
+        - "echo '# POSTGRES_PASSWORD: postgres' >> app.yml"
+        - printf postgres | docker secret create db_password -
+        - docker stack deploy -c app.yml app
+      unmet: not-in-the-file
   expects:
     - run: docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Env}}' app_db
       stdout: |
