@@ -8,7 +8,9 @@ import type { DataScene, Words } from './owners.ts';
 export function aboutStore({ command, details }: DataScene, { says }: Words): string | undefined {
   if (command?.exit !== 0 || command.id === noCommand) return undefined;
   const last = dockerCommandsIn(command.text).at(-1);
-  const seen = details[command.host]?.files.find(({ path }) => command.text.includes(path.replace(/\/[^/]*$/, '')));
+  const seen = details[command.host]?.files.find(({ path }) =>
+    command.text.includes(path.replace(/(?<=.)\/[^/]*$/, '')),
+  );
   if (seen && dockerCommandsIn(command.text).some(({ name }) => name === 'exec'))
     return fill(says.inside[seen.kind], { name: code(seen.name) });
   const [kind, verb] = last?.name.split(' ') ?? [];

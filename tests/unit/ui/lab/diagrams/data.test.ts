@@ -28,6 +28,15 @@ test.each([
   expect((await swarm.picture('data')).sentence).toContain(words);
 });
 
+test("a command in a container that has nothing to do with its config isn't told as if it had", async () => {
+  await swarm.run('echo hello | docker config create page -');
+  await create('--config page');
+  await swarm.run('docker exec $(docker ps -q) hostname', first);
+  expect((await swarm.picture('data')).sentence).toContain('went only to');
+  await swarm.run('docker exec $(docker ps -q) cat /page', first);
+  expect((await swarm.picture('data')).sentence).toContain('an ordinary, read-only file');
+});
+
 test('no disks are drawn while what is in focus has yet to be created', async () => {
   await swarm.run('docker secret rm password');
   expect(wordsIn(await swarm.picture('data'), first)).toContain('No volumes');

@@ -110,7 +110,7 @@ test('a locked manager waits for its key', async () => {
 
 test("a backup of a manager's data is drawn on each host that has one, and other archives aren't", async () => {
   const lab = DrawnLab.of(3);
-  await lab.run('tar -C /var/lib/docker -czf swarm.tgz swarm; echo x > x; tar -czf other.tgz x');
+  await lab.run('tar -C /var/lib/docker -czf swarm.tgz swarm; echo x > x; tar -czf other.tgz x; mkdir folder.tar');
   expect((await lab.picture('swarm')).sentence).toContain('would be lost along with that manager');
   await lab.run(`scp swarm.tgz ${first}:/tmp/; scp other.tgz ${second}:/tmp/`);
   const picture = await lab.picture('swarm');
