@@ -31,7 +31,12 @@ export const stackServices = defineCheck('stack.services', {
       ).length;
       return have >= n ? met : unmet(have === 0 ? messages.noneUp : messages.up, { stack, n, have });
     },
-    onRealSwarm: countLines(listServices('{{.Name}} {{.Replicas}}'), `^${stack}_[^ ]* ([1-9][0-9]*)/\\1`, ['>=', n]),
+    // The tasks of a lost node go on being counted, so a service that has recovered may have more than it needs.
+    onRealSwarm: countLines(
+      `${listServices('{{.Name}} {{.Replicas}}')} | awk -F '[ /]' '$3 > 0 && $2 >= $3'`,
+      `^${stack}_`,
+      ['>=', n],
+    ),
   }),
 });
 
