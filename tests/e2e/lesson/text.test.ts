@@ -7,9 +7,16 @@ import { labTime } from '../fixtures.ts';
 
 /* Questions about causes, folded notes and listings. */
 
+/** Runs a step's commands in order, including those that it asks for from memory. */
+async function runCommands(step: Locator): Promise<void> {
+  await step.locator('[data-run]').first().click();
+  for (const summary of await step.locator('.recall > summary').all()) await summary.click();
+  for (const button of (await step.locator('[data-run]').all()).slice(1)) await button.click();
+}
+
 async function rollBackTwice(page: Page): Promise<Locator> {
   await page.goto('/en/failed-updates/#rollback-twice');
-  await page.locator('#rollback-twice [data-run]').first().click();
+  await runCommands(page.locator('#rollback-twice'));
   await expect(page.locator('.explain')).toBeVisible(labTime);
   return page.locator('.explain');
 }
@@ -32,7 +39,7 @@ test('an embed explains on request, without an answer', async ({ page, host, bas
   await host(element(baseURL, '', 'lesson="failed-updates" step="rollback-twice" text="full"'));
   const [lab] = await EmbeddedLab.all(page);
   await lab!.start();
-  await lab!.frame.locator('.step[data-now] [data-run]').first().click();
+  await runCommands(lab!.frame.locator('.step[data-now]'));
   const tell = lab!.frame.getByText(en.explain.tell);
   await expect(tell).toBeVisible(labTime);
   await expect(lab!.frame.locator('.explained')).toBeHidden();
