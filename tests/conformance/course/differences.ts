@@ -319,14 +319,6 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
   ],
   'voting-app': [
     {
-      steps: ['write'],
-      matching: /^\$ docker stack services app$/,
-      reason: {
-        en: 'The list is printed right after the deployment, so how many tasks have started depends on the exact moment.',
-        ko: '배포한 직후에 목록을 출력하기 때문에, 시작된 태스크 수는 조회한 순간에 따라 달라요.',
-      },
-    },
-    {
       steps: ['secret'],
       matching: /psql/,
       reason: {
