@@ -10,7 +10,7 @@ const isBackup = (content: string): boolean =>
   content.length <= mostCharacters && Object.keys(filesInArchive(content)).some((name) => name.includes('raft/wal'));
 
 /** What can't be read has no backups. */
-function orNone(read: () => string[]): string[] {
+function ifReadable(read: () => string[]): string[] {
   try {
     return read();
   } catch (error) {
@@ -24,8 +24,8 @@ export function swarmBackupsOn({ host }: Machine): string[] {
   const { files } = host.root;
   return folders
     .flatMap((folder) =>
-      files.exists(folder) ? orNone(() => files.list(folder).map((name) => `${folder}/${name}`)) : [],
+      files.exists(folder) ? ifReadable(() => files.list(folder).map((name) => `${folder}/${name}`)) : [],
     )
     .filter((path) => /\.(tgz|tar|tar\.gz)$/.test(path))
-    .flatMap((path) => orNone(() => (isBackup(files.readFile(path)) ? [path] : [])));
+    .flatMap((path) => ifReadable(() => (isBackup(files.readFile(path)) ? [path] : [])));
 }

@@ -1,11 +1,11 @@
 import type { ContainersDetails } from '../../../../lab/details/containers.ts';
-import { dockerCommandsIn } from '../../../../shell/invocations.ts';
 import { fill } from '../../../words/index.ts';
 import { containersDiagramWords, networksDiagramWords, replicasDiagramWords } from '../../../words/sections.ts';
 import { choicesOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
-import { noCommand, type Diagram, type Scene } from '../diagram.ts';
+import type { Diagram, Scene } from '../diagram.ts';
 import { endingOf } from '../networks/story.ts';
+import { ownCommands } from '../own-command.ts';
 import { aboutJourney, ownJourney } from '../own-journey.ts';
 import { sentenceWithoutServices } from '../replicas/standalone.ts';
 import { workloadPicture } from '../workload.ts';
@@ -50,10 +50,9 @@ export const draw: Diagram<ContainersDetails> = (scene) => {
 };
 
 /** The name of the stopped container whose log the learner has just read. */
-function endedLogOf(host: string, { view, command }: Scene): string | undefined {
-  if (command?.exit !== 0 || command.id === noCommand) return undefined;
-  const asked = dockerCommandsIn(command.text).find(({ name }) => name === 'logs')?.operands[0];
-  return Object.values(view.containers).find(
+function endedLogOf(host: string, scene: Scene): string | undefined {
+  const asked = ownCommands(scene, 'logs')[0]?.operands[0];
+  return Object.values(scene.view.containers).find(
     (each) => each.host === host && each.name === asked && each.state === 'exited',
   )?.name;
 }

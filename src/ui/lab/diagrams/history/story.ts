@@ -41,7 +41,7 @@ export const unreplacedIn = (scene: HistoryScene): TaskHistory | undefined =>
   });
 
 /** Whether the latest update has completed in spite of failures, and those still go on. */
-function isCompletedInVain({ present, history, axis }: HistoryScene): boolean {
+function isFailingAfterUpdate({ present, history, axis }: HistoryScene): boolean {
   const { state, startedAt = 0, completedAt = 0 } = present?.update ?? {};
   const own = history.tasks.filter((life) => life.task.serviceId === present?.id && bornAt(life) >= startedAt);
   const ends = own.flatMap(({ task, until }) => (task.state === 'failed' ? (until ?? []) : []));
@@ -62,7 +62,7 @@ function whileItLasts(scene: HistoryScene): string | undefined {
     const isRenewed = update.renewedAt !== undefined && begun.every(({ settledAt }) => settledAt !== undefined);
     return says(isRenewed ? w.says.watching : w.says.updating);
   }
-  if (isCompletedInVain(scene)) return says(w.says.completedInVain);
+  if (isFailingAfterUpdate(scene)) return says(w.says.completedInVain);
   const silent = waits.find(({ is }) => is === 'heartbeats')?.host;
   if (silent) return says(w.says.silent, silent);
   const isOnItsWay = (life: TaskHistory): boolean => life.until === undefined && runningFrom(life) === undefined;

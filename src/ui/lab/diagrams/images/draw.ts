@@ -8,7 +8,7 @@ import { separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';
 import type { Diagram } from '../diagram.ts';
 import { workloadPicture } from '../workload.ts';
 import { releaseOf, shortName, type Release } from './release.ts';
-import { remoteClientOf } from './remote.ts';
+import { hasSentCredentials, remoteClientOf } from './remote.ts';
 import { sentenceOf } from './story.ts';
 
 const mostTags = 4;
@@ -24,13 +24,14 @@ export const draw: Diagram<ImagesDetails> = (scene) => {
   const release = releaseOf(scene, details, w);
   const { service } = release;
   const client = service && remoteClientOf(scene);
+  const hasCredentials = service !== undefined && hasSentCredentials(scene);
   return {
     above: [...separateSwarms(hosts, t), ...details.registries.map((each, i) => registryOf(each, i === 0, release))],
     hosts: Object.fromEntries(hosts.map((row) => [row.name, hostOf(row, release, client)])),
     tiers: [{}, {}],
-    links: details.registries.length > 0 ? linksOf(release) : [],
+    links: details.registries.length > 0 ? linksOf(release, hasCredentials) : [],
     hasLinksAbove: details.registries.length > 0,
-    sentence: sentenceOf(release, client),
+    sentence: sentenceOf(release, client, hasCredentials),
     question: service && { question: { about: 'service', id: service.id }, name: service.name },
   };
 };
@@ -84,8 +85,12 @@ function hostOf(row: HostRow, release: Release, client: string | undefined): Hos
   return { tiers: [[workloads], [...builds, ...sent]], isTerse: true };
 }
 
-function linksOf({ holders, refused, pushed, w }: Release): Link[] {
-  const pull = (to: string): Link => ({ from: registryAnchor, to, label: w.pull });
+function linksOf({ holders, refused, pushed, w }: Release, hasCredentials: boolean): Link[] {
+  const pull = (to: string): Link => ({
+    from: registryAnchor,
+    to,
+    label: hasCredentials ? w.pullWithCredentials : w.pull,
+  });
   return [
     ...holders.flatMap(({ host, isOriginal }): Link[] => {
       if (!isOriginal) return [{ ...pull(host), tone: 'accent', isArrow: true }];

@@ -1,11 +1,14 @@
-import { dockerCommandsIn } from '../../../../shell/invocations.ts';
-import { noCommand, type Scene } from '../diagram.ts';
+import type { Scene } from '../diagram.ts';
+import { ownCommands } from '../own-command.ts';
 
-const deploys = /^(stack deploy|service create|service update)$/;
+const deploymentsOf = (scene: Scene) => ownCommands(scene, 'stack deploy', 'service create', 'service update');
 
 /** The host of the learner's latest command, if that has deployed something although the host is no manager. */
-export function remoteClientOf({ hosts, command }: Scene): string | undefined {
-  if (command?.exit !== 0 || command.id === noCommand) return undefined;
-  const isManager = hosts.some(({ name, node }) => name === command.host && node?.role === 'manager');
-  return !isManager && dockerCommandsIn(command.text).some(({ name }) => deploys.test(name)) ? command.host : undefined;
+export function remoteClientOf(scene: Scene): string | undefined {
+  const { hosts, command } = scene;
+  const isManager = hosts.some(({ name, node }) => name === command?.host && node?.role === 'manager');
+  return !isManager && deploymentsOf(scene).length > 0 ? command!.host : undefined;
 }
+
+export const hasSentCredentials = (scene: Scene): boolean =>
+  deploymentsOf(scene).some((each) => each.has('--with-registry-auth'));

@@ -3,7 +3,7 @@ import { code } from '../../map/model/code.ts';
 import type { Release } from './release.ts';
 
 /** @param client the host outside the managers from which it was just deployed */
-export function sentenceOf(release: Release, client: string | undefined): string {
+export function sentenceOf(release: Release, client: string | undefined, hasCredentials: boolean): string {
   const { name, digest, service, pushed, holders, refused } = release;
   const { says } = release.w;
   if (name === undefined) return says.nothing;
@@ -13,5 +13,6 @@ export function sentenceOf(release: Release, client: string | undefined): string
   if (service && pushed && pushed.digest !== digest) return fill(says.pinned, values);
   if (pushed?.digest !== digest) return fill(says.local, { ...values, host: code(holders[0]?.host ?? '') });
   if (!service || holders.every(({ isOriginal }) => isOriginal)) return fill(says.pushed, values);
-  return client ? fill(says.remote, { ...values, host: code(client) }) : fill(says.pulled, values);
+  if (client) return fill(says.remote, { ...values, host: code(client) });
+  return fill(hasCredentials ? says.authorized : says.pulled, values);
 }

@@ -1,12 +1,12 @@
 import type { NetworksDetails } from '../../../../lab/details/networks.ts';
-import { dockerCommandsIn } from '../../../../shell/invocations.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { Shape } from '../../map/model/picture.ts';
 import { grouped } from '../../map/model/seats.ts';
 import { symbolOf } from '../../map/model/workloads.ts';
-import { noCommand, type Scene } from '../diagram.ts';
+import type { Scene } from '../diagram.ts';
+import { ownCommands } from '../own-command.ts';
 import { isAboutNetworks, isAttached, type NetworkScene } from './emphasis.ts';
 import { gatewayBridge, type NetworkTopic, type Topic } from './topics.ts';
 
@@ -30,10 +30,9 @@ export function bandsOf(
 const isOnHost = (name: string, { networks }: HostRow['host']): boolean => networks.some((each) => each.name === name);
 
 /** Whether the learner's latest command has shown which overlays a worker has. */
-export const hasListedOnWorker = ({ hosts, command }: NetworkScene): boolean =>
-  hosts.some(({ name, node }) => name === command?.host && node?.role === 'worker') &&
-  command!.id !== noCommand &&
-  dockerCommandsIn(command!.text).some(({ name }) => name === 'network ls');
+export const hasListedOnWorker = (scene: NetworkScene): boolean =>
+  scene.hosts.some(({ name, node }) => name === scene.command?.host && node?.role === 'worker') &&
+  ownCommands(scene, 'network ls').length > 0;
 
 /** An overlay that no host has set up is only a record on the managers. Where it will appear is for learners to predict. */
 const isSetUp = (name: string, scene: NetworkScene): boolean =>

@@ -1,14 +1,15 @@
-import { dockerCommandsIn } from '../../../../shell/invocations.ts';
 import { fill } from '../../../words/index.ts';
 import { listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
-import { noCommand } from '../diagram.ts';
+import { ownCommands } from '../own-command.ts';
 import { reportTime, type ServiceScene } from './service.ts';
 
 /** Which services the learner's `docker stack deploy` has given new tasks, since Docker says "Updating" for them all. */
-export function aboutDeployment({ view, command, w: { says } }: ServiceScene): string | undefined {
-  if (command?.exit !== 0 || command.id === noCommand || view.clock.now < command.at + reportTime) return undefined;
-  const deploy = dockerCommandsIn(command.text).find(({ name }) => name === 'stack deploy');
+export function aboutDeployment(scene: ServiceScene): string | undefined {
+  const { view, command } = scene;
+  const { says } = scene.w;
+  const [deploy] = ownCommands(scene, 'stack deploy');
+  if (!command || view.clock.now < command.at + reportTime) return undefined;
   // Pruning is about the services that are gone.
   if (!deploy || deploy.has('--prune')) return undefined;
   const [stack] = deploy.operands;

@@ -4,6 +4,7 @@ export const imagesDiagram = {
   digest: 'digest {digest}',
   push: '↑ push',
   pull: '↓ pull',
+  pullWithCredentials: '↓ pull, with credentials',
   sentSpec: 'Sent the spec to a manager',
   says: {
     neutral: 'This is what runs on each host now.',
@@ -11,6 +12,7 @@ export const imagesDiagram = {
     local: '{name} exists only on {host}.',
     pushed: '{name} has been pushed to the registry.',
     pulled: 'The nodes that run {service} have pulled {name} from the registry.',
+    authorized: 'Your credentials now travel with {service}, so its nodes can pull {name}.',
     remote: '{host} only sent the spec to a manager. The nodes pulled {name} from the registry.',
     refused: '{host} couldn’t pull {name} from the registry.',
     refusedMany: '{n} nodes couldn’t pull {name} from the registry.',
