@@ -54,7 +54,7 @@ export async function drawEachStep(lesson: Lesson): Promise<ReadonlyMap<Step, Ch
     await solveStep(local, lesson, step);
     await expectWellDrawn(drawn, `after ${step.id}`, step.focus);
     const { sentence } = await drawn.picture(step.diagram!, { focus: step.focus ?? [] });
-    expect(sentence, step.id).not.toContain('nothing to show');
+    expect(sentence, step.id).not.toContain('will appear here');
   }
   return checkpoints;
 }

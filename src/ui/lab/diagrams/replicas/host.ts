@@ -7,6 +7,7 @@ import { isUp, type Workload } from '../../map/model/workloads.ts';
 import { isFocused, isInFocus } from '../focus.ts';
 import { fateOf } from '../silence.ts';
 import { seconds, shareOf } from '../waits.ts';
+import { listedName } from './listing.ts';
 import type { ServiceScene } from './service.ts';
 
 /* What really runs on a host, and what the manager is waiting for there. */
@@ -21,11 +22,12 @@ export function annotationOf(scene: ServiceScene, workload: Workload, assigned: 
   const [image, previous] = [service.spec, service.previousSpec].map((spec) => spec?.TaskTemplate.ContainerSpec?.Image);
   // Otherwise, the images tell the versions apart.
   const namesSpec = isSubject && isUpdating(service) && image === previous;
+  const listed = isSubject ? listedName(scene, workload) : undefined;
   return {
     isDimmed: isEarlierRun || (!isSubject && !(own && isFocused(scene) && isInFocus(own, scene))),
     state: isEarlierRun && !isUp(workload.container) ? w.notes.earlierRun : fateOf(scene, workload),
-    note: namesSpec ? w.update[row!.task!.upToDate ? 'new' : 'old'] : undefined,
-    tone: assigned.some((each) => each.id === id) ? 'accent' : undefined,
+    note: namesSpec ? w.update[row!.task!.upToDate ? 'new' : 'old'] : listed,
+    tone: listed !== undefined || assigned.some((each) => each.id === id) ? 'accent' : undefined,
     below: isSubject ? belowTask(scene, row!) : [],
   };
 }

@@ -4,9 +4,11 @@ import { listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { Shape } from '../../map/model/picture.ts';
 import { imageName, isUpdating, shortImageName } from '../../map/model/services.ts';
-import { fold, type TaskRow } from '../../map/model/tasks.ts';
+import type { TaskRow } from '../../map/model/tasks.ts';
 import { seconds, shareOf } from '../waits.ts';
 import { isForced, settingTag } from './changes.ts';
+import { failureOf, unlikeEndingsOf } from './endings.ts';
+import { retentionOf } from './retention.ts';
 import type { ServiceScene } from './service.ts';
 
 function errorOf({ name, word, task }: TaskRow): Shape {
@@ -14,10 +16,6 @@ function errorOf({ name, word, task }: TaskRow): Shape {
   const text = `${code(name)} ${word}: ${error}`;
   return { is: 'text', text, tone: task!.nodeId === '' ? 'warn' : 'bad' };
 }
-
-/** A failed task whose slot hasn't recovered. */
-const failureOf = ({ past, view }: ServiceScene): TaskRow | undefined =>
-  fold(past, view.clock.now).rows.find(({ task }) => task!.error !== '');
 
 /** The setting that is at work now, and the error of a task that has failed or isn't on any host. */
 export function ruleOf(scene: ServiceScene): Shape[] {
@@ -36,6 +34,9 @@ export function ruleOf(scene: ServiceScene): Shape[] {
       },
     ];
   if (isUpdating(service)) return [updateOf(scene)];
+  const [complete, failed] = (details && unlikeEndingsOf(scene)) ?? [];
+  if (complete)
+    return [{ is: 'row', shapes: [{ is: 'text', text: `${code(complete.name)} ${complete.word}` }, errorOf(failed!)] }];
   const failure = failureOf(scene);
   const errors = failure ? [errorOf(failure)] : [];
   const restart = details?.services[service.id]?.restart;
@@ -47,8 +48,8 @@ export function ruleOf(scene: ServiceScene): Shape[] {
     return [...errors, { is: 'text', text, tone: 'warn' }];
   }
   const health = wanted.flatMap(({ id }) => details?.health[id] ?? [])[0];
-  if (failure) return errors;
-  if (!health) return [...paceOf(scene), ...retentionOf(scene)];
+  if (failure) return [...errors, ...restartDelayOf(scene)];
+  if (!health) return [...restartDelayOf(scene), ...paceOf(scene), ...retentionOf(scene)];
   return [
     { is: 'text', text: fill(w.health.rule, { interval: seconds(health.interval), n: health.retries }), tone: 'quiet' },
   ];
@@ -62,12 +63,13 @@ function paceOf({ service, details, w }: ServiceScene): Shape[] {
   return details && rules.length > 0 ? [settingTag(rules.join(' '))] : [];
 }
 
-const usualRetention = 5;
+const usualRestartDelay = 5;
 
-/** A task history limit that someone has changed. */
-function retentionOf({ view, details, w }: ServiceScene): Shape[] {
-  const n = view.swarm!.spec.Orchestration.TaskHistoryRetentionLimit ?? usualRetention;
-  return details && n > 0 && n !== usualRetention ? [settingTag(fill(w.retention, { n }))] : [];
+/** A restart delay that someone has changed. */
+function restartDelayOf({ service, details, w }: ServiceScene): Shape[] {
+  const restart = details?.services[service.id]?.restart;
+  if (!restart || restart.condition === 'none' || seconds(restart.delay) === usualRestartDelay) return [];
+  return [settingTag(fill(w.restart.delay, { n: seconds(restart.delay) }))];
 }
 
 function updateOf(scene: ServiceScene): Shape {

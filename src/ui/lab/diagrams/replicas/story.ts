@@ -9,7 +9,10 @@ import { hostOf, predecessorOf, reallyRuns, reportTime, type ServiceScene } from
 import { isSilent } from '../silence.ts';
 import { isForced } from './changes.ts';
 import { aboutDeployment } from './deployment.ts';
+import { aboutEndings } from './endings.ts';
 import { isInStartPeriod } from './host.ts';
+import { aboutListing } from './listing.ts';
+import { aboutRetention } from './retention.ts';
 
 type Teller = (scene: ServiceScene) => string | undefined;
 
@@ -113,6 +116,20 @@ const aboutJob: Teller = (scene) => {
   return fill(text, { service: code(service.name) });
 };
 
+/** A node that has got a global service's task in this step, and none of another service in focus. */
+const aboutNewNode: Teller = (scene) => {
+  const { view, service, details, focus, since = 0, w } = scene;
+  const after = Math.max(since, (details!.services[service.id]?.changedAt ?? 0) + reportTime);
+  const added = believedOf(scene).find((row) => row.task!.createdAt > after && !predecessorOf(scene, row));
+  const host = service.mode === 'global' ? added && hostOf(scene, added) : undefined;
+  const other = Object.values(view.swarm!.services).find(
+    ({ id, name }) => focus.includes(name) && host?.tasks.every(({ serviceId }) => serviceId !== id),
+  );
+  return (
+    other && fill(w.says.newNode, { host: code(host!.name), service: code(service.name), other: code(other.name) })
+  );
+};
+
 /** The latest change of a service that has all its tasks. */
 const aboutLatest: Teller = (scene) => {
   const {
@@ -162,14 +179,19 @@ export function sentenceOf(scene: ServiceScene): string {
     aboutShortage,
     aboutJob,
     aboutAlerts,
+    aboutEndings,
+    aboutNewNode,
     aboutLatest,
     aboutDeployment,
+    aboutListing,
+    aboutRetention,
   ];
   const told = details && tellers.reduce<string | undefined>((text, tell) => text ?? tell(scene), undefined);
   const values = { service: code(service.name), n: believedOf(scene).length, all: service.desired };
   // The manager's own count is held back, and another one would be taken for it.
   if (!details && !isJob(service) && service.running > service.desired) return fill(says.located, values);
-  const steady = service.mode === 'global' && values.n > 0 ? says.everywhere : says.steady;
+  const some = service.mode === 'global' ? says.everywhere : says.steady;
+  const steady = values.n > 0 ? some : service.mode === 'global' ? says.steady : says.scaledToZero;
   return (
     told ??
     (isJob(service)

@@ -43,7 +43,7 @@ export const map = {
     showMoment: 'Show the cluster at this moment',
     earlier: 'At {time}',
     noConnection: 'no connection',
-    absent: 'There’s nothing to show for {name} yet.',
+    absent: '{name} will appear here once it exists.',
     more: 'More below',
     backToNow: 'Back to now',
     open: 'Open the diagram',

@@ -16,6 +16,7 @@ export const replicasDiagram = {
   },
   notes: { gone: 'gone', stillRunning: 'still running', earlierRun: 'earlier run' },
   restartsIn: 'Restart delay: {n}\u00a0s left',
+  kept: '{slot}: {n} of {most}',
   retention: 'The swarm keeps {n} {n|task|tasks} for each slot, counting the current one.',
   heartbeat: { recent: 'Heartbeat {n} s ago', silent: 'No heartbeat for {n} s', downAt: 'Down at {n} s' },
   health: {
@@ -29,6 +30,7 @@ export const replicasDiagram = {
   alerts: { title: 'Alerts', firing: '{name} is firing', pending: '{name} is pending', inactive: '{name} is quiet' },
   restart: {
     policy: 'The restart condition is {condition}.',
+    delay: 'A task that ends is replaced after {n} s.',
     limited: 'The restart condition is {condition}, with at most {n} {n|attempt|attempts}.',
   },
   update: {
@@ -59,7 +61,7 @@ export const replicasDiagram = {
     containers: 'Running containers: {names}.',
     stoppedContainers: 'Stopped containers: {names}.',
     nobodyTakesOver: '{host} has no power, and no other host takes over its visitors.',
-    noServices: 'There are no services yet, so nothing has to run.',
+    noServices: 'There are no services, so nothing has to run.',
     removed: 'The services are gone, so the nodes are stopping their containers.',
     noLeader: 'The swarm has no leader. Tasks on working hosts keep running, but none can be replaced.',
     unnoticed: '{host} has no power, but the manager doesn’t know that yet.',
@@ -97,6 +99,10 @@ export const replicasDiagram = {
     returning: '{host} is back, and is stopping the tasks that have been replaced.',
     returned: '{host} is back. Its old tasks have ended, and their replacements stay where they are.',
     steady: '{service} has {n} {n|task|tasks} running, as requested.',
+    scaledToZero: '{service} has no tasks, but the manager still has its settings.',
+    newNode: '{host} got a task of {service}, but none of {other}.',
+    unlikeEndings: '{complete} ended as Complete, and {failed} as Failed. Both were replaced.',
+    listed: '`docker ps` on {host} lists only the containers on that host.',
     everywhere: '{service} has a task on every eligible node.',
     located: 'This is where the tasks of {service} are.',
     count: '{service} has {n} of {all} {all|task|tasks} running.',

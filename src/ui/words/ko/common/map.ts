@@ -45,7 +45,7 @@ export const map: typeof en.map = {
     showMoment: '이 순간의 클러스터 보기',
     earlier: '{time} 시점',
     noConnection: '연결 끊김',
-    absent: '{name|은/는} 아직 없어요.',
+    absent: '{name|이/가} 생기면 여기에 나타나요.',
     more: '아래에 더 있어요',
     backToNow: '현재로 돌아가기',
     open: '다이어그램 열기',

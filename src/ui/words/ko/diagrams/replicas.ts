@@ -18,6 +18,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
   },
   notes: { gone: '사라짐', stillRunning: '아직 실행 중', earlierRun: '이전 실행' },
   restartsIn: '재시작까지 {n}초',
+  kept: '{slot}: {most}개 중 {n}개',
   retention: '슬롯마다 현재 태스크를 포함해 {n}개까지 보관해요.',
   heartbeat: { recent: '{n}초 전 하트비트', silent: '{n}초째 하트비트 없음', downAt: '{n}초 지나면 Down' },
   health: {
@@ -31,6 +32,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
   alerts: { title: '알림', firing: '{name} 발생 중', pending: '{name} 대기 중', inactive: '{name} 조용함' },
   restart: {
     policy: '재시작 조건: {condition}',
+    delay: '끝난 태스크는 {n}초 뒤에 교체해요.',
     limited: '재시작 조건: {condition}, 최대 {n}번',
   },
   update: {
@@ -58,7 +60,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
     containers: '실행 중인 컨테이너: {names}.',
     stoppedContainers: '멈춘 컨테이너: {names}.',
     nobodyTakesOver: '{host}의 전원이 꺼졌는데 방문자를 대신 받아 줄 호스트가 없어요.',
-    noServices: '아직 서비스가 없어서 실행할 것도 없어요.',
+    noServices: '서비스가 없어서 실행할 것도 없어요.',
     removed: '서비스가 없어져서 노드가 컨테이너를 내리고 있어요.',
     noLeader: '스웜에 리더가 없어요. 살아 있는 호스트의 태스크는 계속 돌지만 교체는 할 수 없어요.',
     unnoticed: '{host}의 전원이 꺼졌지만 매니저는 아직 몰라요.',
@@ -95,6 +97,10 @@ export const replicasDiagram: typeof en.replicasDiagram = {
     replacedElsewhere: '{to}의 새 {task|이/가} {from}에 있던 태스크를 대신해요.',
     returning: '{host|이/가} 돌아와서, 이미 교체된 태스크를 내리고 있어요.',
     returned: '{host|이/가} 돌아왔어요. 예전 태스크는 종료됐고, 대신 뜬 태스크는 지금 자리에 그대로 있어요.',
+    scaledToZero: '{service}의 태스크는 하나도 없지만, 설정은 매니저에 그대로 남아 있어요.',
+    newNode: '{host}에 {service} 태스크는 생겼지만 {other} 태스크는 생기지 않았어요.',
+    unlikeEndings: '{complete|은/는} Complete로, {failed|은/는} Failed로 끝났어요. 둘 다 교체됐고요.',
+    listed: '{host}에서 실행한 `docker ps`에는 그 호스트의 컨테이너만 나와요.',
     everywhere: '조건에 맞는 노드마다 {service} 태스크가 하나씩 실행 중이에요.',
     located: '{service} 태스크는 지금 이렇게 배치돼 있어요.',
     steady: '요청한 대로 {service} 태스크 {n}개가 실행 중이에요.',

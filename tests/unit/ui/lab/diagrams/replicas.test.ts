@@ -261,3 +261,32 @@ test("a Prometheus's alert rules are drawn with their states, for as long as it 
   await swarm.run('docker stop monitor');
   expect(wordsOf((await swarm.picture('replicas')).below)).toEqual([]);
 });
+
+test('tasks that ended in different ways are compared, but only in that step', async () => {
+  const lab = DrawnLab.of(2);
+  await lab.run('docker service create -q --name web --replicas 2 nginx');
+  await lab.run('docker stop $(docker ps -q)');
+  await lab.run('docker kill $(docker ps -q); sleep 8', 'swarm-worker1');
+  expect((await lab.picture('replicas')).sentence).toMatch(/ended as Complete, and `web.\d` as Failed/);
+  const later = await lab.picture('replicas', { since: lab.lab.now });
+  expect([later.sentence, later.below]).toEqual(['`web` has 2 tasks running, as requested.', []]);
+});
+
+test('`docker ps` marks the containers of its own host', async () => {
+  const lab = DrawnLab.of(2);
+  await lab.run('docker service create -q --name web --replicas 2 nginx');
+  await lab.run('docker ps', 'swarm-worker1');
+  const picture = await lab.picture('replicas');
+  const notes = ['swarm-manager', 'swarm-worker1'].map((host) => workloadsIn(picture, host)[0]!.note);
+  expect(notes).toEqual([undefined, expect.stringMatching(/^web\.\d\.\w{3}…$/)]);
+});
+
+test('a shorter history is drawn slot by slot, beside a changed restart delay', async () => {
+  const lab = DrawnLab.of(1);
+  await lab.run('docker service create -q --name web --restart-delay 9s nginx; docker service update -q --force web');
+  await lab.run('docker swarm update --task-history-limit 3');
+  expect(wordsOf((await lab.picture('replicas')).below)).toEqual([
+    'A task that ends is replaced after 9 s.',
+    'web.1: 2 of 3',
+  ]);
+});

@@ -141,7 +141,7 @@ test('the focus decides what a diagram is about, and the rest is only dimmed', a
     expect(await dimmed(['old'])).toEqual([false, true]);
     expect(await dimmed(['of-old'])).toEqual([false, true]);
     expect(await dimmed(['old'], 'new')).toEqual([true, false]);
-    expect((await lab.picture(diagram, { focus: ['next'] })).sentence).toContain('`next` yet');
+    expect((await lab.picture(diagram, { focus: ['next'] })).sentence).toContain('`next` will appear here');
   }
 });
 
