@@ -3,11 +3,13 @@ import type { ServiceView } from '../../../../lab/index.ts';
 import { fill } from '../../../words/index.ts';
 import { placementDiagramWords } from '../../../words/sections.ts';
 import { choicesOf, listOf } from '../../map/model/brief.ts';
+import { sizeText } from '../../map/model/bytes.ts';
 import { code } from '../../map/model/code.ts';
 import type { Link, Picture, Shape } from '../../map/model/picture.ts';
 import { separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';
 import type { Diagram, Scene } from '../diagram.ts';
 import { isFocused, nothingInFocus } from '../focus.ts';
+import { labelsOf } from '../labels.ts';
 import { workloadPicture } from '../workload.ts';
 import { demandOf, shortKey } from './checks.ts';
 import { nodeOf } from './node.ts';
@@ -31,6 +33,7 @@ export const draw: Diagram<PlacementDetails> = (scene) => {
   const taskId = pending[0]?.id ?? decision?.taskId;
   return {
     above: [...separateSwarms(hosts, t), ...servicesOf(service, swarm, scene), bannerOf(situation, scene, w)],
+    below: limitOf(service, w),
     hosts: Object.fromEntries(hosts.map((row) => [row.name, nodeOf(row, situation, swarm, scene, w)])),
     tiers: [{}, {}, {}, {}],
     links: linksOf(situation),
@@ -44,13 +47,16 @@ export const draw: Diagram<PlacementDetails> = (scene) => {
   };
 };
 
+/** It's easily taken for a reservation. */
+function limitOf({ spec }: ServiceView, w: Words): Shape[] {
+  const bytes = spec.TaskTemplate.Resources?.Limits?.MemoryBytes;
+  return bytes ? [{ is: 'text', icon: 'tools', tone: 'accent', text: fill(w.limit, { amount: sizeText(bytes) }) }] : [];
+}
+
 /** The nodes with their labels, which the service in focus may be about to ask for. */
 function beforeService(scene: Scene, swarm: SwarmPlacement): Picture {
   const hosts = scene.hosts.map((row) => {
-    const labels = Object.entries(row.node?.labels ?? {}).map(([key, value]): Shape => ({
-      is: 'tag',
-      text: code(value ? `${key}=${value}` : key),
-    }));
+    const labels = (row.node ? labelsOf(row.node) : []).map((text): Shape => ({ is: 'tag', text }));
     const tiers: Shape[][] = [[workloadsOn(row, () => ({ isDimmed: true }))], [{ is: 'row', shapes: labels }]];
     return [row.name, { tiers, isTerse: true }] as const;
   });

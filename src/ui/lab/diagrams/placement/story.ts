@@ -14,7 +14,36 @@ export function sentenceOf(situation: Situation, scene: Scene, w: Words): string
   if (isGlobal) return fill(w.says.global, values);
   const idle = candidates.find(({ isIdle }) => isIdle);
   if (idle) return fill(w.says.idle, { ...values, host: code(idle.row.name) });
-  return decision ? reasonOf(situation, scene, w) : fill(w.says.steady, values);
+  if (n === 0) return fill(w.says.full, values);
+  if (!decision || decision.at < (scene.since ?? 0)) return fill(w.says.steady, values);
+  return aboutOtherNode(situation, scene, w) ?? reasonOf(situation, scene, w);
+}
+
+/** A node that has lost the task to another, or that would have got it if it weren't paused. */
+function aboutOtherNode(
+  { service, candidates, decision }: Situation,
+  { view }: Scene,
+  { says }: Words,
+): string | undefined {
+  const { tasks, nodes } = view.swarm!;
+  const task = tasks[decision!.taskId]!;
+  const [former] = Object.values(tasks)
+    .filter(
+      ({ serviceId, slot, createdAt }) => serviceId === service.id && slot === task.slot && createdAt < task.createdAt,
+    )
+    .sort((a, b) => b.createdAt - a.createdAt);
+  const values = {
+    task: code(nameOf(task)),
+    host: code(nodes[task.nodeId]?.hostname ?? ''),
+    service: code(service.name),
+  };
+  if (former?.error.includes('no longer meets constraints') && former.nodeId in nodes)
+    return fill(says.evicted, { ...values, other: code(nodes[former.nodeId]!.hostname) });
+  const paused = candidates.find(
+    ({ row, checks }) =>
+      row.node!.availability === 'pause' && checks.every(({ is, isMet }) => isMet || is === 'available'),
+  );
+  return paused && fill(says.paused, { ...values, other: code(paused.row.name) });
 }
 
 function pendingSentence({ pending, candidates, isGlobal }: Situation, { says, obstacles }: Words): string {

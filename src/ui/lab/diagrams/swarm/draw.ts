@@ -10,6 +10,7 @@ import { isUp } from '../../map/model/workloads.ts';
 import { aboutHost } from '../../why/subjects.ts';
 import type { Diagram, Scene } from '../diagram.ts';
 import { isAboutHosts, isFocused } from '../focus.ts';
+import { labelsOf } from '../labels.ts';
 import { fateOf, heartbeatOf, isSilent } from '../silence.ts';
 import { heartbeatsOf, joinLink } from './links.ts';
 import { isMember, membersOf } from './membership.ts';
@@ -106,12 +107,16 @@ function factsOf({ node }: HostRow, scene: Scene, details: SwarmDetails, w: Word
   const newest = versions.toSorted((a, b) => b.localeCompare(a, 'en', { numeric: true }))[0];
   const version = details.versions[node!.id];
   const isMixed = new Set(versions).size > 1;
-  const labels = Object.entries(node!.labels).map(([key, value]) => code(value ? `${key}=${value}` : key));
+  const labels = labelsOf(node!);
+  const isAutolocked = node!.role === 'manager' && scene.view.swarm?.spec.EncryptionConfig.AutoLockManagers;
   return [
     ...(version !== undefined && (isMixed || isAboutHosts(scene))
       ? [{ is: 'tag', text: `Docker ${version}`, tone: isMixed && version === newest ? 'good' : undefined } as const]
       : []),
-    ...(labels.length > 0 ? [text(fill(w.labels, { n: labels.length, labels: listOf(labels, 1) }))] : []),
+    ...(labels.length > 0 ? [text(fill(w.labels, { n: labels.length, labels: listOf(labels, 1) }), 'accent')] : []),
+    ...(isAutolocked
+      ? [{ is: 'tag', icon: 'key', tone: 'accent', text: w.autolock, note: w.keyElsewhere } as const]
+      : []),
   ];
 }
 

@@ -1,11 +1,15 @@
 import type { Join, NodeNews, SwarmDetails } from '../../../../lab/details/swarm.ts';
 import { fill } from '../../../words/index.ts';
 import type { swarmDiagramWords } from '../../../words/sections.ts';
+import { listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { FastEvent } from '../../map/model/picture.ts';
+import { isUp } from '../../map/model/workloads.ts';
 import type { Scene } from '../diagram.ts';
 import { isFocused } from '../focus.ts';
+import { labelsOf } from '../labels.ts';
+import { ownCommands } from '../own-command.ts';
 import { isMember, membersOf } from './membership.ts';
 
 export type Words = (typeof swarmDiagramWords)['en'];
@@ -37,6 +41,7 @@ export function storyOf(scene: Scene<SwarmDetails>, w: Words): Story {
   const isLatest =
     join && (isAdmitted(join) ? news?.is === 'joined' && news.hostname === join.host : join.at > (news?.at ?? 0));
   if (trouble) return trouble;
+  if (ownCommands(scene, 'swarm join-token').some((each) => each.has('--rotate'))) return { sentence: w.says.rotated };
   const backup = asked || isFocused(scene) ? undefined : backupStory(scene, details, w);
   if (backup) return backup;
   if (isLatest) return joinStory(join, scene, w);
@@ -48,6 +53,7 @@ function summaryOf({ view, hosts, details, t }: Scene<SwarmDetails>, { says }: W
   if (!view.swarm) return says.noSwarm;
   if (view.swarm.leader === undefined) return `${t.noLeader}.`;
   if (view.otherSwarms) return fill(says.separate, { n: view.otherSwarms.length + 1 });
+  if (details && view.swarm.spec.EncryptionConfig.AutoLockManagers) return says.autolock;
   if (members.length === 1) return fill(says.alone, { host: code(members[0]!.name) });
   const managers = members.filter(({ node }) => node!.role === 'manager').length;
   const workers = members.length - managers;
@@ -88,9 +94,22 @@ function troubleOf(row: HostRow, { sessions }: SwarmDetails, { says }: Words): S
 function newsStory({ is, hostname, nodeId }: NodeNews, scene: Scene<SwarmDetails>, w: Words): Story {
   const host = scene.hosts.find(({ name }) => name === hostname);
   if (is === 'joined') return { sentence: summaryOf(scene, w), host };
-  const hasLeft = is === 'down' && host?.trouble === 'leftSwarm';
-  const values = { host: code(hostname), version: scene.details?.versions[nodeId] ?? '' };
-  return { sentence: fill(hasLeft ? w.says.left : w.says.news[is], values), host };
+  const labels = host?.node ? labelsOf(host.node) : [];
+  const running = host?.workloads.filter(({ container }) => isUp(container)) ?? [];
+  const standalone = running.some(({ row }) => row) ? [] : running.map(({ owner }) => code(owner));
+  const closer: Partial<Record<NodeNews['is'], string | false>> = {
+    down: host?.trouble === 'leftSwarm' && w.says.left,
+    labeled: labels.length > 0 && w.says.hasLabels,
+    drain: standalone.length > 0 && w.says.drainedExcept,
+  };
+  const values = {
+    host: code(hostname),
+    version: scene.details?.versions[nodeId] ?? '',
+    labels: listOf(labels, 2),
+    names: listOf(standalone, 2),
+    n: is === 'drain' ? standalone.length : labels.length,
+  };
+  return { sentence: fill(closer[is] || w.says.news[is], values), host };
 }
 
 function joinStory(join: Join, { hosts }: Scene<SwarmDetails>, w: Words): Story {

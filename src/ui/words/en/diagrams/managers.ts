@@ -48,7 +48,7 @@ export const managersDiagram = {
     electing: 'A majority of the managers can reach each other, so they’re about to elect a leader.',
     elected: '{host} was elected leader with {n} of {all} votes.',
     electedApart: 'The larger side has elected {host}. The smaller side can’t commit anything.',
-    noMajority: 'Any change needs {needed} of the {all} managers, but only {n} can take part.',
+    noMajority: 'Only {n} of {all} managers can vote, and a change needs {needed}. Running tasks carry on.',
     noManager: 'No manager is running. Tasks carry on, but nothing can be changed.',
   },
   election: {

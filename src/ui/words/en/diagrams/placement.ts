@@ -12,6 +12,7 @@ export const placementDiagram = {
   },
   placed: 'Assigned to {host}',
   pending: '{n} {n|task|tasks} Pending',
+  limit: 'Each task is limited to {amount}. Its node enforces that, and the scheduler ignores it.',
   spread: 'Spread evenly by {label}',
   needs: {
     memory: '{amount} of free memory',
@@ -66,6 +67,9 @@ export const placementDiagram = {
     waiting: '{task} is still waiting for a node.',
     global: '{service} is global, so every node that qualifies gets a task: {n} of {all}.',
     idle: '{host} has no task of {service}. Only new tasks can go there.',
+    full: 'No node could take a new task of {service}, so one would stay Pending.',
+    evicted: '{other} no longer meets the constraint, so {task} was replaced on {host}.',
+    paused: '{other} is paused, so the new tasks of {service} went to the other nodes.',
     steady: '{n} of {all} {all|node|nodes} could take a new task of {service}.',
   },
   event: {

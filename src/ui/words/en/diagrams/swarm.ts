@@ -2,6 +2,8 @@ export const swarmDiagram = {
   swarm: 'One swarm, {n} {n|node|nodes}',
   firstSwarm: 'A swarm of {n}',
   labels: '{n|Label|Labels}: {labels}',
+  autolock: 'Autolock',
+  keyElsewhere: 'The unlock key isn’t on its disk',
   backup: 'Backup of the swarm',
   former: 'The swarm still lists {n} old {n|node|nodes} that no host answers for: {names}',
   roles: {
@@ -46,6 +48,11 @@ export const swarmDiagram = {
     backedUp: '{host} keeps a backup of the managers’ data, which would outlast them all.',
     backedUpOnManager: 'The backup is only on {host}, and would be lost along with that manager.',
     lastManager: '{manager} is the only manager now, and {host} sends it heartbeats.',
+    autolock: 'Autolock is on, so a manager needs the unlock key after every restart.',
+    rotated: 'The old join token no longer works. Nodes that joined with it stay in the swarm.',
+    hasLabels: '{host} has the {n|label|labels} {labels}, which a service can ask for.',
+    drainedExcept:
+      '{host} has given up its tasks. {names} {n|isn’t a task, so it keeps|aren’t tasks, so they keep} running.',
     separate: 'There are {n} separate swarms, which know nothing about each other.',
     locked: '{host} is locked. It can’t read the swarm’s data without the unlock key.',
     silent: 'The heartbeats from {host} have stopped, but it still counts as Ready.',

@@ -50,7 +50,8 @@ export const managersDiagram: typeof en.managersDiagram = {
     electing: '과반수의 매니저가 서로 연결돼 있어서 곧 리더를 뽑아요.',
     elected: '{host|이/가} {all}표 중 {n}표를 얻어 리더가 됐어요.',
     electedApart: '매니저가 많은 쪽이 {host|을/를} 리더로 뽑았어요. 적은 쪽은 아무것도 커밋하지 못해요.',
-    noMajority: '매니저 {all}대 중 함께 투표할 수 있는 건 {n}대뿐이에요. {needed}대가 모여야 변경할 수 있어요.',
+    noMajority:
+      '매니저 {all}대 중 {n}대만 투표할 수 있어요. {needed}대가 모여야 변경할 수 있지만, 태스크는 계속 실행돼요.',
     noManager: '실행 중인 매니저가 없어요. 태스크는 계속 돌지만 아무것도 바꿀 수 없어요.',
   },
   election: {

@@ -14,6 +14,7 @@ export const placementDiagram: typeof en.placementDiagram = {
   },
   placed: '{host}에 배치됨',
   pending: '태스크 {n}개 Pending',
+  limit: '태스크마다 {amount} 제한이 있어요. 노드가 적용하는 값이라 스케줄러는 보지 않아요.',
   spread: '{label} 기준으로 고르게 분산',
   needs: {
     memory: '여유 메모리 {amount}',
@@ -68,6 +69,9 @@ export const placementDiagram: typeof en.placementDiagram = {
     waiting: '{task|은/는} 아직 노드를 기다리고 있어요.',
     global: '{service|은/는} 글로벌 모드라서 {all}대 중 조건에 맞는 {n}대가 태스크를 하나씩 받아요.',
     idle: '{host}에는 {service} 태스크가 없어요. 새로 만드는 태스크만 여기로 올 수 있어요.',
+    full: '{service}의 새 태스크를 받을 노드가 없어요. 더 만들면 Pending으로 남아요.',
+    evicted: '{other|이/가} 더는 제약 조건에 맞지 않아서 {task|을/를} {host}에 새로 띄웠어요.',
+    paused: '{other|이/가} 일시 정지 상태라서 {service}의 새 태스크는 다른 노드로 갔어요.',
     steady: '노드 {all}대 중 {n}대가 {service}의 새 태스크를 받을 수 있어요.',
   },
   event: {

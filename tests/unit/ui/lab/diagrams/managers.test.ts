@@ -107,7 +107,7 @@ test.each([
 test('without a majority, nobody has the crown and nobody reports a node as Down', async () => {
   await swarm.wait(40, power(first, false), power(third, false));
   const picture = await swarm.picture('managers');
-  expect(picture.sentence).toContain('needs 2 of the 3 managers, but only 1');
+  expect(picture.sentence).toContain('Only 1 of 3 managers can vote, and a change needs 2');
   expect(Object.values(picture.hosts!).map(({ crown }) => crown)).toEqual(['none', 'none', 'none', 'none']);
   expect(wordsIn(picture, second)).toContain('Asks for votes');
 });

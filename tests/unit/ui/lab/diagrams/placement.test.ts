@@ -60,7 +60,8 @@ test('a decision is played with the nodes as the scheduler saw them', async () =
   expect(compared.links!.filter(({ stops }) => !stops)).toMatchObject([{ to: host }]);
   const placed = await swarm.picture('placement');
   expect(wordsIn(placed, host)).toContain('At the limit of 1');
-  expect(placed.sentence).toBe(`\`web.3\` went to \`${host}\`, the only node that qualified.`);
+  expect(placed.sentence).toContain('one would stay Pending');
+  expect(placed.event!.steps[2]).toBe(`\`web.3\` went to \`${host}\`, the only node that qualified.`);
 });
 
 test('a node that comes back stays empty until there is a new task', async () => {
@@ -87,4 +88,17 @@ test('a global service’s own task doesn’t count against its node', async () 
     'docker service create -q --name agent --mode global --constraint node.role==worker -p mode=host,published=80,target=80 nginx',
   );
   expect((await swarm.picture('placement')).links).toMatchObject([{ to: first }, { to: second }]);
+});
+
+test.each([
+  ['docker node update --availability pause swarm-worker1; docker service scale web=3', '`swarm-worker1` is paused'],
+  ['docker node update --label-rm a swarm-manager', '`swarm-manager` no longer meets the constraint'],
+])('after %s, the sentence has "%s"', async (line, words) => {
+  const lab = DrawnLab.of(2);
+  await lab.run('docker node update --label-add a=1 swarm-manager');
+  await lab.run('docker service create -q --name web --constraint node.labels.a==1 --limit-memory 64M nginx');
+  await lab.run(`docker node update --label-add a=1 swarm-worker1; ${line}; sleep 10`);
+  const { sentence, below } = await lab.picture('placement');
+  expect(sentence).toContain(words);
+  expect(wordsOf(below)).toEqual([expect.stringContaining('limited to 64\u00a0MiB')]);
 });

@@ -83,7 +83,7 @@ test('heartbeats pulse until a host goes silent, which the manager takes a while
 test.each([
   [`update --availability drain ${first}`, 'is drained'],
   [`update --availability pause ${first}`, 'is paused'],
-  [`update --label-add disk=ssd ${first}`, 'labels'],
+  [`update --label-add disk=ssd ${first}`, 'has the label `disk=ssd`'],
   [`promote ${first}`, 'was promoted'],
   [`promote ${first}; sleep 5; docker node demote ${first}`, 'was demoted'],
 ])('the sentence follows docker node %s', async (command, words) => {
@@ -117,4 +117,15 @@ test("a backup of a manager's data is drawn on each host that has one, and other
   expect(picture.sentence).toContain(`\`${first}\` keeps a backup`);
   expect(wordsIn(picture, first)).toContain('/tmp/swarm.tgz');
   expect(wordsIn(picture, second)).not.toContain('Backup of the swarm');
+});
+
+test.each([
+  ['docker swarm join-token --rotate worker', 'The old join token no longer works'],
+  ['docker swarm update --autolock', 'needs the unlock key after every restart'],
+  ['docker run -dit --name old alpine; docker node update --availability drain swarm-manager', '`old` isn’t a task'],
+])('after %s, the sentence has "%s"', async (line, words) => {
+  const lab = DrawnLab.of(2);
+  const since = lab.lab.now;
+  await lab.run(line);
+  expect((await lab.picture('swarm', { since })).sentence).toContain(words);
 });
