@@ -38,6 +38,10 @@ const mostFiles = 2;
 /** Where Docker and servers keep their own books. */
 const housekeeping = /^\/(?:etc\/(?:hosts|hostname|resolv\.conf)$|\.dockerenv$|run\/|var\/(?:run|cache|log)\/)/;
 
+/** The files that a container has written to its own layer, newest first. */
+export const ownFilesOf = ({ root, created }: Container): string[] =>
+  filesWrittenSince(root, created).filter((path) => !housekeeping.test(path));
+
 export function readContainers({ machines, journal }: Cluster): ContainersDetails {
   const daemons = [...machines.values()].map(({ engine }) => engine.daemon);
   const imagesOf = ({ images }: Daemon): ImageDetails[] =>
@@ -55,8 +59,8 @@ export function readContainers({ machines, journal }: Cluster): ContainersDetail
 }
 
 function detailsOf(container: Container, daemon: Daemon): ContainerDetails {
-  const { image, config, root, created } = container;
-  const files = filesWrittenSince(root, created).filter((path) => !housekeeping.test(path));
+  const { image, config } = container;
+  const files = ownFilesOf(container);
   const inherited = image.remote.definition.config.Env ?? [];
   return {
     imageId: image.id,

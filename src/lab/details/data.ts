@@ -1,7 +1,10 @@
+import type { Container } from '../../emulator/engine/containers/container.ts';
 import { filesOf } from '../../emulator/engine/swarm/task-container.ts';
+import { hasFileFromBefore } from '../../emulator/host/files/written.ts';
 import type { FileSystem } from '../../emulator/host/index.ts';
 import type { Micros } from '../../emulator/sim/index.ts';
 import type { Cluster, Machine } from '../cluster.ts';
+import { ownFilesOf } from './containers.ts';
 import { spaceOf, type DiskSpace } from './disk-space.ts';
 import { leadersOf } from './leaders.ts';
 
@@ -26,6 +29,8 @@ export interface DeliveredFile {
   readonly kind: 'secret' | 'config';
   readonly name: string;
   readonly path: string;
+  /** Whether the container's image has a file of its own there. */
+  readonly isOverImageFile: boolean;
 }
 
 export interface HostData {
@@ -33,6 +38,8 @@ export interface HostData {
   /** Those of the paths that services and its containers bind which exist on it. A file has no content. */
   readonly paths: Readonly<Record<string, Content | 'file'>>;
   readonly files: readonly DeliveredFile[];
+  /** The newest file that each running standalone container has written outside its mounts, by its ID. */
+  readonly ownFiles: Readonly<Record<string, string | undefined>>;
   readonly space: DiskSpace;
 }
 
@@ -51,6 +58,7 @@ function readHost(machine: Machine, bound: readonly string[]): HostData {
   const { host, engine } = machine;
   const { files } = host.root;
   const running = host.powered ? engine.containers().filter(({ state }) => state === 'running') : [];
+  const containers = host.powered ? engine.daemon.containers.all.filter((each) => each.running) : [];
   const sources = running.flatMap(({ mounts }) =>
     mounts.flatMap(({ Type, Source }) => (Type === 'bind' ? Source : [])),
   );
@@ -64,7 +72,10 @@ function readHost(machine: Machine, bound: readonly string[]): HostData {
       content: contentOf(files, directory) ?? { first: undefined, count: 0 },
     })),
     paths: Object.fromEntries(paths.map((path) => [path, contentOf(files, path) ?? 'file'])),
-    files: running.flatMap(({ taskId }) => (taskId === undefined ? [] : deliveredTo(taskId, machine))),
+    files: containers.flatMap((each) => deliveredTo(each, machine)),
+    ownFiles: Object.fromEntries(
+      containers.flatMap((each) => (each.task || each.mounts.length === 0 ? [] : [[each.id, ownFilesOf(each)[0]]])),
+    ),
     space: spaceOf(machine),
   };
 }
@@ -76,13 +87,15 @@ function contentOf(files: FileSystem, path: string): Content | undefined {
 }
 
 /** From what the node itself was sent. The files' contents are never read. */
-function deliveredTo(taskId: string, { engine }: Machine): DeliveredFile[] {
+function deliveredTo(container: Container, { engine }: Machine): DeliveredFile[] {
+  const taskId = container.task?.taskId ?? '';
   const assignment = engine.member.internals.disk?.tasks.get(taskId)?.assignment;
   if (!assignment) return [];
   const { task, dependencies } = assignment;
   return filesOf(task, dependencies, []).flatMap(({ id, path }): DeliveredFile[] => {
     const secret = dependencies.secrets.find((each) => each.id === id);
     const name = (secret ?? dependencies.configs.find((each) => each.id === id))?.spec.Name;
-    return name === undefined ? [] : [{ taskId, kind: secret ? 'secret' : 'config', name, path }];
+    const isOverImageFile = hasFileFromBefore(container.root, path, container.created);
+    return name === undefined ? [] : [{ taskId, kind: secret ? 'secret' : 'config', name, path, isOverImageFile }];
   });
 }

@@ -12,3 +12,11 @@ export function filesWrittenSince(tree: Tree, time: Micros): string[] {
   visit(rootOf(tree), '');
   return found.sort((a, b) => b.at - a.at).map(({ path }) => path);
 }
+
+/** Whether a regular file at this absolute path hasn't been written after some time. Symbolic links aren't followed. */
+export function hasFileFromBefore(tree: Tree, path: string, time: Micros): boolean {
+  let node: Inode | undefined = rootOf(tree);
+  for (const name of path.split('/').filter(Boolean))
+    node = node?.kind === 'directory' ? node.entries.get(name) : undefined;
+  return node?.kind === 'file' && node.mtime <= time;
+}

@@ -24,7 +24,7 @@ import {
   type Words,
 } from './owners.ts';
 import { spacePicture } from './space.ts';
-import { aboutStore } from './store-commands.ts';
+import { aboutStore, inspectionOf } from './store-commands.ts';
 import { deliveriesOf, eventOf, sentenceOf, type Delivery } from './story.ts';
 
 /** No host's name has a space. */
@@ -67,7 +67,7 @@ function pictureOf(scene: DataScene, w: Words): Picture {
       ...[...new Set([owner, ...subjects])].flatMap((each) => variablesOf(each, w)),
       ...(kept.length > 0 ? [storeOf(kept, subjects, scene, w)] : []),
     ],
-    below: placementOf(owner, scene, w),
+    below: [...inspectionOf(scene, w), ...placementOf(owner, scene, w)],
     hosts: Object.fromEntries(hosts.map((row) => [row.name, hostOf(row, plan)])),
     tiers: [{}, {}, {}],
     links,

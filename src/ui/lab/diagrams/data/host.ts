@@ -5,6 +5,7 @@ import type { HostPicture, Shape } from '../../map/model/picture.ts';
 import { workloadsOn } from '../../map/model/plain-picture.ts';
 import { isUp, type Workload } from '../../map/model/workloads.ts';
 import { isFocused } from '../focus.ts';
+import { labelsOf } from '../labels.ts';
 import { isStranded, sourceOf, tagOf, type Stored } from './disk.ts';
 import { mountsOf, type DataScene, type Owner, type Words } from './owners.ts';
 
@@ -31,8 +32,41 @@ export function hostOf(row: HostRow, plan: Plan): HostPicture {
   const workloads = workloadsOn(row, (each) => ({
     isDimmed: plan.subjects.length > 0 && !isSubject(each, plan),
     tone: plan.awaiting.includes(each.id) ? 'accent' : undefined,
+    below: isSubject(each, plan) && !each.row ? layersOf(each, plan) : [],
   }));
-  return { tiers: [[workloads], [...filesOn(row, plan), ...mountsOn(row, plan)], diskOf(row, plan)], isTerse: true };
+  return {
+    tiers: [
+      [workloads, ...wantedLabelsOf(row, plan)],
+      [...filesOn(row, plan), ...mountsOn(row, plan)],
+      diskOf(row, plan),
+    ],
+    isTerse: true,
+  };
+}
+
+/** Where a standalone container's files are: in its mounts, or in its own layer. */
+function layersOf({ container }: Workload, { scene, w }: Plan): Shape[] {
+  if (!container || !isUp(container)) return [];
+  const mounts = container.mounts.map(({ Type, Name = '', Source, Destination }) =>
+    fill(w.layers[Type === 'bind' ? 'bind' : 'volume'], {
+      path: code(Destination),
+      name: code(Type === 'bind' ? Source : Name.replace(/^([\da-f]{6})[\da-f]{58}$/, '$1…')),
+    }),
+  );
+  const own = scene.details[container.host]?.ownFiles[container.id];
+  return [
+    ...mounts.map((text): Shape => ({ is: 'text', text, tone: 'accent' })),
+    ...(own ? [{ is: 'text', text: fill(w.layers.own, { path: code(own) }), tone: 'warn' } as const] : []),
+  ];
+}
+
+/** The node's labels that keep the subject near its data. */
+function wantedLabelsOf({ node }: HostRow, { owner }: Plan): Shape[] {
+  const constraints =
+    mountsOf(owner?.service).length > 0 ? owner!.service!.spec.TaskTemplate.Placement?.Constraints : [];
+  const keys = (constraints ?? []).flatMap((each) => /^node\.labels\.([^\s=!]+)/.exec(each)?.[1] ?? []);
+  const labels = Object.fromEntries(Object.entries(node?.labels ?? {}).filter(([key]) => keys.includes(key)));
+  return labelsOf({ labels }).map((text) => ({ is: 'text', icon: 'flag', text, tone: 'accent', isOptional: true }));
 }
 
 /** Each secret or config once, with its paths, in the color of the service that has it. */
@@ -40,7 +74,7 @@ function filesOn({ name: host, node, workloads }: HostRow, plan: Plan): Shape[] 
   const { scene, subjects, awaiting, w } = plan;
   const tags = new Map<string, Shape>();
   const files = scene.details[host]?.files ?? [];
-  for (const { taskId, kind, name } of files) {
+  for (const { taskId, kind, name, isOverImageFile } of files) {
     const user = workloads.find(({ id }) => id === taskId);
     if (!user || awaiting.includes(taskId)) continue;
     const tag = { is: 'tag', icon: kind === 'secret' ? 'key' : 'file', text: code(name) } as const;
@@ -52,6 +86,8 @@ function filesOn({ name: host, node, workloads }: HostRow, plan: Plan): Shape[] 
       const note = paths.join('\n');
       const text = kind === 'secret' ? fill(w.secretInMemory, { name: tag.text }) : tag.text;
       tags.set(`${user.owner} ${name} ${note}`, { ...tag, text, note, colour: scene.colourOf(user.row!.serviceId) });
+      if (isOverImageFile && scene.focus.includes(name))
+        tags.set(`under ${note}`, { is: 'tag', icon: 'file', text: w.imageFile, isDashed: true, isOptional: true });
     }
   }
   if (tags.size > 0) return [{ is: 'row', shapes: [...tags.values()] }];
@@ -59,9 +95,9 @@ function filesOn({ name: host, node, workloads }: HostRow, plan: Plan): Shape[] 
   return node && kind ? [{ is: 'text', text: w.none[kind], tone: 'quiet', isOptional: true }] : [];
 }
 
-/** Where the subject's containers see what is on the disk, and their directories in memory. */
+/** Where the subject's tasks see what is on the disk, and their directories in memory. */
 function mountsOn({ name: host }: HostRow, { owner, stored, w }: Plan): Shape[] {
-  const running = owner?.containers.filter((each) => each.host === host && isUp(each)) ?? [];
+  const running = owner?.service ? owner.containers.filter((each) => each.host === host && isUp(each)) : [];
   const named = running
     .flatMap(({ mounts }) => mounts)
     .flatMap((mount) => {

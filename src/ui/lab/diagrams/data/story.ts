@@ -5,7 +5,7 @@ import { code } from '../../map/model/code.ts';
 import type { FastEvent } from '../../map/model/picture.ts';
 import { isFocused, nothingInFocus } from '../focus.ts';
 import { isFresh, isStranded, isSuccessor, type Stored } from './disk.ts';
-import { isSame, onlyVariablesOf, referencesOf, type DataScene, type Owner, type Words } from './owners.ts';
+import { isSame, mountsOf, onlyVariablesOf, referencesOf, type DataScene, type Owner, type Words } from './owners.ts';
 
 export interface Delivery extends DeliveredFile {
   readonly host: string;
@@ -52,7 +52,8 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
   if (missing[0])
     return fill(says.missing, { path: code(missing[0].name), n: new Set(missing.map(({ host }) => host)).size });
 
-  const rotation = newest && rotationOf(owner, deliveries, w);
+  const isNews = (owner.service?.update?.completedAt ?? Infinity) >= (scene.since ?? 0);
+  const rotation = newest && isNews && rotationOf(owner, deliveries, w);
   if (rotation) return rotation;
   const left = own.find((item) => isStranded(item, stored));
   const successor = left && stored.find((other) => isSuccessor(other, left));
@@ -104,6 +105,7 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
     return fill(text, { service, name: code(idle.name), host: code(idle.host) });
   }
   if (owner.references.length > 0) return fill(says.notSent, { service });
+  if (owner.service?.running === 0 && mountsOf(owner.service).length > 0) return fill(says.notStarted, { service });
   return usage ?? fill(onlyVariablesOf(owner).length > 0 ? says.onlyVariables : says.noData, { service });
 }
 
@@ -127,6 +129,9 @@ function usageOf(own: readonly Stored[], { says }: Words): string | undefined {
   if (!item) return own.some(({ kind }) => kind === 'remote') ? says.remote : own.length > 0 ? says.unused : undefined;
   const n = used.filter(({ name }) => name === item.name).length;
   const values = { name: code(item.name), host: code(item.host), n };
+  const folder = used.find(({ kind }) => kind === 'folder');
+  if (item.kind === 'volume' && folder && n === 1)
+    return fill(says.volumeAndFolder, { ...values, path: code(folder.name) });
   if (item.kind === 'volume') return fill(n > 1 ? says.volumes : says.volume, values);
   return fill(item.kind === 'unnamed' ? says.unnamed : says.bound, values);
 }

@@ -116,7 +116,7 @@ test('a bound path is looked for on each host', async () => {
 test('a standalone container’s volume outlives it', async () => {
   const lab = DrawnLab.of(1, 1, false);
   await lab.run('docker run -d --name site -v pages:/pages nginx; docker exec site touch /pages/a /pages/b');
-  expect(wordsIn(await lab.picture('data'), manager)).toContain('pages mounted at /pages');
+  expect(wordsIn(await lab.picture('data'), manager)).toContain('/pages is in the volume pages');
   await lab.run('docker rm -f site');
   expect(wordsIn(await lab.picture('data'), manager)).toContain('not mounted, holds 2 items');
 });
@@ -258,4 +258,38 @@ test('a service with a volume shows its constraint, and waits if no node meets i
     'db may only run where node.hostname==typo',
     'Unassigned tasks: db.1 Pending',
   ]);
+});
+
+test('inspecting a config shows how its content is decoded, and inspecting a secret shows none', async () => {
+  await swarm.run('printf "level: 디버그\\nport: 5000\\n" | docker config create page -');
+  await swarm.run('docker config inspect page');
+  expect(wordsOf((await swarm.picture('data')).below)).toContain('level: 디버그 p…');
+  await swarm.run('docker secret inspect password');
+  expect(wordsOf((await swarm.picture('data')).below)).toEqual(['secret inspect', 'password', 'No content']);
+});
+
+test.each([
+  ['/etc/nginx/nginx.conf.bak', false],
+  ['/usr/share/nginx/html/index.html', true],
+])('whether a config at %s is over one of the image’s files: %s', async (target, isOver) => {
+  await swarm.run('echo hello | docker config create page -');
+  await swarm.run(
+    `docker service create -q --name db --constraint ${on(first)} --config source=page,target=${target} nginx`,
+  );
+  const words = wordsIn(await swarm.picture('data', { focus: ['page'] }), first);
+  expect(words.includes('The image’s own file: not used')).toBe(isOver);
+});
+
+test('a standalone container says which of its files would go with it', async () => {
+  await swarm.run('docker run -dit --name one -v kept:/data -v /root:/home alpine');
+  await swarm.run('docker exec one touch /data/inside /tmp/outside');
+  expect(wordsIn(await swarm.picture('data'), manager)).toEqual(
+    expect.arrayContaining(['/home is the host’s /root', '/tmp/outside is only in this container']),
+  );
+});
+
+test('the node that a service with a volume is pinned to shows its label', async () => {
+  await swarm.run(`docker node update --label-add data=db --label-add rack=r1 ${first}`);
+  await create('--constraint node.labels.data==db --mount src=data,dst=/data');
+  expect(wordsIn(await swarm.picture('data'), first).filter((each) => each.includes('='))).toEqual(['data=db']);
 });
