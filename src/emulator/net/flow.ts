@@ -21,7 +21,7 @@ export class Conversation extends Path implements Flow {
   isDialling = false;
   pid: number | undefined;
   /** The load balancer's idle timeout when the last packet passed it. */
-  #timeout = Infinity;
+  timeout = Infinity;
   /** Captures can't read what is sent over TLS or SSH. */
   #isEncrypted = false;
   /** The next sequence numbers of the client and the server. */
@@ -123,15 +123,15 @@ export class Conversation extends Path implements Flow {
   #use(): void {
     this.used = this.from.clock.now;
     for (const { from, sender } of this.legs)
-      if (sender === 'balancer') this.#timeout = from.balancerTimeouts[0] * second;
+      if (sender === 'balancer') this.timeout = from.balancerTimeouts[0] * second;
   }
 
   /** Keepalive probes aren't sent one by one: if they come often enough, each one has restarted the timeout. */
   get expiry(): Micros {
-    if (this.#timeout === Infinity) return Infinity;
+    if (this.timeout === Infinity) return Infinity;
     const idle = this.from.clock.now - this.used;
     const probes = this.ends.reduce((least, { keepAlive }) => Math.min(least, keepAlive), Infinity);
-    return this.#timeout - (probes <= this.#timeout ? idle % Math.max(1, probes) : idle);
+    return this.timeout - (probes <= this.timeout ? idle % Math.max(1, probes) : idle);
   }
 
   /** Sends data or a FIN that is due to arrive now. Returns whether it does. */
@@ -183,7 +183,7 @@ export class Conversation extends Path implements Flow {
       kind: 'expired',
       about: this.from.name,
       idle: now - this.used,
-      timeout: this.#timeout,
+      timeout: this.timeout,
     });
     const [sequence, acknowledged] = this.#sequence;
     const path = new Path(this.from, 'tcp', this.address, 0);

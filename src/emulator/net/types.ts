@@ -247,6 +247,8 @@ export interface Flow {
   readonly closer: number;
   /** The lab's time of its last packet. */
   readonly used: Micros;
+  /** How long its load balancer remembers it without a packet. Infinity if it passes none. */
+  readonly timeout: Micros;
   /** The time left until its load balancer forgets it; negative once that has happened. */
   readonly expiry: Micros;
 }

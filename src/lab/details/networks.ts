@@ -4,6 +4,7 @@ import { isFirewalled } from '../../emulator/net/index.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Journey } from '../journeys/journey.ts';
 import { overlayPorts } from '../rules/overlay-ports.ts';
+import { readIdleConnections, type IdleConnection } from './idle-connections.ts';
 import { leadersOf } from './leaders.ts';
 import { mappingsOf, type PortMapping } from './ports.ts';
 
@@ -21,6 +22,7 @@ export interface NetworksDetails {
   readonly failures: readonly Journey[];
   /** For each host, the published ports and the overlays' own that its firewall's INPUT rules would close. */
   readonly denied: Readonly<Record<string, readonly number[]>>;
+  readonly idle: readonly IdleConnection[];
   /** By ID. */
   readonly containers: Readonly<Record<string, Connections>>;
 }
@@ -45,6 +47,7 @@ export const readNetworks = (cluster: Cluster): NetworksDetails => ({
   journeys: cluster.journal.recent,
   failures: cluster.journal.failures,
   denied: deniedPorts(cluster),
+  idle: readIdleConnections(cluster),
   containers: Object.fromEntries(
     [...cluster.machines.values()].flatMap(({ engine: { daemon } }) =>
       daemon.containers.all.filter(({ running }) => running).map((each) => [each.id, connectionsOf(each, daemon)]),

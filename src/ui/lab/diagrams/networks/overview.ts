@@ -9,6 +9,7 @@ import { hasListedOnWorker } from './bands.ts';
 import { callsOf } from './calls.ts';
 import { isAttached, isDenied, meshOf, type Emphasis, type NetworkScene } from './emphasis.ts';
 import { aboutFaults } from './faults.ts';
+import { idleConnectionOf } from './idle.ts';
 import { membershipOf } from './membership.ts';
 import { portAnchor, portName, portsTier } from './ports.ts';
 import { gatewayBridge, type NetworkTopic, type PortsTopic, type Topic } from './topics.ts';
@@ -17,7 +18,8 @@ import { gatewayBridge, type NetworkTopic, type PortsTopic, type Topic } from '.
 export function overviewOf(scene: NetworkScene): Emphasis {
   const { chosen, hasPorts, focus, w } = scene;
   const [first] = chosen;
-  const calls = callsOf(scene);
+  const idle = idleConnectionOf(scene);
+  const calls = idle ?? callsOf(scene);
   const isPartOf = (topic: Topic, workload: Workload): boolean =>
     topic.is === 'ports'
       ? workload.owner === topic.name
@@ -31,9 +33,11 @@ export function overviewOf(scene: NetworkScene): Emphasis {
       const note = topic?.is === 'ports' ? fill(w.ports.target, { port: portOf(topic, scene).target }) : undefined;
       return { isDimmed: first && !topic && !focus.includes(workload.owner), note };
     },
-    below: [...new Set(chosen)].flatMap((topic, i) =>
-      topic.is === 'network' && (i === 0 || !topic.isBuiltIn) ? factsOf(topic, scene) : [],
-    ),
+    below:
+      idle?.below ??
+      [...new Set(chosen)].flatMap((topic, i) =>
+        topic.is === 'network' && (i === 0 || !topic.isBuiltIn) ? factsOf(topic, scene) : [],
+      ),
     links: [...(hasPorts ? visitsOf(scene) : []), ...(calls?.links ?? [])],
     sentence: aboutFaults(scene) ?? calls?.sentence ?? membershipOf(scene) ?? sentenceOf(first, scene),
     question:

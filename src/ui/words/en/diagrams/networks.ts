@@ -21,6 +21,15 @@ export const networksDiagram = {
   },
   virtualIps: 'Virtual IPs on {name}:',
   noVirtualIp: 'has none',
+  idle: {
+    silence: 'No packet for {n} min',
+    timeout: 'The load balancer forgets it at {timeout} min',
+    says: {
+      waiting: '{client} keeps a connection open through a virtual IP, but sends nothing on it.',
+      forgotten: 'The load balancer forgot the idle connection of {client}, without telling either end.',
+      kept: '{client} sends a keepalive every {every} min, so the load balancer remembers its connection.',
+    },
+  },
   earlier: 'Earlier: {what}',
   asks: 'asks',
   fromBrowser: 'Your browser',

@@ -23,6 +23,15 @@ export const networksDiagram: typeof en.networksDiagram = {
   },
   virtualIps: '{name}의 가상 IP:',
   noVirtualIp: '(VIP 없음)',
+  idle: {
+    silence: '{n}분째 패킷 없음',
+    timeout: '{timeout}분이 지나면 로드 밸런서가 연결을 정리',
+    says: {
+      waiting: '{client|은/는} 가상 IP를 거치는 연결을 열어 둔 채 아무것도 보내지 않고 있어요.',
+      forgotten: '로드 밸런서가 양쪽에 알리지 않고 {client}의 유휴 연결을 정리했어요.',
+      kept: '{client|이/가} {every}분마다 keepalive를 보내서 로드 밸런서가 연결을 유지해요.',
+    },
+  },
   earlier: '이전 결과: {what}',
   asks: '요청',
   fromBrowser: '내 브라우저',

@@ -340,3 +340,16 @@ test('replicas that answer differently show how their answers begin', async () =
   expect(wordsIn(picture, manager)).toContain('hi ×2');
   expect(wordsIn(picture, far)).toContain('<!DOCTYPE html> ×2');
 });
+
+test.each([
+  ['', 300, 'but sends nothing on it'],
+  ['', 1000, 'forgot the idle connection'],
+  ['', 1250, 'forgot the idle connection'],
+  ['--sysctl net.ipv4.tcp_keepalive_time=600', 1000, 'a keepalive every 10 min'],
+])('a pool with the options "%s" after %d seconds: %s', async (options, seconds, words) => {
+  const lab = DrawnLab.of(1);
+  await lab.run('docker network create -d overlay app; docker service create -q --name api --network app nginx');
+  await lab.run(`docker service create -q --name pool --network app -e EVERY=1200 ${options} demo/pool:1`);
+  await lab.wait(seconds);
+  expect((await lab.picture('networks', { focus: ['pool'] })).sentence).toContain(words);
+});
