@@ -85,6 +85,7 @@ steps:
       - { service: site, running: all }
       - { tasks: site, per-active-node: 1 }
       - { service: site, reachable-on: 8080, quiet: true, since: 2 }
+      - { id: replaced, run: '! curl -s 127.0.0.1:8080 | grep hello', quiet: true, since: 2 }
     solution:
       - echo bye | docker config create page-v2 -
       - docker service update --config-rm page --config-add source=page-v2,target=/usr/share/nginx/html/index.html site

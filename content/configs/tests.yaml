@@ -187,3 +187,7 @@ on-your-own:
         - docker service rm site; echo bye | docker config create page-v2 -
         - docker service create --name site --mode global --config source=page-v2,target=/usr/share/nginx/html/index.html nginx
       unmet: { service: site, reachable-on: 8080 }
+    - actions:
+        - echo hello bye | docker config create page-v2 -
+        - docker service update --config-rm page --config-add source=page-v2,target=/usr/share/nginx/html/index.html site
+      unmet: replaced

@@ -47,6 +47,7 @@ steps:
       - { container: web2, host: swarm-manager }
       - question: note
       - { container: web2, repository: nginx, quiet: true, since: 2 }
+      - { id: listed, printed: usr, since: 2 }
 
   logs:
     diagram: containers

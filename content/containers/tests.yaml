@@ -59,12 +59,15 @@ exec:
 second:
   alternatives:
     - - docker run -d --name web2 -p 8081:80 nginx
+      - docker exec web2 ls -l /
   nearMisses:
     - actions: ['docker run -d --name web2 -p 8080:80 nginx']
       unmet: { container: web2, host: swarm-manager }
     - actions:
         - docker run -d --name web2 redis
       unmet: { container: web2, repository: nginx }
+    - actions: [docker run -d --name web2 nginx]
+      unmet: listed
   expects:
     - { run: docker exec web2 test -e /note, exit: 1 }
     - { run: docker exec web test -e /note }

@@ -60,6 +60,7 @@ steps:
   idle:
     diagram: networks
     focus: pool
+    found: keepalive_timeout
     diagnosis: true
     setup:
       - docker service create -d --name pool --network narrow -e EVERY=1200 demo/pool:1

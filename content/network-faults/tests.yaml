@@ -97,6 +97,9 @@ dns:
       - sleep 5
       - host: '@client'
         run: docker exec $(docker ps -q -f name=client) wget -qO- -T 3 api
+    - - docker service scale old=0
+      - host: '@client'
+        run: docker exec $(docker ps -q -f name=client) wget -qO- -T 3 api
   nearMisses:
     - actions:
         - host: '@client'

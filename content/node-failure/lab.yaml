@@ -33,6 +33,7 @@ steps:
     checks:
       - { service: web, running: 6 }
       - question: replicas
+      - { id: listed, printed: /6, since: 2 }
     outputs:
       counted:
         run: docker service ls
@@ -111,6 +112,7 @@ steps:
     checks:
       - { swarm: { ready: 3 } }
       - { service: web, running: 6 }
+      - { id: stopped, seen: { tasks: web, node: swarm-worker2, containers: 0 }, since: 2 }
     solution:
       - { link: restore, between: [swarm-manager, swarm-worker2] }
 

@@ -170,7 +170,7 @@ export const isolatedFrom = defineCheck('service.isolated-from', {
 });
 
 export const serviceUniqueName = defineCheck('service.unique-name', {
-  description: "No other service uses this service's name as an alias.",
+  description: "No other service with tasks uses this service's name as an alias.",
   value: (is) => is.yes,
   goals: {
     uniqueName: text('{service|을/를} 조회하면 그 서비스만 나옴', 'The name {service} resolves to that service only'),
@@ -180,8 +180,10 @@ export const serviceUniqueName = defineCheck('service.unique-name', {
     goal: sentence(goals.uniqueName, { service }),
     judge: withService(service, (_, now) => {
       const other = servicesOf(now).find(
-        ({ name, spec }) =>
-          name !== service && spec.TaskTemplate.Networks?.some(({ Aliases }) => Aliases?.includes(service)),
+        ({ name, spec, desired, running }) =>
+          name !== service &&
+          desired + running > 0 &&
+          spec.TaskTemplate.Networks?.some(({ Aliases }) => Aliases?.includes(service)),
       );
       return other ? unmet(messages.nameTaken, { service, name: other.name }) : met;
     }),
