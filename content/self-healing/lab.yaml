@@ -66,7 +66,7 @@ steps:
     setup:
       - docker service ls -q | xargs -r docker service rm; sleep 3
     checks:
-      - { tasks: shell, complete: 1 }
+      - { id: exited, tasks: shell, complete: 1 }
       - { service: shell, stable-for: 10s }
     solution:
       - docker service create -d --name shell alpine

@@ -177,10 +177,7 @@ exits-zero:
         ko: 실행 중인 shell 태스크가 없어요.
     - actions:
         - docker service create -d --name shell alpine sleep 10000
-      unmet: { tasks: shell, complete: 1 }
-      message:
-        en: No shell task has ended as Complete yet.
-        ko: Complete로 끝난 shell 태스크가 아직 없어요.
+      unmet: exited
 
 on-your-own:
   alternatives:
@@ -199,5 +196,5 @@ on-your-own:
         - docker service update -d --restart-delay 20s --restart-condition none flaky
       unmet: keeps-trying
     - actions:
-        - docker service update -d --restart-delay 20s --restart-condition none flaky
+        - docker service update -d --restart-delay 20s --restart-max-attempts 3 flaky
       unmet: keeps-trying

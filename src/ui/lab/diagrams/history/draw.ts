@@ -12,6 +12,7 @@ import { marksOf } from './marks.ts';
 import { historyOf } from './own-history.ts';
 import type { HistoryScene } from './scene.ts';
 import { questionOf, sentenceOf } from './story.ts';
+import { updatesOf } from './updates.ts';
 import { visitsRow } from './visits.ts';
 import { waitsRow } from './waits.ts';
 
@@ -34,7 +35,7 @@ export const draw: Diagram = (given) => {
     ...{ ...given, history, service, episode, axis, w },
     present: Object.values(view.swarm?.services ?? {}).find(({ name }) => name === service),
     tasks: history.tasks.filter((life) => isDrawn(bornAt(life), life.until)),
-    updates: history.updates.filter(({ from, until }) => isDrawn(from, until)),
+    updates: updatesOf(history).filter(({ from, until }) => isDrawn(from, until)),
   };
   const rows = [...visitsRow(scene), waitsRow(scene), ...lanesOf(scene)];
   // A step that is about one service has no use for those that were removed.

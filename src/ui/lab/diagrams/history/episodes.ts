@@ -33,6 +33,8 @@ const mostTasks = 7;
 /** Nor may an outage, or a download. */
 const longest = 600 * second;
 const longestOutage = 60 * second;
+/** A crash loop is taken to be over once its latest task has run for this long. */
+export const steady = 20 * second;
 
 export const isUnderWay = (state: string): boolean => state === 'updating' || state === 'rollback_started';
 

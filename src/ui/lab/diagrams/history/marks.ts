@@ -5,18 +5,12 @@ import type { ChartMark } from '../../../charts/chart.ts';
 import { isOn, momentOn } from './axis.ts';
 import { shortHost, type HistoryScene } from './scene.ts';
 
-/** What a line does. Updates are told apart by their first setting. */
+/** What a line does. Updates are told apart by their first two settings. */
 function briefly(line: string): string {
   const kind = kindOf(line);
-  const flag =
-    kind === 'docker service update' &&
-    /\s(--(?!detach|quiet)[a-z-]+)/.exec(
-      line
-        .split(/\bupdate\b/)
-        .slice(1)
-        .join(),
-    )?.[1];
-  return flag ? `update ${flag}` : kind;
+  const options = kind === 'docker service update' ? line.slice(line.search(/\bupdate\b/)) : '';
+  const flags = new Set(options.match(/(?<=\s)--(?!detach|quiet)[a-z-]+/g));
+  return flags.size > 0 ? ['update', ...[...flags].slice(0, 2)].join(' ') : kind;
 }
 
 /** The commands that changed something, the faults, and where the manager rolled back. */

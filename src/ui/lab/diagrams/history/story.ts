@@ -1,18 +1,19 @@
 import type { TaskHistory } from '../../../../client/history/types.ts';
 import type { Micros } from '../../../../client/phase.ts';
+import type { ServiceView } from '../../../../lab/index.ts';
 import { second } from '../../../../lab/time.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { Subject } from '../../why/subjects.ts';
 import { duration } from './axis.ts';
 import { endsBadly } from './bars.ts';
-import { bornAt, isUnderWay, loop, predecessorOf, slotOf } from './episodes.ts';
+import { bornAt, isUnderWay, loop, predecessorOf, slotOf, steady } from './episodes.ts';
 import { taskName, type HistoryScene } from './scene.ts';
 import { visitsOn } from './visits.ts';
 import { waitsOf } from './waits.ts';
 
-/** A crash loop is taken to be over once its latest task has run for this long. */
-const steady = 20 * second;
+/** The spec has it in nanoseconds. */
+const restartDelayOf = ({ spec }: ServiceView): Micros => (spec.TaskTemplate.RestartPolicy?.Delay ?? 5e9) / 1000;
 
 const runningFrom = ({ phases }: TaskHistory): Micros | undefined => phases.find(({ is }) => is === 'running')?.from;
 
@@ -107,7 +108,11 @@ function outcomeOf(scene: HistoryScene): string {
   const alive = begun.filter(({ until }) => until === undefined);
   const hasRecovered =
     alive.length > 0 && alive.every((life) => scene.axis.now - (runningFrom(life) ?? Infinity) > steady);
-  if (isLooping(begun)) return hasRecovered ? says(w.says.recovered, ended.length) : says(w.says.restarting);
+  if (isLooping(begun)) {
+    if (hasRecovered) return says(w.says.recovered, ended.length);
+    // The spec only speaks for the present.
+    return present && alive.length > 0 ? says(w.says.restarting, 0, restartDelayOf(present)) : says(w.says.restarted);
+  }
   const waiting = ended.find(isWaitingOutDelay);
   if (waiting && present) return fill(w.says.delayed, { task: code(taskName(waiting)) });
   const completed = ended.filter(({ task }) => task.state === 'complete');

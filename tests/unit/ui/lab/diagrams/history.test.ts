@@ -357,3 +357,14 @@ test('an update that has ignored its failures is told as completed while its tas
   await lab.run('docker service update -q --image demo/web:1.1 web');
   expect((await lab.picture('history')).sentence).not.toContain('keep failing');
 });
+
+test('a crash loop that is given a longer delay is still about the loop, although Docker pauses the update', async () => {
+  const lab = await withService('-d demo/web:2.0-crash');
+  await lab.run('docker service update -d --restart-delay 20s --restart-condition any web');
+  await lab.wait(35);
+  expect(await lab.run('docker service inspect -f {{.UpdateStatus.State}} web')).toContain('paused');
+  const { chart, sentence } = await lab.picture('history');
+  expect(sentence).toBe('The tasks of `web` keep ending. Each replacement waits 20 s before it starts.');
+  expect(rowOf(chart!, 'waits').items).toEqual([]);
+  expect(chart!.marks.at(-1)!.text).toBe('update --restart-delay --restart-condition');
+});
