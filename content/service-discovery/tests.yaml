@@ -101,6 +101,14 @@ two-vips:
       message:
         en: api has no virtual IP on the extra network.
         ko: extra 네트워크에 api의 VIP가 없어요.
+    - actions:
+        - docker network create extra
+        - docker service update --network-add extra api
+      unmet: { service: api, vip-on: extra }
+      diagnosis: no-overlay
+      message:
+        en: extra is a bridge network, which exists on one host only. Remove it, and create it again with -d overlay.
+        ko: extra는 한 호스트에만 있는 bridge 네트워크라서 서비스가 함께 쓸 수 없어요. 지우고 -d overlay로 다시 만드세요.
   expects:
     - host: '@client'
       run: "docker exec $(docker ps -q -f name=client) nslookup api | grep -c 'Address: 10'"

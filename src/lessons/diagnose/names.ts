@@ -210,6 +210,20 @@ export const nameRules: readonly Rule[] = [
   {
     rule: 'no-overlay',
     docker: ['service create', 'service update'],
+    output: /\bnetwork (?<name>[\w.-]+) (?:not found|cannot be used with services)/,
+    values: ({ name = '' }, { view, host }) =>
+      view?.hosts[host]?.networks.some((each) => each.name === name && each.scope === 'local') &&
+      !/^(bridge|host|none|docker_gwbridge)$/.test(name)
+        ? { name }
+        : undefined,
+    message: text(
+      '{name|은/는} 이 호스트에만 있는 네트워크예요. 서비스에는 오버레이가 필요하니 `docker network rm {name}` 명령으로 지우고 `docker network create -d overlay {name}` 명령으로 다시 만드세요.',
+      '{name} exists on this host only, and services need an overlay network. Remove it with `docker network rm {name}`, then run `docker network create -d overlay {name}`.',
+    ),
+  },
+  {
+    rule: 'no-overlay',
+    docker: ['service create', 'service update'],
     output: /\bnetwork (?<name>[\w.-]+) not found/,
     message: text(
       '스웜에 {name|이라는/라는} 네트워크가 없어요. 서비스가 쓸 네트워크는 `docker network create -d overlay {name}` 명령으로 만들어요.',

@@ -165,7 +165,7 @@ const slips: readonly (readonly [line: string, rule: string | undefined, part?: 
   ['docker service create -d --name direct -p published=8095,target=80,mode=host nginx', undefined],
   ['docker service update --publish-add 8095:80 direct', 'host-port-stays', 'published=8095,target=80,mode=host'],
   ['docker network create lone', undefined],
-  ['docker service update --network-add lone only', 'no-overlay', '-d overlay lone'],
+  ['docker service update --network-add lone only', 'no-overlay', 'docker network rm lone'],
   // Images and registries
   [
     `printf 'services: {web: {image: "demo/web:$TAG"}}' > tag.yml; docker stack deploy -c tag.yml blog`,

@@ -9,12 +9,20 @@ import { sharedMessages, withService } from '../shared/sentences.ts';
 
 const networksOf = (now: View): SwarmNetworkView[] => Object.values(now.swarm?.networks ?? {});
 const networkNamed = (now: View, name: string) => networksOf(now).find((each) => each.name === name);
+const localNetwork = (now: View, name: string) =>
+  Object.values(now.hosts)
+    .flatMap(({ networks }) => networks)
+    .find((each) => each.name === name);
 
 const networkMessages = {
   noNetwork: text('{network} 네트워크가 없어요.', "There's no network named {network}."),
   network: text(
     '{network} 네트워크의 {what|이/가} {have|이에요/예요}. {want|이어야/여야} 해요.',
     "The {network} network's {what} is {have}, but it should be {want}.",
+  ),
+  local: text(
+    '{network|은/는} 한 호스트에만 있는 {have} 네트워크라서 서비스가 함께 쓸 수 없어요. 지우고 `-d overlay`로 다시 만드세요.',
+    '{network} is a {have} network, which exists on one host only. Remove it, and create it again with `-d overlay`.',
   ),
   noSubnet: text('{network} 네트워크에 아직 서브넷이 없어요.', 'The {network} network has no subnet yet.'),
 };
@@ -48,8 +56,7 @@ export const networkAlone = defineCheck('network', {
     }),
     judge: (now) => {
       const found = networkNamed(now, network);
-      const local = Object.values(now.hosts).flatMap(({ networks }) => networks);
-      const have = (found ?? local.find(({ name }) => name === network))?.driver;
+      const have = (found ?? localNetwork(now, network))?.driver;
       if (have === undefined) return unmet(messages.noNetwork, { network });
       if (!found || have !== driver)
         return unmet(messages.network, { network, what: terms.driver, have, want: driver });
@@ -68,7 +75,9 @@ const withNetwork = (
 ) =>
   withService(service, (found, now) => {
     const id = networkNamed(now, network)?.id;
-    return id === undefined ? unmet(networkMessages.noNetwork, { network }) : judge(found, id, now);
+    if (id !== undefined) return judge(found, id, now);
+    const have = localNetwork(now, network)?.driver;
+    return have ? unmet(networkMessages.local, { network, have }) : unmet(networkMessages.noNetwork, { network });
   });
 
 const networkIdsOf = (tasks: readonly TaskView[]): string[] =>
