@@ -33,8 +33,8 @@ steps:
         mark: app_db
 
   vote:
-    diagram: networks
-    focus: [app_front, app_back]
+    diagram: architecture
+    focus: app
     checks:
       - { database: app_db, votes: 1 }
       - { port: 5001, opened-in-browser: true }

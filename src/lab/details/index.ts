@@ -1,4 +1,5 @@
 import type { Cluster } from '../cluster.ts';
+import { readArchitecture } from './architecture.ts';
 import { readContainers } from './containers.ts';
 import { readData } from './data.ts';
 import { readImages } from './images.ts';
@@ -24,6 +25,7 @@ const readers = {
   data: readData,
   images: readImages,
   stack: readStack,
+  architecture: readArchitecture,
 } satisfies Record<DiagramName, (cluster: Cluster) => object>;
 
 /**

@@ -11,6 +11,7 @@ export const diagramNames = [
   'data',
   'images',
   'stack',
+  'architecture',
 ] as const;
 
 export type DiagramName = (typeof diagramNames)[number];

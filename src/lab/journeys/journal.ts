@@ -3,6 +3,7 @@ import type { Engine } from '../../emulator/engine/index.ts';
 import type { Host } from '../../emulator/host/index.ts';
 import type { Attempt, Fabric, Flow, Netns, RequestTag } from '../../emulator/net/index.ts';
 import { tunnelOf } from '../../emulator/net/trip.ts';
+import { CallLog } from './calls.ts';
 import type { Journey, Party } from './journey.ts';
 import { stopOf } from './stops.ts';
 
@@ -19,6 +20,7 @@ const commandPorts: ReadonlySet<number> = new Set([22, 2375, 2376]);
 
 /** Notes the way of each attempt as it ends, while its containers still exist. It changes nothing in the cluster. */
 export class Journal {
+  readonly calls = new CallLog();
   readonly #machines: ReadonlyMap<string, Machine>;
   readonly #lists: Record<Journey['origin'], Journey[]> = { browser: [], host: [], exec: [], run: [], app: [] };
   /** For each request, the latest failed journey whose parent it is. */
@@ -51,6 +53,7 @@ export class Journal {
     if (isLocal && (origin === 'app' ? attempt.outcome === 'answered' : attempt.kind !== 'request')) return;
     const journey = this.#describe(attempt, origin);
     if (journey.stop && attempt.tag.parent) this.#onward.set(attempt.tag.parent, journey);
+    this.calls.note(journey);
     if (journey.stop) this.#failures.set(origin, journey);
     const list = this.#lists[origin];
     if (list.push(journey) > kept[origin]) list.shift();

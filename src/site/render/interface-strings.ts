@@ -75,6 +75,7 @@ export const englishSections: Readonly<Record<string, WordTree>> = {
   dataDiagram: en.dataDiagram,
   imagesDiagram: en.imagesDiagram,
   stackDiagram: en.stackDiagram,
+  architectureDiagram: en.architectureDiagram,
   taskState: en.taskStates,
   compose: en.compose,
   emulated: en.emulated,

@@ -19,6 +19,7 @@ export const historyDiagramWords = { en: en.historyDiagram, ko: ko.historyDiagra
 export const routesDiagramWords = { en: en.routesDiagram, ko: ko.routesDiagram };
 export const containersDiagramWords = { en: en.containersDiagram, ko: ko.containersDiagram };
 export const stackDiagramWords = { en: en.stackDiagram, ko: ko.stackDiagram };
+export const architectureDiagramWords = { en: en.architectureDiagram, ko: ko.architectureDiagram };
 export const imagesDiagramWords = { en: en.imagesDiagram, ko: ko.imagesDiagram };
 export const dataDiagramWords = { en: en.dataDiagram, ko: ko.dataDiagram };
 export const sharingWords = { en: en.sharing, ko: ko.sharing };

@@ -13,6 +13,7 @@ const modules: Record<DiagramName, () => Promise<{ draw: Diagram<never> }>> = {
   data: () => import('./data/draw.ts'),
   images: () => import('./images/draw.ts'),
   stack: () => import('./stack/draw.ts'),
+  architecture: () => import('./architecture/draw.ts'),
 };
 
 /** The lab sends a diagram's details under its name, so they have the type that it expects. */

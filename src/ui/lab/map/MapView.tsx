@@ -103,7 +103,7 @@ function Drawn(props: {
       {!hasPaths && across(above, 'above')}
       {hasPaths && <VisitorPaths {...{ view, hosts: rows, t }} />}
       {columns ? (
-        <div class="columns">
+        <div class="columns" data-graph={picture.isGraph}>
           {columns.map((shapes, i) => (
             <div key={i} class="shape-column">
               <Shapes {...{ shapes, drawing }} />

@@ -30,6 +30,7 @@ export * from './task-states.ts';
 export * from './timeline.ts';
 export * from './why.ts';
 export * from './diagrams/stack.ts';
+export * from './diagrams/architecture.ts';
 export * from './diagrams/swarm.ts';
 export * from './diagrams/replicas.ts';
 export * from './diagrams/placement.ts';

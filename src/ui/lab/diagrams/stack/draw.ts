@@ -9,10 +9,10 @@ import { imageName } from '../../map/model/services.ts';
 import type { Diagram, Scene } from '../diagram.ts';
 import { isOn } from '../focus.ts';
 import { workloadPicture } from '../workload.ts';
+import { replicasOf } from './replicas.ts';
 import { chosenDeployment, standingsOf, type Standing } from './standing.ts';
 import { keysText, sentenceOf, type Words } from './story.ts';
 
-const mostReplicas = 6;
 /** A stack with more services has no room for their images. */
 const mostDetailed = 3;
 
@@ -116,17 +116,11 @@ function serviceOf(
   scene: Scene,
   w: Words,
 ): Shape {
-  const { id, running, desired, spec } = service;
-  const replicas = scene.hosts
-    .flatMap(({ workloads }) => workloads)
-    .filter(({ row, look }) => row?.serviceId === id && look !== 'past')
-    .slice(0, mostReplicas)
-    .map(({ row, look }): Shape => ({ is: 'hex', colour: scene.colourOf(id), label: row!.label, look }))
-    .toSorted((a, b) => ('label' in a && 'label' in b ? Number(a.label) - Number(b.label) : 0));
+  const { running, desired, spec } = service;
   const image = imageName(spec.TaskTemplate.ContainerSpec?.Image ?? '');
   const shapes: Shape[] = [
     { is: 'row', shapes: [line(`${code(name)} ${running}/${desired}`)] },
-    ...(isDetailed ? [{ is: 'row', shapes: replicas } as const] : []),
+    ...(isDetailed ? [{ is: 'row', shapes: replicasOf(service, scene) } as const] : []),
     ...(isDetailed ? [{ is: 'text', text: image, tone: 'quiet', isLong: true, isOptional: true } as const] : []),
     ...(is === 'matching' || is === 'removed'
       ? []

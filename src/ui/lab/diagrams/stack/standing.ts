@@ -10,10 +10,10 @@ export interface Standing {
   readonly is: 'created' | 'changed' | 'untouched' | 'drifted' | 'unlisted' | 'removed' | 'matching';
 }
 
-const namespace = 'com.docker.stack.namespace';
+export const stackOf = ({ spec }: ServiceView): string | undefined => spec.Labels['com.docker.stack.namespace'];
 
 export const servicesOf = (stack: string, { view }: Scene): ServiceView[] =>
-  Object.values(view.swarm?.services ?? {}).filter(({ spec }) => spec.Labels[namespace] === stack);
+  Object.values(view.swarm?.services ?? {}).filter((each) => stackOf(each) === stack);
 
 /** The learner's choice, or else the latest deployment of a stack in focus. */
 export function chosenDeployment(

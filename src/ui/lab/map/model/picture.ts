@@ -174,6 +174,8 @@ export interface Picture {
   readonly tiers?: readonly Tier[];
   /** Take the place of the hosts, where it doesn't matter on which one something runs. */
   readonly columns?: readonly (readonly Shape[])[];
+  /** Whether the columns are only as wide as their shapes, which leaves the rest to labeled links. */
+  readonly isGraph?: boolean;
   /** Takes the place of the hosts and of the visitors' strip, where it's about time. */
   readonly chart?: Chart & {
     /** The service that an earlier moment of the cluster is about. */

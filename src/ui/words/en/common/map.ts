@@ -19,6 +19,7 @@ export const map = {
       data: 'Data',
       images: 'Images',
       stack: 'Stack',
+      architecture: 'Architecture',
     },
     about: {
       containers: 'images, ports and files on a host',
@@ -32,6 +33,7 @@ export const map = {
       data: 'volumes, secrets and configs',
       images: 'your builds, and the registry',
       stack: 'a file, and what it has become',
+      architecture: 'which service calls which',
     },
     locked: "The diagrams would give the cause away. They open once you've solved this or asked why.",
     lockedWithoutWhy: "The diagrams would give the cause away, so they open once you've solved this.",

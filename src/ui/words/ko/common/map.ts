@@ -21,6 +21,7 @@ export const map: typeof en.map = {
       data: '데이터',
       images: '이미지',
       stack: '스택',
+      architecture: '아키텍처',
     },
     about: {
       containers: '호스트의 이미지와 포트, 파일',
@@ -34,6 +35,7 @@ export const map: typeof en.map = {
       data: '볼륨과 시크릿, 컨피그',
       images: '빌드한 이미지와 레지스트리',
       stack: '스택 파일과 배포된 서비스',
+      architecture: '서비스 사이의 호출',
     },
     locked: '다이어그램을 보면 원인이 드러나요. 문제를 해결하거나 ‘왜?’를 누르면 열려요.',
     lockedWithoutWhy: '원인이 드러나지 않도록, 다른 다이어그램은 문제를 푼 뒤에 열려요.',

@@ -1,0 +1,103 @@
+import type { ArchitectureDetails } from '../../../../lab/details/architecture.ts';
+import type { ServiceView } from '../../../../lab/index.ts';
+import { fill } from '../../../words/index.ts';
+import { architectureDiagramWords } from '../../../words/sections.ts';
+import { listOf } from '../../map/model/brief.ts';
+import { code } from '../../map/model/code.ts';
+import type { Link, Shape } from '../../map/model/picture.ts';
+import { mountsOf, referencesOf } from '../data/owners.ts';
+import type { Diagram, Scene } from '../diagram.ts';
+import { nothingInFocus } from '../focus.ts';
+import { replicasOf } from '../stack/replicas.ts';
+import { stackOf } from '../stack/standing.ts';
+import { workloadPicture } from '../workload.ts';
+import { graphOf, type Graph } from './graph.ts';
+import { layersOf } from './layers.ts';
+
+type Words = (typeof architectureDiagramWords)['en'];
+
+/** A name as the stack file has it. */
+type Shorten = (name: string) => string;
+
+/** The services rather than the hosts: where visitors come in, who calls whom, and what each one keeps. */
+export const draw: Diagram<ArchitectureDetails> = (scene) => {
+  const { details, focus, locale } = scene;
+  const w = architectureDiagramWords[locale];
+  if (!details) return workloadPicture(scene, w.says.neutral);
+  const graph = graphOf(scene, details);
+  const { services, edges } = graph;
+  if (services.length === 0) return workloadPicture(scene, focus.length > 0 ? nothingInFocus(scene) : w.says.nothing);
+  const stacks = new Set(services.map(stackOf));
+  const prefix = stacks.size === 1 ? `${[...stacks][0] ?? ''}_` : undefined;
+  const short: Shorten = (name) => code(prefix && name.startsWith(prefix) ? name.slice(prefix.length) : name);
+  const links = edges.map(({ from, to, network, isFailed, at }): Link => {
+    const link = { from: from.id, to: to.id, route: 'side', label: network && short(network) } as const;
+    return isFailed
+      ? { ...link, tone: 'bad', isDashed: true, stops: 'at end' }
+      : { ...link, tone: 'accent', isArrow: true, pulse: at };
+  });
+  const withPorts = (service: ServiceView): Shape => {
+    const box = boxOf(service, short, scene);
+    return service.ports.length > 0 ? { is: 'row', isSequence: true, shapes: [portsOf(service, w), box] } : box;
+  };
+  const troubled = edges.findLast(({ isFailed }) => isFailed)?.to;
+  return {
+    columns: layersOf(graph).map((layer) => [{ is: 'column', shapes: layer.map(withPorts) }]),
+    isGraph: true,
+    links,
+    sentence: sentenceOf(graph, short, w),
+    question: troubled && { question: { about: 'service', id: troubled.id }, name: troubled.name },
+  };
+};
+
+function portsOf(service: ServiceView, w: Words): Shape {
+  const numbers = [...new Set(service.ports.flatMap(({ PublishedPort }) => PublishedPort || []))].map(String);
+  const text = numbers.length > 0 ? fill(w.port, { port: listOf(numbers, 2) }) : w.anyPort;
+  return { is: 'tag', icon: 'port', text };
+}
+
+function boxOf(service: ServiceView, short: Shorten, scene: Scene): Shape {
+  const { id, name, running, desired, mode, spec } = service;
+  const isShort = running < desired && !mode.endsWith('job');
+  const belongings: Shape[] = [
+    ...referencesOf(spec).map(
+      (each) => ({ is: 'text', icon: each.kind === 'secret' ? 'key' : 'file', text: short(each.name) }) as const,
+    ),
+    ...mountsOf(service).flatMap(({ Type, Source }) =>
+      Source ? ({ is: 'text', icon: Type === 'bind' ? 'folder' : 'volume', text: short(Source) } as const) : [],
+    ),
+  ].map((each) => ({ ...each, tone: 'quiet', isLong: true }));
+  const title: Shape = { is: 'text', text: `${short(name)} ${running}/${desired}`, tone: isShort ? 'warn' : undefined };
+  return {
+    is: 'column',
+    id,
+    ...(isShort ? { tone: 'warn' } : { colour: scene.colourOf(id) }),
+    shapes: [
+      { is: 'row', shapes: [title, { is: 'row', shapes: replicasOf(service, scene) }] },
+      ...(belongings.length > 0 ? [{ is: 'row', isOptional: true, shapes: belongings } as const] : []),
+    ],
+  };
+}
+
+/** With more callers, the sentence would be too long to read. */
+const mostCallers = 3;
+
+function sentenceOf({ services, edges }: Graph, short: Shorten, w: Words): string {
+  const failed = edges.findLast(({ isFailed }) => isFailed);
+  if (failed)
+    return fill(failed.network ? w.says.failed : w.says.apart, {
+      from: short(failed.from.name),
+      to: short(failed.to.name),
+    });
+  if (edges.length === 0) return w.says.noCalls;
+  // In the services' order, so that it doesn't change with every call.
+  const calls = services.flatMap((caller) => {
+    const called = services.filter((each) => edges.some(({ from, to }) => from === caller && to === each));
+    const [first = '', second = ''] = called.map(({ name }) => short(name));
+    const text = called.length > 2 ? w.callsMany : called.length > 1 ? w.callsTwo : w.calls;
+    return called.length > 0 ? fill(text, { from: short(caller.name), first, second, n: called.length }) : [];
+  });
+  return calls.length > mostCallers
+    ? fill(w.says.manyCalls, { n: edges.length })
+    : fill(w.says.calls, { calls: calls.join('; ') });
+}

@@ -1,0 +1,57 @@
+import type { ArchitectureDetails } from '../../../../lab/details/architecture.ts';
+import type { ServiceView } from '../../../../lab/index.ts';
+import type { Call } from '../../../../lab/journeys/calls.ts';
+import type { Scene } from '../diagram.ts';
+import { attachmentsOf, isInFocus, isOn } from '../focus.ts';
+import { stackOf } from '../stack/standing.ts';
+
+/** The latest call from one service to another. */
+export interface Edge extends Pick<Call, 'isFailed' | 'at'> {
+  readonly from: ServiceView;
+  readonly to: ServiceView;
+  /** The one that it took, or else another that they share now. */
+  readonly network: string | undefined;
+}
+
+export interface Graph {
+  readonly services: readonly ServiceView[];
+  /** The latest comes last. */
+  readonly edges: readonly Edge[];
+}
+
+/** The services in focus, or all, and the calls between them. */
+export function graphOf(scene: Scene, { calls }: ArchitectureDetails): Graph {
+  const { view, focus } = scene;
+  const services = Object.values(view.swarm?.services ?? {}).filter(
+    (each) => focus.length === 0 || focus.includes(stackOf(each) ?? '') || isInFocus(each, scene),
+  );
+  const edges = new Map<string, Edge>();
+  for (const call of calls) {
+    const from = services.find(({ id }) => id === call.from);
+    const to = from && calleeOf(call, from, services);
+    if (!to || to === from) continue;
+    const shared = Object.values(view.swarm!.networks)
+      .filter((each) => isOn(from, each) && isOn(to, each))
+      .map(({ name }) => name);
+    const key = `${from.id} ${to.id}`;
+    edges.delete(key);
+    // What worked before the two were separated says nothing about the present.
+    if (shared.length === 0 && !call.isFailed) continue;
+    const network = shared.find((name) => name === call.network) ?? shared[0];
+    edges.set(key, { from, to, network, isFailed: call.isFailed, at: call.at });
+  }
+  return { services, edges: [...edges.values()] };
+}
+
+/** For a call that got nowhere, the service that it was meant for. Those of the caller's own stack come first. */
+function calleeOf({ to, name }: Call, from: ServiceView, services: readonly ServiceView[]): ServiceView | undefined {
+  if (to !== undefined) return services.find(({ id }) => id === to);
+  const answersTo = (each: ServiceView): boolean =>
+    [
+      each.name,
+      ...attachmentsOf(each).flatMap(({ Aliases = [] }) => Aliases),
+      ...Object.values(each.virtualIps).map((vip) => vip.split('/')[0]),
+    ].includes(name.replace(/^tasks\./, ''));
+  const named = services.filter(answersTo);
+  return named.find((each) => stackOf(each) === stackOf(from)) ?? named[0];
+}
