@@ -81,8 +81,15 @@ export function readReplicas(cluster: Cluster): ReplicasDetails {
 
 const settingOf = ([path, , value]: Difference): Setting[] =>
   path.startsWith('TaskTemplate.')
-    ? [{ key: keyOf(path), value: typeof value === 'number' ? shown(value, path) : undefined }]
+    ? [{ key: keyOf(path), value: typeof value === 'number' ? shown(value, path) : commandIn(path, value) }]
     : [];
+
+const longestCommand = 24;
+
+const commandIn = (path: string, value: unknown): string | undefined => {
+  const line = /\.(Args|Command)$/.test(path) && Array.isArray(value) ? value.join(' ') : '';
+  return line.length <= longestCommand && /^[^`\n]+$/.test(line) ? line : undefined;
+};
 
 const alertsIn = ({ space }: Container): AlertState[] =>
   space?.monitor && space.processes.has(space.monitor.pid) ? space.monitor.alerts() : [];

@@ -30,4 +30,7 @@ export const isAboutHosts = ({ hosts, focus }: Scene): boolean => hosts.some(({ 
 export const eligibleServices = (scene: Scene): ServiceView[] =>
   Object.values(scene.view.swarm?.services ?? {}).filter((each) => !isFocused(scene) || isInFocus(each, scene));
 
-export const nothingInFocus = ({ focus, t }: Scene): string => fill(t.diagrams.absent, { name: code(focus[0]!) });
+export function nothingInFocus({ focus: [name = ''], history, since = Infinity, t }: Scene): string {
+  const hasRun = history.tasks.some(({ task, until = Infinity }) => task.serviceName === name && until > since);
+  return fill(hasRun ? t.diagrams.removed : t.diagrams.absent, { name: code(name) });
+}

@@ -3,13 +3,13 @@ import { fill } from '../../../words/index.ts';
 import { containersDiagramWords, networksDiagramWords, replicasDiagramWords } from '../../../words/sections.ts';
 import { choicesOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
-import type { Diagram, Scene } from '../diagram.ts';
+import type { Diagram } from '../diagram.ts';
 import { endingOf } from '../networks/story.ts';
-import { ownCommands } from '../own-command.ts';
 import { aboutJourney, ownJourney } from '../own-journey.ts';
 import { sentenceWithoutServices } from '../replicas/standalone.ts';
 import { workloadPicture } from '../workload.ts';
 import { insideOf } from './host.ts';
+import { aboutContainers } from './story.ts';
 
 /** The inside of one host: its images, the containers made from them, and the ports that lead to those. */
 export const draw: Diagram<ContainersDetails> = (scene) => {
@@ -30,12 +30,9 @@ export const draw: Diagram<ContainersDetails> = (scene) => {
   const w = containersDiagramWords[locale];
   const pulls = row.host.engine === 'running' ? (details.pulls[row.name] ?? []) : [];
   const [pulled] = pulls;
-  const ended = endedLogOf(row.name, scene);
   const atRest = pulled
     ? fill(w.pulling, { name: code(pulled) })
-    : ended
-      ? fill(w.logKept, { name: code(ended) })
-      : listing;
+    : (aboutContainers(row.name, scene, details, w) ?? listing);
   const { shapes, links } = insideOf(row, { ...scene, details, journey, pulls, w });
   return {
     above: choicesOf(
@@ -48,11 +45,3 @@ export const draw: Diagram<ContainersDetails> = (scene) => {
     question: aboutJourney(journey),
   };
 };
-
-/** The name of the stopped container whose log the learner has just read. */
-function endedLogOf(host: string, scene: Scene): string | undefined {
-  const asked = ownCommands(scene, 'logs')[0]?.operands[0];
-  return Object.values(scene.view.containers).find(
-    (each) => each.host === host && each.name === asked && each.state === 'exited',
-  )?.name;
-}

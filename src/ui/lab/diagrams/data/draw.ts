@@ -64,7 +64,7 @@ function pictureOf(scene: DataScene, w: Words): Picture {
     above: [
       ...separateSwarms(hosts, t),
       ...ownerChoices(owners, owner, scene, w),
-      ...[...new Set([owner, ...subjects])].flatMap((each) => variablesOf(each, w)),
+      ...[...new Set([owner, ...subjects])].flatMap((each) => variablesOf(each, scene, w)),
       ...(kept.length > 0 ? [storeOf(kept, subjects, scene, w)] : []),
     ],
     below: [...inspectionOf(scene, w), ...placementOf(owner, scene, w)],
@@ -118,11 +118,17 @@ function placementOf(owner: Owner | undefined, scene: Scene, w: Words): Shape[] 
 }
 
 const mostVariables = 4;
+const longestVariable = 32;
 
-function variablesOf(owner: Owner | undefined, w: Words): Shape[] {
+/** Values may be people's own passwords, so they only appear for a service that an author has put in focus. */
+function variablesOf(owner: Owner | undefined, { focus }: Scene, w: Words): Shape[] {
   const tags = onlyVariablesOf(owner)
     .slice(0, mostVariables)
-    .map((name): Shape => ({ is: 'tag', text: fill(w.variable, { name: code(name) }), tone: 'accent' }));
+    .map((whole): Shape => {
+      const line = focus.includes(owner!.subject) ? whole : `${whole.split('=')[0]!}=…`;
+      const shown = line.length > longestVariable ? `${line.slice(0, longestVariable - 1)}…` : line;
+      return { is: 'tag', text: code(shown.replace(/[\s`]+/g, ' ')), tone: 'accent' };
+    });
   if (tags.length === 0) return [];
   const text = fill(w.spec, { service: code(owner!.subject) });
   return [{ is: 'row', tone: 'quiet', shapes: [{ is: 'text', text, isBold: true }, ...tags] }];

@@ -7,7 +7,7 @@ import { isUp, type Workload } from '../../map/model/workloads.ts';
 import { isFocused } from '../focus.ts';
 import { labelsOf } from '../labels.ts';
 import { isStranded, sourceOf, tagOf, type Stored } from './disk.ts';
-import { mountsOf, type DataScene, type Owner, type Words } from './owners.ts';
+import { isAboutDisks, mountsOf, type DataScene, type Owner, type Words } from './owners.ts';
 
 /** What the hosts are drawn from. */
 export interface Plan {
@@ -113,10 +113,6 @@ function mountsOn({ name: host }: HostRow, { owner, stored, w }: Plan): Shape[] 
     .map(({ Target }) => fill(w.inMemory, { path: code(Target) }));
   return [...new Set([...inMemory, ...named])].map((text) => ({ is: 'text', text, isOptional: true }));
 }
-
-/** A service that only asks for secrets or configs may still get volumes from its image, but they're beside the point. */
-const isAboutDisks = (owner: Owner | undefined): boolean =>
-  !owner?.references.length || mountsOf(owner.service).length > 0;
 
 /** Unnamed volumes pile up, so they're only counted, apart from one in use and one that was left behind. */
 function diskOf({ name: host, trouble }: HostRow, { scene, owner, stored, w }: Plan): Shape[] {

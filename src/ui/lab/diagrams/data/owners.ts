@@ -96,13 +96,16 @@ export function chosenOf(all: readonly Owner[], scene: Scene): Owner | undefined
     );
     return current.length > 0 ? Math.min(...current.map(({ createdAt }) => createdAt)) : (service?.createdAt ?? 0);
   };
-  const isMeant = (owner: Owner): number => Number(!owner.service || isDeclared(owner));
+  const isMeant = (owner: Owner): number =>
+    scene.focus.includes(owner.subject) ? 2 : Number(!owner.service || isDeclared(owner));
   const [latest] = owners.toSorted((a, b) => isMeant(b) - isMeant(a) || timeOf(b) - timeOf(a));
   return owners.find((owner) => owner.subject === subject) ?? (view.drill && keeperOf(owners)) ?? latest;
 }
 
-/** The names of a service's environment variables, if those are all that it's given. */
+/** A service's environment variables, as `NAME=value`, if those are all that it's given. */
 export const onlyVariablesOf = (owner: Owner | undefined): string[] =>
-  owner && !isDeclared(owner)
-    ? (owner.service?.spec.TaskTemplate.ContainerSpec?.Env ?? []).map((each) => each.split('=')[0]!)
-    : [];
+  owner && !isDeclared(owner) ? [...(owner.service?.spec.TaskTemplate.ContainerSpec?.Env ?? [])] : [];
+
+/** A service that only asks for secrets or configs may still get volumes from its image, but they're beside the point. */
+export const isAboutDisks = (owner: Owner | undefined): boolean =>
+  !owner?.references.length || mountsOf(owner.service).length > 0;

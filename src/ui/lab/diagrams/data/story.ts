@@ -5,7 +5,16 @@ import { code } from '../../map/model/code.ts';
 import type { FastEvent } from '../../map/model/picture.ts';
 import { isFocused, nothingInFocus } from '../focus.ts';
 import { isFresh, isStranded, isSuccessor, type Stored } from './disk.ts';
-import { isSame, mountsOf, onlyVariablesOf, referencesOf, type DataScene, type Owner, type Words } from './owners.ts';
+import {
+  isAboutDisks,
+  isSame,
+  mountsOf,
+  onlyVariablesOf,
+  referencesOf,
+  type DataScene,
+  type Owner,
+  type Words,
+} from './owners.ts';
 
 export interface Delivery extends DeliveredFile {
   readonly host: string;
@@ -47,7 +56,8 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
   const service = code(owner.subject);
   const deliveries = deliveriesOf(owner, scene);
   const [newest] = deliveries;
-  const own = stored.filter(({ isOwn }) => isOwn);
+  // The sentence only speaks of what is drawn.
+  const own = stored.filter(({ isOwn, kind }) => isOwn && (kind !== 'unnamed' || isAboutDisks(owner)));
   const missing = own.filter(({ kind }) => kind === 'missing');
   if (missing[0])
     return fill(says.missing, { path: code(missing[0].name), n: new Set(missing.map(({ host }) => host)).size });
@@ -55,6 +65,8 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
   const isNews = (owner.service?.update?.completedAt ?? Infinity) >= (scene.since ?? 0);
   const rotation = newest && isNews && rotationOf(owner, deliveries, w);
   if (rotation) return rotation;
+  const spare = aboutSpare(owner, scene, w);
+  if (spare) return spare;
   const left = own.find((item) => isStranded(item, stored));
   const successor = left && stored.find((other) => isSuccessor(other, left));
   const { drill } = scene.view;
@@ -107,6 +119,21 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
   if (owner.references.length > 0) return fill(says.notSent, { service });
   if (owner.service?.running === 0 && mountsOf(owner.service).length > 0) return fill(says.notStarted, { service });
   return usage ?? fill(onlyVariablesOf(owner).length > 0 ? says.onlyVariables : says.noData, { service });
+}
+
+/** A secret or config in focus that the service doesn't use: one that it has given up, or hasn't been given. */
+function aboutSpare(owner: Owner, { view, focus, details }: DataScene, { says }: Words): string | undefined {
+  const { secrets = {}, configs = {} } = view.swarm ?? {};
+  const isKept = (name: string): boolean =>
+    Object.values({ ...secrets, ...configs }).some((each) => each.name === name);
+  const isUsed = (name: string): boolean =>
+    [...owner.references, ...Object.values(details).flatMap(({ files }) => files)].some((each) => each.name === name);
+  const given = referencesOf(owner.service?.previousSpec).find(({ name }) => focus.includes(name) && !isUsed(name));
+  if (given) return fill(isKept(given.name) ? says.givenUp : says.removed, { name: code(given.name) });
+  const secret = Object.values(secrets).find(({ name }) => focus.includes(name));
+  return secret && onlyVariablesOf(owner).length > 0
+    ? fill(says.variablesOrSecret, { service: code(owner.subject), name: code(secret.name) })
+    : undefined;
 }
 
 /** Whether the latest update has put one secret or config in the place of another. */

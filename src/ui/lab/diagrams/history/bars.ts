@@ -135,7 +135,7 @@ export function barOf(
   const pieces = stretches.flatMap((stretch): Piece[] => {
     const look = looks[stretch.is] ?? (isOld(life, scene) ? 'old' : 'new');
     const { is, from, until: end } = stretch;
-    const length = is === 'delayed' && end <= axis.now ? [duration(end - from, w)] : [];
+    const length = is === 'delayed' ? [duration(Math.min(end, axis.now) - from, w)] : [];
     // A task that never runs has nowhere else to show its version.
     const version =
       is === 'checking' && !life.phases.some((each) => each.is === 'running') ? versionOf(life, scene) : [];

@@ -68,11 +68,22 @@ function whileItLasts(scene: HistoryScene): string | undefined {
   if (silent) return says(w.says.silent, silent);
   const isOnItsWay = (life: TaskHistory): boolean => life.until === undefined && runningFrom(life) === undefined;
   const isPaused = waits.some(({ is }) => is === 'paused');
-  return begun.some(isOnItsWay) && !isPaused && !isLooping(begun) ? says(w.says.starting) : undefined;
+  return begun.some(isOnItsWay) && !isPaused && !isLooping(scene) ? says(w.says.starting) : undefined;
 }
 
-const isLooping = (begun: readonly TaskHistory[]): boolean =>
-  begun.some((life) => begun.filter((each) => slotOf(each) === slotOf(life)).length >= loop);
+/** A loop that began before the episode goes on if the episode's own task has failed too. */
+function isLooping(scene: HistoryScene): boolean {
+  const begun = begunIn(scene);
+  const hasCrashed = (life: TaskHistory | undefined): boolean =>
+    life?.task.state === 'failed' && life.until! - (runningFrom(life) ?? life.until!) < steady;
+  const crashesBefore = (life: TaskHistory): TaskHistory[] =>
+    scene.history.tasks.filter((each) => slotOf(each) === slotOf(life) && bornAt(each) < bornAt(life)).slice(-loop);
+  return begun.some(
+    (life) =>
+      begun.filter((each) => slotOf(each) === slotOf(life)).length >= loop ||
+      (hasCrashed(life) && crashesBefore(life).filter(hasCrashed).length >= loop - 1),
+  );
+}
 
 /** When a task stopped being of use: at its host's fault, or when it was told to stop, or else when it ended. */
 function lostAt(life: TaskHistory, next: TaskHistory, { history }: HistoryScene): Micros {
@@ -108,7 +119,7 @@ function outcomeOf(scene: HistoryScene): string {
   const alive = begun.filter(({ until }) => until === undefined);
   const hasRecovered =
     alive.length > 0 && alive.every((life) => scene.axis.now - (runningFrom(life) ?? Infinity) > steady);
-  if (isLooping(begun)) {
+  if (isLooping(scene)) {
     if (hasRecovered) return says(w.says.recovered, ended.length);
     // The spec only speaks for the present.
     return present && alive.length > 0 ? says(w.says.restarting, 0, restartDelayOf(present)) : says(w.says.restarted);
@@ -124,7 +135,8 @@ function outcomeOf(scene: HistoryScene): string {
   });
   if (losses.length > 0) {
     const span = Math.max(...losses.map(({ until }) => until)) - Math.min(...losses.map(({ from }) => from));
-    return says(w.says.replaced, losses.length, span);
+    const wasUnhealthy = ended.some(({ phases }) => phases.at(-1)!.is === 'unhealthy');
+    return says(wasUnhealthy ? w.says.replacedUnhealthy : w.says.replaced, losses.length, span);
   }
   if (started.length > 0) return says(w.says.started, started.length);
   return says(ended.length > 0 ? w.says.ended : w.says.steady, ended.length);

@@ -36,9 +36,11 @@ export function endingOf(journey: Journey, view: View, w: Words): { readonly not
   if (!stop) {
     if (kind === 'ping' && balancer) return filled(endings.echoed);
     const ending = filled(status === undefined ? endings.reached : endings.answered);
-    if (!balancer || !target || (status ?? 0) >= 400) return ending;
+    if (!target || (status ?? 0) >= 400 || (!balancer && !entry)) return ending;
     const where = { ...facts, entry: code(entry ?? ''), host: code(target.host), name: code(to) };
-    return { ...ending, says: fill(entry ? w.says.viaMesh : w.says.viaVirtual, where) };
+    const { sender } = journey;
+    const direct = target.serviceId && sender && sender.own === sender.seen ? w.says.viaHostMode : w.says.viaPort;
+    return { ...ending, says: fill(balancer ? (entry ? w.says.viaMesh : w.says.viaVirtual) : direct, where) };
   }
   const { obstacle, isReply } = stop;
   switch (obstacle.is) {

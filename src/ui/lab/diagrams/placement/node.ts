@@ -85,7 +85,11 @@ function countsOf(candidate: Candidate, situation: Situation, w: Words): Shape[]
   const isChosen = step === 3 && row.node!.id === decision!.nodeId;
   const isCompared = step === 2 && passes;
   const { some, none } = w.tasks;
-  const count = fill(own.length === 0 ? none : some, { n: own.length, service: code(service.name) });
+  // The task that is being placed is already drawn there.
+  const placed = isUndecided ? row.tasks.find(({ id }) => id === decision!.taskId) : undefined;
+  const count = placed
+    ? fill(w.hadTasks, { n: own.length, task: code(placed.name) })
+    : fill(own.length === 0 ? none : some, { n: own.length, service: code(service.name) });
   const peers = candidates.filter((each) => each.group?.value === group?.value);
   const shapes: (Shape | false | undefined)[] = [
     group && {

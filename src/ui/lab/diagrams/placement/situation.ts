@@ -4,6 +4,7 @@ import type { placementDiagramWords } from '../../../words/sections.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { Scene } from '../diagram.ts';
 import { eligibleServices } from '../focus.ts';
+import { scalingOf } from '../scaling.ts';
 
 export type Words = (typeof placementDiagramWords)['en'];
 
@@ -24,6 +25,7 @@ export interface Situation {
   /** Absent while a task is pending, and once the nodes that pass are no longer those that it chose from. */
   readonly decision: Decision | undefined;
   readonly step: number | undefined;
+  readonly scaling: ReturnType<typeof scalingOf>;
 }
 
 /** In microseconds. */
@@ -52,7 +54,8 @@ export function candidatesOf(hosts: readonly HostRow[], nodes: ServicePlacement[
   });
 }
 
-export function situationOf({ view, hosts, step }: Scene, service: ServiceView, own: ServicePlacement): Situation {
+export function situationOf(scene: Scene, service: ServiceView, own: ServicePlacement): Situation {
+  const { view, hosts, step } = scene;
   const pending = own.pending.flatMap((id) => view.swarm!.tasks[id] ?? []).sort((a, b) => a.slot - b.slot);
   const now = candidatesOf(hosts, own.nodes);
   const then = candidatesOf(hosts, own.decision?.nodes ?? {});
@@ -69,6 +72,7 @@ export function situationOf({ view, hosts, step }: Scene, service: ServiceView, 
     candidates: isPlayed && step < 3 ? then : now,
     decision,
     step: isPlayed ? step : undefined,
+    scaling: scalingOf(service, own.changedAt, scene),
   };
 }
 

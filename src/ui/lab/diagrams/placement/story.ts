@@ -7,7 +7,7 @@ import { shortKey } from './checks.ts';
 import { candidatesOf, nameOf, type Situation, type Words } from './situation.ts';
 
 export function sentenceOf(situation: Situation, scene: Scene, w: Words): string {
-  const { service, isGlobal, pending, candidates, decision } = situation;
+  const { service, isGlobal, pending, candidates, decision, scaling } = situation;
   const n = candidates.filter(({ passes }) => passes).length;
   const values = { service: code(service.name), n, all: candidates.length };
   if (pending.length > 0) return pendingSentence(situation, w);
@@ -15,8 +15,26 @@ export function sentenceOf(situation: Situation, scene: Scene, w: Words): string
   const idle = candidates.find(({ isIdle }) => isIdle);
   if (idle) return fill(w.says.idle, { ...values, host: code(idle.row.name) });
   if (n === 0) return fill(w.says.full, values);
+  if (scaling && scaling.to < scaling.from && scaling.to > 0) return fill(w.says.shrunk, { ...values, ...scaling });
   if (!decision || decision.at < (scene.since ?? 0)) return fill(w.says.steady, values);
-  return aboutOtherNode(situation, scene, w) ?? reasonOf(situation, scene, w);
+  return aboutOtherNode(situation, scene, w) ?? aboutSpread(situation, scene, w) ?? reasonOf(situation, scene, w);
+}
+
+/** After several decisions that went by the number of tasks alone, their result says more than the last of them. */
+function aboutSpread(
+  { service, candidates, decision }: Situation,
+  { view, since }: Scene,
+  w: Words,
+): string | undefined {
+  const placed = Object.values(view.swarm!.tasks).filter(
+    ({ serviceId, createdAt }) => serviceId === service.id && createdAt >= (since ?? Infinity),
+  );
+  const counts = candidates.map(({ own }) => own);
+  const isPlain = candidates.every(({ passes, group }) => passes && !group) && decision!.criterion !== 'failures';
+  const isEven = Math.min(...counts) >= Math.max(1, Math.max(...counts) - 1);
+  return placed.length > 1 && isPlain && isEven
+    ? fill(w.says.even, { service: code(service.name), counts: counts.join(', ') })
+    : undefined;
 }
 
 /** A node that has lost the task to another, or that would have got it if it weren't paused. */

@@ -23,10 +23,11 @@ export function annotationOf(scene: ServiceScene, workload: Workload, assigned: 
   // Otherwise, the images tell the versions apart.
   const namesSpec = isSubject && isUpdating(service) && image === previous;
   const listed = isSubject ? listedName(scene, workload) : undefined;
+  const fate = fateOf(scene, workload);
   return {
     isDimmed: isEarlierRun || (!isSubject && !(own && isFocused(scene) && isInFocus(own, scene))),
-    state: isEarlierRun && !isUp(workload.container) ? w.notes.earlierRun : fateOf(scene, workload),
-    note: namesSpec ? w.update[row!.task!.upToDate ? 'new' : 'old'] : listed,
+    state: isEarlierRun && !isUp(workload.container) ? w.notes.earlierRun : fate,
+    note: namesSpec ? w.update[row!.task!.upToDate ? 'new' : 'old'] : fate ? undefined : listed,
     tone: listed !== undefined || assigned.some((each) => each.id === id) ? 'accent' : undefined,
     below: isSubject ? belowTask(scene, row!) : [],
   };

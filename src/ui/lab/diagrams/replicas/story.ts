@@ -6,6 +6,7 @@ import type { TaskRow } from '../../map/model/tasks.ts';
 import { aboutAlerts } from './alerts.ts';
 import { believedOf, isJob, runsOf } from './banner.ts';
 import { hostOf, predecessorOf, reallyRuns, reportTime, type ServiceScene } from './service.ts';
+import { scalingOf } from '../scaling.ts';
 import { isSilent } from '../silence.ts';
 import { isForced } from './changes.ts';
 import { aboutDeployment } from './deployment.ts';
@@ -33,8 +34,10 @@ const aboutNodes: Teller = (scene) => {
   const lost = wanted.find((row) => row.task?.state === 'running' && hostOf(scene, row)?.status?.glyph === 'down');
   if (lost && scene.service.mode === 'replicated')
     return fill(says.replacingLost, { task: code(lost.name), host: code(hostOf(scene, lost)!.name) });
-  const abandoned = past.find((row) => reallyRuns(scene, row.task) && hostOf(scene, row)?.status?.glyph === 'down');
-  return abandoned && fill(says.abandoned, { task: code(abandoned.name), host: code(hostOf(scene, abandoned)!.name) });
+  const abandoned = past.filter((row) => reallyRuns(scene, row.task) && hostOf(scene, row)?.status?.glyph === 'down');
+  const host = abandoned[0] && hostOf(scene, abandoned[0])!;
+  const n = abandoned.filter((row) => hostOf(scene, row) === host).length;
+  return host && fill(says.abandoned, { n, service: code(scene.service.name), host: code(host.name) });
 };
 
 const aboutHealth: Teller = ({ wanted, details, view, w: { says } }) => {
@@ -164,6 +167,31 @@ const aboutLatest: Teller = (scene) => {
   });
 };
 
+const aboutNamesake: Teller = ({ service, history, since = Infinity, w }) =>
+  history.tasks.some(
+    ({ task, until = Infinity }) => task.serviceName === service.name && task.serviceId !== service.id && until > since,
+  ) && service.createdAt >= since
+    ? fill(w.says.namesake, { service: code(service.name) })
+    : undefined;
+
+const aboutScaling: Teller = (scene) => {
+  const { service, details, w } = scene;
+  const { from, to = 0 } = scalingOf(service, details!.services[service.id]?.changedAt ?? 0, scene) ?? {};
+  if (from === undefined || to === 0 || believedOf(scene).length !== to) return undefined;
+  const text = from === 0 ? w.says.scaledBack : from < to ? w.says.scaledUp : w.says.scaledDown;
+  return fill(text, { service: code(service.name), from, to, n: Math.abs(to - from) });
+};
+
+/** A node that is still Down, after its tasks have been replaced. It holds without the details too. */
+function aboutLostNode(scene: ServiceScene): string | undefined {
+  const { service, past, w } = scene;
+  const lost = past.map((row) => hostOf(scene, row)).find((host) => host?.status?.glyph === 'down');
+  const isWhole = service.mode === 'replicated' && believedOf(scene).length === service.desired;
+  return lost && isWhole && service.desired > 0
+    ? fill(w.says.lostNode, { host: code(lost.name), service: code(service.name) })
+    : undefined;
+}
+
 export function sentenceOf(scene: ServiceScene): string {
   const {
     service,
@@ -185,11 +213,15 @@ export function sentenceOf(scene: ServiceScene): string {
     aboutDeployment,
     aboutListing,
     aboutRetention,
+    aboutScaling,
+    aboutNamesake,
+    aboutLostNode,
   ];
   const told = details && tellers.reduce<string | undefined>((text, tell) => text ?? tell(scene), undefined);
   const values = { service: code(service.name), n: believedOf(scene).length, all: service.desired };
   // The manager's own count is held back, and another one would be taken for it.
-  if (!details && !isJob(service) && service.running > service.desired) return fill(says.located, values);
+  if (!details && !isJob(service) && service.running > service.desired)
+    return aboutLostNode(scene) ?? fill(says.located, values);
   const some = service.mode === 'global' ? says.everywhere : says.steady;
   const steady = values.n > 0 ? some : service.mode === 'global' ? says.steady : says.scaledToZero;
   return (

@@ -11,6 +11,7 @@ import { endingOf } from '../networks/story.ts';
 import { neutralPicture } from '../neutral-picture.ts';
 import { aboutJourney, ownJourney } from '../own-journey.ts';
 import { columnsOf, linksOf } from './columns.ts';
+import { withRelevantProblems } from './problems.ts';
 import { ownerOf, select } from './selection.ts';
 import { outcomeOf, stepsOf, summaryOf } from './story.ts';
 
@@ -21,11 +22,12 @@ export const draw: Diagram<RoutesDetails> = (given) => {
   const w = routesDiagramWords[locale];
   if (!details) return neutralPicture(scene);
   const journey = ownJourney(details.journeys, scene);
-  const proxy = chosenProxy(details.proxies, journey, scene);
+  const proxies = details.proxies.map((each) => withRelevantProblems(each, view));
+  const proxy = chosenProxy(proxies, journey, scene);
   if (!proxy) return { ...neutralPicture(scene), sentence: w.says.noProxy };
 
   const own = journey?.target?.id === proxy.party.id ? journey.decision : undefined;
-  const replicas = details.proxies.filter(({ party }) => ownerOf(party) === ownerOf(proxy.party));
+  const replicas = proxies.filter(({ party }) => ownerOf(party) === ownerOf(proxy.party));
   const made = replicas.flatMap(({ decisions }) => decisions).sort((a, b) => a.at - b.at);
   const selection = select(proxy, made, own, scene);
   const steps = own && stepsOf(own, proxy, w);
@@ -45,7 +47,7 @@ export const draw: Diagram<RoutesDetails> = (given) => {
   const isLost = journey?.kind === 'request' && journey.stop !== undefined && journey.target?.id !== proxy.party.id;
   const lost = isLost && fill(w.says.lost, { target: code(`${journey.to}:${journey.port}`) });
   return {
-    above: proxyChoices(details.proxies, proxy),
+    above: proxyChoices(proxies, proxy),
     columns: columnsOf(routing),
     links: linksOf(routing),
     sentence: lost || (told ? outcomeOf(told, proxy, w) : summaryOf(proxy, replicas, w)),

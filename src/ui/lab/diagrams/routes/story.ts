@@ -69,6 +69,9 @@ export function summaryOf(proxy: ProxyDetails, replicas: readonly ProxyDetails[]
   const n = ruleCount(proxy);
   if (replicas.length > 1 && replicas.every((each) => each.problems.length === 0 && ruleCount(each) === n))
     return fill(says.sameRules, { proxy: code(ownerOf(party)), tasks: replicas.length, n });
-  const template = problems.length === 0 ? says.rules : n === 0 ? says.unread : says.partlyRead;
+  const virtual = proxy.backends.find((each) => each.virtual !== undefined && !each.trouble)?.virtual;
+  if (virtual && problems.length === 0) return fill(says.virtual, { service: code(virtual) });
+  const template =
+    problems.length === 0 ? (n > 0 ? says.rules : says.noRules) : n === 0 ? says.unread : says.partlyRead;
   return fill(template, { proxy: code(party.name), n });
 }

@@ -45,6 +45,8 @@ export function storyOf(scene: Scene<SwarmDetails>, w: Words): Story {
   const backup = asked || isFocused(scene) ? undefined : backupStory(scene, details, w);
   if (backup) return backup;
   if (isLatest) return joinStory(join, scene, w);
+  const upgrade = news?.is === 'active' ? upgradeStory(news, scene, w) : undefined;
+  if (upgrade) return upgrade;
   return news ? newsStory(news, scene, w) : { sentence: summaryOf(scene, w), host: asked };
 }
 
@@ -62,6 +64,19 @@ function summaryOf({ view, hosts, details, t }: Scene<SwarmDetails>, { says }: W
   const resting = details && members.find(({ node }) => node!.availability !== 'active');
   if (resting) return fill(says.news[resting.node!.availability], { host: code(resting.name) });
   return fill(workers > 0 ? says.members : says.onlyManagers, { managers, workers });
+}
+
+/** A node that takes tasks again with a newer engine than others have. */
+function upgradeStory(
+  { hostname, nodeId }: NodeNews,
+  { hosts, details }: Scene<SwarmDetails>,
+  w: Words,
+): Story | undefined {
+  const version = details!.versions[nodeId] ?? '';
+  const isOlder = (other = version): boolean => other.localeCompare(version, 'en', { numeric: true }) < 0;
+  const n = membersOf(hosts).filter(({ node }) => isOlder(details!.versions[node!.id])).length;
+  const host = hosts.find(({ name }) => name === hostname);
+  return n > 0 ? { sentence: fill(w.says.upgradedSome, { host: code(hostname), version, n }), host } : undefined;
 }
 
 /** Where a backup is, or who is left after a restore. */

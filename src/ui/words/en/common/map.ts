@@ -46,6 +46,7 @@ export const map = {
     earlier: 'At {time}',
     noConnection: 'no connection',
     absent: '{name} will appear here once it exists.',
+    removed: '{name} has been removed, and its tasks with it.',
     more: 'More below',
     backToNow: 'Back to now',
     open: 'Open the diagram',

@@ -95,6 +95,7 @@ export const historyDiagram = {
     starting: 'Not all tasks of {service} have started yet.',
     replaced: 'It took {time} to replace {n} {n|task|tasks} of {service}.',
     ended: '{n} {n|task|tasks} of {service} ended, and {n|wasn’t|weren’t} replaced.',
+    replacedUnhealthy: 'The health check caught {n} {n|task|tasks} of {service}, so Swarm replaced {n|it|them}.',
     started: '{n} {n|task|tasks} of {service} started.',
     steady: 'The tasks of {service} didn’t change.',
     stranded: '{service} has no node to run on.',

@@ -156,6 +156,10 @@ export const networksDiagram = {
     unlike: '{n} containers answered your {all} requests, and their answers differ.',
     callsVirtual: '{client} calls one virtual IP, and reaches {n|the only task|one of the tasks} behind it.',
     callsDirectly: '{client} calls {n|one task at its own address|each task at its own address}.',
+    viaPort: 'Port {port} on {entry} leads straight to {who}, which answered.',
+    viaHostMode: 'Port {port} on {entry} leads straight to {who}, which sees the client’s real address.',
+    anyNode:
+      'You asked {hosts} nodes, and each returned an answer. {n|One container|Different containers} served them.',
     viaMesh: 'The mesh on {entry} passed it to {who}, which answered.',
     viaVirtual: 'The virtual IP {address} passed the request to {who}, which answered.',
   },

@@ -43,6 +43,7 @@ export const placementDiagram = {
   free: 'free',
   reserved: { memory: '{n}% of its memory is reserved', cpus: '{n}% of its CPUs are reserved' },
   tasks: { some: '{n} {n|task|tasks} of {service}', none: 'No task of {service}' },
+  hadTasks: 'Had {n} before {task}',
   inAll: '{n} {n|task|tasks} in all',
   group: '{label} has {n} in all',
   noGroup: 'No {label}: {n} in all',
@@ -70,6 +71,8 @@ export const placementDiagram = {
     full: 'No node could take a new task of {service}, so one would stay Pending.',
     evicted: '{other} no longer meets the constraint, so {task} was replaced on {host}.',
     paused: '{other} is paused, so the new tasks of {service} went to the other nodes.',
+    even: 'Each new task went to the node that had the fewest, so {service} is spread evenly: {counts}.',
+    shrunk: '{service} went from {from} to {to}, so fewer tasks have to carry the same load.',
     steady: '{n} of {all} {all|node|nodes} could take a new task of {service}.',
   },
   event: {

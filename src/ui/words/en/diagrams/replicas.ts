@@ -1,9 +1,9 @@
 export const replicasDiagram = {
   wants: {
     replicated: '{service} should have {n} {n|replica|replicas}',
-    global: '{service} should run on every eligible node',
+    global: '{service} should run on every suitable node',
     'replicated-job': 'The job {service} needs {n} {n|run|runs}, {most} at a time',
-    'global-job': 'The job {service} runs once on every eligible node',
+    'global-job': 'The job {service} runs once on every suitable node',
   },
   has: {
     running: '{n} running',
@@ -30,7 +30,7 @@ export const replicasDiagram = {
   alerts: { title: 'Alerts', firing: '{name} is firing', pending: '{name} is pending', inactive: '{name} is quiet' },
   restart: {
     policy: 'The restart condition is {condition}.',
-    delay: 'A task that ends is replaced after {n} s.',
+    delay: 'A replacement waits {n} s before it starts.',
     limited: 'The restart condition is {condition}, with at most {n} {n|attempt|attempts}.',
   },
   update: {
@@ -66,7 +66,7 @@ export const replicasDiagram = {
     noLeader: 'The swarm has no leader. Tasks on working hosts keep running, but none can be replaced.',
     unnoticed: '{host} has no power, but the manager doesn’t know that yet.',
     silent: '{host} has gone silent. The manager waits a little before it marks the node Down.',
-    abandoned: 'The manager has given up on {host}, but {task} is still running there.',
+    abandoned: 'The manager has given up on {host}, but {n} {n|task|tasks} of {service} still {n|runs|run} there.',
     failing: '{task} is failing its health check. For now, it still gets requests.',
     neverPassed: '{task} has yet to pass a health check, and its failures count.',
     unhealthy: '{task} has failed too many health checks, so it’s being stopped.',
@@ -99,11 +99,17 @@ export const replicasDiagram = {
     returning: '{host} is back, and is stopping the tasks that have been replaced.',
     returned: '{host} is back. Its old tasks have ended, and their replacements stay where they are.',
     steady: '{service} has {n} {n|task|tasks} running, as requested.',
+    scaledUp: '{service} went from {from} to {to} replicas, so the manager added {n} {n|task|tasks}.',
+    scaledDown:
+      '{service} went from {from} to {to}. The manager stopped {n} {n|task|tasks}, on the fullest nodes first.',
+    scaledBack: '{service} is back from 0 replicas, with the settings that it had.',
+    lostNode: '{host} is Down, and its tasks of {service} have been replaced on other nodes.',
+    namesake: 'This {service} is a new service. The old one had to be removed before it could start.',
     scaledToZero: '{service} has no tasks, but the manager still has its settings.',
     newNode: '{host} got a task of {service}, but none of {other}.',
     unlikeEndings: '{complete} ended as Complete, and {failed} as Failed. Both were replaced.',
     listed: '`docker ps` on {host} lists only the containers on that host.',
-    everywhere: '{service} has a task on every eligible node.',
+    everywhere: '{service} has a task on every suitable node.',
     located: 'This is where the tasks of {service} are.',
     count: '{service} has {n} of {all} {all|task|tasks} running.',
   },

@@ -34,6 +34,8 @@ export const routesDiagram = {
   says: {
     noProxy: 'No reverse proxy, such as Traefik or nginx with proxy_pass, is running.',
     rules: '{proxy} has {n} routing {n|rule|rules}.',
+    noRules: 'The proxy {proxy} is running, and has no routing rules yet.',
+    virtual: 'The proxy uses the virtual IP of {service}, which stays the same when tasks are replaced.',
     sameRules: 'Each of the {tasks} tasks of {proxy} has {n} routing {n|rule|rules}.',
     unread: '{proxy} couldn’t read any rules, so it has nowhere to send requests.',
     partlyRead: '{proxy} has {n} {n|rule|rules}, but reports an error in reading others.',

@@ -50,6 +50,8 @@ export const swarmDiagram = {
     lastManager: '{manager} is the only manager now, and {host} sends it heartbeats.',
     autolock: 'Autolock is on, so a manager needs the unlock key after every restart.',
     rotated: 'The old join token no longer works. Nodes that joined with it stay in the swarm.',
+    upgradedSome:
+      '{host} is back at work with Docker {version}. {n} {n|node still has|nodes still have} an older version.',
     hasLabels: '{host} has the {n|label|labels} {labels}, which a service can ask for.',
     drainedExcept:
       '{host} has given up its tasks. {names} {n|isn’t a task, so it keeps|aren’t tasks, so they keep} running.',

@@ -48,6 +48,7 @@ export const map: typeof en.map = {
     earlier: '{time} 시점',
     noConnection: '연결 끊김',
     absent: '{name|이/가} 생기면 여기에 나타나요.',
+    removed: '{name|이/가} 삭제됐고, 태스크도 함께 사라져요.',
     more: '아래에 더 있어요',
     backToNow: '현재로 돌아가기',
     open: '다이어그램 열기',

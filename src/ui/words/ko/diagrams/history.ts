@@ -97,6 +97,7 @@ export const historyDiagram: typeof en.historyDiagram = {
     starting: '{service}의 새 태스크를 준비하고 있어요.',
     replaced: '{service} 태스크 {n}개를 교체하는 데 {time|이/가} 걸렸어요.',
     ended: '{service} 태스크 {n}개가 끝났고, 교체되지 않았어요.',
+    replacedUnhealthy: '{service} 태스크 {n}개가 헬스 체크에 걸려서 스웜이 교체했어요.',
     started: '{service} 태스크 {n}개가 시작됐어요.',
     steady: '{service}의 태스크는 그대로였어요.',
     stranded: '{service|은/는} 실행할 노드가 없어요.',

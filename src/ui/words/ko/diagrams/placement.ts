@@ -45,6 +45,7 @@ export const placementDiagram: typeof en.placementDiagram = {
   free: '여유',
   reserved: { memory: '메모리의 {n}% 예약됨', cpus: 'CPU의 {n}% 예약됨' },
   tasks: { some: '{service} 태스크 {n}개', none: '{service} 태스크 없음' },
+  hadTasks: '{task} 배치 전 {n}개',
   inAll: '전체 태스크 {n}개',
   group: '{label} 전체 {n}개',
   noGroup: '{label} 없는 노드 전체 {n}개',
@@ -72,6 +73,8 @@ export const placementDiagram: typeof en.placementDiagram = {
     full: '{service}의 새 태스크를 받을 노드가 없어요. 더 만들면 Pending으로 남아요.',
     evicted: '{other|이/가} 더는 제약 조건에 맞지 않아서 {task|을/를} {host}에 새로 띄웠어요.',
     paused: '{other|이/가} 일시 정지 상태라서 {service}의 새 태스크는 다른 노드로 갔어요.',
+    even: '새 태스크가 매번 가장 적게 가진 노드로 가서 {service|이/가} 고르게 퍼졌어요: {counts}.',
+    shrunk: '{service|이/가} {from}개에서 {to}개로 줄어서, 더 적은 태스크가 같은 부하를 감당해요.',
     steady: '노드 {all}대 중 {n}대가 {service}의 새 태스크를 받을 수 있어요.',
   },
   event: {

@@ -36,6 +36,8 @@ export const routesDiagram: typeof en.routesDiagram = {
   says: {
     noProxy: 'Traefik이나 proxy_pass를 쓰는 nginx 같은 리버스 프록시가 실행 중이지 않아요.',
     rules: '{proxy}에는 요청을 넘겨주는 규칙이 {n}개 있어요.',
+    noRules: '프록시 {proxy|이/가} 실행 중이고, 라우팅 규칙은 아직 없어요.',
+    virtual: '프록시는 {service}의 가상 IP로 요청을 보내요. 이 주소는 태스크가 교체돼도 그대로예요.',
     sameRules: '{proxy}의 태스크 {tasks}개에는 요청을 넘겨주는 규칙이 {n}개씩 있어요.',
     unread: '{proxy|이/가} 규칙을 하나도 읽지 못해서 요청을 보낼 곳이 없어요.',
     partlyRead: '{proxy}에 규칙이 {n}개 있지만, 다른 규칙을 읽다가 오류가 났어요.',

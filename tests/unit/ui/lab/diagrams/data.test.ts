@@ -95,11 +95,13 @@ test('a rotation names both secrets, and leaves the old one unused', async () =>
   expect(wordsOf(picture.above)).toEqual(expect.arrayContaining(['Secret v2', 'Secret password, unused']));
 });
 
-test('a service that only has variables shows their names, but not their values', async () => {
+test('a service that only has variables shows their values only if an author has put it in focus', async () => {
   await create('-e PASSWORD=hunter2');
-  const picture = await swarm.picture('data', { focus: ['db'] });
-  expect(picture.sentence).toContain('only has environment variables');
-  expect(JSON.stringify(picture.above)).toContain('Variable `PASSWORD`');
+  const focused = await swarm.picture('data', { focus: ['db'] });
+  expect(focused.sentence).toContain('in plain text');
+  expect(wordsOf(focused.above)).toContain('PASSWORD=hunter2');
+  const picture = await swarm.picture('data', { subject: 'db' });
+  expect(wordsOf(picture.above)).toContain('PASSWORD=…');
   expect(JSON.stringify(picture)).not.toContain('hunter2');
 });
 
@@ -225,7 +227,7 @@ test("a step about a secret shows the variable that it replaces, and not the ima
   await swarm.run('docker service create -q --name reports -e DB_PASSWORD=tea nginx');
   await swarm.run('docker service update -q --force cache');
   const words = wordsOf(allShapes(await swarm.picture('data', { focus: ['reports', 'password'] })));
-  expect(words).toContain('Variable DB_PASSWORD');
+  expect(words.join()).toContain('DB_PASSWORD=');
   expect(words.join()).not.toContain('unnamed');
 });
 
@@ -292,4 +294,16 @@ test('the node that a service with a volume is pinned to shows its label', async
   await swarm.run(`docker node update --label-add data=db --label-add rack=r1 ${first}`);
   await create('--constraint node.labels.data==db --mount src=data,dst=/data');
   expect(wordsIn(await swarm.picture('data'), first).filter((each) => each.includes('='))).toEqual(['data=db']);
+});
+
+test('a sentence about an old secret never speaks of volumes that aren’t drawn', async () => {
+  await swarm.run('for s in old new; do printf x | docker secret create $s -; done');
+  await swarm.run('docker service create -q --name cache --secret old redis');
+  await swarm.run('docker service update -q --secret-rm old --secret-add new cache; sleep 1');
+  const options = { focus: ['old', 'new'], since: swarm.lab.now };
+  expect((await swarm.picture('data', options)).sentence).toContain('No task uses `old` anymore');
+  await swarm.run('docker secret rm old');
+  await swarm.run('docker secret ls');
+  expect((await swarm.picture('data', options)).sentence).toContain('`old` is gone');
+  expect((await swarm.picture('data', { since: swarm.lab.now })).sentence).not.toContain('volume');
 });

@@ -190,7 +190,7 @@ test('an update policy shows before any update, and the last wait is no longer c
 
 test("a global service isn't said to have the number that its spec asks for", async () => {
   await swarm.run('docker service create -q --name agent --mode global nginx');
-  expect((await swarm.picture('replicas')).sentence).toBe('`agent` has a task on every eligible node.');
+  expect((await swarm.picture('replicas')).sentence).toBe('`agent` has a task on every suitable node.');
 });
 
 test('an update without a new image names its settings, but no text that may be secret', async () => {
@@ -286,7 +286,25 @@ test('a shorter history is drawn slot by slot, beside a changed restart delay', 
   await lab.run('docker service create -q --name web --restart-delay 9s nginx; docker service update -q --force web');
   await lab.run('docker swarm update --task-history-limit 3');
   expect(wordsOf((await lab.picture('replicas')).below)).toEqual([
-    'A task that ends is replaced after 9 s.',
+    'A replacement waits 9 s before it starts.',
     'web.1: 2 of 3',
   ]);
+});
+
+test('scaling, and a service that takes a removed one’s name, are told in the step in which they happen', async () => {
+  const lab = DrawnLab.of(3);
+  await lab.run('docker service create -q --name web --replicas 5 nginx');
+  const after = async (line: string): Promise<string> => {
+    const since = lab.lab.now;
+    await lab.run(line);
+    return (await lab.picture('replicas', { since, focus: ['web'] })).sentence;
+  };
+  expect(await after('docker service scale web=3')).toContain('stopped 2 tasks, on the fullest nodes first');
+  expect(await after('docker service scale web=4')).toContain('added 1 task');
+  expect(await after('sleep 1')).toContain('as requested');
+  const again = 'docker service rm web; sleep 2; docker service create -q --name web --mode global nginx';
+  expect(await after(again)).toContain('is a new service');
+  expect(await after('docker service create -qd --name other nginx; docker service rm web')).toContain(
+    'has been removed',
+  );
 });
