@@ -152,7 +152,8 @@ steps:
     checks:
       - { proxy: front_proxy, forwards-to: docs, port: 443 }
       - { tasks: front_proxy, kept: true, quiet: true, since: 2 }
-      - { id: domain, run: 'curl -sk -m 3 https://docs.lab.test | grep -q "^web "', quiet: true, since: 2 }
+      # Traefik may not have read the latest labels yet.
+      - { id: domain, run: 'sleep 16; curl -sk -m 3 https://docs.lab.test | grep -q "^web "', quiet: true, since: 2 }
     solution:
       - docker service update -q --label-add traefik.enable=true --label-add 'traefik.http.routers.docs.rule=Host(`docs.lab.test`)' --label-add traefik.http.services.docs.loadbalancer.server.port=80 docs
       - until: { service: front_proxy, stable-for: 16s }

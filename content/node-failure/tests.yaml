@@ -138,9 +138,19 @@ stop-engine:
 cut-cable:
   alternatives:
     - - { link: cut, between: [swarm-worker2, swarm-manager] }
+      - until: { node: swarm-worker2, status: down }
+      - docker service ps web
+      - { host: swarm-worker2, run: docker ps }
     - - { link: cut, between: [swarm-manager, swarm-worker2] }
       - { link: cut, between: [swarm-worker1, swarm-worker2] }
+      - until: { node: swarm-worker2, status: down }
+      - docker service ps web
+      - { host: swarm-worker2, run: docker ps }
   nearMisses:
+    - actions:
+        - { link: cut, between: [swarm-manager, swarm-worker2] }
+        - { host: swarm-worker2, run: docker ps }
+      unmet: compared
     - actions:
         - { power: off, host: swarm-worker2 }
       unmet: cut-off-only

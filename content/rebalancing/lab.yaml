@@ -16,8 +16,7 @@ steps:
   scale-trick:
     diagram: placement
     checks:
-      - { service: web, running: 6 }
-      - { tasks: web, balanced: true }
+      - { id: even, all: [{ service: web, running: 6 }, { tasks: web, balanced: true }] }
       - id: web-scaled-fewer
         seen: { service: web, replicas: < 6 }
     solution:
@@ -42,6 +41,7 @@ steps:
       - { service: web, running: 6 }
       - id: web-below-five
         never: { tasks: web, running: < 5 }
+      - { id: updated, tasks: web, shutdown: 6, quiet: true, since: 2 }
     solution:
       - docker service update --force web
     outputs:
@@ -53,6 +53,7 @@ steps:
   grow-into:
     diagram: placement
     checks:
+      - { node: swarm-worker3, status: ready }
       - { tasks: web, node: swarm-worker3, running: '>= 2', kept: true }
     solution:
       - host: swarm-worker3

@@ -11,13 +11,13 @@ scale-trick:
   nearMisses:
     - actions:
         - docker service scale web=6
-      unmet: { tasks: web, balanced: true }
+      unmet: even
       message:
         en: web is spread unevenly, with 3 tasks on swarm-worker2 and 0 on swarm-worker1.
         ko: web의 태스크가 swarm-worker2에는 3개, swarm-worker1에는 0개라서 고르지 않아요.
     - actions:
         - docker service scale web=1
-      unmet: { service: web, running: 6 }
+      unmet: even
       message:
         en: web is set to run 1 task, but it should run 6.
         ko: web의 태스크가 1개로 설정돼 있어요. 6개여야 해요.
@@ -30,7 +30,7 @@ scale-trick:
     - actions:
         - docker service scale web=5
         - docker service scale web=6
-      unmet: { tasks: web, balanced: true }
+      unmet: even
   expects:
     - at: start
       run: docker service ps -f desired-state=running --format '{{.Node}}' web | sort | uniq -c | awk '{print $1, $2}'
@@ -48,6 +48,10 @@ force:
     - - docker service update --env-add SPREAD=1 web
     - - docker service update -d --force --update-order start-first web
   nearMisses:
+    - actions:
+        - docker service scale web=5
+        - docker service scale web=6
+      unmet: updated
     - actions:
         - docker service scale web=1
         - docker service scale web=6

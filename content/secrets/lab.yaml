@@ -16,6 +16,7 @@ steps:
     focus: [reports, my_mysql_password]
     checks:
       - { secret: my_mysql_password }
+      - { id: inspected, all: [{ printed: Created }, { printed: my_mysql_password }], since: 2 }
     outputs:
       inspected:
         run: docker secret inspect my_mysql_password

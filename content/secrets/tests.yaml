@@ -2,9 +2,16 @@
 make:
   alternatives:
     - - printf 1q2w3e4r > password.txt; docker secret create my_mysql_password password.txt; rm password.txt
+      - docker secret inspect --pretty my_mysql_password
     - - printf 1q2w3e4r | docker secret create --label app=wordpress my_mysql_password -
+      - docker inspect my_mysql_password
     - - openssl rand -hex 16 | docker secret create my_mysql_password -
+      - docker secret inspect my_mysql_password
   nearMisses:
+    - actions:
+        - echo 1q2w3e4r | docker secret create my_mysql_password -
+        - docker secret ls
+      unmet: inspected
     - actions:
         - echo 1q2w3e4r | docker config create my_mysql_password -
       unmet: { secret: my_mysql_password }
@@ -151,6 +158,9 @@ fix-reports:
     - - docker service rm reports
       - docker service create --name reports --secret source=my_mysql_password_v2,target=db_password -e DB_PASSWORD_FILE=/run/secrets/db_password nginx
   nearMisses:
+    - actions:
+        - docker service update --env-rm DB_PASSWORD --secret-add source=my_mysql_password_v2,target=db_password --env-add DB_PASSWORD_FILE=/run/secrets/db_password --env-add DB_PW=n3w reports
+      unmet: { service: reports, password-in-env: false }
     - actions:
         - docker service update --secret-add source=my_mysql_password_v2,target=db_password --env-add DB_PASSWORD_FILE=/run/secrets/db_password reports
       unmet: { service: reports, password-in-env: false }

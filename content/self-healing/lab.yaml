@@ -97,7 +97,7 @@ steps:
           id: keeps-trying,
           all:
             [
-              { tasks: flaky, restarting: true },
+              { seen: { tasks: flaky, restarting: true, for: 18s } },
               { service: flaky, restart-max-attempts: 0 },
               {
                 run: "docker service inspect -f '{{.Spec.TaskTemplate.RestartPolicy.Condition}}' flaky | grep -v none",

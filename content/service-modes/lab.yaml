@@ -69,6 +69,8 @@ steps:
   switch-mode:
     diagram: replicas
     focus: myweb
+    setup:
+      - visitors: 80
     checks:
       - { service: myweb, mode: global, running: 4 }
       - { service: myweb, reachable-on: 80, since: 2 }
@@ -88,11 +90,12 @@ steps:
       - { agent: monitor, api: orders, 5: 4, five: four }
       - { agent: probe, api: search, 5: 6, five: six }
     setup:
+      - visitors: off
       - docker service ls -q | xargs -r docker service rm; sleep 3
     checks:
-      - { service: agent, mode: global }
-      - { tasks: agent, per-active-node: 1 }
-      - { service: api, running: 5 }
+      # Their usual words would give the modes away.
+      - { id: everywhere, all: [{ service: agent, mode: global }, { tasks: agent, per-active-node: 1 }] }
+      - { id: enough, service: api, running: 5 }
       - { service: api, repository: nginx, quiet: true, since: 2 }
       - { service: agent, repository: nginx, quiet: true, since: 2 }
     solution:

@@ -204,11 +204,11 @@ on-your-own:
     - actions:
         - docker service create --name agent --mode global --constraint node.role==worker nginx
         - docker service create --name api --replicas 5 nginx
-      unmet: { tasks: agent, per-active-node: 1 }
+      unmet: everywhere
     - actions:
         - docker service create --name agent --replicas 4 nginx
         - docker service create --name api --replicas 5 nginx
-      unmet: { service: agent, mode: global }
+      unmet: everywhere
     - actions:
         - docker service create -d --name agent --mode global nginx
         - docker service create -d --name api --replicas 5 redis

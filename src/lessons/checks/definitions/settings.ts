@@ -273,7 +273,7 @@ export const serviceEnv = defineCheck('service.env', {
 });
 
 /** Variables that hold a password itself, and not the path of a file with it (`…_FILE`). */
-const carriesPassword = /^\w*(PASSWORD|PASSWD|PASS)=/i;
+const carriesPassword = /^\w*(PASSWORD|PASSWD|PASS|_PWD?)=/i;
 /** Variables that make a database do without the password that it was given, such as `MYSQL_ALLOW_EMPTY_PASSWORD`. */
 const ignoresPassword = /^\w*(ALLOW_EMPTY|RANDOM)_\w*PASSWORD=/i;
 
