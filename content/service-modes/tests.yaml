@@ -133,8 +133,8 @@ new-node:
         - docker service scale myweb=5
       unmet: new-node-works
       message:
-        en: "`swarm-worker3` isn't running the expected task yet."
-        ko: '`swarm-worker3`에 떠야 할 태스크가 아직 없어요.'
+        en: Join swarm-worker3 as a worker, and give it a few seconds.
+        ko: swarm-worker3를 워커로 참여시키고 몇 초 기다리세요.
     - actions:
         - host: swarm-worker3
           run: docker swarm join --token {worker-token} 192.168.99.101:2377
