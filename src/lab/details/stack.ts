@@ -2,7 +2,7 @@ import type { ServiceSpec } from '../../emulator/api/index.ts';
 import type { Deployment } from '../../emulator/host/deployments.ts';
 import type { Micros } from '../../emulator/sim/index.ts';
 import type { Cluster } from '../cluster.ts';
-import { keyOf, specDifferences, type Difference } from '../rules/spec-differences.ts';
+import { keyOf, shown, specDifferences, type Difference } from '../rules/spec-differences.ts';
 import { isPlain } from '../script/guards.ts';
 import { leadersOf } from './leaders.ts';
 
@@ -15,6 +15,8 @@ export interface FileEntry {
   readonly replicas: number | undefined;
   /** The keys of the file whose settings the service no longer has. */
   readonly drift: readonly string[];
+  /** The numbers that the service's latest update has changed, by their keys. */
+  readonly changes: readonly { readonly key: string; readonly from: string | undefined; readonly to: string }[];
 }
 
 export interface DeploymentDetails extends Pick<Deployment, 'stack' | 'files' | 'ignored' | 'refused'> {
@@ -46,7 +48,7 @@ export function readStack(cluster: Cluster): StackDetails {
     .sort((a, b) => a.triedAt - b.triedAt);
   const services = [...leadersOf(cluster).values()].flatMap(({ store }) => store.all('service'));
   const entryOf = (sent: ServiceSpec): FileEntry => {
-    const present = services.find(({ spec }) => spec.Name === sent.Name)?.spec ?? sent;
+    const { spec: present = sent, previousSpec = present } = services.find(({ spec }) => spec.Name === sent.Name) ?? {};
     const paths = specDifferences(sent, present)
       .filter(isDrift)
       .map(([path]) => path);
@@ -55,6 +57,11 @@ export function readStack(cluster: Cluster): StackDetails {
       image: sent.TaskTemplate.ContainerSpec?.Image ?? '',
       replicas: sent.Mode.Replicated && (sent.Mode.Replicated.Replicas ?? 1),
       drift: [...new Set(paths.map(keyOf))],
+      changes: specDifferences(previousSpec, present).flatMap(([path, from, to]) =>
+        typeof to === 'number' && to > 0 && !notFromTheFile.test(path)
+          ? { key: keyOf(path), from: from ? shown(from, path) : undefined, to: shown(to, path) }
+          : [],
+      ),
     };
   };
   const latest = new Map(attempts.map((each) => [each.stack, each]));

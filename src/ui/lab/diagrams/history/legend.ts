@@ -1,9 +1,11 @@
 import type { ChartKey, ChartRow, PieceLook } from '../../../charts/chart.ts';
 import type { Words } from './axis.ts';
 
-/** Names the looks that are drawn, because most bars are too short for their labels. Waits are named where they are. */
+/** Names the looks that are drawn, because most bars are too short for their labels. Waits that end by themselves are named where they are. */
 export function legendOf(rows: readonly ChartRow[], w: Words): ChartKey[] {
-  const items = rows.flatMap((row) => (row.id === 'waits' ? [] : row.items));
+  const items = rows.flatMap((row) =>
+    row.items.filter(({ pieces }) => row.id !== 'waits' || pieces[0]?.look === 'stuck'),
+  );
   const pieces = items.flatMap(({ pieces: own, colour }) => own.map((piece) => ({ ...piece, colour })));
   const keyOf = (look: PieceLook, text?: string): ChartKey[] => {
     const drawn = pieces.filter((each) => each.look === look);

@@ -10,7 +10,8 @@ function briefly(line: string): string {
   const kind = kindOf(line);
   const options = kind === 'docker service update' ? line.slice(line.search(/\bupdate\b/)) : '';
   const flags = new Set(options.match(/(?<=\s)--(?!detach|quiet)[a-z-]+/g));
-  return flags.size > 0 ? ['update', ...[...flags].slice(0, 2)].join(' ') : kind;
+  const first = [...flags].toSorted((a, b) => Number(b === '--image') - Number(a === '--image')).slice(0, 2);
+  return first.length > 0 ? ['update', ...first].join(' ') : kind;
 }
 
 /** The commands that changed something, the faults, and where the manager rolled back. */

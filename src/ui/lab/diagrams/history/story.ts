@@ -138,7 +138,13 @@ function outcomeOf(scene: HistoryScene): string {
     const wasUnhealthy = ended.some(({ phases }) => phases.at(-1)!.is === 'unhealthy');
     return says(wasUnhealthy ? w.says.replacedUnhealthy : w.says.replaced, losses.length, span);
   }
-  if (started.length > 0) return says(w.says.started, started.length);
+  const isRefusing = failuresIn(scene).some(
+    ({ failure, taskId }) => failure === 'refused' && started.some(({ task }) => task.id === taskId),
+  );
+  if (started.length > 0) return says(isRefusing ? w.says.startedTooEarly : w.says.started, started.length);
+  const slots = new Set(scene.tasks.map(slotOf)).size;
+  if (ended.length > 0 && present?.mode === 'replicated' && present.desired === slots - ended.length)
+    return says(w.says.scaledDown, ended.length);
   return says(ended.length > 0 ? w.says.ended : w.says.steady, ended.length);
 }
 

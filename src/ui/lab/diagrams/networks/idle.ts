@@ -40,7 +40,13 @@ export function idleConnectionOf(scene: NetworkScene): { links: Link[]; below: S
       { from: client.id, to: server.id, lanes, tone, isDashed: isBroken, stops: isBroken ? 'midway' : undefined },
     ],
     below: [
-      { is: 'meter', text: fill(w.silence, values), end: fill(w.timeout, values), share: silence / timeout, tone },
+      {
+        is: 'meter',
+        text: fill(silence < minute ? w.recent : w.silence, values),
+        end: fill(w.timeout, values),
+        share: silence / timeout,
+        tone,
+      },
     ],
     sentence: fill(w.says[state], values),
   };

@@ -1,7 +1,7 @@
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { FastEvent } from '../../map/model/picture.ts';
-import { isUpdating } from '../../map/model/services.ts';
+import { imageName, isUpdating } from '../../map/model/services.ts';
 import type { TaskRow } from '../../map/model/tasks.ts';
 import { aboutAlerts } from './alerts.ts';
 import { believedOf, isJob, runsOf } from './banner.ts';
@@ -66,7 +66,16 @@ const aboutUpdate: Teller = ({ service, wanted, w: { says } }) => {
     rollback_paused: says.rollbackPaused,
   };
   const text = texts[service.update?.state ?? ''];
-  return text && fill(text, { service: code(service.name) });
+  const [from, to] = [service.previousSpec, service.spec].map((each) =>
+    imageName(each?.TaskTemplate.ContainerSpec?.Image ?? ''),
+  );
+  return (
+    text &&
+    fill(text === says.rollingBack && from !== to ? says.rollingBackTo : text, {
+      service: code(service.name),
+      image: code(to!),
+    })
+  );
 };
 
 const aboutShortage: Teller = (scene) => {
@@ -133,6 +142,12 @@ const aboutNewNode: Teller = (scene) => {
   );
 };
 
+/** With a single replica, the order of an update decides whether there's a gap. */
+function updatedOf({ service, w: { says } }: ServiceScene): string {
+  if (service.desired !== 1 || service.ports.length === 0) return says.updated;
+  return service.spec.UpdateConfig?.Order === 'start-first' ? says.updatedWithoutGap : says.updatedWithGap;
+}
+
 /** The latest change of a service that has all its tasks. */
 const aboutLatest: Teller = (scene) => {
   const {
@@ -149,7 +164,7 @@ const aboutLatest: Teller = (scene) => {
   );
   if (lastEnd < (scene.since ?? 0)) return undefined;
   if (update?.completedAt !== undefined && update.completedAt >= Math.max(changedAt, newest?.task!.createdAt ?? 0))
-    return fill(update.state !== 'completed' ? says.rolledBack : isForced(scene) ? says.forced : says.updated, {
+    return fill(update.state !== 'completed' ? says.rolledBack : isForced(scene) ? says.forced : updatedOf(scene), {
       service: code(name),
     });
   const old = newest && newest.task!.createdAt > changedAt ? predecessorOf(scene, newest) : undefined;

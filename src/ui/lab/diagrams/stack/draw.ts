@@ -92,7 +92,7 @@ export const draw: Diagram<StackDetails> = (scene) => {
     ],
     below: complaintsOf(deployment, w),
     links: links.map((link) => ({ ...link, route: 'side' })),
-    sentence: sentenceOf(deployment, standings, w),
+    sentence: sentenceOf(deployment, standings, scene, w),
   };
 };
 
@@ -125,6 +125,10 @@ function serviceOf(
     ...(is === 'matching' || is === 'removed'
       ? []
       : [line(fill(w.standings[is], { keys: keysText(entry?.drift ?? []) }), tones[is])]),
+    ...(is === 'changed' ? entry!.changes.slice(0, 1) : []).map(({ key, from, to }): Shape => {
+      const text = `${code(key.replace(/^deploy\./, ''))}: ${from === undefined ? '' : `${from} → `}${to}`;
+      return { is: 'text', text, isBold: true, isLong: true };
+    }),
   ];
   return { is: 'column', id: anchorOf('service', name), tone: tones[is], shapes };
 }

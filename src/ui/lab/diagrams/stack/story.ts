@@ -1,8 +1,10 @@
 import type { DeploymentDetails } from '../../../../lab/details/stack.ts';
+import { kindOf } from '../../../../shell/command-kind.ts';
 import { fill } from '../../../words/index.ts';
 import type { stackDiagramWords } from '../../../words/sections.ts';
 import { listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
+import type { Scene } from '../diagram.ts';
 import type { Standing } from './standing.ts';
 
 export type Words = (typeof stackDiagramWords)['en'];
@@ -10,8 +12,9 @@ export type Words = (typeof stackDiagramWords)['en'];
 export const keysText = (keys: readonly string[]): string => listOf(keys.map(code), 3);
 
 export function sentenceOf(
-  { stack, refused }: DeploymentDetails,
+  { stack, refused, at = 0 }: DeploymentDetails,
   standings: readonly Standing[],
+  { history, since = Infinity }: Scene,
   { says }: Words,
 ): string {
   const namesOf = (kind: Standing['is']): string[] =>
@@ -23,6 +26,15 @@ export function sentenceOf(
   for (const kind of ['drifted', 'unlisted'] as const)
     if (namesOf(kind).length > 0) return about(says[kind], namesOf(kind));
   if (standings.every(({ is }) => is === 'created')) return about(says.created);
+  const byHand = history.commands.filter(
+    (each) => each.at >= since && each.at < at && /^docker service (scale|update)$/.test(kindOf(each.text)),
+  );
+  const reset = standings.filter(({ is, name }) => is === 'changed' && byHand.some(({ text }) => text.includes(name)));
+  if (reset.length > 0)
+    return about(
+      says.reset,
+      reset.map(({ name }) => code(name)),
+    );
   const changed = [...namesOf('created'), ...namesOf('changed')];
   return changed.length > 0 ? about(says.changed, changed) : about(says.matching);
 }

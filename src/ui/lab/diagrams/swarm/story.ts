@@ -7,7 +7,7 @@ import type { HostRow } from '../../map/model/hosts.ts';
 import type { FastEvent } from '../../map/model/picture.ts';
 import { isUp } from '../../map/model/workloads.ts';
 import type { Scene } from '../diagram.ts';
-import { isFocused } from '../focus.ts';
+import { isAboutHosts, isFocused } from '../focus.ts';
 import { labelsOf } from '../labels.ts';
 import { ownCommands } from '../own-command.ts';
 import { isMember, membersOf } from './membership.ts';
@@ -37,7 +37,9 @@ export function storyOf(scene: Scene<SwarmDetails>, w: Words): Story {
   const latest = details.news[view.swarm?.clusterId ?? ''];
   const news = latest && isFresh(latest) && (!asked || latest.hostname === asked.name) ? latest : undefined;
   if (join?.outcome === 'pending') return joinStory(join, scene, w);
-  const trouble = (asked ? [asked] : hosts).map((row) => troubleOf(row, details, w)).find(Boolean);
+  const trouble = (asked ? [asked] : hosts)
+    .map((row) => troubleOf(row, details, view.swarm?.spec.EncryptionConfig.AutoLockManagers === true, w))
+    .find(Boolean);
   const isLatest =
     join && (isAdmitted(join) ? news?.is === 'joined' && news.hostname === join.host : join.at > (news?.at ?? 0));
   if (trouble) return trouble;
@@ -50,7 +52,8 @@ export function storyOf(scene: Scene<SwarmDetails>, w: Words): Story {
   return news ? newsStory(news, scene, w) : { sentence: summaryOf(scene, w), host: asked };
 }
 
-function summaryOf({ view, hosts, details, t }: Scene<SwarmDetails>, { says }: Words): string {
+function summaryOf(scene: Scene<SwarmDetails>, { says }: Words): string {
+  const { view, hosts, details, t } = scene;
   const members = membersOf(hosts);
   if (!view.swarm) return says.noSwarm;
   if (view.swarm.leader === undefined) return `${t.noLeader}.`;
@@ -63,6 +66,9 @@ function summaryOf({ view, hosts, details, t }: Scene<SwarmDetails>, { says }: W
   if (down) return fill(says.news.down, { host: code(down.name) });
   const resting = details && members.find(({ node }) => node!.availability !== 'active');
   if (resting) return fill(says.news[resting.node!.availability], { host: code(resting.name) });
+  const [version, ...others] = new Set(members.map(({ node }) => details?.versions[node!.id]));
+  if (version && others.length === 0 && isAboutHosts(scene))
+    return fill(says.sameVersion, { version, n: members.length });
   return fill(workers > 0 ? says.members : says.onlyManagers, { managers, workers });
 }
 
@@ -97,10 +103,10 @@ function backupStory({ view, hosts }: Scene, { backups, sessions }: SwarmDetails
 }
 
 /** A host that is locked, or that the managers are wrong about. */
-function troubleOf(row: HostRow, { sessions }: SwarmDetails, { says }: Words): Story | undefined {
+function troubleOf(row: HostRow, { sessions }: SwarmDetails, locks: boolean, { says }: Words): Story | undefined {
   const story = (words: string): Story => ({ sentence: fill(words, { host: code(row.name) }), host: row });
   if (row.host.swarm.state === 'locked') return story(says.locked);
-  if (row.status?.glyph === 'unknown') return story(says.unknown);
+  if (row.status?.glyph === 'unknown') return story(locks ? says.unlocked : says.unknown);
   if (row.status?.glyph !== 'ready' || row.host.swarm.state === 'pending') return undefined;
   if (!isMember(row)) return story(says.leftUnnoticed);
   return row.name in sessions ? undefined : story(says.silent);

@@ -97,6 +97,8 @@ export const historyDiagram = {
     ended: '{n} {n|task|tasks} of {service} ended, and {n|wasn’t|weren’t} replaced.',
     replacedUnhealthy: 'The health check caught {n} {n|task|tasks} of {service}, so Swarm replaced {n|it|them}.',
     started: '{n} {n|task|tasks} of {service} started.',
+    startedTooEarly: '{service} counted as Running before it could answer.',
+    scaledDown: '{service} was scaled down, which stopped {n} {n|task|tasks}.',
     steady: 'The tasks of {service} didn’t change.',
     stranded: '{service} has no node to run on.',
     noFailures: 'No request failed.',

@@ -23,6 +23,7 @@ export const networksDiagram = {
   noVirtualIp: 'has none',
   idle: {
     silence: 'No packet for {n} min',
+    recent: 'A packet has just passed',
     timeout: 'The load balancer forgets it at {timeout} min',
     says: {
       waiting: '{client} keeps a connection open through a virtual IP, but sends nothing on it.',

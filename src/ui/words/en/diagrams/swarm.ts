@@ -52,6 +52,8 @@ export const swarmDiagram = {
     rotated: 'The old join token no longer works. Nodes that joined with it stay in the swarm.',
     upgradedSome:
       '{host} is back at work with Docker {version}. {n} {n|node still has|nodes still have} an older version.',
+    sameVersion: 'All {n} nodes run Docker {version}.',
+    unlocked: 'With the key, the manager leads again. It’s waiting for {host} to reconnect.',
     hasLabels: '{host} has the {n|label|labels} {labels}, which a service can ask for.',
     drainedExcept:
       '{host} has given up its tasks. {names} {n|isn’t a task, so it keeps|aren’t tasks, so they keep} running.',

@@ -99,6 +99,8 @@ export const historyDiagram: typeof en.historyDiagram = {
     ended: '{service} 태스크 {n}개가 끝났고, 교체되지 않았어요.',
     replacedUnhealthy: '{service} 태스크 {n}개가 헬스 체크에 걸려서 스웜이 교체했어요.',
     started: '{service} 태스크 {n}개가 시작됐어요.',
+    startedTooEarly: '{service|은/는} 응답할 수 있게 되기 전부터 Running이었어요.',
+    scaledDown: '{service}의 레플리카가 줄어서 태스크 {n}개가 멈췄어요.',
     steady: '{service}의 태스크는 그대로였어요.',
     stranded: '{service|은/는} 실행할 노드가 없어요.',
     noFailures: '실패한 요청은 없어요.',

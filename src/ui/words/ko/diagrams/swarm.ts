@@ -53,6 +53,8 @@ export const swarmDiagram: typeof en.swarmDiagram = {
     autolock: '자동 잠금이 켜져 있어서 매니저는 다시 시작할 때마다 잠금 해제 키가 필요해요.',
     rotated: '예전 참가 토큰은 이제 쓸 수 없어요. 그 토큰으로 참가한 노드는 스웜에 그대로 남아요.',
     upgradedSome: '{host|이/가} Docker {version} 버전으로 복귀했어요. 노드 {n}대는 아직 예전 버전이에요.',
+    sameVersion: '노드 {n}대 모두 Docker {version} 버전이에요.',
+    unlocked: '키로 잠금을 푼 매니저가 다시 리더가 됐고, {host|이/가} 다시 연결되기를 기다려요.',
     hasLabels: '{host}에 라벨 {n}개({labels})가 있어요. 서비스가 이 라벨로 노드를 고를 수 있어요.',
     drainedExcept: '{host}의 태스크는 모두 빠졌어요. 태스크가 아닌 컨테이너 {n}개({names})는 계속 실행돼요.',
     separate: '서로를 모르는 별개의 스웜이 {n}개 있어요.',
