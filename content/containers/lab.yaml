@@ -53,10 +53,10 @@ steps:
     diagram: containers
     focus: db
     checks:
-      - { id: created, run: docker logs db }
+      - { id: read, printed: POSTGRES_PASSWORD, since: 2 }
+      - { id: created, run: docker logs db, quiet: true }
       - question: cause
       - { container: db, repository: postgres, quiet: true, since: 2 }
-      - { id: read, printed: POSTGRES_PASSWORD, since: 2 }
 
   env:
     diagram: containers

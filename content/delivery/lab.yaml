@@ -42,6 +42,7 @@ steps:
       - echo s3cret > password; docker login -u ci --password-stdin swarm-manager:5000 < password
     checks:
       - { service: trial, running: 3, image: swarm-manager:5000/shop:7c1f }
+      - { service: trial, registry-auth: true, quiet: true, since: 2 }
     solution:
       - docker service create -d --name trial --replicas 3 swarm-manager:5000/shop:7c1f
       - docker service ps --no-trunc --format '{{.Node}} {{.Error}}' trial
@@ -59,6 +60,7 @@ steps:
       - docker service rm trial; sleep 3
     checks:
       - { service: shop_web, running: 3, image: swarm-manager:5000/shop:7c1f }
+      - { service: shop_web, registry-auth: true, quiet: true, since: 2 }
     solution:
       - host: builder
         run: docker context create prod --docker host=ssh://root@swarm-manager

@@ -43,6 +43,11 @@ who-pulls:
       - docker service rm trial
       - docker service create -d --with-registry-auth --name trial --replicas 3 swarm-manager:5000/shop:7c1f
   nearMisses:
+    # The tasks gather on the one node that has the image.
+    - actions:
+        - docker service create -d --name trial --replicas 3 swarm-manager:5000/shop:7c1f
+        - docker pull swarm-manager:5000/shop:7c1f
+      unmet: { service: trial, registry-auth: true }
     - actions:
         - docker service create -d --name trial --replicas 3 swarm-manager:5000/shop:7c1f
         - sleep 3; docker service ps trial
@@ -72,6 +77,10 @@ remote:
     - - host: builder
         run: TAG=7c1f docker -H ssh://root@swarm-manager stack deploy --with-registry-auth -c shop.yml shop
   nearMisses:
+    - actions:
+        - host: builder
+          run: TAG=7c1f docker -H ssh://root@swarm-manager stack deploy -c shop.yml shop
+      unmet: { service: shop_web, registry-auth: true }
     - actions:
         - host: builder
           run: TAG=7c1f docker stack deploy --with-registry-auth -c shop.yml shop

@@ -190,7 +190,10 @@ export const confirmed = (check: Predicate): Predicate =>
 /** Gives a check another goal, and optionally another message, where its own say too much or too little. */
 export const worded = (check: Predicate, words: Text, message?: Text): Predicate =>
   amended({ ...check, words }, (judgement) =>
-    judgement.met || !message ? judgement : { ...(judgement.result && judgement), met: false, message },
+    // A check that hasn't been tried yet may well hold.
+    judgement.met || judgement.waitsForOthers || !message
+      ? judgement
+      : { ...(judgement.result && judgement), met: false, message },
   );
 
 export const taughtIn = (check: Predicate, lessons: readonly string[]): Predicate => ({ ...check, taughtIn: lessons });

@@ -337,3 +337,23 @@ export const logRotation = defineCheck('service.log-rotation', {
     },
   }),
 });
+
+export const registryAuth = defineCheck('service.registry-auth', {
+  description: 'The service was given credentials for its registry, with `--with-registry-auth`.',
+  value: (is) => is.yes,
+  goals: {
+    hasCredentials: text('어느 노드든 {service}의 이미지를 받을 수 있음', "Any node could pull {service}'s image"),
+  },
+  messages: {
+    noCredentials: text(
+      '{service}에 레지스트리 인증 정보가 없어서, 이미지를 이미 가진 노드에서만 실행돼요.',
+      '{service} has no registry credentials, so it can only run on nodes that already have its image.',
+    ),
+  },
+  create: ({ goals, messages }, service) => ({
+    goal: sentence(goals.hasCredentials, { service }),
+    judge: withService(service, ({ spec }) =>
+      spec.TaskTemplate.ContainerSpec?.PullOptions?.RegistryAuth ? met : unmet(messages.noCredentials, { service }),
+    ),
+  }),
+});
