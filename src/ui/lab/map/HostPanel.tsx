@@ -76,7 +76,13 @@ export function HostPanel({ row, picture, tiers, drawing: shared }: Props): JSX.
           <div class="host-state">
             {status && showsStatus && <Status {...status} />}
             {isOutsider(row) && (
-              <span class="faint">{host.swarm.state === 'active' ? t.separateSwarm : t.notInSwarm}</span>
+              <span class="faint">
+                {host.swarm.state === 'active'
+                  ? t.separateSwarm
+                  : host.swarm.state === 'inactive'
+                    ? t.notInSwarm
+                    : t.notListed}
+              </span>
             )}
             <HostAction {...{ row, t }} invitesPowerCut={picture?.invitesPowerCut ?? !picture?.isTerse} />
           </div>

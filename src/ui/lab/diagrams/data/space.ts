@@ -19,6 +19,9 @@ interface Disk extends DiskSpace {
 const decimalSize = (bytes: number): string =>
   bytes < 1e9 ? `${Math.round(bytes / 1e6)}\u00a0MB` : `${(bytes / 1e9).toFixed(1)}\u00a0GB`;
 
+/** Whether a log leaves most of the disk to everything else. */
+const isContained = (limit: number | undefined, disk: number): boolean => (limit ?? Infinity) < disk / 4;
+
 /** How full the hosts' disks are, and with what. */
 export function spacePicture({ hosts, details, focus, t }: DataScene, { space: w }: Words): Picture {
   const disks = hosts.map((row): Disk => {
@@ -54,13 +57,13 @@ function hostOf(disk: Disk, isAboutLogs: boolean, w: Words['space']): HostPictur
       icon: 'file',
       text: fill(w.log, { name: writer, size: decimalSize(log.bytes) }),
       note: log.limit === undefined ? w.unlimited : fill(w.limit, { size: decimalSize(log.limit) }),
-      tone: log.limit === undefined ? 'warn' : 'good',
+      tone: isContained(log.limit, size) ? 'good' : 'warn',
     });
   if (!isAboutLogs)
     shapes.push({
       is: 'tag',
       icon: 'copy',
-      text: fill(w.images, { size: decimalSize(images) }),
+      text: fill(w.images, { size: sizeText(images) }),
       note: fill(w.unusedImages, { n: unusedImages }),
     });
   const workloads = workloadsOn(row, ({ container }) => ({
@@ -74,7 +77,8 @@ function sentenceOf(subject: Disk | undefined, disks: readonly Disk[], { says }:
     const { row, size, log, writer, isFull } = subject;
     const values = { host: code(row.name), name: writer, size: decimalSize(log?.limit ?? 0) };
     if (isFull) return fill((log?.bytes ?? 0) > size / 4 ? says.filledByLog : says.full, values);
-    if (log?.limit !== undefined) return fill(says.limited, values);
+    if (log) return fill(isContained(log.limit, size) ? says.limited : says.growing, values);
+    return fill(says.roomy, values);
   }
   return disks.some(({ unusedImages }) => unusedImages > 0) ? says.unusedImages : says.pruned;
 }

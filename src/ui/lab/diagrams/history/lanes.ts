@@ -70,6 +70,7 @@ export function lanesOf(scene: HistoryScene): ChartRow[] {
   const slots = [...new Set(tasks.map(({ task }) => task.slot))].sort((a, b) => a - b);
   return slots.flatMap((slot) => {
     const own = tasks.filter(({ task }) => task.slot === slot);
-    return rowsOf(`slot ${slot}`, taskName(own[0]!), own, true, scene);
+    // A job's slots begin at 0.
+    return rowsOf(`slot ${slot}`, `${own[0]!.task.serviceName}.${slot}`, own, true, scene);
   });
 }

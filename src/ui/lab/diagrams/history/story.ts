@@ -4,6 +4,7 @@ import type { ServiceView } from '../../../../lab/index.ts';
 import { second } from '../../../../lab/time.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
+import { shortImageName } from '../../map/model/services.ts';
 import type { Subject } from '../../why/subjects.ts';
 import { duration } from './axis.ts';
 import { endsBadly } from './bars.ts';
@@ -113,6 +114,11 @@ function outcomeOf(scene: HistoryScene): string {
     const updated = n > 0 ? w.says.updatedBadly : w.says.updated;
     // Requests that failed before a rollback mustn't seem to be its fault.
     const hasFailed = ended.some((life) => life.until! <= begunAt + second && endsBadly(life));
+    const failed = ended.findLast((life) => life.until! <= last.from && endsBadly(life));
+    const { repository, tag } = shortImageName(failed?.task.image ?? '');
+    const isOtherImage = failed && scene.tasks.at(-1)!.task.image !== failed.task.image;
+    if (hasFailed && isOtherImage && last.state !== 'completed')
+      return fill(w.says.imageUndone, { service: code(service), image: code(repository.replace('…/', '') + tag) });
     const rolledBack = hasFailed ? w.says.undone : w.says.rolledBack;
     return says(last.state === 'completed' ? updated : rolledBack, n, last.from - begunAt);
   }

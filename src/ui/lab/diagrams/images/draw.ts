@@ -8,7 +8,7 @@ import { separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';
 import type { Diagram } from '../diagram.ts';
 import { workloadPicture } from '../workload.ts';
 import { releaseOf, shortName, type Release } from './release.ts';
-import { hasSentCredentials, remoteClientOf } from './remote.ts';
+import { remoteClientOf } from './remote.ts';
 import { sentenceOf } from './story.ts';
 
 const mostTags = 4;
@@ -24,14 +24,14 @@ export const draw: Diagram<ImagesDetails> = (scene) => {
   const release = releaseOf(scene, details, w);
   const { service } = release;
   const client = service && remoteClientOf(scene);
-  const hasCredentials = service !== undefined && hasSentCredentials(scene);
+  const hasCredentials = Boolean(service?.spec.TaskTemplate.ContainerSpec?.PullOptions?.RegistryAuth);
   return {
     above: [...separateSwarms(hosts, t), ...details.registries.map((each, i) => registryOf(each, i === 0, release))],
     hosts: Object.fromEntries(hosts.map((row) => [row.name, hostOf(row, release, client)])),
     tiers: [{}, {}],
     links: details.registries.length > 0 ? linksOf(release, hasCredentials) : [],
     hasLinksAbove: details.registries.length > 0,
-    sentence: sentenceOf(release, client, hasCredentials),
+    sentence: sentenceOf(release, client, hasCredentials, scene),
     question: service && { question: { about: 'service', id: service.id }, name: service.name },
   };
 };

@@ -38,8 +38,11 @@ export function releaseOf(scene: Scene, details: ImagesDetails, w: Release['w'])
     .filter((each) => names.has(shortName(imageOf(each))))
     .sort((a, b) => changedAt(b) - changedAt(a));
   const [built] = stored.filter(({ isOriginal }) => isOriginal).sort((a, b) => b.at - a.at);
+  // A release that was rolled back leaves its build as the news.
   const isCurrent = (each: ServiceView): boolean =>
-    !built || changedAt(each) > built.at || shortName(imageOf(each)) === shortName(built.name);
+    !built ||
+    (changedAt(each) > built.at && !(each.update?.state.startsWith('rollback') && built.at >= (scene.since ?? 0))) ||
+    shortName(imageOf(each)) === shortName(built.name);
   const service = services.find(({ name }) => name === subject) ?? services.find(isCurrent);
 
   const image = service ? imageOf(service) : built?.name;

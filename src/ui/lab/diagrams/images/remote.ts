@@ -9,6 +9,3 @@ export function remoteClientOf(scene: Scene): string | undefined {
   const isManager = hosts.some(({ name, node }) => name === command?.host && node?.role === 'manager');
   return !isManager && deploymentsOf(scene).length > 0 ? command!.host : undefined;
 }
-
-export const hasSentCredentials = (scene: Scene): boolean =>
-  deploymentsOf(scene).some((each) => each.has('--with-registry-auth'));

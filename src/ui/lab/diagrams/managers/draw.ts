@@ -51,7 +51,7 @@ export const draw: Diagram<ManagersDetails> = (scene) => {
     links,
     hasArcs: true,
     breaks: hosts.filter((row, i) => isApart(row, hosts[i + 1])).map(({ name }) => name),
-    sentence: sentenceOf(quorum, group.changes, w),
+    sentence: sentenceOf(quorum, group, w),
     question: asked && aboutHost(asked),
     event,
   };
@@ -112,7 +112,15 @@ function hostOf(row: HostRow, raft: Raft): HostPicture {
   if (!manager || !members.includes(row.name)) {
     const hasLeft = row.node !== undefined && row.node.id !== row.host.swarm.nodeId;
     const text = manager || hasLeft ? w.roles.removed : row.node && !row.apart ? w.roles.worker : '';
-    return { tiers: [tasksOf(row), [{ is: 'text', text, tone: 'quiet' }], []], crown: 'none', isTerse: true };
+    const belief: Shape[] =
+      manager?.members.includes(row.name) && manager.state !== 'stopped'
+        ? [{ is: 'text', text: fill(w.roles.stale, { n: manager.members.length }), tone: 'warn' }]
+        : [];
+    return {
+      tiers: [tasksOf(row), [{ is: 'text', text, tone: 'quiet' }, ...belief], []],
+      crown: 'none',
+      isTerse: true,
+    };
   }
   const isUndecided = latest?.is === 'election' && step !== undefined && step < 3;
   const leads = manager === majority?.leader && !isUndecided;
@@ -175,7 +183,13 @@ function changeNote(change: LoggedChange, raft: Raft): Shape[] {
     n: holdersOf(change, raft).length,
     all: members.length,
   };
-  if (isCommitted(change)) return majority ? [{ is: 'text', text: fill(w.committed, values), tone: 'quiet' }] : [];
+  // Once the managers have changed, an older change's count of copies would be taken for the present one.
+  const isCurrent =
+    majority &&
+    raft.latest?.is !== 'election' &&
+    raft.latest?.is !== 'loss' &&
+    !(change.action === 'remove' && members.includes(change.name));
+  if (isCommitted(change)) return isCurrent ? [{ is: 'text', text: fill(w.committed, values), tone: 'quiet' }] : [];
   // A leader replaces whatever the other logs have and its own doesn't.
   const isDoomed = majority?.leader !== undefined && !(majority.leader.host in change.copies);
   return [{ is: 'text', text: fill(isDoomed ? w.doomed : w.pending, values), tone: 'warn' }];

@@ -78,7 +78,7 @@ export function lookupOf(journey: Journey, scene: NetworkScene): Emphasis {
   const isFound = addresses.length > 0;
   const facts = {
     name: code(to),
-    n: addresses.length,
+    n: is === 'direct' ? parties.length : addresses.length,
     addresses: listOf(addresses, mostAddresses),
     address: addresses[0] ?? '',
   };

@@ -55,7 +55,9 @@ export function endingOf(journey: Journey, view: View, w: Words): { readonly not
         ({ number, service }) => number === port && service.createdAt <= journey.at,
       );
       if (published?.mode === 'host') return filled(endings.hostMode);
-      return filled(published && !published.isServed ? endings['no task'] : endings.closed);
+      return filled(
+        published && !published.isServed ? endings['no task'] : entry ? endings.closedHost : endings.closed,
+      );
     }
     case 'no route': {
       const virtual = virtualAt(addresses[0], view);

@@ -61,6 +61,7 @@ export const map = {
   noTasks: 'No tasks',
   standalone: 'standalone container',
   notInSwarm: 'not in a swarm',
+  notListed: 'not on the node list',
   separateSwarm: 'separate swarm',
   ownSwarm: '{host} is in a separate swarm. To leave it, run this on that host:',
   stillReady: 'Listed as Ready',

@@ -5,7 +5,7 @@ export const containersDiagram = {
   pulling: 'Docker is downloading the image {name} to this host.',
   logKept: '{name} has exited, but Docker has kept its log, with the last thing that it said.',
   started: 'The container {name} was started from the image {image}.',
-  changed: 'What you write in {name} stays in that container. The image doesn’t change.',
+  changed: '{name} now has a file that its image doesn’t have.',
   twins: '{name} and {other} both come from {image}, but they’re separate containers.',
   configured: '{name} runs {image}, with {names} set when it was created.',
   hostPort: 'Host port {port}',

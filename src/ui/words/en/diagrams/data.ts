@@ -49,6 +49,8 @@ export const dataDiagram = {
       filledByLog: 'The log of {name} has filled the disk of {host}.',
       full: 'The disk of {host} is full.',
       limited: '{host} has room, and the log of {name} can’t grow beyond {size}.',
+      growing: '{host} has room for now, but the log of {name} can still fill its disk.',
+      roomy: 'The disk of {host} has room.',
       unusedImages: 'Each host keeps its own images, including those that no container uses.',
       pruned: 'The hosts have no unused images left.',
     },

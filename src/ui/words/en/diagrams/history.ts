@@ -82,6 +82,7 @@ export const historyDiagram = {
     updatedBadly: 'The update counts as complete after {time}, although {n} {n|task has|tasks have} failed.',
     completedInVain: 'The update of {service} counts as completed, but its tasks keep failing.',
     undone: 'A new task failed, and {service} has been rolled back.',
+    imageUndone: '{image} failed, and {service} has been rolled back.',
     rolledBack: 'Rolling {service} back took {time}.',
     noLeader: 'The swarm has no leader, so no task can be replaced.',
     unreplaced: '{task} has ended, and its restart policy allows no replacement.',

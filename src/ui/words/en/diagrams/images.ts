@@ -16,6 +16,7 @@ export const imagesDiagram = {
     remote: '{host} only sent the spec to a manager. The nodes pulled {name} from the registry.',
     refused: '{host} couldn’t pull {name} from the registry.',
     refusedMany: '{n} nodes couldn’t pull {name} from the registry.',
+    retagged: 'In the registry, {name} now points to another build.',
     pinned: '{name} now points to another build, but {service} is pinned to the old digest.',
   },
 };

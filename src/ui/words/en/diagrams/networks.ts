@@ -98,6 +98,10 @@ export const networksDiagram = {
       note: 'Refused: port is closed',
       says: '{who} refused the connection, because nothing listens on port {port}.',
     },
+    closedHost: {
+      note: 'Refused: port is closed',
+      says: 'Nothing listens on port {port} of the host {who} itself, so it refused the connection.',
+    },
     otherPort: {
       note: 'Listens on {listening}, not {port}',
       says: '{who} refused the connection. It listens on port {listening}, not {port}.',

@@ -86,7 +86,7 @@ export const replicasDiagram = {
     starting: 'New tasks of {service} are starting.',
     jobRunning: 'The job {service} is running. It ends once enough tasks have completed.',
     jobDone: 'The job {service} is complete, so nothing more will run.',
-    jobDoneAgain: 'The job {service} has run again. Its count only includes this run.',
+    jobDoneAgain: 'The job {service} has run again, with a new task.',
     jobFailed: 'The job {service} has failed, and isn’t being retried.',
     jobCount: 'The job {service} has completed {n} {n|run|runs}.',
     updated: 'The update is complete. Every task of {service} has the new spec.',

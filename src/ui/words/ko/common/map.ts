@@ -63,6 +63,7 @@ export const map: typeof en.map = {
   noTasks: '태스크 없음',
   standalone: '일반 컨테이너',
   notInSwarm: '스웜에 없음',
+  notListed: '노드 목록에 없음',
   separateSwarm: '별도의 스웜',
   ownSwarm: '{host} 호스트는 별도의 스웜에 있어요. 나가려면 이 호스트에서 실행하세요:',
   stillReady: '목록에는 Ready',

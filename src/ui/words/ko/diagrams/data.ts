@@ -47,6 +47,8 @@ export const dataDiagram: typeof en.dataDiagram = {
       filledByLog: '{name}의 로그가 {host}의 디스크를 가득 채웠어요.',
       full: '{host}의 디스크가 가득 찼어요.',
       limited: '{host}에 여유 공간이 있고, {name}의 로그는 {size}까지만 쌓여요.',
+      growing: '{host}에 당장은 여유가 있지만, {name}의 로그가 디스크를 다시 채울 수 있어요.',
+      roomy: '{host}의 디스크에 여유가 있어요.',
       unusedImages: '이미지는 쓰는 컨테이너가 없어도 호스트마다 남아 있어요.',
       pruned: '이제 어느 호스트에도 안 쓰는 이미지가 없어요.',
     },

@@ -84,6 +84,7 @@ export const historyDiagram: typeof en.historyDiagram = {
     updatedBadly: '업데이트는 {time} 만에 완료로 처리됐지만, 태스크 {n}개가 실패했어요.',
     completedInVain: '{service}의 업데이트는 completed로 끝났지만 태스크는 계속 실패하고 있어요.',
     undone: '새 태스크가 실패해서 {service|이/가} 이전 스펙으로 돌아갔어요.',
+    imageUndone: '{image|이/가} 실패해서 {service|이/가} 롤백됐어요.',
     rolledBack: '{service} 롤백에 {time|이/가} 걸렸어요.',
     noLeader: '스웜에 리더가 없어서 태스크를 교체할 수 없어요.',
     unreplaced: '{task|이/가} 끝났지만 재시작 정책에 따라 더는 교체하지 않아요.',

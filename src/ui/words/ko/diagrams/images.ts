@@ -18,6 +18,7 @@ export const imagesDiagram: typeof en.imagesDiagram = {
     remote: '{host|은/는} 매니저에 스펙만 보냈고, {name} 이미지는 노드가 레지스트리에서 내려받았어요.',
     refused: '{host|이/가} 레지스트리에서 {name} 이미지를 받지 못했어요.',
     refusedMany: '노드 {n}대가 레지스트리에서 {name} 이미지를 받지 못했어요.',
+    retagged: '레지스트리의 {name|이/가} 이제 다른 빌드를 가리켜요.',
     pinned: '{name} 태그는 이제 다른 빌드를 가리키지만, {service|은/는} 예전 다이제스트에 고정돼 있어요.',
   },
 };

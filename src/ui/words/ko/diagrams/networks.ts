@@ -97,6 +97,10 @@ export const networksDiagram: typeof en.networksDiagram = {
       note: '거부: 닫힌 포트',
       says: '{port}번 포트에서 기다리는 프로그램이 없어서 {who|이/가} 연결을 거부했어요.',
     },
+    closedHost: {
+      note: '거부: 닫힌 포트',
+      says: '{who} 호스트 자체의 {port}번 포트에서는 기다리는 프로그램이 없어서 연결이 거부됐어요.',
+    },
     otherPort: {
       note: '{port}번이 아닌 {listening}번에서 대기',
       says: '{who|이/가} 연결을 거부했어요. {port}번이 아니라 {listening}번 포트에서 기다리고 있어요.',

@@ -85,7 +85,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
     starting: '{service}의 새 태스크가 시작되고 있어요.',
     jobRunning: '잡 {service|이/가} 실행 중이에요. 정해진 횟수만큼 완료되면 끝나요.',
     jobDone: '잡 {service|이/가} 완료돼서 더 실행할 것이 없어요.',
-    jobDoneAgain: '잡 {service|을/를} 다시 실행했어요. 완료 횟수는 이번 실행만 세요.',
+    jobDoneAgain: '{service} 잡이 새 태스크로 다시 실행됐어요.',
     jobFailed: '잡 {service|이/가} 실패했고, 더는 재시도하지 않아요.',
     jobCount: '잡 {service|은/는} 지금까지 {n}회 완료됐어요.',
     updated: '업데이트가 끝났어요. {service}의 모든 태스크가 새 스펙으로 실행 중이에요.',

@@ -135,3 +135,13 @@ test('a change is no longer told once another command has run', async () => {
   expect(picture.sentence).toMatch(/leads 3 managers/);
   expect(picture.event).toBeUndefined();
 });
+
+test('after a forced recovery, the manager that was dropped is drawn with its old state', async () => {
+  const lab = DrawnLab.of(2, 2);
+  await lab.wait(30, { type: 'power', host: 'swarm-manager2', on: false });
+  await lab.run('docker swarm init --force-new-cluster --advertise-addr 192.168.99.101');
+  await lab.wait(20, { type: 'power', host: 'swarm-manager2', on: true });
+  const picture = await lab.picture('managers');
+  expect(picture.sentence).toContain('dropped the other managers');
+  expect(wordsIn(picture, 'swarm-manager2')).toContain('Still thinks it’s 1 of 2 managers');
+});

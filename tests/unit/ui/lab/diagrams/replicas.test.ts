@@ -227,7 +227,7 @@ test('a job that has run again tells its runs apart', async () => {
   await swarm.run('docker service update -q --force once');
   const picture = await swarm.picture('replicas');
   expect(workloadsIn(picture, 'swarm-manager').filter(({ state }) => state === 'earlier run')).toHaveLength(1);
-  expect(picture.sentence).toBe('The job `once` has run again. Its count only includes this run.');
+  expect(picture.sentence).toBe('The job `once` has run again, with a new task.');
 });
 
 test('a task in a slot that was scaled away is no replacement', async () => {
