@@ -67,6 +67,7 @@ steps:
       - { load: import, 4: 6, four: six, 네 번: 여섯 번 }
       - { load: copy, 4: 3, four: three, 네 번: 세 번 }
     checks:
+      - { service: load, mode: replicated-job, quiet: true, since: 2 }
       - { service: load, completed: 4 }
       - { id: more-than-one, tasks: load, most-at-once: '<= 1' }
       - { service: load, replicas: 4, quiet: true, since: 2 }

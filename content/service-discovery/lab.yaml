@@ -45,6 +45,12 @@ steps:
     checks:
       - { service: direct, endpoint-mode: dnsrr, network: app, running: 3 }
       - { service: direct, repository: demo/web, quiet: true, since: 2 }
+      - id: only-tasks
+        run: >-
+          ssh $(docker service ps -f desired-state=running --format '{{.Node}}' client)
+          'docker exec $(docker ps -q -f name=client) nslookup direct' | grep -c 'Address: 10' | grep -qx 3
+        quiet: true
+        since: 2
     solution:
       - docker service create --name direct --network app --endpoint-mode dnsrr --replicas 3 demo/web:1.0
     outputs:

@@ -128,9 +128,11 @@ two-vips:
 dnsrr:
   alternatives:
     - - docker service create -d --name direct --network app --endpoint-mode=dnsrr --publish published=8080,target=80,mode=host --replicas 3 demo/web:1.0
-    - - docker service create --name direct -d --network app --replicas 3 demo/web:1.0
-      - docker service update --endpoint-mode dnsrr direct
   nearMisses:
+    - actions:
+        - docker service create -q --name direct --network app --replicas 3 demo/web:1.0
+        - docker service update -q --endpoint-mode dnsrr direct
+      unmet: only-tasks
     - actions:
         - docker service create --name direct --network app --replicas 3 demo/web:1.0
       unmet: { service: direct, endpoint-mode: dnsrr }

@@ -27,7 +27,7 @@ steps:
     diagnosis: true
     checks:
       - { host: swarm-worker1, disk-full: false }
-      - { service: api, log-rotation: true, running: 1 }
+      - { id: limited, service: api, log-rotation: true, running: 1 }
       - { service: api, log-rotation: 2G, quiet: true, since: 2 }
     solution:
       - host: swarm-worker1
@@ -41,7 +41,7 @@ steps:
     focus: mon_exporter
     checks:
       - { service: mon_exporter, running: 3 }
-      - { requests: mon_exporter, from: mon_prometheus, every-task: true }
+      - { id: scraped, requests: mon_exporter, from: mon_prometheus, every-task: true }
     solution:
       - docker stack deploy --detach=false -c monitor.yml mon
       - until: { service: mon_prometheus, running: 1 }
@@ -58,7 +58,7 @@ steps:
     diagram: replicas
     focus: shop
     checks:
-      - { service: mon_prometheus, alert-firing: NodeDown }
+      - { id: fired, service: mon_prometheus, alert-firing: NodeDown }
       - { host: swarm-worker2, power: off, quiet: true, since: 2 }
     solution:
       - file: /root/prometheus/rules.yml
@@ -100,7 +100,7 @@ steps:
       - sleep 480
     checks:
       - { host: swarm-worker2, disk-full: false }
-      - { service: audit, log-rotation: true, running: 1 }
+      - { id: limited, service: audit, log-rotation: true, running: 1 }
       - { service: audit, log-rotation: 2G, quiet: true, since: 2 }
     solution:
       - host: swarm-worker2

@@ -11,13 +11,13 @@ full:
     - actions:
         - host: swarm-worker1
           run: truncate -s 0 /var/lib/docker/containers/*/*-json.log
-      unmet: { service: api, log-rotation: true }
+      unmet: limited
     # Without a driver, the command ignores the driver's options.
     - actions:
         - host: swarm-worker1
           run: truncate -s 0 /var/lib/docker/containers/*/*-json.log
         - docker service update -q --log-opt max-size=10m api
-      unmet: { service: api, log-rotation: true }
+      unmet: limited
     - actions:
         - host: swarm-worker1
           run: rm /var/lib/docker/containers/*/*-json.log
@@ -61,20 +61,17 @@ metrics:
   nearMisses:
     - actions:
         - docker service ls
-      unmet: { requests: mon_exporter, from: mon_prometheus, every-task: true }
-      message:
-        en: There's no service named mon_exporter.
-        ko: mon_exporter 서비스가 없어요.
+      unmet: scraped
     - actions:
         - docker stack deploy --detach=false -c monitor.yml mon
         - sleep 60
-      unmet: { requests: mon_exporter, from: mon_prometheus, every-task: true }
+      unmet: scraped
     - actions:
         - docker stack deploy --detach=false -c monitor.yml mon
         - sleep 30
         - docker service update -d --replicas 3 mon_prometheus
         - sleep 60
-      unmet: { requests: mon_exporter, from: mon_prometheus, every-task: true }
+      unmet: scraped
 
 alerts:
   alternatives:
@@ -94,14 +91,14 @@ alerts:
         - { power: off, host: swarm-worker2 }
         - sleep 90
         - curl -s 127.0.0.1:9090/api/v1/alerts
-      unmet: { service: mon_prometheus, alert-firing: NodeDown }
+      unmet: fired
     - actions:
         - file: /root/prometheus/rules.yml
           from: alerts/rules.yml
         - docker service update -q --force mon_prometheus
         - sleep 60
         - curl -s 127.0.0.1:9090/api/v1/alerts
-      unmet: { service: mon_prometheus, alert-firing: NodeDown }
+      unmet: fired
 
 clean:
   alternatives:
