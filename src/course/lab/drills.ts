@@ -10,14 +10,34 @@ import { text } from './schemas.ts';
 import { textOf } from './text-entry.ts';
 
 const event = z.strictObject({
-  title: text.describe('What happens, or what is expected. Learners read it in the replay, and if its command fails.'),
+  title: text.describe(
+    'What happens, or what is expected. Learners read it in the replay. `{host}` is the host that `@SERVICE` or `*` stood for.',
+  ),
   power: z.enum(['on', 'off']).optional().describe("Switches a host's power."),
-  host: z.string().optional().describe('The host for `power`.'),
+  host: z
+    .string()
+    .optional()
+    .describe('The host for `power`: its name, `@SERVICE` for the one that runs a service, or `*` with `each`.'),
   losesDisk: z
     .boolean()
     .optional()
-    .describe("With `power: off`, shows the host's disk as gone. Don't switch it on again."),
+    .describe("With `power: off`, destroys the host's volumes and data folders. Don't switch it on again."),
+  beforeBackupOf: z
+    .string()
+    .min(1)
+    .optional()
+    .describe('A service. Waits until just before the next backup of its orders, for at least two minutes.'),
+  leak: z
+    .string()
+    .min(1)
+    .optional()
+    .describe(
+      'A service, three of whose tasks leak memory in turn. Each has to be killed at its limit, and replaced within two minutes.',
+    ),
   run: z.string().min(1).optional().describe('A command that has to succeed. It runs on the first manager that is up.'),
+  unmet: text
+    .optional()
+    .describe('What it means if the command fails, as a sentence. `{output}` is the last line that it printed.'),
   log: z.boolean().optional().describe("Shows the command's output if the drill fails for any reason."),
   quiet: z.boolean().optional().describe('Marks an event with nothing to see. The replay begins after such events.'),
   within: duration
@@ -39,6 +59,11 @@ export const drillSchema = z.strictObject({
     .describe('The path that takes and lists orders.'),
   before: events.default([]).describe('What happens before the customers arrive, written like `events`.'),
   events: events.min(1).describe('What happens while they shop.'),
+  each: z
+    .literal('node')
+    .optional()
+    .describe('Repeats the events for each node of the swarm. `noticed` then applies to each turn.'),
+  except: z.string().optional().describe('With `each`, a host that is spared, such as `@SERVICE`.'),
   diagram: z.enum(diagramNames).optional().describe("What its replay shows. By default, the step's diagram."),
   focus: focusSchema.describe("What its replay is about. By default, the step's focus."),
   noticed: z
@@ -57,27 +82,41 @@ interface Context {
 
 /** The check that a drill is passed. */
 export function drillCall(id: string, path: Path, entry: z.infer<typeof drillSchema>, context: Context): CheckCall {
-  const { port, expect, orders, diagram, focus, noticed, lost } = entry;
+  const { port, expect, orders, each, except, diagram, focus, noticed, lost } = entry;
+  if (except !== undefined && !each) context.file.report([...path, 'except'], '"except" only goes with "each".');
+  else if (except !== undefined) checkHost([...path, 'except'], except, false, context);
   const read = (list: 'before' | 'events'): DrillEvent[] =>
-    entry[list].map((each, i) => readEvent([...path, list, i], each, context));
+    entry[list].map((given, i) =>
+      readEvent([...path, list, i], given, list === 'events' && each !== undefined, context),
+    );
   const drill: Drill = {
     port,
     expect,
     orders,
     before: read('before'),
     events: read('events'),
+    ...(each && { each: except === undefined ? {} : { except } }),
     ...(diagram && { diagram }),
     ...(focus && { focus: focusFrom(focus) }),
   };
   return callOf('survives', id, drill, { ...(noticed !== undefined && { noticed }), lost });
 }
 
-function readEvent(path: Path, entry: z.infer<typeof event>, { file, hosts, edition }: Context): DrillEvent {
-  const { title, power, host, losesDisk, run, log, quiet } = entry;
+/** @param hasTurns whether `*` stands for a host here */
+function checkHost(path: Path, host: string, hasTurns: boolean, { file, hosts }: Context): void {
+  if (host === '*') {
+    if (!hasTurns) file.report(path, '"*" only goes with "each", in "events".');
+  } else if (!/^@./.test(host) && !hosts.includes(host))
+    file.report(path, `There is no host "${host}". ${suggest(host, hosts)}`);
+}
+
+function readEvent(path: Path, entry: z.infer<typeof event>, hasTurns: boolean, context: Context): DrillEvent {
+  const { file, edition } = context;
+  const { title, power, host, losesDisk, beforeBackupOf, leak, run, unmet, log, quiet } = entry;
+  if (unmet !== undefined && run === undefined) file.report([...path, 'unmet'], '"unmet" only goes with "run".');
   if ((power === undefined) !== (host === undefined))
     file.report(path, '"power" and "host" go together. To run a command on another host, use ssh.');
-  else if (host !== undefined && !hosts.includes(host))
-    file.report([...path, 'host'], `There is no host "${host}". ${suggest(host, hosts)}`);
+  else if (host !== undefined) checkHost([...path, 'host'], host, hasTurns, context);
   if (losesDisk && power !== 'off') file.report([...path, 'losesDisk'], '"losesDisk" only goes with "power: off".');
   const span = (field: 'within' | 'timeout' | 'wait'): Pick<DrillEvent, typeof field> => {
     const value = microseconds(entry[field] ?? '0s');
@@ -87,7 +126,10 @@ function readEvent(path: Path, entry: z.infer<typeof event>, { file, hosts, edit
   return {
     title: textOf(title, edition),
     ...(host !== undefined && { power: { host, on: power === 'on' } }),
-    ...(losesDisk && { losesDisk }),
+    ...(losesDisk && { losesDisk, erasesDisk: true }),
+    ...(beforeBackupOf !== undefined && { beforeBackupOf }),
+    ...(leak !== undefined && { leak }),
+    ...(unmet !== undefined && { unmet: textOf(unmet, edition) }),
     ...(run !== undefined && { run: run.trim() }),
     ...(log && { log }),
     ...(quiet && { quiet }),

@@ -5,7 +5,11 @@ import { execute } from '../run/exec.ts';
 import { Customers } from '../traffic/customers.ts';
 import { rethrow } from '../traffic/site-client.ts';
 import type { Visitors } from '../traffic/visitors.ts';
-import type { Drill, DrillEvent, DrillView, Tally } from './types.ts';
+import { untilBeforeBackup } from './backups.ts';
+import { eraseDisk } from './disks.ts';
+import { leak } from './leak.ts';
+import { tasksOf } from './tasks.ts';
+import type { Drill, DrillEvent, DrillView, Mishap, Tally } from './types.ts';
 
 /** A site works if it serves everyone for this long, which is enough for an order to reach each of several replicas. */
 const proofTime: Micros = 10 * second;
@@ -19,7 +23,7 @@ const retryEvery: Micros = 5 * second;
 const kept = { lines: 10, characters: 300 };
 
 type Failure = Omit<NonNullable<DrillView['end']>, 'at'>;
-type Outcome = Omit<NonNullable<DrillView['failed']>, 'title'> & { hasSucceeded: boolean };
+type Outcome = Pick<NonNullable<DrillView['failed']>, 'lines' | 'timeout'> & { hasSucceeded: boolean };
 
 /** Carries out a drill in a lab. Its customers take the place of the lab's visitors. */
 export class DrillRun {
@@ -28,6 +32,8 @@ export class DrillRun {
   readonly #apply: (input: Input) => void;
   #view: DrillView = { customers: 0, noticed: 0, orders: 0, lost: 0 };
   #firstSight: Micros | undefined;
+  /** The hosts that `*` and each `@SERVICE` stand for. */
+  readonly #hosts = new Map<string, string>();
 
   /** @param apply gives an input its effect, without adding it to the script */
   constructor(cluster: Cluster, visitors: Visitors, drill: Drill, apply: (input: Input) => void) {
@@ -80,14 +86,47 @@ export class DrillRun {
     const customers = send(new Customers(clock, drill, count));
     this.#update({ openedAt: clock.now, output: undefined });
     yield* sleep(clock, leadIn);
-    for (const event of drill.events) {
+    for (const turn of this.#turnsOf(drill)) {
+      if (turn !== undefined) this.#hosts.set('*', turn);
+      const { noticed } = customers.tally;
+      const hasSucceeded = yield* this.#stageAll(drill.events);
+      const lasting = yield* this.#lastingFailure(customers, chances.closing);
+      if (turn !== undefined)
+        this.#update({
+          turns: [...(this.#view.turns ?? []), { host: turn, noticed: customers.tally.noticed - noticed }],
+        });
+      if (lasting || !hasSucceeded) return end(lasting);
+    }
+    end();
+  }
+
+  /** The nodes for which the events take place, or a single turn that is about none. */
+  #turnsOf({ each }: Drill): (string | undefined)[] {
+    if (!each) return [undefined];
+    const spared = each.except && this.#hostOf(each.except);
+    return [...this.#cluster.machines].flatMap(([name, { host, engine }]) =>
+      host.powered && engine.member.internals.disk && name !== spared ? name : [],
+    );
+  }
+
+  /** Undefined for a service that isn't running. */
+  #hostOf(reference: string): string | undefined {
+    if (!/^[*@]/.test(reference)) return reference;
+    const name = this.#hosts.get(reference) ?? tasksOf(reference.slice(1), this.#cluster)[0]?.machine.host.name;
+    if (name !== undefined) this.#hosts.set(reference, name);
+    return name;
+  }
+
+  /** Returns false after the first event that has failed. */
+  *#stageAll(events: readonly DrillEvent[]): Co<boolean> {
+    for (const event of events) {
       this.#update({ event: event.title, output: undefined });
-      const began = clock.now;
+      const began = this.#cluster.clock.now;
       const hasSucceeded = yield* this.#stage(event);
       if (!event.quiet || !hasSucceeded) this.#noteSight(began);
-      if (!hasSucceeded) break;
+      if (!hasSucceeded) return false;
     }
-    end(yield* this.#lastingFailure(customers, chances.closing));
+    return true;
   }
 
   /** Waits until the site works. If it doesn't in time, returns how it fails. */
@@ -103,21 +142,46 @@ export class DrillRun {
     return { failure, ...(failure === 'error' && error && { error }) };
   }
 
-  /** Returns false if the event's command has failed. */
+  /** Returns false if the event has failed. */
   *#stage(event: DrillEvent): Co<boolean> {
-    const { title, power, losesDisk, run: command, log, within = 0, timeout = usualTimeout, wait = 0 } = event;
-    if (power) this.#apply({ type: 'power', ...power });
-    if (power && losesDisk) this.#update({ lostDisks: [...(this.#view.lostDisks ?? []), power.host] });
+    const { title, unmet, run: command, log, within = 0, timeout = usualTimeout, wait = 0 } = event;
+    const mishap = yield* this.#strike(event);
+    if (mishap) {
+      this.#update({ failed: { title, lines: [], mishap } });
+      return false;
+    }
     if (command !== undefined) {
       const { hasSucceeded, ...outcome } = yield* this.#keepTrying(command, within, timeout);
       if (!hasSucceeded) {
-        this.#update({ failed: { title, ...outcome } });
+        this.#update({ failed: { title, ...outcome, ...(unmet && { unmet }) } });
         return false;
       }
       if (log) this.#update({ log: outcome.lines });
     }
     yield* this.#wait(wait);
     return true;
+  }
+
+  /** What an event does to the cluster, apart from its command. */
+  *#strike({ power, losesDisk, erasesDisk, beforeBackupOf, leak: leaking }: DrillEvent): Co<Mishap | undefined> {
+    const { machines } = this.#cluster;
+    const wait = (span: Micros): Co<void> => this.#wait(span);
+    if (beforeBackupOf !== undefined) {
+      const keeper = this.#hostOf(`@${beforeBackupOf}`);
+      yield* untilBeforeBackup(
+        [...machines].flatMap(([name, { host }]) => (name === keeper ? [] : host)),
+        wait,
+      );
+    }
+    if (power) {
+      const host = this.#hostOf(power.host);
+      if (host === undefined) return { is: 'notRunning', name: power.host.slice(1) };
+      if (host !== power.host) this.#update({ host });
+      this.#apply({ type: 'power', host, on: power.on });
+      if (losesDisk) this.#update({ lostDisks: [...(this.#view.lostDisks ?? []), host] });
+      if (erasesDisk && machines.has(host)) eraseDisk(machines.get(host)!.host);
+    }
+    return leaking === undefined ? undefined : yield* leak(leaking, this.#cluster, wait);
   }
 
   /** Returns the outcome of the first attempt that succeeds, or else of the last. */

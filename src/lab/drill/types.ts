@@ -11,18 +11,30 @@ export interface Drill {
   /** What happens before the customers arrive. */
   readonly before: readonly DrillEvent[];
   readonly events: readonly DrillEvent[];
+  /** Repeats the events for each node of the swarm, which they call `*`. `except` is a host as in `power`. */
+  readonly each?: { readonly except?: string };
   /** What its replay shows, if not the step's diagram. */
   readonly diagram?: DiagramName;
   readonly focus?: Focus;
 }
 
 export interface DrillEvent {
+  /** `{host}` stands for the host of the latest `power`. */
   readonly title: { readonly en: string; readonly ko: string };
+  /** The host is a name, `*` for the node whose turn it is, or `@SERVICE` for the one on which that service first ran. */
   readonly power?: { readonly host: string; readonly on: boolean };
-  /** Whether the host that it switches off is shown as having lost its disk. The files aren't really deleted. */
+  /** Whether the host that it switches off is shown as having lost its disk. */
   readonly losesDisk?: boolean;
+  /** Whether that disk's data is really deleted. Older scripts lack it, and keep their files. */
+  readonly erasesDisk?: boolean;
+  /** Waits for the moment at which the copies of this service's orders on other hosts are most out of date. */
+  readonly beforeBackupOf?: string;
+  /** The tasks of this service leak memory until they're killed, one after another. */
+  readonly leak?: string;
   /** A command that has to succeed. It runs on the first manager that is up, or else on the first host that is. */
   readonly run?: string;
+  /** What it means if the command fails. `{output}` stands for the last line that it printed. */
+  readonly unmet?: DrillEvent['title'];
   /** Whether the end of its output is kept even if it succeeds. */
   readonly log?: boolean;
   /** Whether there is nothing to see in it, so that a replay may begin after it. */
@@ -56,11 +68,22 @@ export interface Tally {
   readonly isOutOfReach?: boolean;
 }
 
+/** Why an event without a command couldn't be carried out. `name` is that of a service or a task. */
+export interface Mishap {
+  readonly is: 'notRunning' | 'outOfMemory' | 'notReplaced';
+  readonly name: string;
+  readonly host?: string;
+}
+
 export interface DrillView extends Tally {
   /** When the counting began. Absent until the site has shown that it works. */
   readonly openedAt?: Micros;
   /** The title of the latest event since then. */
   readonly event?: DrillEvent['title'];
+  /** The host that the latest `power` was about, if the drill had to look for it. */
+  readonly host?: string;
+  /** With `each`, how many customers have noticed during each node's turn that is over. */
+  readonly turns?: readonly { readonly host: string; readonly noticed: number }[];
   /** If that event tries a command until it succeeds, the last line that its latest attempt printed. */
   readonly output?: string | undefined;
   /**
@@ -71,6 +94,8 @@ export interface DrillView extends Tally {
     readonly title: DrillEvent['title'];
     readonly lines: readonly string[];
     readonly timeout?: Micros;
+    readonly unmet?: DrillEvent['unmet'];
+    readonly mishap?: Mishap;
   };
   /** The last lines that the latest event with `log` has printed. */
   readonly log?: readonly string[];

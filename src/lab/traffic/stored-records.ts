@@ -5,6 +5,9 @@ import type { SiteClient } from './site-client.ts';
 /** One in this many users stores a record. It's coprime with three, so they use each of the usual hosts. */
 const storeEvery = 4;
 
+/** The records of simulated users that a text mentions. */
+export const recordsIn = (text: string): string[] => text.match(/R-[\dA-F]{8}/g) ?? [];
+
 /** How a site's list compares with what it had stored by the time the list was requested. */
 interface Audit {
   readonly lost: TrafficView['lost'];

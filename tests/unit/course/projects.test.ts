@@ -48,6 +48,8 @@ test.each([
   ['swarm-worker1', 'swarm-worker9', /:12: There is no host "swarm-worker9"/],
   ['power: off', 'run: ls', /:12: "power" and "host" go together/],
   ['power: off', 'power: on, losesDisk: true', /:12: "losesDisk" only goes with "power: off"/],
+  ['host: swarm-worker1', "host: '*'", /:12: "\*" only goes with "each"/],
+  ['power: off', 'power: off, unmet: Why', /:12: "unmet" only goes with "run"/],
   ['1.5m', '11m', /:12: "wait" must be between 0s and 10m/],
   [
     '    solution:',

@@ -4,6 +4,7 @@ import { goalOf } from '../../../lessons/checks/definitions/combinations.ts';
 import { drillOf } from '../../../lessons/model/drills.ts';
 import type { Step } from '../../../lessons/model/schema.ts';
 import { shellWord } from '../../../shell/shell-word.ts';
+import { powerCommand } from './kit.ts';
 import { powerTask, type Task } from './tasks.ts';
 
 /* The kit has no button that runs a test, so the learner stages its drills by hand. */
@@ -25,12 +26,21 @@ function customerLoop(host: string, { port, expect, orders }: Drill): string {
   return `while sleep 0.5; do order=order-$RANDOM$RANDOM; ${visit} && ${order} && echo $order >&3 && printf . || printf X; done 3> ${confirmed}`;
 }
 
+/** The learner has to find out which host it is. */
+const unnamedPowerTask = ({ host, on }: NonNullable<Drill['events'][number]['power']>): Task => ({
+  kind: on ? 'powerOnAgain' : host === '*' ? 'powerOffEach' : 'powerOffHostOf',
+  values: { service: host.slice(1) },
+  command: powerCommand('HOST', on),
+});
+
 function drillTasks(drill: Drill, hosts: readonly string[]): Task[] {
   const { before, events, port, orders } = drill;
   const off = new Set<string>();
-  const stage = ({ title, power, run, within, wait }: Drill['events'][number]): Task[] => {
-    const tasks: Task[] = [];
-    if (power) {
+  const stage = ({ title, power, beforeBackupOf, leak, run, within, wait }: Drill['events'][number]): Task[] => {
+    const tasks: Task[] = beforeBackupOf === undefined ? [] : [{ kind: 'beforeBackup' }];
+    if (leak !== undefined) tasks.push({ kind: 'leak', values: { service: leak } });
+    if (power && /^[*@]/.test(power.host)) tasks.push(unnamedPowerTask(power));
+    else if (power) {
       if (power.on) off.delete(power.host);
       else off.add(power.host);
       tasks.push(powerTask(power.host, power.on));

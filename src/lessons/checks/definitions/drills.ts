@@ -32,6 +32,19 @@ const messages = {
     '{n}초가 지나도 끝나지 않아서 이 항목에서 실패했어요: “{event}”',
     'This part failed, because it took more than {n} seconds: “{event}”.',
   ),
+  drillNotRunning: text(
+    '{name}의 태스크가 실행 중이 아니어서 테스트를 진행할 수 없었어요.',
+    "The test couldn't go on, because no task of {name} was running.",
+  ),
+  drillOutOfMemory: text(
+    '{name}의 메모리 누수를 막을 제한이 없거나 너무 커서, {host}의 메모리가 바닥났어요.',
+    '{name} leaked until {host} ran out of memory, because its limit is missing or too high.',
+  ),
+  drillNotReplaced: text(
+    '{name|이/가} 메모리 제한에 걸려 종료됐는데, 2분이 지나도 대신할 태스크가 뜨지 않았어요.',
+    '{name} was killed at its memory limit, and had no working replacement two minutes later.',
+  ),
+  drillInTurn: text('{host} 차례에 생긴 일이에요.', 'That happened when it was the turn of {host}.'),
   drillLeft: text('테스트가 끝난 사본에서는 {what}', 'In the copy, after the test: {what}'),
   drillNoAnswer: text(
     '장애를 일으키기도 전에 {port}번 포트에서 응답을 받지 못한 고객이 있었어요.',
@@ -87,21 +100,35 @@ function withCauses(verdict: Judgement, causes: readonly Text[]): Judgement {
   return { ...verdict, message: causes.reduce((first, next) => sentence(inTurn, { first, next }), verdict.message) };
 }
 
+const mishaps = {
+  notRunning: messages.drillNotRunning,
+  outOfMemory: messages.drillOutOfMemory,
+  notReplaced: messages.drillNotReplaced,
+};
+
+function verdictOnEvent(failed: NonNullable<DrillView['failed']>, host: string | undefined): Judgement {
+  const { title, lines, timeout, mishap, unmet: meaning } = failed;
+  if (mishap) return unmet(mishaps[mishap.is], { name: mishap.name, host: mishap.host ?? '' });
+  const event = host === undefined ? title : sentence(title, { host });
+  if (timeout) return unmet(messages.drillTimedOut, { event, n: timeout / second });
+  // Under `bash -x`, a script that gives up ends with the trace of its `exit`, and the reason comes before that.
+  const have = lines.findLast((line) => !/^\++ exit\b/.test(line)) ?? '';
+  if (meaning) return unmet(meaning, { output: have, host: host ?? '' });
+  return unmet(have ? messages.drillStoppedWith : messages.drillStopped, { event, have });
+}
+
 function verdictOn(report: DrillView, { port, expect }: Drill, allowed: Allowance): Judgement {
-  const { end, failed, openedAt, lost, isOldestLost, noticed, errorPage } = report;
+  const { end, failed, host, turns = [], openedAt, lost, isOldestLost, errorPage } = report;
+  const inTurnOf = (turn: { host: string } | undefined): Text[] =>
+    turn ? [sentence(messages.drillInTurn, { host: turn.host })] : [];
   if (!end) return unmet(messages.drillEndless);
-  if (failed?.timeout) return unmet(messages.drillTimedOut, { event: failed.title, n: failed.timeout / second });
-  if (failed) {
-    // Under `bash -x`, a script that gives up ends with the trace of its `exit`, and the reason comes before that.
-    const have = failed.lines.findLast((line) => !/^\++ exit\b/.test(line)) ?? '';
-    return unmet(have ? messages.drillStoppedWith : messages.drillStopped, { event: failed.title, have });
-  }
+  if (failed) return verdictOnEvent(failed, host);
   if (openedAt === undefined) {
     if (end.failure === 'wrong page') return unmet(messages.drillWrongPage, { port, want: expect });
     if (end.error) return unmet(messages.drillErrorPage, { have: end.error });
     return unmet(end.failure === 'error' ? messages.drillErrors : messages.drillNoAnswer, { port });
   }
-  if (end.failure) return unmet(messages.drillStillDown);
+  if (end.failure) return withCauses(unmet(messages.drillStillDown), inTurnOf(turns.at(-1)));
   const tooMany = (n: number, want: number, any: Text, some: Text) => unmet(want === 0 ? any : some, { n, want });
   if (lost > allowed.lost)
     return withCauses(
@@ -109,11 +136,13 @@ function verdictOn(report: DrillView, { port, expect }: Drill, allowed: Allowanc
       // Only a test of a backup allows for lost orders.
       allowed.lost > 0 ? [sentence(isOldestLost ? messages.drillLostOldest : messages.drillLostRecent, {})] : [],
     );
+  const [worst] = turns.toSorted((a, b) => b.noticed - a.noticed);
+  const { noticed } = worst ?? report;
   if (allowed.noticed === undefined || noticed <= allowed.noticed) return met;
-  return withCauses(
-    tooMany(noticed, allowed.noticed, messages.drillNoticedAny, messages.drillNoticed),
-    errorPage ? [sentence(messages.drillLastErrorPage, { have: errorPage })] : [],
-  );
+  return withCauses(tooMany(noticed, allowed.noticed, messages.drillNoticedAny, messages.drillNoticed), [
+    ...inTurnOf(worst),
+    ...(errorPage ? [sentence(messages.drillLastErrorPage, { have: errorPage })] : []),
+  ]);
 }
 
 const nameOf = (id: string): string => `survives(${id})`;

@@ -66,6 +66,11 @@ export const kit = {
     customers:
       'To play the customers, leave this running in a second shell on `{host}`. It prints `.` for each order and `X` for each failure. Wait until it only prints dots.',
     event: '{title}. Run this on `{host}`, and expect `OK`:',
+    powerOffEach: 'Do this and the following steps for each node in turn. Switch it off, with its name for `HOST`:',
+    powerOffHostOf: 'Switch off the host that runs `{service}`, with its name for `HOST`:',
+    powerOnAgain: 'Switch the same host on again:',
+    beforeBackup: 'Wait until just before your next backup.',
+    leak: 'The kit can’t stage a memory leak. Kill a container of `{service}` with `docker kill`, and wait for its replacement.',
     eventWithin: '{title}. Repeat this on `{host}` until it prints `OK`, for up to {n} seconds:',
     wait: 'Wait {n} seconds.',
     lostOrders:

@@ -67,6 +67,11 @@ export const kit: typeof english = {
     customers:
       '고객 대신 주문을 넣으려면 `{host}`의 셸을 하나 더 열고 다음 명령을 켜 두세요. 성공하면 점이, 실패하면 `X`가 찍혀요. 점만 찍힐 때까지 기다리세요.',
     event: '{title}. `{host}`에서 실행해서 `OK`가 나오는지 확인하세요.',
+    powerOffEach: '여기부터는 노드마다 한 번씩 반복하세요. `HOST` 자리에 노드 이름을 넣어 전원을 끄세요.',
+    powerOffHostOf: '`HOST` 자리에 `{service}` 태스크가 있는 호스트의 이름을 넣어 전원을 끄세요.',
+    powerOnAgain: '같은 호스트의 전원을 다시 켜세요.',
+    beforeBackup: '다음 백업 직전까지 기다리세요.',
+    leak: '키트에서는 메모리 누수를 재현할 수 없어요. `docker kill`로 `{service}` 컨테이너를 하나 종료하고 교체될 때까지 기다리세요.',
     eventWithin: '{title}. `{host}`에서 반복 실행해서 {n}초 안에 `OK`가 나오는지 확인하세요.',
     wait: '{n}초 동안 기다리세요.',
     lostOrders: '주문이 정상으로 들어가고 있으면 Ctrl+C로 멈추고, 같은 셸에서 사라진 주문을 세어 보세요.',

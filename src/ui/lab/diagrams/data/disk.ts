@@ -68,9 +68,9 @@ export function storedOn(
 export const isLeftBehind = (item: Stored, all: readonly Stored[]): boolean =>
   item.isOwn && !item.isAwaited && item.users.length === 0 && all.some((other) => isSuccessor(other, item));
 
-/** Whether it was left behind with files in it. */
+/** Whether it was left behind with files in it, or lost with them. */
 export const isStranded = (item: Stored, all: readonly Stored[]): boolean =>
-  isLeftBehind(item, all) && item.content!.count > 0;
+  isLeftBehind(item, all) && (item.isLost || item.content!.count > 0);
 
 export const isSuccessor = (other: Stored, { kind, name }: Stored): boolean =>
   other.isOwn &&

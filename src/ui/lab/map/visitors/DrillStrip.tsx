@@ -1,8 +1,9 @@
 import type { JSX } from 'preact';
-import type { DrillView } from '../../../../lab/index.ts';
+import type { DrillEvent, DrillView } from '../../../../lab/index.ts';
 import { richText } from '../../../controls/RichText.tsx';
 import { fill, type Locale, type Messages } from '../../../words/index.ts';
 import { useStage } from '../../context.tsx';
+import { code } from '../model/code.ts';
 
 /**
  * A drill's two numbers in words. Missing orders only count as lost at the end, because a restore may bring them back.
@@ -17,13 +18,15 @@ export const tallyOf = ({ customers, noticed, orders, lost, isOutOfReach, end }:
 
 /** The latest event. Its title may be an expectation, which mustn't read as a fact while it isn't met. */
 export function headline(
-  { event, failed, isRetrying, end }: DrillView,
+  { event, host, failed, isRetrying, end }: DrillView,
   locale: Locale,
   { drill: w }: Messages,
 ): string {
-  if (failed) return fill(w.failed, { event: failed.title[locale] });
+  const told = (title: DrillEvent['title']): string =>
+    host === undefined ? title[locale] : fill(title[locale], { host: code(host) });
+  if (failed) return fill(w.failed, { event: told(failed.title) });
   if (end || !event) return end ? w.over : w.calm;
-  return isRetrying ? fill(w.waiting, { event: event[locale] }) : event[locale];
+  return isRetrying ? fill(w.waiting, { event: told(event) }) : told(event);
 }
 
 /** What is happening in a drill, and what it has cost so far. */

@@ -1,0 +1,114 @@
+import { expect, test } from 'vitest';
+import {
+  advanceTo,
+  createLab,
+  headerOf,
+  runCommand,
+  topologyOf,
+  type Drill,
+  type DrillView,
+  type Lab,
+} from '../../../src/lab/index.ts';
+import { designOf } from '../../../src/lab/drill/design.ts';
+import { isInput } from '../../../src/lab/script/valid-input.ts';
+import { survives, type Allowance } from '../../../src/lessons/checks/definitions/drills.ts';
+import { second } from './lesson-lab.ts';
+
+const title = { en: '{host} is hit', ko: '{host} 장애' };
+
+/** A shop whose database is on `swarm-worker2`. */
+async function shopWith(flags: string, ...lines: string[]): Promise<Lab> {
+  const lab = createLab(headerOf({ ...topologyOf({ nodes: 3, managers: 1, swarm: true }), engine: 29 }, 'disasters'));
+  const setup = [
+    'docker network create -d overlay data',
+    'docker service create -q --name db --network data -e POSTGRES_HOST_AUTH_METHOD=trust --mount src=orders,dst=/var/lib/postgresql/data --constraint node.hostname==swarm-worker2 postgres:16',
+    `docker service create -q --name web --network data -p 80:80 -e DB_HOST=db ${flags} demo/shop:1.0`,
+    ...lines,
+    'sleep 15',
+  ];
+  for (const line of setup) expect(await runCommand(lab, 'swarm-manager', line)).toMatchObject({ exit: 0 });
+  return lab;
+}
+
+/** Carries out a drill, and returns its report with the verdict that a learner would read. */
+async function staged(
+  lab: Lab,
+  parts: Partial<Drill>,
+  allowed: Partial<Allowance> = {},
+): Promise<DrillView & { verdict: string }> {
+  const drill = { port: 80, expect: 'Little Teapot', orders: '/api/orders', before: [], events: [], ...parts };
+  expect(isInput({ type: 'drill', drill })).toBe(true);
+  lab.input({ type: 'drill', drill });
+  await advanceTo(lab, lab.now + 900 * second, () => lab.drill?.view.end !== undefined);
+  const [now, report] = [lab.view(), lab.drill!.view];
+  const result = { drill: { ...report, start: { now: 0, lines: 0 }, design: designOf(now) } };
+  const judge = survives('test', drill, { lost: 0, ...allowed }).begin(now);
+  const { message } = judge({ now, answers: new Map(), resultOf: () => result });
+  return { ...report, verdict: message?.en.replaceAll('`', '') ?? 'passed' };
+}
+
+const outages: Partial<Drill> = {
+  each: { except: '@db' },
+  events: [
+    { title, power: { host: '*', on: false }, wait: 25 * second },
+    { title, power: { host: '*', on: true }, wait: 20 * second },
+  ],
+};
+
+test('each node dies in turn, except the one that is spared, and the limit applies to each turn', async () => {
+  const { turns, verdict } = await staged(await shopWith('--mode global'), outages, { noticed: 20 });
+  expect(turns!.map(({ host }) => host)).toEqual(['swarm-manager', 'swarm-worker1']);
+  expect(verdict).toBe('passed');
+});
+
+test('a shop that depends on one node is told which', async () => {
+  const lab = await shopWith('--constraint node.hostname==swarm-worker1');
+  expect((await staged(lab, outages, { noticed: 20 })).verdict).toContain('the turn of swarm-worker1');
+});
+
+test('a fire finds the database, and its orders are gone even if the host is switched on again', async () => {
+  const lab = await shopWith('--constraint node.role==manager');
+  const events = [
+    { title, power: { host: '@db', on: false }, losesDisk: true, erasesDisk: true, wait: 5 * second },
+    { title, power: { host: '@db', on: true }, wait: 40 * second },
+  ];
+  const { lostDisks, isOldestLost } = await staged(lab, { events });
+  expect(lostDisks).toEqual(['swarm-worker2']);
+  expect(isOldestLost).toBe(true);
+});
+
+test('an event that is about a service that is not running says so', async () => {
+  const events = [{ title, power: { host: '@cache', on: false } }];
+  expect((await staged(await shopWith(''), { events })).verdict).toContain('no task of cache was running');
+});
+
+test.each([
+  ['pg_dump -h db -U postgres | gzip > /b/$(date +%s).gz', 40, 0],
+  ['psql -h db -U postgres -c "select * from orders" > /b/orders', 70, 25],
+  ['pg_dump -h db -U postgres > /b/orders', 300, 0],
+  ['pg_dump -h db -U postgres > /b/orders', 300, 200],
+])('the worst moment for `%s` every %i s is found after a head start of %i s', async (command, interval, offset) => {
+  const script = `while :; do ${command}; date +%s > /b/time; sleep ${interval}; done`;
+  const backup = `docker service create -q --name backup --network data --mount src=backups,dst=/b --constraint node.role==manager postgres:16 sh -c '${script}'`;
+  const lab = await shopWith('', backup, `sleep ${offset}`);
+  const run = 'echo $(( $(date +%s) - $(cat /var/lib/docker/volumes/backups/_data/time) ))';
+  const { log } = await staged(lab, { events: [{ title, beforeBackupOf: 'db', run, log: true }] });
+  expect(Number(log![0])).toBeGreaterThan(Math.min(interval, 120) - 6);
+});
+
+test.each([
+  ['--replicas 2 --limit-memory 128M', 'passed'],
+  ['--replicas 2', 'ran out of memory'],
+  ['--replicas 2 --limit-memory 128M --restart-delay 24h', 'no working replacement'],
+  ['--replicas 2 --limit-memory 128M --restart-condition none', 'no working replacement'],
+])('a leak in a service with %s: %s', async (flags, outcome) => {
+  const lab = await shopWith(flags);
+  expect((await staged(lab, { events: [{ title, leak: 'web', wait: 10 * second }] })).verdict).toContain(outcome);
+  expect(Object.values(lab.view().swarm!.tasks).some(({ exitCode }) => exitCode === 137)).toBe(true);
+});
+
+test("an event's own sentence explains its failure, with the command's output", async () => {
+  const unmet = { en: 'The blog said {output}.', ko: '블로그의 응답: {output}' };
+  const events = [{ title, run: 'echo 404; false', unmet }];
+  expect((await staged(await shopWith(''), { events })).verdict).toBe('The blog said 404.');
+});
