@@ -112,7 +112,16 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
   }
   // A replacement has its new volume before it starts.
   const [idle] = own.filter(({ kind }) => kind === 'volume').sort((a, b) => a.createdAt! - b.createdAt!);
-  if (idle && owner.service && own.every(({ users }) => users.length === 0)) {
+  const isFirstStart = Object.values(scene.view.swarm?.tasks ?? {}).every(
+    ({ serviceId, state }) =>
+      serviceId !== owner.service?.id || /^(new|pending|assigned|accepted|preparing|ready|starting)$/.test(state),
+  );
+  if (
+    idle &&
+    owner.service &&
+    (!isFirstStart || idle.content!.count > 0) &&
+    own.every(({ users }) => users.length === 0)
+  ) {
     const text = scene.view.hosts[idle.host]?.powered ? says.notRunning : says.outOfReach;
     return fill(text, { service, name: code(idle.name), host: code(idle.host) });
   }

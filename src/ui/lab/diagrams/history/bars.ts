@@ -136,9 +136,12 @@ export function barOf(
     const look = looks[stretch.is] ?? (isOld(life, scene) ? 'old' : 'new');
     const { is, from, until: end } = stretch;
     const length = is === 'delayed' ? [duration(Math.min(end, axis.now) - from, w)] : [];
-    // A task that never runs has nowhere else to show its version.
+    // A task that never works has nowhere else to show its version.
     const version =
-      is === 'checking' && !life.phases.some((each) => each.is === 'running') ? versionOf(life, scene) : [];
+      (is === 'checking' && !life.phases.some((each) => each.is === 'running')) ||
+      (is === 'refusing' && endsBadly(life))
+        ? versionOf(life, scene).map((each) => (is === 'refusing' ? each.replace(/^.*:/, '') : each))
+        : [];
     const labels = is === 'running' ? identity : [...version, ...length, wordsFor(is)];
     return [
       { from, until: Math.min(end, turn), look, isThin: true },

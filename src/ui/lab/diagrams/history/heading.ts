@@ -69,7 +69,9 @@ export function headingOf(names: readonly string[], episodes: readonly Episode[]
     return other ? [{ is: 'choice', subject, text, isChosen: false }] : [];
   };
   const action = present?.spec.UpdateConfig?.FailureAction;
+  const delay = (present?.spec.UpdateConfig?.Delay ?? 0) / 1000;
   const notes = [
+    delay > 0 && episode === episodes.at(-1) && fill(w.updateDelay, { time: duration(delay, w) }),
     (action === 'rollback' || action === 'continue') &&
       episode === episodes.at(-1) &&
       fill(w.onFailure, { action: code(action) }),

@@ -9,16 +9,17 @@ export function legendOf(rows: readonly ChartRow[], w: Words): ChartKey[] {
   const pieces = items.flatMap(({ pieces: own, colour }) => own.map((piece) => ({ ...piece, colour })));
   const keyOf = (look: PieceLook, text?: string): ChartKey[] => {
     const drawn = pieces.filter((each) => each.look === look);
-    const names = text ?? [...new Set(drawn.flatMap(({ labels }) => labels?.[0] ?? []))].join(' / ');
+    const names = text ?? [...new Set(drawn.flatMap(({ labels }) => labels?.at(-1) ?? []))].join(' / ');
     return drawn[0] && names ? [{ look, text: names, colour: drawn[0].colour }] : [];
   };
   const isChecked = pieces.some(({ labels }) => labels?.includes(w.phases.checking));
+  const hasUpdateDelay = rows.some((row) => row.items.some(({ title }) => title === w.waits.delay));
   const crosses = [...new Set(items.flatMap(({ cross }) => cross ?? []))];
   return [
     ...keyOf('old', w.legend.replaced),
     ...keyOf('stopping', w.phases.stopping),
     ...keyOf('stuck'),
-    ...keyOf('wait', w.phases.delayed),
+    ...keyOf('wait', [w.phases.delayed, ...(hasUpdateDelay ? [w.waits.delay] : [])].join(' / ')),
     ...keyOf('starting', isChecked ? w.legend.unchecked : w.phases.starting),
     ...keyOf('failing'),
     ...keyOf('new', w.phases.running),

@@ -16,6 +16,8 @@ import { waitsOf } from './waits.ts';
 /** The spec has it in nanoseconds. */
 const restartDelayOf = ({ spec }: ServiceView): Micros => (spec.TaskTemplate.RestartPolicy?.Delay ?? 5e9) / 1000;
 
+const slotsOf = (tasks: readonly TaskHistory[]): number => new Set(tasks.map(slotOf)).size;
+
 const runningFrom = ({ phases }: TaskHistory): Micros | undefined => phases.find(({ is }) => is === 'running')?.from;
 
 const isWithin = ({ episode }: HistoryScene, at: Micros | undefined): boolean =>
@@ -118,7 +120,12 @@ function outcomeOf(scene: HistoryScene): string {
     const { repository, tag } = shortImageName(failed?.task.image ?? '');
     const isOtherImage = failed && scene.tasks.at(-1)!.task.image !== failed.task.image;
     if (hasFailed && isOtherImage && last.state !== 'completed')
-      return fill(w.says.imageUndone, { service: code(service), image: code(repository.replace('…/', '') + tag) });
+      return fill(w.says.imageUndone, {
+        service: code(service),
+        n: slotsOf(scene.tasks.filter(({ task }) => task.image === failed.task.image)),
+        all: slotsOf(scene.tasks),
+        image: code(repository.replace('…/', '') + tag),
+      });
     const rolledBack = hasFailed ? w.says.undone : w.says.rolledBack;
     return says(last.state === 'completed' ? updated : rolledBack, n, last.from - begunAt);
   }
@@ -148,8 +155,7 @@ function outcomeOf(scene: HistoryScene): string {
     ({ failure, taskId }) => failure === 'refused' && started.some(({ task }) => task.id === taskId),
   );
   if (started.length > 0) return says(isRefusing ? w.says.startedTooEarly : w.says.started, started.length);
-  const slots = new Set(scene.tasks.map(slotOf)).size;
-  if (ended.length > 0 && present?.mode === 'replicated' && present.desired === slots - ended.length)
+  if (ended.length > 0 && present?.mode === 'replicated' && present.desired === slotsOf(scene.tasks) - ended.length)
     return says(w.says.scaledDown, ended.length);
   return says(ended.length > 0 ? w.says.ended : w.says.steady, ended.length);
 }

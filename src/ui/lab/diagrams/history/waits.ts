@@ -28,7 +28,8 @@ function waitsIn(update: UpdateHistory, { history }: HistoryScene): Wait[] {
   const delays: Wait[] = [];
   for (const at of delay > 0 ? settled : []) {
     const last = delays.at(-1);
-    if (last && at <= last.until) last.until = at + delay;
+    // The tasks of one batch settle a moment apart. Those of a crash loop don't wait for their turn.
+    if (last && at <= last.until) last.until = at <= last.from + delay / 2 ? at + delay : last.until;
     else delays.push({ is: 'delay', from: at, until: at + delay });
   }
   const monitoredFrom = Math.max(renewedAt ?? Infinity, (settled.at(-1) ?? from) + delay);

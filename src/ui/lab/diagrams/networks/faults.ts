@@ -15,23 +15,30 @@ export const blocksOn = (host: string, scene: NetworkScene): Shape[] =>
     is: 'tag',
     icon: 'cross',
     tone: 'bad',
-    text: fill(scene.w.endings.firewall.note, { port: `${overlayPorts[use]}/udp` }),
+    text: fill(scene.w.endings.firewall.note, { port: `${overlayPorts[use]}${use === 'packets' ? '/udp' : ''}` }),
   }));
 
+/** The running services that have another service's name as an alias, with that name. */
+export function impostorsOf({ chosen, details }: NetworkScene): { service: string; name: string }[] {
+  return (details ? chosen : []).flatMap((topic) =>
+    topic.is !== 'network' || !topic.overlay
+      ? []
+      : topic.services.flatMap((service) => {
+          const own = attachmentsOf(service).find(
+            ({ Target }) => Target === topic.overlay!.id || Target === topic.name,
+          );
+          const taken = topic.services.find((other) => other !== service && own?.Aliases?.includes(other.name));
+          return taken && service.running > 0 ? { service: service.name, name: taken.name } : [];
+        }),
+  );
+}
+
 export function aboutFaults(scene: NetworkScene): string | undefined {
-  const { hosts, chosen, details } = scene;
   const { says } = scene.w;
-  for (const { name } of hosts) {
+  for (const { name } of scene.hosts) {
     const [use] = blockedOn(name, scene);
     if (use) return fill(says.blocks[use], { host: code(name) });
   }
-  for (const topic of details ? chosen : []) {
-    if (topic.is !== 'network' || !topic.overlay) continue;
-    for (const service of topic.services) {
-      const own = attachmentsOf(service).find(({ Target }) => Target === topic.overlay!.id || Target === topic.name);
-      const taken = topic.services.find((other) => other !== service && own?.Aliases?.includes(other.name));
-      if (taken) return fill(says.sharedName, { service: code(service.name), name: code(taken.name) });
-    }
-  }
-  return undefined;
+  const [impostor] = impostorsOf(scene);
+  return impostor && fill(says.sharedName, { service: code(impostor.service), name: code(impostor.name) });
 }

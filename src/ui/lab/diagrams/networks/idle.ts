@@ -7,8 +7,16 @@ import type { NetworkScene } from './emphasis.ts';
 
 const minute = 60_000_000;
 
+interface IdleConnection {
+  readonly links: Link[];
+  readonly below: Shape[];
+  readonly sentence: string;
+  /** By workload. The load balancer is on the client's node. */
+  readonly warnings: Readonly<Record<string, string>>;
+}
+
 /** A connection that a task in focus keeps open, against the time for which its load balancer remembers it. */
-export function idleConnectionOf(scene: NetworkScene): { links: Link[]; below: Shape[]; sentence: string } | undefined {
+export function idleConnectionOf(scene: NetworkScene): IdleConnection | undefined {
   const { view, hosts, details, focus, bands } = scene;
   const w = scene.w.idle;
   const workloadOf = (id: string) =>
@@ -36,9 +44,8 @@ export function idleConnectionOf(scene: NetworkScene): { links: Link[]; below: S
   const lanes = [tierAnchor(lane, client.container!.host), tierAnchor(lane, server.container!.host)] as const;
   const isBroken = state === 'forgotten';
   return {
-    links: [
-      { from: client.id, to: server.id, lanes, tone, isDashed: isBroken, stops: isBroken ? 'midway' : undefined },
-    ],
+    links: [{ from: client.id, to: server.id, lanes, tone, isDashed: isBroken }],
+    warnings: isBroken ? { [client.id]: w.dropped } : {},
     below: [
       {
         is: 'meter',

@@ -8,7 +8,7 @@ import { isFocused, nothingInFocus } from '../focus.ts';
 import { hasListedOnWorker } from './bands.ts';
 import { callsOf } from './calls.ts';
 import { isAttached, isDenied, meshOf, type Emphasis, type NetworkScene } from './emphasis.ts';
-import { aboutFaults } from './faults.ts';
+import { aboutFaults, impostorsOf } from './faults.ts';
 import { idleConnectionOf } from './idle.ts';
 import { membershipOf } from './membership.ts';
 import { portAnchor, portName, portsTier } from './ports.ts';
@@ -20,6 +20,7 @@ export function overviewOf(scene: NetworkScene): Emphasis {
   const [first] = chosen;
   const idle = idleConnectionOf(scene);
   const calls = idle ?? callsOf(scene);
+  const impostors = impostorsOf(scene);
   const isPartOf = (topic: Topic, workload: Workload): boolean =>
     topic.is === 'ports'
       ? workload.owner === topic.name
@@ -31,7 +32,10 @@ export function overviewOf(scene: NetworkScene): Emphasis {
     annotate: (workload) => {
       const topic = chosen.find((each) => isPartOf(each, workload));
       const note = topic?.is === 'ports' ? fill(w.ports.target, { port: portOf(topic, scene).target }) : undefined;
-      return { isDimmed: first && !topic && !focus.includes(workload.owner), note };
+      const alias = impostors.find(({ service }) => service === workload.owner)?.name;
+      const warning = alias === undefined ? idle?.warnings[workload.id] : fill(w.alias, { name: code(alias) });
+      const below: Shape[] = warning ? [{ is: 'text', text: warning, tone: 'bad' }] : [];
+      return { isDimmed: first && !topic && !focus.includes(workload.owner), note, below };
     },
     below:
       idle?.below ??

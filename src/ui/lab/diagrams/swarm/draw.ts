@@ -89,6 +89,8 @@ function roleOf(row: HostRow, scene: Scene<SwarmDetails>, { roles, duties }: Wor
   const name = title(role === desiredRole ? roles[role] : roles.becoming[desiredRole]);
   if (apart) return [name, text(duties.apart, 'warn')];
   if (!details) return [name];
+  if (host.powered && host.engine !== 'running' && !isSilent(scene, row))
+    return [name, text(duties.engineDown, 'warn')];
   if (isSilent(scene, row)) return [name, ...heartbeatOf(scene, row, false)];
   if (!(row.name in details.sessions) && host.swarm.state !== 'pending')
     return [name, text(state === 'down' && row.status ? duties.down : duties.silent, 'warn')];

@@ -42,6 +42,8 @@ export function storyOf(scene: Scene<SwarmDetails>, w: Words): Story {
     .find(Boolean);
   const isLatest =
     join && (isAdmitted(join) ? news?.is === 'joined' && news.hostname === join.host : join.at > (news?.at ?? 0));
+  const resting = restingManagerOf(scene, w);
+  if (resting) return resting;
   if (trouble) return trouble;
   if (ownCommands(scene, 'swarm join-token').some((each) => each.has('--rotate'))) return { sentence: w.says.rotated };
   const backup = asked || isFocused(scene) ? undefined : backupStory(scene, details, w);
@@ -70,6 +72,15 @@ function summaryOf(scene: Scene<SwarmDetails>, { says }: Words): string {
   if (version && others.length === 0 && isAboutHosts(scene))
     return fill(says.sameVersion, { version, n: members.length });
   return fill(workers > 0 ? says.members : says.onlyManagers, { managers, workers });
+}
+
+/** One of several managers, while its engine is stopped or restarting. */
+function restingManagerOf({ hosts, view }: Scene, { says }: Words): Story | undefined {
+  const managers = hosts.filter(({ node, apart }) => node?.role === 'manager' && !apart);
+  const host = managers.find((row) => row.host.powered && row.host.engine !== 'running');
+  if (!host || managers.length < 2 || view.swarm?.leader === undefined) return undefined;
+  const n = managers.filter((row) => row.host.powered && row.host.engine === 'running').length;
+  return { sentence: fill(says.managerResting, { host: code(host.name), n, all: managers.length }), host };
 }
 
 /** A node that takes tasks again with a newer engine than others have. */

@@ -83,7 +83,7 @@ export const dataDiagram = {
     volumes: '{n} hosts each have their own volume called {name}. They share no files.',
     unnamed: 'The container keeps its files in an anonymous volume.',
     bound: 'A bind mount shows each container the {name} of its own host.',
-    left: 'The {name} on {host} is unused. The one on {other} is a different volume.',
+    left: 'The volume {name} on {host} is unused. The one on {other} is a different volume.',
     leftForEmpty: 'The files stayed on {host}. On {other}, {name} is a new, empty volume.',
     leftForNew: 'Your data is still on {host}. On {other}, {name} is a new volume that started empty.',
     lost: 'The disk of {host} is gone, and so is the data that {service} kept on it.',

@@ -24,6 +24,7 @@ export const networksDiagram = {
   idle: {
     silence: 'No packet for {n} min',
     recent: 'A packet has just passed',
+    dropped: '✕ Forgotten by this node’s load balancer',
     timeout: 'The load balancer forgets it at {timeout} min',
     says: {
       waiting: '{client} keeps a connection open through a virtual IP, but sends nothing on it.',
@@ -31,6 +32,7 @@ export const networksDiagram = {
       kept: '{client} sends a keepalive every {every} min, so the load balancer remembers its connection.',
     },
   },
+  alias: 'Also answers to {name}',
   earlier: 'Earlier: {what}',
   asks: 'asks',
   fromBrowser: 'Your browser',
@@ -146,7 +148,7 @@ export const networksDiagram = {
     onlyManagers: 'So far, only the managers know the overlay network {name}.',
     blocks: {
       packets: 'The firewall on {host} keeps out all traffic from other nodes’ containers.',
-      names: 'The firewall on {host} keeps it from learning the names of other nodes’ tasks.',
+      names: 'The firewall on {host} keeps it and the other nodes from sharing their tasks’ names.',
     },
     sharedName: '{service} has the alias {name}, so that name leads to two services.',
     roundRobin: '{service} has no virtual IP, so its name resolves to the addresses of its tasks.',

@@ -26,6 +26,7 @@ export const networksDiagram: typeof en.networksDiagram = {
   idle: {
     silence: '{n}분째 패킷 없음',
     recent: '방금 패킷이 지나감',
+    dropped: '✕ 이 노드의 로드 밸런서가 연결을 잊음',
     timeout: '{timeout}분이 지나면 로드 밸런서가 연결을 정리',
     says: {
       waiting: '{client|은/는} 가상 IP를 거치는 연결을 열어 둔 채 아무것도 보내지 않고 있어요.',
@@ -33,6 +34,7 @@ export const networksDiagram: typeof en.networksDiagram = {
       kept: '{client|이/가} {every}분마다 keepalive를 보내서 로드 밸런서가 연결을 유지해요.',
     },
   },
+  alias: '{name} 이름으로도 조회됨',
   earlier: '이전 결과: {what}',
   asks: '요청',
   fromBrowser: '내 브라우저',
@@ -141,7 +143,7 @@ export const networksDiagram: typeof en.networksDiagram = {
     onlyManagers: '{name} 오버레이 네트워크는 아직 매니저만 알고 있어요.',
     blocks: {
       packets: '{host}의 방화벽이 다른 노드의 컨테이너에서 오는 트래픽을 모두 막고 있어요.',
-      names: '{host}의 방화벽 때문에 다른 노드에 있는 태스크의 이름을 전달받지 못해요.',
+      names: '{host}의 방화벽 때문에 이 노드와 다른 노드들이 서로 태스크 이름을 주고받지 못해요.',
     },
     sharedName: '{service}에 {name} 별칭이 있어서, 이 이름이 서비스 2개를 가리켜요.',
     roundRobin: '{service}에는 가상 IP가 없어서, 이름을 조회하면 태스크들의 주소가 나와요.',

@@ -112,12 +112,12 @@ test("a name that wasn't found earlier gets no reason from the repaired swarm", 
 
 test.each([
   [4789, 'keeps out all traffic'],
-  [7946, 'from learning the names'],
+  [7946, 'from sharing their tasks’ names'],
 ])("a rule against the overlay's port %i is drawn on its host, unless it's the cause to find", async (port, words) => {
   await swarm.run(`iptables -A INPUT -p udp --dport ${port} -j DROP`, far);
   const picture = await swarm.picture('networks', { focus: ['app'] });
   expect(picture.sentence).toContain(words);
-  expect(wordsIn(picture, far)).toContain(`Firewall blocks ${port}/udp`);
+  expect(wordsIn(picture, far)).toContain(`Firewall blocks ${port === 4789 ? '4789/udp' : port}`);
   expect(wordsIn(picture, near).join()).not.toContain('Firewall');
   expect(wordsIn(await swarm.picture('networks', { focus: ['app'], withheld: true }), far).join()).not.toContain(
     'Firewall',

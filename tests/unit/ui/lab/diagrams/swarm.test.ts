@@ -114,7 +114,7 @@ test("a backup of a manager's data is drawn on each host that has one, and other
   expect((await lab.picture('swarm')).sentence).toContain('would be lost along with that manager');
   await lab.run(`scp swarm.tgz ${first}:/tmp/; scp other.tgz ${second}:/tmp/`);
   const picture = await lab.picture('swarm');
-  expect(picture.sentence).toContain(`\`${first}\` keeps a backup`);
+  expect(picture.sentence).toContain(`\`${first}\` has a copy of the backup`);
   expect(wordsIn(picture, first)).toContain('/tmp/swarm.tgz');
   expect(wordsIn(picture, second)).not.toContain('Backup of the swarm');
 });
