@@ -92,7 +92,9 @@ function filesOn({ name: host, node, workloads }: HostRow, plan: Plan): Shape[] 
   }
   if (tags.size > 0) return [{ is: 'row', shapes: [...tags.values()] }];
   const kind = subjects.flatMap(({ references }) => references)[0]?.kind;
-  return node && kind ? [{ is: 'text', text: w.none[kind], tone: 'quiet', isOptional: true }] : [];
+  return node && kind && workloads.length > 0
+    ? [{ is: 'text', text: w.none[kind], tone: 'quiet', isOptional: true }]
+    : [];
 }
 
 /** Where the subject's tasks see what is on the disk, and their directories in memory. */

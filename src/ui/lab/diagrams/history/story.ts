@@ -113,7 +113,9 @@ function outcomeOf(scene: HistoryScene): string {
     const n = ended.filter(
       (life) => life.task.state === 'failed' && bornAt(life) >= begunAt && life.outdatedAt === undefined,
     ).length;
-    const updated = n > 0 ? w.says.updatedBadly : w.says.updated;
+    const hasOneImage = scene.tasks.every(({ task }) => task.image === scene.tasks[0]!.task.image);
+    const updated =
+      n > 0 ? w.says.updatedBadly : hasOneImage && ended.length > 0 ? w.says.reconfigured : w.says.updated;
     // Requests that failed before a rollback mustn't seem to be its fault.
     const hasFailed = ended.some((life) => life.until! <= begunAt + second && endsBadly(life));
     const failed = ended.findLast((life) => life.until! <= last.from && endsBadly(life));

@@ -6,6 +6,7 @@ import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { Picture, Shape, Tier } from '../../map/model/picture.ts';
 import { separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';
+import { publishedPorts } from '../../map/model/published-ports.ts';
 import type { Diagram } from '../diagram.ts';
 import { neutralPicture, outcomeOf } from '../neutral-picture.ts';
 import { aboutJourney, ownJourney } from '../own-journey.ts';
@@ -46,11 +47,20 @@ export const draw: Diagram<NetworksDetails> = (given) => {
   const buttons = topicButtons(offered, chosen, journey && (followed ? 'shown' : 'offered'), given, w);
   return {
     ...picture,
-    below: [...(picture.below ?? []), ...earlierFailure(followed?.onward ?? followed, scene)],
+    below: [...(picture.below ?? []), ...earlierFailure(followed?.onward ?? followed, scene), ...strayVisitors(scene)],
     above: [...separateSwarms(hosts, t), ...(offered.length > 0 ? [buttons] : [])],
     ...(!details && { sentence: outcomeOf(given) ?? picture.sentence, question: neutralPicture(given).question }),
   };
 };
+
+/** Their failures would otherwise be blamed on the ports that are drawn. */
+function strayVisitors({ view, details, hasPorts, w }: NetworkScene): Shape[] {
+  const { port, recent = [] } = view.visitors ?? {};
+  const isClosed = recent.at(-1)?.failure === 'refused' && publishedPorts(view).every(({ number }) => number !== port);
+  return details && hasPorts && isClosed
+    ? [{ is: 'text', text: fill(w.strayVisitors, { port: port! }), tone: 'warn' }]
+    : [];
+}
 
 /** From top to bottom, as a request from outside gets there: ports, the routing mesh, containers and their networks. */
 function pictureOf({ networks, annotate, dialed, ...rest }: Emphasis, scene: NetworkScene): Picture {

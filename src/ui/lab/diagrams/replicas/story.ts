@@ -143,8 +143,10 @@ const aboutNewNode: Teller = (scene) => {
 };
 
 /** With a single replica, the order of an update decides whether there's a gap. */
-function updatedOf({ service, w: { says } }: ServiceScene): string {
-  if (service.desired !== 1 || service.ports.length === 0) return says.updated;
+function updatedOf(scene: ServiceScene): string {
+  const { service } = scene;
+  const { says } = scene.w;
+  if (service.desired !== 1 || service.ports.length === 0) return isForced(scene) ? says.forced : says.updated;
   return service.spec.UpdateConfig?.Order === 'start-first' ? says.updatedWithoutGap : says.updatedWithGap;
 }
 
@@ -164,7 +166,7 @@ const aboutLatest: Teller = (scene) => {
   );
   if (lastEnd < (scene.since ?? 0)) return undefined;
   if (update?.completedAt !== undefined && update.completedAt >= Math.max(changedAt, newest?.task!.createdAt ?? 0))
-    return fill(update.state !== 'completed' ? says.rolledBack : isForced(scene) ? says.forced : updatedOf(scene), {
+    return fill(update.state !== 'completed' ? says.rolledBack : updatedOf(scene), {
       service: code(name),
     });
   const old = newest && newest.task!.createdAt > changedAt ? predecessorOf(scene, newest) : undefined;

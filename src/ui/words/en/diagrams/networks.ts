@@ -33,6 +33,7 @@ export const networksDiagram = {
     },
   },
   alias: 'Also answers to {name}',
+  strayVisitors: 'Visitors still come to port {port}, which no service publishes.',
   earlier: 'Earlier: {what}',
   asks: 'asks',
   fromBrowser: 'Your browser',

@@ -82,6 +82,7 @@ export const historyDiagram: typeof en.historyDiagram = {
     rollingBack: '매니저가 {service|을/를} 롤백하고 있어요.',
     paused: '새 태스크가 실패해서 {service}의 업데이트가 멈췄어요.',
     updated: '{service} 업데이트에 {time|이/가} 걸렸어요.',
+    reconfigured: '이번 업데이트는 {service}의 태스크를 교체했고, {time} 걸렸어요.',
     updatedBadly: '업데이트는 {time} 만에 완료로 처리됐지만, 태스크 {n}개가 실패했어요.',
     completedInVain: '{service}의 업데이트는 completed로 끝났지만 태스크는 계속 실패하고 있어요.',
     undone: '새 태스크가 실패해서 {service|이/가} 이전 스펙으로 돌아갔어요.',

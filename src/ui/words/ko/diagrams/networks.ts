@@ -35,6 +35,7 @@ export const networksDiagram: typeof en.networksDiagram = {
     },
   },
   alias: '{name} 이름으로도 조회됨',
+  strayVisitors: '방문자는 아직 {port}번 포트로 오는데, 그 포트를 공개한 서비스가 없어요.',
   earlier: '이전 결과: {what}',
   asks: '요청',
   fromBrowser: '내 브라우저',

@@ -70,7 +70,7 @@ export const placementDiagram: typeof en.placementDiagram = {
     waiting: '{task|은/는} 아직 노드를 기다리고 있어요.',
     global: '{service|은/는} 글로벌 모드라서 {all}대 중 조건에 맞는 {n}대가 태스크를 하나씩 받아요.',
     idle: '{host}에는 {service} 태스크가 없어요. 새로 만드는 태스크만 여기로 올 수 있어요.',
-    full: '{service}의 새 태스크를 받을 노드가 없어요. 더 만들면 Pending으로 남아요.',
+    full: '{service|을/를} 더 받을 수 있는 노드가 없어서, 새 태스크는 Pending으로 남아요.',
     evicted: '{other|이/가} 더는 제약 조건에 맞지 않아서 {task|을/를} {host}에 새로 띄웠어요.',
     paused: '{other|이/가} 일시 정지 상태라서 {service}의 새 태스크는 다른 노드로 갔어요.',
     even: '새 태스크가 매번 가장 적게 가진 노드로 가서 {service|이/가} 고르게 퍼졌어요: {counts}.',

@@ -60,7 +60,7 @@ test('a decision is played with the nodes as the scheduler saw them', async () =
   expect(compared.links!.filter(({ stops }) => !stops)).toMatchObject([{ to: host }]);
   const placed = await swarm.picture('placement');
   expect(wordsIn(placed, host)).toContain('At the limit of 1');
-  expect(placed.sentence).toContain('one would stay Pending');
+  expect(placed.sentence).toContain('a new task would stay Pending');
   expect(placed.event!.steps[2]).toBe(`\`web.3\` went to \`${host}\`, the only node that qualified.`);
 });
 
