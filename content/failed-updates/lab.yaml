@@ -76,7 +76,8 @@ steps:
         seen:
           - { service: web, update: paused }
           - { tasks: web, image: demo/web:2.0-crash, slots: 1 }
-      - { service: web, image: demo/web:1.0, running: 3 }
+      - { service: web, image: demo/web:1.0, quiet: true }
+      - { id: recovered, service: web, running: 3 }
     outputs:
       one:
         at: start

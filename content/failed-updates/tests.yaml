@@ -125,8 +125,8 @@ canary:
         - docker service rollback web
       unmet: web-paused-one
       message:
-        en: 'Set a delay and the failure action `pause`, then release the broken version.'
-        ko: '업데이트 간격을 주고 실패 시 동작을 `pause`로 바꾼 뒤 고장 난 버전을 배포하세요.'
+        en: 'Set a delay that outlasts the crash and the failure action `pause`, then release the broken version.'
+        ko: '앱이 죽는 시간보다 긴 업데이트 간격을 주고 실패 시 동작을 `pause`로 바꾼 뒤 고장 난 버전을 배포하세요.'
     - actions:
         - docker service update --update-delay 10s web
         - docker service update --image demo/web:2.0-crash web

@@ -114,6 +114,7 @@ steps:
       - sleep 10
     checks:
       - { requests: api, from: client, answered-by: 1 }
+      - { id: both, run: 'for h in 102 103; do nc -z -w 2 192.168.99.$h 7946 || exit; done', quiet: true, since: 2 }
     solution:
       - host: swarm-worker2
         run: iptables -D INPUT -p udp --dport 7946 -j DROP; iptables -D INPUT -p tcp --dport 7946 -j DROP

@@ -123,6 +123,13 @@ on-your-own:
         run: docker exec $(docker ps -q -f name=client) wget -qO- -T 3 api
   nearMisses:
     - actions:
+        - host: swarm-worker2
+          run: iptables -D INPUT -p udp --dport 7946 -j DROP
+        - sleep 15
+        - host: '@client'
+          run: docker exec $(docker ps -q -f name=client) wget -qO- -T 3 api
+      unmet: both
+    - actions:
         - docker service update -q --force api
         - host: '@client'
           run: docker exec $(docker ps -q -f name=client) wget -qO- -T 3 api

@@ -45,6 +45,7 @@ steps:
     focus: typo
     checks:
       - { tasks: typo, rejected: 1 }
+      - { id: looked, printed: Rejected, since: 2 }
       - { service: typo, running: 1 }
     solution:
       - docker service create -d --name typo nginx:1.99

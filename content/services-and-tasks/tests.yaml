@@ -92,12 +92,18 @@ bad-image:
   alternatives:
     - - docker service create -d --name typo nginx:1.99
       - until: { tasks: typo, rejected: 1 }
+      - docker service ps typo
       - docker service rm typo
       - docker service create --name typo nginx:1.25
     - - docker service create -d --name typo ngimx
       - until: { tasks: typo, rejected: 1 }
+      - docker service ps typo
       - docker service update -d --image nginx typo
   nearMisses:
+    - actions:
+        - docker service create -d --name typo nginx:1.99; sleep 3
+        - docker service update --image nginx:1.25 typo
+      unmet: looked
     - actions:
         - docker service create -d --name typo nginx:1.99
         - sleep 3

@@ -38,9 +38,6 @@ steps:
 
   networks:
     diagram: networks
-    setup:
-      - file: /root/shop.yml
-        from: new-config/shop.yml
     checks:
       - { service: shop_web, isolated-from: shop_redis }
       - { service: shop_api, shares-network-with: shop_redis }
@@ -65,6 +62,7 @@ steps:
       - { service: shop_api, exists: false }
       - { service: shop_redis, exists: false }
       - { volume: shop_data, hosts: '>= 1' }
+      - { id: whole, run: 'test -z "$(docker config ls -q -f name=shop_)"', quiet: true, since: 2 }
 
   on-your-own:
     diagram: data
@@ -75,6 +73,10 @@ steps:
       - { notes: bookmarks, 메모: 북마크 }
     checks:
       - { service: notes_redis, stack: notes, volume: notes_data, target: /data, pinned: true }
+      - id: for-good
+        run: docker service inspect -f '{{json .Spec.TaskTemplate.Placement}}' notes_redis | grep -qE 'node.(hostname|id|labels)'
+        quiet: true
+        since: 2
     solution:
       - file: /root/notes.yml
         from: notes.yml

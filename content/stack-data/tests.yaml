@@ -155,7 +155,11 @@ networks:
 remove:
   alternatives:
     - - docker service rm shop_web shop_api shop_redis
+      - docker stack rm shop
   nearMisses:
+    - actions:
+        - docker service rm shop_web shop_api shop_redis
+      unmet: whole
     - actions:
         - docker service rm shop_web
       unmet: { service: shop_redis, exists: false }
@@ -177,6 +181,13 @@ remove:
 
 on-your-own:
   nearMisses:
+    - actions:
+        - file: /root/notes.yml
+          content: |
+            services: {redis: {image: redis, volumes: ["data:/data"], deploy: {placement: {constraints: [node.role == manager]}}}}
+            volumes: {data: {}}
+        - docker stack deploy -c notes.yml notes
+      unmet: for-good
     - actions:
         - file: /root/notes.yml
           content: |

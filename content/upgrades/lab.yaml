@@ -82,7 +82,11 @@ steps:
       - { node: swarm-manager2, status: ready, confirmed: true, quiet: true, since: 2 }
       - {
           id: drained,
-          seen: { node: swarm-manager2, availability: drain, engine-version: latest },
+          all:
+            [
+              { seen: { node: swarm-manager2, availability: drain, engine-version: 28.2.2 } },
+              { seen: { node: swarm-manager2, availability: drain, engine-version: latest } },
+            ],
           quiet: true,
           since: 2,
         }
@@ -102,12 +106,6 @@ steps:
       - file: /root/upgrade.sh
         from: upgrade.sh
     checks:
-      - { swarm: { engine-version: latest, except: [swarm-manager2], managers: 3 } }
-      - id: two-managers-stopped
-        never: { swarm: { stopped-managers: 2, among: [swarm-manager, swarm-manager2, swarm-manager3] } }
-      - { swarm: { ready: 4 } }
-      - { tasks: web, per-active-node: 1 }
-      - { service: web, running: 4 }
       - id: managers-first
         since: 2
         all:
@@ -117,6 +115,12 @@ steps:
           - never:
               - { node: swarm-worker1, status: ready, engine-version: latest }
               - { node: swarm-manager3, status: ready, engine-version: 28.2.2 }
+      - { swarm: { engine-version: latest, except: [swarm-manager2], managers: 3 } }
+      - id: two-managers-stopped
+        never: { swarm: { stopped-managers: 2, among: [swarm-manager, swarm-manager2, swarm-manager3] } }
+      - { swarm: { ready: 4 } }
+      - { tasks: web, per-active-node: 1 }
+      - { service: web, running: 4 }
     solution:
       - sh upgrade.sh swarm-manager3
       - sh upgrade.sh swarm-manager

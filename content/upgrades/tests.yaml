@@ -60,6 +60,13 @@ roll:
       - docker node update --availability active swarm-manager2
   nearMisses:
     - actions:
+        - host: swarm-manager2
+          run: apt-get install -y docker-ce=5:29.7.2* docker-ce-cli=5:29.7.2* containerd.io
+        - until: { node: swarm-manager2, engine-version: latest }
+        - docker node update --availability drain swarm-manager2; sleep 3
+        - docker node update --availability active swarm-manager2
+      unmet: drained
+    - actions:
         - docker node update --availability drain swarm-manager2
         - host: swarm-manager2
           run: apt-get install -y docker-ce=5:29.7.2* docker-ce-cli=5:29.7.2* containerd.io
