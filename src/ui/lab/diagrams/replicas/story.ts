@@ -37,7 +37,15 @@ const aboutNodes: Teller = (scene) => {
   const abandoned = past.filter((row) => reallyRuns(scene, row.task) && hostOf(scene, row)?.status?.glyph === 'down');
   const host = abandoned[0] && hostOf(scene, abandoned[0])!;
   const n = abandoned.filter((row) => hostOf(scene, row) === host).length;
-  return host && fill(says.abandoned, { n, service: code(scene.service.name), host: code(host.name) });
+  return (
+    host &&
+    fill(n > 1 ? says.abandonedMany : says.abandoned, {
+      n,
+      task: code(abandoned[0]!.name),
+      service: code(scene.service.name),
+      host: code(host.name),
+    })
+  );
 };
 
 const aboutHealth: Teller = ({ wanted, details, view, w: { says } }) => {
