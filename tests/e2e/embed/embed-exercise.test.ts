@@ -125,6 +125,7 @@ test('on request, a lab shows the whole lesson: commands, predictions, outputs a
   await step.locator('.quiz label').first().click();
   await expect(output).toBeHidden();
   await step.locator('[data-run*="secret create"]').first().click();
+  await step.locator('[data-run*="secret inspect"]').first().click();
   await expect(lab!.frame.locator('.dock.met')).toBeInViewport();
   await expect(output).toContainText('my_mysql_password');
   await expect(step.locator('.verdict .because')).toBeVisible();

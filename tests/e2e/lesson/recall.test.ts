@@ -6,7 +6,7 @@ import { HostTerminal } from '../host-terminal.ts';
 
 test('a known command is asked for by what it does, and one click away', async ({ page }) => {
   await page.goto('/en/self-healing/');
-  const known = page.locator('[data-step="kill-one"] .recall').filter({ hasText: 'List the tasks of web and' });
+  const known = page.locator('[data-step="kill-one"] .recall').filter({ hasText: 'List the tasks of web' });
   await expect(known.locator('[data-run]')).toBeHidden();
   await known.getByText(recallWords.en.show).click();
   await known.getByRole('button', { name: 'Run' }).click();
@@ -37,7 +37,7 @@ test(
 
 test('a command that is typed from memory gets a tick, until it is undone', async ({ page }) => {
   await page.goto('/en/self-healing/');
-  const known = page.locator('[data-step="kill-one"] .recall').filter({ hasText: 'List the tasks of web and' });
+  const known = page.locator('[data-step="kill-one"] .recall').filter({ hasText: 'List the tasks of web' });
   const manager = new HostTerminal(page, 'swarm-manager');
   await manager.enter();
   await manager.run('docker service ps wbe');
