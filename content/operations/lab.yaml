@@ -125,6 +125,7 @@ steps:
       - until: { tasks: mail, pending: true }
     checks:
       - { service: mail, running: 1 }
+      - { service: mail, repository: nginx, quiet: true, since: 2 }
     solution:
       - docker service ps --no-trunc mail
       - docker node update --label-add zone=b swarm-worker1

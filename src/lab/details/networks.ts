@@ -37,8 +37,12 @@ function deniedPorts(cluster: Cluster): NetworksDetails['denied'] {
       const visitor = hosts.find(([other]) => other !== name)?.[1].host;
       const isDenied = (port: number, protocol: 'tcp' | 'udp'): boolean =>
         visitor !== undefined && isFirewalled(visitor.plug, host.plug, port, protocol);
+      // `ufw` lets open connections through, so only its rule shows that it's meant to close a port.
+      const rules = host.plug.netfilter.tables.filter?.get('INPUT')?.rules ?? [];
+      const hasRule = (port: number): boolean =>
+        rules.some(({ text, target }) => /^(DROP|REJECT)$/.test(target) && text.includes(`tcp --dport ${port} `));
       const own = Object.values(overlayPorts).filter((port) => isDenied(port, 'udp'));
-      return [name, [...ports.filter((port) => isDenied(port, 'tcp')), ...own]];
+      return [name, [...ports.filter((port) => hasRule(port) || isDenied(port, 'tcp')), ...own]];
     }),
   );
 }

@@ -108,7 +108,7 @@ export const replicasDiagram = {
       '{service} went from {from} to {to}. The manager stopped {n} {n|task|tasks}, on the fullest nodes first.',
     scaledBack: '{service} is back from 0 replicas, with the settings that it had.',
     lostNode: '{host} is Down, and its tasks of {service} have been replaced on other nodes.',
-    namesake: 'This {service} is a new service. The old one had to be removed before it could start.',
+    namesake: 'This {service} is a new service, which has taken the name of the one that was removed.',
     scaledToZero: '{service} has no tasks, but the manager still has its settings.',
     newNode: '{host} got a task of {service}, but none of {other}.',
     unlikeEndings: '{complete} ended as Complete, and {failed} as Failed. Both were replaced.',

@@ -3,7 +3,7 @@ export const swarmDiagram = {
   firstSwarm: 'A swarm of {n}',
   labels: '{n|Label|Labels}: {labels}',
   autolock: 'Autolock',
-  keyElsewhere: 'The unlock key isn’t on its disk',
+  keyElsewhere: 'Docker doesn’t store the unlock key',
   backup: 'Backup of the swarm',
   former: 'The swarm still lists {n} old {n|node|nodes} that no host answers for: {names}',
   roles: {

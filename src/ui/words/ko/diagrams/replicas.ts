@@ -105,7 +105,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
     scaledDown: '{service|을/를} {from}개에서 {to}개로 줄이자, 매니저가 태스크가 많은 노드부터 {n}개를 멈췄어요.',
     scaledBack: '0개로 줄였던 {service|이/가} 예전 설정 그대로 돌아왔어요.',
     lostNode: '{host|은/는} Down이고, 거기 있던 {service} 태스크는 다른 노드의 새 태스크로 교체됐어요.',
-    namesake: '지금의 {service|은/는} 이름만 같은 새 서비스예요. 예전 서비스를 먼저 지워야 했어요.',
+    namesake: '지금의 {service|은/는} 삭제된 서비스의 이름을 물려받은 새 서비스예요.',
     scaledToZero: '{service}의 태스크는 하나도 없지만, 설정은 매니저에 그대로 남아 있어요.',
     newNode: '{host}에 {service} 태스크는 생겼지만 {other} 태스크는 생기지 않았어요.',
     unlikeEndings: '{complete|은/는} Complete로, {failed|은/는} Failed로 끝났어요. 둘 다 교체됐고요.',

@@ -5,7 +5,7 @@ export const swarmDiagram: typeof en.swarmDiagram = {
   firstSwarm: '노드 {n}대인 스웜',
   labels: '라벨 {n}개: {labels}',
   autolock: '자동 잠금',
-  keyElsewhere: '잠금 해제 키는 디스크에 없음',
+  keyElsewhere: 'Docker는 잠금 해제 키를 저장하지 않음',
   backup: '스웜 백업',
   former: '호스트 없이 목록에만 남은 노드 {n}대: {names}',
   roles: {

@@ -86,9 +86,12 @@ test('a published port that a firewall has blocked is not drawn as open', async 
   expect(wordsIn(picture, far)).toContain(':8080 open, to the mesh');
 });
 
-test("a firewall that Docker's own rules come before is shown as bypassed", async () => {
+test.each([
+  'iptables -A INPUT -p tcp --dport 8080 -j DROP',
+  'ufw allow 22,7946/tcp && ufw allow 4789,7946/udp && ufw deny 8080 && ufw --force enable',
+])("a firewall that Docker's own rules come before is shown as bypassed: %s", async (rule) => {
   await swarm.run('docker service update -q --publish-add 8080:80 api');
-  await swarm.run('iptables -A INPUT -p tcp --dport 8080 -j DROP', near);
+  await swarm.run(rule, near);
   const sentence = async (): Promise<string> => (await swarm.picture('networks', { focus: ['api'] })).sentence;
   expect(await sentence()).toContain('has a firewall rule against port');
   expect(await swarm.run(`curl -s -m 2 ${near}:8080`)).toContain('web 1.0');
