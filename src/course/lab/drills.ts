@@ -62,7 +62,9 @@ export const drillSchema = z.strictObject({
   each: z
     .literal('node')
     .optional()
-    .describe('Repeats the events for each node of the swarm. `noticed` then applies to each turn.'),
+    .describe(
+      'Repeats the events for each node of the swarm, or each host if there is none. `noticed` then applies to each turn.',
+    ),
   except: z.string().optional().describe('With `each`, a host that is spared, such as `@SERVICE`.'),
   diagram: z.enum(diagramNames).optional().describe("What its replay shows. By default, the step's diagram."),
   focus: focusSchema.describe("What its replay is about. By default, the step's focus."),

@@ -104,9 +104,10 @@ export class DrillRun {
   #turnsOf({ each }: Drill): (string | undefined)[] {
     if (!each) return [undefined];
     const spared = each.except && this.#hostOf(each.except);
-    return [...this.#cluster.machines].flatMap(([name, { host, engine }]) =>
-      host.powered && engine.member.internals.disk && name !== spared ? name : [],
-    );
+    const up = [...this.#cluster.machines.values()].filter(({ host }) => host.powered);
+    const nodes = up.filter(({ engine }) => engine.member.internals.disk);
+    // Otherwise a site without a swarm would pass untested.
+    return (nodes.length > 0 ? nodes : up).flatMap(({ host }) => (host.name === spared ? [] : host.name));
   }
 
   /** Undefined for a service that isn't running. */

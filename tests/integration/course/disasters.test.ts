@@ -63,7 +63,7 @@ test('each node dies in turn, except the one that is spared, and the limit appli
 
 test('a shop that depends on one node is told which', async () => {
   const lab = await shopWith('--constraint node.hostname==swarm-worker1');
-  expect((await staged(lab, outages, { noticed: 20 })).verdict).toContain('the turn of swarm-worker1');
+  expect((await staged(lab, outages, { noticed: 20 })).verdict).toContain('the round for swarm-worker1');
 });
 
 test('a fire finds the database, and its orders are gone even if the host is switched on again', async () => {
@@ -111,4 +111,10 @@ test("an event's own sentence explains its failure, with the command's output", 
   const unmet = { en: 'The blog said {output}.', ko: '블로그의 응답: {output}' };
   const events = [{ title, run: 'echo 404; false', unmet }];
   expect((await staged(await shopWith(''), { events })).verdict).toBe('The blog said 404.');
+});
+
+test('without a swarm, every host has its turn, so that a single container does not pass', async () => {
+  const lab = createLab(headerOf({ ...topologyOf({ nodes: 1, managers: 1, swarm: false }), engine: 29 }, 'disasters'));
+  await runCommand(lab, 'swarm-manager', 'docker run -d -p 80:80 demo/shop:1.0; sleep 15');
+  expect((await staged(lab, { ...outages, each: {} }, { noticed: 20 })).verdict).toContain('swarm-manager');
 });

@@ -44,7 +44,7 @@ const messages = {
     '{name|이/가} 메모리 제한에 걸려 종료됐는데, 2분이 지나도 대신할 태스크가 뜨지 않았어요.',
     '{name} was killed at its memory limit, and had no working replacement two minutes later.',
   ),
-  drillInTurn: text('{host} 차례에 생긴 일이에요.', 'That happened when it was the turn of {host}.'),
+  drillInTurn: text('{host} 차례에 생긴 일이에요.', 'That was in the round for {host}.'),
   drillLeft: text('테스트가 끝난 사본에서는 {what}', 'In the copy, after the test: {what}'),
   drillNoAnswer: text(
     '장애를 일으키기도 전에 {port}번 포트에서 응답을 받지 못한 고객이 있었어요.',
