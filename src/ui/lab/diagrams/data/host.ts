@@ -92,7 +92,7 @@ function filesOn({ name: host, node, workloads }: HostRow, plan: Plan): Shape[] 
   }
   if (tags.size > 0) return [{ is: 'row', shapes: [...tags.values()] }];
   const kind = subjects.flatMap(({ references }) => references)[0]?.kind;
-  // Files that are still on their way in the step that is shown have really arrived.
+  // A replay may be hiding a file that the host already has.
   return node && kind && workloads.length > 0 && files.length === 0
     ? [{ is: 'text', text: w.none[kind], tone: 'quiet', isOptional: true }]
     : [];

@@ -167,7 +167,7 @@ export const networksDiagram = {
     viaPort: 'Port {port} on {entry} leads straight to {who}, which answered.',
     viaHostMode: 'Port {port} on {entry} leads straight to {who}, which sees the client’s real address.',
     anyNode:
-      'You asked {hosts} nodes, and each returned an answer. {n|One container|Different containers} served them.',
+      'You asked {hosts} nodes, and each returned an answer. The answers came from {n|the same container|different containers}.',
     viaMesh: 'The mesh on {entry} passed it to {who}, which answered.',
     viaVirtual: 'The virtual IP {address} passed the request to {who}, which answered.',
   },
