@@ -19,6 +19,11 @@ function line(at: Micros, level: string, msg: string, fields: Readonly<Record<st
     .join(' ')}\n`;
 }
 
+const levels = ['error', 'warn', 'info', 'debug'];
+
+/** Formats a line of the log, which is empty if its level is left out. */
+type Say = (level: 'warning' | 'info' | 'debug', msg: string, fields?: Readonly<Record<string, string>>) => string;
+
 const secret =
   'No HTTP secret provided - generated random secret. This may cause problems with uploads if multiple registries are behind a load-balancer. To provide a shared secret, fill in http.secret in the configuration file or set the REGISTRY_HTTP_SECRET environment variable.';
 
@@ -40,6 +45,12 @@ const server = (version: string, path: string): Program =>
       yield* self.printError(`registry: the setting ${foreign} is not emulated by Swarmbox\n`);
       return 1;
     }
+    const wanted = (settings.get('log.level') ?? 'info').toLowerCase();
+    if (!levels.includes(wanted)) {
+      const problem = `invalid loglevel ${wanted} Must be one of [${levels.join(', ')}]`;
+      yield* self.printError(`configuration error: error parsing ${path}: ${problem}\n`);
+      return 1;
+    }
     const { files } = self.space;
     const [certificate, users] = ['http.tls.certificate', 'auth.htpasswd.path'].map((name) => settings.get(name));
     for (const file of [certificate, settings.get('http.tls.key')])
@@ -58,7 +69,10 @@ const server = (version: string, path: string): Program =>
       service: 'registry',
       version: version === '2.6.2' ? `v${version}` : version,
     };
-    const say = (level: string, msg: string): string => line(self.clock.now, level, msg, common);
+    const say: Say = (level, msg, fields) =>
+      levels.findIndex((each) => level.startsWith(each)) > levels.indexOf(wanted)
+        ? ''
+        : line(self.clock.now, level, msg, fields ? { 'go.version': common['go.version'], ...fields } : common);
     const minutes = self.chance.integer('registry', 'purge', 60);
     const root = settings.get('storage.filesystem.rootdirectory') ?? '/var/lib/registry';
     const port = Number(/:(\d+)$/.exec(settings.get('http.addr') ?? '')?.[1] ?? 5000);
@@ -68,7 +82,7 @@ const server = (version: string, path: string): Program =>
       const start = self.clock.now;
       const known = users === undefined || admits(files, users, request);
       const response = known ? yield* respond(self, storage, request) : unauthorized(realm);
-      yield* log(self, request, response, from, start, common);
+      yield* log(self, request, response, from, start, say);
       return response;
     };
     self.serve(port, handler, certificate === undefined ? undefined : files.readFile(certificate));
@@ -89,27 +103,30 @@ function* log(
   response: HttpResponse,
   from: string,
   start: Micros,
-  common: Readonly<Record<string, string>>,
+  say: Say,
 ): ReturnType<Process['print']> {
   const agent = headers['user-agent'] ?? '';
   const { now } = self.clock;
   const written = method === 'HEAD' ? '0' : sizeOf(response);
   if (target !== '/') {
     const type = response.headers['content-type'];
-    const fields = {
-      'go.version': common['go.version'] ?? '',
+    const asked = {
       'http.request.host': headers['host'] ?? '',
       'http.request.id': uuid(self, 'request'),
       'http.request.method': method,
       'http.request.remoteaddr': `${from}:${self.chance.between('port', 'client', 32_768, 60_999)}`,
       'http.request.uri': target,
       'http.request.useragent': agent,
+    };
+    const answered = {
       ...(type === undefined ? {} : { 'http.response.contenttype': type }),
       'http.response.duration': `${((now - start) / 1_000 + self.chance.between('registry', 'work', 1_000_000, 4_000_000) / 1e6).toFixed(6)}ms`,
       'http.response.status': String(response.status),
       'http.response.written': written,
     };
-    yield* self.printError(line(now, 'info', 'response completed', fields));
+    yield* self.printError(
+      say('debug', 'authorizing request', asked) + say('info', 'response completed', { ...asked, ...answered }),
+    );
   }
   yield* self.print(
     `${from} - - [${accessTime(now)}] "${method} ${target} HTTP/1.1" ${response.status} ${written} "" ${JSON.stringify(agent)}\n`,

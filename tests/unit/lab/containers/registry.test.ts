@@ -113,3 +113,15 @@ describe('an impossible push', () => {
     expect(await typed('docker push node1:5000/a')).toMatch(/\nlatest: digest: sha256:/);
   });
 });
+
+it.each([
+  ['warn', ['warning']],
+  ['info', ['warning', 'info']],
+  ['debug', ['warning', 'info', 'debug']],
+  ['loud', []],
+])('a registry with the log level %s logs %j', async (level, logged) => {
+  await typed(`docker run -d --name reg -p 5000:5000 -e REGISTRY_LOG_LEVEL=${level} registry:2; sleep 2`);
+  const log = await typed('curl -s localhost:5000/v2/; docker logs reg');
+  expect([...new Set(log.match(/(?<= level=)\w+/g))]).toEqual(logged);
+  expect(log.includes('invalid loglevel')).toBe(logged.length === 0);
+});
