@@ -241,6 +241,31 @@ const rules: readonly Rule[] = [
     ),
   },
   {
+    rule: 'unused-data-is-fixed',
+    output: /(?<kind>secret|config) (?<name>[\w.-]+) already exists/,
+    values: ({ kind, name = '' }, { view }) => {
+      const isUsed = Object.values(view?.swarm?.services ?? {}).some(({ spec }) => {
+        const { Secrets = [], Configs = [] } = spec.TaskTemplate.ContainerSpec ?? {};
+        return Secrets.some((each) => each.SecretName === name) || Configs.some((each) => each.ConfigName === name);
+      });
+      return view && !isUsed ? { name, typed: `\`docker ${kind} rm ${name}\`` } : undefined;
+    },
+    message: text(
+      '{name|은/는} 이미 있고, 저장한 내용은 바꿀 수 없어요. 쓰는 서비스가 없으니 {typed} 명령으로 지우고 다시 만들 수 있어요.',
+      "{name} already exists, and its contents can't be changed. No service uses it, so you can remove it with {typed} and create it again.",
+    ),
+  },
+  {
+    rule: 'target-taken',
+    docker: ['service update'],
+    output: /(?<kind>secret|config) references '(?<holder>[^']+)' and '[^']+' have a conflicting target/,
+    values: ({ kind, holder = '' }) => ({ holder, typed: `\`--${kind}-rm ${holder}\`` }),
+    message: text(
+      '그 경로에는 이미 {holder|이/가} 마운트돼 있어요. 교체하려면 같은 명령에 {typed} 옵션을 더하세요.',
+      '{holder} is already mounted at that path. To replace it, add {typed} to the same command.',
+    ),
+  },
+  {
     rule: 'data-is-fixed',
     output: /(?:secret|config) (?<name>[\w.-]+) already exists/,
     message: text(

@@ -114,6 +114,19 @@ export const membershipRules: readonly Rule[] = [
     ),
   },
   {
+    rule: 'second-swarm',
+    docker: ['swarm init'],
+    output: /Swarm initialized/,
+    values: (_, situation) => {
+      const isSecond = separateSwarm(situation) && !situation.docker!.has('--force-new-cluster');
+      return isSecond ? { host: situation.host, holder: managerOf(situation.view?.swarm, situation.view) } : undefined;
+    },
+    message: text(
+      '{host}에 두 번째 스웜이 생겼어요. {holder}의 스웜에 참가하려던 거라면 `docker swarm leave --force`로 나간 뒤 `docker swarm join`을 쓰세요.',
+      'That started a second swarm on {host}. If you meant to join the swarm of {holder}, run `docker swarm leave --force`, then use `docker swarm join`.',
+    ),
+  },
+  {
     rule: 'join-address-unknown',
     docker: ['swarm join'],
     output: /Timeout was reached before node joined/,
@@ -338,6 +351,19 @@ export const membershipRules: readonly Rule[] = [
     message: text(
       '이 ID는 지금 동작 중인 {name|이에요/예요}. 예전 항목을 지우려면 `docker node ls`에서 Down인 줄의 ID를 쓰세요.',
       "That ID belongs to the {name} that's still running. To remove the old entry, use the ID from the Down row of `docker node ls`.",
+    ),
+  },
+  {
+    rule: 'not-noticed-yet',
+    output: nodeIsUp,
+    values: ({ id = '' }, situation) => {
+      const name = nodeWithId(id, situation)?.hostname;
+      const host = situation.view?.hosts[name ?? ''];
+      return name && host && (!isUp(host) || host.swarm.nodeId !== id) ? { name } : undefined;
+    },
+    message: text(
+      '{name|이/가} 없어진 것을 매니저가 아직 몰라요. `docker node ls`에 Down으로 나올 때까지 몇 초 기다렸다가 다시 실행하세요.',
+      "The managers haven't noticed yet that {name} is gone. Wait a few seconds, until `docker node ls` shows it as Down, and try again.",
     ),
   },
   {

@@ -47,7 +47,7 @@ const story: readonly (readonly [host: string, line: string, rule?: string, ...p
   [manager, 'docker network create -d overlay back; docker service create -d --name web nginx'],
   [worker1, 'docker network inspect back', 'network-not-here', manager],
   // A second swarm, created by mistake
-  [worker2, 'docker swarm init'],
+  [worker2, 'docker swarm init', 'second-swarm', manager, 'docker swarm leave --force'],
   [worker2, 'docker service ps web', 'in-separate-swarm', manager],
   [worker2, join('WORKER_TOKEN'), 'in-empty-swarm', 'docker swarm leave --force'],
   [worker2, 'docker service create -d --name precious nginx'],
@@ -60,6 +60,14 @@ const story: readonly (readonly [host: string, line: string, rule?: string, ...p
   [manager, 'docker node rm WORKER2_ID', 'wrong-twin', worker2],
   [manager, `docker node rm --force ${worker1}; sleep 1`],
   [worker1, join('WORKER_TOKEN'), 'no-longer-listed', 'docker swarm leave'],
+  [worker1, `docker swarm leave; ${join('WORKER_TOKEN')}; sleep 5; docker swarm leave`],
+  [manager, `docker node rm ${worker1}`, 'not-noticed-yet', worker1],
+  // Configs that can't be changed
+  [manager, 'echo a | docker config create page -; echo b | docker config create next -'],
+  [manager, 'echo b | docker config create page -', 'unused-data-is-fixed', 'docker config rm page'],
+  [manager, 'docker service create -d --name site --config source=page,target=/page nginx'],
+  [manager, 'echo b | docker config create page -', 'data-is-fixed', 'page'],
+  [manager, 'docker service update --config-add source=next,target=/page site', 'target-taken', '--config-rm page'],
 ];
 
 let lab: Lab;
