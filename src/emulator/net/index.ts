@@ -21,5 +21,5 @@ export {
 } from './netfilter.ts';
 export { payloadOf } from './payload.ts';
 export { Rule, type Condition, type Counter, type Header } from './rule.ts';
-export { headerSizes, isFirewalled, overheadOf, reversed } from './trip.ts';
+export { hasRuleAgainst, headerSizes, isFirewalled, overheadOf, reversed } from './trip.ts';
 export type * from './trace-events.ts';

@@ -270,6 +270,21 @@ export function isFirewalled(from: Netns, to: Netns, port: number, protocol: 'tc
   return new Trip(protocol, 'forth', from, header).toMachine(to, 0, true).verdict !== 'allow';
 }
 
+/**
+ * Whether a rule in one of a machine's filter chains stops a new TCP connection from another machine, if it gets that far.
+ * @param target the port to which the machine forwards it, unless the connection is for the machine itself
+ */
+export function hasRuleAgainst(name: string, from: Netns, to: Netns, port: number, target?: number): boolean {
+  const { filter } = to.netfilter.tables;
+  const chain = filter?.get(name);
+  const trip = new Trip('tcp', 'first', to, { source: from.address, sourcePort: 49_152, address: to.address, port });
+  const arrived = { ...trip.snapshot(), into: 'eth0' };
+  const packet = target
+    ? { ...arrived, out: 'docker_gwbridge', isTranslated: true, header: { ...arrived.header, port: target } }
+    : arrived;
+  return /^(DROP|REJECT)$/.test((chain && decide(filter!, chain, packet, [])?.target) ?? '');
+}
+
 /** One packet. Only those of TCP have flags. */
 export const single = (flags: string, size = 0, sequence = 0, acknowledged = 0): Burst => ({
   flags,

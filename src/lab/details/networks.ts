@@ -1,6 +1,6 @@
 import type { Container } from '../../emulator/engine/containers/container.ts';
 import type { Daemon } from '../../emulator/engine/daemon.ts';
-import { isFirewalled } from '../../emulator/net/index.ts';
+import { hasRuleAgainst, isFirewalled, type Netns } from '../../emulator/net/index.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Journey } from '../journeys/journey.ts';
 import { overlayPorts } from '../rules/overlay-ports.ts';
@@ -22,35 +22,44 @@ export interface NetworksDetails {
   readonly failures: readonly Journey[];
   /** For each host, the published ports and the overlays' own that its firewall's INPUT rules would close. */
   readonly denied: Readonly<Record<string, readonly number[]>>;
+  /** For each host, the published ports that a rule in `DOCKER-USER` closes. */
+  readonly blocked: Readonly<Record<string, readonly number[]>>;
   readonly idle: readonly IdleConnection[];
   /** By ID. */
   readonly containers: Readonly<Record<string, Connections>>;
 }
 
-function deniedPorts(cluster: Cluster): NetworksDetails['denied'] {
-  const hosts = [...cluster.machines].filter(([, { host }]) => host.powered);
+function firewallsOf(cluster: Cluster): Pick<NetworksDetails, 'denied' | 'blocked'> {
+  const plugs = [...cluster.machines].flatMap(([name, { host }]) => (host.powered ? { name, plug: host.plug } : []));
   const ports = [...leadersOf(cluster).values()]
     .flatMap(({ store }) => store.all('service'))
-    .flatMap(({ spec }) => spec.EndpointSpec?.Ports?.flatMap(({ PublishedPort }) => PublishedPort ?? []) ?? []);
-  return Object.fromEntries(
-    hosts.map(([name, { host }]) => {
-      const visitor = hosts.find(([other]) => other !== name)?.[1].host;
-      const isDenied = (port: number, protocol: 'tcp' | 'udp'): boolean =>
-        visitor !== undefined && isFirewalled(visitor.plug, host.plug, port, protocol);
-      // `ufw` lets open connections through, so only its rule shows that it's meant to close a port.
-      const rules = host.plug.netfilter.tables.filter?.get('INPUT')?.rules ?? [];
-      const hasRule = (port: number): boolean =>
-        rules.some(({ text, target }) => /^(DROP|REJECT)$/.test(target) && text.includes(`tcp --dport ${port} `));
-      const own = Object.values(overlayPorts).filter((port) => isDenied(port, 'udp'));
-      return [name, [...ports.filter((port) => hasRule(port) || isDenied(port, 'tcp')), ...own]];
-    }),
-  );
+    .flatMap(({ spec }) => spec.EndpointSpec?.Ports ?? []);
+  const byHost = (portsOf: (visitor: Netns, plug: Netns) => number[]): Record<string, number[]> =>
+    Object.fromEntries(
+      plugs.map(({ name, plug }) => {
+        const visitor = plugs.find((other) => other.name !== name)?.plug;
+        return [name, visitor ? portsOf(visitor, plug) : []];
+      }),
+    );
+  return {
+    denied: byHost((visitor, plug) => [
+      ...ports.flatMap(({ PublishedPort: port }) => (port && hasRuleAgainst('INPUT', visitor, plug, port) ? port : [])),
+      ...Object.values(overlayPorts).filter((port) => isFirewalled(visitor, plug, port, 'udp')),
+    ]),
+    blocked: byHost((visitor, plug) =>
+      ports.flatMap(({ PublishedPort: port, PublishMode, TargetPort }) =>
+        port && hasRuleAgainst('DOCKER-USER', visitor, plug, port, PublishMode === 'host' ? TargetPort : port)
+          ? port
+          : [],
+      ),
+    ),
+  };
 }
 
 export const readNetworks = (cluster: Cluster): NetworksDetails => ({
   journeys: cluster.journal.recent,
   failures: cluster.journal.failures,
-  denied: deniedPorts(cluster),
+  ...firewallsOf(cluster),
   idle: readIdleConnections(cluster),
   containers: Object.fromEntries(
     [...cluster.machines.values()].flatMap(({ engine: { daemon } }) =>

@@ -14,7 +14,7 @@ import { answersOf } from './answers.ts';
 import { bandOn, bandsOf, hasNetwork } from './bands.ts';
 import { earlierFailure } from './earlier-failure.ts';
 import { isAboutNetworks, isDenied, type Emphasis, type NetworkScene } from './emphasis.ts';
-import { blocksOn } from './faults.ts';
+import { aboutBlock, blocksOn } from './faults.ts';
 import { lookupOf } from './lookup.ts';
 import { overviewOf } from './overview.ts';
 import { pathOf } from './path.ts';
@@ -104,8 +104,10 @@ function journeyOf(own: Journey, scene: NetworkScene): Emphasis {
     status: own.status ?? 0,
   };
   const isBypassed = entry !== undefined && !stop && isDenied(entry, port, scene);
+  const block = emphasis.dialed?.isBlocked && aboutBlock(entry!, port, scene);
   return {
     ...emphasis,
+    ...(block && { sentence: block }),
     ...(isBypassed && { sentence: fill(w.says.bypassed, { host: code(entry), port }) }),
     ...(own.onward && {
       below: [{ is: 'text', text: fill(w.headings.onward, cause), isBold: true }, ...emphasis.below!],

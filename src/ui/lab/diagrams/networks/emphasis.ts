@@ -44,3 +44,7 @@ export const isAttached = (
 /** Whether a host's firewall has a rule against a port. That may not stop what Docker forwards. */
 export const isDenied = (host: string, port: number, { details }: NetworkScene): boolean =>
   details?.denied[host]?.includes(port) ?? false;
+
+/** Whether a rule in `DOCKER-USER` closes a published port on a host. */
+export const isBlocked = (host: string, port: number, { details }: NetworkScene): boolean =>
+  details?.blocked[host]?.includes(port) ?? false;

@@ -2,10 +2,11 @@ import { overlayPorts } from '../../../../lab/rules/overlay-ports.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { Shape } from '../../map/model/picture.ts';
+import { publishedPorts } from '../../map/model/published-ports.ts';
 import { attachmentsOf } from '../focus.ts';
-import { isAboutNetworks, isDenied, type NetworkScene } from './emphasis.ts';
+import { isAboutNetworks, isBlocked, isDenied, type NetworkScene } from './emphasis.ts';
 
-/* What is wrong with an overlay, before any request runs into it. */
+/* What is wrong with an overlay or a port, before any request runs into it. */
 
 const blockedOn = (host: string, scene: NetworkScene) =>
   (['packets', 'names'] as const).filter((use) => isAboutNetworks(scene) && isDenied(host, overlayPorts[use], scene));
@@ -31,6 +32,15 @@ export function impostorsOf({ chosen, details }: NetworkScene): { service: strin
           return taken && service.running > 0 ? { service: service.name, name: taken.name } : [];
         }),
   );
+}
+
+/** Where a published port is closed by `DOCKER-USER`, if it is on this host. */
+export function aboutBlock(host: string, port: number, scene: NetworkScene): string | undefined {
+  if (!isBlocked(host, port, scene)) return undefined;
+  const n = publishedPorts(scene.view)
+    .flatMap(({ at }) => at)
+    .filter((each) => each.number === port && !isBlocked(each.host.name, port, scene)).length;
+  return fill(n > 0 ? scene.w.says.dropped : scene.w.says.droppedEverywhere, { host: code(host), port, n });
 }
 
 export function aboutFaults(scene: NetworkScene): string | undefined {

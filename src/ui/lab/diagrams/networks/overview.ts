@@ -8,7 +8,7 @@ import { isFocused, nothingInFocus } from '../focus.ts';
 import { hasListedOnWorker } from './bands.ts';
 import { callsOf } from './calls.ts';
 import { isAttached, isDenied, meshOf, type Emphasis, type NetworkScene } from './emphasis.ts';
-import { aboutFaults, impostorsOf } from './faults.ts';
+import { aboutBlock, aboutFaults, impostorsOf } from './faults.ts';
 import { idleConnectionOf } from './idle.ts';
 import { membershipOf } from './membership.ts';
 import { portAnchor, portName, portsTier } from './ports.ts';
@@ -70,6 +70,8 @@ function sentenceOf(topic: Topic | undefined, scene: NetworkScene): string {
   if (topic.is === 'ports') {
     const { number, target, protocol, mode, at, isServed } = portOf(topic, scene);
     const port = code(portName(number ?? at[0]?.number ?? target, protocol));
+    const [block] = at.flatMap((each) => aboutBlock(each.host.name, each.number, scene) ?? []);
+    if (block) return block;
     const guarded = at.find((each) => isDenied(each.host.name, each.number, scene));
     if (guarded) return fill(says.guarded, { port, host: code(guarded.host.name) });
     return fill(!isServed ? says.unserved : mode === 'host' ? says.hostMode : says.mesh, {

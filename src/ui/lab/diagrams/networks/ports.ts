@@ -4,7 +4,7 @@ import type { HostRow } from '../../map/model/hosts.ts';
 import type { Shape } from '../../map/model/picture.ts';
 import { publishedPorts } from '../../map/model/published-ports.ts';
 import { isStandalone } from '../../map/model/workloads.ts';
-import { isDenied, type Emphasis, type NetworkScene } from './emphasis.ts';
+import { isBlocked, isDenied, type Emphasis, type NetworkScene } from './emphasis.ts';
 
 /** The tier of the hosts' ports. No network's name has a space. */
 export const portsTier = 'the ports';
@@ -19,14 +19,18 @@ export function portsOn({ name: host, workloads }: HostRow, dialed: Emphasis['di
   const { view, details, chosen, w } = scene;
   const ports = new Map<string, { wording: string; isChosen: boolean; isOpen: boolean }>();
   const add = (name: string, wording: string, isChosen: boolean, isOpen = true): void => {
-    if (!ports.get(name)?.isOpen) ports.set(name, { wording, isChosen, isOpen });
+    const known = ports.get(name);
+    if (!known?.isOpen && known?.wording !== w.ports.dropped) ports.set(name, { wording, isChosen, isOpen });
   };
+  const denied: number[] = [];
   for (const { service, mode, number, protocol, at, isServed } of publishedPorts(view)) {
     const isChosen = chosen.some((topic) => topic.is === 'ports' && topic.service.id === service.id);
     const open = isServed ? at.filter((each) => each.host.name === host) : [];
     for (const each of open) {
-      const wording = isDenied(host, each.number, scene) ? w.ports.denied : w.ports[mode];
-      add(portName(each.number, protocol), isChosen ? wording : '{port}', isChosen);
+      const name = portName(each.number, protocol);
+      if (isChosen && isDenied(host, each.number, scene)) denied.push(each.number);
+      if (isBlocked(host, each.number, scene)) ports.set(name, { wording: w.ports.dropped, isChosen, isOpen: false });
+      else add(name, isChosen ? w.ports[mode] : '{port}', isChosen);
     }
     if (number && isChosen) add(portName(number, protocol), w.ports.closed, true, false);
   }
@@ -34,9 +38,10 @@ export function portsOn({ name: host, workloads }: HostRow, dialed: Emphasis['di
     for (const { published, protocol } of details?.containers[id]?.ports ?? [])
       add(portName(published, protocol), '{port}', chosen.length === 0);
   const own = dialed?.host === host ? portName(dialed.port) : undefined;
-  if (own && dialed!.isBlocked) ports.set(own, { wording: w.ports.blocked, isChosen: true, isOpen: false });
+  if (own && dialed!.isBlocked && !isBlocked(host, dialed!.port, scene))
+    ports.set(own, { wording: w.ports.blocked, isChosen: true, isOpen: false });
   else if (own) add(own, '{port}', true, dialed!.tone !== 'bad');
-  return [...ports].map(([name, { wording, isChosen, isOpen }]) => ({
+  const tags = [...ports].map(([name, { wording, isChosen, isOpen }]): Shape => ({
     is: 'tag',
     id: portAnchor(host, name),
     icon: isOpen ? 'port' : 'cross',
@@ -46,4 +51,9 @@ export function portsOn({ name: host, workloads }: HostRow, dialed: Emphasis['di
     isDimmed: !isChosen && name !== own,
     isOptional: !isChosen && name !== portName(dialed?.port ?? view.visitors?.port ?? 0),
   }));
+  const rules = denied.map((port): Shape => {
+    const isTried = portName(port) === own || isBlocked(host, port, scene);
+    return { is: 'tag', text: fill(isTried ? w.ports.bypassed : w.ports.denied, { port }), isDashed: isTried };
+  });
+  return [...rules, ...tags];
 }

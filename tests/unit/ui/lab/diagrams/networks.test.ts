@@ -80,14 +80,18 @@ test.each([
 test('a published port that a firewall has blocked is not drawn as open', async () => {
   await swarm.run('docker service update -q --publish-add 8080:80 api');
   await swarm.run('iptables -I DOCKER-USER -p tcp --dport 8080 -j DROP', near);
-  await swarm.run(`curl -m 2 ${near}:8080`);
-  const picture = await swarm.picture('networks', { focus: ['api'] });
-  expect(wordsIn(picture, near)).toContain(':8080 blocked by the firewall');
-  expect(wordsIn(picture, far)).toContain(':8080 open, to the mesh');
+  for (const line of ['true', `curl -m 2 ${near}:8080`]) {
+    await swarm.run(line);
+    const picture = await swarm.picture('networks', { focus: ['api'] });
+    expect(wordsIn(picture, near)).toContain(':8080 blocked in DOCKER-USER');
+    expect(wordsIn(picture, far)).toContain(':8080 open, to the mesh');
+    expect(picture.sentence).toContain('still open on 2 other hosts');
+  }
 });
 
 test.each([
   'iptables -A INPUT -p tcp --dport 8080 -j DROP',
+  'ufw allow 7946 && ufw allow 4789/udp && ufw deny 8000:9000/tcp && ufw --force enable',
   'ufw allow 22,7946/tcp && ufw allow 4789,7946/udp && ufw deny 8080 && ufw --force enable',
 ])("a firewall that Docker's own rules come before is shown as bypassed: %s", async (rule) => {
   await swarm.run('docker service update -q --publish-add 8080:80 api');
