@@ -25,8 +25,10 @@ export function startStepPanes(page: LabPage, runner: LessonRunner): void {
     });
   });
   suggestOncePrepared(page, runner);
-  transcript.onCommand(({ output, isReplayed }) => {
-    if (!isReplayed && /^(Creating|Updating) service /m.test(output)) leaveEditor(page);
+  transcript.onCommand(({ command, output, isReplayed }) => {
+    // Once the file has been handed to the swarm, the cluster is what to look at.
+    const hasCreated = /\b(config|secret) create\b/.test(command) && /^[\da-z]{25}$/m.test(output);
+    if (!isReplayed && (hasCreated || /^(Creating|Updating) service /m.test(output))) leaveEditor(page);
   });
 }
 

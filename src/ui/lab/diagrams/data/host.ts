@@ -3,11 +3,12 @@ import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { HostPicture, Shape } from '../../map/model/picture.ts';
 import { workloadsOn } from '../../map/model/plain-picture.ts';
+import { isUpdating } from '../../map/model/services.ts';
 import { isUp, type Workload } from '../../map/model/workloads.ts';
 import { isFocused } from '../focus.ts';
 import { labelsOf } from '../labels.ts';
 import { isStranded, sourceOf, tagOf, type Stored } from './disk.ts';
-import { isAboutDisks, mountsOf, type DataScene, type Owner, type Words } from './owners.ts';
+import { isAboutDisks, isSame, mountsOf, type DataScene, type Owner, type Reference, type Words } from './owners.ts';
 
 /** What the hosts are drawn from. */
 export interface Plan {
@@ -74,6 +75,8 @@ function filesOn({ name: host, node, workloads }: HostRow, plan: Plan): Shape[] 
   const { scene, subjects, awaiting, w } = plan;
   const tags = new Map<string, Shape>();
   const files = scene.details[host]?.files ?? [];
+  const wanted = subjects.flatMap(({ references }) => references);
+  const isAboutConfigs = Object.values(scene.view.swarm?.configs ?? {}).some(({ name }) => scene.focus.includes(name));
   for (const { taskId, kind, name, isOverImageFile } of files) {
     const user = workloads.find(({ id }) => id === taskId);
     if (!user || awaiting.includes(taskId)) continue;
@@ -84,18 +87,38 @@ function filesOn({ name: host, node, workloads }: HostRow, plan: Plan): Shape[] 
         each.taskId === taskId && each.kind === kind && each.name === name ? each.path : [],
       );
       const note = paths.join('\n');
-      const text = kind === 'secret' ? fill(w.secretInMemory, { name: tag.text }) : tag.text;
+      const isOutgoing = !wanted.some((each) => isSame(each, { kind, name }));
+      const wording = isOutgoing ? w.inOldTask : kind === 'secret' ? w.secretInMemory : '{name}';
+      const text = fill(wording, { name: tag.text });
       tags.set(`${user.owner} ${name} ${note}`, { ...tag, text, note, colour: scene.colourOf(user.row!.serviceId) });
-      if (isOverImageFile && scene.focus.includes(name))
+      if (isOverImageFile && isAboutConfigs && !isOutgoing)
         tags.set(`under ${note}`, { is: 'tag', icon: 'file', text: w.imageFile, isDashed: true, isOptional: true });
     }
   }
+  for (const each of awaitedOn(workloads, files, plan))
+    tags.set(`next ${each.kind} ${each.name}`, {
+      is: 'tag',
+      icon: each.kind === 'secret' ? 'key' : 'file',
+      text: fill(w.forNewTask, { name: code(each.name) }),
+      tone: 'accent',
+      isDashed: true,
+    });
   if (tags.size > 0) return [{ is: 'row', shapes: [...tags.values()] }];
-  const kind = subjects.flatMap(({ references }) => references)[0]?.kind;
+  const kind = wanted[0]?.kind;
   // A replay may be hiding a file that the host already has.
   return node && kind && workloads.length > 0 && files.length === 0
     ? [{ is: 'text', text: w.none[kind], tone: 'quiet', isOptional: true }]
     : [];
+}
+
+/** During an update, what a host's new task will get that its old one doesn't have. */
+function awaitedOn(workloads: readonly Workload[], files: readonly Reference[], { subjects }: Plan): Reference[] {
+  return subjects
+    .filter(({ service }) => {
+      const tasks = workloads.flatMap(({ row }) => (row?.task && row.serviceId === service?.id ? row.task : []));
+      return service && isUpdating(service) && tasks.some(({ upToDate }) => upToDate);
+    })
+    .flatMap(({ references }) => references.filter((each) => !files.some((file) => isSame(each, file))));
 }
 
 /** Where the subject's tasks see what is on the disk, and their directories in memory. */

@@ -97,7 +97,7 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
     );
   }
   // A drill is about the orders, not about the password.
-  const usage = usageOf(own, w);
+  const usage = (drill ? undefined : aboutReuse(owner, own, scene, w)) ?? usageOf(own, w);
   if (newest && (drill || isVolumeFocused) && usage) return usage;
   if (newest) {
     const n = new Set(deliveries.filter((each) => isSame(each, newest)).map(({ host }) => host)).size;
@@ -157,6 +157,24 @@ function rotationOf(
   if (!old || !next) return undefined;
   const values = { old: code(old.name), name: code(next.name), service: code(service!.name) };
   return fill(deliveries.some((each) => isSame(each, old)) ? says.rotating : says.rotated, values);
+}
+
+/** A task of this step that has found the files of an earlier one in its volume. */
+function aboutReuse(
+  { service }: Owner,
+  own: readonly Stored[],
+  { view, since = Infinity }: DataScene,
+  { says }: Words,
+): string | undefined {
+  const [volume, ...others] = own.filter(({ kind, users }) => kind === 'volume' && users.length > 0);
+  const [newest, former] = Object.values(view.swarm?.tasks ?? {})
+    .filter(({ serviceId, containerId }) => serviceId === service?.id && containerId)
+    .sort((a, b) => b.createdAt - a.createdAt);
+  if (!volume || others.length > 0 || !newest || !former || newest.createdAt < since) return undefined;
+  const isReused = former.state !== 'running' && volume.createdAt! < newest.createdAt;
+  return isReused && volume.content!.count > 0
+    ? fill(says.reused, { service: code(service!.name), name: code(volume.name), host: code(volume.host) })
+    : undefined;
 }
 
 function usageOf(own: readonly Stored[], { says }: Words): string | undefined {

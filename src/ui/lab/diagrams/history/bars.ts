@@ -43,7 +43,9 @@ const overlaid = (stretch: Stretch, { from, until, is }: Stretch): Stretch[] =>
 function failuresOf(life: TaskHistory, { history }: HistoryScene): Stretch[] {
   const visits = history.visits.filter(({ taskId }) => taskId === life.task.id);
   // A task that starts while visitors are coming, and fails its first one, has never worked. A timeout says nothing of that.
-  const hasNeverWorked = bornAt(life) >= (history.visits[0]?.at ?? 0) && visits[0]?.failure !== 'timed out';
+  const startedAt = life.phases.find(({ is }) => is === 'running')?.from ?? bornAt(life);
+  const isWatched = startedAt + 2 * visitsEvery >= (history.visits[0]?.at ?? 0);
+  const hasNeverWorked = isWatched && visits[0]?.failure !== 'timed out';
   const stretches: Stretch[] = [];
   for (const [i, { at, failure }] of visits.entries()) {
     if (!failure) continue;

@@ -16,6 +16,12 @@ import { waitsOf } from './waits.ts';
 /** The spec has it in nanoseconds. */
 const restartDelayOf = ({ spec }: ServiceView): Micros => (spec.TaskTemplate.RestartPolicy?.Delay ?? 5e9) / 1000;
 
+const isChecked = (spec: ServiceView['previousSpec']): boolean =>
+  /^CMD/.test(spec?.TaskTemplate.ContainerSpec?.Healthcheck?.Test?.[0] ?? '');
+
+const hasGainedCheck = (service: ServiceView | undefined): boolean =>
+  isChecked(service?.spec) && !isChecked(service?.previousSpec);
+
 const slotsOf = (tasks: readonly TaskHistory[]): number => new Set(tasks.map(slotOf)).size;
 
 const runningFrom = ({ phases }: TaskHistory): Micros | undefined => phases.find(({ is }) => is === 'running')?.from;
@@ -116,6 +122,8 @@ function outcomeOf(scene: HistoryScene): string {
     const hasOneImage = scene.tasks.every(({ task }) => task.image === scene.tasks[0]!.task.image);
     const updated =
       n > 0 ? w.says.updatedBadly : hasOneImage && ended.length > 0 ? w.says.reconfigured : w.says.updated;
+    if (updated === w.says.reconfigured && last.state === 'completed' && hasGainedCheck(present))
+      return says(w.says.checked, slotsOf(begun));
     // Requests that failed before a rollback mustn't seem to be its fault.
     const hasFailed = ended.some((life) => life.until! <= begunAt + second && endsBadly(life));
     const failed = ended.findLast((life) => life.until! <= last.from && endsBadly(life));

@@ -59,7 +59,10 @@ function aboutOtherNode(
     return fill(says.evicted, { ...values, other: code(nodes[former.nodeId]!.hostname) });
   const paused = candidates.find(
     ({ row, checks }) =>
-      row.node!.availability === 'pause' && checks.every(({ is, isMet }) => isMet || is === 'available'),
+      row.node!.availability === 'pause' &&
+      // It may only have been paused afterwards.
+      decision!.nodes[row.node!.id]?.checks.some(({ is, isMet }) => is === 'available' && !isMet) &&
+      checks.every(({ is, isMet }) => isMet || is === 'available'),
   );
   return paused && fill(says.paused, { ...values, other: code(paused.row.name) });
 }

@@ -36,5 +36,8 @@ export function sentenceOf(
       reset.map(({ name }) => code(name)),
     );
   const changed = [...namesOf('created'), ...namesOf('changed')];
+  const keys = standings.flatMap(({ is, entry }) => (is === 'changed' ? entry!.changes.map(({ key }) => key) : []));
+  if (changed.length === 1 && keys.length > 0)
+    return fill(says.changedKeys, { name: changed[0]!, keys: listOf(keys.map(code), 1) });
   return changed.length > 0 ? about(says.changed, changed) : about(says.matching);
 }

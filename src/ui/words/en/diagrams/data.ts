@@ -6,6 +6,8 @@ export const dataDiagram = {
   standalone: 'Standalone containers',
   none: { secret: 'No task here has a secret', config: 'No task here has a config' },
   secretInMemory: '{name}, in memory',
+  inOldTask: '{name}, in the old task',
+  forNewTask: '{name}, for the new task',
   mountsNamed: '{name} mounted at {path}',
   inMemory: '{path} is only in memory',
   layers: {
@@ -78,6 +80,7 @@ export const dataDiagram = {
     missing: '{path} is missing on {n} {n|host|hosts}, so the tasks there can’t start.',
     remote: 'This volume’s files are on a file server, which each host has to mount.',
     volume: 'The volume {name} is on the disk of {host}.',
+    reused: 'The new task of {service} found its files again, in the volume {name} on {host}.',
     volumeAndFolder: 'Docker manages the volume {name}. {path} is the host’s own folder, shared with a container.',
     notStarted: 'No task of {service} is running, so nothing is mounted.',
     volumes: '{n} hosts each have their own volume called {name}. They share no files.',

@@ -80,6 +80,7 @@ export const historyDiagram = {
     rollingBack: 'The manager is rolling {service} back.',
     paused: 'A new task failed, so the update of {service} has paused.',
     updated: 'Updating {service} took {time}.',
+    checked: 'The new {n|task|tasks} of {service} stayed Starting until the health check passed.',
     reconfigured: 'That update replaced the tasks of {service}, and took {time}.',
     updatedBadly: 'The update counts as complete after {time}, although {n} {n|task has|tasks have} failed.',
     completedInVain: 'The update of {service} counts as completed, but its tasks keep failing.',

@@ -43,7 +43,7 @@ export const placementDiagram = {
   free: 'free',
   reserved: { memory: '{n}% of its memory is reserved', cpus: '{n}% of its CPUs are reserved' },
   tasks: { some: '{n} {n|task|tasks} of {service}', none: 'No task of {service}' },
-  hadTasks: 'Had {n} before {task}',
+  hadTasks: 'Tasks before {task}: {n}',
   inAll: '{n} {n|task|tasks} in all',
   group: '{label} has {n} in all',
   noGroup: 'No {label}: {n} in all',
@@ -87,6 +87,6 @@ export const placementDiagram = {
     tie: '{task} went to {host}, one of the nodes that tied for the fewest tasks.',
     failures: '{task} went to {host}, because tasks kept failing on another node.',
     fewest: '{task} went to {host}, which had the fewest tasks of {service}.',
-    'least-busy': '{task} went to {host}, which won a tie by having fewer tasks in all.',
+    'least-busy': '{task} went to {host}, which had fewer tasks overall than the nodes it tied with.',
   },
 };

@@ -18,6 +18,7 @@ export const stackDiagram = {
     nothing: 'Once you deploy a stack, its file and its services appear here.',
     created: 'One file has become the services of the stack {stack}.',
     changed: 'The deployment gave new tasks only to {names}.',
+    changedKeys: 'The file changed {keys} for {name}, so only that service got new tasks.',
     reset: 'You changed {names} by hand, and the deployment applied the file over that.',
     matching: 'The services of {stack} match the file that was last deployed.',
     drifted: 'The swarm no longer runs {names} as the file describes.',

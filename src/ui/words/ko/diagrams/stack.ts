@@ -20,6 +20,7 @@ export const stackDiagram: typeof en.stackDiagram = {
     nothing: '스택을 배포하면 파일과 서비스가 여기에 나란히 나와요.',
     created: '파일 하나로 {stack} 스택의 서비스가 만들어졌어요.',
     changed: '이번 배포로 {names}에만 새 태스크가 생겼어요.',
+    changedKeys: '파일에서 {name}의 {keys} 설정이 바뀌어서 그 서비스에만 새 태스크가 생겼어요.',
     reset: '{names|을/를} 직접 바꿨지만, 배포가 그 위에 파일의 설정을 다시 적용했어요.',
     matching: '{stack} 스택의 서비스가 마지막으로 배포한 파일과 일치해요.',
     drifted: '{names} 서비스가 파일과 다르게 실행되고 있어요.',

@@ -95,6 +95,17 @@ test('a rotation names both secrets, and leaves the old one unused', async () =>
   expect(wordsOf(picture.above)).toEqual(expect.arrayContaining(['Secret v2', 'Secret password, unused']));
 });
 
+test('while a task is being replaced, each secret says which task it belongs to', async () => {
+  await swarm.run('printf new | docker secret create v2 -');
+  await swarm.run(
+    'docker service create -q --name db --secret password --constraint node.role==manager alpine sleep 1d',
+  );
+  await swarm.run('docker service update -d --secret-rm password --secret-add v2 db; sleep 4');
+  const words = wordsIn(await swarm.picture('data'), 'swarm-manager').join();
+  expect(words).toContain('password, in the old task');
+  expect(words).toContain('v2, for the new task');
+});
+
 test('a service that only has variables shows their values only if an author has put it in focus', async () => {
   await create('-e PASSWORD=hunter2');
   const focused = await swarm.picture('data', { focus: ['db'] });
@@ -103,6 +114,17 @@ test('a service that only has variables shows their values only if an author has
   const picture = await swarm.picture('data', { subject: 'db' });
   expect(wordsOf(picture.above)).toContain('PASSWORD=…');
   expect(JSON.stringify(picture)).not.toContain('hunter2');
+});
+
+test("a replacement that mounts the same volume is said to have found its predecessor's files", async () => {
+  await swarm.run(
+    "docker service create -q --name pad --constraint node.role==manager --mount source=pad,target=/d nginx sh -c 'date >> /d/log; sleep 1d'",
+  );
+  const since = swarm.lab.now;
+  const sentence = async (): Promise<string> => (await swarm.picture('data', { focus: ['pad'], since })).sentence;
+  expect(await sentence()).toBe('The volume `pad` is on the disk of `swarm-manager`.');
+  await swarm.run('docker service update -q --force pad');
+  expect(await sentence()).toContain('found its files again');
 });
 
 test('a bound path is looked for on each host', async () => {

@@ -368,3 +368,9 @@ test('a crash loop that is given a longer delay is still about the loop, althoug
   expect(rowOf(chart!, 'waits').items).toEqual([]);
   expect(chart!.marks.at(-1)!.text).toBe('update --restart-delay --restart-condition');
 });
+
+test('an update that adds a health check is told by what the check did', async () => {
+  const lab = await withService('demo/web:1.0');
+  await lab.run("docker service update -q --health-cmd 'wget -qO- localhost' --health-interval 2s web; sleep 3");
+  expect((await lab.picture('history')).sentence).toContain('stayed Starting until the health check passed');
+});

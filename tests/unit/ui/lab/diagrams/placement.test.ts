@@ -56,7 +56,7 @@ test('a decision is played with the nodes as the scheduler saw them', async () =
   );
   const host = /web\.3 (\S+)/.exec(await swarm.run("docker service ps web --format '{{.Name}} {{.Node}}'"))![1]!;
   const compared = await swarm.picture('placement', { step: 2 });
-  expect(wordsIn(compared, host)).toEqual(expect.arrayContaining(['Below the limit: 0 of 1', 'Had 0 before web.3']));
+  expect(wordsIn(compared, host)).toEqual(expect.arrayContaining(['Below the limit: 0 of 1', 'Tasks before web.3: 0']));
   expect(compared.links!.filter(({ stops }) => !stops)).toMatchObject([{ to: host }]);
   const placed = await swarm.picture('placement');
   expect(wordsIn(placed, host)).toContain('At the limit of 1');
@@ -101,4 +101,11 @@ test.each([
   const { sentence, below } = await lab.picture('placement');
   expect(sentence).toContain(words);
   expect(wordsOf(below)).toEqual([expect.stringContaining('limited to 64\u00a0MiB')]);
+});
+
+test("a node that was paused after the tasks were placed doesn't get the credit", async () => {
+  await swarm.run(
+    `docker service create -q --name web --replicas 2 nginx; docker node update --availability pause ${second}`,
+  );
+  expect((await swarm.picture('placement')).sentence).not.toContain('is paused');
 });

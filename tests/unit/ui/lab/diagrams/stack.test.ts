@@ -29,7 +29,7 @@ test('a file is drawn beside the services and the network that it has become', a
 test('a second deployment shows which services got new tasks', async () => {
   await deploy([web(3), cache]);
   const { sentence, words } = await drawn();
-  expect(sentence).toBe('The deployment gave new tasks only to `s_web`.');
+  expect(sentence).toBe('The file changed `deploy.replicas` for `s_web`, so only that service got new tasks.');
   expect(words).toEqual(expect.arrayContaining(['No new tasks', 'replicas: 2 → 3']));
 });
 
