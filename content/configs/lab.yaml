@@ -14,6 +14,12 @@ steps:
     checks:
       - { config: registry-config, contains: 'level: debug' }
       - { config: registry-config, contains: 'storage:' }
+      - {
+          id: in-effect,
+          run: "docker config inspect --pretty registry-config | grep '^ *level: debug'",
+          quiet: true,
+          since: 2,
+        }
     solution:
       - file: /root/config.yml
         from: make/config.yml
@@ -86,9 +92,11 @@ steps:
       - { tasks: site, per-active-node: 1 }
       - { service: site, reachable-on: 8080, quiet: true, since: 2 }
       - { id: replaced, run: '! curl -s 127.0.0.1:8080 | grep hello', quiet: true, since: 2 }
+      - { requests: site, response: bye, since: 2 }
     solution:
       - echo bye | docker config create page-v2 -
       - docker service update --config-rm page --config-add source=page-v2,target=/usr/share/nginx/html/index.html site
+      - curl -s 127.0.0.1:8080
 
 experiments:
   who-can-read:

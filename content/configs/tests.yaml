@@ -6,6 +6,9 @@ make:
     - - sed s/info/debug/ config.yml | docker config create registry-config -
   nearMisses:
     - actions:
+        - "echo '# level: debug' >> config.yml; docker config create registry-config config.yml"
+      unmet: in-effect
+    - actions:
         - 'echo "level: debug" | docker config create registry-config -'
       unmet: { config: registry-config, contains: 'storage:' }
     - actions:
@@ -178,6 +181,10 @@ everywhere:
 
 on-your-own:
   nearMisses:
+    - actions:
+        - echo bye | docker config create page-v2 -
+        - docker service update --config-rm page --config-add source=page-v2,target=/usr/share/nginx/html/index.html site
+      unmet: { requests: site, response: bye }
     - actions:
         - docker service rm site
         - echo bye | docker config create page-v2 -

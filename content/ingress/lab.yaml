@@ -89,6 +89,7 @@ steps:
       - { service: shop, publish: 8000:80, running: 2 }
       - { requests: shop, answered-by: 2 }
       - { service: shop, spec-image: demo/web:1.0, quiet: true, since: 2 }
+      - { port: 8000, answered: 2, quiet: true, since: 2 }
     solution:
       - docker service create --name shop --replicas 2 -p 8000:80 demo/web:1.0
       - for i in 1 2 3 4; do curl -s 192.168.99.102:8000; done

@@ -175,6 +175,11 @@ host-mode:
 on-your-own:
   nearMisses:
     - actions:
+        - docker service create --name shop --replicas 2 -p 8001:80 demo/web:1.0
+        - for i in 1 2 3 4; do curl -s 192.168.99.102:8001; done
+        - docker service rm shop; docker service create --name shop --replicas 2 -p 8000:80 demo/web:1.0
+      unmet: { port: 8000, answered: 2 }
+    - actions:
         - docker service create --name shop --replicas 2 -p 8000:80 nginx
         - for i in 1 2 3 4; do curl -s 192.168.99.102:8000; done
       unmet: { service: shop, spec-image: demo/web:1.0 }

@@ -179,5 +179,5 @@ on-your-own:
         - { power: on, host: swarm-worker1 }
       unmet: swarm-worker1-drained
       message:
-        en: 'First drain `swarm-worker1`, and wait for its tasks to stop.'
-        ko: '먼저 `swarm-worker1`을 드레인하고 태스크가 모두 내려갈 때까지 기다리세요.'
+        en: 'The node has to stop taking tasks, and give up those it has.'
+        ko: '노드가 새 태스크를 받지 않고, 실행 중인 태스크도 내놓아야 해요.'
