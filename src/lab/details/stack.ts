@@ -15,7 +15,7 @@ export interface FileEntry {
   readonly replicas: number | undefined;
   /** The keys of the file whose settings the service no longer has. */
   readonly drift: readonly string[];
-  /** The numbers that the service's latest update has changed, by their keys. */
+  /** The numbers and the image that the service's latest update has changed, by their keys. */
   readonly changes: readonly { readonly key: string; readonly from: string | undefined; readonly to: string }[];
 }
 
@@ -42,6 +42,15 @@ function isDrift([path, sent, present]: Difference): boolean {
   return !notFromTheFile.test(path) && !isDefault;
 }
 
+function changeOf([path, from, to]: Difference): FileEntry['changes'] {
+  const isImage = path.endsWith('.Image');
+  const textOf = (value: unknown): string => (isImage ? String(value).replace(/@.*/, '') : shown(value, path));
+  const isShown = isImage
+    ? textOf(from) !== textOf(to)
+    : typeof to === 'number' && to > 0 && !notFromTheFile.test(path);
+  return isShown ? [{ key: keyOf(path), from: from ? textOf(from) : undefined, to: textOf(to) }] : [];
+}
+
 export function readStack(cluster: Cluster): StackDetails {
   const attempts = [...cluster.machines.values()]
     .flatMap(({ host }) => [...host.deployments.values()])
@@ -57,11 +66,7 @@ export function readStack(cluster: Cluster): StackDetails {
       image: sent.TaskTemplate.ContainerSpec?.Image ?? '',
       replicas: sent.Mode.Replicated && (sent.Mode.Replicated.Replicas ?? 1),
       drift: [...new Set(paths.map(keyOf))],
-      changes: specDifferences(previousSpec, present).flatMap(([path, from, to]) =>
-        typeof to === 'number' && to > 0 && !notFromTheFile.test(path)
-          ? { key: keyOf(path), from: from ? shown(from, path) : undefined, to: shown(to, path) }
-          : [],
-      ),
+      changes: specDifferences(previousSpec, present).flatMap(changeOf),
     };
   };
   const latest = new Map(attempts.map((each) => [each.stack, each]));

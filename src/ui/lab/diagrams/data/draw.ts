@@ -11,6 +11,7 @@ import { unassignedOf, workloadPicture } from '../workload.ts';
 import { storedOn } from './disk.ts';
 import { hostOf, type Plan } from './host.ts';
 import {
+  allVariablesOf,
   chosenOf,
   isSame,
   mountsOf,
@@ -118,11 +119,14 @@ function placementOf(owner: Owner | undefined, scene: Scene, w: Words): Shape[] 
 }
 
 const mostVariables = 4;
-const longestVariable = 32;
+const longestVariable = 44;
 
 /** Values may be people's own passwords, so they only appear for a service that an author has put in focus. */
-function variablesOf(owner: Owner | undefined, { focus }: Scene, w: Words): Shape[] {
-  const tags = onlyVariablesOf(owner)
+function variablesOf(owner: Owner | undefined, scene: Scene, w: Words): Shape[] {
+  const { focus } = scene;
+  // In a step on a secret, what is left in the variables is half of the point.
+  const isCompared = owner?.references.some(({ kind, name }) => kind === 'secret' && focus.includes(name));
+  const tags = (isCompared && focus.includes(owner!.subject) ? allVariablesOf(owner) : onlyVariablesOf(owner))
     .slice(0, mostVariables)
     .map((whole): Shape => {
       const line = focus.includes(owner!.subject) ? whole : `${whole.split('=')[0]!}=…`;

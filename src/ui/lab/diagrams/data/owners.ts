@@ -102,9 +102,13 @@ export function chosenOf(all: readonly Owner[], scene: Scene): Owner | undefined
   return owners.find((owner) => owner.subject === subject) ?? (view.drill && keeperOf(owners)) ?? latest;
 }
 
-/** A service's environment variables, as `NAME=value`, if those are all that it's given. */
-export const onlyVariablesOf = (owner: Owner | undefined): string[] =>
-  owner && !isDeclared(owner) ? [...(owner.service?.spec.TaskTemplate.ContainerSpec?.Env ?? [])] : [];
+/** A service's environment variables, as `NAME=value`. */
+export const allVariablesOf = (owner: Owner | undefined): readonly string[] =>
+  owner?.service?.spec.TaskTemplate.ContainerSpec?.Env ?? [];
+
+/** Its variables, if those are all that it's given. */
+export const onlyVariablesOf = (owner: Owner | undefined): readonly string[] =>
+  owner && !isDeclared(owner) ? allVariablesOf(owner) : [];
 
 /** A service that only asks for secrets or configs may still get volumes from its image, but they're beside the point. */
 export const isAboutDisks = (owner: Owner | undefined): boolean =>

@@ -10,7 +10,7 @@ import { duration } from './axis.ts';
 import { endsBadly } from './bars.ts';
 import { bornAt, isUnderWay, loop, predecessorOf, slotOf, steady } from './episodes.ts';
 import { taskName, type HistoryScene } from './scene.ts';
-import { visitsOn } from './visits.ts';
+import { foundNoTask, visitsOn } from './visits.ts';
 import { waitsOf } from './waits.ts';
 
 /** The spec has it in nanoseconds. */
@@ -129,8 +129,9 @@ function outcomeOf(scene: HistoryScene): string {
     const failed = ended.findLast((life) => life.until! <= last.from && endsBadly(life));
     const { repository, tag } = shortImageName(failed?.task.image ?? '');
     const isOtherImage = failed && scene.tasks.at(-1)!.task.image !== failed.task.image;
+    const wasPaused = history.updates.some(({ state, until }) => state === 'paused' && until === begunAt);
     if (hasFailed && isOtherImage && last.state !== 'completed')
-      return fill(w.says.imageUndone, {
+      return fill(wasPaused ? w.says.undoneByHand : w.says.imageUndone, {
         service: code(service),
         n: slotsOf(scene.tasks.filter(({ task }) => task.image === failed.task.image)),
         all: slotsOf(scene.tasks),
@@ -177,8 +178,9 @@ export function sentenceOf(scene: HistoryScene): string {
   const { axis, w } = scene;
   const visits = visitsOn(scene);
   const n = failuresIn(scene).length;
+  const failures = failuresIn(scene).filter(foundNoTask).length > n / 2 ? w.says.noTask : w.says.failures;
   const isFailing = visits.slice(-4).some(({ failure }) => failure) && axis.now < axis.until;
-  const visitors = visits.length === 0 || isFailing ? [] : [n === 0 ? w.says.noFailures : fill(w.says.failures, { n })];
+  const visitors = visits.length === 0 || isFailing ? [] : [n === 0 ? w.says.noFailures : fill(failures, { n })];
   return whileItLasts(scene) ?? [outcomeOf(scene), ...visitors, ...othersStranded(scene)].join(' ');
 }
 

@@ -15,6 +15,9 @@ const mostListed = 6;
 export const visitsOn = ({ history, axis }: HistoryScene): VisitHistory[] =>
   history.visits.filter(({ at }) => isOn(axis, at));
 
+/** Whether a request was refused because no task was there to take it. */
+export const foundNoTask = ({ failure, taskId }: VisitHistory): boolean => failure === 'refused' && !taskId;
+
 function marksOf(visits: readonly VisitHistory[], look: Piece['look'], { from, until }: Axis): Piece[] {
   const width = Math.max(visitsEvery, (until - from) / mostMarks);
   const places = new Set(visits.map(({ at }) => Math.floor((at - from) / width)));

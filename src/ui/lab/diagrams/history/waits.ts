@@ -1,16 +1,26 @@
-import type { UpdateHistory } from '../../../../client/history/types.ts';
+import type { UpdateHistory, VisitHistory } from '../../../../client/history/types.ts';
 import type { Micros } from '../../../../client/phase.ts';
+import { visitsEvery } from '../../../../lab/view/visits.ts';
 import type { ChartItem, ChartRow } from '../../../charts/chart.ts';
 import { code } from '../../map/model/code.ts';
 import type { Subject } from '../../why/subjects.ts';
 import { clipped, duration, spanOn } from './axis.ts';
 import { bornAt, isUnderWay, predecessorOf } from './episodes.ts';
 import type { HistoryScene } from './scene.ts';
+import { foundNoTask, visitsOn } from './visits.ts';
 
-/* What the manager waited for. A restart delay is part of its task's bar instead. */
+/* What the manager or the visitors waited for. A restart delay is part of its task's bar instead. */
 
 interface Wait {
-  readonly is: 'heartbeats' | 'leader' | 'delay' | 'monitor' | 'monitorFailed' | 'monitorRollback' | 'paused';
+  readonly is:
+    | 'noTask'
+    | 'heartbeats'
+    | 'leader'
+    | 'delay'
+    | 'monitor'
+    | 'monitorFailed'
+    | 'monitorRollback'
+    | 'paused';
   readonly from: Micros;
   /** Infinite while nobody knows. */
   until: Micros;
@@ -63,28 +73,50 @@ export function waitsOf(scene: HistoryScene): Wait[] {
   return [...elections, ...heartbeats, ...ofUpdates].sort((a, b) => a.from - b.from);
 }
 
+/** While visitors found no task, unless another wait explains that. */
+function gapsIn(scene: HistoryScene, others: readonly Wait[]): Wait[] {
+  const gaps: Wait[] = [];
+  const isBorn = ({ at }: VisitHistory): boolean => scene.tasks.some((life) => bornAt(life) <= at);
+  for (const { at } of visitsOn(scene).filter(foundNoTask).filter(isBorn)) {
+    const last = gaps.at(-1);
+    if (last && at <= last.until + visitsEvery) last.until = at + visitsEvery;
+    else gaps.push({ is: 'noTask', from: at, until: at + visitsEvery });
+  }
+  return gaps.filter(({ from, until }) =>
+    others.every((other) => Math.min(until, other.until) - Math.max(from, other.from) < 2 * visitsEvery),
+  );
+}
+
 function questionAbout({ is, host }: Wait, { present }: HistoryScene): Subject | undefined {
   if (host) return { question: { about: 'name', name: host }, name: host };
-  return present && { question: { about: is === 'leader' ? 'service' : 'update', id: present.id }, name: present.name };
+  return (
+    present && {
+      question: { about: is === 'leader' || is === 'noTask' ? 'service' : 'update', id: present.id },
+      name: present.name,
+    }
+  );
 }
 
 /** The row stays while it's empty, so that the lanes don't move when a wait begins. */
 export function waitsRow(scene: HistoryScene): ChartRow {
   const { axis, w } = scene;
-  const items = waitsOf(scene).flatMap((wait, i, all): ChartItem[] => {
-    const { is, from, until, host } = wait;
-    const isOver = until <= axis.now;
-    const labels = [
-      w.waits[is],
-      ...(isOver && is !== 'paused' && is !== 'monitorFailed' ? [duration(until - from, w)] : []),
-    ];
-    // Most waits are shorter than their names.
-    const labelsUntil = Math.min(all[i + 1]?.from ?? Infinity, axis.until);
-    const look = is === 'paused' || is === 'leader' ? 'stuck' : 'wait';
-    const pieces = clipped(axis, [{ from, until, labels, look, ...(look === 'wait' && { labelsUntil }) } as const]);
-    if (pieces.length === 0) return [];
-    const lines = [{ text: spanOn(axis, from, until, code(host ?? scene.service)) }];
-    return [{ id: `${is} ${host} ${from}`, title: w.waits[is], pieces, lines, question: questionAbout(wait, scene) }];
-  });
+  const waits = waitsOf(scene);
+  const items = [...waits, ...gapsIn(scene, waits)]
+    .sort((a, b) => a.from - b.from)
+    .flatMap((wait, i, all): ChartItem[] => {
+      const { is, from, until, host } = wait;
+      const isOver = until <= axis.now;
+      const labels = [
+        w.waits[is],
+        ...(isOver && is !== 'paused' && is !== 'monitorFailed' ? [duration(until - from, w)] : []),
+      ];
+      // Most waits are shorter than their names.
+      const labelsUntil = Math.min(all[i + 1]?.from ?? Infinity, axis.until);
+      const look = is === 'paused' || is === 'leader' ? 'stuck' : 'wait';
+      const pieces = clipped(axis, [{ from, until, labels, look, ...(look === 'wait' && { labelsUntil }) } as const]);
+      if (pieces.length === 0) return [];
+      const lines = [{ text: spanOn(axis, from, until, code(host ?? scene.service)) }];
+      return [{ id: `${is} ${host} ${from}`, title: w.waits[is], pieces, lines, question: questionAbout(wait, scene) }];
+    });
   return { id: 'waits', name: w.waits.row, items, isSpacer: items.length === 0 };
 }

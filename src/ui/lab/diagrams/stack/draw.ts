@@ -125,7 +125,7 @@ function serviceOf(
     ...(is === 'matching' || is === 'removed'
       ? []
       : [line(fill(w.standings[is], { keys: keysText(entry?.drift ?? []) }), tones[is])]),
-    ...(is === 'changed' ? entry!.changes.slice(0, 1) : []).map(({ key, from, to }): Shape => {
+    ...(is === 'changed' ? entry!.changes.slice(0, isDetailed ? 2 : 1) : []).map(({ key, from, to }): Shape => {
       const text = `${code(key.replace(/^deploy\./, ''))}: ${from === undefined ? '' : `${from} → `}${to}`;
       return { is: 'text', text, isBold: true, isLong: true };
     }),

@@ -26,6 +26,15 @@ export function sentenceOf(
   for (const kind of ['drifted', 'unlisted'] as const)
     if (namesOf(kind).length > 0) return about(says[kind], namesOf(kind));
   if (standings.every(({ is }) => is === 'created')) return about(says.created);
+  const pruned = history.tasks.flatMap(({ task: { serviceName }, until = Infinity }) =>
+    serviceName.startsWith(`${stack}_`) && until >= at && standings.every(({ name }) => name !== serviceName)
+      ? code(serviceName)
+      : [],
+  );
+  const isPruning = history.commands
+    .findLast(({ text }) => kindOf(text) === 'docker stack deploy')
+    ?.text.includes('--prune');
+  if (isPruning && pruned.length > 0 && at >= since) return about(says.pruned, [...new Set(pruned)]);
   const byHand = history.commands.filter(
     (each) => each.at >= since && each.at < at && /^docker service (scale|update)$/.test(kindOf(each.text)),
   );

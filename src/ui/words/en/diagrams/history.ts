@@ -56,6 +56,7 @@ export const historyDiagram = {
   },
   waits: {
     row: 'Waits',
+    noTask: 'No task to answer',
     heartbeats: 'Missed heartbeats',
     leader: 'No leader',
     delay: 'Update delay',
@@ -86,6 +87,8 @@ export const historyDiagram = {
     completedInVain: 'The update of {service} counts as completed, but its tasks keep failing.',
     undone: 'A new task failed, and {service} has been rolled back.',
     imageUndone: '{image} reached {n} of {all} {all|slot|slots} and failed, so {service} has been rolled back.',
+    undoneByHand:
+      '{image} reached {n} of {all} {all|slot|slots} and failed. The update paused, and you rolled it back.',
     rolledBack: 'Rolling {service} back took {time}.',
     noLeader: 'The swarm has no leader, so no task can be replaced.',
     unreplaced: '{task} has ended, and its restart policy allows no replacement.',
@@ -105,6 +108,7 @@ export const historyDiagram = {
     scaledDown: '{service} was scaled down, which stopped {n} {n|task|tasks}.',
     steady: 'The tasks of {service} didn’t change.',
     stranded: '{service} has no node to run on.',
+    noTask: '{n} {n|request|requests} failed, in a gap with no task to answer.',
     noFailures: 'No request failed.',
     failures: '{n} {n|request|requests} failed.',
   },

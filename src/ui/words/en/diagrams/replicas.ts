@@ -85,7 +85,7 @@ export const replicasDiagram = {
     replacingFailed: '{task} failed, so the manager is replacing it with a new task.',
     replacingEnded: '{task} exited, so the manager is replacing it with a new task.',
     starting: 'New tasks of {service} are starting.',
-    jobRunning: 'The job {service} is running. It ends once enough tasks have completed.',
+    jobRunning: 'The job {service} is running. It ends once all its runs have succeeded.',
     jobDone: 'The job {service} is complete, so nothing more will run.',
     jobDoneAgain: 'The job {service} has run again, with a new task.',
     jobFailed: 'The job {service} has failed, and isn’t being retried.',
@@ -118,7 +118,7 @@ export const replicasDiagram = {
     count: '{service} has {n} of {all} {all|task|tasks} running.',
   },
   event: {
-    created: '{service} is {n} {n|task|tasks} short, so the manager creates {n|one|them}.',
+    created: '{service} was {n} {n|task|tasks} short, so the manager created {n|one|them}.',
     drained: '{host} is being drained, so the manager creates {n} {n|replacement|replacements}.',
     assigned: 'The scheduler assigns {n|the new task|each new task} to a node.',
     started: '{n|That node starts a container for it|The nodes start a container for each task}.',

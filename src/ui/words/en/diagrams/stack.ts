@@ -5,7 +5,7 @@ export const stackDiagram = {
   none: 'None',
   replicas: '{n} {n|replica|replicas}',
   refused: 'Not allowed in a stack: {keys}',
-  ignored: 'Ignored in a stack: {keys}',
+  ignored: 'Unsupported in a stack: {keys}',
   standings: {
     created: 'Created from the file',
     changed: 'Got new tasks',
@@ -19,6 +19,7 @@ export const stackDiagram = {
     created: 'One file has become the services of the stack {stack}.',
     changed: 'The deployment gave new tasks only to {names}.',
     changedKeys: 'The file changed {keys} for {name}, so only that service got new tasks.',
+    pruned: 'Only with --prune did the deployment remove {names}, which the file no longer has.',
     reset: 'You changed {names} by hand, and the deployment applied the file over that.',
     matching: 'The services of {stack} match the file that was last deployed.',
     drifted: 'The swarm no longer runs {names} as the file describes.',

@@ -58,6 +58,7 @@ export const historyDiagram: typeof en.historyDiagram = {
   },
   waits: {
     row: '대기',
+    noTask: '응답할 태스크 없음',
     heartbeats: '하트비트 끊김',
     leader: '리더 없음',
     delay: '업데이트 간격',
@@ -88,6 +89,7 @@ export const historyDiagram: typeof en.historyDiagram = {
     completedInVain: '{service}의 업데이트는 completed로 끝났지만 태스크는 계속 실패하고 있어요.',
     undone: '새 태스크가 실패해서 {service|이/가} 이전 스펙으로 돌아갔어요.',
     imageUndone: '{image|이/가} 슬롯 {all}개 중 {n}개까지 퍼진 뒤 실패해서 {service|이/가} 롤백됐어요.',
+    undoneByHand: '{image|이/가} 슬롯 {all}개 중 {n}개에서 실패해 업데이트가 멈췄고, 직접 롤백했어요.',
     rolledBack: '{service} 롤백에 {time|이/가} 걸렸어요.',
     noLeader: '스웜에 리더가 없어서 태스크를 교체할 수 없어요.',
     unreplaced: '{task|이/가} 끝났지만 재시작 정책에 따라 더는 교체하지 않아요.',
@@ -107,6 +109,7 @@ export const historyDiagram: typeof en.historyDiagram = {
     scaledDown: '{service}의 레플리카가 줄어서 태스크 {n}개가 멈췄어요.',
     steady: '{service}의 태스크는 그대로였어요.',
     stranded: '{service|은/는} 실행할 노드가 없어요.',
+    noTask: '응답할 태스크가 없는 사이에 요청 {n}개가 실패했어요.',
     noFailures: '실패한 요청은 없어요.',
     failures: '요청 {n}건이 실패했어요.',
   },

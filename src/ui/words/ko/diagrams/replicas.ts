@@ -116,7 +116,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
     count: '{service}의 태스크 {all}개 중 {n}개가 돌고 있어요.',
   },
   event: {
-    created: '{service}의 태스크가 {n}개 모자라서 매니저가 새로 만들어요.',
+    created: '{service}의 태스크가 {n}개 모자라서 매니저가 새로 만들었어요.',
     drained: '{host|을/를} 비워야 해서 매니저가 대신할 태스크 {n}개를 만들어요.',
     assigned: '스케줄러가 새 태스크 {n}개를 노드에 배정해요.',
     started: '배정받은 노드에서 컨테이너 {n}개가 시작돼요.',

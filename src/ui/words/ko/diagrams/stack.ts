@@ -7,7 +7,7 @@ export const stackDiagram: typeof en.stackDiagram = {
   none: '없음',
   replicas: '레플리카 {n}개',
   refused: '스택에서 쓸 수 없는 키: {keys}',
-  ignored: '스택에서 무시되는 키: {keys}',
+  ignored: '스택이 지원하지 않는 키: {keys}',
   standings: {
     created: '파일대로 새로 만듦',
     changed: '새 태스크가 생김',
@@ -21,6 +21,7 @@ export const stackDiagram: typeof en.stackDiagram = {
     created: '파일 하나로 {stack} 스택의 서비스가 만들어졌어요.',
     changed: '이번 배포로 {names}에만 새 태스크가 생겼어요.',
     changedKeys: '파일에서 {name}의 {keys} 설정이 바뀌어서 그 서비스에만 새 태스크가 생겼어요.',
+    pruned: '파일에서 빠진 {names} 서비스는 --prune 옵션으로 배포하고서야 삭제됐어요.',
     reset: '{names|을/를} 직접 바꿨지만, 배포가 그 위에 파일의 설정을 다시 적용했어요.',
     matching: '{stack} 스택의 서비스가 마지막으로 배포한 파일과 일치해요.',
     drifted: '{names} 서비스가 파일과 다르게 실행되고 있어요.',

@@ -289,7 +289,7 @@ test('inspecting a config shows how its content is decoded, and inspecting a sec
   await swarm.run('docker config inspect page');
   expect(wordsOf((await swarm.picture('data')).below)).toContain('level: 디버그 p…');
   await swarm.run('docker secret inspect password');
-  expect(wordsOf((await swarm.picture('data')).below)).toEqual(['secret inspect', 'password', 'No content']);
+  expect(wordsOf((await swarm.picture('data')).below)).toEqual(['secret inspect', 'password', 'Value not shown']);
 });
 
 test.each([

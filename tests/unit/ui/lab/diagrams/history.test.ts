@@ -370,7 +370,15 @@ test('a crash loop that is given a longer delay is still about the loop, althoug
 });
 
 test('an update that adds a health check is told by what the check did', async () => {
-  const lab = await withService('demo/web:1.0');
+  const lab = await withService('demo/web:1.0', true);
   await lab.run("docker service update -q --health-cmd 'wget -qO- localhost' --health-interval 2s web; sleep 3");
-  expect((await lab.picture('history')).sentence).toContain('stayed Starting until the health check passed');
+  const { sentence, chart } = await lab.picture('history');
+  expect(sentence).toMatch(/stayed Starting until the health check passed.*no task to answer/);
+  expect(labelsIn(rowOf(chart!, 'waits'))[0]![0]).toBe('No task to answer');
+});
+
+test('a rollback by hand is told from an automatic one', async () => {
+  const lab = await withService('--replicas 2 demo/web:1.0');
+  await lab.run('docker service update -q --image demo/web:2.0-crash web; docker service rollback -q web; sleep 3');
+  expect((await lab.picture('history')).sentence).toContain('you rolled it back');
 });

@@ -30,7 +30,7 @@ test('each task is on the host that Docker lists for it', async () => {
 test('new tasks are played from their creation to their start, and the others stay', async () => {
   await web();
   await swarm.run('sleep 2; docker service scale web=5');
-  expect((await swarm.picture('replicas')).event?.steps[0]).toContain('is 2 tasks short');
+  expect((await swarm.picture('replicas')).event?.steps[0]).toContain('was 2 tasks short');
   const picture = await swarm.picture('replicas', { step: 2 });
   const tasks = Object.keys(picture.hosts!).flatMap((host) => workloadsIn(picture, host));
   expect(tasks).toHaveLength(5);

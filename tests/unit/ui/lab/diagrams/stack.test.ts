@@ -33,6 +33,12 @@ test('a second deployment shows which services got new tasks', async () => {
   expect(words).toEqual(expect.arrayContaining(['No new tasks', 'replicas: 2 → 3']));
 });
 
+test('a release shows the image before and after', async () => {
+  await deploy([web(2), cache]);
+  await deploy([web(2).replace(/nginx[^ ,]*/, 'nginx:1.27'), cache]);
+  expect((await drawn()).words.join()).toMatch(/image: nginx\S* → nginx:1.27/);
+});
+
 test('a change by hand is drift until the file is deployed again, and a forced update is none', async () => {
   const since = lab.lab.now;
   await lab.run('docker service update -q --force s_cache');
@@ -58,7 +64,7 @@ test('keys that are refused or ignored are named, and a refused file changes not
   expect(refused.sentence).toContain('refused the file because of `mem_limit`');
   expect(refused.words).toContain('2 replicas');
   await deploy([web(2, 'restart: always, container_name: x, '), cache]);
-  expect((await drawn()).words.slice(0, 1)).toEqual(['Ignored in a stack: restart, container_name']);
+  expect((await drawn()).words.slice(0, 1)).toEqual(['Unsupported in a stack: restart, container_name']);
 });
 
 test('while a prediction is open, nothing is said about the file', async () => {
