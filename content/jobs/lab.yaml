@@ -71,5 +71,6 @@ steps:
       - { service: load, completed: 4 }
       - { id: more-than-one, tasks: load, most-at-once: '<= 1' }
       - { service: load, replicas: 4, quiet: true, since: 2 }
+      - { id: loader, run: "docker service inspect -f '{{json .Spec}}' load | grep -q sleep", quiet: true, since: 2 }
     solution:
       - docker service create --name load --mode replicated-job --replicas 4 --max-concurrent 1 alpine sleep 2

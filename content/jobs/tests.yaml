@@ -113,6 +113,9 @@ on-your-own:
       - docker service create --name load --mode replicated-job --replicas 4 --max-concurrent 1 alpine sleep 2
   nearMisses:
     - actions:
+        - docker service create --name load --mode replicated-job --replicas 4 --max-concurrent 1 alpine
+      unmet: loader
+    - actions:
         - docker service create -d --name load --restart-delay 1s alpine sleep 2
       unmet: { service: load, mode: replicated-job }
     - actions:

@@ -74,8 +74,8 @@ steps:
         mark: mem_limit
 
   release:
-    diagram: replicas
-    focus: shop_web
+    diagram: stack
+    focus: shop
     was: new-config
     setup:
       - file: /root/shop.yml

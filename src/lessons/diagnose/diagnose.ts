@@ -49,6 +49,15 @@ const rules: readonly Rule[] = [
     ),
   },
   {
+    rule: 'concurrency-is-fixed',
+    docker: ['service update'],
+    values: (_, { docker }) => (docker!.has('--max-concurrent') ? {} : undefined),
+    message: text(
+      '`docker service update`는 `--max-concurrent`를 받기만 하고 적용하지 않아요. 바꾸려면 잡을 지우고 다시 만드세요.',
+      '`docker service update` accepts `--max-concurrent`, but ignores it. To change it, remove the job and create it again.',
+    ),
+  },
+  {
     rule: 'global-scale',
     output: /(?:scale|replicas) can only be used with replicated/,
     message: text(

@@ -62,7 +62,9 @@ const story: readonly (readonly [host: string, line: string, rule?: string, ...p
   [worker1, join('WORKER_TOKEN'), 'no-longer-listed', 'docker swarm leave'],
   [worker1, `docker swarm leave; ${join('WORKER_TOKEN')}; sleep 5; docker swarm leave`],
   [manager, `docker node rm ${worker1}`, 'not-noticed-yet', worker1],
-  // Configs that can't be changed
+  // What can't be changed
+  [manager, 'docker service create -d --name batch --mode replicated-job alpine'],
+  [manager, 'docker service update -d --max-concurrent 2 batch', 'concurrency-is-fixed'],
   [manager, 'echo a | docker config create page -; echo b | docker config create next -'],
   [manager, 'echo b | docker config create page -', 'unused-data-is-fixed', 'docker config rm page'],
   [manager, 'docker service create -d --name site --config source=page,target=/page nginx'],
