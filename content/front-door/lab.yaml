@@ -17,8 +17,6 @@ setup:
 steps:
   proxy:
     diagram: routes
-    found: not a swarm manager
-    diagnosis: true
     checks:
       - { service: front_proxy, running: 1 }
       - { service: front_proxy, constraint: node.role==manager, id: on-a-manager }
@@ -50,8 +48,6 @@ steps:
 
   port-missing:
     diagram: routes
-    found: port is missing
-    diagnosis: true
     checks:
       - { proxy: front_proxy, forwards-to: site_blog }
       - { id: in-the-file, run: 'test $(grep -c server.port site.yml) -ge 2', quiet: true, since: 2 }

@@ -12,6 +12,7 @@ import { ownAbandonedRequest, ownRequest } from '../why/problems.ts';
 import { requestOf, type Diagram } from './diagram.ts';
 import { withoutLeftovers } from './leftovers.ts';
 import { loadDiagram } from '../environment.ts';
+import { useFault } from './use-fault.ts';
 import { usePicture, type ShownDiagram } from './use-picture.ts';
 
 /** Draws the page's diagram for an element. While that is out of sight, nothing is loaded, read or drawn. */
@@ -75,7 +76,8 @@ export function useDiagram(element: RefObject<HTMLElement>, present: View | unde
     locale,
     t,
   ]);
-  const { atRest, picture, step } = usePicture(draw, scene, { playsEvents: !still, run: page.lab.run });
+  const { atRest, step, ...drawing } = usePicture(draw, scene, { playsEvents: !still, run: page.lab.run });
+  const picture = useFault(page, name, still ? undefined : draw, scene, drawing.picture);
 
   const isComplete = atRest !== undefined && (details ?? withheld) !== undefined;
   const sentence = isComplete ? atRest.sentence : undefined;

@@ -106,7 +106,7 @@ function filesOn({ name: host, node, workloads }: HostRow, plan: Plan): Shape[] 
   if (tags.size > 0) return [{ is: 'row', shapes: [...tags.values()] }];
   const kind = wanted[0]?.kind;
   // A replay may be hiding a file that the host already has.
-  return node && kind && workloads.length > 0 && files.length === 0
+  return node && kind && workloads.length > 0 && files.length === 0 && !workloads.some((each) => isSubject(each, plan))
     ? [{ is: 'text', text: w.none[kind], tone: 'quiet', isOptional: true }]
     : [];
 }

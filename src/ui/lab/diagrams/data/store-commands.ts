@@ -20,7 +20,9 @@ export function aboutStore(scene: DataScene, { says }: Words): string | undefine
   if (seen) return fill(says.inside[seen.kind], { name: code(seen.name) });
   const [inspected, removed] = [operandOf(scene, 'inspect'), operandOf(scene, 'rm')];
   if (inspected) return fill(says.inspected[inspected.kind], { name: code(inspected.name) });
-  return removed && fill(says.removed, { name: code(removed.name) });
+  const { secrets, configs } = scene.view.swarm ?? {};
+  const isGone = removed && Object.values({ ...secrets, ...configs }).every(({ name }) => name !== removed.name);
+  return isGone ? fill(says.removed, { name: code(removed.name) }) : undefined;
 }
 
 /** A multiple of four, so that it can be decoded. */

@@ -20,5 +20,5 @@ export function earlierFailure(shown: Journey | undefined, scene: NetworkScene):
   const isOnTheWay = 'host' in obstacle || obstacle.is === 'mtu';
   if (!isOnTheWay && obstacle.is !== 'unknown name') return [];
   const what = isOnTheWay ? endingOf(failure, view, w).says : fill(w.notFound, { name: code(failure.to) });
-  return [{ is: 'text', text: fill(w.earlier, { what }), tone: 'warn' }];
+  return [{ is: 'text', id: 'earlier', text: fill(w.earlier, { what }), tone: 'warn' }];
 }

@@ -1,4 +1,4 @@
-import type { ProxyDetails, RoutesDetails } from '../../../../lab/details/routes.ts';
+import type { ProxyDecision, ProxyDetails, RoutesDetails } from '../../../../lab/details/routes.ts';
 import type { Journey } from '../../../../lab/journeys/journey.ts';
 import { fill } from '../../../words/index.ts';
 import { networksDiagramWords, routesDiagramWords } from '../../../words/sections.ts';
@@ -14,6 +14,7 @@ import { columnsOf, linksOf } from './columns.ts';
 import { withRelevantProblems } from './problems.ts';
 import { ownerOf, select } from './selection.ts';
 import { outcomeOf, stepsOf, summaryOf } from './story.ts';
+import type { Words } from './words.ts';
 
 /** A reverse proxy's rules, and which request takes which, or none. */
 export const draw: Diagram<RoutesDetails> = (given) => {
@@ -48,9 +49,10 @@ export const draw: Diagram<RoutesDetails> = (given) => {
   const lost = isLost && fill(w.says.lost, { target: code(`${journey.to}:${journey.port}`) });
   return {
     above: proxyChoices(proxies, proxy),
+    below: earlierMiss(own, scene, w),
     columns: columnsOf(routing),
     links: linksOf(routing),
-    sentence: lost || (told ? outcomeOf(told, proxy, w) : summaryOf(proxy, replicas, w)),
+    sentence: lost || (told ? outcomeOf(told, proxy, w) : summaryOf(proxy, replicas, asksSwarm(proxy, scene), w)),
     question: aboutJourney(journey),
     event: journey && steps && { id: `route ${journey.id} ${journey.at}`, at: journey.at, steps },
   };
@@ -74,6 +76,22 @@ function chosenProxy(
       backends.some(({ parties }) => parties.some((each) => ownerOf(each) === subject)),
     ) ?? among.at(-1)!;
   return among.find(({ party, problems }) => ownerOf(party) === ownerOf(likely.party) && problems.length > 0) ?? likely;
+}
+
+const asksSwarm = ({ party }: ProxyDetails, { view }: Scene): boolean =>
+  view.swarm?.services[party.serviceId ?? '']?.spec.TaskTemplate.ContainerSpec?.Args?.some((each) =>
+    each.startsWith('--providers.swarm'),
+  ) ?? false;
+
+/** The learner's request for the same address that found no rule earlier in this step. */
+function earlierMiss(own: ProxyDecision | undefined, scene: Scene<RoutesDetails>, w: Words): Shape[] {
+  const { details, since = Infinity, locale } = scene;
+  const missed = details!.journeys.findLast(
+    ({ at, decision }) => at >= since && decision && decision.asked === own?.asked && decision.rule === undefined,
+  )?.decision;
+  if (!missed || own?.rule === undefined) return [];
+  const what = fill(w.says.unmatchedBefore, { asked: code(missed.asked), status: missed.status });
+  return [{ is: 'text', text: fill(networksDiagramWords[locale].earlier, { what }), tone: 'warn' }];
 }
 
 const proxyChoices = (proxies: readonly ProxyDetails[], chosen: ProxyDetails): Shape[] =>

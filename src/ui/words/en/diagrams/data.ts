@@ -60,7 +60,7 @@ export const dataDiagram = {
   says: {
     neutral: 'This is what runs on each host now.',
     nothing: 'There are no volumes, secrets or configs yet.',
-    storedOnly: 'Secrets and configs stay in the managers’ store until a task needs them.',
+    storedOnly: 'The managers keep secrets and configs, and send a copy to any node whose task needs it.',
     inspected: {
       secret: 'The managers show the name and labels of {name}, but never its value.',
       config: 'The managers show the content of {name} to anyone who can inspect it.',

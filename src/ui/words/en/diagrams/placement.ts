@@ -43,7 +43,7 @@ export const placementDiagram = {
   free: 'free',
   reserved: { memory: '{n}% of its memory is reserved', cpus: '{n}% of its CPUs are reserved' },
   tasks: { some: '{n} {n|task|tasks} of {service}', none: 'No task of {service}' },
-  hadTasks: 'Tasks before {task}: {n}',
+  hadTasks: 'Had {n} {n|task|tasks} before {task}',
   inAll: '{n} {n|task|tasks} in all',
   group: '{label} has {n} in all',
   noGroup: 'No {label}: {n} in all',
@@ -72,7 +72,7 @@ export const placementDiagram = {
     evicted: '{other} no longer meets the constraint, so {task} was replaced on {host}.',
     paused: '{other} is paused, so the new tasks of {service} went to the other nodes.',
     even: 'Each new task went to the node that had the fewest, so {service} is spread evenly: {counts}.',
-    shrunk: '{service} went from {from} to {to}, so fewer tasks have to carry the same load.',
+    shrunk: '{service} went from {from} to {to}. The manager stops tasks on the fullest nodes first.',
     steady: '{n} of {all} {all|node|nodes} could take a new task of {service}.',
   },
   event: {

@@ -67,7 +67,7 @@ export const dataDiagram: typeof en.dataDiagram = {
       config: '컨테이너 안에서 {name|은/는} 읽기 전용인 일반 파일이에요.',
     },
     removed: '{name|은/는} 매니저의 저장소에서 지워졌고, 이제 어떤 태스크도 받을 수 없어요.',
-    storedOnly: '시크릿과 컨피그는 필요한 태스크가 생길 때까지 매니저의 저장소에만 있어요.',
+    storedOnly: '시크릿과 컨피그는 매니저가 보관하다가, 필요한 태스크가 있는 노드에 사본을 보내요.',
     unused: '볼륨은 쓰는 컨테이너가 없어도 그 호스트에 남아 있어요.',
     notRunning: '{service|이/가} 실행 중이 아니에요. {name} 볼륨은 {host}에 그대로 있어요.',
     outOfReach: '{service|이/가} 실행 중이 아니에요. {name} 볼륨은 꺼져 있는 {host}에 있어요.',

@@ -74,7 +74,7 @@ export const placementDiagram: typeof en.placementDiagram = {
     evicted: '{other|이/가} 더는 제약 조건에 맞지 않아서 {task|을/를} {host}에 새로 띄웠어요.',
     paused: '{other|이/가} 일시 정지 상태라서 {service}의 새 태스크는 다른 노드로 갔어요.',
     even: '새 태스크가 매번 가장 적게 가진 노드로 가서 {service|이/가} 고르게 퍼졌어요: {counts}.',
-    shrunk: '{service|이/가} {from}개에서 {to}개로 줄어서, 더 적은 태스크가 같은 부하를 감당해요.',
+    shrunk: '{service|이/가} {from}개에서 {to}개로 줄었어요. 매니저는 태스크가 많은 노드부터 멈춰요.',
     steady: '노드 {all}대 중 {n}대가 {service}의 새 태스크를 받을 수 있어요.',
   },
   event: {
