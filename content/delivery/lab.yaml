@@ -82,6 +82,7 @@ steps:
     checks:
       - { tasks: shop_web, failed: 1 }
       - { service: shop_web, update: rollback_completed }
+      - { id: watched, printed: rollback, quiet: true, since: 2 }
     solution:
       - host: builder
         run: TAG=a90b docker --context prod stack deploy --detach=false --with-registry-auth -c shop.yml shop; echo status $?

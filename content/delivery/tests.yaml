@@ -107,6 +107,10 @@ verdict:
   nearMisses:
     - actions:
         - host: builder
+          run: TAG=a90b docker --context prod stack deploy --with-registry-auth -c shop.yml shop; sleep 40
+      unmet: watched
+    - actions:
+        - host: builder
           run: docker --context prod service update -q --force shop_web
         - host: builder
           run: docker --context prod service rollback shop_web

@@ -56,6 +56,12 @@ steps:
       - { id: open, run: 'curl -s -m 3 192.168.99.103:8080' }
       - { node: swarm-worker1, status: ready, confirmed: true, quiet: true }
       - { service: hostname, publish: 8080:80, quiet: true }
+      - {
+          id: narrow,
+          run: "! ssh swarm-worker1 iptables -S DOCKER-USER | grep -E 'DROP|REJECT' | grep -v port",
+          quiet: true,
+          since: 2,
+        }
 
   host-mode:
     diagram: networks

@@ -124,6 +124,9 @@ firewall:
     - - { host: swarm-worker1, run: iptables -I DOCKER-USER -p tcp -m conntrack --ctorigdstport 8080 -j REJECT }
   nearMisses:
     - actions:
+        - { host: swarm-worker1, run: iptables -I DOCKER-USER -i eth0 -j DROP }
+      unmet: narrow
+    - actions:
         - host: swarm-worker1
           run: ufw allow 22,7946/tcp && ufw allow 4789,7946/udp && ufw deny 8080 && ufw deny 80 && ufw --force enable
       unmet: closed

@@ -33,8 +33,8 @@ logs:
         - docker service update --force web
       unmet: others-kept
       message:
-        en: That replaced the running web tasks. Press Undo and try again.
-        ko: web의 기존 태스크가 교체됐어요. 실행 취소를 누르고 다시 해 보세요.
+        en: A healthy task was replaced too. Press Undo until the command that removed it has been undone.
+        ko: 정상인 태스크까지 교체됐어요. 그 태스크를 지운 명령이 취소될 때까지 실행 취소를 누르세요.
     - actions:
         - host: swarm-worker1
           run: docker rm -f $(docker ps -q -f name=web)

@@ -78,6 +78,12 @@ steps:
       - id: one-three-four
         seen: { tasks: one, pending: true, running: 3 }
       - { service: one, replicas-max-per-node: '>= 1', running: all }
+      - {
+          id: some-left,
+          run: 'test $(docker service ps -q -f desired-state=running one | wc -l) -ge 1',
+          quiet: true,
+          since: 2,
+        }
     solution:
       - docker service create -d --name one --replicas 4 --replicas-max-per-node 1 nginx
       - until: { all: [{ tasks: one, pending: true, running: 3 }] }
@@ -120,5 +126,11 @@ steps:
       - docker service ls -q | xargs -r docker service rm; sleep 3
     checks:
       - { service: report, running: 4, constraint: node.labels.rack==r1 }
+      - {
+          id: by-rack,
+          run: "docker service inspect -f '{{json .Spec.TaskTemplate.Placement.Constraints}}' report | grep -q rack",
+          quiet: true,
+          since: 2,
+        }
     solution:
       - docker service create --name report --replicas 4 --constraint node.labels.rack==r1 nginx

@@ -155,6 +155,10 @@ max:
       - docker service update -d --replicas 2 one
   nearMisses:
     - actions:
+        - docker service create -d --name one --replicas 4 --replicas-max-per-node 1 nginx; sleep 10
+        - docker service scale -d one=0
+      unmet: some-left
+    - actions:
         - docker service create -d --name one --replicas 4 --replicas-max-per-node 1 nginx
         - sleep 5
         - docker service ps --no-trunc one
@@ -204,8 +208,10 @@ reserve:
 on-your-own:
   alternatives:
     - - docker service create --name report --replicas 4 --constraint node.labels.rack!=r2 nginx
-    - - docker service create --name report --replicas 4 --constraint node.hostname!=swarm-worker2 nginx
   nearMisses:
+    - actions:
+        - docker service create --name report --replicas 4 --constraint node.hostname!=swarm-worker2 nginx
+      unmet: by-rack
     - actions:
         - docker service create --name report --replicas 4 --placement-pref spread=node.labels.rack nginx
       unmet: { service: report, constraint: node.labels.rack==r1 }

@@ -85,11 +85,13 @@ function pendingSentence({ pending, candidates, isGlobal }: Situation, { says, o
 
 function reasonOf({ service, decision }: Situation, { view }: Scene, w: Words): string {
   const { taskId, nodeId, criterion, nodes } = decision!;
-  return fill(w.chosen[criterion], {
+  // A preference that names no label has no effect.
+  const label = shortKey(nodes[nodeId]!.group?.key ?? '');
+  return fill(w.chosen[criterion === 'spread' && !label ? 'fewest' : criterion], {
     task: code(nameOf(view.swarm!.tasks[taskId]!)),
     host: code(view.swarm!.nodes[nodeId]?.hostname ?? nodeId),
     service: code(service.name),
-    label: code(shortKey(nodes[nodeId]!.group?.key ?? '')),
+    label: code(label),
   });
 }
 

@@ -44,7 +44,7 @@ export const map = {
     backToHistory: 'Back to History',
     showMoment: 'Show the cluster at this moment',
     earlier: 'At {time}',
-    beforeRepair: 'Before your fix: {what}',
+    beforeRepair: 'Before your fix, this said: “{what}”',
     noConnection: 'no connection',
     absent: '{name} will appear here once it exists.',
     removed: '{name} has been removed, and its tasks with it.',

@@ -31,7 +31,7 @@ export const dataDiagram = {
   },
   empty: 'empty',
   holds: 'holds {name}',
-  holdsMany: 'holds {n} {n|item|items}',
+  holdsMany: 'holds {n} {n|file|files}',
   notes: {
     left: 'left behind',
     lost: 'lost',

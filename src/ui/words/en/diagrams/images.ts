@@ -13,7 +13,7 @@ export const imagesDiagram = {
     pushed: '{name} has been pushed to the registry.',
     pulled: 'The nodes that run {service} have pulled {name} from the registry.',
     authorized: 'Your credentials now travel with {service}, so its nodes can pull {name}.',
-    remote: '{host} only sent the spec to a manager. The nodes pulled {name} from the registry.',
+    remote: '{host} only sent the spec to a manager. The nodes get {name} from the registry, unless they have it.',
     refused: '{host} couldn’t pull {name} from the registry.',
     refusedMany: '{n} nodes couldn’t pull {name} from the registry.',
     retagged: 'In the registry, {name} now points to another build.',

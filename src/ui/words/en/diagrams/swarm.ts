@@ -3,7 +3,7 @@ export const swarmDiagram = {
   firstSwarm: 'A swarm of {n}',
   labels: '{n|Label|Labels}: {labels}',
   autolock: 'Autolock',
-  keyElsewhere: 'Docker doesn’t store the unlock key',
+  keyElsewhere: 'The key can’t be read from its disk',
   backup: 'Backup of the swarm',
   former: 'The swarm still lists {n} old {n|node|nodes} that no host answers for: {names}',
   roles: {
@@ -46,7 +46,7 @@ export const swarmDiagram = {
     alone: '{host} is the swarm’s manager, and its only node.',
     members: 'The swarm has {managers} {managers|manager|managers} and {workers} {workers|worker|workers}.',
     onlyManagers: 'The swarm has {managers} managers and no workers.',
-    backedUp: '{host} has a copy of the backup, which is safe even if every manager is lost.',
+    backedUp: '{host} has a copy of the backup, so that doesn’t depend on any manager’s disk.',
     backedUpOnManager: 'The backup is only on {host}, and would be lost along with that manager.',
     lastManager: '{manager} is the only manager now, and {host} sends it heartbeats.',
     autolock: 'Autolock is on, so a manager needs the unlock key after every restart.',

@@ -46,7 +46,7 @@ export const map: typeof en.map = {
     backToHistory: '히스토리로 돌아가기',
     showMoment: '이 순간의 클러스터 보기',
     earlier: '{time} 시점',
-    beforeRepair: '고치기 전: {what}',
+    beforeRepair: '고치기 전의 상황: “{what}”',
     noConnection: '연결 끊김',
     absent: '{name|이/가} 생기면 여기에 나타나요.',
     removed: '{name|이/가} 삭제됐고, 태스크도 함께 사라져요.',

@@ -5,7 +5,7 @@ export const swarmDiagram: typeof en.swarmDiagram = {
   firstSwarm: '노드 {n}대인 스웜',
   labels: '라벨 {n}개: {labels}',
   autolock: '자동 잠금',
-  keyElsewhere: 'Docker는 잠금 해제 키를 저장하지 않음',
+  keyElsewhere: '디스크에서는 키를 읽을 수 없음',
   backup: '스웜 백업',
   former: '호스트 없이 목록에만 남은 노드 {n}대: {names}',
   roles: {
@@ -48,7 +48,7 @@ export const swarmDiagram: typeof en.swarmDiagram = {
     alone: '{host|이/가} 이 스웜의 매니저이자 하나뿐인 노드예요.',
     members: '이 스웜에는 매니저 {managers}대와 워커 {workers}대가 있어요.',
     onlyManagers: '이 스웜에는 워커 없이 매니저만 {managers}대 있어요.',
-    backedUp: '{host}에 매니저 데이터의 백업이 있어서, 매니저를 모두 잃어도 복구할 수 있어요.',
+    backedUp: '{host}에 백업의 사본이 있어서, 매니저의 디스크를 모두 잃어도 백업은 남아요.',
     backedUpOnManager: '백업이 {host}에만 있어서, 이 매니저를 잃으면 백업도 함께 사라져요.',
     lastManager: '이제 매니저는 {manager} 한 대뿐이고, {host|이/가} 여기로 하트비트를 보내요.',
     autolock: '자동 잠금이 켜져 있어서 매니저는 다시 시작할 때마다 잠금 해제 키가 필요해요.',

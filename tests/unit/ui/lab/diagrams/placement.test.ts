@@ -57,7 +57,7 @@ test('a decision is played with the nodes as the scheduler saw them', async () =
   const host = /web\.3 (\S+)/.exec(await swarm.run("docker service ps web --format '{{.Name}} {{.Node}}'"))![1]!;
   const compared = await swarm.picture('placement', { step: 2 });
   expect(wordsIn(compared, host)).toEqual(
-    expect.arrayContaining(['Below the limit: 0 of 1', 'Had 0 tasks before web.3']),
+    expect.arrayContaining(['Below the limit: 0 of 1', 'Had 0 of this service before web.3']),
   );
   expect(compared.links!.filter(({ stops }) => !stops)).toMatchObject([{ to: host }]);
   const placed = await swarm.picture('placement');
