@@ -141,4 +141,5 @@ export const alpine = (): TreeSource => ({
     managers.alpine,
   ),
   ...sourceFiles('Alpine', '3.22'),
+  '/etc/crontabs/root': '',
 });
