@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { isPlain } from '../../lab/script/guards.ts';
+import { isCall } from '../../lessons/checks/call.ts';
 import { allOf, callOf, readNamedCheck, type CheckCall } from '../../lessons/checks/index.ts';
 import type { QuestionData } from '../../lessons/formats/data.ts';
 import type { Text } from '../../i18n/text.ts';
@@ -20,6 +21,9 @@ export interface CheckTexts {
   words(id: string): CheckWords | undefined;
   question(id: string): QuestionData | undefined;
 }
+
+/** The check that `LESSON/CHECK` names, if that is in an earlier step or lesson. */
+export type Promises = (reference: string) => CheckCall | undefined;
 
 const id = z.string().optional().describe('Gives the check the words of the <Check> with this ID.');
 
@@ -57,6 +61,15 @@ export const checkSchemas = {
     since,
     quiet,
   }),
+  keeps: z.strictObject({
+    keeps: z
+      .string()
+      .regex(/^[a-z\d-]+\/[a-z\d-]+$/, 'must be LESSON/CHECK, such as shop-releases/good.')
+      .describe(
+        'A check of an earlier step or lesson that still has to hold, as `LESSON/CHECK`. It keeps its ID and words.',
+      ),
+    since,
+  }),
   drill: z.strictObject({
     drill: drillSchema.describe('A test of the design, in a copy of the lab.'),
     id: id.unwrap().describe('The <Check> that says what it tests.'),
@@ -92,11 +105,20 @@ export class CheckReader {
   }
 
   /** The checks of a step or challenge, with the ID of each that has one. */
-  readGoal(path: Path, values: readonly unknown[], texts: CheckTexts): { id?: string; call: CheckCall }[] {
-    const drills = values.flatMap((value) => (isPlain(value) && 'drill' in value ? String(value['id']) : []));
+  readGoal(
+    path: Path,
+    values: readonly unknown[],
+    texts: CheckTexts,
+    promises: Promises = () => undefined,
+  ): { id?: string; call: CheckCall }[] {
+    const drills = values.flatMap((value) => {
+      if (!isPlain(value)) return [];
+      return 'drill' in value ? String(value['id']) : idsIn(promises(String(value['keeps'])), 'survives', 0);
+    });
     return values.flatMap((value, i) => {
       const at = [...path, i];
       if (!isPlain(value)) return this.#goalEntry(at, value, texts);
+      if ('keeps' in value) return this.#kept(at, value, texts, promises, drills);
       const { taughtIn: givenLessons, after: givenDrill, since: givenVersion, quiet: givenQuiet, ...check } = value;
       const lessons = this.#file.readAt([...at, 'taughtIn'], givenLessons, taughtIn);
       const drill = this.#file.readAt([...at, 'after'], givenDrill, after);
@@ -129,6 +151,27 @@ export class CheckReader {
     return call && words ? [{ id: name, call: withWords(call, words) }] : [];
   }
 
+  #kept(
+    path: Path,
+    value: unknown,
+    texts: CheckTexts,
+    promises: Promises,
+    drills: readonly string[],
+  ): { id: string; call: CheckCall }[] {
+    const entry = this.#file.readAt(path, value, checkSchemas.keeps);
+    if (!entry) return [];
+    const [lesson = '', name = ''] = entry.keeps.split('/');
+    const [promised, words] = [promises(entry.keeps), texts.words(name)];
+    const missing = idsIn(promised, 'afterDrill', 1).find((drill) => !drills.includes(drill));
+    if (!promised)
+      this.#file.report([...path, 'keeps'], `"${lesson}" has no check with the id "${name}" before this step.`);
+    else if (missing)
+      this.#file.report([...path, 'keeps'], `"${name}" is judged after a drill, so also keep "${lesson}/${missing}".`);
+    if (!promised) return [];
+    const call = callOf('promisedIn', words ? withWords(promised, words) : promised, lesson);
+    return [{ id: name, call: entry.since ? callOf('addedIn', call, entry.since) : call }];
+  }
+
   #drill(path: Path, value: unknown): CheckCall | undefined {
     const entry = this.#file.readAt(path, value, checkSchemas.drill);
     const context = { file: this.#file, hosts: this.#hosts, edition: this.#edition };
@@ -143,6 +186,14 @@ export class CheckReader {
     return { id: name, call: callOf('ask', name, question) };
   }
 }
+
+/** The arguments at an index of all calls of a kind within a call. */
+const idsIn = (call: unknown, kind: string, index: number): string[] =>
+  !isCall(call)
+    ? []
+    : call.kind === kind
+      ? [String(call.args[index])]
+      : call.args.flatMap((arg) => idsIn(arg, kind, index));
 
 /** These have a subject of their own, as do the codes of `checks`. */
 const statements: readonly Code[] = ['others.unknownCheck', 'others.similarCheck', 'others.unknownHost'];

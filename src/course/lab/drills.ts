@@ -1,18 +1,24 @@
 import { z } from 'zod';
 import { diagramNames, focusFrom } from '../../lab/details/names.ts';
 import { drillLimits, type Drill, type DrillEvent } from '../../lab/drill/types.ts';
+import { isCall } from '../../lessons/checks/call.ts';
 import { callOf, type CheckCall } from '../../lessons/checks/index.ts';
 import { suggest } from '../../text/nearest.ts';
 import type { Path, YamlFile } from '../files/yaml-file.ts';
 import { duration, microseconds } from './duration.ts';
 import { focusSchema } from './fields.ts';
-import { text } from './schemas.ts';
-import { textOf } from './text-entry.ts';
+import { text, textOf } from './text-entry.ts';
 
 const event = z.strictObject({
   title: text.describe(
     'What happens, or what is expected. Learners read it in the replay. `{host}` is the host that `@SERVICE` or `*` stood for.',
   ),
+  deploys: z
+    .boolean()
+    .optional()
+    .describe(
+      "Marks a `run` that deploys the learner's design. It also fails if Swarm pauses or rolls back an update.",
+    ),
   power: z.enum(['on', 'off']).optional().describe("Switches a host's power."),
   host: z
     .string()
@@ -48,7 +54,7 @@ const event = z.strictObject({
   timeout: duration.optional().describe('How long one run of the command may take. Default: `3m`.'),
   wait: duration.optional().describe('The time until the next event.'),
 });
-const events = z.array(event).max(drillLimits.events);
+export const drillEvents = z.array(event).max(drillLimits.events);
 
 export const drillSchema = z.strictObject({
   port: z.int().min(1).max(65_535).default(80).describe('The published port that customers use.'),
@@ -57,13 +63,13 @@ export const drillSchema = z.strictObject({
     .string()
     .startsWith('/', 'must be a path, such as /orders.')
     .describe('The path that takes and lists orders.'),
-  before: events.default([]).describe('What happens before the customers arrive, written like `events`.'),
-  events: events.min(1).describe('What happens while they shop.'),
+  before: drillEvents.default([]).describe('What happens before the customers arrive, written like `events`.'),
+  events: drillEvents.min(1).describe('What happens while they shop.'),
   each: z
     .literal('node')
     .optional()
     .describe(
-      'Repeats the events for each node of the swarm, or each host if there is none. `noticed` then applies to each turn.',
+      'Repeats the drill for each node of the swarm, or each host if there is none, in a copy of its own. The worst counts.',
     ),
   except: z.string().optional().describe('With `each`, a host that is spared, such as `@SERVICE`.'),
   diagram: z.enum(diagramNames).optional().describe("What its replay shows. By default, the step's diagram."),
@@ -104,6 +110,17 @@ export function drillCall(id: string, path: Path, entry: z.infer<typeof drillSch
   return callOf('survives', id, drill, { ...(noticed !== undefined && { noticed }), lost });
 }
 
+/** Returns a function that puts a lesson's `beforeDrills` at the start of every drill in a check. */
+export function preludeOf(entries: z.infer<typeof drillEvents>, context: Context): (check: CheckCall) => CheckCall {
+  const prelude = entries.map((entry, i) => readEvent(['beforeDrills', i], entry, false, context));
+  const amend = ({ kind, args }: CheckCall): CheckCall => {
+    if (kind !== 'survives') return callOf(kind, ...args.map((arg) => (isCall(arg) ? amend(arg) : arg)));
+    const [id, drill, allowed] = args as [string, Drill, unknown];
+    return callOf(kind, id, { ...drill, before: [...prelude, ...drill.before] }, allowed);
+  };
+  return amend;
+}
+
 /** @param hasTurns whether `*` stands for a host here */
 function checkHost(path: Path, host: string, hasTurns: boolean, { file, hosts }: Context): void {
   if (host === '*') {
@@ -114,7 +131,8 @@ function checkHost(path: Path, host: string, hasTurns: boolean, { file, hosts }:
 
 function readEvent(path: Path, entry: z.infer<typeof event>, hasTurns: boolean, context: Context): DrillEvent {
   const { file, edition } = context;
-  const { title, power, host, losesDisk, beforeBackupOf, leak, run, unmet, log, quiet } = entry;
+  const { title, power, host, losesDisk, beforeBackupOf, leak, run, deploys, unmet, log, quiet } = entry;
+  if (deploys && run === undefined) file.report([...path, 'deploys'], '"deploys" only goes with "run".');
   if (unmet !== undefined && run === undefined) file.report([...path, 'unmet'], '"unmet" only goes with "run".');
   if ((power === undefined) !== (host === undefined))
     file.report(path, '"power" and "host" go together. To run a command on another host, use ssh.');
@@ -133,6 +151,7 @@ function readEvent(path: Path, entry: z.infer<typeof event>, hasTurns: boolean, 
     ...(leak !== undefined && { leak }),
     ...(unmet !== undefined && { unmet: textOf(unmet, edition) }),
     ...(run !== undefined && { run: run.trim() }),
+    ...(deploys && { isDeployment: true }),
     ...(log && { log }),
     ...(quiet && { quiet }),
     ...span('within'),

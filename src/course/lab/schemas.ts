@@ -3,15 +3,17 @@ import { imageFields } from '../../lab/script/image-schemas.ts';
 import { diagramNames } from '../../lab/details/names.ts';
 import { controlNames } from '../../lessons/model/controls.ts';
 import { featureNames } from '../features.ts';
+import { drillEvents } from './drills.ts';
 import { experimentSchema } from './experiment-schema.ts';
 import { actions, check, command, focusSchema, identifier } from './fields.ts';
+import { text } from './text-entry.ts';
 
 /*
  * The shape of `course.yaml`, `lab.yaml` and `tests.yaml`. The JSON Schemas for editors and the tables in
  * docs/reference/lessons.md are generated from it, so the descriptions are what authors read.
  */
 
-const checks = z.array(check).min(1).max(20);
+const checks = z.array(check).min(1).max(30);
 
 const pattern = z.string().refine(isPattern, 'must be a regular expression. Put a \\ before any (, [ or + to match.');
 
@@ -22,12 +24,6 @@ function isPattern(source: string): boolean {
     return false;
   }
 }
-
-export const text = z.union(
-  [z.string().min(1), z.record(z.string(), z.string().min(1))],
-  'must be text, or { en: …, ko: … }.',
-);
-export type TextEntry = z.infer<typeof text>;
 
 const hostName = z.string().regex(/^[a-z][a-z\d-]{0,30}$/, 'must be a host name, such as swarm-worker1.');
 
@@ -137,7 +133,7 @@ const step = z.strictObject({
   setup: actions('Performed before the step begins.').optional(),
   checks: z
     .array(check)
-    .max(20)
+    .max(30)
     .optional()
     .describe('The step is solved at the first moment when all of these hold. Without any, it has no goal.'),
   solution: actions(
@@ -184,6 +180,9 @@ export const lessonLab = z.strictObject({
     })
     .optional()
     .describe('Makes it a [project](#projects). Write `{}` if it has no files.'),
+  beforeDrills: drillEvents
+    .optional()
+    .describe("What happens at the start of each of its [drills](#drills), such as deploying the learner's file."),
   highlights: z.array(z.string()).optional().describe('A few commands to show in the list of lessons.'),
   steps: z
     .record(z.string(), step)

@@ -4,8 +4,9 @@ import { readChallengeFolder, type ChallengeSource } from './challenge-folder.ts
 import { DiskFolder } from '../files/disk-folder.ts';
 import { filesIn } from '../files/files-in.ts';
 import { hasFile } from '../files/folder.ts';
-import { readLessonFolder, type LessonPlace, type LessonSource } from './lesson-folder.ts';
-import { CourseError } from '../mistakes.ts';
+import { SourceFile } from '../files/source-file.ts';
+import { promisesOf, readLessonFolder, type LessonPlace, type LessonSource } from './lesson-folder.ts';
+import { CourseError, Mistakes } from '../mistakes.ts';
 import { readOutline, type CourseOptions, type Outline } from './outline.ts';
 import { isSingleLesson, singleLessonFolder, singleLessonOutline } from './single-lesson.ts';
 
@@ -36,8 +37,23 @@ export class CourseFolder {
     const folder = isGuide ? join(this.root, 'guide', id) : join(this.root, id);
     // Guides have no place in the course, so their number is 0.
     const number = outline.lessons.indexOf(id) + 1;
-    const place = { number, edition: this.options.edition, courseLab: outline.lab };
+    const promises = this.#promisesFor(
+      new DiskFolder(folder),
+      outline.lessons.slice(0, Math.max(0, number - 1)),
+      outline,
+    );
+    const place = { number, edition: this.options.edition, courseLab: outline.lab, ...promises };
     return this.#cached(folder, { ...place, ...(isGuide && { kind: 'guide' }) }, readLessonFolder);
+  }
+
+  /** Only the earlier lessons that a folder names are read for it. */
+  #promisesFor(folder: DiskFolder, earlier: readonly string[], outline: Outline): Pick<LessonPlace, 'promises'> {
+    const { text } = new SourceFile(folder, 'lab.yaml', new Mistakes(), { isOptional: true });
+    const named = new Set(text.match(/(?<=\bkeeps['"]?:\s*['"]?)[a-z\d-]+(?=\/)/g));
+    const all = earlier
+      .filter((id) => named.has(id) && !outline.included.has(id))
+      .flatMap((id) => Object.entries(promisesOf(id, this.lesson(id, outline).steps)));
+    return all.length > 0 ? { promises: Object.fromEntries(all) } : {};
   }
 
   /** @throws CourseError */

@@ -1,4 +1,5 @@
 import { readPage } from '../../blocks/machines.ts';
+import type { CheckCall } from '../../lessons/checks/call.ts';
 import type { ExperimentSpec } from '../../lessons/experiments/types.ts';
 import type { LessonData } from '../../lessons/formats/data.ts';
 import type { Topology } from '../../lab/index.ts';
@@ -7,6 +8,9 @@ import type { LessonDocument } from '../../lessons/model/document.ts';
 import type { Project } from '../../lessons/model/schema.ts';
 import { suggest } from '../../text/nearest.ts';
 import { hasFile, type Folder } from '../files/folder.ts';
+import type { Promises } from '../lab/checks.ts';
+import { preludeOf } from '../lab/drills.ts';
+import { readFormerChecks } from '../lab/former-checks.ts';
 import { readRegistries } from '../lab/course-lab.ts';
 import { readRevisions } from '../lab/revisions.ts';
 import { readTopology } from '../lab/hosts.ts';
@@ -46,6 +50,8 @@ export interface LessonPlace {
   /** A language to read other than Korean and English: see `parseTexts`. */
   readonly edition?: string | undefined;
   readonly courseLab?: CourseLab | undefined;
+  /** The checks of earlier lessons that it may keep, by `LESSON/CHECK`. */
+  readonly promises?: Readonly<Record<string, CheckCall>>;
 }
 
 const minutesPerStep = 3;
@@ -86,7 +92,12 @@ export function readLessonFolder(folder: Folder, place: LessonPlace): LessonSour
   const lab = labFile(yaml, folder, hosts!, mistakes, place.edition);
   const setup = lab.actions.read(['setup'], entry!.setup);
   const own = readRegistries(yaml, place.courseLab?.own);
-  const steps = mergeSteps(texts, entry!.steps ?? {}, { files, lab, hasLogic, hosts: hosts!, logins: own?.logins });
+  const steps = mergeSteps(texts, entry!.steps ?? {}, folder.name, {
+    ...{ files, lab, hasLogic, hosts: hosts!, logins: own?.logins },
+    promises: (reference) => place.promises?.[reference],
+    withPrelude: preludeOf(entry!.beforeDrills ?? [], { file: yaml, hosts: hosts!, edition: place.edition }),
+    formerChecks: readFormerChecks(folder, texts.en.steps, hosts!, mistakes),
+  });
   const revisions = readRevisions(lab, entry!, [...texts.en.steps.keys()], place.edition);
   const context = { lesson: folder.name, yaml, files: lab.files, start: start!, own };
   const specs = new Map(
@@ -150,6 +161,7 @@ function readTexts(files: Translations<MdxFile>, start: Topology | undefined): T
 function mergeSteps(
   texts: Translations<LessonText>,
   entries: Readonly<Record<string, StepEntry>>,
+  lesson: string,
   context: StepContext,
 ): StepSource[] {
   const { files, lab } = context;
@@ -166,20 +178,22 @@ function mergeSteps(
     );
 
   const shown = mapLanguages(texts, shownBlocks);
-  return [...all.en.values()].flatMap(({ id, tag }) => {
+  const steps: StepSource[] = [];
+  const promises: Promises = (reference) => context.promises(reference) ?? promisesOf(lesson, steps)[reference];
+  for (const { id, tag } of all.en.values()) {
     if (!identifier.safeParse(id).success)
       files.en.report(tag, "A step's id may only have lowercase letters, digits and hyphens.");
     const step = inAllLanguages(all, id);
-    return step
-      ? mergeStep(
-          step,
-          mapLanguages(shown, (blocks) => blocks.get(id)!),
-          Object.hasOwn(entries, id) ? entries[id]! : {},
-          context,
-        )
-      : [];
-  });
+    if (!step) continue;
+    const blocks = mapLanguages(shown, (each) => each.get(id)!);
+    steps.push(mergeStep(step, blocks, Object.hasOwn(entries, id) ? entries[id]! : {}, { ...context, promises }));
+  }
+  return steps;
 }
+
+/** The checks that later steps and lessons may keep, by `LESSON/CHECK`. */
+export const promisesOf = (lesson: string, steps: readonly StepSource[]): Record<string, CheckCall> =>
+  Object.fromEntries(steps.flatMap(({ checksById }) => [...checksById].map(([id, call]) => [`${lesson}/${id}`, call])));
 
 /** The author never wrote these IDs, so each comes with its heading. */
 function noHeading(id: string, steps: LessonText['steps']): string {

@@ -5,6 +5,7 @@ import type { CheckCall } from '../../lessons/checks/index.ts';
 import type { OutputData, StepData } from '../../lessons/formats/data.ts';
 import type { ShownBlock } from '../../lessons/model/schema.ts';
 import { languages } from '../../i18n/text.ts';
+import type { Promises } from '../lab/checks.ts';
 import type { LabFile } from '../lab/lab-file.ts';
 import type { StepEntry } from '../lab/schemas.ts';
 import { areSameCommands, reportDifference, warnAboutLogins } from './command-mistakes.ts';
@@ -30,6 +31,10 @@ export interface StepContext {
   readonly hasLogic: boolean;
   readonly hosts: readonly string[];
   readonly logins: OwnRegistries['logins'];
+  readonly promises: Promises;
+  readonly withPrelude: (check: CheckCall) => CheckCall;
+  /** By the steps' IDs. */
+  readonly formerChecks: ReadonlyMap<string, StepData['formerChecks']>;
 }
 
 export function mergeStep(
@@ -54,7 +59,7 @@ export function mergeStep(
     lab.yaml.report(path, 'A step that learners solve on their own needs checks.');
 
   const words = new GoalWords(files, texts, hasLogic);
-  const checks = lab.checks.readGoal([...path, 'checks'], entry.checks ?? [], words);
+  const checks = lab.checks.readGoal([...path, 'checks'], entry.checks ?? [], words, context.promises);
   words.reportUnused();
   const secondHint = optionalText(texts, ({ hints }) => hints[1]);
   const predictions = mergePredictions(texts, context);
@@ -67,6 +72,7 @@ export function mergeStep(
   // In MDX, published solutions rely on each command starting in /root.
   const given = written && files.en.isMarkdown ? inLearnersShell(written, shown.en, context.hosts[0]!) : written;
   const hint = optionalText(texts, ({ hints }) => hints[0]);
+  const formerChecks = context.formerChecks.get(id);
   const data: StepData = {
     id,
     ...(entry.was !== undefined && { was: entry.was }),
@@ -81,7 +87,8 @@ export function mergeStep(
     title: mapLanguages(texts, ({ title }) => title ?? ''),
     goal: mapLanguages(texts, ({ goal, title }) => goal ?? title ?? ''),
     ...((entry.setup ?? setup[0]) && { setup }),
-    checks: checks.map(({ call }) => call),
+    checks: checks.map(({ call }) => context.withPrelude(call)),
+    ...(formerChecks && { formerChecks }),
     hint: hint ?? defaultHint,
     ...(!hint && { hasNoOwnHint: true }),
     ...(secondHint && { secondHint }),

@@ -5,6 +5,7 @@ import { execute } from '../run/exec.ts';
 import { Customers } from '../traffic/customers.ts';
 import { rethrow } from '../traffic/site-client.ts';
 import type { Visitors } from '../traffic/visitors.ts';
+import { abandonedUpdate } from './abandoned-update.ts';
 import { untilBeforeBackup } from './backups.ts';
 import { eraseDisk } from './disks.ts';
 import { leak } from './leak.ts';
@@ -42,6 +43,10 @@ export class DrillRun {
     this.#apply = apply;
     if (drill.diagram) this.#update({ diagram: drill.diagram });
     if (drill.focus) this.#update({ focus: drill.focus });
+    if (drill.turn !== undefined) {
+      this.#hosts.set('*', drill.turn);
+      this.#update({ turn: drill.turn });
+    }
     run(cluster.clock, this.#carryOut(drill), rethrow);
   }
 
@@ -85,29 +90,11 @@ export class DrillRun {
     };
     const customers = send(new Customers(clock, drill, count));
     this.#update({ openedAt: clock.now, output: undefined });
+    // Only now is it known where the design that was deployed has put things.
+    if (drill.each?.except !== undefined && drill.turn === this.#hostOf(drill.each.except)) return end();
     yield* sleep(clock, leadIn);
-    for (const turn of this.#turnsOf(drill)) {
-      if (turn !== undefined) this.#hosts.set('*', turn);
-      const { noticed } = customers.tally;
-      const hasSucceeded = yield* this.#stageAll(drill.events);
-      const lasting = yield* this.#lastingFailure(customers, chances.closing);
-      if (turn !== undefined)
-        this.#update({
-          turns: [...(this.#view.turns ?? []), { host: turn, noticed: customers.tally.noticed - noticed }],
-        });
-      if (lasting || !hasSucceeded) return end(lasting);
-    }
-    end();
-  }
-
-  /** The nodes for which the events take place, or a single turn that is about none. */
-  #turnsOf({ each }: Drill): (string | undefined)[] {
-    if (!each) return [undefined];
-    const spared = each.except && this.#hostOf(each.except);
-    const up = [...this.#cluster.machines.values()].filter(({ host }) => host.powered);
-    const nodes = up.filter(({ engine }) => engine.member.internals.disk);
-    // Otherwise a site without a swarm would pass untested.
-    return (nodes.length > 0 ? nodes : up).flatMap(({ host }) => (host.name === spared ? [] : host.name));
+    yield* this.#stageAll(drill.events);
+    end(yield* this.#lastingFailure(customers, chances.closing));
   }
 
   /** Undefined for a service that isn't running. */
@@ -118,16 +105,15 @@ export class DrillRun {
     return name;
   }
 
-  /** Returns false after the first event that has failed. */
-  *#stageAll(events: readonly DrillEvent[]): Co<boolean> {
+  /** Stops after the first event that has failed. */
+  *#stageAll(events: readonly DrillEvent[]): Co<void> {
     for (const event of events) {
       this.#update({ event: event.title, output: undefined });
       const began = this.#cluster.clock.now;
       const hasSucceeded = yield* this.#stage(event);
       if (!event.quiet || !hasSucceeded) this.#noteSight(began);
-      if (!hasSucceeded) return false;
+      if (!hasSucceeded) return;
     }
-    return true;
   }
 
   /** Waits until the site works. If it doesn't in time, returns how it fails. */
@@ -152,7 +138,13 @@ export class DrillRun {
       return false;
     }
     if (command !== undefined) {
+      const began = this.#cluster.clock.now;
       const { hasSucceeded, ...outcome } = yield* this.#keepTrying(command, within, timeout);
+      const abandoned = event.isDeployment && abandonedUpdate(this.#cluster, began);
+      if (abandoned) {
+        this.#update({ failed: { title, lines: [], mishap: abandoned } });
+        return false;
+      }
       if (!hasSucceeded) {
         this.#update({ failed: { title, ...outcome, ...(unmet && { unmet }) } });
         return false;

@@ -11,8 +11,10 @@ export interface Drill {
   /** What happens before the customers arrive. */
   readonly before: readonly DrillEvent[];
   readonly events: readonly DrillEvent[];
-  /** Repeats the events for each node of the swarm, which they call `*`. `except` is a host as in `power`. */
+  /** Repeats it for each node of the swarm, in a copy of its own. `except` is a host as in `power`. */
   readonly each?: { readonly except?: string };
+  /** In one of those copies, the node that the events call `*`. */
+  readonly turn?: string;
   /** What its replay shows, if not the step's diagram. */
   readonly diagram?: DiagramName;
   readonly focus?: Focus;
@@ -33,6 +35,8 @@ export interface DrillEvent {
   readonly leak?: string;
   /** A command that has to succeed. It runs on the first manager that is up, or else on the first host that is. */
   readonly run?: string;
+  /** Whether the command deploys the learner's design. It then also fails if Swarm abandons the update of a service. */
+  readonly isDeployment?: boolean;
   /** What it means if the command fails. `{output}` stands for the last line that it printed. */
   readonly unmet?: DrillEvent['title'];
   /** Whether the end of its output is kept even if it succeeds. */
@@ -68,9 +72,9 @@ export interface Tally {
   readonly isOutOfReach?: boolean;
 }
 
-/** Why an event without a command couldn't be carried out. `name` is that of a service or a task. */
+/** Why an event has failed, if it wasn't its command. `name` is that of a service or a task. */
 export interface Mishap {
-  readonly is: 'notRunning' | 'outOfMemory' | 'notReplaced';
+  readonly is: 'notRunning' | 'outOfMemory' | 'notReplaced' | 'rolledBack' | 'paused';
   readonly name: string;
   readonly host?: string;
 }
@@ -82,8 +86,8 @@ export interface DrillView extends Tally {
   readonly event?: DrillEvent['title'];
   /** The host that the latest `power` was about, if the drill had to look for it. */
   readonly host?: string;
-  /** With `each`, how many customers have noticed during each node's turn that is over. */
-  readonly turns?: readonly { readonly host: string; readonly noticed: number }[];
+  /** The drill's own. */
+  readonly turn?: string;
   /** If that event tries a command until it succeeds, the last line that its latest attempt printed. */
   readonly output?: string | undefined;
   /**

@@ -1,11 +1,11 @@
 import { run, second, type Micros } from '../../emulator/sim/index.ts';
 import { mayChangeResults } from '../script/effective-input.ts';
-import { designOf } from '../drill/design.ts';
-import { drillBudget } from '../drill/types.ts';
 import { hostsFailingOn } from '../traffic/try-port.ts';
 import { rethrow } from '../traffic/site-client.ts';
 import type { Lab } from '../lab.ts';
-import type { Drill, Probe, ProbeMoment, ProbeResult, ScriptLine, Trial } from '../port.ts';
+import type { Probe, ProbeMoment, ProbeResult, Trial } from '../port.ts';
+import { advance, copyOf } from './copies.ts';
+import { latestRequest, probeDrill } from './probe-drill.ts';
 
 /* Reads files, runs commands and sends requests for checks, without any effect on the lab or its script. */
 
@@ -24,23 +24,6 @@ function startOf({ after }: Trial, lab: Lab): ProbeMoment {
   return { now: lab.traffic?.lullAfter(disturbed + after) ?? disturbed + after, lines: last + 1 };
 }
 
-/** A lab cannot be copied, so this is a second one that will replay the first lines of its script. */
-function copyOf(lab: Lab, lines: number | undefined): Lab {
-  const copy = lab.blankCopy();
-  copy.replay(lab.script().lines.slice(0, lines));
-  return copy;
-}
-
-function* advance(
-  lab: Lab,
-  until: Micros,
-  isDone: () => boolean,
-  shouldPause: () => boolean,
-  isWanted = () => true,
-): Generator<Lab, void> {
-  while (isWanted() && lab.advance(until, () => isDone() || shouldPause()) !== 'reached' && !isDone()) yield lab;
-}
-
 /** @param copy a lab that nobody else uses */
 function* tryPort(copy: Lab, port: number, shouldPause: () => boolean): Generator<Lab, ProbeResult> {
   const { swarm } = copy.view();
@@ -55,37 +38,6 @@ function* tryPort(copy: Lab, port: number, shouldPause: () => boolean): Generato
   // Each request has a time limit of its own.
   yield* advance(copy, Infinity, () => failingHosts !== undefined, shouldPause);
   return { failingHosts: failingHosts! };
-}
-
-const latestRequest = (lines: readonly ScriptLine[]): number =>
-  lines.findLastIndex(({ input }) => input.type === 'drill.request');
-
-/** Each drill gets a copy of its own, since it may leave the cluster in ruins. */
-function* runDrill(
-  lab: Lab,
-  drill: Drill,
-  at: ProbeMoment | undefined,
-  shouldPause: () => boolean,
-  isWanted: () => boolean,
-): Generator<Lab, ProbeResult> {
-  const lines = lab.script().lines.slice(0, at?.lines);
-  const request = latestRequest(lines);
-  if (request < 0 || !isWanted()) return {};
-  const start = { now: lines[request]!.at, lines: request + 1 };
-  const copy = copyOf(lab, start.lines);
-  yield* advance(copy, start.now, () => false, shouldPause, isWanted);
-  const design = designOf(copy.view());
-  const { clock } = copy.cluster;
-  const lastEvent = clock.steps + drillBudget.events;
-  const staged = () => copy.drill;
-  // The script may have had a drill of its own.
-  copy.drill = undefined;
-  copy.input({ type: 'drill', drill });
-  const isOver = (): boolean => staged()?.view.end !== undefined || clock.steps > lastEvent;
-  yield* advance(copy, start.now + drillBudget.span, isOver, shouldPause, isWanted);
-  if (!isWanted()) return {};
-  const { view, playFrom } = staged()!;
-  return { drill: { ...view, start, playFrom, design }, afterDrill: copy.view() };
 }
 
 /**
@@ -121,7 +73,7 @@ export function* runProbes(
     return text === undefined ? {} : { text: text.slice(0, maxLength) };
   });
   for (const [i, probe] of probes.entries()) {
-    if (probe.type === 'drill') results[i] = yield* runDrill(lab, probe.drill, at, shouldPause, isLatest);
+    if (probe.type === 'drill') results[i] = yield* probeDrill(lab, probe.drill, at, shouldPause, isLatest);
     if (probe.type === 'port') results[i] = yield* tryPort(probed, probe.port, shouldPause);
     if (probe.type !== 'command') continue;
     const id = probed.commands.newId();

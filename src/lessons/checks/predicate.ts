@@ -45,6 +45,8 @@ export interface Predicate {
   readonly onRealSwarm?: RealCondition;
   /** The IDs of the lessons that teach what it takes. */
   readonly taughtIn?: readonly string[];
+  /** The ID of the lesson that first asked for it, if this step only keeps it. */
+  readonly promisedIn?: string;
   /** It guards against a rare mistake, so the page only lists it while it's what keeps the step unsolved. */
   readonly isQuiet?: true;
   /** The version of its step's checks that added it: see `model/check-versions.ts`. */
@@ -61,8 +63,8 @@ export interface Predicate {
   readonly probe?: Probe;
   /** Set if it can do without its probe, as it must where it's watched over time. It then infers what it can. */
   readonly isProbeOptional?: true;
-  /** Set for checks that look at what a drill has left behind. */
-  readonly followsDrill?: true;
+  /** For a check that looks at what a drill has left behind, the name of that drill's check. */
+  readonly followsDrill?: string;
   /** Set along with `probe`. The predicate brings this code with it, so that pages without a lesson don't load it. */
   readonly createPolling?: (checks: readonly Predicate[], start: View, onResults: () => void) => Polling;
 }

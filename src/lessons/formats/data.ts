@@ -26,11 +26,12 @@ export interface OutputData extends Omit<OutputSource, 'keep' | 'mark'> {
 
 type TestData = 'alternatives' | 'nearMisses' | 'expects' | 'blocks';
 
-type BuiltParts = 'setup' | 'checks' | 'solution' | 'predictions' | 'outputs' | 'variants';
+type BuiltParts = 'setup' | 'checks' | 'formerChecks' | 'solution' | 'predictions' | 'outputs' | 'variants';
 
 export interface StepData extends Omit<Step, BuiltParts | TestData> {
   readonly setup?: readonly ActionData[];
   readonly checks: readonly CheckCall[];
+  readonly formerChecks?: readonly { readonly version: number; readonly checks: readonly CheckCall[] }[];
   readonly solution: readonly ActionData[];
   readonly predictions?: Readonly<Record<string, QuestionData>>;
   readonly outputs?: Readonly<Record<string, OutputData>>;
@@ -119,11 +120,14 @@ export class LessonBuilder {
     return makeCheck(call, this.#library);
   }
 
-  #step({ setup, checks, solution, predictions, outputs, variants, ...rest }: StepData): Step {
+  #step({ setup, checks, formerChecks, solution, predictions, outputs, variants, ...rest }: StepData): Step {
     return {
       ...rest,
       ...(setup && { setup: this.actions(setup) }),
       checks: checks.map((call) => this.check(call)),
+      ...(formerChecks && {
+        formerChecks: formerChecks.map((each) => ({ ...each, checks: each.checks.map((call) => this.check(call)) })),
+      }),
       solution: this.actions(solution),
       ...(predictions && { predictions: mapValues(predictions, (each, id) => this.#question(id, each)) }),
       ...(outputs && { outputs: mapValues(outputs, outputSource) }),

@@ -1,20 +1,15 @@
-import type { ComponentChildren, JSX } from 'preact';
+import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Step } from '../../lessons/model/schema.ts';
-import { Icon } from '../controls/icons.tsx';
-import { richText } from '../controls/RichText.tsx';
 import { useLab } from '../lab/context.tsx';
-import { tallyOf } from '../lab/map/visitors/DrillStrip.tsx';
 import { prefersStill } from '../lab/motion.ts';
 import { reveal } from '../lesson/steps/reading.ts';
 import { fill } from '../words/index.ts';
 import { projectWords } from '../words/sections.ts';
 import { DrillButton } from './DrillButton.tsx';
 import { showReplay, type Recordings, type ReplayParts } from './DrillReplay.tsx';
-import { drillToPlay, requirementsOf, type Requirement } from './requirements.ts';
-
-/** The page of a lesson that a check points to, if the course has it. */
-type LinkTo = (lesson: string) => { readonly title: string; readonly href: string } | undefined;
+import { RequirementRow, type LinkTo } from './RequirementRow.tsx';
+import { drillToPlay, isAwaited, requirementsOf, type Requirement } from './requirements.ts';
 
 interface Props extends ReplayParts {
   step: Step;
@@ -35,7 +30,8 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
   const [recordings] = useState((): Recordings => new WeakMap());
   const watch = (requirement: Requirement | undefined) =>
     requirement && showReplay({ ...parts, own: page, requirement, step, recordings });
-  const reported = verdicts.find(({ result }) => result?.drill)?.result?.drill?.start.lines;
+  const [isTested, isUnderWay] = [verdicts.some(({ result }) => result?.drill), verdicts.some(isAwaited)];
+  const reported = isUnderWay ? undefined : verdicts.find(({ result }) => result?.drill)?.result?.drill?.start.lines;
   const isSavedSince = lab.lines.slice(reported ?? Infinity).some(({ input }) => input.type === 'file.write');
   const warning = editor.unsaved.value.size > 0 ? w.unsaved : isSavedSince && w.savedSince;
   const wasTested = useRef(false);
@@ -54,24 +50,31 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
     },
     reported,
   );
+  const [own, kept] = [rows.filter(({ promisedIn }) => !promisedIn), rows.filter(({ promisedIn }) => promisedIn)];
+  // An answer takes a replay, which would hold up the other drills. The first failure often explains the rest.
+  const explained = isUnderWay ? undefined : rows.find(({ inquiry }) => inquiry);
+  const list = (part: readonly Requirement[]): JSX.Element => (
+    <ul class="checks">
+      {part.map((row, i) => (
+        <RequirementRow key={i} {...{ row, linkTo }} isExplained={row === explained} onWatch={() => watch(row)} />
+      ))}
+    </ul>
+  );
   return (
     <section ref={panel} class="box drills" aria-label={w.title}>
       <header>{w.title}</header>
       <div class="in">
-        <ul class="checks">
-          {rows.map((row, i) => (
-            <Row key={i} {...{ row, linkTo }}>
-              <button
-                type="button"
-                class="link"
-                aria-label={`${w.watch}: ${row.words.replaceAll('`', '')}`}
-                onClick={() => watch(row)}
-              >
-                {w.watch}
-              </button>
-            </Row>
-          ))}
-        </ul>
+        {own.length > 0 && list(own)}
+        {kept.length > 0 && (
+          <details class="promises" open={own.length === 0 || kept.some(({ state }) => state === 'failed')}>
+            <summary>
+              {isTested
+                ? fill(w.promisesKept, { n: kept.filter(({ state }) => state === 'met').length, all: kept.length })
+                : fill(w.promises, { n: kept.length })}
+            </summary>
+            {list(kept)}
+          </details>
+        )}
         <p class="drill-start">
           <DrillButton step={step.id} />
           <small>{warning ? <b>{warning}</b> : w.about}</small>
@@ -102,42 +105,4 @@ function useOnTested(step: string, onTested: () => void, reported: number | unde
     awaited.current = undefined;
     if (runner!.shownStep === step) onTested();
   });
-}
-
-const icons = { met: 'check', open: 'circle', failed: 'cross' } as const;
-
-/** Its children follow a drill's numbers. */
-function Row(props: { row: Requirement; linkTo: LinkTo; children: ComponentChildren }): JSX.Element {
-  const { row, linkTo, children } = props;
-  const { words, state, reason, output, taughtIn, run } = row;
-  const { locale, t } = useLab();
-  const w = projectWords[locale];
-  const links = taughtIn.flatMap((id) => linkTo(id) ?? []);
-  return (
-    <li class={state === 'met' ? 'ok' : 'no'} data-state={state}>
-      <Icon name={icons[state]} size={14} />
-      <span>
-        <span class="vh">{{ met: t.checkMet, open: t.toDo, failed: w.failed }[state]} </span>
-        {richText(words)}
-        {reason && <small class="reason">{richText(reason)}</small>}
-        {output && <samp>{output}</samp>}
-        {run && (
-          <small>
-            {tallyOf(run.report, t).map(({ text }) => `${text} · `)}
-            {children}
-          </small>
-        )}
-        {links.length > 0 && (
-          <small class="taught-in">
-            {w.taughtIn}{' '}
-            {links.map(({ href, title }) => (
-              <a key={href} href={href}>
-                {title}
-              </a>
-            ))}
-          </small>
-        )}
-      </span>
-    </li>
-  );
 }

@@ -7,6 +7,7 @@ import { LabContext } from '../lab/context.tsx';
 import type { LabPage } from '../lab/lab-page.ts';
 import { tallyOf } from '../lab/map/visitors/DrillStrip.tsx';
 import { projectWords } from '../words/sections.ts';
+import { drillScript } from './drill-script.ts';
 import { emulatorOf } from './replay-emulator.ts';
 import { openReplay } from './ReplayDialog.tsx';
 import type { Requirement } from './requirements.ts';
@@ -27,25 +28,15 @@ interface Props extends ReplayParts {
   recordings: Recordings;
 }
 
-/** A drill is deterministic, so this script goes just as the test did. */
-function replayOf(
-  { lab }: LabPage,
-  { drill, report }: NonNullable<Requirement['run']>,
-  { diagram, focus }: Step,
-): ScriptMoment {
-  const { now: at, lines: seq } = report.start;
-  const input = { type: 'drill', drill: { ...(diagram && { diagram }), ...(focus && { focus }), ...drill } } as const;
-  const lines = [...lab.lines.slice(0, seq), { at, seq, input }];
-  return { script: { header: lab.header, lines }, until: report.playFrom! };
-}
-
 /** Plays one of the learner's drills, in front of their lab. */
 export function showReplay({ own, requirement, step, recordings, Share }: Props): void {
   const { locale, t } = own;
   const w = projectWords[locale];
   const { words, state, reason, run } = requirement;
   const { report } = run!;
-  const recording = recordings.get(report) ?? new DrillRecording(replayOf(own, run!, step), report.end!.at);
+  const recording =
+    recordings.get(report) ??
+    new DrillRecording({ script: drillScript(own.lab, run!, step), until: report.playFrom! }, report.end!.at);
   recordings.set(report, recording);
   const verdict = { met: w.passed, failed: w.failed, open: '' }[state];
   const tally = tallyOf(report, t).map(({ text }) => text);

@@ -1,4 +1,5 @@
-import type { Drill, DrillReport } from '../../lab/index.ts';
+import type { Drill, DrillReport, View } from '../../lab/index.ts';
+import type { WhyQuestion } from '../../lab/why/types.ts';
 import type { Judgement } from '../../lessons/checks/predicate.ts';
 import { drillOf } from '../../lessons/model/drills.ts';
 import type { Step } from '../../lessons/model/schema.ts';
@@ -15,8 +16,29 @@ export interface Requirement {
   readonly output?: string | undefined;
   /** The lessons to offer below a failure. Failures in a row that share them have them once, below the last. */
   readonly taughtIn: readonly string[];
+  /** The lesson that first asked for it, if this step only keeps it. */
+  readonly promisedIn?: string | undefined;
+  /** What Why? can tell about its failure, at the end of its drill. */
+  readonly inquiry?: Inquiry | undefined;
   /** Set for a drill that has got as far as counting customers, and so can be watched. */
   readonly run?: { readonly drill: Drill; readonly report: DrillReport } | undefined;
+}
+
+export interface Inquiry {
+  readonly drill: Drill;
+  readonly report: DrillReport;
+  readonly question: WhyQuestion;
+}
+
+/** Whether a drill that the learner has asked for is still to be reported. */
+export const isAwaited = ({ result }: Pick<Judgement, 'result'>): boolean => result !== undefined && !result.drill;
+
+/** An event that has failed says why itself, unless it was a deployment. */
+function questionAbout({ failed, end, noticed, lost }: DrillReport, { swarm }: View): WhyQuestion | undefined {
+  if (!failed) return end?.failure || (noticed > 0 && lost === 0) ? { about: 'visit' } : undefined;
+  const isAbandoned = failed.mishap?.is === 'rolledBack' || failed.mishap?.is === 'paused';
+  const service = Object.values(swarm?.services ?? {}).find(({ name }) => name === failed.mishap?.name);
+  return isAbandoned && service ? { about: 'update', id: service.id } : undefined;
 }
 
 function outputOf({ failed, log = [] }: DrillReport): string | undefined {
@@ -40,11 +62,15 @@ export function requirementsOf(
     const run = drill && report?.openedAt !== undefined && report.end ? { drill, report } : undefined;
     // One fault, such as a file that can't be deployed, may keep all drills from starting.
     const isRepeated = report && (isOutdated || !run) && reasons.indexOf(reasons[i]) < i;
-    const state = met ? 'met' : isTested && !isOutdated && !isRepeated ? 'failed' : 'open';
+    const isPending = isAwaited({ result });
+    const state = met ? 'met' : isTested && !isOutdated && !isRepeated && !isPending ? 'failed' : 'open';
+    const question = state === 'failed' && drill && report?.end && questionAbout(report, result!.afterDrill!);
     return {
       words: words[i] ?? '',
       state,
-      reason: isRepeated ? undefined : reasons[i],
+      reason: isRepeated || (isPending && verdicts.findIndex(isAwaited) < i) ? undefined : reasons[i],
+      promisedIn: check.promisedIn,
+      inquiry: question ? { drill, report, question } : undefined,
       output: state === 'failed' && report ? outputOf(report) : undefined,
       taughtIn: state !== 'failed' || (report?.failed && !run) ? [] : (check.taughtIn ?? []),
       run,

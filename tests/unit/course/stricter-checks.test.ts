@@ -27,6 +27,21 @@ test('work keeps its mark when a check is added, unless it began with that versi
   expect(await solved(await lessonWith(image, port(3)), second)).toEqual(['create']);
 });
 
+test('work keeps its mark when the checks are replaced, unless it began with the new ones', async () => {
+  const former = 'create: [{ version: 1, checks: [{ service: web, running: all }] }]';
+  const replacedBy = async (check: string): Promise<Lesson> =>
+    (
+      await readSample({
+        'scaling/lab.yaml': lab.replace('    outputs:', `      - ${check}\n    outputs:`),
+        'scaling/former-checks.yaml': former,
+      })
+    ).lesson;
+  const [earlier, later] = [await handIn(await lessonWith()), await handIn(await replacedBy('{ service: web }'))];
+  const stricter = await replacedBy('{ service: web, reachable-on: 80 }');
+  expect(await solved(stricter, earlier)).toEqual(['create']);
+  expect(await solved(stricter, later)).toEqual([]);
+});
+
 test("an added check isn't part of the steady state that an earlier challenge had to reach", async () => {
   const asChallenge = ({ steps: [step], ...lesson }: Lesson): Lesson => ({
     ...lesson,

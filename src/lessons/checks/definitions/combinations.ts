@@ -198,6 +198,8 @@ export const worded = (check: Predicate, words: Text, message?: Text): Predicate
 
 export const taughtIn = (check: Predicate, lessons: readonly string[]): Predicate => ({ ...check, taughtIn: lessons });
 
+export const promisedIn = (check: Predicate, lesson: string): Predicate => ({ ...check, promisedIn: lesson });
+
 export const quiet = (check: Predicate): Predicate => ({ ...check, isQuiet: true });
 
 export const addedIn = (check: Predicate, since: number): Predicate => ({ ...check, since });

@@ -44,7 +44,15 @@ const messages = {
     '{name|이/가} 메모리 제한에 걸려 종료됐는데, 2분이 지나도 대신할 태스크가 뜨지 않았어요.',
     '{name} was killed at its memory limit, and had no working replacement two minutes later.',
   ),
-  drillInTurn: text('{host} 차례에 생긴 일이에요.', 'That was in the round for {host}.'),
+  drillInTurn: text('{host|이/가} 죽었을 때 생긴 일이에요.', 'That was when {host} went down.'),
+  drillRolledBack: text(
+    '새 태스크가 실패해서 스웜이 {name}의 변경을 롤백했어요. 파일에 적은 내용은 테스트하지 못했어요.',
+    "Swarm rolled back your change to {name}, so what's in your file couldn't be tested.",
+  ),
+  drillPaused: text(
+    '새 태스크가 실패해서 {name}의 업데이트가 멈췄어요. 파일에 적은 내용은 테스트하지 못했어요.',
+    "Swarm paused the update of {name}, so what's in your file couldn't be tested.",
+  ),
   drillLeft: text('테스트가 끝난 사본에서는 {what}', 'In the copy, after the test: {what}'),
   drillNoAnswer: text(
     '장애를 일으키기도 전에 {port}번 포트에서 응답을 받지 못한 고객이 있었어요.',
@@ -104,6 +112,8 @@ const mishaps = {
   notRunning: messages.drillNotRunning,
   outOfMemory: messages.drillOutOfMemory,
   notReplaced: messages.drillNotReplaced,
+  rolledBack: messages.drillRolledBack,
+  paused: messages.drillPaused,
 };
 
 function verdictOnEvent(failed: NonNullable<DrillView['failed']>, host: string | undefined): Judgement {
@@ -118,9 +128,8 @@ function verdictOnEvent(failed: NonNullable<DrillView['failed']>, host: string |
 }
 
 function verdictOn(report: DrillView, { port, expect }: Drill, allowed: Allowance): Judgement {
-  const { end, failed, host, turns = [], openedAt, lost, isOldestLost, errorPage } = report;
-  const inTurnOf = (turn: { host: string } | undefined): Text[] =>
-    turn ? [sentence(messages.drillInTurn, { host: turn.host })] : [];
+  const { end, failed, host, turn, openedAt, noticed, lost, isOldestLost, errorPage } = report;
+  const round = turn === undefined ? [] : [sentence(messages.drillInTurn, { host: turn })];
   if (!end) return unmet(messages.drillEndless);
   if (failed) return verdictOnEvent(failed, host);
   if (openedAt === undefined) {
@@ -128,19 +137,17 @@ function verdictOn(report: DrillView, { port, expect }: Drill, allowed: Allowanc
     if (end.error) return unmet(messages.drillErrorPage, { have: end.error });
     return unmet(end.failure === 'error' ? messages.drillErrors : messages.drillNoAnswer, { port });
   }
-  if (end.failure) return withCauses(unmet(messages.drillStillDown), inTurnOf(turns.at(-1)));
+  if (end.failure) return withCauses(unmet(messages.drillStillDown), round);
   const tooMany = (n: number, want: number, any: Text, some: Text) => unmet(want === 0 ? any : some, { n, want });
   if (lost > allowed.lost)
     return withCauses(
       tooMany(lost, allowed.lost, messages.drillLostAny, messages.drillLost),
       // Only a test of a backup allows for lost orders.
-      allowed.lost > 0 ? [sentence(isOldestLost ? messages.drillLostOldest : messages.drillLostRecent, {})] : [],
+      allowed.lost > 0 ? [sentence(isOldestLost ? messages.drillLostOldest : messages.drillLostRecent, {})] : round,
     );
-  const [worst] = turns.toSorted((a, b) => b.noticed - a.noticed);
-  const { noticed } = worst ?? report;
   if (allowed.noticed === undefined || noticed <= allowed.noticed) return met;
   return withCauses(tooMany(noticed, allowed.noticed, messages.drillNoticedAny, messages.drillNoticed), [
-    ...inTurnOf(worst),
+    ...round,
     ...(errorPage ? [sentence(messages.drillLastErrorPage, { have: errorPage })] : []),
   ]);
 }
@@ -165,7 +172,8 @@ export function survives(id: string, drill: Drill, allowed: Allowance): Predicat
       ({ now, resultOf }) => {
         const result = resultOf?.(probe);
         return onceTested(result, now, (report) => {
-          const hasBrokenDown = report.failed !== undefined || report.end?.failure !== undefined;
+          // An event that explains its own failure may have stopped a service on purpose.
+          const hasBrokenDown = report.failed ? !report.failed.unmet : report.end?.failure !== undefined;
           const causes = hasBrokenDown && result?.afterDrill ? stuckServices(result.afterDrill) : [];
           return withCauses(verdictOn(report, drill, allowed), causes);
         });
@@ -176,7 +184,7 @@ export function survives(id: string, drill: Drill, allowed: Allowance): Predicat
 /** A check holds in the copy of the lab at the end of one of the step's drills. */
 export const afterDrill = (check: Predicate, id: string): Predicate => ({
   ...check,
-  followsDrill: true,
+  followsDrill: nameOf(id),
   begin:
     () =>
     ({ now, answers, resultOf, probeOf }) => {
@@ -184,6 +192,9 @@ export const afterDrill = (check: Predicate, id: string): Predicate => ({
       const result = probe && resultOf?.(probe);
       return onceTested(result, now, () => {
         const copy = result!.afterDrill!;
+        // What runs in the copy isn't what the learner has written.
+        const { failed, openedAt } = result!.drill!;
+        if (failed && openedAt === undefined) return verdictOnEvent(failed, undefined);
         const { met: holds, message } = check.begin(copy)({ now: copy, answers });
         return holds || !message ? { met: holds } : unmet(messages.drillLeft, { what: message });
       });

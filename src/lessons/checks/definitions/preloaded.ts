@@ -1,7 +1,19 @@
 /* The checks that every lesson's page loads before its prompt. One that needs a package belongs in `index.ts` instead. */
 
 export * from './availability.ts';
-export { addedIn, ask, both, confirmed, lasting, never, quiet, seen, taughtIn, worded } from './combinations.ts';
+export {
+  addedIn,
+  ask,
+  both,
+  confirmed,
+  lasting,
+  never,
+  promisedIn,
+  quiet,
+  seen,
+  taughtIn,
+  worded,
+} from './combinations.ts';
 export * from './databases.ts';
 export { afterDrill, survives } from './drills.ts';
 export * from './files.ts';

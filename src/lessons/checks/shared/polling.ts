@@ -18,6 +18,8 @@ const probesIn = (check: Predicate, kind: Kind): Probe[] =>
 /** The probes of one kind, which are carried out together. */
 class Batch {
   readonly probes: readonly Probe[];
+  /** For a drill, what happens before its customers come. */
+  readonly opening: string | undefined;
   results: readonly ProbeResult[] | undefined;
   /** Whether the results are from after the last input. */
   isFresh = false;
@@ -27,8 +29,9 @@ class Batch {
   #version = 0;
   #isPending = false;
 
-  constructor(checks: readonly Predicate[], kind: Kind) {
-    this.probes = [...new Set(checks.flatMap((check) => probesIn(check, kind)))];
+  constructor(probes: readonly Probe[]) {
+    this.probes = probes;
+    this.opening = probes[0]?.type === 'drill' ? JSON.stringify(probes[0].drill.before) : undefined;
   }
 
   get isTrial(): boolean {
@@ -63,14 +66,14 @@ class Batch {
 /**
  * Files are read after each input and once a second. Commands cost a replay of the lab, so they run only while the step's other
  * checks hold: a second after each input, and then at growing intervals until they pass. Drills run when the learner
- * asks for them, and their results stay until the next time.
+ * asks for them, one after another so that each result shows as it comes, and those stay until the next time.
  */
 class StepPolling implements Polling {
   readonly #checks: readonly Predicate[];
   readonly #onResults: () => void;
   readonly #files: Batch;
   readonly #commands: Batch;
-  readonly #drills: Batch;
+  readonly #drills: readonly Batch[];
   #isDrillRequested = false;
   /** For each check, whether it runs a command. */
   readonly #runsCommand: readonly boolean[];
@@ -87,9 +90,10 @@ class StepPolling implements Polling {
   constructor(checks: readonly Predicate[], start: View, onResults: () => void) {
     this.#checks = checks;
     this.#onResults = onResults;
-    this.#files = new Batch(checks, 'file');
-    this.#commands = new Batch(checks, 'command');
-    this.#drills = new Batch(checks, 'drill');
+    const probesOf = (kind: Kind): Probe[] => [...new Set(checks.flatMap((check) => probesIn(check, kind)))];
+    this.#files = new Batch(probesOf('file'));
+    this.#commands = new Batch(probesOf('command'));
+    this.#drills = probesOf('drill').map((probe) => new Batch([probe]));
     this.#runsCommand = checks.map((check) => probesIn(check, 'command').length > 0);
     this.#view = start;
     this.#quietSince = start.clock.now;
@@ -100,10 +104,20 @@ class StepPolling implements Polling {
   }
 
   resultOf(probe: Probe): ProbeResult | undefined {
-    const { probes, results } = { file: this.#files, command: this.#commands, drill: this.#drills }[kinds[probe.type]];
+    const batch = [this.#files, this.#commands, ...this.#drills].find(({ probes }) => probes.includes(probe));
+    const results = batch && this.#resultsOf(batch);
     // A drill that is under way has a result without a report.
     if (probe.type === 'drill' && !results && this.#isDrillRequested) return {};
-    return results?.[probes.indexOf(probe)];
+    return results?.[batch!.probes.indexOf(probe)];
+  }
+
+  /** If a drill has failed before its customers came, one that begins in the same way would too. */
+  #resultsOf(batch: Batch): readonly ProbeResult[] | undefined {
+    if (batch.results || batch.opening === undefined) return batch.results;
+    return this.#drills.find(({ opening, results }) => {
+      const { failed, openedAt } = results?.[0]?.drill ?? {};
+      return opening === batch.opening && failed && openedAt === undefined;
+    })?.results;
   }
 
   update(view: View, verdicts: readonly Judgement[]): void {
@@ -130,7 +144,7 @@ class StepPolling implements Polling {
   noteInput(input?: Input): void {
     if (input?.type === 'drill.request') {
       this.#isDrillRequested = true;
-      this.#drills.invalidate();
+      for (const drill of this.#drills) drill.invalidate();
       return this.#onResults();
     }
     if (input && !mayChangeResults(input)) return;
@@ -146,9 +160,9 @@ class StepPolling implements Polling {
     const files = now >= (this.#files.startedAt ?? -Infinity) + second ? this.#files.start(now, this.#onResults) : [];
     const commands = this.#areCommandsDue(now) ? this.#commands.start(now, this.#onResults) : [];
     if (commands.length > 0) this.#probedView = this.#view;
-    const { results, startedAt = -Infinity } = this.#drills;
-    const areDrillsDue = this.#isDrillRequested && !results && now >= startedAt + second;
-    return [...files, ...commands, ...(areDrillsDue ? this.#drills.start(now, this.#onResults) : [])];
+    const drill = this.#isDrillRequested ? this.#drills.find((each) => !this.#resultsOf(each)) : undefined;
+    const isDrillDue = drill && now >= (drill.startedAt ?? -Infinity) + second;
+    return [...files, ...commands, ...(isDrillDue ? drill.start(now, this.#onResults) : [])];
   }
 
   #areCommandsDue(now: number): boolean {

@@ -17,7 +17,7 @@ export const detailsInCourse = (course: Edition, lesson: Lesson, step: Step): St
 
 /** The titles of the lessons that teach what a step checks, by their IDs. */
 export function taughtTitles(course: Edition, { checks }: Step): Record<string, string> {
-  const taught = checks.flatMap(({ taughtIn = [] }) => taughtIn);
+  const taught = checks.flatMap(({ taughtIn = [], promisedIn = [] }) => taughtIn.concat(promisedIn));
   const lessons = course.lessons.filter(({ id }) => taught.includes(id));
   return Object.fromEntries(lessons.map((lesson) => [lesson.id, course.titleOf(lesson)]));
 }
