@@ -13,61 +13,102 @@ setup:
   - sleep 30
   - visitors: 80
 
+beforeDrills:
+  - title:
+      {
+        en: '`stack.yml` deploys from a new shell and its services start',
+        ko: 새 셸에서 `stack.yml`을 배포하면 모든 서비스가 시작돼요,
+      }
+    run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
+    deploys: true
+
 steps:
   move:
     own: true
-    diagram: data
-    focus: shop_db
+    diagram: architecture
     setup:
       - { file: /root/shop/products.txt, from: products.txt }
     checks:
-      - { id: database, tasks: shop_db, node: swarm-worker2, running: 1, taughtIn: [volumes] }
-      - id: hidden
-        after: office
-        taughtIn: [secrets]
-        all:
-          - { service: shop_db, password-in-env: false }
-          - { service: shop_web, password-in-env: false }
-      - { id: alone, service: shop_db, update-order: stop-first, after: office, taughtIn: [rolling-updates, volumes] }
       - id: reboot
         taughtIn: [volumes]
         drill:
           expect: Little Teapot
           orders: /api/orders
-          before: &deploy
-            - title:
-                {
-                  en: '`stack.yml` deploys from a new shell and its services start',
-                  ko: 새 셸에서 `stack.yml`을 배포하면 모든 서비스가 시작돼요,
-                }
-              run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
+          diagram: data
+          focus: shop_db
           events:
-            - title: { en: '`swarm-worker2` loses power', ko: '`swarm-worker2`의 전원이 꺼져요' }
+            - title:
+                { en: '{host}, which has the database, loses power', ko: '데이터베이스가 있는 {host}의 전원이 꺼져요' }
               power: off
-              host: swarm-worker2
+              host: '@shop_db'
               wait: 30s
-            - title: { en: '`swarm-worker2` starts again', ko: '`swarm-worker2`의 전원이 다시 켜져요' }
+            - title: { en: '{host} starts again', ko: '{host}의 전원이 다시 켜져요' }
               power: on
-              host: swarm-worker2
+              host: '@shop_db'
               wait: 30s
       - id: office
-        taughtIn: [secrets, configs]
+        taughtIn: [stacks]
         drill:
-          expect: Green tea
+          expect: Little Teapot
           orders: /api/orders
           noticed: 0
-          before: *deploy
           events:
             - title: { en: '`office` loses power', ko: '`office`의 전원이 꺼져요' }
               power: off
               host: office
               wait: 10s
+      - id: tea
+        taughtIn: [configs]
+        drill:
+          expect: Green tea
+          orders: /api/orders
+          events:
+            - { title: { en: Customers buy green tea, ko: 고객들이 녹차를 주문해요 }, wait: 5s }
+      - id: password
+        taughtIn: [secrets]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          events:
             - title: { en: The database turns away a wrong password, ko: 데이터베이스가 틀린 비밀번호를 거부해요 }
               run: |
                 export DOCKER_HOST=ssh://$(docker service ps -f desired-state=running --format '{{.Node}}' shop_db)
                 docker exec -e PGPASSWORD=a-wrong-guess $(docker ps -qf name=shop_db) psql -h db -U postgres -c 'SELECT 1' 2>&1 | grep -q 'authentication failed'
-            - title: { en: Its password is kept in a secret, ko: 비밀번호가 시크릿에 들어 있어요 }
-              run: docker service inspect shop_db | grep -q SecretName
+              unmet:
+                {
+                  en: "`shop_db` isn't running, or lets in someone who doesn't know its password.",
+                  ko: '`shop_db`가 실행 중이 아니거나, 비밀번호를 모르는 사람도 들여보내요.',
+                }
+      - id: hidden
+        taughtIn: [secrets]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          events:
+            - title:
+                { en: The database gets its password from a secret, ko: 데이터베이스가 비밀번호를 시크릿에서 읽어요 }
+              run: docker service inspect -f '{{json .Spec}}' shop_db | grep -q SecretName
+              unmet: { en: '`shop_db` has no secret.', ko: '`shop_db`에 시크릿이 없어요.' }
+            - title:
+                {
+                  en: Someone inspects every service for the password,
+                  ko: 누군가 모든 서비스를 조회해서 비밀번호를 찾아요,
+                }
+              run: |
+                password=$(export DOCKER_HOST=ssh://$(docker service ps -f desired-state=running --format '{{.Node}}' shop_db); docker exec $(docker ps -qf name=shop_db) sh -c 'printenv POSTGRES_PASSWORD || cat $POSTGRES_PASSWORD_FILE')
+                for service in $(docker stack services --format '{{.Name}}' shop); do
+                  docker service inspect -f '{{json .Spec.TaskTemplate.ContainerSpec}}' $service | grep -qF -e "PASSWORD=$password" -e ":$password@" && echo $service
+                done | head -1 | { ! grep .; }
+              unmet:
+                {
+                  en: 'Anyone who inspects {output} can read the password.',
+                  ko: '{output|을/를} 조회하면 누구나 비밀번호를 볼 수 있어요.',
+                }
+      - { id: database, tasks: shop_db, node: swarm-worker2, running: 1, after: password, taughtIn: [volumes] }
+      - { id: alone, service: shop_db, update-order: stop-first, after: password, taughtIn: [rolling-updates, volumes] }
+      - keeps: shop-servers/server
+      - keeps: shop-releases/good
+      - keeps: shop-releases/bad
     solution:
       - { file: /root/shop/stack.yml, from: solution/stack.yml }
       - { file: /root/shop/db_password.txt, from: solution/db_password.txt }

@@ -15,7 +15,8 @@ move:
               environment: [DB_HOST=shop_db, DB_USER=shop, DB_PASSWORD_FILE=/run/secrets/pw]
               secrets: [pw]
               configs: [{ source: catalog, target: /etc/shop/products.txt }]
-              deploy: { replicas: 2 }
+              healthcheck: { test: 'wget -qO- 127.0.0.1/health', interval: 3s, start_period: 15s }
+              deploy: { replicas: 2, update_config: { failure_action: rollback } }
             db:
               image: postgres:15-alpine
               environment: [POSTGRES_USER=shop, POSTGRES_PASSWORD_FILE=/run/secrets/pw]
@@ -27,6 +28,23 @@ move:
       - docker stack deploy -d --prune -c shop/stack.yml shop
       - drills: run
   nearMisses:
+    # The shop isn't given its secret, so Swarm rolls the change back
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - { file: /root/shop/db_password.txt, from: solution/db_password.txt }
+        - "sed -i '0,/secrets: .db_password./{//d}' shop/stack.yml"
+        - drills: run
+      unmet: reboot
+      message:
+        en: "Swarm rolled back your change to shop_web, so what's in your file couldn't be tested."
+        ko: '새 태스크가 실패해서 스웜이 shop_web의 변경을 롤백했어요. 파일에 적은 내용은 테스트하지 못했어요.'
+    # An earlier promise is broken
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - { file: /root/shop/db_password.txt, from: solution/db_password.txt }
+        - sed -i /failure_action/d shop/stack.yml
+        - drills: run
+      unmet: bad
     # No volume
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }
@@ -76,7 +94,7 @@ move:
         - "sed -i 's/POSTGRES_PASSWORD_FILE: .*/POSTGRES_HOST_AUTH_METHOD: trust/' shop/stack.yml"
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
-      unmet: office
+      unmet: password
     # The shop doesn't find its list of products
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }
@@ -84,7 +102,7 @@ move:
         - "sed -i 's,/etc/shop/,/,' shop/stack.yml"
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
-      unmet: office
+      unmet: tea
   expects:
     - run: curl -s -d Mug 192.168.99.101/api/orders
       stdout: Saved Mug

@@ -9,58 +9,102 @@ setup:
   - sleep 30
   - visitors: 80
 
+beforeDrills:
+  - title:
+      {
+        en: '`stack.yml` deploys from a new shell and its services start',
+        ko: 새 셸에서 `stack.yml`을 배포하면 모든 서비스가 시작돼요,
+      }
+    run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
+    deploys: true
+
 steps:
   connect:
     own: true
-    diagram: networks
+    diagram: architecture
     checks:
-      - { id: running, service: shop_pay, image: 'demo/pay:1', taughtIn: [stacks] }
-      - { id: isolated, service: shop_pay, isolated-from: shop_db, after: replaced, taughtIn: [overlay-networks] }
-      - id: closed
-        after: replaced
-        taughtIn: [ingress]
-        all:
-          - { service: shop_pay, publish: none }
-          - { service: shop_db, publish: none }
-      - id: replaced
-        taughtIn: [service-discovery, secrets]
+      - id: isolated
+        taughtIn: [overlay-networks]
         drill:
-          diagram: replicas
-          expect: Pay by card
+          expect: Little Teapot
           orders: /api/orders
-          noticed: 0
-          before: &deploy
+          events:
+            - title:
+                { en: '`shop_pay` tries to connect to the database', ko: '`shop_pay`가 데이터베이스에 접속을 시도해요' }
+              run: |
+                addresses=$(export DOCKER_HOST=ssh://$(docker service ps -f desired-state=running --format '{{.Node}}' shop_db); docker inspect -f '{{range .NetworkSettings.Networks}}{{.IPAddress}} {{end}}' $(docker ps -qf name=shop_db))
+                export DOCKER_HOST=ssh://$(docker service ps -f desired-state=running --format '{{.Node}}' shop_pay | head -1)
+                pay=$(docker ps -qf name=shop_pay | head -1)
+                for target in $addresses db; do docker exec $pay nc -z -w 2 $target 5432 2>/dev/null && echo $target; done | tail -1 | { ! grep .; }
+              unmet:
+                {
+                  en: '`shop_pay` connected to the database at {output}, over a network that they share.',
+                  ko: '`shop_pay`가 함께 쓰는 네트워크를 통해 {output}의 데이터베이스에 접속했어요.',
+                }
+              wait: 5s
+      - id: bare
+        taughtIn: [secrets]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          events:
             - title:
                 {
-                  en: '`stack.yml` deploys from a new shell and its services start',
-                  ko: 새 셸에서 `stack.yml`을 배포하면 모든 서비스가 시작돼요,
+                  en: '`shop_pay` looks for the password in its variables',
+                  ko: '`shop_pay`가 환경 변수에서 비밀번호를 찾아요',
                 }
-              run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
+              run: |
+                password=$(export DOCKER_HOST=ssh://$(docker service ps -f desired-state=running --format '{{.Node}}' shop_db); docker exec $(docker ps -qf name=shop_db) sh -c 'printenv POSTGRES_PASSWORD || cat $POSTGRES_PASSWORD_FILE')
+                export DOCKER_HOST=ssh://$(docker service ps -f desired-state=running --format '{{.Node}}' shop_pay | head -1)
+                pay=$(docker ps -qf name=shop_pay | head -1)
+                docker exec $pay env | grep -v '^HOSTNAME=' | grep -F -e "=${password:-none}" -e ":$password@" | cut -d= -f1 | { ! grep .; }
+              unmet:
+                {
+                  en: "`shop_pay` found the database's password in its variable {output}.",
+                  ko: '`shop_pay`가 환경 변수 {output}에서 데이터베이스의 비밀번호를 찾아냈어요.',
+                }
+            - title: { en: '`shop_pay` looks for files to read', ko: '`shop_pay`가 읽을 만한 파일을 찾아요' }
+              run: |
+                docker service inspect -f '{{json .Spec}}' shop_pay | grep -oE '"(SecretName|ConfigName|Source)":"[^"]*' | cut -d'"' -f4 | { ! grep .; }
+              unmet:
+                {
+                  en: '`shop_pay` can read {output}, although it needs no secret, config or mount.',
+                  ko: '`shop_pay`에는 시크릿도 컨피그도 마운트도 필요 없는데 {output|을/를} 읽을 수 있어요.',
+                }
+      - id: cards
+        taughtIn: [service-discovery]
+        drill:
+          expect: Pay by card
+          orders: /api/orders
+          events:
+            - { title: { en: Customers pay by card, ko: 고객들이 카드로 결제해요 }, wait: 5s }
+      - id: replaced
+        taughtIn: [service-discovery, rolling-updates]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          noticed: 0
+          diagram: history
+          focus: shop_pay
           events:
             - title: { en: Every task of `shop_pay` is replaced, ko: '`shop_pay`의 태스크를 모두 교체해요' }
               run: docker service update --quiet --force shop_pay
               timeout: 10m
-            - title: { en: '`shop_pay` is given no secret and no mount', ko: '`shop_pay`에는 시크릿도 마운트도 없어요' }
-              run: '! docker service inspect -f ''{{json .Spec}}'' shop_pay | grep -qE ''SecretName|"Mounts"'''
-      - id: power
-        taughtIn: [ingress, service-discovery]
-        drill:
-          diagram: replicas
-          expect: Pay by card
-          orders: /api/orders
-          noticed: 25
-          before: *deploy
-          events:
-            - title:
-                {
-                  en: '`shop_pay` runs on more than one server',
-                  ko: '`shop_pay`가 두 대 이상의 서버에서 실행 중이에요',
-                }
-              run: test $(docker service ps -f desired-state=running --format '{{.Node}}' shop_pay | sort -u | wc -l) -gt 1
-            - title: { en: '`swarm-worker1` loses power', ko: '`swarm-worker1`의 전원이 꺼져요' }
-              power: off
-              host: swarm-worker1
-              wait: 25s
+      - { id: running, service: shop_pay, image: 'demo/pay:1', after: cards, taughtIn: [stacks] }
+      - id: closed
+        after: cards
+        taughtIn: [ingress]
+        all:
+          - { service: shop_pay, publish: none }
+          - { service: shop_db, publish: none }
+      - keeps: shop-servers/server
+      - keeps: shop-releases/good
+      - keeps: shop-releases/bad
+      - keeps: shop-orders/reboot
+      - keeps: shop-orders/tea
+      - keeps: shop-orders/password
+      - keeps: shop-orders/hidden
+      - keeps: shop-orders/alone
     solution:
       - { file: /root/shop/stack.yml, from: solution/stack.yml }
       - docker stack deploy --detach=false --prune -c shop/stack.yml shop

@@ -9,6 +9,12 @@ connect:
       - docker stack deploy -d --prune -c shop/stack.yml shop
       - drills: run
   nearMisses:
+    # The payment service has the password in a variable
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - 'sed -i "s/^    image: demo.pay.*/&\n    environment: [KEY=$(cat shop/db_password.txt)]/" shop/stack.yml'
+        - drills: run
+      unmet: bare
     # Everything on one network
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }
@@ -22,7 +28,7 @@ connect:
         - "sed -i 's/data, payments/payments/' shop/stack.yml"
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
-      unmet: power
+      unmet: cards
     # The shop goes through a published port
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }
@@ -43,14 +49,14 @@ connect:
         - "sed -i 's,http://pay,http://127.0.0.1/health,' shop/stack.yml"
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
-      unmet: replaced
+      unmet: cards
     # The payment service gets the password
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }
         - "sed -i 's/^    image: demo.pay.*/&\\n    secrets: [db_password]/' shop/stack.yml"
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
-      unmet: replaced
+      unmet: bare
     # A single task of the payment service
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }

@@ -24,10 +24,10 @@ proxy:
         - docker service update -d --publish-rm 80 shop_web
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
-      unmet: release
+      unmet: good
       message:
-        en: '18 customers noticed. The last error page said: 502 Bad Gateway'
-        ko: '고객 18명이 오류를 겪었어요. 마지막 오류 페이지: 502 Bad Gateway'
+        en: '19 customers noticed. The last error page said: 502 Bad Gateway'
+        ko: '고객 19명이 오류를 겪었어요. 마지막 오류 페이지: 502 Bad Gateway'
     # No proxy
     - actions:
         - drills: run
@@ -39,7 +39,7 @@ proxy:
         - docker service update -d --publish-rm 80 shop_web
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
-      unmet: release
+      unmet: blog
   expects:
     - run: curl -s -d Mug 192.168.99.101/api/orders
       stdout: Saved Mug
@@ -84,8 +84,8 @@ alert:
         - drills: run
       unmet: alert
       message:
-        en: 'This part failed: “No alert fires while all is well”. Last output: “alerts: firing (ShopDown)”.'
-        ko: '이 항목에서 실패했어요: “정상일 때는 알림이 울리지 않아요” 마지막 출력: “alerts: firing (ShopDown)”'
+        en: 'ShopDown fires although nothing is wrong.'
+        ko: '아무 문제가 없는데도 ShopDown 알림이 울려요.'
     # An alert that comes too late
     - actions:
         - { file: /root/shop/stack.yml, from: alert/stack.yml }
@@ -95,9 +95,6 @@ alert:
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: alert
-      message:
-        en: 'This part failed: “An alert fires within two minutes”. Last output: “alerts: pending”.'
-        ko: '이 항목에서 실패했어요: “2분 안에 알림이 울려요” 마지막 출력: “alerts: pending”'
 
 backup:
   alternatives:
@@ -109,13 +106,19 @@ backup:
       - "sed -i 's,backups:/backups,/srv/backups:/backups,' shop/stack.yml"
       - file: /root/shop/restore.sh
         content: |
-          docker config create orders /srv/backups/shop.sql
+          docker exec $(docker ps -qf name=shop_backup) cat /backups/shop.sql | docker config create orders -
           sed -i s/swarm-worker2/swarm-manager/ stack.yml
           docker service update --config-add source=orders,target=/docker-entrypoint-initdb.d/orders.sql \
             --constraint-rm 'node.hostname == swarm-worker2' --constraint-add node.hostname==swarm-manager shop_db
       - docker stack deploy -d --prune -c shop/stack.yml shop
       - drills: run
   nearMisses:
+    # No backup at all, and the database has moved in the hope of missing the fire
+    - actions:
+        - sed -i s/swarm-worker2/swarm-worker1/ shop/stack.yml; echo 'echo good luck' > shop/restore.sh
+        - docker stack deploy -d --prune -c shop/stack.yml shop; sleep 30
+        - drills: run
+      unmet: fire
     # A failed dump overwrites the last good one
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
@@ -125,9 +128,6 @@ backup:
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: fire
-      message:
-        en: '70 orders were lost, and the limit is 40. Even the oldest ones are gone, so the backup was empty, older than the test, or never loaded.'
-        ko: '주문 70건이 사라졌어요. 40건 이하여야 해요. 가장 오래된 주문까지 없는 걸 보면 백업이 비어 있었거나, 테스트 전에 만든 것이거나, 복원되지 않았어요.'
     # One backup an hour
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
@@ -147,9 +147,6 @@ backup:
         - sleep 90
         - drills: run
       unmet: fire
-      message:
-        en: "63 orders were lost, and the limit is 40. The oldest ones came back, so the backup works, but it wasn't recent enough."
-        ko: '주문 63건이 사라졌어요. 40건 이하여야 해요. 오래된 주문은 돌아왔으니 백업은 동작하지만, 마지막 백업이 너무 오래전이에요.'
     # The backups are on the same server
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
@@ -164,13 +161,10 @@ backup:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
         - { file: /root/shop/backup.sh, from: backup/backup.sh }
         - { file: /root/shop/restore.sh, from: backup/restore.sh }
-        - sed -i 's,s/swarm-worker2/swarm-worker1/,s/.node.hostname == swarm-worker2./[]/,' shop/restore.sh
+        - sed -i 's/== $survivor/!= swarm-worker2/' shop/restore.sh
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
-      unmet: fire
-      message:
-        en: 'This part failed: “A constraint keeps shop_db with its new volume”.'
-        ko: '이 항목에서 실패했어요: “제약 조건이 shop_db를 새 볼륨이 있는 노드에 묶어 둬요”'
+      unmet: pinned
     # The next deployment sends the database back to the lost server
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
@@ -182,8 +176,8 @@ backup:
         - drills: run
       unmet: fire
       message:
-        en: "This part failed: “The database keeps running once stack.yml has been deployed again”. shop_db has a task that can't be scheduled: no suitable node (3 nodes not available for new tasks; scheduling constraints not satisfied on 2 nodes)."
-        ko: '이 항목에서 실패했어요: “stack.yml을 다시 배포해도 데이터베이스가 실행 중이에요” shop_db에 배치할 노드가 없는 태스크가 있어요: no suitable node (3 nodes not available for new tasks; scheduling constraints not satisfied on 2 nodes).'
+        en: 'After restore.sh and another deployment of stack.yml, the database had nowhere to run.'
+        ko: 'restore.sh를 실행하고 stack.yml을 다시 배포하자 데이터베이스를 실행할 곳이 없었어요.'
     # The backups stay switched off
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
@@ -194,8 +188,8 @@ backup:
         - drills: run
       unmet: fire
       message:
-        en: 'This part failed: “The script leaves no service switched off”. Last output: “shop_backup”.'
-        ko: '이 항목에서 실패했어요: “스크립트가 멈춘 서비스를 모두 다시 켜요” 마지막 출력: “shop_backup”'
+        en: 'restore.sh left shop_backup switched off.'
+        ko: 'restore.sh가 shop_backup을 멈춘 채로 끝났어요.'
     # The payment service can reach the database again
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
@@ -204,7 +198,7 @@ backup:
         - "sed -i 's/networks: .payments./networks: [payments, data]/' shop/stack.yml"
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
-      unmet: safe
+      unmet: isolated
     # The payment service gets the backups
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
@@ -213,10 +207,7 @@ backup:
         - "sed -i 's,^    image: demo.pay.*,&\\n    volumes: [backups:/backups],' shop/stack.yml"
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
-      unmet: fire
-      message:
-        en: 'This part failed: “shop_pay still has no secret and no mount”.'
-        ko: '이 항목에서 실패했어요: “shop_pay에는 여전히 시크릿도 마운트도 없어요”'
+      unmet: bare
     # The blog has been lost on the way
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
@@ -225,10 +216,7 @@ backup:
         - "sed -i 's,`/blog`,`/blgo`,' shop/stack.yml"
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
-      unmet: fire
-      message:
-        en: 'This part failed: “The blog still answers at /blog”.'
-        ko: '이 항목에서 실패했어요: “/blog에서 여전히 블로그가 응답해요”'
+      unmet: blog
     # Prometheus reaches itself, but no longer the shop
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
@@ -238,10 +226,7 @@ backup:
         - "echo '  - { job_name: self, static_configs: [{ targets: [localhost:9090] }] }' >> shop/prometheus/prometheus.yml"
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
-      unmet: fire
-      message:
-        en: 'This part failed: “Prometheus still monitors the shop”.'
-        ko: '이 항목에서 실패했어요: “Prometheus가 여전히 쇼핑몰을 모니터링해요”'
+      unmet: alert
     # The shop reopens without its orders
     - actions:
         - { file: /root/shop/stack.yml, from: backup/stack.yml }
@@ -251,3 +236,27 @@ backup:
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: fire
+
+finale:
+  alternatives:
+    # The workers are managers too, so the proxy has more homes and the small servers stay drained
+    - - docker node promote swarm-worker1 swarm-worker2
+      - "sed -i '/traefik:v3/,/deploy:/s/deploy:/&\\n      replicas: 3/' shop/stack.yml"
+      - docker stack deploy -d --prune -c shop/stack.yml shop; sleep 30
+      - drills: run
+  nearMisses:
+    # The proxy can only run on one manager
+    - actions:
+        - drills: run
+      unmet: server
+    # The small servers are opened to everything
+    - actions:
+        - for n in 2 3; do docker node update --availability active swarm-manager$n; done
+        - drills: run
+      unmet: small
+    # The proxy is global, but the small managers are still drained
+    - actions:
+        - { file: /root/shop/stack.yml, from: finale/stack.yml }
+        - docker service rm shop_proxy; docker stack deploy -d --prune -c shop/stack.yml shop; sleep 30
+        - drills: run
+      unmet: manager

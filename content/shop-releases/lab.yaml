@@ -11,79 +11,97 @@ setup:
   - sleep 10
   - visitors: 80
 
+beforeDrills:
+  - title: { en: The shop that you've deployed is open, ko: 배포해 둔 쇼핑몰이 열려 있어요 }
+    run: for n in 1 2 3; do curl -s -m 3 192.168.99.10$n; done | grep -q 'Little Teapot'
+    within: 2m
+    unmet:
+      {
+        en: "The shop that you've deployed isn't open. See why with `docker stack ps --no-trunc shop`.",
+        ko: '배포해 둔 쇼핑몰이 열려 있지 않아요. `docker stack ps --no-trunc shop`으로 이유를 확인하세요.',
+      }
+  - title:
+      {
+        en: '`stack.yml` deploys from a new shell and its services start',
+        ko: 새 셸에서 `stack.yml`을 배포하면 모든 서비스가 시작돼요,
+      }
+    run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
+    deploys: true
+  - title: { en: 'The old service `shop` has been removed', ko: '기존 서비스 `shop`이 삭제됐어요' }
+    run: '! docker service inspect shop >/dev/null 2>&1'
+    unmet:
+      {
+        en: 'The old service `shop` is still there. Remove it, and give its port to the stack.',
+        ko: '기존 서비스 `shop`이 아직 남아 있어요. 지우고 그 포트를 스택에 넘기세요.',
+      }
+
 steps:
   release:
     own: true
-    diagram: replicas
+    diagram: architecture
     checks:
-      - { id: stack, service: shop_web, stack: shop, taughtIn: [stacks] }
       - id: good
         taughtIn: [rolling-updates, health-checks]
         drill:
           expect: Little Teapot
           orders: /api/orders
           noticed: 0
-          before:
-            - title: { en: The shop that you've deployed is open, ko: 배포해 둔 쇼핑몰이 열려 있어요 }
-              run: for n in 1 2 3; do curl -s -m 3 192.168.99.10$n; done | grep -q 'Little Teapot'
-              within: 2m
-            - &deploy
-              title:
-                {
-                  en: '`stack.yml` deploys from a new shell and its services start',
-                  ko: 새 셸에서 `stack.yml`을 배포하면 모든 서비스가 시작돼요,
-                }
-              run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
-            - &removed
-              title: { en: 'The old service `shop` has been removed', ko: '기존 서비스 `shop`이 삭제됐어요' }
-              run: '! docker service inspect shop >/dev/null 2>&1'
+          diagram: history
+          focus: shop_web
           events:
             - title: { en: Version 1.1 goes out, ko: 1.1 버전을 배포해요 }
               run: docker service update --quiet --force --image demo/shop:1.1 shop_web
+              deploys: true
               timeout: 10m
-            - title: { en: Every task runs 1.1, ko: 모든 태스크가 1.1 버전이에요 }
-              run: test "$(docker service ps -f desired-state=running --format '{{.Image}}' shop_web | sort -u)" = demo/shop:1.1
+              # Traefik may take this long to forget the old tasks, which is a gap rather than a lasting outage.
+              wait: 15s
             - title: { en: Customers get version 1.1, ko: 고객에게 1.1 버전이 보여요 }
               run: |
                 served=$(for n in 1 2 3; do curl -s -m 3 192.168.99.10$n; done | grep -o 'Little Teapot [0-9.]*' | sort -u | xargs)
                 echo "$served"
                 test "$served" = 'Little Teapot 1.1'
               within: 30s
+              unmet:
+                {
+                  en: 'After the release, customers got {output}. Something other than `shop_web` is serving them.',
+                  ko: '배포한 뒤에도 고객에게 {output|이/가} 보였어요. `shop_web`이 아닌 무언가가 응답하고 있어요.',
+                }
       - id: bad
         taughtIn: [health-checks, failed-updates]
         drill:
           expect: Little Teapot
           orders: /api/orders
           noticed: 0
-          before: [*deploy, *removed]
+          diagram: history
+          focus: shop_web
           events:
             - title: { en: The broken version 2.0 goes out, ko: 고장 난 2.0 버전을 배포해요 }
               run: docker service update --detach --image demo/shop:2.0 shop_web
               wait: 15s
+            - title: { en: Swarm notices that it's broken, ko: 스웜이 고장을 알아채요 }
+              run: |
+                state=$(docker service inspect -f '{{.UpdateStatus.State}}' shop_web)
+                echo "update: $state"
+                echo "$state" | grep -qE 'rollback|paused'
+              within: 5m
+              unmet:
+                {
+                  en: 'Swarm took the broken version for a working one, because no health check of `shop_web` failed.',
+                  ko: '`shop_web`의 헬스 체크가 한 번도 실패하지 않아서, 스웜은 고장 난 버전을 정상이라고 판단했어요.',
+                }
             - title: { en: Swarm rolls it back by itself, ko: 스웜이 알아서 롤백해요 }
               run: |
                 state=$(docker service inspect -f '{{.UpdateStatus.State}}' shop_web)
                 echo "update: $state"
                 test "$state" = rollback_completed
-              within: 6m
-      - id: power
-        taughtIn: [self-healing, node-failure]
-        drill:
-          expect: Little Teapot
-          orders: /api/orders
-          noticed: 20
-          before: [*deploy, *removed]
-          events:
-            - title:
+              within: 3m
+              unmet:
                 {
-                  en: '`shop_web` runs on more than one server',
-                  ko: '`shop_web`이 두 대 이상의 서버에서 실행 중이에요',
+                  en: "Swarm noticed the broken version, but didn't finish a rollback ({output}). Check the failure action.",
+                  ko: '스웜이 고장은 알아챘지만 롤백을 끝내지 않았어요({output}). 실패 시 동작을 확인하세요.',
                 }
-              run: test $(docker service ps -f desired-state=running --format '{{.Node}}' shop_web | sort -u | wc -l) -gt 1
-            - title: { en: '`swarm-worker1` loses power', ko: '`swarm-worker1`의 전원이 꺼져요' }
-              power: off
-              host: swarm-worker1
-              wait: 25s
+      - { id: stack, service: shop_web, stack: shop, taughtIn: [stacks] }
+      - keeps: shop-servers/server
     solution:
       - { file: /root/shop/stack.yml, from: solution/stack.yml }
       - docker service rm shop

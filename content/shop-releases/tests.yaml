@@ -62,7 +62,7 @@ release:
         - docker service rm shop
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
-      unmet: power
+      unmet: server
     # No database
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }
@@ -70,7 +70,7 @@ release:
         - docker service rm shop
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
-      unmet: power
+      unmet: server
     # The old service still has the port
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }
@@ -85,8 +85,8 @@ release:
         - drills: run
       unmet: bad
       message:
-        en: 'This part failed: “The old service shop has been removed”.'
-        ko: '이 항목에서 실패했어요: “기존 서비스 shop이 삭제됐어요”'
+        en: 'The old service shop is still there. Remove it, and give its port to the stack.'
+        ko: '기존 서비스 shop이 아직 남아 있어요. 지우고 그 포트를 스택에 넘기세요.'
     # The customers are served by a service that the releases don't reach
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }
@@ -97,8 +97,8 @@ release:
         - drills: run
       unmet: good
       message:
-        en: 'This part failed: “Customers get version 1.1”. Last output: “Little Teapot 1.0”.'
-        ko: '이 항목에서 실패했어요: “고객에게 1.1 버전이 보여요” 마지막 출력: “Little Teapot 1.0”'
+        en: 'After the release, customers got Little Teapot 1.0. Something other than shop_web is serving them.'
+        ko: '배포한 뒤에도 고객에게 Little Teapot 1.0이 보였어요. shop_web이 아닌 무언가가 응답하고 있어요.'
     # The saved file is sound, but the shop that was deployed before it is down
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }

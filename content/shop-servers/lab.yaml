@@ -16,40 +16,26 @@ steps:
     own: true
     diagram: replicas
     checks:
+      - id: server
+        taughtIn: [first-swarm, service-modes, node-failure]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          noticed: 25
+          each: node
+          # A database with a volume can only wait for its server.
+          except: '@shop_db'
+          events:
+            - title: { en: '{host} loses power', ko: '{host}의 전원이 꺼져요' }
+              power: off
+              host: '*'
+              wait: 25s
       - { id: service, service: shop, running: all, taughtIn: [first-swarm, services-and-tasks] }
-      - id: manager
-        taughtIn: [containers, first-swarm, service-modes]
-        drill:
-          expect: Little Teapot
-          orders: /api/orders
-          noticed: 20
-          events:
-            - title: { en: '`swarm-manager` loses power', ko: '`swarm-manager`의 전원이 꺼져요' }
-              power: off
-              host: swarm-manager
-              wait: 25s
-      - id: worker1
-        taughtIn: [containers, first-swarm, service-modes]
-        drill:
-          expect: Little Teapot
-          orders: /api/orders
-          noticed: 20
-          events:
-            - title: { en: '`swarm-worker1` loses power', ko: '`swarm-worker1`의 전원이 꺼져요' }
-              power: off
-              host: swarm-worker1
-              wait: 25s
-      - id: worker2
-        taughtIn: [containers, first-swarm, service-modes]
-        drill:
-          expect: Little Teapot
-          orders: /api/orders
-          noticed: 20
-          events:
-            - title: { en: '`swarm-worker2` loses power', ko: '`swarm-worker2`의 전원이 꺼져요' }
-              power: off
-              host: swarm-worker2
-              wait: 25s
+      - id: serving
+        taughtIn: [first-swarm, services-and-tasks]
+        all:
+          - { service: shop, repository: demo/shop }
+          - { service: shop, reachable-on: 80 }
     solution:
       - docker swarm init --advertise-addr 192.168.99.101
       - { host: swarm-worker1, run: 'docker swarm join --token {worker-token} 192.168.99.101:2377' }

@@ -11,77 +11,120 @@ setup:
   - sleep 30
   - visitors: 80
 
+beforeDrills:
+  - title:
+      {
+        en: '`stack.yml` deploys from a new shell and its services start',
+        ko: 새 셸에서 `stack.yml`을 배포하면 모든 서비스가 시작돼요,
+      }
+    run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
+    deploys: true
+
 steps:
   prepare:
     own: true
-    diagram: managers
+    diagram: architecture
     checks:
-      - id: limits
-        after: patch
-        taughtIn: [placement]
-        all:
-          - { service: shop_web, limit-memory: '>= 64M' }
-          - { service: shop_web, limit-memory: <= 1G }
-          - { service: shop_pay, limit-memory: '>= 64M' }
-          - { service: shop_pay, limit-memory: <= 1G }
-      - id: restarts
-        after: patch
-        taughtIn: [self-healing]
-        all:
-          - never: { service: shop_web, restart-condition: none }
-          - never: { service: shop_pay, restart-condition: none }
-          - never: { service: shop_web, restart-max-attempts: '> 0', restart-window: 0s }
-          - never: { service: shop_pay, restart-max-attempts: '> 0', restart-window: 0s }
-          - never: { service: shop_web, restart-window-per-attempt: '> 1h' }
-          - never: { service: shop_pay, restart-window-per-attempt: '> 1h' }
       - id: manager
         taughtIn: [quorum]
         drill:
           expect: Little Teapot
           orders: /api/orders
           noticed: 25
-          before: &deploy
-            - title:
-                {
-                  en: '`stack.yml` deploys from a new shell and its services start',
-                  ko: 새 셸에서 `stack.yml`을 배포하면 모든 서비스가 시작돼요,
-                }
-              run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
+          diagram: managers
           events:
             - title: { en: '`swarm-manager` loses power', ko: '`swarm-manager`의 전원이 꺼져요' }
               power: off
               host: swarm-manager
               wait: 40s
+            - title: { en: Another manager leads the swarm, ko: 다른 매니저가 스웜을 이끌어요 }
+              run: docker node ls >/dev/null 2>&1
+              unmet:
+                {
+                  en: 'Without `swarm-manager`, no majority of the managers was left, so nothing could be released.',
+                  ko: '`swarm-manager`가 빠지자 매니저의 과반이 남지 않아서 아무것도 배포할 수 없었어요.',
+                }
             - title: { en: Version 1.1 goes out, ko: 1.1 버전을 배포해요 }
               run: docker service update --quiet --force --image demo/shop:1.1 shop_web
+              deploys: true
               timeout: 10m
-            - title: { en: Every task runs 1.1, ko: 모든 태스크가 1.1 버전이에요 }
-              run: test "$(docker service ps -f desired-state=running --format '{{.Image}}' shop_web | sort -u)" = demo/shop:1.1
+              # Traefik may take this long to forget the old tasks, which is a gap rather than a lasting outage.
+              wait: 15s
             - title: { en: Customers get version 1.1, ko: 고객에게 1.1 버전이 보여요 }
               run: |
                 served=$(for n in 1 2 3; do curl -s -m 3 192.168.99.10$n; done | grep -o 'Little Teapot [0-9.]*' | sort -u | xargs)
                 echo "$served"
                 test "$served" = 'Little Teapot 1.1'
               within: 30s
+              unmet:
+                {
+                  en: 'After the release, customers got {output}. Something other than `shop_web` is serving them.',
+                  ko: '배포한 뒤에도 고객에게 {output|이/가} 보였어요. `shop_web`이 아닌 무언가가 응답하고 있어요.',
+                }
       - id: patch
         taughtIn: [nodes, placement]
         drill:
-          diagram: replicas
           expect: Little Teapot
           orders: /api/orders
           noticed: 0
-          before: *deploy
+          diagram: replicas
+          focus: shop_web
           events:
-            - title: { en: '`swarm-worker1` is drained', ko: '`swarm-worker1`을 드레인해요' }
-              run: docker node update --availability drain swarm-worker1
-              wait: 20s
-            - title: { en: '`swarm-worker1` loses power', ko: '`swarm-worker1`의 전원이 꺼져요' }
-              power: off
-              host: swarm-worker1
-              wait: 10s
-            - title:
-                { en: The two small servers run no part of the shop, ko: 작은 서버 두 대에는 쇼핑몰의 태스크가 없어요 }
-              run: "! docker stack ps -f desired-state=running --format '{{.Name}} → {{.Node}}' shop | grep 'manager[23]'"
+            - title: { en: The worker without the database is drained, ko: 데이터베이스가 없는 워커를 드레인해요 }
+              run: |
+                busy=$(docker service ps -f desired-state=running --format '{{.Node}}' shop_db)
+                docker node update --availability drain $(test "$busy" = swarm-worker1 && echo swarm-worker2 || echo swarm-worker1)
+              wait: 30s
+      - id: leak
+        taughtIn: [placement, self-healing]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          noticed: 25
+          diagram: history
+          focus: shop_web
+          events:
+            - { title: { en: '`shop_web` leaks memory', ko: '`shop_web`에서 메모리가 새요' }, leak: shop_web }
+            - { title: { en: '`shop_pay` leaks memory', ko: '`shop_pay`에서 메모리가 새요' }, leak: shop_pay }
+      - id: restarts
+        after: leak
+        taughtIn: [self-healing]
+        all:
+          - never: { service: shop_web, restart-max-attempts: '> 0', restart-window: 0s }
+          - never: { service: shop_pay, restart-max-attempts: '> 0', restart-window: 0s }
+          - never: { service: shop_web, restart-window-per-attempt: '> 1h' }
+          - never: { service: shop_pay, restart-window-per-attempt: '> 1h' }
+      - id: small
+        taughtIn: [nodes, placement]
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          diagram: replicas
+          events:
+            - title: { en: Every task of the stack is replaced, ko: 스택의 태스크를 모두 교체해요 }
+              run: for service in $(docker stack services -q shop); do docker service update --detach --force $service; done
+              wait: 45s
+            - title: { en: The small servers have got none of them, ko: 작은 서버에는 그 태스크가 배치되지 않았어요 }
+              run: |
+                ! docker stack ps -f desired-state=running --format '{{.Name}} {{.Node}} {{.Image}}' shop | grep -vE ' (traefik|nginx)' | grep -oE '^\S+ swarm-manager[23]'
+              unmet:
+                {
+                  en: 'Nothing keeps new tasks off the small servers, so one landed there: {output}.',
+                  ko: '작은 서버에 새 태스크가 배치되는 것을 막는 설정이 없어요. 배치된 태스크: {output}',
+                }
+      - keeps: shop-servers/server
+      - keeps: shop-releases/good
+      - keeps: shop-releases/bad
+      - keeps: shop-orders/reboot
+      - keeps: shop-orders/tea
+      - keeps: shop-orders/password
+      - keeps: shop-orders/hidden
+      - keeps: shop-orders/alone
+      - keeps: shop-payments/isolated
+      - keeps: shop-payments/bare
+      - keeps: shop-payments/cards
+      - keeps: shop-payments/replaced
+      - keeps: shop-payments/closed
     solution:
       - { file: /root/shop/stack.yml, from: solution/stack.yml }
       - {

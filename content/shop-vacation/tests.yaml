@@ -44,7 +44,7 @@ prepare:
         - { host: swarm-manager3, run: 'docker swarm join --token {manager-token} 192.168.99.101:2377' }
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
-      unmet: patch
+      unmet: small
     # They join as workers
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }
@@ -73,13 +73,13 @@ prepare:
           }
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
-      unmet: limits
+      unmet: leak
     # The limits are set by hand, so the next deployment removes them
     - actions:
         - docker node promote swarm-worker1 swarm-worker2
         - for each in web pay; do docker service update -d --limit-memory 256M shop_$each; done
         - drills: run
-      unmet: limits
+      unmet: leak
     # A task that reaches its limit stays dead
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }
@@ -87,7 +87,7 @@ prepare:
         - docker node promote swarm-worker1 swarm-worker2
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
-      unmet: restarts
+      unmet: leak
     # The leak uses up the restarts
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }
@@ -118,7 +118,7 @@ prepare:
           }
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
-      unmet: limits
+      unmet: leak
   expects:
     - run: curl -s -d Mug 192.168.99.101/api/orders
       stdout: Saved Mug

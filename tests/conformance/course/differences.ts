@@ -238,7 +238,19 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
   'shop-payments': [{ steps: ['connect'], matching: /^\$ docker stack deploy --detach=false/, reason: waitingOrder }],
   'shop-vacation': [{ steps: ['prepare'], matching: /^\$ docker stack deploy --detach=false/, reason: waitingOrder }],
   'shop-production': [
-    { steps: ['alert', 'backup'], matching: /^\$ docker stack deploy --detach=false/, reason: waitingOrder },
+    {
+      steps: ['proxy', 'alert', 'backup', 'finale'],
+      matching: /^\$ docker stack deploy --detach=false/,
+      reason: waitingOrder,
+    },
+    {
+      steps: ['finale'],
+      matching: /docker service ls/,
+      reason: {
+        en: "On the real swarm, the proxy's tasks on the small managers were still starting after 20 seconds.",
+        ko: '실제 스웜에서는 20초가 지나도 작은 매니저의 프록시 태스크가 아직 시작 중이었어요.',
+      },
+    },
   ],
   delivery: [
     {

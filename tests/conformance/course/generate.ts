@@ -96,9 +96,13 @@ class Generator {
     const conditions = checks.flatMap(({ onRealSwarm }) => onRealSwarm ?? []).filter(({ isPartial }) => !isPartial);
     if (this.#writer.canObserve && !endsWithoutLeader(step)) conditions.push({ command: updatesOver });
     // Drills aren't staged, but each one begins with a site that serves everyone. Their order mustn't matter.
-    const [drill] = checks
-      .flatMap((check) => drillOf(check) ?? [])
-      .sort((a, b) => a.expect.localeCompare(b.expect, 'en'));
+    const own = checks.filter(({ promisedIn }) => promisedIn === undefined);
+    const drills = (own.length > 0 ? own : checks).flatMap((check) => drillOf(check) ?? []);
+    // The rarest text is what the step has added to the page.
+    const usesOf = (text: string): number => drills.filter(({ expect }) => expect === text).length;
+    const [drill] = drills.toSorted(
+      (a, b) => usesOf(a.expect) - usesOf(b.expect) || a.expect.localeCompare(b.expect, 'en'),
+    );
     if (drill) {
       const pages = `for i in $(seq 6); do curl -s -m 4 127.0.0.1:${drill.port}; done`;
       conditions.push({ command: `[ $(${pages} | grep -c ${quoted(drill.expect)}) -eq 6 ]` });

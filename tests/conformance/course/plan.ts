@@ -137,7 +137,7 @@ export const plans: Readonly<Record<string, Plan>> = {
   'shop-orders': { mesh: true, caveats: { move: noDrills } },
   'shop-payments': { mesh: true, caveats: { connect: noDrills } },
   'shop-vacation': { mesh: true, caveats: { prepare: noDrills } },
-  'shop-production': { mesh: true, caveats: { proxy: noDrills, alert: noDrills, backup: noDrills } },
+  'shop-production': { mesh: true, caveats: { proxy: noDrills, alert: noDrills, backup: noDrills, finale: noDrills } },
   'common-errors': { mesh: true, independentSteps: true },
   diagnosis: { mesh: true },
   amnesia: { mesh: true },

@@ -25,7 +25,7 @@ test('a design that fails is replayed, can be shared, and leads to the lessons',
   await expect(shop.getByRole('listitem')).toHaveText('No. 1: Mug');
 
   await runTest(page);
-  const replay = page.getByRole('dialog', { name: /swarm-manager dies/ });
+  const replay = page.getByRole('dialog', { name: /Whichever server dies/ });
   await expect(replay).toContainText('Failed.', labTime);
   await expect(replay.locator('.drill-strip')).toContainText(/loses power[1-9]\d* of \d+ customers noticed/, labTime);
   await replay.getByRole('button', { name: 'Pause' }).click();
@@ -120,12 +120,22 @@ testOnDisk("the learner's stack file can be downloaded, and starts the next proj
 
   const next = await open(page, 'shop-orders');
   await expect(page.locator('.starting-files')).toContainText('your own files');
+  await expect(page.locator('.drills summary')).toHaveText('3 earlier promises to keep');
   expect(await next.output('docker service ls')).toContain('4/4');
   await page.getByRole('button', { name: 'Use the sample solution instead' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Start over' }).click();
   await expect(page.locator('.starting-files')).toContainText('Use my files instead', labTime);
   await next.enter();
   expect(await next.output('docker service ls')).toContain('3/3');
+});
+
+test('a change that Swarm rolls back is explained with the line of the log that caused it', async ({ page }) => {
+  const terminal = await open(page, 'shop-orders');
+  await terminal.run("sed -i 's,^      DB_HOST.*,&\\n      DB_PASSWORD_FILE: /run/secrets/pgpass,' shop/stack.yml");
+  await runTest(page);
+  const failed = page.locator('.drills [data-state="failed"]');
+  await expect(failed).toContainText('Swarm rolled back your change to shop_web', labTime);
+  await expect(failed.locator('samp')).toContainText('cannot read /run/secrets/pgpass', labTime);
 });
 
 test('passing a project moves the learner past its part on the home page', async ({ page }) => {

@@ -1,5 +1,6 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
+import { withDrillsFor } from '../../../src/lessons/model/drills.ts';
 import { begin, perform, type Step } from '../../../src/lessons/index.ts';
 import { stepLabFrom, type Checkpoint } from '../../../src/lessons/run/checkpoints.ts';
 import type { LocalLab } from '../../../src/lessons/run/local-lab.ts';
@@ -22,8 +23,8 @@ describeLessons(({ lesson }) => {
   /** Left by the test of the diagrams, if it has run. */
   let checkpoints: ReadonlyMap<Step, Checkpoint> | undefined;
   const sharedLabAt = sharedLabs(lesson);
-  const labAt = (step: Step): Promise<LocalLab> =>
-    checkpoints ? runWork(stepLabFrom(checkpoints.get(step)!, step)) : sharedLabAt(step);
+  const labAt = (step: Step, tracked = step): Promise<LocalLab> =>
+    checkpoints ? runWork(stepLabFrom(checkpoints.get(step)!, tracked)) : sharedLabAt(tracked);
   /** Recorded once for all steps, as the site's build does. */
   let outputs: Promise<ReadonlyMap<string, StepOutputs>> | undefined;
 
@@ -53,10 +54,11 @@ describeLessons(({ lesson }) => {
 
     for (const [n, { actions, unmet, message, diagnosis }] of (step.nearMisses ?? []).entries())
       it(`is not solved by the near miss ${titleOf(actions)}`, { tags: n === 0 ? 'slow' : 'full' }, async () => {
-        const lab = await labAt(step);
+        const tracked = withDrillsFor(step, unmet);
+        const lab = await labAt(step, tracked);
         const { results, solved } = await attempt(lab, lesson, actions, 20);
         expect(solved, 'solved at some moment').toBe(false);
-        const verdict = lab.tracker.standing.verdicts[step.checks.findIndex((check) => check.name === unmet)];
+        const verdict = lab.tracker.standing.verdicts[tracked.checks.findIndex((check) => check.name === unmet)];
         expect(verdict?.met).toBe(false);
         if (message) expect(asRead(verdict?.message)).toEqual(asRead(message));
         if (diagnosis) expect(await rulesFor(lesson, actions, results, lab)).toContain(diagnosis);

@@ -8,11 +8,12 @@ import {
   type Drill,
   type DrillView,
   type Lab,
+  type View,
 } from '../../../src/lab/index.ts';
-import { designOf } from '../../../src/lab/drill/design.ts';
+import { runProbes } from '../../../src/lab/run/probe.ts';
 import { isInput } from '../../../src/lab/script/valid-input.ts';
 import { survives, type Allowance } from '../../../src/lessons/checks/definitions/drills.ts';
-import { second } from './lesson-lab.ts';
+import { runWork, second } from './lesson-lab.ts';
 
 const title = { en: '{host} is hit', ko: '{host} 장애' };
 
@@ -35,35 +36,36 @@ async function staged(
   lab: Lab,
   parts: Partial<Drill>,
   allowed: Partial<Allowance> = {},
-): Promise<DrillView & { verdict: string }> {
+): Promise<DrillView & { verdict: string; left: View }> {
   const drill = { port: 80, expect: 'Little Teapot', orders: '/api/orders', before: [], events: [], ...parts };
   expect(isInput({ type: 'drill', drill })).toBe(true);
-  lab.input({ type: 'drill', drill });
-  await advanceTo(lab, lab.now + 900 * second, () => lab.drill?.view.end !== undefined);
-  const [now, report] = [lab.view(), lab.drill!.view];
-  const result = { drill: { ...report, start: { now: 0, lines: 0 }, design: designOf(now) } };
+  lab.input({ type: 'drill.request' });
+  await advanceTo(lab, lab.now + second);
+  const [result] = await runWork(runProbes(lab, [{ type: 'drill', drill }]));
+  const [now, report] = [lab.view(), result!.drill!];
   const judge = survives('test', drill, { lost: 0, ...allowed }).begin(now);
   const { message } = judge({ now, answers: new Map(), resultOf: () => result });
-  return { ...report, verdict: message?.en.replaceAll('`', '') ?? 'passed' };
+  return { ...report, left: result!.afterDrill!, verdict: message?.en.replaceAll('`', '') ?? 'passed' };
 }
 
 const outages: Partial<Drill> = {
   each: { except: '@db' },
-  events: [
-    { title, power: { host: '*', on: false }, wait: 25 * second },
-    { title, power: { host: '*', on: true }, wait: 20 * second },
-  ],
+  events: [{ title, power: { host: '*', on: false }, wait: 25 * second }],
 };
 
 test('each node dies in turn, except the one that is spared, and the limit applies to each turn', async () => {
-  const { turns, verdict } = await staged(await shopWith('--mode global'), outages, { noticed: 20 });
-  expect(turns!.map(({ host }) => host)).toEqual(['swarm-manager', 'swarm-worker1']);
+  const lab = await shopWith('--mode global');
+  const { left, verdict } = await staged(lab, outages, { noticed: 20 });
+  expect(Object.values(left.hosts).filter(({ powered }) => !powered)).toHaveLength(1);
   expect(verdict).toBe('passed');
+  expect((await staged(lab, { ...outages, each: {} }, { noticed: 20 })).verdict).toContain(
+    'when swarm-worker2 went down',
+  );
 });
 
 test('a shop that depends on one node is told which', async () => {
   const lab = await shopWith('--constraint node.hostname==swarm-worker1');
-  expect((await staged(lab, outages, { noticed: 20 })).verdict).toContain('the round for swarm-worker1');
+  expect((await staged(lab, outages, { noticed: 20 })).verdict).toContain('when swarm-worker1 went down');
 });
 
 test('a fire finds the database, and its orders are gone even if the host is switched on again', async () => {
@@ -103,8 +105,9 @@ test.each([
   ['--replicas 2 --limit-memory 128M --restart-condition none', 'no working replacement'],
 ])('a leak in a service with %s: %s', async (flags, outcome) => {
   const lab = await shopWith(flags);
-  expect((await staged(lab, { events: [{ title, leak: 'web', wait: 10 * second }] })).verdict).toContain(outcome);
-  expect(Object.values(lab.view().swarm!.tasks).some(({ exitCode }) => exitCode === 137)).toBe(true);
+  const { verdict, left } = await staged(lab, { events: [{ title, leak: 'web', wait: 10 * second }] });
+  expect(verdict).toContain(outcome);
+  expect(Object.values(left.swarm!.tasks).some(({ exitCode }) => exitCode === 137)).toBe(true);
 });
 
 test("an event's own sentence explains its failure, with the command's output", async () => {
@@ -117,4 +120,21 @@ test('without a swarm, every host has its turn, so that a single container does 
   const lab = createLab(headerOf({ ...topologyOf({ nodes: 1, managers: 1, swarm: false }), engine: 29 }, 'disasters'));
   await runCommand(lab, 'swarm-manager', 'docker run -d -p 80:80 demo/shop:1.0; sleep 15');
   expect((await staged(lab, { ...outages, each: {} }, { noticed: 20 })).verdict).toContain('swarm-manager');
+});
+
+test.each([
+  ['rollback', 'Swarm rolled back your change to web'],
+  ['pause', 'Swarm paused the update of web'],
+])('a deployment that ends in a %s is not tested as if it had worked', async (action, verdict) => {
+  const lab = await shopWith(`--replicas 2 --update-failure-action ${action}`);
+  const run = 'docker service update -q --env-add DB_PASSWORD_FILE=/run/secrets/missing web; true';
+  const before = [{ title, run, isDeployment: true }];
+  expect((await staged(lab, { before, events: [{ title }] })).verdict).toContain(verdict);
+});
+
+test('the host that is spared is the one that has the service once the design is deployed', async () => {
+  const lab = await shopWith('--mode global');
+  const run =
+    'docker service update -q --constraint-rm node.hostname==swarm-worker2 --constraint-add node.role==manager db';
+  expect((await staged(lab, { ...outages, before: [{ title, run }] }, { noticed: 20 })).verdict).toBe('passed');
 });

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { course } from '../../../src/course/built-in.ts';
-import { advanceTo, createLab, runCommand } from '../../../src/lab/index.ts';
-import { perform, startOf, type Action } from '../../../src/lessons/index.ts';
+import { advanceTo, createLab, runCommand, type Input } from '../../../src/lab/index.ts';
+import { perform, startOf, type Action, type Step } from '../../../src/lessons/index.ts';
+import { asBegun, versionMark } from '../../../src/lessons/model/check-versions.ts';
 import { drillOf } from '../../../src/lessons/model/drills.ts';
 import { withRole } from '../../../src/lessons/model/roles.ts';
 import { headerFor } from '../../../src/lessons/model/starts.ts';
@@ -43,13 +44,13 @@ test('a drill spares the lab, replays as it ran, and is outdated by a change', {
   const step = lesson.steps[0]!;
   const lab = await labAt(lesson, step);
   await solveStep(lab, lesson, step);
-  const { start, design: _, playFrom, ...report } = lab.tracker.standing.verdicts[1]!.result!.drill!;
+  const { start, design: _, playFrom, ...report } = lab.tracker.standing.verdicts[0]!.result!.drill!;
   expect(playFrom).toBe(report.openedAt);
   expect(report.noticed).toBeGreaterThan(0);
   expect(lab.view.hosts['swarm-manager']!.powered).toBe(true);
 
   const replay = createLab(lab.lab.header);
-  const input = { type: 'drill', drill: drillOf(step.checks[1]!)! } as const;
+  const input = { type: 'drill', drill: { ...drillOf(step.checks[0]!)!, turn: report.turn! } } as const;
   replay.replay([...lab.lab.script().lines.slice(0, start.lines), { at: start.now, seq: start.lines, input }]);
   await advanceTo(replay, report.end!.at + 5 * second);
   expect(replay.view().drill).toEqual(report);
@@ -57,7 +58,7 @@ test('a drill spares the lab, replays as it ran, and is outdated by a change', {
   await runWork(lab.run(perform(lesson, ['docker service ls'], 'look', lab.view)));
   expect(lab.tracker.standing.met).toBe(true);
   await runWork(lab.run(perform(lesson, ['docker service scale shop=1'], 'change', lab.view)));
-  expect(lab.tracker.standing.verdicts[1]).toMatchObject({ met: false, isOutdated: true });
+  expect(lab.tracker.standing.verdicts[0]).toMatchObject({ met: false, isOutdated: true });
 });
 
 test("a drill shows the latest output of a command that it's waiting for", async () => {
@@ -68,7 +69,7 @@ test("a drill shows the latest output of a command that it's waiting for", async
     { title, run: 'echo >> tries; wc -l < tries; test $(wc -l < tries) = 3', within: 60 * second, wait: 2 * second },
     { title, run: 'echo noise', wait: 2 * second },
   ];
-  lab.input({ type: 'drill', drill: { ...drillOf(lesson.steps[0]!.checks[1]!)!, before: [], events } });
+  lab.input({ type: 'drill', drill: { ...drillOf(lesson.steps[0]!.checks[0]!)!, before: [], events } });
   const shown: (string | undefined)[] = [];
   while (!lab.view().drill?.end) {
     const output = lab.view().drill?.output;
@@ -94,7 +95,7 @@ test.each([
     { title, quiet: true, run, wait: 34 * second },
     { title, wait: second },
   ];
-  lab.input({ type: 'drill', drill: { ...drillOf(step.checks[1]!)!, before: [], events } });
+  lab.input({ type: 'drill', drill: { ...drillOf(step.checks[0]!)!, before: [], events } });
   await advanceTo(lab, lab.now + 200 * second, () => lab.drill?.view.end !== undefined);
   const skipped = (lab.drill!.playFrom! - lab.drill!.view.openedAt!) / second;
   expect(Math.abs(skipped - seconds)).toBeLessThan(3);
@@ -104,30 +105,30 @@ test('a drill keeps the last lines that a failed command has printed', async () 
   const lesson = named('shop-servers');
   const { lab } = await labAt(lesson, lesson.steps[0]!);
   const before = [{ title: { en: 'Counting', ko: '세는 중' }, run: 'echo noise; seq 20 >&2; false' }];
-  lab.input({ type: 'drill', drill: { ...drillOf(lesson.steps[0]!.checks[1]!)!, before } });
+  lab.input({ type: 'drill', drill: { ...drillOf(lesson.steps[0]!.checks[0]!)!, before } });
   await advanceTo(lab, lab.now + 5 * second);
   expect(lab.view().drill!.failed!.lines).toEqual(['11', '12', '13', '14', '15', '16', '17', '18', '19', '20']);
 });
 
 test('a restore that gives up is quoted with its own message, rather than its `exit`', { tags: 'full' }, async () => {
   const lesson = named('shop-production');
-  const step = lesson.steps.at(-1)!;
+  const step = lesson.steps.find(({ id }) => id === 'backup')!;
   const lab = await labAt(lesson, step);
   const slip = "echo 'echo There is no backup; exit 1' > shop/restore.sh";
   await attempt(lab, lesson, step.solution.toSpliced(-1, 0, slip), 1);
-  const fire = requirementsOf(step, [], lab.tracker.standing.verdicts, 'en')[1]!;
-  expect(fire.reason).toContain('Last output: “`There is no backup`”');
+  const fire = requirementsOf(step, [], lab.tracker.standing.verdicts, 'en')[0]!;
+  expect(fire.reason).toContain('failed: `There is no backup`');
   expect(fire.output).toContain('+ exit 1');
 });
 
 test('a restore that hides its failure still shows its output', { tags: 'full' }, async () => {
   const lesson = named('shop-production');
-  const step = lesson.steps.at(-1)!;
+  const step = lesson.steps.find(({ id }) => id === 'backup')!;
   const lab = await labAt(lesson, step);
   const slip =
     "sed -i '/^set -e/d; s/PGPASSWORD=[^)]*)/PGPASSWORD=wrong/' shop/restore.sh; echo true >> shop/restore.sh";
   await attempt(lab, lesson, step.solution.toSpliced(-1, 0, slip), 1);
-  const fire = requirementsOf(step, [], lab.tracker.standing.verdicts, 'en')[1]!;
+  const fire = requirementsOf(step, [], lab.tracker.standing.verdicts, 'en')[0]!;
   expect(fire.reason).toContain('orders were lost');
   expect(fire.output).toContain('password authentication failed');
 });
@@ -137,12 +138,12 @@ test(
   { tags: 'full' },
   async () => {
     const lesson = named('shop-production');
-    const step = lesson.steps.at(-1)!;
+    const step = lesson.steps.find(({ id }) => id === 'backup')!;
     const lab = await labAt(lesson, step);
     await solveStep(lab, lesson, step);
-    const { start, playFrom, end } = lab.tracker.standing.verdicts[1]!.result!.drill!;
+    const { start, playFrom, end } = lab.tracker.standing.verdicts[0]!.result!.drill!;
     const replay = createLab(lab.lab.header);
-    const input = { type: 'drill', drill: drillOf(step.checks[1]!)! } as const;
+    const input = { type: 'drill', drill: drillOf(step.checks[0]!)! } as const;
     replay.replay([...lab.lab.script().lines.slice(0, start.lines), { at: start.now, seq: start.lines, input }]);
     await advanceTo(replay, playFrom!);
     expect(replay.view().hosts['swarm-worker2']!.powered).toBe(true);
@@ -188,4 +189,41 @@ test('a shop that relies on things made by hand runs on hosts that have nothing'
     subnet: '10.20.0.0/24',
     createdWith: { options: { encrypted: '' } },
   });
+});
+
+test('every promise is kept by each later project, and all of them by the last step', () => {
+  const keptBy = ({ checks }: Step): string[] => checks.map(({ name }) => name);
+  const finale = keptBy(projects.at(-1)!.steps.at(-1)!);
+  for (const [i, project] of projects.entries()) {
+    const own = project.steps.flatMap(keptBy);
+    const earlier = projects.slice(0, i).flatMap(({ steps }) => steps.flatMap(({ checks }) => checks.filter(drillOf)));
+    // The office PC is retired.
+    const promises = earlier.map(({ name }) => name).filter((name) => name !== 'survives(office)');
+    expect(own).toEqual(expect.arrayContaining(promises));
+    expect(finale).toEqual(expect.arrayContaining(promises));
+  }
+});
+
+test('results arrive one drill at a time, in the order of the checks', async () => {
+  const lesson = named('shop-releases');
+  const step = lesson.steps[0]!;
+  const lab = await labAt(lesson, step);
+  await attempt(lab, lesson, step.solution.slice(0, -1), 1);
+  const polling = lab.tracker.polling!;
+  const input = { type: 'drill.request' } as const;
+  lab.lab.input(input);
+  polling.noteInput(input);
+  expect(polling.due().map(({ probes }) => probes)).toEqual([[step.checks[0]!.probe]]);
+  expect(polling.due()).toEqual([]);
+});
+
+test('work that began before the checks were replaced is graded by the former ones', () => {
+  const step = named('shop-servers').steps[0]!;
+  const namesAfter = (...inputs: Input[]): string[] =>
+    asBegun(
+      step,
+      inputs.map((input, seq) => ({ at: 0, seq, input })),
+    ).checks.map(({ name }) => name);
+  expect(namesAfter()).toContain('survives(worker1)');
+  expect(namesAfter(versionMark(step)!)).toEqual(step.checks.map(({ name }) => name));
 });
