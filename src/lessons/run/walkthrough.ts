@@ -1,6 +1,7 @@
 import type { Input, View } from '../../lab/index.ts';
 import { asInput } from '../model/actions.ts';
 import { versionMark } from '../model/check-versions.ts';
+import { withoutDrills } from '../model/drills.ts';
 import type { Predicate } from '../checks/predicate.ts';
 import type { Action, Lesson, Step } from '../model/schema.ts';
 
@@ -37,13 +38,16 @@ export function* perform(lesson: Lesson, actions: readonly Action[], name: strin
   return now;
 }
 
-/** Begins a step: performs its set-up and writes its mark into the lab's script. */
-export function* begin(lesson: Lesson, step: Step, view: View): Walkthrough<View> {
+/**
+ * Begins a step: performs its set-up and writes its mark into the lab's script.
+ * @param tracked the step with the checks to wait for
+ */
+export function* begin(lesson: Lesson, step: Step, view: View, tracked = step): Walkthrough<View> {
   yield* perform(lesson, step.setup ?? [], `${step.id}.setup`, view);
   const version = versionMark(step);
   if (version) yield { type: 'send', input: version };
   yield { type: 'send', input: { type: 'mark', name: `step ${step.id}` } };
-  return yield { type: 'begin', step };
+  return yield { type: 'begin', step: tracked };
 }
 
 /** Performs a step's solution, or other actions, and waits until its checks hold. */
@@ -69,9 +73,8 @@ export function* solvePrepared(lesson: Lesson, view: View): Walkthrough<View> {
 export function* walkthroughTo(lesson: Lesson, stepId: string, view: View): Walkthrough<View> {
   let now = yield* solvePrepared(lesson, yield* perform(lesson, lesson.setup ?? [], 'setup', view));
   for (const step of lesson.steps) {
-    now = yield* begin(lesson, step, now);
-    if (step.id === stepId) return now;
-    now = yield* solve(lesson, step, now);
+    if (step.id === stepId) return yield* begin(lesson, step, now);
+    now = yield* solve(lesson, step, yield* begin(lesson, step, now, withoutDrills(step)));
   }
   throw new Error(`${lesson.id} has no step ${stepId}`);
 }

@@ -1,7 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Chain, WhyQuestion } from '../../lab/why/types.ts';
-import { answerOf } from '../../why/answer.ts';
 import { describe } from '../../why/describe.ts';
 import { richText } from '../controls/RichText.tsx';
 import { useLab } from '../lab/context.tsx';
@@ -9,7 +8,7 @@ import type { Messages } from '../words/index.ts';
 import { drillScript } from './drill-script.ts';
 import type { Inquiry } from './requirements.ts';
 
-/** The answer of Why? about a failed drill, with the line of a log or the error that it rests on. */
+/** The answer of Why? about a failed drill. */
 export default function FailureCause({ inquiry }: { inquiry: Inquiry; t: Messages }): JSX.Element | null {
   const { lab, locale } = useLab();
   const { drill, report, question } = inquiry;
@@ -21,11 +20,5 @@ export default function FailureCause({ inquiry }: { inquiry: Inquiry; t: Message
   }, [lab, drill, report, asked]);
   const chain = found?.report === report ? found.chain : undefined;
   if (!chain || chain.question.kind === 'unknown') return null;
-  const evidence = answerOf(chain).findLast(({ kind, quote }) => quote && /^(container|program|health)\./.test(kind));
-  return (
-    <>
-      <small class="cause">{richText(describe(chain, locale).answer)}</small>
-      {evidence && <samp>{evidence.quote!.trim().split('\n').at(-1)}</samp>}
-    </>
-  );
+  return <small class="cause">{richText(describe(chain, locale).answer)}</small>;
 }

@@ -135,7 +135,7 @@ test('a change that Swarm rolls back is explained with the line of the log that 
   await runTest(page);
   const failed = page.locator('.drills [data-state="failed"]');
   await expect(failed).toContainText('Swarm rolled back your change to shop_web', labTime);
-  await expect(failed.locator('samp')).toContainText('cannot read /run/secrets/pgpass', labTime);
+  await expect(failed.locator('.cause')).toContainText('cannot read /run/secrets/pgpass', labTime);
 });
 
 test('passing a project moves the learner past its part on the home page', async ({ page }) => {
