@@ -1,3 +1,4 @@
+export * from './allowed-values.ts';
 export * from './error.ts';
 export * from './specs.ts';
 export * from './objects.ts';

@@ -1,7 +1,8 @@
 /* Exports for editors of Compose files: the format, and the errors that `docker stack deploy` reports for a file. */
 
+export { duration } from '../../emulator/docker/flags/numbers.ts';
 export { blame } from '../../emulator/docker/compose-file/blame.ts';
-export { faultsOf, syntaxErrorIn } from '../../emulator/docker/compose-file/faults.ts';
+export { faultsOf, placesIn, syntaxErrorIn } from '../../emulator/docker/compose-file/faults.ts';
 export { deprecated, unsupported } from '../../emulator/docker/compose-file/load.ts';
 export { composeSchema, type Schema } from '../../emulator/docker/compose-file/schema.ts';
 export { parseYaml } from '../../emulator/text/yaml/decode.ts';

@@ -46,6 +46,12 @@ export function faultsOf(source: string): Fault[] {
   return found.length > 0 ? found : undefinedIn(content, mark);
 }
 
+/** Finds values in a file's text by their paths, such as `services.web.ports.0`. */
+export function placesIn(source: string): (at: string) => Pick<Fault, 'from' | 'to'> {
+  const document = documentOf(source);
+  return (at) => placeOf(document, at);
+}
+
 const notMapping = 'top-level object must be a mapping';
 
 type Mark = (at: string, message: string, key?: string) => Fault;

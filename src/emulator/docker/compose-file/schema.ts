@@ -3,6 +3,8 @@
  * `name` exists since version 3.7.
  */
 
+import { allowedValues } from '../../api/index.ts';
+
 export type Kind = 'string' | 'number' | 'integer' | 'boolean' | 'object' | 'array' | 'null';
 
 /** A rule for a value. Absent fields are not checked. */
@@ -10,6 +12,8 @@ export interface Schema {
   readonly type?: readonly Kind[];
   readonly format?: 'ports' | 'duration';
   readonly enum?: readonly string[];
+  /** For editors: the values that work, where the client's schema accepts any. */
+  readonly choices?: readonly string[];
   readonly minimum?: number;
   readonly oneOf?: readonly Schema[];
   readonly items?: Schema;
@@ -31,6 +35,7 @@ const number = of('number');
 const integer = of('integer');
 const boolean = of('boolean');
 const duration: Schema = { type: ['string'], format: 'duration' };
+const choice = (choices: readonly string[]): Schema => ({ type: ['string'], choices });
 const list = (items: Schema): Schema => ({ type: ['array'], items });
 const set = (items: Schema): Schema => ({ type: ['array'], items, unique: true });
 const strings = list(string);
@@ -66,7 +71,7 @@ const fileReference = list(
 const updateConfig = map({
   parallelism: integer,
   delay: duration,
-  failure_action: string,
+  failure_action: choice(allowedValues.failureAction),
   monitor: duration,
   max_failure_ratio: number,
   'order@4': { type: ['string'], enum: ['start-first', 'stop-first'] },
@@ -78,8 +83,8 @@ const deployment: Schema = {
   type: ['object', 'null'],
   closed: true,
   properties: {
-    mode: string,
-    'endpoint_mode@2': string,
+    mode: choice(allowedValues.mode),
+    'endpoint_mode@2': choice(allowedValues.endpointMode),
     replicas: integer,
     labels: listOrDict,
     'rollback_config@7': updateConfig,
@@ -88,7 +93,12 @@ const deployment: Schema = {
       limits: map({ cpus: string, memory: string, 'pids@9': integer }),
       reservations: map({ cpus: string, memory: string, 'generic_resources@5': genericResources }),
     }),
-    restart_policy: map({ condition: string, delay: duration, max_attempts: integer, window: duration }),
+    restart_policy: map({
+      condition: choice(allowedValues.restartCondition),
+      delay: duration,
+      max_attempts: integer,
+      window: duration,
+    }),
     placement: map({
       constraints: strings,
       'preferences@3': list(map({ spread: string })),
@@ -125,7 +135,12 @@ const port: Schema = {
   ...either(
     { type: ['number'], format: 'ports' },
     { type: ['string'], format: 'ports' },
-    map({ mode: string, target: integer, published: integer, protocol: string }),
+    map({
+      mode: choice(allowedValues.publishMode),
+      target: integer,
+      published: integer,
+      protocol: choice(allowedValues.protocol),
+    }),
   ),
   before: [2, { type: ['string', 'number'], format: 'ports' }],
 };
@@ -135,12 +150,12 @@ const mount: Schema = {
     string,
     map(
       {
-        type: string,
+        type: choice(allowedValues.mountType),
         source: string,
         target: string,
         read_only: boolean,
         consistency: string,
-        bind: open({ propagation: string }),
+        bind: open({ propagation: choice(allowedValues.propagation) }),
         volume: open({ nocopy: boolean }),
         'tmpfs@6': open({ size: { type: ['integer'], minimum: 0 } }),
       },

@@ -1,9 +1,16 @@
-import { ApiError, type Mount, type ServiceSpec, type TaskSpec, type UpdateConfig } from '../../api/index.ts';
+import {
+  allowedValues,
+  ApiError,
+  type Mount,
+  type ServiceSpec,
+  type TaskSpec,
+  type UpdateConfig,
+} from '../../api/index.ts';
 
 const invalid = (message: string): ApiError => new ApiError(400, message);
 
-const oneOf = (value: string | undefined, allowed: string, message: (value: string) => string): void => {
-  if (value && !allowed.split(' ').includes(value)) throw invalid(message(value));
+const oneOf = (value: string | undefined, allowed: readonly string[], message: (value: string) => string): void => {
+  if (value && !allowed.includes(value)) throw invalid(message(value));
 };
 
 /**
@@ -13,29 +20,35 @@ export function validateService(spec: ServiceSpec): void {
   validateTask(spec.TaskTemplate);
   validateUpdate(spec.UpdateConfig);
   validateUpdate(spec.RollbackConfig);
-  oneOf(spec.EndpointSpec?.Mode, 'vip dnsrr', (mode) => `invalid resolution mode: ${JSON.stringify(mode)}`);
+  oneOf(
+    spec.EndpointSpec?.Mode,
+    allowedValues.endpointMode,
+    (mode) => `invalid resolution mode: ${JSON.stringify(mode)}`,
+  );
   const modes = Object.values(spec.Mode).filter((mode) => mode !== undefined && mode !== null);
   if (modes.length > 1) throw invalid('must specify only one service mode');
 }
 
 function validateUpdate(config: UpdateConfig | undefined): void {
-  oneOf(config?.FailureAction, 'pause continue rollback', (action) => `unrecognized update failure action ${action}`);
-  oneOf(config?.Order, 'stop-first start-first', (order) => `unrecognized update order ${order}`);
+  oneOf(config?.FailureAction, allowedValues.failureAction, (action) => `unrecognized update failure action ${action}`);
+  oneOf(config?.Order, allowedValues.order, (order) => `unrecognized update order ${order}`);
 }
 
 function validateTask(task: TaskSpec): void {
   for (const { Type, BindOptions } of task.ContainerSpec?.Mounts ?? []) {
-    oneOf(Type, 'bind volume tmpfs npipe cluster', (type) => `invalid MountType: ${JSON.stringify(type)}`);
-    oneOf(BindOptions?.Propagation, propagations, (value) => `invalid MountPropagation: ${JSON.stringify(value)}`);
+    oneOf(Type, allowedValues.mountType, (type) => `invalid MountType: ${JSON.stringify(type)}`);
+    oneOf(
+      BindOptions?.Propagation,
+      allowedValues.propagation,
+      (value) => `invalid MountPropagation: ${JSON.stringify(value)}`,
+    );
   }
   oneOf(
     task.RestartPolicy?.Condition,
-    'none on-failure any',
+    allowedValues.restartCondition,
     (value) => `invalid RestartCondition: ${JSON.stringify(value)}`,
   );
 }
-
-const propagations = 'rprivate private rslave slave rshared shared';
 
 /** Of a bind mount's options the swarm keeps only the propagation, `rprivate` if only non-recursion was requested. */
 export function normalMount({ BindOptions, ...mount }: Mount): Mount {

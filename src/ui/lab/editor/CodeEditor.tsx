@@ -70,7 +70,7 @@ export default function CodeEditor({ file, label, t, onCheck }: TextEditorProps)
         made.addCommand(monaco.KeyMod.CtrlCmd | monaco.KeyCode.KeyS, () => void files.save());
         letTabLeave(made);
         alignPasted(made);
-        stop.current = markFaults(made, onCheck);
+        stop.current = markFaults(made, locale, onCheck);
         made.onDidChangeModel(showText);
         showText();
       }}

@@ -25,7 +25,7 @@ function below(rule: Schema, name: string): readonly Schema[] {
 }
 
 /** The forms of the value at a path of a Compose file; none where the format has no such path. */
-const formsAt = (path: readonly string[]): readonly Schema[] =>
+export const formsAt = (path: readonly string[]): readonly Schema[] =>
   path.reduce<readonly Schema[]>((rules, name) => rules.flatMap((rule) => below(rule, name)), [composeSchema]);
 
 /** Whether the path ends with a key of the format, not with a name that the author chose. */
@@ -47,6 +47,17 @@ const sections: Readonly<Record<string, string>> = {
   depends_on: 'services',
 };
 
+const usualDurations = ['5s', '10s', '30s', '1m', '1m30s', '500ms'];
+
+/** How a health check's test begins, by its path in a service. */
+const healthTests: Readonly<Record<string, readonly string[]>> = {
+  'healthcheck.test': [
+    '["CMD", "wget", "-q", "--spider", "http://127.0.0.1/"]',
+    '["CMD-SHELL", "wget -qO- 127.0.0.1 || exit 1"]',
+  ],
+  [`healthcheck.test.${entry}`]: ['CMD', 'CMD-SHELL', 'NONE'],
+};
+
 /**
  * The keys and values that fit at a position of a Compose file.
  *
@@ -63,9 +74,12 @@ export function suggestionsAt(
   };
   for (const rule of formsAt(path)) {
     for (const [text, own] of keysOf(rule)) add({ text, is: 'key', path: [...path, text], then: after(own) });
-    for (const text of rule.enum ?? []) add({ text, is: 'value', path });
+    const values = rule.enum ?? rule.choices ?? (rule.format === 'duration' ? usualDurations : []);
+    for (const text of values) add({ text, is: 'value', path });
     if (rule.type?.includes('boolean')) for (const text of ['true', 'false']) add({ text, is: 'value', path });
   }
+  const examples = healthTests[path.slice(2).join('.')];
+  for (const text of examples ?? []) add({ text, is: 'value', path });
   const [top, , key = '', ...deeper] = path;
   const section = top === 'services' && deeper.every((name) => name === entry) ? sections[key] : undefined;
   if (section !== undefined) for (const text of namesIn(section)) if (text !== path[1]) add({ text, is: 'name', path });

@@ -1,5 +1,6 @@
-import { deprecated, faultsOf, unsupported } from '../../../lab/rules/compose-files.ts';
+import { deprecated, unsupported } from '../../../lab/rules/compose-files.ts';
 import { isKey, keyIn, suggestionsAt, type Suggestion } from './compose-keys.ts';
+import { problemsIn } from './compose-problems.ts';
 import { namesBelow, placeIn } from './yaml-place.ts';
 import { composeWords } from '../../words/sections.ts';
 import { lookUp, type Locale } from '../../words/index.ts';
@@ -87,20 +88,24 @@ export function startComposeLanguage(locale: Locale): () => void {
 const pause = 400;
 
 /**
- * Marks what `docker stack deploy` would refuse, while the file is edited.
+ * Marks the file's problems while it is edited.
  *
  * @param onCheck called with the first fault after each check
  * @returns a function that stops it
  */
 export function markFaults(
   editor: monaco.editor.ICodeEditor,
+  locale: Locale,
   onCheck: (first: ShownFault | undefined) => void,
 ): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const check = (): void => {
     const model = editor.getModel();
     if (!model) return;
-    const markers = (isCompose(model) ? faultsOf(model.getValue()) : []).map(({ message, from, to }) => {
+    const position = editor.getPosition();
+    const cursor = position ? model.getOffsetAt(position) : undefined;
+    const problems = isCompose(model) ? problemsIn(model.getValue(), composeWords[locale].advice, cursor) : [];
+    const markers = problems.map(({ message, from, to, isWarning }) => {
       const [start, end] = [model.getPositionAt(from), model.getPositionAt(to)];
       return {
         startLineNumber: start.lineNumber,
@@ -108,12 +113,12 @@ export function markFaults(
         endLineNumber: end.lineNumber,
         endColumn: end.column,
         message,
-        source: 'docker stack deploy',
-        severity: monaco.MarkerSeverity.Error,
+        ...(!isWarning && { source: 'docker stack deploy' }),
+        severity: isWarning ? monaco.MarkerSeverity.Warning : monaco.MarkerSeverity.Error,
       };
     });
     monaco.editor.setModelMarkers(model, 'compose', markers);
-    const [first] = markers.sort((a, b) => a.startLineNumber - b.startLineNumber);
+    const [first] = markers;
     onCheck(first && { line: first.startLineNumber, message: first.message });
   };
   const checkSoon = (): void => {
@@ -121,7 +126,11 @@ export function markFaults(
     timer = setTimeout(check, pause);
   };
   check();
-  const listeners = [editor.onDidChangeModelContent(checkSoon), editor.onDidChangeModel(check)];
+  const listeners = [
+    editor.onDidChangeModelContent(checkSoon),
+    editor.onDidChangeCursorPosition(checkSoon),
+    editor.onDidChangeModel(check),
+  ];
   return () => {
     clearTimeout(timer);
     for (const each of listeners) each.dispose();

@@ -2,6 +2,16 @@
 export const compose = {
   // Shown for a key that `docker stack deploy` accepts without effect.
   ignored: '`docker stack deploy` ignores this key.',
+  // Shown for a value that is wrong.
+  advice: {
+    choices: 'Use one of these: {values}.',
+    duration: 'Write a duration with its unit, such as {example}.',
+    missingCmd: 'Docker ignores this health check, because its list doesn’t begin with CMD or CMD-SHELL.',
+    needlessCmd: 'CMD only belongs in a list. Here, the shell would look for a program of that name.',
+    oneShellCommand: 'After CMD-SHELL, write the whole command as one string.',
+    noShell:
+      'CMD runs no shell, so each word needs its own entry, and || has no effect. Use CMD-SHELL for a command line.',
+  },
   // A key with several meanings has an entry for each, named by the end of its path: `ports.mode`.
   keys: {
     version: "The file format's version. Defaults to the latest.",

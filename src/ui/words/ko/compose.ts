@@ -3,6 +3,15 @@ import type * as en from '../en/compose.ts';
 export const compose: typeof en.compose = {
   // Shown for a key that `docker stack deploy` accepts without effect.
   ignored: '`docker stack deploy`는 이 키를 무시해요.',
+  advice: {
+    choices: '쓸 수 있는 값: {values}',
+    duration: '시간에는 단위를 붙여 쓰세요. 예: {example}',
+    missingCmd: '목록이 CMD나 CMD-SHELL로 시작하지 않아서 도커가 이 헬스 체크를 무시해요.',
+    needlessCmd: 'CMD는 목록으로 쓸 때만 붙여요. 여기서는 셸이 CMD라는 프로그램을 찾게 돼요.',
+    oneShellCommand: 'CMD-SHELL 뒤에는 명령 전체를 문자열 하나로 쓰세요.',
+    noShell:
+      'CMD는 셸을 거치지 않아서 단어마다 항목을 나눠야 하고, ||도 동작하지 않아요. 명령줄 그대로 쓰려면 CMD-SHELL을 쓰세요.',
+  },
   // A key with several meanings has an entry for each, named by the end of its path: `ports.mode`.
   keys: {
     version: '파일 형식의 버전이에요. 생략하면 최신 버전으로 읽어요.',

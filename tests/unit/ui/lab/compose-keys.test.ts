@@ -62,6 +62,17 @@ describe('what fits in a Compose file', () => {
   });
 });
 
+it.each([
+  ['deploy: {update_config: {failure_action: ¦', 'rollback'],
+  ['deploy: {restart_policy: {condition: ¦', 'on-failure'],
+  ['deploy: {mode: ¦', 'global'],
+  ['ports: [{mode: ¦', 'host'],
+  ['healthcheck: {interval: ¦', '5s'],
+  ['healthcheck: {test: [¦', 'CMD-SHELL'],
+])('offers a value for %s', (line, value) => {
+  expect(offered(`services:\n  web:\n    ${line}`)).toContain(value);
+});
+
 describe('the help', () => {
   const { keys } = composeWords.en;
 

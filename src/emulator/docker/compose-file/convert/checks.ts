@@ -1,10 +1,10 @@
+import { allowedValues } from '../../../api/index.ts';
 import { cpus } from '../../flags/numbers.ts';
 import type { Compose, ComposeService, Deploy } from '../types.ts';
 import { checkVolumes } from './mounts.ts';
 import { attachmentsOf } from './networks.ts';
 
-/** The modes of services, and the values of `restart` in the first versions of the format. */
-const modes = ['replicated', 'replicated-job', 'global', 'global-job'];
+/** The values of `restart` in the first versions of the format. */
 const restarts = ['no', 'always', 'unless-stopped', 'on-failure'];
 
 /**
@@ -25,7 +25,7 @@ export function check(service: ComposeService, { networks, volumes }: Compose): 
 
 function checkMode({ mode, replicas }: Deploy): void {
   if (!mode) return;
-  if (!modes.includes(mode)) throw new Error(`Unknown mode: ${mode}`);
+  if (!allowedValues.mode.some((each) => each === mode)) throw new Error(`Unknown mode: ${mode}`);
   if (mode.startsWith('global') && replicas !== undefined)
     throw new Error('replicas can only be used with replicated or replicated-job mode');
 }
