@@ -170,6 +170,8 @@ export interface Process {
   readAll: (file: OpenFile) => Co<string>;
   /** Called while a text grows that the program keeps: it is killed if there is not enough memory. */
   hold: (length: number) => Co<void>;
+  /** Takes this much memory in all, and is killed if that's more than its limit or its host has. */
+  growTo: (bytes: number) => Co<void>;
   /** The most that it has asked to hold. */
   readonly held: number;
   /** The time that it has spent computing. */

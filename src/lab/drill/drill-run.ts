@@ -91,7 +91,8 @@ export class DrillRun {
     const customers = send(new Customers(clock, drill, count));
     this.#update({ openedAt: clock.now, output: undefined });
     // Only now is it known where the design that was deployed has put things.
-    if (drill.each?.except !== undefined && drill.turn === this.#hostOf(drill.each.except)) return end();
+    const spared = drill.each?.except && this.#hostOf(drill.each.except);
+    if (spared && spared === drill.turn) return end();
     yield* sleep(clock, leadIn);
     yield* this.#stageAll(drill.events);
     end(yield* this.#lastingFailure(customers, chances.closing));
@@ -174,7 +175,8 @@ export class DrillRun {
       if (losesDisk) this.#update({ lostDisks: [...(this.#view.lostDisks ?? []), host] });
       if (erasesDisk && machines.has(host)) eraseDisk(machines.get(host)!.host);
     }
-    return leaking === undefined ? undefined : yield* leak(leaking, this.#cluster, wait);
+    if (leaking === undefined) return undefined;
+    return yield* leak(leaking, this.#cluster, { wait, show: (output) => this.#update({ output }) });
   }
 
   /** Returns the outcome of the first attempt that succeeds, or else of the last. */

@@ -88,7 +88,7 @@ export interface DrillView extends Tally {
   readonly host?: string;
   /** The drill's own. */
   readonly turn?: string;
-  /** If that event tries a command until it succeeds, the last line that its latest attempt printed. */
+  /** The last line from a command that the event tries until it succeeds, or the memory of a task that leaks. */
   readonly output?: string | undefined;
   /**
    * The event whose command failed, with the last lines that it printed, and its time limit if it ran into that. No later

@@ -110,6 +110,26 @@ test.each([
   expect(Object.values(left.swarm!.tasks).some(({ exitCode }) => exitCode === 137)).toBe(true);
 });
 
+test('a leak grows for all to see, up to the limit', async () => {
+  const lab = await shopWith('--limit-memory 128M');
+  const drill = {
+    port: 80,
+    expect: 'Little Teapot',
+    orders: '/api/orders',
+    before: [],
+    events: [{ title, leak: 'web' }],
+  };
+  lab.input({ type: 'drill', drill });
+  const shown = new Set<number>();
+  while (!lab.view().drill?.end) {
+    const [, used] = /^web\.1 (\d+)MiB \/ 128MiB$/.exec(lab.view().drill?.output ?? '') ?? [];
+    if (used) shown.add(Number(used));
+    await advanceTo(lab, lab.now + second);
+  }
+  expect(shown.size).toBeGreaterThan(2);
+  expect(Math.max(...shown)).toBeGreaterThan(64);
+});
+
 test("an event's own sentence explains its failure, with the command's output", async () => {
   const unmet = { en: 'The blog said {output}.', ko: '블로그의 응답: {output}' };
   const events = [{ title, run: 'echo 404; false', unmet }];

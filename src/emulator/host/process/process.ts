@@ -198,8 +198,13 @@ export class LinuxProcess implements Process, Owner {
   }
 
   *hold(length: number): Co<void> {
-    if (length > this.held) this.held = length;
-    if (length > Math.min(this.space.memory ?? this.host.memory, MOST_TEXT)) yield* this.#starve();
+    yield* this.growTo(length);
+    if (length > MOST_TEXT) yield* this.#starve();
+  }
+
+  *growTo(bytes: number): Co<void> {
+    if (bytes > this.held) this.held = bytes;
+    if (bytes > (this.space.memory ?? this.host.memory)) yield* this.#starve();
   }
 
   resolve(path: string): string {
