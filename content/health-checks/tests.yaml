@@ -9,8 +9,8 @@ too-early:
         - sleep 15
       unmet: { requests: slow, refused: true }
       message:
-        en: Wait for a visitor to be refused by a slow task that counts as running.
-        ko: 실행 중으로 표시된 slow 태스크가 방문자의 요청을 거부할 때까지 기다리세요.
+        en: No request has been refused yet while all the slow tasks were running.
+        ko: slow의 태스크가 모두 실행 중일 때 거부된 요청이 아직 없어요.
     - actions:
         - docker service create -d --name slow demo/slow:1
         - sleep 3

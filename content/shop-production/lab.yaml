@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/schemas/lesson.json
 number: 35
-minutes: 50
+minutes: 45
 project: { folder: /root/shop, continues: shop-vacation }
 hosts: [swarm-manager, swarm-worker1, swarm-worker2, swarm-manager2, swarm-manager3]
 setup:

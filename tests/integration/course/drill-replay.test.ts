@@ -16,7 +16,7 @@ const lesson = course.lessons.find(({ id }) => id === 'shop-servers')!;
 const { lab } = await labAt(lesson, lesson.steps[0]!);
 const title = { en: 'Off', ko: '끄기' };
 const drill = {
-  ...drillOf(lesson.steps[0]!.checks[1]!)!,
+  ...drillOf(lesson.steps[0]!.checks[0]!)!,
   before: [{ title, run: 'docker swarm init; docker service create --name web nginx' }],
   events: [{ title, run: 'docker service scale web=2', wait: 5 * second }],
 };

@@ -75,8 +75,8 @@ export const requestsRefused = defineCheck('requests.refused', {
   },
   messages: {
     notRefused: text(
-      '실행 중으로 표시된 {service} 태스크가 방문자의 요청을 거부할 때까지 기다리세요.',
-      'Wait for a visitor to be refused by a {service} task that counts as running.',
+      '{service}의 태스크가 모두 실행 중일 때 거부된 요청이 아직 없어요.',
+      'No request has been refused yet while all the {service} tasks were running.',
     ),
   },
   create: ({ goals, messages }, service) => ({

@@ -121,7 +121,7 @@ export const serviceHealthCheck = defineCheck('service.health-check', {
       '{service}의 서버가 응답하는지 확인하는 헬스 체크가 아직 없어요.',
       '{service} has no working health check that tests its server yet.',
     ),
-    unanswered: text(
+    probeUnanswered: text(
       '{service}의 헬스 체크가 아직 서버의 응답을 받지 못했어요. 앱이 컨테이너 안에서 쓰는 포트로 요청하는지 확인하세요.',
       "{service}'s health check hasn't had an answer from its server yet. It has to call the port that the app listens on in its container.",
     ),
@@ -149,7 +149,9 @@ export const serviceHealthCheck = defineCheck('service.health-check', {
           if (task?.serviceName === service && task.upToDate && command) answered.add(command);
         }
         if (!command || !answered.has(command))
-          return unmet(/\b(wget|curl|nc)\b/.test(command ?? '') ? messages.unanswered : messages.unprobed, { service });
+          return unmet(/\b(wget|curl|nc)\b/.test(command ?? '') ? messages.probeUnanswered : messages.unprobed, {
+            service,
+          });
         if (cannotFail.test(command)) return unmet(messages.cannotFail, { service });
         // The view doesn't have the paths of requests, so look for the path in the command.
         if (path === true || command.split(/[\s'"]/).some((word) => word.endsWith(path))) return met;

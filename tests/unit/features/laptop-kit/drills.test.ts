@@ -7,8 +7,8 @@ const { hosts, steps } = kitLesson(await readLesson('shop-vacation')) as KitLess
 const { step, tasks } = steps[0]!;
 
 test('a drill is staged by hand, from hosts that have power, and ends with all of them on', () => {
-  const [limits, , manager] = requirementsOf(step, hosts);
-  expect(limits!.tasks).toEqual([]);
+  const [manager, , , restarts] = requirementsOf(step, hosts);
+  expect(restarts!.tasks).toEqual([]);
   expect(manager!.title.en).toContain('`swarm-manager`');
   expect(manager!.tasks.map(({ kind, values }) => `${kind} ${values?.['host'] ?? values?.['n'] ?? ''}`.trim())).toEqual(
     [
@@ -18,6 +18,7 @@ test('a drill is staged by hand, from hosts that have power, and ends with all o
       'wait 40',
       'event swarm-manager2',
       'event swarm-manager2',
+      'wait 15',
       'eventWithin swarm-manager2',
       'lostOrders',
       'powerOn swarm-manager',

@@ -83,7 +83,7 @@ export const historyDiagram: typeof en.historyDiagram = {
     rollingBack: '매니저가 {service|을/를} 롤백하고 있어요.',
     paused: '새 태스크가 실패해서 {service}의 업데이트가 멈췄어요.',
     updated: '{service} 업데이트에 {time|이/가} 걸렸어요.',
-    checked: '{service}의 새 태스크는 헬스 체크를 통과할 때까지 Starting에 머물렀어요.',
+    checked: '{service}의 새 태스크 {n}개는 헬스 체크를 통과할 때까지 Starting에 머물렀어요.',
     reconfigured: '이번 업데이트는 {service}의 태스크를 교체했고, {time} 걸렸어요.',
     updatedBadly: '업데이트는 {time} 만에 완료로 처리됐지만, 태스크 {n}개가 실패했어요.',
     completedInVain: '{service}의 업데이트는 completed로 끝났지만 태스크는 계속 실패하고 있어요.',

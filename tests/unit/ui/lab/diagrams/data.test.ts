@@ -21,7 +21,7 @@ test.each([
   ['docker secret inspect password', 'but never its value'],
   ['docker config inspect -f "{{json .Spec.Data}}" page | base64 -d; true', 'the content of `page` to anyone'],
   ['docker secret rm password', '`password` is gone'],
-  ['docker secret rm missing', 'until a task needs them'],
+  ['docker secret rm missing', 'any node whose task needs it'],
 ])('after %s, the sentence has "%s"', async (line, words) => {
   await swarm.run('echo hello | docker config create page -');
   await swarm.run(line);
@@ -142,7 +142,7 @@ test('a standalone container’s volume outlives it', async () => {
   await lab.run('docker run -d --name site -v pages:/pages nginx; docker exec site touch /pages/a /pages/b');
   expect(wordsIn(await lab.picture('data'), manager)).toContain('/pages is in the volume pages');
   await lab.run('docker rm -f site');
-  expect(wordsIn(await lab.picture('data'), manager)).toContain('not mounted, holds 2 items');
+  expect(wordsIn(await lab.picture('data'), manager)).toContain('not mounted, holds 2 files');
 });
 
 test('a secret is in use while any container has it, and isn’t said to be on one node only if it’s on two', async () => {

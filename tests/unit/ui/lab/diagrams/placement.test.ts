@@ -81,7 +81,7 @@ test('a preference counts the tasks of each value', async () => {
     await swarm.run(`docker node update --label-add rack=${host === second ? 'b' : 'a'} ${host}`);
   await swarm.run('docker service create -q --name web --replicas 4 --placement-pref spread=node.labels.rack nginx');
   expect(wordsIn(await swarm.picture('placement'), first)).toEqual(
-    expect.arrayContaining(['rack=a has 2 in all', '1 task of web']),
+    expect.arrayContaining(['rack=a has 2 tasks in all', '1 task of web']),
   );
 });
 

@@ -82,7 +82,7 @@ test('a Traefik on a worker says why it has no rules', async () => {
   expect(await swarm.run('docker service logs proxy')).toContain('not a swarm manager');
   const picture = await drawn();
   expect(column(picture, 1)[1]).toContain('not a swarm manager');
-  expect(picture.sentence).toContain('couldn’t read any rules');
+  expect(picture.sentence).toContain('`swarm-worker1` isn’t a manager');
 });
 
 test('visitors pulse along their rule', async () => {
@@ -125,7 +125,7 @@ test('a proxy with several tasks is described as a whole, unless one of them has
   await swarm.run('docker node update --availability drain swarm-worker2');
   await swarm.run('docker service update -q --force --replicas 2 --constraint-rm node.role==manager proxy; sleep 20');
   const picture = await drawn();
-  expect(picture.sentence).toMatch(/^`proxy\.\d` couldn’t read any rules/);
+  expect(picture.sentence).toMatch(/^`proxy\.\d` can’t list the swarm’s services/);
   expect(column(picture, 1)[0]).toContain('swarm-worker1');
 });
 
