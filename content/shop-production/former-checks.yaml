@@ -17,7 +17,7 @@ proxy:
               run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
           events:
             - title: { en: The blog answers at `/blog`, ko: '`/blog`에서 블로그가 응답해요' }
-              run: &blog for n in 1 2 3; do curl -sL -m 3 192.168.99.10$n/blog; done | grep -q '^web 1\.'
+              run: &blog for n in 1 2 3; do curl -sL -m 3 192.168.99.10$n/blog; done | grep -qE 'Tea Notes|^web 1\.'
               quiet: true
               within: 30s
             - title: { en: Version 1.1 goes out, ko: 1.1 버전을 배포해요 }

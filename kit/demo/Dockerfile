@@ -33,6 +33,14 @@ CMD ["chatty"]
 FROM with_nginx AS pay-1
 CMD ["pay"]
 
+FROM with_nginx AS blog-1.0
+ENV BLOG_VERSION=1.0
+CMD ["blog"]
+
+FROM with_nginx AS blog-1.1
+ENV BLOG_VERSION=1.1
+CMD ["blog"]
+
 FROM python:3.13-alpine AS with_python
 COPY --from=with_nginx /usr/local/bin/api /usr/local/bin/pool /usr/local/bin/
 # Compile the modules now, so that containers start quickly.

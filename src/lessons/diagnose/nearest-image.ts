@@ -3,7 +3,7 @@ import { nearest } from '../../text/nearest.ts';
 /** Images that learners use, without tags. */
 const images = (
   'nginx redis httpd alpine ubuntu debian busybox mysql mariadb postgres mongo node python traefik registry memcached ' +
-  'rabbitmq wordpress caddy haproxy hello-world demo/web demo/slow demo/api demo/shop demo/pay alicek106/book'
+  'rabbitmq wordpress caddy haproxy hello-world demo/web demo/slow demo/api demo/shop demo/pay demo/blog alicek106/book'
 ).split(' ');
 
 const untagged = (image: string): string => image.replace(/:[^/]*$/, '');

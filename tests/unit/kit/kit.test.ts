@@ -1,9 +1,11 @@
+import { spawnSync } from 'node:child_process';
 import { globSync, readFileSync, statSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { course } from '../../../src/course/built-in.ts';
 import { releasesFor } from '../../../src/emulator/api/releases.ts';
 import { demoImages as emulated } from '../../../src/emulator/images/demo/images.ts';
+import { blogPage } from '../../../src/emulator/images/demo/blog-page.ts';
 import { shopImages } from '../../../src/emulator/images/demo/shop-images.ts';
 import { head } from '../../../src/emulator/images/demo/shop-pages.ts';
 import { shopWords } from '../../../src/emulator/images/demo/shop-words.ts';
@@ -46,6 +48,15 @@ test("every demo/ image of the emulator is built from the kit's Dockerfile", () 
   );
   const built = demoImages().map(({ name }) => name);
   expect(built.sort()).toEqual(names.filter((name) => name.startsWith('demo/')).sort());
+});
+
+test.each([
+  ['1.0', 'en'],
+  ['1.1', 'ko'],
+] as const)('the real blog %s has the emulated page in %s', (version, language) => {
+  const script = read('kit/demo/bin/blog').replace('exec serve', 'printf %s');
+  const { stdout } = spawnSync('sh', ['-c', script], { env: { BLOG_VERSION: version }, encoding: 'utf8' });
+  expect(stdout).toContain(`return 200 '${blogPage(version, language, '$hostname').replace('\n', '\\n')}';`);
 });
 
 test("the real shop's pages have the emulated one's styles and words", () => {

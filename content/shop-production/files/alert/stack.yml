@@ -45,7 +45,7 @@ services:
       resources: { limits: { memory: 64M } }
 
   blog:
-    image: demo/web:1.0
+    image: demo/blog:1.0
     networks: [edge]
     deploy:
       labels:

@@ -11,6 +11,8 @@ import {
 } from '../../net/index.ts';
 import { second, type Co } from '../../sim/index.ts';
 import { untilSignal } from '../shared/daemon.ts';
+import { blogPage, type posts } from './blog-page.ts';
+import { languageFor } from './shop-words.ts';
 
 /* The programs of the lessons' images; loaded when the first one runs. */
 
@@ -48,6 +50,18 @@ export const pay: Program = (self) =>
   serving(self, function* () {
     return text(200, `approved by ${self.space.hostname}`);
   });
+
+/** The shop's blog, which has the same page at every path. */
+const blog =
+  (version: keyof typeof posts): Program =>
+  (self) =>
+    serving(self, function* ({ headers }) {
+      const body = blogPage(version, languageFor(headers['accept-language']), self.space.hostname);
+      return { status: 200, headers: { 'content-type': 'text/html' }, body };
+    });
+
+export const blog10 = blog('1.0');
+export const blog11 = blog('1.1');
 
 /** Crashes after 2 s. */
 export const crash: Program = function* (self) {

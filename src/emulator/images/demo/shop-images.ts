@@ -11,4 +11,6 @@ export const shopImages: readonly ImageDefinition[] = [
   demo('shop', '1.1', lazy(shop, 'shop11')),
   demo('shop', '2.0', lazy(shop, 'shop20')),
   demo('pay', '1', lazy(servers, 'pay')),
+  demo('blog', '1.0', lazy(servers, 'blog10')),
+  demo('blog', '1.1', lazy(servers, 'blog11')),
 ];
