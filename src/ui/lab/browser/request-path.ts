@@ -15,9 +15,11 @@ export interface PathStop {
 export function answeredBy(view: View, request: RequestView): { name: string; host: string } | undefined {
   const container = request.containerId === undefined ? undefined : view.containers[request.containerId];
   const task = request.taskId === undefined ? undefined : view.swarm?.tasks[request.taskId];
-  if (!container) return undefined;
-  const name = task ? (task.slot === 0 ? task.serviceName : `${task.serviceName}.${task.slot}`) : container.name;
-  return { name, host: container.host };
+  if (request.containerId === undefined) return undefined;
+  const taskName = task && (task.slot === 0 ? task.serviceName : `${task.serviceName}.${task.slot}`);
+  // Of a container that has been removed since, the request still has the ID and the host.
+  const host = container?.host ?? request.hops.findLast((hop) => hop in view.hosts) ?? '';
+  return { name: taskName ?? container?.name ?? request.containerId.slice(0, 12), host };
 }
 
 /** The stops in order. Without an answer, the last one is where the request ended. */

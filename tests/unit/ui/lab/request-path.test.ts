@@ -52,3 +52,12 @@ test('a page loads nothing from outside, and plain text is not read as HTML', ()
   expect(sourceOf({ contentType: 'text/html', body: '<h1>a</h1>' })).toMatch(/default-src 'none'.*<h1>a<\/h1>$/);
   expect(sourceOf({ contentType: 'text/plain', body: '<b>&' })).toContain('&lt;b>&amp;');
 });
+
+test('a container that has been removed since is still where the request ended', () => {
+  const answered = request({
+    containerId: '0123456789abcdef',
+    taskId: undefined,
+    hops: ['browser', 'm', '172.17.0.2'],
+  });
+  expect(words(answered).at(-1)).toBe('container 0123456789ab m');
+});
