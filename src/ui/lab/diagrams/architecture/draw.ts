@@ -5,6 +5,7 @@ import { architectureDiagramWords } from '../../../words/sections.ts';
 import { listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { Link, Shape } from '../../map/model/picture.ts';
+import { isUp } from '../../map/model/workloads.ts';
 import { mountsOf, referencesOf } from '../data/owners.ts';
 import type { Diagram, Scene } from '../diagram.ts';
 import { nothingInFocus } from '../focus.ts';
@@ -40,15 +41,28 @@ export const draw: Diagram<ArchitectureDetails> = (scene) => {
     const box = boxOf(service, short, scene);
     return service.ports.length > 0 ? { is: 'row', isSequence: true, shapes: [portsOf(service, w), box] } : box;
   };
-  const troubled = edges.findLast(({ isFailed }) => isFailed)?.to;
+  const layers = layersOf(graph);
+  const weakest = weakestOf(layers.flat(), scene);
+  const troubled = edges.findLast(({ isFailed }) => isFailed)?.to ?? weakest;
   return {
-    columns: layersOf(graph).map((layer) => [{ is: 'column', shapes: layer.map(withPorts) }]),
+    columns: layers.map((layer) => [{ is: 'column', shapes: layer.map(withPorts) }]),
     isGraph: true,
     links,
-    sentence: sentenceOf(graph, short, w),
+    sentence: sentenceOf(graph, weakest, short, scene),
     question: troubled && { question: { about: 'service', id: troubled.id }, name: troubled.name },
   };
 };
+
+/** The manager goes on counting the tasks of a host that has died, until it notices. */
+function workingOf({ id, running }: ServiceView, { hosts }: Scene): number {
+  const alive = hosts
+    .flatMap(({ workloads }) => workloads)
+    .filter(({ row, container }) => row?.serviceId === id && isUp(container));
+  return Math.min(running, alive.length);
+}
+
+const lacksTasks = (service: ServiceView, scene: Scene): boolean =>
+  workingOf(service, scene) < service.desired && !service.mode.endsWith('job');
 
 function portsOf(service: ServiceView, w: Words): Shape {
   const numbers = [...new Set(service.ports.flatMap(({ PublishedPort }) => PublishedPort || []))].map(String);
@@ -57,8 +71,9 @@ function portsOf(service: ServiceView, w: Words): Shape {
 }
 
 function boxOf(service: ServiceView, short: Shorten, scene: Scene): Shape {
-  const { id, name, running, desired, mode, spec } = service;
-  const isShort = running < desired && !mode.endsWith('job');
+  const { id, name, desired, spec } = service;
+  const running = workingOf(service, scene);
+  const isShort = lacksTasks(service, scene);
   const belongings: Shape[] = [
     ...referencesOf(spec).map(
       (each) => ({ is: 'text', icon: each.kind === 'secret' ? 'key' : 'file', text: short(each.name) }) as const,
@@ -82,13 +97,27 @@ function boxOf(service: ServiceView, short: Shorten, scene: Scene): Shape {
 /** With more callers, the sentence would be too long to read. */
 const mostCallers = 3;
 
-function sentenceOf({ services, edges }: Graph, short: Shorten, w: Words): string {
+/** Of the services that lack tasks, the first with the fewest left. */
+const weakestOf = (services: readonly ServiceView[], scene: Scene): ServiceView | undefined =>
+  services.filter((each) => lacksTasks(each, scene)).sort((a, b) => workingOf(a, scene) - workingOf(b, scene))[0];
+
+function sentenceOf(
+  { services, edges }: Graph,
+  weakest: ServiceView | undefined,
+  short: Shorten,
+  scene: Scene,
+): string {
+  const w = architectureDiagramWords[scene.locale];
   const failed = edges.findLast(({ isFailed }) => isFailed);
   if (failed)
     return fill(failed.network ? w.says.failed : w.says.apart, {
       from: short(failed.from.name),
       to: short(failed.to.name),
     });
+  if (weakest) {
+    const n = workingOf(weakest, scene);
+    return fill(n === 0 ? w.says.down : w.says.short, { service: short(weakest.name), n, all: weakest.desired });
+  }
   if (edges.length === 0) return w.says.noCalls;
   // In the services' order, so that it doesn't change with every call.
   const calls = services.flatMap((caller) => {

@@ -45,7 +45,9 @@ function failuresOf(life: TaskHistory, { history }: HistoryScene): Stretch[] {
   // A task that starts while visitors are coming, and fails its first one, has never worked. A timeout says nothing of that.
   const startedAt = life.phases.find(({ is }) => is === 'running')?.from ?? bornAt(life);
   const isWatched = startedAt + 2 * visitsEvery >= (history.visits[0]?.at ?? 0);
-  const hasNeverWorked = isWatched && visits[0]?.failure !== 'timed out';
+  // Nor does one that fails because the task has ended. For a proxy, only such visits count as its own.
+  const [first] = visits;
+  const hasNeverWorked = isWatched && first?.failure !== 'timed out' && (first?.at ?? 0) < (life.until ?? Infinity);
   const stretches: Stretch[] = [];
   for (const [i, { at, failure }] of visits.entries()) {
     if (!failure) continue;

@@ -56,3 +56,12 @@ test('services that call each other are both drawn, and none is while the detail
   expect(columnsOf(await lab.picture('architecture')).flat()).toEqual(expect.arrayContaining(['one 1/1', 'two 1/1']));
   expect((await lab.picture('architecture', { withheld: true })).columns).toBeUndefined();
 });
+
+test("a dead host's tasks aren't counted, even before the manager has noticed", async () => {
+  await lab.run('docker service create -q --name web --mode global nginx');
+  await lab.run('docker service update -q --constraint-add node.role==manager api');
+  await lab.wait(1, { type: 'power', host: 'swarm-worker1', on: false });
+  const picture = await lab.picture('architecture');
+  expect(columnsOf(picture).flat()).toContain('web 1/2');
+  expect(picture.sentence).toBe('1 of the 2 tasks of `web` is running.');
+});
