@@ -34,7 +34,6 @@ steps:
         drill:
           expect: Little Teapot
           orders: /api/orders
-          diagram: data
           focus: shop_db
           events:
             - title:

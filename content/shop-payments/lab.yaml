@@ -84,7 +84,6 @@ steps:
           expect: Little Teapot
           orders: /api/orders
           noticed: 0
-          diagram: history
           focus: shop_pay
           events:
             - title: { en: Every task of `shop_pay` is replaced, ko: '`shop_pay`의 태스크를 모두 교체해요' }

@@ -29,13 +29,14 @@ steps:
         drill:
           expect: Little Teapot
           orders: /api/orders
-          diagram: routes
           events:
+            # A learner's saved stack may have demo/web as its blog.
             - title: { en: The blog answers at `/blog`, ko: '`/blog`에서 블로그가 응답해요' }
               run: |
                 page=$(curl -sL -m 3 127.0.0.1/blog || for n in 2 3; do curl -sL -m 3 192.168.99.10$n/blog; done)
-                echo "${page:-nothing}" | head -1 | cut -c1-60
-                echo "$page" | grep -q '^web 1\.'
+                title=$(echo "$page" | grep -o '<title>[^<]*' | cut -c8-)
+                echo "${title:-${page:-nothing}}" | head -1 | cut -c1-60
+                echo "$page" | grep -qE 'Tea Notes|^web 1\.'
               within: 30s
               unmet:
                 {
@@ -44,15 +45,15 @@ steps:
                 }
             - title: { en: A new version of the blog goes out, ko: 블로그의 새 버전을 배포해요 }
               run: |
-                blog=$(docker stack services --format '{{.Name}} {{.Image}}' shop | grep ' demo/web' | cut -d' ' -f1)
-                test -n "$blog" && for service in $blog; do docker service update --quiet --image demo/web:1.1 $service; done
+                blog=$(docker stack services --format '{{.Name}} {{.Image}}' shop | grep -E ' demo/(blog|web)' | cut -d' ' -f1)
+                test -n "$blog" && for service in $blog; do docker service update --quiet --image demo/blog:1.1 $service; done
               unmet:
                 {
-                  en: "No service of the stack runs the blog's image, `demo/web`.",
-                  ko: '스택에 블로그 이미지 `demo/web`을 실행하는 서비스가 없어요.',
+                  en: "No service of the stack runs the blog's image, `demo/blog`.",
+                  ko: '스택에 블로그 이미지 `demo/blog`를 실행하는 서비스가 없어요.',
                 }
             - title: { en: Readers get the new version, ko: 독자에게 새 버전이 보여요 }
-              run: for n in 1 2 3; do curl -sL -m 3 192.168.99.10$n/blog; done | grep -q '^web 1\.1'
+              run: for n in 1 2 3; do curl -sL -m 3 192.168.99.10$n/blog; done | grep -q 'Tea Notes 1\.1'
               within: 1m
               unmet:
                 {
@@ -82,7 +83,7 @@ steps:
         drill:
           expect: Little Teapot
           orders: /api/orders
-          diagram: replicas
+          focus: shop_db
           events:
             - title: { en: Prometheus answers on port 9090, ko: Prometheus가 9090번 포트에서 응답해요 }
               run: curl -fs -m 5 127.0.0.1:9090/api/v1/alerts | grep -q success
@@ -149,7 +150,7 @@ steps:
           expect: Little Teapot
           orders: /api/orders
           lost: 40
-          diagram: data
+          best: 0
           focus: shop_db
           events:
             - title:

@@ -11,7 +11,7 @@ proxy:
       - { file: /root/shop/stack.yml, from: proxy/stack.yml }
       - sed -i '/labels:/d; /traefik\./d; /command:/d; /- --/d; s/traefik:v3.6/nginx:1.27/' shop/stack.yml
       - "sed -i 's,volumes: .*docker.sock.*,configs: [{ source: proxy\\, target: /etc/nginx/conf.d/default.conf }],' shop/stack.yml"
-      - "sed -i '/demo.web/,/deploy/{/deploy/d}' shop/stack.yml"
+      - "sed -i '/demo.blog/,/deploy/{/deploy/d}' shop/stack.yml"
       - "echo '  proxy: { file: proxy.conf }' >> shop/stack.yml"
       - docker service update -d --publish-rm 80 shop_web
       - docker stack deploy -d --prune -c shop/stack.yml shop
@@ -46,7 +46,7 @@ proxy:
     - run: curl -s 192.168.99.103/api/orders
       stdout: Mug
     - run: curl -s 192.168.99.101/blog
-      stdout: web 1.0
+      stdout: Tea Notes 1.0
 
 alert:
   alternatives:
@@ -110,6 +110,13 @@ backup:
           sed -i s/swarm-worker2/swarm-manager/ stack.yml
           docker service update --config-add source=orders,target=/docker-entrypoint-initdb.d/orders.sql \
             --constraint-rm 'node.hostname == swarm-worker2' --constraint-add node.hostname==swarm-manager shop_db
+      - docker stack deploy -d --prune -c shop/stack.yml shop
+      - drills: run
+    # A dump every second, which is our best result
+    - - { file: /root/shop/stack.yml, from: backup/stack.yml }
+      - { file: /root/shop/backup.sh, from: backup/backup.sh }
+      - { file: /root/shop/restore.sh, from: backup/restore.sh }
+      - sed -i 's/sleep 30/sleep 1/' shop/backup.sh
       - docker stack deploy -d --prune -c shop/stack.yml shop
       - drills: run
   nearMisses:

@@ -46,7 +46,6 @@ steps:
           expect: Little Teapot
           orders: /api/orders
           noticed: 0
-          diagram: history
           focus: shop_web
           events:
             - title: { en: Version 1.1 goes out, ko: 1.1 버전을 배포해요 }
@@ -72,7 +71,6 @@ steps:
           expect: Little Teapot
           orders: /api/orders
           noticed: 0
-          diagram: history
           focus: shop_web
           events:
             - title: { en: The broken version 2.0 goes out, ko: 고장 난 2.0 버전을 배포해요 }

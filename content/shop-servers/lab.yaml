@@ -22,6 +22,7 @@ steps:
           expect: Little Teapot
           orders: /api/orders
           noticed: 25
+          best: 0
           each: node
           # A database with a volume can only wait for its server.
           except: '@shop_db'

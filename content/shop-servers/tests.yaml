@@ -8,7 +8,7 @@ survive:
       - docker rm -f shop
       - docker service create --name shop --mode global -p 80:80 -e DB_HOST=192.168.99.107 demo/shop:1.0
       - drills: run
-    # Without the routing mesh
+    # Without the routing mesh, which is our best result
     - - docker swarm init --advertise-addr 192.168.99.101
       - { host: swarm-worker1, run: 'docker swarm join --token {worker-token} 192.168.99.101:2377' }
       - { host: swarm-worker2, run: 'docker swarm join --token {worker-token} 192.168.99.101:2377' }

@@ -31,14 +31,16 @@ steps:
           expect: Little Teapot
           orders: /api/orders
           noticed: 25
-          diagram: managers
+          best: 0
+          focus: shop_web
           events:
             - title: { en: '`swarm-manager` loses power', ko: '`swarm-manager`의 전원이 꺼져요' }
               power: off
               host: swarm-manager
               wait: 40s
             - title: { en: Another manager leads the swarm, ko: 다른 매니저가 스웜을 이끌어요 }
-              run: docker node ls >/dev/null 2>&1
+              # An update of a global service would wait forever for a node that isn't yet known to be down.
+              run: docker node ls >/dev/null 2>&1 && while docker node ls | grep -qE 'swarm-manager +(Ready|Unknown)'; do sleep 2; done
               unmet:
                 {
                   en: 'Without `swarm-manager`, no majority of the managers was left, so nothing could be released.',
@@ -67,7 +69,6 @@ steps:
           expect: Little Teapot
           orders: /api/orders
           noticed: 0
-          diagram: replicas
           focus: shop_web
           events:
             - title: { en: The worker without the database is drained, ko: 데이터베이스가 없는 워커를 드레인해요 }
@@ -81,7 +82,6 @@ steps:
           expect: Little Teapot
           orders: /api/orders
           noticed: 25
-          diagram: history
           focus: shop_web
           events:
             - { title: { en: '`shop_web` leaks memory', ko: '`shop_web`에서 메모리가 새요' }, leak: shop_web }
@@ -99,7 +99,7 @@ steps:
         drill:
           expect: Little Teapot
           orders: /api/orders
-          diagram: replicas
+          focus: shop_web
           events:
             - title: { en: Every task of the stack is replaced, ko: 스택의 태스크를 모두 교체해요 }
               run: for service in $(docker stack services -q shop); do docker service update --detach --force $service; done

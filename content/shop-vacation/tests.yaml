@@ -6,6 +6,17 @@ prepare:
       - docker node promote swarm-worker1 swarm-worker2
       - docker stack deploy -d --prune -c shop/stack.yml shop
       - drills: run
+    # Nothing runs on the noisy manager, which is our best result
+    - - { file: /root/shop/stack.yml, from: solution/stack.yml }
+      - docker node promote swarm-worker1 swarm-worker2; docker node update --availability drain swarm-manager
+      - docker stack deploy --detach=false --prune -c shop/stack.yml shop
+      - drills: run
+    # A task on every node
+    - - { file: /root/shop/stack.yml, from: solution/stack.yml }
+      - "sed -i '0,/replicas: 3/s//mode: global/' shop/stack.yml"
+      - docker node promote swarm-worker1 swarm-worker2; docker service rm shop_web
+      - docker stack deploy --detach=false --prune -c shop/stack.yml shop
+      - drills: run
     # A label keeps the shop off the small servers
     - - { file: /root/shop/stack.yml, from: solution/stack.yml }
       - { host: swarm-manager2, run: 'docker swarm join --token {manager-token} 192.168.99.101:2377' }

@@ -119,7 +119,9 @@ export class Lab {
    */
   digest(): string {
     const known = (key: string, value: unknown) =>
-      /^(otherSwarms|hostPorts|abandonedRequests|createdWith|advertisedAddress|ignoresInput|sentBy)$/.test(key)
+      /^(otherSwarms|hostPorts|abandonedRequests|createdWith|advertisedAddress|ignoresInput|sentBy|storefront)$/.test(
+        key,
+      )
         ? undefined
         : value;
     return [...mix('view', JSON.stringify(this.view(), known))]

@@ -15,6 +15,7 @@ import { isHeader } from '../lab/script/valid-header.ts';
 import { DamagedError, Reader, Writer } from './bytes.ts';
 import { jsonFrom, readLines, writeLines } from './line-bytes.ts';
 import { poster as posterSchema, type Poster } from './poster.ts';
+import { sharedTest, type SharedTest } from './shared-test.ts';
 
 /** What a link or a file holds: a lab as it was at some instant. */
 export interface SharedLab {
@@ -29,6 +30,8 @@ export interface SharedLab {
   readonly exercise?: string;
   /** What the cluster looked like when it was shared. */
   readonly poster?: Poster;
+  /** The result of the drill that its script ends with. A report card has all of a test's results, and an empty script. */
+  readonly test?: SharedTest;
 }
 
 const head = record({
@@ -38,12 +41,14 @@ const head = record({
   name: optional(text()),
   lesson: optional(matching(/^[a-z\d-]{1,60}$/, 'the name of a lesson')),
   exercise: optional(text()),
-  /** It's read separately, so that a lab opens even if its poster can't be shown. */
+  /** These two are read separately, so that a lab opens even if they can't be shown. */
   poster: optional(anything),
+  test: optional(anything),
 });
 
 /** Encodes a lab as bytes: docs/reference/sharing.md describes the format. */
-export function scriptToBytes({ script, until, name, lesson, exercise, poster }: SharedLab): Uint8Array<ArrayBuffer> {
+export function scriptToBytes(lab: SharedLab): Uint8Array<ArrayBuffer> {
+  const { script, until, name, lesson, exercise, poster, test } = lab;
   const { header, lines } = script;
   const out = new Writer();
   const first: Read<typeof head> = {
@@ -53,6 +58,7 @@ export function scriptToBytes({ script, until, name, lesson, exercise, poster }:
     ...(lesson === undefined ? {} : { lesson }),
     ...(exercise === undefined ? {} : { exercise }),
     ...(poster === undefined ? {} : { poster }),
+    ...(test === undefined ? {} : { test }),
   };
   out.text(JSON.stringify(first));
   writeLines(out, lines, header.start);
@@ -62,8 +68,9 @@ export function scriptToBytes({ script, until, name, lesson, exercise, poster }:
 /** @throws DamagedError if the bytes are not a lab, SharingError if it has more than `maxLines` inputs */
 export function scriptFromBytes(bytes: Uint8Array, maxLines: number): SharedLab {
   const from = new Reader(bytes);
-  const { lab, until, poster: given, ...madeIn } = headFrom(from);
+  const { lab, until, poster: given, test: results, ...madeIn } = headFrom(from);
   const poster = read(posterSchema, given);
+  const test = read(sharedTest, results);
   const lines = readLines(from, lab.start, 0, maxLines);
   if (from.remaining > 0) throw new DamagedError('Something follows its end.');
   return {
@@ -71,6 +78,7 @@ export function scriptFromBytes(bytes: Uint8Array, maxLines: number): SharedLab 
     until: Math.max(lines.at(-1)?.at ?? 0, lab.start + until),
     ...madeIn,
     ...(poster ? { poster } : {}),
+    ...(test ? { test } : {}),
   };
 }
 

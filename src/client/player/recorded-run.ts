@@ -64,6 +64,11 @@ export class RecordedRun {
     return [...new Set(this.#states.map(({ view }) => view))];
   }
 
+  /** The view after each change, with its time. */
+  get timedViews(): { at: Micros; view: View }[] {
+    return this.#states.map(({ view }, i) => ({ at: this.#times[i]!, view }));
+  }
+
   momentAt(at: Micros): RecordedMoment {
     const state = this.#states[this.#indexAt(at)]!;
     const now = Math.min(Math.max(at, this.since), this.recordedUntil);

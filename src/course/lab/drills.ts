@@ -73,13 +73,20 @@ export const drillSchema = z.strictObject({
     ),
   except: z.string().optional().describe('With `each`, a host that is spared, such as `@SERVICE`.'),
   diagram: z.enum(diagramNames).optional().describe("What its replay shows. By default, the step's diagram."),
-  focus: focusSchema.describe("What its replay is about. By default, the step's focus."),
+  focus: focusSchema.describe("What its replay is about, and whose History it shows. By default, the step's focus."),
   noticed: z
     .int()
     .min(0)
     .optional()
     .describe('The most customers whose page or order may fail. By default, any number.'),
   lost: z.int().min(0).default(0).describe('The most orders that may be missing at the end.'),
+  best: z
+    .int()
+    .min(0)
+    .optional()
+    .describe(
+      'Your own best result, for learners to beat: the orders lost if `lost` allows any, or else the customers who noticed.',
+    ),
 });
 
 interface Context {
@@ -90,7 +97,7 @@ interface Context {
 
 /** The check that a drill is passed. */
 export function drillCall(id: string, path: Path, entry: z.infer<typeof drillSchema>, context: Context): CheckCall {
-  const { port, expect, orders, each, except, diagram, focus, noticed, lost } = entry;
+  const { port, expect, orders, each, except, diagram, focus, noticed, lost, best } = entry;
   if (except !== undefined && !each) context.file.report([...path, 'except'], '"except" only goes with "each".');
   else if (except !== undefined) checkHost([...path, 'except'], except, false, context);
   const read = (list: 'before' | 'events'): DrillEvent[] =>
@@ -107,7 +114,11 @@ export function drillCall(id: string, path: Path, entry: z.infer<typeof drillSch
     ...(diagram && { diagram }),
     ...(focus && { focus: focusFrom(focus) }),
   };
-  return callOf('survives', id, drill, { ...(noticed !== undefined && { noticed }), lost });
+  return callOf('survives', id, drill, {
+    ...(noticed !== undefined && { noticed }),
+    lost,
+    ...(best !== undefined && { best }),
+  });
 }
 
 /** Returns a function that puts a lesson's `beforeDrills` at the start of every drill in a check. */

@@ -10,7 +10,7 @@ import { untilBeforeBackup } from './backups.ts';
 import { eraseDisk } from './disks.ts';
 import { leak } from './leak.ts';
 import { tasksOf } from './tasks.ts';
-import type { Drill, DrillEvent, DrillView, Mishap, Tally } from './types.ts';
+import type { Drill, DrillEvent, DrillView, Mishap } from './types.ts';
 
 /** A site works if it serves everyone for this long, which is enough for an order to reach each of several replicas. */
 const proofTime: Micros = 10 * second;
@@ -84,9 +84,9 @@ export class DrillRun {
     const failure = yield* this.#lastingFailure(send(new Customers(clock, drill)), chances.opening);
     if (failure) return end(failure);
 
-    const count = (tally: Tally, errorPage?: string): void => {
+    const count = ({ tally, lastError: errorPage, storefront }: Customers): void => {
       if (tally.noticed > 0 || tally.lost > 0) this.#noteSight(clock.now);
-      this.#update({ ...tally, ...(errorPage && { errorPage }) });
+      this.#update({ ...tally, storefront, ...(errorPage && { errorPage }) });
     };
     const customers = send(new Customers(clock, drill, count));
     this.#update({ openedAt: clock.now, output: undefined });

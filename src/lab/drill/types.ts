@@ -1,5 +1,6 @@
 import type { Micros } from '../../emulator/sim/index.ts';
 import type { DiagramName, Focus } from '../details/names.ts';
+import type { TrafficFailure } from '../traffic/failure.ts';
 
 /** A test of a site's design: things go wrong, one after another, while its customers keep shopping. */
 export interface Drill {
@@ -72,6 +73,19 @@ export interface Tally {
   readonly isOutOfReach?: boolean;
 }
 
+export interface SeenPage {
+  readonly contentType: string;
+  readonly body: string;
+}
+
+/** What a drill's customers see. */
+export interface Storefront {
+  /** A recent front page that worked. */
+  readonly page?: SeenPage;
+  /** What the latest customer who noticed ran into. `order` is a page that worked, but whose order failed. */
+  readonly trouble?: { readonly at: Micros; readonly failure: TrafficFailure | 'order'; readonly page?: SeenPage };
+}
+
 /** Why an event has failed, if it wasn't its command. `name` is that of a service or a task. */
 export interface Mishap {
   readonly is: 'notRunning' | 'outOfMemory' | 'notReplaced' | 'rolledBack' | 'paused';
@@ -112,6 +126,7 @@ export interface DrillView extends Tally {
   readonly lostDisks?: readonly string[];
   /** What the latest error page that a customer got has said. */
   readonly errorPage?: string;
+  readonly storefront?: Storefront;
   /** Set once the drill is over. `failure` is what customers still ran into, if anything, and `error` what the page said. */
   readonly end?: { readonly at: Micros; readonly failure?: string; readonly error?: string };
 }

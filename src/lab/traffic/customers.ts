@@ -1,6 +1,6 @@
 import type { HttpResponse } from '../../emulator/net/index.ts';
-import type { Clock, Co, Micros } from '../../emulator/sim/index.ts';
-import type { Drill, Tally } from '../drill/types.ts';
+import { second, type Clock, type Co, type Micros } from '../../emulator/sim/index.ts';
+import type { Drill, SeenPage, Storefront, Tally } from '../drill/types.ts';
 import type { TrafficFailure } from '../view/view.ts';
 import { failureOf, type Reply, type SiteClient } from './site-client.ts';
 import { Ledger } from './stored-records.ts';
@@ -19,8 +19,17 @@ function gistOf({ status, body }: HttpResponse): string {
   return (gist.startsWith(String(status)) ? gist : `${status} ${gist}`).slice(0, 200);
 }
 
+/** A page that works differs for every customer, and a recording needn't have them all. */
+const pageLifetime: Micros = 5 * second;
+const longestPage = 20_000;
+
+const pageIn = ({ headers, body }: HttpResponse): SeenPage => ({
+  contentType: headers['content-type'] ?? '',
+  body: typeof body === 'string' ? body.slice(0, longestPage) : '',
+});
+
 type Loss = Pick<Tally, 'lost' | 'isOldestLost'>;
-type OnChange = (tally: Tally, lastError: string | undefined) => void;
+type OnChange = (customers: Customers) => void;
 
 /** Visitors who have come to buy. They mind which page they get, and some of them place an order. */
 export class Customers {
@@ -28,6 +37,9 @@ export class Customers {
   lastFailure: TrafficFailure | undefined;
   /** What the latest front page with an error status has said. */
   lastError: string | undefined;
+  storefront: Storefront = {};
+  readonly #clock: Clock;
+  #pageSeenAt = -Infinity;
   readonly #expect: string;
   readonly #ledger: Ledger;
   readonly #onChange: OnChange | undefined;
@@ -36,6 +48,7 @@ export class Customers {
   #failedOrders = 0;
 
   constructor(clock: Clock, { expect, orders }: Drill, onChange?: OnChange) {
+    this.#clock = clock;
     this.#expect = expect;
     this.#ledger = new Ledger(clock, orders);
     this.#onChange = onChange;
@@ -45,6 +58,7 @@ export class Customers {
   *shop(frontPage: Reply, client: SiteClient, address: string, patience: Micros): Co<TrafficFailure | undefined> {
     let failure = failureOf(frontPage, this.#expect);
     if (failure === 'error') this.lastError = gistOf(frontPage.response!);
+    const pageFailure = failure;
     const isOrdering = this.#ledger.takeTurn();
     if (isOrdering && !failure) {
       const audit = yield* this.#ledger.storeAndRead(client, address, patience);
@@ -63,7 +77,19 @@ export class Customers {
       isOutOfReach: this.#failedOrders >= listsCompared,
       ...this.#losses.reduce((worst, loss) => (loss.lost >= worst.lost ? loss : worst), { lost: 0 }),
     };
-    this.#onChange?.(this.tally, this.lastError);
+    this.#see(frontPage.response, pageFailure ?? (failure && 'order'));
+    this.#onChange?.(this);
     return failure;
+  }
+
+  #see(response: HttpResponse | undefined, failure: TrafficFailure | 'order' | undefined): void {
+    const { now } = this.#clock;
+    if (failure) {
+      const page = failure !== 'order' && response && { page: pageIn(response) };
+      this.storefront = { ...this.storefront, trouble: { at: now, failure, ...page } };
+    } else if (now >= this.#pageSeenAt + pageLifetime) {
+      this.#pageSeenAt = now;
+      this.storefront = { ...this.storefront, page: pageIn(response!) };
+    }
   }
 }

@@ -9,6 +9,7 @@ import type {
 } from '../../emulator/api/index.ts';
 import type { Micros } from '../../emulator/sim/index.ts';
 import type { DrillView } from '../drill/types.ts';
+import type { TrafficFailure } from '../traffic/failure.ts';
 
 /*
  * The published view: one value with all data that the map and the lessons' checks use. It is sent once as a whole,
@@ -266,8 +267,7 @@ export interface RequestView {
  */
 export type AbandonedRequestView = Pick<RequestView, 'id' | 'at' | 'from' | 'to' | 'port' | 'sentBy'>;
 
-/** How a simulated user's request failed. `error` is a status of 400 or more; `wrong page` lacks the expected text. */
-export type TrafficFailure = 'refused' | 'timed out' | 'certificate' | 'error' | 'wrong page';
+export type { TrafficFailure };
 
 /** The requests that ended within five seconds. */
 export interface TrafficPeriod {

@@ -12,6 +12,8 @@ export interface Judgement {
   readonly waitsForOthers?: true;
   /** For a drill that the learner has asked for. It's empty while the drill is under way. */
   readonly result?: ProbeResult | undefined;
+  /** The message without its cause, for a page that asks Why? instead. */
+  readonly symptom?: Text | undefined;
   /** That result is of an earlier design. */
   readonly isOutdated?: boolean;
 }
@@ -63,6 +65,8 @@ export interface Predicate {
   readonly probe?: Probe;
   /** Set if it can do without its probe, as it must where it's watched over time. It then infers what it can. */
   readonly isProbeOptional?: true;
+  /** For a drill, the author's best result. */
+  readonly best?: { readonly of: 'noticed' | 'lost'; readonly n: number };
   /** For a check that looks at what a drill has left behind, the name of that drill's check. */
   readonly followsDrill?: string;
   /** Set along with `probe`. The predicate brings this code with it, so that pages without a lesson don't load it. */

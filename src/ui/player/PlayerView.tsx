@@ -1,19 +1,20 @@
 import type { ComponentChildren, JSX } from 'preact';
-import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useEffect, useId, useRef } from 'preact/hooks';
 import type { Micros } from '../../client/phase.ts';
 import type { DiagramName, Focus } from '../../lab/index.ts';
 import { second } from '../../lab/time.ts';
 import { Icon } from '../controls/icons.tsx';
 import { LabContext, StageContext } from '../lab/context.tsx';
 import { Caption } from '../lab/diagrams/Caption.tsx';
-import { requestOf, type Diagram, type Scene } from '../lab/diagrams/diagram.ts';
+import type { Diagram } from '../lab/diagrams/diagram.ts';
 import { DiagramFrame } from '../lab/diagrams/DiagramFrame.tsx';
 import { usePicture } from '../lab/diagrams/use-picture.ts';
-import { hostRows, mostPanels } from '../lab/map/model/hosts.ts';
+import { mostPanels } from '../lab/map/model/hosts.ts';
 import { clusterProblem } from '../lab/why/problems.ts';
 import { fill } from '../words/index.ts';
 import { playerWords } from '../words/sections.ts';
 import type { Player } from './player.ts';
+import { useScene } from './use-scene.ts';
 
 interface Props {
   player: Player;
@@ -29,22 +30,27 @@ interface Props {
   labels?: { readonly again: string; readonly position: string } | undefined;
   /** More for the caption, such as a menu. */
   menu?: ComponentChildren;
+  /** Moments to mark on the slider. */
+  marks?: readonly Micros[];
+  /** More to see, between the picture and the controls. */
+  panels?: ComponentChildren;
   /** More for the row of controls. */
   children?: ComponentChildren;
 }
 
 /** A recording's diagram, above the controls that play it. */
 export function PlayerView(props: Props): JSX.Element {
-  const { player, origin, labels, children } = props;
+  const { player, origin, labels, marks, panels, children } = props;
   useEffect(() => () => player.pause(), [player]);
   return (
     <div class="player">
       <div class="player-picture">
         <PlayerPicture {...props} />
       </div>
+      {panels}
       <div class="player-controls">
         <PlayButton {...{ player, labels }} />
-        <Position {...{ player, origin, labels }} />
+        <Position {...{ player, origin, labels, marks }} />
         {children}
       </div>
     </div>
@@ -61,28 +67,11 @@ export const PlayerPicture = (props: Props): JSX.Element => (
 );
 
 function Picture({ player, diagram, drawings, focus, origin, hasFixedAxis, menu }: Props): JSX.Element {
-  const { run, at, palette, locale, t } = player;
+  const { palette, t } = player;
   const isMoment = diagram === 'history' && player.isShowingMoment;
   const name = isMoment ? 'replicas' : diagram;
-  const subject = player.subject.value;
-  // A task's bar turns red in hindsight, which would keep repainting the past while the recording plays.
-  const { until } = run;
-  const visits = useMemo(() => (diagram === 'history' ? [...run.historyAt(until).visits] : []), [run, until, diagram]);
-  const scene = useMemo((): Omit<Scene, 'step'> => {
-    const { view, details, command } = run.momentAt(at);
-    return {
-      ...{ view, subject, command, locale, t },
-      hosts: hostRows(view, t),
-      details: details[name],
-      // Only History reads it, and writing it takes time.
-      history: { ...run.historyAt(name === 'history' ? at : run.from), visits },
-      span: hasFixedAxis ? { origin, until: run.until } : undefined,
-      focus: focus ?? [],
-      request: requestOf(view, subject, command),
-      colourOf: palette.of,
-    };
-  }, [run, at, visits, name, subject, focus, origin, hasFixedAxis, palette, locale, t]);
-  const { view, hosts } = scene;
+  const scene = useScene(player, name, { focus, origin, hasFixedAxis });
+  const { view, hosts, subject } = scene;
   const draw = hosts.length <= mostPanels ? drawings[name] : undefined;
   const { picture, step } = usePicture(draw, scene, { playsEvents: true, run: player.chapter });
   const shown = { name, view, hosts, picture, step, isComplete: Boolean(picture), withheld: undefined, isPast: false };
@@ -114,7 +103,9 @@ function PlayButton({ player, labels }: Pick<Props, 'player' | 'labels'>): JSX.E
 /** The slider's steps. An arrow key has to move it far enough to show something. */
 const notch = second / 2;
 
-function Position({ player, origin, labels }: Pick<Props, 'player' | 'origin' | 'labels'>): JSX.Element {
+function Position(props: Pick<Props, 'player' | 'origin' | 'labels'> & { marks: Props['marks'] }): JSX.Element {
+  const { player, origin, labels, marks = [] } = props;
+  const id = useId();
   const { run, at, locale } = player;
   const w = playerWords[locale];
   const seconds = Math.round((10 * (at - origin)) / second) / 10;
@@ -123,6 +114,7 @@ function Position({ player, origin, labels }: Pick<Props, 'player' | 'origin' | 
     <label class="player-position">
       <input
         type="range"
+        list={id}
         aria-label={labels?.position ?? w.position}
         aria-valuetext={time}
         min={Math.floor((run.from - origin) / notch)}
@@ -130,6 +122,11 @@ function Position({ player, origin, labels }: Pick<Props, 'player' | 'origin' | 
         value={Math.ceil((at - origin) / notch)}
         onInput={({ currentTarget }) => player.seek(origin + currentTarget.valueAsNumber * notch)}
       />
+      <datalist id={id}>
+        {marks.map((mark) => (
+          <option key={mark} value={Math.ceil((mark - origin) / notch)} />
+        ))}
+      </datalist>
       <span class="num mute">{time}</span>
     </label>
   );

@@ -1,12 +1,14 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { ScriptMoment } from '../../lab/index.ts';
+import type { SharedTest } from '../../sharing/index.ts';
 import { Icon } from '../controls/icons.tsx';
 import { lazy } from '../controls/lazy.tsx';
 import { island, useLab, useLesson } from '../lab/context.tsx';
 import { loadShareDialog } from '../lab/environment.ts';
 import { pageAddress } from '../layout/site-root.ts';
 import { Checks } from '../lesson/goal/Checks.tsx';
+import type { PublicCopy } from '../sharing/ShareDialog.tsx';
 import type { Locale } from '../words/index.ts';
 import { commonWords, projectWords } from '../words/sections.ts';
 import { DrillPanel } from './DrillPanel.tsx';
@@ -40,19 +42,23 @@ export function DrillBox(props: {
 
 export default island(DrillBox);
 
-function Share({ replay, name }: { replay: ScriptMoment; name: string }): JSX.Element | null {
-  const { locale, t } = useLab();
+function Share({ test, replay }: { test: SharedTest; replay?: ScriptMoment }): JSX.Element | null {
+  const { lab, locale, t } = useLab();
   const w = projectWords[locale];
   const [isOpen, setOpen] = useState(false);
-  const [publicCopy] = useState({ ...replay, about: w.shared, hasOwnInput: true, isReplay: true });
+  const [publicCopy] = useState((): PublicCopy => {
+    const { header } = lab;
+    const card = { script: { header, lines: [] }, until: header.start, about: w.card.shared };
+    return { ...(replay ? { ...replay, about: w.shared, hasOwnInput: true } : card), test, isReplay: true };
+  });
   if (!ShareDialog) return null;
   return (
     <>
       <button type="button" class="btn" onClick={() => setOpen(true)}>
         <Icon name="link" size={14} />
-        {w.share}
+        {replay ? w.share : w.card.share}
       </button>
-      {isOpen && <ShareDialog {...{ t, publicCopy, name }} onClose={() => setOpen(false)} />}
+      {isOpen && <ShareDialog {...{ t, publicCopy }} name={test.title} onClose={() => setOpen(false)} />}
     </>
   );
 }

@@ -1,19 +1,23 @@
-import type { ComponentType } from 'preact';
+import type { ComponentType, JSX } from 'preact';
 import { DrillRecording } from '../../client/player/drill-recording.ts';
 import type { DrillReport, ScriptMoment } from '../../lab/index.ts';
 import type { Step } from '../../lessons/model/schema.ts';
+import type { SharedTest } from '../../sharing/index.ts';
 import { richText } from '../controls/RichText.tsx';
 import { LabContext } from '../lab/context.tsx';
 import type { LabPage } from '../lab/lab-page.ts';
-import { tallyOf } from '../lab/map/visitors/DrillStrip.tsx';
+import { fill } from '../words/index.ts';
 import { projectWords } from '../words/sections.ts';
 import { drillScript } from './drill-script.ts';
 import { emulatorOf } from './replay-emulator.ts';
 import { openReplay } from './ReplayDialog.tsx';
-import type { Requirement } from './requirements.ts';
+import { isAwaited, type Requirement } from './requirements.ts';
+import { sharedTest } from './shared-test.ts';
+import { Verdict } from './Verdict.tsx';
 
 export interface ReplayParts {
-  Share?: ComponentType<{ replay: ScriptMoment; name: string }>;
+  /** Without a replay, it shares the results alone. */
+  Share?: ComponentType<{ test: SharedTest; replay?: ScriptMoment }>;
 }
 
 /** A result keeps its recording for as long as it's around. */
@@ -26,11 +30,13 @@ interface Props extends ReplayParts {
   /** The page of the learner's own lab. */
   own: LabPage;
   recordings: Recordings;
+  /** Whether the learner has yet to hear how it went. */
+  isNews: boolean;
 }
 
 /** Plays one of the learner's drills, in front of their lab. */
-export function showReplay({ own, requirement, step, recordings, Share }: Props): void {
-  const { locale, t } = own;
+export function showReplay({ own, requirement, step, recordings, isNews, Share }: Props): void {
+  const { locale } = own;
   const w = projectWords[locale];
   const { words, state, reason, run } = requirement;
   const { report } = run!;
@@ -38,25 +44,42 @@ export function showReplay({ own, requirement, step, recordings, Share }: Props)
     recordings.get(report) ??
     new DrillRecording({ script: drillScript(own.lab, run!, step), until: report.playFrom! }, report.end!.at);
   recordings.set(report, recording);
-  const verdict = { met: w.passed, failed: w.failed, open: '' }[state];
-  const tally = tallyOf(report, t).map(({ text }) => text);
-  const name = `${own.lesson!.lesson.title[locale]}: ${tally.join(', ')}. ${verdict}`.trim();
+  const verdict = (
+    <Verdict {...{ locale, reason }} isMet={state === 'met'}>
+      {isNews && <OtherChecks {...{ own, step }} />}
+    </Verdict>
+  );
+  const next = (close: () => void): JSX.Element => (
+    <button type="button" class="btn primary" onClick={close}>
+      {w.allResults}
+    </button>
+  );
+  const isOutdated = state === 'open';
+  const isTesting = own.lesson!.resultsOf(step.id)?.verdicts.some(isAwaited) ?? false;
   openReplay({
     locale,
     recording,
     page: own,
-    emulator: emulatorOf(own),
+    emulator: emulatorOf(own, isTesting),
     title: words.replaceAll('`', ''),
-    about: (
-      <p class="drill-verdict" data-state={state}>
-        <b>{verdict}</b> {richText(reason ?? w.replay)}
-      </p>
-    ),
+    about: isNews ? <p class="until-told">{w.replay}</p> : isOutdated ? <p>{richText(reason ?? w.replay)}</p> : verdict,
+    ...(isNews && { outcome: { verdict, next } }),
     action: () =>
-      Share && (
+      Share &&
+      !isOutdated && (
         <LabContext.Provider value={own}>
-          <Share replay={recording.start} name={name} />
+          <Share replay={recording.start} test={sharedTest(own, step, [requirement])} />
         </LabContext.Provider>
       ),
   });
+}
+
+/** How the whole test is going. */
+function OtherChecks({ own, step }: Pick<Props, 'own' | 'step'>): JSX.Element {
+  const w = projectWords[own.locale];
+  const { verdicts = [] } = own.lesson!.resultsOf(step.id) ?? {};
+  const n = verdicts.filter(({ met }) => met).length;
+  return (
+    <span class="mute">{verdicts.some(isAwaited) ? w.stillTesting : fill(w.tested, { n, all: verdicts.length })}</span>
+  );
 }

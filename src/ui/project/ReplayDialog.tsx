@@ -1,10 +1,11 @@
-import { render, type ComponentChildren, type JSX } from 'preact';
-import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import type { ComponentChildren, JSX } from 'preact';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { DrillRecording } from '../../client/player/drill-recording.ts';
 import { Dialog } from '../controls/Dialog.tsx';
 import type { LabPage } from '../lab/lab-page.ts';
 import type { Locale } from '../words/index.ts';
-import { commonWords } from '../words/sections.ts';
+import { commonWords, projectWords } from '../words/sections.ts';
+import { openInBody } from './open-in-body.ts';
 import type { ReplayEmulator } from './replay-emulator.ts';
 import { ReplayPlayer } from './ReplayPlayer.tsx';
 
@@ -18,25 +19,26 @@ interface Props {
   page?: LabPage | undefined;
   /** What stands above the picture. */
   about: ComponentChildren;
+  /** It comes after `about`, but only at the end or when the viewer skips to it. */
+  outcome?: { readonly verdict: ComponentChildren; readonly next?: (close: () => void) => ComponentChildren };
   /** A button that comes after the slider. */
   action?: (close: () => void) => ComponentChildren;
 }
 
 /** Plays a drill in a dialog, and has it recorded for as long as that is open. */
 export function openReplay(props: Props): void {
-  // Inside a lesson's text, the diagram would get the styles of prose.
-  const container = document.body.appendChild(document.createElement('div'));
-  const close = (): void => {
-    render(null, container);
-    container.remove();
-  };
-  render(<ReplayDialog {...props} onClose={close} />, container);
+  openInBody((close) => <ReplayDialog {...props} onClose={close} />);
 }
 
 function ReplayDialog(props: Props & { onClose: () => void }): JSX.Element {
-  const { locale, title, recording, emulator, page, about, action, onClose } = props;
+  const { locale, title, recording, emulator, page, about, outcome, action, onClose } = props;
   const t = commonWords[locale];
   const [attempt, setAttempt] = useState(0);
+  const [[isSkipped, setSkipped], [hasEnded, setEnded]] = [useState(false), useState(false)];
+  const top = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (isSkipped) top.current!.querySelector<HTMLElement>('.btn')?.focus();
+  }, [isSkipped]);
   useLayoutEffect(() => {
     let isOpen = true;
     if (!recording.run.peek()?.isComplete) void recording.record(emulator.run(), () => isOpen);
@@ -53,16 +55,28 @@ function ReplayDialog(props: Props & { onClose: () => void }): JSX.Element {
   }, [page, emulator]);
   const [run, hasFailed] = [recording.run.value, recording.hasFailed.value];
   const isPlayable = run !== undefined && !hasFailed;
+  const isTold = isSkipped || hasEnded || hasFailed;
   const intro = (
-    <div class="drill-about">
-      {about}
-      {recording.hasDiverged.value && <p class="mute">{t.diverged}</p>}
+    <div class="drill-about" ref={top}>
+      <div>
+        {about}
+        <div role="status">{isTold && outcome?.verdict}</div>
+        {recording.hasDiverged.value && <p class="mute">{t.diverged}</p>}
+      </div>
+      {outcome && !isTold && (
+        <button type="button" class="btn" onClick={() => setSkipped(true)}>
+          {projectWords[locale].skip}
+        </button>
+      )}
+      {isTold && outcome?.next?.(onClose)}
     </div>
   );
   return (
     <Dialog locale={locale} title={title} onClose={onClose}>
       {isPlayable ? (
-        <ReplayPlayer {...{ locale, recording, run, emulator, intro }}>{action?.(onClose)}</ReplayPlayer>
+        <ReplayPlayer {...{ locale, recording, run, emulator, intro, isSkipped }} onEnd={() => setEnded(true)}>
+          {action?.(onClose)}
+        </ReplayPlayer>
       ) : (
         <div class="drill-replay">
           {intro}

@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { DrillRecording } from '../../client/player/drill-recording.ts';
 import type { RecordedRun } from '../../client/player/recorded-run.ts';
 import { usualDiagram } from '../../lab/details/usual-diagram.ts';
@@ -14,7 +14,10 @@ import { Player } from '../player/player.ts';
 import { PlayerView } from '../player/PlayerView.tsx';
 import type { Locale } from '../words/index.ts';
 import { projectWords } from '../words/sections.ts';
+import { eventsIn } from './drill-events.ts';
 import type { ReplayEmulator } from './replay-emulator.ts';
+import { ReplayHistory } from './ReplayHistory.tsx';
+import { Storefront } from './Storefront.tsx';
 
 interface Props {
   locale: Locale;
@@ -23,6 +26,9 @@ interface Props {
   run: RecordedRun;
   emulator: ReplayEmulator;
   intro: ComponentChildren;
+  /** Sends it to the end. */
+  isSkipped: boolean;
+  onEnd: () => void;
   /** More for the row of controls. */
   children: ComponentChildren;
 }
@@ -30,8 +36,9 @@ interface Props {
 /** A replay is sped up to take about this long. */
 const playTime = 20 * second;
 
-/** A drill's recording in the player, with the menu of diagrams and Why?. It starts playing by itself. */
-export function ReplayPlayer({ locale, recording, run, emulator, intro, children }: Props): JSX.Element {
+/** A drill's recording in the player, with History, the storefront and Why?. It starts playing by itself. */
+export function ReplayPlayer(props: Props): JSX.Element {
+  const { locale, recording, run, emulator, intro, isSkipped, onEnd, children } = props;
   const w = projectWords[locale];
   const { script, until } = recording.start;
   // A link may have been made before the counting began, or after the end.
@@ -43,10 +50,14 @@ export function ReplayPlayer({ locale, recording, run, emulator, intro, children
   const { player } = why;
   useLayoutEffect(() => {
     player.extend(run);
-    const end = run.isComplete ? run.until : recording.end;
-    if (end !== undefined) player.setSpeed(Math.max(1, Math.round((end - startAt) / playTime)));
+    const last = run.isComplete ? run.until : recording.end;
+    if (last !== undefined) player.setSpeed(Math.max(1, Math.round((last - startAt) / playTime)));
   }, [player, recording, run, startAt]);
   useLayoutEffect(() => player.play(), [player]);
+  // The end of a shared recording is only known once all of it is there.
+  const end = isSkipped ? run.until : undefined;
+  useLayoutEffect(() => void (end !== undefined && player.seek(end)), [player, end]);
+  const events = useMemo(() => eventsIn(run), [run]);
 
   const { view } = run.momentAt(run.from);
   const { drill } = view;
@@ -58,14 +69,23 @@ export function ReplayPlayer({ locale, recording, run, emulator, intro, children
     setChosen(name);
   };
   const drawings = { replicas: useLoaded('replicas'), [diagram]: useLoaded(diagram) };
-  // The author's focus goes with the author's diagram.
-  const focus = diagram === (drill?.diagram ?? diagram) ? drill?.focus : undefined;
+  // The author's focus goes with the author's diagram. Architecture is there to show the whole.
+  const isFocused = diagram === 'history' || (diagram === (drill?.diagram ?? diagram) && diagram !== 'architecture');
+  const focus = isFocused ? drill?.focus : undefined;
   return (
     <Frame why={why}>
       {intro}
+      <EndWatcher {...{ player, onEnd }} />
       <PlayerView
         {...{ player, diagram, drawings, focus }}
         origin={run.from}
+        marks={events.map(({ at }) => at)}
+        panels={
+          <>
+            {diagram !== 'history' && <ReplayHistory {...{ player, events }} focus={drill?.focus} />}
+            <Storefront player={player} />
+          </>
+        }
         labels={{ again: w.again, position: w.progress }}
         menu={<DiagramMenu chosen={diagram} onChoose={choose} />}
       >
@@ -73,6 +93,12 @@ export function ReplayPlayer({ locale, recording, run, emulator, intro, children
       </PlayerView>
     </Frame>
   );
+}
+
+/** A component of its own, since it's rendered for every frame. */
+function EndWatcher({ player: { isAtEnd }, onEnd }: { player: Player; onEnd: () => void }): null {
+  useEffect(() => void (isAtEnd && onEnd()), [isAtEnd, onEnd]);
+  return null;
 }
 
 /** Lays out the replay, and beside it the answer to a question. */

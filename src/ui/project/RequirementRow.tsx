@@ -4,10 +4,13 @@ import { lazy } from '../controls/lazy.tsx';
 import { richText } from '../controls/RichText.tsx';
 import { useLab } from '../lab/context.tsx';
 import { tallyOf } from '../lab/map/visitors/DrillStrip.tsx';
+import { fill } from '../words/index.ts';
 import { projectWords } from '../words/sections.ts';
 import type { Requirement } from './requirements.ts';
+import type { Score } from './use-scores.ts';
 
 const FailureCause = lazy(() => import('./FailureCause.tsx'));
+const RefusalTip = lazy(() => import('./RefusalTip.tsx'));
 
 /** The page of a lesson that a check points to, if the course has it. */
 export type LinkTo = (lesson: string) => { readonly title: string; readonly href: string } | undefined;
@@ -16,6 +19,9 @@ const icons = { met: 'check', open: 'circle', failed: 'cross' } as const;
 
 interface Props {
   row: Requirement;
+  /** Its result in a test that has since been undone or outdated. */
+  former: Requirement | undefined;
+  score: Score | undefined;
   linkTo: LinkTo;
   /** Whether Why? is asked about its failure. */
   isExplained: boolean;
@@ -23,8 +29,9 @@ interface Props {
 }
 
 /** One check of a test, with its result and where to go from there. */
-export function RequirementRow({ row, linkTo, isExplained, onWatch }: Props): JSX.Element {
-  const { words, state, reason, output, taughtIn, promisedIn, inquiry, run } = row;
+export function RequirementRow({ row, former, score, linkTo, isExplained, onWatch }: Props): JSX.Element {
+  const { words, state, output, taughtIn, promisedIn, inquiry, refusal, run } = row;
+  const reason = (isExplained && inquiry?.symptom) || row.reason;
   const { locale, t } = useLab();
   const w = projectWords[locale];
   const links = taughtIn.flatMap((id) => linkTo(id) ?? []);
@@ -36,7 +43,13 @@ export function RequirementRow({ row, linkTo, isExplained, onWatch }: Props): JS
         <span class="vh">{{ met: t.checkMet, open: t.toDo, failed: w.failed }[state]} </span>
         {richText(words)}
         {reason && <small class="reason">{richText(reason)}</small>}
+        {state === 'open' && former?.state === 'failed' && former.reason && (
+          <small>
+            {w.lastTime} {richText(former.reason)}
+          </small>
+        )}
         {output && <samp>{output}</samp>}
+        {refusal && <RefusalTip refusal={refusal} t={t} />}
         {isExplained && inquiry && <FailureCause inquiry={inquiry} t={t} />}
         {run && (
           <small>
@@ -49,6 +62,14 @@ export function RequirementRow({ row, linkTo, isExplained, onWatch }: Props): JS
             >
               {w.watch}
             </button>
+          </small>
+        )}
+        {score && (
+          <small class="score">
+            {fill(w.score.own, { result: fill(w.score[score.of], { n: score.own }) })}{' '}
+            {fill(score.own > score.ours ? w.score.ours : score.own < score.ours ? w.score.beaten : w.score.matched, {
+              n: score.ours,
+            })}
           </small>
         )}
         {origin && (

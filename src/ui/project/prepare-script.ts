@@ -1,5 +1,6 @@
 import type { NodeView, SwarmNetworkView, SwarmView, View } from '../../lab/index.ts';
 import { shellWord } from '../../shell/shell-word.ts';
+import { mountsOf } from '../lab/diagrams/data/owners.ts';
 
 export const prepareScriptName = 'prepare-swarm.sh';
 
@@ -50,14 +51,14 @@ function objects({ networks, configs, secrets }: SwarmView): string[] {
 }
 
 /** Swarm rejects a task if the source of a bind mount doesn't exist. */
-function bindSources({ containers }: View): string[] {
-  const lines = Object.values(containers)
-    .filter(({ taskId, state }) => taskId !== undefined && state === 'running')
-    .flatMap(({ host, mounts }) =>
-      mounts
-        .filter(({ Type, Source }) => Type === 'bind' && !Source.endsWith('docker.sock'))
-        .map(({ Source }) => command('ssh', host, `test -e ${shellWord(Source)} || mkdir -p ${shellWord(Source)}`)),
-    );
+function bindSources({ tasks, services, nodes }: SwarmView): string[] {
+  const lines = Object.values(tasks).flatMap(({ desiredState, serviceId, nodeId }) => {
+    const host = desiredState === 'running' ? nodes[nodeId]?.hostname : undefined;
+    if (host === undefined) return [];
+    return mountsOf(services[serviceId])
+      .flatMap(({ Type, Source = '' }) => (Type === 'bind' && !Source.endsWith('docker.sock') ? shellWord(Source) : []))
+      .map((path) => command('ssh', host, `test -e ${path} || mkdir -p ${path}`));
+  });
   return [...new Set(lines)];
 }
 
@@ -77,7 +78,7 @@ export function prepareScript(view: View, swarm: SwarmView, scripts: readonly st
     formSwarm(nodes, Object.values(view.hosts)[0]!),
     nodes.flatMap(nodeSettings),
     objects(swarm),
-    bindSources(view),
+    bindSources(swarm),
     scripts.map((path) => `chmod +x ${shellWord(path)}`),
   ];
   return `${parts.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n')}\n`;

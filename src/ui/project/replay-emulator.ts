@@ -26,8 +26,11 @@ export function ownEmulator(header: LabHeader, connect: () => LabPort): ReplayEm
   return { run: () => started?.run ?? start(), close };
 }
 
-/** The emulator of a page's lab, whose code is already loaded and optimized. One that isn't at rest can't be relied on. */
-export function emulatorOf({ lab }: LabPage): ReplayEmulator {
+/**
+ * The emulator of a page's lab, whose code is already loaded and optimized. One that isn't at rest can't be relied on.
+ * @param isBusy whether it has drills to carry out, which a recording would hold up
+ */
+export function emulatorOf({ lab }: LabPage, isBusy = false): ReplayEmulator {
   const spare = ownEmulator(lab.header, lab.connect);
-  return { ...spare, run: () => (lab.isReady ? lab.run! : spare.run()) };
+  return { ...spare, run: () => (lab.isReady && !isBusy ? lab.run! : spare.run()) };
 }

@@ -1,6 +1,7 @@
 import type { Drill, DrillReport, View } from '../../lab/index.ts';
 import type { WhyQuestion } from '../../lab/why/types.ts';
 import type { Judgement } from '../../lessons/checks/predicate.ts';
+import type { FinishedCommand } from '../../lessons/diagnose/diagnosis.ts';
 import { drillOf } from '../../lessons/model/drills.ts';
 import type { Step } from '../../lessons/model/schema.ts';
 import { checkText } from '../words/check-text.ts';
@@ -12,12 +13,17 @@ export interface Requirement {
   /** A check that doesn't hold is `open` until the learner has run the test. */
   readonly state: 'met' | 'open' | 'failed';
   readonly reason?: string | undefined;
+  readonly isDrill: boolean;
+  /** Whether its drill has yet to report. */
+  readonly isPending: boolean;
   /** Below a failure, the end of the failed or logged command's output, if there's more than the reason quotes. */
   readonly output?: string | undefined;
   /** The lessons to offer below a failure. Failures in a row that share them have them once, below the last. */
   readonly taughtIn: readonly string[];
   /** The lesson that first asked for it, if this step only keeps it. */
   readonly promisedIn?: string | undefined;
+  /** A deployment that Docker has refused, with what it printed. */
+  readonly refusal?: FinishedCommand | undefined;
   /** What Why? can tell about its failure, at the end of its drill. */
   readonly inquiry?: Inquiry | undefined;
   /** Set for a drill that has got as far as counting customers, and so can be watched. */
@@ -28,17 +34,25 @@ export interface Inquiry {
   readonly drill: Drill;
   readonly report: DrillReport;
   readonly question: WhyQuestion;
+  /** The reason, without what the answer will tell better. */
+  readonly symptom: string | undefined;
 }
 
 /** Whether a drill that the learner has asked for is still to be reported. */
 export const isAwaited = ({ result }: Pick<Judgement, 'result'>): boolean => result !== undefined && !result.drill;
 
 /** An event that has failed says why itself, unless it was a deployment. */
-function questionAbout({ failed, end, noticed, lost }: DrillReport, { swarm }: View): WhyQuestion | undefined {
+function questionAbout({ failed, end, noticed, lost }: DrillReport, left: View | undefined): WhyQuestion | undefined {
   if (!failed) return end?.failure || (noticed > 0 && lost === 0) ? { about: 'visit' } : undefined;
   const isAbandoned = failed.mishap?.is === 'rolledBack' || failed.mishap?.is === 'paused';
-  const service = Object.values(swarm?.services ?? {}).find(({ name }) => name === failed.mishap?.name);
+  const service = Object.values(left?.swarm?.services ?? {}).find(({ name }) => name === failed.mishap?.name);
   return isAbandoned && service ? { about: 'update', id: service.id } : undefined;
+}
+
+function refusalIn({ before, events }: Drill, { failed }: DrillReport): FinishedCommand | undefined {
+  const event = [...before, ...events].find(({ title }) => title.en === failed?.title.en);
+  if (!event?.isDeployment || failed!.lines.length === 0) return undefined;
+  return { command: event.run!, host: '', output: failed!.lines.join('\n') };
 }
 
 function outputOf({ failed, log = [] }: DrillReport): string | undefined {
@@ -57,20 +71,23 @@ export function requirementsOf(
   const isTested = verdicts.some(({ result }) => result?.drill);
   const reasons = verdicts.map(({ message }) => (isTested && message ? checkText(message, locale) : undefined));
   const rows = checks.map((check, i): Requirement => {
-    const { met, result, isOutdated } = verdicts[i] ?? {};
+    const { met, result, isOutdated, symptom } = verdicts[i] ?? {};
     const [drill, report] = [drillOf(check), result?.drill];
     const run = drill && report?.openedAt !== undefined && report.end ? { drill, report } : undefined;
     // One fault, such as a file that can't be deployed, may keep all drills from starting.
     const isRepeated = report && (isOutdated || !run) && reasons.indexOf(reasons[i]) < i;
     const isPending = isAwaited({ result });
     const state = met ? 'met' : isTested && !isOutdated && !isRepeated && !isPending ? 'failed' : 'open';
-    const question = state === 'failed' && drill && report?.end && questionAbout(report, result!.afterDrill!);
+    const question = state === 'failed' && drill && report?.end && questionAbout(report, result?.afterDrill);
     return {
       words: words[i] ?? '',
       state,
+      isDrill: drill !== undefined,
+      isPending,
       reason: isRepeated || (isPending && verdicts.findIndex(isAwaited) < i) ? undefined : reasons[i],
       promisedIn: check.promisedIn,
-      inquiry: question ? { drill, report, question } : undefined,
+      inquiry: question ? { drill, report, question, symptom: symptom && checkText(symptom, locale) } : undefined,
+      refusal: state === 'failed' && drill && report ? refusalIn(drill, report) : undefined,
       output: state === 'failed' && report ? outputOf(report) : undefined,
       taughtIn: state !== 'failed' || (report?.failed && !run) ? [] : (check.taughtIn ?? []),
       run,
@@ -79,8 +96,10 @@ export function requirementsOf(
   return rows.map((row, i) => (row.taughtIn.join() === rows[i + 1]?.taughtIn.join() ? { ...row, taughtIn: [] } : row));
 }
 
-/** The drill to play without being asked: after the first test, one that failed, and after a pass, the first. */
-export function drillToPlay(requirements: readonly Requirement[], isFirstTest: boolean): Requirement | undefined {
-  const hasPassed = requirements.every(({ state }) => state === 'met');
-  return requirements.find(({ run, state }) => run && (hasPassed || (isFirstTest && state === 'failed')));
+/** The drill that plays when a test is run: the first that didn't pass the time before, or else the first of all. */
+export function drillToPlay(
+  rows: readonly Requirement[],
+  before: readonly Requirement[] = [],
+): Requirement | undefined {
+  return rows.find(({ isDrill }, i) => isDrill && before[i]?.state !== 'met') ?? rows.find(({ isDrill }) => isDrill);
 }

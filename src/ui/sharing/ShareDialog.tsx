@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { toText } from '../../sharing/index.ts';
+import { toText, type SharedTest } from '../../sharing/index.ts';
 import type { Script } from '../../lab/index.ts';
 import { fill, type Messages } from '../words/index.ts';
 import { sharingWords } from '../words/sections.ts';
@@ -28,6 +28,7 @@ export interface PublicCopy {
   readonly hasOwnInput?: boolean;
   /** A replay can't be handed in, embedded or continued as a lesson. */
   readonly isReplay?: boolean;
+  readonly test?: SharedTest;
 }
 
 /** Makes a link or a file of the lab, in its present state or at an earlier moment. */
@@ -74,6 +75,7 @@ export default function ShareDialog(props: {
       until,
       ...(name ? { name } : {}),
       ...(lesson ? { lesson } : {}),
+      ...(publicCopy?.test ? { test: publicCopy.test } : {}),
       ...(view ? { poster: posterOf(page.asShown(view), t) } : {}),
     })
       .then(
@@ -86,7 +88,7 @@ export default function ShareDialog(props: {
         setTooLarge(made === '');
       });
     return () => (isLatest = false);
-  }, [script, until, isAsShown, lab, name, lesson, page, t]);
+  }, [script, until, isAsShown, lab, name, lesson, publicCopy?.test, page, t]);
   const size = (link.length / 1024).toFixed(1);
   const isLong = link.length > longestLink;
   const save = (

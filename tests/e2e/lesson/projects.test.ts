@@ -26,11 +26,16 @@ test('a design that fails is replayed, can be shared, and leads to the lessons',
 
   await runTest(page);
   const replay = page.getByRole('dialog', { name: /Whichever server dies/ });
-  await expect(replay).toContainText('Failed.', labTime);
+  await expect(replay.frameLocator('.storefront iframe >> nth=0').getByText('Kettle')).toBeVisible(labTime);
+  await expect(replay).not.toContainText('Failed.');
   await expect(replay.locator('.drill-strip')).toContainText(/loses power[1-9]\d* of \d+ customers noticed/, labTime);
   await replay.getByRole('button', { name: 'Pause' }).click();
+  await replay.getByRole('button', { name: 'Skip to the verdict' }).click();
+  await expect(replay.locator('.drill-verdict')).toContainText('Failed.');
+  await expect(replay.getByRole('button', { name: 'See all results' })).toBeFocused();
   await replay.getByRole('slider').fill('40');
   await expect(replay.locator('.player-picture')).toContainText('loses power');
+  await expect(replay.locator('.storefront')).toContainText('taking too long');
   // A drag doesn't always end with a change event. Going back needs no replay, so it's drawn before the next frame.
   const drawn = await replay.getByRole('slider').evaluate(async (slider: HTMLInputElement) => {
     slider.value = '2';
@@ -73,8 +78,8 @@ test('a design that fails is replayed, can be shared, and leads to the lessons',
   await page.setViewportSize({ width: 1280, height: 720 });
 
   await page.goto(address);
-  await expect(page.getByRole('main')).toContainText(/Keep the shop open: \d+ of \d+ customers noticed, .*\. Failed/);
-  await page.getByRole('button', { name: 'Watch the replay' }).click();
+  await expect(replay.locator('q')).toContainText('Saturday');
+  await expect(replay.getByRole('link', { name: 'Try this project' })).toHaveAttribute('href', /\/en\/shop-servers\/$/);
   await expect(page.locator('.player .drill-strip')).toContainText('swarm-manager loses power', labTime);
   await page.getByRole('dialog').getByRole('button', { name: 'Open this lab' }).click();
   await expect(page.locator('.lab .drill-strip')).toContainText('swarm-manager loses power', labTime);
@@ -86,15 +91,15 @@ test('a shared replay opens in the diagram that its sender saw', { tag: '@full' 
   await open(page, 'shop-production');
   await runTest(page);
   const replay = page.getByRole('dialog');
-  await expect(replay.locator('.diagram')).toContainText('No reverse proxy', labTime);
+  const architecture = '.diagram[data-diagram="architecture"]';
+  await expect(replay.locator(architecture)).toBeVisible(labTime);
   await replay.getByRole('button', { name: 'Share the replay' }).click();
   const link = page.locator('dialog.share input');
   await expect(link).toHaveValue(/\/lab\/#/);
   await page.goto(await link.inputValue());
-  await page.getByRole('button', { name: 'Watch the replay' }).click();
-  await expect(replay.locator('.diagram')).toContainText('No reverse proxy', labTime);
+  await expect(replay.locator(architecture)).toBeVisible(labTime);
   await replay.getByRole('button', { name: 'Open this lab' }).click();
-  await expect(page.locator('.lab .diagram')).toContainText('No reverse proxy', labTime);
+  await expect(page.locator(`.lab ${architecture}`)).toBeVisible(labTime);
 });
 
 testOnDisk("the learner's stack file can be downloaded, and starts the next project", async ({ page }) => {
@@ -108,9 +113,16 @@ testOnDisk("the learner's stack file can be downloaded, and starts the next proj
   await terminal.expectPrompt();
   await terminal.run('docker service rm shop; docker stack deploy -c shop/stack.yml shop');
   await runTest(page);
-  await expect(page.getByRole('dialog')).toContainText('Passed.', labTime);
+  await page.getByRole('button', { name: 'Skip to the verdict' }).click(labTime);
+  await expect(page.getByRole('dialog')).toContainText(/Passed\.\s+The test is over/, labTime);
   await page.keyboard.press('Escape');
   await expect(page.locator('.finish-card')).toContainText('You’ve passed project 2');
+  await page.getByRole('button', { name: 'Report card' }).click();
+  await page.getByRole('button', { name: 'Share the report card' }).click();
+  await expect(page.locator('dialog.share input')).toHaveValue(/\/lab\/#/);
+  const card = await page.locator('dialog.share input').inputValue();
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Escape');
   const downloading = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download your files' }).click();
   const files = unzipSync(readFileSync(await (await downloading).path()));
@@ -127,6 +139,31 @@ testOnDisk("the learner's stack file can be downloaded, and starts the next proj
   await expect(page.locator('.starting-files')).toContainText('Use my files instead', labTime);
   await next.enter();
   expect(await next.output('docker service ls')).toContain('3/3');
+
+  await page.goto(card);
+  await expect(page.locator('.report-card')).toContainText(/Promises kept(\d) \/ \1/);
+  await expect(page.getByRole('link', { name: 'Try this project' })).toHaveAttribute('href', /shop-releases/);
+  expect(await violations(page)).toEqual([]);
+});
+
+test('a pass shows the best result beside ours, and a failure is remembered after Undo', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const terminal = await open(page, 'shop-servers');
+  await terminal.run('docker swarm init');
+  await runTest(page);
+  const server = page.locator('.drills .checks > li').first();
+  await expect(server).toHaveAttribute('data-state', 'failed', labTime);
+  await page.getByRole('button', { name: /^Undo/ }).click();
+  await expect(server).toContainText('In your last test: When swarm-manager went down', labTime);
+
+  await terminal.enter();
+  await terminal.run('docker swarm init; docker rm -f shop');
+  await terminal.run('for n in 1 2; do ssh swarm-worker$n $(docker swarm join-token worker | grep join); done');
+  await terminal.run(
+    'docker service create -q --name shop --replicas 3 -p 80:80 -e DB_HOST=192.168.99.107 demo/shop:1.0',
+  );
+  await runTest(page);
+  await expect(server).toContainText(/Your best: \d+ customers noticed\. Ours is 0\./, labTime);
 });
 
 test('a change that Swarm rolls back is explained with the line of the log that caused it', async ({ page }) => {
@@ -136,6 +173,13 @@ test('a change that Swarm rolls back is explained with the line of the log that 
   const failed = page.locator('.drills [data-state="failed"]');
   await expect(failed).toContainText('Swarm rolled back your change to shop_web', labTime);
   await expect(failed.locator('.cause')).toContainText('cannot read /run/secrets/pgpass', labTime);
+});
+
+test('a deployment that is refused in the test gets the tip that it would get in the terminal', async ({ page }) => {
+  const terminal = await open(page, 'shop-payments');
+  await terminal.run('echo Saucer,4 >> shop/products.txt');
+  await runTest(page);
+  await expect(page.locator('.drills .cause')).toContainText('Give it a new name in the stack file', labTime);
 });
 
 test('passing a project moves the learner past its part on the home page', async ({ page }) => {

@@ -59,13 +59,13 @@ test('each node dies in turn, except the one that is spared, and the limit appli
   expect(Object.values(left.hosts).filter(({ powered }) => !powered)).toHaveLength(1);
   expect(verdict).toBe('passed');
   expect((await staged(lab, { ...outages, each: {} }, { noticed: 20 })).verdict).toContain(
-    'when swarm-worker2 went down',
+    'When swarm-worker2 went down',
   );
 });
 
 test('a shop that depends on one node is told which', async () => {
   const lab = await shopWith('--constraint node.hostname==swarm-worker1');
-  expect((await staged(lab, outages, { noticed: 20 })).verdict).toContain('when swarm-worker1 went down');
+  expect((await staged(lab, outages, { noticed: 20 })).verdict).toContain('When swarm-worker1 went down');
 });
 
 test('a fire finds the database, and its orders are gone even if the host is switched on again', async () => {
@@ -128,6 +128,17 @@ test('a leak grows for all to see, up to the limit', async () => {
   }
   expect(shown.size).toBeGreaterThan(2);
   expect(Math.max(...shown)).toBeGreaterThan(64);
+});
+
+test('the storefront has a page that worked, and what the latest unlucky customer ran into', async () => {
+  const lab = await shopWith('');
+  const events = [{ title, run: 'docker service update -q --image demo/shop:2.0 web', wait: 15 * second }];
+  lab.input({ type: 'drill', drill: { port: 80, expect: 'Little Teapot', orders: '/api/orders', before: [], events } });
+  await advanceTo(lab, Infinity, () => lab.drill?.view.end !== undefined);
+  expect(lab.view().drill!.storefront).toMatchObject({
+    page: { body: expect.stringContaining('Kettle') },
+    trouble: { failure: 'error', page: { body: expect.stringContaining('checkout') } },
+  });
 });
 
 test("an event's own sentence explains its failure, with the command's output", async () => {

@@ -3,7 +3,7 @@ import { course } from '../../../src/course/built-in.ts';
 import { advanceTo, createLab, runCommand, type Input } from '../../../src/lab/index.ts';
 import { perform, startOf, type Action, type Step } from '../../../src/lessons/index.ts';
 import { asBegun, versionMark } from '../../../src/lessons/model/check-versions.ts';
-import { drillOf } from '../../../src/lessons/model/drills.ts';
+import { drillOf, withDrillsFor } from '../../../src/lessons/model/drills.ts';
 import { withRole } from '../../../src/lessons/model/roles.ts';
 import { headerFor } from '../../../src/lessons/model/starts.ts';
 import { tallyOf } from '../../../src/ui/lab/map/visitors/DrillStrip.tsx';
@@ -12,7 +12,7 @@ import { requirementsOf } from '../../../src/ui/project/requirements.ts';
 import { commonWords } from '../../../src/ui/words/sections.ts';
 import { DrawnLab } from '../../unit/ui/lab/diagrams/drawn-lab.ts';
 import { attempt } from './attempt.ts';
-import { labAt, runWork, second, solveStep } from './lesson-lab.ts';
+import { labAt, runWork, second, sharedLabs, solveStep } from './lesson-lab.ts';
 
 const projects = withRole(course.lessons, 'project');
 const named = (name: string) => projects.find(({ id }) => id === name)!;
@@ -36,6 +36,30 @@ test.each(projects.filter(({ project }) => project!.continues))(
     const earlier = named(project!.continues!);
     const actions = [...earlier.setup!, ...earlier.steps.flatMap((step) => [...(step.setup ?? []), ...step.solution])];
     expect(filesIn(setup!)).toMatchObject(filesIn(actions));
+  },
+);
+
+const records = projects.flatMap((lesson) =>
+  lesson.steps.flatMap((step) =>
+    step.checks.flatMap(({ name, best, promisedIn }) => (best && !promisedIn ? { lesson, step, name, best } : [])),
+  ),
+);
+
+test.each(records)(
+  'one of our designs gets our best result in $name',
+  { tags: 'full' },
+  async ({ lesson, step, name, best }) => {
+    const labs = sharedLabs(lesson);
+    const tracked = withDrillsFor(step, name);
+    const results: number[] = [];
+    // The test of the alternatives shows that each also passes the other drills.
+    for (const actions of [step.solution, ...step.alternatives!]) {
+      const lab = await labs(tracked);
+      await solveStep(lab, lesson, tracked, actions);
+      const { result } = lab.tracker.standing.verdicts[tracked.checks.findIndex((check) => check.name === name)]!;
+      results.push(result!.drill![best.of]);
+    }
+    expect(Math.min(...results)).toBe(best.n);
   },
 );
 

@@ -169,3 +169,11 @@ describe('the limits of a shared lab', () => {
     await expect(exerciseFragment(`${longest}a`)).rejects.toMatchObject(large);
   });
 });
+
+test("a link keeps a test's results, and opens even if they can't be read", async () => {
+  const lab = { script: { header, lines: [] }, until: header.start };
+  const tally = { customers: 9, noticed: 2, orders: 3, lost: 0 };
+  const results = { project: 'shop', title: '쇼핑몰', checks: [{ words: '`web` runs', isMet: true, tally }] };
+  expect((await fromText(await toText({ ...lab, test: results }))).test).toEqual(results);
+  expect(await fromText(await toText({ ...lab, test: { ...results, project: '//example.com' } }))).toEqual(lab);
+});

@@ -10,6 +10,7 @@ import {
   stackIn,
   type LinkedStack,
   type SharedLab,
+  type SharedTest,
   type SharingFault,
 } from '../../../sharing/index.ts';
 import {
@@ -38,6 +39,8 @@ export interface PlaygroundLab {
   readonly name?: string;
   /** The name that its link gave it. */
   readonly title?: string | undefined;
+  /** The results that its link came with. */
+  readonly test?: SharedTest | undefined;
   /** The stack that its link deployed. */
   readonly stack?: string;
 }
@@ -128,7 +131,7 @@ async function readLink(
   const start = { ...shared.script, now: shared.until };
   const title = shared.name?.trim().slice(0, maxNameLength) || undefined;
   return {
-    lab: { key: `shared ${hash.slice(1).slice(-16)}`, header: start.header, start, title },
+    lab: { key: `shared ${hash.slice(1).slice(-16)}`, header: start.header, start, title, test: shared.test },
     preview: { shared },
   };
 }

@@ -6,10 +6,12 @@ import type { LinkedStack, SharedLab } from '../../../sharing/index.ts';
 import { deployCommand } from '../model/new-lab.ts';
 import type { LinkContent, PlaygroundLab } from '../model/playground-address.ts';
 import { fill, lookUp, type Locale } from '../../../ui/words/index.ts';
-import { commonWords, sharingWords } from '../../../ui/words/sections.ts';
+import { ReportCard } from '../../../ui/project/ReportCard.tsx';
+import { commonWords, projectWords, sharingWords } from '../../../ui/words/sections.ts';
 import { playgroundWords } from '../words/index.ts';
 import { labTitle } from './lab-title.ts';
 import { replayIn, WatchReplay } from './WatchReplay.tsx';
+import { TryProject } from './TryProject.tsx';
 import { LabPoster } from './LabPoster.tsx';
 import { useSkipLinksWithoutLab } from '../../../ui/lab/accessibility/skip-links.ts';
 
@@ -32,6 +34,29 @@ export function LinkPreview({ locale, lab, content, onOpen }: Props): JSX.Elemen
   useSkipLinksWithoutLab();
   const isStack = 'stack' in content;
   const replay = replayIn(lab);
+  const { test } = lab;
+  if (test && !replay) {
+    const { card, request } = projectWords[locale];
+    return (
+      <main class="link-preview" id="text" tabIndex={-1}>
+        <div>
+          <h1 id="_top" ref={heading} tabIndex={-1}>
+            {fill(card.title, { title: test.title })}
+          </h1>
+          {test.request && (
+            <p>
+              <span class="mute">{request}</span> <q>{test.request}</q>
+            </p>
+          )}
+          <div class="row">
+            <TryProject {...{ test, locale }} />
+          </div>
+          <ReportCard {...{ test, locale }} />
+          <p class="mute">{card.unproven}</p>
+        </div>
+      </main>
+    );
+  }
   return (
     <main class="link-preview" id="text" tabIndex={-1}>
       <div>
@@ -43,7 +68,8 @@ export function LinkPreview({ locale, lab, content, onOpen }: Props): JSX.Elemen
         </h1>
         <p>{isStack ? w.stackPreviewIntro : s.ask}</p>
         <div class="row wrapping">
-          {replay && <WatchReplay class="btn primary" {...{ locale, lab, replay, onOpen }} />}
+          {test && <TryProject {...{ test, locale }} />}
+          {replay && <WatchReplay class={test ? 'btn' : 'btn primary'} {...{ locale, lab, replay, onOpen }} />}
           <button type="button" class={replay ? 'btn' : 'btn primary'} onClick={onOpen}>
             {isStack ? w.deploy : s.open}
           </button>

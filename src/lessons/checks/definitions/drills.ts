@@ -4,12 +4,14 @@ import type { Drill, DrillView, Probe, ProbeResult, View } from '../../../lab/in
 import { second } from '../../../lab/time.ts';
 import { met, sentence, unmet, type Judgement, type Predicate } from '../predicate.ts';
 import { polled } from '../shared/polling.ts';
-import { stuckMessages, stuckServices } from '../shared/stuck-services.ts';
+import { stuckMessages, stuckService } from '../shared/stuck-services.ts';
 
 /** The most customers who may notice, and the most orders that may be lost. */
 export interface Allowance {
   readonly noticed?: number | undefined;
   readonly lost: number;
+  /** The author's best result: in orders if any may be lost, and otherwise in customers. */
+  readonly best?: number | undefined;
 }
 
 const messages = {
@@ -74,6 +76,10 @@ const messages = {
     '테스트가 끝날 때까지 서비스가 정상으로 돌아오지 않았어요. 리플레이에서 무엇이 멈췄는지 보세요.',
     'Customers were still being turned away when the test ended. Watch the replay to see what stopped.',
   ),
+  drillDownWith: text(
+    '{host|이/가} 죽은 뒤로 사이트가 다시 열리지 않았어요.',
+    "When {host} went down, the site didn't come back.",
+  ),
   drillLostAny: text(
     '주문 {n}건이 사라졌어요. 주문이 어디에 저장되는지 확인하세요.',
     "{n} {n|order was|orders were} lost. Check where they're stored.",
@@ -137,7 +143,8 @@ function verdictOn(report: DrillView, { port, expect }: Drill, allowed: Allowanc
     if (end.error) return unmet(messages.drillErrorPage, { have: end.error });
     return unmet(end.failure === 'error' ? messages.drillErrors : messages.drillNoAnswer, { port });
   }
-  if (end.failure) return withCauses(unmet(messages.drillStillDown), round);
+  if (end.failure)
+    return turn === undefined ? unmet(messages.drillStillDown) : unmet(messages.drillDownWith, { host: turn });
   const tooMany = (n: number, want: number, any: Text, some: Text) => unmet(want === 0 ? any : some, { n, want });
   if (lost > allowed.lost)
     return withCauses(
@@ -167,6 +174,7 @@ export function survives(id: string, drill: Drill, allowed: Allowance): Predicat
   return {
     name: nameOf(id),
     ...polled(probe),
+    ...(allowed.best !== undefined && { best: { of: allowed.lost > 0 ? 'lost' : 'noticed', n: allowed.best } }),
     begin:
       () =>
       ({ now, resultOf }) => {
@@ -174,8 +182,9 @@ export function survives(id: string, drill: Drill, allowed: Allowance): Predicat
         return onceTested(result, now, (report) => {
           // An event that explains its own failure may have stopped a service on purpose.
           const hasBrokenDown = report.failed ? !report.failed.unmet : report.end?.failure !== undefined;
-          const causes = hasBrokenDown && result?.afterDrill ? stuckServices(result.afterDrill) : [];
-          return withCauses(verdictOn(report, drill, allowed), causes);
+          const cause = hasBrokenDown && result?.afterDrill && stuckService(result.afterDrill, drill.port);
+          const verdict = verdictOn(report, drill, allowed);
+          return cause ? { ...withCauses(verdict, [cause]), symptom: verdict.message } : verdict;
         });
       },
   };

@@ -27,5 +27,13 @@ function causeOf(view: View, { name: service }: ServiceView): Text[] {
   return failed ? [sentence(stuckMessages.stuckFailing, { service, have: plain(failed.error) })] : [];
 }
 
-/** A sentence for each service that has a task without a node, or none that runs, if its tasks show why. */
-export const stuckServices = (view: View): Text[] => servicesOf(view).flatMap((service) => causeOf(view, service));
+/**
+ * A sentence about a service that has a task without a node, or none that runs, if its tasks show why.
+ * @param port of several such services, the one that publishes it matters most
+ */
+export function stuckService(view: View, port: number): Text | undefined {
+  const isEntry = ({ ports }: ServiceView): number => Number(ports.some(({ PublishedPort }) => PublishedPort === port));
+  return servicesOf(view)
+    .toSorted((a, b) => isEntry(b) - isEntry(a))
+    .flatMap((service) => causeOf(view, service))[0];
+}

@@ -58,7 +58,7 @@ function adviceOn(value: unknown, path: readonly string[], at: string, w: Words)
       adviceOn(each, [...path, Array.isArray(value) ? entry : key], at ? `${at}.${key}` : key, w),
     );
   return rules.flatMap((rule) => {
-    const message = valueFlaw(String(value ?? ''), rule, w);
+    const message = valueFlaw(typeof value === 'string' ? value : JSON.stringify(value), rule, w);
     return message ? { at, message } : [];
   });
 }

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { advanceTo, createLab, headerOf, runCommand } from '../../../../src/lab/index.ts';
 import { second } from '../../../../src/lab/time.ts';
-import { stuckServices } from '../../../../src/lessons/checks/shared/stuck-services.ts';
+import { stuckService } from '../../../../src/lessons/checks/shared/stuck-services.ts';
 import { starts } from '../../../../src/lessons/index.ts';
 
-async function toldAfter(...commands: string[]): Promise<string[]> {
+async function toldAfter(...commands: string[]): Promise<string | undefined> {
   const lab = createLab(headerOf(starts.S3, 'stuck'));
   for (const command of commands) await runCommand(lab, 'swarm-manager', `docker service ${command}`);
   await advanceTo(lab, lab.now + 30 * second);
-  return stuckServices(lab.view()).map(({ en }) => en);
+  return stuckService(lab.view(), 80)?.en;
 }
 
 test.each([
@@ -20,7 +20,7 @@ test.each([
   ['alpine false', /^`app` keeps failing: task: non-zero exit \(1\)\.$/],
   ['nginx:nope', /^`app` keeps failing: .*nginx:nope/],
 ])('a service with %s is told with its cause', async (options, cause) => {
-  expect(await toldAfter(`create -d --name app ${options}`)).toEqual([expect.stringMatching(cause)]);
+  expect(await toldAfter(`create -d --name app ${options}`)).toMatch(cause);
 });
 
 test('services that work, have been repaired or are switched off are left out', async () => {
@@ -31,5 +31,10 @@ test('services that work, have been repaired or are switched off are left out', 
     'update -d --image nginx repaired',
     'scale -d off=0',
   );
-  expect(told).toEqual([]);
+  expect(told).toBeUndefined();
+});
+
+test("of several stuck services, the one with the customers' port is told", async () => {
+  const stuck = (name: string, options = ''): string => `create -d --name ${name} ${options} nginx:nope`;
+  expect(await toldAfter(stuck('backup'), stuck('proxy', '-p 80:80'), stuck('worker'))).toMatch(/^`proxy`/);
 });

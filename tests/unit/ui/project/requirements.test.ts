@@ -1,18 +1,22 @@
 import { expect, test } from 'vitest';
 import type { DrillReport } from '../../../../src/lab/index.ts';
 import type { Judgement } from '../../../../src/lessons/checks/predicate.ts';
+import { drillOf } from '../../../../src/lessons/model/drills.ts';
 import { drillToPlay, requirementsOf } from '../../../../src/ui/project/requirements.ts';
 import { readLesson } from '../../../support/content.ts';
 
-const [step] = (await readLesson('shop-releases')).steps;
+const { checks: all } = (await readLesson('shop-releases')).steps[0]!;
+const drill = { ...all.find(drillOf)!, taughtIn: ['scaling', 'stacks'] };
+const step = { checks: [all.find((check) => !drillOf(check))!, drill, drill, drill] };
 const message = { en: 'No.', ko: '아니요.' };
 const verdict = (met: boolean, report: Partial<DrillReport>): Judgement => ({
   met,
   ...(!met && { message }),
   result: { drill: { end: { at: 2 }, ...report } as DrillReport },
 });
+const [passed, failed] = [verdict(true, { openedAt: 1 }), verdict(false, { openedAt: 1 })];
 const rowsOf = (...drills: Judgement[]) =>
-  requirementsOf(step!, ['stack', 'good', 'bad', 'power'], [{ met: true }, ...drills], 'en');
+  requirementsOf(step, ['stack', 'good', 'bad', 'power'], [{ met: true }, ...drills], 'en');
 
 test("a file that can't be deployed is one failure, and no lesson is blamed for it", () => {
   const refused = verdict(false, { failed: { title: message, lines: [] } });
@@ -30,18 +34,15 @@ test("a failed command's output is shown where the reason doesn't already quote 
   expect(outputOf([''], 1)).toBeUndefined();
 });
 
-test('only the first failure and a pass are played without being asked for', () => {
-  const [passed, failed] = [verdict(true, { openedAt: 1 }), verdict(false, { openedAt: 1 })];
-  expect(drillToPlay(rowsOf(passed, failed, failed), true)?.words).toBe('bad');
-  expect(drillToPlay(rowsOf(passed, failed, failed), false)).toBeUndefined();
-  expect(drillToPlay(rowsOf(passed, passed, passed), false)?.words).toBe('good');
+test("the drill that plays is the first that didn't pass last time", () => {
+  const now = rowsOf(passed, passed, passed);
+  expect(drillToPlay(now)?.words).toBe('good');
+  expect(drillToPlay(now, rowsOf(passed, failed, failed))?.words).toBe('bad');
+  expect(drillToPlay(now, now)?.words).toBe('good');
 });
 
-test('failures in a row that lead to the same lessons list them once, at the end', async () => {
-  const [servers] = (await readLesson('shop-servers')).steps;
-  const [passed, failed] = [verdict(true, { openedAt: 1 }), verdict(false, { openedAt: 1 })];
-  const linkCounts = (...drills: Judgement[]) =>
-    requirementsOf(servers!, [], [{ met: true }, ...drills], 'en').map(({ taughtIn }) => taughtIn.length);
-  expect(linkCounts(failed, failed, failed)).toEqual([0, 0, 0, 3]);
-  expect(linkCounts(failed, passed, failed)).toEqual([0, 3, 0, 3]);
+test('failures in a row that lead to the same lessons list them once, at the end', () => {
+  const linkCounts = (...drills: Judgement[]) => rowsOf(...drills).map(({ taughtIn }) => taughtIn.length);
+  expect(linkCounts(failed, failed, failed)).toEqual([0, 0, 0, 2]);
+  expect(linkCounts(failed, passed, failed)).toEqual([0, 2, 0, 2]);
 });
