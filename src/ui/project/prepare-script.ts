@@ -52,12 +52,15 @@ function objects({ networks, configs, secrets }: SwarmView): string[] {
 
 /** Swarm rejects a task if the source of a bind mount doesn't exist. */
 function bindSources({ tasks, services, nodes }: SwarmView): string[] {
-  const lines = Object.values(tasks).flatMap(({ desiredState, serviceId, nodeId }) => {
-    const host = desiredState === 'running' ? nodes[nodeId]?.hostname : undefined;
-    if (host === undefined) return [];
-    return mountsOf(services[serviceId])
+  const ready = Object.values(nodes).filter(({ state }) => state === 'ready');
+  const lines = Object.values(services).flatMap((service) => {
+    const own = Object.values(tasks).filter((task) => task.serviceId === service.id && task.desiredState === 'running');
+    const homes = ready.filter(({ id }) => own.some(({ nodeId }) => nodeId === id));
+    // A service that has no node yet may get any.
+    const hosts = (homes.length > 0 ? homes : ready).map(({ hostname }) => hostname);
+    return mountsOf(service)
       .flatMap(({ Type, Source = '' }) => (Type === 'bind' && !Source.endsWith('docker.sock') ? shellWord(Source) : []))
-      .map((path) => command('ssh', host, `test -e ${path} || mkdir -p ${path}`));
+      .flatMap((path) => hosts.map((host) => command('ssh', host, `test -e ${path} || mkdir -p ${path}`)));
   });
   return [...new Set(lines)];
 }
