@@ -93,7 +93,7 @@ steps:
     checks:
       - { node: swarm-worker2, status: down }
       - { id: cut-off-only, tasks: web, node: swarm-worker2, containers: '>= 1', quiet: true }
-      - { id: compared, all: [{ printed: swarm-worker2 Shutdown }, { printed: CONTAINER ID }], since: 2 }
+      - { id: compared, all: [{ printed: swarm-worker2 Shutdown Running }, { printed: CONTAINER ID }], since: 2 }
     solution:
       - { link: cut, between: [swarm-manager, swarm-worker2] }
       - until: { node: swarm-worker2, status: down }
