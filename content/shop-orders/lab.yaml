@@ -103,6 +103,15 @@ steps:
                   en: 'Anyone who inspects {output} can read the password.',
                   ko: '{output|을/를} 조회하면 누구나 비밀번호를 볼 수 있어요.',
                 }
+            - title: { en: They read every config too, ko: 컨피그도 모두 읽어 봐요 }
+              run: |
+                password=$(export DOCKER_HOST=ssh://$(docker service ps -f desired-state=running --format '{{.Node}}' shop_db); docker exec $(docker ps -qf name=shop_db) sh -c 'printenv POSTGRES_PASSWORD || cat $POSTGRES_PASSWORD_FILE')
+                for config in $(docker config ls --format '{{.Name}}'); do
+                  docker config inspect --pretty $config | tr -d "\"'\r" | sed 's/^/=/; s/$/@/' | grep -qF -e "=$password@" -e ":$password@" && echo $config
+                done | head -1 | { ! grep .; }
+              unmet:
+                en: 'The config {output} holds the password, and unlike a secret, a config can be read back.'
+                ko: '컨피그 {output}에 비밀번호가 들어 있어요. 시크릿과 달리 컨피그는 내용을 조회할 수 있어요.'
       - { id: database, tasks: shop_db, node: swarm-worker2, running: 1, after: password, taughtIn: [volumes] }
       - { id: alone, service: shop_db, update-order: stop-first, after: password, taughtIn: [rolling-updates, volumes] }
       - keeps: shop-servers/server

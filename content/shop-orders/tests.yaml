@@ -45,6 +45,13 @@ move:
         - sed -i /failure_action/d shop/stack.yml
         - drills: run
       unmet: bad
+    # The password is in a config too
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - { file: /root/shop/db_password.txt, from: solution/db_password.txt }
+        - docker config create password shop/db_password.txt
+        - drills: run
+      unmet: hidden
     # No volume
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }

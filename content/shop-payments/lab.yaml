@@ -91,11 +91,33 @@ steps:
               timeout: 10m
       - { id: running, service: shop_pay, image: 'demo/pay:1', after: cards, taughtIn: [stacks] }
       - id: closed
-        after: cards
         taughtIn: [ingress]
-        all:
-          - { service: shop_pay, publish: none }
-          - { service: shop_db, publish: none }
+        drill:
+          expect: Little Teapot
+          orders: /api/orders
+          events:
+            - title: { en: A stranger looks for open ports, ko: 외부인이 열린 포트를 찾아요 }
+              run: |
+                for service in shop_pay shop_db; do
+                  docker service inspect -f '{{json .Spec.EndpointSpec}}' $service | grep -q TargetPort && echo $service
+                done | head -1 | { ! grep .; }
+              unmet:
+                en: '{output} publishes a port, so anyone can reach it.'
+                ko: '{output|이/가} 포트를 공개하고 있어서 누구나 접속할 수 있어요.'
+            - title: { en: They try every path on the other ports, ko: 다른 포트에서 경로를 하나씩 시도해요 }
+              # The paths are those in the proxy's labels or configs, whichever proxy it is.
+              run: |
+                specs=$(docker service inspect -f '{{json .Spec.Labels}} {{json .Endpoint.Ports}}' $(docker service ls -q))
+                routes=$(for config in $(docker config ls -q); do docker config inspect --pretty $config; done; cat shop/*.conf 2>/dev/null)
+                paths=$({ echo "$specs"; echo "$routes" | grep location; } | grep -oE '/[a-z][a-zA-Z0-9_/-]*' | sort -u | head -20)
+                for port in $(echo "$specs" | grep -oE 'PublishedPort":[0-9]+' | cut -d: -f2 | sort -u); do
+                  for path in / $paths; do for n in 1 2 3; do
+                    curl -sL -m 2 192.168.99.10$n:$port$path | grep -q '^approved by' && echo 192.168.99.10$n:$port$path
+                  done; done
+                done | head -1 | { ! grep .; }
+              unmet:
+                en: 'A stranger reached `shop_pay` through another service, at {output}.'
+                ko: '외부인이 다른 서비스를 거쳐 {output}에서 `shop_pay`에 접속했어요.'
       - keeps: shop-servers/server
       - keeps: shop-releases/good
       - keeps: shop-releases/bad

@@ -15,6 +15,14 @@ connect:
         - 'sed -i "s/^    image: demo.pay.*/&\n    environment: [KEY=$(cat shop/db_password.txt)]/" shop/stack.yml'
         - drills: run
       unmet: bare
+    # Another service passes strangers' requests on
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - docker stack deploy --detach=false --prune -c shop/stack.yml shop
+        - echo 'server { location /debug { proxy_pass http://pay; } }' | docker config create relay -
+        - docker service create --name relay --network shop_payments -p 8080:80 --config src=relay,target=/etc/nginx/conf.d/default.conf nginx
+        - drills: run
+      unmet: closed
     # Everything on one network
     - actions:
         - { file: /root/shop/stack.yml, from: solution/stack.yml }

@@ -40,9 +40,14 @@ steps:
               within: 30s
               unmet:
                 {
-                  en: '`/blog` answered {output}, which is not the blog.',
-                  ko: '`/blog`가 블로그 대신 이렇게 응답했어요: {output}',
+                  en: "`/blog` answered {output} instead of the blog. Either no rule of the proxy matches it, or the shop's rule wins.",
+                  ko: '`/blog`에서 블로그 대신 {output} 응답이 왔어요. 프록시에 맞는 규칙이 없거나, 쇼핑몰의 규칙이 우선하고 있어요.',
                 }
+            - title: { en: A reader opens a post, ko: 독자가 글을 열어요 }
+              run: for n in 1 2 3; do curl -sL -m 3 192.168.99.10$n/blog/oolong; done | grep -qE 'Tea Notes|^web 1\.'
+              unmet:
+                en: "`/blog` leads to the blog, but a post such as `/blog/oolong` doesn't."
+                ko: '`/blog`는 블로그로 가지만, `/blog/oolong` 같은 글 주소는 그렇지 않아요.'
             - title: { en: A new version of the blog goes out, ko: 블로그의 새 버전을 배포해요 }
               run: |
                 blog=$(docker stack services --format '{{.Name}} {{.Image}}' shop | grep -E ' demo/(blog|web)' | cut -d' ' -f1)
@@ -65,6 +70,7 @@ steps:
       - keeps: shop-releases/bad
       - keeps: shop-payments/cards
       - keeps: shop-payments/isolated
+      - keeps: shop-payments/closed
     solution:
       - { file: /root/shop/stack.yml, from: proxy/stack.yml }
       - docker service update -d --publish-rm 80 shop_web
@@ -132,7 +138,7 @@ steps:
                   en: The alert was still firing three minutes after the database had come back.,
                   ko: 데이터베이스가 돌아온 지 3분이 지나도 알림이 해제되지 않았어요.,
                 }
-      - { id: running, service: shop_prometheus, running: all, taughtIn: [watching] }
+      - { id: running, service: shop_prometheus, running: all, after: alert, taughtIn: [watching] }
     solution:
       - { file: /root/shop/stack.yml, from: alert/stack.yml }
       - { file: /root/shop/prometheus/prometheus.yml, from: alert/prometheus.yml }

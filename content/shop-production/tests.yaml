@@ -32,6 +32,17 @@ proxy:
     - actions:
         - drills: run
       unmet: private
+    # Only the blog's front page is routed
+    - actions:
+        - { file: /root/shop/stack.yml, from: proxy/stack.yml }
+        - "sed -i 's,PathPrefix(`/blog`),Path(`/blog`)\\n        traefik.http.routers.blog.priority: 99,' shop/stack.yml"
+        - docker service update -d --publish-rm 80 shop_web
+        - docker stack deploy -d --prune -c shop/stack.yml shop
+        - drills: run
+      unmet: blog
+      message:
+        en: "`/blog` leads to the blog, but a post such as `/blog/oolong` doesn't."
+        ko: '`/blog`는 블로그로 가지만, `/blog/oolong` 같은 글 주소는 그렇지 않아요.'
     # No route to the blog
     - actions:
         - { file: /root/shop/stack.yml, from: proxy/stack.yml }
