@@ -202,10 +202,9 @@ export class DrillRun {
     while (execution.exit === undefined && clock.now < deadline) yield* this.#wait(second);
     const { exit, stdout, stderr } = execution;
     if (exit === undefined) execution.signal('SIGKILL');
-    const lines = (stderr.trim() || stdout.trim())
-      .split('\n')
-      .slice(-kept.lines)
-      .map((line) => line.slice(0, kept.characters));
+    // A command that waits repeats itself, which would push out whatever came before.
+    const distinct = [...new Set((stderr.trim() || stdout.trim()).split('\n').reverse())].reverse();
+    const lines = distinct.slice(-kept.lines).map((line) => line.slice(0, kept.characters));
     return { hasSucceeded: exit === 0, lines, ...(exit === undefined && { timeout }) };
   }
 

@@ -12,8 +12,8 @@ export interface Judgement {
   readonly waitsForOthers?: true;
   /** For a drill that the learner has asked for. It's empty while the drill is under way. */
   readonly result?: ProbeResult | undefined;
-  /** The message without its cause, for a page that asks Why? instead. */
-  readonly symptom?: Text | undefined;
+  /** If the message blames a service: the one that Why? can say more about, and the message without that cause. */
+  readonly stuck?: { readonly serviceId: string | undefined; readonly symptom: Text };
   /** That result is of an earlier design. */
   readonly isOutdated?: boolean;
 }

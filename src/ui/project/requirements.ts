@@ -1,4 +1,4 @@
-import type { Drill, DrillReport, View } from '../../lab/index.ts';
+import type { Drill, DrillReport } from '../../lab/index.ts';
 import type { WhyQuestion } from '../../lab/why/types.ts';
 import type { Judgement } from '../../lessons/checks/predicate.ts';
 import type { FinishedCommand } from '../../lessons/diagnose/diagnosis.ts';
@@ -41,12 +41,16 @@ export interface Inquiry {
 /** Whether a drill that the learner has asked for is still to be reported. */
 export const isAwaited = ({ result }: Pick<Judgement, 'result'>): boolean => result !== undefined && !result.drill;
 
-/** An event that has failed says why itself, unless it was a deployment. */
-function questionAbout({ failed, end, noticed, lost }: DrillReport, left: View | undefined): WhyQuestion | undefined {
-  if (!failed) return end?.failure || (noticed > 0 && lost === 0) ? { about: 'visit' } : undefined;
-  const isAbandoned = failed.mishap?.is === 'rolledBack' || failed.mishap?.is === 'paused';
-  const service = Object.values(left?.swarm?.services ?? {}).find(({ name }) => name === failed.mishap?.name);
-  return isAbandoned && service ? { about: 'update', id: service.id } : undefined;
+/** An event that has failed says why itself, unless it was an update, or a service is stuck. */
+function questionAbout(
+  { failed, end, noticed, lost }: DrillReport,
+  { result, stuck }: Judgement,
+): WhyQuestion | undefined {
+  const { is, name } = failed?.mishap ?? {};
+  const updated = Object.values(result?.afterDrill?.swarm?.services ?? {}).find((service) => service.name === name);
+  if (updated && (is === 'rolledBack' || is === 'paused')) return { about: 'update', id: updated.id };
+  if (stuck) return stuck.serviceId === undefined ? undefined : { about: 'service', id: stuck.serviceId };
+  return !failed && (end?.failure || (noticed > 0 && lost === 0)) ? { about: 'visit' } : undefined;
 }
 
 function refusalIn({ before, events }: Drill, { failed }: DrillReport): FinishedCommand | undefined {
@@ -71,14 +75,14 @@ export function requirementsOf(
   const isTested = verdicts.some(({ result }) => result?.drill);
   const reasons = verdicts.map(({ message }) => (isTested && message ? checkText(message, locale) : undefined));
   const rows = checks.map((check, i): Requirement => {
-    const { met, result, isOutdated, symptom } = verdicts[i] ?? {};
+    const { met, result, isOutdated, stuck } = verdicts[i] ?? {};
     const [drill, report] = [drillOf(check), result?.drill];
     const run = drill && report?.openedAt !== undefined && report.end ? { drill, report } : undefined;
     // One fault, such as a file that can't be deployed, may keep all drills from starting.
     const isRepeated = report && (isOutdated || !run) && reasons.indexOf(reasons[i]) < i;
     const isPending = isAwaited({ result });
     const state = met ? 'met' : isTested && !isOutdated && !isRepeated && !isPending ? 'failed' : 'open';
-    const question = state === 'failed' && drill && report?.end && questionAbout(report, result?.afterDrill);
+    const question = state === 'failed' && drill && report?.end && questionAbout(report, verdicts[i]!);
     return {
       words: words[i] ?? '',
       state,
@@ -86,7 +90,7 @@ export function requirementsOf(
       isPending,
       reason: isRepeated || (isPending && verdicts.findIndex(isAwaited) < i) ? undefined : reasons[i],
       promisedIn: check.promisedIn,
-      inquiry: question ? { drill, report, question, symptom: symptom && checkText(symptom, locale) } : undefined,
+      inquiry: question ? { drill, report, question, symptom: stuck && checkText(stuck.symptom, locale) } : undefined,
       refusal: state === 'failed' && drill && report ? refusalIn(drill, report) : undefined,
       output: state === 'failed' && report ? outputOf(report) : undefined,
       taughtIn: state !== 'failed' || (report?.failed && !run) ? [] : (check.taughtIn ?? []),

@@ -125,10 +125,10 @@ test.each([
   expect(Math.abs(skipped - seconds)).toBeLessThan(3);
 });
 
-test('a drill keeps the last lines that a failed command has printed', async () => {
+test('a drill keeps the last lines that a failed command has printed, each once', async () => {
   const lesson = named('shop-servers');
   const { lab } = await labAt(lesson, lesson.steps[0]!);
-  const before = [{ title: { en: 'Counting', ko: '세는 중' }, run: 'echo noise; seq 20 >&2; false' }];
+  const before = [{ title: { en: 'Counting', ko: '세는 중' }, run: 'echo noise; seq 20 >&2; seq 19 20 >&2; false' }];
   lab.input({ type: 'drill', drill: { ...drillOf(lesson.steps[0]!.checks[0]!)!, before } });
   await advanceTo(lab, lab.now + 5 * second);
   expect(lab.view().drill!.failed!.lines).toEqual(['11', '12', '13', '14', '15', '16', '17', '18', '19', '20']);

@@ -181,10 +181,12 @@ export function survives(id: string, drill: Drill, allowed: Allowance): Predicat
         const result = resultOf?.(probe);
         return onceTested(result, now, (report) => {
           // An event that explains its own failure may have stopped a service on purpose.
-          const hasBrokenDown = report.failed ? !report.failed.unmet : report.end?.failure !== undefined;
-          const cause = hasBrokenDown && result?.afterDrill && stuckService(result.afterDrill, drill.port);
+          const { failed, end } = report;
+          const hasBrokenDown = failed ? !failed.unmet || failed.timeout !== undefined : end?.failure !== undefined;
+          const stuck = hasBrokenDown && result?.afterDrill && stuckService(result.afterDrill, drill.port);
           const verdict = verdictOn(report, drill, allowed);
-          return cause ? { ...withCauses(verdict, [cause]), symptom: verdict.message } : verdict;
+          if (!stuck) return verdict;
+          return { ...withCauses(verdict, [stuck.cause]), stuck: { serviceId: stuck.id, symptom: verdict.message! } };
         });
       },
   };

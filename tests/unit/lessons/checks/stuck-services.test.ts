@@ -8,7 +8,7 @@ async function toldAfter(...commands: string[]): Promise<string | undefined> {
   const lab = createLab(headerOf(starts.S3, 'stuck'));
   for (const command of commands) await runCommand(lab, 'swarm-manager', `docker service ${command}`);
   await advanceTo(lab, lab.now + 30 * second);
-  return stuckService(lab.view(), 80)?.en;
+  return stuckService(lab.view(), 80)?.cause.en;
 }
 
 test.each([
@@ -18,6 +18,7 @@ test.each([
   ],
   ['--health-cmd false --health-interval 2s --health-retries 1 nginx', /^`app` keeps failing its health check\.$/],
   ['alpine false', /^`app` keeps failing: task: non-zero exit \(1\)\.$/],
+  ["--mode replicated-job --restart-delay 1ms alpine sh -c 'sleep 4; false'", /^`app` keeps failing/],
   ['nginx:nope', /^`app` keeps failing: .*nginx:nope/],
 ])('a service with %s is told with its cause', async (options, cause) => {
   expect(await toldAfter(`create -d --name app ${options}`)).toMatch(cause);
@@ -37,4 +38,12 @@ test('services that work, have been repaired or are switched off are left out', 
 test("of several stuck services, the one with the customers' port is told", async () => {
   const stuck = (name: string, options = ''): string => `create -d --name ${name} ${options} nginx:nope`;
   expect(await toldAfter(stuck('backup'), stuck('proxy', '-p 80:80'), stuck('worker'))).toMatch(/^`proxy`/);
+});
+
+test('a service that went down with the only manager is told so', async () => {
+  const lab = createLab(headerOf(starts.S3, 'stuck'));
+  await runCommand(lab, 'swarm-manager', 'docker service create -q --name app --constraint node.role==manager nginx');
+  lab.input({ type: 'power', host: 'swarm-manager', on: false });
+  await advanceTo(lab, lab.now + 30 * second);
+  expect(stuckService(lab.view(), 80)?.cause.en).toMatch(/^Every task of `app` was on `swarm-manager`/);
 });
