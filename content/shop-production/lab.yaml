@@ -11,13 +11,14 @@ setup:
   - visitors: 80
 
 beforeDrills:
-  - title:
-      {
-        en: '`stack.yml` deploys from a new shell and its services start',
-        ko: 새 셸에서 `stack.yml`을 배포하면 모든 서비스가 시작돼요,
-      }
+  - title: { en: The test deploys `stack.yml`, ko: 테스트가 `stack.yml`을 배포해요 }
     run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
     deploys: true
+    unmet:
+      {
+        en: "`stack.yml` doesn't deploy from a new shell: {output}",
+        ko: '새 셸에서 `stack.yml`을 배포하지 못했어요: {output}',
+      }
 
 steps:
   proxy:
@@ -181,7 +182,7 @@ steps:
               host: '@shop_db'
               losesDisk: true
               wait: 70s
-            - title: { en: '`restore.sh` runs without an error', ko: '`restore.sh`가 오류 없이 끝나요' }
+            - title: { en: The owner runs `restore.sh`, ko: 사장님이 `restore.sh`를 실행해요 }
               # The trace shows where a script hangs, or which command fails without a word.
               run: cd shop && bash -x restore.sh 2>&1
               log: true

@@ -12,6 +12,11 @@ setup:
   - visitors: 80
 
 beforeDrills:
+  - title: { en: The shop is deployed, ko: 쇼핑몰이 배포돼 있어요 }
+    run: docker service ls --format '{{.Name}}' | grep -qxE 'shop|shop_web'
+    unmet:
+      en: "There's no service `shop_web` yet. Deploy `shop/stack.yml` as the stack `shop`, and read what Docker says if it refuses."
+      ko: '아직 `shop_web` 서비스가 없어요. `shop/stack.yml`을 `shop` 스택으로 배포하고, 거부되면 오류 메시지를 읽어 보세요.'
   - title: { en: The shop that you've deployed is open, ko: 배포해 둔 쇼핑몰이 열려 있어요 }
     run: for n in 1 2 3; do curl -s -m 3 192.168.99.10$n; done | grep -q 'Little Teapot'
     within: 2m
@@ -20,13 +25,14 @@ beforeDrills:
         en: "The shop that you've deployed isn't open. See why with `docker stack ps --no-trunc shop`.",
         ko: '배포해 둔 쇼핑몰이 열려 있지 않아요. `docker stack ps --no-trunc shop`으로 이유를 확인하세요.',
       }
-  - title:
-      {
-        en: '`stack.yml` deploys from a new shell and its services start',
-        ko: 새 셸에서 `stack.yml`을 배포하면 모든 서비스가 시작돼요,
-      }
+  - title: { en: The test deploys `stack.yml`, ko: 테스트가 `stack.yml`을 배포해요 }
     run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
     deploys: true
+    unmet:
+      {
+        en: "`stack.yml` doesn't deploy from a new shell: {output}",
+        ko: '새 셸에서 `stack.yml`을 배포하지 못했어요: {output}',
+      }
   - title: { en: 'The old service `shop` has been removed', ko: '기존 서비스 `shop`이 삭제됐어요' }
     run: '! docker service inspect shop >/dev/null 2>&1'
     unmet:
@@ -54,7 +60,7 @@ steps:
               timeout: 10m
               # Traefik may take this long to forget the old tasks, which is a gap rather than a lasting outage.
               wait: 15s
-            - title: { en: Customers get version 1.1, ko: 고객에게 1.1 버전이 보여요 }
+            - title: { en: The owner checks the version, ko: 사장님이 버전을 확인해요 }
               run: |
                 served=$(for n in 1 2 3; do curl -s -m 3 192.168.99.10$n; done | grep -o 'Little Teapot [0-9.]*' | sort -u | xargs)
                 echo "$served"

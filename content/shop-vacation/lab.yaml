@@ -12,13 +12,14 @@ setup:
   - visitors: 80
 
 beforeDrills:
-  - title:
-      {
-        en: '`stack.yml` deploys from a new shell and its services start',
-        ko: 새 셸에서 `stack.yml`을 배포하면 모든 서비스가 시작돼요,
-      }
+  - title: { en: The test deploys `stack.yml`, ko: 테스트가 `stack.yml`을 배포해요 }
     run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
     deploys: true
+    unmet:
+      {
+        en: "`stack.yml` doesn't deploy from a new shell: {output}",
+        ko: '새 셸에서 `stack.yml`을 배포하지 못했어요: {output}',
+      }
 
 steps:
   prepare:
@@ -52,7 +53,7 @@ steps:
               timeout: 10m
               # Traefik may take this long to forget the old tasks, which is a gap rather than a lasting outage.
               wait: 15s
-            - title: { en: Customers get version 1.1, ko: 고객에게 1.1 버전이 보여요 }
+            - title: { en: The owner checks the version, ko: 사장님이 버전을 확인해요 }
               run: |
                 served=$(for n in 1 2 3; do curl -s -m 3 192.168.99.10$n; done | grep -o 'Little Teapot [0-9.]*' | sort -u | xargs)
                 echo "$served"
