@@ -19,7 +19,7 @@ interface Advice extends Pick<Problem, 'message' | 'isWarning'> {
 }
 
 /**
- * What `docker stack deploy` would refuse, with how to put it right, and values that it accepts in vain.
+ * What `docker stack deploy` would refuse, with how to put it right, and then the values that it accepts in vain.
  * @param cursor an offset. A key on that line may still lack its value.
  */
 export function problemsIn(source: string, w: Words, cursor = -1): Problem[] {
@@ -29,12 +29,14 @@ export function problemsIn(source: string, w: Words, cursor = -1): Problem[] {
     const added = advice.find(({ from }) => from === fault.from);
     return added ? { ...fault, message: `${fault.message}. ${added.message}` } : fault;
   });
-  const problems = [...faults, ...advice.filter(({ from }) => !faults.some((fault) => fault.from === from))];
+  const problems: Problem[] = [...faults, ...advice.filter(({ from }) => !faults.some((fault) => fault.from === from))];
   const isBeingTyped = ({ from }: Problem): boolean => {
     const [line = ''] = /^.*/.exec(source.slice(from)) ?? [];
     return /^[^:]+:\s*$/.test(line) && cursor >= from && cursor <= from + line.length;
   };
-  return problems.filter((each) => !isBeingTyped(each)).sort((a, b) => a.from - b.from);
+  return problems
+    .filter((each) => !isBeingTyped(each))
+    .sort((a, b) => Number(a.isWarning ?? 0) - Number(b.isWarning ?? 0) || a.from - b.from);
 }
 
 function contentOf(source: string): unknown {

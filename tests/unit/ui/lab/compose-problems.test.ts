@@ -44,3 +44,8 @@ it('waits for the value of the key at the cursor', () => {
   expect(problemsIn(file, w, file.length - 1)).toEqual([]);
   expect(problemsIn(file, w, 0)).toHaveLength(1);
 });
+
+it('puts what stops a deployment before a warning', () => {
+  const problems = problemsIn(fileWith('healthcheck: {test: [wget], interval: 5}'), w);
+  expect(problems.map(({ isWarning }) => isWarning ?? false)).toEqual([false, true]);
+});
