@@ -1,5 +1,6 @@
 import { advanceTo, createLab, type Input } from '../../../src/lab/index.ts';
 import { asInput } from '../../../src/lessons/model/actions.ts';
+import { hasDrills, withoutDrills } from '../../../src/lessons/model/drills.ts';
 import type { Lesson } from '../../../src/lessons/model/schema.ts';
 import { headerFor } from '../../../src/lessons/model/starts.ts';
 import { LocalLab, type LabWork } from '../../../src/lessons/run/local-lab.ts';
@@ -20,9 +21,11 @@ function* solve(lesson: Lesson, solutions: Map<string, SharedLab>): LabWork<void
   const { lab } = local;
   yield* local.run(perform(lesson, lesson.setup ?? [], 'setup', local.view));
   for (const step of lesson.steps) {
-    yield* local.run(begin(lesson, step, local.view));
+    // Drills leave nothing in the lab but their request, and a grader carries them out anyway.
+    yield* local.run(begin(lesson, withoutDrills(step), local.view));
+    let mayBeSolved = !hasDrills(step);
     const isSolved = (): boolean => {
-      if (!solutions.has(step.id) && local.tracker.settled()) {
+      if (mayBeSolved && !solutions.has(step.id) && local.tracker.settled()) {
         const { header, lines } = lab.script();
         solutions.set(step.id, { script: { header, lines: [...lines] }, until: lab.now + second });
       }
@@ -33,6 +36,7 @@ function* solve(lesson: Lesson, solutions: Map<string, SharedLab>): LabWork<void
       if (typeof action === 'object' && 'until' in action) yield* local.run(perform(lesson, [action], '', local.view));
       else yield* type(local, asInput(lesson, action, local.view, `${step.id}.${i}`), isSolved);
     }
+    mayBeSolved = true;
     yield* local.advance(1800 * second, isSolved);
     if (!isSolved()) throw new Error(`Typing the solution doesn't solve ${lesson.id}/${step.id}`);
     lab.input({ type: 'mark', name: `goal ${step.id}` });
