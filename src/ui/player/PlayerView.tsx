@@ -75,7 +75,8 @@ function Picture({ player, diagram, drawings, focus, origin, hasFixedAxis, menu 
   const draw = hosts.length <= mostPanels ? drawings[name] : undefined;
   const { picture, step } = usePicture(draw, scene, { playsEvents: true, run: player.chapter });
   const shown = { name, view, hosts, picture, step, isComplete: Boolean(picture), withheld: undefined, isPast: false };
-  const problem = picture?.chart ? undefined : clusterProblem(view, hosts, origin);
+  const problem =
+    picture?.chart || (picture?.isGraph && picture.question) ? undefined : clusterProblem(view, hosts, origin);
   const back = isMoment && (
     <button type="button" class="btn s" onClick={() => player.backToHistory()}>
       {t.diagrams.backToHistory}

@@ -45,18 +45,19 @@ export default island(DrillBox);
 function Share({ test, replay }: { test: SharedTest; replay?: ScriptMoment }): JSX.Element | null {
   const { lab, locale, t } = useLab();
   const w = projectWords[locale];
+  const title = replay ? w.share : w.card.share;
   const [isOpen, setOpen] = useState(false);
   const [publicCopy] = useState((): PublicCopy => {
     const { header } = lab;
     const card = { script: { header, lines: [] }, until: header.start, about: w.card.shared };
-    return { ...(replay ? { ...replay, about: w.shared, hasOwnInput: true } : card), test, isReplay: true };
+    return { ...(replay ? { ...replay, about: w.shared, hasOwnInput: true } : card), test, title, isReplay: true };
   });
   if (!ShareDialog) return null;
   return (
     <>
       <button type="button" class="btn" onClick={() => setOpen(true)}>
         <Icon name="link" size={14} />
-        {replay ? w.share : w.card.share}
+        {title}
       </button>
       {isOpen && <ShareDialog {...{ t, publicCopy }} name={test.title} onClose={() => setOpen(false)} />}
     </>

@@ -80,6 +80,6 @@ function OtherChecks({ own, step }: Pick<Props, 'own' | 'step'>): JSX.Element {
   const { verdicts = [] } = own.lesson!.resultsOf(step.id) ?? {};
   const n = verdicts.filter(({ met }) => met).length;
   return (
-    <span class="mute">{verdicts.some(isAwaited) ? w.stillTesting : fill(w.tested, { n, all: verdicts.length })}</span>
+    <span class="mute">{verdicts.some(isAwaited) ? w.stillTesting : fill(w.overall, { n, all: verdicts.length })}</span>
   );
 }

@@ -15,6 +15,9 @@ import { fill } from '../words/index.ts';
 import { projectWords } from '../words/sections.ts';
 import type { StagedEvent } from './drill-events.ts';
 
+/** The share of the axis after an event in which no other mark may cut its label short. */
+const labelWidth = 0.2;
+
 interface Props {
   player: Player;
   focus: Focus | undefined;
@@ -39,7 +42,10 @@ export function ReplayHistory({ player, focus, events }: Props): JSX.Element {
     const text = headline(isOpen ? present : { ...event.drill, isRetrying: false }, locale, t).replaceAll('`', '');
     return { at: event.at, text, description: text, isFault: isOpen && present.failed !== undefined };
   });
-  const others = chart.marks.filter((mark) => !staged.some((each) => Math.abs(each.at - mark.at) < second));
+  const room = labelWidth * (chart.until - chart.from);
+  const others = chart.marks.filter(
+    (mark) => !staged.some((each) => mark.at > each.at - second && mark.at < each.at + room),
+  );
   const marks = [...staged, ...others].sort((a, b) => a.at - b.at);
   const rows = chart.rows.filter(({ id }) => id !== 'waits');
   const title = fill(projectWords[locale].historyOf, { service: chart.service });

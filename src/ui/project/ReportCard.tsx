@@ -28,7 +28,7 @@ export function ReportCard({ test: { title, checks }, locale }: { test: SharedTe
           <div key={name}>
             <dt>{name}</dt>
             <dd class="num">
-              <b>{n.toLocaleString(locale)}</b> / {all.toLocaleString(locale)}
+              <b>{n.toLocaleString(locale)}</b> /&nbsp;{all.toLocaleString(locale)}
             </dd>
           </div>
         ))}
@@ -48,7 +48,11 @@ export function ReportCard({ test: { title, checks }, locale }: { test: SharedTe
 function Result({ check: { words, isMet, tally }, locale }: { check: Check; locale: Locale }): JSX.Element {
   const w = projectWords[locale];
   const { noticed = 0, lost = 0 } = tally ?? {};
-  const costs = [noticed > 0 && fill(w.score.noticed, { n: noticed }), lost > 0 && fill(w.score.lost, { n: lost })];
+  const costs = [
+    noticed > 0 && fill(w.score.noticed, { n: noticed }),
+    lost > 0 && fill(w.score.lost, { n: lost }),
+    !isMet && tally?.orders === 0 && commonWords[locale].drill.unknown,
+  ];
   return (
     <li data-state={isMet ? 'met' : 'failed'}>
       <Icon name={isMet ? 'check' : 'cross'} size={14} />

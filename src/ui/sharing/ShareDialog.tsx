@@ -29,6 +29,8 @@ export interface PublicCopy {
   /** A replay can't be handed in, embedded or continued as a lesson. */
   readonly isReplay?: boolean;
   readonly test?: SharedTest;
+  /** In place of the dialog's usual title. */
+  readonly title?: string;
 }
 
 /** Makes a link or a file of the lab, in its present state or at an earlier moment. */
@@ -49,6 +51,7 @@ export default function ShareDialog(props: {
   const commands = page.transcript.commands.value;
   const Section = publicCopy?.isReplay ? undefined : page.shareSection.value;
   const w = sharingWords[locale];
+  const title = publicCopy?.title ?? w.title;
   const [moments] = useState(() => timeline.moments());
   const [isTooLarge, setTooLarge] = useState(false);
   const [upTo, setUpTo] = useState('');
@@ -102,9 +105,9 @@ export default function ShareDialog(props: {
     </button>
   );
   return (
-    <dialog ref={dialog} class="finder share" aria-label={w.title} onClose={onClose}>
+    <dialog ref={dialog} class="finder share" aria-label={title} onClose={onClose}>
       <form method="dialog" class="row">
-        <h2 class="grow">{w.title}</h2>
+        <h2 class="grow">{title}</h2>
         <button class="btn">{w.close}</button>
       </form>
       <p>{publicCopy?.about ?? w.what}</p>

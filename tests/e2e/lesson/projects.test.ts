@@ -114,7 +114,7 @@ testOnDisk("the learner's stack file can be downloaded, and starts the next proj
   await terminal.run('docker service rm shop; docker stack deploy -c shop/stack.yml shop');
   await runTest(page);
   await page.getByRole('button', { name: 'Skip to the verdict' }).click(labTime);
-  await expect(page.getByRole('dialog')).toContainText(/Passed\.\s+The test is over/, labTime);
+  await expect(page.getByRole('dialog')).toContainText(/Passed\.\s+Overall, 4 of 4/, labTime);
   await page.keyboard.press('Escape');
   await expect(page.locator('.finish-card')).toContainText('You’ve passed project 2');
   await page.getByRole('button', { name: 'Report card' }).click();

@@ -23,6 +23,7 @@ export const project = {
   watch: 'Watch',
   skip: 'Skip to the verdict',
   stillTesting: 'The other checks are still running.',
+  overall: 'Overall, {n} of {all} checks are met.',
   allResults: 'See all results',
   historyOf: 'History of {service}',
   storefront: {

@@ -24,6 +24,7 @@ export const project: typeof en.project = {
   watch: '리플레이 보기',
   skip: '결과로 건너뛰기',
   stillTesting: '나머지 항목은 아직 테스트 중이에요.',
+  overall: '전체 {all}개 항목 중 {n}개를 충족했어요.',
   allResults: '전체 결과 보기',
   historyOf: '{service} 히스토리',
   storefront: {

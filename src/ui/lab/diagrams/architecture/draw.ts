@@ -28,8 +28,8 @@ export const draw: Diagram<ArchitectureDetails> = (scene) => {
   const graph = graphOf(scene, details);
   const { services, edges } = graph;
   if (services.length === 0) return workloadPicture(scene, focus.length > 0 ? nothingInFocus(scene) : w.says.nothing);
-  const stacks = new Set(services.map(stackOf));
-  const prefix = stacks.size === 1 ? `${[...stacks][0] ?? ''}_` : undefined;
+  const stacks = new Set(services.flatMap((each) => stackOf(each) ?? []));
+  const prefix = stacks.size === 1 ? `${[...stacks][0]!}_` : undefined;
   const short: Shorten = (name) => code(prefix && name.startsWith(prefix) ? name.slice(prefix.length) : name);
   const links = edges.map(({ from, to, network, isFailed, at }): Link => {
     const link = { from: from.id, to: to.id, route: 'side', label: network && short(network) } as const;
@@ -118,6 +118,8 @@ function sentenceOf(
     const n = workingOf(weakest, scene);
     return fill(n === 0 ? w.says.down : w.says.short, { service: short(weakest.name), n, all: weakest.desired });
   }
+  const [only] = services.length === 1 ? services : [];
+  if (only) return fill(w.says.only, { service: short(only.name), n: only.running });
   if (edges.length === 0) return w.says.noCalls;
   // In the services' order, so that it doesn't change with every call.
   const calls = services.flatMap((caller) => {

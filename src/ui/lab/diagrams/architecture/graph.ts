@@ -37,6 +37,8 @@ export function graphOf(scene: Scene, { calls }: ArchitectureDetails): Graph {
     edges.delete(key);
     // What worked before the two were separated says nothing about the present.
     if (shared.length === 0 && !call.isFailed) continue;
+    // Nor does the last failure of a caller that has been switched off.
+    if (call.isFailed && from.desired === 0) continue;
     const network = shared.find((name) => name === call.network) ?? shared[0];
     edges.set(key, { from, to, network, isFailed: call.isFailed, at: call.at });
   }

@@ -10,6 +10,7 @@ export const architectureDiagram = {
     noCalls: 'No service has called another yet. An arrow appears once one does.',
     calls: '{calls}.',
     manyCalls: 'The {n} arrows between services are calls that were really made.',
+    only: '{service} is the only service, and runs {n} {n|task|tasks}.',
     short: '{n} of the {all} tasks of {service} {n|is|are} running.',
     down: 'No task of {service} is running.',
     failed: '{from} couldn’t reach {to} the last time it tried.',
