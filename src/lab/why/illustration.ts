@@ -63,7 +63,7 @@ const depictions: Readonly<Record<EventKind, Depiction>> = {
     'updater.done', 'updater.none', 'updater.delay', 'agent.preparing', 'agent.delay', 'agent.predecessor',
     'agent.started', 'agent.imported', 'image.pinned', 'image.kept', 'image.unpushed', 'stack.unset',
     'orchestrator.no-restart', 'orchestrator.gave-up', 'health.waiting', 'health.late', 'health.none',
-    'program.failing',
+    'health.ignored', 'program.failing',
   ]),
   ...drawn('replicas', 'state', 'telling', ['container.paused']),
   ...drawn('replicas', 'state', 'decisive', ['service.overcounted', 'health.failing']),

@@ -39,7 +39,7 @@ export type EventKind =
   | `allocator.${'exhausted' | 'waiting'}`
   | `scheduler.${'pending' | 'abandoned' | 'queued' | 'only' | 'spread' | 'failures' | 'fewest' | 'least-busy' | 'tie' | 'in-turn' | 'avoided' | 'passed-over'}`
   | `agent.${'preparing' | 'delay' | 'predecessor' | 'started' | 'no-image' | 'no-login' | 'no-path' | 'port-taken' | 'rejected' | 'refused' | 'lost' | 'imported'}`
-  | `health.${'waiting' | 'failing' | 'unhealthy' | 'too-early' | 'wrong-port' | 'late' | 'none'}`
+  | `health.${'waiting' | 'failing' | 'unhealthy' | 'too-early' | 'wrong-port' | 'late' | 'none' | 'ignored'}`
   | `image.${'pinned' | 'kept' | 'unpushed'}`
   | `stack.${'unset' | 'immutable' | 'stored' | 'ungranted' | 'address'}`
   | `proxy.${'unrouted' | 'labels'}`

@@ -118,6 +118,16 @@ export const containerWords = {
       ko: '시작하고 {seconds}초 뒤의 일이에요. 일반 Docker는 unhealthy라고 표시만 하지만, 스웜은 컨테이너를 교체해요.',
     },
   },
+  'health.ignored': {
+    rank: 'reason',
+    topic: 'health',
+    en: 'The **health check** of {service} never runs, because its list starts with {word} instead of `CMD` or `CMD-SHELL`.',
+    ko: '{service}의 **헬스 체크**는 목록의 첫 항목이 `CMD`나 `CMD-SHELL`이 아니라 {word|이라서/라서} 실행되지 않아요.',
+    detail: {
+      en: 'Docker accepts such a list and ignores it, so {task} got traffic as soon as its container had started.',
+      ko: 'Docker는 이런 목록을 오류 없이 받고 무시해요. 그래서 {task|은/는} 컨테이너가 뜨자마자 요청을 받았어요.',
+    },
+  },
   'health.none': {
     rank: 'reason',
     topic: 'health',

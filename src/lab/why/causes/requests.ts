@@ -28,7 +28,9 @@ function whySentThere(past: Past, task: Task, container: Entry<'container'>): Ca
     ...whoSet(past.atCreationOf(task), task.serviceId, /^Healthcheck/),
     ...inRole('context', [whyCreated(past, task)]),
   ];
-  return [past.at(container).event('health.none', factsOf(past, task), causes, { taskId: task.id })];
+  const [word = 'NONE'] = task.spec.ContainerSpec?.Healthcheck?.Test ?? [];
+  const kind = ['NONE', 'CMD', 'CMD-SHELL'].includes(word) ? 'health.none' : 'health.ignored';
+  return [past.at(container).event(kind, { ...factsOf(past, task), word }, causes, { taskId: task.id })];
 }
 
 function whyRefused(past: Past, refusal: Entry<'closed-port'>, { from, flow }: Entry<'flow'>): Cause {

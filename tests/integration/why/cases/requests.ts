@@ -47,6 +47,17 @@ export const requestCases: Readonly<Record<string, Case>> = {
     '5',
   ],
   'traffic before a program listens': [[web('-p 80:80', slow), 3, 'curl 127.0.0.1'], 'request', /no health check/, '0'],
+  'a health check without CMD': [
+    [
+      stack('image: nginx, ports: ["80:80"], command: sleep 60, healthcheck: { test: [curl, localhost] }'),
+      deploy,
+      9,
+      'curl 127.0.0.1',
+    ],
+    'request',
+    /never runs.*starts with curl/,
+    '1',
+  ],
   'localhost in the browser': [[web('-p 80:80'), browse('localhost'), 1], 'request', /browser's own machine/, ''],
   'a service name in the browser': [[web('-p 80:80'), browse('web'), 1], 'request', /only resolve inside/, ''],
   'https in the browser': [[browse('https://swarm-manager'), 1], 'request', /this request fail.*only opens/, ''],
