@@ -141,7 +141,7 @@ testOnDisk("the learner's stack file can be downloaded, and starts the next proj
   expect(await next.output('docker service ls')).toContain('3/3');
 
   await page.goto(card);
-  await expect(page.locator('.report-card')).toContainText(/Promises kept(\d) \/ \1/);
+  await expect(page.locator('.report-card')).toContainText(/Promises kept(\d) \/\s\1/);
   await expect(page.getByRole('link', { name: 'Try this project' })).toHaveAttribute('href', /shop-releases/);
   expect(await violations(page)).toEqual([]);
 });

@@ -25,10 +25,10 @@ test('a solved step leads on from the terminal and from the map', async ({ page 
 test('the suggestions move on to the next command', async ({ page }) => {
   await page.goto('/en/ingress/#any-door');
   await tab(page, 'terminal').tap();
-  const next = page.getByRole('group', { name: en.suggestions }).getByRole('button', { name: /for h in/ });
+  const next = page.getByRole('group', { name: en.suggestions }).getByRole('button', { name: /for i in/ });
   await new HostTerminal(page, 'swarm-manager').expectPrompt();
   await expect(next).not.toBeInViewport({ ratio: 0.9 });
-  await send(page, 'for i in 1 2 3 4; do curl -s 192.168.99.102; echo; done');
+  await send(page, 'for h in 101 103; do curl -s 192.168.99.$h; echo; done');
   await expect(next).toBeInViewport({ ratio: 0.9 });
 });
 
