@@ -2,6 +2,7 @@ import type { Deployment } from './deployments.ts';
 import type { OlderRule } from './older-rules.ts';
 import type { Releases } from '../api/releases.ts';
 import type {
+  Attempt,
   Certified,
   Connection,
   Device,
@@ -210,6 +211,8 @@ export interface Process {
   ping: (name: string, echo?: Echo) => ReturnType<Netns['ping']>;
   /** Tells the lab of a lookup that no connection follows. */
   reportLookup: (name: string, found: readonly string[]) => void;
+  /** The same for a connection that the program has dialed by itself. */
+  reportConnection: (name: string, port: number, how: Pick<Attempt, 'flow' | 'outcome'>) => void;
   /**
    * Sends an HTTP request. `endpoint` is `unix:///var/run/docker.sock`, `tcp://HOST:PORT` or `ssh://USER@HOST:PORT`, which
    * means the other host's `/var/run/docker.sock`. Throws Errno ENOENT (no such

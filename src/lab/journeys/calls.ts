@@ -1,7 +1,7 @@
 import { second, type Micros } from '../../emulator/sim/index.ts';
 import type { Journey } from './journey.ts';
 
-/** The latest attempt of one service's own programs to reach another. */
+/** The latest attempt of one service's containers to reach another. */
 export interface Call {
   /** The ID of the service that called. */
   readonly from: string;
@@ -11,6 +11,8 @@ export interface Call {
   readonly name: string;
   readonly network: string | undefined;
   readonly isFailed: boolean;
+  /** It came from `docker exec`, rather than from the service's own programs. */
+  readonly isProbe?: true;
   /** Rounded down to a second, so that a busy service doesn't change it all the time. */
   readonly at: Micros;
 }
@@ -28,11 +30,15 @@ export class CallLog {
 
   note({ origin, kind, client, target, to: name, network, stop, at }: Journey): void {
     const [from, to] = [client?.serviceId, target?.serviceId];
-    if (origin !== 'app' || kind === 'lookup' || kind === 'ping' || from === undefined || from === to) return;
+    const isProbe = origin === 'exec';
+    // A probe such as `nc` gives up if it can't look up the name.
+    const isCall = kind === 'lookup' ? isProbe && stop !== undefined : kind !== 'ping';
+    if ((origin !== 'app' && !isProbe) || !isCall || from === undefined || from === to) return;
     if (to === undefined && !stop) return;
-    const key = `${from} ${to ?? name}`;
+    const key = `${origin} ${from} ${to ?? name}`;
     this.#calls.delete(key);
-    this.#calls.set(key, { from, to, name, network, isFailed: stop !== undefined, at: at - (at % second) });
+    const isFailed = stop !== undefined;
+    this.#calls.set(key, { from, to, name, network, isFailed, ...(isProbe && { isProbe }), at: at - (at % second) });
     if (this.#calls.size > kept) this.#calls.delete(this.#calls.keys().next().value!);
   }
 }

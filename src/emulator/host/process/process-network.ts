@@ -88,6 +88,10 @@ export class NetworkOfProcess {
     this.#space.plug.reportAttempt({ ...this.#attempt('lookup', name, 0), found, outcome });
   }
 
+  reportConnection(...[name, port, how]: Parameters<Process['reportConnection']>): void {
+    this.#space.plug.reportAttempt({ ...this.#attempt('connection', name, port), ...how });
+  }
+
   *request(endpoint: string, head: HttpRequest, keep = false, address?: string): Co<HttpResponse> {
     const [, scheme, place = '', port = HTTP_PORT] = ENDPOINT.exec(endpoint) ?? [];
     if (scheme === undefined) throw new NetError('no such host');

@@ -314,6 +314,10 @@ export class LinuxProcess implements Process, Owner {
     return this.#network.ping(name, echo);
   }
 
+  reportConnection(...details: Parameters<Process['reportConnection']>): void {
+    this.#network.reportConnection(...details);
+  }
+
   reportLookup(name: string, found: readonly string[]): void {
     this.#network.reportLookup(name, found);
   }

@@ -1,5 +1,5 @@
 import { NetError, type Process } from '../../host/index.ts';
-import type { Connection } from '../../net/index.ts';
+import type { Attempt, Connection } from '../../net/index.ts';
 import { Channel, second, type Co } from '../../sim/index.ts';
 import { decode, encode, type Message } from '../../text/http.ts';
 import { withTimeout } from '../http/client.ts';
@@ -89,14 +89,21 @@ function portMessage(self: Process, name: string, port: number, fault: string | 
 }
 
 export function* dial(self: Process, name: string, port: number, limit: number): Co<Connection | string> {
+  const how: Pick<Attempt, 'flow' | 'outcome'> = {};
   try {
     const found = yield* withTimeout(self, limit, (child) =>
-      child.space.plug.dial(self.space.lookup(name)?.[0] ?? name, port, { pid: self.hostPid }),
+      child.space.plug.dial(self.space.lookup(name)?.[0] ?? name, port, {
+        pid: self.hostPid,
+        onFlow: (flow) => (how.flow = flow),
+      }),
     );
+    if (found) how.outcome = 'answered';
     return found ?? 'connection timed out';
   } catch (error) {
-    if (error instanceof NetError) return error.fault;
+    if (error instanceof NetError) return (how.outcome = error.fault);
     throw error;
+  } finally {
+    self.reportConnection(name, port, how);
   }
 }
 
@@ -137,12 +144,14 @@ export const main = program(function* (self) {
   const [name, range] = options.operands;
   if (options.has('l')) return yield* listen(self, Number(options.value('p') ?? range ?? name), options);
   if (name === undefined || range === undefined) throw new Failure('usage: nc [-lvz] [-p port] [-w seconds] host port');
-  if (options.has('n') ? !isAddress(name) : !self.space.lookup(name))
+  if (options.has('n') ? !isAddress(name) : !self.space.lookup(name)) {
+    if (!options.has('n')) self.reportLookup(name, []);
     throw new Failure(
       isBusybox(self)
         ? `bad address '${name}'`
         : `getaddrinfo for host "${name}" port ${range}: Name or service not known`,
     );
+  }
   const limit = Number(options.value('w') ?? Infinity) * second;
   let status = 0;
   for (const port of portsOf(range)) {

@@ -39,7 +39,7 @@ export const draw: Diagram<ArchitectureDetails> = (scene) => {
   });
   const withPorts = (service: ServiceView): Shape => {
     const box = boxOf(service, short, scene);
-    return service.ports.length > 0 ? { is: 'row', isSequence: true, shapes: [portsOf(service, w), box] } : box;
+    return service.ports.length > 0 ? { is: 'row', shapes: [portsOf(service, w), box] } : box;
   };
   const layers = layersOf(graph);
   const weakest = weakestOf(layers.flat(), scene);

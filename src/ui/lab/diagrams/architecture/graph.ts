@@ -27,6 +27,8 @@ export function graphOf(scene: Scene, { calls }: ArchitectureDetails): Graph {
   );
   const edges = new Map<string, Edge>();
   for (const call of calls) {
+    // A learner's own tries aren't part of the design, but those of a drill are what it's about.
+    if (call.isProbe && call.at < (view.drill?.openedAt ?? Infinity)) continue;
     const from = services.find(({ id }) => id === call.from);
     const to = from && calleeOf(call, from, services);
     if (!to || to === from) continue;

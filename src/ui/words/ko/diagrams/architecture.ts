@@ -4,7 +4,7 @@ export const architectureDiagram: typeof en.architectureDiagram = {
   port: '{port}번 포트',
   anyPort: '임의의 포트',
   calls: '{from} → {first}',
-  callsTwo: '{from} → {first}·{second}',
+  callsTwo: '{from} → {first}, {second}',
   callsMany: '{from} → 서비스 {n}개',
   says: {
     neutral: '지금 각 호스트에서 실행 중인 것들이에요.',
