@@ -39,19 +39,24 @@ const overlaid = (stretch: Stretch, { from, until, is }: Stretch): Stretch[] =>
     { ...stretch, from: Math.max(stretch.from, until) },
   ].filter((each) => each.until > each.from);
 
+/** The longest that a task of a busy service waits for its next visit. */
+const longestTurn = 40 * visitsEvery;
+
 /** For as long as a task's requests failed, and no longer than there's evidence of that. */
 function failuresOf(life: TaskHistory, { history }: HistoryScene): Stretch[] {
   const visits = history.visits.filter(({ taskId }) => taskId === life.task.id);
   // A task that starts while visitors are coming, and fails its first one, has never worked. A timeout says nothing of that.
   const startedAt = life.phases.find(({ is }) => is === 'running')?.from ?? bornAt(life);
   const isWatched = startedAt + 2 * visitsEvery >= (history.visits[0]?.at ?? 0);
-  // Nor does one that fails because the task has ended. For a proxy, only such visits count as its own.
+  // Nor does one that comes much later, or after the task has ended. For a proxy, only failed visits count as its own.
   const [first] = visits;
-  const hasNeverWorked = isWatched && first?.failure !== 'timed out' && (first?.at ?? 0) < (life.until ?? Infinity);
+  const isEarly = (first?.at ?? 0) < Math.min(life.until ?? Infinity, startedAt + longestTurn);
+  const hasNeverWorked = isWatched && first?.failure !== 'timed out' && isEarly;
   const stretches: Stretch[] = [];
   for (const [i, { at, failure }] of visits.entries()) {
     if (!failure) continue;
-    const from = i === 0 && hasNeverWorked ? -Infinity : visits[i - 1]?.failure ? stretches.pop()!.from : at;
+    const goesOn = visits[i - 1]?.failure && at - visits[i - 1]!.at < longestTurn;
+    const from = i === 0 && hasNeverWorked ? -Infinity : goesOn ? stretches.pop()!.from : at;
     stretches.push({
       from,
       until: Math.min(visits[i + 1]?.at ?? Infinity, at + visitsEvery),
