@@ -250,6 +250,14 @@ const rules: readonly Rule[] = [
     ),
   },
   {
+    rule: 'mode-is-fixed',
+    output: /failed to update service (?<service>[\w.-]+): .*service mode change is not allowed/,
+    message: text(
+      '서비스의 모드는 바꿀 수 없어요. `docker service rm {service}` 명령으로 지운 뒤 다시 배포하세요.',
+      "A service's mode can't be changed. Remove it with `docker service rm {service}`, then deploy again.",
+    ),
+  },
+  {
     rule: 'unused-data-is-fixed',
     output: /(?<kind>secret|config) (?<name>[\w.-]+) already exists/,
     values: ({ kind, name = '' }, { view }) => {
