@@ -237,6 +237,8 @@ export interface DrillReport extends DrillView {
   readonly playFrom?: Micros | undefined;
   /** See `designOf`. */
   readonly design: string;
+  /** What was tested, after any deployment in the copy: see `specsOf`. Absent if the customers never came. */
+  readonly specs?: string | undefined;
 }
 
 /** An earlier moment of a lab: its time, and the number of script lines that had been applied. */

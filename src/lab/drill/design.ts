@@ -6,3 +6,12 @@ export const designOf = ({ swarm }: View): string =>
     .map(({ id, specVersion }) => `${id}@${specVersion}`)
     .sort()
     .join();
+
+/** The services' specs, with names in place of IDs. It's the same in a lab and its copy once both have deployed a file. */
+export function specsOf({ swarm }: View): string {
+  const nameOf = (id: string): string => (swarm?.networks[id] ?? swarm?.secrets[id] ?? swarm?.configs[id])?.name ?? id;
+  return Object.values(swarm?.services ?? {})
+    .map(({ spec }) => JSON.stringify(spec).replaceAll(/\b[a-z0-9]{25}\b/g, nameOf))
+    .sort()
+    .join();
+}

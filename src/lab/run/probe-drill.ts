@@ -1,4 +1,4 @@
-import { designOf } from '../drill/design.ts';
+import { designOf, specsOf } from '../drill/design.ts';
 import { hasBrokenDown, isWorse, turnsOf } from '../drill/turns.ts';
 import { drillBudget } from '../drill/types.ts';
 import type { Lab } from '../lab.ts';
@@ -39,10 +39,14 @@ export function* probeDrill(
     copy.drill = undefined;
     copy.input({ type: 'drill', drill: staged });
     const isOver = (): boolean => running()?.view.end !== undefined || clock.steps > lastEvent;
-    yield* advance(copy, start.now + drillBudget.span, isOver, shouldPause, isWanted);
+    const isOpen = (): boolean => running()?.view.openedAt !== undefined;
+    const end = start.now + drillBudget.span;
+    yield* advance(copy, end, () => isOpen() || isOver(), shouldPause, isWanted);
+    const specs = isOpen() ? specsOf(copy.view()) : undefined;
+    yield* advance(copy, end, isOver, shouldPause, isWanted);
     if (!isWanted()) return {};
     const { view, playFrom } = running()!;
-    return { drill: { ...view, start, playFrom, design }, afterDrill: copy.view() };
+    return { drill: { ...view, start, playFrom, design, specs }, afterDrill: copy.view() };
   }
 
   const first = yield* freshCopy();

@@ -16,6 +16,8 @@ export interface Judgement {
   readonly stuck?: { readonly serviceId: string | undefined; readonly symptom: Text };
   /** That result is of an earlier design. */
   readonly isOutdated?: boolean;
+  /** The drill deployed something in its copy that the lab itself doesn't run. */
+  readonly isUndeployed?: boolean;
 }
 
 /** What a check is evaluated on: the lab's present view, and the learner's answers by question. */

@@ -11,7 +11,7 @@ import { DrillButton } from './DrillButton.tsx';
 import { showReplay, type Recordings, type ReplayParts } from './DrillReplay.tsx';
 import { ReportButton } from './ReportButton.tsx';
 import { RequirementRow, type LinkTo } from './RequirementRow.tsx';
-import { isAwaited, requirementsOf, type Requirement } from './requirements.ts';
+import { isAwaited, obstacleIn, requirementsOf, untested, type Requirement } from './requirements.ts';
 import { sharedTest } from './shared-test.ts';
 import { useScores } from './use-scores.ts';
 import { useTest } from './use-test.ts';
@@ -40,7 +40,9 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
   const [isTested, isUnderWay] = [verdicts.some(({ result }) => result?.drill), verdicts.some(isAwaited)];
   const reported = isUnderWay ? undefined : verdicts.find(({ result }) => result?.drill)?.result?.drill?.start.lines;
   const isSavedSince = lab.lines.slice(reported ?? Infinity).some(({ input }) => input.type === 'file.write');
-  const warning = editor.unsaved.value.size > 0 ? w.unsaved : isSavedSince && w.savedSince;
+  const isUndeployed = verdicts.every(({ met }) => met) && verdicts.some((each) => each.isUndeployed);
+  const warning =
+    editor.unsaved.value.size > 0 ? w.unsaved : isSavedSince ? w.savedSince : isUndeployed && w.undeployed;
   const panel = useRef<HTMLElement>(null);
   const former = useTest(step.id, rows, reported, {
     onDrill: (requirement) => prefersStill() || watch(requirement, true),
@@ -55,6 +57,7 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
   const [own, kept] = [rows.filter(({ promisedIn }) => !promisedIn), rows.filter(({ promisedIn }) => promisedIn)];
   // An answer takes a replay, which would hold up the other drills. The first failure often explains the rest.
   const explained = isUnderWay ? undefined : rows.find(({ inquiry }) => inquiry);
+  const obstacle = obstacleIn(rows);
   const list = (part: readonly Requirement[]): JSX.Element => (
     <ul class="checks">
       {rows.map(
@@ -62,10 +65,11 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
           part.includes(row) && (
             <RequirementRow
               key={i}
-              {...{ row, linkTo }}
+              row={row === obstacle ? untested(row) : row}
+              linkTo={linkTo}
               former={isOver || isUnderWay ? undefined : former[i]}
               score={scores[i]}
-              isExplained={row === explained}
+              isExplained={row === explained && row !== obstacle}
               onWatch={() => watch(row)}
             />
           ),
@@ -76,7 +80,7 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
     <section ref={panel} class="box drills" aria-label={w.title}>
       <header>
         <span class="grow">{w.title}</span>
-        {isOver && kept.length > 0 && (
+        {isOver && !obstacle && kept.length > 0 && (
           <ReportButton
             {...parts}
             read={() => sharedTest(page, step, rows, linkTo)}
@@ -85,11 +89,21 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
         )}
       </header>
       <div class="in">
+        {obstacle && (
+          <ul class="checks obstacle">
+            <RequirementRow
+              row={{ ...obstacle, words: w.notStarted, promisedIn: undefined }}
+              {...{ linkTo, former: undefined, score: undefined }}
+              isExplained={obstacle === explained}
+              onWatch={() => watch(obstacle)}
+            />
+          </ul>
+        )}
         {own.length > 0 && list(own)}
         {kept.length > 0 && (
-          <details class="promises" open={own.length === 0 || [...kept, ...former].some(isBroken)}>
+          <details class="promises" open={own.length === 0 || (!obstacle && [...kept, ...former].some(isBroken))}>
             <summary>
-              {isTested
+              {isTested && !obstacle && !verdicts.some(({ isOutdated }) => isOutdated)
                 ? fill(w.promisesKept, { n: kept.filter(({ state }) => state === 'met').length, all: kept.length })
                 : fill(w.promises, { n: kept.length })}
             </summary>

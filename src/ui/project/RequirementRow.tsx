@@ -53,7 +53,7 @@ export function RequirementRow({ row, former, score, linkTo, isExplained, onWatc
         {isExplained && inquiry && <FailureCause inquiry={inquiry} t={t} />}
         {run && (
           <small>
-            {tallyOf(run.report, t).map(({ text }) => `${text} · `)}
+            {tallyOf(run.report, t).map(({ text }) => `${text}\u00a0· `)}
             <button
               type="button"
               class="link"

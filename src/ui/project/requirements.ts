@@ -24,6 +24,8 @@ export interface Requirement {
   readonly promisedIn?: string | undefined;
   /** A deployment that Docker has refused, with what it printed. */
   readonly refusal?: FinishedCommand | undefined;
+  /** Whether its drill failed in a preparation, such as the deployment of the learner's file. */
+  readonly isBlocked?: boolean;
   /** What Why? can tell about its failure, at the end of its drill. */
   readonly inquiry?: Inquiry | undefined;
   /** Set for a drill that has got as far as counting customers, and so can be watched. */
@@ -90,6 +92,7 @@ export function requirementsOf(
       isPending,
       reason: isRepeated || (isPending && verdicts.findIndex(isAwaited) < i) ? undefined : reasons[i],
       promisedIn: check.promisedIn,
+      isBlocked: report?.failed !== undefined && report.openedAt === undefined,
       inquiry: question ? { drill, report, question, symptom: stuck && checkText(stuck.symptom, locale) } : undefined,
       refusal: state === 'failed' && drill && report ? refusalIn(drill, report) : undefined,
       output: state === 'failed' && report ? outputOf(report) : undefined,
@@ -99,6 +102,18 @@ export function requirementsOf(
   });
   return rows.map((row, i) => (row.taughtIn.join() === rows[i + 1]?.taughtIn.join() ? { ...row, taughtIn: [] } : row));
 }
+
+/** The failure that kept every drill from starting. It's about the whole test, rather than about its own check. */
+export const obstacleIn = (rows: readonly Requirement[]): Requirement | undefined =>
+  rows.some(({ run }) => run) ? undefined : rows.find(({ state, isBlocked }) => state === 'failed' && isBlocked);
+
+export const untested = ({ words, isDrill }: Requirement): Requirement => ({
+  words,
+  isDrill,
+  state: 'open',
+  isPending: false,
+  taughtIn: [],
+});
 
 /** The drill that plays when a test is run: the first that didn't pass the time before, or else the first of all. */
 export function drillToPlay(

@@ -11,6 +11,7 @@ import { prepareScript } from '../../../src/ui/project/prepare-script.ts';
 import { requirementsOf } from '../../../src/ui/project/requirements.ts';
 import { commonWords } from '../../../src/ui/words/sections.ts';
 import { DrawnLab } from '../../unit/ui/lab/diagrams/drawn-lab.ts';
+import { tipAfter } from '../../unit/lessons/tips.ts';
 import { attempt } from './attempt.ts';
 import { labAt, runWork, second, sharedLabs, solveStep } from './lesson-lab.ts';
 
@@ -68,7 +69,7 @@ test('a drill spares the lab, replays as it ran, and is outdated by a change', {
   const step = lesson.steps[0]!;
   const lab = await labAt(lesson, step);
   await solveStep(lab, lesson, step);
-  const { start, design: _, playFrom, ...report } = lab.tracker.standing.verdicts[0]!.result!.drill!;
+  const { start, design: _, specs: __, playFrom, ...report } = lab.tracker.standing.verdicts[0]!.result!.drill!;
   expect(playFrom).toBe(report.openedAt);
   expect(report.noticed).toBeGreaterThan(0);
   expect(lab.view.hosts['swarm-manager']!.powered).toBe(true);
@@ -83,6 +84,60 @@ test('a drill spares the lab, replays as it ran, and is outdated by a change', {
   expect(lab.tracker.standing.met).toBe(true);
   await runWork(lab.run(perform(lesson, ['docker service scale shop=1'], 'change', lab.view)));
   expect(lab.tracker.standing.verdicts[0]).toMatchObject({ met: false, isOutdated: true });
+});
+
+/** The sample solution of a project, changed by some commands and tested without being deployed. */
+async function tested(id: string, check: string, ...commands: string[]) {
+  const lesson = named(id);
+  const step = withDrillsFor(lesson.steps[0]!, `survives(${check})`);
+  const lab = await sharedLabs(lesson)(step);
+  const run = (...actions: Action[]) => runWork(lab.run(perform(lesson, actions, `at ${lab.lab.now}`, lab.view)));
+  const files = step.solution.filter(
+    (each) => typeof each === 'object' && 'type' in each && each.type === 'file.write',
+  );
+  await run(...files, ...commands, { type: 'drill.request' });
+  await runWork(lab.advance(second));
+  return { run, verdict: () => lab.tracker.standing.verdicts[0]! };
+}
+
+test('deploying the file that has passed keeps its result', { tags: 'slow' }, async () => {
+  const { run, verdict } = await tested('shop-orders', 'tea');
+  expect(verdict()).toMatchObject({ met: true, isUndeployed: true });
+  await run('docker stack deploy -d -c shop/stack.yml shop', 'sleep 2');
+  expect(verdict()).toMatchObject({ met: true, isUndeployed: false });
+  await run('docker service scale -d shop_web=1', 'sleep 2');
+  expect(verdict()).toMatchObject({ met: false, isOutdated: true });
+});
+
+test.each([
+  ['shop-orders', 'reboot', 's|postgresql/data|postgres/data|', 'writes to `/var/lib/postgresql/data`'],
+  ['shop-orders', 'reboot', 's/hostname == swarm-worker2/role == worker/', 'its volume stayed on the old server'],
+  ['shop-payments', 'replaced', '/demo.pay/,$s/replicas: 3/replicas: 1/', '`shop_pay` has only one task'],
+  ['shop-payments', 'isolated', 's/^  pay:/  cards:/', 'a service `pay` yet'],
+])('in %s, a failure of %s after %s names its cause', { tags: 'slow' }, async (id, check, edit, cause) => {
+  const { verdict } = await tested(id, check, `sed -i '${edit}' shop/stack.yml`);
+  expect(verdict().message?.en).toContain(cause);
+});
+
+test("a drill's picture shows that the payment service tried the database", { tags: 'slow' }, async () => {
+  const lesson = named('shop-payments');
+  const step = withDrillsFor(lesson.steps[0]!, 'survives(isolated)');
+  const local = await sharedLabs(lesson)(step);
+  await solveStep(local, lesson, step);
+  local.lab.input({ type: 'drill', drill: drillOf(step.checks[0]!)! });
+  await runWork(local.advance(90 * second, () => local.view.drill?.end !== undefined));
+  expect((await new DrawnLab(local.lab).picture('architecture')).sentence).toContain('`pay` can’t reach `db`');
+});
+
+test('a change of mode that Docker refuses gets a tip', { tags: 'slow' }, async () => {
+  const { verdict } = await tested('shop-payments', 'cards', "sed -i '0,/replicas: 3/s//mode: global/' shop/stack.yml");
+  const output = verdict().result!.drill!.failed!.lines.join('\n');
+  const tip = await tipAfter(createLab(headerFor(named('shop-payments'))), {
+    command: 'docker stack deploy',
+    host: '',
+    output,
+  });
+  expect(tip?.rule).toBe('mode-is-fixed');
 });
 
 test("a drill shows the latest output of a command that it's waiting for", async () => {

@@ -1,10 +1,11 @@
 import { text, type Text } from '../../../i18n/text.ts';
-import { designOf } from '../../../lab/drill/design.ts';
+import { designOf, specsOf } from '../../../lab/drill/design.ts';
 import type { Drill, DrillView, Probe, ProbeResult, View } from '../../../lab/index.ts';
 import { second } from '../../../lab/time.ts';
 import { met, sentence, unmet, type Judgement, type Predicate } from '../predicate.ts';
 import { polled } from '../shared/polling.ts';
-import { stuckMessages, stuckService } from '../shared/stuck-services.ts';
+import { stuckMessages, stuckService, type StuckService } from '../shared/stuck-services.ts';
+import { weakSpotMessages, whyLost, whyNoticed } from '../shared/weak-spots.ts';
 
 /** The most customers who may notice, and the most orders that may be lost. */
 export interface Allowance {
@@ -39,8 +40,8 @@ const messages = {
     "The test couldn't go on, because no task of {name} was running.",
   ),
   drillOutOfMemory: text(
-    '{name}의 메모리 누수를 막을 제한이 없거나 너무 커서, {host}의 메모리가 바닥났어요.',
-    '{name} leaked until {host} ran out of memory, because its limit is missing or too high.',
+    '{name}의 누수로 {host}의 메모리가 바닥났어요. 그 전에 태스크를 멈출 메모리 제한이 필요해요.',
+    '{name} leaked until {host} ran out of memory. It needs a memory limit that stops it before then.',
   ),
   drillNotReplaced: text(
     '{name|이/가} 메모리 제한에 걸려 종료됐는데, 2분이 지나도 대신할 태스크가 뜨지 않았어요.',
@@ -104,7 +105,7 @@ const messages = {
   drillLastErrorPage: text('마지막 오류 페이지: {have}', 'The last error page said: {have}'),
 };
 
-export const drillWords = { messages: { ...messages, ...stuckMessages } };
+export const drillWords = { messages: { ...messages, ...stuckMessages, ...weakSpotMessages } };
 
 const inTurn = text('{first} {next}', '{first} {next}');
 
@@ -161,11 +162,33 @@ function verdictOn(report: DrillView, { port, expect }: Drill, allowed: Allowanc
 
 const nameOf = (id: string): string => `survives(${id})`;
 
-/** Judges the result of a drill, once there is one and unless a service has been changed since. */
-function onceTested(result: ProbeResult | undefined, now: View, judge: (report: DrillView) => Judgement): Judgement {
-  if (!result?.drill) return { ...unmet(result ? messages.drillRunning : messages.drillNotRun), result };
-  const isOutdated = result.drill.design !== designOf(now);
-  return { ...(isOutdated ? unmet(messages.drillOutdated) : judge(result.drill)), result, isOutdated };
+type OnceTested = (result: ProbeResult | undefined, now: View, judge: (report: DrillView) => Judgement) => Judgement;
+
+/**
+ * Makes a function that judges the result of a drill, once there is one and unless a service has been changed since.
+ * Deploying just what the drill has tested is no such change.
+ */
+function judgeOfResults(): OnceTested {
+  let known: { design: string; specs: string } | undefined;
+  return (result, now, judge) => {
+    if (!result?.drill) return { ...unmet(result ? messages.drillRunning : messages.drillNotRun), result };
+    const design = designOf(now);
+    if (known?.design !== design) known = { design, specs: specsOf(now) };
+    const isUndeployed = result.drill.specs !== known.specs;
+    const isOutdated = isUndeployed && result.drill.design !== design;
+    return { ...(isOutdated ? unmet(messages.drillOutdated) : judge(result.drill)), result, isOutdated, isUndeployed };
+  };
+}
+
+/** What the copy of the lab shows about a failure. Why? can say more about a service with an `id`. */
+function causeIn(copy: View, report: DrillView, { port }: Drill, allowed: Allowance): StuckService | undefined {
+  const { failed, end, lost } = report;
+  // An event that explains its own failure may have stopped a service on purpose.
+  if (failed) return failed.unmet && failed.timeout === undefined ? undefined : stuckService(copy, port);
+  if (end?.failure) return stuckService(copy, port);
+  // Where orders may be lost, a backup is being tested, and the verdict says what was wrong with that.
+  const cause = lost <= allowed.lost ? whyNoticed(copy, report, port) : allowed.lost === 0 && whyLost(copy, report);
+  return cause ? { cause } : undefined;
 }
 
 /** The cluster has passed a drill. */
@@ -175,20 +198,18 @@ export function survives(id: string, drill: Drill, allowed: Allowance): Predicat
     name: nameOf(id),
     ...polled(probe),
     ...(allowed.best !== undefined && { best: { of: allowed.lost > 0 ? 'lost' : 'noticed', n: allowed.best } }),
-    begin:
-      () =>
-      ({ now, resultOf }) => {
+    begin() {
+      const onceTested = judgeOfResults();
+      return ({ now, resultOf }) => {
         const result = resultOf?.(probe);
         return onceTested(result, now, (report) => {
-          // An event that explains its own failure may have stopped a service on purpose.
-          const { failed, end } = report;
-          const hasBrokenDown = failed ? !failed.unmet || failed.timeout !== undefined : end?.failure !== undefined;
-          const stuck = hasBrokenDown && result?.afterDrill && stuckService(result.afterDrill, drill.port);
           const verdict = verdictOn(report, drill, allowed);
-          if (!stuck) return verdict;
-          return { ...withCauses(verdict, [stuck.cause]), stuck: { serviceId: stuck.id, symptom: verdict.message! } };
+          const found = !verdict.met && result?.afterDrill && causeIn(result.afterDrill, report, drill, allowed);
+          if (!found) return verdict;
+          return { ...withCauses(verdict, [found.cause]), stuck: { serviceId: found.id, symptom: verdict.message! } };
         });
-      },
+      };
+    },
   };
 }
 
@@ -196,9 +217,9 @@ export function survives(id: string, drill: Drill, allowed: Allowance): Predicat
 export const afterDrill = (check: Predicate, id: string): Predicate => ({
   ...check,
   followsDrill: nameOf(id),
-  begin:
-    () =>
-    ({ now, answers, resultOf, probeOf }) => {
+  begin() {
+    const onceTested = judgeOfResults();
+    return ({ now, answers, resultOf, probeOf }) => {
       const probe = probeOf?.(nameOf(id));
       const result = probe && resultOf?.(probe);
       return onceTested(result, now, () => {
@@ -209,5 +230,6 @@ export const afterDrill = (check: Predicate, id: string): Predicate => ({
         const { met: holds, message } = check.begin(copy)({ now: copy, answers });
         return holds || !message ? { met: holds } : unmet(messages.drillLeft, { what: message });
       });
-    },
+    };
+  },
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { DrillReport } from '../../../../src/lab/index.ts';
 import type { Judgement } from '../../../../src/lessons/checks/predicate.ts';
 import { drillOf } from '../../../../src/lessons/model/drills.ts';
-import { drillToPlay, requirementsOf } from '../../../../src/ui/project/requirements.ts';
+import { drillToPlay, obstacleIn, requirementsOf } from '../../../../src/ui/project/requirements.ts';
 import { readLesson } from '../../../support/content.ts';
 
 const { checks: all } = (await readLesson('shop-releases')).steps[0]!;
@@ -23,6 +23,8 @@ test("a file that can't be deployed is one failure, and no lesson is blamed for 
   const rows = rowsOf(refused, refused, refused);
   expect(rows.map(({ state }) => state)).toEqual(['met', 'failed', 'open', 'open']);
   expect(rows[1]).toMatchObject({ reason: 'No.', taughtIn: [] });
+  expect(obstacleIn(rows)).toBe(rows[1]);
+  expect(obstacleIn(rowsOf(passed, refused, passed))).toBeUndefined();
 });
 
 test("a failed command's output is shown where the reason doesn't already quote all of it", () => {

@@ -24,7 +24,8 @@ export function headline(
 ): string {
   const told = (title: DrillEvent['title']): string =>
     host === undefined ? title[locale] : fill(title[locale], { host: code(host) });
-  if (failed) return fill(w.failed, { event: told(failed.title) });
+  // An event that found no host for its service never happened.
+  if (failed && failed.mishap?.is !== 'notRunning') return fill(w.failed, { event: told(failed.title) });
   if (end || !event) return end ? w.over : w.calm;
   return isRetrying ? fill(w.waiting, { event: told(event) }) : told(event);
 }
