@@ -17,11 +17,11 @@ beforeDrills:
   - title: { en: The test deploys `stack.yml`, ko: 테스트가 `stack.yml`을 배포해요 }
     run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
     deploys: true
+    unmet: { en: "The test couldn't deploy `stack.yml`: {output}", ko: '`stack.yml`을 배포하지 못했어요: {output}' }
+  - title: { en: The stack runs `db`, ko: 스택에서 `db` 서비스가 실행 중이에요 }
+    run: docker service ps -q -f desired-state=running shop_db 2>/dev/null | grep -q .
     unmet:
-      {
-        en: "`stack.yml` doesn't deploy from a new shell: {output}",
-        ko: '새 셸에서 `stack.yml`을 배포하지 못했어요: {output}',
-      }
+      { en: "`stack.yml` doesn't run a service `db` yet.", ko: '`stack.yml`에서 실행하는 `db` 서비스가 아직 없어요.' }
 
 steps:
   move:

@@ -13,11 +13,15 @@ beforeDrills:
   - title: { en: The test deploys `stack.yml`, ko: 테스트가 `stack.yml`을 배포해요 }
     run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
     deploys: true
+    unmet: { en: "The test couldn't deploy `stack.yml`: {output}", ko: '`stack.yml`을 배포하지 못했어요: {output}' }
+  - title: { en: The stack runs `db`, ko: 스택에서 `db` 서비스가 실행 중이에요 }
+    run: docker service ps -q -f desired-state=running shop_db 2>/dev/null | grep -q .
     unmet:
-      {
-        en: "`stack.yml` doesn't deploy from a new shell: {output}",
-        ko: '새 셸에서 `stack.yml`을 배포하지 못했어요: {output}',
-      }
+      { en: "`stack.yml` doesn't run a service `db` yet.", ko: '`stack.yml`에서 실행하는 `db` 서비스가 아직 없어요.' }
+  - title: { en: The stack runs `pay`, ko: 스택에서 `pay` 서비스가 실행 중이에요 }
+    run: docker service ps -q -f desired-state=running shop_pay 2>/dev/null | grep -q .
+    unmet:
+      { en: "`stack.yml` doesn't run a service `pay` yet.", ko: '`stack.yml`에서 실행하는 `pay` 서비스가 아직 없어요.' }
 
 steps:
   connect:
@@ -31,7 +35,10 @@ steps:
           orders: /api/orders
           events:
             - title:
-                { en: '`shop_pay` tries to connect to the database', ko: '`shop_pay`가 데이터베이스에 접속을 시도해요' }
+                {
+                  en: '`shop_pay` tries the database, and must be kept out',
+                  ko: '데이터베이스에 접속하려는 `shop_pay`를 막아야 해요',
+                }
               run: |
                 addresses=$(export DOCKER_HOST=ssh://$(docker service ps -f desired-state=running --format '{{.Node}}' shop_db); docker inspect -f '{{range .NetworkSettings.Networks}}{{.IPAddress}} {{end}}' $(docker ps -qf name=shop_db))
                 export DOCKER_HOST=ssh://$(docker service ps -f desired-state=running --format '{{.Node}}' shop_pay | head -1)
@@ -40,7 +47,7 @@ steps:
               unmet:
                 {
                   en: '`shop_pay` connected to the database at {output}, over a network that they share.',
-                  ko: '`shop_pay`가 함께 쓰는 네트워크를 통해 {output}의 데이터베이스에 접속했어요.',
+                  ko: '`shop_pay`가 데이터베이스와 같은 네트워크에 있어서 {output}에 접속할 수 있었어요.',
                 }
               wait: 5s
       - id: bare
@@ -84,11 +91,12 @@ steps:
         drill:
           expect: Little Teapot
           orders: /api/orders
-          noticed: 0
+          # A new task may get a request in the instant before it listens. A real gap costs a customer in every update.
+          noticed: 1
           focus: shop_pay
           events:
-            - title: { en: Every task of `shop_pay` is replaced, ko: '`shop_pay`의 태스크를 모두 교체해요' }
-              run: docker service update --quiet --force shop_pay
+            - title: { en: '`shop_pay` is updated three times', ko: '`shop_pay`를 세 번 업데이트해요' }
+              run: for week in 1 2 3; do docker service update --quiet --force shop_pay || exit; done
               timeout: 10m
       - { id: running, service: shop_pay, image: 'demo/pay:1', after: cards, taughtIn: [stacks] }
       - id: closed

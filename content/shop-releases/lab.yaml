@@ -28,11 +28,7 @@ beforeDrills:
   - title: { en: The test deploys `stack.yml`, ko: 테스트가 `stack.yml`을 배포해요 }
     run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
     deploys: true
-    unmet:
-      {
-        en: "`stack.yml` doesn't deploy from a new shell: {output}",
-        ko: '새 셸에서 `stack.yml`을 배포하지 못했어요: {output}',
-      }
+    unmet: { en: "The test couldn't deploy `stack.yml`: {output}", ko: '`stack.yml`을 배포하지 못했어요: {output}' }
   - title: { en: 'The old service `shop` has been removed', ko: '기존 서비스 `shop`이 삭제됐어요' }
     run: '! docker service inspect shop >/dev/null 2>&1'
     unmet:
@@ -61,10 +57,11 @@ steps:
               # Traefik may take this long to forget the old tasks, which is a gap rather than a lasting outage.
               wait: 15s
             - title: { en: The owner checks the version, ko: 사장님이 버전을 확인해요 }
+              # If nobody answers, the customers' verdict says why.
               run: |
                 served=$(for n in 1 2 3; do curl -s -m 3 192.168.99.10$n; done | grep -o 'Little Teapot [0-9.]*' | sort -u | xargs)
                 echo "$served"
-                test "$served" = 'Little Teapot 1.1'
+                test -z "$served" || test "$served" = 'Little Teapot 1.1'
               within: 30s
               unmet:
                 {

@@ -15,11 +15,15 @@ beforeDrills:
   - title: { en: The test deploys `stack.yml`, ko: 테스트가 `stack.yml`을 배포해요 }
     run: docker stack deploy --quiet --detach=false --prune -c shop/stack.yml shop >/dev/null
     deploys: true
+    unmet: { en: "The test couldn't deploy `stack.yml`: {output}", ko: '`stack.yml`을 배포하지 못했어요: {output}' }
+  - title: { en: The stack runs `db`, ko: 스택에서 `db` 서비스가 실행 중이에요 }
+    run: docker service ps -q -f desired-state=running shop_db 2>/dev/null | grep -q .
     unmet:
-      {
-        en: "`stack.yml` doesn't deploy from a new shell: {output}",
-        ko: '새 셸에서 `stack.yml`을 배포하지 못했어요: {output}',
-      }
+      { en: "`stack.yml` doesn't run a service `db` yet.", ko: '`stack.yml`에서 실행하는 `db` 서비스가 아직 없어요.' }
+  - title: { en: The stack runs `pay`, ko: 스택에서 `pay` 서비스가 실행 중이에요 }
+    run: docker service ps -q -f desired-state=running shop_pay 2>/dev/null | grep -q .
+    unmet:
+      { en: "`stack.yml` doesn't run a service `pay` yet.", ko: '`stack.yml`에서 실행하는 `pay` 서비스가 아직 없어요.' }
 
 steps:
   prepare:
@@ -54,10 +58,11 @@ steps:
               # Traefik may take this long to forget the old tasks, which is a gap rather than a lasting outage.
               wait: 15s
             - title: { en: The owner checks the version, ko: 사장님이 버전을 확인해요 }
+              # If nobody answers, the customers' verdict says why.
               run: |
                 served=$(for n in 1 2 3; do curl -s -m 3 192.168.99.10$n; done | grep -o 'Little Teapot [0-9.]*' | sort -u | xargs)
                 echo "$served"
-                test "$served" = 'Little Teapot 1.1'
+                test -z "$served" || test "$served" = 'Little Teapot 1.1'
               within: 30s
               unmet:
                 {
@@ -107,11 +112,11 @@ steps:
               wait: 45s
             - title: { en: The small servers have got none of them, ko: 작은 서버에는 그 태스크가 배치되지 않았어요 }
               run: |
-                ! docker stack ps -f desired-state=running --format '{{.Name}} {{.Node}} {{.Image}}' shop | grep -vE ' (traefik|nginx)' | grep -oE '^\S+ swarm-manager[23]'
+                docker stack ps -f desired-state=running --format '{{.Name}} {{.Node}} {{.Image}}' shop | grep -vE ' (traefik|nginx)' | grep -E '^\S+ swarm-manager[23]' | cut -d' ' -f1 | head -1 | { ! grep .; }
               unmet:
                 {
-                  en: 'Nothing keeps new tasks off the small servers, so one landed there: {output}.',
-                  ko: '작은 서버에 새 태스크가 배치되는 것을 막는 설정이 없어요. 배치된 태스크: {output}',
+                  en: 'Nothing keeps new tasks off the small servers, so {output} landed on one.',
+                  ko: '작은 서버에 새 태스크가 배치되는 것을 막는 설정이 없어서, {output|이/가} 그곳에 배치됐어요.',
                 }
       - keeps: shop-servers/server
       - keeps: shop-releases/good
