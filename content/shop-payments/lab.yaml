@@ -16,10 +16,12 @@ beforeDrills:
     unmet: { en: "The test couldn't deploy `stack.yml`: {output}", ko: '`stack.yml`을 배포하지 못했어요: {output}' }
   - title: { en: The stack runs `db`, ko: 스택에서 `db` 서비스가 실행 중이에요 }
     run: docker service ps -q -f desired-state=running shop_db 2>/dev/null | grep -q .
+    quiet: true
     unmet:
       { en: "`stack.yml` doesn't run a service `db` yet.", ko: '`stack.yml`에서 실행하는 `db` 서비스가 아직 없어요.' }
   - title: { en: The stack runs `pay`, ko: 스택에서 `pay` 서비스가 실행 중이에요 }
     run: docker service ps -q -f desired-state=running shop_pay 2>/dev/null | grep -q .
+    quiet: true
     unmet:
       { en: "`stack.yml` doesn't run a service `pay` yet.", ko: '`stack.yml`에서 실행하는 `pay` 서비스가 아직 없어요.' }
 

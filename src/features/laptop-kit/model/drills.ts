@@ -60,7 +60,8 @@ function drillTasks(drill: Drill, hosts: readonly string[]): Task[] {
   const host = hosts.find((name) => [...before, ...events].every(({ power }) => power?.host !== name)) ?? hosts[0]!;
   const countLost = `sort ${confirmed} | comm -23 - <(curl -s ${host}:${port}${orders} | sort) | wc -l`;
   return [
-    ...before.flatMap(stage),
+    // A quiet preparation only checks that the test can run.
+    ...before.filter(({ quiet }) => !quiet).flatMap(stage),
     { kind: 'customers', values: { host }, command: customerLoop(host, drill) },
     ...events.flatMap(stage),
     { kind: 'lostOrders', command: countLost },
