@@ -26,8 +26,8 @@ proxy:
         - drills: run
       unmet: good
       message:
-        en: '19 customers noticed. The last error page said: 502 Bad Gateway'
-        ko: '고객 19명이 오류를 겪었어요. 마지막 오류 페이지: 502 Bad Gateway'
+        en: '18 customers noticed. The last error page said: 502 Bad Gateway'
+        ko: '고객 18명이 오류를 겪었어요. 마지막 오류 페이지: 502 Bad Gateway'
     # No proxy
     - actions:
         - drills: run
