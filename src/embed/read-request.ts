@@ -10,6 +10,8 @@ const request = variants({
   theme: { theme: oneOf('auto', 'light', 'dark') },
   lang: { lang: short },
   script: { script: short },
+  restore: { state: text() },
+  unsaved: {},
   // The frame also tells its readers of one that is too long.
   exercise: { exercise: text() },
   exec: { line: short, host: optional(short) },

@@ -13,7 +13,7 @@ export function readingPage(lesson: Lesson, text: Text, locale: Locale): Reading
   const w = embedWords[locale];
   const scope = { lesson, locale, references: text, host: firstHost(lesson), live: drawLivePart };
   return {
-    words: { stepOf: w.stepOf, readingCost: w.readingCost, notKept: w.notKept },
+    words: { stepOf: w.stepOf, readingCost: w.readingCost, kept: w.kept, notKept: w.notKept },
     controls: render(
       <>
         <StepChoice at={0} all={lesson.steps.length} w={w} />

@@ -24,6 +24,7 @@ export const attributes = [
   'theme',
   'controls',
   'start',
+  'remember',
 ] as const;
 
 export type Attribute = (typeof attributes)[number];

@@ -1,12 +1,14 @@
 import type addButtons from '../../features/runnable-docs/embed/buttons/index.ts';
-import type { Locale } from '../../ui/words/index.ts';
 import { elementWords } from '../../ui/words/sections.ts';
 import { incidentFolder } from '../../ui/embedded/frame-page.ts';
 import { readEnvelope, type LabEvent, type LabRequest } from '../../ui/embedded/messages.ts';
+import { openFrame } from '../../ui/embedded/open-frame.ts';
+import { localeAround } from '../../ui/embedded/page-locale.ts';
 import { addProperties, attributes, setAttribute, takeEarlierProperties } from './attributes.ts';
 import { Channel } from './channel.ts';
 import { isOnDark } from '../../ui/embedded/colours.ts';
 import { ownExercise } from './exercise.ts';
+import { storageKey } from './storage-key.ts';
 import { stretch } from '../../ui/embedded/stretch.ts';
 import { border, styles } from './styles.ts';
 
@@ -17,9 +19,6 @@ import { border, styles } from './styles.ts';
  */
 
 const base = new URL('.', (document.currentScript as HTMLScriptElement).src);
-
-/** Milliseconds to wait for the first message of a frame that has loaded. */
-const greeting = 2_000;
 
 class SwarmLab extends HTMLElement {
   static readonly observedAttributes = [...attributes, 'lang'];
@@ -32,6 +31,7 @@ class SwarmLab extends HTMLElement {
   #shown = '';
   /** Set while the frame fills the window. */
   #collapse: (() => void) | undefined;
+  #storageKey: string | undefined;
   #gone = new AbortController();
 
   connectedCallback(): void {
@@ -118,10 +118,6 @@ class SwarmLab extends HTMLElement {
     return theme === 'light' || theme === 'dark' ? theme : isOnDark(this) ? 'dark' : 'light';
   }
 
-  get #language(): Locale {
-    return /^ko\b/i.test(this.closest<HTMLElement>('[lang]')?.lang ?? '') ? 'ko' : 'en';
-  }
-
   /** Draws the lab again if its attributes have changed. */
   #update(): void {
     if (!this.#isOutdated || !this.#frame) return;
@@ -140,6 +136,8 @@ class SwarmLab extends HTMLElement {
     }
     if (this.getAttribute('start') === 'visible') query['run'] = 'visible';
     if (this.#isAuto()) query['height'] = 'auto';
+    this.#storageKey = storageKey(this);
+    if (this.#storageKey) query['remember'] = '1';
     // Makes the frame wait for the exercise, even if the reader has already pressed the button.
     if (!lesson) query['own'] = '1';
     const experiment = this.getAttribute('experiment');
@@ -147,7 +145,7 @@ class SwarmLab extends HTMLElement {
     const folders = experiment ? [lesson || '-', experiment] : lesson ? [lesson] : [];
     this.#show(folders.map((name) => `${encodeURIComponent(name)}/`).join(''), query, (address) =>
       // The lesson does not exist, or the page's policy blocks the frame.
-      this.#explain(`no lab at ${address}`, { missing: folders.join('/') }),
+      this.#explain(`no lab at ${address}`, { missing: folders.join('/') }, address),
     );
     const { signal } = this.#gone;
     addEventListener('message', (event) => this.#greeted(event), { signal });
@@ -168,23 +166,15 @@ class SwarmLab extends HTMLElement {
 
   /** Shows a page in the frame. If it sends no message after loading, calls back with its address. */
   #show(page: string, query: Record<string, string>, otherwise: (address: string) => void): void {
-    const [theme, language] = [this.#theme, this.#language];
+    const [theme, language] = [this.#theme, localeAround(this)];
     this.#shown = `${theme} ${language}`;
-    // A server adds index.html to the address of a folder. From a file, such as on a USB stick, the address must
-    // contain it.
-    const file = base.protocol === 'file:' ? 'index.html' : '';
-    const { href } = new URL(`${language}/${page}${file}?${new URLSearchParams({ theme, ...query })}`, base);
     const frame = document.createElement('iframe');
-    frame.src = href;
+    const search = String(new URLSearchParams({ theme, ...query }));
+    openFrame(frame, new URL(`${language}/${page}`, base), search, () => this.#channel.isOpen, otherwise);
     frame.loading = 'lazy';
     const texts = [...this.childNodes].map((node) => (node.nodeName === 'SCRIPT' ? '' : node.textContent));
     frame.title = texts.join('').trim().slice(0, 100) || 'Swarmbox';
     frame.allow = 'clipboard-write';
-    frame.addEventListener('load', () => {
-      setTimeout(() => {
-        if (!this.#channel.isOpen && this.#frame === frame) otherwise(href);
-      }, greeting);
-    });
     // Where the frame has not loaded, paper shows the element's content and commands.
     const commands = document.createElement('pre');
     commands.textContent = this.getAttribute('run');
@@ -215,6 +205,8 @@ class SwarmLab extends HTMLElement {
           },
         )
         .catch((error: unknown) => this.#tell({ type: 'error', message: (error as Error).message }));
+    const key = this.#storageKey;
+    if (key) this.#channel.ask({ type: 'restore', state: localStorage.getItem(key) ?? '' }).catch(() => undefined);
     this.#channel.sendWaiting();
   }
 
@@ -222,12 +214,13 @@ class SwarmLab extends HTMLElement {
    * Says in the lab's place what is missing, above the element's content. The text comes from a page of the site, which
    * knows the lessons.
    */
-  #explain(message: string, query: Record<string, string>): void {
+  #explain(message: string, query: Record<string, string>, failed?: string): void {
     this.#tell({ type: 'error', message });
     this.#channel.close(message);
-    this.#show('', query, () => {
+    this.#show('', query, (address) => {
       const text = document.createElement('p');
-      text.textContent = elementWords[this.#language].notShown;
+      const w = elementWords[localeAround(this)];
+      text.textContent = `${w.notShown} ${w.noAnswer} ${failed ?? address}`;
       this.#frame?.parentElement?.replaceWith(text);
     });
     this.shadowRoot!.querySelector('slot')!.className = 'shown';
@@ -237,16 +230,26 @@ class SwarmLab extends HTMLElement {
     if (event.type === 'expand') this.#expand(event.expanded);
     if (event.type === 'size' && this.#isAuto() && !this.#collapse) this.#setHeight(event.height + 2 * border);
     if (event.type === 'size') this.#frame!.parentElement!.style.setProperty('--print', `${event.printHeight ?? 0}px`);
+    if (event.type === 'state') return this.#store(event.state);
     const { type, ...detail } = event;
     delete detail.swarmbox;
     this.dispatchEvent(new CustomEvent(type, { detail }));
+  }
+
+  #store(state: string): void {
+    try {
+      localStorage.setItem(this.#storageKey!, state);
+    } catch (error) {
+      this.#channel.ask({ type: 'unsaved' }).catch(() => undefined);
+      this.#tell({ type: 'error', message: String(error) });
+    }
   }
 
   /**
    * Sends the page's present theme and language to the frame. Colours may take a moment to change, so it checks twice.
    */
   #follow(again = true): void {
-    const [theme, lang] = [this.#theme, this.#language];
+    const [theme, lang] = [this.#theme, localeAround(this)];
     if (again) setTimeout(() => this.#frame && this.#follow(false), 400);
     if (this.#shown === `${theme} ${lang}`) return;
     this.#shown = `${theme} ${lang}`;

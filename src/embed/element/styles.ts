@@ -19,6 +19,7 @@ div { height: 420px }
 @media print { div { min-height: var(--print) } }
 slot, pre { display: none }
 slot.shown { display: contents }
+p { overflow-wrap: anywhere }
 pre { white-space: pre-wrap }
 @media print {
   div:not(.there) { display: none }

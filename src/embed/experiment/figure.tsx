@@ -113,7 +113,7 @@ const refuse = (): never => {
 };
 const { tell } = connect({
   ...{ run: refuse, exec: refuse, read: refuse, write: refuse, goal: refuse, goto: refuse },
-  ...{ script: refuse, exercise: refuse },
+  ...{ script: refuse, exercise: refuse, restore: refuse, unsaved: refuse },
   reset: () => reopen(),
   theme: ({ theme }) => showTheme(theme),
   lang({ lang }) {

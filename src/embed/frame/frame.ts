@@ -59,6 +59,15 @@ function deferred<T>(): { promise: Promise<T>; resolve: (value: T) => void } {
   return { promise: new Promise<T>((each) => (resolve = each)), resolve };
 }
 
+/** The step that was on screen in a remembered state: see lab/remembered.ts. */
+function stepIn(state: string): string | undefined {
+  try {
+    return String((JSON.parse(state) as { step: unknown }).step);
+  } catch {
+    return undefined;
+  }
+}
+
 class Frame {
   readonly #query = new URLSearchParams(location.search);
   readonly #showTheme = followTheme(this.#query.get('theme') ?? 'auto');
@@ -70,6 +79,9 @@ class Frame {
   #exerciseSteps: readonly string[] | undefined;
   /** Resolves when the exercise has arrived; undefined if none is expected. */
   readonly #given = this.#query.has('own') || inAddress ? deferred<void>() : undefined;
+  /** Resolves to what the page has stored; undefined if it stores nothing. */
+  readonly #stored = this.#query.has('remember') && parent !== self ? deferred<string>() : undefined;
+  readonly #firstStep = this.#step;
   /** Why the incident in the address can't be opened. */
   #badIncident: string | undefined;
   #running: Promise<RunningLab | undefined> | undefined;
@@ -112,6 +124,13 @@ class Frame {
       this.#script = packed;
       this.#showOrigin();
     },
+    restore: async ({ state }) => {
+      await this.#given?.promise;
+      const step = stepIn(state);
+      if (step !== undefined && this.#chooseStep(step)) find('#note')!.textContent = w.continues;
+      this.#stored?.resolve(state);
+    },
+    unsaved: async () => (await this.#running)?.warnUnsaved(),
     exercise: (request) => {
       if (lesson !== undefined) throw new Error('exercise: this frame shows a lesson');
       if (this.#running && !(this.#given && this.#exercise === undefined))
@@ -130,7 +149,7 @@ class Frame {
     this.#showFirstStep();
     this.#showOrigin();
     const [own, whole] = files.sizes;
-    const size = (isApart() ? whole : own) + (isIncident ? files.incidentSize : 0);
+    const size = (isApart() || !files.worker ? whole : own) + (isIncident ? files.incidentSize : 0);
     find('#cost')!.textContent = fill(w.cost, { n: size });
     find('#run')!.addEventListener('click', ({ detail }) => void this.#run(detail > 0));
     const full = find('#full') as HTMLAnchorElement;
@@ -156,7 +175,13 @@ class Frame {
     await load('lab.css', 'lesson.css', `texts/${locale}/${lesson}.js`, 'reader.js');
     if (this.#running) return;
     const { swarmboxReader } = self as unknown as { swarmboxReader: typeof showText };
-    this.#reader = swarmboxReader({ lessonPage, size, tell: this.#tell, chooseStep: (id) => this.#chooseStep(id) });
+    this.#reader = swarmboxReader({
+      lessonPage,
+      size,
+      isKept: this.#stored !== undefined,
+      tell: this.#tell,
+      chooseStep: (id) => this.#chooseStep(id),
+    });
   }
 
   #reportHeight(): void {
@@ -255,9 +280,10 @@ class Frame {
     const pressed = document.activeElement === button;
     button.setAttribute('aria-busy', 'true');
     said.textContent = w.loading;
-    this.#running = this.#load().catch(() => {
-      this.#tell({ type: 'error', message: 'the lab could not be loaded' });
-      said.textContent = w.notLoaded;
+    this.#running = this.#load().catch((error: unknown) => {
+      const { message } = error as Error;
+      this.#tell({ type: 'error', message: `the lab could not be loaded: ${message}` });
+      said.textContent = `${w.notLoaded}\n${message}`;
       return undefined;
     });
     const lab = await this.#running;
@@ -288,6 +314,7 @@ class Frame {
       (this.#hasText || framePage.text === 'always') && `texts/${lesson}.js`,
     );
     if (this.#script === undefined) await this.#given?.promise;
+    const state = await this.#stored?.promise;
     const { swarmboxLab, swarmboxLesson, swarmboxChallenge, swarmboxText, swarmboxIncident } = self as unknown as {
       swarmboxLab: StartLab;
       swarmboxLesson?: Lesson;
@@ -310,6 +337,7 @@ class Frame {
       exercise: this.#exercise,
       step: this.#step,
       script: this.#script,
+      memory: state === undefined ? undefined : { state, firstStep: this.#firstStep },
       worker,
       startWorker: start,
       tell: this.#tell,

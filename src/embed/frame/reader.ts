@@ -17,13 +17,15 @@ export interface ReadingPage {
   /** The HTML of the header's buttons, and of the text. */
   readonly controls: string;
   readonly text: string;
-  readonly words: Pick<EmbedWords, 'stepOf' | 'readingCost' | 'notKept'>;
+  readonly words: Pick<EmbedWords, 'stepOf' | 'readingCost' | 'kept' | 'notKept'>;
 }
 
 interface Poster {
   readonly lessonPage: string | undefined;
   /** The KB that the lab takes. */
   readonly size: number;
+  /** Whether the embedding page stores the lab. */
+  readonly isKept: boolean;
   readonly chooseStep: (id: string) => void;
   readonly tell: (event: LabEvent) => void;
 }
@@ -43,11 +45,11 @@ const all = (selector: string, within: ParentNode = document): HTMLElement[] => 
 /** The buttons that need the lab, and so start it. */
 const labButtons = '[data-run], [data-edit], [data-visit]';
 
-export default function showText({ lessonPage, size, chooseStep, tell }: Poster): Reader {
+export default function showText({ lessonPage, size, isKept, chooseStep, tell }: Poster): Reader {
   const page = (self as unknown as { swarmboxReading: ReadingPage }).swarmboxReading;
   const text = insert(page, lessonPage);
   find('#cost').textContent = fill(page.words.readingCost, { n: size });
-  if (!isPackaged()) find('#cost').append(` ${page.words.notKept}`);
+  if (!isPackaged()) find('#cost').append(` ${isKept ? page.words.kept : page.words.notKept}`);
   const steps = all('[data-poster]').map(({ dataset }) => dataset['poster']!);
   const follow = (): void => {
     const at = all('[data-poster]').findIndex(({ hidden }) => !hidden);

@@ -20,20 +20,32 @@ interface Props extends TextProps {
   first: string;
   /** The exercise as the embedding page contains it; undefined for a lesson. */
   source: string | undefined;
+  keeping: Keeping;
 }
 
+/** Whether the embedding page stores the lab. */
+export type Keeping = 'kept' | 'not kept' | 'failed';
+
 /** A lesson, a challenge or an exercise in a frame. */
-export function EmbeddedLab({ isDraft, controls, first, source, ...text }: Props): JSX.Element {
+export function EmbeddedLab({ isDraft, controls, first, source, keeping, ...text }: Props): JSX.Element {
   const page = useLab();
   const { t, locale } = page;
   const w = embedWords[locale];
   return (
     <FrameLayout {...{ isDraft, source }} title={text.exercise.lesson.title[locale]} steps={<Steps w={w} />}>
+      {keeping === 'failed' && (
+        <p class="unsaved" role="alert">
+          {w.unsaved}
+        </p>
+      )}
       <div class="work">
         <EmbeddedText {...text} />
         <section class="lab" aria-label={t.lab}>
           {/* A package's own page says what is kept. */}
-          <LessonPanes tools={!isPackaged() && <p>{w.notKept}</p>} notice={<GoalStatus />}>
+          <LessonPanes
+            tools={!isPackaged() && <p>{keeping === 'kept' ? w.kept : w.notKept}</p>}
+            notice={<GoalStatus />}
+          >
             {controls ? (
               <TimeBar t={t} onReset={() => page.lesson!.restartStep(first)}>
                 {!isDraft && !isPackaged() && <ShareButton t={t} onClick={() => void shareLab(page, source)} />}

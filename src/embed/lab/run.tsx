@@ -13,7 +13,7 @@ import { MarkupContext } from '../../ui/controls/RichText.tsx';
 import type { LabPage } from '../../ui/lab/lab-page.ts';
 import type { Locale } from '../../ui/words/index.ts';
 import { asSaved } from '../../ui/embedded/fragment.ts';
-import { EmbeddedLab } from './EmbeddedLab.tsx';
+import { EmbeddedLab, type Keeping } from './EmbeddedLab.tsx';
 import { createFramedPage } from '../../ui/embedded/framed-page.ts';
 import { textOfExercise } from '../../ui/embedded/lesson-text.ts';
 import { leaveWheel } from './mouse-wheel.ts';
@@ -25,6 +25,7 @@ import { startExpanding } from '../../ui/embedded/expand.ts';
 import { markStepSections } from '../../ui/lesson/steps/step-sections.ts';
 import { Prose } from '../../ui/lesson/text/Prose.tsx';
 import { linkInFrame, watchText } from '../frame/text-links.ts';
+import { readState, tellState } from './remembered.ts';
 import { arrange, type Reading } from './arrange.ts';
 import { localeOf } from '../../i18n/text.ts';
 
@@ -38,14 +39,18 @@ interface Prepared extends Omit<LabOptions, 'exercise'> {
 
 /** Draws the lab and starts it. */
 export function run(options: Prepared): RunningLab {
-  const { source, view, controls, isDraft = false, tell, lessonPage, challenge } = options;
+  const { source, view, controls, isDraft = false, tell, lessonPage, challenge, memory } = options;
   let { exercise } = options;
+  let keeping: Keeping = memory ? 'kept' : 'not kept';
   let text = options.text ?? textOfExercise(exercise);
   const page = createPage(options);
   const runner = page.lesson!;
   const incident = options.incident?.attach(page);
   /** The step at which the lab starts, also after a reset. */
-  const first = isDraft ? exercise.lesson.steps[0]!.id : runner.shownStep;
+  const first =
+    isDraft || memory
+      ? (stepFor(exercise.lesson, memory?.firstStep) ?? exercise.lesson.steps[0]!).id
+      : runner.shownStep;
   const root = Object.assign(document.createElement('div'), { id: 'app', className: 'frame app' });
   /** A lesson in another language, such as Japanese, has the English interface. Its fonts depend on this. */
   const { lang } = document.documentElement;
@@ -61,7 +66,9 @@ export function run(options: Prepared): RunningLab {
           {incident ? (
             <incident.Screen {...{ locale, controls, lessonPage }} />
           ) : (
-            <EmbeddedLab {...{ exercise, source, first, controls, text, locale, lessonPage, challenge, isDraft }} />
+            <EmbeddedLab
+              {...{ exercise, source, first, controls, text, locale, lessonPage, challenge, isDraft, keeping }}
+            />
           )}
         </MarkupContext.Provider>
       </LabContext.Provider>,
@@ -91,6 +98,7 @@ export function run(options: Prepared): RunningLab {
     tell({ type: 'ready' });
   });
   tellPage(page, runner, tell, incident?.isSolutionShown);
+  if (memory) tellState(page, source, tell);
   void page.open();
   return {
     ...requests,
@@ -110,6 +118,10 @@ export function run(options: Prepared): RunningLab {
       else runner.restartStep(step);
     },
     setLocale: draw,
+    warnUnsaved: () => {
+      keeping = 'failed';
+      draw(page.locale);
+    },
     revise: (lesson, revised, locale) => {
       runner.revise(lesson);
       exercise = { ...exercise, lesson: runner.lesson };
@@ -124,6 +136,8 @@ function createPage({
   challenge,
   incident,
   recorded,
+  memory,
+  source,
   step,
   locale,
   diagram,
@@ -135,6 +149,7 @@ function createPage({
   const header = headerFor(lesson);
   const wanted = stepsIn(recorded?.script.lines ?? []).at(-1) ?? step;
   const first = stepFor(lesson, wanted) ?? lesson.steps[0]!;
+  const { lab, progress } = readState(memory?.state ?? '', source);
   return createFramedPage({
     ...{ locale, diagram, focus, header, worker, startWorker },
     name: lesson.id,
@@ -144,7 +159,8 @@ function createPage({
       first: { id: first.id, from: 'progress' },
       ...(challenge && { challenge: challenge.content }),
     },
-    saved: recorded && asSaved(recorded, header),
+    savedProgress: progress,
+    saved: recorded ? asSaved(recorded, header) : lab,
   });
 }
 

@@ -19,6 +19,9 @@ export class Scorecard {
     this.#lab = lab;
     this.#runner = runner;
     this.#isSolutionShown = isSolutionShown;
+    // The page may have remembered an earlier visit.
+    for (const [step, state] of Object.entries(runner.progress.current.steps))
+      if (runner.progress.isSolved(step)) this.#solved.set(step, state === 'shown');
   }
 
   /** Call it in an effect, so that it sees each step at the moment it is solved. */

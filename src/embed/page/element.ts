@@ -37,6 +37,8 @@ export interface SwarmLabAttributes {
   theme?: Exclude<Theme, 'auto'> | undefined;
   controls?: '0' | '1' | undefined;
   start?: 'visible' | undefined;
+  /** Keeps the reader's cluster and progress in the page's `localStorage`. */
+  remember?: boolean | '' | undefined;
 }
 
 /** The events of the element, with their details. */

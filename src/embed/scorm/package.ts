@@ -7,6 +7,7 @@ import type { LessonText } from '../../ui/embedded/lesson-text.ts';
 import { fill, type Locale } from '../../ui/words/index.ts';
 import { scormWords } from '../../ui/words/sections.ts';
 import { exerciseFragment } from '../../sharing/exercise-address.ts';
+import { withoutSite } from '../build/without-site.ts';
 import { manifest, type PackageName } from './manifest.ts';
 import { escapeTitle, identifierOf, pageOf, slugOf } from './names.ts';
 import type { PackagePage } from './player.ts';
@@ -161,11 +162,8 @@ export async function makePackage(
       files[`${folder}texts/${lesson.id}.js`] as Uint8Array | undefined,
     );
     for (const file of experiments.files) files[folder + file] ??= await read(file);
-    for (const frame of [frameOf(lesson, locale), ...experiments.frames]) {
-      // A package does not contain the site's worker. The emulator is in one file, as for sandboxed frames.
-      const html = new TextDecoder().decode(await read(frame)).replace(/"worker":"[^"]*"/, '"worker":""');
-      files[folder + frame] = text.encode(html);
-    }
+    for (const frame of [frameOf(lesson, locale), ...experiments.frames])
+      files[folder + frame] = text.encode(withoutSite(new TextDecoder().decode(await read(frame))));
     files[pageOf(lesson)] = text.encode(await page(lesson, locale));
   }
   files['imsmanifest.xml'] = text.encode(manifest(nameOf(lessons, locale, title), lessons, locale, Object.keys(files)));

@@ -1,7 +1,7 @@
 /** A script with this nonce is allowed by the page's policy: see build/policy.ts. */
 const nonce = document.currentScript?.nonce ?? '';
 
-/** Loads a style sheet or a classic script. Scripts run in the order of the calls. Rejects if the file can't be fetched. */
+/** Loads a style sheet or a classic script. Scripts run in the order of the calls. If the file can't be fetched, the error's message is its address. */
 export function loadFile(address: string): Promise<void> {
   const element = new URL(address).pathname.endsWith('.css')
     ? Object.assign(document.createElement('link'), { rel: 'stylesheet', href: address })
@@ -10,7 +10,7 @@ export function loadFile(address: string): Promise<void> {
     element.onload = () => resolve();
     element.onerror = () => {
       element.remove();
-      reject(new Error('not loaded'));
+      reject(new Error(address.replace(/\?.*/, '')));
     };
     document.head.append(element);
   });

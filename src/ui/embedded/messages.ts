@@ -26,6 +26,8 @@ export type LabEvent =
   | ({ type: 'complete'; step: string; left: number; shown: boolean } & ReaderProgress)
   /** The score or an answer has changed. */
   | ({ type: 'progress' } & ReaderProgress)
+  /** The cluster and the progress, for the page to store. Only where the frame's address has `remember`. */
+  | { type: 'state'; state: string }
   | { type: 'error'; message: string };
 
 /** Requests that a page sends to its lab. */
@@ -38,6 +40,10 @@ export type LabRequest =
   | { type: 'lang'; lang: string }
   /** A lab's script as in an address, after `#lab=`. The reader is asked before it runs. */
   | { type: 'script'; script: string }
+  /** The last `state`, or an empty text. A frame whose address has `remember` waits for it. */
+  | { type: 'restore'; state: string }
+  /** The page couldn't store a `state`. The lab warns the reader. */
+  | { type: 'unsaved' }
   /** An exercise of the page's own, as JSON text. */
   | { type: 'exercise'; exercise: string }
   /** Runs a command beside the terminal, where the reader does not see it; answered with a CommandResult. */

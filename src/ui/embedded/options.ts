@@ -35,10 +35,19 @@ export interface LabOptions {
   step: string | undefined;
   /** A lab's script, packed: see fragment.ts. */
   script: string | undefined;
+  /** Only if the embedding page stores the lab. */
+  memory?: PageMemory | undefined;
   worker: Promise<Worker>;
   /** Starts another worker if the present one no longer answers. */
   startWorker: () => Promise<Worker>;
   tell: (event: LabEvent) => void;
+}
+
+export interface PageMemory {
+  /** What the page has stored; empty at first. */
+  readonly state: string;
+  /** The step that the page names, at which a reset starts over. */
+  readonly firstStep: string | undefined;
 }
 
 export interface EmbeddedChallenge {
@@ -71,6 +80,8 @@ export interface RunningLab extends PageRequests {
   /** @throws Error where there is no such step */
   goTo: (step: string) => void;
   setLocale: (locale: Locale) => void;
+  /** Tells the reader that the page no longer stores the lab. */
+  warnUnsaved: () => void;
   /** Shows an edited version of the lesson in the same lab. See `LessonRunner.revise` for what may differ. */
   revise: (lesson: Lesson, text: LessonText, locale: Locale) => void;
 }

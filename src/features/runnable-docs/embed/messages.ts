@@ -39,7 +39,8 @@ export type FromDock =
   | { type: 'leave' }
   | { type: 'hide' }
   /** An attribute is wrong. Without a message, the lab couldn't be loaded. */
-  | { type: 'error'; message?: string };
+  | { type: 'error'; message: string }
+  | { type: 'not loaded'; address: string };
 
 /** The key in a site's `sessionStorage` under which its lab is kept. Pages with other attributes have another lab. */
 export const storageKey = ({ hosts, swarm, engine }: ClusterAttributes): string =>

@@ -18,6 +18,8 @@ export const embed = {
   notLoaded: 'The lab could not be loaded. Check your connection and press the button again.',
   damaged: 'The recorded lab in this link cannot be read. Check that you copied the whole link.',
   mistakes: "This lab's definition has errors.",
+  kept: 'Your progress is saved in this browser.',
+  unsaved: 'This browser has no room left for your progress, so a reload may lose your latest work.',
   notKept: "You'll lose this lab if you close the page.",
   keepIt: 'Open it full size to keep going',
   blocked: "This page doesn't let the lab open a new window. Copy the link and open it yourself.",

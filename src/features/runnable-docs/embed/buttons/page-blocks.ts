@@ -1,3 +1,4 @@
+import { localeAround } from '../../../../ui/embedded/page-locale.ts';
 import { readBlocks, type BlockSource } from '../../../../blocks/page.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { buttonWords } from '../../words/index.ts';
@@ -69,7 +70,7 @@ export class PageBlocks {
   }
 
   get locale(): Locale {
-    return /^ko\b/i.test(this.element.closest<HTMLElement>('[lang]')?.lang ?? '') ? 'ko' : 'en';
+    return localeAround(this.element);
   }
 
   #refreshSoon(): void {

@@ -11,7 +11,7 @@ import { dockWords } from '../../words/index.ts';
 import type { FromDock, ToDock } from '../messages.ts';
 import { DockBlocks } from './dock-blocks.ts';
 import { Dock } from './Dock.tsx';
-import { keepLab, readStoredLab } from './stored-lab.ts';
+import { keepLab, readStoredLab } from '../../../../ui/embedded/stored-lab.ts';
 
 /* The entry of dock-lab.js, which runs after lab.js. */
 

@@ -15,5 +15,5 @@ parent.postMessage({ swarmbox: version, type: 'dock' }, '*', [port2]);
 
 scripts.loadLab('dock-lab.css', 'dock-lab.js').then(
   () => (self as unknown as { swarmboxDock: typeof openDock }).swarmboxDock(port1, worker, scripts.newWorker),
-  () => port1.postMessage({ type: 'error' } satisfies FromDock),
+  (error: unknown) => port1.postMessage({ type: 'not loaded', address: (error as Error).message } satisfies FromDock),
 );

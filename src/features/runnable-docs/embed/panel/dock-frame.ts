@@ -1,7 +1,8 @@
 import { readEnvelope } from '../../../../ui/embedded/messages.ts';
+import { openFrame } from '../../../../ui/embedded/open-frame.ts';
 import type { FromDock, ToDock } from '../messages.ts';
 
-/** Milliseconds from the frame's `load` event until it counts as blocked or broken. It has a script to fetch first. */
+/** Milliseconds that the frame's page may take to fetch the dock's script. */
 const patience = 20_000;
 
 /** The frame in which the lab runs, and the connection to it. Messages wait until it's ready. */
@@ -11,14 +12,20 @@ export class DockFrame {
   #port: MessagePort | undefined;
   #waiting: ToDock[] = [];
 
-  constructor(address: URL, receive: (message: FromDock) => void) {
+  constructor(folder: URL, receive: (message: FromDock) => void) {
     const { element } = this;
-    element.src = address.href;
+    const fail = (address: string): void => receive({ type: 'not loaded', address });
+    let hasGreeted = false;
+    openFrame(element, folder, 'dock', () => hasGreeted, fail);
     element.allow = 'clipboard-write';
-    element.onload = () =>
-      setTimeout(() => this.#port ?? (this.#closed.signal.aborted || receive({ type: 'error' })), patience);
     const connect = ({ source, data, ports: [port] }: MessageEvent<unknown>): void => {
-      if (source !== element.contentWindow || readEnvelope(data)?.['type'] !== 'dock' || !port) return;
+      const type = source === element.contentWindow && readEnvelope(data)?.['type'];
+      if (type === 'hello') {
+        hasGreeted = true;
+        const script = new URL('../dock.js', folder).href;
+        setTimeout(() => this.#port ?? (this.#closed.signal.aborted || fail(script)), patience);
+      }
+      if (type !== 'dock' || !port) return;
       this.#port = port;
       port.onmessage = (event: MessageEvent<FromDock>) => receive(event.data);
       for (const message of this.#waiting.splice(0)) port.postMessage(message);

@@ -1,4 +1,5 @@
 import { isOnDark } from '../../../../ui/embedded/colours.ts';
+import { elementWords } from '../../../../ui/words/sections.ts';
 import { panelWords } from '../../words/index.ts';
 import type { PageBlocks } from '../buttons/page-blocks.ts';
 import type { RunBar } from '../buttons/run-bar.ts';
@@ -103,9 +104,7 @@ export class DockPanel extends HTMLElement {
     const { attributes, path, sources, locale } = this.#page!;
     const key = storageKey(attributes);
     if (this.#lab?.key !== key) this.#lab = { key, text: readStored(key) };
-    // A server adds index.html to the address of a folder, but a file system doesn't.
-    const address = new URL(`${locale}/${base.protocol === 'file:' ? 'index.html' : ''}?dock`, base);
-    this.#frame = new DockFrame(address, (message) => this.#receive(message));
+    this.#frame = new DockFrame(new URL(`${locale}/`, base), (message) => this.#receive(message));
     this.#frame.send({ type: 'open', attributes, saved: this.#lab.text, path, sources, text: linesWithAddresses() });
     this.#sent = { sources };
     this.#sheet.cover(panelWords[locale].starting);
@@ -149,11 +148,17 @@ export class DockPanel extends HTMLElement {
         this.#sheet.setState('hidden');
         return focusPage(this.#sheet.showButton);
       case 'error':
-        this.#sheet.cover(message.message ?? panelWords[page.locale].notLoaded, message.message === undefined);
-        page.element.dispatchEvent(
-          new CustomEvent('error', { detail: { message: message.message ?? 'the lab could not be loaded' } }),
-        );
+        return this.#fail(message.message, message.message);
+      case 'not loaded': {
+        const said = [panelWords[page.locale].notLoaded, elementWords[page.locale].noAnswer, message.address];
+        return this.#fail(said.join(' '), `the lab could not be loaded: ${message.address}`, true);
+      }
     }
+  }
+
+  #fail(forReader: string, message: string, canRetry = false): void {
+    this.#sheet.cover(forReader, canRetry);
+    this.#page!.element.dispatchEvent(new CustomEvent('error', { detail: { message } }));
   }
 
   #showStates({ path, hosts, states }: Extract<FromDock, { type: 'blocks' }>): void {

@@ -1,0 +1,74 @@
+import { expect, type Page } from '@playwright/test';
+import { EmbeddedLab } from '../embed-host.ts';
+import { labTime } from '../fixtures.ts';
+import { element, test } from './host-page.ts';
+
+const exercise = (setup: string): string =>
+  `<script type="application/json">${JSON.stringify({
+    hosts: 1,
+    setup: [setup],
+    steps: ['one', 'two'].map((id) => ({
+      id,
+      title: `Create ${id}`,
+      checks: [{ service: id, running: 1 }],
+      solution: [`docker service create --name ${id} nginx`],
+    })),
+  })}</script>`;
+
+const stored = (page: Page): Promise<string> => page.evaluate(() => Object.values(localStorage).join());
+
+async function started(page: Page): Promise<EmbeddedLab> {
+  const [lab] = await EmbeddedLab.all(page);
+  await lab!.start();
+  return lab!;
+}
+
+test('a lesson continues at its step after a reload, with its cluster', async ({ page, host, baseURL }) => {
+  await host(element(baseURL, '', 'lesson="rolling-updates" remember'));
+  const before = await started(page);
+  await page.evaluate(() => document.querySelector('swarm-lab')!.goto('update'));
+  await before.expectRow(/^root@swarm-manager:~#$/);
+  await before.type('echo 안녕 > note');
+  await expect.poll(() => stored(page), labTime).toMatch(/note.*"step":"update"/);
+  expect(await before.frame.evaluate(() => localStorage.length)).toBe(0);
+
+  await page.reload();
+  const frame = page.frameLocator('swarm-lab iframe');
+  await expect(frame.locator('#note')).toContainText('where you left off');
+  await expect(frame.locator('[data-poster]:visible')).toHaveAttribute('data-poster', 'update');
+  const after = await started(page);
+  await after.type('clear; cat note');
+  await after.expectRow(/^안녕$/);
+});
+
+test('an edited exercise keeps what was solved, in a new cluster', async ({ page, host, baseURL }) => {
+  await host(element(baseURL, exercise('echo old > version'), 'remember'));
+  await (await started(page)).type('docker service create -d --name one nginx');
+  await expect.poll(() => stored(page), labTime).toContain('solved');
+
+  await page.evaluate((html) => {
+    const lab = Object.assign(document.createElement('swarm-lab'), { innerHTML: html, remember: true });
+    lab.addEventListener('progress', ({ detail }) => (document.title = `${detail.score}`));
+    document.querySelector('swarm-lab')!.replaceWith(lab);
+  }, exercise('echo new > version'));
+  await expect(page.frameLocator('swarm-lab iframe').locator('#note')).toContainText('where you left off');
+  const lab = await started(page);
+  await page.evaluate(() => document.querySelector('swarm-lab')!.goto('two'));
+  await lab.expectRow(/^root@swarm-manager:~#$/);
+  await lab.type('cat version; docker service create -d --name two nginx');
+  await lab.expectRow(/^new$/);
+  await expect(page).toHaveTitle('100', labTime);
+});
+
+test('a lab starts over after damaged storage, and warns when storage is full', async ({ page, host, baseURL }) => {
+  await host(element(baseURL, '', 'id="first" hosts="1" remember'));
+  await page.evaluate(() => localStorage.setItem('swarmbox:lab:/#first', '{"format":1,"lines":7'));
+  await page.reload();
+  await page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('', 'QuotaExceededError');
+    };
+  });
+  const lab = await started(page);
+  await expect(lab.frame.getByRole('alert').filter({ hasText: 'no room left' })).toBeVisible();
+});
