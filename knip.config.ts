@@ -35,6 +35,7 @@ export default {
         'tests/conformance/course/{run,write-coverage}.ts',
         'tests/promises/released-types.ts', // for the type checker
         'tests/package/{program.ts,page.tsx}', // checked against the installed types
+        'src/publish/embeds/astro.ts', // compiled by scripts/build/compile.ts
         'src/embed/page/{index,frameworks}.ts', // compiled by scripts/build/compile.ts
       ],
       project: [

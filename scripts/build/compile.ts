@@ -16,6 +16,7 @@ await build({
   input: {
     swarmbox: 'src/bin/swarmbox.ts',
     library: 'src/library/index.ts',
+    astro: 'src/publish/embeds/astro.ts',
     threads: 'src/features/rehearsal/cli/trial-threads.ts',
     grading: 'src/features/classroom/cli/grading-thread.ts',
   },
@@ -49,7 +50,8 @@ await build({
 });
 
 await build({
-  input: { library: 'src/library/index.ts', embed: 'src/embed/page/index.ts' },
+  input: { library: 'src/library/index.ts', embed: 'src/embed/page/index.ts', astro: 'src/publish/embeds/astro.ts' },
+  external: ['astro'],
   plugins: [dts({ dtsOnly: true })],
   checks: { bundlerTimings: false },
   output: { dir: 'lib/esm' },

@@ -18,6 +18,7 @@ const commands: Readonly<Record<string, { is: string; run: () => Promise<unknown
   translate: { is: "Start a translation of your course's interface", run: () => import('./commands/translate.ts') },
   build: { is: 'Build your course as a static site', run: () => import('./commands/build.ts') },
   prove: { is: 'Check that a course or <swarm-lab> exercise can be solved', run: () => import('./commands/prove.ts') },
+  embed: { is: 'Write the files that labs in your own site need', run: () => import('./commands/embed.ts') },
   scorm: { is: 'Package a course or exercises for an LMS', run: () => import('./commands/scorm.ts') },
   rehearse: {
     is: 'Show what `docker stack deploy` would do with a stack file',

@@ -2,7 +2,7 @@ import { packageName, packageRepository } from './package-folder.ts';
 
 /** Where `swarmbox` stands for the package, rather than for the command or a clone's folder. */
 const asPackage =
-  /(?<=from '|node_modules\/)swarmbox(?![\w-])|(?<=[" ])swarmbox(?=@(?:git|\$))|(?<=`)swarmbox(?=\/embed`)/g;
+  /(?<=from '|node_modules\/)swarmbox(?![\w-])|(?<=[" ])swarmbox(?=@(?:git|\$))|(?<=`)swarmbox(?=\/(?:embed|astro)`)/g;
 
 /**
  * The manual and the starter are written for a package called `swarmbox`, in a repository at git.example. This puts the

@@ -20,10 +20,15 @@ export class OutputFolder {
   get problem(): string | undefined {
     if (!existsSync(this.path)) return undefined;
     if (!statSync(this.path).isDirectory()) return `${this.path} is a file. Name a folder with --out.`;
-    const names = readdirSync(this.path);
-    return names.includes(listFile) || names.every(isForHost)
-      ? undefined
-      : `${this.path} has files that \`swarmbox build\` didn't write. Name a new or empty folder with --out.`;
+    return this.hasOtherFiles
+      ? `${this.path} has files that \`swarmbox build\` didn't write. Name a new or empty folder with --out.`
+      : undefined;
+  }
+
+  /** Whether it has files, but no list from an earlier build. */
+  get hasOtherFiles(): boolean {
+    const names = existsSync(this.path) ? readdirSync(this.path) : [];
+    return !names.includes(listFile) && !names.every(isForHost);
   }
 
   /** Notes the files of a new build, and removes those that only the last one had. */

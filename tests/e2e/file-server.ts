@@ -21,7 +21,7 @@ export interface FileServer {
 }
 
 /** Serves a built site as a folder (`/docs/swarm/`) on a free port of this machine. All other paths are missing. */
-export async function serveIn(folder: string, site = 'dist'): Promise<FileServer> {
+export async function serveIn(folder: string, site = 'dist', { hasIndexes = true } = {}): Promise<FileServer> {
   const requests: string[] = [];
   const server = createServer(({ url = '/' }, response) => {
     const path = decodeURIComponent(new URL(url, 'http://server').pathname);
@@ -32,7 +32,7 @@ export async function serveIn(folder: string, site = 'dist'): Promise<FileServer
       return void response.writeHead(301, { location: `${path}/` }).end();
     }
     const file = isFolder ? join(named, 'index.html') : named;
-    const found = path.startsWith(folder) && existsSync(file);
+    const found = path.startsWith(folder) && existsSync(file) && (hasIndexes || !isFolder);
     requests.push(`${found ? 200 : 404} ${path}`);
     response.writeHead(found ? 200 : 404, {
       'content-type': found ? (types[extname(file)] ?? 'application/octet-stream') : types['.html'],

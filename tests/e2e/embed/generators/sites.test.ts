@@ -12,10 +12,10 @@ import { errorsOf } from '../host-page.ts';
 import { generators, type Generator, type Lines } from './generators.ts';
 import { tutorial } from './tutorial.ts';
 
-/** The first example of docs/guides/embedding.md, for the site at `address`. */
+/** The first two examples of docs/guides/embedding.md, for the site at `address`. */
 function linesFor(address: string): Lines {
-  const [, example] = /```html\n(.*?)```/s.exec(readFileSync('docs/guides/embedding.md', 'utf8'))!;
-  const [script, element] = example!.replaceAll('https://swarmbox.example', address).split('\n\n');
+  const page = readFileSync('docs/guides/embedding.md', 'utf8').replaceAll('https://swarmbox.example', address);
+  const [script, element] = [...page.matchAll(/```html\n(.*?)```/gs)].map(([, example]) => example);
   return { script: /src="(.*?)"/.exec(script!)![1]!, element: element!.trim() };
 }
 

@@ -1,0 +1,65 @@
+import { extname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { AstroIntegration } from 'astro';
+import { lookup } from 'mrmime';
+import { writeFiles } from '../write-site.ts';
+import { embedFiles, embedFolder, type Selection } from './embed-files.ts';
+import { pageScript, type RunButtons } from './page-script.ts';
+
+/* What other sites import as `swarmbox/astro`. */
+
+export interface SwarmboxOptions extends Selection {
+  /** Adds Run buttons to the shell blocks of every page, or of some. */
+  readonly runButtons?: boolean | RunButtons | undefined;
+}
+
+const optionNames = ['lessons', 'languages', 'runButtons'];
+const folder = `swarmbox/${embedFolder}/`;
+
+/** A config file is often JavaScript, which no type checker reads. */
+function checkOptions(options: SwarmboxOptions): void {
+  const unknown = Object.keys(options).find((name) => !optionNames.includes(name));
+  if (unknown) throw new Error(`swarmbox() has no option "${unknown}". Its options are ${optionNames.join(', ')}.`);
+  for (const name of ['lessons', 'languages'] as const)
+    if (options[name] !== undefined && !Array.isArray(options[name]))
+      throw new Error(`swarmbox() needs a list for "${name}": ${name}: [${JSON.stringify(options[name])}]`);
+}
+
+/** Lets every page of an Astro or Starlight site use `<swarm-lab>`, in `astro dev` and in the build. */
+export default function swarmbox(options: SwarmboxOptions = {}): AstroIntegration {
+  let files: ReturnType<typeof embedFiles>;
+  let base: string;
+  return {
+    name: 'swarmbox',
+    hooks: {
+      'astro:config:setup': ({ config, injectScript }) => {
+        checkOptions(options);
+        files = embedFiles(options);
+        base = new URL(`/${config.base}/`.replace(/\/+/g, '/'), 'http://site').pathname;
+        const { runButtons } = options;
+        injectScript(
+          'head-inline',
+          pageScript(base, `${folder}embed.js`, runButtons === true ? {} : runButtons || undefined),
+        );
+      },
+      'astro:server:setup': ({ server }) => {
+        server.middlewares.use((request, response, next) => {
+          // Astro has already taken the base off `url`.
+          const [path = ''] = (request.originalUrl ?? '').split('?');
+          if (!path.startsWith(base + folder)) return next();
+          const file = path.slice((base + folder).length).replace(/\/$/, '/index.html');
+          const read = files.get(file);
+          response.writeHead(read ? 200 : 404, { 'content-type': (read && lookup(extname(file))) ?? 'text/plain' });
+          response.end(read?.() ?? 'Not found');
+        });
+      },
+      'astro:build:done': ({ dir, logger }) => {
+        writeFiles(
+          join(fileURLToPath(dir), folder),
+          [...files].map(([file, read]) => [file, read()] as const),
+        );
+        logger.info(`Added ${files.size} files for labs to ${folder}`);
+      },
+    },
+  };
+}
