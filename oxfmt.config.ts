@@ -8,6 +8,7 @@ export default defineConfig({
     // Generated or recorded.
     'data/images.json',
     'docs/reference/checks.md',
+    'docs/reference/embeddable.md',
     'docs/reference/emulator/emulated.md',
     'public/schemas',
     'src/emulator/images/hub/table.json',

@@ -6,6 +6,7 @@ import {
   lessonsDoc,
   lessonsDocPath,
 } from '../../../scripts/generate/lessons-doc.ts';
+import { embeddableDoc, embeddableDocPath } from '../../../scripts/generate/embeddable-doc.ts';
 import { components } from '../../../src/course/text/components.ts';
 import { noteKinds } from '../../../src/lessons/model/document.ts';
 import { readSample, text } from './sample.ts';
@@ -13,6 +14,10 @@ import { readSample, text } from './sample.ts';
 test('the tables in docs/reference/lessons.md and experiments.md are current (npx node scripts/generate/lessons-doc.ts)', async () => {
   expect(readFileSync(lessonsDocPath, 'utf8')).toBe(await lessonsDoc());
   expect(readFileSync(experimentsDocPath, 'utf8')).toBe(await experimentsDoc());
+});
+
+test('docs/reference/embeddable.md is current (npm run generate)', () => {
+  expect(readFileSync(embeddableDocPath, 'utf8')).toBe(embeddableDoc());
 });
 
 test('the description of <Note> names every kind', () => {
