@@ -7,6 +7,8 @@ export interface MarkdownBlock extends BlockSource {
   readonly start: number;
   /** The number of the line on which its node in the syntax tree begins. */
   readonly nodeLine: number;
+  /** Only for a `<pre>`. With markup inside, its lines may not be those of the file. */
+  readonly html?: 'text' | 'markup' | undefined;
 }
 
 export interface MarkdownPage {
@@ -64,10 +66,12 @@ export function findBlocks(root: Root, lines: readonly string[]): MarkdownPage {
     const { start, end } = node.position!;
     if (node.type === 'code') {
       const info = readInfo(`${node.lang ?? ''} ${node.meta ?? ''}`.trim());
-      const place = { nodeLine: start.line, start: start.line - (node.data?.isIndented ? 1 : 0) };
+      const { isIndented, html, start: first = start.line - (isIndented ? 1 : 0) } = node.data ?? {};
       blocks.push({
         ...info,
-        ...place,
+        nodeLine: start.line,
+        start: first,
+        html,
         text: node.value,
         lead,
         options: `${inherited} ${options} ${info.options}`.trim(),

@@ -1,10 +1,11 @@
-import type { Parents, Root } from 'mdast';
+import type { Code, Parents, Root } from 'mdast';
 import remarkFrontmatter from 'remark-frontmatter';
 import remarkParse from 'remark-parse';
 import { unified, type PluggableList } from 'unified';
 import { optionsComment } from '../page.ts';
 import { quoteCallouts } from './callouts.ts';
 import { fencedLines, indentOf, outdented } from './fences.ts';
+import { markPreBlocks, preMarker, withPreBlocks } from './pre-blocks.ts';
 
 /* Parses a page that was written for any of the usual site generators. Every rewrite keeps the numbers of its lines. */
 
@@ -62,11 +63,14 @@ function requireLimits(lines: readonly string[]): void {
 declare module 'mdast' {
   interface CodeData {
     isIndented?: true;
+    /** For a `<pre>`, the index of the line that has its first line, and what it holds. */
+    start?: number;
+    html?: 'text' | 'markup';
   }
 }
 
 /**
- * The syntax tree of a page. HTML never forms blocks in it, so the Markdown between two tags is always read.
+ * The syntax tree of a page. Only `<pre>` forms a block of HTML in it, so the Markdown between other tags is always read.
  * @param plugins further syntax, such as tables
  * @throws RangeError if the page is too long, or nested too deeply
  */
@@ -78,14 +82,15 @@ export function parseMarkdown(lines: readonly string[], plugins: PluggableList =
     .use(remarkFrontmatter, ['yaml', 'toml'])
     .use(plugins);
 
-  const parse = (text: string): Root => {
+  const parse = (text: string, preBlocks: readonly Code[]): Root => {
     const visit = (parent: Parents): void => {
       parent.children = parent.children.flatMap((node): Root['children'] => {
         if ('children' in node) visit(node);
-        if (node.type !== 'code' || /[`~]/.test(text[node.position!.start.offset!]!)) return [node];
+        if (node.type !== 'code' || /[`~]/.test(text[node.position!.start.offset!]!))
+          return withPreBlocks(node, preBlocks);
         // Generators without indented code allow fences to be indented, along with the text around them.
-        if (/^\s*(?:```|~~~)/m.test(node.value))
-          return parse('\n'.repeat(node.position!.start.line - 1) + node.value).children;
+        if (/^\s*(?:```|~~~)/m.test(node.value) || preMarker.test(node.value.trimStart()))
+          return parse('\n'.repeat(node.position!.start.line - 1) + node.value, preBlocks).children;
         return [{ ...node, data: { isIndented: true } }];
       });
     };
@@ -93,6 +98,10 @@ export function parseMarkdown(lines: readonly string[], plugins: PluggableList =
     visit(root);
     return root;
   };
-  const rewrites = [withoutInvisible, withOutdentedFences, quoteCallouts, withoutInstructions];
-  return parse(rewrites.reduce((text, rewrite) => rewrite(text), lines.map(withPlainFences)).join('\n'));
+  const rewritten = (source: readonly string[]): string =>
+    withoutInstructions(quoteCallouts(withOutdentedFences(source))).join('\n');
+  const visible = withoutInvisible(lines.map(withPlainFences));
+  const root = parse(rewritten(visible), []);
+  const marked = markPreBlocks(visible, root);
+  return marked.blocks.length === 0 ? root : parse(rewritten(marked.lines), marked.blocks);
 }

@@ -6,6 +6,11 @@ import { readMarkdown, type MarkdownBlock, type MarkdownPage } from '../../../bl
 /** Many times the longest page of Docker's manual. */
 const maxBytes = 1024 * 1024;
 
+/** The tags of a `<pre>` that share a line with its content, and whatever is beyond them on that line. */
+const [preOpening, preClosing] = [/^.*<(?:pre|code)\b[^>]*>/i, /<\/(?:code|pre)>.*/i];
+
+const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+
 /** A Markdown file, whose samples can be rewritten without changing anything else in it. */
 export class PageFile {
   readonly path: string;
@@ -32,18 +37,32 @@ export class PageFile {
     return this.#lines.join('').replace(/\r\n?/g, '\n');
   }
 
-  replaceSample(ofCommand: MarkdownBlock, command: BlockCommand, output: readonly string[]): void {
+  /** Returns false, and changes nothing, if the new sample would break the block or lose its markup. */
+  replaceSample(ofCommand: MarkdownBlock, command: BlockCommand, output: readonly string[]): boolean {
     const { sample, sampleLine, isSampleInNextBlock } = command;
     const { blocks } = this.markdown;
-    const first = blocks[blocks.indexOf(ofCommand) + (isSampleInNextBlock ? 1 : 0)]!.start + sampleLine;
+    const { start, html } = blocks[blocks.indexOf(ofCommand) + (isSampleInNextBlock ? 1 : 0)]!;
+    if (html === 'markup' || output.some((line) => /^\s*(?:```|~~~)/.test(line))) return false;
+    const first = start + sampleLine;
+    const old = this.#lines.slice(first, first + sample.length);
     // What lists and quotations put before a line of the old sample belongs before the new ones too.
     const shown = sample.findIndex((line) => line.trim() !== '');
-    const inFile = this.#lines[first + shown]!;
-    const indent = inFile.slice(0, Math.max(0, inFile.trimEnd().length - sample[shown]!.trimEnd().length));
+    const [inFile, text] = [old[shown]!, sample[shown]!];
+    const [opening = ''] = (html && preOpening.exec(old[0]!)) || [];
+    const [closing = ''] = (html && preClosing.exec(old.at(-1)!)) || [];
+    const indent = opening
+      ? /^(?:[\s>]|[-*+] |\d+[.)] )*/.exec(opening)![0]
+      : html
+        ? inFile.slice(0, Math.max(0, inFile.search(/[^\s>]/) - text.search(/[^\s>]/)))
+        : inFile.slice(0, Math.max(0, inFile.trimEnd().length - text.trimEnd().length));
     const [ending] = /\r\n?|\n/.exec(inFile) ?? ['\n'];
     const margin = indent.replace(/[^\s>]/g, ' ');
+    const lines = (output.length === 0 && (opening || closing) ? [''] : output).map((line, i) =>
+      (((i === 0 && opening) || margin) + (html ? escaped(line) : line)).trimEnd(),
+    );
     for (const i of sample.keys()) this.#edits.set(first + i, '');
-    this.#edits.set(first, output.map((each) => (margin + each).trimEnd() + ending).join(''));
+    this.#edits.set(first, lines.length === 0 ? '' : lines.join(ending) + closing + ending);
+    return true;
   }
 
   /** Writes the new samples, in the encoding that the file had. */

@@ -220,10 +220,8 @@ class Entries {
       return { status: 'outdated', reason: `${reason} It wasn't updated, because ${failure.place} failed before it.` };
     if (showsProblem(output, command.sample))
       return { status: 'outdated', reason: `${reason} It wasn't updated, because the output shows a problem.` };
-    // Output with a fence in it would end the block.
-    if (isShortened(command.sample) || /^\s*(?:```|~~~)/m.test(output))
+    if (isShortened(command.sample) || !file.replaceSample(source, command, output === '' ? [] : output.split('\n')))
       return { status: 'outdated', reason: `${reason} Update this sample by hand.` };
-    file.replaceSample(source, command, output === '' ? [] : output.split('\n'));
     return { status: 'updated', reason };
   }
 }

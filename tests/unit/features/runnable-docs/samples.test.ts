@@ -70,3 +70,31 @@ describe('updating', () => {
     expect(String(saved)).toBe(text);
   });
 });
+
+describe('a sample in <pre>', () => {
+  const echo = fenced("echo 'a -> b'; echo 'c < d & e'");
+
+  it('is compared, and can show an expected error', async () => {
+    const page = `${echo}<pre>a -&gt; b\nc &lt; d &amp; e</pre>\n\n${echo}<pre>\nwrong\n</pre>\n${fenced('docker rm x')}<pre>Error: No such container: x</pre>`;
+    const { entries } = await testPage(page.replaceAll('\n', '\r\n'), { samples: 'compare' });
+    expect(entries.map(({ status }) => status)).toEqual(['passed', 'outdated', 'passed']);
+  });
+
+  it.each([
+    ['<pre>\nold\n</pre>\n', '<pre>\na -&gt; b\nc &lt; d &amp; e\n</pre>\n'],
+    ['<pre><code>old</code></pre> End\n', '<pre><code>a -&gt; b\nc &lt; d &amp; e</code></pre> End\n'],
+    ['> <pre>\r\n> x &lt; y\r\n> z</pre>\r\n', '> <pre>\r\n> a -&gt; b\r\n> c &lt; d &amp; e</pre>\r\n'],
+    ['- <pre>1\n  2\n  3\n  </pre>\n', '- <pre>a -&gt; b\n  c &lt; d &amp; e\n  </pre>\n'],
+  ])('is updated within the tags of %j', async (before, after) => {
+    const { saved } = await testPage(echo + before, { samples: 'update' });
+    expect(saved.toString()).toBe(echo + after);
+    expect((await testPage(saved, { samples: 'compare' })).entries).toMatchObject([{ status: 'passed' }]);
+  });
+
+  it.each(['<b>old</b>', '1<br>2', '1&#10;2'])('is left to its author if it has the markup %j', async (sample) => {
+    const page = `${echo}<pre>${sample}</pre>\nEnd\n`;
+    const { entries, saved } = await testPage(page, { samples: 'update' });
+    expect(entries).toMatchObject([{ status: 'outdated', reason: expect.stringContaining('by hand') }]);
+    expect(saved.toString()).toBe(page);
+  });
+});
