@@ -1,3 +1,4 @@
+import { introducesFile, isPrinted } from './lead.ts';
 import { readCommands, type Command } from './shell-block.ts';
 
 /** A code block as a page has it, whether it was found in HTML or in Markdown. Whatever it lacks is empty. */
@@ -77,6 +78,7 @@ const asksToSave = (lead: string): boolean =>
 /** Whether a name that the prose mentions can be that of a block. */
 function fits(name: string, { text, language, lead }: BlockSource): boolean {
   if (name.endsWith('Dockerfile')) return /^\s*FROM /m.test(text);
+  if (introducesFile(lead, name) && !/(?:compose|stack).*\.ya?ml$/.test(name) && /^\n*\S/.test(text)) return true;
   // Otherwise the block may be the output of a command that reads the file.
   if (!/\.ya?ml$/.test(name)) return asksToSave(lead);
   // Without its services, a Compose file is a fragment. So is indented YAML that belongs under some key.
@@ -149,8 +151,12 @@ export function classifyBlocks(sources: readonly BlockSource[]): (Block | NoButt
     const source = { ...given, language: given.language.toLowerCase() };
     const { text, language, lead } = source;
     const options = readOptions(source.options);
+    const before = blockIn(blocks.at(-1));
+    const last = before?.commands.at(-1);
+    const found = options.file ? [] : commandsIn(source);
+    const isSample = last?.sample.length === 0 && source.options === '' && isPrinted(found, source, last);
     const commands: BlockCommand[] = [];
-    for (const command of options.file ? [] : commandsIn(source)) {
+    for (const command of isSample ? [] : found) {
       commands.push(withFile(command, earlier));
       earlier += `${command.text}\n`;
     }
@@ -160,15 +166,13 @@ export function classifyBlocks(sources: readonly BlockSource[]): (Block | NoButt
     }
 
     // The block may belong to the last command before it, as the file that it edits or as its output.
-    const before = blockIn(blocks.at(-1));
-    const last = before?.commands.at(-1);
     const replaceLast = (...instead: BlockCommand[]): void => {
       const rest = [...before!.commands.slice(0, -1), ...instead];
       blocks[i - 1] = rest.length > 0 ? { ...before!, commands: rest } : 'editor';
     };
     const edited = last && !last.file && editedBy(last);
     const isShortened = omission.test(text);
-    const name = !isShortened && (edited || nameOf(source, sources.slice(i + 1)));
+    const name = !isShortened && !isSample && (edited || nameOf(source, sources.slice(i + 1)));
     // Saving something to add would replace the longer file that it belongs in.
     const isAddition =
       /\badd\b|추가/i.test(lead) &&
@@ -182,7 +186,7 @@ export function classifyBlocks(sources: readonly BlockSource[]): (Block | NoButt
       if (edited) replaceLast();
       earlier += `${path}\n`;
       blocks.push({ commands, lead, options, file: fileOf(path, text) });
-    } else if (isOutput && last?.sample.length === 0) {
+    } else if ((isSample || isOutput) && last?.sample.length === 0) {
       replaceLast({ ...last, sample: text.split('\n'), sampleLine: 0, isSampleInNextBlock: true });
       blocks.push('sample');
     } else blocks.push(isShortened ? 'shortened' : isAddition ? 'addition' : 'unknown');

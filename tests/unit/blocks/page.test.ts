@@ -91,3 +91,50 @@ it('takes a block of output for the sample of the command before it', () => {
   ]);
   expect(read({ text: 'ls' }, { text: 'a = 1', lead: 'Change this setting:' })[0]!.commands[0]!.sample).toEqual([]);
 });
+
+describe('a command in a block of its own', () => {
+  const [init, join] = ['docker swarm init', 'docker swarm join --token <T> 10.0.0.1:2377'];
+
+  it.each([
+    [init, 'You should see a line like this one:', join, ''],
+    ['docker swarm join-token worker', 'Run it once. It prints:', join, 'sh'],
+    [init, '다음과 같이 출력돼요.', join, 'bash'],
+    [init, '', join, 'output'],
+    ['tail -1 /root/up.sh', 'Expected output:', 'docker service ls', ''],
+    ['history -p !!', 'The output looks like this:', 'docker ps', 'text'],
+  ])('is the sample of %j after %j', (command, lead, text, language) => {
+    const [first, second] = read({ text: command, language: 'sh' }, { text, lead, language });
+    expect([first!.commands[0]!.sample, second]).toEqual([[text], undefined]);
+  });
+
+  it.each([
+    ['Copy the command from the output, and run it:', join],
+    ['On each worker, like this:', join],
+    ['출력된 명령을 워커에서 실행하세요.', join],
+    ['', join],
+    ['This prints the nodes:', 'docker node ls'],
+    ['Check the output:', 'docker info'],
+    ['Output:', '$ docker node ls'],
+    ['Output:', 'docker node ls\nID   HOSTNAME'],
+  ])('is run after %j', (lead, text) => {
+    expect(read({ text: init }, { text, lead })[1]?.commands).toHaveLength(1);
+  });
+});
+
+describe('a block below the name of a file', () => {
+  it.each([
+    ['main.py', 'main.py'],
+    ['2. File: api/deps.txt', 'api/deps.txt'],
+    ["We need two files. Here's the complete server.js:", 'server.js'],
+    ['Your nginx.conf should look like this:', 'nginx.conf'],
+    ['alerts.yml', 'alerts.yml'],
+    ['main.py 파일은 다음과 같아요.', 'main.py'],
+  ])('is that file after %j', (lead, path) => {
+    expect(pathOf({ text: 'one\ntwo', lead })).toBe(path);
+  });
+
+  it.each(['In main.py, change this line:', 'The output of main.py:', 'main.py (excerpt)', 'compose.yaml'])(
+    'is not that file after %j',
+    (lead) => expect(pathOf({ text: 'one\ntwo', lead })).toBeUndefined(),
+  );
+});
