@@ -3,7 +3,7 @@ import { basename, dirname, join } from 'node:path';
 import { nearest } from '../../../text/nearest.ts';
 import { needsManager, opensEditor } from '../../../blocks/commands.ts';
 import type { Result } from '../model/runner.ts';
-import { invocationsIn, leadingDocker, runsDocker } from '../../../shell/invocations.ts';
+import { afterOptions, invocationsIn, leadingDocker, runsDocker } from '../../../shell/invocations.ts';
 
 /* A command may fail only because the test lacks something that a reader would have. */
 
@@ -24,6 +24,23 @@ function namesIn(text: string): string[] {
   return wordsIn(words.map((word) => word.replace(/^--?[\w-]+/, '')).join(' '));
 }
 
+/** The folder that a line creates, if all it does is clone a repository into one. */
+function clonedFolder(typed: string): string | undefined {
+  const [only, ...others] = /[<$[{]/.test(typed) ? [] : invocationsIn(typed);
+  if (only?.program !== 'git' || only.args[0] !== 'clone' || others.length > 0) return undefined;
+  const operands = afterOptions(only.args.slice(1), /^(?:-b|--branch|--depth)$/);
+  const folder = basename(operands.at(-1) ?? '', '.git');
+  return operands.length <= 2 && /^\w[\w.-]*$/.test(folder) && operands.every((each) => !each.startsWith('-'))
+    ? folder
+    : undefined;
+}
+
+/** Whether a command that has failed was to write the file that a later one misses. */
+export function failedToWrite({ command, typed }: Result, later: Result): boolean {
+  const written = command && !command.file ? invocationsIn(typed).flatMap(({ writes }) => writes) : [typed];
+  return missedFiles(later).some((missed) => written.some((path) => basename(path) === basename(missed)));
+}
+
 /** Whether a command may have failed only because an earlier one wasn't carried out. */
 export function mayDependOn({ typed, output }: Result, skipped: Result): boolean {
   if (/does not have a previous spec/.test(output)) return runsDocker(skipped.typed, 'service update', 'stack deploy');
@@ -31,6 +48,8 @@ export function mayDependOn({ typed, output }: Result, skipped: Result): boolean
   if (name === 'login') return /denied|unauthorized|no basic auth/i.test(output);
   const onlyUses = /\b(?:rmi?|ls|ps|images|inspect|logs|update|scale|exec)$/.test(name);
   if (onlyUses || (needsManager(typed) && name === 'run')) return false;
+  const clone = clonedFolder(skipped.typed);
+  if (clone !== undefined) return missingFile.test(output) && wordsIn(output).includes(clone);
   const makesFiles = /\b(?:curl|wget)\b|(?<!\S)>/.test(skipped.typed) || opensEditor(skipped.typed);
   const sharesFile = pathsIn(typed).some((path) => skipped.typed.includes(path.replace(/^\.\//, '')));
   const makesFolders = /^(?:sudo +)?(?:git|cd|cp|scp|mkdir|mount)\b|\b(?:tar|unzip) /.test(skipped.typed);

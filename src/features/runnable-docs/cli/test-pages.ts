@@ -4,12 +4,13 @@ import { clusterOf, type ClusterAttributes } from '../../../blocks/cluster.ts';
 import { commandsOf, opensEditor } from '../../../blocks/commands.ts';
 import { readPage } from '../../../blocks/machines.ts';
 import { isMistake, type Outcome } from '../../../blocks/outcome.ts';
-import { isDiscouraged, isOptional } from '../../../blocks/prose.ts';
+import { isDiscouraged } from '../../../blocks/prose.ts';
 import type { Result } from '../model/runner.ts';
 import { runsDocker } from '../../../shell/invocations.ts';
 import { fenceProblem, optionProblem } from './block-problems.ts';
+import { emptyStackWarning, listsEmptyStack } from './empty-stacks.ts';
 import type { HostFile } from './host-files.ts';
-import { fileOnDisk, includedFile, mayDependOn, missedFiles, unsetVariable } from './depends.ts';
+import { failedToWrite, fileOnDisk, includedFile, mayDependOn, missedFiles, unsetVariable } from './depends.ts';
 import type { MarkdownBlock } from '../../../blocks/markdown/find-blocks.ts';
 import type { PageFile } from './page-file.ts';
 import { pastingProblem, repairsFor } from './repairs.ts';
@@ -88,6 +89,7 @@ class Entries {
   readonly #untested: Placed[] = [];
   /** Those that failed. From the first on, the cluster isn't the one that the page describes. */
   readonly #failures: Placed[] = [];
+  readonly #results: Result[] = [];
   readonly #saved = new SavedFiles();
 
   constructor(options: TestOptions, hosts: readonly string[], script: string) {
@@ -109,6 +111,7 @@ class Entries {
         status: 'skipped',
         reason: "The page says not to run it. If that's right, give it the option skip.",
       });
+    this.#results.push(...results);
     const fails = block?.options.fails !== undefined;
     const warningOf = (result: Result): string | undefined =>
       result.warning ?? this.#missingStack(result, block!) ?? this.#emptyVariable(result);
@@ -135,26 +138,24 @@ class Entries {
     const problem = command && pastingProblem(command, source);
     if (problem !== undefined) return { ...entry, status: 'failed', output: '', reason: problem };
     if (outcome === 'passed') this.#saved.add(result, file.path, source);
-    const cause = isMistake(outcome) && this.#missingFor(result, file);
+    const cause = (isMistake(outcome) || listsEmptyStack(result)) && this.#missingFor(result, file);
     if (cause || status === 'not tested') this.#untested.push({ result, place: `${file.path}:${line}` });
     if (cause) return { ...entry, status: 'not tested', reason: cause };
     if (isFailure(entry)) {
-      const earlier = this.#failures.find((each) => mayDependOn(result, each.result));
+      const earlier =
+        this.#failures.findLast((each) => failedToWrite(each.result, result)) ??
+        this.#failures.find((each) => mayDependOn(result, each.result));
       this.#failures.push({ result, place: `${file.path}:${line}` });
       if (earlier) return { ...entry, reason: `${reason ?? ''} It may be a consequence of ${earlier.place}.` };
     }
     return status === 'passed' ? { ...entry, ...this.#checkSample(file, source, result) } : entry;
   }
 
-  /** `docker stack rm` exits with 0 if there's no such stack. That's worth a warning, unless the page allows for it. */
   #missingStack(result: Result, block: Block): string | undefined {
-    const { command, typed, outcome, output } = result;
-    const names = output.match(/(?<=^Nothing found in stack: )\S+/gm);
-    if (!names || !command || outcome !== 'passed' || !runsDocker(typed, 'stack rm')) return undefined;
-    const isExpected =
-      typed.includes('||') || isOptional(block, command) || /Nothing found/.test(command.sample.join());
-    const isExplained = [...this.#untested, ...this.#failures].some((each) => mayDependOn(result, each.result));
-    return isExpected || isExplained ? undefined : `There is no stack named ${names.join(' or ')} to remove.`;
+    if (this.#untested.some((each) => each.result === result)) return undefined;
+    return emptyStackWarning(result, block, this.#results, () =>
+      [...this.#untested, ...this.#failures].some((each) => mayDependOn(result, each.result)),
+    );
   }
 
   /** Docker takes an empty password or setting without complaint. A script that the page loads may set anything. */
@@ -168,6 +169,7 @@ class Entries {
   /** Says what the test lacks for a command that has failed; undefined if the failure is the page's. */
   #missingFor(result: Result, { path, text }: PageFile): string | undefined {
     if (/^(?:docker: unknown command|unknown flag)/m.test(result.output)) return undefined;
+    if (this.#failures.some((each) => failedToWrite(each.result, result))) return undefined;
     const onDisk = this.#options.files ? undefined : fileOnDisk(result, path);
     if (onDisk) return `It needs your ${onDisk.file}. To test it, add "--files ${onDisk.folder}".`;
     const included = includedFile(result, text);

@@ -217,3 +217,55 @@ describe('a command that succeeds without doing its job', () => {
     ).toEqual([undefined, undefined, expect.stringContaining('port 8888'), undefined]);
   });
 });
+
+describe('listing the services of an empty stack', () => {
+  const list = 'docker stack services shop';
+  const file = (image: string): string =>
+    fenced(`services:\n  web:\n    image: ${image}`, 'yaml title=shop.yml') +
+    fenced('docker stack deploy -c shop.yml shop');
+  const lastOf = async (...parts: string[]) => (await entriesOf(...parts)).at(-1)!;
+
+  it('is worth a warning, even after the deployment has failed', async () => {
+    const warned = { status: 'passed', warning: 'The stack shop has no services.' };
+    expect(await lastOf(fenced(list))).toMatchObject(warned);
+    expect(await lastOf(file('[]'), fenced(list))).toMatchObject(warned);
+    expect(await lastOf(fenced('docker stack rm shop'), file('[]'), fenced(list))).toMatchObject(warned);
+  });
+
+  it('is fine if the page has removed the stack, or shows the message', async () => {
+    const plain = { status: 'passed', warning: undefined };
+    expect(await lastOf(file('nginx'), fenced(`docker stack rm shop\n${list}`))).toMatchObject(plain);
+    expect(await lastOf(fenced(`$ ${list}\nNothing found in stack: shop`))).toMatchObject(plain);
+  });
+
+  it("isn't tested if the deployment wasn't", async () => {
+    const last = await lastOf(fenced(`docker stack deploy -c <FILE> shop\n${list}`));
+    expect(last).toMatchObject({ status: 'not tested', warning: undefined });
+  });
+});
+
+describe('a missing file after a clone', () => {
+  const clone = 'git clone https://example.com/team/shop.git';
+  const build = 'docker build -t shop .';
+
+  it('fails if it would not be in the clone', async () => {
+    expect(await statusesOf(fenced(`${clone}\n${build}`))).toEqual(['not tested', 'failed']);
+  });
+
+  it.each([
+    `${clone}\ndocker build -t app shop`,
+    `${clone} src\ncd src\n${build}`,
+    `${clone} .\n${build}`,
+    `${clone} && cd shop\n${build}`,
+    `git clone <URL>\ncd app\n${build}`,
+  ])("isn't tested if it may be: %j", async (lines) => {
+    expect((await statusesOf(fenced(lines))).at(-1)).toBe('not tested');
+  });
+
+  it('fails if the page has failed to write it', async () => {
+    const entries = await entriesOf(
+      fenced(`${clone}\ncd shop\nmkdir Dockerfile\necho FROM nginx > Dockerfile\n${build}`),
+    );
+    expect(entries.at(-1)).toMatchObject({ status: 'failed', reason: expect.stringMatching(/consequence of .*:5\.$/) });
+  });
+});
