@@ -318,3 +318,12 @@ test.describe('on a phone', () => {
     }
   });
 });
+
+for (const style of ['', 'position: relative'])
+  test(`on a phone, Run is 24 pixels high beside a long command, with "${style}"`, async ({ page, host, baseURL }) => {
+    await page.setViewportSize({ width: 360, height: 640 });
+    await host(docs(baseURL, code('$ docker service create --name web --replicas 3 nginx', `style="${style}"`)));
+    const button = new DocsPage(page).button(0);
+    await expect(button).toBeInViewport({ ratio: 1 });
+    expect((await button.boundingBox())!.height).toBeGreaterThanOrEqual(24);
+  });

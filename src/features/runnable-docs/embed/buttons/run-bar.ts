@@ -7,8 +7,7 @@ const styles = new CSSStyleSheet();
 styles.replaceSync(`:host { all: initial; display: block; height: 0 }
 div { position: absolute; z-index: 3; display: flex; gap: 6px; white-space: nowrap; user-select: none }
 button, label { box-sizing: border-box; height: 26px; margin: 0; padding: 0 10px; border: 1px solid #768389; border-radius: 6px; background: #fff; color: #152026; font: 600 12px/24px system-ui, sans-serif; cursor: pointer }
-.slim > * { height: 16px; line-height: 14px }
-.slim ::after { content: ''; position: absolute; inset: 0 0 -14px }
+.slim > * { height: 24px; line-height: 22px }
 .dark > * { background: #152026; color: #eff4f6 }
 div > .primary { border-color: #91c9d4; background: #026477; color: #fff }
 button:focus-visible, label:focus-within { outline: 2px solid #006c93; box-shadow: 0 0 0 4px #fff }
@@ -74,8 +73,10 @@ export class RunBar {
     const left = right - own.width;
     const bottom = top + own.height;
     const covers = this.#hasTextAt(left, bottom);
-    // Until the page may move, the button makes do with the block's padding.
-    if (row.classList.toggle('slim', covers && !this.mayGrow)) top = box.top;
+    // Until the page may move, the button makes do with the block's padding, and the margin above unless that cuts it off.
+    const clips = (frame: Element): boolean =>
+      frame.contains(host.offsetParent) && getComputedStyle(frame).overflow !== 'visible';
+    if (row.classList.toggle('slim', covers && !this.mayGrow)) top = box.top - (frames.some(clips) ? 0 : 8);
     const extra = covers && this.mayGrow ? Math.max(0, bottom + 2 - own.top) : 0;
     if (extra > 0) pre.style.paddingTop = `${parseFloat(getComputedStyle(pre).paddingTop) + extra}px`;
     row.style.translate = `${left - own.left}px ${top - own.top - extra}px`;
