@@ -34,7 +34,7 @@ export const siteLinks = {
       name: 'Write a lesson',
       about: 'Write your own lesson or exercise, and export it for your site or LMS.',
     },
-    embed: { name: 'Use it in your docs', about: 'Put a running cluster into your page with a few lines of HTML.' },
+    embed: { name: 'Use it in your docs', about: 'Add a running cluster or Run buttons to your page.' },
     glossary: { name: 'Glossary', about: 'Swarm’s terms and task states, explained.' },
     emulated: { name: 'What is emulated', about: 'The commands and flags that work here, and what differs.' },
     laptop: { name: 'On your laptop', about: 'Start three real Docker hosts, and take the lessons on them.' },

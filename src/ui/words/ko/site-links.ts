@@ -35,7 +35,7 @@ export const siteLinks: typeof en.siteLinks = {
     plans: { name: '강의 진행안', about: '1시간, 3시간, 반나절, 이틀 과정의 시간표를 준비해 뒀어요.' },
     handouts: { name: '유인물', about: '수업마다 목표와 요점, 명령을 인쇄할 수 있게 정리했어요.' },
     workshop: { name: '수업 만들기', about: '수업이나 실습을 직접 써서 내 사이트나 LMS에 올릴 수 있어요.' },
-    embed: { name: '내 문서에 넣기', about: 'HTML 몇 줄이면 내 페이지에서도 클러스터가 실행돼요.' },
+    embed: { name: '내 문서에 넣기', about: '내 페이지에 클러스터를 넣거나 실행 버튼을 달아요.' },
     glossary: { name: '용어', about: '스웜의 용어와 태스크 상태를 설명해요.' },
     emulated: { name: '에뮬레이션 범위', about: '지원하는 명령과 옵션, 실제와 다른 점을 정리했어요.' },
     laptop: { name: '내 노트북에서', about: '실제 Docker 호스트 세 대를 띄우고 수업을 따라 해요.' },
