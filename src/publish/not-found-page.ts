@@ -5,7 +5,7 @@ const parts = '.skip, .app';
 
 /**
  * Servers have one page for all missing addresses, so it carries a version of itself for each language. The script in
- * 404.astro shows the one that the address names.
+ * 404.astro shows the one that the address names, or else the one that the reader prefers.
  */
 export function addTranslation(page: HTMLElement, language: string, translated: HTMLElement): void {
   // The page's own copies of these run in any case.

@@ -80,12 +80,12 @@ for (const missing of ['nothing', 'ko/nodes/no/such/step/', 'nothing/'])
       const response = await page.goto(server.address + missing);
       expect(response?.status()).toBe(404);
       await expect(page.locator('header.top')).toHaveCSS('display', 'flex');
-      await page.getByRole('button', { name: ko.search }).click();
+      // An address that names no language gets the browser's.
+      const [language, words] = missing.startsWith('ko/') ? (['ko', ko] as const) : (['en', en] as const);
+      await page.getByRole('button', { name: words.search }).click();
       await page.getByRole('searchbox').fill('quorum');
       await expect(page.locator('.finder a').first()).toBeVisible();
-      await page.getByRole('button', { name: ko.close }).click();
-      // An address that names no language gets the page in both.
-      const language = missing.startsWith('ko/') ? 'ko' : 'en';
+      await page.getByRole('button', { name: words.close }).click();
       await page.getByRole('link', { name: notFoundWords[language].home }).click();
       await expect(page).toHaveURL(`${server.address}${language}/`);
       expect(server.requests.filter((request) => !request.startsWith('200 '))).toEqual([`404 ${folder}${missing}`]);
