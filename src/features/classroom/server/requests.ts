@@ -26,7 +26,8 @@ import {
 import { isHeader } from '../../../lab/script/valid-header.ts';
 import { isInput } from '../../../lab/script/valid-input.ts';
 import { maxExamMinutes } from '../model/exam.ts';
-import { maxReasonLength, shiftItem, shiftOf } from '../model/marks/assignments.ts';
+import { maxPoints, maxReasonLength, shiftItem, shiftOf } from '../model/marks/assignments.ts';
+import { roundScore } from '../model/marks/entry.ts';
 import { maxLabBytes, progressLimits, type Batch, type TeacherAction } from '../model/protocol.ts';
 import { agendaLimits } from '../../plans/model/agenda.ts';
 import { Refused } from './refused.ts';
@@ -103,7 +104,12 @@ export const item: Schema<string> = (value, ...rest) => {
   const shift = typeof value === 'string' ? shiftOf(value) : undefined;
   return shift === undefined ? name(value, ...rest) : shiftItem(shiftId(shift, ...rest));
 };
+export const points = like<number>(
+  (value) => typeof value === 'number' && value > 0 && value <= maxPoints && value === roundScore(value),
+  'a number of points',
+);
 export const override = record({
+  outOf: optional(points),
   score: like<number | 'excused'>(
     (score) => score === 'excused' || (typeof score === 'number' && score >= 0 && Number.isFinite(score)),
     'a score or "excused"',

@@ -7,6 +7,9 @@ import type { Identity } from '../protocol.ts';
 /** The most assignments in a class, including withdrawn ones. */
 export const maxAssignments = 200;
 
+/** The most points that an assignment can be worth. */
+export const maxPoints = 1000;
+
 /** The `item` of a shift. That of a lesson or challenge is its ID, which never has a slash. */
 export const shiftItem = (shift: string): string => `shift/${shift}`;
 
@@ -19,6 +22,8 @@ export interface Assignment {
   readonly path: string;
   /** What earns a mark: the IDs that the steps had when it was assigned, or the positions of a shift's incidents. */
   readonly parts: readonly string[];
+  /** What it's worth, shared equally among its parts. By default, each part is worth one point. */
+  readonly points?: number;
   readonly due?: number;
   /** For pages from before database version 6: the IDs of the learners whose due date is waived. A learner only gets their own. */
   readonly excused?: readonly string[];
@@ -35,6 +40,7 @@ export interface ReplayResult extends IncidentGrade {
 
 /** A learner's result in an assignment. Someone who never started has none, which is not the same as a zero. */
 export interface Mark {
+  /** In parts, like `late`, rather than in points. */
   readonly score: number;
   /** How much of the score arrived after the due date. */
   readonly late?: number;
@@ -56,6 +62,8 @@ export interface Mark {
 export interface Override {
   /** An excused assignment is left out of the learner's total. */
   readonly score: number | 'excused';
+  /** The assignment's points when the score was given, if the teacher had set them. */
+  readonly outOf?: number;
   /** The learner sees this too. */
   readonly reason: string;
 }

@@ -6,6 +6,7 @@ import {
   type Entry,
   type Gradebook,
   type GradebookRow,
+  type Override,
 } from './assignments.ts';
 
 /* Combines an assignment, a learner's mark and the teacher's adjustments. Every view and export of marks uses this. */
@@ -16,6 +17,19 @@ export interface Moment {
   readonly exam?: string | null | undefined;
 }
 
+export const outOf = ({ points, parts }: Assignment): number => points ?? parts.length;
+
+/** What this many parts of an assignment are worth. */
+export const pointsFor = ({ points, parts }: Assignment, count: number): number =>
+  points === undefined ? count : roundScore((count * points) / parts.length);
+
+/** An override keeps its share of the points when the teacher changes those. */
+function rescaled({ outOf: given, ...override }: Override, assignment: Assignment): Override {
+  const { score } = override;
+  if (score === 'excused') return override;
+  return { ...override, score: roundScore((score * outOf(assignment)) / (given ?? assignment.parts.length)) };
+}
+
 /** An assignment as it applies to one learner, without a word about the others. */
 export function adjusted({ excused: _excused, due, ...rest }: Assignment, adjustment: Adjustment = {}): Entry {
   const own = due === undefined ? undefined : Math.max(due, adjustment.due ?? due);
@@ -23,7 +37,7 @@ export function adjusted({ excused: _excused, due, ...rest }: Assignment, adjust
     ...rest,
     ...(own !== undefined && own < noDeadline && { due: own }),
     ...(own !== due && { isExtended: true }),
-    ...(adjustment.override && { override: adjustment.override }),
+    ...(adjustment.override && { override: rescaled(adjustment.override, rest) }),
   };
 }
 
@@ -46,22 +60,23 @@ export const isOver = ({ due, isExam, item }: Assignment, { now, exam }: Moment)
   isExam ? shiftOf(item) !== exam : due !== undefined && now > due;
 
 /** The score that counts. Undefined if the learner hasn't started, or no replay has settled the mark yet. */
-export function scoreOf({ mark, override }: Entry, countsLateWork = true): number | 'excused' | undefined {
+export function scoreOf(entry: Entry, countsLateWork = true): number | 'excused' | undefined {
+  const { mark, override } = entry;
   if (override) return override.score;
   if (!mark || mark.isGrading || (mark.unconfirmed && mark.score === 0)) return undefined;
-  return mark.score - (countsLateWork ? 0 : (mark.late ?? 0));
+  return pointsFor(entry, mark.score - (countsLateWork ? 0 : (mark.late ?? 0)));
 }
 
 /** A learner's total, and what it's out of. */
 export function totalOf(entries: readonly Entry[], countsLateWork = true): [total: number, outOf: number] {
-  let [total, outOf] = [0, 0];
+  let [total, most] = [0, 0];
   for (const entry of entries) {
     const score = scoreOf(entry, countsLateWork) ?? 0;
     if (score === 'excused') continue;
     total += score;
-    outOf += entry.parts.length;
+    most += outOf(entry);
   }
-  return [roundScore(total), outOf];
+  return [roundScore(total), roundScore(most)];
 }
 
 /** The total of the scores that the gradebook shows. Unlike an export, it includes those that may still rise. */

@@ -1,7 +1,7 @@
 import type { Language } from '../../../../i18n/text.ts';
 import { toCsv } from '../../../../text/csv.ts';
 import type { Assignment, Entry, GradebookRow } from './assignments.ts';
-import { entryOf, isOver, scoreOf, totalOf, type Moment } from './entry.ts';
+import { entryOf, outOf, isOver, scoreOf, totalOf, type Moment } from './entry.ts';
 
 /*
  * The gradebook as CSV files. What an LMS does with them is taken from its source: `lib/gradebook_importer.rb` in Canvas,
@@ -49,7 +49,7 @@ export function lmsTable(
 ): LmsTable {
   const names = columnNames(assignments, options.language);
   const columns = assignments
-    .map((assignment, i) => ({ assignment, name: names[i]!, outOf: assignment.parts.length }))
+    .map((assignment, i) => ({ assignment, name: names[i]!, outOf: outOf(assignment) }))
     .filter(({ assignment }) => only === undefined || assignment.item === only)
     .filter(({ assignment }) => rows.some((row) => cellOf(entryOf(row, assignment), options) !== undefined));
   const lines = rows
@@ -132,7 +132,7 @@ export const spreadsheetCsv = (
     [
       ...person,
       ...columnNames(assignments, options.language).flatMap((name, i) => [
-        `${name} (/${assignments[i]!.parts.length})`,
+        `${name} (/${outOf(assignments[i]!)})`,
         `${name}: ${status}`,
       ]),
       ...summary,

@@ -17,7 +17,18 @@ import {
 } from '../../../../lab/script/schema.ts';
 import { verdictTexts } from '../../../on-call/model/shift/verdict.ts';
 import { maxExamMinutes } from '../../model/exam.ts';
-import { actionFields, handIn, incident, item, name, orNull, override, standingFields, time } from '../requests.ts';
+import {
+  actionFields,
+  handIn,
+  incident,
+  item,
+  name,
+  orNull,
+  override,
+  points,
+  standingFields,
+  time,
+} from '../requests.ts';
 import type { learnerTables } from '../schema.ts';
 
 /* The tables and columns in an archive, with what each may contain. This is a file format: only add to it. */
@@ -41,6 +52,7 @@ const steps = list(name);
 const note = optional(text());
 const schedule = {
   due: optional(time),
+  points: optional(points),
   // Only in format 1.
   excused: optional(list(short)),
   isExam: optional(boolean),

@@ -1,5 +1,5 @@
 import { noDeadline, type Adjustment, type Override } from '../../model/marks/assignments.ts';
-import { roundScore } from '../../model/marks/entry.ts';
+import { outOf, roundScore } from '../../model/marks/entry.ts';
 import { rowsOf, statement, type Database, type Statement, type Value } from '../database.ts';
 import { memberOf } from '../people/members.ts';
 import { Refused } from '../refused.ts';
@@ -51,8 +51,10 @@ export async function adjust(
   const assignment = (await assignmentsOf(database, code)).find((each) => each.item === item);
   if (!assignment) throw new Refused('no such lesson');
   const score = typeof override?.score === 'number' ? roundScore(override.score) : undefined;
-  if (score !== undefined && score > assignment.parts.length) throw new Refused('not understood');
-  const stored = override ? JSON.stringify({ score: score ?? override.score, reason: override.reason.trim() }) : null;
+  if (score !== undefined && score > outOf(assignment)) throw new Refused('not understood');
+  const stored = override
+    ? JSON.stringify({ score: score ?? override.score, outOf: assignment.points, reason: override.reason.trim() })
+    : null;
   await database.write(
     [
       ...(due === undefined ? [] : [setColumn('due', code, learner, item, due)]),

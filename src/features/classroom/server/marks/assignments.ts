@@ -54,6 +54,8 @@ export interface AssignmentChange {
   readonly item: string;
   /** Null removes the due date, and undefined keeps it. */
   readonly due?: number | null;
+  /** Null makes each part worth one point, and undefined keeps the points. */
+  readonly points?: number | null;
   readonly isWithdrawn?: boolean;
 }
 
@@ -64,7 +66,7 @@ export interface AssignmentChange {
 export async function assign(
   database: Database,
   code: string,
-  { item, due, isWithdrawn }: AssignmentChange,
+  { item, due, points, isWithdrawn }: AssignmentChange,
   findLesson: LessonFinder,
 ): Promise<void> {
   const bodies = await bodiesIn(database, code);
@@ -73,6 +75,7 @@ export async function assign(
   const body = JSON.stringify({
     ...known,
     due: due === null ? undefined : (due ?? known.due),
+    points: points === null ? undefined : (points ?? known.points),
     isWithdrawn,
   });
   await database.write(

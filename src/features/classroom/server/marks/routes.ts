@@ -6,7 +6,7 @@ import { callerOf } from '../caller.ts';
 import type { Classes } from '../classes.ts';
 import { rowsOf } from '../database.ts';
 import { isExamRunning, setExtraTime } from '../exams.ts';
-import { item, learner, maxBatchBody, name, orNull, override, shiftId, time } from '../requests.ts';
+import { item, learner, maxBatchBody, name, orNull, override, points, shiftId, time } from '../requests.ts';
 import { route, teacherRoute, type Routes } from '../route.ts';
 import { adjust, waiverStatements } from './adjustments.ts';
 import { assign } from './assignments.ts';
@@ -26,6 +26,7 @@ export function marksRoutes(classes: Classes): Routes {
       {
         item,
         due: optional(orNull(time)),
+        points: optional(orNull(points)),
         excused: optional(list(short, maxLearners)),
         isWithdrawn: optional(boolean),
       },

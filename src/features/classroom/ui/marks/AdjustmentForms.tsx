@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { maxReasonLength, noDeadline, type Entry, type Override } from '../../model/marks/assignments.ts';
+import { outOf, pointsFor } from '../../model/marks/entry.ts';
 import { markWords } from '../../words/index.ts';
 import { useRequest } from '../state/use-request.ts';
 import { dateValue, endOfMinute, momentText, timeValue } from '../term/dates.ts';
@@ -18,11 +19,12 @@ interface Props {
 }
 
 /** Gives one learner a mark, or excuses them. */
-export function OverrideForm({ locale, entry: { override, mark, parts }, onSave }: Props): JSX.Element {
+export function OverrideForm({ locale, entry, onSave }: Props): JSX.Element {
+  const { override, mark } = entry;
   const w = markWords[locale];
   const [isExcused, setExcused] = useState(override?.score === 'excused');
   const [score, setScore] = useState(
-    String(typeof override?.score === 'number' ? override.score : (mark?.score ?? '')),
+    String(typeof override?.score === 'number' ? override.score : mark ? pointsFor(entry, mark.score) : ''),
   );
   const [reason, setReason] = useState(override?.reason ?? '');
   const { problem, run } = useRequest(locale);
@@ -34,12 +36,12 @@ export function OverrideForm({ locale, entry: { override, mark, parts }, onSave 
     <form class="fields adjustment" onSubmit={submit}>
       <div class="row wrapping inputs">
         <label>
-          <span>{fill(w.scoreOutOf, { n: parts.length })}</span>
+          <span>{fill(w.scoreOutOf, { n: outOf(entry) })}</span>
           <input
             type="number"
             required
             min={0}
-            max={parts.length}
+            max={outOf(entry)}
             step={0.01}
             disabled={isExcused}
             value={score}

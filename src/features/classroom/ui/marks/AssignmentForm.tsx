@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { defaultShift, newShift, ShiftFields } from '../../../on-call/ui/shift/ShiftForm.tsx';
-import { shiftItem, shiftOf, type Assignment } from '../../model/marks/assignments.ts';
+import { maxPoints, shiftItem, shiftOf, type Assignment } from '../../model/marks/assignments.ts';
 import { day } from '../../model/term.ts';
 import { classWords, markWords } from '../../words/index.ts';
 import type { TabProps } from '../board/tab-props.ts';
@@ -18,7 +18,7 @@ interface Props extends TabProps {
   readonly onSaved: () => Promise<void>;
 }
 
-/** Sets homework, changes its due date or withdraws it. */
+/** Sets homework, changes its due date or points, or withdraws it. */
 export function AssignmentForm({
   locale,
   board,
@@ -37,6 +37,7 @@ export function AssignmentForm({
   const [{ date, time }, setDue] = useState(
     firstDue === undefined ? { date: '', time: '23:59' } : { date: dateValue(firstDue), time: timeValue(firstDue) },
   );
+  const [points, setPoints] = useState(String(edited?.points ?? ''));
   const { problem, run } = useRequest(locale);
   if (!edited && choices.length === 0 && !hasShifts) return <p>{w.allAssigned}</p>;
   if (edited?.isExam && shiftOf(edited.item) === board.lastingAction('shift')?.shift) return <p>{w.examRunning}</p>;
@@ -51,7 +52,7 @@ export function AssignmentForm({
       class="fields"
       onSubmit={(event) => {
         event.preventDefault();
-        save({ due });
+        save({ due, points: points === '' ? null : Number(points) });
       }}
     >
       {!edited && (
@@ -79,9 +80,22 @@ export function AssignmentForm({
           <DueAfterEnd {...{ locale, due }} deleteAt={board.news.value?.deleteAt} />
         </>
       )}
+      <label>
+        <span>{w.points}</span>
+        <input
+          type="number"
+          min={0.01}
+          max={maxPoints}
+          step={0.01}
+          aria-describedby="points-help"
+          value={points}
+          onInput={(event) => setPoints(event.currentTarget.value)}
+        />
+        <small id="points-help">{w.pointsHelp}</small>
+      </label>
       {problem && <p role="alert">{problem}</p>}
       <div class="row wrapping">
-        {!edited?.isExam && <button class="btn primary">{edited ? w.save : w.assignNow}</button>}
+        <button class="btn primary">{edited ? w.save : w.assignNow}</button>
         {edited && (
           <button type="button" class="btn" onClick={() => save({ isWithdrawn: true })}>
             {w.withdraw}

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { gradeText } from '../../../on-call/model/shift/marks.ts';
 import type { Assignment, GradebookRow } from '../../model/marks/assignments.ts';
-import { entryOf, type Moment } from '../../model/marks/entry.ts';
+import { entryOf, outOf, type Moment } from '../../model/marks/entry.ts';
 import { markWords } from '../../words/index.ts';
 import { detailsOf } from '../people/describe.ts';
 import { momentText } from '../term/dates.ts';
@@ -51,7 +51,7 @@ function Item({
   const [open, setOpen] = useState<'changeMark' | 'extend'>();
   const buttons = useRef<HTMLDivElement>(null);
   const entry = entryOf(row, assignment);
-  const { item, title, parts, mark, override } = entry;
+  const { item, title, mark, override } = entry;
   const onSave = async (change: AdjustmentChange): Promise<void> => {
     await onAdjust(item, change);
     buttons.current?.querySelector<HTMLElement>('[aria-expanded="true"]')?.focus();
@@ -68,7 +68,7 @@ function Item({
       {w[form]}
     </button>
   );
-  const overridden = override && (override.score === 'excused' ? w.excused : `${override.score} / ${parts.length}`);
+  const overridden = override && (override.score === 'excused' ? w.excused : `${override.score} / ${outOf(entry)}`);
   return (
     <li>
       <b>{title[locale]}</b>

@@ -1,21 +1,21 @@
 import type { JSX } from 'preact';
 import { fill } from '../../../../ui/words/index.ts';
 import type { Entry } from '../../model/marks/assignments.ts';
-import { isOver, type Moment } from '../../model/marks/entry.ts';
+import { isOver, outOf, pointsFor, type Moment } from '../../model/marks/entry.ts';
 import type { MarkWords } from '../../words/index.ts';
 import { scoreText } from './mark-text.ts';
 
 /** A score, with a badge for anything that needs attention. */
 export function MarkView({ w, entry, moment }: { w: MarkWords; entry: Entry; moment: Moment }): JSX.Element {
-  const { mark, override, parts, isExtended, due } = entry;
+  const { mark, override, isExtended, due } = entry;
   const scored = (score: number, text: string): JSX.Element => (
-    <span class={score === parts.length ? 'num full-marks' : 'num'}>{`${text} `}</span>
+    <span class={score === outOf(entry) ? 'num full-marks' : 'num'}>{`${text} `}</span>
   );
   if (override?.score === 'excused') return <span class="badge info">{w.excused}</span>;
   if (override)
     return (
       <>
-        {scored(override.score, `${override.score} / ${parts.length}`)}
+        {scored(override.score, `${override.score} / ${outOf(entry)}`)}
         <span class="badge info">{w.overridden}</span>
       </>
     );
@@ -29,7 +29,7 @@ export function MarkView({ w, entry, moment }: { w: MarkWords; entry: Entry; mom
   const { score, late, isGrading, unconfirmed, sameAs } = mark;
   return (
     <>
-      {scored(score, scoreText(entry, mark))}
+      {scored(pointsFor(entry, score), scoreText(entry, mark))}
       {extension}
       {isGrading && <span class="badge">{w.grading}</span>}
       {late && <span class="badge warn">{late === score ? w.late : fill(w.partlyLate, { n: late })}</span>}

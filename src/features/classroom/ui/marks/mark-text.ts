@@ -1,12 +1,12 @@
 import { fill } from '../../../../ui/words/index.ts';
 import type { Assignment, Entry, Mark } from '../../model/marks/assignments.ts';
-import { isOver, type Moment } from '../../model/marks/entry.ts';
+import { isOver, outOf, pointsFor, type Moment } from '../../model/marks/entry.ts';
 import type { MarkWords } from '../../words/index.ts';
 import { momentText } from '../term/dates.ts';
 
 /** What the replays have earned. */
-export const scoreText = ({ parts }: Assignment, { score, isGrading, unconfirmed }: Mark): string =>
-  `${score === 0 && (isGrading || unconfirmed) ? '?' : score} / ${parts.length}`;
+export const scoreText = (assignment: Assignment, { score, isGrading, unconfirmed }: Mark): string =>
+  `${score === 0 && (isGrading || unconfirmed) ? '?' : pointsFor(assignment, score)} / ${outOf(assignment)}`;
 
 /** What there is to say about a mark besides its score. */
 function notesOn({ score, late, isGrading, unconfirmed, shown, sameAs }: Mark, w: MarkWords): string[] {

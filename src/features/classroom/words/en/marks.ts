@@ -66,6 +66,8 @@ export const marks = {
     "Progress in every lesson, assigned or not, as learners' pages report it. Unlike marks, it isn't verified.",
   // Assignments
   assign: 'Assign homework',
+  points: 'Points',
+  pointsHelp: 'Its steps share them equally. Leave this empty for one point per step or incident.',
   what: 'Lesson, challenge or shift',
   newShift: 'An on-call shift',
   dueDate: 'Due date',

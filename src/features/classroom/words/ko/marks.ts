@@ -65,6 +65,8 @@ export const marks: typeof en.marks = {
     '과제로 내지 않은 수업까지 포함한 진도예요. 학습자의 페이지가 알려 준 값이라 성적과 달리 검증하지 않았어요.',
 
   assign: '과제 내기',
+  points: '배점',
+  pointsHelp: '단계마다 똑같이 나눠요. 비워 두면 단계나 장애 하나에 1점이에요.',
   what: '과제 내용',
   newShift: '온콜 근무',
   dueDate: '마감일',
