@@ -2,12 +2,11 @@ import { networkInterfaces } from 'node:os';
 import { renderUnicodeCompact } from 'uqr';
 import { createClassServer } from '../../features/classroom/server/http.ts';
 import { Classes } from '../../features/classroom/server/classes.ts';
-import type { Database } from '../../features/classroom/server/database.ts';
 import { ErrorLog } from '../../features/classroom/server/error-log.ts';
-import { openPostgres } from '../../features/classroom/server/postgres.ts';
-import { openSqlite } from '../../features/classroom/server/sqlite.ts';
 import { Watchers } from '../../features/classroom/server/watchers.ts';
 import { GradingQueue } from '../../features/classroom/server/marks/grading-queue.ts';
+import { LtiTool } from '../../features/classroom/server/lti/tool.ts';
+import { terminalText } from '../../text/escape.ts';
 import { longestTerm } from '../../features/classroom/model/term.ts';
 import type { PublishedLesson } from '../../lessons/formats/data.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
@@ -18,7 +17,7 @@ import { fail, readOptions, wholeOf } from '../../cli/options.ts';
 import { packageVersion } from '../../cli/package-folder.ts';
 import { GradingThread } from '../../features/classroom/cli/grading-thread.ts';
 import { lessonFinder } from '../../features/classroom/cli/lesson-finder.ts';
-import { backUp, isPostgres, readAddress, readPassword } from '../../features/classroom/cli/server-options.ts';
+import { backUp, openDatabase, readAddress, readPassword } from '../../features/classroom/cli/server-options.ts';
 
 const usage = `usage: swarmbox class [OPTIONS]
   Hosts a class: learners join with a link, and the teacher sees everyone's cluster live.
@@ -55,18 +54,8 @@ const { values } = readOptions(usage, {
   },
 });
 
-/** Milliseconds between two looks for classes that have expired, and for work to grade. */
+/** Milliseconds between two looks for classes that have expired, and for work to grade or scores to send. */
 const [sweepEvery, gradeEvery] = [60_000, 1_000];
-
-async function openDatabase(): Promise<Database> {
-  try {
-    return await (isPostgres(values.database) ? openPostgres(values.database) : openSqlite(values.database));
-  } catch (error) {
-    // Do not print the address of a database, which contains its password.
-    const name = isPostgres(values.database) ? '' : ` ${values.database}`;
-    return fail(`Can't open the database${name}: ${(error as Error).message}`);
-  }
-}
 
 /** The address by which other devices in the room reach this machine, as far as the program can find out. */
 function addressInRoom(): string {
@@ -78,20 +67,26 @@ function addressInRoom(): string {
 async function openCourse(path: string | undefined): Promise<{
   languages: readonly string[];
   lessons: ReadonlyMap<string, () => Promise<Lesson>>;
+  challenges: readonly string[];
+  title: string;
   published?: ReadonlyMap<string, PublishedLesson>;
   build: () => Promise<string | undefined>;
 }> {
   if (path === undefined) {
-    const loaders = Object.entries((await import('../../course/loaders.ts')).lessons);
+    const ours = await import('../../course/loaders.ts');
+    const loaders = Object.entries(ours.lessons);
     const lessons = new Map(loaders.map(([id, load]) => [id, async () => (await load()).default]));
-    return { languages: ['en', 'ko'], lessons, build: () => Promise.resolve(undefined) };
+    const challenges = Object.keys(ours.challenges);
+    return { languages: ['en', 'ko'], lessons, challenges, title: 'Swarmbox', build: () => Promise.resolve(undefined) };
   }
   const { buildForServing, readCourse } = await import('../shared/own-course.ts');
   const editions = await readCourse(path, { isForClass: true });
-  const { languages, lessons, published, isBuiltIn } = editions.course;
+  const { languages, lessons, challenges, title, published, isBuiltIn } = editions.course;
   return {
     languages: languages.includes('en') ? [...new Set(['en', ...languages])] : languages,
     lessons: new Map(lessons.map((lesson) => [lesson.id, () => Promise.resolve(lesson)])),
+    challenges: challenges.map(({ id }) => id),
+    title: title.en,
     ...(!isBuiltIn && { published }),
     build: () => buildForServing(path, editions),
   };
@@ -107,23 +102,32 @@ const publicAddress = values.address === undefined ? undefined : readAddress(val
 const port = wholeOf('port', values.port, 0, 65_535);
 const simulated = wholeOf('rehearse', values.rehearse, 0, 40);
 const maxDays = wholeOf('max-days', values['max-days'], 1, longestTerm);
-const { languages, lessons, published, build } = await openCourse(values.course);
+const { languages, lessons, challenges, title, published, build } = await openCourse(values.course);
 const ids = [...lessons.keys()];
 const rehearsedId = values.lesson ?? (values.course === undefined ? 'service-modes' : ids[0]!);
 const rehearsed = lessons.get(rehearsedId) ?? fail(`Unknown lesson "${rehearsedId}". Choose from: ${ids.join(', ')}`);
 const folder = await build();
 const report = (line: string): void => void process.stderr.write(`${new Date().toISOString()} ${line}\n`);
 const log = new ErrorLog(report);
-const database = log.watch(await openDatabase());
+const database = log.watch(await openDatabase(values.database));
 const classes = new Classes(database, Date.now, {
   maxDays,
   findLesson: lessonFinder(published),
   onDelete: ({ code, learners, reason }) => report(`Deleted class ${code} (learners: ${learners}) because ${reason}`),
 });
+const lti = new LtiTool(classes, {
+  languages,
+  catalog: async () => {
+    const found = await Promise.all([...ids, ...challenges].map(classes.findLesson));
+    return { title, lessons: found.filter((each) => each !== undefined), hasShifts: !published };
+  },
+  report: (line) => report(terminalText(line)),
+});
 /** Its address is known once the server listens. */
 const site: { address?: string } = {};
 const server = createClassServer({
   password,
+  lti,
   classes,
   watchers: new Watchers(classes, database),
   address: () => site.address,
@@ -169,3 +173,4 @@ const grading = new GradingQueue(database, (job) =>
   }),
 );
 setInterval(() => void grading.drain().catch(() => undefined), gradeEvery);
+setInterval(() => void lti.scores.work().catch(() => undefined), gradeEvery);

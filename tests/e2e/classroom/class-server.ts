@@ -7,6 +7,7 @@ import { join } from 'node:path';
 /** A class server, started by the command that teachers use, on a free port. */
 export interface ClassServer {
   readonly port: string;
+  readonly database: string;
   /** The class of the simulated learners, if there are any. */
   readonly rehearsal: { readonly code: string; readonly key: string } | undefined;
   /**
@@ -20,7 +21,8 @@ export interface ClassServer {
 /** @param rehearse the number of simulated learners, in a class of their own */
 export async function startClassServer({ rehearse = 0 } = {}): Promise<ClassServer> {
   const folder = mkdtempSync(join(tmpdir(), 'class-e2e-'));
-  const options = ['--host', '127.0.0.1', '--database', join(folder, 'class.db'), '--rehearse', String(rehearse)];
+  const database = join(folder, 'class.db');
+  const options = ['--host', '127.0.0.1', '--database', database, '--rehearse', String(rehearse)];
   const ready = rehearse > 0 ? /^Rehearsal .*:(\d+)\/.*#(.+)\.(.+)\n/m : /^Learners .*:(\d+)\n/m;
   let ahead = 0;
   const start = async (port: string): Promise<{ server: ChildProcess; announced: string[] }> => {
@@ -50,6 +52,7 @@ export async function startClassServer({ rehearse = 0 } = {}): Promise<ClassServ
   let { server } = first;
   return {
     port,
+    database,
     rehearsal: code && key ? { code, key } : undefined,
     restart: async (later = 0) => {
       ahead += later;

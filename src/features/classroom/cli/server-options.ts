@@ -1,10 +1,22 @@
 import { fail } from '../../../cli/options.ts';
 import { readText } from '../../../cli/read-text.ts';
 import { backUpSqlite } from '../server/backup.ts';
+import type { Database } from '../server/database.ts';
+import { openPostgres } from '../server/postgres.ts';
+import { openSqlite } from '../server/sqlite.ts';
 
 /* The options of `swarmbox class` for operators. Each function ends the program with a message if it can't go on. */
 
 export const isPostgres = (database: string): boolean => /^postgres(ql)?:\/\//.test(database);
+
+export async function openDatabase(database: string): Promise<Database> {
+  try {
+    return await (isPostgres(database) ? openPostgres(database) : openSqlite(database));
+  } catch (error) {
+    // Do not print the address of a database, which contains its password.
+    return fail(`Can't open the database${isPostgres(database) ? '' : ` ${database}`}: ${(error as Error).message}`);
+  }
+}
 
 /** Reads `--password-file`. */
 export function readPassword(file: string): string {

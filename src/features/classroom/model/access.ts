@@ -14,6 +14,12 @@ export const teacherKeyPattern = /^[\w-]{22}$/;
 export const roleOfKey = (key: string): Role =>
   key.startsWith(assistantPrefix) && !teacherKeyPattern.test(key) ? 'assistant' : 'teacher';
 
+/** Comes before a key that a launch from an LMS has given out, after `assistantPrefix` if there is one. */
+export const lmsPrefix = 'lms-';
+
+/** Such a key expires, and can't be replaced or passed on. */
+export const isLmsKey = (key: string): boolean => /^(?:assistant-)?lms-[\w-]{22}$/.test(key);
+
 /** Whether an action helps particular learners, as opposed to leading the class. Assistants may only send these. */
 export function isHelp(action: TeacherAction, to: readonly string[] | undefined): boolean {
   if (!to) return false;

@@ -1,4 +1,4 @@
-import { assistantPrefix, type Role } from '../model/access.ts';
+import { assistantPrefix, isLmsKey, roleOfKey, type Role } from '../model/access.ts';
 import type { BoardNews } from '../model/protocol.ts';
 import { condition, rowsOf, type Database } from './database.ts';
 import { Refused } from './refused.ts';
@@ -8,9 +8,12 @@ import { derivedSecret, hash, newSecret } from './secrets.ts';
 /* The keys of a class. The assistant's is derived from the teacher's, so it can be copied again without being stored. */
 
 /** Undefined if the key doesn't open the class. */
-export function roleIn({ key_hash, assistant_hash }: ClassRow, key: string): Role | undefined {
-  if (hash(key) === key_hash) return 'teacher';
-  return hash(key) === assistant_hash ? 'assistant' : undefined;
+export async function roleIn(database: Database, found: ClassRow, key: string, now: number): Promise<Role | undefined> {
+  if (hash(key) === found.key_hash) return 'teacher';
+  if (hash(key) === found.assistant_hash) return 'assistant';
+  if (!isLmsKey(key)) return undefined;
+  const sql = 'SELECT hash FROM lti_staff WHERE hash = $1 AND class = $2 AND expires > $3';
+  return (await database.read(sql, hash(key), found.code, now)).length > 0 ? roleOfKey(key) : undefined;
 }
 
 /** An assistant sees names and progress, but no roster details, nobody's extra time, and nobody who was removed. */

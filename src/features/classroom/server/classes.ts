@@ -270,7 +270,7 @@ export class Classes {
    * @throws Refused unless the key is the teacher's or the assistant's
    */
   async roleOf(code: string, key: string): Promise<Role> {
-    const role = roleIn(await classRow(this.database, code), key);
+    const role = await roleIn(this.database, await classRow(this.database, code), key, this.now());
     if (!role) throw new Refused('not allowed');
     return role;
   }

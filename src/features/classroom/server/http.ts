@@ -5,6 +5,7 @@ import type { Plain } from '../../../lab/script/guards.ts';
 import { classPath, keyCookie, protocolVersion, type ServerInfo } from '../model/protocol.ts';
 import type { Classes } from './classes.ts';
 import { EventStreams } from './event-streams.ts';
+import type { LtiTool } from './lti/tool.ts';
 import { Refused } from './refused.ts';
 import { readBody } from './requests.ts';
 import { routesOf } from './routes.ts';
@@ -33,6 +34,8 @@ interface Options {
   readonly behindProxy: boolean;
   /** What the routes with `needsPassword` ask for. Without it, they're open to everyone. */
   readonly password?: string | undefined;
+  /** Answers everything below `lti/`. */
+  readonly lti?: LtiTool;
   /** Called with each error that makes the server answer `busy`. */
   readonly onError?: (error: unknown) => void;
 }
@@ -44,6 +47,7 @@ export function createClassServer({
   languages = ['en', 'ko'],
   behindProxy,
   password,
+  lti,
   onError,
 }: Options): ClassServer {
   const guesses = new AttemptLimiter();
@@ -91,6 +95,7 @@ export function createClassServer({
     response: ServerResponse,
   ): Promise<void> => {
     if (isClosing) throw new Refused('busy');
+    if (lti && name.startsWith('lti/')) return lti.answer(name.slice('lti/'.length), request, response);
     if (name === 'health' && (request.method === 'GET' || request.method === 'HEAD')) {
       await checkHealth();
       return send(response, 200, { status: 'ok' });

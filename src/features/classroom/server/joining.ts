@@ -2,6 +2,7 @@ import type { Language } from '../../../i18n/text.ts';
 import { cleanName } from '../../../text/clean-name.ts';
 import { codeFrom } from '../model/class-code.ts';
 import { maxLearners } from '../model/protocol.ts';
+import { roleIn } from './access.ts';
 import { tokenOwner } from './caller.ts';
 import { condition, rowsOf, type Database } from './database.ts';
 import { animalFor, freeName } from './names.ts';
@@ -36,7 +37,7 @@ export async function addLearner(
   // Start again if, since the checks, the name was taken or the class was locked, filled or ended.
   for (;;) {
     const found = await classRow(database, code);
-    const teacher = options.key !== undefined && hash(options.key) === found.key_hash;
+    const teacher = options.key !== undefined && (await roleIn(database, found, options.key, clock())) === 'teacher';
     if (!found.door_open && !teacher) throw new Refused('door closed');
     const others = await database.read<Pick<StoredLearner, 'id' | 'name' | 'joined' | 'removed'>>(
       'SELECT id, name, joined, removed FROM learners WHERE class = $1',

@@ -59,7 +59,12 @@ export async function eraseLearner(database: Database, code: string, id: string)
   await database.write(
     [
       condition('DELETE FROM learners WHERE id = $1 AND class = $2 AND removed IS NOT NULL', id, code),
-      ...learnerTables.map((table) => statement(`DELETE FROM ${table} WHERE learner = $1`, id)),
+      statement(
+        'DELETE FROM lti_scores WHERE class = $2 AND subject IN (SELECT subject FROM lti_users WHERE learner = $1)',
+        id,
+        code,
+      ),
+      ...[...learnerTables, 'lti_users'].map((table) => statement(`DELETE FROM ${table} WHERE learner = $1`, id)),
     ],
     changesIn(code),
   );

@@ -39,18 +39,23 @@ const maxBody = 1_000_000;
 /** The most bytes of a batch. One input can be as large as a whole lab, and base64 adds a third. */
 export const maxBatchBody = 1.5 * maxLabBytes;
 
-/** @throws Refused */
-export async function readBody(request: IncomingMessage, limit = maxBody): Promise<Plain> {
-  // Browsers let other sites' pages post forms, but JSON only after a preflight request, which this server refuses.
-  if (!/^application\/json\b/.test(request.headers['content-type'] ?? '')) throw new Refused('not understood');
-  const parts: Buffer[] = [];
+/** @throws Refused as soon as the stream has more bytes than the limit */
+export async function readText(stream: AsyncIterable<Uint8Array>, limit: number): Promise<string> {
+  const parts: Uint8Array[] = [];
   let size = 0;
-  for await (const part of request as AsyncIterable<Buffer>) {
+  for await (const part of stream) {
     size += part.length;
     if (size > limit) throw new Refused('too large');
     parts.push(part);
   }
-  const body = jsonIn(Buffer.concat(parts).toString('utf8'));
+  return Buffer.concat(parts).toString('utf8');
+}
+
+/** @throws Refused */
+export async function readBody(request: IncomingMessage, limit = maxBody): Promise<Plain> {
+  // Browsers let other sites' pages post forms, but JSON only after a preflight request, which this server refuses.
+  if (!/^application\/json\b/.test(request.headers['content-type'] ?? '')) throw new Refused('not understood');
+  const body = jsonIn(await readText(request, limit));
   if (isPlain(body)) return body;
   throw new Refused('not understood');
 }

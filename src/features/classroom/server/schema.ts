@@ -101,7 +101,33 @@ const changes: readonly (readonly Sql[])[] = [
       postgres: `UPDATE assignments SET body = CAST(CAST(body AS jsonb) - 'excused' AS TEXT)`,
     },
   ],
+  [
+    // LTI. The server's own key is made when it's first needed.
+    'CREATE TABLE lti_keys (id INTEGER PRIMARY KEY, jwk TEXT NOT NULL)',
+    'CREATE TABLE lti_invitations (hash TEXT PRIMARY KEY, expires BIGINT NOT NULL, body TEXT NOT NULL)',
+    'CREATE TABLE lti_platforms (id TEXT PRIMARY KEY, issuer TEXT NOT NULL, body TEXT NOT NULL)',
+    // The launches that have been accepted, for as long as they could be replayed.
+    'CREATE TABLE lti_nonces (nonce TEXT PRIMARY KEY, expires BIGINT NOT NULL)',
+    `CREATE TABLE lti_courses (
+      class TEXT PRIMARY KEY, platform TEXT NOT NULL, deployment TEXT NOT NULL, context TEXT NOT NULL,
+      UNIQUE (platform, deployment, context))`,
+    // A subject is the platform's ID for a person. After a merge, two of them lead to one learner.
+    'CREATE TABLE lti_users (class TEXT NOT NULL, subject TEXT NOT NULL, learner TEXT NOT NULL, PRIMARY KEY (class, subject))',
+    // The keys that a launch gives to teachers and assistants.
+    'CREATE TABLE lti_staff (hash TEXT PRIMARY KEY, class TEXT NOT NULL, expires BIGINT NOT NULL)',
+    // A line item is a column of the platform's gradebook. It's null for an activity without one.
+    'CREATE TABLE lti_links (class TEXT NOT NULL, link TEXT NOT NULL, item TEXT NOT NULL, line_item TEXT, PRIMARY KEY (class, link))',
+    // The queue of scores. A row has the latest score only, and is waiting while its stamp is above `delivered`.
+    `CREATE TABLE lti_scores (
+      class TEXT NOT NULL, link TEXT NOT NULL, subject TEXT NOT NULL, body TEXT NOT NULL, stamp BIGINT NOT NULL,
+      delivered BIGINT NOT NULL, retry_at BIGINT NOT NULL, attempts INTEGER NOT NULL, problem TEXT,
+      PRIMARY KEY (class, link, subject))`,
+    'CREATE INDEX lti_scores_waiting ON lti_scores (retry_at) WHERE stamp > delivered',
+  ],
 ];
+
+/** The tables that tie a class to a course of an LMS, by their column `class`. Archives leave them out. */
+export const ltiTables = ['lti_courses', 'lti_users', 'lti_staff', 'lti_links', 'lti_scores'] as const;
 
 /** The tables whose column `learner` says whom a row belongs to. */
 export const learnerTables = ['lines', 'labs', 'records', 'tokens', 'work', 'submissions', 'adjustments'] as const;

@@ -3,7 +3,7 @@ import { deletionTime, latestEnd } from '../model/term.ts';
 import { actionsOf, condition, rowsOf, statement, type Database, type Statement } from './database.ts';
 import { Refused } from './refused.ts';
 import { classRow, type Caller } from './rows.ts';
-import { learnerTables } from './schema.ts';
+import { learnerTables, ltiTables } from './schema.ts';
 
 /* When classes end, and their deletion. */
 
@@ -66,7 +66,9 @@ export async function deleteClass(
   const statements = [
     condition('DELETE FROM classes WHERE code = $1 AND delete_at <= $2', code, expiredBy),
     ...learnerTables.map((table) => statement(`DELETE FROM ${table} WHERE learner IN (${members})`, code)),
-    ...['learners', 'assignments', 'actions'].map((table) => statement(`DELETE FROM ${table} WHERE class = $1`, code)),
+    ...['learners', 'assignments', 'actions', ...ltiTables].map((table) =>
+      statement(`DELETE FROM ${table} WHERE class = $1`, code),
+    ),
   ];
   if (!(await database.write(statements, [rowsOf(code), actionsOf(code)]))) return undefined;
   await database.purge();

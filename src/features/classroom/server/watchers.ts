@@ -106,7 +106,7 @@ export class Watchers {
       const [keys] = await this.#classes.database.read<ClassRow>('SELECT * FROM classes WHERE code = $1', code);
       const texts = new Map(found?.rows.map((row) => [row, JSON.stringify(row)]));
       for (const [board, told] of watching) {
-        const role = keys && roleIn(keys, board.key);
+        const role = keys && (await roleIn(this.#classes.database, keys, board.key, this.#classes.now()));
         if (found && role) board.send(visibleTo(role, { ...found, ...newsFor(told, texts) }));
         else board.end();
       }

@@ -10,6 +10,8 @@ import { exam as examEn } from './en/exam.ts';
 import { exam as examKo } from './ko/exam.ts';
 import { marks as marksEn } from './en/marks.ts';
 import { marks as marksKo } from './ko/marks.ts';
+import { lti as ltiEn } from './en/lti.ts';
+import { lti as ltiKo } from './ko/lti.ts';
 
 export const classWords = { en: classroomEn, ko: classroomKo };
 export const peopleWords = { en: peopleEn, ko: peopleKo };
@@ -19,6 +21,7 @@ export type PeopleWords = typeof peopleEn;
 export const termWords = { en: termEn, ko: termKo };
 export const examWords = { en: examEn, ko: examKo };
 export const markWords = { en: marksEn, ko: marksKo };
+export const ltiWords = { en: ltiEn, ko: ltiKo };
 
 export type ClassWords = typeof classroomEn;
 export type MarkWords = typeof marksEn;

@@ -6,7 +6,7 @@ import pg from 'pg';
 import { missing } from '../../../support/missing.ts';
 import type { Database } from '../../../../src/features/classroom/server/database.ts';
 import { openPostgres } from '../../../../src/features/classroom/server/postgres.ts';
-import { learnerTables } from '../../../../src/features/classroom/server/schema.ts';
+import { learnerTables, ltiTables } from '../../../../src/features/classroom/server/schema.ts';
 import { openSqlite } from '../../../../src/features/classroom/server/sqlite.ts';
 import { hasPostgres, Postgres } from '../../../integration/classroom/postgres.ts';
 
@@ -45,7 +45,7 @@ async function postgres(): Promise<Kind> {
     open: () => openPostgres(server.url),
     empty: async () => {
       const database = await openPostgres(server.url);
-      const tables = [...learnerTables, 'assignments', 'learners', 'actions', 'classes'];
+      const tables = [...learnerTables, 'assignments', 'learners', 'actions', 'classes', ...ltiTables, 'lti_platforms'];
       await database.write(tables.map((table) => ({ sql: `DELETE FROM ${table}`, values: [] })));
       await database.close();
     },

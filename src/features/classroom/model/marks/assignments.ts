@@ -103,6 +103,19 @@ export interface Gradebook {
   readonly assignments: readonly Assignment[];
   readonly rows: readonly GradebookRow[];
   readonly files: readonly StoredFile[];
+  /** Only for a class that belongs to a course of an LMS. */
+  readonly lms?: LmsStatus;
+}
+
+/** Why a score hasn't reached the LMS. `newer`: it has a later one, which the server won't replace unasked. */
+export type DeliveryProblem = 'unreachable' | 'refused' | 'newer';
+
+export interface LmsStatus {
+  readonly name: string;
+  /** The scores that haven't arrived. One without a problem hasn't been tried yet. */
+  readonly waiting: readonly { learner: string; item: string; problem?: DeliveryProblem; detail?: string }[];
+  /** The assignments that have no column in its gradebook. */
+  readonly ungraded: readonly string[];
 }
 
 /** An assignment as it stands for one learner, with their own due date. */

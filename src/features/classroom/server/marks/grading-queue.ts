@@ -1,5 +1,5 @@
 import type { ReplayResult } from '../../model/marks/assignments.ts';
-import { statement, type Database } from '../database.ts';
+import { rowsOf, statement, type Database } from '../database.ts';
 
 /** The columns of a submission that grading needs. */
 export interface GradingJob {
@@ -7,6 +7,8 @@ export interface GradingJob {
   readonly part: string;
   readonly body: string;
 }
+
+type StoredJob = GradingJob & { readonly id: string; readonly class: string | null };
 
 const failed = JSON.stringify({ verdict: 'failed', solved: [] } satisfies ReplayResult);
 /** Milliseconds between two tries at the submissions whose replay has failed. */
@@ -45,16 +47,18 @@ export class GradingQueue {
       const result = await this.#grade(job).catch(() => undefined);
       const text = !result || result.verdict === 'failed' ? failed : JSON.stringify(result);
       // Another server of the same database may have been faster.
-      await database.write([
-        statement('UPDATE submissions SET result = $2 WHERE id = $1 AND result IS NULL', job.id, text),
-      ]);
+      await database.write(
+        [statement('UPDATE submissions SET result = $2 WHERE id = $1 AND result IS NULL', job.id, text)],
+        job.class === null ? [] : [rowsOf(job.class)],
+      );
     }
   }
 
   /** Shifts come first, because a teacher may be watching an exam. */
-  async #next(): Promise<(GradingJob & { id: string }) | undefined> {
-    const [job] = await this.#database.read<GradingJob & { id: string }>(
-      `SELECT id, item, part, body FROM submissions WHERE id = (
+  async #next(): Promise<StoredJob | undefined> {
+    const [job] = await this.#database.read<StoredJob>(
+      `SELECT id, item, part, body, (SELECT class FROM learners WHERE learners.id = submissions.learner) AS class
+      FROM submissions WHERE id = (
         SELECT waiting.id FROM submissions AS waiting WHERE result IS NULL
         ORDER BY item NOT LIKE 'shift/%', NOT EXISTS (
           SELECT 1 FROM learners JOIN assignments ON assignments.class = learners.class

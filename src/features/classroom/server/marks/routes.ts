@@ -6,6 +6,7 @@ import { callerOf } from '../caller.ts';
 import type { Classes } from '../classes.ts';
 import { rowsOf } from '../database.ts';
 import { isExamRunning, setExtraTime } from '../exams.ts';
+import { lmsStatus, resendScores } from '../lti/scores.ts';
 import { item, learner, maxBatchBody, name, orNull, override, points, shiftId, time } from '../requests.ts';
 import { route, teacherRoute, type Routes } from '../route.ts';
 import { adjust, waiverStatements } from './adjustments.ts';
@@ -40,7 +41,12 @@ export function marksRoutes(classes: Classes): Routes {
       { learner: short, item, due: optional(orNull(time)), override: optional(orNull(override)) },
       (body) => adjust(database, body.code, body),
     ),
-    gradebook: teacherRoute(classes, {}, ({ code }) => gradebookOf(database, code)),
+    gradebook: teacherRoute(classes, {}, async ({ code }) => {
+      const book = await gradebookOf(database, code);
+      const lms = await lmsStatus(database, code, book);
+      return { ...book, ...(lms && { lms }) };
+    }),
+    resend: teacherRoute(classes, {}, ({ code }) => resendScores(database, code, now())),
     'add-file': teacherRoute(
       classes,
       { file, item, labs, learner: optional(short), name: short, isOnTime: boolean },

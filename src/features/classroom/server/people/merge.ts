@@ -89,7 +89,7 @@ export async function mergeLearners(database: Database, code: string, fromId: st
       ...(await mergedRecords(database, fromId, intoId)),
       ...moved.map((entry) => entryStatement(intoId, entry.name, mergedBody(entry, bodies.get(entry.name)))),
       statement('INSERT INTO tokens (hash, learner) VALUES ($1, $2)', from.token_hash, intoId),
-      ...['tokens', 'submissions'].map((table) =>
+      ...['tokens', 'submissions', 'lti_users'].map((table) =>
         statement(`UPDATE ${table} SET learner = $2 WHERE learner = $1`, fromId, intoId),
       ),
       ...learnerTables.map((table) => statement(`DELETE FROM ${table} WHERE learner = $1`, fromId)),

@@ -11,9 +11,9 @@ import { identityColumn, identityOf, memberOf, membersOf, type Member } from './
 
 /* The people whom a teacher adds to a class, and the names and details that the teacher gives them. */
 
-interface Planned extends RosterOutcome {
+export interface Planned extends RosterOutcome {
   readonly id: string;
-  readonly change?: Statement;
+  readonly change?: Statement | readonly Statement[];
 }
 
 function validName(typed: string): string {
@@ -23,7 +23,7 @@ function validName(typed: string): string {
 }
 
 /** Returns a function that plans one new learner after another. */
-function newcomersTo(code: string, members: readonly Member[], now: number): (person: RosterPerson) => Planned {
+export function newcomersTo(code: string, members: readonly Member[], now: number): (person: RosterPerson) => Planned {
   const taken = new Set(members.filter(({ removed }) => removed === null).map(({ name }) => name));
   let joined = Math.max(now, ...members.map((member) => member.joined + 1));
   return (person) => {
@@ -74,11 +74,15 @@ function planImport(code: string, members: readonly Member[], roster: readonly R
 }
 
 /** Writes a whole plan or nothing, and plans again if somebody has joined or left in the meantime. */
-async function carryOut(database: Database, code: string, plan: (members: Member[]) => Planned[]): Promise<Planned[]> {
+export async function carryOut(
+  database: Database,
+  code: string,
+  plan: (members: Member[]) => Planned[] | Promise<Planned[]>,
+): Promise<Planned[]> {
   for (;;) {
     await classRow(database, code);
     const members = await membersOf(database, code);
-    const planned = plan(members);
+    const planned = await plan(members);
     const unchanged = condition(
       `UPDATE classes SET used = used WHERE code = $1
         AND (SELECT count(*) FROM learners WHERE class = $1 AND removed IS NULL) = $2`,

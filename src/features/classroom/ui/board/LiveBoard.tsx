@@ -3,7 +3,8 @@ import type { JSX } from 'preact';
 import { Tabs } from '../../../../ui/controls/Tabs.tsx';
 import { siteRoot } from '../../../../ui/layout/site-root.ts';
 import { connectToClass } from '../../model/server-connection.ts';
-import { classWords, termWords } from '../../words/index.ts';
+import { isLmsKey } from '../../model/access.ts';
+import { classWords, ltiWords, termWords } from '../../words/index.ts';
 import { ExamStatus } from '../exam/ExamStatus.tsx';
 import type { BoardAddress } from '../state/board-address.ts';
 import { BoardState } from '../state/board.ts';
@@ -36,6 +37,7 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
     document.documentElement.classList.toggle('with-board', !hasEnded);
     return () => document.documentElement.classList.remove('with-board');
   }, [hasEnded]);
+  if (hasEnded && isLmsKey(board.teacher.key)) return <p role="status">{ltiWords[locale].board.expired}</p>;
   if (hasEnded && board.isAssistant) return <p role="status">{termWords[locale].assistantGone}</p>;
   if (hasEnded)
     return (

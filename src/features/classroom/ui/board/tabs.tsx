@@ -1,5 +1,6 @@
 import type { ComponentType, JSX } from 'preact';
-import { classWords } from '../../words/index.ts';
+import { isLmsKey } from '../../model/access.ts';
+import { classWords, ltiWords } from '../../words/index.ts';
 import { ExamTab } from '../exam/ExamTab.tsx';
 import { MarksTab } from '../marks/MarksTab.tsx';
 import { People } from '../people/People.tsx';
@@ -45,8 +46,17 @@ function SettingsTab(props: TabProps): JSX.Element {
   return (
     <>
       <TermSettings {...{ locale, board }} />
-      <TeacherAccess {...{ locale, board }} />
-      <AssistantAccess key={board.teacher.key} {...{ locale, board }} />
+      {isLmsKey(board.teacher.key) ? (
+        <section class="fields">
+          <h2>{ltiWords[locale].board.title}</h2>
+          <p>{ltiWords[locale].board.access}</p>
+        </section>
+      ) : (
+        <>
+          <TeacherAccess {...{ locale, board }} />
+          <AssistantAccess key={board.teacher.key} {...{ locale, board }} />
+        </>
+      )}
       <ExportClass {...{ locale, board }} />
       <section class="fields">
         <h2>{classWords[locale].end}</h2>

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { classWords, peopleWords } from '../../words/index.ts';
+import { classWords, ltiWords, peopleWords } from '../../words/index.ts';
 import type { Learner } from '../state/learner.ts';
 import { pageAddress } from '../../../../ui/layout/site-root.ts';
 import type { ClassShift } from '../exam/class-shift.ts';
@@ -49,6 +49,18 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
         {isIn && solved && <span class="mute hide-s">{pw.solved[solved]}</span>}
         <ExamTimer {...{ locale, openShift }} />
         {isIn && !learner.shift.value && <HomeworkButton locale={locale} token={learner.member.token} />}
+        {isIn && top !== self && (
+          // An LMS's frame is small. A window may have other storage, so the link carries the token.
+          <a
+            class="btn s"
+            target="_blank"
+            href={pageAddress(
+              `join/#${new URLSearchParams({ me: learner.member.token, to: location.href.slice(pageAddress('').length).replace(/\?[^#]*/, '') })}`,
+            )}
+          >
+            {ltiWords[locale].newWindow}
+          </a>
+        )}
         {!hasEnded.value && (
           <a class="btn s quiet" href={pageAddress('join/')}>
             {pw.myClass}

@@ -16,6 +16,7 @@ import { ExportMarks } from './ExportMarks.tsx';
 import { GradebookTable } from './GradebookTable.tsx';
 import { HandInFiles } from './HandInFiles.tsx';
 import { LearnerMarks } from './LearnerMarks.tsx';
+import { LmsDelivery } from './LmsDelivery.tsx';
 import { useGradebook } from './use-gradebook.ts';
 
 type Open =
@@ -86,6 +87,13 @@ export function MarksTab(tab: TabProps): JSX.Element {
         <p class="mute">{assignments.length > 0 ? w.about : w.nothingAssigned}</p>
       </div>
       <DueAfterEnd {...{ locale, deleteAt }} due={lastDeadline(book)} />
+      {book.lms && (
+        <LmsDelivery
+          {...{ locale, book }}
+          lms={book.lms}
+          onResend={() => board.request('resend').then(() => gradebook.refresh())}
+        />
+      )}
       {assignments.length > 0 && table}
       {assignments.length < book.assignments.length && (
         <div class="row wrapping">

@@ -85,16 +85,18 @@ export class JoinForm {
     // At a shared computer, the next learner is probably in the same class as the last one.
     this.type('code', code ?? storedMembership()?.code ?? '');
     if (!link) return;
+    // A launch from an LMS names the activity's page.
+    const path = new URLSearchParams(location.hash.slice(1)).get('to') ?? '';
     setFragment('');
-    void this.#openLink(link);
+    void this.#openLink(link, /^[a-z\d-]+\/[\w#=/-]*$/.test(path) ? path : undefined);
   }
 
-  #openLink({ token, isCutOff }: { token: string; isCutOff: boolean }): Promise<void> {
+  #openLink({ token, isCutOff }: { token: string; isCutOff: boolean }, path?: string): Promise<void> {
     const w = peopleWords[this.#locale].badLink;
     return this.#enter(async () => {
       if (isCutOff) return w.cutOff;
       return joinByLink(this.#post, token).then(
-        (arrival) => this.#asChosen(arrival),
+        (arrival) => this.#asChosen({ ...arrival, path: path ?? arrival.path }),
         (error: unknown) => {
           if (!(error instanceof RefusedByServer)) return w.lost;
           if (error.reason !== 'no such learner') throw error;

@@ -1,0 +1,173 @@
+import { z } from 'zod';
+import type { DeliveryProblem } from '../../model/marks/assignments.ts';
+import { condition, statement, type Database } from '../database.ts';
+import { CallFailed } from './call.ts';
+import { scopes } from './claims.ts';
+import { allPlatforms, idOf, type Platform } from './platforms.ts';
+import { problemText, queueScores, stampGap, type Score, type StoredScore } from './scores.ts';
+import type { Services } from './services.ts';
+
+type Job = StoredScore & { line_item: string; retry_at: number; problem: string | null };
+
+/** All in milliseconds. */
+const times = {
+  /** Between two readings of one class's marks. A class at work changes all the time. */
+  reading: 3_000,
+  /** For which a server keeps other servers away from a score that it's sending. It outlasts the requests' limits. */
+  claim: 45_000,
+  firstRetry: 5_000,
+  longestRetry: 300_000,
+  /** From a change to its sending, if nothing holds it up. */
+  fresh: 15_000,
+};
+
+const row = 'WHERE class = $1 AND link = $2 AND subject = $3';
+const ofPlatform = 'class IN (SELECT class FROM lti_courses WHERE platform = $1)';
+const results = z.array(
+  z.object({ userId: z.coerce.string(), resultScore: z.number().nullish(), resultMaximum: z.number().nullish() }),
+);
+
+/** Moodle's line items end in a query, so the service's name goes before that. */
+function below(lineItem: string, service: string): URL {
+  const url = new URL(lineItem);
+  url.pathname = `${url.pathname.replace(/\/$/, '')}/${service}`;
+  return url;
+}
+
+/** Moodle answers 409, and Canvas 400 with an explanation. */
+const isConflict = ({ status, message }: CallFailed): boolean =>
+  status === 409 || message.includes('before last updated');
+
+/** Sends scores to the platforms' gradebooks. The database is the queue, so a killed server loses nothing. */
+export class ScoreQueue {
+  readonly #database: Database;
+  readonly #services: Services;
+  readonly #now: () => number;
+  /** The classes whose marks may have changed; undefined if any may have. */
+  #changed: Set<string> | undefined;
+  #readAt = -Infinity;
+  /** By platform, so that one which is down doesn't hold up the others. */
+  readonly #sending = new Map<string, Promise<void>>();
+
+  constructor(database: Database, services: Services, now: () => number) {
+    this.#database = database;
+    this.#services = services;
+    this.#now = now;
+    database.listen((changes) => {
+      if (!changes) this.#changed = undefined;
+      for (const { code } of changes ?? []) this.#changed?.add(code);
+    });
+  }
+
+  /** Queues the marks that have changed, and sends what is due. Call it often. Rejects if the database fails. */
+  async work(): Promise<void> {
+    if (Math.abs(this.#now() - this.#readAt) >= times.reading) await this.#readMarks();
+    const rounds = (await allPlatforms(this.#database)).map((platform) => {
+      const id = idOf(platform);
+      if (!this.#sending.has(id))
+        this.#sending.set(
+          id,
+          this.#sendAll(platform).finally(() => this.#sending.delete(id)),
+        );
+      return this.#sending.get(id)!;
+    });
+    await Promise.all(rounds);
+  }
+
+  async #readMarks(): Promise<void> {
+    const changed = this.#changed;
+    [this.#changed, this.#readAt] = [new Set(), this.#now()];
+    try {
+      for (const { class: code } of await this.#database.read<{ class: string }>('SELECT class FROM lti_courses'))
+        if ((changed?.has(code) ?? true) && (await queueScores(this.#database, code, this.#now())))
+          this.#changed?.add(code);
+    } catch (error) {
+      this.#changed = undefined;
+      throw error;
+    }
+  }
+
+  async #sendAll(platform: Platform): Promise<void> {
+    for (;;) {
+      const [job] = await this.#database.read<Job>(
+        `SELECT lti_scores.*, line_item FROM lti_scores JOIN lti_links USING (class, link)
+        WHERE ${ofPlatform} AND stamp > delivered AND retry_at <= $2 AND line_item IS NOT NULL
+          AND coalesce(problem, '') NOT LIKE 'newer%' ORDER BY retry_at, stamp LIMIT 1`,
+        idOf(platform),
+        this.#now(),
+      );
+      if (!job) return;
+      const claim = condition(
+        `UPDATE lti_scores SET retry_at = $4 ${row} AND retry_at = $5 AND stamp = $6`,
+        ...[job.class, job.link, job.subject, this.#now() + times.claim, job.retry_at, job.stamp],
+      );
+      if (await this.#database.write([claim])) await this.#send(platform, job);
+    }
+  }
+
+  async #send(platform: Platform, job: Job): Promise<void> {
+    const score = JSON.parse(job.body) as Score;
+    const body = { ...score, userId: job.subject, timestamp: new Date(job.stamp).toISOString() };
+    try {
+      await this.#services.ask(
+        platform,
+        scopes.score,
+        below(job.line_item, 'scores').href,
+        'application/vnd.ims.lis.v1.score+json',
+        body,
+      );
+    } catch (error) {
+      if (!(error instanceof CallFailed)) throw error;
+      // A server that was killed may have sent it without noting that.
+      if (!isConflict(error) || !(await this.#hasArrived(platform, job, score)))
+        return this.#postpone(platform, job, error);
+    }
+    const done = `UPDATE lti_scores SET delivered = $4, retry_at = 0, attempts = 0, problem = NULL ${row}`;
+    await this.#database.write([statement(done, job.class, job.link, job.subject, job.stamp)]);
+  }
+
+  async #hasArrived(
+    platform: Platform,
+    { line_item, subject }: Job,
+    { scoreGiven, scoreMaximum }: Score,
+  ): Promise<boolean> {
+    const url = below(line_item, 'results');
+    url.searchParams.set('user_id', subject);
+    const answer = await this.#services
+      .ask(platform, scopes.result, url.href, 'application/vnd.ims.lis.v2.resultcontainer+json')
+      .catch(() => undefined);
+    const { data } = results.safeParse(answer?.body);
+    if (!data) return false;
+    const { resultScore, resultMaximum } = data.find(({ userId }) => userId === subject) ?? {};
+    if (typeof resultScore !== 'number' || scoreGiven === undefined) return (resultScore ?? undefined) === scoreGiven;
+    return Math.abs(resultScore / (resultMaximum ?? 1) - scoreGiven / scoreMaximum) < 1e-4;
+  }
+
+  async #postpone(platform: Platform, job: Job, error: CallFailed): Promise<void> {
+    const now = this.#now();
+    const isDown = error.status === undefined || error.status >= 500 || error.status === 429;
+    // Unless the score has been held up, nobody can have overtaken it, and a conflict is down to the clocks.
+    const isClash = isConflict(error) && job.problem === null && now - job.stamp < times.fresh && job.attempts < 3;
+    const problem: DeliveryProblem = isDown ? 'unreachable' : isConflict(error) && !isClash ? 'newer' : 'refused';
+    const retryAt = now + Math.min(times.firstRetry * 2 ** job.attempts, times.longestRetry);
+    const [place, text] = [[job.class, job.link, job.subject], problemText(problem, error.message)];
+    await this.#database.write([
+      statement(`UPDATE lti_scores SET retry_at = $4 ${row}`, ...place, problem === 'newer' ? 0 : retryAt),
+      // A score that has changed in the meantime starts afresh.
+      statement(
+        `UPDATE lti_scores SET attempts = attempts + 1, problem = $5, stamp = $6 ${row} AND stamp = $4`,
+        ...[...place, job.stamp, isClash ? null : text, isClash ? Math.max(retryAt, job.stamp + stampGap) : job.stamp],
+      ),
+      // The others would each wait in vain too.
+      ...(error.status === undefined
+        ? [
+            statement(
+              `UPDATE lti_scores SET retry_at = $3, attempts = attempts + 1, problem = $4
+              WHERE ${ofPlatform} AND stamp > delivered AND retry_at <= $2 AND coalesce(problem, '') NOT LIKE 'newer%'`,
+              ...[idOf(platform), now, retryAt, text],
+            ),
+          ]
+        : []),
+    ]);
+  }
+}

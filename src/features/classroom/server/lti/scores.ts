@@ -1,0 +1,148 @@
+import type { DeliveryProblem, Entry, Gradebook, LmsStatus } from '../../model/marks/assignments.ts';
+import { entryOf, outOf, scoreOf } from '../../model/marks/entry.ts';
+import { statement, type Database, type Statement } from '../database.ts';
+import { gradebookOf } from '../marks/gradebook.ts';
+import type { Platform } from './platforms.ts';
+
+/* Works out from the gradebook what a platform's gradebook should show, and stores that in the queue of scores. */
+
+/** A score of the Assignment and Grade Services, without its user and time. */
+export interface Score {
+  /** Without it, the platform clears the grade. */
+  readonly scoreGiven?: number;
+  readonly scoreMaximum: number;
+  readonly comment?: string;
+  readonly activityProgress: 'Initialized' | 'InProgress' | 'Completed';
+  readonly gradingProgress: 'NotReady' | 'FullyGraded';
+}
+
+export interface StoredScore {
+  class: string;
+  link: string;
+  subject: string;
+  body: string;
+  /** When the score changed. The platform gets it as the timestamp, and refuses one that's older than what it has. */
+  stamp: number;
+  delivered: number;
+  attempts: number;
+}
+
+/** Moodle refuses a second score within the same second. */
+export const stampGap = 1_000;
+
+/** @param hasRow whether the platform may have got a score before. Undefined if it needs none, or none is settled. */
+function scoreFor(entry: Entry, hasRow: boolean): Score | undefined {
+  const { mark, override, parts } = entry;
+  if (!override && mark?.isGrading) return undefined;
+  const score = scoreOf(entry);
+  const common = { scoreMaximum: outOf(entry), ...(override && { comment: override.reason }) };
+  // Merely opening an activity shouldn't put a zero into the gradebook.
+  if (typeof score === 'number' && (score > 0 || override)) {
+    const isDone = override !== undefined || mark?.score === parts.length;
+    return {
+      scoreGiven: score,
+      ...common,
+      activityProgress: isDone ? 'Completed' : 'InProgress',
+      gradingProgress: 'FullyGraded',
+    };
+  }
+  return hasRow || override ? { ...common, activityProgress: 'Initialized', gradingProgress: 'NotReady' } : undefined;
+}
+
+/**
+ * Brings a class's queue up to date with its marks. A row only changes if it's still as it was before the marks were
+ * read, so a server with older marks can't undo another's work.
+ * @returns whether anything had to change. The caller then looks again, in case another server came in between.
+ */
+export async function queueScores(database: Database, code: string, now: number): Promise<boolean> {
+  const links = await database.read<{ link: string; item: string }>(
+    'SELECT link, item FROM lti_links WHERE class = $1 AND line_item IS NOT NULL',
+    code,
+  );
+  if (links.length === 0) return false;
+  const stored = await database.read<StoredScore>('SELECT * FROM lti_scores WHERE class = $1', code);
+  const known = new Map(stored.map((row) => [JSON.stringify([row.link, row.subject]), row]));
+  const users = await database.read<{ subject: string; learner: string }>(
+    'SELECT * FROM lti_users WHERE class = $1',
+    code,
+  );
+  const { assignments, rows } = await gradebookOf(database, code);
+  const learners = new Map(rows.map((row) => [row.id, row]));
+
+  const statements = links.flatMap(({ link, item }) => {
+    const assignment = assignments.find((each) => each.item === item && !each.isWithdrawn);
+    return users.flatMap(({ subject, learner }): Statement[] => {
+      const [row, old] = [learners.get(learner), known.get(JSON.stringify([link, subject]))];
+      const place = 'WHERE class = $1 AND link = $2 AND subject = $3 AND stamp = $4';
+      // The platform keeps what it has of a withdrawn assignment or a removed learner.
+      if (!row || !assignment)
+        return old && old.stamp > old.delivered
+          ? [statement(`DELETE FROM lti_scores ${place}`, code, link, subject, old.stamp)]
+          : [];
+      const score = scoreFor(entryOf(row, assignment), old !== undefined);
+      const body = JSON.stringify(score);
+      if (!score || body === old?.body) return [];
+      if (old) {
+        const stamp = Math.max(now, old.stamp + stampGap);
+        return [
+          statement(
+            `UPDATE lti_scores SET body = $5, stamp = $6, attempts = 0, problem = NULL ${place}`,
+            code,
+            link,
+            subject,
+            old.stamp,
+            body,
+            stamp,
+          ),
+        ];
+      }
+      const insert = `INSERT INTO lti_scores (class, link, subject, body, stamp, delivered, retry_at, attempts)
+        SELECT class, $2, subject, $4, CAST($5 AS BIGINT), 0, 0, 0 FROM lti_users WHERE class = $1 AND subject = $3
+        ON CONFLICT DO NOTHING`;
+      return [statement(insert, code, link, subject, body, now)];
+    });
+  });
+  return statements.length > 0 && database.write(statements);
+}
+
+/** Tries every waiting score at once, with the present time, so that it also replaces a newer one in the platform. */
+export async function resendScores(database: Database, code: string, now: number): Promise<void> {
+  const update = `UPDATE lti_scores SET retry_at = 0, attempts = 0, problem = NULL,
+    stamp = CASE WHEN stamp < $2 THEN $2 ELSE stamp + ${stampGap} END WHERE class = $1 AND stamp > delivered`;
+  await database.write([statement(update, code, now)]);
+}
+
+/** The column `problem`. */
+export const problemText = (problem: DeliveryProblem, detail: string): string => `${problem} ${detail}`;
+
+/** What a teacher sees of the queue; undefined for a class that belongs to no platform. */
+export async function lmsStatus(
+  database: Database,
+  code: string,
+  { assignments }: Gradebook,
+): Promise<LmsStatus | undefined> {
+  const [platform] = await database.read<{ body: string }>(
+    'SELECT body FROM lti_platforms JOIN lti_courses ON platform = id WHERE class = $1',
+    code,
+  );
+  if (!platform) return undefined;
+  const graded = await database.read<{ item: string }>(
+    'SELECT item FROM lti_links WHERE class = $1 AND line_item IS NOT NULL',
+    code,
+  );
+  const waiting = await database.read<{ learner: string; item: string; problem: string | null }>(
+    `SELECT learner, item, problem FROM lti_scores JOIN lti_links USING (class, link) JOIN lti_users USING (class, subject)
+    WHERE class = $1 AND stamp > delivered ORDER BY item, learner`,
+    code,
+  );
+  return {
+    name: (JSON.parse(platform.body) as Platform).name,
+    waiting: waiting.map(({ problem: text, ...place }) => {
+      const [problem, ...detail] = text?.split(' ') ?? [];
+      return { ...place, ...(problem && { problem: problem as DeliveryProblem, detail: detail.join(' ') }) };
+    }),
+    ungraded: assignments.flatMap(({ item, isWithdrawn }) =>
+      isWithdrawn || graded.some((each) => each.item === item) ? [] : item,
+    ),
+  };
+}

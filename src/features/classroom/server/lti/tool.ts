@@ -1,0 +1,171 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { localeOf } from '../../../../i18n/text.ts';
+import type { Locale } from '../../../../ui/words/index.ts';
+import type { Classes } from '../classes.ts';
+import { Refused } from '../refused.ts';
+import { readText } from '../requests.ts';
+import { CallFailed } from './call.ts';
+import { roleOf, type DeepLinkingLaunch, type ResourceLinkLaunch } from './claims.ts';
+import { assignmentFor, classFor, learnerToken, renewStaffKey } from './courses.ts';
+import { pickedClaims, pickerPage, type Catalog, type PickRequest } from './deep-linking.ts';
+import { acceptLaunch, beginLogin } from './launch.ts';
+import { launchPage, loginPage, refusalPage, registeredPage, returnPage, sendPage, type Page } from './pages.ts';
+import { enroll, fetchRoster } from './people.ts';
+import { belongsTo, idOf, platformWith, type Platform } from './platforms.ts';
+import { LtiRefusal, type LtiReason } from './refusal.ts';
+import { register } from './registration.ts';
+import { ScoreQueue } from './score-queue.ts';
+import { Services } from './services.ts';
+import { ToolKey } from './tool-key.ts';
+
+interface Options {
+  /** The languages of the site, the default one first. */
+  readonly languages: readonly string[];
+  readonly catalog: () => Promise<Catalog>;
+  /** Gets a line for the operator's log. */
+  readonly report?: (line: string) => void;
+}
+
+/** One request from a browser. Its language becomes the platform's, once a launch has told that. */
+interface Visit {
+  readonly fields: URLSearchParams;
+  language: string;
+}
+
+const maxFormBytes = 200_000;
+/** Seconds that a teacher has for picking. */
+const pickTime = 3_600;
+
+const reasons: Partial<Record<Refused['reason'], LtiReason>> = {
+  'no such lesson': 'noLesson',
+  'class full': 'full',
+  'too many assignments': 'full',
+  'too large': 'invalid',
+};
+
+/** The class server as an LTI 1.3 tool. It lets in nobody until the operator has invited or added a platform. */
+export class LtiTool {
+  readonly scores: ScoreQueue;
+  readonly #classes: Classes;
+  readonly #options: Options;
+  readonly #tools: Parameters<typeof beginLogin>[0];
+
+  constructor(classes: Classes, options: Options) {
+    const { database, now } = classes;
+    const key = new ToolKey(database, now);
+    this.#classes = classes;
+    this.#options = options;
+    this.#tools = { database, now, key, services: new Services(key, now) };
+    this.scores = new ScoreQueue(database, this.#tools.services, now);
+  }
+
+  /** @param name the address's last part */
+  async answer(name: string, request: IncomingMessage, response: ServerResponse): Promise<void> {
+    if (name === 'keys') {
+      const keys = JSON.stringify(await this.#tools.key.publicKeys());
+      return void response.writeHead(200, { 'content-type': 'application/json' }).end(keys);
+    }
+    const visit = {
+      fields: new URLSearchParams(),
+      language: this.#languageFor(request.headers['accept-language']) ?? this.#options.languages[0]!,
+    };
+    try {
+      const form =
+        request.method === 'POST' ? await readText(request, maxFormBytes) : /\?(.*)/s.exec(request.url ?? '')?.[1];
+      visit.fields = new URLSearchParams(form);
+      const next = await this.#route(
+        request.method === 'POST' || ['login', 'register'].includes(name) ? name : '',
+        visit,
+      );
+      if (typeof next === 'string') response.writeHead(303, { location: `../../${visit.language}/${next}` }).end();
+      else sendPage(response, localeOf(visit.language), next);
+    } catch (error) {
+      if (!request.complete) response.setHeader('connection', 'close');
+      const locale = localeOf(visit.language);
+      sendPage(response, locale, refusalPage(locale, this.#refusalFor(error)));
+    }
+  }
+
+  #refusalFor(error: unknown): LtiRefusal {
+    if (error instanceof LtiRefusal) return error;
+    if (error instanceof CallFailed) return new LtiRefusal('lmsFailed', error.message);
+    const reason = error instanceof Refused && reasons[error.reason];
+    if (!reason) this.#options.report?.(`An LTI request failed: ${String(error)}`);
+    return new LtiRefusal(reason || 'busy');
+  }
+
+  #languageFor(wanted = ''): string | undefined {
+    const [code] = /^[a-z]*/.exec(wanted.toLowerCase())!;
+    return this.#options.languages.find((each) => each.split('-')[0] === code);
+  }
+
+  /** Resolves to a page of the server's own, or to the path of one of the site's. */
+  async #route(name: string, visit: Visit): Promise<Page | string> {
+    const { fields } = visit;
+    const locale = localeOf(visit.language);
+    if (name === 'login') return loginPage(locale, await beginLogin(this.#tools, fields), fields);
+    if (name === 'launch' || name === 'pick') return launchPage(locale, fields);
+    if (name === 'picked') return this.#picked(fields);
+    if (name === 'register') {
+      const { database, now } = this.#tools;
+      const platform = await register(database, fields, (await this.#options.catalog()).title, now());
+      this.#options.report?.(`Registered the platform ${idOf(platform)} (${platform.name})`);
+      return registeredPage(locale, platform.deployments.length > 0);
+    }
+    if (name !== 'enter') throw new LtiRefusal('openInLms');
+    const { platform, launch } = await acceptLaunch(this.#tools, fields);
+    visit.language = this.#languageFor(launch.launch_presentation.locale) ?? visit.language;
+    return launch.message_type === 'LtiDeepLinkingRequest'
+      ? this.#picker(platform, launch, localeOf(visit.language))
+      : this.#enter(platform, launch);
+  }
+
+  async #picker(platform: Platform, launch: DeepLinkingLaunch, locale: Locale): Promise<Page> {
+    const role = roleOf(launch.roles);
+    if (role !== 'teacher' && role !== 'assistant') throw new LtiRefusal('teachersOnly');
+    const { deep_link_return_url: returnUrl, data } = launch.deep_linking_settings;
+    if (!belongsTo(platform, returnUrl)) throw new LtiRefusal('otherLms', new URL(returnUrl).origin);
+    const request = {
+      platform: idOf(platform),
+      deployment: launch.deployment_id,
+      returnUrl,
+      data: data ?? undefined,
+      locale,
+    } satisfies PickRequest;
+    return pickerPage(locale, await this.#options.catalog(), await this.#tools.key.seal('pick', request, pickTime));
+  }
+
+  async #picked(fields: URLSearchParams): Promise<Page> {
+    const { database, key } = this.#tools;
+    const request = await key.unseal<PickRequest>('pick', fields.get('ticket') ?? '');
+    const platform = request && (await platformWith(database, request.platform));
+    if (!platform) throw new LtiRefusal('expired');
+    const message = await key.sign(pickedClaims(platform, request, fields, await this.#options.catalog()));
+    return returnPage(request.locale, request.returnUrl, message);
+  }
+
+  async #enter(platform: Platform, launch: ResourceLinkLaunch): Promise<string> {
+    const [classes, { key }] = [this.#classes, this.#tools];
+    const role = roleOf(launch.roles);
+    const code = await classFor(classes, platform, launch);
+    const staffKey = await renewStaffKey(classes, key, code, launch.sub, role === 'learner' ? undefined : role);
+    if (!role) throw new LtiRefusal('noRole', launch.roles.join('\n'));
+    const assignment = await assignmentFor(classes, code, launch);
+    if (staffKey === undefined) {
+      const token = await learnerToken(classes, key, code, launch);
+      return `join/#${new URLSearchParams({ me: token, ...(assignment && { to: assignment.path }) })}`;
+    }
+    void this.#importRoster(platform, code, launch.namesroleservice?.context_memberships_url);
+    return `board/#${code}.${staffKey}`;
+  }
+
+  /** The board then also lists those who haven't come yet. The teacher doesn't wait for it. */
+  async #importRoster(platform: Platform, code: string, url: string | undefined): Promise<void> {
+    const { database, now, services } = this.#tools;
+    try {
+      if (url !== undefined) await enroll(database, code, await fetchRoster(services, platform, url), now());
+    } catch (error) {
+      this.#options.report?.(`Couldn't import the roster of class ${code}: ${(error as Error).message}`);
+    }
+  }
+}

@@ -1,0 +1,52 @@
+import type { JSX } from 'preact';
+import { fill, type Locale } from '../../../../ui/words/index.ts';
+import type { Gradebook, LmsStatus } from '../../model/marks/assignments.ts';
+import { ltiWords } from '../../words/index.ts';
+import { useRequest } from '../state/use-request.ts';
+
+interface Props {
+  readonly locale: Locale;
+  readonly book: Gradebook;
+  readonly lms: LmsStatus;
+  readonly onResend: () => Promise<void>;
+}
+
+/** Which marks haven't reached the LMS's gradebook, and why. */
+export function LmsDelivery({ locale, book, lms: { name, waiting, ungraded }, onResend }: Props): JSX.Element {
+  const w = ltiWords[locale].board;
+  const { problem, run } = useRequest(locale);
+  const titleOf = (item: string): string => book.assignments.find((each) => each.item === item)?.title[locale] ?? item;
+  const nameOf = (learner: string): string => book.rows.find(({ id }) => id === learner)?.name ?? '';
+  const groups = (['newer', 'refused', 'unreachable', 'sending'] as const)
+    .map((kind) => ({ kind, marks: waiting.filter((each) => (each.problem ?? 'sending') === kind) }))
+    .filter(({ marks }) => marks.length > 0);
+  const hasProblems = groups.some(({ kind }) => kind !== 'sending');
+  return (
+    <div class="lms-delivery">
+      <p role="status" class={hasProblems ? 'caution' : 'mute'}>
+        {fill(waiting.length > 0 ? w.waiting : w.delivered, { n: waiting.length, name })}
+      </p>
+      {hasProblems &&
+        groups.map(({ kind, marks }) => (
+          <details key={kind} open={waiting.length <= 5}>
+            <summary>{`${w.problems[kind]} (${marks.length})`}</summary>
+            <ul>
+              {marks.map(({ learner, item }, i) => (
+                <li key={i}>{`${nameOf(learner)} · ${titleOf(item)}`}</li>
+              ))}
+            </ul>
+            <small class="mono" lang="en">
+              {marks[0]!.detail}
+            </small>
+          </details>
+        ))}
+      {hasProblems && (
+        <button type="button" class="btn" onClick={() => run(onResend)}>
+          {w.resend}
+        </button>
+      )}
+      {problem && <p role="alert">{problem}</p>}
+      {ungraded.length > 0 && <p class="mute">{fill(w.ungraded, { titles: ungraded.map(titleOf).join(', ') })}</p>}
+    </div>
+  );
+}

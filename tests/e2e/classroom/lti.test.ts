@@ -1,0 +1,79 @@
+import { expect, type Page } from '@playwright/test';
+import { Lms, role } from '../../support/lms.ts';
+import { labTime, test as base } from '../fixtures.ts';
+import { swarmbox } from '../starter-course.ts';
+import { startClassServer, type ClassServer } from './class-server.ts';
+
+/* The LMS is another site than the class server, so its frames are third parties. */
+
+const test = base.extend<{ course: { lms: Lms; server: ClassServer } }>({
+  course: async ({ page }, use) => {
+    const [lms, server] = await Promise.all([Lms.start('localhost'), startClassServer()]);
+    lms.users.push(
+      { id: 't', name: 'Tess', roles: [role('Instructor')] },
+      { id: 'a', name: '', roles: [role('Learner')] },
+    );
+    const options = ['--address', `http://127.0.0.1:${server.port}`, '--database', server.database];
+    const [link] = String(swarmbox('lti', 'invite', lms.origin, ...options)).split('\n');
+    await page.goto(lms.registrationUrl(link!));
+    await expect(page.getByRole('heading')).toHaveText('The tool is registered');
+    await use({ lms, server });
+    server.stop();
+    lms.close();
+  },
+});
+
+/** As in a browser that blocks all third-party storage. */
+const blockStorageInFrames = (page: Page): Promise<unknown> =>
+  page.context().addInitScript(() => {
+    const refuse = (): never => {
+      throw new DOMException('Access is denied', 'SecurityError');
+    };
+    if (top !== self)
+      for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(self, name, { get: refuse });
+  });
+
+test("a mark gets from a learner's press to the gradebook, through an outage and a kill", async ({
+  page,
+  browser,
+  course: { lms, server },
+}) => {
+  await blockStorageInFrames(page);
+  await page.goto(`${lms.origin}/course?user=t`);
+  const frame = page.frameLocator('iframe');
+  await frame.getByLabel('Activity').selectOption('service-modes');
+  await frame.getByLabel('Points').fill('70');
+  await frame.getByRole('button', { name: 'Add to the course' }).click();
+  await expect(frame.getByText(/^Added/)).toBeVisible();
+
+  lms.intercept = (path, response) => path.endsWith('/scores') && Boolean(response.writeHead(503).end());
+  await page.goto(`${lms.origin}/course?user=a&activity=1`);
+  const opening = page.waitForEvent('popup');
+  await frame.getByRole('button', { name: 'Open in a new window' }).click();
+  const learner = await opening;
+  await learner.waitForURL('**/en/service-modes/**');
+  await expect(learner.locator('.xterm-rows').first()).toContainText('root@', labTime);
+  await learner.locator('.xterm-screen').first().click();
+  await learner.keyboard.type('docker service create -d --name myweb --replicas 2 -p 80:80 nginx\n');
+
+  const teacher = await browser.newPage({ serviceWorkers: 'block' });
+  await teacher.goto(`${lms.origin}/open?user=t&activity=1`);
+  await teacher.getByRole('tab', { name: 'Marks' }).click();
+  await expect(teacher.locator('.lms-delivery')).toContainText(/isn’t answering.*LMS user a/, labTime);
+  await server.restart(60_000);
+  lms.now = () => Date.now() + 60_000;
+  lms.intercept = undefined;
+  await expect(teacher.locator('.lms-delivery')).toContainText('Every mark has reached', labTime);
+  expect(lms.grades.get('1 a')?.score).toBe(10);
+  await teacher.close();
+});
+
+test('a frame with storage shows the lesson itself, and offers a window', async ({ page, course: { lms } }) => {
+  lms.activities.push({ id: '1', course: '2', custom: { item: 'jobs' } });
+  await page.goto(`${lms.origin}/course?user=a&activity=1`);
+  const opening = page.waitForEvent('popup');
+  await page.frameLocator('iframe').getByRole('link', { name: 'Open in a new window' }).click(labTime);
+  const large = await opening;
+  await large.waitForURL('**/en/jobs/**');
+  await expect(large.locator('.class-bar')).toContainText('LMS user a');
+});

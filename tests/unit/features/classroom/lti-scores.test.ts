@@ -1,0 +1,149 @@
+import { afterAll, describe, expect, test } from 'vitest';
+import type { Gradebook } from '../../../../src/features/classroom/model/marks/assignments.ts';
+import { GradingQueue } from '../../../../src/features/classroom/server/marks/grading-queue.ts';
+import { kinds } from './databases.ts';
+import { activity, ann, ben, ltiRoom, shift, teacher } from './lti-room.ts';
+import { header } from './people-class.ts';
+
+const all = await kinds();
+afterAll(() => Promise.all(all.map(({ leave }) => leave())));
+
+const minute = 60_000;
+
+describe.each(all)('on $name', (kind) => {
+  /** Ann and Ben have opened a shift of two incidents. It's worth 10 points here, and 100 in the LMS. */
+  async function course() {
+    await kind.empty();
+    const room = await ltiRoom(await kind.open());
+    const { launch, post, lms, classes, database, wait } = room;
+    const [{ token }, { token: bens }] = [await launch(ann), await launch(ben)];
+    const { board } = await launch(teacher);
+    await expect.poll(() => lms.requests.filter((path) => path === '/members')).toHaveLength(2);
+    const { id } = await classes.rejoin(token);
+    const item = activity.custom['item'];
+    return {
+      ...{ ...room, board, bens, id },
+      solve: async (index: number, who = token) => {
+        await post('hand-in', { token: who, shift, index, outcome: 'resolved', seconds: 1, header, lines: '' });
+        await new GradingQueue(database, ({ part }) =>
+          Promise.resolve({ verdict: 'resolved', solved: [part] }),
+        ).drain();
+      },
+      override: (override: object | null) => post('adjust', { ...board, learner: id, item, override }),
+      /** Lets time pass, and has a server that has just started send what is due. */
+      after: (time: number) => {
+        wait(time);
+        return room.newTool().scores.work();
+      },
+      grade: () => lms.grades.get('1 4'),
+      waiting: async () => (await post<Gradebook>('gradebook', board)).lms!.waiting,
+    };
+  }
+
+  test('marks and overrides reach the gradebook, and mere visits do not', async () => {
+    const { solve, override, lti, wait, grade, lms } = await course();
+    const expectGrade = (expected: object) =>
+      expect
+        .poll(async () => {
+          wait(5_000);
+          await lti.scores.work();
+          return grade();
+        })
+        .toMatchObject(expected);
+    await lti.scores.work();
+    await solve(0);
+    await expectGrade({ score: 50 });
+    await override({ score: 7.5, reason: 'Nearly' });
+    await expectGrade({ score: 75, comment: 'Nearly' });
+    await override({ score: 'excused', reason: 'Ill' });
+    lms.tokens.clear();
+    await expectGrade({ score: undefined, comment: 'Ill' });
+    await override(null);
+    await expectGrade({ score: 50, comment: undefined });
+    expect([...lms.grades.keys()]).toEqual(['1 4']);
+  });
+
+  test('two changes within a second both arrive', async () => {
+    const { solve, after, grade } = await course();
+    await solve(0);
+    await after(0);
+    await solve(1);
+    await after(1);
+    expect(grade()?.score).toBe(100);
+  });
+
+  test('an outage is shown to the teacher, and afterwards only the latest score is sent', async () => {
+    const { solve, after, grade, waiting, lms, id, bens } = await course();
+    lms.intercept = (_, response) => Boolean(response.destroy());
+    await solve(0);
+    await solve(0, bens);
+    const calls = lms.requests.length;
+    await after(0);
+    expect(lms.requests.slice(calls)).toEqual(['/token']);
+    expect(await waiting()).toMatchObject([{ problem: 'unreachable' }, { problem: 'unreachable' }]);
+    expect((await waiting()).map(({ learner }) => learner)).toContain(id);
+    await solve(1);
+    await after(minute);
+    lms.intercept = undefined;
+    await after(10 * minute);
+    expect([grade()?.score, await waiting()]).toEqual([100, []]);
+    expect(lms.requests.filter((path) => path.endsWith('/scores'))).toHaveLength(2);
+  });
+
+  test('a score that a killed server has sent without noting it counts as delivered', async () => {
+    const { solve, after, waiting, database } = await course();
+    await solve(0);
+    await after(0);
+    await database.write([{ sql: 'UPDATE lti_scores SET delivered = 0', values: [] }]);
+    expect(await waiting()).toHaveLength(1);
+    await after(10 * minute);
+    expect(await waiting()).toEqual([]);
+  });
+
+  test('two servers send a score once', async () => {
+    const { solve, after, lms } = await course();
+    await solve(0);
+    await Promise.all([after(0), after(0)]);
+    expect(lms.requests.filter((path) => path.endsWith('/scores'))).toHaveLength(1);
+  });
+
+  test("a newer grade in the LMS stays until the teacher sends the class's again", async () => {
+    const { solve, after, grade, waiting, lms, post, board } = await course();
+    lms.intercept = (_, response) => Boolean(response.writeHead(503).end());
+    await solve(0);
+    await after(0);
+    lms.intercept = undefined;
+    lms.grades.set('1 4', { score: 90, comment: undefined, second: lms.now() / 1000 + 20 });
+    for (const time of [30_000, 10 * minute]) await after(time);
+    expect([grade()?.score, await waiting()]).toMatchObject([90, [{ problem: 'newer' }]]);
+    await post('resend', board);
+    await after(0);
+    expect([grade()?.score, await waiting()]).toEqual([50, []]);
+  });
+
+  test("a score that the LMS refuses holds up nobody else's", async () => {
+    const { solve, after, waiting, lms, bens, post, board } = await course();
+    lms.users.splice(1, 1);
+    await solve(0);
+    await solve(0, bens);
+    await after(0);
+    expect([...lms.grades.keys()]).toEqual(['1 5']);
+    expect(await waiting()).toMatchObject([{ problem: 'refused', detail: expect.stringContaining('answered 400') }]);
+    await post('assign', { ...board, item: activity.custom['item'], isWithdrawn: true });
+    await after(0);
+    expect(await waiting()).toEqual([]);
+  });
+
+  test("no score goes to an address that isn't the platform's", async () => {
+    const { solve, after, waiting, lms, addLms, login, visit } = await course();
+    const other = await addLms();
+    const claims = JSON.stringify(lms.claimsFor(ann, activity)).replace(`${lms.origin}/items`, `${other.origin}/items`);
+    await visit('enter', await login((nonce) => lms.sign({ ...(JSON.parse(claims) as object), ...nonce })));
+    await solve(0);
+    await after(0);
+    expect(other.requests).toEqual(['/openid', '/register']);
+    expect(await waiting()).toMatchObject([
+      { detail: expect.stringContaining("isn't one of this platform's addresses") },
+    ]);
+  });
+});
