@@ -11,7 +11,7 @@ export default {
         '{content,src/features/*}/pages/**/*.{mdx,astro}',
         'src/lab/worker/worker.ts',
         'src/ui/words/{from-page,rendered-translation}.ts', // put in place by src/ui/words/plugin.ts
-        'src/embed/{element/index.ts,experiment/figure.tsx,frame/{exercise,frame,missing,reader,recorded}.ts,lab/index.ts,scorm/{make,player}.ts,tools/worker.ts}', // bundled by src/embed/build/scripts.ts
+        'src/embed/{element/{index,remember}.ts,experiment/figure.tsx,frame/{exercise,frame,missing,reader,recorded}.ts,lab/index.ts,scorm/{make,player}.ts,tools/worker.ts}', // bundled by src/embed/build/scripts.ts
         'src/features/{on-call/embed/{index.tsx,incident-poster.ts},workshop/embed/preview.ts,runnable-docs/embed/{buttons/index.ts,panel/index.ts,dock/{start.ts,index.tsx}}}', // bundled by src/embed/build/scripts.ts
         'src/ui/embedded/environment.ts', // substituted by src/embed/build/scripts.ts
         'src/embed/{frame/Frame.astro,build/text-route.ts,experiment/{ExperimentFrame.astro,run-route.ts}}', // routes of src/embed/build/integration.ts

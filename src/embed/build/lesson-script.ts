@@ -7,7 +7,8 @@ const quote = JSON.stringify;
  * and pages from files cannot fetch JSON.
  */
 export function lessonScript(id: string, published: PublishedLesson): string {
-  const built = `swarmboxBuildLesson(${quote(id)},JSON.parse(${quote(quote(published))}))`;
+  // If lab.js didn't load, the frame reports that.
+  const built = `self.swarmboxBuildLesson?.(${quote(id)},JSON.parse(${quote(quote(published))}))`;
   return 'challenge' in published
     ? `self.swarmboxChallenge=${built}.challenge`
     : `self.swarmboxLesson=${built}.content`;

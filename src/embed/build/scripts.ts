@@ -26,8 +26,20 @@ const frameEnvironment: Plugin = {
   },
 };
 
+/** The minifier leaves the style sheets in a script's template literals as they are. */
+const inlineStyles: Plugin = {
+  name: 'swarmbox:inline-styles',
+  transform: {
+    filter: { code: 'replaceSync(`' },
+    handler: (code) =>
+      code.replaceAll(/(?<=replaceSync\(`)[^`]+/g, (css) =>
+        css.replaceAll(/\s*([{};,])\s+|\s+(?=[{}])|(?<=:) /g, '$1'),
+      ),
+  },
+};
+
 const optionsFor = (scope: 'page' | 'worker'): InputOptions => ({
-  plugins: [viteImportGlobPlugin({ root }), ...(scope === 'page' ? [frameEnvironment] : [])],
+  plugins: [viteImportGlobPlugin({ root }), ...(scope === 'page' ? [frameEnvironment, inlineStyles] : [])],
   cwd: root,
   platform: 'browser',
   // Frames get the styles of the site's components from the sheets in styles/.
@@ -50,6 +62,7 @@ interface Script extends Pick<OutputOptions, 'name' | 'exports'> {
 
 const scripts: Readonly<Record<string, Script>> = {
   'embed.js': { input: 'embed/element/index.ts' },
+  'remember.js': { input: 'embed/element/remember.ts', name: 'swarmboxRemember' },
   'frame.js': { input: 'embed/frame/frame.ts' },
   'exercise.js': { input: 'embed/frame/exercise.ts', name: 'swarmboxExercise', exports: 'named' },
   'reader.js': { input: 'embed/frame/reader.ts', name: 'swarmboxReader' },

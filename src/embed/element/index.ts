@@ -1,4 +1,3 @@
-import type addButtons from '../../features/runnable-docs/embed/buttons/index.ts';
 import { elementWords } from '../../ui/words/sections.ts';
 import { incidentFolder } from '../../ui/embedded/frame-page.ts';
 import { readEnvelope, type LabEvent, type LabRequest } from '../../ui/embedded/messages.ts';
@@ -8,7 +7,6 @@ import { addProperties, attributes, setAttribute, takeEarlierProperties } from '
 import { Channel } from './channel.ts';
 import { isOnDark } from '../../ui/embedded/colours.ts';
 import { ownExercise } from './exercise.ts';
-import { storageKey } from './storage-key.ts';
 import { stretch } from '../../ui/embedded/stretch.ts';
 import { border, styles } from './styles.ts';
 
@@ -19,6 +17,8 @@ import { border, styles } from './styles.ts';
  */
 
 const base = new URL('.', (document.currentScript as HTMLScriptElement).src);
+
+type Extension = (element: HTMLElement, signal: AbortSignal) => void;
 
 class SwarmLab extends HTMLElement {
   static readonly observedAttributes = [...attributes, 'lang'];
@@ -31,7 +31,6 @@ class SwarmLab extends HTMLElement {
   #shown = '';
   /** Set while the frame fills the window. */
   #collapse: (() => void) | undefined;
-  #storageKey: string | undefined;
   #gone = new AbortController();
 
   connectedCallback(): void {
@@ -126,7 +125,8 @@ class SwarmLab extends HTMLElement {
   }
 
   #draw(): void {
-    if (this.hasAttribute('blocks')) return this.#addButtons();
+    // The page's own code blocks take the place of the frame.
+    if (this.hasAttribute('blocks')) return this.#extend('blocks', 'swarmboxBlocks');
     this.#isOutdated = false;
     const lesson = this.getAttribute('incident') ? incidentFolder : this.getAttribute('lesson');
     const query: Record<string, string> = { expands: '1' };
@@ -136,8 +136,7 @@ class SwarmLab extends HTMLElement {
     }
     if (this.getAttribute('start') === 'visible') query['run'] = 'visible';
     if (this.#isAuto()) query['height'] = 'auto';
-    this.#storageKey = storageKey(this);
-    if (this.#storageKey) query['remember'] = '1';
+    if (this.hasAttribute('remember')) query['remember'] = '1';
     // Makes the frame wait for the exercise, even if the reader has already pressed the button.
     if (!lesson) query['own'] = '1';
     const experiment = this.getAttribute('experiment');
@@ -145,7 +144,7 @@ class SwarmLab extends HTMLElement {
     const folders = experiment ? [lesson || '-', experiment] : lesson ? [lesson] : [];
     this.#show(folders.map((name) => `${encodeURIComponent(name)}/`).join(''), query, (address) =>
       // The lesson does not exist, or the page's policy blocks the frame.
-      this.#explain(`no lab at ${address}`, { missing: folders.join('/') }, address),
+      this.#explain(`no lab at ${address}`, { missing: folders.join('/') }),
     );
     const { signal } = this.#gone;
     addEventListener('message', (event) => this.#greeted(event), { signal });
@@ -155,12 +154,13 @@ class SwarmLab extends HTMLElement {
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.#follow(), { signal });
   }
 
-  /** The page's own code blocks take the place of the frame. They have a script of their own. */
-  #addButtons(): void {
+  /** Loads the script for an attribute that few pages use, and lets it work on this element until that is removed. */
+  #extend(name: string, global: 'swarmboxBlocks' | 'swarmboxRemember'): void {
     const script = document.createElement('script');
     const { signal } = this.#gone;
-    script.src = `${base.href}blocks.js`;
-    script.onload = () => (self as unknown as { swarmboxBlocks: typeof addButtons }).swarmboxBlocks(this, signal);
+    script.src = `${base.href}${name}.js`;
+    script.onload = () => (self as unknown as Record<typeof global, Extension>)[global](this, signal);
+    script.onerror = () => this.#frame && this.#explain(script.src, { missing: script.src, file: '1' });
     document.head.append(script);
   }
 
@@ -205,8 +205,7 @@ class SwarmLab extends HTMLElement {
           },
         )
         .catch((error: unknown) => this.#tell({ type: 'error', message: (error as Error).message }));
-    const key = this.#storageKey;
-    if (key) this.#channel.ask({ type: 'restore', state: localStorage.getItem(key) ?? '' }).catch(() => undefined);
+    if (frame.src.includes('remember=')) this.#extend('remember', 'swarmboxRemember');
     this.#channel.sendWaiting();
   }
 
@@ -214,13 +213,12 @@ class SwarmLab extends HTMLElement {
    * Says in the lab's place what is missing, above the element's content. The text comes from a page of the site, which
    * knows the lessons.
    */
-  #explain(message: string, query: Record<string, string>, failed?: string): void {
+  #explain(message: string, query: Record<string, string>): void {
     this.#tell({ type: 'error', message });
     this.#channel.close(message);
-    this.#show('', query, (address) => {
+    this.#show('', query, () => {
       const text = document.createElement('p');
-      const w = elementWords[localeAround(this)];
-      text.textContent = `${w.notShown} ${w.noAnswer} ${failed ?? address}`;
+      text.textContent = `${elementWords[localeAround(this)].notShown} (${message})`;
       this.#frame?.parentElement?.replaceWith(text);
     });
     this.shadowRoot!.querySelector('slot')!.className = 'shown';
@@ -230,19 +228,9 @@ class SwarmLab extends HTMLElement {
     if (event.type === 'expand') this.#expand(event.expanded);
     if (event.type === 'size' && this.#isAuto() && !this.#collapse) this.#setHeight(event.height + 2 * border);
     if (event.type === 'size') this.#frame!.parentElement!.style.setProperty('--print', `${event.printHeight ?? 0}px`);
-    if (event.type === 'state') return this.#store(event.state);
     const { type, ...detail } = event;
     delete detail.swarmbox;
     this.dispatchEvent(new CustomEvent(type, { detail }));
-  }
-
-  #store(state: string): void {
-    try {
-      localStorage.setItem(this.#storageKey!, state);
-    } catch (error) {
-      this.#channel.ask({ type: 'unsaved' }).catch(() => undefined);
-      this.#tell({ type: 'error', message: String(error) });
-    }
   }
 
   /**

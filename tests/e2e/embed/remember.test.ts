@@ -29,8 +29,8 @@ test('a lesson continues at its step after a reload, with its cluster', async ({
   await page.evaluate(() => document.querySelector('swarm-lab')!.goto('update'));
   await before.expectRow(/^root@swarm-manager:~#$/);
   await before.type('echo 안녕 > note');
-  await expect.poll(() => stored(page), labTime).toMatch(/note.*"step":"update"/);
-  expect(await before.frame.evaluate(() => localStorage.length)).toBe(0);
+  await expect.poll(() => stored(page), labTime).toMatch(/녕.*\\r.*"step":"update"/);
+  expect(await before.frame.evaluate(() => Object.keys(localStorage).join())).not.toContain('progress');
 
   await page.reload();
   const frame = page.frameLocator('swarm-lab iframe');
@@ -70,5 +70,5 @@ test('a lab starts over after damaged storage, and warns when storage is full', 
     };
   });
   const lab = await started(page);
-  await expect(lab.frame.getByRole('alert').filter({ hasText: 'no room left' })).toBeVisible();
+  await expect(lab.frame.getByRole('alert').filter({ hasText: 'can’t store' })).toBeVisible();
 });

@@ -1,2 +1,2 @@
 /** What `<swarm-lab>` says itself, when it cannot load a frame. */
-export const element = { notShown: 'The lab cannot be shown.', noAnswer: 'This address didn’t load:' };
+export const element = { notShown: 'The lab cannot be shown.' };

@@ -19,7 +19,7 @@ export const embed = {
   damaged: 'The recorded lab in this link cannot be read. Check that you copied the whole link.',
   mistakes: "This lab's definition has errors.",
   kept: 'Your progress is saved in this browser.',
-  unsaved: 'This browser has no room left for your progress, so a reload may lose your latest work.',
+  unsaved: 'This browser can’t store your progress, so a reload may lose your work.',
   notKept: "You'll lose this lab if you close the page.",
   keepIt: 'Open it full size to keep going',
   blocked: "This page doesn't let the lab open a new window. Copy the link and open it yourself.",

@@ -1,3 +1,3 @@
 import type * as en from '../en/element.ts';
 
-export const element: typeof en.element = { notShown: '실습을 보여 줄 수 없어요.', noAnswer: '불러오지 못한 주소:' };
+export const element: typeof en.element = { notShown: '실습을 보여 줄 수 없어요.' };

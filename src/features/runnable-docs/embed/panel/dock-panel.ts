@@ -1,5 +1,4 @@
 import { isOnDark } from '../../../../ui/embedded/colours.ts';
-import { elementWords } from '../../../../ui/words/sections.ts';
 import { panelWords } from '../../words/index.ts';
 import type { PageBlocks } from '../buttons/page-blocks.ts';
 import type { RunBar } from '../buttons/run-bar.ts';
@@ -150,8 +149,8 @@ export class DockPanel extends HTMLElement {
       case 'error':
         return this.#fail(message.message, message.message);
       case 'not loaded': {
-        const said = [panelWords[page.locale].notLoaded, elementWords[page.locale].noAnswer, message.address];
-        return this.#fail(said.join(' '), `the lab could not be loaded: ${message.address}`, true);
+        const said = `${panelWords[page.locale].notLoaded} (${message.address})`;
+        return this.#fail(said, `the lab could not be loaded: ${message.address}`, true);
       }
     }
   }

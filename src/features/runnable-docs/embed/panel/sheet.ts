@@ -8,7 +8,7 @@ styles.replaceSync(`:host { all: initial; font: 14px/1.45 system-ui, sans-serif;
 [hidden] { display: none !important }
 section { position: fixed; inset: auto 0 0; z-index: 2147483000; border-top: 1px solid #768389; background: var(--surface); color: var(--ink); box-shadow: 0 -2px 16px #101c221f }
 iframe { display: block; width: 100%; height: 100%; border: 0; color-scheme: normal }
-.cover { position: absolute; inset: 0; display: flex; flex-wrap: wrap; gap: 12px; place-content: center; align-items: center; padding: 16px; background: var(--surface) }
+.cover { position: absolute; inset: 0; display: flex; flex-wrap: wrap; gap: 12px; place-content: center; align-items: center; padding: 16px; background: var(--surface); overflow-wrap: anywhere }
 [role=separator] { position: absolute; inset: -14px 0 auto; height: 16px; cursor: ns-resize; touch-action: none }
 [role=separator]::after { content: ''; position: absolute; inset: 8px calc(50% - 24px) auto; height: 5px; border-radius: 3px; background: #768389 }
 button { padding: 6px 12px; border: 1px solid #768389; border-radius: 6px; background: var(--surface); color: var(--ink); font: inherit; cursor: pointer }
