@@ -9,7 +9,7 @@ import type { SharedLab } from '../../sharing/index.ts';
 import { probeScript, type ProbedStep } from './probe-script.ts';
 import { markedStep } from '../script.ts';
 import { replay, viewAt } from './replay.ts';
-import { StepJudge } from './step-judge.ts';
+import { StepJudge, type JudgedStep } from './step-judge.ts';
 
 /** What a replayed script shows of a learner's way through a lesson. */
 export interface CheckedScript {
@@ -18,6 +18,8 @@ export interface CheckedScript {
   /** The step that the lab was at in the end, and its condition that did not hold. */
   readonly step?: string;
   readonly unmet?: { readonly name: string; readonly text: Text };
+  /** The results of all checks of that step. */
+  readonly last?: JudgedStep;
   readonly view: View;
   /** The replay led to another state than the one recorded, or may have, because the emulator's rules have changed. */
   readonly diverged: boolean;
@@ -81,7 +83,7 @@ export async function checkScript(lesson: Lesson, lab: SharedLab, port: LabPort)
   const unmet = judge?.unmet;
   return {
     solved: [...lesson.steps, ...(lesson.removed ?? [])].map(({ id }) => id).filter((id) => solved.has(id)),
-    ...(judge && { step: judge.step.id }),
+    ...(judge && { step: judge.step.id, last: judge.results }),
     ...(unmet && { unmet }),
     view,
     diverged: diverged || mayLoseMarks(script.header),

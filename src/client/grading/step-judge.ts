@@ -1,8 +1,15 @@
 import type { View } from '../../lab/index.ts';
+import { met as passed, type Judgement } from '../../lessons/checks/predicate.ts';
 import type { Step } from '../../lessons/model/schema.ts';
 import type { Text } from '../../i18n/text.ts';
 import { createTracker, type Tracker } from '../../lessons/run/tracker.ts';
 import type { ProbedStep } from './probe-script.ts';
+
+/** A step with the checks that it began with, and a result for each. */
+export interface JudgedStep {
+  readonly step: Pick<Step, 'id' | 'checks'>;
+  readonly verdicts: readonly Judgement[];
+}
 
 /**
  * Decides whether a step was solved during a replay. It stays solved once its checks have held, because a page writes its
@@ -21,6 +28,12 @@ export class StepJudge {
 
   get isSolved(): boolean {
     return this.#isSolved;
+  }
+
+  /** The results in the latest view, or else those that solved the step. */
+  get results(): JudgedStep {
+    const { verdicts } = this.#tracker.standing;
+    return { step: this.step, verdicts: verdicts.map((each) => (this.#isSolved && !each.met ? passed : each)) };
   }
 
   /** The first check that doesn't hold in the latest view. */
