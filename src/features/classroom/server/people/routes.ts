@@ -10,6 +10,7 @@ import { route, teacherRoute, type Routes } from '../route.ts';
 import { isEnrolled, listLinks, replaceLink } from './links.ts';
 import { mergeLearners } from './merge.ts';
 import { editLearner, importRoster, isNameTaken } from './roster.ts';
+import { storedLab } from './stored-lab.ts';
 import { listWork, readWork, storeWork } from './work.ts';
 
 const short = text(200);
@@ -42,6 +43,9 @@ export function peopleRoutes(classes: Classes): Routes {
       classes,
       { people: list(record(person), maxLearners), preview: boolean },
       ({ code, people, preview }) => importRoster(database, code, people, { now: now(), isPreview: preview }),
+    ),
+    'stored-lab': teacherRoute(classes, { learner: short, item: entryName }, ({ code, learner: id, item }) =>
+      storedLab(database, code, id, item),
     ),
     'name-taken': route(
       { code: short, name: short },
