@@ -5,7 +5,7 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { fail } from '../../src/cli/options.ts';
-import { gradingNotice } from '../../src/bin/shared/scorm-contents.ts';
+import { gradingNotice, projectNotices } from '../../src/bin/shared/scorm-contents.ts';
 import { loadCourse } from '../../src/course/index.ts';
 import { makePackage, type Packed } from '../../src/embed/scorm/package.ts';
 import { withRole } from '../../src/lessons/model/roles.ts';
@@ -42,3 +42,4 @@ for (const locale of locales)
     console.log(`${file}: ${(packed.length / 1e6).toFixed(2)} MB`);
   }
 if (names.some((name) => packages.get(name)!.length > 1)) console.log(gradingNotice);
+for (const notice of projectNotices(course.lessons.filter(({ id }) => names.includes(id)))) console.log(notice);

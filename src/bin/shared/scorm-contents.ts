@@ -1,4 +1,5 @@
 import type { Course } from '../../course/index.ts';
+import { withRole } from '../../lessons/model/roles.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { embeddableIn } from '../../lessons/model/embeddable.ts';
 
@@ -19,6 +20,15 @@ export function contentsOf(
   if (withChallenges && challenges.length === 0) notices.push('--challenges adds nothing, because the course has none');
   if (guides.length > 0) notices.push(`Guides are left out, because they can't be packaged: ${namesOf(guides)}`);
   return { activities: withChallenges ? embeddableIn(course) : lessons, notices };
+}
+
+/** A package resumes by step, and most projects have only one. */
+export function projectNotices(activities: readonly Lesson[]): string[] {
+  const projects = withRole(activities, 'project');
+  if (projects.length === 0) return [];
+  return [
+    `A packaged project takes one sitting, because learners lose their cluster and files when they leave: ${namesOf(projects)}`,
+  ];
 }
 
 /** For a package with several activities. Moodle's defaults grade and complete it by the best one. */

@@ -10,7 +10,7 @@ import { localeOf } from '../../i18n/text.ts';
 import { fail } from '../../cli/options.ts';
 import { readCourse, requireToolkit, siteOf, unlessMistaken } from './own-course.ts';
 import { proveLessons } from './prove-course.ts';
-import { contentsOf } from './scorm-contents.ts';
+import { contentsOf, projectNotices } from './scorm-contents.ts';
 
 function lessonAt(path: string, course: Course, folder: string): Lesson {
   const all = embeddableIn(course);
@@ -47,7 +47,7 @@ export async function packCourse(
   const read = async (file: string): Promise<Uint8Array> => Buffer.from((await site.read(`embed/v1/${file}`))!);
   const locale = localeOf(language);
   const { activities, notices } = only ? { activities: [only], notices: [] } : contentsOf(course, challenges);
-  for (const notice of notices) process.stderr.write(`${notice}\n`);
+  for (const notice of [...notices, ...projectNotices(activities)]) process.stderr.write(`${notice}\n`);
   if (interfaces?.has(language))
     process.stderr.write(
       `${interfaceFile(language)} doesn't apply to packages, so buttons and messages are in English\n`,

@@ -83,7 +83,7 @@ function experimentsOf({ id }: Packed, locale: Locale, script: Uint8Array | unde
 
 /** The page of a lesson: its frame, as large as the window. */
 async function page(lesson: Packed, locale: Locale): Promise<string> {
-  const { title, steps, revisions, exercise } = lesson;
+  const { title, steps, revisions, exercise, project } = lesson;
   const replacements = steps.flatMap((step) => formerIds(lesson, step).map((id) => [id, step.id] as const));
   const about: PackagePage = {
     steps: steps.map((step) => step.id),
@@ -106,13 +106,13 @@ async function page(lesson: Packed, locale: Locale): Promise<string> {
   p { margin: 0; padding: 6px 12px; word-break: keep-all }
   a { color: inherit; font-weight: 600; white-space: nowrap }
   [role=status] { background: #eff4f6; color: #152026 }
-  [role=alert] { background: #fdefd7; color: #854c0a }
+  [role=alert], [role=note] { background: #fdefd7; color: #854c0a }
   @media (prefers-color-scheme: dark) {
     [role=status] { background: #152026; color: #e7eef1 }
-    [role=alert] { background: #37240e; color: #f3b35f }
+    [role=alert], [role=note] { background: #37240e; color: #f3b35f }
   }
 </style>
-<div role="status" id="record">
+${project ? `<p role="note">${w.oneSitting}</p>\n` : ''}<div role="status" id="record">
   <p id="recorded" hidden>${fill(w.recorded, { all: steps.length })}</p>
   <p id="completed" hidden>${w.completed}</p>
 </div>

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { contentsOf, gradingNotice } from '../../../src/bin/shared/scorm-contents.ts';
+import { contentsOf, gradingNotice, projectNotices } from '../../../src/bin/shared/scorm-contents.ts';
 import { loadCourse } from '../../../src/course/index.ts';
+import { readLesson } from '../../support/content.ts';
 import { challenge, lab, text, writeCourse, type Files } from '../course/sample.ts';
 
 async function contents(files: Files, withChallenges: boolean): Promise<[string[], readonly string[]]> {
@@ -27,6 +28,12 @@ test.each(['Learning objects', 'All SCOs must return completion status'])(
     expect(readFileSync('docs/guides/scorm.md', 'utf8')).toContain(setting);
   },
 );
+
+test('projects are named as taking one sitting', async () => {
+  const [project, lesson] = [await readLesson('shop-servers'), await readLesson('jobs')];
+  expect(projectNotices([lesson, project])).toEqual([expect.stringMatching(/one sitting.*: shop-servers$/)]);
+  expect(projectNotices([lesson])).toEqual([]);
+});
 
 test('guides are named as left out', async () => {
   expect(await contents({ 'guide/help/en.mdx': text, 'guide/help/lab.yaml': lab }, false)).toEqual([

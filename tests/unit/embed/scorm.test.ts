@@ -5,6 +5,7 @@ import { identifierOf } from '../../../src/embed/scorm/names.ts';
 import { makePackage, packedExercise, type Packed } from '../../../src/embed/scorm/package.ts';
 import { readProgress, scoreOf, stepToOpen, timespan, writeProgress } from '../../../src/embed/scorm/progress.ts';
 import { readExercise, type Exercise } from '../../../src/lessons/formats/exercise/index.ts';
+import { readLesson } from '../../support/content.ts';
 
 const steps = ['a', 'b', 'c', 'd'];
 
@@ -105,6 +106,12 @@ test('a challenge is an activity that is named as one, and has no file of text',
     'embed/v1/en/ghosts/index.html',
     'ghosts.html',
   ]);
+});
+
+test('only a project’s page says that it takes one sitting', async () => {
+  const files = await unpacked([await readLesson('shop-servers'), await readLesson('jobs')]);
+  expect(files['shop-servers.html']).toContain('one sitting');
+  expect(files['jobs.html']).not.toContain('one sitting');
 });
 
 test('an exercise with mistakes gives no package', () => {
