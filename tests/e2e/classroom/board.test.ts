@@ -2,10 +2,12 @@ import { expect } from '@playwright/test';
 import { linkFragment } from '../../../src/features/classroom/ui/state/write-link.ts';
 import { classWords } from '../../../src/features/classroom/words/index.ts';
 import { agendaWords } from '../../../src/features/plans/words/index.ts';
+import { linesToText } from '../../../src/sharing/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { commonWords, timelineWords } from '../../../src/ui/words/sections.ts';
 import { violations } from '../../support/axe.ts';
-import { test } from '../fixtures.ts';
+import { forgetfulShop } from '../../support/forgetful-shop.ts';
+import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { startClassServer } from './class-server.ts';
 import { command, learner, lesson, minute, now, stageClass } from './staged-class.ts';
@@ -154,3 +156,22 @@ test(
     await expect(page.locator('.screen:not([hidden])')).toBeFocused();
   },
 );
+
+test('a project’s tasks are in view on a small laptop, and the steps’ counts have a label', async ({ page }) => {
+  const { script, until } = await forgetfulShop();
+  const { header, lines } = script;
+  const parts = [{ first: 0, since: header.start, lines: linesToText(lines, header.start) }];
+  await page.route(/\/class\/lab/, (route) => route.fulfill({ json: { lab: 1, header, now: until, parts } }));
+  await stageClass(page, { rows: [learner('Ada', { lab: 1 }, { lesson: 'shop-servers', step: 'survive' })] });
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto(`/en/${address}`);
+  await expect(page.locator('.learner-table thead')).toContainText(w.stepLabels.count);
+  await expect(page.locator('.mirror .xterm-rows')).toContainText('3/3', labTime);
+  await expect(page.locator('.mirror [data-diagram] .entrance')).toBeAttached();
+  // The caption lies over the bottom of the map.
+  const boxOf = async (selector: string) => (await page.locator(selector).first().boundingBox())!;
+  await expect(async () => {
+    const [task, caption] = [await boxOf('.mirror .host .cell'), await boxOf('.mirror .diagram-caption')];
+    expect(task.y + task.height).toBeLessThan(caption.y);
+  }).toPass({ timeout: 20_000 });
+});

@@ -100,6 +100,7 @@ export const classroom = {
     mean: 'average step',
     finished: 'finished',
   },
+  stepLabels: { step: 'Step', count: 'Reached' },
   stepColumn: 'Step {n}, {title}: {count} reached it',
   place: 'Working on',
   placeInLesson: '{lesson}, step {n} of {all}',

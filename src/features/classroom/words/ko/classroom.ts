@@ -92,6 +92,7 @@ export const classroom: typeof en.classroom = {
   expires: '{date}까지 보관',
   expiresSoon: '{date} 삭제 예정',
   summary: { present: '/ {n}명 접속', stuck: '막힘', hands: '손들기', mean: '평균 단계', finished: '마침' },
+  stepLabels: { step: '단계', count: '도달 인원' },
   stepColumn: '{n}단계 {title}: {count}명 도달',
   place: '진행 상황',
   placeInLesson: '{lesson} {n}/{all}단계',

@@ -83,6 +83,11 @@ export function LearnerTable({ locale, board, learners, revisions, now, chosen, 
         <thead>
           <tr>
             <th scope="col" class="learner">
+              {columns && (
+                <span class="step-labels" aria-hidden="true">
+                  <b>{w.stepLabels.step}</b> <small>{w.stepLabels.count}</small>
+                </span>
+              )}
               {w.learner}
             </th>
             {columns?.steps.map(({ id, title }, i) => {
