@@ -34,9 +34,17 @@ async function terminalOf(page: Page): Promise<HostTerminal> {
   return terminal;
 }
 
+/** The form is folded while someone is signed in. */
+async function fillName(page: Page, name: string): Promise<void> {
+  await page.locator('.join-page form').waitFor({ state: 'attached' });
+  const folded = page.locator('.join-again:not([open]) > summary');
+  if (await folded.isVisible()) await folded.click();
+  await page.getByRole('textbox', { name: w.name }).fill(name);
+}
+
 async function join(page: Page, code: string, name: string): Promise<HostTerminal> {
   await page.goto(addressOf(`en/join/#${code}`));
-  await page.getByRole('textbox', { name: w.name }).fill(name);
+  await fillName(page, name);
   await button(page, w.join).click();
   return terminalOf(page);
 }
@@ -101,7 +109,7 @@ test('the next learner reaches the lesson even if another tab saves something me
     });
     await route.continue();
   });
-  await page.getByRole('textbox', { name: w.name }).fill('Ben');
+  await fillName(page, 'Ben');
   await button(page, w.join).click();
   await expect(page).toHaveURL(/service-modes/);
 });

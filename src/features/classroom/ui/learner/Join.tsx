@@ -53,6 +53,70 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
       )}
     </li>
   );
+  // A member would mistake the form's "Don't remember me" for their own.
+  const isFolded = isHome && current !== undefined;
+  const problem = (
+    <p role="alert" class="warn">
+      {form.problem.value}
+    </p>
+  );
+  const fields = (
+    <form
+      class="fields"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void form.submit();
+      }}
+    >
+      <label>
+        <span>{w.code}</span>
+        <input
+          class="mono"
+          required
+          autocomplete="off"
+          autocapitalize="none"
+          spellcheck={false}
+          aria-describedby="code-help"
+          value={code}
+          onInput={(event) => form.type('code', event.currentTarget.value)}
+        />
+        <small id="code-help">
+          {w.codeHelp}
+          <br />
+          {pw.orLink}
+        </small>
+      </label>
+      <label>
+        <span>{w.name}</span>
+        <input
+          maxLength={60}
+          autocomplete="off"
+          aria-describedby="name-help"
+          value={form.name.value}
+          onInput={(event) => form.type('name', event.currentTarget.value)}
+        />
+        <small id="name-help">{w.nameHelp}</small>
+      </label>
+      <GuestChoice w={pw} isGuest={form.isGuest.value} onChange={(isGuest) => (form.isGuest.value = isGuest)} />
+      {!isFolded && problem}
+      <div class="row wrapping">
+        <button class="btn primary" aria-disabled={isBusy}>
+          {w.join}
+        </button>
+        {form.isNameTaken.value && (
+          <button
+            type="button"
+            class="btn"
+            aria-disabled={isBusy}
+            onClick={() => void form.submit({ isNamesake: true })}
+          >
+            {pw.namesake}
+          </button>
+        )}
+      </div>
+      <p>{w.freshStart}</p>
+    </form>
+  );
   return (
     <div class="join-page fields">
       {isHome && current && (
@@ -77,63 +141,15 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
           <ul>{inClass.map(item)}</ul>
         </div>
       )}
-      <form
-        class="fields"
-        onSubmit={(event) => {
-          event.preventDefault();
-          void form.submit();
-        }}
-      >
-        <label>
-          <span>{w.code}</span>
-          <input
-            class="mono"
-            required
-            autocomplete="off"
-            autocapitalize="none"
-            spellcheck={false}
-            aria-describedby="code-help"
-            value={code}
-            onInput={(event) => form.type('code', event.currentTarget.value)}
-          />
-          <small id="code-help">
-            {w.codeHelp}
-            <br />
-            {pw.orLink}
-          </small>
-        </label>
-        <label>
-          <span>{w.name}</span>
-          <input
-            maxLength={60}
-            autocomplete="off"
-            aria-describedby="name-help"
-            value={form.name.value}
-            onInput={(event) => form.type('name', event.currentTarget.value)}
-          />
-          <small id="name-help">{w.nameHelp}</small>
-        </label>
-        <GuestChoice w={pw} isGuest={form.isGuest.value} onChange={(isGuest) => (form.isGuest.value = isGuest)} />
-        <p role="alert" class="warn">
-          {form.problem.value}
-        </p>
-        <div class="row wrapping">
-          <button class="btn primary" aria-disabled={isBusy}>
-            {w.join}
-          </button>
-          {form.isNameTaken.value && (
-            <button
-              type="button"
-              class="btn"
-              aria-disabled={isBusy}
-              onClick={() => void form.submit({ isNamesake: true })}
-            >
-              {pw.namesake}
-            </button>
-          )}
-        </div>
-        <p>{w.freshStart}</p>
-      </form>
+      {isFolded ? (
+        <details class="join-again">
+          <summary>{pw.enterCode}</summary>
+          {fields}
+        </details>
+      ) : (
+        fields
+      )}
+      {isFolded && problem}
       <h2>{pw.storedTitle}</h2>
       {Object.values(pw.stored).map((text) => (
         <p key={text}>{text}</p>

@@ -2,6 +2,7 @@
 export const people = {
   myClass: 'My class',
   someoneElse: 'Not you, or joining another class?',
+  enterCode: 'Enter a code or a link',
   orLink: 'If you have a personal link, you can paste it here instead.',
   nameTaken:
     "“{name}” is already in this class. If that's you, open your personal link to get to your work. It's under “My class” on the device you used before, or your teacher can send it to you.",

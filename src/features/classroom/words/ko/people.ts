@@ -3,6 +3,7 @@ import type * as en from '../en/people.ts';
 export const people: typeof en.people = {
   myClass: '내 클래스',
   someoneElse: '다른 사람으로, 또는 다른 클래스에 참여하기',
+  enterCode: '코드나 링크 입력하기',
   orLink: '개인 링크가 있다면 코드 대신 붙여 넣어도 돼요.',
   nameTaken:
     '이 클래스에는 이미 “{name}” 님이 있어요. 본인이라면 개인 링크를 열어야 작업을 이어 갈 수 있어요. 링크는 전에 쓰던 기기의 “내 클래스”에서 찾거나 강사에게 받으세요.',
