@@ -3,6 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import type { LinkTokens } from '../../../src/features/classroom/model/people.ts';
 import { connectToClass } from '../../../src/features/classroom/model/server-connection.ts';
 import { day } from '../../../src/features/classroom/model/term.ts';
+import { labBody } from '../../../src/features/classroom/model/work/entries.ts';
 import type { Teacher } from '../../../src/features/classroom/ui/state/own-classes.ts';
 import {
   classWords,
@@ -11,9 +12,11 @@ import {
   rosterWords,
   termWords,
 } from '../../../src/features/classroom/words/index.ts';
+import { toText } from '../../../src/sharing/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { violations } from '../../support/axe.ts';
-import { test } from '../fixtures.ts';
+import { forgetfulShop } from '../../support/forgetful-shop.ts';
+import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
 
@@ -148,4 +151,44 @@ test("a learner who isn't remembered can open a second tab, and is gone with the
   await expect(next.getByText(people.work.copied)).toBeVisible();
   await button(next, continueAsAnn).click();
   await expect(new HostTerminal(next, 'swarm-manager').screen).toContainText('myweb');
+});
+
+test('someone who is signed in sees one "Don\'t remember me", which is their own', async ({ page }) => {
+  const { ask, firstLink } = await startClass();
+  await ask('roster', { people: [{ name: 'Ann', identity: {} }], preview: false });
+  await page.goto(await firstLink());
+  await expect(page.getByText(people.work.copied)).toBeVisible();
+  await expect(page.getByRole('checkbox', { name: people.forgetMe })).toHaveCount(1);
+  await expect(page.locator('.my-class').getByLabel(people.forgetMe)).toBeVisible();
+  expect(await violations(page)).toEqual([]);
+  await page.getByText(people.enterCode).press('Enter');
+  await expect(page.getByRole('textbox', { name: w.code })).toBeVisible();
+});
+
+test("a teacher sees why an absent learner's project failed, and opens a copy of their lab", async ({ page }) => {
+  const body = labBody(1, await toText(await forgetfulShop()));
+  const { ask, post, board, code } = await startClass();
+  for (const item of ['shop-servers', 'jobs']) await ask('assign', { item });
+  const { token } = await post<{ token: string }>('join', { code, name: 'Ann' });
+  await post('store-work', { token, entries: [{ name: 'shop-servers', version: 0, body }] });
+  await page.goto(`${board}/marks`);
+  await button(page, 'Ann').click();
+  await page.getByRole('button', { name: marks.work.show }).last().click();
+  await expect(page.getByText(marks.work.none)).toBeVisible();
+  await page.getByRole('button', { name: marks.changeMark }).first().click();
+  await expect(page.getByText(fill(marks.work.tested, { n: 2, all: 3 }))).toBeVisible(labTime);
+  await expect(page.locator('.learner-work [data-state=failed]')).toContainText(/Whichever server dies.*orders/);
+  expect(await violations(page)).toEqual([]);
+
+  const stored = async (): Promise<unknown> => page.context().storageState({ indexedDB: true });
+  const before = await stored();
+  await button(page, marks.work.open).click();
+  const lab = page.getByRole('dialog', { name: fill(w.clusterOf, { name: 'Ann' }) });
+  await expect(lab.locator('.xterm-rows')).toContainText('docker service ls');
+  await expect(lab.locator('.diagram')).toContainText('shop');
+  await expect(lab.getByText(w.readOnly)).toBeVisible();
+  expect(await violations(page)).toEqual([]);
+  await page.keyboard.press('Escape');
+  await expect(button(page, marks.work.open)).toBeFocused();
+  expect(await stored()).toEqual(before);
 });

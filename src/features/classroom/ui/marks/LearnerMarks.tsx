@@ -1,17 +1,22 @@
 import { useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
+import type { SharedLab } from '../../../../sharing/index.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { gradeText } from '../../../on-call/model/shift/marks.ts';
-import type { Assignment, GradebookRow } from '../../model/marks/assignments.ts';
+import { shiftOf, type Assignment, type GradebookRow } from '../../model/marks/assignments.ts';
 import { entryOf, outOf, type Moment } from '../../model/marks/entry.ts';
 import { markWords } from '../../words/index.ts';
 import { detailsOf } from '../people/describe.ts';
+import type { BoardState } from '../state/board.ts';
 import { momentText } from '../term/dates.ts';
 import { ExtensionForm, OverrideForm, type AdjustmentChange } from './AdjustmentForms.tsx';
 import { scoreText, statusText } from './mark-text.ts';
+import { WorkLab } from './WorkLab.tsx';
+import { WorkPanel } from './WorkPanel.tsx';
 
 interface Props {
   readonly locale: Locale;
+  readonly board: BoardState;
   readonly row: GradebookRow;
   readonly moment: Moment;
   /** When the class is deleted. */
@@ -22,6 +27,7 @@ interface Props {
 /** Everything that is known about one person's marks, with the ways to correct them. */
 export function LearnerMarks({ assignments, ...props }: Props & { assignments: readonly Assignment[] }): JSX.Element {
   const { locale, row } = props;
+  const [lab, setLab] = useState<SharedLab>();
   const isUnconfirmed = assignments.some((each) => {
     const { mark, override } = entryOf(row, each);
     return mark?.unconfirmed && !override;
@@ -31,27 +37,33 @@ export function LearnerMarks({ assignments, ...props }: Props & { assignments: r
       <p class="mute">{detailsOf(row)}</p>
       <ul class="assignments">
         {assignments.map((assignment) => (
-          <Item key={assignment.item} {...props} assignment={assignment} />
+          <Item key={assignment.item} {...props} assignment={assignment} onOpenLab={setLab} />
         ))}
       </ul>
       {isUnconfirmed && <p>{markWords[locale].unconfirmedHelp}</p>}
+      {lab && <WorkLab {...{ locale, lab }} name={row.name} onClose={() => setLab(undefined)} />}
     </>
   );
 }
 
 function Item({
   locale,
+  board,
   row,
   moment,
   deleteAt,
   onAdjust,
   assignment,
-}: Props & { assignment: Assignment }): JSX.Element {
+  onOpenLab,
+}: Props & { assignment: Assignment; onOpenLab: (lab: SharedLab) => void }): JSX.Element {
   const w = markWords[locale];
   const [open, setOpen] = useState<'changeMark' | 'extend'>();
+  const [showsWork, setShowsWork] = useState(false);
   const buttons = useRef<HTMLDivElement>(null);
   const entry = entryOf(row, assignment);
   const { item, title, mark, override } = entry;
+  // A shift has a lab for each incident, whose results are listed already.
+  const hasLab = shiftOf(item) === undefined;
   const onSave = async (change: AdjustmentChange): Promise<void> => {
     await onAdjust(item, change);
     buttons.current?.querySelector<HTMLElement>('[aria-expanded="true"]')?.focus();
@@ -63,7 +75,10 @@ function Item({
       class="btn s"
       aria-label={`${w[form]}: ${title[locale]}`}
       aria-expanded={open === form}
-      onClick={() => setOpen(open === form ? undefined : form)}
+      onClick={() => {
+        setOpen(open === form ? undefined : form);
+        if (form === 'changeMark' && open !== form) setShowsWork(true);
+      }}
     >
       {w[form]}
     </button>
@@ -81,11 +96,23 @@ function Item({
       <div class="row wrapping" ref={buttons}>
         {opener('changeMark')}
         {assignment.due !== undefined && opener('extend')}
+        {hasLab && (
+          <button
+            type="button"
+            class="btn s"
+            aria-label={`${w.work.show}: ${title[locale]}`}
+            aria-expanded={showsWork}
+            onClick={() => setShowsWork(!showsWork)}
+          >
+            {w.work.show}
+          </button>
+        )}
       </div>
       {open === 'changeMark' && <OverrideForm {...{ locale, entry, onSave }} />}
       {open === 'extend' && assignment.due !== undefined && (
         <ExtensionForm {...{ locale, entry, deleteAt, onSave }} classDue={assignment.due} />
       )}
+      {hasLab && showsWork && <WorkPanel {...{ locale, board, assignment }} learner={row.id} onOpen={onOpenLab} />}
     </li>
   );
 }

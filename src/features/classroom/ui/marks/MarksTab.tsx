@@ -129,7 +129,7 @@ export function MarksTab(tab: TabProps): JSX.Element {
         <Dialog {...dialog} title={row.name}>
           <LearnerMarks
             {...content}
-            {...{ row, deleteAt }}
+            {...{ row, deleteAt, board }}
             onAdjust={(item, change) =>
               board.request('adjust', { learner: row.id, item, ...change }).then(() => gradebook.refresh())
             }

@@ -64,6 +64,22 @@ export const marks = {
     "Unconfirmed work earns no marks. The learner's page reports it as solved, but its lab hasn't arrived, came after an exam's limit, or doesn't replay to the goal. Ask them to open the class on the device where they did it, or for a hand-in file.",
   recordHelp:
     "Progress in every lesson, assigned or not, as learners' pages report it. Unlike marks, it isn't verified.",
+  work: {
+    show: 'Checks and lab',
+    open: 'Open their lab',
+    checking: 'Replaying their lab. A project’s test can take a few minutes.',
+    none: 'The server has no lab of theirs for this assignment.',
+    noStep: 'Their lab isn’t at any step of this assignment, so there’s nothing to check.',
+    failed: 'Their lab couldn’t be checked. Close this and open it again to retry.',
+    reached: 'They reached step {n} of {all}, “{title}”.',
+    earlierTest: 'They last ran the test in step {n}, “{title}”.',
+    tested: 'In their latest test, {n} of {all} checks passed.',
+    untested: 'They haven’t run this step’s test.',
+    notTested: 'No result.',
+    noChecks: 'This step has no checks.',
+    noAnswers: 'This step’s questions aren’t listed, because a lab doesn’t record the answers.',
+    diverged: 'The replay may differ from what they saw, for example because Swarmbox has been updated since.',
+  },
   // Assignments
   assign: 'Assign homework',
   points: 'Points',

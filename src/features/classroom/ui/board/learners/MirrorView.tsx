@@ -18,8 +18,8 @@ interface Props {
   readonly w: ClassWords;
   readonly locale: Locale;
   readonly ask: (from: number, lab?: number) => Promise<SentLab>;
-  /** Milliseconds between two requests for new lines. */
-  readonly every: number;
+  /** Milliseconds between two requests for new lines; absent: the lab doesn't change. */
+  readonly every?: number;
   readonly steps?: LessonChoice['steps'] | undefined;
   /** Sends keys to the learner's terminal; absent: the terminal is read-only. */
   readonly onInput?: ((terminal: string, keys: string) => void) | undefined;
@@ -43,7 +43,7 @@ export function MirrorView({ name, w, locale, ask, every, steps, onInput }: Prop
         (error: unknown) => setTooLarge(error instanceof RefusedByServer && error.reason === 'too large'),
       );
     look();
-    const timer = setInterval(look, every);
+    const timer = every === undefined ? undefined : setInterval(look, every);
     return () => {
       clearInterval(timer);
       own.close();

@@ -1,0 +1,58 @@
+import { useEffect, useState } from 'preact/hooks';
+import { gradeLab } from '../../../../client/grading/grade-lab.ts';
+import type { LatestChecks } from '../../../../client/grading/latest-checks.ts';
+import type { LabPort } from '../../../../lab/index.ts';
+import { openLab } from '../../../../lab/worker/open.ts';
+import type { Lesson } from '../../../../lessons/model/schema.ts';
+import { SharingError, type SharedLab } from '../../../../sharing/index.ts';
+import { loadLesson } from '../../../../ui/lab/start/load-lesson.ts';
+import { latestLab, type StoredLab } from '../../model/marks/stored-lab.ts';
+import { RefusedByServer } from '../../model/server-connection.ts';
+import type { BoardState } from '../state/board.ts';
+
+export type LearnerWork =
+  | { readonly is: 'loading' | 'none' | 'tooLarge' | 'failed'; readonly lab?: undefined }
+  | { readonly is: 'checking' | 'noStep' | 'failed'; readonly lab: SharedLab }
+  | { readonly is: 'checked'; readonly lab: SharedLab; readonly lesson: Lesson; readonly checks: LatestChecks };
+
+const isTooLarge = (error: unknown): boolean =>
+  (error instanceof RefusedByServer && error.reason === 'too large') ||
+  (error instanceof SharingError && error.fault === 'large');
+
+async function check(item: string, lab: SharedLab, signal: AbortSignal): Promise<LearnerWork> {
+  const [lesson, { latestChecks }] = await Promise.all([
+    loadLesson(item),
+    import('../../../../client/grading/latest-checks.ts'),
+  ]);
+  signal.throwIfAborted();
+  if (!lesson) return { is: 'noStep', lab };
+  const open = (): LabPort => {
+    const port = openLab();
+    signal.addEventListener('abort', () => port.close());
+    return port;
+  };
+  const result = await gradeLab(
+    () => lab,
+    async (shared, port) => ({ checks: await latestChecks(lesson, shared, port) }),
+    open,
+  );
+  if ('verdict' in result) return result.verdict === 'tooLarge' ? { is: 'tooLarge' } : { is: 'failed', lab };
+  return result.checks ? { is: 'checked', lab, lesson, checks: result.checks } : { is: 'noStep', lab };
+}
+
+/** Fetches a learner's lab for an assignment, and replays it in a worker, which ends when the component does. */
+export function useLearnerWork(board: BoardState, learner: string, item: string): LearnerWork {
+  const [work, setWork] = useState<LearnerWork>({ is: 'loading' });
+  useEffect(() => {
+    const stopper = new AbortController();
+    const load = async (): Promise<LearnerWork> => {
+      const lab = await latestLab(await board.request<StoredLab>('stored-lab', { learner, item }));
+      if (!lab) return { is: 'none' };
+      setWork({ is: 'checking', lab });
+      return check(item, lab, stopper.signal).catch(() => ({ is: 'failed', lab }));
+    };
+    load().then(setWork, (error: unknown) => setWork({ is: isTooLarge(error) ? 'tooLarge' : 'failed' }));
+    return () => stopper.abort();
+  }, [board, learner, item]);
+  return work;
+}
