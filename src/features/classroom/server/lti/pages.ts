@@ -88,6 +88,7 @@ try {
   location.replace(url);
 } catch {
   (top === self ? document.forms[0] : document.getElementById('blocked')).remove();
+  document.querySelector('h1').remove();
   box.hidden = false;
 }`,
   };

@@ -84,7 +84,13 @@ export function MarksTab(tab: TabProps): JSX.Element {
             {w.export}
           </button>
         )}
-        <p class="mute">{assignments.length > 0 ? w.about : w.nothingAssigned}</p>
+        <p class="mute">
+          {assignments.length === 0
+            ? w.nothingAssigned
+            : assignments.some(({ points }) => points)
+              ? w.aboutPoints
+              : w.about}
+        </p>
       </div>
       <DueAfterEnd {...{ locale, deleteAt }} due={lastDeadline(book)} />
       {book.lms && (

@@ -82,6 +82,8 @@ export const marks = {
   },
   // Assignments
   assign: 'Assign homework',
+  aboutPoints:
+    'Select a name to see their checks or change a mark, or a heading to change an assignment’s points or due date.',
   points: 'Points',
   pointsHelp: 'Its steps share them equally. Leave this empty for one point per step or incident.',
   what: 'Lesson, challenge or shift',

@@ -81,6 +81,7 @@ export const marks: typeof en.marks = {
   },
 
   assign: '과제 내기',
+  aboutPoints: '이름을 누르면 채점 내역을 보거나 점수를 고칠 수 있고, 과제 제목을 누르면 배점과 마감을 바꿀 수 있어요.',
   points: '배점',
   pointsHelp: '단계마다 똑같이 나눠요. 비워 두면 단계나 장애 하나에 1점이에요.',
   what: '과제 내용',
