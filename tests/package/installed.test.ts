@@ -138,6 +138,18 @@ it('holds a site that runs from any folder of a plain file server', async () => 
   }
 });
 
+it('has an Astro integration that needs no other package, and finds its files', () => {
+  const program = `const { default: swarmbox } = await import('${packageName()}/astro');
+    const { hooks } = swarmbox({ lessons: ['jobs'] });
+    hooks['astro:config:setup']({ config: { base: '/docs' }, injectScript: (_, script) => console.log(script) });
+    hooks['astro:build:done']({ dir: new URL('built/', import.meta.url), logger: console });`;
+  writeFileSync(join(user.folder, 'integrate.mjs'), program);
+  expect(user.run('node', ['integrate.mjs']).stdout).toContain('"/docs/swarmbox/embed/v1/embed.js"');
+  expect(readFileSync(join(user.folder, 'built/swarmbox/embed/v1/en/jobs/index.html'), 'utf8')).toContain(
+    '"worker":""',
+  );
+});
+
 describe('in a strict program', () => {
   const page = ['--jsx', 'react-jsx', '--jsxImportSource', 'preact'];
   for (const [what, program, lib, more] of [

@@ -29,7 +29,7 @@ const access = {
   assistant: 'act board lab',
   teacher: `add-file adjust assign assistant door edit-learner end erase export export-learner extra-time gradebook handed-in
     import-cancel import-finish import-rows links merge remove remove-file replace-assistant replace-key replace-link
-    restore roster stored-lab term withdraw-assistant`,
+    resend restore roster stored-lab term withdraw-assistant`,
   learner: 'actions hand-in homework list-work read-work rejoin save shown store-work',
   anyone: 'create enrolled exam import join name-taken',
 };
