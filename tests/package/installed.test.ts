@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium, type Browser } from '@playwright/test';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
+import { writeFiles } from '../../src/publish/write-site.ts';
 import { filesIn } from '../../src/course/files/files-in.ts';
 import { packageName, packageVersion } from '../../src/cli/package-folder.ts';
 import { withPublishedNames } from '../../src/cli/published-names.ts';
@@ -143,7 +144,10 @@ it('has an Astro integration that needs no other package, and finds its files', 
     const { hooks } = swarmbox({ lessons: ['jobs'] });
     hooks['astro:config:setup']({ config: { base: '/docs' }, injectScript: (_, script) => console.log(script) });
     hooks['astro:build:done']({ dir: new URL('built/', import.meta.url), logger: console });`;
-  writeFileSync(join(user.folder, 'integrate.mjs'), program);
+  writeFiles(user.folder, [
+    ['integrate.mjs', program],
+    ['built/index.html', ''],
+  ]);
   expect(user.run('node', ['integrate.mjs']).stdout).toContain('"/docs/swarmbox/embed/v1/embed.js"');
   expect(readFileSync(join(user.folder, 'built/swarmbox/embed/v1/en/jobs/index.html'), 'utf8')).toContain(
     '"worker":""',

@@ -12,10 +12,7 @@ export const withoutSite = (html: string, lessons?: readonly string[]): string =
   html
     .replace(data, (json) => {
       const page = JSON.parse(json) as Pick<FramePage, 'files' | 'lessons'>;
-      const present = page.lessons?.filter((id) => lessons?.includes(id) ?? true);
-      return JSON.stringify({ ...page, lessons: present, files: { ...page.files, worker: '' } }).replaceAll(
-        '<',
-        '\\u003c',
-      );
+      const omitted = lessons && page.lessons?.filter((id) => !lessons.includes(id));
+      return JSON.stringify({ ...page, omitted, files: { ...page.files, worker: '' } }).replaceAll('<', '\\u003c');
     })
     .replace(/<a [^>]*\bdata-site\b[^>]*>(.*?)<\/a>/gs, '$1');

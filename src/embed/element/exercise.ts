@@ -12,7 +12,7 @@ export async function ownExercise(element: HTMLElement): Promise<string | undefi
   if (src) {
     const response = await fetch(src).catch(() => undefined);
     const text = response?.ok ? await response.text() : '';
-    if (!text) throw new Error(`${src}: ${response?.status ?? 'no answer'}`);
+    if (!text) throw new Error(`${response?.url ?? src}: ${response?.status ?? 'no answer'}`);
     return text;
   }
   const [hosts, files, visitors, run] = [read('hosts'), read('files'), read('visitors').trim(), read('run')];

@@ -127,7 +127,10 @@ class Frame {
     restore: async ({ state }) => {
       await this.#given?.promise;
       const step = stepIn(state);
-      if (step !== undefined && this.#chooseStep(step)) find('#note')!.textContent = w.continues;
+      if (step !== undefined && this.#chooseStep(step)) {
+        find('#note')!.textContent = w.continues;
+        find('#run')!.lastChild!.textContent = w.resume;
+      }
       this.#stored?.resolve(state);
     },
     unsaved: async () => (await this.#running)?.warnUnsaved(),

@@ -8,16 +8,25 @@ import { framePageId, type FramePage } from '../../ui/embedded/frame-page.ts';
  * address has `missing`, and for a file also `file`.
  */
 
-const { locale, lessons = [] } = JSON.parse(document.getElementById(framePageId)!.textContent) as FramePage;
+const {
+  locale,
+  lessons = [],
+  omitted = [],
+} = JSON.parse(document.getElementById(framePageId)!.textContent) as FramePage;
 const w = embedWords[locale];
 const query = new URLSearchParams(location.search);
 const name = (query.get('missing') ?? '').slice(0, 200);
-const near = nearest(name, lessons, { loose: true });
+
+function explanation(): string {
+  if (query.has('file')) return fill(w.noFile, { name });
+  const [lesson = '', experiment] = name.split('/');
+  if (omitted.includes(lesson)) return fill(w.omitted, { name: lesson });
+  if (experiment !== undefined) return fill(w.noExperiment, { name: experiment });
+  const near = nearest(name, lessons, { loose: true });
+  return [fill(w.noLesson, { name }), ...(near === undefined ? [] : [fill(w.nearLesson, { name: near })])].join(' ');
+}
+
 document.getElementById('full')!.hidden = true;
 const text = document.createElement('h1');
-text.textContent = query.has('file')
-  ? fill(w.noFile, { name })
-  : name.includes('/')
-    ? fill(w.noExperiment, { name: name.split('/').at(-1)! })
-    : [fill(w.noLesson, { name }), near !== undefined && fill(w.nearLesson, { name: near })].filter(Boolean).join(' ');
+text.textContent = explanation();
 document.getElementById('poster')!.replaceChildren(text);

@@ -1,9 +1,12 @@
-import { extname, join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { extname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { lookup } from 'mrmime';
+import { filesIn } from '../../course/files/files-in.ts';
 import { writeFiles } from '../write-site.ts';
 import { embedFiles, embedFolder, type Selection } from './embed-files.ts';
+import { mistakesOn } from './page-mistakes.ts';
 import { pageScript, type RunButtons } from './page-script.ts';
 
 /* What other sites import as `swarmbox/astro`. */
@@ -13,13 +16,17 @@ export interface SwarmboxOptions extends Selection {
   readonly runButtons?: boolean | RunButtons | undefined;
 }
 
-const optionNames = ['lessons', 'languages', 'runButtons'];
 const folder = `swarmbox/${embedFolder}/`;
+
+function checkKeys(owner: string, options: object, names: readonly string[]): void {
+  const unknown = Object.keys(options).find((name) => !names.includes(name));
+  if (unknown) throw new Error(`${owner} has no option "${unknown}". Its options are ${names.join(', ')}.`);
+}
 
 /** A config file is often JavaScript, which no type checker reads. */
 function checkOptions(options: SwarmboxOptions): void {
-  const unknown = Object.keys(options).find((name) => !optionNames.includes(name));
-  if (unknown) throw new Error(`swarmbox() has no option "${unknown}". Its options are ${optionNames.join(', ')}.`);
+  checkKeys('swarmbox()', options, ['lessons', 'languages', 'runButtons']);
+  checkKeys('runButtons', Object(options.runButtons) as object, ['paths', 'blocks', 'hosts', 'swarm', 'engine']);
   for (const name of ['lessons', 'languages'] as const)
     if (options[name] !== undefined && !Array.isArray(options[name]))
       throw new Error(`swarmbox() needs a list for "${name}": ${name}: [${JSON.stringify(options[name])}]`);
@@ -54,8 +61,12 @@ export default function swarmbox(options: SwarmboxOptions = {}): AstroIntegratio
         });
       },
       'astro:build:done': ({ dir, logger }) => {
+        const site = fileURLToPath(dir);
+        for (const page of filesIn(site).filter((path) => path.endsWith('.html')))
+          for (const mistake of mistakesOn(readFileSync(page, 'utf8'), [...files.keys()]))
+            logger.warn(`${relative(site, page)}: ${mistake}`);
         writeFiles(
-          join(fileURLToPath(dir), folder),
+          join(site, folder),
           [...files].map(([file, read]) => [file, read()] as const),
         );
         logger.info(`Added ${files.size} files for labs to ${folder}`);

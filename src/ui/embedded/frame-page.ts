@@ -7,6 +7,7 @@ export const frameWords = [
   'cost',
   'recorded',
   'continues',
+  'resume',
   'noStep',
   'notLoaded',
   'damaged',
@@ -29,6 +30,8 @@ export interface FramePage {
   lesson: string | undefined;
   /** The names of all lessons and challenges, to suggest one in place of a wrong name. Only where the frame shows no lesson. */
   lessons?: readonly string[];
+  /** Those that a copy of the files was made without. */
+  omitted?: readonly string[];
   files: FrameFiles;
 }
 

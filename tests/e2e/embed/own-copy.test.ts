@@ -62,7 +62,7 @@ test('a lesson, an experiment and Run buttons find all their files', async ({ pa
 
 test('a lesson that was left out says so', async ({ page }) => {
   await page.goto(`${server.address}other.html`);
-  await expect(page.frameLocator('swarm-lab iframe').locator('h1')).toHaveText(/^There is no lesson[^.]*nodes.\.$/);
+  await expect(page.frameLocator('swarm-lab iframe').locator('h1')).toHaveText(/built without the lesson “nodes”/);
 });
 
 test('frames also find their page on such a server from another origin', async ({ page, host }) => {

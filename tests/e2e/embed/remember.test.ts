@@ -35,6 +35,7 @@ test('a lesson continues at its step after a reload, with its cluster', async ({
   await page.reload();
   const frame = page.frameLocator('swarm-lab iframe');
   await expect(frame.locator('#note')).toContainText('where you left off');
+  await expect(frame.locator('#run')).toHaveText('Continue the lab');
   await expect(frame.locator('[data-poster]:visible')).toHaveAttribute('data-poster', 'update');
   const after = await started(page);
   await after.type('clear; cat note');

@@ -48,7 +48,7 @@ it('with one language, leaves out the other and tells the element', () => {
 
 it('has frames that refer to nothing outside the copy', () => {
   expect(text({ lessons: ['jobs'] }, 'en/index.html')).toBe(
-    '<script type="application/json" id="frame">{"lessons":["jobs"],"files":{"worker":""}}</script>\nSwarmbox',
+    '<script type="application/json" id="frame">{"lessons":["nodes","jobs"],"files":{"worker":""},"omitted":["nodes"]}</script>\nSwarmbox',
   );
 });
 
