@@ -117,6 +117,7 @@ testOnDisk("the learner's stack file can be downloaded, and starts the next proj
   await expect(page.getByRole('dialog')).toContainText(/Passed\.\s+Overall, 4 of 4/, labTime);
   await page.keyboard.press('Escape');
   await expect(page.locator('.finish-card')).toContainText('You’ve passed project 2');
+  await expect(page.locator('.drills')).not.toContainText('only in its copy');
   await page.getByRole('button', { name: 'Report card' }).click();
   await page.getByRole('button', { name: 'Share the report card' }).click();
   await expect(page.locator('dialog.share input')).toHaveValue(/\/lab\/#/);
