@@ -103,7 +103,7 @@ export class Lms {
       [claim('version')]: '1.3.0',
       [claim('deployment_id')]: '1',
       [claim('roles')]: roles,
-      [claim('context')]: { id: activity?.course ?? '2' },
+      [claim('context')]: { id: activity?.course ?? '2', title: 'Docker 101' },
       [claim('launch_presentation')]: { locale: 'en' },
       [claim('message_type')]: activity ? 'LtiResourceLinkRequest' : 'LtiDeepLinkingRequest',
       ...(activity

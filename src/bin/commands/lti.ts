@@ -99,7 +99,7 @@ const actions: Readonly<Record<string, (database: Database) => Promise<string[]>
       secure(required('keys-url')),
     ];
     const origins = originsOf([...values.origin, loginUrl, tokenUrl, keysUrl]);
-    const names = { name: new URL(origins[0]!).host, issuer: required('issuer'), clientId: required('client-id') };
+    const names = { issuer: required('issuer'), clientId: required('client-id') };
     if (deployments.length === 0) fail('swarmbox lti add needs --deployment');
     const platform = { ...names, address: ownAddress(), origins, deployments, loginUrl, tokenUrl, keysUrl };
     await savePlatform(database, platform);

@@ -63,7 +63,10 @@ test("a mark gets from a learner's press to the gradebook, through an outage and
   await server.restart(60_000);
   lms.now = () => Date.now() + 60_000;
   lms.intercept = undefined;
-  await expect(teacher.locator('.lms-delivery')).toContainText('Every mark has reached', labTime);
+  await expect(teacher.locator('.lms-delivery')).toContainText(
+    'Every mark has reached the gradebook of Docker 101',
+    labTime,
+  );
   expect(lms.grades.get('1 a')?.score).toBe(10);
   await teacher.close();
 });

@@ -110,7 +110,7 @@ const changes: readonly (readonly Sql[])[] = [
     'CREATE TABLE lti_nonces (nonce TEXT PRIMARY KEY, expires BIGINT NOT NULL)',
     `CREATE TABLE lti_courses (
       class TEXT PRIMARY KEY, platform TEXT NOT NULL, deployment TEXT NOT NULL, context TEXT NOT NULL,
-      UNIQUE (platform, deployment, context))`,
+      title TEXT NOT NULL, UNIQUE (platform, deployment, context))`,
     // A subject is the platform's ID for a person. After a merge, two of them lead to one learner.
     'CREATE TABLE lti_users (class TEXT NOT NULL, subject TEXT NOT NULL, learner TEXT NOT NULL, PRIMARY KEY (class, subject))',
     // The keys that a launch gives to teachers and assistants.

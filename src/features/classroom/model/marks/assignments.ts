@@ -111,6 +111,7 @@ export interface Gradebook {
 export type DeliveryProblem = 'unreachable' | 'refused' | 'newer';
 
 export interface LmsStatus {
+  /** The course's, as it was at the first launch. */
   readonly name: string;
   /** The scores that haven't arrived. One without a problem hasn't been tried yet. */
   readonly waiting: readonly { learner: string; item: string; problem?: DeliveryProblem; detail?: string }[];

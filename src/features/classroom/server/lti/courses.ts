@@ -1,4 +1,5 @@
 import { read } from '../../../../lab/script/schema.ts';
+import { cleanName } from '../../../../text/clean-name.ts';
 import { assistantPrefix, lmsPrefix, type Role } from '../../model/access.ts';
 import type { Assignment } from '../../model/marks/assignments.ts';
 import { day } from '../../model/term.ts';
@@ -26,10 +27,11 @@ export async function classFor(classes: Classes, platform: Platform, launch: Res
   };
   const known = await find();
   if (known !== undefined) return known;
+  const title = cleanName(launch.context.title, 100) || new URL(platform.origins[0]!).host;
   const { code } = await classes.create({ keepDays: 7, endsAt: classes.now() + maxDays * day });
   await database.write([
     statement('UPDATE classes SET door_open = 0 WHERE code = $1', code),
-    statement('INSERT INTO lti_courses VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING', code, ...course),
+    statement('INSERT INTO lti_courses VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING', code, ...course, title),
   ]);
   const first = (await find())!;
   if (first !== code) await deleteClass(database, code);

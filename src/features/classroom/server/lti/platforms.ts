@@ -13,7 +13,6 @@ export interface Invitation {
 }
 
 export interface Platform extends Invitation {
-  readonly name: string;
   readonly issuer: string;
   readonly clientId: string;
   readonly deployments: readonly string[];

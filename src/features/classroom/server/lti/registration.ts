@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { cleanName } from '../../../../text/clean-name.ts';
 import type { Database } from '../database.ts';
 import { call } from './call.ts';
 import { address, identifier, scopes, toolConfiguration } from './claims.ts';
@@ -84,7 +83,6 @@ export async function register(
   if (!client) throw new LtiRefusal('lmsFailed', 'It sent no client ID.');
   const platform: Platform = {
     ...invitation,
-    name: cleanName(new URL(url).host, 100),
     issuer: found.issuer,
     clientId: client.client_id,
     deployments: [client[toolConfiguration].deployment_id ?? []].flat(),

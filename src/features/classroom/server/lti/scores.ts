@@ -2,7 +2,6 @@ import type { DeliveryProblem, Entry, Gradebook, LmsStatus } from '../../model/m
 import { entryOf, outOf, scoreOf } from '../../model/marks/entry.ts';
 import { statement, type Database, type Statement } from '../database.ts';
 import { gradebookOf } from '../marks/gradebook.ts';
-import type { Platform } from './platforms.ts';
 
 /* Works out from the gradebook what a platform's gradebook should show, and stores that in the queue of scores. */
 
@@ -121,11 +120,8 @@ export async function lmsStatus(
   code: string,
   { assignments }: Gradebook,
 ): Promise<LmsStatus | undefined> {
-  const [platform] = await database.read<{ body: string }>(
-    'SELECT body FROM lti_platforms JOIN lti_courses ON platform = id WHERE class = $1',
-    code,
-  );
-  if (!platform) return undefined;
+  const [course] = await database.read<{ title: string }>('SELECT title FROM lti_courses WHERE class = $1', code);
+  if (!course) return undefined;
   const graded = await database.read<{ item: string }>(
     'SELECT item FROM lti_links WHERE class = $1 AND line_item IS NOT NULL',
     code,
@@ -136,7 +132,7 @@ export async function lmsStatus(
     code,
   );
   return {
-    name: (JSON.parse(platform.body) as Platform).name,
+    name: course.title,
     waiting: waiting.map(({ problem: text, ...place }) => {
       const [problem, ...detail] = text?.split(' ') ?? [];
       return { ...place, ...(problem && { problem: problem as DeliveryProblem, detail: detail.join(' ') }) };

@@ -109,7 +109,7 @@ export class LtiTool {
     if (name === 'register') {
       const { database, now } = this.#tools;
       const platform = await register(database, fields, (await this.#options.catalog()).title, now());
-      this.#options.report?.(`Registered the platform ${idOf(platform)} (${platform.name})`);
+      this.#options.report?.(`Registered the platform ${idOf(platform)} (${platform.issuer})`);
       return registeredPage(locale, platform.deployments.length > 0);
     }
     if (name !== 'enter') throw new LtiRefusal('openInLms');

@@ -32,11 +32,13 @@ export const boardTabs: readonly {
 
 function PeopleTab({ locale, board }: TabProps): JSX.Element {
   const w = classWords[locale];
+  const isInLms = isLmsKey(board.teacher.key);
   return (
     <>
+      {isInLms && <p>{ltiWords[locale].board.people}</p>}
       <People {...{ locale, board }} />
       <RemovedLearners {...{ w, board }} latest={undefined} />
-      <Joining {...{ w, board }} />
+      {!isInLms && <Joining {...{ w, board }} />}
     </>
   );
 }

@@ -1,9 +1,10 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { defaultShift, newShift, ShiftFields } from '../../../on-call/ui/shift/ShiftForm.tsx';
+import { isLmsKey } from '../../model/access.ts';
 import { maxPoints, shiftItem, shiftOf, type Assignment } from '../../model/marks/assignments.ts';
 import { day } from '../../model/term.ts';
-import { classWords, markWords } from '../../words/index.ts';
+import { classWords, ltiWords, markWords } from '../../words/index.ts';
 import type { TabProps } from '../board/tab-props.ts';
 import { useRequest } from '../state/use-request.ts';
 import { LessonOptions } from '../teach/LessonOptions.tsx';
@@ -93,6 +94,9 @@ export function AssignmentForm({
         />
         <small id="points-help">{w.pointsHelp}</small>
       </label>
+      {isLmsKey(board.teacher.key) && (
+        <p class="caution">{ltiWords[locale].board[edited ? 'ownMaximum' : 'assigning']}</p>
+      )}
       {problem && <p role="alert">{problem}</p>}
       <div class="row wrapping">
         <button class="btn primary">{edited ? w.save : w.assignNow}</button>

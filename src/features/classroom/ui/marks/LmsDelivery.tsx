@@ -24,7 +24,7 @@ export function LmsDelivery({ locale, book, lms: { name, waiting, ungraded }, on
   return (
     <div class="lms-delivery">
       <p role="status" class={hasProblems ? 'caution' : 'mute'}>
-        {fill(waiting.length > 0 ? w.waiting : w.delivered, { n: waiting.length, name })}
+        {fill(waiting.length > 0 ? w.waiting : w.delivered, { n: waiting.length, name })} {!hasProblems && w.appears}
       </p>
       {hasProblems &&
         groups.map(({ kind, marks }) => (

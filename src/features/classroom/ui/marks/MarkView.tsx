@@ -17,6 +17,12 @@ export function MarkView({ w, entry, moment }: { w: MarkWords; entry: Entry; mom
       <>
         {scored(override.score, `${override.score} / ${outOf(entry)}`)}
         <span class="badge info">{w.overridden}</span>
+        {mark && pointsFor(entry, mark.score) > override.score && (
+          <>
+            {' '}
+            <span class="badge warn">{fill(w.earned, { score: scoreText(entry, mark) })}</span>
+          </>
+        )}
       </>
     );
   const extension = isExtended && <span class="badge info">{due === undefined ? w.waived : w.extended}</span>;
