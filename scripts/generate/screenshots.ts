@@ -41,8 +41,10 @@ const embedded =
   async (page, later) => {
     const examples = [...readFileSync('docs/guides/embedding.md', 'utf8').matchAll(/```html\n([^]*?)```/g)];
     const element = /<swarm-lab[^]*<\/swarm-lab>/.exec(examples.find(([, html]) => html!.includes(text))![1]!)![0];
+    // A lab that grows with its step would be too tall for a picture.
+    const fixed = element.replace(' height="auto"', '');
     const host = await openHost(
-      `<script src="${site.origin}/embed/v1/embed.js"></script><div style="width: ${width}px">${element}</div>`,
+      `<script src="${site.origin}/embed/v1/embed.js"></script><div style="width: ${width}px">${fixed}</div>`,
     );
     later(host.close);
     await page.goto(host.address);
