@@ -22,7 +22,7 @@ const usage = `usage: swarmbox lti ACTION [OPTIONS]
   urls --address URL
                  print the tool's addresses, for an LMS that is set up by hand
   add --address URL --issuer ISSUER --client-id ID --deployment ID --login-url URL --token-url URL --keys-url URL
-                 register such an LMS
+                 register such an LMS, or correct its addresses
   allow PLATFORM --deployment ID
                  accept another deployment of a registered LMS, or with --origin, another of its addresses
   list           list the registered LMSs, each with its PLATFORM ID
@@ -66,6 +66,9 @@ const describe = (platform: Platform): string[] => [
   `${idOf(platform)}  ${platform.issuer}`,
   `  client ID    ${platform.clientId}`,
   `  deployments  ${platform.deployments.join(', ') || 'none yet: add one with swarmbox lti allow'}`,
+  `  login URL    ${platform.loginUrl}`,
+  `  token URL    ${platform.tokenUrl}`,
+  `  keys URL     ${platform.keysUrl}`,
   `  origins      ${platform.origins.join(', ')}`,
 ];
 
@@ -103,7 +106,10 @@ const actions: Readonly<Record<string, (database: Database) => Promise<string[]>
     if (deployments.length === 0) fail('swarmbox lti add needs --deployment');
     const platform = { ...names, address: ownAddress(), origins, deployments, loginUrl, tokenUrl, keysUrl };
     await savePlatform(database, platform);
-    return describe(platform);
+    const slash = platform.issuer.endsWith('/')
+      ? ['Check the issuer: it must match exactly, and few end in a slash.']
+      : [];
+    return [...describe(platform), ...slash];
   },
   async allow(database) {
     const known = (await platformWith(database, operand ?? '')) ?? unknownPlatform();

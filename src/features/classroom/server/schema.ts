@@ -116,7 +116,9 @@ const changes: readonly (readonly Sql[])[] = [
     // The keys that a launch gives to teachers and assistants.
     'CREATE TABLE lti_staff (hash TEXT PRIMARY KEY, class TEXT NOT NULL, expires BIGINT NOT NULL)',
     // A line item is a column of the platform's gradebook. It's null for an activity without one.
-    'CREATE TABLE lti_links (class TEXT NOT NULL, link TEXT NOT NULL, item TEXT NOT NULL, line_item TEXT, PRIMARY KEY (class, link))',
+    `CREATE TABLE lti_links (
+      class TEXT NOT NULL, link TEXT NOT NULL, item TEXT NOT NULL, line_item TEXT, title TEXT NOT NULL,
+      PRIMARY KEY (class, link))`,
     // The queue of scores. A row has the latest score only, and is waiting while its stamp is above `delivered`.
     `CREATE TABLE lti_scores (
       class TEXT NOT NULL, link TEXT NOT NULL, subject TEXT NOT NULL, body TEXT NOT NULL, stamp BIGINT NOT NULL,

@@ -25,7 +25,7 @@ test('an operator registers an LMS by hand, extends it and removes it', async ()
     ' ',
   );
   lti(`allow ${id} --deployment 2 --origin https://school.example/courses`);
-  expect(lti('list')).toMatch(/deployments {2}1, 2\n.*https:\/\/sso\.example, https:\/\/school\.example\n/);
+  expect(lti('list')).toMatch(/deployments {2}1, 2\n[^]*https:\/\/sso\.example, https:\/\/school\.example\n/);
   expect(lti(`remove ${id}`)).toContain('Removed');
   expect(lti('list')).toContain('No LMS');
 });

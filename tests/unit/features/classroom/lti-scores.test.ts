@@ -115,10 +115,32 @@ describe.each(all)('on $name', (kind) => {
     lms.intercept = undefined;
     lms.grades.set('1 4', { score: 90, comment: undefined, second: lms.now() / 1000 + 20 });
     for (const time of [30_000, 10 * minute]) await after(time);
-    expect([grade()?.score, await waiting()]).toMatchObject([90, [{ problem: 'newer' }]]);
+    expect([grade()?.score, await waiting()]).toMatchObject([90, [{ problem: 'kept' }]]);
     await post('resend', board);
     await after(0);
     expect([grade()?.score, await waiting()]).toEqual([50, []]);
+  });
+
+  test('a grade that the LMS goes on showing is reported', async () => {
+    const { solve, after, waiting, lms } = await course();
+    const overridden = JSON.stringify([{ userId: '4', resultScore: 70, resultMaximum: 100 }]);
+    lms.intercept = (path, response) => path.endsWith('/results') && Boolean(response.end(overridden));
+    await solve(0);
+    for (const time of [0, 10 * minute]) await after(time);
+    expect(await waiting()).toMatchObject([{ problem: 'kept' }]);
+    expect(lms.requests.filter((path) => path.endsWith('/scores'))).toHaveLength(1);
+  });
+
+  test('a deleted copy of an activity can be forgotten, while the original goes on', async () => {
+    const { solve, after, waiting, grade, launch, post, board } = await course();
+    await launch(ann, { ...activity, id: '9' });
+    await solve(0);
+    await after(0);
+    expect(await waiting()).toMatchObject([{ link: '9', problem: 'refused' }]);
+    await post('forget-activity', { ...board, link: '9' });
+    await solve(1);
+    await after(minute);
+    expect([grade()?.score, await waiting()]).toEqual([100, []]);
   });
 
   test("a score that the LMS refuses holds up nobody else's", async () => {

@@ -107,14 +107,25 @@ export interface Gradebook {
   readonly lms?: LmsStatus;
 }
 
-/** Why a score hasn't reached the LMS. `newer`: it has a later one, which the server won't replace unasked. */
-export type DeliveryProblem = 'unreachable' | 'refused' | 'newer';
+/** Why a score hasn't reached the LMS. `denied`: the tool may not send any. `kept`: the LMS has another grade, which the server won't replace unasked. */
+export type DeliveryProblem = 'unreachable' | 'refused' | 'denied' | 'kept';
+
+export interface WaitingScore {
+  readonly learner: string;
+  readonly item: string;
+  /** The activity's ID and title in the LMS. Several activities can have one assignment. */
+  readonly link: string;
+  readonly title: string;
+  /** Absent if it hasn't been tried yet. */
+  readonly problem?: DeliveryProblem;
+  readonly detail?: string;
+}
 
 export interface LmsStatus {
   /** The course's, as it was at the first launch. */
   readonly name: string;
-  /** The scores that haven't arrived. One without a problem hasn't been tried yet. */
-  readonly waiting: readonly { learner: string; item: string; problem?: DeliveryProblem; detail?: string }[];
+  /** The scores that haven't arrived. */
+  readonly waiting: readonly WaitingScore[];
   /** The assignments that have no column in its gradebook. */
   readonly ungraded: readonly string[];
 }

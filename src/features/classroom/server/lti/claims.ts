@@ -45,7 +45,7 @@ const message = z.object({
 
 const resourceLink = message.extend({
   message_type: z.literal('LtiResourceLinkRequest'),
-  resource_link: z.object({ id: identifier }),
+  resource_link: z.object({ id: identifier, title: detail }),
   context: z.object({ id: identifier, title: detail }),
   custom: z.object({ item: detail, points: z.coerce.number().catch(0) }).catch({ item: '', points: 0 }),
   lis: z.object({ person_sourcedid: detail }).catch({ person_sourcedid: '' }),

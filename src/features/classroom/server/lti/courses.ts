@@ -57,19 +57,21 @@ export async function assignmentFor(
   if (!(await find()))
     await assign(database, code, { item, points: read(pointsSchema, custom.points) ?? null }, findLesson);
 
+  const title = cleanName(link.title, 100);
   const lineItem = endpoint?.scope.includes(scopes.score) ? endpoint.lineitem : null;
-  const [stored] = await database.read<{ item: string; line_item: string | null }>(
+  const [stored] = await database.read<{ item: string; line_item: string | null; title: string }>(
     'SELECT * FROM lti_links WHERE class = $1 AND link = $2',
     code,
     link.id,
   );
-  if (stored?.item !== item || stored.line_item !== lineItem)
+  if (stored?.item !== item || stored.line_item !== lineItem || stored.title !== title)
     await database.write(
       [
         statement(
-          `INSERT INTO lti_links VALUES ($1, $2, $3, $4)
-          ON CONFLICT (class, link) DO UPDATE SET item = excluded.item, line_item = excluded.line_item`,
-          ...[code, link.id, item, lineItem],
+          `INSERT INTO lti_links VALUES ($1, $2, $3, $4, $5)
+          ON CONFLICT (class, link) DO UPDATE SET item = excluded.item, line_item = excluded.line_item,
+            title = excluded.title`,
+          ...[code, link.id, item, lineItem, title],
         ),
         // Another column starts without scores.
         ...(stored?.line_item === lineItem

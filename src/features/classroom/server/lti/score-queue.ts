@@ -38,6 +38,13 @@ function below(lineItem: string, service: string): URL {
 const isConflict = ({ status, message }: CallFailed): boolean =>
   status === 409 || message.includes('before last updated');
 
+function problemOf(error: CallFailed): DeliveryProblem {
+  const { status = 503, message } = error;
+  if (status >= 500 || status === 429) return 'unreachable';
+  if (message.includes('invalid_scope')) return 'denied';
+  return status === 200 || isConflict(error) ? 'kept' : 'refused';
+}
+
 /** Sends scores to the platforms' gradebooks. The database is the queue, so a killed server loses nothing. */
 export class ScoreQueue {
   readonly #database: Database;
@@ -92,7 +99,7 @@ export class ScoreQueue {
       const [job] = await this.#database.read<Job>(
         `SELECT lti_scores.*, line_item FROM lti_scores JOIN lti_links USING (class, link)
         WHERE ${ofPlatform} AND stamp > delivered AND retry_at <= $2 AND line_item IS NOT NULL
-          AND coalesce(problem, '') NOT LIKE 'newer%' ORDER BY retry_at, stamp LIMIT 1`,
+          AND coalesce(problem, '') NOT LIKE 'kept%' ORDER BY retry_at, stamp LIMIT 1`,
         idOf(platform),
         this.#now(),
       );
@@ -108,62 +115,63 @@ export class ScoreQueue {
   async #send(platform: Platform, job: Job): Promise<void> {
     const score = JSON.parse(job.body) as Score;
     const body = { ...score, userId: job.subject, timestamp: new Date(job.stamp).toISOString() };
+    const url = below(job.line_item, 'scores').href;
     try {
-      await this.#services.ask(
-        platform,
-        scopes.score,
-        below(job.line_item, 'scores').href,
-        'application/vnd.ims.lis.v1.score+json',
-        body,
-      );
+      await this.#services.ask(platform, scopes.score, url, 'application/vnd.ims.lis.v1.score+json', body);
+      // Moodle accepts a score, but goes on showing a grade that a teacher has entered there.
+      if ((await this.#isShown(platform, job, score)) === false)
+        return await this.#postpone(platform, job, new CallFailed('Its gradebook shows another grade.', 200));
     } catch (error) {
       if (!(error instanceof CallFailed)) throw error;
       // A server that was killed may have sent it without noting that.
-      if (!isConflict(error) || !(await this.#hasArrived(platform, job, score)))
+      if (!isConflict(error) || !(await this.#isShown(platform, job, score)))
         return this.#postpone(platform, job, error);
     }
     const done = `UPDATE lti_scores SET delivered = $4, retry_at = 0, attempts = 0, problem = NULL ${row}`;
     await this.#database.write([statement(done, job.class, job.link, job.subject, job.stamp)]);
   }
 
-  async #hasArrived(
+  /** Undefined if the platform doesn't tell. */
+  async #isShown(
     platform: Platform,
     { line_item, subject }: Job,
     { scoreGiven, scoreMaximum }: Score,
-  ): Promise<boolean> {
+  ): Promise<boolean | undefined> {
     const url = below(line_item, 'results');
     url.searchParams.set('user_id', subject);
     const answer = await this.#services
       .ask(platform, scopes.result, url.href, 'application/vnd.ims.lis.v2.resultcontainer+json')
       .catch(() => undefined);
     const { data } = results.safeParse(answer?.body);
-    if (!data) return false;
+    if (!data) return undefined;
     const { resultScore, resultMaximum } = data.find(({ userId }) => userId === subject) ?? {};
-    if (typeof resultScore !== 'number' || scoreGiven === undefined) return (resultScore ?? undefined) === scoreGiven;
-    return Math.abs(resultScore / (resultMaximum ?? 1) - scoreGiven / scoreMaximum) < 1e-4;
+    if (typeof resultScore !== 'number') return scoreGiven === undefined || undefined;
+    // A platform may round to whole percentages.
+    return (
+      scoreGiven !== undefined && Math.abs(resultScore / (resultMaximum ?? 1) - scoreGiven / scoreMaximum) <= 0.005
+    );
   }
 
   async #postpone(platform: Platform, job: Job, error: CallFailed): Promise<void> {
     const now = this.#now();
-    const isDown = error.status === undefined || error.status >= 500 || error.status === 429;
     // Unless the score has been held up, nobody can have overtaken it, and a conflict is down to the clocks.
     const isClash = isConflict(error) && job.problem === null && now - job.stamp < times.fresh && job.attempts < 3;
-    const problem: DeliveryProblem = isDown ? 'unreachable' : isConflict(error) && !isClash ? 'newer' : 'refused';
+    const problem = isClash ? undefined : problemOf(error);
     const retryAt = now + Math.min(times.firstRetry * 2 ** job.attempts, times.longestRetry);
-    const [place, text] = [[job.class, job.link, job.subject], problemText(problem, error.message)];
+    const [place, text] = [[job.class, job.link, job.subject], problem ? problemText(problem, error.message) : null];
     await this.#database.write([
-      statement(`UPDATE lti_scores SET retry_at = $4 ${row}`, ...place, problem === 'newer' ? 0 : retryAt),
+      statement(`UPDATE lti_scores SET retry_at = $4 ${row}`, ...place, problem === 'kept' ? 0 : retryAt),
       // A score that has changed in the meantime starts afresh.
       statement(
         `UPDATE lti_scores SET attempts = attempts + 1, problem = $5, stamp = $6 ${row} AND stamp = $4`,
-        ...[...place, job.stamp, isClash ? null : text, isClash ? Math.max(retryAt, job.stamp + stampGap) : job.stamp],
+        ...[...place, job.stamp, text, isClash ? Math.max(retryAt, job.stamp + stampGap) : job.stamp],
       ),
       // The others would each wait in vain too.
       ...(error.status === undefined
         ? [
             statement(
               `UPDATE lti_scores SET retry_at = $3, attempts = attempts + 1, problem = $4
-              WHERE ${ofPlatform} AND stamp > delivered AND retry_at <= $2 AND coalesce(problem, '') NOT LIKE 'newer%'`,
+              WHERE ${ofPlatform} AND stamp > delivered AND retry_at <= $2 AND coalesce(problem, '') NOT LIKE 'kept%'`,
               ...[idOf(platform), now, retryAt, text],
             ),
           ]

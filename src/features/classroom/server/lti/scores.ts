@@ -1,4 +1,4 @@
-import type { DeliveryProblem, Entry, Gradebook, LmsStatus } from '../../model/marks/assignments.ts';
+import type { DeliveryProblem, Entry, Gradebook, LmsStatus, WaitingScore } from '../../model/marks/assignments.ts';
 import { entryOf, outOf, scoreOf } from '../../model/marks/entry.ts';
 import { statement, type Database, type Statement } from '../database.ts';
 import { gradebookOf } from '../marks/gradebook.ts';
@@ -111,6 +111,14 @@ export async function resendScores(database: Database, code: string, now: number
   await database.write([statement(update, code, now)]);
 }
 
+/** Stops sending scores to an activity, until someone opens it again. A platform doesn't tell when one is deleted. */
+export async function forgetActivity(database: Database, code: string, link: string): Promise<void> {
+  const tables = ['lti_links', 'lti_scores'];
+  await database.write(
+    tables.map((table) => statement(`DELETE FROM ${table} WHERE class = $1 AND link = $2`, code, link)),
+  );
+}
+
 /** The column `problem`. */
 export const problemText = (problem: DeliveryProblem, detail: string): string => `${problem} ${detail}`;
 
@@ -126,8 +134,9 @@ export async function lmsStatus(
     'SELECT item FROM lti_links WHERE class = $1 AND line_item IS NOT NULL',
     code,
   );
-  const waiting = await database.read<{ learner: string; item: string; problem: string | null }>(
-    `SELECT learner, item, problem FROM lti_scores JOIN lti_links USING (class, link) JOIN lti_users USING (class, subject)
+  const waiting = await database.read<Omit<WaitingScore, 'problem'> & { problem: string | null }>(
+    `SELECT learner, item, link, title, problem
+    FROM lti_scores JOIN lti_links USING (class, link) JOIN lti_users USING (class, subject)
     WHERE class = $1 AND stamp > delivered ORDER BY item, learner`,
     code,
   );

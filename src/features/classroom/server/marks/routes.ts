@@ -6,7 +6,7 @@ import { callerOf } from '../caller.ts';
 import type { Classes } from '../classes.ts';
 import { rowsOf } from '../database.ts';
 import { isExamRunning, setExtraTime } from '../exams.ts';
-import { lmsStatus, resendScores } from '../lti/scores.ts';
+import { forgetActivity, lmsStatus, resendScores } from '../lti/scores.ts';
 import { item, learner, maxBatchBody, name, orNull, override, points, shiftId, time } from '../requests.ts';
 import { route, teacherRoute, type Routes } from '../route.ts';
 import { adjust, waiverStatements } from './adjustments.ts';
@@ -46,6 +46,11 @@ export function marksRoutes(classes: Classes): Routes {
       const lms = await lmsStatus(database, code, book);
       return { ...book, ...(lms && { lms }) };
     }),
+    'forget-activity': teacherRoute(
+      classes,
+      { link: matching(/^[^\0]{1,255}$/, "an activity's ID") },
+      ({ code, link }) => forgetActivity(database, code, link),
+    ),
     resend: teacherRoute(classes, {}, ({ code }) => resendScores(database, code, now())),
     'add-file': teacherRoute(
       classes,

@@ -8,18 +8,21 @@ interface Props {
   readonly locale: Locale;
   readonly book: Gradebook;
   readonly lms: LmsStatus;
-  readonly onResend: () => Promise<void>;
+  /** Asks the server, and then reads the gradebook again. */
+  readonly request: (route: string, body?: object) => Promise<void>;
 }
 
 /** Which marks haven't reached the LMS's gradebook, and why. */
-export function LmsDelivery({ locale, book, lms: { name, waiting, ungraded }, onResend }: Props): JSX.Element {
+export function LmsDelivery({ locale, book, lms: { name, waiting, ungraded }, request }: Props): JSX.Element {
   const w = ltiWords[locale].board;
   const { problem, run } = useRequest(locale);
   const titleOf = (item: string): string => book.assignments.find((each) => each.item === item)?.title[locale] ?? item;
   const nameOf = (learner: string): string => book.rows.find(({ id }) => id === learner)?.name ?? '';
-  const groups = (['newer', 'refused', 'unreachable', 'sending'] as const)
+  const groups = (['kept', 'denied', 'refused', 'unreachable', 'sending'] as const)
     .map((kind) => ({ kind, marks: waiting.filter((each) => (each.problem ?? 'sending') === kind) }))
     .filter(({ marks }) => marks.length > 0);
+  const failing = waiting.filter((each) => each.problem === 'refused' || each.problem === 'unreachable');
+  const activities = new Map(failing.map(({ link, title, item }) => [link, title || titleOf(item)]));
   const hasProblems = groups.some(({ kind }) => kind !== 'sending');
   return (
     <div class="lms-delivery">
@@ -31,8 +34,8 @@ export function LmsDelivery({ locale, book, lms: { name, waiting, ungraded }, on
           <details key={kind} open={waiting.length <= 5}>
             <summary>{`${w.problems[kind]} (${marks.length})`}</summary>
             <ul>
-              {marks.map(({ learner, item }, i) => (
-                <li key={i}>{`${nameOf(learner)} · ${titleOf(item)}`}</li>
+              {marks.map(({ learner, item, title }, i) => (
+                <li key={i}>{`${nameOf(learner)} · ${title || titleOf(item)}`}</li>
               ))}
             </ul>
             <small class="mono" lang="en">
@@ -41,9 +44,21 @@ export function LmsDelivery({ locale, book, lms: { name, waiting, ungraded }, on
           </details>
         ))}
       {hasProblems && (
-        <button type="button" class="btn" onClick={() => run(onResend)}>
-          {w.resend}
-        </button>
+        <div class="row wrapping">
+          <button type="button" class="btn" onClick={() => run(() => request('resend'))}>
+            {w.resend}
+          </button>
+          {[...activities].map(([link, title]) => (
+            <button
+              type="button"
+              class="btn quiet"
+              key={link}
+              onClick={() => run(() => request('forget-activity', { link }))}
+            >
+              {fill(w.forget, { title })}
+            </button>
+          ))}
+        </div>
       )}
       {problem && <p role="alert">{problem}</p>}
       {ungraded.length > 0 && <p class="mute">{fill(w.ungraded, { titles: ungraded.map(titleOf).join(', ') })}</p>}

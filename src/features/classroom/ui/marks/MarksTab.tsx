@@ -97,7 +97,7 @@ export function MarksTab(tab: TabProps): JSX.Element {
         <LmsDelivery
           {...{ locale, book }}
           lms={book.lms}
-          onResend={() => board.request('resend').then(() => gradebook.refresh())}
+          request={(route, body) => board.request(route, body).then(() => gradebook.refresh())}
         />
       )}
       {assignments.length > 0 && table}
