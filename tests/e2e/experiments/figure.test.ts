@@ -37,7 +37,7 @@ test('on another site, a figure fits its content, and costs a tenth of a lab', a
   await host(element(baseURL, '', 'lesson="health-checks" experiment="fast-release"'));
   const [figure] = await EmbeddedLab.all(page);
   const { frame } = figure!;
-  await expect(frame.getByRole('heading')).toHaveText('How fast can you release?');
+  await expect(frame.getByRole('heading', { level: 1 })).toHaveText('How fast can you release?');
   await expect(frame.locator('.chart')).toBeVisible();
   expect(await downloaded()).toBeLessThan(sizeOfLab / 10);
   for (const width of [1000, 390]) {
