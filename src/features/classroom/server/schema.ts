@@ -122,7 +122,7 @@ const changes: readonly (readonly Sql[])[] = [
     // The queue of scores. A row has the latest score only, and is waiting while its stamp is above `delivered`.
     `CREATE TABLE lti_scores (
       class TEXT NOT NULL, link TEXT NOT NULL, subject TEXT NOT NULL, body TEXT NOT NULL, stamp BIGINT NOT NULL,
-      delivered BIGINT NOT NULL, retry_at BIGINT NOT NULL, attempts INTEGER NOT NULL, problem TEXT,
+      delivered BIGINT NOT NULL, retry_at BIGINT NOT NULL, attempts INTEGER NOT NULL, problem TEXT, detail TEXT,
       PRIMARY KEY (class, link, subject))`,
     'CREATE INDEX lti_scores_waiting ON lti_scores (retry_at) WHERE stamp > delivered',
   ],

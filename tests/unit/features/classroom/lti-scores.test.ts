@@ -131,6 +131,18 @@ describe.each(all)('on $name', (kind) => {
     expect(lms.requests.filter((path) => path.endsWith('/scores'))).toHaveLength(1);
   });
 
+  test('scores wait while the grade service is off, and arrive once it is on', async () => {
+    const { solve, after, waiting, grade, lms } = await course();
+    lms.intercept = (path, response) =>
+      path === '/token' && Boolean(response.writeHead(400).end('{"error":"invalid_scope"}'));
+    await solve(0);
+    await after(0);
+    expect(await waiting()).toMatchObject([{ problem: 'denied' }]);
+    lms.intercept = undefined;
+    await after(minute);
+    expect([grade()?.score, await waiting()]).toEqual([50, []]);
+  });
+
   test('a deleted copy of an activity can be forgotten, while the original goes on', async () => {
     const { solve, after, waiting, grade, launch, post, board } = await course();
     await launch(ann, { ...activity, id: '9' });

@@ -4,10 +4,10 @@ import { condition, statement, type Database } from '../database.ts';
 import { CallFailed } from './call.ts';
 import { scopes } from './claims.ts';
 import { allPlatforms, idOf, type Platform } from './platforms.ts';
-import { problemText, queueScores, stampGap, type Score, type StoredScore } from './scores.ts';
+import { queueScores, stampGap, type Score, type StoredScore } from './scores.ts';
 import type { Services } from './services.ts';
 
-type Job = StoredScore & { line_item: string; retry_at: number; problem: string | null };
+type Job = StoredScore & { line_item: string; retry_at: number };
 
 /** All in milliseconds. */
 const times = {
@@ -23,6 +23,8 @@ const times = {
 
 const row = 'WHERE class = $1 AND link = $2 AND subject = $3';
 const ofPlatform = 'class IN (SELECT class FROM lti_courses WHERE platform = $1)';
+/** A grade that the platform has kept waits for the teacher's word. */
+const isDue = "stamp > delivered AND retry_at <= $2 AND coalesce(problem, '') <> 'kept'";
 const results = z.array(
   z.object({ userId: z.coerce.string(), resultScore: z.number().nullish(), resultMaximum: z.number().nullish() }),
 );
@@ -42,7 +44,7 @@ function problemOf(error: CallFailed): DeliveryProblem {
   const { status = 503, message } = error;
   if (status >= 500 || status === 429) return 'unreachable';
   if (message.includes('invalid_scope')) return 'denied';
-  return status === 200 || isConflict(error) ? 'kept' : 'refused';
+  return isConflict(error) ? 'kept' : 'refused';
 }
 
 /** Sends scores to the platforms' gradebooks. The database is the queue, so a killed server loses nothing. */
@@ -98,8 +100,7 @@ export class ScoreQueue {
     for (;;) {
       const [job] = await this.#database.read<Job>(
         `SELECT lti_scores.*, line_item FROM lti_scores JOIN lti_links USING (class, link)
-        WHERE ${ofPlatform} AND stamp > delivered AND retry_at <= $2 AND line_item IS NOT NULL
-          AND coalesce(problem, '') NOT LIKE 'kept%' ORDER BY retry_at, stamp LIMIT 1`,
+        WHERE ${ofPlatform} AND ${isDue} AND line_item IS NOT NULL ORDER BY retry_at, stamp LIMIT 1`,
         idOf(platform),
         this.#now(),
       );
@@ -119,13 +120,12 @@ export class ScoreQueue {
     try {
       await this.#services.ask(platform, scopes.score, url, 'application/vnd.ims.lis.v1.score+json', body);
       // Moodle accepts a score, but goes on showing a grade that a teacher has entered there.
-      if ((await this.#isShown(platform, job, score)) === false)
-        return await this.#postpone(platform, job, new CallFailed('Its gradebook shows another grade.', 200));
+      if ((await this.#isShown(platform, job, score)) === false) return await this.#postpone(job, 'kept');
     } catch (error) {
       if (!(error instanceof CallFailed)) throw error;
       // A server that was killed may have sent it without noting that.
       if (!isConflict(error) || !(await this.#isShown(platform, job, score)))
-        return this.#postpone(platform, job, error);
+        return this.#handleFailure(platform, job, error);
     }
     const done = `UPDATE lti_scores SET delivered = $4, retry_at = 0, attempts = 0, problem = NULL ${row}`;
     await this.#database.write([statement(done, job.class, job.link, job.subject, job.stamp)]);
@@ -152,30 +152,35 @@ export class ScoreQueue {
     );
   }
 
-  async #postpone(platform: Platform, job: Job, error: CallFailed): Promise<void> {
+  async #handleFailure(platform: Platform, job: Job, error: CallFailed): Promise<void> {
     const now = this.#now();
     // Unless the score has been held up, nobody can have overtaken it, and a conflict is down to the clocks.
     const isClash = isConflict(error) && job.problem === null && now - job.stamp < times.fresh && job.attempts < 3;
-    const problem = isClash ? undefined : problemOf(error);
-    const retryAt = now + Math.min(times.firstRetry * 2 ** job.attempts, times.longestRetry);
-    const [place, text] = [[job.class, job.link, job.subject], problem ? problemText(problem, error.message) : null];
+    if (isClash) return this.#postpone(job, null, null, Math.max(this.#retryTime(job), job.stamp + stampGap));
+    await this.#postpone(job, problemOf(error), error.message);
+    if (error.status !== undefined) return;
+    // The others would each wait for an answer in vain too.
+    const update = `UPDATE lti_scores SET retry_at = $3, attempts = attempts + 1, problem = $4, detail = $5
+      WHERE ${ofPlatform} AND ${isDue}`;
     await this.#database.write([
-      statement(`UPDATE lti_scores SET retry_at = $4 ${row}`, ...place, problem === 'kept' ? 0 : retryAt),
+      statement(update, idOf(platform), now, this.#retryTime(job), problemOf(error), error.message),
+    ]);
+  }
+
+  #retryTime({ attempts }: Job): number {
+    return this.#now() + Math.min(times.firstRetry * 2 ** attempts, times.longestRetry);
+  }
+
+  /** @param stamp with which the score is sent next time */
+  async #postpone(job: Job, problem: Job['problem'], detail: Job['detail'] = null, stamp = job.stamp): Promise<void> {
+    const place = [job.class, job.link, job.subject];
+    await this.#database.write([
+      statement(`UPDATE lti_scores SET retry_at = $4 ${row}`, ...place, problem === 'kept' ? 0 : this.#retryTime(job)),
       // A score that has changed in the meantime starts afresh.
       statement(
-        `UPDATE lti_scores SET attempts = attempts + 1, problem = $5, stamp = $6 ${row} AND stamp = $4`,
-        ...[...place, job.stamp, text, isClash ? Math.max(retryAt, job.stamp + stampGap) : job.stamp],
+        `UPDATE lti_scores SET attempts = attempts + 1, problem = $5, detail = $6, stamp = $7 ${row} AND stamp = $4`,
+        ...[...place, job.stamp, problem, detail, stamp],
       ),
-      // The others would each wait in vain too.
-      ...(error.status === undefined
-        ? [
-            statement(
-              `UPDATE lti_scores SET retry_at = $3, attempts = attempts + 1, problem = $4
-              WHERE ${ofPlatform} AND stamp > delivered AND retry_at <= $2 AND coalesce(problem, '') NOT LIKE 'kept%'`,
-              ...[idOf(platform), now, retryAt, text],
-            ),
-          ]
-        : []),
     ]);
   }
 }

@@ -24,6 +24,10 @@ export interface StoredScore {
   stamp: number;
   delivered: number;
   attempts: number;
+  /** Why the last attempt failed. */
+  problem: DeliveryProblem | null;
+  /** The platform's answer or the network's error, if there's a problem. */
+  detail: string | null;
 }
 
 /** Moodle refuses a second score within the same second. */
@@ -119,9 +123,6 @@ export async function forgetActivity(database: Database, code: string, link: str
   );
 }
 
-/** The column `problem`. */
-export const problemText = (problem: DeliveryProblem, detail: string): string => `${problem} ${detail}`;
-
 /** What a teacher sees of the queue; undefined for a class that belongs to no platform. */
 export async function lmsStatus(
   database: Database,
@@ -134,18 +135,20 @@ export async function lmsStatus(
     'SELECT item FROM lti_links WHERE class = $1 AND line_item IS NOT NULL',
     code,
   );
-  const waiting = await database.read<Omit<WaitingScore, 'problem'> & { problem: string | null }>(
-    `SELECT learner, item, link, title, problem
+  const waiting = await database.read<
+    Omit<WaitingScore, 'problem' | 'detail'> & Pick<StoredScore, 'problem' | 'detail'>
+  >(
+    `SELECT learner, item, link, title, problem, detail
     FROM lti_scores JOIN lti_links USING (class, link) JOIN lti_users USING (class, subject)
     WHERE class = $1 AND stamp > delivered ORDER BY item, learner`,
     code,
   );
   return {
     name: course.title,
-    waiting: waiting.map(({ problem: text, ...place }) => {
-      const [problem, ...detail] = text?.split(' ') ?? [];
-      return { ...place, ...(problem && { problem: problem as DeliveryProblem, detail: detail.join(' ') }) };
-    }),
+    waiting: waiting.map(({ problem, detail, ...place }) => ({
+      ...place,
+      ...(problem && { problem, ...(detail && { detail }) }),
+    })),
     ungraded: assignments.flatMap(({ item, isWithdrawn }) =>
       isWithdrawn || graded.some((each) => each.item === item) ? [] : item,
     ),

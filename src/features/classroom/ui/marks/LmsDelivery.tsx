@@ -38,9 +38,11 @@ export function LmsDelivery({ locale, book, lms: { name, waiting, ungraded }, re
                 <li key={i}>{`${nameOf(learner)} · ${title || titleOf(item)}`}</li>
               ))}
             </ul>
-            <small class="mono" lang="en">
-              {marks[0]!.detail}
-            </small>
+            {marks[0]!.detail && (
+              <small class="mono" lang="en">
+                {marks[0]!.detail}
+              </small>
+            )}
           </details>
         ))}
       {hasProblems && (
