@@ -5,7 +5,7 @@ export const project = {
   unsaved: 'The editor has unsaved changes, which the test won’t see.',
   savedSince: 'You’ve saved a file since these results, so run the test again.',
   undeployed: 'The test deployed your file only in its copy. Deploy it yourself to see it in your cluster.',
-  notStarted: 'The test couldn’t start, so nothing below was tested',
+  notStarted: 'The test couldn’t start',
   tested: 'The test is over: {n} of {all} checks passed.',
   passed: 'Passed.',
   failed: 'Failed.',
