@@ -38,7 +38,7 @@ export type FromDock =
   /** The focus goes back to the page. */
   | { type: 'leave' }
   | { type: 'hide' }
-  /** An attribute is wrong. Without a message, the lab couldn't be loaded. */
+  /** An attribute is wrong. */
   | { type: 'error'; message: string }
   | { type: 'not loaded'; address: string };
 
