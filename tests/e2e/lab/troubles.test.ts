@@ -73,6 +73,8 @@ testOnDisk(
     await page.route(browserPane, (route) => route.fulfill({ status: 404 }));
     await page.getByRole('tab', { name: en.browser, exact: true }).click();
     await expect(page.getByRole('alert')).toContainText(en.partMissing);
+    const terminal = (await page.locator('#screens').boundingBox())!;
+    expect((await page.getByRole('alert').boundingBox())!.y).toBeGreaterThan(terminal.y + terminal.height - 1);
     await page.unroute(browserPane);
     const loadedAgain = page.waitForEvent('domcontentloaded');
     await page.getByRole('button', { name: en.retry }).click();

@@ -90,8 +90,8 @@ export function Terminals({ t, hasShortcuts = true, note, actions, menu, childre
         <Busy host={active} t={t} />
         {lab.snapshot && <SnapshotRows host={active} t={t} />}
         <Transcript t={t} />
-        <Troubles t={t} />
       </div>
+      <Troubles t={t} />
       <Unanswered host={active} t={t} />
       <UndoNotice t={t} />
       <VersionNotice t={t} />

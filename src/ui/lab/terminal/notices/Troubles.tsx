@@ -17,7 +17,7 @@ interface Trouble {
   readonly closesItself?: boolean;
 }
 
-/** Reports what keeps the lab from running or from being saved, one problem at a time, each with a way out. */
+/** Reports, below the terminal, what keeps the lab from running or from being saved, one problem at a time, each with a way out. */
 export function Troubles({ t }: { t: Messages }): JSX.Element | null {
   const page = useLab();
   const [closed, setClosed] = useState<string>();
@@ -26,7 +26,7 @@ export function Troubles({ t }: { t: Messages }): JSX.Element | null {
   if (!trouble && closed !== undefined) setClosed(undefined);
   if (page.lab.download.value === 'slow')
     return (
-      <div class="stopped" role="status">
+      <div class="notice" role="status">
         {t.downloadSlow}
       </div>
     );
@@ -34,8 +34,8 @@ export function Troubles({ t }: { t: Messages }): JSX.Element | null {
   const last = trouble.offersUndo && page.capabilities.canUndo ? page.timeline.undoTarget() : undefined;
   const undoLabel = last && fill(t.backBefore, { what: momentInWords(page, last) });
   return (
-    <div class="stopped" role="alert">
-      <span class="grow">{trouble.text}</span>
+    <div class="notice wraps trouble" role="alert">
+      <p class="grow">{trouble.text}</p>
       {undoLabel && (
         <button type="button" class="btn s clip" title={undoLabel} onClick={() => undo(page)}>
           <span class="clip">{undoLabel}</span>
@@ -44,7 +44,6 @@ export function Troubles({ t }: { t: Messages }): JSX.Element | null {
       <button type="button" class="btn s" onClick={trouble.act}>
         {trouble.action}
       </button>
-      {/* The message covers the last rows of the terminal, so it can be closed. */}
       {!trouble.closesItself && (
         <button type="button" class="btn s quiet" onClick={() => setClosed(trouble.text)}>
           {t.close}
