@@ -126,6 +126,8 @@ test(
     await test.step('Ada continues to work while she is offline for a minute', async () => {
       await kept();
       await offline.setOffline(true);
+      await ada.run('hostname');
+      await expect(ada.page.locator('.class-bar .warn')).toHaveText([w.late]);
       await ada.run(create);
       await goOn(ada.page);
     });
@@ -199,11 +201,11 @@ test(
         timeout: 90_000,
       });
       await expectSolved('Ada', 0);
-      await expect(ada.page.getByText(w.late)).toBeVisible();
+      await expect(ada.page.locator('.class-bar .warn')).toHaveText([/hasn't reached your teacher/]);
       await ada.run(scale);
       await offline.setOffline(false);
       await expectSolved('Ada', 2);
-      await expect(ada.page.getByText(w.late)).toHaveCount(0);
+      await expect(ada.page.locator('.class-bar .warn')).toHaveCount(0);
       await expect(ada.page.getByText('Five minutes left').first()).toBeVisible();
       for (const { page } of [ada, ben, eve]) await expect(page.getByText('at REPLICAS.')).toHaveCount(0);
     });

@@ -111,7 +111,7 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
         {isOnBreak && <p class="note">{pw.onBreak}</p>}
         <WorkNotes w={pw} copy={learner.copy} />
         {cannotLeave && <p class="warn">{w.noStorage}</p>}
-        {isLate.value && !hasEnded.value && <p class="warn">{w.late}</p>}
+        {isLate.value && !hasEnded.value && !learner.copy.isSolvedUnsent && <p class="warn">{w.late}</p>}
         {isPausedByTeacher.value && <p class="note paused">{w.paused}</p>}
         <ShiftNotes {...{ locale, learner, openShift }} />
         {isAskedToType.value && (

@@ -91,6 +91,11 @@ export class WorkCopy {
     };
   }
 
+  /** Whether a step was solved on this page, and the last attempt to send it has failed. */
+  get isSolvedUnsent(): boolean {
+    return this.solved.value === 'sending' && this.status.value === 'unsent';
+  }
+
   /** Sends a step as soon as it's solved, because the learner may close the page next. Returns a function that stops it. */
   sendSolutionsOf({ lesson: runner }: LabPage): () => void {
     // A shift says for itself which incidents it has handed in.
