@@ -120,12 +120,13 @@ steps:
               run: |
                 specs=$(docker service inspect -f '{{json .Spec.Labels}} {{json .Endpoint.Ports}}' $(docker service ls -q))
                 routes=$(for config in $(docker config ls -q); do docker config inspect --pretty $config; done; cat shop/*.conf 2>/dev/null)
-                paths=$({ echo "$specs"; echo "$routes" | grep location; } | grep -oE '/[a-z][a-zA-Z0-9_/-]*' | sort -u | head -20)
+                paths=$({ echo "$specs"; echo "$routes" | grep location; } | grep -oE '/[a-z][a-zA-Z0-9_/-]*' | sort -u)
                 for port in $(echo "$specs" | grep -oE 'PublishedPort":[0-9]+' | cut -d: -f2 | sort -u); do
                   for path in / $paths; do for n in 1 2 3; do
                     curl -sL -m 2 192.168.99.10$n:$port$path | grep -q '^approved by' && echo 192.168.99.10$n:$port$path
                   done; done
                 done | head -1 | { ! grep .; }
+              timeout: 10m
               unmet:
                 en: 'A stranger reached `shop_pay` through another service, at {output}.'
                 ko: '외부인이 다른 서비스를 거쳐 {output}에서 `shop_pay`에 접속했어요.'
