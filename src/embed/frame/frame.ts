@@ -3,6 +3,7 @@ import { diagramNames, focusFrom } from '../../lab/details/names.ts';
 import type { Challenge } from '../../lessons/model/challenge.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { fillPlain } from '../../i18n/text.ts';
+import { jsonIn } from '../../text/json.ts';
 import type { LessonText } from '../../ui/embedded/lesson-text.ts';
 import type { EmbeddedIncident, RunningLab, StartLab, ViewName } from '../../ui/embedded/options.ts';
 import { textLimit } from '../../ui/embedded/messages.ts';
@@ -59,15 +60,6 @@ function deferred<T>(): { promise: Promise<T>; resolve: (value: T) => void } {
   return { promise: new Promise<T>((each) => (resolve = each)), resolve };
 }
 
-/** The step that was on screen in a remembered state: see lab/remembered.ts. */
-function stepIn(state: string): string | undefined {
-  try {
-    return String((JSON.parse(state) as { step: unknown }).step);
-  } catch {
-    return undefined;
-  }
-}
-
 class Frame {
   readonly #query = new URLSearchParams(location.search);
   readonly #showTheme = followTheme(this.#query.get('theme') ?? 'auto');
@@ -81,6 +73,8 @@ class Frame {
   readonly #given = this.#query.has('own') || inAddress ? deferred<void>() : undefined;
   /** Resolves to what the page has stored; undefined if it stores nothing. */
   readonly #stored = this.#query.has('remember') && parent !== self ? deferred<string>() : undefined;
+  /** The solved steps of the lab that the page has stored; undefined if it has none. */
+  #solved: unknown[] | undefined;
   readonly #firstStep = this.#step;
   /** Why the incident in the address can't be opened. */
   #badIncident: string | undefined;
@@ -126,9 +120,11 @@ class Frame {
     },
     restore: async ({ state }) => {
       await this.#given?.promise;
-      const step = stepIn(state);
-      if (step !== undefined && this.#chooseStep(step)) {
-        find('#note')!.textContent = w.continues;
+      // See lab/remembered.ts.
+      const { step, solved } = Object(jsonIn(state)) as Record<string, unknown>;
+      if (typeof step === 'string' && this.#chooseStep(step)) {
+        this.#solved = [solved].flat();
+        this.#showProgress();
         find('#run')!.lastChild!.textContent = w.resume;
       }
       this.#stored?.resolve(state);
@@ -250,7 +246,14 @@ class Frame {
       this.#reader?.follow();
     }
     this.#step = id;
+    this.#showProgress();
     return true;
+  }
+
+  /** A poster's goal has no tick, so a note says whether it's solved. */
+  #showProgress(): void {
+    if (this.#solved)
+      find('#note')!.textContent = `${this.#solved.includes(this.#step) ? w.solvedBefore : ''} ${w.continues}`;
   }
 
   /** Shows the step that the page asked for. If there is none of that name, tells both the reader and the page. */

@@ -7,8 +7,8 @@ import { keepLab, readStoredLab } from '../../ui/embedded/stored-lab.ts';
 import type { LabPage } from '../../ui/lab/lab-page.ts';
 
 /*
- * The state of a lab with `remember`: a stored lab (stored-lab.ts) that also has the `step` on screen, the `progress` as
- * the site stores it, and the JSON of its `exercise`, if it shows one.
+ * The state of a lab with `remember`: a stored lab (stored-lab.ts) that also has the `progress` as the site stores it,
+ * and the JSON of its `exercise`, if it shows one. For the poster, it names the `step` on screen and the `solved` ones.
  */
 
 export interface Remembered {
@@ -37,7 +37,11 @@ export function tellState(
   exercise: string | undefined,
   tell: (event: LabEvent) => void,
 ): void {
-  const extra = () => ({ step: lesson!.shownStep, progress: serialize(lesson!.progress.current), exercise });
+  const extra = () => {
+    const { shownStep: step, progress } = lesson!;
+    const solved = Object.keys(progress.current.steps).filter((id) => progress.isSolved(id));
+    return { step, solved, progress: serialize(progress.current), exercise };
+  };
   // An idle tab mustn't overwrite what the reader does in another.
   const savesTime = (): boolean => document.hasFocus();
   const saveSoon = keepLab(lab, (state) => tell({ type: 'state', state }), { extra, savesTime });

@@ -34,7 +34,7 @@ test('a lesson continues at its step after a reload, with its cluster', async ({
 
   await page.reload();
   const frame = page.frameLocator('swarm-lab iframe');
-  await expect(frame.locator('#note')).toContainText('where you left off');
+  await expect(frame.locator('#note')).toHaveText('The lab picks up where you left off.');
   await expect(frame.locator('#run')).toHaveText('Continue the lab');
   await expect(frame.locator('[data-poster]:visible')).toHaveAttribute('data-poster', 'update');
   const after = await started(page);
@@ -45,14 +45,15 @@ test('a lesson continues at its step after a reload, with its cluster', async ({
 test('an edited exercise keeps what was solved, in a new cluster', async ({ page, host, baseURL }) => {
   await host(element(baseURL, exercise('echo old > version'), 'remember'));
   await (await started(page)).type('docker service create -d --name one nginx');
-  await expect.poll(() => stored(page), labTime).toContain('solved');
+  await expect.poll(() => stored(page), labTime).toContain('"solved":["one"]');
 
   await page.evaluate((html) => {
     const lab = Object.assign(document.createElement('swarm-lab'), { innerHTML: html, remember: true });
     lab.addEventListener('progress', ({ detail }) => (document.title = `${detail.score}`));
     document.querySelector('swarm-lab')!.replaceWith(lab);
   }, exercise('echo new > version'));
-  await expect(page.frameLocator('swarm-lab iframe').locator('#note')).toContainText('where you left off');
+  const note = page.frameLocator('swarm-lab iframe').locator('#note');
+  await expect(note).toHaveText('You’ve solved this step. The lab picks up where you left off.');
   const lab = await started(page);
   await page.evaluate(() => document.querySelector('swarm-lab')!.goto('two'));
   await lab.expectRow(/^root@swarm-manager:~#$/);

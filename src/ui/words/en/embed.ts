@@ -14,6 +14,7 @@ export const embed = {
   cost: 'Nothing is downloaded until you start the lab ({n} KB).',
   recorded: 'This link contains a lab that someone recorded. It only replays inside this frame.',
   continues: 'The lab picks up where you left off.',
+  solvedBefore: 'You’ve solved this step.',
   noStep: 'There is no step “{name}”, so the lab starts at the first one.',
   notLoaded: 'The lab could not be loaded. Check your connection and press the button again.',
   damaged: 'The recorded lab in this link cannot be read. Check that you copied the whole link.',
