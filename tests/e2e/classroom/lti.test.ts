@@ -80,3 +80,17 @@ test('a frame with storage shows the lesson itself, and offers a window', async 
   await large.waitForURL('**/en/jobs/**');
   await expect(large.locator('.class-bar')).toContainText('LMS user a');
 });
+
+test('a tab that forgets its session storage opens one activity after another', async ({ page, course: { lms } }) => {
+  // Chromium does this when it reuses the process of a lesson that the tab has just left.
+  await page.addInitScript(() => sessionStorage.clear());
+  lms.activities.push(...['jobs', 'nodes'].map((item) => ({ id: item, course: '2', custom: { item } })));
+  const secrets = (): Promise<string[]> =>
+    page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('swarmbox-lti:')));
+  await page.evaluate(() => localStorage.setItem('swarmbox-lti:abandoned', '1 secret'));
+  for (const { id } of lms.activities) {
+    await page.goto(`${lms.origin}/open?user=a&activity=${id}`);
+    await expect(page.locator('.class-bar')).toContainText('LMS user a');
+    expect([new URL(page.url()).pathname, await secrets()]).toEqual([`/en/${id}/`, []]);
+  }
+});

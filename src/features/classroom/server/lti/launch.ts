@@ -10,7 +10,7 @@ import type { ToolKey } from './tool-key.ts';
 
 /*
  * The OpenID Connect login of the 1EdTech Security Framework, section 5.1. Its state is tied to the browser by a secret in
- * `sessionStorage`, because a frame may have no cookies. Nothing is stored before a platform has vouched for someone.
+ * `localStorage`, because a frame may have no cookies. Nothing is stored before a platform has vouched for someone.
  */
 
 interface Tools {
@@ -27,8 +27,10 @@ interface State {
   readonly browser: string;
 }
 
-/** In seconds: how long a login may take, and how far two clocks may be apart. */
-const [loginTime, clockTolerance] = [600, 60];
+/** The seconds that a login may take. */
+export const loginTime = 600;
+/** The seconds by which two clocks may differ. */
+const clockTolerance = 60;
 
 export interface Login {
   /** Where the browser goes next. */
@@ -113,7 +115,7 @@ export async function acceptLaunch(
     throw new LtiRefusal('unknownDeployment', `platform ${state.platform}, deployment ID ${launch.deployment_id}`);
   // Picking signs nobody in, and has to work in a frame that can't store anything.
   if (launch.message_type === 'LtiResourceLinkRequest' && hash(fields.get('secret') ?? '') !== state.browser)
-    throw new LtiRefusal('expired', 'the login began in another browser or tab');
+    throw new LtiRefusal('expired', 'the login began in another browser');
 
   const expires = now() + 2 * loginTime * 1000;
   const isNew = await database.write([

@@ -3,7 +3,7 @@ import { attributeText } from '../../../../text/html-text.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { ltiWords } from '../../words/index.ts';
 import { newSecret } from '../secrets.ts';
-import type { Login } from './launch.ts';
+import { loginTime, type Login } from './launch.ts';
 import type { LtiRefusal } from './refusal.ts';
 
 /* The few pages between an LMS and the site. They're often in a small frame of the LMS, which may have no storage. */
@@ -73,6 +73,12 @@ const hidden = (fields: Iterable<readonly [string, string]>): Html[] =>
 /** A field could be called `submit`, and would hide that method. */
 const submit = 'HTMLFormElement.prototype.submit.call(document.forms[0]);';
 
+/**
+ * Before a login's state, the key in `localStorage` whose value is `TIME SECRET`. Chromium may lose what's written to
+ * `sessionStorage` just before a tab leaves for another site.
+ */
+const secretKey = 'swarmbox-lti:';
+
 /** Keeps the login's secret, and goes on to the platform. A frame without storage offers a window instead. */
 export function loginPage(locale: Locale, { url, state, secret, isForPicking }: Login, fields: URLSearchParams): Page {
   const w = ltiWords[locale];
@@ -84,7 +90,11 @@ export function loginPage(locale: Locale, { url, state, secret, isForPicking }: 
     script: `const box = document.getElementById('login');
 const { url, state, secret, picks } = box.dataset;
 try {
-  if (!picks) sessionStorage.setItem('swarmbox:lti:' + state, secret);
+  if (!picks) {
+    for (const [key, value] of Object.entries(localStorage))
+      if (key.startsWith('${secretKey}') && Date.now() - parseInt(value) > ${loginTime * 1000}) localStorage.removeItem(key);
+    localStorage.setItem('${secretKey}' + state, Date.now() + ' ' + secret);
+  }
   location.replace(url);
 } catch {
   (top === self ? document.forms[0] : document.getElementById('blocked')).remove();
@@ -102,9 +112,9 @@ export function launchPage(locale: Locale, fields: URLSearchParams): Page {
     body: markup`<form method="post" action="enter">${hidden([...passed, ['secret', '']])}</form>`,
     script: `try {
   const { state, secret } = document.forms[0].elements;
-  const key = 'swarmbox:lti:' + state.value;
-  secret.value = sessionStorage.getItem(key) ?? '';
-  sessionStorage.removeItem(key);
+  const key = '${secretKey}' + state.value;
+  secret.value = localStorage.getItem(key)?.split(' ')[1] ?? '';
+  localStorage.removeItem(key);
 } catch {}
 ${submit}`,
   };
