@@ -6,11 +6,11 @@ import { prepareScript, prepareScriptName } from './prepare-script.ts';
 /** The most files and subfolders in a project's folder, and the most characters in them. */
 export const folderLimits = { entries: 100, characters: 200_000 };
 
-/** Reads a folder of the first host, and adds the script that prepares a swarm. Undefined if the run ends first. */
-export async function collectFiles(
-  lab: LabController,
-  folder: string,
-): Promise<ProjectFiles | 'too large' | undefined> {
+/** Undefined if the run ends before the files have been read. */
+type Collected = ProjectFiles | 'too large' | undefined;
+
+/** Reads a folder of the first host. */
+export async function readProjectFolder(lab: LabController, folder: string): Promise<Collected> {
   const host = lab.hosts[0]!.name;
   const files = new Map<string, string>();
   const paths = ['/'];
@@ -29,8 +29,14 @@ export async function collectFiles(
     }
     if (paths.length - 1 > folderLimits.entries || size > folderLimits.characters) return 'too large';
   }
-  const view = lab.run?.view;
-  const scripts = [...files].flatMap(([path, content]) => (content.startsWith('#!') ? `${folder}/${path}` : []));
-  if (view?.swarm) files.set(prepareScriptName, prepareScript(view, view.swarm, scripts));
   return Object.fromEntries(files);
+}
+
+/** The files of a project's folder, and the script that prepares a swarm for them. */
+export async function collectFiles(lab: LabController, folder: string): Promise<Collected> {
+  const files = await readProjectFolder(lab, folder);
+  const view = lab.run?.view;
+  if (typeof files !== 'object' || !view?.swarm) return files;
+  const scripts = Object.keys(files).flatMap((path) => (files[path]!.startsWith('#!') ? `${folder}/${path}` : []));
+  return { ...files, [prepareScriptName]: prepareScript(view, view.swarm, scripts) };
 }

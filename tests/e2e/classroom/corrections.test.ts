@@ -12,9 +12,11 @@ import {
   rosterWords,
   termWords,
 } from '../../../src/features/classroom/words/index.ts';
+import { headerFor } from '../../../src/lessons/model/starts.ts';
 import { toText } from '../../../src/sharing/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { violations } from '../../support/axe.ts';
+import { readLesson } from '../../support/content.ts';
 import { forgetfulShop } from '../../support/forgetful-shop.ts';
 import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
@@ -191,4 +193,22 @@ test("a teacher sees why an absent learner's project failed, and opens a copy of
   await page.keyboard.press('Escape');
   await expect(button(page, marks.work.open)).toBeFocused();
   expect(await stored()).toEqual(before);
+});
+
+test("a teacher reads the files of a learner's project beside their lab", async ({ page }) => {
+  const header = headerFor(await readLesson('shop-releases'));
+  const content = '# <b>가게</b>\nservices: {}\n';
+  const input = { type: 'file.write', host: 'swarm-manager', path: '/root/shop/stack.yml', content } as const;
+  const script = { header, lines: [{ at: header.start, seq: 0, input }] };
+  const body = labBody(1, await toText({ script, until: header.start + 1 }));
+  const { ask, post, board, code } = await startClass();
+  await ask('assign', { item: 'shop-releases' });
+  const { token } = await post<{ token: string }>('join', { code, name: 'Ann' });
+  await post('store-work', { token, entries: [{ name: 'shop-releases', version: 0, body }] });
+  await page.goto(`${board}/marks`);
+  for (const name of ['Ann', marks.work.show, marks.work.open])
+    await page.getByRole('button', { name }).first().click();
+  const files = page.getByRole('region', { name: fill(marks.work.files, { folder: '/root/shop' }) });
+  await expect(files.locator('details[open]')).toHaveText(`stack.yml${content}`);
+  expect(await violations(page)).toEqual([]);
 });

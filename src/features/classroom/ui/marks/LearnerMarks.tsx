@@ -1,6 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import type { SharedLab } from '../../../../sharing/index.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { gradeText } from '../../../on-call/model/shift/marks.ts';
 import { shiftOf, type Assignment, type GradebookRow } from '../../model/marks/assignments.ts';
@@ -11,7 +10,7 @@ import type { BoardState } from '../state/board.ts';
 import { momentText } from '../term/dates.ts';
 import { ExtensionForm, OverrideForm, type AdjustmentChange } from './AdjustmentForms.tsx';
 import { scoreText, statusText } from './mark-text.ts';
-import { WorkLab } from './WorkLab.tsx';
+import { WorkLab, type OpenedWork } from './WorkLab.tsx';
 import { WorkPanel } from './WorkPanel.tsx';
 
 interface Props {
@@ -27,7 +26,7 @@ interface Props {
 /** Everything that is known about one person's marks, with the ways to correct them. */
 export function LearnerMarks({ assignments, ...props }: Props & { assignments: readonly Assignment[] }): JSX.Element {
   const { locale, row } = props;
-  const [lab, setLab] = useState<SharedLab>();
+  const [work, setWork] = useState<OpenedWork>();
   const isUnconfirmed = assignments.some((each) => {
     const { mark, override } = entryOf(row, each);
     return mark?.unconfirmed && !override;
@@ -37,11 +36,11 @@ export function LearnerMarks({ assignments, ...props }: Props & { assignments: r
       <p class="mute">{detailsOf(row)}</p>
       <ul class="assignments">
         {assignments.map((assignment) => (
-          <Item key={assignment.item} {...props} assignment={assignment} onOpenLab={setLab} />
+          <Item key={assignment.item} {...props} assignment={assignment} onOpenLab={setWork} />
         ))}
       </ul>
       {isUnconfirmed && <p>{markWords[locale].unconfirmedHelp}</p>}
-      {lab && <WorkLab {...{ locale, lab }} name={row.name} onClose={() => setLab(undefined)} />}
+      {work && <WorkLab {...{ locale, work }} name={row.name} onClose={() => setWork(undefined)} />}
     </>
   );
 }
@@ -55,7 +54,7 @@ function Item({
   onAdjust,
   assignment,
   onOpenLab,
-}: Props & { assignment: Assignment; onOpenLab: (lab: SharedLab) => void }): JSX.Element {
+}: Props & { assignment: Assignment; onOpenLab: (work: OpenedWork) => void }): JSX.Element {
   const w = markWords[locale];
   const [open, setOpen] = useState<'changeMark' | 'extend'>();
   const [showsWork, setShowsWork] = useState(false);

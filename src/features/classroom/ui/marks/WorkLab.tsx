@@ -5,11 +5,18 @@ import { fill, type Locale } from '../../../../ui/words/index.ts';
 import type { SentLab } from '../../model/protocol.ts';
 import { classWords } from '../../words/index.ts';
 import { MirrorView } from '../board/learners/MirrorView.tsx';
+import { WorkFiles } from './WorkFiles.tsx';
+
+export interface OpenedWork {
+  readonly lab: SharedLab;
+  /** Where a project has the learner's files. */
+  readonly folder: string | undefined;
+}
 
 interface Props {
   readonly locale: Locale;
   readonly name: string;
-  readonly lab: SharedLab;
+  readonly work: OpenedWork;
   readonly onClose: () => void;
 }
 
@@ -21,11 +28,13 @@ const asSent = ({ script: { header, lines }, until }: SharedLab): SentLab => ({
 });
 
 /** A read-only copy of a learner's lab. It stays in memory, so the teacher's own labs and class aren't touched. */
-export function WorkLab({ locale, name, lab, onClose }: Props): JSX.Element {
+export function WorkLab({ locale, name, work: { lab, folder }, onClose }: Props): JSX.Element {
   const w = classWords[locale];
   return (
     <Dialog {...{ locale, onClose }} title={fill(w.clusterOf, { name })}>
-      <MirrorView {...{ name, w, locale }} ask={() => Promise.resolve(asSent(lab))} />
+      <MirrorView {...{ name, w, locale }} ask={() => Promise.resolve(asSent(lab))}>
+        {folder && <WorkFiles folder={folder} />}
+      </MirrorView>
     </Dialog>
   );
 }

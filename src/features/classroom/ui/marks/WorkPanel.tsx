@@ -1,5 +1,4 @@
 import type { JSX } from 'preact';
-import type { SharedLab } from '../../../../sharing/index.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { commonWords } from '../../../../ui/words/sections.ts';
 import type { Assignment } from '../../model/marks/assignments.ts';
@@ -7,13 +6,14 @@ import { classWords, markWords } from '../../words/index.ts';
 import type { BoardState } from '../state/board.ts';
 import { useLearnerWork, type LearnerWork } from './use-learner-work.ts';
 import { WorkChecks } from './WorkChecks.tsx';
+import type { OpenedWork } from './WorkLab.tsx';
 
 interface Props {
   readonly locale: Locale;
   readonly board: BoardState;
   readonly learner: string;
   readonly assignment: Assignment;
-  readonly onOpen: (lab: SharedLab) => void;
+  readonly onOpen: (work: OpenedWork) => void;
 }
 
 function statusOf(work: LearnerWork, locale: Locale): string {
@@ -41,13 +41,13 @@ function statusOf(work: LearnerWork, locale: Locale): string {
 export function WorkPanel({ locale, board, learner, assignment: { item, title }, onOpen }: Props): JSX.Element {
   const w = markWords[locale].work;
   const work = useLearnerWork(board, learner, item);
-  const { lab } = work;
+  const { lab, lesson } = work;
   return (
     <section class="learner-work" aria-label={`${w.show}: ${title[locale]}`}>
       <div class="row wrapping">
         <p role="status">{statusOf(work, locale)}</p>
         {lab && (
-          <button type="button" class="btn s" onClick={() => onOpen(lab)}>
+          <button type="button" class="btn s" onClick={() => onOpen({ lab, folder: lesson?.project?.folder })}>
             {w.open}
           </button>
         )}

@@ -11,21 +11,17 @@ import { RefusedByServer } from '../../model/server-connection.ts';
 import type { BoardState } from '../state/board.ts';
 
 export type LearnerWork =
-  | { readonly is: 'loading' | 'none' | 'tooLarge' | 'failed'; readonly lab?: undefined }
-  | { readonly is: 'checking' | 'noStep' | 'failed'; readonly lab: SharedLab }
+  | { readonly is: 'loading' | 'none' | 'tooLarge' | 'failed'; readonly lab?: undefined; readonly lesson?: undefined }
+  | { readonly is: 'checking' | 'noStep' | 'failed'; readonly lab: SharedLab; readonly lesson: Lesson | undefined }
   | { readonly is: 'checked'; readonly lab: SharedLab; readonly lesson: Lesson; readonly checks: LatestChecks };
 
 const isTooLarge = (error: unknown): boolean =>
   (error instanceof RefusedByServer && error.reason === 'too large') ||
   (error instanceof SharingError && error.fault === 'large');
 
-async function check(item: string, lab: SharedLab, signal: AbortSignal): Promise<LearnerWork> {
-  const [lesson, { latestChecks }] = await Promise.all([
-    loadLesson(item),
-    import('../../../../client/grading/latest-checks.ts'),
-  ]);
+async function check(lesson: Lesson, lab: SharedLab, signal: AbortSignal): Promise<LearnerWork> {
+  const { latestChecks } = await import('../../../../client/grading/latest-checks.ts');
   signal.throwIfAborted();
-  if (!lesson) return { is: 'noStep', lab };
   const open = (): LabPort => {
     const port = openLab();
     signal.addEventListener('abort', () => port.close());
@@ -36,8 +32,8 @@ async function check(item: string, lab: SharedLab, signal: AbortSignal): Promise
     async (shared, port) => ({ checks: await latestChecks(lesson, shared, port) }),
     open,
   );
-  if ('verdict' in result) return result.verdict === 'tooLarge' ? { is: 'tooLarge' } : { is: 'failed', lab };
-  return result.checks ? { is: 'checked', lab, lesson, checks: result.checks } : { is: 'noStep', lab };
+  if ('verdict' in result) return result.verdict === 'tooLarge' ? { is: 'tooLarge' } : { is: 'failed', lab, lesson };
+  return result.checks ? { is: 'checked', lab, lesson, checks: result.checks } : { is: 'noStep', lab, lesson };
 }
 
 /** Fetches a learner's lab for an assignment, and replays it in a worker, which ends when the component does. */
@@ -48,8 +44,10 @@ export function useLearnerWork(board: BoardState, learner: string, item: string)
     const load = async (): Promise<LearnerWork> => {
       const lab = await latestLab(await board.request<StoredLab>('stored-lab', { learner, item }));
       if (!lab) return { is: 'none' };
-      setWork({ is: 'checking', lab });
-      return check(item, lab, stopper.signal).catch(() => ({ is: 'failed', lab }));
+      const lesson = await loadLesson(item);
+      if (!lesson) return { is: 'noStep', lab, lesson };
+      setWork({ is: 'checking', lab, lesson });
+      return check(lesson, lab, stopper.signal).catch(() => ({ is: 'failed', lab, lesson }));
     };
     load().then(setWork, (error: unknown) => setWork({ is: isTooLarge(error) ? 'tooLarge' : 'failed' }));
     return () => stopper.abort();

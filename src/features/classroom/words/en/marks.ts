@@ -67,6 +67,9 @@ export const marks = {
   work: {
     show: 'Checks and lab',
     open: 'Open their lab',
+    files: 'Files in {folder}',
+    noFiles: 'The folder is empty.',
+    tooManyFiles: 'The folder is too large to show.',
     checking: 'Replaying their lab. A project’s test can take a few minutes.',
     none: 'The server has no lab of theirs for this assignment.',
     noStep: 'Their lab isn’t at any step of this assignment, so there’s nothing to check.',

@@ -66,6 +66,9 @@ export const marks: typeof en.marks = {
   work: {
     show: '검사 결과와 실습',
     open: '실습 열기',
+    files: '{folder} 폴더의 파일',
+    noFiles: '폴더가 비어 있어요.',
+    tooManyFiles: '폴더가 너무 커서 보여 줄 수 없어요.',
     checking: '실습을 재생하고 있어요. 프로젝트의 테스트는 몇 분 걸릴 수 있어요.',
     none: '이 과제의 실습이 서버에 없어요.',
     noStep: '이 과제의 단계를 시작하지 않은 실습이라 검사할 내용이 없어요.',

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import type { SentLab } from '../../../model/protocol.ts';
 import { RefusedByServer } from '../../../model/server-connection.ts';
 import { terminalOf } from '../../../../../lab/script/tabs.ts';
@@ -23,10 +23,12 @@ interface Props {
   readonly steps?: LessonChoice['steps'] | undefined;
   /** Sends keys to the learner's terminal; absent: the terminal is read-only. */
   readonly onInput?: ((terminal: string, keys: string) => void) | undefined;
+  /** Other views of the same lab. */
+  readonly children?: ComponentChildren;
 }
 
 /** Another person's cluster as they see it: map and terminal, live or at an earlier moment. */
-export function MirrorView({ name, w, locale, ask, every, steps, onInput }: Props): JSX.Element {
+export function MirrorView({ name, w, locale, ask, every, steps, onInput, children }: Props): JSX.Element {
   const [mirror, setMirror] = useState<Mirror>();
   const [isTooLarge, setTooLarge] = useState(false);
   const [hasMap, setHasMap] = useState(true);
@@ -71,6 +73,7 @@ export function MirrorView({ name, w, locale, ask, every, steps, onInput }: Prop
           <Timeline {...{ t, steps }} />
         </div>
       </div>
+      {children}
     </LabContext.Provider>
   );
 }
