@@ -11,6 +11,8 @@ export interface Generator {
   /** The program and the Debian package that contains it; without it, npm provides the generator. */
   readonly debian?: { readonly program: string; readonly package: string };
   readonly build: string;
+  /** Where `swarmbox embed` writes, and the script's address then. Without it, the script comes from the tested site. */
+  readonly copy?: { readonly folder: string; readonly script: string };
   /** The folder of the built site. */
   readonly output: string;
   /** The page with the lab. The start page has a link to it with the text "Lab". */
@@ -55,6 +57,7 @@ export const collections = { docs: defineCollection({ loader: docsLoader(), sche
   {
     name: 'Docusaurus',
     build: 'npx docusaurus build',
+    copy: { folder: 'static', script: '/embed/v1/embed.js' },
     output: 'build',
     page: 'lab/',
     markdown: { folder: 'docs', suffix: '/' },
@@ -74,7 +77,7 @@ export const collections = { docs: defineCollection({ loader: docsLoader(), sche
   baseUrl: '/',
   trailingSlash: true,
   themeConfig: { colorMode: { respectPrefersColorScheme: true } },
-  scripts: [{ src: '${script}', async: true }],
+  scripts: ['${script}'],
   presets: [['classic', { docs: { routeBasePath: '/' }, blog: false }]],
 };`,
       'docs/index.md': `---\nslug: /\n---\n\n${start}[Lab](./lab.mdx)\n`,
@@ -84,6 +87,7 @@ export const collections = { docs: defineCollection({ loader: docsLoader(), sche
   {
     name: 'VitePress',
     build: 'npx vitepress build',
+    copy: { folder: 'public', script: '/embed/v1/embed.js' },
     output: '.vitepress/dist',
     page: 'lab.html',
     markdown: { folder: '.', suffix: '.html' },
@@ -156,6 +160,7 @@ addEventListener('hashchange', () => (hash.value = location.hash));
     name: 'MkDocs Material',
     debian: { program: 'mkdocs', package: 'mkdocs-material' },
     build: 'mkdocs build --quiet',
+    copy: { folder: 'docs', script: 'embed/v1/embed.js' },
     output: 'site',
     page: 'lab/',
     markdown: { folder: 'docs', suffix: '/' },
@@ -179,6 +184,7 @@ extra_javascript: ['${script}']`,
     name: 'Hugo',
     debian: { program: 'hugo', package: 'hugo' },
     build: 'hugo --quiet',
+    copy: { folder: 'static', script: '/embed/v1/embed.js' },
     output: 'public',
     page: 'lab/',
     markdown: { folder: 'content', suffix: '/' },
@@ -200,10 +206,11 @@ extra_javascript: ['${script}']`,
     name: 'Sphinx',
     debian: { program: 'sphinx-build', package: 'python3-sphinx' },
     build: 'sphinx-build -q . built',
+    copy: { folder: '_static', script: 'embed/v1/embed.js' },
     output: 'built',
     page: 'lab.html',
     files: ({ script, element }) => ({
-      'conf.py': `project = 'Shop'\nhtml_js_files = [('${script}', {'async': 'async'})]\n`,
+      'conf.py': `project = 'Shop'\nhtml_static_path = ['_static']\nhtml_js_files = ['${script}']\n`,
       'index.rst': `Start\n=====\n\n.. toctree::\n\n   Lab <lab>\n`,
       'lab.rst': `Update\n======\n\n.. raw:: html\n\n${element.replace(/^/gm, '   ')}\n`,
     }),

@@ -8,6 +8,7 @@ import { EmbeddedLab } from '../../embed-host.ts';
 import { serveIn } from '../../file-server.ts';
 import { test } from '../../fixtures.ts';
 import { DocsPage } from '../../runnable-docs/docs-site.ts';
+import { swarmbox } from '../../starter-course.ts';
 import { errorsOf } from '../host-page.ts';
 import { generators, type Generator, type Lines } from './generators.ts';
 import { tutorial } from './tutorial.ts';
@@ -33,16 +34,20 @@ function run(command: string, cwd: string): void {
 
 /** Writes and builds the generator's site in `folder`. */
 function build(generator: Generator, folder: string, lines: Lines): void {
-  const { markdown } = generator;
+  const { markdown, copy } = generator;
   // Hugo and Starlight don't translate links to Markdown files.
   const next = /Hugo|Starlight/.test(generator.name) ? '../second/' : './second.md';
   const pages = Object.entries(markdown ? tutorial : {}).map(
     ([name, text]) => [`${markdown!.folder}/${name}.md`, text.replace('./second.md', next)] as const,
   );
-  for (const [name, content] of [...Object.entries(generator.files(lines)), ...pages]) {
+  for (const [name, content] of [
+    ...Object.entries(generator.files({ ...lines, script: copy?.script ?? lines.script })),
+    ...pages,
+  ]) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), content);
   }
+  if (copy) swarmbox('embed', join(folder, copy.folder));
   if (!generator.debian) run('npm install --no-audit --no-fund --ignore-scripts --loglevel error', folder);
   run(generator.build, folder);
 }
