@@ -43,7 +43,9 @@ test('on the front page too, a tap before anything has loaded waits', { tag: '@f
   await page.getByRole('button', { name: demo.openTerminal }).click();
   await release();
   await expect(page.getByRole('button', { name: demo.turnOn })).toBeVisible();
-  await expect(page.locator('.map').getByRole('region', { name: 'swarm-worker1' })).toContainText('Powered off');
+  await expect(page.locator('.map').getByRole('group', { name: 'swarm-worker1', exact: true })).toContainText(
+    'Powered off',
+  );
   await new HostTerminal(page, 'swarm-manager').enter();
   await expect(page.locator('[aria-busy]')).toHaveCount(0);
 });

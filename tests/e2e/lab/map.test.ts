@@ -23,7 +23,7 @@ test(
     await expect(page.locator('.cell [data-look=new]')).toHaveCount(2);
     await expect(page.locator('.cell .who b')).toHaveText([/^votes_/, /^votes_/]);
 
-    const host = page.getByRole('region', { name: 'swarm-worker1', exact: true });
+    const host = page.getByRole('group', { name: 'swarm-worker1', exact: true });
     const drain = host.getByRole('button', { name: fill(en.drain, { host: 'swarm-worker1' }) });
     await host.getByRole('button', { name: fill(en.moreActions, { host: 'swarm-worker1' }) }).click();
     await expect(host.getByRole('button', { name: en.fillDisk })).toBeInViewport({ ratio: 1 });

@@ -32,7 +32,7 @@ test('the goal is in sight, and controls appear with their steps or with the swi
   await expect(dockOf(page)).toContainText('swarm-manager');
   const power = page.getByRole('button', { name: 'Power off swarm-worker1' });
   const editor = page.getByRole('tab', { name: en.editor });
-  await expect(page.getByRole('region', { name: 'swarm-worker1' })).toContainText(en.notInSwarm);
+  await expect(page.getByRole('group', { name: 'swarm-worker1', exact: true })).toContainText(en.notInSwarm);
   await expect(power).toBeHidden();
   await expect(editor).toBeHidden();
   await pressInLabMenu(page, en.allControls);

@@ -39,7 +39,7 @@ test(
     await expect(page.getByText(en.preparing)).toBeVisible();
     await expect(page.locator('.step[data-now] .steps i.now')).toHaveCount(1);
     await release();
-    const host = page.getByRole('region', { name: 'swarm-worker1', exact: true });
+    const host = page.getByRole('group', { name: 'swarm-worker1', exact: true });
     await press(host.getByRole('button', { name: fill(en.powerOff, { host: 'swarm-worker1' }) }));
     await expect(host).toContainText(en.poweredOff);
     await press(page.getByRole('button', { name: en.settle }));
@@ -91,7 +91,7 @@ test.describe('in Korean', () => {
 
   test('a node fails and comes back, controlled on the map by keyboard', { tag: '@full' }, async ({ page }) => {
     const manager = await open(page, 'node-failure', language);
-    const host = page.getByRole('region', { name: 'swarm-worker1', exact: true });
+    const host = page.getByRole('group', { name: 'swarm-worker1', exact: true });
     await press(host.getByRole('button', { name: onHost(t.powerOff, 'swarm-worker1') }));
     await expect(host).toContainText(t.poweredOff);
     // The managers show the host as Ready until they have missed its heartbeats for a while.
@@ -112,7 +112,7 @@ test.describe('in Korean', () => {
 
   test('faults of disk and links, by keyboard, on the map and in the table', { tag: '@full' }, async ({ page }) => {
     await open(page, 'service-modes', language);
-    const host = page.getByRole('region', { name: 'swarm-worker1', exact: true });
+    const host = page.getByRole('group', { name: 'swarm-worker1', exact: true });
     const menu = host.getByRole('button', { name: onHost(t.moreActions, 'swarm-worker1') });
     await press(menu);
     await expect(host.locator(':popover-open')).toBeVisible();

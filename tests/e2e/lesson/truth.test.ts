@@ -145,9 +145,9 @@ test('the map shows a swarm that was made by mistake, and how to leave it', { ta
   await worker.enter();
   await worker.run('docker swarm init --advertise-addr 192.168.99.102');
   const map = page.locator('.map');
-  const panel = map.getByRole('region', { name: 'swarm-worker1' });
+  const panel = map.getByRole('group', { name: 'swarm-worker1', exact: true });
   await expect(panel).toContainText('Leader');
-  await expect(map.getByRole('region', { name: 'swarm-manager' })).toContainText('Leader');
+  await expect(map.getByRole('group', { name: 'swarm-manager', exact: true })).toContainText('Leader');
   await worker.run('docker service create -d --name lost nginx');
   await expect(panel).toContainText('lost.1');
   await expect(map).toContainText('swarm-worker1 is in a separate swarm.');

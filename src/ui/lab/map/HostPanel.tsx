@@ -55,6 +55,8 @@ export function HostPanel({ row, picture, tiers, drawing: shared }: Props): JSX.
   return (
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions -- Keyboards use the menu's own button.
     <section
+      // As landmarks, the hosts of several figures on one page would have the same names.
+      role="group"
       class={kind.filter(Boolean).join(' ')}
       aria-label={name}
       data-anchor={name}

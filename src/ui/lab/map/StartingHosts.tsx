@@ -19,7 +19,7 @@ export function StartingHosts(props: { hosts: readonly HostSpec[]; isDense: bool
             {t.starting}
           </div>
         ) : (
-          <section class="host" key={name} aria-label={name}>
+          <section class="host" role="group" key={name} aria-label={name}>
             <div class="host-top">
               <header>
                 <h3 aria-label={name}>
