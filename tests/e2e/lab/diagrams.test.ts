@@ -79,6 +79,7 @@ test('beside a lesson, a lone candidate among five hosts fits below the visitors
   await terminal.enter();
   await setSpeed(page, 10);
   await terminal.run('docker node promote swarm-worker1 swarm-worker2; sleep 10', labTime.timeout);
+  await choose(page, 'managers');
   for (const host of ['swarm-worker1', 'swarm-manager']) {
     await page.locator(`.host[aria-label="${host}"] [popovertarget]`).first().click();
     const menu = page.locator(':popover-open');
@@ -134,7 +135,7 @@ test('with reduced motion, the steps of an event are a numbered list', full, asy
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const terminal = await openFiveHosts(page);
   await terminal.run('docker service create -q --name web --replicas 2 nginx');
-  await expect(page.locator('.event-steps li')).toHaveText([/^1.*creates/, /^2.*assigns/, /^3.*start/]);
+  await expect(page.locator('.event-steps li')).toHaveText([/^1.*created/, /^2.*assigns/, /^3.*start/]);
   await expect(page.getByRole('button', { name: en.diagrams.again })).toBeHidden();
 });
 

@@ -72,13 +72,10 @@ test('the whole lesson, done by typing', { tag: '@full' }, async ({ page }) => {
   await finish(page, 'switch-mode');
 
   await expect(stepOf(page, 'on-your-own').locator('[data-run]')).toHaveCount(0);
-  await expect(dockOf(page).locator('.checks li:visible')).toHaveCount(3);
+  await expect(dockOf(page).locator('.checks li:visible')).toHaveCount(2);
   // A low window folds the list.
   await page.setViewportSize({ width: 1280, height: 600 });
-  // agent and api do not exist: the page says so once for each, not for each of the three conditions.
-  await dockOf(page)
-    .getByRole('button', { name: /^Show \d checks$/ })
-    .click();
+  await dockOf(page).getByRole('button', { name: en.bothChecks }).click();
   await expect(dockOf(page).locator('.checks small:visible')).toHaveCount(2);
   await manager.run('docker service create --name agent --mode global nginx');
   await manager.run('docker service create --name api --replicas 5 nginx');
