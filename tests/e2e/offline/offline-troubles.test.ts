@@ -210,7 +210,9 @@ test(
         stored: false,
       });
       await startFrame();
-      expect((await storedPaths(page)).filter((path) => /^\/(class|embed)\//.test(path))).toEqual([]);
+      // The course's own pages show experiments, so the copy has their frames, a folder further down, and their files.
+      const unwanted = /^\/class\/|^\/embed\/v1\/(?:(?:embed|frame)\.js|lessons\/|texts\/|\w+\/[\w-]+\/$)/;
+      expect((await storedPaths(page)).filter((path) => unwanted.test(path))).toEqual([]);
     } finally {
       classes.stop();
     }
