@@ -35,7 +35,13 @@ export function Popover({ id, class: className, isOpen, onToggle, children }: Pr
     const listening = new AbortController();
     for (const type of ['scroll', 'resize'])
       addEventListener(type, follow, { capture: true, signal: listening.signal });
-    return () => listening.abort();
+    // Content that is loaded on demand arrives without a render of this component.
+    const sizes = new ResizeObserver(follow);
+    sizes.observe(element.current!);
+    return () => {
+      listening.abort();
+      sizes.disconnect();
+    };
   }, [isOpen]);
   // Whatever changes the page may also move the parent.
   useLayoutEffect(() => {

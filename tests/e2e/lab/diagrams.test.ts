@@ -139,6 +139,29 @@ test('with reduced motion, the steps of an event are a numbered list', full, asy
   await expect(page.getByRole('button', { name: en.diagrams.again })).toBeHidden();
 });
 
+test("a task's details are in their place as soon as they have loaded", async ({ page }) => {
+  const terminal = await openFiveHosts(page);
+  await setSpeed(page, 10);
+  await terminal.run('docker service create -q --name a-name-that-widens-the-details nginx');
+  await page.getByRole('button', { name: en.pause, exact: true }).click();
+  let release!: () => void;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route(/WorkloadDetails/, (route) => released.then(() => route.continue()));
+  await page.locator('.host .cell').click();
+  const popover = page.locator(':popover-open');
+  await expect(popover).toHaveText(en.loading);
+  // Observers are called in the order of their creation, just before the browser paints.
+  await popover.evaluate((panel) => {
+    const rightOf = (element: Element): number => element.getBoundingClientRect().right;
+    new ResizeObserver(() => {
+      if (panel.querySelector('.workload-details'))
+        panel.dataset['offset'] ??= String(Math.round(Math.abs(rightOf(panel) - rightOf(panel.parentElement!))));
+    }).observe(panel);
+  });
+  release();
+  await expect(popover).toHaveAttribute('data-offset', '0');
+});
+
 test('Why? stays until the next command, and shows the moment of the cause', async ({ page }) => {
   const terminal = await openFiveHosts(page);
   await setSpeed(page, 10);
