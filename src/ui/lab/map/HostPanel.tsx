@@ -65,7 +65,7 @@ export function HostPanel({ row, picture, tiers, drawing: shared }: Props): JSX.
       onClick={(event) => opensMenu.current && openMenu(event)}
     >
       <div class="host-top">
-        <header>
+        <header role="none">
           <h3 aria-label={name} {...targets.target(name)}>
             <ShortName name={name} prefix={row.prefix} />
           </h3>

@@ -21,7 +21,7 @@ export function StartingHosts(props: { hosts: readonly HostSpec[]; isDense: bool
         ) : (
           <section class="host" role="group" key={name} aria-label={name}>
             <div class="host-top">
-              <header>
+              <header role="none">
                 <h3 aria-label={name}>
                   <ShortName name={name} prefix={prefixes.get(name)} />
                 </h3>
