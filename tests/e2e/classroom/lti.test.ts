@@ -33,6 +33,13 @@ const blockStorageInFrames = (page: Page): Promise<unknown> =>
       for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(self, name, { get: refuse });
   });
 
+/** Of the lesson `service-modes`. */
+async function solveFirstStep(page: Page): Promise<void> {
+  await expect(page.locator('.xterm-rows').first()).toContainText('root@', labTime);
+  await page.locator('.xterm-screen').first().click();
+  await page.keyboard.type('docker service create -d --name myweb --replicas 2 -p 80:80 nginx\n');
+}
+
 test("a mark gets from a learner's press to the gradebook, through an outage and a kill", async ({
   page,
   browser,
@@ -52,9 +59,7 @@ test("a mark gets from a learner's press to the gradebook, through an outage and
   await frame.getByRole('button', { name: 'Open in a new window' }).click();
   const learner = await opening;
   await learner.waitForURL('**/en/service-modes/**');
-  await expect(learner.locator('.xterm-rows').first()).toContainText('root@', labTime);
-  await learner.locator('.xterm-screen').first().click();
-  await learner.keyboard.type('docker service create -d --name myweb --replicas 2 -p 80:80 nginx\n');
+  await solveFirstStep(learner);
 
   const teacher = await browser.newPage({ serviceWorkers: 'block' });
   await teacher.goto(`${lms.origin}/open?user=t&activity=1`);
@@ -69,6 +74,22 @@ test("a mark gets from a learner's press to the gradebook, through an outage and
   );
   expect(lms.grades.get('1 a')?.score).toBe(10);
   await teacher.close();
+});
+
+test('a teacher confirms before marks stop going to an activity', async ({ page, course: { lms } }) => {
+  lms.activities.push({ id: '1', course: '2', custom: { item: 'service-modes' }, max: 100 });
+  lms.intercept = (path, response) => path.endsWith('/scores') && Boolean(response.writeHead(500).end());
+  await page.goto(`${lms.origin}/open?user=a&activity=1`);
+  await solveFirstStep(page);
+
+  const teacher = await page.context().newPage();
+  await teacher.goto(`${lms.origin}/open?user=t&activity=1`);
+  await teacher.getByRole('tab', { name: 'Marks' }).click();
+  const delivery = teacher.locator('.lms-delivery');
+  await delivery.getByRole('button', { name: /^I’ve deleted/ }).click(labTime);
+  await expect(delivery).toContainText(/isn’t answering.*until someone opens it again/);
+  await delivery.getByRole('button', { name: 'Stop sending' }).click();
+  await expect(delivery).toContainText('The LMS has no grade column for these');
 });
 
 test('a frame with storage shows the lesson itself, and offers a window', async ({ page, course: { lms } }) => {

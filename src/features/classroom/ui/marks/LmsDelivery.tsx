@@ -1,7 +1,8 @@
 import type { JSX } from 'preact';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import type { Gradebook, LmsStatus } from '../../model/marks/assignments.ts';
-import { ltiWords } from '../../words/index.ts';
+import { classWords, ltiWords } from '../../words/index.ts';
+import { DeleteButton } from '../board/settings/DeleteButton.tsx';
 import { useRequest } from '../state/use-request.ts';
 
 interface Props {
@@ -51,14 +52,14 @@ export function LmsDelivery({ locale, book, lms: { name, waiting, ungraded }, re
             {w.resend}
           </button>
           {[...activities].map(([link, title]) => (
-            <button
-              type="button"
-              class="btn quiet"
+            <DeleteButton
               key={link}
-              onClick={() => run(() => request('forget-activity', { link }))}
-            >
-              {fill(w.forget, { title })}
-            </button>
+              w={classWords[locale]}
+              label={fill(w.forget, { title })}
+              question={fill(w.forgetSure, { title })}
+              confirmLabel={w.forgetNow}
+              onConfirm={() => run(() => request('forget-activity', { link }))}
+            />
           ))}
         </div>
       )}

@@ -54,6 +54,8 @@ export const lti = {
       'Your LMS keeps its own maximum grade, and scales these points to it. Withdrawing leaves the activity and its grades there.',
     people: 'These people come from your LMS, and get in through its activities. They need no link or code.',
     forget: 'I’ve deleted “{title}” in the LMS',
+    forgetSure: 'Marks for “{title}” will stay here, and won’t be sent until someone opens it again.',
+    forgetNow: 'Stop sending',
     resend: 'Send them again now',
     ungraded: 'The LMS has no grade column for these, so their marks stay here: {titles}',
   },

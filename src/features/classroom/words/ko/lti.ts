@@ -54,6 +54,8 @@ export const lti: typeof en.lti = {
       'LMS의 만점은 바뀌지 않아요. 점수는 그 만점에 맞게 환산돼요. 과제를 철회해도 LMS의 활동과 점수는 그대로 남아요.',
     people: 'LMS에서 가져온 명단이에요. 학습자는 LMS의 활동으로 들어오므로 링크나 코드가 필요 없어요.',
     forget: '“{title}” 활동은 LMS에서 삭제했어요',
+    forgetSure: '“{title}” 점수는 여기에만 남고, 누군가 그 활동을 다시 열 때까지 LMS로 보내지 않아요.',
+    forgetNow: '보내기 중단',
     resend: '지금 다시 보내기',
     ungraded: '다음 과제는 LMS 성적부에 항목이 없어서 점수가 여기에만 남아요: {titles}',
   },
