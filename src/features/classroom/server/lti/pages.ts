@@ -74,10 +74,10 @@ const hidden = (fields: Iterable<readonly [string, string]>): Html[] =>
 const submit = 'HTMLFormElement.prototype.submit.call(document.forms[0]);';
 
 /**
- * Before a login's state, the key in `localStorage` whose value is `TIME SECRET`. Chromium may lose what's written to
- * `sessionStorage` just before a tab leaves for another site.
+ * A login keeps `TIME SECRET` in `localStorage`, under this prefix and its state. `sessionStorage` won't do: Chromium
+ * can lose what's written there just before the tab leaves for another site.
  */
-const secretKey = 'swarmbox-lti:';
+const keyPrefix = 'swarmbox-lti:';
 
 /** Keeps the login's secret, and goes on to the platform. A frame without storage offers a window instead. */
 export function loginPage(locale: Locale, { url, state, secret, isForPicking }: Login, fields: URLSearchParams): Page {
@@ -92,8 +92,8 @@ const { url, state, secret, picks } = box.dataset;
 try {
   if (!picks) {
     for (const [key, value] of Object.entries(localStorage))
-      if (key.startsWith('${secretKey}') && Date.now() - parseInt(value) > ${loginTime * 1000}) localStorage.removeItem(key);
-    localStorage.setItem('${secretKey}' + state, Date.now() + ' ' + secret);
+      if (key.startsWith('${keyPrefix}') && Date.now() - parseInt(value) > ${loginTime * 1000}) localStorage.removeItem(key);
+    localStorage.setItem('${keyPrefix}' + state, Date.now() + ' ' + secret);
   }
   location.replace(url);
 } catch {
@@ -112,7 +112,7 @@ export function launchPage(locale: Locale, fields: URLSearchParams): Page {
     body: markup`<form method="post" action="enter">${hidden([...passed, ['secret', '']])}</form>`,
     script: `try {
   const { state, secret } = document.forms[0].elements;
-  const key = '${secretKey}' + state.value;
+  const key = '${keyPrefix}' + state.value;
   secret.value = localStorage.getItem(key)?.split(' ')[1] ?? '';
   localStorage.removeItem(key);
 } catch {}

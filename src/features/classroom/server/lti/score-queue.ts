@@ -29,6 +29,19 @@ const results = z.array(
   z.object({ userId: z.coerce.string(), resultScore: z.number().nullish(), resultMaximum: z.number().nullish() }),
 );
 
+type Result = z.infer<typeof results>[number];
+type Comparison = 'same' | 'different' | 'unknown';
+
+function compare(result: Result | undefined, { scoreGiven, scoreMaximum }: Score): Comparison {
+  const { resultScore, resultMaximum } = result ?? {};
+  // A platform may list a new grade late, so its absence proves nothing.
+  if (typeof resultScore !== 'number') return scoreGiven === undefined ? 'same' : 'unknown';
+  if (scoreGiven === undefined) return 'different';
+  const gap = Math.abs(resultScore / (resultMaximum ?? 1) - scoreGiven / scoreMaximum);
+  // A platform may round to whole percentages.
+  return gap <= 0.005 ? 'same' : 'different';
+}
+
 /** Moodle's line items end in a query, so the service's name goes before that. */
 function below(lineItem: string, service: string): URL {
   const url = new URL(lineItem);
@@ -120,36 +133,28 @@ export class ScoreQueue {
     try {
       await this.#services.ask(platform, scopes.score, url, 'application/vnd.ims.lis.v1.score+json', body);
       // Moodle accepts a score, but goes on showing a grade that a teacher has entered there.
-      if ((await this.#isShown(platform, job, score)) === false) return await this.#postpone(job, 'kept');
+      if ((await this.#readBack(platform, job, score)) === 'different') return await this.#postpone(job, 'kept');
     } catch (error) {
       if (!(error instanceof CallFailed)) throw error;
       // A server that was killed may have sent it without noting that.
-      if (!isConflict(error) || !(await this.#isShown(platform, job, score)))
+      if (!isConflict(error) || (await this.#readBack(platform, job, score)) !== 'same')
         return this.#handleFailure(platform, job, error);
     }
     const done = `UPDATE lti_scores SET delivered = $4, retry_at = 0, attempts = 0, problem = NULL ${row}`;
     await this.#database.write([statement(done, job.class, job.link, job.subject, job.stamp)]);
   }
 
-  /** Undefined if the platform doesn't tell. */
-  async #isShown(
-    platform: Platform,
-    { line_item, subject }: Job,
-    { scoreGiven, scoreMaximum }: Score,
-  ): Promise<boolean | undefined> {
+  /** Compares the grade that the platform shows with the score. */
+  async #readBack(platform: Platform, { line_item, subject }: Job, score: Score): Promise<Comparison> {
     const url = below(line_item, 'results');
     url.searchParams.set('user_id', subject);
     const answer = await this.#services
       .ask(platform, scopes.result, url.href, 'application/vnd.ims.lis.v2.resultcontainer+json')
       .catch(() => undefined);
     const { data } = results.safeParse(answer?.body);
-    if (!data) return undefined;
-    const { resultScore, resultMaximum } = data.find(({ userId }) => userId === subject) ?? {};
-    if (typeof resultScore !== 'number') return scoreGiven === undefined || undefined;
-    // A platform may round to whole percentages.
-    return (
-      scoreGiven !== undefined && Math.abs(resultScore / (resultMaximum ?? 1) - scoreGiven / scoreMaximum) <= 0.005
-    );
+    if (!data) return 'unknown';
+    const result = data.find(({ userId }) => userId === subject);
+    return compare(result, score);
   }
 
   async #handleFailure(platform: Platform, job: Job, error: CallFailed): Promise<void> {
