@@ -203,6 +203,9 @@ test(
 
       await page.goto(`${site}en/glossary/`);
       await expectCopy(page, 'complete');
+      const ofEmbedsAndApi = async (): Promise<string[]> =>
+        (await storedPaths(page)).filter((path) => /^\/(class|embed)\//.test(path));
+      const copy = await ofEmbedsAndApi();
       const asked = page.waitForResponse(`${site}class/`);
       expect((await page.goto(`${site}en/teach/`))?.fromServiceWorker()).toBe(true);
       expect({ ok: (await asked).ok(), stored: (await asked).fromServiceWorker() }).toEqual({
@@ -210,9 +213,10 @@ test(
         stored: false,
       });
       await startFrame();
+      expect(await ofEmbedsAndApi()).toEqual(copy);
       // The course's own pages show experiments, so the copy has their frames, a folder further down, and their files.
       const unwanted = /^\/class\/|^\/embed\/v1\/(?:(?:embed|frame)\.js|lessons\/|texts\/|\w+\/[\w-]+\/$)/;
-      expect((await storedPaths(page)).filter((path) => unwanted.test(path))).toEqual([]);
+      expect(copy.filter((path) => unwanted.test(path))).toEqual([]);
     } finally {
       classes.stop();
     }
