@@ -1,10 +1,10 @@
 import { anything, count, list, read, record, type Read } from '../../lab/script/schema.ts';
-import { mergeProgress } from '../../lessons/model/progress.ts';
+import { mergeProgress, storedProgress } from '../../lessons/model/progress.ts';
 import { jsonIn } from '../../text/json.ts';
 import { startsWith, stepsIn } from '../script.ts';
 import type { KeyValueStore, LabTransaction } from './backend.ts';
 import { applyWrite } from './lab-write.ts';
-import { progressKey, progressPrefix, storedProgress } from './progress-store.ts';
+import { progressKey, progressPrefix } from './progress-store.ts';
 import { mergeHistories, parseHistory, reviewPrefix } from './review-history.ts';
 import { isSolutionKey, parseEarlierKey, type SavedLab } from './saved-lab.ts';
 

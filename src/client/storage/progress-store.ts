@@ -1,5 +1,12 @@
 import { signal } from '@preact/signals-core';
-import { mergeProgress, newProgress, parseProgress, serialize, type Progress } from '../../lessons/model/progress.ts';
+import {
+  newProgress,
+  parseProgress,
+  progressToStore,
+  serialize,
+  storedProgress,
+  type Progress,
+} from '../../lessons/model/progress.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { problemOf, type KeyValueStore, type StorageProblem } from './backend.ts';
 
@@ -38,9 +45,8 @@ export class ProgressStore {
   write(progress: Progress, isInCourse: boolean): void {
     const key = progressKey(progress.lesson);
     try {
-      const merged = mergeProgress(progress, storedProgress(this.#values.get(key), progress.lesson));
-      // Restarting a step removes its answers, so the stored ones must not come back.
-      this.#values.set(key, serialize({ ...merged, answers: progress.answers ?? {} }));
+      const stored = storedProgress(this.#values.get(key), progress.lesson);
+      this.#values.set(key, serialize(progressToStore(progress, stored)));
       if (isInCourse) {
         this.#values.set(lastLessonKey, progress.lesson);
         // LookBack.astro reads this at the beginning of a lesson.
@@ -50,16 +56,5 @@ export class ProgressStore {
     } catch (error) {
       this.problem.value = problemOf(error);
     }
-  }
-}
-
-/** Stored progress, including steps that the lesson may not have. Opening the lesson leaves out what is invalid. */
-export function storedProgress(text: string | undefined, lesson: string): Progress {
-  try {
-    const stored: unknown = JSON.parse(text ?? '{}');
-    const { steps, hints, ...rest } = (typeof stored === 'object' ? { ...stored } : {}) as Partial<Progress>;
-    return { ...newProgress(lesson), ...rest, steps: { ...steps }, hints: { ...hints } };
-  } catch {
-    return newProgress(lesson);
   }
 }

@@ -71,8 +71,10 @@ class Frame {
   #exerciseSteps: readonly string[] | undefined;
   /** Resolves when the exercise has arrived; undefined if none is expected. */
   readonly #given = this.#query.has('own') || inAddress ? deferred<void>() : undefined;
-  /** Resolves to what the page has stored; undefined if it stores nothing. */
-  readonly #stored = this.#query.has('remember') && parent !== self ? deferred<string>() : undefined;
+  /** Resolves when the page has sent what it has stored; undefined if it stores nothing. */
+  readonly #restored = this.#query.has('remember') && parent !== self ? deferred<void>() : undefined;
+  /** The page sends it again when another tab changes it. */
+  #state: string | undefined;
   /** The solved steps of the lab that the page has stored; undefined if it has none. */
   #solved: unknown[] | undefined;
   readonly #firstStep = this.#step;
@@ -120,6 +122,8 @@ class Frame {
     },
     restore: async ({ state }) => {
       await this.#given?.promise;
+      if (this.#running && this.#state !== undefined) return;
+      this.#state = state;
       // See lab/remembered.ts.
       const { step, solved } = Object(jsonIn(state)) as Record<string, unknown>;
       if (typeof step === 'string' && this.#chooseStep(step)) {
@@ -127,7 +131,7 @@ class Frame {
         this.#showProgress();
         find('#run')!.lastChild!.textContent = w.resume;
       }
-      this.#stored?.resolve(state);
+      this.#restored?.resolve();
     },
     unsaved: async () => (await this.#running)?.warnUnsaved(),
     exercise: (request) => {
@@ -177,7 +181,7 @@ class Frame {
     this.#reader = swarmboxReader({
       lessonPage,
       size,
-      isKept: this.#stored !== undefined,
+      isKept: this.#restored !== undefined,
       tell: this.#tell,
       chooseStep: (id) => this.#chooseStep(id),
     });
@@ -270,7 +274,9 @@ class Frame {
   #showOrigin(): void {
     const packed = this.#script;
     if (packed === undefined) return;
-    find('#note')!.textContent = window.name === windowNameOf(packed) ? w.continues : w.recorded;
+    const isOwn = window.name === windowNameOf(packed);
+    find('#note')!.textContent = isOwn ? `${w.continues} ${w.windowNotKept}` : w.recorded;
+    if (isOwn) find('#run')!.lastChild!.textContent = w.resume;
     if (lesson !== undefined) return;
     load('recorded.js')
       .then(() => (self as unknown as { swarmboxRecorded: typeof exerciseOf }).swarmboxRecorded(packed))
@@ -320,7 +326,7 @@ class Frame {
       (this.#hasText || framePage.text === 'always') && `texts/${lesson}.js`,
     );
     if (this.#script === undefined) await this.#given?.promise;
-    const state = await this.#stored?.promise;
+    await this.#restored?.promise;
     const { swarmboxLab, swarmboxLesson, swarmboxChallenge, swarmboxText, swarmboxIncident } = self as unknown as {
       swarmboxLab: StartLab;
       swarmboxLesson?: Lesson;
@@ -343,7 +349,7 @@ class Frame {
       exercise: this.#exercise,
       step: this.#step,
       script: this.#script,
-      memory: state === undefined ? undefined : { state, firstStep: this.#firstStep },
+      memory: this.#restored && { state: this.#state!, firstStep: this.#firstStep },
       worker,
       startWorker: start,
       tell: this.#tell,

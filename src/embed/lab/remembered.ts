@@ -42,7 +42,7 @@ export function tellState(
     const solved = Object.keys(progress.current.steps).filter((id) => progress.isSolved(id));
     return { step, solved, progress: serialize(progress.current), exercise };
   };
-  // An idle tab mustn't overwrite what the reader does in another.
+  // Otherwise two open tabs would take turns to overwrite each other.
   const savesTime = (): boolean => document.hasFocus();
   const saveSoon = keepLab(lab, (state) => tell({ type: 'state', state }), { extra, savesTime });
   effect(() => {

@@ -87,6 +87,23 @@ export function mergeProgress(own: Progress, other: Progress): Progress {
   return merged;
 }
 
+/** Keeps whatever another tab has achieved. Restarting a step removes its answers, so the stored ones don't come back. */
+export const progressToStore = (own: Progress, stored: Progress): Progress => ({
+  ...mergeProgress(own, stored),
+  answers: own.answers ?? {},
+});
+
+/** Stored progress, including steps that the lesson may not have. Opening the lesson leaves out what is invalid. */
+export function storedProgress(text: string | undefined, lesson: string): Progress {
+  try {
+    const stored: unknown = JSON.parse(text ?? '{}');
+    const { steps, hints, ...rest } = (typeof stored === 'object' ? { ...stored } : {}) as Partial<Progress>;
+    return { ...newProgress(lesson), ...rest, steps: { ...steps }, hints: { ...hints } };
+  } catch {
+    return newProgress(lesson);
+  }
+}
+
 export function serialize(progress: Progress): string {
   return JSON.stringify(progress);
 }

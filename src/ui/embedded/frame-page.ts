@@ -7,6 +7,7 @@ export const frameWords = [
   'cost',
   'recorded',
   'continues',
+  'windowNotKept',
   'solvedBefore',
   'resume',
   'noStep',

@@ -267,7 +267,8 @@ test(
     const opening = page.waitForEvent('popup');
     await lab!.frame.locator('#full').click();
     const large = await opening;
-    await expect(large.locator('#note')).toContainText('where you left off');
+    await expect(large.locator('#note')).toContainText(/where you left off.*isn’t saved/);
+    await expect(large.locator('[data-poster]:visible')).toHaveAttribute('data-poster', 'update');
     expect(large.url()).toMatch(/#lab=1[\w-]+$/);
     const again = new EmbeddedLab(large, large.mainFrame());
     await again.start();

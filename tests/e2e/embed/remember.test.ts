@@ -62,6 +62,30 @@ test('an edited exercise keeps what was solved, in a new cluster', async ({ page
   await expect(page).toHaveTitle('100', labTime);
 });
 
+test("tabs that were opened earlier keep another tab's work", async ({ page, context, host, baseURL }) => {
+  const address = await host(element(baseURL, exercise('true'), 'remember'));
+  const older = await started(page);
+  await expect.poll(() => stored(page), labTime).toContain('"solved":[]');
+  const [unstarted, newer] = [await context.newPage(), await context.newPage()];
+  for (const tab of [unstarted, newer]) await tab.goto(address);
+  await (await started(newer)).type('docker service create -d --name one nginx');
+  await expect.poll(() => stored(page), labTime).toContain('"solved":["one"]');
+  await newer.close();
+  await expect(unstarted.frameLocator('swarm-lab iframe').locator('#note')).toContainText('You’ve solved this step');
+  await unstarted.close();
+
+  // Time passes in the older tab, which isn't work.
+  const left = await stored(page);
+  await older.frame.locator('.xterm-screen').first().click();
+  await page.evaluate(
+    () => new Promise((resolve) => document.querySelector('swarm-lab')!.addEventListener('state', resolve)),
+  );
+  expect(await stored(page)).toBe(left);
+
+  await older.type('echo 안녕');
+  await expect.poll(() => stored(page), labTime).toMatch(/녕.*"solved":\["one"\].*one\\":\\"solved/);
+});
+
 test('a lab starts over after damaged storage, and warns when storage is full', async ({ page, host, baseURL }) => {
   await host(element(baseURL, '', 'id="first" hosts="1" remember'));
   await page.evaluate(() => localStorage.setItem('swarmbox:lab:/#first', '{"format":1,"lines":7'));

@@ -27,6 +27,7 @@ export const embed = {
   share: 'This link contains the lab and everything you did in it. Anyone who opens it can continue from here.',
   address: 'Link to this lab',
   large: 'This lab is too large to fit in a link.',
+  windowNotKept: 'What you do in this window isn’t saved.',
   resume: 'Continue the lab',
   omitted: 'This site was built without the lesson “{name}”. Add it to the list of lessons to include.',
   noLesson: 'There is no lesson “{name}”.',

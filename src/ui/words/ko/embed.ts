@@ -28,6 +28,7 @@ export const embed: typeof en.embed = {
   share: '지금까지 한 실습이 이 링크에 담겨 있어요. 링크를 여는 사람은 그대로 이어서 할 수 있어요.',
   address: '실습 링크',
   large: '실습이 너무 커서 링크에 담을 수 없어요.',
+  windowNotKept: '이 창에서 한 내용은 저장되지 않아요.',
   resume: '이어서 하기',
   omitted: '“{name}” 수업은 이 사이트에 포함돼 있지 않아요. 포함할 수업 목록에 추가하세요.',
   noLesson: '“{name}” 수업을 찾을 수 없어요.',
