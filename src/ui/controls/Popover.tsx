@@ -1,19 +1,21 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
+import { visibleSpan, type Span } from '../embedded/growing.ts';
 
 /** Pixels between a popover and the edges of the window. */
 const margin = 8;
 
 /** Puts a popover below an element, or above it where there is more room, and inside the window. */
-function place(popover: HTMLElement, anchor: Element): void {
-  const { top, bottom, right } = anchor.getBoundingClientRect();
+function place(popover: HTMLElement, visible: Span | undefined): void {
+  const { top, bottom, right } = popover.parentElement!.getBoundingClientRect();
   const { clientWidth, clientHeight } = document.documentElement;
-  const isBelow = clientHeight - bottom >= top;
+  const [above, below] = [top - (visible?.top ?? 0), (visible?.bottom ?? clientHeight) - bottom];
+  const isBelow = below >= above;
   Object.assign(popover.style, {
     top: isBelow ? `${Math.max(bottom, margin)}px` : 'auto',
     bottom: isBelow ? 'auto' : `${Math.max(clientHeight - top, margin)}px`,
     left: `${Math.max(margin, Math.min(right, clientWidth - margin) - popover.offsetWidth)}px`,
-    maxHeight: `${(isBelow ? clientHeight - bottom : top) - margin}px`,
+    maxHeight: `${Math.max(above, below) - margin}px`,
   });
 }
 
@@ -29,12 +31,17 @@ interface Props {
 /** A panel that floats beside its parent element. Esc or a click elsewhere closes it. */
 export function Popover({ id, class: className, isOpen, onToggle, children }: Props): JSX.Element {
   const element = useRef<HTMLDivElement>(null);
+  const visible = useRef<Span>();
   useLayoutEffect(() => {
     if (!isOpen) return undefined;
-    const follow = (): void => place(element.current!, element.current!.parentElement!);
+    const follow = (): void => place(element.current!, visible.current);
     const listening = new AbortController();
     for (const type of ['scroll', 'resize'])
       addEventListener(type, follow, { capture: true, signal: listening.signal });
+    void visibleSpan().then((span) => {
+      visible.current = span;
+      if (!listening.signal.aborted) follow();
+    });
     // Content that is loaded on demand arrives without a render of this component.
     const sizes = new ResizeObserver(follow);
     sizes.observe(element.current!);
@@ -45,7 +52,7 @@ export function Popover({ id, class: className, isOpen, onToggle, children }: Pr
   }, [isOpen]);
   // Whatever changes the page may also move the parent.
   useLayoutEffect(() => {
-    if (isOpen) place(element.current!, element.current!.parentElement!);
+    if (isOpen) place(element.current!, visible.current);
   });
   return (
     <div

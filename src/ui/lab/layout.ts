@@ -61,8 +61,11 @@ export class Layout {
   /** Shows the terminal if it is hidden, as on a phone. Tablets show it below the text, and desktops beside it. */
   revealTerminal(): void {
     const glass = document.querySelector('.screen:not([hidden]) .glass');
-    if (!glass?.clientHeight) this.showView('terminal');
-    else followInPage(glass.closest('.lower')!);
+    if (!glass?.clientHeight) return this.showView('terminal');
+    const terminal = glass.closest('.lower')!;
+    followInPage(terminal);
+    // If the window is too short for the whole lab, the command and the terminal come before the diagram.
+    followInPage(terminal.querySelector('.tabs')!);
   }
 
   /** Puts a dot on the map's tab when the swarm changes while the map is hidden. */

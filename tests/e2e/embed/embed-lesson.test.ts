@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
 import { EmbeddedLab } from '../embed-host.ts';
+import { labTime } from '../fixtures.ts';
 import { element, errorsOf, test } from './host-page.ts';
 
 const column = (content: string): string =>
@@ -60,6 +61,23 @@ test('a lesson is read before it starts, grows with its step, and expands', asyn
   await expect(page.locator('html')).toHaveCSS('overflow-y', 'visible');
   await expect.poll(misfit).toBeLessThan(2);
   expect(errors).toEqual([]);
+});
+
+test("in a short window, a step's second command and the lab's menu stay in view", async ({ page, host, baseURL }) => {
+  await page.setViewportSize({ width: 1280, height: 640 });
+  await host(column(element(baseURL, '', 'lesson="rolling-updates" text="full" height="auto"')));
+  const [{ frame }] = (await EmbeddedLab.all(page)) as [EmbeddedLab];
+  const runs = frame.locator('.step[data-now] [data-run]');
+  await runs.first().click();
+  await frame.locator('.goal-status.met').getByRole('button').click(labTime);
+  await runs.nth(1).click();
+  await expect(frame.locator('.screens')).toBeInViewport({ ratio: 0.99 });
+  await expect(runs.nth(1)).toBeInViewport({ ratio: 0.99 });
+
+  const button = frame.locator('[popovertarget="time-menu"]');
+  await button.evaluate((each) => each.scrollIntoView({ block: 'center' }));
+  await button.click();
+  await expect(frame.locator('#time-menu')).toBeInViewport({ ratio: 0.99 });
 });
 
 test('a sandboxed lab has the browser, and loads the editor when it opens', async ({ page, host, baseURL }) => {
