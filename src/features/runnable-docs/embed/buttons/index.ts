@@ -35,7 +35,10 @@ export default function addButtons(element: HTMLElement, signal: AbortSignal): v
   const page: PageBlocks = new PageBlocks(element, signal, (block) => {
     dock().then(
       (panel) => panel.press(page, block),
-      () => page.bars[block]?.label(buttonWords[page.locale].notLoaded, true),
+      () => {
+        page.bars[block]?.label(buttonWords[page.locale].notLoaded, true);
+        page.bars[block]?.place();
+      },
     );
   });
   // The reader has pressed a button on an earlier page.

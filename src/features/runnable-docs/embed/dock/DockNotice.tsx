@@ -95,7 +95,7 @@ function Question({ w, enter }: Props): JSX.Element {
 const shortened = (text: string): string => (text.length > 32 ? `${text.slice(0, 14)}…${text.slice(-5)}` : text);
 
 function sentencesOf(
-  { hasFormedSwarm, hasReplacedContainer, saved, outcome, elsewhere, mayNeedEarlierPage }: Report,
+  { hasFormedSwarm, hasReplacedContainer, saved, outcome, elsewhere, mayNeedEarlierPage, unknownHost }: Report,
   w: Words,
 ): string[] {
   const endings: Partial<Record<Outcome, string>> = {
@@ -106,6 +106,7 @@ function sentencesOf(
     incomplete: w.incomplete,
   };
   return [
+    unknownHost !== undefined && fill(w.unknownHost, { host: unknownHost }),
     hasFormedSwarm && w.formed,
     hasReplacedContainer && w.replacedContainer,
     saved && fill(w.saved, saved),
@@ -133,6 +134,16 @@ export function DockNotice(props: Props): JSX.Element | null {
       </Notice>
     );
   if (blocks.toCatchUp.value > 0) return <Notice text={fill(w.catchingUp, { n: blocks.toCatchUp.value })} />;
+  const { unsavedFile = -1 } = report;
+  const file = blocks.page[unsavedFile]?.file;
+  if (file)
+    return (
+      <Notice text={richText(fill(w.unsavedFile, { path: file.path }))}>
+        <button type="button" class="btn s" onClick={() => (props.leave(), blocks.press(unsavedFile, []))}>
+          {w.saveFile}
+        </button>
+      </Notice>
+    );
   const sentences = sentencesOf(report, w);
   const { replacements = [] } = report;
   if (sentences.length + replacements.length === 0) return null;

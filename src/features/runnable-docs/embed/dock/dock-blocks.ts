@@ -30,6 +30,10 @@ export interface Report {
   readonly elsewhere?: Result['elsewhere'];
   /** Something was missing, which an earlier page may create. */
   readonly mayNeedEarlierPage?: boolean;
+  /** The block of a file that the command has missed, and that the reader hasn't saved. */
+  readonly unsavedFile?: number | undefined;
+  /** The host that the page asks for, if the cluster has none of that name. */
+  readonly unknownHost?: string | undefined;
 }
 
 /** The speed of time while the blocks above are run. */
@@ -161,7 +165,13 @@ export class DockBlocks {
           send(markFor(job.id, results));
           this.#chosen.delete(job.id);
           if (job.isUnattended) this.report.value = {};
-          else report({ ...reportOf(results), mayNeedEarlierPage: this.#mayNeedEarlierPage(job, results) });
+          else
+            report({
+              ...reportOf(results),
+              mayNeedEarlierPage: this.#mayNeedEarlierPage(job, results),
+              unsavedFile: this.#unsavedFile(job, results),
+              unknownHost: unknownHostOf(job, run),
+            });
         },
       },
       { formsSwarm, isEditing: () => this.#upperView.peek() === 'editor' },
@@ -189,6 +199,16 @@ export class DockBlocks {
         output,
       );
     return !createsServices && hasBegunHere && results.some(lacksObject);
+  }
+
+  #unsavedFile({ block }: DockJob, results: readonly Result[]): number | undefined {
+    const endings = endingsIn(this.#lab.lines);
+    const misses = results.filter(({ outcome, output }) => outcome === 'failed' && /no such file/i.test(output));
+    const index = this.page.slice(0, this.page.indexOf(block)).findLastIndex((each, i) => {
+      const name = each?.file?.path.split('/').at(-1);
+      return name && !endings.has(this.#ids[i]!) && misses.some(({ output }) => output.includes(name));
+    });
+    return index < 0 ? undefined : index;
   }
 
   #advance(): void {
@@ -235,6 +255,10 @@ export class DockBlocks {
 function sizeOf(run: LabRun, terminal: string): { cols: number; rows: number } | undefined {
   const size = run.sizeOf(terminal);
   return size && { cols: size.cols, rows: size.rows };
+}
+
+function unknownHostOf({ block: { options }, host: chosen }: DockJob, { view }: LabRun): string | undefined {
+  return options.host === undefined || chosen !== undefined || options.host in view!.hosts ? undefined : options.host;
 }
 
 function reportOf(results: readonly Result[]): Report {

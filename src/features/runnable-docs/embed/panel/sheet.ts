@@ -1,5 +1,6 @@
 import type { Locale } from '../../../../ui/words/index.ts';
 import { panelWords } from '../../words/index.ts';
+import { Sidebars } from './sidebars.ts';
 import { readStored, store } from './tab-storage.ts';
 
 const styles = new CSSStyleSheet();
@@ -38,6 +39,7 @@ export class Sheet {
   /** Makes the page longer, so that its end can be scrolled above the dock. */
   readonly #room = create('div', { className: 'room' });
   readonly #said = create('div', { className: 'said', role: 'status' });
+  readonly #sidebars = new Sidebars();
   #wanted = Number(readStored(heightKey)) || undefined;
 
   constructor(root: ShadowRoot) {
@@ -108,6 +110,7 @@ export class Sheet {
     Object.assign(this.#handle, { ariaValueNow: height, ariaValueMin: lowest, ariaValueMax: innerHeight - leftOfPage });
     const end = document.body.getBoundingClientRect().top + scrollY + document.body.scrollHeight;
     [room.top, room.height] = [`${height && end}px`, `${height && height + 2 * step}px`];
+    this.#sidebars.makeRoom(height);
     // Browsers then keep whatever gets the focus above the dock.
     root.style.scrollPaddingBottom = height > 0 ? `${height + step}px` : '';
   }

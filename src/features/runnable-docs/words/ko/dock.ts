@@ -23,6 +23,9 @@ export const dock: typeof en.dock = {
   replacedContainer: '본문에서는 컨테이너를 노드로 쓰지만, 여기서는 같은 이름의 호스트에서 바로 실행했어요.',
   hostOff: '이 블록을 실행할 호스트가 꺼져 있어요. 클러스터 화면에서 전원을 켜고 다시 실행하세요.',
   saved: '`{host}`의 `{path}`에 저장했어요.',
+  unsavedFile: '이 명령에는 본문의 `{path}` 파일이 필요해요. 파일을 클러스터에 저장한 뒤 다시 실행하세요.',
+  saveFile: '파일 저장',
+  unknownHost: '본문이 지정한 `{host}` 호스트가 이 클러스터에 없어서 다른 호스트를 썼어요.',
   elsewhere:
     '이 클러스터에서는 `{service}`의 태스크가 {hosts}에 배치됐어요. 컨테이너를 보려면 그 호스트에서 실행하세요.',
   notNeeded: '이미 되어 있으니 다음으로 넘어가세요.',
