@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { extname, join, relative } from 'node:path';
+import { extname, join, relative, sep } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { lookup } from 'mrmime';
@@ -7,7 +8,7 @@ import { filesIn } from '../../course/files/files-in.ts';
 import { writeFiles } from '../write-site.ts';
 import { embedFiles, embedFolder, type Selection } from './embed-files.ts';
 import { mistakesOn } from './page-mistakes.ts';
-import { pageScript, type RunButtons } from './page-script.ts';
+import { checkScript, pageScript, pathPattern, type RunButtons } from './page-script.ts';
 
 /* What other sites import as `swarmbox/astro`. */
 
@@ -17,6 +18,8 @@ export interface SwarmboxOptions extends Selection {
 }
 
 const folder = `swarmbox/${embedFolder}/`;
+/** Only in the preview. */
+const checkRoute = 'swarmbox/check/';
 
 function checkKeys(owner: string, options: object, names: readonly string[]): void {
   const unknown = Object.keys(options).find((name) => !names.includes(name));
@@ -39,7 +42,7 @@ export default function swarmbox(options: SwarmboxOptions = {}): AstroIntegratio
   return {
     name: 'swarmbox',
     hooks: {
-      'astro:config:setup': ({ config, injectScript }) => {
+      'astro:config:setup': ({ command, config, injectScript }) => {
         checkOptions(options);
         files = embedFiles(options);
         base = new URL(`/${config.base}/`.replace(/\/+/g, '/'), 'http://site').pathname;
@@ -48,11 +51,18 @@ export default function swarmbox(options: SwarmboxOptions = {}): AstroIntegratio
           'head-inline',
           pageScript(base, `${folder}embed.js`, runButtons === true ? {} : runButtons || undefined),
         );
+        if (command === 'dev') injectScript('head-inline', checkScript(base + checkRoute));
       },
-      'astro:server:setup': ({ server }) => {
+      'astro:server:setup': ({ server, logger }) => {
         server.middlewares.use((request, response, next) => {
           // Astro has already taken the base off `url`.
-          const [path = ''] = (request.originalUrl ?? '').split('?');
+          const [path = '', query] = (request.originalUrl ?? '').split('?');
+          if (path === base + checkRoute)
+            return void text(request).then((html) => {
+              const mistakes = mistakesOn(html, [...files.keys()]);
+              for (const mistake of mistakes) logger.warn(`${new URLSearchParams(query).get('page')}: ${mistake}`);
+              response.end(JSON.stringify(mistakes));
+            }, next);
           if (!path.startsWith(base + folder)) return next();
           const file = path.slice((base + folder).length).replace(/\/$/, '/index.html');
           const read = files.get(file);
@@ -62,7 +72,12 @@ export default function swarmbox(options: SwarmboxOptions = {}): AstroIntegratio
       },
       'astro:build:done': ({ dir, logger }) => {
         const site = fileURLToPath(dir);
-        for (const page of filesIn(site).filter((path) => path.endsWith('.html')))
+        const pages = filesIn(site).filter((path) => path.endsWith('.html'));
+        const addresses = pages.map((page) => decodeURI(base) + relative(site, page).replaceAll(sep, '/'));
+        for (const path of [(Object(options.runButtons) as RunButtons).paths ?? []].flat())
+          if (!addresses.some((address) => pathPattern(base, [path]).test(address)))
+            logger.warn(`runButtons: no page is in "${path}". Name a folder without wildcards, such as "/guides/".`);
+        for (const page of pages)
           for (const mistake of mistakesOn(readFileSync(page, 'utf8'), [...files.keys()]))
             logger.warn(`${relative(site, page)}: ${mistake}`);
         writeFiles(

@@ -32,7 +32,9 @@ export function mistakesOn(html: string, files: readonly string[]): string[] {
         mistakes.push(`<swarm-lab> has no attribute "${name}".${suggestion(name, known)}`);
       else if (value && values[name]?.includes(value) === false)
         mistakes.push(`${name}="${value}" should be ${values[name].join(' or ')}.`);
-    const { lesson, experiment } = element.attrs;
+    const { lesson, experiment, remember } = element.attrs;
+    if (/^(?:false|no|off|0)$/i.test(remember ?? ''))
+      mistakes.push(`remember="${remember}" still remembers. To turn that off, remove the attribute.`);
     const folder = [lesson, experiment].filter(Boolean).join('/');
     if (folder && !folders.includes(folder))
       mistakes.push(`"${folder}" doesn't exist, or the option "lessons" leaves it out.${suggestion(folder, folders)}`);

@@ -43,3 +43,11 @@ for (const type of ['DOMContentLoaded', 'astro:page-load']) document.addEventLis
   document.body.append(element);
 });`;
 }
+
+/** For the preview: sends a page with labs to be checked, and repeats the warnings in the browser's console. */
+export const checkScript = (address: string): string => `addEventListener('load', async () => {
+  if (!document.querySelector('swarm-lab')) return;
+  const body = await (await fetch(location.href)).text();
+  const answer = await fetch(${literal(`${address}?page=`)} + encodeURIComponent(location.pathname), { method: 'POST', body });
+  for (const mistake of await answer.json()) console.warn('swarmbox: ' + mistake);
+});`;

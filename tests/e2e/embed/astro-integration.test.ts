@@ -19,9 +19,9 @@ export default {
   cacheDir: '.cache',
   vite: { cacheDir: '.cache/vite' },
   devToolbar: { enabled: false },
-  integrations: [swarmbox({ lessons: ['nodes'], runButtons: { paths: ['/guide'], hosts: 'alpha' } })],
+  integrations: [swarmbox({ lessons: ['nodes'], runButtons: { paths: ['/guide', '/tutorials/**'], hosts: 'alpha' } })],
 };`,
-  'src/pages/index.md': `<swarm-lab lesson="nodes"></swarm-lab>\n\n${block}`,
+  'src/pages/index.md': `<swarm-lab lesson="nodes" remeber></swarm-lab>\n\n${block}`,
   'src/pages/guide/first.md': block,
 };
 const astro = resolve('node_modules/.bin/astro');
@@ -45,7 +45,9 @@ async function tryPages(page: Page, site: string): Promise<void> {
 }
 
 test('the integration supplies labs and Run buttons in a build', async ({ page }) => {
-  expect(spawnSync(process.execPath, [astro, 'build'], { cwd, env, encoding: 'utf8' })).toMatchObject({ status: 0 });
+  const build = spawnSync(process.execPath, [astro, 'build'], { cwd, env, encoding: 'utf8' });
+  expect(build).toMatchObject({ status: 0 });
+  expect((build.stdout + build.stderr).match(/no page is in "[^"]*"/g)).toEqual(['no page is in "/tutorials/**"']);
   const server = await serveIn('/my/docs/', join(cwd, 'dist'));
   await tryPages(page, server.address).finally(server.close);
 });
@@ -55,6 +57,9 @@ test('the integration supplies them in the preview', async ({ page }) => {
   // The command `astro dev` may detach itself.
   const program = `import('astro').then(({ dev }) => dev({ server: { host: '127.0.0.1', port: ${port} } }))`;
   const server = spawn(process.execPath, ['--eval', program], { cwd, env });
+  let [log, warnings] = ['', ''];
+  for (const stream of [server.stdout, server.stderr]) stream.on('data', (data: Buffer) => (log += String(data)));
+  page.on('console', (message) => (warnings += message.text()));
   try {
     const site = `http://127.0.0.1:${port}/my/docs/`;
     await expect
@@ -66,6 +71,7 @@ test('the integration supplies them in the preview', async ({ page }) => {
       )
       .toBe(true);
     await tryPages(page, site);
+    expect([log, warnings]).toEqual(Array(2).fill(expect.stringMatching(/Did you mean \\?"remember/)));
   } finally {
     server.kill();
   }
