@@ -20,7 +20,7 @@ function addressOf(packed: string, { lesson }: LabPage): string {
     ),
   );
   // The poster doesn't unpack the lab.
-  if (lesson && lesson.indexOf(lesson.labStep) > 0) kept.set('step', lesson.labStep);
+  if (lesson?.labStep && lesson.indexOf(lesson.labStep) > 0) kept.set('step', lesson.labStep);
   const query = String(kept);
   return `${location.href.replace(/[?#].*$/, '')}${query && `?${query}`}#lab=${packed}`;
 }

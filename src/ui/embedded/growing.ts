@@ -6,6 +6,14 @@ export function followInPage(element: Element): void {
   if (isGrowing() && document.hasFocus()) element.scrollIntoView({ block: 'nearest' });
 }
 
+/** A dialog opens in the middle of its frame, which may be off screen. */
+export function followDialogs(): void {
+  document.addEventListener('focusin', ({ target, relatedTarget }) => {
+    const dialog = (target as Element).closest('dialog');
+    if (dialog && !dialog.contains(relatedTarget as Node | null)) followInPage(dialog);
+  });
+}
+
 /** In pixels from the top of the frame. */
 export interface Span {
   readonly top: number;

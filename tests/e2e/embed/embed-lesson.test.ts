@@ -63,7 +63,11 @@ test('a lesson is read before it starts, grows with its step, and expands', asyn
   expect(errors).toEqual([]);
 });
 
-test("in a short window, a step's second command and the lab's menu stay in view", async ({ page, host, baseURL }) => {
+test("in a short window, a step's second command, the lab's menu and its dialog stay in view", async ({
+  page,
+  host,
+  baseURL,
+}) => {
   await page.setViewportSize({ width: 1280, height: 640 });
   await host(column(element(baseURL, '', 'lesson="rolling-updates" text="full" height="auto"')));
   const [{ frame }] = (await EmbeddedLab.all(page)) as [EmbeddedLab];
@@ -78,6 +82,10 @@ test("in a short window, a step's second command and the lab's menu stay in view
   await button.evaluate((each) => each.scrollIntoView({ block: 'center' }));
   await button.click();
   await expect(frame.locator('#time-menu')).toBeInViewport({ ratio: 0.99 });
+  await frame.getByRole('button', { name: 'Share this lab' }).click();
+  await expect(frame.getByRole('dialog')).toBeInViewport({ ratio: 0.99 });
+  await frame.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  await expect(frame.getByRole('dialog')).toHaveCount(0);
 });
 
 test('a sandboxed lab has the browser, and loads the editor when it opens', async ({ page, host, baseURL }) => {
