@@ -1,3 +1,4 @@
+import { second } from '../../emulator/sim/index.ts';
 import type { LabPort, ScriptLine } from '../../lab/index.ts';
 import { mayChangeResults } from '../../lab/script/effective-input.ts';
 import { hasDrills } from '../../lessons/model/drills.ts';
@@ -11,6 +12,8 @@ import type { JudgedStep } from './step-judge.ts';
 export interface LatestChecks extends JudgedStep {
   /** Whether these are the results of a project's test. */
   readonly isTest: boolean;
+  /** Whether the lab is at a step with a test, and hasn't been tested in its present state. */
+  readonly needsTest: boolean;
   /** The ID of the lab's last step, which may come after the one that was tested. */
   readonly reached: string;
   /** As in `CheckedScript`. */
@@ -44,6 +47,12 @@ function upTo({ script: { header, lines }, until }: SharedLab, end: number): Sha
   return { script: { header, lines: kept }, until: lines[end]?.at ?? until };
 }
 
+/** The lab as if its learner had run the test at the very end. */
+export function withTest({ script: { header, lines }, until }: SharedLab): SharedLab {
+  const request: ScriptLine = { at: until, seq: (lines.at(-1)?.seq ?? -1) + 1, input: { type: 'drill.request' } };
+  return { script: { header, lines: [...lines, request] }, until: until + second };
+}
+
 /**
  * Replays a lab for the results of its latest test or, without one, of the checks of the step that it has reached.
  *
@@ -63,7 +72,14 @@ export async function latestChecks(lesson: Lesson, lab: SharedLab, port: LabPort
     removed: lesson.removed?.filter((each) => each === step) ?? [],
   };
   const { last, diverged } = await checkScript(only, judged, port);
+  const latest = lab.script.lines.findLast((line) => isStep(line) || mayChangeResults(line.input));
   return (
-    last && { ...last, isTest: end !== undefined && hasDrills(last.step), reached: (reached ?? step).id, diverged }
+    last && {
+      ...last,
+      isTest: end !== undefined && hasDrills(last.step),
+      needsTest: hasDrills(reached ?? step) && latest?.input.type !== 'drill.request',
+      reached: (reached ?? step).id,
+      diverged,
+    }
   );
 }

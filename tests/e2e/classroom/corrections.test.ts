@@ -195,19 +195,23 @@ test("a teacher sees why an absent learner's project failed, and opens a copy of
   expect(await stored()).toEqual(before);
 });
 
-test("a teacher reads the files of a learner's project beside their lab", async ({ page }) => {
-  const header = headerFor(await readLesson('shop-releases'));
+test("a teacher tests a learner's untested project, and reads its files beside their lab", async ({ page }) => {
+  const lesson = await readLesson('shop-releases');
+  const header = headerFor(lesson);
   const content = '# <b>가게</b>\nservices: {}\n';
   const input = { type: 'file.write', host: 'swarm-manager', path: '/root/shop/stack.yml', content } as const;
-  const script = { header, lines: [{ at: header.start, seq: 0, input }] };
+  const step = { type: 'mark', name: `step ${lesson.steps[0]!.id}` } as const;
+  const script = { header, lines: [step, input].map((each, seq) => ({ at: header.start, seq, input: each })) };
   const body = labBody(1, await toText({ script, until: header.start + 1 }));
   const { ask, post, board, code } = await startClass();
   await ask('assign', { item: 'shop-releases' });
   const { token } = await post<{ token: string }>('join', { code, name: 'Ann' });
   await post('store-work', { token, entries: [{ name: 'shop-releases', version: 0, body }] });
   await page.goto(`${board}/marks`);
-  for (const name of ['Ann', marks.work.show, marks.work.open])
-    await page.getByRole('button', { name }).first().click();
+  for (const name of ['Ann', marks.work.show, marks.work.testNow])
+    await page.getByRole('button', { name }).first().click(labTime);
+  await expect(page.locator('.learner-work [data-state=failed]')).toContainText(['The test couldn’t start'], labTime);
+  await button(page, marks.work.open).click();
   const files = page.getByRole('region', { name: fill(marks.work.files, { folder: '/root/shop' }) });
   await expect(files.locator('details[open]')).toHaveText(`stack.yml${content}`);
   expect(await violations(page)).toEqual([]);

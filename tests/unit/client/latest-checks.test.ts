@@ -1,6 +1,6 @@
 // @module-tag slow
 import { expect, onTestFinished, test } from 'vitest';
-import { latestChecks } from '../../../src/client/grading/latest-checks.ts';
+import { latestChecks, withTest } from '../../../src/client/grading/latest-checks.ts';
 import type { Input } from '../../../src/lab/index.ts';
 import { openLocalLab } from '../../../src/lab/run/local-port.ts';
 import type { Lesson } from '../../../src/lessons/model/schema.ts';
@@ -47,6 +47,17 @@ test('the latest test counts, even after the goal', async () => {
   const repaired = typing('docker service update -d --env-add DB_HOST=192.168.99.107 shop');
   const lab = followedBy(forgetful, { type: 'mark', name: 'goal survive' }, ...repaired, { type: 'drill.request' });
   expect(await checksIn(project, lab)).toMatchObject({ met: [true, true, true], diverged: false });
+});
+
+test('work that came after the latest test can be tested as it is', async () => {
+  expect(await checksIn(project, forgetful)).toMatchObject({ needsTest: false });
+  const lab = followedBy(forgetful, ...typing('docker service update -d --env-add DB_HOST=192.168.99.107 shop'));
+  expect(await checksIn(project, lab)).toMatchObject({ needsTest: true, met: [false, true, true] });
+  expect(await checksIn(project, withTest(lab))).toMatchObject({
+    needsTest: false,
+    met: [true, true, true],
+    diverged: false,
+  });
 });
 
 test('the test of an earlier step counts if the learner solved that step, but not if they skipped it', async () => {

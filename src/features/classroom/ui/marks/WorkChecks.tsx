@@ -4,7 +4,7 @@ import { hasDrills } from '../../../../lessons/model/drills.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { richText } from '../../../../ui/controls/RichText.tsx';
 import { checkRows } from '../../../../ui/lesson/goal/check-rows.ts';
-import { requirementsOf, type Requirement } from '../../../../ui/project/requirements.ts';
+import { obstacleIn, requirementsOf, untested, type Requirement } from '../../../../ui/project/requirements.ts';
 import { conditions } from '../../../../ui/words/conditions.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { commonWords, projectWords } from '../../../../ui/words/sections.ts';
@@ -18,7 +18,16 @@ function rowsOf(
   locale: Locale,
 ): Pick<Requirement, 'words' | 'state' | 'reason' | 'output'>[] {
   const words = conditions(step.checks, locale);
-  if (hasDrills(step)) return requirementsOf(step, words, verdicts, locale).filter((_, i) => !step.checks[i]!.question);
+  if (hasDrills(step)) {
+    const rows = requirementsOf(step, words, verdicts, locale).filter((_, i) => !step.checks[i]!.question);
+    const obstacle = obstacleIn(rows);
+    return obstacle
+      ? [
+          { ...obstacle, words: projectWords[locale].notStarted },
+          ...rows.map((row) => (row === obstacle ? untested(row) : row)),
+        ]
+      : rows;
+  }
   return checkRows(step, words, verdicts, locale)
     .filter(({ isQuestion }) => !isQuestion)
     .map((row) => ({ words: row.words, state: row.isMet ? 'met' : 'failed', reason: row.now }));

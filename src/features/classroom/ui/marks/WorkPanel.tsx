@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { commonWords } from '../../../../ui/words/sections.ts';
 import type { Assignment } from '../../model/marks/assignments.ts';
@@ -16,13 +17,13 @@ interface Props {
   readonly onOpen: (work: OpenedWork) => void;
 }
 
-function statusOf(work: LearnerWork, locale: Locale): string {
+function statusOf(work: LearnerWork, testsNow: boolean, locale: Locale): string {
   const w = markWords[locale].work;
   if (work.is === 'loading') return commonWords[locale].loading;
   if (work.is === 'tooLarge') return classWords[locale].tooLarge;
   if (work.is !== 'checked') return w[work.is];
   const { steps } = work.lesson;
-  const { step, reached, isTest, verdicts } = work.checks;
+  const { step, reached, isTest, needsTest, verdicts } = work.checks;
   const place = (text: string, id: string): string | false => {
     const n = steps.findIndex((each) => each.id === id) + 1;
     return n > 0 && fill(text, { n, all: steps.length, title: steps[n - 1]!.title[locale] });
@@ -31,7 +32,8 @@ function statusOf(work: LearnerWork, locale: Locale): string {
   return [
     place(w.reached, reached),
     reached !== step.id && place(w.earlierTest, step.id),
-    isTest && fill(w.tested, count),
+    isTest && fill(testsNow && !needsTest ? w.testedNow : w.tested, count),
+    isTest && needsTest && w.workedSince,
   ]
     .filter(Boolean)
     .join(' ');
@@ -40,12 +42,18 @@ function statusOf(work: LearnerWork, locale: Locale): string {
 /** What a replay of a learner's lab says about one assignment, and the way into that lab. */
 export function WorkPanel({ locale, board, learner, assignment: { item, title }, onOpen }: Props): JSX.Element {
   const w = markWords[locale].work;
-  const work = useLearnerWork(board, learner, item);
+  const [testsNow, setTestsNow] = useState(false);
+  const work = useLearnerWork(board, learner, item, testsNow);
   const { lab, lesson } = work;
   return (
     <section class="learner-work" aria-label={`${w.show}: ${title[locale]}`}>
       <div class="row wrapping">
-        <p role="status">{statusOf(work, locale)}</p>
+        <p role="status">{statusOf(work, testsNow, locale)}</p>
+        {(testsNow || (work.is === 'checked' && work.checks.needsTest)) && (
+          <button type="button" class="btn s" aria-pressed={testsNow} onClick={() => setTestsNow(!testsNow)}>
+            {w.testNow}
+          </button>
+        )}
         {lab && (
           <button type="button" class="btn s" onClick={() => onOpen({ lab, folder: lesson?.project?.folder })}>
             {w.open}

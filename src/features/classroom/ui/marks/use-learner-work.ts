@@ -19,8 +19,8 @@ const isTooLarge = (error: unknown): boolean =>
   (error instanceof RefusedByServer && error.reason === 'too large') ||
   (error instanceof SharingError && error.fault === 'large');
 
-async function check(lesson: Lesson, lab: SharedLab, signal: AbortSignal): Promise<LearnerWork> {
-  const { latestChecks } = await import('../../../../client/grading/latest-checks.ts');
+async function check(lesson: Lesson, lab: SharedLab, testsNow: boolean, signal: AbortSignal): Promise<LearnerWork> {
+  const { latestChecks, withTest } = await import('../../../../client/grading/latest-checks.ts');
   signal.throwIfAborted();
   const open = (): LabPort => {
     const port = openLab();
@@ -28,7 +28,7 @@ async function check(lesson: Lesson, lab: SharedLab, signal: AbortSignal): Promi
     return port;
   };
   const result = await gradeLab(
-    () => lab,
+    () => (testsNow ? withTest(lab) : lab),
     async (shared, port) => ({ checks: await latestChecks(lesson, shared, port) }),
     open,
   );
@@ -36,8 +36,11 @@ async function check(lesson: Lesson, lab: SharedLab, signal: AbortSignal): Promi
   return result.checks ? { is: 'checked', lab, lesson, checks: result.checks } : { is: 'noStep', lab, lesson };
 }
 
-/** Fetches a learner's lab for an assignment, and replays it in a worker, which ends when the component does. */
-export function useLearnerWork(board: BoardState, learner: string, item: string): LearnerWork {
+/**
+ * Fetches a learner's lab for an assignment, and replays it in a worker, which ends when the component does.
+ * @param testsNow whether to run a project's test on the lab as they left it
+ */
+export function useLearnerWork(board: BoardState, learner: string, item: string, testsNow: boolean): LearnerWork {
   const [work, setWork] = useState<LearnerWork>({ is: 'loading' });
   useEffect(() => {
     const stopper = new AbortController();
@@ -47,10 +50,10 @@ export function useLearnerWork(board: BoardState, learner: string, item: string)
       const lesson = await loadLesson(item);
       if (!lesson) return { is: 'noStep', lab, lesson };
       setWork({ is: 'checking', lab, lesson });
-      return check(lesson, lab, stopper.signal).catch(() => ({ is: 'failed', lab, lesson }));
+      return check(lesson, lab, testsNow, stopper.signal).catch(() => ({ is: 'failed', lab, lesson }));
     };
     load().then(setWork, (error: unknown) => setWork({ is: isTooLarge(error) ? 'tooLarge' : 'failed' }));
     return () => stopper.abort();
-  }, [board, learner, item]);
+  }, [board, learner, item, testsNow]);
   return work;
 }
