@@ -79,6 +79,29 @@ test(
   },
 );
 
+test('work that was set aside for another device’s is pointed out once', async ({ page, browser }) => {
+  const { link, stored } = await startClass();
+  await enter(page, await link());
+  await run(page, 'echo one');
+  await expect.poll(stored).toContain('one\r');
+  await page.route('**/class/**', (route) => route.abort());
+  await run(page, 'echo unsent');
+  await page.evaluate(() => document.labPage!.lab.save());
+  await page.goto('about:blank');
+  const phone = await browser.newPage();
+  await enter(phone, await link());
+  await run(phone, 'echo two');
+  await expect.poll(stored).toContain('two\r');
+  await phone.close();
+
+  await page.unrouteAll();
+  await page.goto(addressOf('en/service-modes/'));
+  await expect(terminalOf(page).screen).toContainText('echo two');
+  await expect(page.getByText(pw.setAside)).toBeVisible();
+  await button(page, pw.gotIt).click();
+  await expect(page.getByText(pw.setAside)).toBeHidden();
+});
+
 test(
   'a device that was left open offers the newer work, and hears of a rename and a break',
   { tag: '@full' },

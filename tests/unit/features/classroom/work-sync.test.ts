@@ -4,13 +4,13 @@ import { expect, test } from 'vitest';
 import { LabStore } from '../../../../src/client/storage/lab-store.ts';
 import { MemoryBackend } from '../../../../src/client/storage/memory.ts';
 import { progressKey } from '../../../../src/client/storage/progress-store.ts';
-import { storedProgress } from '../../../../src/lessons/model/progress.ts';
 import type { SavedLab } from '../../../../src/client/storage/saved-lab.ts';
+import { setAsideKey } from '../../../../src/features/classroom/model/work/receive.ts';
 import { WorkSync } from '../../../../src/features/classroom/model/work/sync.ts';
 import { statement } from '../../../../src/features/classroom/server/database.ts';
 import { entryStatement } from '../../../../src/features/classroom/server/people/work.ts';
 import { openSqlite } from '../../../../src/features/classroom/server/sqlite.ts';
-import { withStep } from '../../../../src/lessons/model/progress.ts';
+import { storedProgress, withStep } from '../../../../src/lessons/model/progress.ts';
 import { classIn, header, typed } from './people-class.ts';
 
 const keysIn = (lab: SavedLab | undefined) =>
@@ -74,6 +74,21 @@ test('after offline work on both devices, the newer lab opens and the other is a
   await b.save('newer', 2);
   await settle();
   for (const each of [a, b]) expect([await each.keys(), await each.earlier()]).toEqual(['newer', ['older']]);
+});
+
+test('only the device whose unsent work was set aside has to say so', async () => {
+  const { a, b, settle } = await twoDevices();
+  const marks = () => [a, b].map(({ store }) => store.values.get(setAsideKey('jobs')));
+  await a.save('one', 1);
+  await settle();
+  await b.save('sent', 2);
+  await settle();
+  expect(marks()).toEqual([undefined, undefined]);
+  await a.save('unsent', 3);
+  await b.save('newer', 4);
+  await b.sync.exchange();
+  await settle();
+  expect(marks()).toEqual(['yes', undefined]);
 });
 
 test('a deleted lab goes away everywhere, but labs that the browser has lost come back', async () => {

@@ -1,3 +1,4 @@
+import { isByLearner, startsWith } from '../../../../client/script.ts';
 import type { LabStore } from '../../../../client/storage/lab-store.ts';
 import { applyWrite } from '../../../../client/storage/lab-write.ts';
 import { addLab, mergeValues, placeAtStepOf, supersedes } from '../../../../client/storage/merge-work.ts';
@@ -13,6 +14,9 @@ export interface Receiver {
   /** Called before a value or lab changes. A page that has the lab open must stop saving it before this resolves. */
   readonly beforeChange?: (name: string) => Promise<void> | void;
 }
+
+/** Marks a lab whose unsent work has become an earlier lab, until the learner has been told. */
+export const setAsideKey = (name: string): string => `swarmbox set-aside ${name}`;
 
 /**
  * @param known the entry as this browser last exchanged it
@@ -56,6 +60,8 @@ async function receiveLab(
       await beforeChange?.(name);
       await store.update((labs) => applyWrite(labs, { name, as: 'current', lab }));
       placeAtStepOf(store.values, name, lab);
+      if (!isUntouched && own?.lines.some(isByLearner) && !startsWith(lab, own))
+        store.values.set(setAsideKey(name), 'yes');
     } else await store.update((labs) => addLab(labs, name, lab));
   } else if (own && isUntouched) {
     // The learner has deleted the lab or started over on another device.

@@ -12,6 +12,14 @@ export function WorkNotes({ w, copy }: { w: PeopleWords; copy: WorkCopy }): JSX.
       {names.length > 0 && <p class="warn">{fill(w.tooLarge, { names: names.join(', ') })}</p>}
       {copy.isSolvedUnsent && <p class="warn">{storedMembership()?.isGuest ? w.guestUnsent : w.solvedUnsent}</p>}
       {copy.status.value === 'unstored' && <p class="warn">{w.unstored}</p>}
+      {copy.isSetAside.value && (
+        <div class="row note">
+          <p class="grow">{w.setAside}</p>
+          <button type="button" class="btn s" onClick={() => (copy.isSetAside.value = false)}>
+            {w.gotIt}
+          </button>
+        </div>
+      )}
       {copy.isOutdated.value && (
         <div class="row note">
           <p class="grow">{w.outdated}</p>

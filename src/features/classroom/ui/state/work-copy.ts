@@ -9,6 +9,7 @@ import { reopenPage } from '../../../../ui/storage/course-storage.ts';
 import { formatShiftId } from '../../../on-call/model/shift/id.ts';
 import { currentShift } from '../../../on-call/ui/shift/current-shift.ts';
 import { connectToClass } from '../../model/server-connection.ts';
+import { setAsideKey } from '../../model/work/receive.ts';
 import { WorkSync } from '../../model/work/sync.ts';
 import type { Membership } from './membership.ts';
 import { noteUnsentWork } from './unsent-work.ts';
@@ -24,6 +25,8 @@ export class WorkCopy {
   readonly status = signal<'copying' | 'copied' | 'unsent' | 'unstored'>('copying');
   /** The learner has taken this page's lab or shift further on another device. */
   readonly isOutdated = signal(false);
+  /** This page's lab came from another device, and what this browser hadn't sent is now an earlier lab. */
+  readonly isSetAside = signal(false);
   /** Whether the server has the steps that were solved on this page; undefined until there is one. */
   readonly solved = signal<'sending' | 'sent' | undefined>(undefined);
   /** The learner's present ID and name, which the teacher may change. */
@@ -119,6 +122,7 @@ export class WorkCopy {
       await this.#page()?.lab.autosave.flushed();
       const isComplete = await this.#sync.exchange(labs);
       this.status.value = 'copied';
+      this.#takeSetAsideMark();
       if (solutions !== this.#solutions) return;
       noteUnsentWork(this.#profile, false);
       if (solutions > 0) this.solved.value = isComplete ? 'sent' : undefined;
@@ -134,6 +138,16 @@ export class WorkCopy {
     const namesStep = (this.#page()?.lesson?.indexOf(location.hash.slice(1)) ?? -1) >= 0;
     if (namesStep || location.hash === '') reopenPage();
     else location.reload();
+  }
+
+  #takeSetAsideMark(): void {
+    const page = this.#page();
+    // A page that is outdated still shows the older lab.
+    if (!page || this.isOutdated.peek()) return;
+    const [{ values }, key] = [browserStore(), setAsideKey(page.lab.autosave.name)];
+    if (values.get(key) === undefined) return;
+    values.delete(key);
+    this.isSetAside.value = true;
   }
 
   #report(error: unknown): void {

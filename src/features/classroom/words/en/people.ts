@@ -51,6 +51,8 @@ export const people = {
     "This browser's storage is full or blocked, so your work can't be synced. Free up some space, or allow this site to store data.",
   outdated:
     "You've continued this on another device. Until you load that work, what you do here is kept under “Earlier labs” in the Lab menu.",
+  setAside:
+    'This is your newer work from another device. What you did here before it could be sent is kept under “Earlier labs” in the Lab menu.',
   loadNewer: 'Load the newer work',
   forgetMe: "Don't remember me on this computer",
   forgetMeOff:
