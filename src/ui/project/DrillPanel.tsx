@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { Judgement } from '../../lessons/checks/predicate.ts';
+import { drillOf } from '../../lessons/model/drills.ts';
 import type { Step } from '../../lessons/model/schema.ts';
 import { useLab } from '../lab/context.tsx';
 import { prefersStill } from '../lab/motion.ts';
@@ -24,6 +25,9 @@ interface Props extends ReplayParts {
 }
 
 const isBroken = ({ state, promisedIn }: Requirement): boolean => state === 'failed' && promisedIn !== undefined;
+
+const deploys = ({ checks }: Step): boolean =>
+  checks.some((check) => drillOf(check)?.before.some(({ isDeployment }) => isDeployment));
 
 /** What a step requires, the button that tests it, and the results. */
 export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: Props): JSX.Element {
@@ -112,7 +116,7 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
         )}
         <p class="drill-start">
           <DrillButton step={step.id} />
-          <small>{warning ? <b>{warning}</b> : w.about}</small>
+          <small>{warning ? <b>{warning}</b> : deploys(step) ? w.aboutDeployed : w.about}</small>
         </p>
       </div>
     </section>

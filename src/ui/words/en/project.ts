@@ -2,6 +2,7 @@
 export const project = {
   title: 'What the test checks',
   about: 'It runs on a copy of your cluster, so try as often as you like.',
+  aboutDeployed: 'It deploys your file to a copy of your cluster, so your services’ settings must be in that file.',
   unsaved: 'The editor has unsaved changes, which the test won’t see.',
   savedSince: 'You’ve saved a file since these results, so run the test again.',
   undeployed: 'The test deployed your file only in its copy. Deploy it yourself to see it in your cluster.',
