@@ -87,7 +87,7 @@ test('a teacher confirms before marks stop going to an activity', async ({ page,
   await teacher.getByRole('tab', { name: 'Marks' }).click();
   const delivery = teacher.locator('.lms-delivery');
   await delivery.getByRole('button', { name: /^I’ve deleted/ }).click(labTime);
-  await expect(delivery).toContainText(/isn’t answering.*until someone opens it again/);
+  await expect(delivery).toContainText(/isn’t answering.*will stay here/);
   await delivery.getByRole('button', { name: 'Stop sending' }).click();
   await expect(delivery).toContainText('The LMS has no grade column for these');
 });

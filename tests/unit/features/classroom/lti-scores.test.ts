@@ -63,6 +63,14 @@ describe.each(all)('on $name', (kind) => {
     expect([...lms.grades.keys()]).toEqual(['1 4']);
   });
 
+  test('a mark is sent without the rounding that the LMS would scale up', async () => {
+    const { solve, after, grade, post, board } = await course();
+    await post('assign', { ...board, item: activity.custom['item'], points: 0.25 });
+    await solve(0);
+    await after(0);
+    expect(grade()?.score).toBe(50);
+  });
+
   test('two changes within a second both arrive', async () => {
     const { solve, after, grade } = await course();
     await solve(0);

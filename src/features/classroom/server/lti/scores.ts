@@ -43,7 +43,8 @@ function scoreFor(entry: Entry, hasRow: boolean): Score | undefined {
   if (typeof score === 'number' && (score > 0 || override)) {
     const isDone = override !== undefined || mark?.score === parts.length;
     return {
-      scoreGiven: score,
+      // The platform scales it to its own maximum, which would magnify a rounding error.
+      scoreGiven: override ? score : (mark!.score * outOf(entry)) / parts.length,
       ...common,
       activityProgress: isDone ? 'Completed' : 'InProgress',
       gradingProgress: 'FullyGraded',

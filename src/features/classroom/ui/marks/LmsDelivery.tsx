@@ -25,10 +25,13 @@ export function LmsDelivery({ locale, book, lms: { name, waiting, ungraded }, re
   const failing = waiting.filter((each) => each.problem === 'refused' || each.problem === 'unreachable');
   const activities = new Map(failing.map(({ link, title, item }) => [link, title || titleOf(item)]));
   const hasProblems = groups.some(({ kind }) => kind !== 'sending');
+  const delivered = ungraded.length > 0 ? w.othersDelivered : w.delivered;
   return (
     <div class="lms-delivery">
+      {ungraded.length > 0 && <p class="mute">{fill(w.ungraded, { titles: ungraded.map(titleOf).join(', ') })}</p>}
       <p role="status" class={hasProblems ? 'caution' : 'mute'}>
-        {fill(waiting.length > 0 ? w.waiting : w.delivered, { n: waiting.length, name })} {!hasProblems && w.appears}
+        {fill(waiting.length > 0 ? w.waiting : delivered, { n: waiting.length, name })}{' '}
+        {!hasProblems && `${w.noZeros} ${w.appears}`}
       </p>
       {hasProblems &&
         groups.map(({ kind, marks }) => (
@@ -40,9 +43,12 @@ export function LmsDelivery({ locale, book, lms: { name, waiting, ungraded }, re
               ))}
             </ul>
             {marks[0]!.detail && (
-              <small class="mono" lang="en">
-                {marks[0]!.detail}
-              </small>
+              <details class="mute">
+                <summary>{w.details}</summary>
+                <small class="mono" lang="en">
+                  {marks[0]!.detail}
+                </small>
+              </details>
             )}
           </details>
         ))}
@@ -64,7 +70,6 @@ export function LmsDelivery({ locale, book, lms: { name, waiting, ungraded }, re
         </div>
       )}
       {problem && <p role="alert">{problem}</p>}
-      {ungraded.length > 0 && <p class="mute">{fill(w.ungraded, { titles: ungraded.map(titleOf).join(', ') })}</p>}
     </div>
   );
 }

@@ -40,6 +40,9 @@ export const lti: typeof en.lti = {
     access: '강사와 조교는 강좌의 아무 활동이나 열면 이 현황판으로 들어와요. 하루가 지나면 활동을 다시 열어야 해요.',
     expired: '현황판은 하루 동안만 열려요. LMS에서 활동을 다시 여세요.',
     delivered: '모든 점수를 {name} 성적부에 보냈어요.',
+    othersDelivered: '나머지 점수는 모두 {name} 성적부에 보냈어요.',
+    noZeros: '0점은 직접 입력한 경우에만 보내요.',
+    details: '기술 정보',
     waiting: '점수 {n}건이 아직 {name} 성적부에 들어가지 않았어요.',
     problems: {
       sending: '보내는 중',
@@ -54,9 +57,10 @@ export const lti: typeof en.lti = {
       'LMS의 만점은 바뀌지 않아요. 점수는 그 만점에 맞게 환산돼요. 과제를 철회해도 LMS의 활동과 점수는 그대로 남아요.',
     people: 'LMS에서 가져온 명단이에요. 학습자는 LMS의 활동으로 들어오므로 링크나 코드가 필요 없어요.',
     forget: '“{title}” 활동은 LMS에서 삭제했어요',
-    forgetSure: '“{title}” 점수는 여기에만 남고, 누군가 그 활동을 다시 열 때까지 LMS로 보내지 않아요.',
+    forgetSure: '“{title}” 점수는 여기에만 남아요. 활동이 아직 있다면 누군가 열 때부터 다시 보내요.',
     forgetNow: '보내기 중단',
     resend: '지금 다시 보내기',
-    ungraded: '다음 과제는 LMS 성적부에 항목이 없어서 점수가 여기에만 남아요: {titles}',
+    ungraded:
+      '다음 과제는 LMS 성적부에 항목이 없어서 점수가 여기에만 남아요: {titles}. 학습자의 과제 목록에서 빼려면 열 제목을 눌러 철회하세요.',
   },
 };
