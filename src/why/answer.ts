@@ -17,6 +17,8 @@ function doubtfulAnswer(certain: readonly ChainEvent[], doubt: ChainEvent): Chai
     .slice(0, -1)
     .filter((event) => rankOf(event) === 'decision' && !stages.test(event.kind));
   if (decision) return [deeper ?? last[0]!, decision];
+  // Every service was created at some point, which tells nobody where to look.
+  if (doubt.kind === 'service.created' && last.length > 0) return last;
   // That a program was started says nothing about the wrong name or port that it then used.
   return find(last, /^(dns|port)\./) && /created|started/.test(doubt.kind) ? last : [...last, doubt];
 }

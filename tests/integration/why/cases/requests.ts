@@ -3,6 +3,12 @@ import { browse, deploy, network, pinned, slow, stack, update, web, type Case } 
 export const requestCases: Readonly<Record<string, Case>> = {
   'an answered request': [[web(`-p 80:80 ${pinned}`), 3, 'curl 127.0.0.1'], 'request', /picked web.1.*200/, ''],
   'a missing page': [[web('-p 80:80'), 3, 'curl 127.0.0.1/nope'], 'request', /404(?!.*was created)/, ''],
+  'an error from a service that has never changed': [
+    [web('-p 80:80 --mount target=/usr/share/nginx/html,type=tmpfs'), 3, 'curl 127.0.0.1'],
+    'request',
+    /403(?!.*was created)/,
+    '',
+  ],
   'a blocked tunnel': [
     [web(`-p 80:80 ${pinned}`), 3, 'worker1# iptables -A INPUT -p udp --dport 4789 -j DROP', 'curl 127.0.0.1', 140],
     'request',
