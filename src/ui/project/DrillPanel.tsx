@@ -14,6 +14,7 @@ import { ReportButton } from './ReportButton.tsx';
 import { RequirementRow, type LinkTo } from './RequirementRow.tsx';
 import { isAwaited, obstacleIn, requirementsOf, untested, type Requirement } from './requirements.ts';
 import { sharedTest } from './shared-test.ts';
+import { stalenessOf } from './stale-results.ts';
 import { useScores } from './use-scores.ts';
 import { useTest } from './use-test.ts';
 
@@ -32,7 +33,7 @@ const deploys = ({ checks }: Step): boolean =>
 /** What a step requires, the button that tests it, and the results. */
 export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: Props): JSX.Element {
   const page = useLab();
-  const { lab, lesson: runner, editor, announcer, layout, locale } = page;
+  const { lesson: runner, announcer, layout, locale } = page;
   const w = projectWords[locale];
   const verdicts: readonly Judgement[] =
     runner!.resultsOf(step.id)?.verdicts ??
@@ -41,12 +42,11 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
   const [recordings] = useState((): Recordings => new WeakMap());
   const watch = (requirement: Requirement, isNews = false): void =>
     showReplay({ ...parts, own: page, requirement, step, recordings, isNews });
-  const [isTested, isUnderWay] = [verdicts.some(({ result }) => result?.drill), verdicts.some(isAwaited)];
+  const isUnderWay = verdicts.some(isAwaited);
   const reported = isUnderWay ? undefined : verdicts.find(({ result }) => result?.drill)?.result?.drill?.start.lines;
-  const isSavedSince = lab.lines.slice(reported ?? Infinity).some(({ input }) => input.type === 'file.write');
+  const staleness = stalenessOf(page, verdicts);
   const isUndeployed = verdicts.every(({ met }) => met) && verdicts.some((each) => each.isUndeployed);
-  const warning =
-    editor.unsaved.value.size > 0 ? w.unsaved : isSavedSince ? w.savedSince : isUndeployed && w.undeployed;
+  const warning = staleness ? w[staleness] : isUndeployed && w.undeployed;
   const panel = useRef<HTMLElement>(null);
   const former = useTest(step.id, rows, reported, {
     onDrill: (requirement) => prefersStill() || watch(requirement, true),
@@ -107,7 +107,7 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
         {kept.length > 0 && (
           <details class="promises" open={own.length === 0 || (!obstacle && [...kept, ...former].some(isBroken))}>
             <summary>
-              {isTested && !obstacle && !verdicts.some(({ isOutdated }) => isOutdated)
+              {isOver && !obstacle
                 ? fill(w.promisesKept, { n: kept.filter(({ state }) => state === 'met').length, all: kept.length })
                 : fill(w.promises, { n: kept.length })}
             </summary>

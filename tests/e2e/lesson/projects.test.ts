@@ -183,6 +183,19 @@ test('a deployment that is refused in the test gets the tip that it would get in
   await expect(page.locator('.drills .cause')).toContainText('Give it a new name in the stack file', labTime);
 });
 
+test('the bar below the text says when the results are older than the file', async ({ page }) => {
+  const terminal = await open(page, 'shop-orders');
+  await runTest(page);
+  await expect(page.locator('.drills .obstacle')).toBeVisible(labTime);
+  await terminal.enter();
+  await terminal.run('vi shop/stack.yml');
+  await page.locator('.monaco-editor textarea').first().focus();
+  await page.keyboard.type('#');
+  await expect(dockOf(page)).toContainText('Save your changes');
+  await page.keyboard.press('Control+s');
+  await expect(dockOf(page)).toContainText('saved a file since the test');
+});
+
 test('passing a project moves the learner past its part on the home page', async ({ page }) => {
   await haveSolved(page, ['shop-servers']);
   await page.goto('/en/');

@@ -3,6 +3,7 @@ import { useContext, useEffect, useRef, useState } from 'preact/hooks';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import { hasDrills } from '../../../lessons/model/drills.ts';
 import { DrillButton } from '../../project/DrillButton.tsx';
+import { stalenessOf } from '../../project/stale-results.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { richText } from '../../controls/RichText.tsx';
 import { island, LabContext } from '../../lab/context.tsx';
@@ -55,6 +56,8 @@ export function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.El
   useExplanationInView();
   const status = way && solvedStatus(page!, way);
   const canTest = !way && hasDrills(shown);
+  const staleness = canTest && stalenessOf(page!, runner!.resultsOf(step)?.verdicts ?? []);
+  const toDo = staleness ? t.drill[staleness] : failing && statusOf(failing, t).replace(/\.$/, '');
   const isListed = !way && !canTest && rows.length > 1 && rows.length <= mostListed && !failing?.isQuestion;
   useQuestionInView(failing?.isQuestion === true);
   const [openAt, setOpenAt] = useState<string>();
@@ -71,7 +74,7 @@ export function GoalDock({ locale, checks, firstGoal, language }: Props): JSX.El
           <b>{status?.title ?? goal}</b>
           {isListed && <Checks rows={rows.map((row) => (row === failing ? row : { ...row, now: undefined }))} t={t} />}
           <small>
-            <span>{status ? status.detail : failing && richText(statusOf(failing, t).replace(/\.$/, ''))}</span>
+            <span>{status ? status.detail : toDo && richText(toDo)}</span>
             {failing && !canTest && (!status || status.detail) && ' · '}
             {failing?.isQuestion && !isOpen ? (
               <button type="button" class="link" onClick={showQuestion}>

@@ -134,6 +134,8 @@ export const map = {
   drill: {
     run: 'Run the test',
     running: 'Testing…',
+    unsaved: 'Save your changes before you run the test',
+    savedSince: 'You’ve saved a file since the test, so run it again',
     calm: 'Customers are shopping',
     over: 'The test is over',
     waiting: 'Waiting for this: {event}',
