@@ -32,7 +32,9 @@ export function mistakesOn(html: string, files: readonly string[]): string[] {
         mistakes.push(`<swarm-lab> has no attribute "${name}".${suggestion(name, known)}`);
       else if (value && values[name]?.includes(value) === false)
         mistakes.push(`${name}="${value}" should be ${values[name].join(' or ')}.`);
-    const { lesson, experiment, remember } = element.attrs;
+    const { lesson, experiment, remember, height } = element.attrs;
+    if (height && !/^\s*auto\s*$/i.test(height) && !(Number(height) > 0))
+      mistakes.push(`height="${height}" should be auto, or a number of pixels without a unit.`);
     if (/^(?:false|no|off|0)$/i.test(remember ?? ''))
       mistakes.push(`remember="${remember}" still remembers. To turn that off, remove the attribute.`);
     const folder = [lesson, experiment].filter(Boolean).join('/');

@@ -10,6 +10,7 @@ it.each([
   ['<swarm-lab leson="nodes"></swarm-lab>', 'no attribute "leson". Did you mean "lesson"?'],
   ['<swarm-lab lesson="nodes" text="ful"></swarm-lab>', 'should be full'],
   ['<swarm-lab lesson="nodes" remember="false"></swarm-lab>', 'remove the attribute'],
+  ['<swarm-lab lesson="nodes" height="600px"></swarm-lab>', 'without a unit'],
   ['<swarm-lab lesson="nodes" /><h2>Next</h2>', 'no end tag'],
   ['<swarm-lab lesson="nodes"><h2>Next</h2></swarm-lab>', 'no end tag'],
 ])('warns about %s', (html, warning) => expect(mistakesOn(html, files)).toEqual([expect.stringContaining(warning)]));
