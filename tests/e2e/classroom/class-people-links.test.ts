@@ -79,7 +79,10 @@ test(
   },
 );
 
-test('work that was set aside for another device’s is pointed out once', async ({ page, browser }) => {
+test('work that was set aside for another device’s is pointed out, and can be taken up again', async ({
+  page,
+  browser,
+}) => {
   const { link, stored } = await startClass();
   await enter(page, await link());
   await run(page, 'echo one');
@@ -98,7 +101,9 @@ test('work that was set aside for another device’s is pointed out once', async
   await page.goto(addressOf('en/service-modes/'));
   await expect(terminalOf(page).screen).toContainText('echo two');
   await expect(page.getByText(pw.setAside)).toBeVisible();
-  await button(page, pw.gotIt).click();
+  await button(page, pw.openSetAside).click();
+  await expect(terminalOf(page).screen).toContainText('echo unsent');
+  await expect.poll(stored).toContain('unsent\r');
   await expect(page.getByText(pw.setAside)).toBeHidden();
 });
 

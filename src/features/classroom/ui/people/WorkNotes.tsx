@@ -15,6 +15,9 @@ export function WorkNotes({ w, copy }: { w: PeopleWords; copy: WorkCopy }): JSX.
       {copy.isSetAside.value && (
         <div class="row note">
           <p class="grow">{w.setAside}</p>
+          <button type="button" class="btn s" onClick={() => copy.openSetAside()}>
+            {w.openSetAside}
+          </button>
           <button type="button" class="btn s" onClick={() => (copy.isSetAside.value = false)}>
             {w.gotIt}
           </button>

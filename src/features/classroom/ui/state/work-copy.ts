@@ -140,6 +140,14 @@ export class WorkCopy {
     else location.reload();
   }
 
+  /** Goes back to the work that was set aside. The other device's becomes an earlier lab in turn. */
+  openSetAside(): void {
+    const { lab, timeline } = this.#page()!;
+    const [newest] = timeline.earlierLabs;
+    if (newest) lab.switchTo(newest);
+    this.isSetAside.value = false;
+  }
+
   #takeSetAsideMark(): void {
     const page = this.#page();
     // A page that is outdated still shows the older lab.

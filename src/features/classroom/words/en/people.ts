@@ -53,6 +53,7 @@ export const people = {
     "You've continued this on another device. Until you load that work, what you do here is kept under “Earlier labs” in the Lab menu.",
   setAside:
     'This is your newer work from another device. What you did here before it could be sent is kept under “Earlier labs” in the Lab menu.',
+  openSetAside: 'Go back to my work here',
   loadNewer: 'Load the newer work',
   forgetMe: "Don't remember me on this computer",
   forgetMeOff:
