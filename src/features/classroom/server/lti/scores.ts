@@ -44,7 +44,7 @@ function scoreFor(entry: Entry, hasRow: boolean): Score | undefined {
     const isDone = override !== undefined || mark?.score === parts.length;
     return {
       // The platform scales it to its own maximum, which would magnify a rounding error.
-      scoreGiven: override ? score : (mark!.score * outOf(entry)) / parts.length,
+      scoreGiven: override ? score : Math.min((mark!.score * outOf(entry)) / parts.length, outOf(entry)),
       ...common,
       activityProgress: isDone ? 'Completed' : 'InProgress',
       gradingProgress: 'FullyGraded',
