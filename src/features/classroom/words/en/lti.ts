@@ -40,7 +40,7 @@ export const lti = {
       'Teachers and assistants open this board from any of the course’s activities. That works for a day, and then they open the activity again.',
     expired: 'Open the activity in your LMS again to return to this board. Access lasts for a day.',
     delivered: 'Every mark has reached the gradebook of {name}.',
-    othersDelivered: 'Every other mark has reached the gradebook of {name}.',
+    othersDelivered: 'All other marks have reached the gradebook of {name}.',
     noZeros: 'A 0 is only sent if you set it yourself.',
     details: 'Technical details',
     waiting: '{n} {n|mark has|marks have} yet to reach the gradebook of {name}.',
@@ -57,7 +57,8 @@ export const lti = {
       'Your LMS keeps its own maximum grade, and scales these points to it. Withdrawing leaves the activity and its grades there.',
     people: 'These people come from your LMS, and get in through its activities. They need no link or code.',
     forget: 'I’ve deleted “{title}” in the LMS',
-    forgetSure: 'Marks for “{title}” will stay here. If it does still exist, opening it resumes the sending.',
+    forgetSure:
+      'Marks for “{title}” will stay here. If the activity still exists, sending resumes when someone opens it.',
     forgetNow: 'Stop sending',
     resend: 'Send them again now',
     ungraded:
