@@ -9,6 +9,11 @@ async function openWithFonts(page: Page, address: string): Promise<void> {
   await page.goto(address);
   await expect(page.locator('html')).not.toHaveClass(/\bstarting\b/);
   await expect(page.locator('.dock .link')).toBeAttached();
+  // The bar grows when it can say what's wrong with a check.
+  await page.waitForFunction(() => {
+    const runner = document.labPage?.lesson;
+    return runner?.resultsOf(runner.shownStep);
+  });
   await page.evaluate(() => document.fonts.ready);
 }
 
