@@ -83,10 +83,11 @@ function printText(text: string, indent: number, isExact: boolean): string {
 
 /** Longer keys get the indicator `?`, and so do keys with several lines. */
 const LONGEST_KEY = 128;
+const lineBreak = /[\n\r\u0085\u2028\u2029]/;
 
 function printKey(key: string, indent: number, isExact: boolean): string {
   const text = printText(key, indent + 2, isExact);
-  return key.length > LONGEST_KEY || key.includes('\n') ? `? ${text}\n${' '.repeat(indent)}:` : `${text}:`;
+  return key.length > LONGEST_KEY || lineBreak.test(key) ? `? ${text}\n${' '.repeat(indent)}:` : `${text}:`;
 }
 
 /** A value after a key or a dash: on the same line, or below. */
