@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseYaml } from '../../../../../src/emulator/text/yaml/decode.ts';
-import { printYaml } from '../../../../../src/emulator/text/yaml/print.ts';
+import { parseYaml } from '../../../../src/emulator/text/yaml/decode.ts';
+import { printYaml } from '../../../../src/emulator/text/yaml/print.ts';
 
 /* The printed forms are those of `docker stack config` in client 28.2.2. */
 
