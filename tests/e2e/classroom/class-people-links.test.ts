@@ -101,6 +101,9 @@ test('work that was set aside for another device’s is pointed out, and can be 
   await page.goto(addressOf('en/service-modes/'));
   await expect(terminalOf(page).screen).toContainText('echo two');
   await expect(page.getByText(pw.setAside)).toBeVisible();
+  // The other device's work becomes an earlier lab too, and a newer one.
+  await page.evaluate(() => document.labPage!.lab.restart());
+  await expect(terminalOf(page).screen).not.toContainText('echo two');
   await button(page, pw.openSetAside).click();
   await expect(terminalOf(page).screen).toContainText('echo unsent');
   await expect.poll(stored).toContain('unsent\r');

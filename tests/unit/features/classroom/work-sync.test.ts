@@ -88,7 +88,7 @@ test('only the device whose unsent work was set aside has to say so', async () =
   await b.save('newer', 4);
   await b.sync.exchange();
   await settle();
-  expect(marks()).toEqual(['yes', undefined]);
+  expect(marks()).toEqual(['3', undefined]);
 });
 
 test('a deleted lab goes away everywhere, but labs that the browser has lost come back', async () => {

@@ -15,7 +15,7 @@ export interface Receiver {
   readonly beforeChange?: (name: string) => Promise<void> | void;
 }
 
-/** Marks a lab whose unsent work has become an earlier lab, until the learner has been told. */
+/** Marks a lab whose unsent work has become an earlier lab, until the learner has been told. It holds that lab's `saved`. */
 export const setAsideKey = (name: string): string => `swarmbox set-aside ${name}`;
 
 /**
@@ -58,10 +58,14 @@ async function receiveLab(
     const wins = !own || (isUntouched ? lab.saved >= (known.saved ?? 0) : supersedes(name, lab, own));
     if (wins) {
       await beforeChange?.(name);
-      await store.update((labs) => applyWrite(labs, { name, as: 'current', lab }));
+      const replaced = await store.update(async (labs) => {
+        const last = await labs.get(name);
+        await applyWrite(labs, { name, as: 'current', lab });
+        return last;
+      });
       placeAtStepOf(store.values, name, lab);
-      if (!isUntouched && own?.lines.some(isByLearner) && !startsWith(lab, own))
-        store.values.set(setAsideKey(name), 'yes');
+      if (!isUntouched && replaced?.lines.some(isByLearner) && !startsWith(lab, replaced))
+        store.values.set(setAsideKey(name), String(replaced.saved));
     } else await store.update((labs) => addLab(labs, name, lab));
   } else if (own && isUntouched) {
     // The learner has deleted the lab or started over on another device.

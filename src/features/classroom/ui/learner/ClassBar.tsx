@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { ComponentChildren, JSX } from 'preact';
+import type { JSX } from 'preact';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { classWords, ltiWords, peopleWords } from '../../words/index.ts';
 import type { Learner } from '../state/learner.ts';
@@ -12,6 +12,7 @@ import { guestWarning } from '../people/guest-warning.ts';
 import { storedMembership } from '../state/membership.ts';
 import { WorkNotes } from '../people/WorkNotes.tsx';
 import { TeacherText } from '../../../plans/ui/slides/TeacherText.tsx';
+import { Asked } from './Asked.tsx';
 
 interface Props {
   locale: Locale;
@@ -164,30 +165,5 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
         </div>
       )}
     </section>
-  );
-}
-
-function Asked(props: {
-  text: ComponentChildren;
-  onChosen?: () => void;
-  choices: readonly (readonly [string, () => void])[];
-}): JSX.Element {
-  return (
-    <div class="row note">
-      <p class="grow">{props.text}</p>
-      {props.choices.map(([word, choose]) => (
-        <button
-          type="button"
-          class="btn s"
-          key={word}
-          onClick={() => {
-            props.onChosen?.();
-            choose();
-          }}
-        >
-          {word}
-        </button>
-      ))}
-    </div>
   );
 }

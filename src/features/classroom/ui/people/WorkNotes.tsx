@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { fill } from '../../../../ui/words/index.ts';
 import type { PeopleWords } from '../../words/index.ts';
+import { Asked } from '../learner/Asked.tsx';
 import { storedMembership } from '../state/membership.ts';
 import type { WorkCopy } from '../state/work-copy.ts';
 
@@ -12,25 +13,16 @@ export function WorkNotes({ w, copy }: { w: PeopleWords; copy: WorkCopy }): JSX.
       {names.length > 0 && <p class="warn">{fill(w.tooLarge, { names: names.join(', ') })}</p>}
       {copy.isSolvedUnsent && <p class="warn">{storedMembership()?.isGuest ? w.guestUnsent : w.solvedUnsent}</p>}
       {copy.status.value === 'unstored' && <p class="warn">{w.unstored}</p>}
-      {copy.isSetAside.value && (
-        <div class="row note">
-          <p class="grow">{w.setAside}</p>
-          <button type="button" class="btn s" onClick={() => copy.openSetAside()}>
-            {w.openSetAside}
-          </button>
-          <button type="button" class="btn s" onClick={() => (copy.isSetAside.value = false)}>
-            {w.gotIt}
-          </button>
-        </div>
+      {copy.setAside && (
+        <Asked
+          text={w.setAside}
+          choices={[
+            [w.openSetAside, () => copy.openSetAside()],
+            [w.gotIt, () => copy.dismissSetAside()],
+          ]}
+        />
       )}
-      {copy.isOutdated.value && (
-        <div class="row note">
-          <p class="grow">{w.outdated}</p>
-          <button type="button" class="btn s" onClick={() => void copy.reopen()}>
-            {w.loadNewer}
-          </button>
-        </div>
-      )}
+      {copy.isOutdated.value && <Asked text={w.outdated} choices={[[w.loadNewer, () => void copy.reopen()]]} />}
     </>
   );
 }

@@ -1,6 +1,6 @@
 import { computed, signal } from '@preact/signals';
 import { StorageError } from '../../../../client/storage/backend.ts';
-import { solutionKey } from '../../../../client/storage/saved-lab.ts';
+import { solutionKey, type EarlierLab } from '../../../../client/storage/saved-lab.ts';
 import type { LabPage } from '../../../../ui/lab/lab-page.ts';
 import { siteRoot } from '../../../../ui/layout/site-root.ts';
 import { savePage, whenSaving } from '../../../../ui/offline/reload.ts';
@@ -25,8 +25,6 @@ export class WorkCopy {
   readonly status = signal<'copying' | 'copied' | 'unsent' | 'unstored'>('copying');
   /** The learner has taken this page's lab or shift further on another device. */
   readonly isOutdated = signal(false);
-  /** This page's lab came from another device, and what this browser hadn't sent is now an earlier lab. */
-  readonly isSetAside = signal(false);
   /** Whether the server has the steps that were solved on this page; undefined until there is one. */
   readonly solved = signal<'sending' | 'sent' | undefined>(undefined);
   /** The learner's present ID and name, which the teacher may change. */
@@ -34,6 +32,8 @@ export class WorkCopy {
   readonly #sync: WorkSync | undefined;
   readonly #page: () => LabPage | undefined;
   readonly #profile: string;
+  /** When the lab that was set aside was saved. */
+  readonly #setAsideAt = signal<string | undefined>(undefined);
   #solutions = 0;
 
   constructor({ id, name, token, profile = '' }: Membership, page: () => LabPage | undefined = () => undefined) {
@@ -140,12 +140,20 @@ export class WorkCopy {
     else location.reload();
   }
 
+  /** The earlier lab with the work that this browser hadn't sent when this page's lab came from another device. */
+  get setAside(): EarlierLab | undefined {
+    const saved = this.#setAsideAt.value;
+    return saved ? this.#page()?.timeline.earlierLabs.find(({ lab }) => String(lab.saved) === saved) : undefined;
+  }
+
   /** Goes back to the work that was set aside. The other device's becomes an earlier lab in turn. */
   openSetAside(): void {
-    const { lab, timeline } = this.#page()!;
-    const [newest] = timeline.earlierLabs;
-    if (newest) lab.switchTo(newest);
-    this.isSetAside.value = false;
+    if (this.setAside) this.#page()!.lab.switchTo(this.setAside);
+    this.dismissSetAside();
+  }
+
+  dismissSetAside(): void {
+    this.#setAsideAt.value = undefined;
   }
 
   #takeSetAsideMark(): void {
@@ -153,9 +161,10 @@ export class WorkCopy {
     // A page that is outdated still shows the older lab.
     if (!page || this.isOutdated.peek()) return;
     const [{ values }, key] = [browserStore(), setAsideKey(page.lab.autosave.name)];
-    if (values.get(key) === undefined) return;
+    const saved = values.get(key);
+    if (saved === undefined) return;
     values.delete(key);
-    this.isSetAside.value = true;
+    this.#setAsideAt.value = saved;
   }
 
   #report(error: unknown): void {
