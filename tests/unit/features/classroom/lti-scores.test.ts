@@ -23,8 +23,8 @@ describe.each(all)('on $name', (kind) => {
     const item = activity.custom['item'];
     return {
       ...{ ...room, board, bens, id },
-      solve: async (index: number, who = token) => {
-        await post('hand-in', { token: who, shift, index, outcome: 'resolved', seconds: 1, header, lines: '' });
+      solve: async (index: number, who = token, of = shift) => {
+        await post('hand-in', { token: who, shift: of, index, outcome: 'resolved', seconds: 1, header, lines: '' });
         await new GradingQueue(database, ({ part }) =>
           Promise.resolve({ verdict: 'resolved', solved: [part] }),
         ).drain();
@@ -69,6 +69,19 @@ describe.each(all)('on $name', (kind) => {
     await solve(0);
     await after(0);
     expect(grade()?.score).toBe(50);
+  });
+
+  test("a full mark doesn't exceed its maximum by a floating-point error", async () => {
+    const { launch, solve, after, post, board, lms } = await course();
+    const [long, item] = ['1-easy-3-1', 'shift/1-easy-3-1'];
+    const second = { ...activity, id: '2', custom: { item } };
+    lms.activities.push(second);
+    const { token } = await launch(ann, second);
+    // 3 * 0.1 / 3 > 0.1
+    await post('assign', { ...board, item, points: 0.1 });
+    for (const index of [0, 1, 2]) await solve(index, token, long);
+    await after(0);
+    expect(lms.grades.get('2 4')?.score).toBe(100);
   });
 
   test('two changes within a second both arrive', async () => {
