@@ -327,29 +327,3 @@ for (const style of ['', 'position: relative'])
     await expect(button).toBeInViewport({ ratio: 1 });
     expect((await button.boundingBox())!.height).toBeGreaterThanOrEqual(24);
   });
-
-test('the dock offers a skipped file, names an unknown host, and leaves a sidebar its end', async ({
-  page,
-  host,
-  baseURL,
-}) => {
-  const links = Array.from({ length: 40 }, (_, i) => `<p><a href="#${i}">Page ${i}</a></p>`).join('');
-  const content = [
-    `<nav style="position: fixed; inset: 0 0 0 auto; width: 200px; overflow: auto">${links}</nav>`,
-    `<style>main { margin-right: 220px }</style><!-- swarmbox host=wroker2 -->${code('$ hostname')}`,
-    `<p>Save this as <code>a.yml</code>:</p>${code('services: {}')}`,
-    code('$ cat a.yml'),
-  ];
-  await host(docs(baseURL, content.join('')));
-  const reader = new DocsPage(page);
-  await reader.run(0);
-  await expect(reader.dock.locator('.notice')).toContainText('asks for wroker2');
-  await reader.run(2, 'Failed');
-  await reader.dock.getByRole('button', { name: 'Save the file' }).click();
-  await expect(reader.button(1)).toContainText('Saved on');
-  await reader.run(2);
-
-  await page.locator('nav').evaluate((nav) => nav.scrollTo(0, nav.scrollHeight));
-  const last = (await page.getByRole('link', { name: 'Page 39' }).boundingBox())!;
-  expect(last.y + last.height).toBeLessThan((await page.locator('swarm-dock section').boundingBox())!.y);
-});

@@ -2,12 +2,12 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { nearest } from '../../../text/nearest.ts';
 import { needsManager, opensEditor } from '../../../blocks/commands.ts';
+import { missedFiles, missingFile } from '../model/missed-files.ts';
 import type { Result } from '../model/runner.ts';
 import { afterOptions, invocationsIn, leadingDocker, runsDocker } from '../../../shell/invocations.ts';
 
 /* A command may fail only because the test lacks something that a reader would have. */
 
-const missingFile = /No such file or directory|no configuration file|path ".*" not found/i;
 const missingObject = /no such|not found|nothing found|does not exist|Failed to connect|could not be accessed/i;
 
 const wordsIn = (text: string): string[] => text.match(/\w[\w.-]*\w/g) ?? [];
@@ -62,16 +62,6 @@ export function mayDependOn({ typed, output }: Result, skipped: Result): boolean
   const missing = wordsIn(complaints.join(' ')).filter((word) => wordsIn(typed).includes(word));
   // The services of a stack begin with its name.
   return namesIn(skipped.typed).some((name) => missing.some((word) => word === name || word.startsWith(`${name}_`)));
-}
-
-/** The relative path that a command hasn't found, or all those that Compose looks for. */
-export function missedFiles({ output }: Result): string[] {
-  const complaint = output.split('\n').find((line) => missingFile.test(line));
-  if (complaint === undefined) return [];
-  if (complaint.includes('no configuration file'))
-    return ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
-  const [, path = ''] = /([^\s'"‘]+?)['"’]?(?:: no such file| not found)/i.exec(complaint) ?? [];
-  return [path.replace(/^\/root\//, '')].filter((each) => /^[^/]/.test(each));
 }
 
 /** A missed file that the page shows with VitePress's `<<<` or MkDocs's `--8<--`. */

@@ -11,6 +11,7 @@ import { commandsOf, type Page } from '../../../../blocks/commands.ts';
 import type { Replacement } from '../../../../blocks/fill.ts';
 import { isDiscouraged } from '../../../../blocks/prose.ts';
 import type { Outcome } from '../../../../blocks/outcome.ts';
+import { missesFile } from '../../model/missed-files.ts';
 import { BlockRunner, type Job, type Obstacle, type Result } from '../../model/runner.ts';
 import type { LabPage } from '../../../../ui/lab/lab-page.ts';
 import type { FromDock } from '../messages.ts';
@@ -203,10 +204,10 @@ export class DockBlocks {
 
   #unsavedFile({ block }: DockJob, results: readonly Result[]): number | undefined {
     const endings = endingsIn(this.#lab.lines);
-    const misses = results.filter(({ outcome, output }) => outcome === 'failed' && /no such file/i.test(output));
+    const failures = results.filter(({ outcome }) => outcome === 'failed');
     const index = this.page.slice(0, this.page.indexOf(block)).findLastIndex((each, i) => {
       const name = each?.file?.path.split('/').at(-1);
-      return name && !endings.has(this.#ids[i]!) && misses.some(({ output }) => output.includes(name));
+      return name && !endings.has(this.#ids[i]!) && failures.some((result) => missesFile(result, name));
     });
     return index < 0 ? undefined : index;
   }
