@@ -51,3 +51,15 @@ test("in a narrow column, an answer's badge doesn't take the room of its words",
   await expect(badge).toBeVisible();
   expect((await badge.boundingBox())!.y).toBeGreaterThan((await words.boundingBox())!.y + 10);
 });
+
+test('in a low frame, the hint on leaving the terminal has room of its own', async ({ page }) => {
+  await page.setViewportSize({ width: 885, height: 479 });
+  await page.goto('/embed/v1/en/nodes/?text=full');
+  await new EmbeddedLab(page, page.mainFrame()).start();
+  await page.locator('.xterm-screen').first().click();
+  const hint = page.locator('.leave-hint');
+  await expect(hint).toBeVisible();
+  await expect(hint).toBeInViewport({ ratio: 1 });
+  const screens = (await page.locator('.screens').boundingBox())!;
+  expect((await hint.boundingBox())!.y).toBeGreaterThanOrEqual(screens.y + screens.height);
+});
