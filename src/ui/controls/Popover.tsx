@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
-import { visibleSpan, type Span } from '../embedded/growing.ts';
+import { visibleSpan, type Span } from '../embedded/visible-span.ts';
 
 /** Pixels between a popover and the edges of the window. */
 const margin = 8;

@@ -13,24 +13,3 @@ export function followDialogs(): void {
     if (dialog && !dialog.contains(relatedTarget as Node | null)) followInPage(dialog);
   });
 }
-
-/** In pixels from the top of the frame. */
-export interface Span {
-  readonly top: number;
-  readonly bottom: number;
-}
-
-/** In pixels: the bar that many sites keep at the top of the window, and the least span that is of any use. */
-const [siteBar, leastSpan] = [72, 300];
-
-/** The part of a frame that grows which is on screen. It's undefined in any other window, or if little is visible. */
-export async function visibleSpan(): Promise<Span | undefined> {
-  if (!isGrowing()) return undefined;
-  const { top, bottom } = await new Promise<DOMRectReadOnly>((resolve) =>
-    new IntersectionObserver(([entry], observer) => {
-      observer.disconnect();
-      resolve(entry!.intersectionRect);
-    }).observe(document.documentElement),
-  );
-  return bottom - top < leastSpan ? undefined : { top: top > 0 ? top + siteBar : 0, bottom };
-}

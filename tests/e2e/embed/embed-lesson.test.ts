@@ -1,4 +1,4 @@
-import { expect } from '@playwright/test';
+import { expect, type FrameLocator } from '@playwright/test';
 import { EmbeddedLab } from '../embed-host.ts';
 import { labTime } from '../fixtures.ts';
 import { element, errorsOf, test } from './host-page.ts';
@@ -63,29 +63,43 @@ test('a lesson is read before it starts, grows with its step, and expands', asyn
   expect(errors).toEqual([]);
 });
 
-test("in a short window, a step's second command, the lab's menu and its dialog stay in view", async ({
-  page,
-  host,
-  baseURL,
-}) => {
-  await page.setViewportSize({ width: 1280, height: 640 });
-  await host(column(element(baseURL, '', 'lesson="rolling-updates" text="full" height="auto"')));
-  const [{ frame }] = (await EmbeddedLab.all(page)) as [EmbeddedLab];
-  const runs = frame.locator('.step[data-now] [data-run]');
-  await runs.first().click();
-  await frame.locator('.goal-status.met').getByRole('button').click(labTime);
-  await runs.nth(1).click();
-  await expect(frame.locator('.screens')).toBeInViewport({ ratio: 0.99 });
-  await expect(runs.nth(1)).toBeInViewport({ ratio: 0.99 });
+test.describe('in a short window', () => {
+  test.use({ viewport: { width: 1280, height: 640 } });
+  test.beforeEach(async ({ page, host, baseURL }) => {
+    await host(column(element(baseURL, '', 'lesson="rolling-updates" text="full" height="auto"')));
+    const frame = page.frameLocator('swarm-lab iframe');
+    await frame.locator('.step[data-now] [data-run]').first().click();
+    await frame.locator('.goal-status.met').getByRole('button').click(labTime);
+  });
 
-  const button = frame.locator('[popovertarget="time-menu"]');
-  await button.evaluate((each) => each.scrollIntoView({ block: 'center' }));
-  await button.click();
-  await expect(frame.locator('#time-menu')).toBeInViewport({ ratio: 0.99 });
-  await frame.getByRole('button', { name: 'Share this lab' }).click();
-  await expect(frame.getByRole('dialog')).toBeInViewport({ ratio: 0.99 });
-  await frame.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
-  await expect(frame.getByRole('dialog')).toHaveCount(0);
+  async function openMenu(frame: FrameLocator): Promise<void> {
+    const button = frame.locator('[popovertarget="time-menu"]');
+    await button.evaluate((each) => each.scrollIntoView({ block: 'center' }));
+    await button.click();
+  }
+
+  test("a step's second command stays in view with the terminal", async ({ page }) => {
+    const frame = page.frameLocator('swarm-lab iframe');
+    const second = frame.locator('.step[data-now] [data-run]').nth(1);
+    await second.click();
+    await expect(frame.locator('.screens')).toBeInViewport({ ratio: 0.99 });
+    await expect(second).toBeInViewport({ ratio: 0.99 });
+  });
+
+  test("the lab's menu opens in view", async ({ page }) => {
+    const frame = page.frameLocator('swarm-lab iframe');
+    await openMenu(frame);
+    await expect(frame.locator('#time-menu')).toBeInViewport({ ratio: 0.99 });
+  });
+
+  test('a dialog opens in view, and can be closed', async ({ page }) => {
+    const frame = page.frameLocator('swarm-lab iframe');
+    await openMenu(frame);
+    await frame.getByRole('button', { name: 'Share this lab' }).click();
+    await expect(frame.getByRole('dialog')).toBeInViewport({ ratio: 0.99 });
+    await frame.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+    await expect(frame.getByRole('dialog')).toHaveCount(0);
+  });
 });
 
 test('a sandboxed lab has the browser, and loads the editor when it opens', async ({ page, host, baseURL }) => {
