@@ -59,7 +59,7 @@ export default function swarmbox(options: SwarmboxOptions = {}): AstroIntegratio
           const [path = '', query] = (request.originalUrl ?? '').split('?');
           if (path === base + checkRoute)
             return void text(request).then((html) => {
-              const mistakes = mistakesOn(html, [...files.keys()]);
+              const mistakes = mistakesOn(html, files);
               for (const mistake of mistakes) logger.warn(`${new URLSearchParams(query).get('page')}: ${mistake}`);
               response.end(JSON.stringify(mistakes));
             }, next);
@@ -78,7 +78,7 @@ export default function swarmbox(options: SwarmboxOptions = {}): AstroIntegratio
           if (!addresses.some((address) => pathPattern(base, [path]).test(address)))
             logger.warn(`runButtons: no page is in "${path}". Name a folder without wildcards, such as "/guides/".`);
         for (const page of pages)
-          for (const mistake of mistakesOn(readFileSync(page, 'utf8'), [...files.keys()]))
+          for (const mistake of mistakesOn(readFileSync(page, 'utf8'), files))
             logger.warn(`${relative(site, page)}: ${mistake}`);
         writeFiles(
           join(site, folder),
