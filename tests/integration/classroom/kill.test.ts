@@ -52,7 +52,7 @@ class TypingLearner {
   readonly #lines: ScriptLine[] = [];
   readonly #sender: Sender;
   readonly id: string;
-  #typing = true;
+  #keysLeft = Infinity;
 
   constructor({ id, token }: JoinAnswer, server: ServerProcess) {
     this.id = id;
@@ -71,7 +71,7 @@ class TypingLearner {
   }
 
   async type(): Promise<void> {
-    while (this.#typing) {
+    while (this.#keysLeft-- > 0) {
       const seq = this.#lines.length;
       const input = { type: 'terminal.input', terminal: 'a', data: String(seq % 10) } as const;
       this.#lines.push({ at: header.start + (seq + 1) * 100_000, seq, input });
@@ -80,9 +80,12 @@ class TypingLearner {
     }
   }
 
-  /** Stops typing; returns all lines once the server has them. */
+  stopAfter(keys: number): void {
+    this.#keysLeft = keys;
+  }
+
+  /** Returns all lines once the server has them. */
   async finish(): Promise<readonly ScriptLine[]> {
-    this.#typing = false;
     while (!this.#sender.isUpToDate) if (!(await this.#sender.send())) await sleep(50);
     return this.#lines;
   }
@@ -98,13 +101,15 @@ async function typeThrough(database: string, kill: (server: ServerProcess) => Pr
     typists.push(new TypingLearner(await post<JoinAnswer>('join', { code: teacher.code }), server));
   const typing = typists.map((typist) => typist.type());
   await kill(server);
+  // The server has to take new input after the last restart, however quick that was.
+  for (const typist of typists) typist.stopAfter(5);
+  await Promise.all(typing);
   for (const typist of typists) {
     const typed = await typist.finish();
     const { parts } = await post<SentLab>('lab', { ...teacher, learner: typist.id, from: 0 });
     expect(parts.flatMap(({ lines, since, first }) => linesFromText(lines, since, first))).toEqual(typed);
     expect(typed.length).toBeGreaterThan(5);
   }
-  await Promise.all(typing);
   await server.kill();
 }
 
