@@ -92,7 +92,7 @@ test('an assistant helps individuals, but never leads the class', async () => {
   expect((await rows()).map(({ teacher }) => teacher)).toEqual([false, false]);
 });
 
-const all = await kinds();
+const all = kinds();
 afterAll(() => Promise.all(all.map(({ leave }) => leave())));
 
 describe.each(all)('on $name', (kind) => {

@@ -15,7 +15,7 @@ import { classIn, header } from './people-class.ts';
 const shift = '1-easy-2-1';
 const item = `shift/${shift}`;
 
-const all = await kinds();
+const all = kinds();
 afterAll(() => Promise.all(all.map(({ leave }) => leave())));
 
 describe.each(all)('on $name', (kind) => {

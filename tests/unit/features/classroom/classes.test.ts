@@ -10,7 +10,7 @@ import { kinds } from './databases.ts';
 const header = headerOf(topologyOf({ nodes: 3, managers: 1, swarm: true }), 'class');
 const day = 24 * 3_600_000;
 
-const all = await kinds();
+const all = kinds();
 afterAll(() => Promise.all(all.map(({ leave }) => leave())));
 
 let database: Database;

@@ -37,31 +37,38 @@ function sqlite(): Kind {
   };
 }
 
-async function postgres(): Promise<Kind> {
+async function startPostgres(): Promise<Postgres> {
   const server = new Postgres();
   await server.start();
+  return server;
+}
+
+/** It starts on first use, because a file whose tests are all filtered out never calls `leave`. */
+function postgres(): Kind {
+  let server: Promise<Postgres> | undefined;
+  const url = async (): Promise<string> => (await (server ??= startPostgres())).url;
   return {
     name: 'PostgreSQL',
-    open: () => openPostgres(server.url),
+    open: async () => openPostgres(await url()),
     empty: async () => {
-      const database = await openPostgres(server.url);
+      const database = await openPostgres(await url());
       const tables = [...learnerTables, 'assignments', 'learners', 'actions', 'classes', ...ltiTables, 'lti_platforms'];
       await database.write(tables.map((table) => ({ sql: `DELETE FROM ${table}`, values: [] })));
       await database.close();
     },
     replaceWith: async (sql) => {
-      const client = new pg.Client(server.url);
+      const client = new pg.Client(await url());
       await client.connect();
       await client.query(`DROP SCHEMA public CASCADE; CREATE SCHEMA public; ${sql}`);
       await client.end();
     },
-    leave: () => server.leave(),
+    leave: async () => (await server)?.leave(),
   };
 }
 
 /** The databases that this machine can run. */
-export async function kinds(): Promise<Kind[]> {
-  if (hasPostgres()) return [sqlite(), await postgres()];
+export function kinds(): Kind[] {
+  if (hasPostgres()) return [sqlite(), postgres()];
   missing('PostgreSQL', 'classes on any database but SQLite');
   return [sqlite()];
 }

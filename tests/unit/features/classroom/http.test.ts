@@ -9,7 +9,7 @@ import { Watchers } from '../../../../src/features/classroom/server/watchers.ts'
 import { headerOf, topologyOf } from '../../../../src/lab/index.ts';
 import { kinds } from './databases.ts';
 
-const all = await kinds();
+const all = kinds();
 afterAll(() => Promise.all(all.map(({ leave }) => leave())));
 
 const header = headerOf(topologyOf({ nodes: 1, managers: 1, swarm: false }), 'class');

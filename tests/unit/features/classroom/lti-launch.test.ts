@@ -11,7 +11,7 @@ import { claim, role } from '../../../support/lms.ts';
 import { kinds } from './databases.ts';
 import { activity, ann, ben, ltiRoom, teacher } from './lti-room.ts';
 
-const all = await kinds();
+const all = kinds();
 afterAll(() => Promise.all(all.map(({ leave }) => leave())));
 
 const newRoom = async () => ltiRoom(await openSqlite(':memory:'));

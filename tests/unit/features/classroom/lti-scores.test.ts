@@ -5,7 +5,7 @@ import { kinds } from './databases.ts';
 import { activity, ann, ben, ltiRoom, shift, teacher } from './lti-room.ts';
 import { header } from './people-class.ts';
 
-const all = await kinds();
+const all = kinds();
 afterAll(() => Promise.all(all.map(({ leave }) => leave())));
 
 const minute = 60_000;

@@ -25,7 +25,7 @@ const shift = '1-easy-2-1';
 const passing = ({ part }: GradingJob): Promise<ReplayResult> =>
   Promise.resolve({ verdict: 'resolved', solved: [part] });
 
-const all = await kinds();
+const all = kinds();
 afterAll(() => Promise.all(all.map(({ leave }) => leave())));
 
 describe.each(all)('on $name', (kind) => {

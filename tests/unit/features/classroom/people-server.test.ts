@@ -13,7 +13,7 @@ import { Watchers } from '../../../../src/features/classroom/server/watchers.ts'
 import { kinds } from './databases.ts';
 import { classIn, header, typed } from './people-class.ts';
 
-const all = await kinds();
+const all = kinds();
 afterAll(() => Promise.all(all.map(({ leave }) => leave())));
 
 const entry = (name: string, body: string): WorkEntry => ({ name, version: 0, body });

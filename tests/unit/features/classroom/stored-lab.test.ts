@@ -7,7 +7,7 @@ import { linesToText, toText } from '../../../../src/sharing/index.ts';
 import { kinds } from './databases.ts';
 import { classIn, header, typed } from './people-class.ts';
 
-const all = await kinds();
+const all = kinds();
 afterAll(() => Promise.all(all.map((kind) => kind.leave())));
 
 async function classWithAnn(database?: Database) {

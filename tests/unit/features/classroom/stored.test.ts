@@ -84,7 +84,7 @@ INSERT INTO submissions VALUES
   ('2', 'ADA', 'jobs', 'once', 1900, NULL, '{"verdict":"resolved","solved":["once"]}', '{}');
 UPDATE schema_version SET version = 5;`;
 
-const all = await kinds();
+const all = kinds();
 afterAll(() => Promise.all(all.map(({ leave }) => leave())));
 
 test.each(

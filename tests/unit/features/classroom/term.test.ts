@@ -58,7 +58,7 @@ const contentsOf = (database: Database): Promise<unknown[][]> =>
     ['classes', ...archiveColumns.keys()].map((table) => database.read(`SELECT * FROM ${table} ORDER BY 1, 2`)),
   );
 
-const all = await kinds();
+const all = kinds();
 afterAll(() => Promise.all(all.map(({ leave }) => leave())));
 
 describe.each(all)('on $name', (kind) => {

@@ -57,7 +57,7 @@ test('an item that runs over delays the later ones', () => {
   expect([-1, 4.5, 13].map((now) => minutesLeft(agenda, now * minute))).toEqual([10, 6, -3]);
 });
 
-const all = await kinds();
+const all = kinds();
 afterAll(() => Promise.all(all.map(({ leave }) => leave())));
 
 describe.each(all)('a class on $name', ({ open, empty }) => {
