@@ -1,6 +1,7 @@
 import { createServer } from 'node:http';
 import { expect } from '@playwright/test';
 import { EmbeddedLab } from '../embed-host.ts';
+import { labTime } from '../fixtures.ts';
 import { element, errorsOf, test } from './host-page.ts';
 
 /* Exercises and lessons that a page puts into its lab. */
@@ -188,6 +189,6 @@ test('a lesson’s text scrolls to its explanation, which points at the terminal
   const [lab] = await EmbeddedLab.all(page);
   await lab!.start();
   await lab!.type('docker service create --name myweb --replicas 2 -p 80:80 nginx; docker service ls');
-  await expect(lab!.frame.locator('.own-output')).toBeInViewport();
-  await expect(lab!.frame.locator('[data-marked]')).toContainText('replicated');
+  await expect(lab!.frame.locator('.own-output')).toBeInViewport(labTime);
+  await expect(lab!.frame.locator('.xterm-rows > [data-marked]')).toContainText('replicated');
 });

@@ -5,7 +5,7 @@ import { common as en } from '../../../src/ui/words/en/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { sharingWords } from '../../../src/ui/words/sections.ts';
 import { playgroundWords } from '../../../src/features/playground/words/index.ts';
-import { test } from '../fixtures.ts';
+import { labTime, test } from '../fixtures.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';
 import { pressInLabMenu } from '../lab-menus.ts';
 import { expectStored } from '../stored-labs.ts';
@@ -45,7 +45,9 @@ test('a lab is shared by a link, opened after a question, and continues from its
   await friend.getByRole('button', { name: w.open }).click();
   const theirs = new HostTerminal(friend, 'swarm-manager');
   await theirs.enter();
-  expect(await theirs.output('cat note; docker service ls --format "{{.Name}} {{.Replicas}}"')).toBe('안녕\nshop 2/2');
+  expect(await theirs.output('cat note; docker service ls --format "{{.Name}}"')).toBe('안녕\nshop');
+  // The tasks may still have been starting when the lab was shared.
+  await expect.poll(() => theirs.output('docker service ls --format "{{.Replicas}}"'), labTime).toBe('2/2');
   await theirs.run('echo mine > note');
   await expectStored(friend, 'echo mine > note');
   // After a reload, the lab opens without a question.

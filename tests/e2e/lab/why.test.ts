@@ -16,11 +16,15 @@ const panelOf = (page: Page | Frame): Locator => page.getByRole('dialog', { name
 const button = (within: Page | Frame | Locator, name: string): Locator =>
   within.getByRole('button', { name, exact: true });
 const why = (page: Page | Frame, subject: string): Locator => button(page, `Why? Explain ${subject}`);
+/** An answer is about the moment of the question, and a new task hasn't been through the scheduler yet. */
+const expectPending = (page: Page | Frame): Promise<void> =>
+  expect(page.locator('.map')).toContainText('db.1 Pending: no suitable node', labTime);
 
 test('a pending task is explained by keyboard, and a visit to its past loses nothing', async ({ page }) => {
   const terminal = await openLesson(page);
   await terminal.enter();
   await terminal.run(detached);
+  await expectPending(page);
   await terminal.run('echo later');
   await why(page, 'task db.1').press('Enter');
   const panel = panelOf(page);
@@ -172,6 +176,7 @@ test('a sandboxed frame explains too', full, async ({ page, baseURL }) => {
   await lab.start();
   await lab.type(detached);
   await button(lab.frame, en.map).click();
+  await expectPending(lab.frame);
   await why(lab.frame, 'task db.1').click();
   await expect(panelOf(lab.frame).getByRole('link')).toHaveAttribute('href', `${baseURL}/en/placement/`);
   await button(panelOf(lab.frame), en.run).first().click();

@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { savedWorkWords } from '../../../src/ui/words/sections.ts';
-import { testOnDisk as test } from '../fixtures.ts';
+import { labTime, testOnDisk as test } from '../fixtures.ts';
 import { hold } from '../hold.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
@@ -65,7 +65,8 @@ test(
     const manager = new HostTerminal(page, 'swarm-manager');
     await manager.enter();
     await manager.run('docker service create -d --name left-here nginx; seq 101 160');
-    await expect(page.locator('.map')).toContainText('left-here');
+    const taskHost = page.locator('.map .host', { hasText: 'left-here' });
+    await expect(taskHost).toBeVisible(labTime);
 
     // The replay waits for the emulator's code.
     const release = await hold(page, /\/emulator-[^/]*\.js$/);
@@ -73,7 +74,7 @@ test(
     const rows = page.locator('.last-rows');
     await expect(rows).toContainText(/101\s+102[\s\d]+160\s+root@swarm-manager:~# $/);
     expect(await rows.evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
-    await expect(page.locator('.map')).toContainText('left-here');
+    await expect(taskHost).toBeVisible();
     await expect(page.locator('.preparing')).toHaveText(`${en.replaying} 0 %`);
     expect(await manager.lastRow()).toBe('');
 
