@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { classWords } from '../../../src/features/classroom/words/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { readChallenge, readLesson } from '../../support/content.ts';
-import { test } from '../fixtures.ts';
+import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
 
@@ -19,7 +19,7 @@ async function solveFirstStep(page: Page, lines: readonly unknown[]): Promise<vo
   const manager = new HostTerminal(page, 'swarm-manager');
   await manager.enter();
   for (const line of lines) await manager.run(String(line));
-  await expect(page.locator('.step[data-solved]')).toHaveCount(1);
+  await expect(page.locator('.step[data-solved]')).toHaveCount(1, labTime);
 }
 
 test(

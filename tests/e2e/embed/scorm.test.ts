@@ -93,7 +93,7 @@ test('a package starts, resumes, scores and completes in a learning system', { t
     });
     for (const action of step.solution) await lab!.type(asCommand(jobs, action)!.line);
     const score = String(Math.round((100 * (i + 1)) / jobs.steps.length));
-    await expect.poll(async () => (await kept(page)).core.score.raw).toBe(score);
+    await expect.poll(async () => (await kept(page)).core.score.raw, labTime).toBe(score);
     const { core, suspend_data: data } = await kept(page);
     expect(core.lesson_status).toBe(i === jobs.steps.length - 1 ? 'completed' : 'incomplete');
     expect(data.length).toBeLessThan(storageLimit);

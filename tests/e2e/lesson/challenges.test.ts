@@ -33,9 +33,9 @@ test('a challenge from the front page to the next one, by typing', async ({ page
   await manager.run(
     'docker service update -d --constraint-rm node.rule==worker --constraint-add node.role==worker api',
   );
-  await expect(dockOf(page)).toContainText(/stay that way for \d+ more second/);
+  await expect(dockOf(page)).toContainText(/stay that way for \d+ more second/, labTime);
   await chooseSpeed(page, 10);
-  await expect(goal(page)).toHaveClass(/\bmet\b/);
+  await expect(goal(page)).toHaveClass(/\bmet\b/, labTime);
 
   const report = page.locator('.ending');
   await expect(report).toContainText(/Time taken: \d min/);

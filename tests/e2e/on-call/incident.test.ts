@@ -3,7 +3,7 @@ import { generateIncident } from '../../../src/features/on-call/model/generate.t
 import { planIncident } from '../../../src/features/on-call/model/plan.ts';
 import { incidentDebriefWords, incidentWords } from '../../../src/features/on-call/words/index.ts';
 import { violations } from '../../support/axe.ts';
-import { test, testOnDisk } from '../fixtures.ts';
+import { labTime, test, testOnDisk } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
 const w = incidentWords.en;
@@ -94,18 +94,18 @@ testOnDisk('a hard incident closes the map, tests the repair, and asks for the c
   }
   const { app } = planIncident(id);
   await repairWith(`docker service update -d --force ${app.name}_${app.services.web}`);
-  await expect(page.locator('.incident-goal')).toContainText('Not yet.', { timeout: 60_000 });
+  await expect(page.locator('.incident-goal')).toContainText('Not yet.', labTime);
   await repairWith(fault.repairs[0].commands.map(({ line }) => line).join('; '));
-  await button(page, w.goal.review).press('Enter', { timeout: 60_000 });
+  await button(page, w.goal.review).press('Enter', labTime);
 
   await page.getByRole('radio', { name: fault.title.en }).press('Space');
   expect(await violations(page)).toEqual([]);
   await button(page, question.answer).press('Enter');
   await expect(page.getByRole('heading', { name: fault.title.en })).toBeFocused();
   await page.reload();
-  await expect(page.getByText(question.right)).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText(question.right)).toBeVisible(labTime);
   await expect(page.getByText(events.map)).toBeVisible();
-  await expect(page.getByText(looseEnds.checking)).toBeHidden({ timeout: 60_000 });
+  await expect(page.getByText(looseEnds.checking)).toBeHidden(labTime);
   await expect(page.getByText(looseEnds.failed)).toBeHidden();
 
   // Whether the needless restart counts as an outage depends on when it was typed.

@@ -1,6 +1,6 @@
 import { expect, type Locator } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
-import { test } from '../fixtures.ts';
+import { labTime, test } from '../fixtures.ts';
 import { pressInTerminalMenu, setSpeed } from '../lab-menus.ts';
 import { closeKeyboard, openTerminal, phone, send, sizes, tab } from './phone.ts';
 
@@ -51,7 +51,7 @@ test('docker service ps can be read as a table at 360 px', { tag: '@full' }, asy
   await page.setViewportSize({ width: 360, height: 740 });
   const terminal = await openTerminal(page);
   await send(page, 'docker service create --name myweb --replicas 2 nginx');
-  await expect.poll(() => terminal.text()).toContain('converged');
+  await expect.poll(() => terminal.text(), labTime).toContain('converged');
   await terminal.expectPrompt();
   await send(page, 'docker service ps myweb');
   await closeKeyboard(page);

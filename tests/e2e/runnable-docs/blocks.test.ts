@@ -3,6 +3,7 @@ import { gzipSync } from 'node:zlib';
 import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
 import { errorsOf, test } from '../embed/host-page.ts';
+import { labTime } from '../fixtures.ts';
 import { code, docs, DocsPage } from './docs-site.ts';
 
 const join =
@@ -116,9 +117,9 @@ test('someone who starts in the middle is offered the blocks above, by keyboard 
   await host(docs(baseURL, content.map((line) => code(line)).join('')));
   const reader = new DocsPage(page);
   await reader.button(3).press('Enter');
-  await expect(reader.dock.getByRole('button', { name: 'Run 3 blocks above first' })).toBeFocused({ timeout: 30_000 });
+  await expect(reader.dock.getByRole('button', { name: 'Run 3 blocks above first' })).toBeFocused(labTime);
   await page.keyboard.press('Enter');
-  await expect(reader.button(3)).toContainText('Ran on manager1', { timeout: 30_000 });
+  await expect(reader.button(3)).toContainText('Ran on manager1', labTime);
   await expect(reader.button(3)).toBeFocused();
   await expect(reader.button(2)).toHaveText('Run');
 
@@ -135,7 +136,7 @@ test('the dock says when a command needs the reader', { tag: '@full' }, async ({
   await host(docs(baseURL, lines.map((line) => code(`$ ${line}`)).join('')));
   const reader = new DocsPage(page);
   await reader.button(0).press('Enter');
-  await expect(reader.dock.getByText('continues an earlier one')).toBeVisible({ timeout: 30_000 });
+  await expect(reader.dock.getByText('continues an earlier one')).toBeVisible(labTime);
   await expect(reader.button(0)).toBeFocused();
 
   await reader.button(1).dblclick();

@@ -1,4 +1,5 @@
 import { expect, type FrameLocator, type Locator, type Page } from '@playwright/test';
+import { labTime } from '../fixtures.ts';
 
 /** A page with `<swarm-lab blocks>`, as its reader uses it. */
 export class DocsPage {
@@ -18,7 +19,7 @@ export class DocsPage {
   /** Presses a block's button, and waits until that shows a text. */
   async run(index: number, text: string | RegExp = 'Ran on'): Promise<void> {
     await this.button(index).click();
-    await expect(this.button(index)).toContainText(text, { timeout: 30_000 });
+    await expect(this.button(index)).toContainText(text, labTime);
   }
 
   async rows(): Promise<string[]> {
