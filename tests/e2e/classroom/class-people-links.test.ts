@@ -101,6 +101,14 @@ test('work that was set aside for another device’s is pointed out, and can be 
   await page.goto(addressOf('en/service-modes/'));
   await expect(terminalOf(page).screen).toContainText('echo two');
   await expect(page.getByText(pw.setAside)).toBeVisible();
+  // On a phone, buttons beside the text would squeeze it.
+  const laptop = page.viewportSize()!;
+  await page.setViewportSize({ width: 390, height: 800 });
+  await expect(async () => {
+    const text = (await page.getByText(pw.setAside).boundingBox())!;
+    expect((await button(page, pw.openSetAside).boundingBox())!.y).toBeGreaterThanOrEqual(text.y + text.height);
+  }).toPass({ timeout: 20_000 });
+  await page.setViewportSize(laptop);
   // The other device's work becomes an earlier lab too, and a newer one.
   await page.evaluate(() => document.labPage!.lab.restart());
   await expect(terminalOf(page).screen).not.toContainText('echo two');

@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
 import { test } from '../embed/host-page.ts';
+import { labTime } from '../fixtures.ts';
 import { languages } from '../host-terminal.ts';
 import { layoutFaults } from '../layout-faults.ts';
 import { code, docs, DocsPage } from './docs-site.ts';
@@ -33,3 +34,14 @@ for (const language of languages)
       await expect.poll(() => layoutFaults(diagram), { message: line }).toEqual([]);
     }
   });
+
+test('a service’s replicas stay in a row beside its published port', async ({ page, host, baseURL }) => {
+  await host(docs(baseURL, code('$ docker service create -d --name web --replicas 4 -p 8080:80 nginx')));
+  const reader = new DocsPage(page);
+  await reader.run(0);
+  const banner = reader.dock.locator('.across.above', { hasText: ':8080' });
+  await expect(banner).toContainText('4 running', labTime);
+  const tops = (): Promise<number[]> =>
+    banner.locator('.shape-hex').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
+  await expect.poll(async () => new Set(await tops()).size).toBe(1);
+});
