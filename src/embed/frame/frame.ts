@@ -9,6 +9,7 @@ import type { EmbeddedIncident, RunningLab, StartLab, ViewName } from '../../ui/
 import { textLimit } from '../../ui/embedded/messages.ts';
 import { isPackaged } from '../../ui/embedded/packaged.ts';
 import { connect } from './connect.ts';
+import { isPosterOf } from './poster.ts';
 import type * as ExerciseScript from './exercise.ts';
 import type showIncident from '../../features/on-call/embed/incident-poster.ts';
 import { loadFile } from '../../ui/embedded/load.ts';
@@ -242,9 +243,7 @@ class Frame {
       // An exercise has one poster for all steps. If it hasn't arrived yet, the step is checked when it does.
       if (this.#exerciseSteps?.includes(id) === false) return false;
     } else {
-      const chosen = posters().find(({ dataset }) =>
-        [dataset['poster'], ...(dataset['was']?.split(' ') ?? [])].includes(id),
-      );
+      const chosen = posters().find((poster) => isPosterOf(poster, id));
       if (!chosen) return false;
       for (const poster of posters()) poster.hidden = poster !== chosen;
       this.#reader?.follow();

@@ -1,5 +1,6 @@
 import { parse } from 'node-html-parser';
 import { attributes } from '../../embed/element/attributes.ts';
+import { isPosterOf } from '../../embed/frame/poster.ts';
 import { nearest } from '../../text/nearest.ts';
 
 const known = [...attributes, 'blocks', 'swarm', 'lang'];
@@ -16,13 +17,11 @@ function suggestion(name: string, names: readonly string[]): string {
   return meant === undefined ? '' : ` Did you mean "${meant}"?`;
 }
 
-/** @param frame the HTML of a lesson's frame, which has a poster for each step, with any IDs that the step once had */
+/** @param frame the HTML of a lesson's frame, which has a poster for each step */
 function stepMistake(lesson: string, step: string, frame: string): string[] {
-  const posters = parse(frame)
-    .querySelectorAll('[data-poster]')
-    .map(({ attrs }) => attrs);
-  const steps = posters.map((poster) => poster['data-poster']);
-  if (steps.includes(step) || posters.some((poster) => poster['data-was']?.split(' ').includes(step))) return [];
+  const posters = parse(frame).querySelectorAll('[data-poster]');
+  if (posters.some((poster) => isPosterOf(poster, step))) return [];
+  const steps = posters.map((poster) => poster.getAttribute('data-poster'));
   return [`"${lesson}" has no step "${step}". Its steps are ${steps.join(', ')}.`];
 }
 
