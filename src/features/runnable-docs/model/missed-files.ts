@@ -13,5 +13,5 @@ export function missedFiles({ output }: Result): string[] {
 }
 
 /** Whether a command hasn't found a file of this name, in any folder. */
-export const missesFile = (result: Result, name: string): boolean =>
+export const complainsAbout = (result: Result, name: string): boolean =>
   missedFiles(result).includes(name) || (missingFile.test(result.output) && result.output.includes(name));

@@ -11,7 +11,7 @@ import { commandsOf, type Page } from '../../../../blocks/commands.ts';
 import type { Replacement } from '../../../../blocks/fill.ts';
 import { isDiscouraged } from '../../../../blocks/prose.ts';
 import type { Outcome } from '../../../../blocks/outcome.ts';
-import { missesFile } from '../../model/missed-files.ts';
+import { complainsAbout } from '../../model/missed-files.ts';
 import { BlockRunner, type Job, type Obstacle, type Result } from '../../model/runner.ts';
 import type { LabPage } from '../../../../ui/lab/lab-page.ts';
 import type { FromDock } from '../messages.ts';
@@ -207,7 +207,7 @@ export class DockBlocks {
     const failures = results.filter(({ outcome }) => outcome === 'failed');
     const index = this.page.slice(0, this.page.indexOf(block)).findLastIndex((each, i) => {
       const name = each?.file?.path.split('/').at(-1);
-      return name && !endings.has(this.#ids[i]!) && failures.some((result) => missesFile(result, name));
+      return name && !endings.has(this.#ids[i]!) && failures.some((result) => complainsAbout(result, name));
     });
     return index < 0 ? undefined : index;
   }
