@@ -200,6 +200,9 @@ test('work in a tab whose lab has been opened in another tab is saved as an earl
 
 /** A page that is closed before its database has stored anything. */
 async function closeTooSoon(...inputs: Input[]): Promise<void> {
+  // Only the time orders the labs of pages that haven't seen each other's.
+  const later = Date.now() + 1000;
+  vi.spyOn(Date, 'now').mockReturnValue(later);
   const memory = new MemoryBackend();
   const write = (): Promise<never> => new Promise(() => undefined);
   const slow = new LabStore({ values: store.values, read: (work) => memory.read(work), write });
