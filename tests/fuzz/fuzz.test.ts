@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
+import { checkPipelines } from './host/pipelines.ts';
 import { properties, tally } from './properties.ts';
 import { machineMemory } from './swarm/engine.ts';
 import type { Scenario } from './swarm/operations.ts';
@@ -310,4 +311,23 @@ it("accepts the container of a job's task that was rejected while it waited to r
     ],
   };
   expect(() => runScenario(scenario)).not.toThrow();
+});
+
+it("keeps the last two managers, although a third hasn't heard of its demotion", () => {
+  const { departedManagers, ledger } = runScenario({
+    shape: { seed: '0', managers: 3, workers: 0, spares: 0 },
+    operations: [
+      { do: 'link', a: 1, b: 0, cut: true },
+      { do: 'role', node: 1, value: 'worker', via: 2 },
+      { do: 'link', a: 1, b: 2, cut: true },
+      { do: 'wait', milliseconds: 17_000 },
+      { do: 'leave', machine: 0 },
+    ],
+  });
+  expect(departedManagers.size).toBe(0);
+  expect(ledger.nodes.map(({ role }) => role)).toEqual(['manager', 'worker', 'manager']);
+});
+
+it('accepts a line that reboots its host', async () => {
+  await expect(checkPipelines({ seed: '0', operations: ['last | sh', 'true'] })).resolves.toBeUndefined();
 });

@@ -2,6 +2,7 @@ import { equal, ok } from 'node:assert/strict';
 import fc from 'fast-check';
 import { advanceTo, createLab, headerOf, type Lab } from '../../../src/lab/index.ts';
 import { execute } from '../../../src/lab/run/exec.ts';
+import type { Host } from '../../../src/emulator/host/index.ts';
 import { programs } from '../../../src/emulator/programs/all.ts';
 import { second } from '../../../src/emulator/sim/index.ts';
 
@@ -69,16 +70,18 @@ export const pipelines: fc.Arbitrary<Pipelines> = fc.record({
 export async function checkPipelines({ seed, operations }: Pipelines): Promise<void> {
   const lab = createLab(headerOf({ hosts: [{ name: 'host', address: '192.168.99.101' }] }, seed));
   await advanceTo(lab, lab.now + second);
-  for (const line of operations) await checkLineEnds(lab, line);
-}
-
-async function checkLineEnds(lab: Lab, typed: string): Promise<void> {
   const host = lab.cluster.machines.get('host')?.host;
   ok(host);
+  // A shell may still be told to reboot, as in `last | sh`. That ends the case.
+  for (const line of operations) if (host.powered) await checkLineEnds(lab, host, line);
+}
+
+async function checkLineEnds(lab: Lab, host: Host, typed: string): Promise<void> {
   const before = [...host.root.processes.keys()];
   const running = execute(host, typed);
   for (const signal of ['SIGINT', 'SIGKILL', undefined] as const) {
     for (let tenth = 0; running.exit === undefined && tenth < 20; tenth++) await advanceTo(lab, lab.now + second / 10);
+    if (!host.powered) return;
     if (running.exit !== undefined) break;
     ok(signal, `goes on after SIGKILL: ${typed}`);
     running.signal(signal);

@@ -231,12 +231,13 @@ export class World {
   /** Whether the managers keep a majority when a machine leaves. If so, a manager is added to `departedManagers`. */
   allowLeave({ member: { nodeId } }: Machine): boolean {
     const managers = this.ledger.nodes.filter(({ role, spec }) => role === 'manager' || spec.Role === 'manager');
-    if (!managers.some(({ id }) => id === nodeId)) return true;
+    const isInGroup = (node: string): boolean => managers.some(({ id }) => id === node);
+    if (!isInGroup(nodeId)) return true;
     // A manager that is still leaving does not count. If a second of three leaves meanwhile, a real swarm
-    // loses its quorum for good too (recording 66).
+    // loses its quorum for good too (recording 66). Nor does one that was demoted while it was cut off.
     const up = this.machines.filter(
       ({ powered, running, member }) =>
-        powered && running && member.isManager && !this.departedManagers.has(member.nodeId),
+        powered && running && member.isManager && isInGroup(member.nodeId) && !this.departedManagers.has(member.nodeId),
     );
     const settled = managers.every(({ role, spec }) => role === spec.Role);
     if (!settled || up.length + this.departedManagers.size < managers.length || up.length - 1 <= managers.length / 2)
