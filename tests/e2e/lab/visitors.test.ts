@@ -3,7 +3,7 @@ import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { violations } from '../../support/axe.ts';
 import { openHost } from '../embed-host.ts';
-import { test } from '../fixtures.ts';
+import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
 test(
@@ -50,4 +50,30 @@ test("a phone shows the visitors' strip above the terminal", { tag: '@full' }, a
   await page.locator('.phone-input input').fill('docker service update --force solo');
   await page.keyboard.press('Enter');
   await expect(page.locator('.sticky-step .failed')).toBeVisible();
+});
+
+test('a lab goes on when its map is hidden and drawn again within one frame', async ({ page }) => {
+  // An observer only reports in the next frame, which a slow phone may take long to reach.
+  await page.addInitScript(() => {
+    window.ResizeObserver = class extends ResizeObserver {
+      constructor(report: ResizeObserverCallback) {
+        super((entries, observer) => {
+          const isMapHidden = entries.some(
+            ({ target, contentRect }) => target.matches('.entrance') && !contentRect.width,
+          );
+          if (!isMapHidden) report(entries, observer);
+        });
+      }
+    };
+  });
+  await page.setViewportSize({ width: 390, height: 780 });
+  await page.goto('/en/shop-servers/');
+  const lines = page.locator('.entrance path.working');
+  await expect(lines).toHaveAttribute('d', /^M\d/, labTime);
+  await page.getByRole('navigation', { name: en.views }).getByRole('button', { name: en.terminal }).click();
+  await new HostTerminal(page, 'swarm-manager').expectPrompt();
+  await page.locator('.phone-input input').fill('docker swarm init');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.small-host', { hasText: 'not in a swarm' }).first()).toBeVisible(labTime);
+  await expect(lines).not.toHaveAttribute('d', /NaN/);
 });

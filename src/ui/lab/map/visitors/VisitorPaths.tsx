@@ -45,8 +45,8 @@ export function VisitorPaths({ view, hosts, t }: Props): JSX.Element {
   // Tasks move whenever the map is drawn, so the lines are measured each time.
   useLayoutEffect(() => {
     const element = entrance.current!;
-    // A phone doesn't lay out the map while it shows the text or the terminal.
-    if (width === 0) return undefined;
+    // A phone doesn't lay out the map while it shows the terminal. `width` tells without a layout, but a frame late.
+    if (width === 0 || element.offsetWidth === 0) return undefined;
     const map = new MapGeometry(element);
     drawLines(element, map, view, hosts, published?.service.id);
     const route = ({ entry, stops }: VisitView): Point[] =>
