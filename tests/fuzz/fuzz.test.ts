@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
+import type { ServiceMode } from '../../src/emulator/api/index.ts';
 import { checkPipelines } from './host/pipelines.ts';
 import { properties, tally } from './properties.ts';
 import { machineMemory } from './swarm/engine.ts';
-import type { Scenario } from './swarm/operations.ts';
+import type { Operation, Scenario } from './swarm/operations.ts';
 import { runScenario } from './swarm/run-scenario.ts';
 import { unsettled } from './swarm/settled.ts';
 import type { World } from './swarm/world.ts';
@@ -288,6 +289,26 @@ it('accepts a worker that stays down because the only manager that it knows has 
   expect(ledger.nodes.filter(({ role }) => role === 'worker')).toMatchObject([{ status: { state: 'down' } }]);
 });
 
+it('accepts a worker whose only manager has left, although that node was promoted afterwards', () => {
+  const { ledger } = runScenario({
+    shape: { seed: '0', managers: 1, workers: 2, spares: 0 },
+    operations: [
+      { do: 'daemon', machine: 1, running: false },
+      { do: 'role', node: 2, value: 'manager', via: 0 },
+      { do: 'wait', milliseconds: 20_000 },
+      { do: 'role', node: 0, value: 'worker', via: 0 },
+      { do: 'wait', milliseconds: 20_000 },
+      { do: 'leave', machine: 0 },
+      { do: 'role', node: 0, value: 'manager', via: 0 },
+    ],
+  });
+  expect(ledger.nodes.map(({ role, status }) => `${role} ${status.state}`)).toEqual([
+    'manager down',
+    'worker down',
+    'manager ready',
+  ]);
+});
+
 it("accepts the container of a job's task that was rejected while it waited to restart", () => {
   const spec = {
     Labels: {},
@@ -326,6 +347,37 @@ it("keeps the last two managers, although a third hasn't heard of its demotion",
   });
   expect(departedManagers.size).toBe(0);
   expect(ledger.nodes.map(({ role }) => role)).toEqual(['manager', 'worker', 'manager']);
+});
+
+it('accepts a global service that a full node keeps rejecting', () => {
+  const create = (name: number, Mode: ServiceMode, MemoryBytes = 0, network?: number): Operation => {
+    const TaskTemplate = {
+      ContainerSpec: { Image: 'steady' },
+      ForceUpdate: 0,
+      ...(MemoryBytes > 0 && { Resources: { Reservations: { MemoryBytes } } }),
+    };
+    return {
+      do: 'create',
+      name,
+      plan: { spec: { Labels: {}, TaskTemplate, Mode, EndpointSpec: {} }, network },
+      via: 0,
+    };
+  };
+  // With this seed, the two tasks that fill a node have IDs that a new task's hardly ever comes before.
+  const { ledger } = runScenario({
+    shape: { seed: '329100', managers: 7, workers: 0, spares: 0 },
+    operations: [
+      create(0, { Replicated: { Replicas: 0 } }),
+      create(3, { Global: {} }, machineMemory / 2),
+      create(4, { Global: {} }),
+      { do: 'network', name: 0, via: 0 },
+      create(5, { Global: {} }, machineMemory / 32, 0),
+      create(1, { Replicated: { Replicas: 0 } }),
+      create(2, { GlobalJob: {} }, machineMemory / 2),
+      { do: 'role', node: 4, value: 'worker', via: 0 },
+    ],
+  });
+  expect(ledger.services.map(({ spec }) => spec.Name)).not.toContain('service5');
 });
 
 it('accepts a line that reboots its host', async () => {

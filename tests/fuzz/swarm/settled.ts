@@ -58,10 +58,21 @@ function portsTaken(ledger: Ledger, { id, spec }: Service): boolean {
 const lacksNetwork = ({ tables }: Ledger, { spec }: Service): boolean =>
   (spec.TaskTemplate.Networks ?? []).some(({ Target }) => !tables.network.has(Target));
 
+/**
+ * Whether a full node keeps rejecting a global service's task. The node changes when it gets an address on the task's
+ * network, so the constraint enforcer checks it, and rejects the tasks that come last by ID. The next task starts this
+ * over, until one has a low enough ID (allocator, orchestrator/constraintenforcer).
+ */
+function isTurnedAway(ledger: Ledger, task: Task): boolean {
+  const node = ledger.tables.node.get(task.nodeId);
+  if (!node || task.slot > 0 || task.networks.length === 0) return false;
+  return wanted(task) && task.status.state === 'rejected' && !couldTake(ledger, node, task);
+}
+
 /** A problem when a task should run, does not, and has no valid reason. */
 function stuck(ledger: Ledger, service: Service, task: Task): string | undefined {
   const { state } = task.status;
-  if (state === 'running') return undefined;
+  if (state === 'running' || isTurnedAway(ledger, task)) return undefined;
   const where = `task ${task.id} of ${service.spec.Name} stays ${state}`;
   if (state === 'new') return portsTaken(ledger, service) || lacksNetwork(ledger, service) ? undefined : where;
   if (state !== 'pending') return where;
@@ -187,9 +198,11 @@ const isUpdated =
     modeOf(service.spec) !== 'global' || ledger.tables.node.get(task.nodeId)?.spec.Availability !== 'pause';
 
 /** Whether none of the managers that a worker knows is a manager any more. It cannot reconnect without an administrator. */
-function knowsNoManager({ ledger, departedManagers }: World, { member }: Machine): boolean {
+function knowsNoManager({ ledger, machines }: World, { member }: Machine): boolean {
+  // A machine that has left is still listed as a node, which can even be promoted.
+  const present = new Set(machines.map((machine) => machine.member.nodeId));
   return !member.managers.some(
-    ({ nodeId }) => ledger.tables.node.get(nodeId)?.role === 'manager' && !departedManagers.has(nodeId),
+    ({ nodeId }) => present.has(nodeId) && ledger.tables.node.get(nodeId)?.role === 'manager',
   );
 }
 
@@ -272,6 +285,11 @@ export function differingStores({ ledger, machines }: World): string[] {
   });
 }
 
-/** Services whose tasks end by themselves: the swarm never settles while they exist. */
-export const neverSettling = ({ services }: Ledger): readonly Service[] =>
-  services.filter((service) => modeOf(service.spec).endsWith('-job') || !isLongRunning(service));
+/** Services whose tasks end by themselves, or keep being rejected: the swarm never settles while they exist. */
+export const neverSettling = (ledger: Ledger): readonly Service[] =>
+  ledger.services.filter(
+    (service) =>
+      modeOf(service.spec).endsWith('-job') ||
+      !isLongRunning(service) ||
+      ledger.tasksOf(service.id).some((task) => isTurnedAway(ledger, task)),
+  );
