@@ -87,6 +87,7 @@ function stuck(ledger: Ledger, service: Service, task: Task): string | undefined
 }
 
 const isUpdateComplete = ({ updateStatus }: Service): boolean => updateStatus?.state.endsWith('completed') ?? false;
+const isUpdatePaused = ({ updateStatus }: Service): boolean => updateStatus?.state.endsWith('paused') ?? false;
 
 /**
  * Whether an update may be under way. One that changes nothing clears the status, but the update before it carries on
@@ -127,12 +128,14 @@ function replicated(ledger: Ledger, service: Service): string[] {
 }
 
 /**
- * How many of a node's tasks count while an update waits. A start-first update stops the old tasks only once the new one
- * runs. An old task that ends before that is restarted with the new spec, and stays until the update ends (recording 174).
+ * How many of a node's tasks count while an update waits or is paused. A start-first update stops the old tasks only once
+ * the new one runs. An old task that ends before that is restarted with the new spec, and stays until the update
+ * completes (recording 174).
  */
-function countDuringUpdate(service: Service, node: Node, tasks: readonly Task[]): number {
+function countDuringUpdate(ledger: Ledger, service: Service, node: Node, tasks: readonly Task[]): number {
   const current = tasks.filter((task) => wanted(task) && !isOutdated(service, task, node));
-  const ended = tasks.filter(
+  const deleted = ledger.deletedTasksOf(service.id).filter(({ nodeId }) => nodeId === node.id);
+  const ended = [...tasks, ...deleted].filter(
     (task) => ['complete', 'failed', 'rejected'].includes(task.status.state) && isOutdated(service, task, node),
   );
   return Math.max(1, current.length - ended.length);
@@ -147,10 +150,10 @@ function global(ledger: Ledger, service: Service): string[] {
   return ledger.nodes.flatMap((node) => {
     const here = tasks.filter((task) => task.nodeId === node.id);
     const live = here.filter(wanted);
-    const isWaiting = ledger.hasUsedStartFirst(service.id) && isBlocked(ledger, service);
+    const isWaiting = ledger.hasUsedStartFirst(service.id) && (isBlocked(ledger, service) || isUpdatePaused(service));
     // A start-first update doesn't check a node again when its turn comes (recording 176).
     if (isWaiting && live.length === 1 && cameTooLate(live[0]!, node)) return [];
-    const length = isWaiting && live.length > 1 ? countDuringUpdate(service, node, here) : live.length;
+    const length = isWaiting && live.length > 1 ? countDuringUpdate(ledger, service, node, here) : live.length;
     const fit = meetsConstraints(service.spec.TaskTemplate.Placement?.Constraints, node);
     const expected = usable(node) && fit ? 1 : 0;
     // A paused node keeps its task, even if it no longer meets the constraints. A node that got a certificate but never
