@@ -87,7 +87,6 @@ function stuck(ledger: Ledger, service: Service, task: Task): string | undefined
 }
 
 const isUpdateComplete = ({ updateStatus }: Service): boolean => updateStatus?.state.endsWith('completed') ?? false;
-const isUpdatePaused = ({ updateStatus }: Service): boolean => updateStatus?.state.endsWith('paused') ?? false;
 
 /**
  * Whether an update may be under way. One that changes nothing clears the status, but the update before it carries on
@@ -127,8 +126,12 @@ function replicated(ledger: Ledger, service: Service): string[] {
   return problems;
 }
 
+/** Whether no update will finish its work on a node: it waits, it is paused, or the node is. */
+const isHeldUp = (ledger: Ledger, service: Service, node: Node): boolean =>
+  isBlocked(ledger, service) || service.updateStatus?.state.endsWith('paused') || node.spec.Availability === 'pause';
+
 /**
- * How many of a node's tasks count while an update waits or is paused. A start-first update stops the old tasks only once
+ * How many of a node's tasks count while an update is held up. A start-first update stops the old tasks only once
  * the new one runs. An old task that ends before that is restarted with the new spec, and stays until the update
  * completes (recording 174).
  */
@@ -150,7 +153,7 @@ function global(ledger: Ledger, service: Service): string[] {
   return ledger.nodes.flatMap((node) => {
     const here = tasks.filter((task) => task.nodeId === node.id);
     const live = here.filter(wanted);
-    const isWaiting = ledger.hasUsedStartFirst(service.id) && (isBlocked(ledger, service) || isUpdatePaused(service));
+    const isWaiting = ledger.hasUsedStartFirst(service.id) && isHeldUp(ledger, service, node);
     // A start-first update doesn't check a node again when its turn comes (recording 176).
     if (isWaiting && live.length === 1 && cameTooLate(live[0]!, node)) return [];
     const length = isWaiting && live.length > 1 ? countDuringUpdate(ledger, service, node, here) : live.length;

@@ -165,3 +165,24 @@ it('accepts the task that a start-first update creates on a node that was draine
     { status: { state: 'pending' } },
   ]);
 });
+
+it('accepts both tasks on a paused node after a restart of the manager has interrupted their update', () => {
+  const spec = {
+    Labels: {},
+    TaskTemplate: { ContainerSpec: { Image: 'steady' }, ForceUpdate: 0 },
+    Mode: { Global: {} },
+    EndpointSpec: {},
+    UpdateConfig: { Parallelism: 0, MaxFailureRatio: 0, Order: 'start-first' },
+  } as const;
+  const { ledger } = runScenario({
+    shape: { seed: '0', managers: 1, workers: 0, spares: 0 },
+    operations: [
+      { do: 'create', name: 0, plan: { spec, network: undefined }, via: 0 },
+      { do: 'force', which: 0, via: 0 },
+      { do: 'wait', milliseconds: 100 },
+      { do: 'availability', node: 0, value: 'pause', via: 0 },
+      { do: 'power', machine: 0, on: false },
+    ],
+  });
+  expect(ledger.tasks.map(({ status }) => status.state)).toEqual(['running', 'running']);
+});
