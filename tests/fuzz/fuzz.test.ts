@@ -194,6 +194,33 @@ it('accepts a worker whose only manager has left, although that node was promote
   ]);
 });
 
+it('accepts the old store of a demoted manager that knows none of the present ones', () => {
+  const demote = (node: number): Operation[] => [
+    { do: 'role', node, value: 'worker', via: 0 },
+    { do: 'wait', milliseconds: 20_000 },
+  ];
+  const spec = {
+    Labels: {},
+    TaskTemplate: { ContainerSpec: { Image: 'done' }, ForceUpdate: 0 },
+    Mode: { GlobalJob: {} },
+    EndpointSpec: {},
+  };
+  const { machines } = runScenario({
+    shape: { seed: '0', managers: 3, workers: 1, spares: 0 },
+    operations: [
+      // At the end, a job is removed through a manager, which must be a present one.
+      { do: 'create', name: 0, plan: { spec, network: undefined }, via: 0 },
+      { do: 'daemon', machine: 1, running: false },
+      ...demote(1),
+      { do: 'role', node: 3, value: 'manager', via: 0 },
+      { do: 'wait', milliseconds: 20_000 },
+      ...demote(0),
+      ...demote(2),
+    ],
+  });
+  expect(machines.map(({ member }) => member.isManager)).toEqual([false, true, false, true]);
+});
+
 it("accepts the container of a job's task that was rejected while it waited to restart", () => {
   const spec = {
     Labels: {},

@@ -46,6 +46,7 @@ export class Ledger {
   #removed = new Set<string>();
   readonly #deletedTasks = new Map<string, Kinds['task'][]>();
   readonly #startFirst = new Set<string>();
+  readonly #superseded = new Set<string>();
 
   constructor(onChange: (change: Change) => void) {
     this.#onChange = onChange;
@@ -68,6 +69,9 @@ export class Ledger {
       table.delete(id);
     }
     if (kind === 'service' && after && startsFirst(after as Kinds['service'])) this.#startFirst.add(id);
+    if (kind === 'service' && after)
+      for (const task of this.tasksOf(id))
+        if (task.specVersion < (after as Kinds['service']).specVersion) this.#superseded.add(task.id);
     if (kind === 'service') this.#deletedTasks.delete(id);
     else if (kind === 'task' && !after) {
       const task = old as Kinds['task'];
@@ -98,6 +102,11 @@ export class Ledger {
   /** Whether any spec of a service, current or past, has used start-first for updates or rollbacks. */
   hasUsedStartFirst(serviceId: string): boolean {
     return this.#startFirst.has(serviceId);
+  }
+
+  /** Whether a task's service has ever had a newer spec than the task. */
+  wasSuperseded({ id }: Kinds['task']): boolean {
+    return this.#superseded.has(id);
   }
 
   /** The tasks of a service that have been deleted since it last changed. */

@@ -78,9 +78,7 @@ function stuck(ledger: Ledger, service: Service, task: Task): string | undefined
   if (state !== 'pending') return where;
   // The scheduler gives up on a task of an earlier spec (recording 74). An automatic rollback makes that spec the current
   // one again, but doesn't touch the task.
-  const { state: update = '', startedAt = 0 } = service.updateStatus ?? {};
-  const wasOutdated = update.startsWith('rollback') && task.meta.createdAt <= startedAt;
-  if (task.nodeId === '' && (task.specVersion < service.specVersion || wasOutdated)) return undefined;
+  if (task.nodeId === '' && (task.specVersion < service.specVersion || ledger.wasSuperseded(task))) return undefined;
   const nodes = ledger.nodes.filter(({ id }) => task.nodeId === '' || task.nodeId === id);
   const free = nodes.find((node) => couldTake(ledger, node, task));
   return free && `${where}, although node ${free.id} could run it: ${task.status.err}`;
@@ -144,21 +142,21 @@ function countDuringUpdate(ledger: Ledger, service: Service, node: Node, tasks: 
   return Math.max(1, current.length - ended.length);
 }
 
-/** Whether a task was created after its node stopped accepting tasks, and has never been assigned to it. */
+/** Whether a task was created after its node's last change, and has never been assigned to it. */
 const cameTooLate = ({ meta, status }: Task, node: Node): boolean =>
-  !usable(node) && ['new', 'pending'].includes(status.state) && meta.createdAt >= node.meta.updatedAt;
+  ['new', 'pending'].includes(status.state) && meta.createdAt >= node.meta.updatedAt;
 
 function global(ledger: Ledger, service: Service): string[] {
   const tasks = ledger.tasksOf(service.id);
   return ledger.nodes.flatMap((node) => {
     const here = tasks.filter((task) => task.nodeId === node.id);
     const live = here.filter(wanted);
-    const isWaiting = ledger.hasUsedStartFirst(service.id) && isHeldUp(ledger, service, node);
-    // A start-first update doesn't check a node again when its turn comes (recording 176).
-    if (isWaiting && live.length === 1 && cameTooLate(live[0]!, node)) return [];
-    const length = isWaiting && live.length > 1 ? countDuringUpdate(ledger, service, node, here) : live.length;
     const fit = meetsConstraints(service.spec.TaskTemplate.Placement?.Constraints, node);
     const expected = usable(node) && fit ? 1 : 0;
+    const isWaiting = ledger.hasUsedStartFirst(service.id) && isHeldUp(ledger, service, node);
+    // A start-first update doesn't check a node again when its turn comes (recording 176).
+    if (isWaiting && expected === 0 && live.length === 1 && cameTooLate(live[0]!, node)) return [];
+    const length = isWaiting && live.length > 1 ? countDuringUpdate(ledger, service, node, here) : live.length;
     // A paused node keeps its task, even if it no longer meets the constraints. A node that got a certificate but never
     // reported has a task that waits for it.
     const mayHaveOne = node.spec.Availability === 'pause' || (fit && !node.description);
@@ -203,7 +201,7 @@ const isUpdated =
   (task: Task): boolean =>
     modeOf(service.spec) !== 'global' || ledger.tables.node.get(task.nodeId)?.spec.Availability !== 'pause';
 
-/** Whether none of the managers that a worker knows is a manager any more. It cannot reconnect without an administrator. */
+/** Whether none of the managers that a node knows is a manager any more. It cannot reconnect without an administrator. */
 function knowsNoManager({ ledger, machines }: World, { member }: Machine): boolean {
   // A machine that has left is still listed as a node, which can even be promoted.
   const present = new Set(machines.map((machine) => machine.member.nodeId));
@@ -211,6 +209,12 @@ function knowsNoManager({ ledger, machines }: World, { member }: Machine): boole
     ({ nodeId }) => present.has(nodeId) && ledger.tables.node.get(nodeId)?.role === 'manager',
   );
 }
+
+/** The machines that are nodes of the swarm, and can reach it. */
+const membersOf = (world: World): Machine[] =>
+  world.machines.filter(
+    (machine) => world.ledger.tables.node.has(machine.member.nodeId) && !knowsNoManager(world, machine),
+  );
 
 /** The problems of a job whose tasks all succeed: it must complete. */
 function job(ledger: Ledger, service: Service): string[] {
@@ -239,11 +243,9 @@ const isForgotten = (task: Task | undefined): boolean =>
 
 /** The reasons why the swarm has not settled. */
 export function unsettled(world: World): string[] {
-  const { ledger, machines } = world;
+  const { ledger } = world;
   const problems: string[] = [];
-  const members = machines.filter(
-    (machine) => ledger.tables.node.has(machine.member.nodeId) && !knowsNoManager(world, machine),
-  );
+  const members = membersOf(world);
   for (const { name, member } of members) {
     const node = ledger.tables.node.get(member.nodeId);
     if (node?.status.state !== 'ready') problems.push(`${name} is ${node?.status.state ?? 'gone'}`);
@@ -283,10 +285,9 @@ export function lostWrites(world: World): string[] {
 }
 
 /** Managers whose stores differ from the committed changes. Followers get the last write with the next heartbeat. */
-export function differingStores({ ledger, machines }: World): string[] {
-  return machines.flatMap(({ name, member, copy }) => {
-    const where =
-      ledger.tables.node.has(member.nodeId) && member.isManager && copy && difference(copy.tables, ledger.tables);
+export function differingStores(world: World): string[] {
+  return membersOf(world).flatMap(({ name, member, copy }) => {
+    const where = member.isManager && copy && difference(copy.tables, world.ledger.tables);
     return where ? [`${name} differs from what was committed in ${where}`] : [];
   });
 }

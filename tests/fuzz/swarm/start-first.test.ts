@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { machineMemory } from './engine.ts';
-import type { Scenario } from './operations.ts';
+import type { Operation, Scenario, ServicePlan } from './operations.ts';
 import { runScenario } from './run-scenario.ts';
 import { unsettled } from './settled.ts';
 import type { World } from './world.ts';
@@ -142,10 +142,14 @@ describe('when an old task ends during a start-first update of a global service'
   });
 });
 
-it('accepts the task that a start-first update creates on a node that was drained before its turn', () => {
+it.each<[string, (node: number) => Operation]>([
+  ['was drained', (node) => ({ do: 'availability', node, value: 'drain', via: 0 })],
+  ['stopped meeting the constraint', (node) => ({ do: 'label', node, value: 'b', via: 0 })],
+])('accepts the task that a start-first update creates on a node that %s before its turn', (_, exclude) => {
+  const Placement = { Constraints: ['node.labels.zone!=b'] };
   const spec = {
     Labels: {},
-    TaskTemplate: { ContainerSpec: { Image: 'steady' }, ForceUpdate: 0 },
+    TaskTemplate: { ContainerSpec: { Image: 'steady' }, ForceUpdate: 0, Placement },
     Mode: { Global: {} },
     EndpointSpec: {},
     UpdateConfig: { Parallelism: 1, Delay: 15e9, MaxFailureRatio: 0, Order: 'start-first' },
@@ -157,8 +161,8 @@ it('accepts the task that a start-first update creates on a node that was draine
       { do: 'wait', milliseconds: 5000 },
       { do: 'force', which: 0, via: 0 },
       { do: 'wait', milliseconds: 7000 },
-      { do: 'availability', node: 0, value: 'drain', via: 0 },
-      { do: 'availability', node: 1, value: 'drain', via: 0 },
+      exclude(0),
+      exclude(1),
     ],
   });
   expect(ledger.tasks.filter(({ desiredState }) => desiredState === 'running')).toMatchObject([
@@ -185,4 +189,32 @@ it('accepts both tasks on a paused node after a restart of the manager has inter
     ],
   });
   expect(ledger.tasks.map(({ status }) => status.state)).toEqual(['running', 'running']);
+});
+
+it('accepts a task that the scheduler gave up before a rollback that ends as "completed"', () => {
+  const spec = {
+    Labels: {},
+    TaskTemplate: {
+      ContainerSpec: { Image: 'steady' },
+      ForceUpdate: 0,
+      Placement: { Constraints: ['node.role==worker'], MaxReplicas: 2 },
+    },
+    Mode: { Replicated: { Replicas: 6 } },
+    EndpointSpec: {},
+    UpdateConfig: { Parallelism: 1, FailureAction: 'rollback', MaxFailureRatio: 0 },
+    RollbackConfig: { Parallelism: 0, MaxFailureRatio: 0, Order: 'start-first' },
+  } satisfies ServicePlan['spec'];
+  // The rollback leaves slots with two tasks. Tidying them up counts as an update.
+  const { ledger } = runScenario({
+    shape: { seed: '0', managers: 7, workers: 2, spares: 0 },
+    operations: [
+      { do: 'role', node: 0, value: 'worker', via: 0 },
+      { do: 'create', name: 0, plan: { spec, network: undefined }, via: 0 },
+      { do: 'image', which: 0, image: 'missing', via: 15 },
+      { do: 'wait', milliseconds: 1050 },
+      { do: 'kill', which: 0, code: 0 },
+    ],
+  });
+  expect(ledger.services).toMatchObject([{ updateStatus: { state: 'completed' } }]);
+  expect(ledger.tasks.filter(({ status }) => status.state === 'pending')).toHaveLength(1);
 });

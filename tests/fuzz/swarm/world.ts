@@ -190,9 +190,12 @@ export class World {
     return true;
   }
 
-  /** The control API of a manager that knows the leader. */
+  /** The control API of a manager that knows the leader, and hasn't been demoted without its knowledge. */
   get leader(): Control {
-    const control = this.machines.find(({ member }) => member.cluster && member.control)?.member.control;
+    const { node } = this.ledger.tables;
+    const control = this.machines.find(
+      ({ member }) => member.cluster && member.control && node.get(member.nodeId)?.role === 'manager',
+    )?.member.control;
     if (!control) throw new Error('there is no manager left');
     return control;
   }
