@@ -261,6 +261,23 @@ it("keeps the last two managers, although a third hasn't heard of its demotion",
   expect(ledger.nodes.map(({ role }) => role)).toEqual(['manager', 'worker', 'manager']);
 });
 
+it('accepts a late certificate for a manager that was demoted and promoted again just before an outage', () => {
+  const { ledger } = runScenario({
+    shape: { seed: '48', managers: 1, workers: 2, spares: 0 },
+    operations: [
+      { do: 'role', node: 1, value: 'manager', via: 0 },
+      { do: 'role', node: 2, value: 'manager', via: 0 },
+      { do: 'wait', milliseconds: 1000 },
+      { do: 'role', node: 1, value: 'worker', via: 0 },
+      { do: 'wait', milliseconds: 50 },
+      { do: 'role', node: 1, value: 'manager', via: 0 },
+      { do: 'power', machine: 0, on: false },
+      { do: 'wait', milliseconds: 90_000 },
+    ],
+  });
+  expect(ledger.nodes.map(({ role }) => role)).toEqual(['manager', 'manager', 'manager']);
+});
+
 it('accepts a global service that a full node keeps rejecting', () => {
   const create = (name: number, Mode: ServiceMode, MemoryBytes = 0, network?: number): Operation => {
     const TaskTemplate = {

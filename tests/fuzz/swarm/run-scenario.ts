@@ -74,7 +74,7 @@ function checkIdle(world: World): void {
   };
   const { renewals } = world.ledger;
   const [first, next] = [measureMinute(), measureMinute()];
-  const demoted = world.ledger.nodes.filter(({ id, role }) => role === 'worker' && world.wereManagers.has(id));
+  const demoted = world.ledger.nodes.filter(({ id }) => world.demoted.has(id));
   const allowed = Math.min(world.ledger.renewals - renewals, 2 * demoted.length);
   if (first.commits + next.commits > allowed) throw new Error('the settled swarm still commits changes');
   if (next.steps > 1.2 * first.steps + 100)

@@ -51,8 +51,8 @@ export class World {
   readonly strandedUpdates = new StrandedUpdates();
   /** Managers that left without a demotion. The raft group still counts them as members. */
   readonly departedManagers = new Set<string>();
-  /** The nodes that have ever been managers. */
-  readonly wereManagers = new Set<string>();
+  /** The nodes that have ever been demoted. */
+  readonly demoted = new Set<string>();
   /** The version of each object's last write that was confirmed to a client. */
   readonly acknowledged = new Map<string, number>();
   /** Objects that a client asked to remove. The removal may happen much later. */
@@ -67,7 +67,8 @@ export class World {
     this.ledger = new Ledger((change) => {
       checkChange(this.ledger, change);
       const node = change.after && this.ledger.tables.node.get(change.after.id);
-      if (node?.role === 'manager') this.wereManagers.add(node.id);
+      // The role follows the spec in a later change.
+      if (node?.role === 'manager' && node.spec.Role === 'worker') this.demoted.add(node.id);
       if (this.#checkScheduled) return;
       this.#checkScheduled = true;
       this.clock.soon(() => {
