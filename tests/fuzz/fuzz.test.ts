@@ -126,6 +126,32 @@ describe('when a service is attached to a network', () => {
   });
 });
 
+it("accepts the task that an update creates on a drained node, in the place of one that wasn't restarted", () => {
+  const specOf = (changes: object) => ({
+    Labels: {},
+    TaskTemplate: { ContainerSpec: { Image: 'steady' }, ForceUpdate: 0, ...changes },
+    Mode: { Global: {} },
+    EndpointSpec: {},
+    UpdateConfig: { Parallelism: 1, Delay: 15e9, MaxFailureRatio: 0 },
+  });
+  const once = specOf({ ContainerSpec: { Image: 'crash' }, RestartPolicy: { Condition: 'none' } });
+  const { ledger } = runScenario({
+    shape: { seed: '0', managers: 1, workers: 1, spares: 0 },
+    operations: [
+      { do: 'create', name: 0, plan: { spec: once, network: undefined }, via: 0 },
+      { do: 'wait', milliseconds: 60_000 },
+      { do: 'update', which: 0, plan: { spec: specOf({}), network: undefined }, via: 0 },
+      { do: 'force', which: 0, via: 0 },
+      { do: 'wait', milliseconds: 7000 },
+      { do: 'availability', node: 0, value: 'drain', via: 0 },
+      { do: 'availability', node: 1, value: 'drain', via: 0 },
+    ],
+  });
+  expect(ledger.tasks.filter(({ desiredState }) => desiredState === 'running')).toMatchObject([
+    { status: { state: 'pending' } },
+  ]);
+});
+
 it('accepts a task that waits for a network that was removed before its service was created', () => {
   const spec = {
     Labels: {},

@@ -154,13 +154,14 @@ function global(ledger: Ledger, service: Service): string[] {
     const fit = meetsConstraints(service.spec.TaskTemplate.Placement?.Constraints, node);
     const expected = usable(node) && fit ? 1 : 0;
     const isWaiting = ledger.hasUsedStartFirst(service.id) && isHeldUp(ledger, service, node);
-    // A start-first update doesn't check a node again when its turn comes (recording 176).
-    if (isWaiting && expected === 0 && live.length === 1 && cameTooLate(live[0]!, node)) return [];
+    const isAbandoned = abandoned(ledger, service).some(({ nodeId }) => nodeId === node.id);
+    // An update doesn't check a node again when its turn comes (recording 176), if it has no old task to stop first.
+    const isUnchecked = isWaiting || (isAbandoned && isHeldUp(ledger, service, node));
+    if (isUnchecked && expected === 0 && live.length === 1 && cameTooLate(live[0]!, node)) return [];
     const length = isWaiting && live.length > 1 ? countDuringUpdate(ledger, service, node, here) : live.length;
     // A paused node keeps its task, even if it no longer meets the constraints. A node that got a certificate but never
     // reported has a task that waits for it.
     const mayHaveOne = node.spec.Availability === 'pause' || (fit && !node.description);
-    const isAbandoned = abandoned(ledger, service).some(({ nodeId }) => nodeId === node.id);
     if (length === expected || (length === 0 && isAbandoned) || (length <= 1 && mayHaveOne)) return [];
     return [`${service.spec.Name} has ${String(length)} tasks on node ${node.id} instead of ${String(expected)}`];
   });
