@@ -152,6 +152,31 @@ it("accepts the task that an update creates on a drained node, in the place of o
   ]);
 });
 
+it('accepts an empty slot while a completed update goes back to those that it skipped', () => {
+  const specOf = (changes: object, EndpointSpec = {}) => ({
+    Labels: {},
+    TaskTemplate: { ContainerSpec: { Image: 'steady' }, ForceUpdate: 0, ...changes },
+    Mode: { Replicated: { Replicas: 6 } },
+    EndpointSpec,
+    UpdateConfig: { Parallelism: 1, Delay: 30e9, MaxFailureRatio: 0 },
+  });
+  const once = specOf({ RestartPolicy: { Condition: 'none' } });
+  const onePerNode = specOf({}, { Ports: [{ TargetPort: 80, PublishedPort: 8080, PublishMode: 'host' }] });
+  const { ledger } = runScenario({
+    shape: { seed: '0', managers: 1, workers: 3, spares: 0 },
+    operations: [
+      { do: 'create', name: 0, plan: { spec: once, network: undefined }, via: 0 },
+      { do: 'wait', milliseconds: 5000 },
+      { do: 'update', which: 0, plan: { spec: onePerNode, network: undefined }, via: 0 },
+      { do: 'force', which: 0, via: 0 },
+      { do: 'power', machine: 1, on: false },
+      { do: 'wait', milliseconds: 20_000 },
+    ],
+  });
+  expect(ledger.services).toMatchObject([{ updateStatus: { state: 'completed' } }]);
+  expect(ledger.tasks.filter(({ desiredState }) => desiredState === 'running')).toHaveLength(5);
+});
+
 it('accepts a task that waits for a network that was removed before its service was created', () => {
   const spec = {
     Labels: {},

@@ -106,7 +106,8 @@ const isBlocked = (ledger: Ledger, service: Service): boolean =>
  * if it's deleted while the update waits (recording 175).
  */
 function abandoned(ledger: Ledger, service: Service): Task[] {
-  if (isUpdateComplete(service)) return [];
+  // The status stays "completed" while the update goes back to the slots that it skipped.
+  if (isUpdateComplete(service) && !hasUnstartedTask(ledger, service)) return [];
   const deleted = isBlocked(ledger, service) ? ledger.deletedTasksOf(service.id) : [];
   return [...ledger.tasksOf(service.id), ...deleted].filter(({ spec }) => !alwaysRestarts(spec));
 }
