@@ -1,10 +1,10 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { json } from 'node:stream/consumers';
 import { Classes } from '../src/features/classroom/server/classes.ts';
 import { statement } from '../src/features/classroom/server/database.ts';
 import { createClassServer } from '../src/features/classroom/server/http.ts';
 import { openPostgres } from '../src/features/classroom/server/postgres.ts';
-import { readBody } from '../src/features/classroom/server/requests.ts';
 import { openSqlite } from '../src/features/classroom/server/sqlite.ts';
 import { Watchers } from '../src/features/classroom/server/watchers.ts';
 
@@ -29,7 +29,7 @@ const server = createServer((request, response) => {
     handle(request, response);
     return;
   }
-  void readBody(request)
+  void (json(request) as Promise<Record<string, unknown>>)
     .then((body) =>
       database.write([
         statement(

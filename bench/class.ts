@@ -107,10 +107,10 @@ class SimulatedClasses {
     }
     for (let i = 0; i < boards; i++) {
       const { code, key } = made[i % classes]!;
-      const path = `/class/board?code=${code}&key=${key}`;
-      const board = request({ port: this.#port(i), host: '127.0.0.1', path }, (response) => response.resume());
+      const stream = { path: '/class/board/stream', method: 'POST', headers: { 'content-type': 'application/json' } };
+      const board = request({ port: this.#port(i), host: '127.0.0.1', ...stream }, (response) => response.resume());
       board.on('error', () => undefined);
-      board.end();
+      board.end(JSON.stringify({ code, key }));
       this.#boards.push(board);
     }
   }

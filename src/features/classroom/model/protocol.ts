@@ -9,8 +9,6 @@ export type { HandedInLab, HandInClaim };
 
 /** The folder of the server's addresses, from the root of the site. */
 export const classPath = 'class/';
-/** The cookie in which boards from before 1.0.0 may send their class's key. */
-export const keyCookie = (code: string): string => `swarmbox-key-${code}`;
 /** Raise this when a page of an older release could misread an answer. */
 export const protocolVersion = 1;
 /**

@@ -1,20 +1,47 @@
-import type { ServerResponse } from 'node:http';
+import type { Context } from 'hono';
+import { streamSSE, type SSEMessage, type SSEStreamingApi } from 'hono/streaming';
 import type { Watcher } from './watchers.ts';
 
 /** Milliseconds between two `here` events. A page that receives none for longer uses polling. */
 const beatEvery = 5_000;
-/** Bytes that may wait for a slow reader; beyond that the stream ends, and the page opens another one. */
+/** Characters that may wait for a slow reader; beyond that the stream ends, and the page opens another one. */
 const backlog = 1_000_000;
 
-function write(response: ServerResponse, text: string): void {
-  if (response.writableLength > backlog) response.destroy();
-  else if (!response.writableEnded) response.write(text);
+/** Events on their way to one page, in order. They can be sent before the response has begun. */
+class Outbox {
+  #begin!: (stream: SSEStreamingApi) => void;
+  #finish!: () => void;
+  readonly #stream = new Promise<SSEStreamingApi>((resolve) => (this.#begin = resolve));
+  readonly #finished = new Promise<void>((resolve) => (this.#finish = resolve));
+  #written: Promise<unknown> = this.#stream;
+  #waiting = 0;
+
+  send(event: SSEMessage & { data: string }): void {
+    if (this.#waiting > backlog) return void this.#stream.then((stream) => stream.abort());
+    this.#waiting += event.data.length;
+    this.#written = this.#written.then(async () => {
+      await (await this.#stream).writeSSE(event);
+      this.#waiting -= event.data.length;
+    });
+  }
+
+  /** Ends the stream after the events that are waiting. */
+  end(): void {
+    void this.#written.then(this.#finish);
+  }
+
+  /** Resolves when either side has ended the stream. */
+  writeTo(stream: SSEStreamingApi): Promise<void> {
+    stream.onAbort(this.#finish);
+    this.#begin(stream);
+    return this.#finished;
+  }
 }
 
 /** A server's open streams of server-sent events. */
 export class EventStreams {
   readonly #checkHealth: () => Promise<unknown>;
-  readonly #open = new Set<ServerResponse>();
+  readonly #open = new Set<Outbox>();
   #beats: ReturnType<typeof setInterval> | undefined;
   #isClosed = false;
 
@@ -23,44 +50,39 @@ export class EventStreams {
     this.#checkHealth = checkHealth;
   }
 
-  /** Answers with a stream, unless `watch` throws. */
-  async open(response: ServerResponse, watch: (watcher: Watcher<unknown>) => Promise<() => void>): Promise<void> {
-    // Events from before the response's head is sent.
-    const early: string[] = [];
-    const say = (text: string): void => {
-      if (response.headersSent) write(response, text);
-      else early.push(text);
-    };
+  /** Answers with a stream, unless `watch` throws. `watch` returns a function that stops it. */
+  async open(c: Context, watch: (watcher: Watcher<unknown>) => Promise<() => void> | (() => void)): Promise<Response> {
+    const outbox = new Outbox();
     const stop = await watch({
-      send: (news) => say(`data: ${JSON.stringify(news)}\n\n`),
+      send: (news) => outbox.send({ data: JSON.stringify(news) }),
       end: () => {
-        say('event: ended\ndata: {}\n\n');
-        if (response.headersSent) response.end();
+        outbox.send({ event: 'ended', data: '{}' });
+        outbox.end();
       },
     });
-    if (response.destroyed) return stop();
-    // `x-accel-buffering` keeps a proxy from holding small pieces back.
-    response.writeHead(200, { 'content-type': 'text/event-stream', 'x-accel-buffering': 'no' });
-    write(response, `retry: 1000\n\n${early.join('')}`);
-    if (this.#open.size === 0) this.#beats = setInterval(() => this.#beat(), beatEvery);
-    this.#open.add(response);
-    response.on('close', () => {
-      this.#open.delete(response);
+    // This keeps a proxy from holding small pieces back.
+    c.header('x-accel-buffering', 'no');
+    return streamSSE(c, async (stream) => {
+      if (this.#open.size === 0) this.#beats = setInterval(() => this.#beat(), beatEvery);
+      this.#open.add(outbox);
+      // The page may have left while `watch` was running.
+      if (c.req.raw.signal.aborted) stream.abort();
+      else if (!this.#isClosed) await outbox.writeTo(stream);
+      this.#open.delete(outbox);
       if (this.#open.size === 0) clearInterval(this.#beats);
       stop();
     });
-    if (this.#isClosed) response.end();
   }
 
   /** Ends every stream without an `ended` event, so that pages connect again. */
   close(): void {
     this.#isClosed = true;
-    for (const response of this.#open) response.end();
+    for (const outbox of this.#open) outbox.end();
   }
 
   #beat(): void {
     this.#checkHealth().then(
-      () => this.#open.forEach((response) => write(response, 'event: here\ndata: {}\n\n')),
+      () => this.#open.forEach((outbox) => outbox.send({ event: 'here', data: '{}' })),
       () => undefined,
     );
   }

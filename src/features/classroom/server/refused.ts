@@ -1,6 +1,7 @@
+import type { ContentfulStatusCode } from 'hono/utils/http-status';
 import type { Refusal } from '../model/protocol.ts';
 
-const statuses: Readonly<Record<Refusal, number>> = {
+const statuses: Readonly<Record<Refusal, ContentfulStatusCode>> = {
   'no such class': 404,
   'no such learner': 410,
   'door closed': 403,
@@ -33,7 +34,7 @@ export class Refused extends Error {
     this.isRemoved = isRemoved;
   }
 
-  get status(): number {
+  get status(): ContentfulStatusCode {
     return statuses[this.reason];
   }
 }

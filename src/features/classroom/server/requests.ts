@@ -1,8 +1,6 @@
-import type { IncomingMessage } from 'node:http';
-import { jsonIn } from '../../../text/json.ts';
 import { outcomes } from '../../on-call/model/shift/attempt.ts';
 import { formatShiftId, parseShiftId, shiftLengths } from '../../on-call/model/shift/id.ts';
-import { isPlain, type Plain } from '../../../lab/script/guards.ts';
+import type { Plain } from '../../../lab/script/guards.ts';
 import type { Input, LabHeader } from '../../../lab/index.ts';
 import {
   anything,
@@ -34,31 +32,8 @@ import { Refused } from './refused.ts';
 
 /* Reads every field of a request's body by a schema, since any program can send requests. */
 
-/** The most bytes of a body. */
-const maxBody = 1_000_000;
 /** The most bytes of a batch. One input can be as large as a whole lab, and base64 adds a third. */
 export const maxBatchBody = 1.5 * maxLabBytes;
-
-/** @throws Refused as soon as the stream has more bytes than the limit */
-export async function readText(stream: AsyncIterable<Uint8Array>, limit: number): Promise<string> {
-  const parts: Uint8Array[] = [];
-  let size = 0;
-  for await (const part of stream) {
-    size += part.length;
-    if (size > limit) throw new Refused('too large');
-    parts.push(part);
-  }
-  return Buffer.concat(parts).toString('utf8');
-}
-
-/** @throws Refused */
-export async function readBody(request: IncomingMessage, limit = maxBody): Promise<Plain> {
-  // Browsers let other sites' pages post forms, but JSON only after a preflight request, which this server refuses.
-  if (!/^application\/json\b/.test(request.headers['content-type'] ?? '')) throw new Refused('not understood');
-  const body = jsonIn(await readText(request, limit));
-  if (isPlain(body)) return body;
-  throw new Refused('not understood');
-}
 
 /**
  * The fields of a body.

@@ -14,6 +14,8 @@ afterAll(() => Promise.all(all.map(({ leave }) => leave())));
 
 const header = headerOf(topologyOf({ nodes: 1, managers: 1, swarm: false }), 'class');
 
+const json = { method: 'POST', headers: { 'content-type': 'application/json' } };
+
 /** A class server, started as by the command. */
 class Running {
   readonly #server: Server;
@@ -58,8 +60,8 @@ class Running {
   }
 
   /** The messages of a stream, one after another. */
-  async *stream(query: string): AsyncGenerator {
-    const response = await this.fetch(query);
+  async *stream(name: string, body: object): AsyncGenerator {
+    const response = await this.fetch(`${name}/stream`, { ...json, body: JSON.stringify(body) });
     expect(response.headers.get('content-type')).toBe('text/event-stream');
     let text = '';
     for await (const part of response.body!.pipeThrough(new TextDecoderStream())) {
@@ -142,14 +144,14 @@ describe.each(all)('the class server on $name', ({ name, open, empty }) => {
 
   test('sends news of learners to the board, and the teacher’s actions to learners, also through another server', async () => {
     const { code, key } = await server.post<{ code: string; key: string }>('create', { lesson: 'jobs' });
-    const board = other.stream(`board?code=${code}&key=${key}`);
+    const board = other.stream('board', { code, key });
     expect(await next<BoardNews>(board)).toMatchObject({ rows: [], doorOpen: true });
     const joined = await server.post<JoinAnswer>('join', { code, name: 'Ada' });
     expect(joined).toMatchObject({ name: 'Ada', settings: { lesson: 'jobs', keepDays: 7 }, actions: [], last: 0 });
     expect(await next<BoardNews>(board)).toMatchObject({ rows: [{ id: joined.id, name: 'Ada', inputs: 0 }] });
 
     const { token } = joined;
-    const actions = server.stream(`actions?token=${token}&heard=0`);
+    const actions = server.stream('actions', { token, heard: '0' });
     const news = next(actions);
     await other.post('act', { code, key, deed: { type: 'hint', text: '<b>Look</b>' } });
     expect(await news).toEqual([{ n: 1, deed: { type: 'hint', text: '<b>Look</b>' } }]);
@@ -210,7 +212,7 @@ describe.each(all)('the class server on $name', ({ name, open, empty }) => {
     const invalid = [{ type: 'fault', input: { type: 'mark', name: 'x' } }, { type: 'pause' }, 'pause', null];
     for (const action of invalid)
       await expect(server.post('act', { code, key, deed: action })).rejects.toThrow('400 not understood');
-    expect((await server.fetch(`board?code=${code}&key=x`)).status).toBe(403);
+    await expect(server.post('board/stream', { code, key: 'x' })).rejects.toThrow('403');
     expect(await (await server.fetch('')).json()).toEqual({
       swarmbox: 'class',
       version: 1,

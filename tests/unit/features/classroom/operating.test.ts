@@ -7,7 +7,6 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { backUp, readAddress, readPassword } from '../../../../src/features/classroom/cli/server-options.ts';
-import { keyCookie } from '../../../../src/features/classroom/model/protocol.ts';
 import { connectToClass } from '../../../../src/features/classroom/model/server-connection.ts';
 import { Classes } from '../../../../src/features/classroom/server/classes.ts';
 import { createClassServer } from '../../../../src/features/classroom/server/http.ts';
@@ -82,22 +81,19 @@ test('--address takes a web address, which may have a path', () => {
     expect(() => readAddress(text)).toThrow('must be a web address');
 });
 
-test('a closing server finishes its requests, and ends old and new streams without ending the class', async () => {
+test('a closing server finishes its requests, and ends its streams without ending the class', async () => {
   const { api, post, server, close } = await start();
   const { code, key } = await post<Teacher>('create', {});
   const open = (body: object) => fetch(`${api}board/stream`, { ...json, body: JSON.stringify(body) });
   expect((await open({ code, key: 'wrong' })).status).toBe(403);
-  const streams = [
-    await open({ code, key }),
-    await fetch(`${api}board?code=${code}`, { headers: { cookie: `${keyCookie(code)}=${key}` } }),
-  ];
+  const stream = await open({ code, key });
   const slow = request(`${api}join`, json);
   slow.write('{"code":');
   await once(server, 'request');
 
   const onClosed = vi.fn();
   const closing = close().then(onClosed);
-  for (const stream of streams) expect(await stream.text()).toMatch(/^retry: (?!.*event: ended)/s);
+  expect(await stream.text()).not.toContain('event: ended');
   expect((await fetch(`${api}health`)).status).toBe(503);
   expect(onClosed).not.toHaveBeenCalled();
   const [answer] = (await once(slow.end(`"${code}"}`), 'response')) as [IncomingMessage];

@@ -1,5 +1,4 @@
 import { jsonIn } from '../../../../text/json.ts';
-import { readText } from '../requests.ts';
 import { belongsTo, type Invitation } from './platforms.ts';
 
 /** What one request to a platform may take. */
@@ -22,6 +21,17 @@ export interface Answer {
   readonly headers: Headers;
 }
 
+async function readLimited(body: AsyncIterable<Uint8Array>): Promise<string> {
+  const parts: Uint8Array[] = [];
+  let size = 0;
+  for await (const part of body) {
+    size += part.length;
+    if (size > callLimits.bytes) throw new Error('too large');
+    parts.push(part);
+  }
+  return Buffer.concat(parts).toString('utf8');
+}
+
 /**
  * The only way in which the server calls out. It follows no redirect, since that could lead anywhere.
  * @throws CallFailed
@@ -40,7 +50,7 @@ export async function call(
       redirect: 'manual',
       signal: AbortSignal.timeout(callLimits.milliseconds),
     });
-    const text = response.body ? await readText(response.body, callLimits.bytes) : '';
+    const text = response.body ? await readLimited(response.body) : '';
     if (response.ok) return { body: jsonIn(text), headers: response.headers };
     const said = text.trimStart().startsWith('<') ? '' : text.replaceAll(/[\s\p{C}]+/gu, ' ').slice(0, 200);
     throw new CallFailed(`${place} answered ${response.status} ${said}`.trim(), response.status);

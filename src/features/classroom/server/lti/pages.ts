@@ -1,4 +1,5 @@
-import type { ServerResponse } from 'node:http';
+import type { Context } from 'hono';
+import type { ContentfulStatusCode } from 'hono/utils/http-status';
 import { attributeText } from '../../../../text/html-text.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { ltiWords } from '../../words/index.ts';
@@ -36,7 +37,7 @@ export interface Page {
   readonly body: Html;
   /** Constant code, which reads its data from the body. */
   readonly script?: string;
-  readonly status?: number;
+  readonly status?: ContentfulStatusCode;
 }
 
 const styles = `:root { color-scheme: light dark; font: 15px/1.5 system-ui, sans-serif; word-break: keep-all }
@@ -49,22 +50,16 @@ button { padding-inline: 18px; border: 0; border-radius: 6px; background: #02647
 pre { white-space: pre-wrap; overflow-wrap: anywhere }
 form:not(:has(option[value=shift]:checked)) .shift { display: none }`;
 
-export function sendPage(
-  response: ServerResponse,
-  locale: Locale,
-  { title, body, script = '', status = 200 }: Page,
-): void {
+export function sendPage(c: Context, locale: Locale, { title, body, script = '', status = 200 }: Page): Response {
   const nonce = newSecret();
   const page = markup`<!doctype html><html lang="${locale}"><meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1"><title>${title}</title><link rel="icon" href="data:,">
 <style nonce="${nonce}">${new Html(styles)}</style><main><h1>${title}</h1>${body}</main>
 <script nonce="${nonce}">${new Html(script)}</script></html>`;
-  response.writeHead(status, {
-    'content-type': 'text/html; charset=utf-8',
+  return c.html(page.text, status, {
     'content-security-policy': `default-src 'none'; img-src data:; style-src 'nonce-${nonce}'; script-src 'nonce-${nonce}'; base-uri 'none'`,
     'referrer-policy': 'no-referrer',
   });
-  response.end(page.text);
 }
 
 const hidden = (fields: Iterable<readonly [string, string]>): Html[] =>

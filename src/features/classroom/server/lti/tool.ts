@@ -1,9 +1,10 @@
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import { Hono, type Context } from 'hono';
 import { localeOf } from '../../../../i18n/text.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import type { Classes } from '../classes.ts';
+import { languageFor } from '../front-door.ts';
+import { limitBody } from '../guards.ts';
 import { Refused } from '../refused.ts';
-import { readText } from '../requests.ts';
 import { CallFailed } from './call.ts';
 import { roleOf, type DeepLinkingLaunch, type ResourceLinkLaunch } from './claims.ts';
 import { assignmentFor, classFor, learnerToken, renewStaffKey } from './courses.ts';
@@ -59,31 +60,28 @@ export class LtiTool {
     this.scores = new ScoreQueue(database, this.#tools.services, now);
   }
 
-  /** @param name the address's last part */
-  async answer(name: string, request: IncomingMessage, response: ServerResponse): Promise<void> {
-    if (name === 'keys') {
-      const keys = JSON.stringify(await this.#tools.key.publicKeys());
-      return void response.writeHead(200, { 'content-type': 'application/json' }).end(keys);
-    }
-    const visit = {
-      fields: new URLSearchParams(),
-      language: this.#languageFor(request.headers['accept-language']) ?? this.#options.languages[0]!,
-    };
-    try {
-      const form =
-        request.method === 'POST' ? await readText(request, maxFormBytes) : /\?(.*)/s.exec(request.url ?? '')?.[1];
-      visit.fields = new URLSearchParams(form);
-      const next = await this.#route(
-        request.method === 'POST' || ['login', 'register'].includes(name) ? name : '',
-        visit,
+  /** The routes below `lti/`. */
+  pages(): Hono {
+    const pages = new Hono();
+    pages.get('/keys', async (c) => c.json(await this.#tools.key.publicKeys()));
+    pages.all('/:name', limitBody(maxFormBytes), async (c) => {
+      const [name, isPosted] = [c.req.param('name'), c.req.method === 'POST'];
+      const fields = new URLSearchParams(isPosted ? await c.req.text() : new URL(c.req.url).search);
+      const visit = { fields, language: this.#languageOf(c) };
+      const next = await this.#route(isPosted || ['login', 'register'].includes(name) ? name : '', visit).catch(
+        (error: unknown) => refusalPage(localeOf(visit.language), this.#refusalFor(error)),
       );
-      if (typeof next === 'string') response.writeHead(303, { location: `../../${visit.language}/${next}` }).end();
-      else sendPage(response, localeOf(visit.language), next);
-    } catch (error) {
-      if (!request.complete) response.setHeader('connection', 'close');
-      const locale = localeOf(visit.language);
-      sendPage(response, locale, refusalPage(locale, this.#refusalFor(error)));
-    }
+      return typeof next === 'string'
+        ? c.redirect(`../../${visit.language}/${next}`, 303)
+        : sendPage(c, localeOf(visit.language), next);
+    });
+    pages.onError((error, c) => {
+      const locale = localeOf(this.#languageOf(c));
+      // The rest of a too large body isn't read, so the connection can't be used again.
+      c.header('connection', 'close');
+      return sendPage(c, locale, refusalPage(locale, this.#refusalFor(error)));
+    });
+    return pages;
   }
 
   #refusalFor(error: unknown): LtiRefusal {
@@ -94,9 +92,9 @@ export class LtiTool {
     return new LtiRefusal(reason || 'busy');
   }
 
-  #languageFor(wanted = ''): string | undefined {
-    const [code] = /^[a-z]*/.exec(wanted.toLowerCase())!;
-    return this.#options.languages.find((each) => each.split('-')[0] === code);
+  #languageOf({ req }: Context): string {
+    const { languages } = this.#options;
+    return languageFor(req.header('accept-language'), languages) ?? languages[0]!;
   }
 
   /** Resolves to a page of the server's own, or to the path of one of the site's. */
@@ -114,7 +112,7 @@ export class LtiTool {
     }
     if (name !== 'enter') throw new LtiRefusal('openInLms');
     const { platform, launch } = await acceptLaunch(this.#tools, fields);
-    visit.language = this.#languageFor(launch.launch_presentation.locale) ?? visit.language;
+    visit.language = languageFor(launch.launch_presentation.locale, this.#options.languages) ?? visit.language;
     return launch.message_type === 'LtiDeepLinkingRequest'
       ? this.#picker(platform, launch, localeOf(visit.language))
       : this.#enter(platform, launch);
