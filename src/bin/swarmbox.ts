@@ -12,6 +12,10 @@ const commands: Readonly<Record<string, { is: string; run: () => Promise<unknown
     is: "Host a class and watch every learner's cluster live",
     run: () => import('./commands/class.ts'),
   },
+  classes: {
+    is: "List or delete a server's classes, or reissue a teacher's link",
+    run: () => import('./commands/classes.ts'),
+  },
   lti: { is: 'Connect a class server to an LMS', run: () => import('./commands/lti.ts') },
   grade: { is: 'Grade hand-in files by replaying them', run: () => import('./commands/grade.ts') },
   new: { is: 'Create your own course', run: () => import('./commands/new.ts') },

@@ -6,6 +6,7 @@ import { ErrorLog } from '../../features/classroom/server/error-log.ts';
 import { Watchers } from '../../features/classroom/server/watchers.ts';
 import { GradingQueue } from '../../features/classroom/server/marks/grading-queue.ts';
 import { LtiTool } from '../../features/classroom/server/lti/tool.ts';
+import { ownPassword } from '../../features/classroom/server/operator.ts';
 import { terminalText } from '../../text/escape.ts';
 import { longestTerm } from '../../features/classroom/model/term.ts';
 import type { PublishedLesson } from '../../lessons/formats/data.ts';
@@ -27,9 +28,11 @@ const usage = `usage: swarmbox class [OPTIONS]
   --database D   a SQLite file, created if needed (default: swarmbox-class.db), or postgres://USER:PASSWORD@HOST/NAME
   --address URL  the address at which learners reach the server, for links and QR codes (default: its IP address)
   --password-file FILE
-                 only let teachers who know the password in FILE create classes
+                 the password for creating classes (default: the server makes one, and prints a link with it)
   --max-days N   how many days ahead teachers can set a class's last day (default: 366, the most)
-  --keep-expired don't delete classes whose time is up, so that you can rescue one from a backup
+  --retention-days N
+                 delete each class N days after it has ended (default: keep it until its teacher deletes it)
+  --keep-expired don't delete classes whose date has come, so that you can rescue one from a backup
   --backup FILE  copy the SQLite database to FILE and exit; this is safe while a server is using it
   --proxy        trust X-Forwarded-For, when running behind a reverse proxy
   --open         open the teacher's page in your browser
@@ -45,6 +48,7 @@ const { values } = readOptions(usage, {
     address: { type: 'string' },
     'password-file': { type: 'string' },
     'max-days': { type: 'string', default: String(longestTerm) },
+    'retention-days': { type: 'string' },
     'keep-expired': { type: 'boolean', default: false },
     backup: { type: 'string' },
     proxy: { type: 'boolean', default: false },
@@ -54,7 +58,7 @@ const { values } = readOptions(usage, {
   },
 });
 
-/** Milliseconds between two looks for classes that have expired, and for work to grade or scores to send. */
+/** Milliseconds between two looks for classes to delete, and for work to grade or scores to send. */
 const [sweepEvery, gradeEvery] = [60_000, 1_000];
 
 /** The address by which other devices in the room reach this machine, as far as the program can find out. */
@@ -97,11 +101,13 @@ if (values.backup !== undefined) {
   process.exit(0);
 }
 
-const password = values['password-file'] === undefined ? undefined : readPassword(values['password-file']);
+const chosenPassword = values['password-file'] === undefined ? undefined : readPassword(values['password-file']);
 const publicAddress = values.address === undefined ? undefined : readAddress(values.address);
 const port = wholeOf('port', values.port, 0, 65_535);
 const simulated = wholeOf('rehearse', values.rehearse, 0, 40);
 const maxDays = wholeOf('max-days', values['max-days'], 1, longestTerm);
+const retention = values['retention-days'];
+const retentionDays = retention === undefined ? undefined : wholeOf('retention-days', retention, 1, 36_500);
 const { languages, lessons, challenges, title, published, build } = await openCourse(values.course);
 const ids = [...lessons.keys()];
 const rehearsedId = values.lesson ?? (values.course === undefined ? 'service-modes' : ids[0]!);
@@ -110,8 +116,10 @@ const folder = await build();
 const report = (line: string): void => void process.stderr.write(`${new Date().toISOString()} ${line}\n`);
 const log = new ErrorLog(report);
 const database = log.watch(await openDatabase(values.database));
+const password = chosenPassword ?? (await ownPassword(database));
 const classes = new Classes(database, Date.now, {
   maxDays,
+  retentionDays,
   findLesson: lessonFinder(published),
   onDelete: ({ code, learners, reason }) => report(`Deleted class ${code} (learners: ${learners}) because ${reason}`),
 });
@@ -144,11 +152,14 @@ const host = values.host === '0.0.0.0' || values.host === '::' ? addressInRoom()
 const local = `http://${host.includes(':') ? `[${host}]` : host}:${listening}`;
 const address = publicAddress ?? local;
 site.address = address;
+// A password that the operator has chosen may be in use elsewhere, so it stays out of the log.
+const teachersLink = (language: string): string =>
+  `${address}/${language}/teach/${chosenPassword === undefined ? `#password=${password}` : ''}`;
 process.stdout.write(`${renderUnicodeCompact(address)}
 
 Swarmbox   ${packageVersion()}
 Learners   ${address}
-Teachers   ${languages.map((language) => `${address}/${language}/teach/`).join('   ')}
+Teachers   ${languages.map(teachersLink).join('\n           ')}
 (Ctrl-C ends it; learners' progress stays in the database)
 `);
 if (simulated > 0) {
@@ -156,7 +167,7 @@ if (simulated > 0) {
   const lesson = await rehearsed();
   const { code, key } = await simulateClass(lesson, simulated, `${local}/`, password);
   process.stdout.write(`Rehearsal  ${address}/${languages[0]}/board/#${code}.${key}\n`);
-} else if (values.open) openBrowser(`${address}/${languages[0]}/teach/`);
+} else if (values.open) openBrowser(teachersLink(languages[0]!));
 
 // The log already has the database's errors, and the next sweep tries again.
 const sweep = (): void => void classes.sweep().catch(() => undefined);

@@ -1,6 +1,5 @@
-import { existsSync } from 'node:fs';
 import { fail, readOptions } from '../../cli/options.ts';
-import { isPostgres, openDatabase, readAddress } from '../../features/classroom/cli/server-options.ts';
+import { openServersDatabase, readAddress } from '../../features/classroom/cli/server-options.ts';
 import type { Database } from '../../features/classroom/server/database.ts';
 import {
   allPlatforms,
@@ -27,7 +26,7 @@ const usage = `usage: swarmbox lti ACTION [OPTIONS]
                  accept another deployment of a registered LMS, or with --origin, another of its addresses
   list           list the registered LMSs, each with its PLATFORM ID
   remove PLATFORM
-                 stop accepting an LMS. Its classes stay until their time is up
+                 stop accepting an LMS. Its classes stay
 Options:
   --address URL  the address at which browsers and the LMS reach the class server
   --database D   the class server's (default: swarmbox-class.db)
@@ -133,10 +132,7 @@ const actions: Readonly<Record<string, (database: Database) => Promise<string[]>
 async function run(): Promise<string[]> {
   if (action === 'urls') return urls();
   if (!Object.hasOwn(actions, action) || positionals.length > 2) fail(usage);
-  // A link for a database that no server uses would only be refused later.
-  if (!isPostgres(values.database) && !existsSync(values.database))
-    fail(`${values.database} doesn't exist. Start the class server first, and give both commands the same --database.`);
-  const database = await openDatabase(values.database);
+  const database = await openServersDatabase(values.database);
   return actions[action]!(database).finally(database.close);
 }
 

@@ -21,7 +21,7 @@ test('24 learners, their whole commands and the hint box are in view', async ({ 
   const working = Array.from({ length: 23 }, (_, i) => learner(`Learner ${i + 1}`));
   await stageClass(page, {
     rows: [...working, learner('Ada', { heldSince: now - 9 * minute })],
-    deleteAt: now + 60 * minute,
+    term: { endsAt: now + 60 * minute },
     lasting: [
       {
         type: 'agenda',
@@ -48,7 +48,7 @@ test('24 learners, their whole commands and the hint box are in view', async ({ 
 test('the teacher keeps their place while the class moves', { tag: '@full' }, async ({ page }) => {
   const report = await stageClass(page, {
     rows: [learner('Ada', { hand: true }), learner('Ben'), learner('Cho'), learner('Dan')],
-    deleteAt: now + minute,
+    term: { endsAt: now + 30 * minute },
   });
   await page.goto(`/en/${address}`);
   const [hint, ada] = [
@@ -73,7 +73,7 @@ test('the teacher keeps their place while the class moves', { tag: '@full' }, as
   await expect(hint).toHaveValue('My own words');
   expect(await violations(page)).toEqual([]);
 
-  await page.getByRole('button', { name: fill(w.expiresSoon, { date: '' }) }).click();
+  await page.getByRole('button', { name: fill(w.endsOn, { date: '' }) }).click();
   await page.reload();
   await expect(page.getByRole('tab', { selected: true })).toHaveText(w.tabs.settings);
   await page.getByRole('tab', { selected: true }).press('Home');

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { fail } from '../../../cli/options.ts';
 import { readText } from '../../../cli/read-text.ts';
 import { backUpSqlite } from '../server/backup.ts';
@@ -7,7 +8,7 @@ import { openSqlite } from '../server/sqlite.ts';
 
 /* The options of `swarmbox class` for operators. Each function ends the program with a message if it can't go on. */
 
-export const isPostgres = (database: string): boolean => /^postgres(ql)?:\/\//.test(database);
+const isPostgres = (database: string): boolean => /^postgres(ql)?:\/\//.test(database);
 
 export async function openDatabase(database: string): Promise<Database> {
   try {
@@ -16,6 +17,13 @@ export async function openDatabase(database: string): Promise<Database> {
     // Do not print the address of a database, which contains its password.
     return fail(`Can't open the database${isPostgres(database) ? '' : ` ${database}`}: ${(error as Error).message}`);
   }
+}
+
+/** For commands that work beside a server. Changing a database that no server uses would only confuse. */
+export function openServersDatabase(database: string): Promise<Database> {
+  if (!isPostgres(database) && !existsSync(database))
+    fail(`${database} doesn't exist. Start the class server first, and give both commands the same --database.`);
+  return openDatabase(database);
 }
 
 /** Reads `--password-file`. */

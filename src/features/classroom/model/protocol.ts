@@ -24,10 +24,19 @@ export const maxLearners = 500;
 export interface ClassSettings {
   /** The folder of the lesson or challenge that learners start with; without one they get a free lab. */
   readonly lesson?: string;
-  /** Days after the last input until everything is deleted, unless the class has a fixed end. */
+  /** Days after the last input until the class ends, unless it has a fixed end. */
   readonly keepDays: number;
-  /** When everything is deleted, in milliseconds since 1970. */
+  /** When the class ends, in milliseconds since 1970. */
   readonly endsAt?: number;
+}
+
+/** When a class becomes read-only and when it's deleted, as things stand. Times are milliseconds since 1970. */
+export interface Term {
+  readonly endsAt: number;
+  /** The date on which the teacher has chosen to have it deleted. */
+  readonly deleteAt?: number;
+  /** When the operator's retention period is over. With neither date, it's kept until its teacher deletes it. */
+  readonly retainedUntil?: number;
 }
 
 /** How far a learner is in a lesson, as their own page sees it. */
@@ -200,8 +209,7 @@ export interface BoardNews {
   readonly doorOpen: boolean;
   /** Servers before 1.0.0 may omit it. */
   readonly settings?: ClassSettings;
-  /** When the class will be deleted, as things stand. Servers before 1.0.0 may omit it. */
-  readonly deleteAt?: number;
+  readonly term?: Term;
   /** The teacher's actions that are still in effect, such as a pause. */
   readonly lasting: readonly TeacherAction[];
 }
@@ -226,6 +234,8 @@ export interface JoinAnswer {
   readonly token: string;
   readonly name: string;
   readonly settings: ClassSettings;
+  readonly term: Term;
+  readonly hasEnded: boolean;
   /** The teacher's actions that are still in effect, such as a pause. */
   readonly actions: readonly Action[];
   /** The number of the last action. */
@@ -260,6 +270,8 @@ export type Refusal =
   | 'no such learner'
   | 'door closed'
   | 'class full'
+  /** The class is read-only. */
+  | 'class ended'
   /** The hand-in is for a shift that isn't assigned, or for an exam that has ended or whose time is up. */
   | 'shift over'
   | 'not allowed'
@@ -271,6 +283,8 @@ export type Refusal =
   /** The class would end in the past, or later than the server allows. */
   | 'date passed'
   | 'too long'
+  /** The class would be deleted before it ends. */
+  | 'deleted too soon'
   /** An archive can't be imported. */
   | 'class exists'
   | 'damaged archive'

@@ -142,7 +142,7 @@ export class Sender {
         upload.giveUp();
         return 'again';
       }
-      if (reason === 'no such learner') onEnded();
+      if (reason === 'no such learner' || reason === 'class ended') onEnded();
       upload.failed(slice);
       return 'failed';
     }

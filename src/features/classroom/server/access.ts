@@ -35,14 +35,14 @@ export async function assistantKey(database: Database, code: string, key: string
 async function setKeys(
   database: Database,
   code: string,
-  key: string,
+  keyHash: string,
   next: string,
   salt: string | null,
 ): Promise<void> {
   const update = condition(
     'UPDATE classes SET key_hash = $3, assistant_salt = $4, assistant_hash = $5 WHERE code = $1 AND key_hash = $2',
     code,
-    hash(key),
+    keyHash,
     hash(next),
     salt,
     salt && hash(assistantKeyOf(next, salt)),
@@ -51,12 +51,12 @@ async function setKeys(
 }
 
 /** Also withdraws the assistant's link, since whoever had the old key could have copied it. */
-export const replaceTeacherKey = (database: Database, code: string, key: string, next: string): Promise<void> =>
-  setKeys(database, code, key, next, null);
+export const replaceTeacherKey = (database: Database, code: string, keyHash: string, next: string): Promise<void> =>
+  setKeys(database, code, keyHash, next, null);
 
 /** Creates the assistant's link, or replaces it. */
 export const replaceAssistantKey = (database: Database, code: string, key: string): Promise<void> =>
-  setKeys(database, code, key, key, newSecret());
+  setKeys(database, code, hash(key), key, newSecret());
 
 export const withdrawAssistantKey = (database: Database, code: string, key: string): Promise<void> =>
-  setKeys(database, code, key, key, null);
+  setKeys(database, code, hash(key), key, null);

@@ -13,7 +13,7 @@ export const tokenOwner =
  */
 export async function callerOf(database: Database, token: string, lesson = ''): Promise<Caller> {
   const [caller] = await database.read<Caller>(
-    `SELECT learners.*, classes.settings, classes.used,
+    `SELECT learners.*, classes.settings, classes.used, classes.ends_at,
         (SELECT max(n) FROM actions WHERE class = learners.class) AS last_action,
         (SELECT body FROM records WHERE learner = learners.id AND lesson = $2) AS record
       FROM learners JOIN classes ON classes.code = learners.class

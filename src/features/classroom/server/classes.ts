@@ -12,7 +12,7 @@ import {
   type TeacherAction,
 } from '../model/protocol.ts';
 import { isHelp, type Role } from '../model/access.ts';
-import { deletionTime, longestTerm } from '../model/term.ts';
+import { deletionOf, endingTime, longestTerm } from '../model/term.ts';
 import { roleIn } from './access.ts';
 import { actionsAfter, consequences, lastingActions } from './actions.ts';
 import { callerOf } from './caller.ts';
@@ -26,15 +26,17 @@ import { newCode } from './names.ts';
 import { recordsIn } from './records.ts';
 import { Refused } from './refused.ts';
 import { eraseLearner, removedFrom, removeLearner, restoreLearner } from './removal.ts';
-import { classRow, rowFrom, type ClassRow, type StoredLearner } from './rows.ts';
+import { classRow, rowFrom, type Caller, type ClassRow, type StoredLearner } from './rows.ts';
 import { hash, newSecret } from './secrets.ts';
-import { checkEnd, deleteClass, type Deletion } from './term.ts';
+import { checkEnd, deleteClass, setTerm, termOf, type Deletion } from './term.ts';
 
 /* What teachers and learners can do in a class. All of its state is in the database. */
 
 interface Options {
   /** How many days ahead a teacher can set a class's end. */
   readonly maxDays?: number;
+  /** For how many days a class is kept after it has ended. By default, until its teacher deletes it. */
+  readonly retentionDays?: number | undefined;
   readonly findLesson?: LessonFinder;
   readonly onDelete?: (deletion: Deletion) => void;
 }
@@ -46,6 +48,7 @@ export class Classes {
 
   readonly maxDays: number;
   readonly findLesson: LessonFinder;
+  readonly #retentionDays: number | undefined;
   readonly #onDelete: Options['onDelete'];
 
   constructor(database: Database, now: () => number = Date.now, options: Options = {}) {
@@ -53,6 +56,7 @@ export class Classes {
     this.now = now;
     this.maxDays = options.maxDays ?? longestTerm;
     this.findLesson = options.findLesson ?? (() => Promise.resolve(undefined));
+    this.#retentionDays = options.retentionDays;
     this.#onDelete = options.onDelete;
   }
 
@@ -66,13 +70,13 @@ export class Classes {
       const code = newCode();
       await this.database.write([
         statement(
-          `INSERT INTO classes (code, key_hash, settings, door_open, created, used, delete_at)
+          `INSERT INTO classes (code, key_hash, settings, door_open, created, used, ends_at)
           VALUES ($1, $2, $3, 1, $4, $4, $5) ON CONFLICT DO NOTHING`,
           code,
           hash(key),
           JSON.stringify(settings),
           now,
-          deletionTime(settings, now),
+          endingTime(settings, now),
         ),
       ]);
       // Another class may have the code already.
@@ -94,6 +98,8 @@ export class Classes {
       name: caller.name,
       code: caller.class,
       settings: JSON.parse(caller.settings) as ClassSettings,
+      term: termOf(await classRow(this.database, caller.class), this.#retentionDays),
+      hasEnded: caller.ends_at <= this.now(),
       actions: await lastingActions(this.database, caller.class, this.now()),
       last: caller.last_action ?? 0,
     };
@@ -195,33 +201,40 @@ export class Classes {
     await eraseLearner(this.database, code, learner);
   }
 
-  /** Ends a class, and deletes all of its data. */
+  /** Makes a class read-only, unless it already is. */
   async end(code: string, key: string): Promise<void> {
     await this.checkTeacher(code, key);
-    await this.#delete(code, 'its teacher ended it');
+    const { ends_at } = await classRow(this.database, code);
+    await setTerm(this.database, code, { endsAt: Math.min(ends_at, this.now()) });
   }
 
-  /** Deletes the classes whose time is up. */
+  /** Deletes a class with all of its data. */
+  async delete(code: string, key: string): Promise<void> {
+    await this.checkTeacher(code, key);
+    await this.#delete(code, 'its teacher deleted it');
+  }
+
+  /** Deletes the classes whose teacher's date has come, and those whose retention period is over. */
   async sweep(): Promise<void> {
     const now = this.now();
-    for (const { code, settings } of await this.database.read<ClassRow>(
-      'SELECT * FROM classes WHERE delete_at <= $1',
-      now,
-    )) {
-      const { endsAt } = JSON.parse(settings) as ClassSettings;
-      await this.#delete(code, endsAt === undefined ? 'it was idle for too long' : 'its last day has passed', now);
+    for (const found of await this.database.read<ClassRow>('SELECT * FROM classes WHERE ends_at <= $1', now)) {
+      const deletion = deletionOf(termOf(found, this.#retentionDays));
+      if (!deletion || deletion.at > now) continue;
+      const reason =
+        deletion.by === 'teacher' ? 'the date for its deletion has passed' : 'its retention period is over';
+      await this.#delete(found.code, reason, found);
     }
   }
 
-  async #delete(code: string, reason: string, expiredBy?: number): Promise<void> {
-    const learners = await deleteClass(this.database, code, expiredBy);
+  async #delete(code: string, reason: string, dates?: ClassRow): Promise<void> {
+    const learners = await deleteClass(this.database, code, dates);
     if (learners !== undefined) this.#onDelete?.({ code, learners, reason });
   }
 
-  /** All learners of a class, in the order in which they joined; undefined where it has ended. */
+  /** All learners of a class, in the order in which they joined; undefined if it has been deleted. */
   async rows(
     code: string,
-  ): Promise<Pick<BoardNews, 'rows' | 'removed' | 'doorOpen' | 'settings' | 'deleteAt' | 'lasting'> | undefined> {
+  ): Promise<Pick<BoardNews, 'rows' | 'removed' | 'doorOpen' | 'settings' | 'term' | 'lasting'> | undefined> {
     const [found] = await this.database.read<ClassRow>('SELECT * FROM classes WHERE code = $1', code);
     if (!found) return undefined;
     const stored = await this.database.read<StoredLearner>(
@@ -236,7 +249,7 @@ export class Classes {
       removed: await removedFrom(this.database, code),
       doorOpen: found.door_open === 1,
       settings: JSON.parse(found.settings) as ClassSettings,
-      deleteAt: found.delete_at,
+      term: termOf(found, this.#retentionDays),
       lasting: actions.map(({ deed: action }) => action),
     };
   }
@@ -276,7 +289,7 @@ export class Classes {
   }
 
   /** The learner with this token, and their class. */
-  async whoIs(token: string): Promise<{ id: string; class: string }> {
+  async whoIs(token: string): Promise<Pick<Caller, 'id' | 'class' | 'ends_at'>> {
     return callerOf(this.database, token);
   }
 }

@@ -15,10 +15,11 @@ export async function runningExam(
 }
 
 /** Whether any class is taking this shift as an exam. Pages ask even outside a class, since a learner could leave it. */
-export async function isExamRunning(database: Database, shift: string): Promise<boolean> {
+export async function isExamRunning(database: Database, shift: string, now: number): Promise<boolean> {
   const classes = await database.read<{ class: string }>(
-    'SELECT class FROM assignments WHERE item = $1',
+    'SELECT class FROM assignments JOIN classes ON code = class WHERE item = $1 AND ends_at > $2',
     shiftItem(shift),
+    now,
   );
   for (const { class: code } of classes) if ((await runningExam(database, code))?.shift === shift) return true;
   return false;

@@ -1,4 +1,4 @@
-import { boolean, count, matching, text } from '../../../lab/script/schema.ts';
+import { boolean, count, matching, optional, text } from '../../../lab/script/schema.ts';
 import { teacherKeyPattern } from '../model/access.ts';
 import { handInName } from '../model/protocol.ts';
 import { assistantKey, replaceAssistantKey, replaceTeacherKey, visibleTo, withdrawAssistantKey } from './access.ts';
@@ -6,6 +6,8 @@ import { archiveRoutes } from './archive/routes.ts';
 import type { Classes } from './classes.ts';
 import { marksRoutes } from './marks/routes.ts';
 import { peopleRoutes } from './people/routes.ts';
+import { readOnlyAfterEnd } from './read-only.ts';
+import { Refused } from './refused.ts';
 import {
   actionFields,
   batch,
@@ -14,32 +16,35 @@ import {
   joining,
   learner,
   maxBatchBody,
+  orNull,
   part,
   settings,
   teacher,
   time,
 } from './requests.ts';
 import { route, teacherRoute, type Routes } from './route.ts';
-import { checkEnd, setEnd } from './term.ts';
+import { hash } from './secrets.ts';
+import { checkEnd, setTerm } from './term.ts';
 
 const large = { maxBytes: maxBatchBody };
 
 /** Everything that pages can post to the server. */
 export function routesOf(classes: Classes): Routes {
-  return {
+  return readOnlyAfterEnd(classes, {
     ...peopleRoutes(classes),
     ...marksRoutes(classes),
     ...archiveRoutes(classes),
     create: route(settings, ({ keepDays = 7, ...rest }) => classes.create({ ...rest, keepDays }), {
       needsPassword: true,
     }),
-    term: teacherRoute(classes, { endsAt: time }, ({ code, endsAt }) => {
-      checkEnd(endsAt, classes.maxDays, classes.now());
-      return setEnd(classes.database, code, endsAt);
+    term: teacherRoute(classes, { endsAt: optional(time), deleteAt: optional(orNull(time)) }, ({ code, ...dates }) => {
+      if (dates.endsAt !== undefined) checkEnd(dates.endsAt, classes.maxDays, classes.now());
+      if ((dates.deleteAt ?? Infinity) <= classes.now()) throw new Refused('date passed');
+      return setTerm(classes.database, code, dates);
     }),
     // The page chooses the new key, so that a lost answer can't lock the teacher out.
     'replace-key': teacherRoute(classes, { newKey: matching(teacherKeyPattern, 'a key') }, ({ code, key, newKey }) =>
-      replaceTeacherKey(classes.database, code, key, newKey),
+      replaceTeacherKey(classes.database, code, hash(key), newKey),
     ),
     assistant: teacherRoute(classes, {}, async ({ code, key }) => ({
       key: await assistantKey(classes.database, code, key),
@@ -73,6 +78,7 @@ export function routesOf(classes: Classes): Routes {
     restore: route({ ...teacher, learner: text(200) }, ({ code, key, learner: id }) => classes.restore(code, key, id)),
     erase: route({ ...teacher, learner: text(200) }, ({ code, key, learner: id }) => classes.erase(code, key, id)),
     end: route(teacher, ({ code, key }) => classes.end(code, key)),
+    delete: route(teacher, ({ code, key }) => classes.delete(code, key)),
     lab: route({ ...teacher, ...part, learner: text(200) }, ({ code, key, learner: id, from, lab }) =>
       classes.labFor(code, key, id, from, lab),
     ),
@@ -86,5 +92,5 @@ export function routesOf(classes: Classes): Routes {
     actions: route({ ...learner, heard: count }, async ({ token, heard }) =>
       classes.actionsFor(await classes.whoIs(token), heard),
     ),
-  };
+  });
 }

@@ -13,7 +13,8 @@ export interface ClassRow {
   settings: string;
   door_open: number;
   used: number;
-  delete_at: number;
+  ends_at: number;
+  delete_at: number | null;
 }
 
 export interface StoredLearner {
@@ -38,6 +39,7 @@ export interface StoredLearner {
   removed: number | null;
   identity: string | null;
   extra_minutes: number;
+  former_ids: string;
 }
 
 /** The JSON in the column `standing`. */
@@ -47,6 +49,7 @@ type StoredProgress = LearnerProgress & Pick<LearnerRow, 'commandSince'>;
 export interface Caller extends StoredLearner {
   settings: string;
   used: number;
+  ends_at: number;
   last_action: number | null;
   /** The learner's record of the lesson that the request is about. */
   record: string | null;

@@ -126,6 +126,18 @@ const changes: readonly (readonly Sql[])[] = [
       PRIMARY KEY (class, link, subject))`,
     'CREATE INDEX lti_scores_waiting ON lti_scores (retry_at) WHERE stamp > delivered',
   ],
+  [
+    // A class used to be deleted when it ended. It now becomes read-only then, and has a date for its deletion only if
+    // its teacher has chosen one, or if it's an unfinished import.
+    'DROP INDEX IF EXISTS classes_delete_at',
+    'ALTER TABLE classes RENAME COLUMN delete_at TO ends_at',
+    'ALTER TABLE classes ADD COLUMN delete_at BIGINT',
+    `UPDATE classes SET delete_at = ends_at WHERE code LIKE 'IMPORTING %'`,
+    // What all servers of the database share, such as the password that the first of them has made.
+    'CREATE TABLE server_settings (name TEXT PRIMARY KEY, value TEXT NOT NULL)',
+    // The IDs of the learners who were merged into this one, with a space before each.
+    `ALTER TABLE learners ADD COLUMN former_ids TEXT NOT NULL DEFAULT ''`,
+  ],
 ];
 
 /** The tables that tie a class to a course of an LMS, by their column `class`. Archives leave them out. */

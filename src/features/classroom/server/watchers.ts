@@ -10,7 +10,7 @@ const boardInterval = 250;
 /** The callbacks of one board's or learner's stream. */
 export interface Watcher<News> {
   readonly send: (news: News) => void;
-  /** The class has ended, the learner was removed, or the link was replaced. */
+  /** The class has ended or is gone, the learner was removed, or the link was replaced. */
   readonly end: () => void;
 }
 
@@ -126,6 +126,7 @@ export class Watchers {
       const actions = (await this.#classes.actionsFor(learner, after)).filter(({ n }) => n > watcher.heard);
       watcher.heard = Math.max(watcher.heard, ...actions.map(({ n }) => n));
       if (actions.length > 0) watcher.send(actions);
+      if (learner.ends_at <= this.#classes.now()) watcher.end();
     } catch (error) {
       if ((error as { reason?: string }).reason === 'no such learner') watcher.end();
       // Otherwise the database is unavailable for a moment: the learner's next batch brings the actions.

@@ -27,7 +27,7 @@ async function staffedClass(database?: Database) {
 /** Who may use each route with a class's key. The rest take a learner's token, the server's password or nothing. */
 const access = {
   assistant: 'act board lab',
-  teacher: `add-file adjust assign assistant door edit-learner end erase export export-learner extra-time forget-activity gradebook handed-in
+  teacher: `add-file adjust assign assistant delete door edit-learner end erase export export-learner extra-time forget-activity gradebook handed-in
     import-cancel import-finish import-rows links merge remove remove-file replace-assistant replace-key replace-link
     resend restore roster stored-lab term withdraw-assistant`,
   learner: 'actions hand-in homework list-work read-work rejoin save shown store-work',

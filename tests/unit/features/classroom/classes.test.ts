@@ -5,6 +5,7 @@ import { Classes } from '../../../../src/features/classroom/server/classes.ts';
 import { statement, type Database } from '../../../../src/features/classroom/server/database.ts';
 import { headerOf, topologyOf, type ScriptLine } from '../../../../src/lab/index.ts';
 import { linesFromText, linesToText } from '../../../../src/sharing/index.ts';
+import { setTerm } from '../../../../src/features/classroom/server/term.ts';
 import { kinds } from './databases.ts';
 
 const header = headerOf(topologyOf({ nodes: 3, managers: 1, swarm: true }), 'class');
@@ -277,6 +278,7 @@ describe.each(all)('on $name', ({ open, empty }) => {
         () => classes.erase(code, 'x', id),
         () => classes.labFor(code, 'x', id, 0),
         () => classes.end(code, 'x'),
+        () => classes.delete(code, 'x'),
       ])
         await expect(attempt()).rejects.toThrow('not allowed');
     });
@@ -354,12 +356,12 @@ describe.each(all)('on $name', ({ open, empty }) => {
 
     test('store no action for a class that has just ended', async () => {
       const { code, key } = await classWith();
-      const server = interruptedBy(() => classes.end(code, key));
+      const server = interruptedBy(() => classes.delete(code, key));
       await expect(server.act(code, key, { type: 'ask' })).rejects.toThrow('no such class');
       expect(await rowsIn('actions')).toEqual([]);
     });
 
-    test('let nobody join a class that has just been locked, filled or ended', async () => {
+    test('let nobody join a class that has just been locked, filled or deleted', async () => {
       const { code, key } = await classWith();
       const joinAfter = (interruption: () => Promise<unknown>): Promise<unknown> =>
         interruptedBy(interruption).join(code, { name: 'Late', language: 'en' });
@@ -370,14 +372,16 @@ describe.each(all)('on $name', ({ open, empty }) => {
         SELECT 'i' || n, $1, 't' || n, 'n' || n, 0, 0, 0, 0, 0, 0, 0, 0, 0 FROM seats`;
       await expect(joinAfter(() => database.write([statement(fill, code)]))).rejects.toThrow('class full');
       await classes.remove(code, key, 'i1');
-      await expect(joinAfter(() => classes.end(code, key))).rejects.toThrow('no such class');
+      await expect(joinAfter(() => classes.delete(code, key))).rejects.toThrow('no such class');
       expect(await rowsIn('learners')).toEqual([]);
     });
 
-    test('do not delete an expired class that has just been used again', async () => {
+    test('do not delete a class whose deletion has just been cancelled', async () => {
       const { code, learners } = await classWith('A');
-      now += 8 * day;
-      await interruptedBy(() => classes.save(learners[0]!.token, batchOf(1, typed('a')), 0)).sweep();
+      await classes.save(learners[0]!.token, batchOf(1, typed('a')), 0);
+      await setTerm(database, code, { deleteAt: now + 8 * day });
+      now += 9 * day;
+      await interruptedBy(() => setTerm(database, code, { deleteAt: null })).sweep();
       expect((await classes.rows(code))?.rows).toMatchObject([{ inputs: 1 }]);
     });
   });
@@ -465,22 +469,23 @@ describe.each(all)('on $name', ({ open, empty }) => {
       await expect(classes.rejoin(token)).rejects.toMatchObject({ isRemoved: false });
     });
 
-    test('of a class that was ended, not even of learners who were removed', async () => {
+    test('of a class that was deleted, not even of learners who were removed', async () => {
       const { code, key, learners } = await classWith('A', 'B');
       for (const { token } of learners) await classes.save(token, batchOf(1, typed('a')), 0);
       await classes.remove(code, key, learners[0]!.id);
       await expect(classes.save(learners[0]!.token, batchOf(2, typed('a', 1)), 0)).rejects.toThrow('no such learner');
       expect((await classes.rows(code))?.rows.map(({ name }) => name)).toEqual(['B']);
       await classes.act(code, key, { type: 'pause', paused: true });
-      await classes.end(code, key);
+      await classes.delete(code, key);
       expect(await rowsIn()).toBe(0);
     });
 
-    test('seven days after the last input', async () => {
+    test("once the operator's retention period has followed seven idle days", async () => {
       const { learners } = await classWith('A');
+      const classes = new Classes(database, () => now, { retentionDays: 30 });
       now += 5 * day;
       await classes.save(learners[0]!.token, batchOf(1, typed('a')), 0);
-      now += 6.9 * day;
+      now += 36.9 * day;
       await classes.sweep();
       expect(await rowsIn()).toBe(4);
       now += 0.2 * day;

@@ -177,7 +177,7 @@ describe.each(all)('the class server on $name', ({ name, open, empty }) => {
     expect(await next(actions)).toMatchObject([{ n: 2 }]);
     expect(await next<BoardNews>(board)).toMatchObject({ lasting: [{ type: 'pause', paused: true }] });
 
-    await server.post('end', { code, key });
+    await server.post('delete', { code, key });
     expect(await next(actions)).toBe('ended');
     expect(await next(board)).toBe('ended');
     await expect(server.post('save', { token, heard: 1, ...batch })).rejects.toThrow('410 no such learner');

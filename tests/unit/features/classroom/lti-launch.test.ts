@@ -34,7 +34,7 @@ describe.each(all)('on $name', (kind) => {
     });
   });
 
-  test("a teacher gets the board with the whole roster for a day, and ending the class deletes the LMS's data", async () => {
+  test("a teacher gets the board with the whole roster for a day, and deleting the class deletes the LMS's data", async () => {
     const { launch, post, lms, wait, database } = await room();
     lms.users.push(...['6', '7', '8'].map((id) => ({ ...ann, id, name: `No ${id}` })));
     const { board } = await launch(teacher);
@@ -47,7 +47,7 @@ describe.each(all)('on $name', (kind) => {
     wait(day + 1);
     await expect(names()).rejects.toThrow('not allowed');
     expect((await launch(teacher)).board).toEqual(board);
-    await post('end', board);
+    await post('delete', board);
     for (const table of ltiTables) expect(await database.read(`SELECT * FROM ${table}`), table).toEqual([]);
   });
 

@@ -106,7 +106,7 @@ test('a running server’s backup restores its classes', async () => {
   const teacher = await post<Teacher>('create', {});
   await post('join', { code: teacher.code, name: 'Ada' });
   await backUp(at('class.db'), at('backup.db'));
-  await post('end', teacher);
+  await post('delete', teacher);
 
   copyFileSync(at('backup.db'), at('restored.db'));
   const restored = await start({ file: at('restored.db') });

@@ -114,7 +114,7 @@ test.each(
   ]);
   expect(await classes.rejoin('token')).toMatchObject({ name: 'Ada', last: 1, actions: [{ deed: { type: 'pause' } }] });
   const before = await classes.rows('calm-otter-47');
-  expect([before?.settings, before?.deleteAt]).toEqual([{ lesson: 'jobs', keepDays: 7 }, 9000000000000]);
+  expect([before?.settings, before?.term]).toEqual([{ lesson: 'jobs', keepDays: 7 }, { endsAt: 9000000000000 }]);
   await classes.remove('calm-otter-47', 'key', 'ada');
   await classes.restore('calm-otter-47', 'key', 'ada');
   expect(await classes.rows('calm-otter-47')).toEqual(before);
@@ -205,7 +205,7 @@ test('the file keeps nothing of a class that has ended', async () => {
   const holdsName = (): boolean =>
     readdirSync(folder).some((file) => readFileSync(join(folder, file)).includes('Grace Hopper'));
   expect(holdsName()).toBe(true);
-  await classes.end(code, key);
+  await classes.delete(code, key);
   expect(holdsName()).toBe(false);
   await database.close();
   rmSync(folder, { recursive: true });

@@ -5,7 +5,7 @@ import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { lessonFinder } from '../../../../src/features/classroom/cli/lesson-finder.ts';
 import { ArchiveError, exportClass, importClass } from '../../../../src/features/classroom/model/archive.ts';
 import { Sender } from '../../../../src/features/classroom/model/sender.ts';
-import { day } from '../../../../src/features/classroom/model/term.ts';
+import { day, deletionOf } from '../../../../src/features/classroom/model/term.ts';
 import { archiveColumns } from '../../../../src/features/classroom/server/archive/tables.ts';
 import type { Database } from '../../../../src/features/classroom/server/database.ts';
 import { GradingQueue } from '../../../../src/features/classroom/server/marks/grading-queue.ts';
@@ -64,7 +64,7 @@ afterAll(() => Promise.all(all.map(({ leave }) => leave())));
 describe.each(all)('on $name', (kind) => {
   beforeEach(() => kind.empty());
 
-  test('a class outlasts a holiday, is deleted after its last day however busy it is, and is logged', async () => {
+  test('a class outlasts a holiday, and is read-only after its last day however busy it is', async () => {
     const onDelete = vi.fn();
     const room = await classIn(await kind.open(), { onDelete, maxDays: 90 });
     const ann = await room.join('Ann');
@@ -75,18 +75,76 @@ describe.each(all)('on $name', (kind) => {
     room.wait(89 * day);
     await room.classes.sweep();
     await room.post('save', { ...ann, ...batch });
-    expect(await room.classes.rows(room.code)).toMatchObject({ deleteAt: 90 * day });
-    room.wait(day);
+    expect((await room.classes.rows(room.code))!.term).toEqual({ endsAt: 90 * day });
+    room.wait(1_000 * day);
     await room.classes.sweep();
-    expect(onDelete.mock.calls).toEqual([[{ code: room.code, learners: 1, reason: 'its last day has passed' }]]);
+    await expect(room.post('save', { ...ann, ...batch, batch: 2 })).rejects.toThrow('class ended');
+    expect(await room.post('rejoin', ann)).toMatchObject({ hasEnded: true });
+    expect(onDelete).not.toHaveBeenCalled();
   });
 
-  test('an ended class leaves nothing behind, and its archive restores every row', async () => {
+  test('an ended class keeps every row and takes no change, until its teacher reopens it', async () => {
+    const { room, ann } = await fullClass(await kind.open());
+    const book = await room.ask('gradebook');
+    await room.ask('end');
+    const before = await contentsOf(room.database);
+    const { token } = ann;
+    const changes = [
+      () => room.post('join', { code: room.code.toUpperCase() }),
+      () => room.post('save', { token, ...batch, batch: 2, code: 'another-class-11' }),
+      () => room.post('store-work', { token, entries: [{ name: 'solved jobs/twice', version: 0, body: '1 abc' }] }),
+      () => room.ask('adjust', { learner: ann.id, item: 'jobs', override: null }),
+      () => room.ask('assign', { item: 'nodes' }),
+      () => room.ask('act', { deed: { type: 'pause', paused: true } }),
+    ];
+    for (const change of changes) await expect(change()).rejects.toThrow('class ended');
+    expect(await room.ask('gradebook')).toEqual(book);
+    expect(await room.post('read-work', { token, names: ['solved jobs/once'] })).toHaveLength(1);
+    expect(await room.post('exam', { shift: '1-easy-2-1' })).toEqual({ isRunning: false });
+    expect(await contentsOf(room.database)).toEqual(before);
+
+    const target = await classIn(await openSqlite(':memory:'));
+    target.wait(day);
+    await importClass(target.post, await exportClass(room.ask));
+    expect(await target.post('rejoin', { token })).toMatchObject({ hasEnded: true });
+    await room.ask('term', { endsAt: 5 * day });
+    expect(await changes[1]!()).toMatchObject({ batch: 2 });
+  });
+
+  test('an idle class stays open for its homework', async () => {
+    const room = await classIn(await kind.open(), { findLesson: lessonFinder() });
+    const ann = await room.join('Ann');
+    await room.ask('assign', { item: 'jobs', due: 20 * day });
+    room.wait(day);
+    await room.post('save', { ...ann, ...batch });
+    room.wait(25 * day);
+    expect(await room.post('rejoin', ann)).toMatchObject({ hasEnded: false, term: { endsAt: 27 * day } });
+  });
+
+  test.each([
+    [20, 'the date for its deletion has passed', 20],
+    [50, 'its retention period is over', 40],
+  ])('a class to be deleted on day %i is deleted because %s, and learners know when', async (chosen, reason, at) => {
+    const onDelete = vi.fn();
+    const room = await classIn(await kind.open(), { onDelete, retentionDays: 30 });
+    const ann = await room.join('Ann');
+    await room.ask('term', { endsAt: 10 * day, deleteAt: chosen * day });
+    await expect(room.ask('term', { endsAt: 60 * day })).rejects.toThrow('deleted too soon');
+    expect(deletionOf((await room.classes.rejoin(ann.token)).term)?.at).toBe(at * day);
+    room.wait((at - 1) * day);
+    await room.classes.sweep();
+    expect(onDelete).not.toHaveBeenCalled();
+    room.wait(day);
+    await room.classes.sweep();
+    expect(onDelete.mock.calls).toEqual([[{ code: room.code, learners: 1, reason }]]);
+  });
+
+  test('a deleted class leaves nothing behind, and its archive restores every row', async () => {
     const { room, file } = await fullClass(await kind.open());
     const before = await contentsOf(room.database);
     expect(before.filter((rows) => rows.length === 0)).toEqual([]);
     await expect(importClass(room.post, file)).rejects.toThrow('class exists');
-    await room.ask('end');
+    await room.ask('delete');
     expect((await contentsOf(room.database)).flat()).toEqual([]);
     await importClass(room.post, file);
     expect((await contentsOf(room.database)).slice(1)).toEqual(before.slice(1));
@@ -101,8 +159,8 @@ describe.each(all)('on $name', (kind) => {
     expect(await target.post('gradebook', teacher)).toEqual(await room.ask('gradebook'));
     for (const [id, token] of Object.entries(links))
       expect(await target.post('rejoin', { token })).toMatchObject({ id, code: room.code });
-    const { doorOpen, deleteAt } = (await target.classes.rows(room.code))!;
-    expect([doorOpen, Math.floor(deleteAt! / day)]).toEqual([false, 31]);
+    const { doorOpen, term } = (await target.classes.rows(room.code))!;
+    expect([doorOpen, Math.floor(term!.endsAt / day)]).toEqual([false, 31]);
   });
 
   test('an archive has the earlier labs of a learner whose page has never stored its work', async () => {

@@ -141,7 +141,8 @@ export interface Entry extends Assignment {
 /** What a learner gets to know. */
 export interface Homework {
   readonly now: number;
-  readonly deleteAt: number;
+  /** When the class ends. */
+  readonly endsAt: number;
   readonly assignments: readonly Entry[];
   /** The exam that is running, and when this learner's time is up. */
   readonly exam?: { readonly shift: string; readonly endsAt?: number };

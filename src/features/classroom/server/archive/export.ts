@@ -11,8 +11,8 @@ async function rowsIn(database: Database, table: string, where: string, ...value
   return rows.map((row) => ({ table, ...row }));
 }
 
-export async function startExport(database: Database, code: string): Promise<ArchiveStart> {
-  const { settings, door_open } = await classRow(database, code);
+export async function startExport(database: Database, code: string, now: number): Promise<ArchiveStart> {
+  const { settings, door_open, ends_at } = await classRow(database, code);
   const learners = await database.read<{ id: string }>(
     'SELECT id FROM learners WHERE class = $1 ORDER BY joined',
     code,
@@ -21,7 +21,7 @@ export async function startExport(database: Database, code: string): Promise<Arc
     head: {
       swarmboxClass: archiveFormat,
       code,
-      settings: JSON.parse(settings) as ClassSettings,
+      settings: { ...(JSON.parse(settings) as ClassSettings), ...(ends_at <= now && { endsAt: ends_at }) },
       doorOpen: door_open === 1,
     },
     rows: [

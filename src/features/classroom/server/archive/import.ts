@@ -2,7 +2,7 @@ import { read, record } from '../../../../lab/script/schema.ts';
 import type { ArchiveHead } from '../../model/archive.ts';
 import { shiftOf } from '../../model/marks/assignments.ts';
 import type { ClassSettings } from '../../model/protocol.ts';
-import { day, deletionTime, latestEnd } from '../../model/term.ts';
+import { day, endingTime, latestEnd } from '../../model/term.ts';
 import type { Classes } from '../classes.ts';
 import { actionsOf, condition, rowsOf, statement, type Database, type Statement, type Value } from '../database.ts';
 import { waiverStatements } from '../marks/adjustments.ts';
@@ -16,8 +16,6 @@ import { archiveColumns, classColumns, lessonAssignment, shiftAssignment } from 
 
 /** Milliseconds for which an unfinished import is kept. */
 const draftLife = day;
-/** An archive may be older than its class's end, so the teacher gets at least this long to choose another. */
-const shortestStay = 7 * day;
 
 /** @throws Refused unless the code is that of a draft */
 function finalCodeOf(draft: string): string {
@@ -34,11 +32,12 @@ export async function startImport(classes: Classes, head: ArchiveHead): Promise<
   const settings: ClassSettings = {
     ...head.settings,
     keepDays: Math.min(keepDays, maxDays),
-    ...(endsAt !== undefined && { endsAt: Math.min(Math.max(endsAt, now + shortestStay), latestEnd(maxDays, now)) }),
+    // A class that has ended stays read-only, and its retention period begins now.
+    ...(endsAt !== undefined && { endsAt: Math.min(Math.max(endsAt, now), latestEnd(maxDays, now)) }),
   };
   await deleteClass(database, code);
   const insert = statement(
-    'INSERT INTO classes (code, key_hash, settings, door_open, created, used, delete_at) VALUES ($1, $2, $3, $4, $5, $5, $6)',
+    'INSERT INTO classes (code, key_hash, settings, door_open, created, used, ends_at, delete_at) VALUES ($1, $2, $3, $4, $5, $5, $6, $6)',
     code,
     hash(key),
     JSON.stringify(settings),
@@ -122,10 +121,10 @@ export async function finishImport({ database, now }: Classes, draft: string, ro
   const settings = JSON.parse((await classRow(database, draft)).settings) as ClassSettings;
   const statements = [
     condition(
-      'UPDATE classes SET code = $2, delete_at = $3 WHERE code = $1 AND NOT EXISTS (SELECT 1 FROM classes WHERE code = $2)',
+      'UPDATE classes SET code = $2, ends_at = $3, delete_at = NULL WHERE code = $1 AND NOT EXISTS (SELECT 1 FROM classes WHERE code = $2)',
       draft,
       code,
-      deletionTime(settings, now()),
+      endingTime(settings, now()),
     ),
     ...(await waiverUpgrades(database, draft)),
     ...Object.keys(classColumns).map((table) =>

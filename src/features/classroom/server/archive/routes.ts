@@ -27,7 +27,7 @@ const head = {
 export function archiveRoutes(classes: Classes): Routes {
   const { database } = classes;
   return {
-    export: teacherRoute(classes, {}, ({ code }) => startExport(database, code)),
+    export: teacherRoute(classes, {}, ({ code }) => startExport(database, code, classes.now())),
     'export-learner': teacherRoute(classes, { learner: text(200) }, ({ code, learner }) =>
       exportLearner(database, code, learner),
     ),

@@ -7,10 +7,11 @@ import type { Classes } from '../classes.ts';
 import { rowsOf, statement } from '../database.ts';
 import { assign, assignmentsOf } from '../marks/assignments.ts';
 import { item as itemSchema, points as pointsSchema } from '../requests.ts';
+import { classRow } from '../rows.ts';
 import { hash } from '../secrets.ts';
 import { deleteClass } from '../term.ts';
 import { scopes, type ResourceLinkLaunch } from './claims.ts';
-import { enroll } from './people.ts';
+import { enroll, learnerIds } from './people.ts';
 import { idOf, type Platform } from './platforms.ts';
 import { LtiRefusal } from './refusal.ts';
 import type { ToolKey } from './tool-key.ts';
@@ -38,6 +39,9 @@ export async function classFor(classes: Classes, platform: Platform, launch: Res
   return first;
 }
 
+export const hasEnded = async ({ database, now }: Classes, code: string): Promise<boolean> =>
+  (await classRow(database, code)).ends_at <= now();
+
 /**
  * Assigns what an activity names, and notes where its scores go. The activity itself carries that, so it survives being
  * copied to another course. Undefined if the teacher has picked nothing.
@@ -54,6 +58,7 @@ export async function assignmentFor(
   const item = read(itemSchema, custom.item.trim());
   if (item === undefined) throw new LtiRefusal('noLesson', custom.item);
   const find = async () => (await assignmentsOf(database, code)).find((each) => each.item === item);
+  if (await hasEnded(classes, code)) return find();
   if (!(await find()))
     await assign(database, code, { item, points: read(pointsSchema, custom.points) ?? null }, findLesson);
 
@@ -115,14 +120,17 @@ export async function renewStaffKey(
 
 /**
  * A learner's token, which is the same on all of their devices until the teacher replaces their link.
- * @throws LtiRefusal if the teacher has removed them
+ * @throws LtiRefusal if the teacher has removed them, or the class ended before they came
  */
 export async function learnerToken(
-  { database, now }: Classes,
+  classes: Classes,
   toolKey: ToolKey,
   code: string,
   launch: ResourceLinkLaunch,
 ): Promise<string> {
+  const { database, now } = classes;
+  if ((await hasEnded(classes, code)) && !(await learnerIds(database, code)).has(launch.sub))
+    throw new LtiRefusal('ended');
   const person = { ...launch, user_id: launch.sub, lis_person_sourcedid: launch.lis.person_sourcedid };
   const [member] = await enroll(database, code, [person], now());
   const { id, token_hash, removed } = member!;

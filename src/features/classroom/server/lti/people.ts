@@ -32,7 +32,8 @@ function personOf(person: LmsPerson): RosterPerson {
   return { name: name || placeholder(person), identity: { ...(email && { email }), ...(studentId && { studentId }) } };
 }
 
-async function learnerIds(database: Database, code: string): Promise<Map<string, string>> {
+/** The learners' IDs, by those that the platform has for them. */
+export async function learnerIds(database: Database, code: string): Promise<Map<string, string>> {
   const rows = await database.read<{ subject: string; learner: string }>(
     'SELECT * FROM lti_users WHERE class = $1',
     code,

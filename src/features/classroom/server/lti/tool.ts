@@ -7,7 +7,7 @@ import { limitBody } from '../guards.ts';
 import { Refused } from '../refused.ts';
 import { CallFailed } from './call.ts';
 import { roleOf, type DeepLinkingLaunch, type ResourceLinkLaunch } from './claims.ts';
-import { assignmentFor, classFor, learnerToken, renewStaffKey } from './courses.ts';
+import { assignmentFor, classFor, hasEnded, learnerToken, renewStaffKey } from './courses.ts';
 import { pickedClaims, pickerPage, type Catalog, type PickRequest } from './deep-linking.ts';
 import { acceptLaunch, beginLogin } from './launch.ts';
 import { launchPage, loginPage, refusalPage, registeredPage, returnPage, sendPage, type Page } from './pages.ts';
@@ -161,7 +161,8 @@ export class LtiTool {
   async #importRoster(platform: Platform, code: string, url: string | undefined): Promise<void> {
     const { database, now, services } = this.#tools;
     try {
-      if (url !== undefined) await enroll(database, code, await fetchRoster(services, platform, url), now());
+      if (url === undefined || (await hasEnded(this.#classes, code))) return;
+      await enroll(database, code, await fetchRoster(services, platform, url), now());
     } catch (error) {
       this.#options.report?.(`Couldn't import the roster of class ${code}: ${(error as Error).message}`);
     }

@@ -13,7 +13,7 @@ import { markOf, type Submission } from '../../model/marks/mark.ts';
 import type { Identity, LessonRecord } from '../../model/protocol.ts';
 import type { Database } from '../database.ts';
 import { runningExam } from '../exams.ts';
-import { classRow, realNameField, type Caller, type StoredLearner } from '../rows.ts';
+import { realNameField, type Caller, type StoredLearner } from '../rows.ts';
 import { adjustmentsOf } from './adjustments.ts';
 import { assignmentsOf } from './assignments.ts';
 
@@ -127,7 +127,7 @@ export async function homeworkOf(database: Database, caller: Caller, clock: () =
   const exam = await runningExam(database, caller.class);
   const endsAt = exam && examDeadline(exam, caller.extra_minutes);
   return {
-    deleteAt: (await classRow(database, caller.class)).delete_at,
+    endsAt: caller.ends_at,
     now: clock(),
     assignments: assignments.map((assignment) => {
       const mark = work.find(({ item }) => item === assignment.item)?.mark;

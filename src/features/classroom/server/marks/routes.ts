@@ -1,7 +1,9 @@
 import { boolean, list, matching, oneOf, optional, record, text, whole } from '../../../../lab/script/schema.ts';
 import { outcomes } from '../../../on-call/model/shift/attempt.ts';
 import { maxExamMinutes } from '../../model/exam.ts';
+import { noDeadline } from '../../model/marks/assignments.ts';
 import { maxLearners } from '../../model/protocol.ts';
+import { latestEnd } from '../../model/term.ts';
 import { callerOf } from '../caller.ts';
 import type { Classes } from '../classes.ts';
 import { rowsOf } from '../database.ts';
@@ -9,6 +11,7 @@ import { isExamRunning, setExtraTime } from '../exams.ts';
 import { forgetActivity, lmsStatus, resendScores } from '../lti/scores.ts';
 import { item, learner, maxBatchBody, name, orNull, override, points, shiftId, time } from '../requests.ts';
 import { route, teacherRoute, type Routes } from '../route.ts';
+import { keepOpenUntil } from '../term.ts';
 import { adjust, waiverStatements } from './adjustments.ts';
 import { assign } from './assignments.ts';
 import { addFile, removeFile } from './files.ts';
@@ -20,7 +23,10 @@ const labs = list(record({ part: name, claim: oneOf(...outcomes, 'tooLarge'), la
 
 /** The routes for homework, exams and marks. */
 export function marksRoutes(classes: Classes): Routes {
-  const { database, now, findLesson } = classes;
+  const { database, now, findLesson, maxDays } = classes;
+  const waitFor = async (code: string, due: number | null | undefined): Promise<void> => {
+    if (due && due !== noDeadline) await keepOpenUntil(database, code, Math.min(due, latestEnd(maxDays, now())));
+  };
   return {
     assign: teacherRoute(
       classes,
@@ -33,13 +39,14 @@ export function marksRoutes(classes: Classes): Routes {
       },
       async ({ code, excused, ...change }) => {
         await assign(database, code, change, findLesson);
+        await waitFor(code, change.due);
         if (excused) await database.write(waiverStatements(code, change.item, excused), [rowsOf(code)]);
       },
     ),
     adjust: teacherRoute(
       classes,
       { learner: short, item, due: optional(orNull(time)), override: optional(orNull(override)) },
-      (body) => adjust(database, body.code, body),
+      (body) => adjust(database, body.code, body).then(() => waitFor(body.code, body.due)),
     ),
     gradebook: teacherRoute(classes, {}, async ({ code }) => {
       const book = await gradebookOf(database, code);
@@ -65,6 +72,6 @@ export function marksRoutes(classes: Classes): Routes {
       setExtraTime(database, body.code, body.learner, body.minutes),
     ),
     homework: route(learner, async ({ token }) => homeworkOf(database, await callerOf(database, token), now)),
-    exam: route({ shift: shiftId }, async ({ shift }) => ({ isRunning: await isExamRunning(database, shift) })),
+    exam: route({ shift: shiftId }, async ({ shift }) => ({ isRunning: await isExamRunning(database, shift, now()) })),
   };
 }

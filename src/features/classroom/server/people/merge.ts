@@ -78,11 +78,12 @@ export async function mergeLearners(database: Database, code: string, fromId: st
       ),
       // The new batch number makes a batch that is being stored look the learner up again.
       statement(
-        'UPDATE learners SET identity = $2, extra_minutes = $3, batch = $4 WHERE id = $1',
+        'UPDATE learners SET identity = $2, extra_minutes = $3, batch = $4, former_ids = $5 WHERE id = $1',
         intoId,
         identityColumn({ ...identityOf(from), ...identityOf(into) }),
         Math.max(from.extra_minutes, into.extra_minutes),
         Math.max(from.batch, into.batch) + 1,
+        `${into.former_ids} ${fromId}${from.former_ids}`,
       ),
       ...liveStatements(from, into),
       mergedAdjustments(fromId, intoId),

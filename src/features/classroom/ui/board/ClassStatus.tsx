@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { Dialog } from '../../../../ui/controls/Dialog.tsx';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { fill } from '../../../../ui/words/index.ts';
+import { deletionOf } from '../../model/term.ts';
 import { classWords } from '../../words/index.ts';
 import { Joining } from './settings/Joining.tsx';
 import type { TabProps } from './tab-props.ts';
@@ -11,7 +12,7 @@ import type { TabProps } from './tab-props.ts';
 
 /** Milliseconds without news after which the board says how old it is. The server sends an event every five seconds. */
 export const staleAfter = 15_000;
-/** How many milliseconds before the class is deleted its date starts to stand out. */
+/** How many milliseconds before the class ends or is deleted that date starts to stand out. */
 const warnBefore = 3 * 86_400_000;
 
 /** The class code, which opens the invitation. */
@@ -33,12 +34,15 @@ export function ClassCode({ locale, board }: TabProps): JSX.Element {
   );
 }
 
-export function DeletionDate({ locale, board, openTab }: TabProps): JSX.Element | null {
+/** When the class ends, or once it has, when it's deleted. */
+export function TermDate({ locale, board, openTab }: TabProps): JSX.Element | null {
   const w = classWords[locale];
   const news = board.news.value;
-  if (news?.deleteAt === undefined) return null;
-  const day = new Date(news.deleteAt);
-  const isSoon = news.deleteAt - news.now < warnBefore;
+  const hasEnded = board.isReadOnly.value;
+  const time = news?.term && (hasEnded ? deletionOf(news.term)?.at : news.term.endsAt);
+  if (!news || time === undefined) return null;
+  const day = new Date(time);
+  const isSoon = time - news.now < warnBefore;
   const date = day.toLocaleString(document.documentElement.lang, {
     month: 'short',
     day: 'numeric',
@@ -47,7 +51,7 @@ export function DeletionDate({ locale, board, openTab }: TabProps): JSX.Element 
   });
   return (
     <button type="button" class={isSoon ? 'btn s expiring' : 'btn s quiet'} onClick={() => openTab('settings')}>
-      {fill(isSoon ? w.expiresSoon : w.expires, { date })}
+      {fill(hasEnded ? w.deletedOn : w.endsOn, { date })}
     </button>
   );
 }
@@ -57,7 +61,12 @@ export function ConnectionNotices({ locale, board }: Pick<TabProps, 'locale' | '
   const age = board.secondsWithoutNews.value;
   return (
     <>
-      {board.isUnsent.value && (
+      {board.isReadOnly.value && (
+        <p class="board-notice" role="status">
+          {w.readOnly}
+        </p>
+      )}
+      {board.isUnsent.value && !board.isReadOnly.value && (
         <p class="board-notice" role="alert">
           {w.unsent}
         </p>

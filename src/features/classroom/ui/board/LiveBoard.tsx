@@ -10,7 +10,7 @@ import type { BoardAddress } from '../state/board-address.ts';
 import { BoardState } from '../state/board.ts';
 import type { Teacher } from '../state/own-classes.ts';
 import { AgendaBar } from './AgendaBar.tsx';
-import { ClassCode, ConnectionNotices, DeletionDate } from './ClassStatus.tsx';
+import { ClassCode, ConnectionNotices, TermDate } from './ClassStatus.tsx';
 import { Projector } from './Projector.tsx';
 import type { TabId, TabProps } from './tab-props.ts';
 import { boardTabs } from './tabs.tsx';
@@ -27,19 +27,19 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
   const w = classWords[locale];
   const board = useMemo(() => new BoardState(teacher, connectToClass(siteRoot())), [teacher]);
   const panel = useRef<HTMLDivElement>(null);
-  const hasEnded = board.hasEnded.value;
+  const isShutOut = board.isShutOut.value;
   useEffect(() => board.follow(), [board]);
   const nextKey = board.nextKey.value;
   useEffect(() => {
     if (nextKey !== undefined && nextKey !== address.key) onNavigate({ ...address, key: nextKey });
   }, [nextKey, address, onNavigate]);
   useLayoutEffect(() => {
-    document.documentElement.classList.toggle('with-board', !hasEnded);
+    document.documentElement.classList.toggle('with-board', !isShutOut);
     return () => document.documentElement.classList.remove('with-board');
-  }, [hasEnded]);
-  if (hasEnded && isLmsKey(board.teacher.key)) return <p role="status">{ltiWords[locale].board.expired}</p>;
-  if (hasEnded && board.isAssistant) return <p role="status">{termWords[locale].assistantGone}</p>;
-  if (hasEnded)
+  }, [isShutOut]);
+  if (isShutOut && isLmsKey(board.teacher.key)) return <p role="status">{ltiWords[locale].board.expired}</p>;
+  if (isShutOut && board.isAssistant) return <p role="status">{termWords[locale].assistantGone}</p>;
+  if (isShutOut)
     return (
       <p role="status">
         {termWords[locale].gone} <a href="../teach/">{termWords[locale].import}</a>
@@ -85,11 +85,7 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
         {board.lastingAction('shift')?.shift ? <ExamStatus {...props} /> : <AgendaBar {...props} />}
         <div class="row wrapping class-status">
           <ClassCode {...props} />
-          {board.isAssistant ? (
-            <span class="badge info">{termWords[locale].assistant}</span>
-          ) : (
-            <DeletionDate {...props} />
-          )}
+          {board.isAssistant ? <span class="badge info">{termWords[locale].assistant}</span> : <TermDate {...props} />}
           <button type="button" class="btn s" onClick={() => project(true)}>
             {w.big}
           </button>

@@ -43,7 +43,7 @@ function useChosen(code: string, learners: readonly LearnerRow[]): [LearnerRow |
 /** Everyone's progress beside one learner's cluster, below the controls for the whole class. */
 export const LiveTab = (props: TabProps): JSX.Element => (
   <>
-    {!props.board.isAssistant && <ClassTools {...props} />}
+    {!props.board.isAssistant && !props.board.isReadOnly.value && <ClassTools {...props} />}
     <Learners {...props} />
   </>
 );

@@ -61,7 +61,7 @@ function SettingsTab(props: TabProps): JSX.Element {
       )}
       <ExportClass {...{ locale, board }} />
       <section class="fields">
-        <h2>{classWords[locale].end}</h2>
+        <h2>{classWords[locale].endOrDelete}</h2>
         <EndClass {...props} />
       </section>
     </>

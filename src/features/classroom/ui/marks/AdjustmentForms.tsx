@@ -79,8 +79,8 @@ export function OverrideForm({ locale, entry, onSave }: Props): JSX.Element {
 }
 
 /** Gives one learner a later due date, or none. */
-export function ExtensionForm(props: Props & { classDue: number; deleteAt: number | undefined }): JSX.Element {
-  const { locale, entry, classDue, deleteAt, onSave } = props;
+export function ExtensionForm(props: Props & { classDue: number; endsAt: number | undefined }): JSX.Element {
+  const { locale, entry, classDue, endsAt, onSave } = props;
   const w = markWords[locale];
   const [fields, setFields] = useState({
     date: entry.due === undefined ? '' : dateValue(entry.due),
@@ -98,7 +98,7 @@ export function ExtensionForm(props: Props & { classDue: number; deleteAt: numbe
   return (
     <form class="fields adjustment" onSubmit={submit}>
       <DueFields w={w} value={fields} onChange={setFields} />
-      <DueAfterEnd {...{ locale, deleteAt }} due={chosen} />
+      <DueAfterEnd {...{ locale, endsAt }} due={chosen} />
       {entry.override && <p class="caution">{w.extensionOverridden}</p>}
       {isTooEarly && <p role="alert">{fill(w.notLater, { date: momentText(classDue) })}</p>}
       {problem && <p role="alert">{problem}</p>}

@@ -78,7 +78,7 @@ export function AssignmentForm({
               {w.duePassed}
             </p>
           )}
-          <DueAfterEnd {...{ locale, due }} deleteAt={board.news.value?.deleteAt} />
+          <DueAfterEnd {...{ locale, due }} endsAt={board.news.value?.settings?.endsAt} />
         </>
       )}
       <label>

@@ -12,7 +12,7 @@ import { groupOf, type Group } from '../../model/marks/homework-groups.ts';
 import { markWords } from '../../words/index.ts';
 import { homeworkKey, homeworkOf } from '../state/homework.ts';
 import type { Polled } from '../state/polled.ts';
-import { dateText, momentText } from '../term/dates.ts';
+import { momentText } from '../term/dates.ts';
 import { MarkView } from './MarkView.tsx';
 
 interface Props {
@@ -37,7 +37,7 @@ export function HomeworkList({ locale, token }: Props): JSX.Element {
   const w = markWords[locale];
   const [homework, polled] = useHomework(token, 3_000);
   if (!homework) return <p role="status">{polled.hasFailed.value ? w.unavailable : commonWords[locale].loading}</p>;
-  const { exam, deleteAt } = homework;
+  const { exam } = homework;
   const moment = momentOf(homework);
   const urgency = ({ isExam, due = Number.MAX_SAFE_INTEGER }: Entry): number => (isExam ? 0 : due);
   const list = (group: Group): JSX.Element | false => {
@@ -87,9 +87,7 @@ export function HomeworkList({ locale, token }: Props): JSX.Element {
       {list('done')}
       {list('closed')}
       {homework.assignments.some(({ mark, override }) => mark?.unconfirmed && !override) && <p>{w.ownUnconfirmed}</p>}
-      <p class="mute">
-        {homework.assignments.length > 0 ? w.automatic : w.noHomework} {fill(w.keptUntil, { date: dateText(deleteAt) })}
-      </p>
+      <p class="mute">{homework.assignments.length > 0 ? w.automatic : w.noHomework}</p>
     </div>
   );
 }

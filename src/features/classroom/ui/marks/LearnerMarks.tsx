@@ -19,7 +19,7 @@ interface Props {
   readonly row: GradebookRow;
   readonly moment: Moment;
   /** When the class is deleted. */
-  readonly deleteAt: number | undefined;
+  readonly endsAt: number | undefined;
   readonly onAdjust: (item: string, change: AdjustmentChange) => Promise<void>;
 }
 
@@ -50,7 +50,7 @@ function Item({
   board,
   row,
   moment,
-  deleteAt,
+  endsAt,
   onAdjust,
   assignment,
   onOpenLab,
@@ -109,7 +109,7 @@ function Item({
       </div>
       {open === 'changeMark' && <OverrideForm {...{ locale, entry, onSave }} />}
       {open === 'extend' && assignment.due !== undefined && (
-        <ExtensionForm {...{ locale, entry, deleteAt, onSave }} classDue={assignment.due} />
+        <ExtensionForm {...{ locale, entry, endsAt, onSave }} classDue={assignment.due} />
       )}
       {hasLab && showsWork && <WorkPanel {...{ locale, board, assignment }} learner={row.id} onOpen={onOpenLab} />}
     </li>

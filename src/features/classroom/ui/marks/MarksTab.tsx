@@ -41,7 +41,7 @@ export function MarksTab(tab: TabProps): JSX.Element {
       0,
     );
   }).value;
-  const deleteAt = useComputed(() => board.news.value?.deleteAt).value;
+  const endsAt = useComputed(() => board.news.value?.term?.endsAt).value;
   const exam = board.lastingAction('shift')?.shift;
   const content = useMemo(
     () => ({
@@ -92,7 +92,7 @@ export function MarksTab(tab: TabProps): JSX.Element {
               : w.about}
         </p>
       </div>
-      <DueAfterEnd {...{ locale, deleteAt }} due={lastDeadline(book)} />
+      <DueAfterEnd {...{ locale, endsAt }} due={lastDeadline(book)} />
       {book.lms && (
         <LmsDelivery
           {...{ locale, book }}
@@ -135,7 +135,7 @@ export function MarksTab(tab: TabProps): JSX.Element {
         <Dialog {...dialog} title={row.name}>
           <LearnerMarks
             {...content}
-            {...{ row, deleteAt, board }}
+            {...{ row, endsAt, board }}
             onAdjust={(item, change) =>
               board.request('adjust', { learner: row.id, item, ...change }).then(() => gradebook.refresh())
             }

@@ -36,7 +36,7 @@ export function MyClass({ locale, member, onContinue, onLeave }: Props): JSX.Ele
   const isUnsent = status === 'unsent';
   // A lesson that is opened before its lab has arrived would have to be loaded again.
   const isFetching = status === 'copying' && Boolean(member.profile);
-  const isFinal = absence === 'ended' || absence === 'replaced';
+  const isFinal = absence === 'deleted' || absence === 'replaced';
   useEffect(() => (isFinal ? undefined : copy.start()), [copy, isFinal]);
   useEffect(() => updateMembership(member, { ...member, ...storedMembership(), ...who }), [member, who]);
   useEffect(() => {
@@ -45,7 +45,7 @@ export function MyClass({ locale, member, onContinue, onLeave }: Props): JSX.Ele
       if (typeof answer === 'object') copy.identify(answer);
     });
   }, [copy, member, isUnsent]);
-  const reasons = { ended: cw.ended, removed: cw.youWereRemoved, replaced: w.replaced, lost: cw.late };
+  const reasons = { deleted: cw.deleted, removed: cw.youWereRemoved, replaced: w.replaced, lost: cw.late };
   const state = (): string | undefined => {
     if (absence) return reasons[absence];
     if (!member.profile) return w.notCopiedHere;

@@ -1,4 +1,4 @@
-import { signal } from '@preact/signals';
+import { computed, signal } from '@preact/signals';
 import { toBase64 } from '../../../../sharing/base64.ts';
 import { roleOfKey } from '../../model/access.ts';
 import { actionsToReach } from '../../model/agenda-actions.ts';
@@ -24,7 +24,10 @@ export class BoardState {
   /** The server's time, estimated from its last message, and the time since any message or heartbeat. */
   readonly serverTime = signal(Date.now());
   readonly secondsWithoutNews = signal(0);
-  readonly hasEnded = signal(false);
+  /** The class has ended, as of the server's clock. */
+  readonly isReadOnly = computed(() => (this.news.value?.term?.endsAt ?? Infinity) <= this.serverTime.value);
+  /** The key opens no class anymore. */
+  readonly isShutOut = signal(false);
   /** The key with which a new board should take this one's place, because this one's has been replaced. */
   readonly nextKey = signal<string | undefined>(undefined);
   /** The teacher's last action has not reached the server. */
@@ -80,7 +83,7 @@ export class BoardState {
       onEnded: () => {
         const stored = dropKey(this.teacher);
         this.nextKey.value = this.#proposedKey ?? stored;
-        this.hasEnded.value = this.nextKey.value === undefined;
+        this.isShutOut.value = this.nextKey.value === undefined;
       },
     });
     return () => {
@@ -201,6 +204,10 @@ export class BoardState {
 
   endClass(): Promise<boolean> {
     return this.#tell('end', {});
+  }
+
+  deleteClass(): Promise<boolean> {
+    return this.#tell('delete', {});
   }
 
   labOf(learner: string, from: number, lab?: number): Promise<SentLab> {

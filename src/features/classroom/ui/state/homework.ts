@@ -17,5 +17,5 @@ export const homeworkKey = 'swarmbox homework';
 export const classAssigning = (lesson: string | undefined): string | undefined =>
   people().find(({ profile }) => {
     const known = localStore.readJson<Homework>(profilePrefix(profile) + homeworkKey);
-    return known && known.deleteAt > Date.now() && known.assignments.some(({ item }) => item === lesson);
+    return known && known.endsAt > Date.now() && known.assignments.some(({ item }) => item === lesson);
   })?.member?.code;

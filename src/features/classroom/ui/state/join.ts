@@ -57,7 +57,7 @@ export async function joinAgain(post: Post, person: Person, language: string): P
 }
 
 /** Why a member's token is refused. `lost`: the server can't be reached, so nothing is known. */
-export type Absence = 'removed' | 'replaced' | 'ended' | 'lost';
+export type Absence = 'removed' | 'replaced' | 'deleted' | 'lost';
 
 /** Asks the server whether somebody is still in their class. */
 export async function checkMembership(post: Post, { code, id, token }: Membership): Promise<JoinAnswer | Absence> {
@@ -67,8 +67,8 @@ export async function checkMembership(post: Post, { code, id, token }: Membershi
     if (!(error instanceof RefusedByServer) || error.reason !== 'no such learner') return 'lost';
     if (error.isRemoved) return 'removed';
     return post<{ isEnrolled: boolean }>('enrolled', { code, id }).then(
-      ({ isEnrolled }) => (isEnrolled ? 'replaced' : 'ended'),
-      (failure: unknown) => (failure instanceof RefusedByServer ? 'ended' : 'lost'),
+      ({ isEnrolled }) => (isEnrolled ? 'replaced' : 'deleted'),
+      (failure: unknown) => (failure instanceof RefusedByServer ? 'deleted' : 'lost'),
     );
   }
 }

@@ -27,7 +27,7 @@ import { WorkCopy } from './work-copy.ts';
 
 /** Milliseconds between two batches, and after which the page mentions a batch that the server has not acknowledged. */
 const [sendEvery, lateAfter] = [1_000, 10_000];
-/** Milliseconds between two checks whether the teacher has brought a removed learner back. */
+/** Milliseconds between two checks whether the teacher has brought a removed learner back, or reopened the class. */
 const checkEvery = 3_000;
 
 /** What the server gets while the page has no lab, as between two incidents of a shift. */
@@ -46,7 +46,9 @@ export class Learner {
   readonly isWatching = signal(false);
   /** The server does not have the latest inputs yet, because the connection is lost. */
   readonly isLate = signal(false);
+  /** The class is read-only. The page carries on if the teacher reopens it. */
   readonly hasEnded = signal(false);
+  readonly isDeleted = signal(false);
   /** The teacher has removed the learner. The page carries on if the teacher undoes that. */
   readonly isRemoved = signal(false);
   /** The teacher has replaced the learner's personal link. The page carries on once another tab opens the new one. */
@@ -138,7 +140,7 @@ export class Learner {
     const stopOthers = sendOthersWork();
     // The first call may only wait for a batch that was already on its way.
     const stopSaving = whenSaving(() => sender.send().then(() => sender.send()));
-    // Another tab has left the class, joined as somebody else, or heard first that the class has ended.
+    // Another tab has left the class, joined as somebody else, or heard first that the class is gone.
     const leaveToo = ({ key }: StorageEvent): void => {
       if (key === membershipKey() && storedMembership()?.token !== member.token) this.#onShutOut();
     };
@@ -155,7 +157,8 @@ export class Learner {
     };
     this.#follow();
     void this.#connection.post<JoinAnswer>('rejoin', { token: member.token }).then(
-      ({ actions }) => actions.forEach((action) => action.n <= sender.heard && this.#carryOut(action)),
+      ({ actions, hasEnded }) =>
+        hasEnded ? this.#onShutOut() : actions.forEach((action) => action.n <= sender.heard && this.#carryOut(action)),
       () => undefined,
     );
   }
@@ -216,9 +219,9 @@ export class Learner {
       const { member } = this;
       const answer = await checkMembership(this.#connection.post, { ...member, ...this.copy.who.peek() });
       if (this.#stopWaiting !== stopWaiting) return;
-      if (answer === 'ended') {
-        this.isRemoved.value = this.isReplaced.value = false;
-        this.hasEnded.value = true;
+      if (answer === 'deleted') {
+        this.isRemoved.value = this.isReplaced.value = this.hasEnded.value = false;
+        this.isDeleted.value = true;
         updateMembership(member, undefined);
       } else if (storedMembership()?.token !== member.token) {
         // With a new link for the same person, the page stays in its shift or class link.
@@ -231,9 +234,13 @@ export class Learner {
         }
         this.isLate.value = !this.isRemoved.value && !this.isReplaced.value;
         timer = setTimeout(() => void check(), checkEvery);
+      } else if (answer.hasEnded) {
+        this.hasEnded.value = true;
+        this.isRemoved.value = this.isLate.value = false;
+        timer = setTimeout(() => void check(), checkEvery);
       } else {
         this.#stopWaiting = undefined;
-        this.isRemoved.value = false;
+        this.isRemoved.value = this.hasEnded.value = false;
         this.start();
       }
     };

@@ -24,9 +24,9 @@ interface Props {
   readonly lesson: string;
 }
 
-/** Days without input after which a class without a last day is deleted. */
+/** Days without input after which a class without a last day ends. */
 const idleChoices = [7, 3, 1];
-/** Days for which a class is kept by default: a term, and time to collect its marks. */
+/** Days for which a class lasts by default: a term, and time for late work. */
 const usualTerm = 150;
 
 function openBoard(teacher: Teacher): void {

@@ -6,15 +6,15 @@ import { dateText } from './dates.ts';
 interface Props {
   readonly locale: Locale;
   readonly due: number | null | undefined;
-  readonly deleteAt: number | undefined;
+  readonly endsAt: number | undefined;
 }
 
-/** Warns of a deadline that comes after the class is deleted. */
-export function DueAfterEnd({ locale, due, deleteAt = Infinity }: Props): JSX.Element | null {
-  if (!due || due <= deleteAt) return null;
+/** Warns of a deadline that comes after the class has ended. */
+export function DueAfterEnd({ locale, due, endsAt = Infinity }: Props): JSX.Element | null {
+  if (!due || due <= endsAt) return null;
   return (
     <p role="status" class="caution">
-      {fill(markWords[locale].dueAfterEnd, { due: dateText(due), date: dateText(deleteAt) })}
+      {fill(markWords[locale].dueAfterEnd, { due: dateText(due), date: dateText(endsAt) })}
     </p>
   );
 }

@@ -13,7 +13,7 @@ interface Props {
   readonly onInput: (date: string) => void;
 }
 
-/** Asks for the last day on which the server keeps a class. */
+/** Asks for the last day on which a class takes work. */
 export function LastDayField({ locale, now, maxDays, value, onInput }: Props): JSX.Element {
   const w = termWords[locale];
   const [help, latest] = [useId(), now + maxDays * day];

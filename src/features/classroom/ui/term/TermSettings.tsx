@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks';
+import { useId, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { lastDeadline } from '../../model/marks/entry.ts';
@@ -8,37 +8,94 @@ import { useGradebook } from '../marks/use-gradebook.ts';
 import type { BoardState } from '../state/board.ts';
 import { useServerInfo } from '../state/server-info.ts';
 import { useRequest } from '../state/use-request.ts';
-import { dateText, dateValue, endOfMinute } from './dates.ts';
+import { dateValue, endOfMinute } from './dates.ts';
 import { DueAfterEnd } from './DueAfterEnd.tsx';
 import { LastDayField } from './LastDayField.tsx';
+import { TermText } from './TermText.tsx';
 
-/** Says when a class will be deleted, and lets the teacher change that. */
-export function TermSettings({ locale, board }: { locale: Locale; board: BoardState }): JSX.Element | null {
+interface Props {
+  readonly locale: Locale;
+  readonly board: BoardState;
+}
+
+/** Says when a class ends and when it's deleted, and lets the teacher change both. */
+export function TermSettings({ locale, board }: Props): JSX.Element | null {
   const w = termWords[locale];
   const [typed, setTyped] = useState<string>();
   const { problem, run } = useRequest(locale);
   const book = useGradebook(board).answer;
   const maxDays = useServerInfo()?.maxDays ?? longestTerm;
-  const { settings, deleteAt } = board.news.value ?? {};
-  if (!settings || deleteAt === undefined) return null;
-  const value = typed ?? dateValue(deleteAt);
+  const { settings, term } = board.news.value ?? {};
+  if (!settings || !term) return null;
+  const [now, hasEnded] = [board.serverTime.peek(), board.isReadOnly.value];
+  const value = typed ?? dateValue(Math.max(term.endsAt, now));
   const save = (event: Event): void => {
     event.preventDefault();
     run(() => board.request('term', { endsAt: endOfMinute(value) }));
   };
   return (
-    <form class="fields" onSubmit={save}>
-      <h2>{w.heading}</h2>
-      <p role="status">
-        {fill(settings.endsAt === undefined ? w.keptWhileUsed : w.keptUntil, {
-          date: dateText(deleteAt),
-          n: settings.keepDays,
-        })}
-      </p>
-      <LastDayField {...{ locale, maxDays, value }} now={board.serverTime.peek()} onInput={setTyped} />
-      <DueAfterEnd locale={locale} due={book && lastDeadline(book)} deleteAt={typed ? endOfMinute(typed) : deleteAt} />
+    <>
+      <form class="fields" onSubmit={save}>
+        <h2>{w.heading}</h2>
+        <p role="status">
+          <TermText {...{ locale, term, hasEnded }} />{' '}
+          {settings.endsAt === undefined && !hasEnded && fill(w.endsWhenIdle, { n: settings.keepDays })}
+        </p>
+        <LastDayField {...{ locale, now, maxDays, value }} onInput={setTyped} />
+        <DueAfterEnd
+          locale={locale}
+          due={book && lastDeadline(book)}
+          endsAt={typed ? endOfMinute(typed) : term.endsAt}
+        />
+        {problem && <p role="alert">{problem}</p>}
+        <button class="btn">{hasEnded ? w.reopen : w.saveDate}</button>
+      </form>
+      <DeletionDay {...{ locale, board }} deleteAt={term.deleteAt} earliest={Math.max(term.endsAt, now)} />
+    </>
+  );
+}
+
+function DeletionDay(props: Props & { deleteAt: number | undefined; earliest: number }): JSX.Element {
+  const { locale, board, deleteAt, earliest } = props;
+  const w = termWords[locale];
+  const [typed, setTyped] = useState<string>();
+  const { problem, run } = useRequest(locale);
+  const help = useId();
+  const value = typed ?? (deleteAt === undefined ? '' : dateValue(deleteAt));
+  const save = (time: number | null): void =>
+    run(() => board.request('term', { deleteAt: time }).then(() => setTyped(undefined)));
+  return (
+    <form
+      class="fields"
+      onSubmit={(event) => {
+        event.preventDefault();
+        save(endOfMinute(value));
+      }}
+    >
+      <div class="field">
+        <label>
+          <span>{w.deletionDay}</span>
+          <input
+            type="date"
+            required
+            min={dateValue(earliest)}
+            max="2999-01-01"
+            aria-describedby={help}
+            value={value}
+            onInput={(event) => setTyped(event.currentTarget.value)}
+          />
+        </label>
+        <small id={help}>{w.deletionDayHelp}</small>
+      </div>
       {problem && <p role="alert">{problem}</p>}
-      <button class="btn">{w.saveDate}</button>
+      <div class="row wrapping">
+        <button class="btn">{w.scheduleDeletion}</button>
+        {deleteAt !== undefined && (
+          <button type="button" class="btn quiet" onClick={() => save(null)}>
+            {w.cancelDeletion}
+          </button>
+        )}
+      </div>
     </form>
   );
 }

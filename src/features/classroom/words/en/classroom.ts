@@ -6,7 +6,9 @@ export const classroom = {
   raised: 'Hand raised',
   leave: 'Leave the class',
   late: "You're not connected to the class. Keep working: your progress is saved here and will be sent when you reconnect.",
-  ended: 'The class has ended. Your work stays in this browser.',
+  ended: "The class has ended. What you do from now on stays in this browser, and isn't marked.",
+  deleted:
+    'The class was deleted from the server. To keep your work, export it from the home page before you sign out.',
   leaveWhenDone: "Leave the class when you're done, so that the next person doesn't get it.",
   youWereRemoved:
     'Your teacher removed you from the class. Your work stays in this browser, and this page reconnects if they bring you back.',
@@ -42,6 +44,7 @@ export const classroom = {
   refused: {
     'no such class': 'There is no class with this code. Check it with your teacher.',
     'door closed': 'Your teacher has locked this class, so nobody else can join.',
+    'class ended': "This class has ended, so it's read-only. Its teacher can reopen it.",
     'class full': 'This class is full.',
     'other host':
       "The class server is behind a proxy that doesn't forward this page's address. See docs/guides/class-server.md for the lines to add to the proxy's configuration.",
@@ -91,8 +94,8 @@ export const classroom = {
   tabs: { live: 'Live', plan: 'Plan', exam: 'Exam', marks: 'Marks', people: 'People', settings: 'Settings' },
   invite: 'Invite learners',
   locked: 'locked',
-  expires: 'Kept until {date}',
-  expiresSoon: 'Will be deleted {date}',
+  endsOn: 'Ends {date}',
+  deletedOn: 'Will be deleted {date}',
   summary: {
     present: 'of {n} here',
     stuck: 'stuck',
@@ -116,7 +119,7 @@ export const classroom = {
   timeOnStep: '{time} on step {n}',
   hintsOpened: 'Opened {n} {n|hint|hints} in this lesson.',
   noLabYet: 'Their cluster appears here once they open a lab.',
-  readOnly: 'read-only',
+  readOnly: "This class has ended, so it's read-only. Its teacher can reopen it under Settings.",
   showMap: 'Show the map',
   hideMap: 'Hide the map',
   canType: 'you can type here',
@@ -154,9 +157,13 @@ export const classroom = {
   send: 'Send',
   toAll: 'Message to everyone',
   end: 'End the class',
-  endSure:
-    "Ending the class deletes all of your learners' work and marks from the server. Export what you want to keep first.",
-  endNow: 'Delete and end',
+  endSure: "Learners can't hand in anything more. All work and marks stay, and you can reopen the class.",
+  endNow: 'End now',
+  endOrDelete: 'Ending and deleting',
+  deleteClass: 'Delete the class',
+  deleteClassSure:
+    "This deletes all of your learners' work and marks from the server, for good. Export what you want to keep first.",
+  deleteClassNow: 'Delete everything',
   cancel: 'Cancel',
   big: 'Projector view',
   guesses: 'Predictions',

@@ -30,6 +30,7 @@ export const lti = {
     teachersOnly: 'Only teachers can choose an activity.',
     noRole: 'Only a course’s teachers and learners can open this activity.',
     removed: 'Your teacher has removed you from this class. Ask them to bring you back.',
+    ended: 'This class has ended, so nobody new can join. Its teacher can reopen it.',
     noLesson: 'This server doesn’t have the activity’s lesson. The teacher has to select its content again.',
     full: 'This class has reached its limit of learners or assignments. Tell your teacher.',
     busy: 'The server is busy. Open the activity again in a moment.',

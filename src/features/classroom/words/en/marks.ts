@@ -37,7 +37,6 @@ export const marks = {
   overdue: 'Was due {date}. You can still do it, and it will be marked late.',
   noHomework: "Your teacher hasn't set any homework.",
   automatic: "Each step is handed in automatically when you solve it, or when you're next online.",
-  keptUntil: 'The class is kept on the server until {date}.',
   ownUnconfirmed:
     "The server couldn't confirm some of your work. Open “My class” on the device where you did it. If that doesn't help, start the lesson over and solve it again, or tell your teacher.",
   unavailable: "Your homework can't be loaded right now.",
@@ -98,8 +97,7 @@ export const marks = {
   dueTime: 'Time',
   dueHelp: 'In your time zone ({zone}). Later work is accepted and marked late. Leave the date empty for no deadline.',
   duePassed: 'This time has already passed, so any new work will be late.',
-  dueAfterEnd:
-    'Work is due on {due}, but the class is deleted with all of its work and marks after {date}. Choose a later last day under Settings.',
+  dueAfterEnd: 'Work is due on {due}, but the class takes none after {date}. Choose a later last day under Settings.',
   assignNow: 'Assign',
   save: 'Save',
   withdraw: 'Withdraw',

@@ -1,17 +1,29 @@
 /** How long a class is kept, and moving it to another server. */
 export const term = {
-  keep: 'Keep the class on the server',
+  keep: 'The class runs',
   untilDate: 'Until a date',
   untilIdle: 'Until it has been idle for {n} {n|day|days}',
   lastDay: 'Last day',
   lastDayHelp:
-    'After this day, the class is deleted with all of its work and marks, so leave time to export them. You can change it later. This server allows dates up to {date}.',
+    'After this day, the class is read-only, and its work and marks stay. You can change it later. This server allows dates up to {date}.',
   password: 'Server password',
-  heading: 'How long the class is kept',
-  keptUntil: 'The class is kept until the end of {date}, even if nobody uses it.',
-  keptWhileUsed:
-    'The class is deleted once it has been idle for {n} {n|day|days}, which would be on {date}. Set a last day to keep it through holidays.',
+  heading: 'How long the class lasts',
+  endsOn: 'The class ends on {date}, and is read-only after that.',
+  endedOn: 'The class ended on {date}, and is read-only.',
+  keptUntilDeleted: 'Its work and marks stay on the server until its teacher deletes it.',
+  deletedBy: {
+    teacher: 'Its teacher has chosen to have it deleted, with its work and marks, on {date}.',
+    operator: "This server's retention period runs out on {date}, when it's deleted with its work and marks.",
+  },
+  endsWhenIdle:
+    'Its end moves to {n} {n|day|days} after the latest activity or due date. Set a last day to keep it open through holidays.',
   saveDate: 'Set the last day',
+  reopen: 'Reopen until this day',
+  deletionDay: 'Delete the class on (optional)',
+  deletionDayHelp:
+    'At the end of this day, the class is deleted with all of its work and marks. Learners see the date.',
+  scheduleDeletion: 'Schedule the deletion',
+  cancelDeletion: 'Cancel the deletion',
   teacherLink: 'Your access to this class',
   teacherLinkHelp:
     "Keep the teacher's link somewhere safe. It's your only way back in if this browser forgets the class, as Safari does after seven days without a visit.",
@@ -35,19 +47,20 @@ export const term = {
   assistantReplaced: 'The link was replaced. Send the new one to the assistants who should keep their access.',
   assistantWithdrawn: 'The link was withdrawn, so assistants no longer have access.',
   assistantGone:
-    "This assistant's link doesn't work anymore. The teacher has replaced or withdrawn it, or the class has ended.",
+    "This assistant's link doesn't work anymore. The teacher has replaced or withdrawn it, or deleted the class.",
   archive: 'Move or archive the class',
   exportHelp:
     "The file has everyone's details, work and marks, so keep it private. You can import it on the Teach a class page of any class server.",
   export: 'Export the class',
   import: 'Import a class',
-  gone: "This link doesn't open a class anymore. If it was replaced, copy the new one under Settings in the browser that replaced it. A class is also deleted, with all of its work and marks, when you end it or its time is up. If you exported it, you can import it again. Otherwise, ask whoever runs the server for a backup.",
+  gone: "This link doesn't open a class anymore: it was replaced, or the class was deleted. Whoever runs the server can give you a new link, or may have a backup. If you exported the class, you can import it again.",
   refused: {
     'wrong password': 'The server password is missing or wrong. Ask whoever runs the server.',
     'date passed': "That day has already passed on the server's clock.",
-    'too long': "This server doesn't keep classes for that long. Choose an earlier day.",
+    'too long': "This server doesn't let classes run for that long. Choose an earlier day.",
+    'deleted too soon': 'The class would be deleted before its last day. Move or cancel the deletion first.',
     'class exists':
-      'This server already has that class, so nothing was imported. To replace it, end it on its board first.',
+      'This server already has that class, so nothing was imported. To replace it, delete it on its board first.',
     'not an archive': "This file isn't an exported class. Choose the one that you saved with “Export the class”.",
     'damaged archive': 'This file is incomplete or damaged, so nothing was imported. Export the class again.',
     'newer archive': 'A newer version of Swarmbox exported this class. Upgrade this server to import it.',

@@ -37,7 +37,6 @@ export const marks: typeof en.marks = {
   overdue: '{date}에 마감됐어요. 지금 풀면 지각 제출로 기록돼요.',
   noHomework: '아직 과제가 없어요.',
   automatic: '단계를 풀 때마다 자동으로 제출돼요. 오프라인에서 풀었다면 다시 연결될 때 제출돼요.',
-  keptUntil: '클래스는 {date}까지 서버에 보관돼요.',
   ownUnconfirmed:
     '서버에서 확인하지 못한 제출이 있어요. 과제를 풀었던 기기에서 “내 클래스”를 열어 보세요. 그래도 그대로면 수업을 처음부터 다시 풀거나 강사에게 알리세요.',
   unavailable: '지금은 과제를 불러올 수 없어요.',
@@ -97,7 +96,7 @@ export const marks: typeof en.marks = {
   dueHelp: '{zone} 시간 기준이에요. 마감 뒤에 낸 것도 받되 지각으로 표시해요. 마감을 두지 않으려면 날짜를 비우세요.',
   duePassed: '이미 지난 시각이라, 지금부터 내는 과제는 모두 지각으로 표시돼요.',
   dueAfterEnd:
-    '마감일은 {due}인데, 클래스는 {date}까지만 보관되고 그 뒤에는 실습 내용과 성적이 모두 삭제돼요. 설정 탭에서 마지막 보관일을 늦추세요.',
+    '마감일은 {due}인데, 클래스가 {date}에 끝나서 그 뒤에는 과제를 받을 수 없어요. 설정 탭에서 종료일을 늦추세요.',
   assignNow: '등록',
   save: '저장',
   withdraw: '철회',

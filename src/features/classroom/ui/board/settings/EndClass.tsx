@@ -3,25 +3,35 @@ import type { JSX } from 'preact';
 import { Dialog } from '../../../../../ui/controls/Dialog.tsx';
 import { classWords } from '../../../words/index.ts';
 import type { TabProps } from '../tab-props.ts';
+import { DeleteButton } from './DeleteButton.tsx';
 
-/** Deletes the class, after reminding the teacher to save its marks. */
+/** Makes the class read-only, or deletes it after reminding the teacher to save its marks. */
 export function EndClass({ locale, board, openTab }: TabProps): JSX.Element {
   const w = classWords[locale];
   const [isAsking, setAsking] = useState(false);
   return (
-    <div>
+    <div class="row wrapping">
+      {!board.isReadOnly.value && (
+        <DeleteButton
+          w={w}
+          label={w.end}
+          question={w.endSure}
+          confirmLabel={w.endNow}
+          onConfirm={() => void board.endClass()}
+        />
+      )}
       <button type="button" class="btn s danger" onClick={() => setAsking(true)}>
-        {w.end}
+        {w.deleteClass}
       </button>
       {isAsking && (
-        <Dialog locale={locale} title={w.end} onClose={() => setAsking(false)}>
-          <p>{w.endSure}</p>
+        <Dialog locale={locale} title={w.deleteClass} onClose={() => setAsking(false)}>
+          <p>{w.deleteClassSure}</p>
           <div class="row wrapping">
             <button type="button" class="btn" onClick={() => openTab('marks')}>
               {w.toMarks}
             </button>
-            <button type="button" class="btn danger" onClick={() => void board.endClass()}>
-              {w.endNow}
+            <button type="button" class="btn danger" onClick={() => void board.deleteClass()}>
+              {w.deleteClassNow}
             </button>
           </div>
           {board.isUnsent.value && <p role="alert">{w.unsent}</p>}
