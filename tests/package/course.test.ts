@@ -12,6 +12,7 @@ import { writeFiles } from '../../src/publish/write-site.ts';
 import { classWords, markWords } from '../../src/features/classroom/words/index.ts';
 import { goOn } from '../e2e/goal-dock.ts';
 import { User } from './user.ts';
+import { joinAndContinue, startClass } from '../e2e/classroom/signing-in.ts';
 
 /* An author installs the package in an empty folder, creates a course in German, changes it, and uses it in every way. */
 
@@ -200,12 +201,12 @@ it('teaches it to a class', { tags: 'full' }, async () => {
   );
   const board = await open(/Teachers +(\S+)/.exec(said)![1]!);
   await board.getByRole('combobox', { name: w.lesson }).selectOption('first-service');
-  await board.getByRole('button', { name: w.startLive }).click();
+  await startClass(board);
   await see(board.locator('.code')).toHaveText(/\d\d$/);
 
   const learner = await open(`${new URL(board.url()).origin}/join#${await board.locator('.code').textContent()}`);
   await learner.getByRole('textbox', { name: w.name }).fill('Mina');
-  await learner.getByRole('button', { name: w.join }).click();
+  await joinAndContinue(learner);
   await solveFirstStep(learner);
   await board.bringToFront();
   await board.setViewportSize({ width: 1440, height: 900 });

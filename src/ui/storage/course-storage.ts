@@ -1,10 +1,10 @@
-import { localStore } from './safe-store.ts';
+import { localStore, tabStore } from './safe-store.ts';
 
 /*
  * Prefixes for the names of keys, databases and channels. Sites of different courses may share an origin, so each course has
  * its own; ours has none. People may share a browser, so each profile adds another; the browser's owner has none.
  *
- * Head.astro looks up the profile once, as the page loads. An open page therefore never mixes two people's work.
+ * Visit.astro looks up the profile once, as the page loads. An open page therefore never mixes two people's work.
  */
 
 const ofPage = (name: string): string =>
@@ -29,7 +29,7 @@ export const profilePrefix = (id: string): string => acrossProfiles(`profile:${i
 
 const profileKey = (): string => acrossProfiles('swarmbox:profile');
 
-/** Chooses the profile for all pages that load from now on. Returns false if storage is blocked or full. */
+/** Chooses the profile for all pages that load from now on, outside a visit. Returns false if storage is blocked or full. */
 export const switchProfile = (id: string): boolean => localStore.writeText(profileKey(), id === '' ? undefined : id);
 
 /** Loads the page again, without the fragment, which holds the previous person's place or lab. */
@@ -56,7 +56,9 @@ function onPageShow({ persisted }: PageTransitionEvent): void {
 }
 
 function reopenIfSwitched(): void {
-  if ((localStore.readText(profileKey()) ?? '') === pageProfile()) return;
+  // A tab that has a visit follows that instead.
+  const hasVisit = tabStore.readText(acrossProfiles('swarmbox:visit')) !== undefined;
+  if (hasVisit || (localStore.readText(profileKey()) ?? '') === pageProfile()) return;
   // Ask only once, if the page has unsaved edits and its user chooses to stay.
   removeEventListener('storage', onStorage);
   reopenPage();

@@ -33,7 +33,7 @@ async function run(page: Page, command: string): Promise<void> {
 /** A class with Ann on its roster. */
 async function startClass() {
   const { post } = connectToClass(addressOf(''));
-  const teacher = await post<Teacher>('create', { lesson: 'service-modes' });
+  const teacher = await post<Teacher>('create', { lesson: 'service-modes', password: server.password });
   const ask = <T>(name: string, body = {}): Promise<T> => post(name, { ...teacher, ...body });
   await ask('roster', { people: [{ name: 'Ann', identity: {} }], preview: false });
   const [learner] = Object.keys(await ask<LinkTokens>('links'));
@@ -51,6 +51,7 @@ async function enter(page: Page, link: string): Promise<void> {
   await page.goto(link);
   await expect(page.getByText(pw.work.copied)).toBeVisible();
   await expect(page).toHaveURL(addressOf('en/join/'));
+  await page.getByLabel(pw.rememberMe).check();
   await button(page, continueAsAnn).click();
 }
 
@@ -151,7 +152,7 @@ test(
 );
 
 test(
-  'unsent work survives a replaced link, and signing out waits for the server',
+  'unsent work survives a replaced link, and removing it waits for the server',
   { tag: '@full' },
   async ({ page }) => {
     const { ask, link, stored, learner } = await startClass();
@@ -169,16 +170,15 @@ test(
     await button(page, w.join).click();
     await expect.poll(stored).toContain('unsent');
 
-    await button(page, w.leave).click();
-    await button(page, pw.signOut).click();
+    await button(page, pw.erase).click();
     expect(await violations(page)).toEqual([]);
-    const confirm = button(page, fill(pw.signOutNow, { name: 'Ann' }));
+    const confirm = button(page, w.deleteNow);
     await page.context().setOffline(true);
     await confirm.click();
-    await expect(page.getByText(pw.signingOut.lost)).toBeVisible();
+    await expect(page.getByText(pw.erasing.lost)).toBeVisible();
     await page.context().setOffline(false);
     await confirm.click();
-    await expect(page.getByText(fill(pw.signedOut, { name: 'Ann' }))).toBeFocused();
+    await expect(page.getByRole('textbox', { name: w.name })).toBeVisible();
     await expect(button(page, continueAsAnn)).toBeHidden();
     expect(JSON.stringify(await page.context().storageState({ indexedDB: true }))).not.toMatch(/token|service-modes/);
     expect(await stored()).toContain('unsent');
@@ -187,10 +187,8 @@ test(
     await button(page, w.join).click();
     await button(page, pw.namesake).click();
     await expect(page.getByText('you are Ann 2')).toBeVisible();
-    await expect(page.getByText(pw.saveLink)).toBeVisible();
     await page.reload();
-    await expect(page.getByText('you are Ann 2')).toBeVisible();
-    await expect(page.getByText(pw.saveLink)).toBeHidden();
+    await expect(page.getByText(pw.saveLinkFirst)).toBeVisible();
   },
 );
 

@@ -3,9 +3,10 @@ import type { Teacher } from '../../../src/features/classroom/ui/state/own-class
 import { linkFragment } from '../../../src/features/classroom/ui/state/write-link.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { agendaWords } from '../../../src/features/plans/words/index.ts';
-import { classWords } from '../../../src/features/classroom/words/index.ts';
+import { classWords, termWords } from '../../../src/features/classroom/words/index.ts';
 import { violations } from '../../support/axe.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
+import { joinAndContinue } from './signing-in.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
@@ -22,7 +23,9 @@ const rowOf = (board: Page, name: string): Locator => board.getByRole('row', { n
 
 /** Starts a class, and opens its board with the teacher's link. */
 async function openBoard(board: Page): Promise<Teacher> {
-  const answer = await board.request.post(addressOf('class/create'), { data: { lesson: 'service-modes' } });
+  const answer = await board.request.post(addressOf('class/create'), {
+    data: { lesson: 'service-modes', password: server.password },
+  });
   const { code, key } = (await answer.json()) as Teacher;
   await board.goto(addressOf(`en/board/#${code}.${key}`));
   return { code, key };
@@ -42,15 +45,15 @@ async function fillName(page: Page, name: string): Promise<void> {
   await page.getByRole('textbox', { name: w.name }).fill(name);
 }
 
-async function join(page: Page, code: string, name: string): Promise<HostTerminal> {
+async function join(page: Page, code: string, name: string, isOwnComputer = false): Promise<HostTerminal> {
   await page.goto(addressOf(`en/join/#${code}`));
   await fillName(page, name);
-  await button(page, w.join).click();
+  await joinAndContinue(page, { isOwnComputer });
   return terminalOf(page);
 }
 
 test(
-  'people who share a browser each keep their own work, and so does its owner',
+  'people who share their own computer each keep their own work, and so does its owner',
   { tag: '@full' },
   async ({ page, browser }) => {
     const board = await browser.newPage();
@@ -59,7 +62,7 @@ test(
     await (await terminalOf(page)).run('touch by-owner');
 
     // A chat program may leave a stray character at the end of a link.
-    const ann = await join(page, `${code}%`, 'Ann');
+    const ann = await join(page, `${code}%`, 'Ann', true);
     await expect(ann.screen).not.toContainText('by-owner');
     await ann.run(solveFirstStep);
     await expect(rowOf(board, 'Ann').getByRole('cell', { name: w.solved })).toHaveCount(1);
@@ -68,7 +71,7 @@ test(
     const other = await page.context().newPage();
     await other.goto(addressOf('en/join/'));
     await expect(button(other, fill(w.continueAs, { name: 'Ann' }))).toBeVisible();
-    const ben = await join(other, code, 'Ben');
+    const ben = await join(other, code, 'Ben', true);
     await expect(page.getByText(fill(w.inClass, { code, name: 'Ben' }))).toBeVisible();
     await page.close();
     await ben.run('echo ben');
@@ -94,7 +97,7 @@ test(
 test('the next learner reaches the lesson even if another tab saves something meanwhile', async ({ page, context }) => {
   const other = await context.newPage();
   const { code } = await openBoard(other);
-  await join(page, code, 'Ann');
+  await join(page, code, 'Ann', true);
   await page.goto(addressOf('en/join/'));
   await expect(button(page, fill(w.continueAs, { name: 'Ann' }))).toBeVisible();
   await page.evaluate(() =>
@@ -110,7 +113,7 @@ test('the next learner reaches the lesson even if another tab saves something me
     await route.continue();
   });
   await fillName(page, 'Ben');
-  await button(page, w.join).click();
+  await joinAndContinue(page);
   await expect(page).toHaveURL(/service-modes/);
 });
 
@@ -165,6 +168,11 @@ test(
     await button(board, w.end).click();
     await button(board, w.endNow).click();
     await expect(page.getByText(w.ended)).toBeVisible();
+    await button(board, termWords.en.reopen).click();
+    await expect(button(page, w.raise)).toBeVisible();
+    await button(board, w.deleteClass).click();
+    await button(board, w.deleteClassNow).click();
+    await expect(page.getByText(w.deleted)).toBeVisible();
     await page.close();
   },
 );

@@ -7,6 +7,7 @@ import { classWords } from '../../../src/features/classroom/words/index.ts';
 import { violations } from '../../support/axe.ts';
 import { readLesson } from '../../support/content.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
+import { joinAndContinue, startClass, teachLink } from './signing-in.ts';
 import { test } from '../fixtures.ts';
 
 const [w, a, p] = [classWords.en, agendaWords.en, planWords.en];
@@ -45,7 +46,7 @@ test('board, learners, slides and projector follow a plan that the teacher has c
   });
   await page.goto(addressOf('en/'));
   await expect(page.getByRole('link', { name: w.joinClass })).toBeVisible();
-  await page.goto(addressOf('en/teach/'));
+  await page.goto(teachLink(server));
   await page.getByRole('combobox', { name: a.plan, exact: true }).selectOption('own');
   for (const value of [failure.id, 'jobs', 'other:2', stacks.id])
     await page.getByRole('combobox', { name: a.add }).selectOption(value);
@@ -56,7 +57,8 @@ test('board, learners, slides and projector follow a plan that the teacher has c
   await page.getByRole('button', { name: fill(a.up, { title: p.pauses.short }) }).click();
   await expect(page.locator('.agenda-editor .what')).toContainText([p.pauses.short, failure.title.en, stacks.title.en]);
   expect(await violations(page)).toEqual([]);
-  await page.getByRole('button', { name: w.startLive }).click();
+  // The teacher also tries the learner's view in this browser.
+  await startClass(page, { isOwnComputer: true });
   const code = (await page.locator('.code').textContent())!;
   await expect(page.getByRole('timer')).toHaveText(fill(a.left, { n: 15 }));
   expect(streams).toEqual([addressOf('class/board/stream')]);
@@ -79,7 +81,7 @@ test('board, learners, slides and projector follow a plan that the teacher has c
     await page.getByRole('tab', { name: w.tabs.live }).click();
     const learner = await context.newPage();
     await learner.goto(addressOf(`en/join/#${code}`));
-    await learner.getByRole('button', { name: w.join }).click();
+    await joinAndContinue(learner);
     await expect(learner.locator('[data-way-on]')).toHaveAttribute('href', addressOf('en/stacks/'));
     await learner.getByRole('button', { name: w.raise }).click();
     await page.getByRole('button', { name: w.lower }).click();

@@ -8,6 +8,8 @@ import { join } from 'node:path';
 export interface ClassServer {
   readonly port: string;
   readonly database: string;
+  /** The one that the server has made, for creating classes. */
+  readonly password: string;
   /** The class of the simulated learners, if there are any. */
   readonly rehearsal: { readonly code: string; readonly key: string } | undefined;
   /**
@@ -23,7 +25,8 @@ export async function startClassServer({ rehearse = 0 } = {}): Promise<ClassServ
   const folder = mkdtempSync(join(tmpdir(), 'class-e2e-'));
   const database = join(folder, 'class.db');
   const options = ['--host', '127.0.0.1', '--database', database, '--rehearse', String(rehearse)];
-  const ready = rehearse > 0 ? /^Rehearsal .*:(\d+)\/.*#(.+)\.(.+)\n/m : /^Learners .*:(\d+)\n/m;
+  const teachers = String.raw`^Teachers .*:(\d+)/en/teach/#password=(.+)\n`;
+  const ready = new RegExp(rehearse > 0 ? String.raw`${teachers}[^]*^Rehearsal .*#(.+)\.(.+)\n` : teachers, 'm');
   let ahead = 0;
   const start = async (port: string): Promise<{ server: ChildProcess; announced: string[] }> => {
     const clock = `data:text/javascript,const {now}=Date;Date.now=()=>now()+${ahead}`;
@@ -48,11 +51,12 @@ export async function startClassServer({ rehearse = 0 } = {}): Promise<ClassServ
     return { server, announced };
   };
   const first = await start('0');
-  const [port = '', code, key] = first.announced;
+  const [port = '', password = '', code, key] = first.announced;
   let { server } = first;
   return {
     port,
     database,
+    password,
     rehearsal: code && key ? { code, key } : undefined,
     restart: async (later = 0) => {
       ahead += later;

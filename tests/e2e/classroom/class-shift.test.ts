@@ -7,7 +7,8 @@ import { fill } from '../../../src/ui/words/index.ts';
 import { incidentDebriefWords, incidentWords, shiftWords } from '../../../src/features/on-call/words/index.ts';
 import { classWords, examWords, markWords } from '../../../src/features/classroom/words/index.ts';
 import { violations } from '../../support/axe.ts';
-import { startClassServer } from './class-server.ts';
+import { startClassServer, type ClassServer } from './class-server.ts';
+import { joinAndContinue, startClass, teachLink } from './signing-in.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
@@ -81,10 +82,10 @@ const openTab = (board: Page, tab: keyof typeof inClass.tabs): Promise<void> =>
   board.getByRole('tab', { name: inClass.tabs[tab] }).click();
 
 /** Starts a class with an exam of two easy incidents, and returns the page of Ada, who joins it. */
-async function startExam(board: Page, browser: Browser, port: string, minutes = ''): Promise<Page> {
-  const site = `http://127.0.0.1:${port}`;
-  await board.goto(`${site}/en/teach/`);
-  await button(board, inClass.startLive).click();
+async function startExam(board: Page, browser: Browser, server: ClassServer, minutes = ''): Promise<Page> {
+  const site = `http://127.0.0.1:${server.port}`;
+  await board.goto(teachLink(server));
+  await startClass(board);
   await openTab(board, 'exam');
   // The seed is random, and the test should be the same every time.
   await board.evaluate(() => (Math.random = () => 0));
@@ -97,7 +98,7 @@ async function startExam(board: Page, browser: Browser, port: string, minutes = 
   const page = await (await browser.newContext()).newPage();
   await page.goto(`${site}/en/join/#${await board.locator('.code').textContent()}`);
   await page.getByRole('textbox', { name: inClass.name }).fill('Ada');
-  await button(page, inClass.join).click();
+  await joinAndContinue(page);
   await page.waitForURL(/#shift=2-easy-2-1$/);
   return page;
 }
@@ -108,7 +109,7 @@ test(
   async ({ page: board, browser }) => {
     const server = await startClassServer();
     try {
-      const page = await startExam(board, browser, server.port);
+      const page = await startExam(board, browser, server);
       await resolveFirst(page, async () => {
         await expect(board.getByRole('row', { name: /^Ada .* Working/ })).toBeVisible();
         await openTab(board, 'live');
@@ -140,7 +141,7 @@ test(
   async ({ page: board, browser }) => {
     const server = await startClassServer();
     try {
-      const page = await startExam(board, browser, server.port, '30');
+      const page = await startExam(board, browser, server, '30');
       const timer = page.locator('.class-bar').getByRole('timer');
       await expect(timer).toHaveText(/^2\d:\d\d left/);
       await button(page, w.begin).click();

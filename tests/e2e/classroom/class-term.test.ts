@@ -18,6 +18,7 @@ import { typedSolutions } from '../../integration/course/typed-solutions.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { startClassServer } from './class-server.ts';
+import { passLink, startClass, teachLink } from './signing-in.ts';
 
 const [w, inClass, roster, term] = [markWords.en, classWords.en, rosterWords.en, termWords.en];
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -37,8 +38,8 @@ test(
     const lesson = await readLesson('service-modes');
     const [step, n] = [lesson.steps[0]!, lesson.steps.length];
     try {
-      await board.goto(`http://127.0.0.1:${server.port}/en/teach/`);
-      await button(board, inClass.startLive).click();
+      await board.goto(teachLink(server));
+      await startClass(board);
       await openTab('people');
       await board.getByText(roster.importRoster, { exact: true }).click();
       await board.getByLabel(roster.paste).fill('Name\tStudent ID\nAda\t001\nBen\t002\nBen\t003\nDropped\t004');
@@ -58,10 +59,11 @@ test(
       await page.goto(link);
       await expect(page.locator('.homework')).toContainText(w.missing);
       expect(await violations(page)).toEqual([]);
+      await page.getByLabel(peopleWords.en.rememberMe).check();
       await page.locator('.homework').getByRole('link', { name: lesson.title.en }).click();
       const manager = new HostTerminal(page, 'swarm-manager');
       await manager.enter();
-      // Ada loses the server, and leaves the computer to somebody else before it's back.
+      // Ada loses the server, and leaves the class on her own computer before it's back.
       await page.context().route(/\/class\//, (route) => route.abort());
       for (const action of step.solution) await manager.run(asCommand(lesson, action)!.line);
       await expect(page.getByText(peopleWords.en.solvedUnsent)).toBeVisible();
@@ -83,11 +85,12 @@ test(
 
       await openTab('settings');
       const archive = await download(board, term.export);
-      await board.goto(`http://127.0.0.1:${other.port}/en/teach/`);
+      await board.goto(teachLink(other));
       await expect(button(board, inClass.startLive)).toBeEnabled();
       await board.getByLabel(term.import).setInputFiles({ name: 'ben.txt', mimeType: 'text/plain', buffer });
       await expect(board.getByText(term.refused['not an archive'])).toBeVisible();
       await board.getByLabel(term.import).setInputFiles(archive);
+      await passLink(board);
       await openTab('marks');
       // This server's clock is still before the due date.
       await expect(marks).toHaveText(expected.with(2, w.notStarted));

@@ -8,6 +8,7 @@ import { linesFromText } from '../../../src/sharing/index.ts';
 import { classWords } from '../../../src/features/classroom/words/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
+import { joinAndContinue, startClass, teachLink } from './signing-in.ts';
 import { labTime, test } from '../fixtures.ts';
 import { goOn } from '../goal-dock.ts';
 import { HostTerminal } from '../host-terminal.ts';
@@ -38,9 +39,9 @@ const addressAt = (host: string): string => `http://${host}:${server.port}`;
 /** Opens a class on a lesson; returns its board and code. */
 async function openBoard(browser: Browser): Promise<{ board: Page; code: string }> {
   const board = await (await browser.newContext({ locale: 'en-GB' })).newPage();
-  await board.goto(`${addressAt('127.0.0.1')}/en/teach/`);
+  await board.goto(teachLink(server));
   await board.getByRole('combobox', { name: w.lesson }).selectOption(modes.id);
-  await board.getByRole('button', { name: w.startLive }).click();
+  await startClass(board);
   await expect(board.locator('.code')).toHaveText(/^[a-z]+-[a-z]+-\d\d$/);
   return { board, code: (await board.locator('.code').textContent())! };
 }
@@ -58,7 +59,7 @@ async function joinClass(
   const page = await context.newPage();
   await page.goto(`${addressAt(host)}/en/join/#${code}`);
   await page.getByRole('textbox', { name: w.name }).fill(name);
-  await page.getByRole('button', { name: w.join }).click();
+  await joinAndContinue(page);
   const manager = new HostTerminal(page, 'swarm-manager');
   await manager.enter();
   return manager;

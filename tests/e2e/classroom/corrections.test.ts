@@ -5,13 +5,7 @@ import { connectToClass } from '../../../src/features/classroom/model/server-con
 import { day } from '../../../src/features/classroom/model/term.ts';
 import { labBody } from '../../../src/features/classroom/model/work/entries.ts';
 import type { Teacher } from '../../../src/features/classroom/ui/state/own-classes.ts';
-import {
-  classWords,
-  markWords,
-  peopleWords,
-  rosterWords,
-  termWords,
-} from '../../../src/features/classroom/words/index.ts';
+import { classWords, markWords, rosterWords, termWords } from '../../../src/features/classroom/words/index.ts';
 import { headerFor } from '../../../src/lessons/model/starts.ts';
 import { toText } from '../../../src/sharing/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
@@ -19,10 +13,9 @@ import { violations } from '../../support/axe.ts';
 import { readLesson } from '../../support/content.ts';
 import { forgetfulShop } from '../../support/forgetful-shop.ts';
 import { labTime, test } from '../fixtures.ts';
-import { HostTerminal } from '../host-terminal.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
 
-const [w, marks, people, roster, term] = [classWords.en, markWords.en, peopleWords.en, rosterWords.en, termWords.en];
+const [w, marks, roster, term] = [classWords.en, markWords.en, rosterWords.en, termWords.en];
 
 let server: ClassServer;
 test.beforeAll(async () => (server = await startClassServer()));
@@ -33,7 +26,7 @@ const button = (page: Page, name: string): Locator => page.getByRole('button', {
 
 async function startClass() {
   const { post } = connectToClass(addressOf(''));
-  const teacher = await post<Teacher>('create', { lesson: 'service-modes' });
+  const teacher = await post<Teacher>('create', { lesson: 'service-modes', password: server.password });
   const ask = <T>(name: string, body = {}): Promise<T> => post(name, { ...teacher, ...body });
   const firstLink = async () => addressOf(`en/join/#me=${Object.values(await ask<LinkTokens>('links'))[0]}`);
   return { ...teacher, post, ask, firstLink, board: addressOf(`en/board/#${teacher.code}.${teacher.key}`) };
@@ -114,57 +107,6 @@ test("an assistant's board only helps, and replacing the teacher's link closes t
   await expect(colleague.getByText(term.gone)).toBeVisible();
   await page.reload();
   await expect(button(page, term.createAssistantLink)).toBeVisible();
-});
-
-test("a learner who isn't remembered can open a second tab, and is gone with their last one", async ({
-  page,
-  context,
-}) => {
-  const { code, firstLink } = await startClass();
-  const join = addressOf(`en/join/#${code}`);
-  const continueAsAnn = fill(w.continueAs, { name: 'Ann' });
-  await page.goto(join);
-  await page.getByRole('textbox', { name: w.name }).fill('Ann');
-  await page.getByLabel(people.forgetMe).check();
-  await button(page, w.join).click();
-  const manager = new HostTerminal(page, 'swarm-manager');
-  await manager.enter();
-  await manager.run('docker service create -d --name myweb --replicas 2 nginx');
-  await expect(page.getByText(people.solved.sent)).toBeVisible();
-  await button(page, w.leave).click();
-  await expect(page.getByText(people.guestLeaving)).toBeVisible();
-  await button(page, w.cancel).click();
-  await page.getByRole('link', { name: people.myClass }).click();
-  await expect(page.getByText(people.work.copied)).toBeVisible();
-  const second = await context.newPage();
-  await second.goto(join);
-  await expect(button(second, continueAsAnn)).toBeVisible();
-  await Promise.all([page.close(), second.close()]);
-
-  const next = await context.newPage();
-  await next.goto(addressOf('en/service-modes/'));
-  await expect(next.getByText(people.guestSignedOut)).toBeVisible();
-  await expect(button(next, continueAsAnn)).toBeHidden();
-  await expect
-    .poll(async () => JSON.stringify(await context.storageState({ indexedDB: true })))
-    .not.toMatch(/token|"Ann|myweb|swarmbox:guests/);
-  await next.getByRole('textbox', { name: w.code }).fill(await firstLink());
-  await button(next, w.join).click();
-  await expect(next.getByText(people.work.copied)).toBeVisible();
-  await button(next, continueAsAnn).click();
-  await expect(new HostTerminal(next, 'swarm-manager').screen).toContainText('myweb');
-});
-
-test('someone who is signed in sees one "Don\'t remember me", which is their own', async ({ page }) => {
-  const { ask, firstLink } = await startClass();
-  await ask('roster', { people: [{ name: 'Ann', identity: {} }], preview: false });
-  await page.goto(await firstLink());
-  await expect(page.getByText(people.work.copied)).toBeVisible();
-  await expect(page.getByRole('checkbox', { name: people.forgetMe })).toHaveCount(1);
-  await expect(page.locator('.my-class').getByLabel(people.forgetMe)).toBeVisible();
-  expect(await violations(page)).toEqual([]);
-  await page.getByText(people.enterCode).press('Enter');
-  await expect(page.getByRole('textbox', { name: w.code })).toBeVisible();
 });
 
 test("a teacher sees why an absent learner's project failed, and opens a copy of their lab", async ({ page }) => {

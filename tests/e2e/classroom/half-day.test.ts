@@ -6,6 +6,7 @@ import { readChallenge, readLesson } from '../../support/content.ts';
 import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
+import { joinAndContinue, startClass, teachLink } from './signing-in.ts';
 
 const w = classWords.en;
 const [modes, jobs] = [await readLesson('service-modes'), await readLesson('jobs')];
@@ -28,14 +29,14 @@ test(
   async ({ page: board, browser }) => {
     const addressOf = (path: string): string => `http://127.0.0.1:${server.port}/en/${path}`;
     const moveTo = (folder: string) => board.getByRole('combobox', { name: w.goOnWith }).selectOption(folder);
-    await board.goto(addressOf('teach/'));
+    await board.goto(teachLink(server));
     await board.getByRole('combobox', { name: w.lesson }).selectOption(modes.id);
-    await board.getByRole('button', { name: w.startLive }).click();
+    await startClass(board);
     const code = (await board.locator('.code').textContent())!;
     const page = await browser.newPage();
     await page.goto(addressOf(`join/#${code}`));
     await page.getByRole('textbox', { name: w.name }).fill('Ann');
-    await page.getByRole('button', { name: w.join }).click();
+    await joinAndContinue(page, { isOwnComputer: true });
     await solveFirstStep(page, modes.steps[0]!.solution);
 
     await test.step('a notice leads to the next lesson, in her language and after a restart of the server', async () => {

@@ -76,13 +76,13 @@ test("a mark gets from a learner's press to the gradebook, through an outage and
   await teacher.close();
 });
 
-test('a teacher confirms before marks stop going to an activity', async ({ page, course: { lms } }) => {
+test('a teacher confirms before marks stop going to an activity', async ({ page, browser, course: { lms } }) => {
   lms.activities.push({ id: '1', course: '2', custom: { item: 'service-modes' }, max: 100 });
   lms.intercept = (path, response) => path.endsWith('/scores') && Boolean(response.writeHead(500).end());
   await page.goto(`${lms.origin}/open?user=a&activity=1`);
   await solveFirstStep(page);
 
-  const teacher = await page.context().newPage();
+  const teacher = await browser.newPage({ serviceWorkers: 'block' });
   await teacher.goto(`${lms.origin}/open?user=t&activity=1`);
   await teacher.getByRole('tab', { name: 'Marks' }).click();
   const delivery = teacher.locator('.lms-delivery');
@@ -90,21 +90,29 @@ test('a teacher confirms before marks stop going to an activity', async ({ page,
   await expect(delivery).toContainText(/isn’t answering.*will stay here/);
   await delivery.getByRole('button', { name: 'Stop sending' }).click();
   await expect(delivery).toContainText('The LMS has no grade column for these');
+  await teacher.close();
 });
 
 test('a frame with storage shows the lesson itself, and offers a window', async ({ page, course: { lms } }) => {
   lms.activities.push({ id: '1', course: '2', custom: { item: 'jobs' } });
   await page.goto(`${lms.origin}/course?user=a&activity=1`);
   const opening = page.waitForEvent('popup');
-  await page.frameLocator('iframe').getByRole('link', { name: 'Open in a new window' }).click(labTime);
+  await page
+    .frameLocator('iframe')
+    .locator('.class-bar')
+    .getByRole('button', { name: 'Open in a new window' })
+    .click(labTime);
   const large = await opening;
   await large.waitForURL('**/en/jobs/**');
   await expect(large.locator('.class-bar')).toContainText('LMS user a');
 });
 
-test('a tab that forgets its session storage opens one activity after another', async ({ page, course: { lms } }) => {
+test('a tab that forgets its session storage during a login opens one activity after another', async ({
+  page,
+  course: { lms },
+}) => {
   // Chromium does this when it reuses the process of a lesson that the tab has just left.
-  await page.addInitScript(() => sessionStorage.clear());
+  await page.addInitScript(() => location.pathname.startsWith('/class/') && sessionStorage.clear());
   lms.activities.push(...['jobs', 'nodes'].map((item) => ({ id: item, course: '2', custom: { item } })));
   const secrets = (): Promise<string[]> =>
     page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('swarmbox-lti:')));
@@ -114,4 +122,35 @@ test('a tab that forgets its session storage opens one activity after another', 
     await expect(page.locator('.class-bar')).toContainText('LMS user a');
     expect([new URL(page.url()).pathname, await secrets()]).toEqual([`/en/${id}/`, []]);
   }
+});
+
+test('a launch ends the access of the one before, and leaves no key behind', async ({
+  page,
+  context,
+  course: { lms },
+}) => {
+  lms.users.push({ id: 'b', name: 'Ben', roles: [role('Learner')] });
+  lms.activities.push({ id: '1', course: '2', custom: {} });
+  const launch = async (user: string): Promise<Page> => {
+    const tab = await context.newPage();
+    await tab.goto(`${lms.origin}/open?user=${user}&activity=1`);
+    return tab;
+  };
+  const visited: string[] = [];
+  context.on('page', (tab) => tab.on('framenavigated', (frame) => visited.push(frame.url())));
+  const teacher = await launch('t');
+  await expect(teacher.getByText('Ben')).toBeVisible();
+
+  const first = await launch('a');
+  await expect(teacher.getByText(/You aren't signed in/)).toBeVisible();
+  await first.getByLabel(/my own computer/).check();
+  const second = await launch('b');
+  for (const tab of [second, first]) await expect(tab.getByText('you are LMS user a')).toHaveCount(0);
+  await expect(second.getByText('you are Ben')).toBeVisible();
+  await expect(second.getByText('LMS user a')).toHaveCount(0);
+  expect(JSON.stringify(await context.storageState())).not.toMatch(/token|lms-/);
+
+  expect(visited.join()).not.toMatch(/me=|\.lms-/);
+  await page.goto(visited.find((address) => address.includes('ticket='))!);
+  await expect(page.getByText(/This page has expired/)).toBeVisible();
 });

@@ -236,11 +236,18 @@ export interface JoinAnswer {
   readonly settings: ClassSettings;
   readonly term: Term;
   readonly hasEnded: boolean;
+  /** The class belongs to a course of an LMS, so its activities lead back in. */
+  readonly isInLms: boolean;
+  /** The IDs of the learners who were merged into this one. */
+  readonly formerIds: readonly string[];
   /** The teacher's actions that are still in effect, such as a pause. */
   readonly actions: readonly Action[];
   /** The number of the last action. */
   readonly last: number;
 }
+
+/** What a ticket is redeemed for: a learner's token, or the key of a board. */
+export type Credentials = { readonly token: string } | { readonly code: string; readonly key: string };
 
 /** The answer to a batch. `resend`: lines before this batch are missing, from this number on. */
 export interface BatchAnswer {
@@ -277,6 +284,8 @@ export type Refusal =
   | 'not allowed'
   /** The server asks for a password before it creates a class. */
   | 'wrong password'
+  /** The ticket has been redeemed, or is too old. */
+  | 'ticket used'
   | 'name taken'
   | 'no such lesson'
   | 'too many assignments'

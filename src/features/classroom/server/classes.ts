@@ -100,6 +100,8 @@ export class Classes {
       settings: JSON.parse(caller.settings) as ClassSettings,
       term: termOf(await classRow(this.database, caller.class), this.#retentionDays),
       hasEnded: caller.ends_at <= this.now(),
+      isInLms: (await this.database.read('SELECT class FROM lti_courses WHERE class = $1', caller.class)).length > 0,
+      formerIds: caller.former_ids.split(' ').slice(1),
       actions: await lastingActions(this.database, caller.class, this.now()),
       last: caller.last_action ?? 0,
     };

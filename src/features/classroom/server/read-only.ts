@@ -11,7 +11,7 @@ const alwaysOpen = new Set(
   `create import term end delete erase remove restore
   replace-key assistant replace-assistant withdraw-assistant links replace-link
   board lab stored-lab handed-in gradebook export export-learner resend forget-activity
-  rejoin actions shown homework list-work read-work enrolled name-taken exam`.split(/\s+/),
+  rejoin ticket redeem actions shown homework list-work read-work enrolled name-taken exam`.split(/\s+/),
 );
 
 /** Looks at both, because a route reads only the one that it expects. */

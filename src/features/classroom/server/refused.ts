@@ -10,6 +10,7 @@ const statuses: Readonly<Record<Refusal, ContentfulStatusCode>> = {
   'shift over': 409,
   'not allowed': 403,
   'wrong password': 403,
+  'ticket used': 410,
   'name taken': 409,
   'no such lesson': 404,
   'too many assignments': 403,

@@ -4,6 +4,7 @@ import { handInName } from '../model/protocol.ts';
 import { assistantKey, replaceAssistantKey, replaceTeacherKey, visibleTo, withdrawAssistantKey } from './access.ts';
 import { archiveRoutes } from './archive/routes.ts';
 import type { Classes } from './classes.ts';
+import { ticketRoutes } from './lti/tickets.ts';
 import { marksRoutes } from './marks/routes.ts';
 import { peopleRoutes } from './people/routes.ts';
 import { readOnlyAfterEnd } from './read-only.ts';
@@ -34,6 +35,7 @@ export function routesOf(classes: Classes): Routes {
     ...peopleRoutes(classes),
     ...marksRoutes(classes),
     ...archiveRoutes(classes),
+    ...ticketRoutes(classes),
     create: route(settings, ({ keepDays = 7, ...rest }) => classes.create({ ...rest, keepDays }), {
       needsPassword: true,
     }),

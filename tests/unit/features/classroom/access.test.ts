@@ -5,7 +5,12 @@ import { openSqlite } from '../../../../src/features/classroom/server/sqlite.ts'
 import { Watchers } from '../../../../src/features/classroom/server/watchers.ts';
 import { readBoardAddress, writeBoardAddress } from '../../../../src/features/classroom/ui/state/board-address.ts';
 import { BoardState } from '../../../../src/features/classroom/ui/state/board.ts';
-import { dropKey, keepClass, ownClasses } from '../../../../src/features/classroom/ui/state/own-classes.ts';
+import {
+  dropKey,
+  keepClass,
+  ownClasses,
+  rememberClass,
+} from '../../../../src/features/classroom/ui/state/own-classes.ts';
 import type { Database } from '../../../../src/features/classroom/server/database.ts';
 import { memoryStorage } from '../../ui/memory-storage.ts';
 import { kinds } from './databases.ts';
@@ -30,8 +35,8 @@ const access = {
   teacher: `add-file adjust assign assistant delete door edit-learner end erase export export-learner extra-time forget-activity gradebook handed-in
     import-cancel import-finish import-rows links merge remove remove-file replace-assistant replace-key replace-link
     resend restore roster stored-lab term withdraw-assistant`,
-  learner: 'actions hand-in homework list-work read-work rejoin save shown store-work',
-  anyone: 'create enrolled exam import join name-taken',
+  learner: 'actions hand-in homework list-work read-work rejoin save shown store-work ticket',
+  anyone: 'create enrolled exam import join name-taken redeem',
 };
 const table = Object.entries(access).flatMap(([who, routes]) => routes.split(/\s+/).map((route) => ({ route, who })));
 
@@ -147,6 +152,7 @@ describe.each(all)('on $name', (kind) => {
 describe("the teacher's browser", () => {
   const withStorage = () => {
     vi.stubGlobal('localStorage', memoryStorage());
+    vi.stubGlobal('sessionStorage', memoryStorage());
     onTestFinished(() => void vi.unstubAllGlobals());
   };
 
@@ -163,28 +169,29 @@ describe("the teacher's browser", () => {
     expect(await ask('board', { key: dropKey({ code, key }) })).toMatchObject({ whole: true });
   });
 
-  test('stays with a new link, although the key has left the address and an older one is stored', () => {
+  test('takes a new link over a stored key, and leaves it neither in the address nor in the history', () => {
     withStorage();
     const code = 'calm-otter-47';
-    const [location, history] = [{ hash: `#${code}.${newKey}` }, { state: null as unknown }];
-    const replaceState = (state: unknown, _: string, hash: string) => ([history.state, location.hash] = [state, hash]);
-    vi.stubGlobal('location', location);
-    vi.stubGlobal('history', Object.assign(history, { replaceState }));
+    const replaceState = vi.fn();
+    vi.stubGlobal('location', { hash: `#${code}.${newKey}` });
+    vi.stubGlobal('history', { replaceState });
     keepClass({ code, key: 'replaced' });
-    writeBoardAddress(readBoardAddress()!);
-    expect([location.hash, readBoardAddress()?.key]).toEqual([`#${code}`, newKey]);
+    const address = readBoardAddress()!;
+    writeBoardAddress(address);
+    expect([address.key, replaceState.mock.calls]).toEqual([newKey, [[null, '', `#${code}`]]]);
   });
 
-  test("keeps the teacher's key when they try the assistant's link, and falls back to that link", async () => {
+  test("remembers a key only on the teacher's own computer, where trying the assistant's link doesn't lose it", async () => {
     withStorage();
     const { code, key, assistant } = await staffedClass();
+    const inAnotherTab = () => vi.stubGlobal('sessionStorage', memoryStorage()) && ownClasses();
     keepClass({ code, key });
+    expect(inAnotherTab()).toEqual([]);
+    keepClass({ code, key });
+    rememberClass(code, true);
     keepClass({ code, key: assistant });
-    expect(ownClasses()).toMatchObject([{ key }]);
-    expect([dropKey({ code, key }), dropKey({ code, key: assistant }), ownClasses()]).toEqual([
-      assistant,
-      undefined,
-      [],
-    ]);
+    expect(ownClasses()).toMatchObject([{ key: assistant }]);
+    expect(inAnotherTab()).toMatchObject([{ key }]);
+    expect([dropKey({ code, key }), ownClasses()]).toEqual([undefined, []]);
   });
 });

@@ -11,6 +11,7 @@ const teacher = { code: 'calm-otter-47', key: 'k' };
 
 beforeEach(() => {
   vi.stubGlobal('localStorage', memoryStorage());
+  vi.stubGlobal('sessionStorage', memoryStorage());
   return () => {
     vi.unstubAllGlobals();
     vi.useRealTimers();

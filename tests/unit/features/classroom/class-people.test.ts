@@ -1,18 +1,21 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { RefusedByServer } from '../../../../src/features/classroom/model/server-connection.ts';
-import { asGuest, joinAgain, joinByLink } from '../../../../src/features/classroom/ui/state/join.ts';
+import { endOtherLaunches, joinAgain, joinByLink } from '../../../../src/features/classroom/ui/state/join.ts';
 import {
   membership,
   storedMembership,
   updateMembership,
 } from '../../../../src/features/classroom/ui/state/membership.ts';
 import {
-  guestProfiles,
+  migrateGuest,
   people,
   personNamed,
+  remember,
+  signOut,
   switchTo,
   type Person,
 } from '../../../../src/features/classroom/ui/state/people.ts';
+import { ownClasses } from '../../../../src/features/classroom/ui/state/own-classes.ts';
 import { readPersonalLink } from '../../../../src/features/classroom/model/personal-link.ts';
 import { openSqlite } from '../../../../src/features/classroom/server/sqlite.ts';
 import { classIn } from './people-class.ts';
@@ -24,6 +27,7 @@ const learner = (name: string): Person => ({ profile: `p${name}`, name, member: 
 
 beforeEach(() => {
   vi.stubGlobal('localStorage', memoryStorage());
+  vi.stubGlobal('sessionStorage', memoryStorage());
   return () => vi.unstubAllGlobals();
 });
 
@@ -94,33 +98,69 @@ test('the previous person’s tab can neither use nor change the next person’s
   expect(storedMembership()?.name).toBe('Ben');
 });
 
-test("a guest's token is only in their tab, and their link later finds the work that they left", async () => {
+test("a learner's token is only in their tab unless the computer is theirs, and their link finds their work", async () => {
   const stored = new Map<string, string>();
   vi.stubGlobal('localStorage', memoryStorage(stored));
-  vi.stubGlobal('sessionStorage', memoryStorage());
-  const { join, post } = await classIn(await openSqlite(':memory:'));
-  const { token } = await join('Ann');
-  // Ann opens her link, and only then asks not to be remembered.
+  const { join, post, ask } = await classIn(await openSqlite(':memory:'));
+  const [{ token, id }, twin] = [await join('Ann'), await join('Annie')];
   const { person } = await joinByLink(post, token);
   switchTo(person);
-  const before = storedMembership()!;
-  switchTo(asGuest(person));
-  updateMembership(before, { ...before, heard: 3 });
-  expect(storedMembership()).toMatchObject({ token, heard: 3, isGuest: true });
+  updateMembership(storedMembership()!, { heard: 3 });
+  expect(storedMembership()).toMatchObject({ token, heard: 3, isRemembered: false });
   expect([...stored.values()].join()).not.toContain(token);
 
   vi.stubGlobal('sessionStorage', memoryStorage());
   expect([storedMembership(), people()]).toEqual([undefined, []]);
   switchTo(learner('Ben'));
   expect([...stored.values()].join()).not.toContain('Ann');
+  await ask('merge', { learner: id, into: twin.id });
   const again = (await joinByLink(post, token)).person;
-  expect(again).toMatchObject({ profile: person.profile, member: { isGuest: true } });
-  switchTo(asGuest(again, false));
-  expect([guestProfiles(), people().map(({ name }) => name)]).toEqual([[], ['Ann', 'Ben']]);
+  expect(again.profile).toBe(person.profile);
+  remember(again, true);
+  vi.stubGlobal('sessionStorage', memoryStorage());
+  expect(storedMembership()).toMatchObject({ token, isRemembered: true });
+  signOut(again);
+  expect([...stored.values()].join()).not.toContain(token);
+  expect((await joinByLink(post, token)).person.profile).toBe(person.profile);
+});
+
+test('a visitor whose class is gone leaves no name that would open their work', () => {
+  const ann = learner('Ann');
+  remember(ann, false);
+  updateMembership(ann.member!, undefined);
+  switchTo(undefined);
+  expect([people(), personNamed('Ann')]).toEqual([[], undefined]);
+});
+
+test('a guest from before 2.0.0 goes on in their own tab, and is signed out in any other', () => {
+  const storeGuest = (): void => {
+    const guest = { ...memberNamed('Ann'), token: '', profile: 'pAnn', isGuest: true };
+    localStorage.setItem('swarmbox:class', JSON.stringify(guest));
+    localStorage.setItem('swarmbox:profile', 'pAnn');
+  };
+  storeGuest();
+  expect([migrateGuest(), storedMembership(), localStorage.getItem('swarmbox:profile')]).toEqual([
+    true,
+    undefined,
+    null,
+  ]);
+  storeGuest();
+  sessionStorage.setItem('swarmbox:guest-token', '{"profile":"pAnn","token":"kept"}');
+  expect([migrateGuest(), migrateGuest(), storedMembership()?.token]).toEqual([true, false, 'kept']);
+});
+
+test('a launch signs out those whom earlier launches stored, and nobody whose only way in is a link', async () => {
+  for (const name of ['Ann', 'Ben', 'Cho']) switchTo(learner(name));
+  const keys = [`lms-${'a'.repeat(22)}`, 'b'.repeat(22)];
+  localStorage.setItem('swarmbox:classes', JSON.stringify(keys.map((key) => ({ code: key, key }))));
+  const post = <T>(_: string, body: object) => Promise.resolve({ isInLms: !JSON.stringify(body).includes('Ben') } as T);
+  await endOtherLaunches(post, learner('Ann'));
+  expect(people().map(({ name }) => name)).toEqual(['Ben', 'Ann']);
+  expect(ownClasses().map(({ key }) => key)).toEqual([keys[1]]);
 });
 
 test.each([
-  ['has ended', new RefusedByServer('no such learner'), ['rejoin', 'enrolled', 'join']],
+  ['was deleted', new RefusedByServer('no such learner'), ['rejoin', 'enrolled', 'join']],
   ['can’t be reached', new Error('offline'), ['rejoin']],
 ])('a learner gets back to their work if the class %s', async (_, error, routes) => {
   const post = vi.fn<(route: string) => Promise<never>>().mockRejectedValue(error);

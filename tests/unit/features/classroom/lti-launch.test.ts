@@ -25,7 +25,7 @@ describe.each(all)('on $name', (kind) => {
   test('a learner gets to the activity, as the same person on any device, in a locked class', async () => {
     const { launch, classes } = await room();
     const [first, second] = await Promise.all([launch(ann), launch(ann)]);
-    expect(first.location).toBe(`../../en/join/#me=${first.token}&to=on-call%2F%23shift%3D1-easy-2-1`);
+    expect(first.location).toBe(`../../en/join/#ticket=${first.ticket}&to=on-call%2F%23shift%3D1-easy-2-1`);
     expect(second.token).toBe(first.token);
     const { code } = await classes.rejoin(first.token);
     expect(await classes.rows(code)).toMatchObject({
@@ -49,6 +49,23 @@ describe.each(all)('on $name', (kind) => {
     expect((await launch(teacher)).board).toEqual(board);
     await post('delete', board);
     for (const table of ltiTables) expect(await database.read(`SELECT * FROM ${table}`), table).toEqual([]);
+  });
+
+  test('a ticket is redeemed once, and only within two minutes', async () => {
+    const { launch, post, wait } = await room();
+    const { ticket, token } = await launch(ann);
+    await expect(post('redeem', { ticket })).rejects.toThrow('ticket used');
+    const late = await post<object>('ticket', { token });
+    wait(121_000);
+    await expect(post('redeem', late)).rejects.toThrow('ticket used');
+  });
+
+  test('a class that has ended lets its people look, and nobody new in', async () => {
+    const { launch, post } = await room();
+    const { token } = await launch(ann);
+    await post('end', (await launch(teacher)).board);
+    expect(await launch(ann)).toMatchObject({ token });
+    expect((await launch({ ...ann, id: 'late' })).text).toContain('has ended');
   });
 
   test('a launch is accepted once', async () => {
@@ -111,8 +128,8 @@ test('a launch that is forged, misdirected or stale is refused, and creates noth
 test('roles come from the course', async () => {
   const { launch, post, classes } = await newRoom();
   const { board } = await launch(teacher);
-  const { token, location } = await launch(ann);
-  expect(location).not.toContain('board');
+  const { token, board: own } = await launch(ann);
+  expect(own.key).toBe('');
   await expect(post('board', { ...board, key: token })).rejects.toThrow('not allowed');
   expect((await launch(ann, null)).text).toContain('Only teachers');
   expect((await launch({ ...ann, id: '9', roles: [role('Mentor')] })).status).toBe(403);

@@ -77,6 +77,8 @@ export async function ltiRoom(database: Database) {
   }
 
   const lms = await addLms();
+  const routes = routesOf(classes);
+  const post = <T>(name: string, body: object): Promise<T> => routes[name]!.answer({ ...body }) as Promise<T>;
 
   /** The fields with which a browser would enter. `sign` stands for the platform. */
   async function login(sign: (nonce: JWTPayload) => Promise<string>, from = lms): Promise<Record<string, string>> {
@@ -91,14 +93,14 @@ export async function ltiRoom(database: Database) {
       'enter',
       await login((nonce) => from.sign({ ...from.claimsFor(user, at ?? undefined), ...nonce }), from),
     );
-    const [, code = '', key = ''] = /board\/#(.+)\.(.+)/.exec(answer.location) ?? [];
-    return { ...answer, board: { code, key }, token: /#me=([\w-]+)/.exec(answer.location)?.[1] ?? '' };
+    const ticket = /#ticket=([^&]+)/.exec(answer.location)?.[1];
+    const { code = '', key = '', token = '' } = ticket ? await post<Record<string, string>>('redeem', { ticket }) : {};
+    return { ...answer, ticket, board: { code, key }, token };
   }
 
-  const routes = routesOf(classes);
   return {
     ...{ database, classes, lti, newTool, lms, logged, visit, login, launch, invitedLms, addLms },
-    post: <T>(name: string, body: object): Promise<T> => routes[name]!.answer({ ...body }) as Promise<T>,
+    post,
     /** Moves the clocks of both. */
     wait: (time: number) => void (now += time),
   };

@@ -117,11 +117,14 @@ export async function acceptLaunch(
   if (launch.message_type === 'LtiResourceLinkRequest' && hash(fields.get('secret') ?? '') !== state.browser)
     throw new LtiRefusal('expired', 'the login began in another browser');
 
-  const expires = now() + 2 * loginTime * 1000;
-  const isNew = await database.write([
-    condition('INSERT INTO lti_nonces VALUES ($1, $2) ON CONFLICT DO NOTHING', state.nonce, expires),
-    statement('DELETE FROM lti_nonces WHERE expires < $1', now()),
-  ]);
-  if (!isNew) throw new LtiRefusal('expired', 'this launch has already been used');
+  if (!(await spendNonce(database, state.nonce, now())))
+    throw new LtiRefusal('expired', 'this launch has already been used');
   return { platform, launch };
 }
+
+/** Returns false if the nonce has been used before. It's remembered for longer than anything that carries it is valid. */
+export const spendNonce = (database: Database, nonce: string, now: number): Promise<boolean> =>
+  database.write([
+    condition('INSERT INTO lti_nonces VALUES ($1, $2) ON CONFLICT DO NOTHING', nonce, now + 2 * loginTime * 1000),
+    statement('DELETE FROM lti_nonces WHERE expires < $1', now),
+  ]);

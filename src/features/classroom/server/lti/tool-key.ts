@@ -1,8 +1,9 @@
 import {
   calculateJwkThumbprint,
+  EncryptJWT,
   exportJWK,
   generateKeyPair,
-  jwtVerify,
+  jwtDecrypt,
   SignJWT,
   type JWK,
   type JWTPayload,
@@ -29,20 +30,24 @@ export class ToolKey {
   /** A message for a platform, which is valid for five minutes. */
   async sign(payload: JWTPayload): Promise<string> {
     const jwk = await this.#read();
-    return this.#dated(payload, 300).setProtectedHeader({ alg: 'RS256', typ: 'JWT', kid: jwk.kid! }).sign(jwk);
+    return this.#dated(new SignJWT(payload), 300)
+      .setProtectedHeader({ alg: 'RS256', typ: 'JWT', kid: jwk.kid! })
+      .sign(jwk);
   }
 
-  /** Data that a browser carries from one request to the next, but can't change. */
+  /** Data that a browser carries from one request to the next, but can neither read nor change. */
   async seal(purpose: string, payload: JWTPayload, seconds: number): Promise<string> {
-    const key = Buffer.from(await this.secret(purpose));
-    return this.#dated(payload, seconds).setProtectedHeader({ alg: 'HS256' }).sign(key);
+    const key = Buffer.from(await this.secret(purpose), 'base64url');
+    return this.#dated(new EncryptJWT(payload), seconds)
+      .setProtectedHeader({ alg: 'dir', enc: 'A128GCM' })
+      .encrypt(key);
   }
 
   /** Undefined if it's forged, expired or sealed for another purpose. */
   async unseal<T>(purpose: string, sealed: string): Promise<T | undefined> {
-    const key = Buffer.from(await this.secret(purpose));
-    const options = { algorithms: ['HS256'], currentDate: new Date(this.#now()) };
-    return (await jwtVerify<T>(sealed, key, options).catch(() => undefined))?.payload;
+    const key = Buffer.from(await this.secret(purpose), 'base64url');
+    const options = { keyManagementAlgorithms: ['dir'], currentDate: new Date(this.#now()) };
+    return (await jwtDecrypt<T>(sealed, key, options).catch(() => undefined))?.payload;
   }
 
   /** A secret that is the same whenever it's asked for, so it needn't be stored. */
@@ -50,9 +55,10 @@ export class ToolKey {
     return derivedSecret((await this.#read()).d!, purpose);
   }
 
-  #dated(payload: JWTPayload, seconds: number): SignJWT {
+  #dated<T extends SignJWT | EncryptJWT>(token: T, seconds: number): T {
     const now = Math.floor(this.#now() / 1000);
-    return new SignJWT(payload).setIssuedAt(now).setExpirationTime(now + seconds);
+    token.setIssuedAt(now).setExpirationTime(now + seconds);
+    return token;
   }
 
   async #read(): Promise<JWK> {

@@ -17,6 +17,7 @@ import { LtiRefusal, type LtiReason } from './refusal.ts';
 import { register } from './registration.ts';
 import { ScoreQueue } from './score-queue.ts';
 import { Services } from './services.ts';
+import { issueTicket } from './tickets.ts';
 import { ToolKey } from './tool-key.ts';
 
 interface Options {
@@ -150,11 +151,11 @@ export class LtiTool {
     if (!role) throw new LtiRefusal('noRole', launch.roles.join('\n'));
     const assignment = await assignmentFor(classes, code, launch);
     if (staffKey === undefined) {
-      const token = await learnerToken(classes, key, code, launch);
-      return `join/#${new URLSearchParams({ me: token, ...(assignment && { to: assignment.path }) })}`;
+      const ticket = await issueTicket(key, { token: await learnerToken(classes, key, code, launch) });
+      return `join/#${new URLSearchParams({ ticket, ...(assignment && { to: assignment.path }) })}`;
     }
     void this.#importRoster(platform, code, launch.namesroleservice?.context_memberships_url);
-    return `board/#${code}.${staffKey}`;
+    return `join/#ticket=${await issueTicket(key, { code, key: staffKey })}`;
   }
 
   /** The board then also lists those who haven't come yet. The teacher doesn't wait for it. */

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { readBoardAddress, writeBoardAddress, type BoardAddress } from '../state/board-address.ts';
+import { classesKey } from '../state/own-classes.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { commonWords } from '../../../../ui/words/sections.ts';
 import { classWords } from '../../words/index.ts';
@@ -33,10 +34,13 @@ export default function Board({
   useEffect(() => {
     // A skip link changes the fragment too, but stays with the class.
     const follow = (): void => show(readBoardAddress() ?? (location.hash === '' ? undefined : shown));
-    for (const type of ['hashchange', 'pageshow']) addEventListener(type, follow);
-    return () => {
-      for (const type of ['hashchange', 'pageshow']) removeEventListener(type, follow);
-    };
+    const listeners = new AbortController();
+    const until = { signal: listeners.signal };
+    addEventListener('hashchange', follow, until);
+    addEventListener('pageshow', ({ persisted }) => persisted && follow(), until);
+    // The teacher may have signed out in another tab.
+    addEventListener('storage', ({ key }) => (key === null || key === classesKey()) && follow(), until);
+    return () => listeners.abort();
   }, [shown]);
   const { code, key } = shown ?? {};
   const teacher = useMemo(() => (code && key ? { code, key } : undefined), [code, key]);

@@ -31,7 +31,8 @@ export function ClassTools({ locale, board, lessons, playgroundHosts }: TabProps
   const own = board.rows.value.find((row) => row.teacher)?.id;
   const openOwn = async (): Promise<void> => {
     const { id, token, name, last } = await board.joinAsTeacher(w.teacher);
-    switchTo({ profile: '', name, member: { code: board.teacher.code, id, token, name, heard: last } });
+    const isRemembered = board.signIn.value?.isRemembered === true;
+    switchTo({ profile: '', name, member: { code: board.teacher.code, id, token, name, heard: last, isRemembered } });
     window.open(`../${lesson?.folder ?? 'lab'}/`);
   };
   const send = async (): Promise<void> => {

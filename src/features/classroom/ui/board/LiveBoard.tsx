@@ -4,12 +4,14 @@ import { Tabs } from '../../../../ui/controls/Tabs.tsx';
 import { siteRoot } from '../../../../ui/layout/site-root.ts';
 import { connectToClass } from '../../model/server-connection.ts';
 import { isLmsKey } from '../../model/access.ts';
-import { classWords, ltiWords, termWords } from '../../words/index.ts';
+import { classWords, ltiWords, peopleWords, termWords } from '../../words/index.ts';
 import { ExamStatus } from '../exam/ExamStatus.tsx';
+import { OwnComputer } from '../people/OwnComputer.tsx';
 import type { BoardAddress } from '../state/board-address.ts';
 import { BoardState } from '../state/board.ts';
 import type { Teacher } from '../state/own-classes.ts';
 import { AgendaBar } from './AgendaBar.tsx';
+import { BoardSignOut, SaveBoardLink } from './BoardSignIn.tsx';
 import { ClassCode, ConnectionNotices, TermDate } from './ClassStatus.tsx';
 import { Projector } from './Projector.tsx';
 import type { TabId, TabProps } from './tab-props.ts';
@@ -45,6 +47,8 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
         {termWords[locale].gone} <a href="../teach/">{termWords[locale].import}</a>
       </p>
     );
+  const signIn = board.signIn.value;
+  if (signIn?.isNew && !isLmsKey(signIn.key)) return <SaveBoardLink {...{ locale, board }} />;
   const project = (isProjected: boolean): void => onNavigate({ ...address, isProjected });
   if (address.isProjected)
     return (
@@ -89,9 +93,15 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
           <button type="button" class="btn s" onClick={() => project(true)}>
             {w.big}
           </button>
+          <BoardSignOut {...props} />
         </div>
       </header>
       <ConnectionNotices {...props} />
+      {signIn && signIn.isRemembered === undefined && !isLmsKey(signIn.key) && (
+        <div class="board-notice">
+          <OwnComputer w={peopleWords[locale]} isRemembered={undefined} onChange={(isOwn) => board.remember(isOwn)} />
+        </div>
+      )}
       <div
         id="board-panel"
         class="board-panel"

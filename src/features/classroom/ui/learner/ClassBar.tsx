@@ -1,18 +1,20 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { classWords, ltiWords, peopleWords } from '../../words/index.ts';
+import { classWords, peopleWords } from '../../words/index.ts';
 import type { Learner } from '../state/learner.ts';
 import { pageAddress } from '../../../../ui/layout/site-root.ts';
 import type { ClassShift } from '../exam/class-shift.ts';
 import { ExamTimer, ShiftNotes } from '../exam/ShiftNotes.tsx';
 import { HomeworkButton } from '../marks/Homework.tsx';
 import { MirrorView } from '../board/learners/MirrorView.tsx';
-import { guestWarning } from '../people/guest-warning.ts';
+import { OwnComputer } from '../people/OwnComputer.tsx';
+import { signOutWarning } from '../people/sign-out-warning.ts';
 import { storedMembership } from '../state/membership.ts';
 import { WorkNotes } from '../people/WorkNotes.tsx';
 import { TeacherText } from '../../../plans/ui/slides/TeacherText.tsx';
 import { Asked } from './Asked.tsx';
+import { NewWindow } from './NewWindow.tsx';
 
 interface Props {
   locale: Locale;
@@ -28,7 +30,8 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
   const { name } = learner.copy.who.value;
   const w = classWords[locale];
   const pw = peopleWords[locale];
-  const [isNew, setNew] = useState(learner.member.isNew);
+  const { isRemembered } = storedMembership() ?? learner.member;
+  const [isAnswered, setAnswered] = useState(false);
   const [aside, setAside] = useState(false);
   const [cannotLeave, setCannotLeave] = useState(false);
   const [isLeaving, setLeaving] = useState(false);
@@ -36,7 +39,8 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
   const isRemoved = learner.isRemoved.value;
   const solved = learner.copy.solved.value;
   const isReplaced = learner.isReplaced.value;
-  const isIn = !hasEnded.value && !isRemoved && !isReplaced;
+  const isDeleted = learner.isDeleted.value;
+  const isIn = !hasEnded.value && !isDeleted && !isRemoved && !isReplaced;
   const isOnBreak = learner.isOnBreak.value && !learner.shift.value;
   const shownNotes = notes.value.filter(({ type }) => !isOnBreak || type !== 'lesson');
   const dismiss = (n: number): void => {
@@ -50,19 +54,8 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
         {isIn && solved && <span class="mute hide-s">{pw.solved[solved]}</span>}
         <ExamTimer {...{ locale, openShift }} />
         {isIn && !learner.shift.value && <HomeworkButton locale={locale} token={learner.member.token} />}
-        {isIn && top !== self && (
-          // An LMS's frame is small. A window may have other storage, so the link carries the token.
-          <a
-            class="btn s"
-            target="_blank"
-            href={pageAddress(
-              `join/#${new URLSearchParams({ me: learner.member.token, to: location.href.slice(pageAddress('').length).replace(/\?[^#]*/, '') })}`,
-            )}
-          >
-            {ltiWords[locale].newWindow}
-          </a>
-        )}
-        {!hasEnded.value && (
+        {isIn && top !== self && <NewWindow locale={locale} token={learner.member.token} />}
+        {!isDeleted && (
           <a class="btn s quiet" href={pageAddress('join/')}>
             {pw.myClass}
           </a>
@@ -77,42 +70,29 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
             {isHandRaised.value ? w.raised : w.raise}
           </button>
         )}
-        <button
-          type="button"
-          class="btn s quiet leave"
-          onClick={isIn && storedMembership()?.isGuest ? () => setLeaving(true) : leave}
-        >
-          {w.leave}
+        <button type="button" class="btn s quiet leave" onClick={isRemembered ? leave : () => setLeaving(true)}>
+          {isRemembered ? w.leave : pw.signOut}
         </button>
       </div>
       <div class="notes" role="status">
         {isLeaving && (
           <Asked
-            text={guestWarning(pw, learner.copy)}
+            text={isDeleted ? w.deleted : signOutWarning(pw, learner.member, learner.copy)}
             onChosen={() => setLeaving(false)}
             choices={[
               [w.cancel, () => undefined],
-              [pw.leaveNow, leave],
+              [pw.signOutNow, leave],
             ]}
           />
         )}
-        {hasEnded.value && (
-          <p>
-            {learner.member.isGuest ? (
-              pw.guestClassEnded
-            ) : (
-              <>
-                {w.ended} {learner.member.profile && w.leaveWhenDone}
-              </>
-            )}
-          </p>
-        )}
+        {hasEnded.value && <p class="note">{w.ended}</p>}
+        {isDeleted && !isLeaving && <p class="note">{w.deleted}</p>}
         {isRemoved && <p class="note">{w.youWereRemoved}</p>}
         {isReplaced && <p class="note">{pw.replaced}</p>}
         {isOnBreak && <p class="note">{pw.onBreak}</p>}
-        <WorkNotes w={pw} copy={learner.copy} />
+        {!hasEnded.value && <WorkNotes w={pw} copy={learner.copy} />}
         {cannotLeave && <p class="warn">{w.noStorage}</p>}
-        {isLate.value && !hasEnded.value && !learner.copy.isSolvedUnsent && <p class="warn">{w.late}</p>}
+        {isLate.value && !isDeleted && !learner.copy.isSolvedUnsent && <p class="warn">{w.late}</p>}
         {isPausedByTeacher.value && <p class="note paused">{w.paused}</p>}
         <ShiftNotes {...{ locale, learner, openShift }} />
         {isAskedToType.value && (
@@ -145,7 +125,13 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
             </button>
           </div>
         ))}
-        {isNew && isIn && <Asked text={pw.saveLink} choices={[[pw.gotIt, () => setNew(false)]]} />}
+        {isRemembered === undefined && !isDeleted && !isAnswered && (
+          <OwnComputer
+            w={pw}
+            isRemembered={undefined}
+            onChange={(isOwn) => void learner.remember(isOwn).then(() => setAnswered(true))}
+          />
+        )}
       </div>
       {isWatching.value && (
         <div class={`looked ${aside ? 'aside' : ''}`}>

@@ -1,26 +1,21 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { codeFrom } from '../../model/class-code.ts';
-import { attendToGuests, lacksGuestToken, takeSignOutNotice } from '../state/guests.ts';
 import { JoinForm } from '../state/join-form.ts';
 import { membership } from '../state/membership.ts';
-import { guestProfiles, pagePerson, people, type Person } from '../state/people.ts';
+import { migrateGuest, pagePerson, people, profileOwners, type Person } from '../state/people.ts';
 import { hasUnsentWork, sendOthersWork, unsentProfiles } from '../state/unsent-work.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { commonWords } from '../../../../ui/words/sections.ts';
-import { classWords, peopleWords } from '../../words/index.ts';
+import { classWords, ltiWords, peopleWords } from '../../words/index.ts';
 import { inBrowser } from '../../../../ui/controls/in-browser.tsx';
-import { GuestChoice } from '../people/GuestChoice.tsx';
 import { MyClass } from '../people/MyClass.tsx';
-import { SignOut } from '../people/SignOut.tsx';
 
 /** Joins a class with a code or a personal link. For a member, it's also their home. */
 function Join({ locale }: { locale: Locale }): JSX.Element {
   const [w, pw] = [classWords[locale], peopleWords[locale]];
   const [form] = useState(() => new JoinForm(locale));
   const [member] = useState(membership);
-  const [signedOut, setSignedOut] = useState(() => (takeSignOutNotice() ? pw.guestSignedOut : ''));
-  const status = useRef<HTMLParagraphElement>(null);
   const [unsent, setUnsent] = useState(unsentProfiles);
   useEffect(() => form.follow(), [form]);
   useEffect(() => sendOthersWork(() => setUnsent(unsentProfiles)), []);
@@ -29,7 +24,13 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
   const isHome = member !== undefined && (linked === undefined || codeFrom(linked) === member.code);
   const known = people();
   const current = member && known.find((person) => person.member?.token === member.token);
-  const listed = known.filter((person) => !isHome || person !== current);
+  // A visitor who is still signed in is offered only their home.
+  const listed = known.filter(
+    (person) => person.member && person.member.isRemembered !== false && (!isHome || person !== current),
+  );
+  const hasLeftWork = profileOwners().some(
+    ({ profile }) => hasUnsentWork(profile) && !known.some((each) => each.profile === profile),
+  );
   const inClass = listed.filter((person) => person.member?.code === codeFrom(code));
   const others = listed.filter((person) => !inClass.includes(person));
   const item = (person: Person): JSX.Element => (
@@ -38,22 +39,11 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
         {fill(w.continueAs, { name: person.name })}
       </button>
       {others.includes(person) && <small class="mono">{person.member?.code}</small>}
-      {person.member && person.profile !== '' && person !== current && (
-        <SignOut
-          w={pw}
-          member={person.member}
-          onDone={() => {
-            setSignedOut(fill(pw.signedOut, { name: person.name }));
-            status.current?.focus();
-          }}
-        />
-      )}
       {unsent.includes(person.profile) && inClass.includes(person) && (
         <p class="warn">{fill(pw.leftUnsent, { name: person.name })}</p>
       )}
     </li>
   );
-  // A member would mistake the form's "Don't remember me" for their own.
   const isFolded = isHome && current !== undefined;
   const problem = (
     <p role="alert" class="warn">
@@ -97,7 +87,6 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
         />
         <small id="name-help">{w.nameHelp}</small>
       </label>
-      <GuestChoice w={pw} isGuest={form.isGuest.value} onChange={(isGuest) => (form.isGuest.value = isGuest)} />
       {!isFolded && problem}
       <div class="row wrapping">
         <button class="btn primary" aria-disabled={isBusy}>
@@ -117,24 +106,16 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
       <p>{w.freshStart}</p>
     </form>
   );
+  if (form.isLaunching.value) return <p role="status">{ltiWords[locale].opening}</p>;
   return (
     <div class="join-page fields">
       {isHome && current && (
         <>
-          <MyClass
-            {...{ locale, member }}
-            onContinue={() => void form.continueAs(pagePerson() ?? current)}
-            onLeave={() => form.leave(member.code)}
-          />
+          <MyClass {...{ locale, member }} onContinue={() => void form.continueAs(pagePerson() ?? current)} />
           <h2>{pw.someoneElse}</h2>
         </>
       )}
-      <p role="status" tabIndex={-1} ref={status}>
-        {signedOut}
-      </p>
-      {guestProfiles().some(({ profile }) => profile !== member?.profile && hasUnsentWork(profile)) && (
-        <p class="warn">{pw.guestLeftUnsent}</p>
-      )}
+      {hasLeftWork && <p class="warn">{pw.someoneLeftUnsent}</p>}
       {inClass.length > 0 && (
         <div class="people">
           <p>{w.joinedBefore}</p>
@@ -164,10 +145,9 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
   );
 }
 
-/** Nobody can join until it's clear whether the last guest is still here. */
 function JoinPage({ locale }: { locale: Locale }): JSX.Element {
-  const [isWaiting] = useState(lacksGuestToken);
-  useEffect(attendToGuests, []);
+  const [isWaiting] = useState(migrateGuest);
+  useEffect(() => void (isWaiting && location.reload()), [isWaiting]);
   return isWaiting ? <p role="status">{commonWords[locale].loading}</p> : <Join locale={locale} />;
 }
 

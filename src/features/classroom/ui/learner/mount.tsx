@@ -2,7 +2,6 @@ import { effect, untracked } from '@preact/signals';
 import { render, type JSX } from 'preact';
 import { ClassShift } from '../exam/class-shift.ts';
 import { pageProfile } from '../../../../ui/storage/course-storage.ts';
-import { attendToGuests } from '../state/guests.ts';
 import { classAssigning } from '../state/homework.ts';
 import { Learner } from '../state/learner.ts';
 import type { ClassLink } from '../../../../ui/lab/start/class-link.ts';
@@ -33,7 +32,6 @@ export const showPersonBar = (locale: Locale, isAssignment: boolean): (() => voi
 /** Joins the live class that the learner is a member of, and shows the hints of a class link. */
 export function showClassBars(page: LabPage, member: Membership | undefined, link: ClassLink | undefined): void {
   const hints = link?.hints ?? [];
-  attendToGuests();
   if (member) {
     const learner = new Learner(page.locale, member);
     learner.attach(page);

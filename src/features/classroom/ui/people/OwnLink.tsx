@@ -6,10 +6,10 @@ import { useInvitation } from '../board/settings/Invitation.tsx';
 import type { Membership } from '../state/membership.ts';
 import { CopyLink } from './CopyLink.tsx';
 
-/** A learner's personal link. It's hidden until they ask for it, because others may see their screen. */
+/** A learner's personal link. Once they've had it, it's hidden until they ask, because others may see their screen. */
 export function OwnLink({ w, member }: { w: PeopleWords; member: Membership }): JSX.Element {
   const { root } = useInvitation(member.code);
-  const [isShown, setShown] = useState(false);
+  const [isShown, setShown] = useState(member.isNew ?? false);
   return (
     <>
       <button type="button" class="btn" aria-expanded={isShown} onClick={() => setShown(!isShown)}>

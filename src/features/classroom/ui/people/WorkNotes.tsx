@@ -11,7 +11,9 @@ export function WorkNotes({ w, copy }: { w: PeopleWords; copy: WorkCopy }): JSX.
   return (
     <>
       {names.length > 0 && <p class="warn">{fill(w.tooLarge, { names: names.join(', ') })}</p>}
-      {copy.isSolvedUnsent && <p class="warn">{storedMembership()?.isGuest ? w.guestUnsent : w.solvedUnsent}</p>}
+      {copy.isSolvedUnsent && (
+        <p class="warn">{storedMembership()?.isRemembered === false ? w.visitorUnsent : w.solvedUnsent}</p>
+      )}
       {copy.status.value === 'unstored' && <p class="warn">{w.unstored}</p>}
       {copy.setAside && (
         <Asked

@@ -1,10 +1,11 @@
 import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
-import { keepClass, ownClasses, type Teacher } from './own-classes.ts';
+import { stopAsking } from '../../../../ui/storage/visit.ts';
+import { ownClass, type Teacher } from './own-classes.ts';
 import { tabStore } from '../../../../ui/storage/safe-store.ts';
 
 /*
  * The fragment of a live board's address is `#CODE`, `#CODE/TAB` or `#CODE/projector`. A teacher's link has `#CODE.KEY`,
- * but any board may end up on a projector, so the key moves into the browser's storage as soon as the link is opened.
+ * but any board may end up on a projector, so the key leaves the address as soon as the link is opened.
  */
 
 export interface BoardAddress {
@@ -26,19 +27,15 @@ const projectedKey = (code: string): string => acrossProfiles(`swarmbox:projecto
 export function readBoardAddress(): BoardAddress | undefined {
   const [, code, linked, view] = /^#([a-z]+-[a-z]+-\d+)(?:\.([\w-]*))?(?:\/([a-z]+))?/.exec(location.hash) ?? [];
   if (code === undefined) return undefined;
-  const stored = ownClasses().find((own) => own.code === code);
-  // A link may be cut short, so it replaces a stored key only once the server has accepted it.
-  if (linked && !stored) keepClass({ code, key: linked });
-  const entry = history.state as Partial<Teacher> | null;
-  // The tab stays with the key that it was opened with. If the server refuses that one, the board tries the stored one.
-  const key = linked || (entry?.code === code ? entry.key : undefined) || stored?.key;
+  // A link may be cut short, so it signs nobody in until the server has accepted it.
+  const key = linked || ownClass(code)?.key;
   const isProjected = view === 'projector' || tabStore.readText(projectedKey(code)) !== undefined;
   return { code, key, isProjected, tab: isProjected ? undefined : view };
 }
 
-/** The key also goes into the history entry, so that a reload works where storage is blocked. */
 export function writeBoardAddress({ code, key, isProjected, tab }: BoardAddress): void {
+  if (key !== undefined && !stopAsking()) return;
   const view = isProjected ? 'projector' : tab;
-  history.replaceState({ code, key }, '', `#${code}${view ? `/${view}` : ''}`);
+  history.replaceState(null, '', `#${code}${view ? `/${view}` : ''}`);
   tabStore.writeText(projectedKey(code), isProjected ? 'on' : undefined);
 }

@@ -5,7 +5,9 @@ import { actionsToReach } from '../../model/agenda-actions.ts';
 import type { BoardNews, TeacherAction, LearnerRow, RemovedLearner, SentLab } from '../../model/protocol.ts';
 import type { Agenda, AgendaItem } from '../../../plans/model/agenda.ts';
 import type { ClassConnection } from '../../model/server-connection.ts';
-import { dropKey, keepClass, keepSpareKey, type Teacher } from './own-classes.ts';
+import { dropKey, forgetClass, keepClass, ownClass, rememberClass, updateClass, type Teacher } from './own-classes.ts';
+import { people, signOut } from './people.ts';
+import type { OwnClass } from './sign-in.ts';
 import { present } from '../../../plans/ui/slides/presentation.ts';
 
 /** Milliseconds for which a failed action is reported, unless the board reconnects first. Then any news clears it. */
@@ -30,6 +32,8 @@ export class BoardState {
   readonly isShutOut = signal(false);
   /** The key with which a new board should take this one's place, because this one's has been replaced. */
   readonly nextKey = signal<string | undefined>(undefined);
+  /** Undefined until the server has accepted a link, and if the browser can't store it. */
+  readonly signIn = signal<OwnClass | undefined>(undefined);
   /** The teacher's last action has not reached the server. */
   readonly isUnsent = signal(false);
   readonly #connection: ClassConnection;
@@ -47,6 +51,7 @@ export class BoardState {
   constructor(teacher: Teacher, connection: ClassConnection) {
     this.teacher = teacher;
     this.#connection = connection;
+    this.#readSignIn();
   }
 
   /** The server refuses what an assistant may not do, so the board doesn't offer it. */
@@ -71,7 +76,9 @@ export class BoardState {
       onNews: (news) => {
         last = { at: performance.now(), serverTime: news.now };
         if (news.whole || performance.now() - this.#failedAt > unsentFor) this.isUnsent.value = false;
-        if (news.whole) keepClass(this.teacher);
+        // Only once: whoever has signed out since mustn't be signed in again by a reconnection.
+        if (!this.news.peek()) keepClass(this.teacher);
+        if (news.whole) this.#readSignIn();
         tick();
         this.#apply(news);
       },
@@ -193,13 +200,42 @@ export class BoardState {
   async replaceKey(): Promise<void> {
     const key = (this.#proposedKey ??= toBase64(crypto.getRandomValues(new Uint8Array(16))));
     const next = { code: this.teacher.code, key };
-    keepSpareKey(next);
+    updateClass(next.code, { spareKey: key });
     await this.request('replace-key', { newKey: key }).catch(async (error: unknown) => {
       // The request may have succeeded, now or at an earlier attempt.
       await this.#connection.post('board', next).catch(() => Promise.reject(error as Error));
     });
     keepClass(next);
     this.nextKey.value = key;
+  }
+
+  /** Takes the answer to whether the computer is the teacher's own. */
+  remember(isRemembered: boolean): void {
+    if (!isRemembered) this.#leaveOwnLab();
+    rememberClass(this.teacher.code, isRemembered);
+    this.#readSignIn();
+  }
+
+  /** The teacher has been given their link. */
+  confirmLink(): void {
+    updateClass(this.teacher.code, { isNew: false });
+    this.#readSignIn();
+  }
+
+  /** Returns false if the browser couldn't store that. */
+  signOut(): boolean {
+    this.#leaveOwnLab();
+    return forgetClass(this.teacher.code);
+  }
+
+  #leaveOwnLab(): void {
+    for (const person of people())
+      if (person.profile === '' && person.member?.code === this.teacher.code) signOut(person);
+  }
+
+  #readSignIn(): void {
+    const stored = ownClass(this.teacher.code);
+    this.signIn.value = stored?.key === this.teacher.key ? stored : undefined;
   }
 
   endClass(): Promise<boolean> {

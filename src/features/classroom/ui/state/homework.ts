@@ -3,7 +3,7 @@ import { profilePrefix } from '../../../../ui/storage/course-storage.ts';
 import { localStore } from '../../../../ui/storage/safe-store.ts';
 import type { Homework } from '../../model/marks/assignments.ts';
 import { connectToClass } from '../../model/server-connection.ts';
-import { people } from './people.ts';
+import { people, profileOwners } from './people.ts';
 import { Polled } from './polled.ts';
 
 /** A learner's assignments, marks and exam. */
@@ -15,7 +15,9 @@ export const homeworkKey = 'swarmbox homework';
 
 /** The code of a class that has assigned a lesson to somebody who uses this browser. */
 export const classAssigning = (lesson: string | undefined): string | undefined =>
-  people().find(({ profile }) => {
-    const known = localStore.readJson<Homework>(profilePrefix(profile) + homeworkKey);
-    return known && known.endsAt > Date.now() && known.assignments.some(({ item }) => item === lesson);
-  })?.member?.code;
+  [...profileOwners(), ...people().map(({ profile, member }) => ({ profile, code: member?.code }))].find(
+    ({ profile }) => {
+      const known = localStore.readJson<Homework>(profilePrefix(profile) + homeworkKey);
+      return known && known.endsAt > Date.now() && known.assignments.some(({ item }) => item === lesson);
+    },
+  )?.code;

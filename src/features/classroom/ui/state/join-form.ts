@@ -1,22 +1,22 @@
 import { signal } from '@preact/signals';
 import { pageAddress, siteRoot } from '../../../../ui/layout/site-root.ts';
+import { endVisit, stopAsking } from '../../../../ui/storage/visit.ts';
 import { fill, lookUp, type Locale } from '../../../../ui/words/index.ts';
 import { readPersonalLink } from '../../model/personal-link.ts';
+import type { Credentials } from '../../model/protocol.ts';
 import { connectToClass, RefusedByServer } from '../../model/server-connection.ts';
-import { classWords, peopleWords } from '../../words/index.ts';
-import { asGuest, joinAgain, joinAsNew, joinByLink, type Arrival } from './join.ts';
+import { classWords, ltiWords, peopleWords } from '../../words/index.ts';
+import { endOtherLaunches, joinAgain, joinAsNew, joinByLink, type Arrival } from './join.ts';
 import { storedMembership } from './membership.ts';
+import { keepClass } from './own-classes.ts';
 import { switchTo, type Person } from './people.ts';
-
-const setFragment = (fragment: string): void =>
-  history.replaceState(null, '', location.pathname + location.search + fragment);
 
 /** What has been entered on the page for joining, and the ways into a class from there. */
 export class JoinForm {
   readonly code = signal('');
   readonly name = signal('');
-  /** Whoever joins with the form doesn't want to be remembered. */
-  readonly isGuest = signal(false);
+  /** The page was opened by a launch from an LMS, and is on its way to the activity. */
+  readonly isLaunching = signal(false);
   readonly problem = signal('');
   readonly isBusy = signal(false);
   readonly isNameTaken = signal(false);
@@ -58,7 +58,7 @@ export class JoinForm {
         mayBeTaken && (await this.#post<{ isTaken: boolean }>('name-taken', { code, name })).isTaken;
       return this.isNameTaken.value
         ? fill(peopleWords[this.#locale].nameTaken, { name: name.trim() })
-        : this.#asChosen(await joinAsNew(this.#post, code, name, this.#locale));
+        : joinAsNew(this.#post, code, name, this.#locale);
     });
   }
 
@@ -66,43 +66,51 @@ export class JoinForm {
     return this.#enter(() => joinAgain(this.#post, person, this.#locale));
   }
 
-  leave(code: string): void {
-    if (switchTo(undefined)) {
-      setFragment(`#${code}`);
-      location.reload();
-    } else this.problem.value = classWords[this.#locale].noStorage;
-  }
-
-  #asChosen(arrival: Arrival): Arrival {
-    return this.isGuest.value ? { ...arrival, person: asGuest(arrival.person) } : arrival;
-  }
-
   #readAddress(): void {
-    const link = readPersonalLink(location.hash);
     // Unlike decodeURIComponent, this accepts a link that was cut off after a %.
-    const [code] = link ? [''] : new URLSearchParams(location.hash.slice(1)).keys();
+    const fields = new URLSearchParams(location.hash.slice(1));
+    const [link, ticket] = [readPersonalLink(location.hash), fields.get('ticket')];
+    const hasKey = link !== undefined || ticket !== null;
+    const [code] = hasKey ? [''] : fields.keys();
     this.linked.value = code;
     // At a shared computer, the next learner is probably in the same class as the last one.
     this.type('code', code ?? storedMembership()?.code ?? '');
-    if (!link) return;
-    // A launch from an LMS names the activity's page.
-    const path = new URLSearchParams(location.hash.slice(1)).get('to') ?? '';
-    setFragment('');
-    void this.#openLink(link, /^[a-z\d-]+\/[\w#=/-]*$/.test(path) ? path : undefined);
+    if (!hasKey || !stopAsking()) return;
+    history.replaceState(null, '', location.pathname + location.search);
+    const path = fields.get('to') ?? '';
+    if (link) void this.#openLink(link);
+    else void this.#launch(ticket!, /^[a-z\d-]+\/[\w#=/-]*$/.test(path) ? path : undefined);
   }
 
-  #openLink({ token, isCutOff }: { token: string; isCutOff: boolean }, path?: string): Promise<void> {
+  /** @param path the activity's page */
+  async #launch(ticket: string, path: string | undefined): Promise<void> {
+    this.isLaunching.value = true;
+    const [post, w] = [this.#post, ltiWords[this.#locale].refused];
+    try {
+      const credentials = await post<Credentials>('redeem', { ticket });
+      const learner = 'token' in credentials ? await joinByLink(post, credentials.token) : undefined;
+      await endOtherLaunches(post, learner?.person);
+      const isIn = 'token' in credentials ? switchTo(learner!.person) : keepClass(credentials);
+      if (isIn)
+        return location.replace(pageAddress('code' in credentials ? `board/#${credentials.code}` : (path ?? 'join/')));
+      this.problem.value = classWords[this.#locale].noStorage;
+    } catch (error) {
+      this.problem.value = error instanceof RefusedByServer ? w.expired : w.busy;
+    }
+    // Whoever launched mustn't be left with the last person's sign-in.
+    endVisit();
+    this.isLaunching.value = false;
+  }
+
+  #openLink({ token, isCutOff }: { token: string; isCutOff: boolean }): Promise<void> {
     const w = peopleWords[this.#locale].badLink;
     return this.#enter(async () => {
       if (isCutOff) return w.cutOff;
-      return joinByLink(this.#post, token).then(
-        (arrival) => this.#asChosen({ ...arrival, path: path ?? arrival.path }),
-        (error: unknown) => {
-          if (!(error instanceof RefusedByServer)) return w.lost;
-          if (error.reason !== 'no such learner') throw error;
-          return error.isRemoved ? w.removed : w.unknown;
-        },
-      );
+      return joinByLink(this.#post, token).catch((error: unknown) => {
+        if (!(error instanceof RefusedByServer)) return w.lost;
+        if (error.reason !== 'no such learner') throw error;
+        return error.isRemoved ? w.removed : w.unknown;
+      });
     });
   }
 
@@ -114,9 +122,14 @@ export class JoinForm {
     const outcome = await join().catch((error: unknown) => {
       const reason = error instanceof RefusedByServer ? error.reason : 'other';
       const text = lookUp(w.refused, reason) ?? w.refused.other;
-      return reason === 'door closed' ? `${text} ${peopleWords[this.#locale].linkOpensLocked}` : text;
+      const isLocked = reason === 'door closed' || reason === 'class ended';
+      return isLocked ? `${text} ${peopleWords[this.#locale].linkOpensLocked}` : text;
     });
-    if (typeof outcome === 'object' && switchTo(outcome.person)) return location.assign(pageAddress(outcome.path));
+    if (typeof outcome === 'object' && switchTo(outcome.person)) {
+      // A browser may restore what was typed when Back returns to this page.
+      this.type('code', outcome.person.member?.code ?? '');
+      return location.assign(pageAddress(outcome.path));
+    }
     this.problem.value = typeof outcome === 'string' ? outcome : w.noStorage;
     this.isBusy.value = false;
   }

@@ -5,7 +5,9 @@ import type { JoinAnswer } from '../../model/protocol.ts';
 import { RefusedByServer, type ClassConnection } from '../../model/server-connection.ts';
 import { shiftPath } from '../../../on-call/model/shift/id.ts';
 import { membership, type Membership } from './membership.ts';
-import { guestProfiles, newProfile, people, type Person } from './people.ts';
+import { forgetLmsKeys } from './own-classes.ts';
+import { newProfile, people, profileOwners, signOut, type Person } from './people.ts';
+import { hasUnsentWork } from './unsent-work.ts';
 
 type Post = ClassConnection['post'];
 
@@ -16,8 +18,9 @@ export interface Arrival {
 }
 
 function arrivalOf(joined: JoinAnswer, person: Omit<Person, 'name'>, isNew = false): Arrival {
-  const { code, id, token, name, last, actions, settings } = joined;
+  const { code, id, token, name, last, actions, settings, isInLms } = joined;
   const hand = person.member?.hand ?? false;
+  const isRemembered = person.member ? person.member.isRemembered : false;
   // The class may have gone on since it began.
   const next = actions.findLast(({ deed: action }) => action.type === 'lesson');
   const taught = next?.deed.type === 'lesson' ? next.deed.lesson : settings.lesson;
@@ -29,16 +32,19 @@ function arrivalOf(joined: JoinAnswer, person: Omit<Person, 'name'>, isNew = fal
     person: {
       ...person,
       name,
-      member: { code, id, token, name, heard: last, hand, isNew, isGuest: person.member?.isGuest },
+      member: { code, id, token, name, heard: last, hand, isNew, isInLms, isRemembered },
     },
     path: exam?.type === 'shift' && exam.shift ? shiftPath(exam.shift) : `${folder ?? 'lab'}/`,
   };
 }
 
-/** Joins as somebody new to this browser, who starts with no work. Rejects if the server refuses or can't be reached. */
+/**
+ * Joins as somebody new to this browser, who starts with no work and gets their link first. Rejects if the server
+ * refuses or can't be reached.
+ */
 export async function joinAsNew(post: Post, code: string, name: string, language: string): Promise<Arrival> {
   const joined = await post<JoinAnswer>('join', { code, name, language });
-  return arrivalOf(joined, { profile: newProfile() }, true);
+  return { ...arrivalOf(joined, { profile: newProfile() }, true), path: 'join/' };
 }
 
 /** Takes somebody back to their class. If that has ended or can't be reached, they still get back to their work. */
@@ -74,7 +80,7 @@ export async function checkMembership(post: Post, { code, id, token }: Membershi
 }
 
 /** The people in this browser who are a given learner. After a merge there may be two, and their IDs may be outdated. */
-export async function peopleWhoAre(post: Post, { code, id }: JoinAnswer): Promise<Person[]> {
+async function peopleWhoAre(post: Post, { code, id }: JoinAnswer): Promise<Person[]> {
   const classmates = people().filter(({ member }) => member?.code === code);
   const now = await Promise.all(
     classmates.map(async ({ member }) => (member!.id === id ? { id } : checkMembership(post, member!))),
@@ -86,12 +92,19 @@ export async function peopleWhoAre(post: Post, { code, id }: JoinAnswer): Promis
 export async function joinByLink(post: Post, token: string): Promise<Arrival> {
   const joined = await post<JoinAnswer>('rejoin', { token });
   const [known] = await peopleWhoAre(post, joined);
-  // A guest may have left work here that never reached the server.
-  const left = guestProfiles().find(({ code, id }) => code === joined.code && id === joined.id);
-  const { person } = arrivalOf(joined, known ?? { profile: left?.profile ?? newProfile() });
-  return { person: left && !known ? asGuest(person) : person, path: 'join/' };
+  const ids = [joined.id, ...joined.formerIds];
+  const own = profileOwners().filter(({ code, id }) => code === joined.code && ids.includes(id));
+  const left = own.find(({ profile }) => hasUnsentWork(profile)) ?? own[0];
+  return { ...arrivalOf(joined, known ?? { profile: left?.profile ?? newProfile() }), path: 'join/' };
 }
 
-/** Work without a profile is mixed with the browser owner's, so it can't be forgotten. */
-export const asGuest = (person: Person, isGuest = true): Person =>
-  person.member && person.profile !== '' ? { ...person, member: { ...person.member, isGuest } } : person;
+/** Signs out everyone else who is remembered and came from an LMS, which is also how they get back in. */
+export async function endOtherLaunches(post: Post, launched: Person | undefined): Promise<void> {
+  forgetLmsKeys();
+  for (const person of people()) {
+    if (!person.member || person.profile === launched?.profile) continue;
+    // A sign-in from before 2.0.0 doesn't say where it came from.
+    const known = person.member.isInLms === undefined ? await checkMembership(post, person.member) : person.member;
+    if (typeof known === 'object' && known.isInLms) signOut(person);
+  }
+}

@@ -21,7 +21,8 @@ import {
 } from './membership.ts';
 import { pageAddress, siteRoot } from '../../../../ui/layout/site-root.ts';
 import { checkMembership } from './join.ts';
-import { switchTo } from './people.ts';
+import { backToJoining, personWith } from './leave.ts';
+import { remember, signOut, switchTo } from './people.ts';
 import { sendOthersWork } from './unsent-work.ts';
 import { WorkCopy } from './work-copy.ts';
 
@@ -118,9 +119,7 @@ export class Learner {
     const sender = this.#sender;
     const stopRemembering = effect(() =>
       updateMembership(member, {
-        ...member,
         ...this.copy.who.value,
-        isNew: false,
         heard: this.#heard.value,
         notes: this.notes.value,
         hand: this.isHandRaised.value,
@@ -172,16 +171,24 @@ export class Learner {
   }
 
   /**
-   * Hands the browser back to its owner. The learner's work stays in their profile, and the teacher keeps what was sent.
+   * Hands the browser back to its owner. The learner is signed out unless they've said that the computer is theirs.
+   * Their work stays in their profile, and the teacher keeps what was sent.
    * @returns false if the browser couldn't store that
    */
   async leave(): Promise<boolean> {
     await savePage();
-    if (!switchTo(undefined)) return false;
+    const person = personWith(this.member);
+    if (!(person && !person.member?.isRemembered ? signOut(person) : switchTo(undefined))) return false;
     this.stop();
-    // The page for joining has the way back in, for this learner and for the next.
-    location.replace(pageAddress(`join/#${this.member.code}`));
+    backToJoining(this.member.code);
     return true;
+  }
+
+  /** Takes the answer to whether the computer is the learner's own. If it isn't, they're taken to their link. */
+  async remember(isRemembered: boolean): Promise<void> {
+    await savePage();
+    const person = personWith(this.member);
+    if (person && remember(person, isRemembered) && !isRemembered) location.assign(pageAddress('join/'));
   }
 
   /** Requests the cluster that the teacher shows to the class. */

@@ -1,10 +1,11 @@
-import { StorageError } from '../../../../client/storage/backend.ts';
 import { cleanName } from '../../../../text/clean-name.ts';
 import { acrossProfiles, pageProfile, switchProfile } from '../../../../ui/storage/course-storage.ts';
-import { storedMembership, storeMembership, type Membership } from './membership.ts';
-import { localStore } from '../../../../ui/storage/safe-store.ts';
+import { localStore, tabStore } from '../../../../ui/storage/safe-store.ts';
+import { endVisit, storeVisit } from '../../../../ui/storage/visit.ts';
+import { membershipKey, rememberedMembership, storedMembership, type Membership } from './membership.ts';
+import { classVisit } from './sign-in.ts';
 
-/* The people who have used this browser in a class. Each has a profile, which keeps their work apart. */
+/* The people who use this browser in a class. Each has a profile, which keeps their work apart. */
 
 export interface Person {
   /** Empty for those whose work is the browser owner's: teachers, and learners who joined before there were profiles. */
@@ -19,22 +20,27 @@ const peopleKey = (): string => acrossProfiles('swarmbox:people');
 const isSame = (a: Person, b: Person): boolean =>
   a.profile === b.profile && (a.profile !== '' || (a.member?.code === b.member?.code && a.member?.id === b.member?.id));
 
-function listed(): readonly Person[] {
-  const all = localStore.readJson(peopleKey());
-  return Array.isArray(all) ? (all as Person[]) : [];
+function storedList<T>(key: string): readonly T[] {
+  const all = localStore.readJson(key);
+  return Array.isArray(all) ? (all as T[]) : [];
 }
 
-/** Everyone, starting with the latest. */
+const leftKey = (): string => acrossProfiles('swarmbox:class-left');
+
+const isVisitor = ({ member }: Person): boolean => member?.isRemembered === false;
+
+/** This tab's visitor, everyone whom the browser remembers, and the names that have work here. The latest come first. */
 export function people(): Person[] {
-  const list = listed();
-  const personOf = (member: Membership | undefined): Person[] => {
-    if (!member) return [];
-    const person = { profile: member.profile ?? '', name: member.name, member };
-    return [{ ...list.find((other) => isSame(other, person)), ...person }];
-  };
-  // A browser from before 1.0.0 may have no list, only the current membership and the last one that was left.
-  const left = storedMembership(acrossProfiles('swarmbox:class-left'));
-  const all = [...personOf(storedMembership()), ...list, ...personOf(left)];
+  const personOf = (member: Membership | undefined): Person[] =>
+    member ? [{ profile: member.profile ?? '', name: member.name, member }] : [];
+  const { profile = '', name, member } = classVisit() ?? {};
+  const all = [
+    ...(member || name === undefined ? personOf(member) : [{ profile, name }]),
+    ...personOf(rememberedMembership()),
+    ...storedList<Person>(peopleKey()),
+    // A browser from before 1.0.0 may have no list, only the current membership and the last one that was left.
+    ...personOf(rememberedMembership(leftKey())),
+  ];
   return all.filter((person, i) => all.findIndex((other) => isSame(other, person)) === i);
 }
 
@@ -46,44 +52,36 @@ const comparable = (name: string): string => cleanName(name).normalize('NFKC').t
 
 /** Finds somebody who works without a class server. In a live class, a name never leads to anybody's work. */
 export const personNamed = (name: string): Person | undefined =>
-  people().find((person) => !person.member && comparable(person.name) === comparable(name));
+  storedList<Person>(peopleKey()).find((person) => !person.member && comparable(person.name) === comparable(name));
 
-/**
- * Takes somebody off the list, along with their token.
- * @throws StorageError
- */
-export function forget(person: Person): void {
-  const member = storedMembership();
-  const hasLeft = member?.token !== person.member?.token || switchTo(undefined);
-  if (
-    !hasLeft ||
-    !localStore.writeJson(
-      peopleKey(),
-      listed().filter((other) => !isSame(other, person)),
-    )
-  )
-    throw new StorageError('blocked');
-}
-
-/** All that the browser keeps about a guest: enough to delete their work, or to give it back if some is unsent. */
-export interface GuestProfile {
+/** All that the browser keeps about a learner who has signed out: enough to give their work back when they return. */
+interface ProfileOwner {
   readonly profile: string;
   readonly code: string;
   readonly id: string;
 }
 
-const guestsKey = (): string => acrossProfiles('swarmbox:guests');
+const ownersKey = (): string => acrossProfiles('swarmbox:guests');
 
-export function guestProfiles(): readonly GuestProfile[] {
-  const all = localStore.readJson(guestsKey());
-  return Array.isArray(all) ? (all as GuestProfile[]) : [];
+export const profileOwners = (): readonly ProfileOwner[] => storedList(ownersKey());
+
+function noteOwner({ profile, member }: Person): boolean {
+  if (!member || profile === '') return true;
+  const others = profileOwners().filter((other) => other.profile !== profile);
+  return localStore.writeJson(ownersKey(), [{ profile, code: member.code, id: member.id }, ...others]);
 }
 
-/** Notes whose profile this is, or that it's no longer a guest's. */
-export function setGuestProfile(profile: string, guest: Omit<GuestProfile, 'profile'> | undefined): boolean {
-  const all = guestProfiles().filter((other) => other.profile !== profile);
-  if (guest) all.push({ profile, code: guest.code, id: guest.id });
-  return localStore.writeJson(guestsKey(), all.length > 0 ? all : undefined);
+/** Stores everyone but a visitor, with one person put first or taken off. */
+function storeList(changed: Person | undefined, isKept: boolean): boolean {
+  const others = people().filter((other) => !isVisitor(other) && !(changed && isSame(other, changed)));
+  // A visitor whose class is gone has only their name left, which mustn't open their work.
+  const named = others.filter(
+    ({ profile, member }) => member || !profileOwners().some((each) => each.profile === profile),
+  );
+  return (
+    localStore.writeJson(peopleKey(), isKept ? [changed, ...named] : named) &&
+    localStore.writeText(leftKey(), undefined)
+  );
 }
 
 /** The ID for a new profile. `crypto.randomUUID` is missing over plain http. */
@@ -91,20 +89,52 @@ export const newProfile = (): string =>
   Array.from(crypto.getRandomValues(new Uint32Array(2)), (part) => part.toString(36)).join('');
 
 /**
- * Hands the browser to a person, or back to its owner. Whoever had it leaves their class, and keeps their work
- * unless they were a guest.
+ * Hands the browser to a person, or back to its owner. That signs out whoever was visiting. No work is deleted.
  * @returns false if storage is blocked or full
  */
 export function switchTo(person: Person | undefined): boolean {
-  const others = people().filter((other) => !person || !isSame(other, person));
   const member = person?.member && { ...person.member, profile: person.profile };
+  const isForVisit = person !== undefined && (!member || isVisitor(person));
+  const stays = isForVisit ? undefined : member;
+  // A teacher keeps their board when they open a lab of their own.
+  const visit = classVisit();
+  const isTeacher = member?.profile === '' && visit?.board?.code === member.code;
   return (
-    (!person || setGuestProfile(person.profile, member?.isGuest ? member : undefined)) &&
-    localStore.writeJson(
-      peopleKey(),
-      (person ? [person, ...others] : others).filter((each) => !each.member?.isGuest),
-    ) &&
-    storeMembership(member) &&
-    switchProfile(person?.profile ?? '')
+    (!person || noteOwner(person)) &&
+    storeList(person, person !== undefined && !isVisitor(person)) &&
+    localStore.writeJson(membershipKey(), stays) &&
+    switchProfile(stays?.profile ?? '') &&
+    (isForVisit
+      ? storeVisit({ id: person.profile || member!.id, ...(isTeacher && visit), ...person, member })
+      : endVisit())
   );
+}
+
+/** Makes the browser forget somebody's token. Their work stays, hidden until they return. */
+export function signOut(person: Person): boolean {
+  const isCurrent = storedMembership()?.token === person.member?.token;
+  const visit = classVisit();
+  if (isCurrent && visit?.board) return storeVisit({ ...visit, name: undefined, member: undefined });
+  return noteOwner(person) && (!isCurrent || switchTo(undefined)) && storeList(person, false);
+}
+
+/** Takes somebody's answer to whether the computer is theirs. Whoever is asked for the first time gets their link. */
+export const remember = ({ member, ...person }: Person, isRemembered: boolean): boolean =>
+  switchTo({
+    ...person,
+    member: { ...member!, isRemembered, ...(member!.isRemembered === undefined && { isNew: !isRemembered }) },
+  });
+
+/**
+ * Makes a visit of the way in which a learner who wasn't to be remembered was stored before 2.0.0.
+ * @returns whether the page has to be loaded again
+ */
+export function migrateGuest(): boolean {
+  const guest = localStore.readJson<Membership>(membershipKey());
+  if (guest?.token !== '') return false;
+  const key = acrossProfiles('swarmbox:guest-token');
+  const { profile, token } = tabStore.readJson<Required<Pick<Membership, 'profile' | 'token'>>>(key) ?? {};
+  tabStore.writeText(key, undefined);
+  const isHere = profile && token && profile === guest.profile;
+  return switchTo(isHere ? { profile, name: guest.name, member: { ...guest, token, isRemembered: false } } : undefined);
 }

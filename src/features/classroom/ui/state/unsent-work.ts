@@ -7,7 +7,7 @@ import { connectToClass, RefusedByServer } from '../../model/server-connection.t
 import { WorkSync } from '../../model/work/sync.ts';
 import { people } from './people.ts';
 
-/* Homework is late by when it arrives, so what somebody has left on a shared computer mustn't wait for their return. */
+/* Homework is late by when it arrives, so the work of those whom the browser remembers doesn't wait for their return. */
 
 /** Milliseconds between two attempts. */
 const retryEvery = 10_000;

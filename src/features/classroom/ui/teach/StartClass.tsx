@@ -1,6 +1,7 @@
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { siteRoot } from '../../../../ui/layout/site-root.ts';
+import { stopAsking } from '../../../../ui/storage/visit.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { nextForLearners, type AgendaItem } from '../../../plans/model/agenda.ts';
 import { actionsToReach } from '../../model/agenda-actions.ts';
@@ -30,7 +31,14 @@ const idleChoices = [7, 3, 1];
 const usualTerm = 150;
 
 function openBoard(teacher: Teacher): void {
-  location.href = `../board/${keepClass(teacher) ? `#${teacher.code}` : teacherFragment(teacher)}`;
+  location.href = `../board/${keepClass(teacher, { isNew: true }) ? `#${teacher.code}` : teacherFragment(teacher)}`;
+}
+
+/** The password in the link that the server has printed. It leaves the address, which may end up on a projector. */
+function takeLinkedPassword(): string {
+  const password = new URLSearchParams(location.hash.slice(1)).get('password');
+  if (password !== null && stopAsking()) history.replaceState(null, '', location.pathname + location.search);
+  return password ?? '';
 }
 
 /** Creates a live class, or imports one. */
@@ -39,9 +47,14 @@ export function StartClass({ locale, server, items, lesson }: Props): JSX.Elemen
   const { maxDays = longestTerm, needsPassword, now = Date.now() } = server ?? {};
   const [idleDays, setIdleDays] = useState('');
   const [typedDay, setTypedDay] = useState<string>();
-  const [password, setPassword] = useState('');
+  const [password, setPassword] = useState(takeLinkedPassword);
   const [imported, setImported] = useState<number>();
   const { isBusy, problem, run } = useRequest(locale);
+  useEffect(() => {
+    const follow = (): void => setPassword((typed) => takeLinkedPassword() || typed);
+    addEventListener('hashchange', follow);
+    return () => removeEventListener('hashchange', follow);
+  }, []);
   const lastDay = typedDay ?? dateValue(now + Math.min(usualTerm, maxDays) * day);
 
   const start = async (): Promise<void> => {
@@ -93,7 +106,7 @@ export function StartClass({ locale, server, items, lesson }: Props): JSX.Elemen
           <input
             type="password"
             required
-            autocomplete="current-password"
+            autocomplete="off"
             value={password}
             onInput={(event) => setPassword(event.currentTarget.value)}
           />

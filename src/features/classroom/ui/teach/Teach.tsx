@@ -85,7 +85,8 @@ function LinkMaker(props: {
   steps: LessonChoice['steps'];
 }): JSX.Element {
   const { w, copy, lesson, steps } = props;
-  const [open, setOpen] = useState('');
+  const [limit, setLimit] = useState({ lesson, open: '' });
+  const open = limit.lesson === lesson ? limit.open : '';
   const [hints, setHints] = useState('');
   const [files, setFiles] = useState('');
   const [copied, setCopied] = useState(false);
@@ -114,7 +115,7 @@ function LinkMaker(props: {
         {steps.length > 0 && (
           <label>
             <span>{w.steps}</span>
-            <select value={open} onChange={(event) => setOpen(event.currentTarget.value)}>
+            <select value={open} onChange={(event) => setLimit({ lesson, open: event.currentTarget.value })}>
               <option value="">{w.allSteps}</option>
               {steps.map(({ id, title }, i) => (
                 <option key={id} value={i + 1}>

@@ -9,7 +9,6 @@ export const classroom = {
   ended: "The class has ended. What you do from now on stays in this browser, and isn't marked.",
   deleted:
     'The class was deleted from the server. To keep your work, export it from the home page before you sign out.',
-  leaveWhenDone: "Leave the class when you're done, so that the next person doesn't get it.",
   youWereRemoved:
     'Your teacher removed you from the class. Your work stays in this browser, and this page reconnects if they bring you back.',
   paused: 'Your teacher paused the class.',
@@ -69,7 +68,7 @@ export const classroom = {
     "Watch your learners' clusters as they work, send hints and pause the class. Learners don't need an account.",
   days: '{n} {n|day|days}',
   startLive: 'Start a live class',
-  running: 'Classes you started in this browser',
+  running: "Classes that you're signed in to",
   challenges: 'Challenges',
   noServer:
     'This site has no class server. To teach a live class, run “swarmbox class” on your computer, and add “--course FOLDER” for a course of your own.',
@@ -204,7 +203,7 @@ export const classroom = {
   teacherLinkCopied: "Copied. Anyone with this link can act as the teacher, so don't share it with learners.",
   teacherLinkNotCopied: "The browser couldn't copy the link, so copy it from here. Don't let learners see it.",
   noKey:
-    "This browser can't open class {code}. If the class is still running, press “Copy the teacher's link” on a board that has it open, and open that link here.",
+    "You aren't signed in to class {code}, or someone else has signed in here since. Open the teacher's link, or an activity in your LMS. If the link is lost, whoever runs the server can give you a new one.",
   hintFor: 'Send a hint',
   hintTo: 'To {name}',
   sent: 'Sent',

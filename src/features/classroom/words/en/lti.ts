@@ -38,7 +38,7 @@ export const lti = {
   board: {
     title: 'Access from your LMS',
     access:
-      'Teachers and assistants open this board from any of the course’s activities. That works for a day, and then they open the activity again.',
+      'Teachers and assistants open this board from any of the course’s activities. They stay signed in until they close its last tab, for a day at most.',
     expired: 'Open the activity in your LMS again to return to this board. Access lasts for a day.',
     delivered: 'Every mark has reached the gradebook of {name}.',
     othersDelivered: 'All other marks have reached the gradebook of {name}.',

@@ -5,7 +5,7 @@ export const people = {
   enterCode: 'Enter a code or a link',
   orLink: 'If you have a personal link, you can paste it here instead.',
   nameTaken:
-    "“{name}” is already in this class. If that's you, open your personal link to get to your work. It's under “My class” on the device you used before, or your teacher can send it to you.",
+    "“{name}” is already in this class. If that's you, open your personal link to get to your work. If you don't have it, your teacher can send it to you.",
   namesake: "I'm someone else with the same name",
   linkOpensLocked: "If you're already in it, use your personal link.",
   badLink: {
@@ -22,10 +22,9 @@ export const people = {
   },
   personalLink: 'Personal link',
   keepLink:
-    'Your personal link opens your work on any device. Keep it somewhere safe, because a browser can forget who you are. Safari does so after seven days without a visit.',
+    "It's your way back to your work, on this computer or any other. Send it to yourself, or scan its code with your phone. If you lose it, your teacher can give you another.",
   linkIsSecret:
     "Anyone with this link can work as you, so don't share it. On a shared computer, paste it into the class code field, which keeps it out of the browser's history.",
-  saveLink: 'Save your personal link from “My class”, so you can continue on any device.',
   gotIt: 'Got it',
   showLink: 'Show my link',
   hideLink: 'Hide my link',
@@ -40,8 +39,6 @@ export const people = {
   leftUnsent: "Some of {name}'s work may not have reached the server. Leave this page open, and it will be sent.",
   solvedUnsent:
     "What you've solved hasn't reached your teacher yet. It's sent as soon as a class page in this browser can reach the server.",
-  guestUnsent:
-    "What you've solved hasn't reached your teacher yet, so keep this tab open until it has. If you close it, your work is only sent when you open your personal link on this computer again.",
   work: { copying: 'Syncing your work…', copied: 'Your work is saved on the class server.' },
   notCopiedHere:
     "In this browser, your class work is mixed with self-paced work, so it isn't copied to the server or marked. For homework, open your personal link in another browser, or hand in a file.",
@@ -55,27 +52,28 @@ export const people = {
     'This is your newer work from another device. What you did here before it could be sent is kept under “Earlier labs” in the Lab menu.',
   openSetAside: 'Go back to my work here',
   loadNewer: 'Load the newer work',
-  forgetMe: "Don't remember me on this computer",
-  forgetMeOff:
-    'Choose this on a shared computer. Otherwise, the next person can continue as you and see your personal link.',
-  forgetMeOn:
-    "You're signed out when you leave the class or close its tabs. Your progress stays on the class server, and you'll need your personal link from “My class” to get back in.",
-  guestLeaving:
-    "This computer will forget you, and you'll need your personal link to get back in. If you don't have it yet, copy it under “My class” first.",
-  guestLeavingUnsent:
-    "Some of your work hasn't reached the server, and won't if you leave now. Wait until you're back online, or save a hand-in file under “Share this lab”.",
-  leaveNow: 'Leave now',
-  guestSignedOut:
-    'The last learner asked not to be remembered, so they have been signed out. If that was you, paste your personal link below.',
-  guestLeftUnsent:
-    "Someone who asked not to be remembered left work here that may not have reached the server. It's sent when they open their personal link in this browser.",
-  guestClassEnded:
-    'The class has ended. You asked not to be remembered, so your work will be removed from this browser.',
-  signOut: 'Sign out and remove my work from this computer',
-  signOutSure:
-    "Your progress and current labs are saved on the class server first, but “Earlier labs” and drafts aren't. You'll need your personal link to get back in, so make sure you have it.",
-  signOutNow: 'Sign out {name}',
-  signingOut: {
+  saveLinkFirst: 'First, save your personal link',
+  rememberMe: 'This is my own computer, so remember me',
+  rememberMeOff: "Leave this off on a shared computer. You're signed out when you close this site's last tab.",
+  rememberMeOn: 'You stay signed in, and so does anyone else who uses this browser.',
+  whoseComputer: 'This browser keeps you signed in. Is it your own computer?',
+  itIsMine: 'Yes, remember me',
+  itIsShared: "No, it's shared",
+  signOut: 'Sign out',
+  signOutNow: 'Sign out now',
+  backWithLink:
+    "Your work is kept, and you'll need your personal link to get back to it. If you don't have the link yet, copy it under “My class” first.",
+  backThroughLms: 'Your work is kept. To get back to it, open the activity in your course again.',
+  signOutUnsent:
+    "Some of your work hasn't reached the server. It stays hidden in this browser, and is sent when you sign in here again.",
+  visitorUnsent:
+    "What you've solved hasn't reached your teacher yet, so keep this tab open until it has. If you close it, your work is only sent when you sign in on this computer again.",
+  someoneLeftUnsent:
+    "Someone signed out here with work that may not have reached the server. It's sent when they sign in again in this browser.",
+  erase: 'Sign out and remove my work from this computer',
+  eraseSure:
+    'Your progress and current labs are saved on the class server first, but “Earlier labs” and drafts are deleted for good.',
+  erasing: {
     busy: 'Checking that the server has all of your work…',
     incomplete:
       "Nothing was removed, because the server couldn't store some of your work. Continue, and open “My class” to see which.",
@@ -83,5 +81,4 @@ export const people = {
       "Nothing was removed, because this browser can't save to the class anymore. The class may have ended, or your link may have been replaced.",
     lost: "Nothing was removed, because your work couldn't be sent. Check the connection and try again.",
   },
-  signedOut: '{name} is signed out, and their work was removed from this computer.',
 };

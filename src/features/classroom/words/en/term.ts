@@ -26,7 +26,9 @@ export const term = {
   cancelDeletion: 'Cancel the deletion',
   teacherLink: 'Your access to this class',
   teacherLinkHelp:
-    "Keep the teacher's link somewhere safe. It's your only way back in if this browser forgets the class, as Safari does after seven days without a visit.",
+    'This link is your way back to the board, so keep it somewhere safe. If you lose it, whoever runs the server can give you another.',
+  saveLinkFirst: 'First, save your link to this class',
+  openBoard: 'Open the board',
   replaceTeacherLink: "Replace the teacher's link",
   replaceTeacherSure:
     "The old link stops working at once, on every other device, and so does the assistant's link. Learners' personal links keep working.",
@@ -55,7 +57,8 @@ export const term = {
   import: 'Import a class',
   gone: "This link doesn't open a class anymore: it was replaced, or the class was deleted. Whoever runs the server can give you a new link, or may have a backup. If you exported the class, you can import it again.",
   refused: {
-    'wrong password': 'The server password is missing or wrong. Ask whoever runs the server.',
+    'wrong password':
+      'The server password is missing or wrong. Open the Teachers link that the server printed when it started, or ask whoever runs it.',
     'date passed': "That day has already passed on the server's clock.",
     'too long': "This server doesn't let classes run for that long. Choose an earlier day.",
     'deleted too soon': 'The class would be deleted before its last day. Move or cancel the deletion first.',

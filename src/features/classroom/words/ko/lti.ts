@@ -38,7 +38,8 @@ export const lti: typeof en.lti = {
   },
   board: {
     title: 'LMS에서 들어오기',
-    access: '강사와 조교는 강좌의 아무 활동이나 열면 이 현황판으로 들어와요. 하루가 지나면 활동을 다시 열어야 해요.',
+    access:
+      '강사와 조교는 강좌의 아무 활동이나 열면 이 현황판으로 들어와요. 탭을 모두 닫거나 하루가 지나면 활동을 다시 열어야 해요.',
     expired: '현황판은 하루 동안만 열려요. LMS에서 활동을 다시 여세요.',
     delivered: '모든 점수를 {name} 성적부에 보냈어요.',
     othersDelivered: '나머지 점수는 모두 {name} 성적부에 보냈어요.',

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { classWords, termWords } from '../../../words/index.ts';
+import { classWords, peopleWords, termWords } from '../../../words/index.ts';
+import { OwnComputer } from '../../people/OwnComputer.tsx';
 import { Polled } from '../../state/polled.ts';
 import { useRequest } from '../../state/use-request.ts';
 import { BoardLink } from './BoardLink.tsx';
@@ -35,6 +36,7 @@ function useChange(
 export function TeacherAccess({ locale, board }: Props): JSX.Element {
   const [w, cw] = [termWords[locale], classWords[locale]];
   const [change, outcome] = useChange(locale);
+  const isRemembered = board.signIn.value?.isRemembered;
   return (
     <section class="fields">
       <h2>{w.teacherLink}</h2>
@@ -50,6 +52,9 @@ export function TeacherAccess({ locale, board }: Props): JSX.Element {
         />
       </div>
       {outcome}
+      {isRemembered !== undefined && (
+        <OwnComputer w={peopleWords[locale]} isRemembered={isRemembered} onChange={(isOwn) => board.remember(isOwn)} />
+      )}
     </section>
   );
 }

@@ -1,0 +1,56 @@
+import { currentVisit, type Visit } from '../../../../ui/storage/visit.ts';
+
+/* Learners and staff sign in alike: for a visit, unless they say that the computer is theirs. */
+
+export interface SignIn {
+  /** The class's. */
+  readonly code: string;
+  /** Whether the browser keeps it beyond the visit. Undefined if it was stored before 2.0.0, until its owner is asked. */
+  readonly isRemembered?: boolean | undefined;
+  /** Its owner has yet to be given the link that leads back in. */
+  readonly isNew?: boolean;
+}
+
+/** A message to the learner, which is shown until they close it. */
+export interface TeacherMessage {
+  readonly n: number;
+  readonly type: 'hint' | 'message' | 'lesson';
+  /** The teacher's text, or the ID of the lesson that the class continues with. */
+  readonly text: string;
+  /** The title of that lesson. */
+  readonly title?: string | undefined;
+}
+
+/** A learner's sign-in. */
+export interface Membership extends SignIn {
+  readonly id: string;
+  readonly token: string;
+  readonly name: string;
+  /** The number of the teacher's last action that the page has received. */
+  readonly heard: number;
+  /** The notes that the learner has not closed. */
+  readonly notes?: readonly TeacherMessage[];
+  readonly hand?: boolean;
+  /** The learner gets back in through an LMS, and needs no link. */
+  readonly isInLms?: boolean;
+  /** The profile that holds the learner's work. By default it's the browser owner's, as for a teacher's own lab. */
+  readonly profile?: string;
+}
+
+/** The sign-in of a teacher or an assistant. */
+export interface OwnClass extends SignIn {
+  readonly key: string;
+  /** Milliseconds since 1970. */
+  readonly started: number;
+  /** The key to try once the server refuses `key`. */
+  readonly spareKey?: string | undefined;
+}
+
+/** One person's. Only a teacher with a lab of their own has both a board and a membership. */
+interface ClassVisit extends Visit {
+  readonly name?: string;
+  readonly member?: Membership | undefined;
+  readonly board?: OwnClass;
+}
+
+export const classVisit = (): ClassVisit | undefined => currentVisit<ClassVisit>();

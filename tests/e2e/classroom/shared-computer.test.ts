@@ -1,0 +1,114 @@
+import { expect, type BrowserContext, type Locator, type Page } from '@playwright/test';
+import { connectToClass } from '../../../src/features/classroom/model/server-connection.ts';
+import type { Teacher } from '../../../src/features/classroom/ui/state/own-classes.ts';
+import { classWords, peopleWords, termWords } from '../../../src/features/classroom/words/index.ts';
+import { fill } from '../../../src/ui/words/index.ts';
+import { violations } from '../../support/axe.ts';
+import { test } from '../fixtures.ts';
+import { HostTerminal } from '../host-terminal.ts';
+import { startClassServer, type ClassServer } from './class-server.ts';
+import { joinAndContinue, signOut, startClass, teachLink } from './signing-in.ts';
+
+const [w, pw] = [classWords.en, peopleWords.en];
+
+let server: ClassServer;
+test.beforeAll(async () => (server = await startClassServer()));
+test.afterAll(() => server.stop());
+
+const addressOf = (path: string): string => `http://127.0.0.1:${server.port}/en/${path}`;
+const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
+const stored = async (context: BrowserContext): Promise<string> => JSON.stringify(await context.storageState());
+const post = <T>(name: string, body: object): Promise<T> =>
+  connectToClass(`http://127.0.0.1:${server.port}/`).post(name, body);
+
+test('a teacher and two learners take turns, and none can reach or lose what is another’s', async ({
+  page,
+  context,
+}) => {
+  await page.goto(teachLink(server));
+  await page.getByRole('combobox', { name: w.lesson }).selectOption('service-modes');
+  await startClass(page);
+  const code = (await page.locator('.code').textContent())!;
+  const signedOut = fill(w.noKey, { code });
+  const projector = await context.newPage();
+  await projector.goto(page.url());
+  await expect(button(projector, w.big)).toBeVisible();
+  await projector.close();
+  expect(await stored(context)).not.toContain('key');
+
+  // The teacher walks away from an open board.
+  const ann = await context.newPage();
+  await ann.goto(addressOf(`join/#${code}`));
+  await ann.getByRole('textbox', { name: w.name }).fill('Ann');
+  await button(ann, w.join).click();
+  const link = await ann.getByRole('textbox', { name: pw.personalLink }).inputValue();
+  expect(await violations(ann)).toEqual([]);
+  await expect(page.getByText(signedOut)).toBeVisible();
+  await page.close();
+  await button(ann, fill(w.continueAs, { name: 'Ann' })).click();
+  const terminal = new HostTerminal(ann, 'swarm-manager');
+  await terminal.enter();
+  await ann.route('**/class/**', (route) => route.abort());
+  await terminal.run('echo never-sent');
+  await ann.evaluate(() => document.labPage!.lab.save());
+  await ann.close();
+
+  const next = await context.newPage();
+  await next.goto(addressOf(`join/#${code}`));
+  await next.getByRole('textbox', { name: w.name }).fill('Ben');
+  await expect(next.getByText('Ann')).toHaveCount(0);
+  expect(await stored(context)).not.toMatch(/token|Ann/);
+  await joinAndContinue(next);
+  const { screen } = new HostTerminal(next, 'swarm-manager');
+  await expect(screen).toContainText('root@');
+  await expect(screen).not.toContainText('never-sent');
+  await signOut(next);
+
+  await next.getByRole('textbox', { name: w.code }).fill(link);
+  await expect(next.getByText('Ben')).toHaveCount(0);
+  await button(next, w.join).click();
+  await expect(next.getByText(pw.work.copied)).toBeVisible();
+  await button(next, fill(w.continueAs, { name: 'Ann' })).click();
+  await expect(screen).toContainText('never-sent');
+});
+
+test('Back doesn’t return to a board that was left a while ago', async ({ page, context }) => {
+  const { code, key } = await post<Teacher>('create', { password: server.password });
+  await page.goto(addressOf(`board/#${code}.${key}`));
+  await expect(page.getByText(w.nobody)).toBeVisible();
+  await page.reload();
+  await expect(page.getByText(w.nobody)).toBeVisible();
+  expect(await page.evaluate(() => JSON.stringify([location.href, history.state]))).not.toContain(key);
+  await page.goto(`http://localhost:${server.port}/class/health`);
+  await context.clock.setFixedTime(Date.now() + 60_000);
+  await page.goBack();
+  await expect(page.getByText(fill(w.noKey, { code }))).toBeVisible();
+});
+
+test('keys from before 2.0.0 stay until their owners have been asked, and have had their links', async ({
+  page,
+  context,
+}) => {
+  const teacher = await post<Teacher>('create', { password: server.password });
+  const { code, id, token } = await post<Record<string, string>>('join', { code: teacher.code, name: 'Ann' });
+  await page.goto(addressOf('glossary/'));
+  await page.evaluate((values) => Object.assign(localStorage, values), {
+    'swarmbox:classes': JSON.stringify([{ ...teacher, started: 1 }]),
+    'swarmbox:class': JSON.stringify({ code, id, token, name: 'Ann', heard: 0, profile: 'ann' }),
+    'swarmbox:profile': 'ann',
+  });
+  await page.goto(addressOf('join/'));
+  await button(page, pw.itIsShared).click();
+  await expect(page.getByRole('textbox', { name: pw.personalLink })).toHaveValue(new RegExp(`${token}$`));
+  expect(await stored(context)).not.toContain(token);
+  expect(await stored(context)).toContain(teacher.key);
+
+  await page.goto(addressOf(`board/#${code}`));
+  await button(page, pw.itIsShared).click();
+  await expect(button(page, w.copyTeacherLink)).toBeVisible();
+  expect(await violations(page)).toEqual([]);
+  expect(await stored(context)).not.toContain(teacher.key);
+  await button(page, termWords.en.openBoard).click();
+  await signOut(page);
+  await expect(page.getByText(fill(w.noKey, { code: teacher.code }))).toBeVisible();
+});
