@@ -28,7 +28,7 @@ export const layers = {
   lessons: { may: ['lab', ...helpers], packages: ['zod/mini'] },
   library: {
     may: ['why', 'lab', 'twin', ...helpers, 'emulator/sim'],
-    packages: ['node:fs', 'node:http', 'node:net', 'node:path', 'node:timers'],
+    packages: ['node:fs', 'node:http', 'node:net', 'node:os', 'node:path', 'node:timers'],
   },
   sharing: { may: ['lab', ...helpers] },
   twin: { may: ['lab', ...helpers] },

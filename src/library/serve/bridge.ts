@@ -20,6 +20,8 @@ export interface BridgeOptions {
    * the request.
    */
   readonly time: Pick<Pace, 'catchUp' | 'wake'>;
+  /** Why a request isn't passed on, if it isn't. */
+  readonly refusalOf: (request: IncomingMessage) => string | undefined;
   /** Whether the head of the answer must be sent at once. */
   readonly isEarly?: (path: string) => boolean;
 }
@@ -28,7 +30,7 @@ export interface BridgeOptions {
  * An HTTP server that passes every request to a server in the lab. If that does not listen, the client's connection is
  * cut, which is the closest to a refused one.
  */
-export function bridge({ lab, handler: find, time, isEarly }: BridgeOptions): Server {
+export function bridge({ lab, handler: find, time, refusalOf, isEarly }: BridgeOptions): Server {
   function ask(request: Parameters<Handler>[0], answered: (response: Response) => void, cut: () => void): () => void {
     time.catchUp();
     const handler = find();
@@ -75,6 +77,9 @@ export function bridge({ lab, handler: find, time, isEarly }: BridgeOptions): Se
   });
 
   const server = createServer((request, response) => {
+    const message = refusalOf(request);
+    if (message !== undefined)
+      return void response.writeHead(403, { 'content-type': 'application/json' }).end(JSON.stringify({ message }));
     readAll(request, (text) => {
       const cut = (): void => void request.socket.destroy();
       const stop = ask(
@@ -94,6 +99,8 @@ export function bridge({ lab, handler: find, time, isEarly }: BridgeOptions): Se
 
   // After the head of the answer, attach and exec use the connection for their own data.
   server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) => {
+    if (refusalOf(request) !== undefined)
+      return void socket.on('error', () => undefined).end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\n\r\n');
     bodyOfUpgrade(request, socket, head, (body, rest) => {
       const input = new Channel<unknown>();
       const reader = new Utf8Reader();

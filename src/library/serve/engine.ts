@@ -1,6 +1,7 @@
 import type { Server } from 'node:http';
 import type { Lab } from '../../lab/index.ts';
 import { bridge, type BridgeOptions, type Handler } from './bridge.ts';
+import { strangerAtEngine } from './strangers.ts';
 
 const socketPath = '/var/run/docker.sock';
 
@@ -15,10 +16,11 @@ function valueOf(text: unknown): unknown {
 }
 
 /** An HTTP server that passes every request to the engine of one host of a lab, like the engine's unix socket. */
-export function engineServer(lab: () => Lab, hostName: string, time: BridgeOptions['time']): Server {
+export function engineServer(lab: () => Lab, hostName: string, time: BridgeOptions['time'], address = ''): Server {
   return bridge({
     lab,
     time,
+    refusalOf: (request) => strangerAtEngine(request, address),
     handler: () => {
       const engine: Handler | undefined = lab().cluster.machines.get(hostName)?.host.sockets.get(socketPath);
       return engine && ((request, from) => engine({ ...request, body: valueOf(request.body) }, from));

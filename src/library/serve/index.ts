@@ -72,7 +72,7 @@ export async function serveLab(inside: LabInternals, options: ServeOptions, repo
   if (folder !== undefined) mkdirSync(folder, { recursive: true });
   try {
     for (const [i, host] of hosts.entries()) {
-      const server = engineServer(lab, host, time);
+      const server = engineServer(lab, host, time, address);
       if (folder === undefined) {
         await listen(server, port === 0 ? 0 : port + i, address);
         const name = address.includes(':') ? `[${address}]` : address;

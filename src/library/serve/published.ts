@@ -4,6 +4,7 @@ import { connects, openPorts, visit, type Lab } from '../../lab/index.ts';
 import { run } from '../../emulator/sim/index.ts';
 import { bridge, type BridgeOptions } from './bridge.ts';
 import { close, listen } from './listen.ts';
+import { strangerAtPublishedPort } from './strangers.ts';
 
 /** One port of this machine that leads to a port of the lab. */
 interface OpenPort {
@@ -84,6 +85,7 @@ export class PublishedPorts {
     const server = bridge({
       lab,
       time: this.#time,
+      refusalOf: (request) => strangerAtPublishedPort(request, this.#address),
       handler: () => {
         const at = host ?? openPorts(lab()).get(port)?.[0];
         if (at === undefined) return undefined;
