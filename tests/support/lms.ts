@@ -55,6 +55,11 @@ export class Lms {
   readonly activities: Activity[] = [];
   /** By `ACTIVITY USER`. */
   readonly grades = new Map<string, Grade>();
+  /** What Canvas would count as the learners' attempts, and how many each may make. */
+  readonly submissions: { userId: string; submittedAt: string }[] = [];
+  allowedAttempts = Infinity;
+  /** What its answer to a registration has besides the client ID. */
+  registered: object = { [`${spec}/lti-tool-configuration`]: { deployment_id: '1' } };
   /** The paths of the requests that it has got. */
   readonly requests: string[] = [];
   readonly tokens = new Set<string>();
@@ -202,7 +207,7 @@ export class Lms {
       };
     if (path === '/register') {
       this.tool = JSON.parse(body) as Tool;
-      return { client_id: this.clientId, [`${spec}/lti-tool-configuration`]: { deployment_id: '1' } };
+      return { client_id: this.clientId, ...this.registered };
     }
     if (path === '/token') {
       await this.#fromTool(new URLSearchParams(body).get('client_assertion'), `${origin}/token`);
@@ -222,9 +227,26 @@ export class Lms {
     const [, id, service] = /^\/items\/(\w+)\/(scores|results)$/.exec(path) ?? [];
     const max = this.activities.find((each) => each.id === id)?.max;
     if (max === undefined || query.get('type_id') !== '1') return void (response.statusCode = 404);
+    if (service === 'scores' && !this.#takeAttempt(body)) {
+      response.statusCode = 422;
+      return { errors: { message: 'The maximum number of allowed attempts has been reached for this submission' } };
+    }
     if (service === 'scores') return void (response.statusCode = this.#takeScore(id!, max, body));
     const userId = query.get('user_id')!;
     return [{ userId, resultScore: this.grades.get(`${id} ${userId}`)?.score, resultMaximum: max }];
+  }
+
+  #takeAttempt(body: string): boolean {
+    const score = JSON.parse(body) as Record<string, Record<string, unknown> | undefined> &
+      Record<'userId' | 'timestamp', string>;
+    const { userId, timestamp } = score;
+    if (score['https://canvas.instructure.com/lti/submission']?.['new_submission'] === false) return true;
+    if (this.submissions.filter((each) => each.userId === userId).length >= this.allowedAttempts) return false;
+    this.submissions.push({
+      userId,
+      submittedAt: (score['submission']?.['submittedAt'] as string | undefined) ?? timestamp,
+    });
+    return true;
   }
 
   #takeScore(activity: string, max: number, body: string): number {

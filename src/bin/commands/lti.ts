@@ -10,6 +10,7 @@ import {
   removePlatform,
   savePlatform,
   toolUrl,
+  withCanvasOrigins,
   type Platform,
 } from '../../features/classroom/server/lti/platforms.ts';
 import { terminalText } from '../../text/escape.ts';
@@ -57,7 +58,8 @@ function secure(text: string): string {
   return url.href;
 }
 
-const originsOf = (urls: readonly string[]): string[] => [...new Set(urls.map((each) => new URL(secure(each)).origin))];
+const originsOf = (urls: readonly string[]): string[] =>
+  withCanvasOrigins(urls.map((each) => new URL(secure(each)).origin));
 const ownAddress = (): string => readAddress(secure(required('address')));
 const deployments = values.deployment.map((each) => each.trim()).filter(Boolean);
 

@@ -10,6 +10,7 @@ import { forgetfulShop } from '../../support/forgetful-shop.ts';
 import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { startClassServer } from './class-server.ts';
+import { joinAndContinue, startClass, teachLink } from './signing-in.ts';
 import { command, learner, lesson, minute, now, stageClass } from './staged-class.ts';
 
 const w = classWords.en;
@@ -116,11 +117,11 @@ test(
     const page = await browser.newPage();
     try {
       const site = `http://127.0.0.1:${server.port}/en`;
-      await board.goto(`${site}/teach/`);
+      await board.goto(teachLink(server));
       await board.getByRole('combobox', { name: w.lesson }).selectOption(lesson.id);
-      await board.getByRole('button', { name: w.startLive }).click();
+      await startClass(board);
       await page.goto(`${site}/join/#${await board.locator('.code').textContent()}`);
-      await page.getByRole('button', { name: w.join, exact: true }).click();
+      await joinAndContinue(page);
       const manager = new HostTerminal(page, 'swarm-manager');
       const screen = board.locator('.xterm-rows');
       await manager.enter();

@@ -97,6 +97,7 @@ test(
 test('the next learner reaches the lesson even if another tab saves something meanwhile', async ({ page, context }) => {
   const other = await context.newPage();
   const { code } = await openBoard(other);
+  await expect(button(other, w.big)).toBeVisible();
   await join(page, code, 'Ann', true);
   await page.goto(addressOf('en/join/'));
   await expect(button(page, fill(w.continueAs, { name: 'Ann' }))).toBeVisible();

@@ -125,9 +125,7 @@ test(
 
       await openTab(board, 'marks');
       await button(board, markWords.en.export).click();
-      expect(readFileSync(await download(board, markWords.en.csv.canvas), 'utf8')).toContain(
-        'Exam 1\r\nPoints Possible,,,,,2\r\nAda,,,,,1',
-      );
+      expect(readFileSync(await download(board, markWords.en.csv.canvas), 'utf8')).toContain('Exam 1\r\nAda,,,,,50%');
       await page.context().close();
     } finally {
       server.stop();

@@ -70,7 +70,9 @@ test("a teacher maps a roster's columns, extends a deadline and changes a mark",
   await expect(afterEnd).toBeVisible();
   await button(page, marks.export).click();
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, marks.csv.canvas).click()]);
-  expect(readFileSync(await file.path(), 'utf8')).toContain('Ann,,007,,,1.5');
+  expect(readFileSync(await file.path(), 'utf8')).toContain(
+    `Ann,,007,,,${Number((150 / (await readLesson('jobs')).steps.length).toFixed(4))}%`,
+  );
 
   const learner = await browser.newPage();
   await learner.goto(await firstLink());

@@ -4,6 +4,8 @@ import { readCode, type LessonResult } from './hand-in-code.ts';
 
 export interface Message {
   readonly name: string;
+  /** The name is only the line before the code, so two people may have it. */
+  readonly isGuess: boolean;
   readonly code: string;
   readonly handedIn: LessonResult;
 }
@@ -26,7 +28,7 @@ function nameIn(text: string): string {
     .replaceAll(/\s+/g, ' ')
     .trim()
     .replace(/^From /, '');
-  const zoom = /^(.+?)\s+(?:to|님이)\s+(?:Everyone|모두)/i.exec(plain)?.[1];
+  const zoom = /^(.+?)\s+(?:to|님이)\s+(?:Everyone|모두|[^:]*\((?:Direct|Private|비공개))/i.exec(plain)?.[1];
   const bracketed = /^\[(.+?)\]/.exec(plain)?.[1];
   return (zoom ?? bracketed ?? /^([^:>\t]+)[:>\t]/.exec(plain)?.[1] ?? plain).replaceAll(/^[\s,:>-]+|[\s,:>-]+$/g, '');
 }
@@ -35,23 +37,51 @@ function nameIn(text: string): string {
 export const mistypedIn = (chat: string): string[] =>
   [...chat.matchAll(codeLike)].flatMap(([text]) => (readCode(text) ? [] : [text]));
 
-/** The last code of each writer and lesson. A name may stand on the line of the code, or alone on one before it. */
+const timeOnly = new RegExp(`^${times.source}$`);
+const leadingTime = new RegExp(`^(?:\\[[^\\]]+\\]\\s*)?${times.source}`);
+/** As in Slack and Discord. A sentence such as "done at 10:31" isn't a heading. */
+const nameAndTime = new RegExp(
+  `^([^:]+?)(?:\\s*[—-]\\s*(?:Today at|Yesterday at|오늘|어제|[\\d/. ]+(?=\\s))?)?(?<!\\s(?:at|by|since))${times.source}$`,
+);
+const halfOfDay = /오전|오후|[ap]\.?m/i;
+/** What people call their code, which is never their name. */
+const label = /\b(?:code|answer|result|lesson|done|finished|here)\b|코드|정답|결과|완료|제출/i;
+
+/** Who wrote a message, if this text begins with the chat program's own heading. */
+const writerInHeading = (text: string): string =>
+  leadingTime.test(text) || /^From .+ to .+:/.test(text) ? nameIn(text) : (nameAndTime.exec(text)?.[1]?.trim() ?? '');
+
+/**
+ * The last code of each writer and lesson. A heading names the writer of everything up to the next one. In a list without
+ * headings, a name may stand before the code, or alone on the line above it.
+ */
 export function codesIn(chat: string): Message[] {
+  const lines = chat
+    .split(/\r\n|\r|\n/)
+    .map((line) => line.trim())
+    .filter(Boolean);
+  // Slack puts a bare time above a writer's further messages, and adds AM or PM only below their name.
+  const marksHeadings = lines.some((line) => line.length < 200 && halfOfDay.test(line.match(times)?.join() ?? ''));
   const found = new Map<string, Message>();
-  let before = '';
-  for (const line of chat.split(/\r\n|\r|\n/)) {
+  let [writer, before] = ['', ''];
+  for (const line of lines) {
     const matches = [...line.matchAll(codes)].flatMap((match) => {
       const handedIn = readCode(match[0]);
       return handedIn ? [{ at: match.index, code: match[0], handedIn }] : [];
     });
-    const own = matches[0] ? nameIn(line.slice(0, matches[0].at)) : '';
-    const name = own === '' ? nameIn(before) : own;
+    const text = line.slice(0, Math.min(matches[0]?.at ?? Infinity, 200)).trim();
+    const isTime = matches.length === 0 && timeOnly.test(text);
+    if (!isTime) writer = writerInHeading(text) || writer;
+    else if (before !== '' && (halfOfDay.test(line) || !marksHeadings)) writer = before;
+    const own = nameIn(text);
+    const known = writer || (label.test(own) ? '' : own);
+    const name = known || nameIn(before);
     for (const { code, handedIn } of matches) {
-      const key = `${handedIn.lesson} ${name === '' ? code : name}`;
+      const key = `${handedIn.lesson} ${known || `${name} ${code}`}`;
       found.delete(key);
-      found.set(key, { name, code, handedIn });
+      found.set(key, { name, isGuess: known === '', code, handedIn });
     }
-    if (matches.length === 0 && line.trim() !== '') before = line;
+    before = matches.length > 0 || isTime ? '' : text;
   }
   return [...found.values()];
 }

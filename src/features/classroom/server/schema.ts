@@ -137,6 +137,9 @@ const changes: readonly (readonly Sql[])[] = [
     'CREATE TABLE server_settings (name TEXT PRIMARY KEY, value TEXT NOT NULL)',
     // The IDs of the learners who were merged into this one, with a space before each.
     `ALTER TABLE learners ADD COLUMN former_ids TEXT NOT NULL DEFAULT ''`,
+    // Whether the platform has been told of a submission. Until now, each score counted as one.
+    'ALTER TABLE lti_scores ADD COLUMN submitted INTEGER NOT NULL DEFAULT 0',
+    'UPDATE lti_scores SET submitted = 1 WHERE delivered > 0',
   ],
 ];
 

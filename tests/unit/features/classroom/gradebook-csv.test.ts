@@ -35,8 +35,7 @@ const rows: GradebookRow[] = [
 const linesOf = (csv: string): string[] => csv.trim().split('\r\n');
 
 const options = { language: 'en', countsLateWork: true } as const;
-const forCanvas = (...table: Parameters<typeof lmsTable>): string[] =>
-  linesOf(canvasCsv(lmsTable(...table), { setsPoints: true }));
+const forCanvas = (...table: Parameters<typeof lmsTable>): string[] => linesOf(canvasCsv(lmsTable(...table)));
 
 const corrected: GradebookRow[] = [
   { ...rows[0]!, adjustments: { a: { override: { score: 2.5, reason: 'Copied, in part' } } } },
@@ -48,21 +47,18 @@ const corrected: GradebookRow[] = [
   },
 ];
 
-test('Canvas gets its five columns and the points possible, but no row that would only erase grades', () => {
+test('Canvas gets its five columns and percentages, but no row that would only erase grades', () => {
   expect(forCanvas(assignments, rows, options)).toEqual([
     'Student,ID,SIS User ID,SIS Login ID,Section,Stacks 2,Stacks 2 [b]',
-    'Points Possible,,,,,3,3',
-    '"Lee, Ann",41,007,Ann@example.org,A,3,0',
+    '"Lee, Ann",41,007,Ann@example.org,A,100%,0%',
   ]);
-  expect(canvasCsv(lmsTable(assignments, rows, options), { setsPoints: false })).not.toContain('Points Possible');
 });
 
 test('empty cells are counted, and a single assignment has none and keeps its column name', () => {
   expect(countEmptyCells(lmsTable(assignments, corrected, options))).toBe(1);
   expect(forCanvas(assignments, corrected, options, 'b')).toEqual([
     'Student,ID,SIS User ID,SIS Login ID,Section,Stacks 2 [b]',
-    'Points Possible,,,,,3',
-    '"Lee, Ann",41,007,Ann@example.org,A,0',
+    '"Lee, Ann",41,007,Ann@example.org,A,0%',
   ]);
   expect(lmsTable(assignments, corrected.slice(1), options).columns).toHaveLength(1);
 });
@@ -80,13 +76,13 @@ test('Moodle gets only people whom it can find, and late work can be left out', 
 test('missing work can get a zero, but not while it is being graded or its deadline is extended', () => {
   const extended = [20, noDeadline].map((due) => ({ ...rows[1]!, adjustments: { a: { due } } }));
   const lines = forCanvas(assignments, [...rows, ...extended], { ...options, zeroIfMissingAt: { now: 10 } });
-  expect(lines.slice(3)).toEqual(['김지우,,008,,,0,', "'=1+1,,,,,,0"]);
+  expect(lines.slice(2)).toEqual(['김지우,,008,,,0%,', "'=1+1,,,,,,0%"]);
 });
 
 test('every file has the overrides and real names, and says "excused" in a way that its reader accepts', () => {
   const onTime = { ...options, countsLateWork: false };
-  expect(forCanvas(assignments, corrected, onTime).slice(2)).toEqual([
-    '"Lee, Ann",41,007,Ann@example.org,A,2.5,0',
+  expect(forCanvas(assignments, corrected, onTime).slice(1)).toEqual([
+    '"Lee, Ann",41,007,Ann@example.org,A,83.3333%,0%',
     '김지우,,008,,,EX,',
   ]);
   expect(linesOf(moodleCsv(lmsTable(assignments, corrected, onTime))).slice(1)).toEqual([

@@ -69,6 +69,26 @@ describe('a chat', () => {
     expect(codesIn(`hello\r\n${chat}\r\nthanks, all of you`)).toMatchObject([{ name, handedIn: some }]);
   });
 
+  test.each<[string, (name: string, said: string) => string]>([
+    ['Zoom', (name, said) => `10:31:07 From ${name} to Everyone:\n\t${said}`],
+    ['Zoom, in private', (name, said) => `10:31:07 From ${name} to Teacher(Direct Message):\n\t${said}`],
+    ['Slack', (name, said) => `${name}  3:21 PM\n${said}`],
+    ['Slack, from a browser', (name, said) => `${name}\n  3:21 PM\nhi\n3:22\n${said}`],
+    ['Discord', (name, said) => `${name} — Today at 3:21 PM\n${said}`],
+    ['Meet', (name, said) => `${name}\n15:21\n${said}`],
+    ['Teams', (name, said) => `[3:21 PM] ${name}\n${said}`],
+    ['KakaoTalk', (name, said) => `[${name}] [오후 3:21] ${said}`],
+  ])('of %s has a row for each writer, whatever they put before their code', (_, message) => {
+    const said = [`Code: ${code}`, `Code: ${code}`, `done at 10:31\nmine: ${code}`, `다 했어요\n${code}`, code];
+    const names = ['Yuna Kim', 'Ben', '김민', 'Anne-Marie Li', 'Dan'];
+    expect(codesIn(names.map((name, i) => message(name, said[i]!)).join('\n')).map(({ name }) => name)).toEqual(names);
+  });
+
+  test('loses no code whose writer is unclear', () => {
+    const chat = `Ann\nCode: ${code}\nthanks\n${codeOf({ ...some, hints: 8 })}\nthanks\n${codeOf({ ...some, hints: 9 })}`;
+    expect(codesIn(chat).map(({ name }) => name)).toEqual(['Ann', 'thanks', 'thanks']);
+  });
+
   test('gives the last code of each lesson and name', () => {
     const better = codeOf({ ...some, hints: 9 });
     const chat = `Ann: ${code}\nBob: ${code}\nAnn: ${better}\nAnn: ${other}\nAnn: HELLO-WORLD-TODAY`;

@@ -5,6 +5,7 @@ import type { Gradebook } from '../../../../src/features/classroom/model/marks/a
 import { day } from '../../../../src/features/classroom/model/term.ts';
 import { roleOf } from '../../../../src/features/classroom/server/lti/claims.ts';
 import { idOf, removePlatform } from '../../../../src/features/classroom/server/lti/platforms.ts';
+import { withCanvasOrigins } from '../../../../src/features/classroom/server/lti/platforms.ts';
 import { ltiTables } from '../../../../src/features/classroom/server/schema.ts';
 import { openSqlite } from '../../../../src/features/classroom/server/sqlite.ts';
 import { claim, role } from '../../../support/lms.ts';
@@ -230,4 +231,16 @@ test("an invitation registers one platform, and makes the server call no other's
   const late = await invitedLms();
   wait(7 * day);
   expect((await visit(late.lms.registrationUrl(late.link))).text).toContain('has expired');
+});
+
+test('hosted Canvas is told of all its origins at once, and its deployment is found', async () => {
+  const { visit, invitedLms, launch } = await newRoom();
+  const { lms, link } = await invitedLms();
+  lms.configuration = { issuer: 'https://canvas.instructure.com' };
+  expect((await visit(lms.registrationUrl(link))).text).toContain('canvas.instructure.com\nhttps://sso.canvaslms.com');
+  expect(withCanvasOrigins(['https://school.beta.instructure.com'])).toContain('https://sso.beta.canvaslms.com');
+  lms.configuration = {};
+  lms.registered = { deployment_id: '1' };
+  await visit(lms.registrationUrl(link));
+  expect((await launch(ann, activity, lms)).status).toBe(303);
 });

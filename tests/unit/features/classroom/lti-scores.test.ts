@@ -63,6 +63,39 @@ describe.each(all)('on $name', (kind) => {
     expect([...lms.grades.keys()]).toEqual(['1 4']);
   });
 
+  test('finished work is one submission, dated when it arrived, and a correction is none', async () => {
+    const { solve, override, after, lms, classes } = await course();
+    await solve(0);
+    await after(minute);
+    const finished = new Date(classes.now()).toISOString();
+    await solve(1);
+    await after(minute);
+    await override({ score: 9, reason: 'Corrected' });
+    await after(60 * minute);
+    expect(lms.submissions).toEqual([{ userId: '4', submittedAt: finished }]);
+    expect(lms.grades.get('1 4')?.score).toBe(90);
+  });
+
+  test('a mark arrives although the learner has no attempt left', async () => {
+    const { solve, after, lms, grade } = await course();
+    lms.submissions.push({ userId: '4', submittedAt: '' });
+    lms.allowedAttempts = 1;
+    for (const index of [0, 1]) await solve(index);
+    await after(0);
+    expect(grade()?.score).toBe(100);
+  });
+
+  test('an activity that is added again brings its own points, once', async () => {
+    const { launch, post, board } = await course();
+    const points = async () => (await post<Gradebook>('gradebook', board)).assignments[0]!.points;
+    const again = { ...activity, id: '2', custom: { ...activity.custom, points: '30' } };
+    await launch(ann, again);
+    expect(await points()).toBe(30);
+    await post('assign', { ...board, item: activity.custom['item'], points: 20 });
+    for (const each of [again, activity]) await launch(ann, each);
+    expect(await points()).toBe(20);
+  });
+
   test('a mark is sent without the rounding that the LMS would scale up', async () => {
     const { solve, after, grade, post, board } = await course();
     await post('assign', { ...board, item: activity.custom['item'], points: 0.25 });

@@ -164,6 +164,13 @@ describe.each(all)('on $name', (kind) => {
     expect(await room.book()).toEqual(before);
   });
 
+  test('leaves an assignment withdrawn when a file for it is added', async () => {
+    const room = await open();
+    await room.ask('assign', { item, isWithdrawn: true });
+    await room.ask('add-file', { file: 'ann.txt', item, labs: [], name: 'Ann', isOnTime: true });
+    expect((await room.book()).assignments).toMatchObject([{ isWithdrawn: true }]);
+  });
+
   test('stores a file once, follows a merge, and forgets its marks when it is removed', async () => {
     const room = await open();
     const ann = await room.join('Ann');

@@ -64,20 +64,20 @@ export const countEmptyCells = ({ lines }: LmsTable): number =>
 const realNameOf = ({ name, realName = name }: GradebookRow): string => realName;
 
 /**
- * Canvas requires these five columns, in this order.
- * @param setsPoints adds the row that sets what each assignment is out of, even if Canvas already has the assignment
+ * Canvas requires these five columns, in this order. It scales percentages to its own points, so the file needs no row of
+ * points possible, which would overwrite those of an assignment that it already has.
  */
-export function canvasCsv({ columns, lines, rows }: LmsTable, { setsPoints }: { setsPoints: boolean }): string {
+export function canvasCsv({ columns, lines, rows }: LmsTable): string {
+  const percentage = (score: number, i: number): string => `${Number(((100 * score) / columns[i]!.outOf).toFixed(4))}%`;
   return toCsv([
     ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', ...columns.map(({ name }) => name)],
-    ...(setsPoints ? [['Points Possible', '', '', '', '', ...columns.map(({ outOf }) => outOf)]] : []),
     ...lines.map(({ row, cells }) => {
       const { canvasId = '', studentId = '', email = '', login = email, section = '' } = row.identity;
       // Without an ID, Canvas takes the first student with the name. A namesake's number makes it ask instead.
       const isAmbiguous = !(canvasId || studentId || login) && rows.some(({ name }) => name === row.realName);
       return [
         ...[isAmbiguous ? row.name : realNameOf(row), canvasId, studentId, login, section],
-        ...cells.map((cell) => (cell === 'excused' ? 'EX' : (cell ?? ''))),
+        ...cells.map((cell, i) => (cell === 'excused' ? 'EX' : cell === undefined ? '' : percentage(cell, i))),
       ];
     }),
   ]);

@@ -59,8 +59,6 @@ export async function assignmentFor(
   if (item === undefined) throw new LtiRefusal('noLesson', custom.item);
   const find = async () => (await assignmentsOf(database, code)).find((each) => each.item === item);
   if (await hasEnded(classes, code)) return find();
-  if (!(await find()))
-    await assign(database, code, { item, points: read(pointsSchema, custom.points) ?? null }, findLesson);
 
   const title = cleanName(link.title, 100);
   const lineItem = endpoint?.scope.includes(scopes.score) ? endpoint.lineitem : null;
@@ -69,6 +67,17 @@ export async function assignmentFor(
     code,
     link.id,
   );
+  // An activity sets the points when it's first opened. After that, they're the teacher's to change.
+  const known = await find();
+  if (!known || stored?.item !== item) {
+    const points = read(pointsSchema, custom.points);
+    await assign(
+      database,
+      code,
+      { item, ...(points && { points }), ...(known?.isWithdrawn && { isWithdrawn: true }) },
+      findLesson,
+    );
+  }
   if (stored?.item !== item || stored.line_item !== lineItem || stored.title !== title)
     await database.write(
       [

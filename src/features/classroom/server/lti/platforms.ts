@@ -97,3 +97,13 @@ export const acceptInvitation = (database: Database, token: string, platform: Pl
     condition('DELETE FROM lti_invitations WHERE hash = $1', hash(token)),
     insertion(platform, 'NOTHING'),
   ]);
+
+/** Adds the two origins that all schools on hosted Canvas share, if one of these belongs to it. Beta and test have their own. */
+export function withCanvasOrigins(origins: readonly string[]): string[] {
+  const shared = origins.flatMap((origin) => {
+    const [isHosted, stage = ''] =
+      /^https:\/\/[\w-]+(\.beta|\.test)?\.(?:instructure|canvaslms)\.com$/.exec(origin) ?? [];
+    return isHosted ? [`https://canvas${stage}.instructure.com`, `https://sso${stage}.canvaslms.com`] : [];
+  });
+  return [...new Set([...origins, ...shared])];
+}

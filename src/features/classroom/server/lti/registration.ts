@@ -2,7 +2,15 @@ import { z } from 'zod';
 import type { Database } from '../database.ts';
 import { call } from './call.ts';
 import { address, identifier, scopes, toolConfiguration } from './claims.ts';
-import { acceptInvitation, belongsTo, invitationFor, toolUrl, type Invitation, type Platform } from './platforms.ts';
+import {
+  acceptInvitation,
+  belongsTo,
+  invitationFor,
+  toolUrl,
+  withCanvasOrigins,
+  type Invitation,
+  type Platform,
+} from './platforms.ts';
 import { LtiRefusal } from './refusal.ts';
 
 /* Dynamic registration: https://www.imsglobal.org/spec/lti-dr/v1p0 */
@@ -17,6 +25,8 @@ const configuration = z.object({
 
 const registered = z.object({
   client_id: identifier,
+  // Where newer versions of Canvas put it.
+  deployment_id: identifier.optional().catch(undefined),
   [toolConfiguration]: z.object({ deployment_id: identifier.optional() }).catch({}),
 });
 
@@ -62,17 +72,26 @@ export async function register(
   if (!invitation) throw new LtiRefusal('invitation');
   const url = fields.get('openid_configuration');
   if (url === null) throw new LtiRefusal('outsideLms');
-  const requireOwn = (each: string): void => {
-    if (!belongsTo(invitation, each))
-      throw new LtiRefusal('otherLms', `${each.replace(/\?.*/s, '')} is outside ${invitation.origins.join(', ')}`);
+  // It names all that are missing, since each attempt takes a new invitation.
+  const requireOwn = (urls: readonly string[]): void => {
+    const outside = urls.filter((each) => !belongsTo(invitation, each));
+    const origins = withCanvasOrigins(
+      outside.map((each) => (URL.canParse(each) ? new URL(each).origin : 'an invalid address')),
+    );
+    const missing = origins.filter((each) => !invitation.origins.includes(each));
+    if (outside.length > 0)
+      throw new LtiRefusal(
+        'otherLms',
+        `Each of these is outside ${invitation.origins.join(', ')}:\n${missing.join('\n')}`,
+      );
   };
-  requireOwn(url);
+  requireOwn([url]);
 
   const bearer = fields.get('registration_token');
   const headers = { accept: 'application/json', ...(bearer && { authorization: `Bearer ${bearer}` }) };
   const { data: found } = configuration.safeParse((await call(invitation, url, { headers })).body);
   if (!found) throw new LtiRefusal('lmsFailed', 'Its OpenID configuration is incomplete.');
-  for (const each of Object.values(found)) requireOwn(each);
+  requireOwn(Object.values(found));
 
   const answer = await call(invitation, found.registration_endpoint, {
     method: 'POST',
@@ -85,7 +104,7 @@ export async function register(
     ...invitation,
     issuer: found.issuer,
     clientId: client.client_id,
-    deployments: [client[toolConfiguration].deployment_id ?? []].flat(),
+    deployments: [client[toolConfiguration].deployment_id ?? client.deployment_id ?? []].flat(),
     loginUrl: found.authorization_endpoint,
     tokenUrl: found.token_endpoint,
     keysUrl: found.jwks_uri,

@@ -53,6 +53,9 @@ function below(lineItem: string, service: string): URL {
 const isConflict = ({ status, message }: CallFailed): boolean =>
   status === 409 || message.includes('before last updated');
 
+const isOutOfAttempts = (error: unknown): boolean =>
+  error instanceof CallFailed && error.message.includes('allowed attempts');
+
 function problemOf(error: CallFailed): DeliveryProblem {
   const { status = 503, message } = error;
   if (status >= 500 || status === 429) return 'unreachable';
@@ -128,10 +131,13 @@ export class ScoreQueue {
 
   async #send(platform: Platform, job: Job): Promise<void> {
     const score = JSON.parse(job.body) as Score;
-    const body = { ...score, userId: job.subject, timestamp: new Date(job.stamp).toISOString() };
-    const url = below(job.line_item, 'scores').href;
+    // Canvas counts each score as an attempt unless it's told otherwise, so only the finished work is a submission.
+    const isSubmission = !job.submitted && score.activityProgress === 'Completed' && score.submission !== undefined;
     try {
-      await this.#services.ask(platform, scopes.score, url, 'application/vnd.ims.lis.v1.score+json', body);
+      await this.#post(platform, job, score, isSubmission).catch((error: unknown) => {
+        if (!isSubmission || !isOutOfAttempts(error)) throw error;
+        return this.#post(platform, job, score, false);
+      });
       // Moodle accepts a score, but goes on showing a grade that a teacher has entered there.
       if ((await this.#readBack(platform, job, score)) === 'different') return await this.#postpone(job, 'kept');
     } catch (error) {
@@ -140,8 +146,19 @@ export class ScoreQueue {
       if (!isConflict(error) || (await this.#readBack(platform, job, score)) !== 'same')
         return this.#handleFailure(platform, job, error);
     }
-    const done = `UPDATE lti_scores SET delivered = $4, retry_at = 0, attempts = 0, problem = NULL ${row}`;
-    await this.#database.write([statement(done, job.class, job.link, job.subject, job.stamp)]);
+    const done = `UPDATE lti_scores SET delivered = $4, retry_at = 0, attempts = 0, problem = NULL, submitted = $5 ${row}`;
+    const submitted = isSubmission ? 1 : job.submitted;
+    await this.#database.write([statement(done, job.class, job.link, job.subject, job.stamp, submitted)]);
+  }
+
+  #post(platform: Platform, job: Job, score: Score, isSubmission: boolean): Promise<unknown> {
+    const url = below(job.line_item, 'scores').href;
+    return this.#services.ask(platform, scopes.score, url, 'application/vnd.ims.lis.v1.score+json', {
+      ...score,
+      userId: job.subject,
+      timestamp: new Date(job.stamp).toISOString(),
+      'https://canvas.instructure.com/lti/submission': { new_submission: isSubmission },
+    });
   }
 
   /** Compares the grade that the platform shows with the score. */

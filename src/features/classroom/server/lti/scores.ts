@@ -13,6 +13,8 @@ export interface Score {
   readonly comment?: string;
   readonly activityProgress: 'Initialized' | 'InProgress' | 'Completed';
   readonly gradingProgress: 'NotReady' | 'FullyGraded';
+  /** When the learner's latest work arrived. Without it, a platform takes the time of sending to decide who is late. */
+  readonly submission?: { readonly submittedAt: string };
 }
 
 export interface StoredScore {
@@ -24,6 +26,8 @@ export interface StoredScore {
   stamp: number;
   delivered: number;
   attempts: number;
+  /** 1 once the platform has been told that the learner has submitted their work. */
+  submitted: number;
   /** Why the last attempt failed. */
   problem: DeliveryProblem | null;
   /** The platform's answer or the network's error, if there's a problem. */
@@ -48,10 +52,14 @@ function scoreFor(entry: Entry, hasRow: boolean): Score | undefined {
       ...common,
       activityProgress: isDone ? 'Completed' : 'InProgress',
       gradingProgress: 'FullyGraded',
+      ...(mark?.received !== undefined && { submission: { submittedAt: new Date(mark.received).toISOString() } }),
     };
   }
   return hasRow || override ? { ...common, activityProgress: 'Initialized', gradingProgress: 'NotReady' } : undefined;
 }
+
+/** Sending the same grade again could replace one that a teacher has since entered in the platform. */
+const gradeIn = (body: string): string => JSON.stringify({ ...(JSON.parse(body) as Score), submission: undefined });
 
 /**
  * Brings a class's queue up to date with its marks. A row only changes if it's still as it was before the marks were
@@ -85,7 +93,7 @@ export async function queueScores(database: Database, code: string, now: number)
           : [];
       const score = scoreFor(entryOf(row, assignment), old !== undefined);
       const body = JSON.stringify(score);
-      if (!score || body === old?.body) return [];
+      if (!score || (old && gradeIn(body) === gradeIn(old.body))) return [];
       if (old) {
         const stamp = Math.max(now, old.stamp + stampGap);
         return [

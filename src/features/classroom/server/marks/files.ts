@@ -20,15 +20,16 @@ interface NewFile {
   readonly isOnTime: boolean;
 }
 
-/** Stores a file for grading. If its lesson or shift isn't assigned, it gets a column without a due date. */
+/** Stores a file for grading. A lesson or shift that was never assigned gets a column without a due date. */
 export async function addFile(classes: Classes, code: string, added: NewFile): Promise<{ learner: string }> {
   const { database, findLesson } = classes;
   const { file, item, labs, name, isOnTime } = added;
   const now = classes.now();
   const member = added.learner === undefined ? undefined : await memberOf(database, code, added.learner);
-  await assign(database, code, { item }, findLesson);
+  const known = (await assignmentsOf(database, code)).find((each) => each.item === item);
+  if (!known) await assign(database, code, { item }, findLesson);
   const { id: learner } = member ?? (await addAbsentLearner(database, code, name, now));
-  const due = (await assignmentsOf(database, code)).find((each) => each.item === item)?.due ?? now;
+  const due = known?.due ?? now;
   const received = isOnTime ? Math.min(now, due) : now;
   await database.write(
     labs.map(({ part, ...lab }) => submissionStatement({ learner, item, part, received, file, lab })),

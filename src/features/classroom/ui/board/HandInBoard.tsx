@@ -38,14 +38,14 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
   const revisions = lessons.flatMap(inEachRevision);
 
   const take = async (files: Iterable<File>): Promise<void> => {
-    const found: { file: ReceivedFile; name: string }[] = [];
+    const found: { file: ReceivedFile; name: string; saved: number }[] = [];
     const messages: string[] = [];
     // The browser empties the list of a drop as soon as the event is over.
     for (const file of [...files]) {
       const read = await readHandInFile(file, lessons, w);
       if (typeof read === 'string') messages.push(read);
       else if ('shift' in read) void shifts.addFile(file.name, read);
-      else found.push({ file: read, name: read.name || file.name });
+      else found.push({ file: read, name: read.name || file.name, saved: file.lastModified });
     }
     setProblems(messages);
     await handIns.addFiles(found);

@@ -1,13 +1,16 @@
+import { computed } from '@preact/signals';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { Tabs } from '../../../../ui/controls/Tabs.tsx';
 import { siteRoot } from '../../../../ui/layout/site-root.ts';
+import { fill } from '../../../../ui/words/index.ts';
 import { connectToClass } from '../../model/server-connection.ts';
 import { isLmsKey } from '../../model/access.ts';
 import { classWords, ltiWords, peopleWords, termWords } from '../../words/index.ts';
 import { ExamStatus } from '../exam/ExamStatus.tsx';
 import { OwnComputer } from '../people/OwnComputer.tsx';
 import type { BoardAddress } from '../state/board-address.ts';
+import { isAway } from '../state/board-order.ts';
 import { BoardState } from '../state/board.ts';
 import type { Teacher } from '../state/own-classes.ts';
 import { AgendaBar } from './AgendaBar.tsx';
@@ -39,6 +42,16 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
     document.documentElement.classList.toggle('with-board', !isShutOut);
     return () => document.documentElement.classList.remove('with-board');
   }, [isShutOut]);
+  const hands = useMemo(
+    () => computed(() => board.rows.value.filter((row) => row.hand && !isAway(row, board.serverTime.value)).length),
+    [board],
+  );
+  const raised = hands.value > 0 && !isShutOut ? fill(w.handsUp, { n: hands.value }) : '';
+  useEffect(() => {
+    const { title } = document;
+    if (raised) document.title = `${raised} · ${title}`;
+    return () => void (document.title = title);
+  }, [raised]);
   if (isShutOut && isLmsKey(board.teacher.key)) return <p role="status">{ltiWords[locale].board.expired}</p>;
   if (isShutOut && board.isAssistant) return <p role="status">{termWords[locale].assistantGone}</p>;
   if (isShutOut)
@@ -55,6 +68,7 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
       <>
         <Projector {...{ locale, board, lessons }} onClose={() => project(false)} />
         <div class="over-projector">
+          {raised && <p class="board-notice">{raised}</p>}
           <ConnectionNotices {...{ locale, board }} />
         </div>
       </>
@@ -88,6 +102,11 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
         </div>
         {board.lastingAction('shift')?.shift ? <ExamStatus {...props} /> : <AgendaBar {...props} />}
         <div class="row wrapping class-status">
+          {raised && selected !== 'live' && (
+            <button type="button" class="btn s expiring" onClick={() => openTab('live')}>
+              {raised}
+            </button>
+          )}
           <ClassCode {...props} />
           {board.isAssistant ? <span class="badge info">{termWords[locale].assistant}</span> : <TermDate {...props} />}
           <button type="button" class="btn s" onClick={() => project(true)}>

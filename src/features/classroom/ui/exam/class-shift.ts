@@ -1,19 +1,24 @@
 import { effect, signal } from '@preact/signals';
 import { siteRoot } from '../../../../ui/layout/site-root.ts';
 import { whenSaving } from '../../../../ui/offline/reload.ts';
+import { inCourse } from '../../../../ui/storage/course-storage.ts';
+import { localStore } from '../../../../ui/storage/safe-store.ts';
 import { formatShiftId } from '../../../on-call/model/shift/id.ts';
 import type { OpenShift, ShiftSetting } from '../../../on-call/ui/shift/current-shift.ts';
-import { shiftItem } from '../../model/marks/assignments.ts';
+import { shiftItem, type Homework } from '../../model/marks/assignments.ts';
 import { connectToClass } from '../../model/server-connection.ts';
 import { homeworkOf } from '../state/homework.ts';
 import type { Learner } from '../state/learner.ts';
 import { ShiftHandIns } from '../state/shift-hand-ins.ts';
 
+/** When a learner's exam ends on this device's clock, for a page that is loaded while the server is down. */
+const deadlineKey = (): string => inCourse('swarmbox exam deadline');
+
 /** A shift that a member of a class has open. If it's homework or an exam, this hands it in and keeps its time. */
 export class ClassShift {
   readonly id: string;
   readonly handIns: ShiftHandIns;
-  /** Undefined unless it's an exam with a time limit. The device's own date plays no part. */
+  /** Undefined unless it's an exam with a time limit. Once the server has answered, the device's date plays no part. */
   readonly secondsLeft = signal<number | undefined>(undefined);
   readonly #open: OpenShift;
   readonly #learner: Learner;
@@ -33,6 +38,10 @@ export class ClassShift {
     return setting === 'asking' ? undefined : setting;
   }
 
+  get isDisconnected(): boolean {
+    return this.#homework.hasFailed.value;
+  }
+
   /** Returns a function that stops it. */
   follow(): () => void {
     const timer = setInterval(() => {
@@ -43,6 +52,7 @@ export class ClassShift {
       () => clearInterval(timer),
       this.#homework.follow(),
       effect(() => this.#update()),
+      this.#homework.latest.subscribe((latest) => latest && this.#noteDeadline(latest.answer)),
       // The teacher has started or ended an exam, or changed its limit.
       this.#learner.shift.subscribe(() => void this.#homework.refresh()),
       whenSaving(() => this.#handIn()),
@@ -54,10 +64,21 @@ export class ClassShift {
     if (this.setting && !this.#learner.isRemoved.value) await this.handIns.send();
   }
 
+  #noteDeadline({ now, exam }: Homework): void {
+    localStore.writeJson(
+      deadlineKey(),
+      exam?.endsAt ? { shift: exam.shift, at: Date.now() + exam.endsAt - now } : undefined,
+    );
+  }
+
   #update(): void {
     const latest = this.#homework.latest.value;
     // Without the server, the shift still works, and is handed in later.
-    if (!latest && this.#homework.hasFailed.value) this.#open.setting.value = undefined;
+    if (!latest && this.isDisconnected) {
+      this.#open.setting.value = undefined;
+      const known = localStore.readJson<{ shift: string; at: number }>(deadlineKey());
+      if (known?.shift === this.id) this.secondsLeft.value = Math.max(0, Math.ceil((known.at - Date.now()) / 1000));
+    }
     if (!latest) return;
     const { now, exam, assignments } = latest.answer;
     const own = exam?.shift === this.id ? exam : undefined;

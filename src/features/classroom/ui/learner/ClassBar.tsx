@@ -92,7 +92,9 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
         {isOnBreak && <p class="note">{pw.onBreak}</p>}
         {!hasEnded.value && <WorkNotes w={pw} copy={learner.copy} />}
         {cannotLeave && <p class="warn">{w.noStorage}</p>}
-        {isLate.value && !isDeleted && !learner.copy.isSolvedUnsent && <p class="warn">{w.late}</p>}
+        {(isLate.value || (isIn && openShift?.isDisconnected)) && !isDeleted && !learner.copy.isSolvedUnsent && (
+          <p class="warn">{w.late}</p>
+        )}
         {isPausedByTeacher.value && <p class="note paused">{w.paused}</p>}
         <ShiftNotes {...{ locale, learner, openShift }} />
         {isAskedToType.value && (

@@ -37,7 +37,6 @@ export function ExportMarks({ locale, code, assignments, rows, moment }: Props):
   const [only, setOnly] = useState<string>();
   const [countsLateWork, setCountsLateWork] = useState(true);
   const [hasZeros, setHasZeros] = useState(false);
-  const [setsPoints, setSetsPoints] = useState(true);
   const options = { language: locale, countsLateWork, zeroIfMissingAt: hasZeros ? moment : undefined };
   const chosen = assignments.filter(({ item }) => only === undefined || item === only);
   const entries = rows.flatMap((row) => chosen.map((assignment) => entryOf(row, assignment)));
@@ -85,15 +84,11 @@ export function ExportMarks({ locale, code, assignments, rows, moment }: Props):
       {tick(w.missingAsZero, hasZeros, setHasZeros)}
       {offer('marks', sheet, w.sheetHelp)}
       <p role="status" class={empty > 0 ? 'caution' : ''}>
-        {table.lines.length === 0 ? w.noMarksYet : empty > 0 ? fill(w.emptyCells, { n: empty }) : w.noEmptyCells}
+        {table.lines.length === 0 ? w.noMarksYet : empty > 0 ? w.oneAtATime : w.noEmptyCells}
       </p>
-      {table.lines.length > 0 && (
+      {table.lines.length > 0 && empty === 0 && (
         <>
-          {offer('canvas', () => canvasCsv(table, { setsPoints }), w.canvasHelp)}
-          <div class="field">
-            {tick(w.setPoints, setsPoints, setSetsPoints)}
-            <small>{setsPoints ? w.pointsSet : w.pointsKept}</small>
-          </div>
+          {offer('canvas', () => canvasCsv(table), w.canvasHelp)}
           {unknown.length < rows.length &&
             offer(
               'moodle',

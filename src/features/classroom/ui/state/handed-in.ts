@@ -8,6 +8,7 @@ import type { ClassWords } from '../../words/index.ts';
 import { fill } from '../../../../ui/words/index.ts';
 import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
 import { localStore } from '../../../../ui/storage/safe-store.ts';
+import { momentText } from '../term/dates.ts';
 
 /* What learners handed in to the board of a class without a server. The browser keeps the results. */
 
@@ -21,6 +22,8 @@ export interface HandIn extends Omit<FileGrade, 'state'> {
   readonly revision?: number;
   /** The steps that the learner's page reported as solved. */
   readonly claimed: readonly string[];
+  /** When its file was last changed, in milliseconds since 1970. */
+  readonly saved?: number | undefined;
   /** The key of its message in `classWords`. */
   readonly state: FileState | 'codeOnly' | 'notChecked' | 'checking';
 }
@@ -72,11 +75,13 @@ export class HandIns {
   }
 
   /** Adds files to the board, and checks one after another. */
-  async addFiles(files: readonly { readonly file: ReceivedFile; readonly name: string }[]): Promise<void> {
-    const found = files.map(({ file, name }) => {
+  async addFiles(
+    files: readonly { readonly file: ReceivedFile; readonly name: string; readonly saved?: number }[],
+  ): Promise<void> {
+    const found = files.map(({ file, name, saved }) => {
       const { lesson, revision = 1, solved } = file;
       const key = [lesson, name, ...file.labs.map(digest)].join(' ');
-      const row: HandIn = { key, name, lesson, revision, claimed: solved, state: 'checking' };
+      const row: HandIn = { key, name, lesson, revision, saved, claimed: solved, state: 'checking' };
       return { row, file };
     });
     this.#add(found.map(({ row }) => row));
@@ -89,7 +94,7 @@ export class HandIns {
   /** Adds the codes in a chat. `revisionsOf` finds all revisions of a lesson, oldest first, by its number in codes. */
   addCodes(chat: string, revisionsOf: (number: number) => readonly LessonOutline[]): void {
     this.#add(
-      codesIn(chat).flatMap(({ name, code, handedIn }): HandIn[] => {
+      codesIn(chat).flatMap(({ name, isGuess, code, handedIn }): HandIn[] => {
         const { revision, steps } = handedIn;
         const revisions = revisionsOf(handedIn.lesson);
         const [lesson, known] = [revisions[0]?.id, revisions[revision - 1]];
@@ -97,7 +102,9 @@ export class HandIns {
         const claimed = known?.steps.flatMap(({ id }, i) => ((steps[i] ?? 'open') === 'open' ? [] : [id])) ?? [];
         const writer = name || code;
         const state = known ? 'codeOnly' : 'newer';
-        return [{ key: `${lesson} ${writer}`, name: writer, lesson, revision, claimed, state }];
+        return [
+          { key: `${lesson} ${writer}${isGuess ? ` ${code}` : ''}`, name: writer, lesson, revision, claimed, state },
+        ];
       }),
     );
   }
@@ -145,7 +152,12 @@ export const stepStatesOf = (
 /** What the board found out about a hand-in, in words. */
 export function resultOf(row: HandIn, all: readonly HandIn[], w: ClassWords): string {
   const same = sameWorkAs(row, all);
-  return same.length > 0 ? `${w[row.state]} · ${fill(w.sameWork, { names: same.join(', ') })}` : w[row.state];
+  const hasOthers = all.some(({ key, name, lesson }) => key !== row.key && name === row.name && lesson === row.lesson);
+  return [
+    w[row.state],
+    ...(same.length > 0 ? [fill(w.sameWork, { names: same.join(', ') })] : []),
+    ...(hasOthers && row.saved ? [fill(w.fileSaved, { date: momentText(row.saved) })] : []),
+  ].join(' · ');
 }
 
 /** The board as CSV. What could not be checked has an empty cell, since a spreadsheet would take a zero for a grade. */

@@ -93,6 +93,7 @@ export const classroom = {
   tabs: { live: 'Live', plan: 'Plan', exam: 'Exam', marks: 'Marks', people: 'People', settings: 'Settings' },
   invite: 'Invite learners',
   locked: 'locked',
+  handsUp: '{n} {n|hand|hands} up',
   endsOn: 'Ends {date}',
   deletedOn: 'Will be deleted {date}',
   summary: {
@@ -231,6 +232,7 @@ export const classroom = {
     'This file cannot be checked because it replays differently here. Another version of Swarmbox may have made it.',
   fileTooLarge: '{name} is too large: a hand-in file can be up to 5 MB.',
   sameWork: 'Identical to the work of {names}',
+  fileSaved: 'File saved {date}',
   mistyped: '{code} has a typo.',
   clear: 'Clear the board',
   clearSure: "This deletes every result on the board, and can't be undone.",

@@ -111,8 +111,8 @@ export const marks = {
   export: 'Export marks',
   exportWhat: 'Assignments to export',
   allAssignments: 'All assignments',
-  emptyCells:
-    'The files for Canvas and Moodle have {n} empty {n|cell|cells}, and importing an empty cell erases any grade that you entered there. To avoid that, export one assignment at a time.',
+  oneAtATime:
+    "For Canvas or Moodle, choose one assignment above. A file with all of them would have empty cells, which erase the grades that you've entered there.",
   noEmptyCells:
     'The files for Canvas and Moodle replace the grades of those who have a mark here. Everyone else is left out, so their grades stay as they are.',
   noMarksYet: "There's no file for Canvas or Moodle yet, because nobody has a mark.",
@@ -125,10 +125,8 @@ export const marks = {
     moodle: 'CSV for Moodle',
   },
   sheetHelp: 'Also has sections, totals, your reasons, and which work is late or missing.',
-  canvasHelp: 'In Canvas, open Grades and choose Import.',
-  setPoints: 'Set the points possible in Canvas',
-  pointsSet: 'If Canvas already has an assignment with the same title, this changes what it is out of.',
-  pointsKept: "Canvas keeps its own points possible, and the marks aren't scaled to them.",
+  canvasHelp:
+    'In Canvas, open Grades and choose Import. The file has percentages, which Canvas scales to its own points.',
   moodleExcused: "Moodle can't import “excused”, so those marks become “no grade”.",
   moodleHelp:
     'In Moodle, open Grades, choose Import, and identify users by the column “{column}”. Create the grade items first, because new ones are out of 100.',

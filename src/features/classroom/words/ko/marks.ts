@@ -110,8 +110,8 @@ export const marks: typeof en.marks = {
   export: '성적 내보내기',
   exportWhat: '내보낼 과제',
   allAssignments: '모든 과제',
-  emptyCells:
-    'Canvas와 Moodle용 파일에 빈칸이 {n}개 있어요. 빈칸을 가져오면 LMS에 직접 입력한 점수가 지워지니, 그런 점수가 있다면 과제를 하나씩 내보내세요.',
+  oneAtATime:
+    'Canvas나 Moodle로 내보내려면 위에서 과제를 하나 고르세요. 전체를 한 파일에 담으면 빈칸이 생겨서 LMS에 직접 입력한 점수가 지워지거든요.',
   noEmptyCells:
     'Canvas와 Moodle용 파일은 여기에 점수가 있는 학습자의 성적만 덮어써요. 나머지 학습자는 파일에서 빠지니 LMS의 성적이 그대로 남아요.',
   noMarksYet: '아직 점수를 받은 학습자가 없어서 Canvas나 Moodle용 파일은 만들 수 없어요.',
@@ -124,10 +124,7 @@ export const marks: typeof en.marks = {
     moodle: 'Moodle용 CSV',
   },
   sheetHelp: '분반과 합계, 점수를 수정한 사유, 지각과 미제출 여부도 함께 나와요.',
-  canvasHelp: 'Canvas의 성적 화면에서 가져오기를 선택하세요.',
-  setPoints: 'Canvas의 만점도 함께 설정',
-  pointsSet: 'Canvas에 제목이 같은 과제가 이미 있으면 그 과제의 만점도 바뀌어요.',
-  pointsKept: 'Canvas에 설정된 만점을 그대로 두고, 점수는 환산하지 않아요.',
+  canvasHelp: 'Canvas의 성적 화면에서 가져오기를 선택하세요. 점수는 백분율이라 Canvas에 설정된 만점에 맞게 환산돼요.',
   moodleExcused: 'Moodle은 면제를 가져올 수 없어서, 면제한 과제는 “성적 없음”으로 들어가요.',
   moodleHelp:
     'Moodle의 성적 화면에서 가져오기를 선택하고, “{column}” 열로 사용자를 식별하세요. 새 성적 항목은 100점 만점이 되니 항목을 미리 만들어 두세요.',
