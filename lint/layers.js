@@ -39,7 +39,7 @@ export const layers = {
   shell: { may: ['text'] },
   validation: { may: ['i18n', 'text'], packages: ['zod/mini', 'jsonc-parser'] },
   i18n: { may: [] },
-  text: { may: [] },
+  text: { may: [], packages: ['@exodus/bytes'] },
   lab: {
     may: ['validation', ...emulator('internet images docker engine programs bash swarm text host api net sim')],
     packages: ['zod/mini'],

@@ -4,11 +4,11 @@ import { fail } from './options.ts';
 
 /**
  * Reads a text file, which may come from Windows: UTF-8, or UTF-16 with a byte-order mark. Another encoding ends the
- * program with an error that names it.
+ * program with an error.
  */
 export function readText(file: string): string {
   try {
-    return textOfFile(readFileSync(file)).replace(/^\ufeff/, '');
+    return textOfFile(readFileSync(file));
   } catch (error) {
     return fail(`${file}: ${(error as Error).message}`);
   }

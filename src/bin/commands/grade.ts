@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fail, readOptions } from '../../cli/options.ts';
 import { openLocalLab } from '../../lab/run/local-port.ts';
-import { EncodingError, textOfFile } from '../../text/text-file.ts';
+import { textOfFile } from '../../text/text-file.ts';
 import { allRevisions } from '../../lessons/model/revisions.ts';
 import { cleanName } from '../../text/clean-name.ts';
 import { terminalText } from '../../text/escape.ts';
@@ -81,8 +81,7 @@ function read(file: string): ShiftHandIn | ReceivedFile | string {
     if (stats.size > maxFile) return `A lesson's hand-in file can't be larger than ${maxFile / 1e6} MB.`;
     return readHandIn(textOfFile(bytes)) ?? notHandIn;
   } catch (error) {
-    if (!(error instanceof EncodingError)) return (error as Error).message;
-    return error.encoding === undefined ? notHandIn : `This file is saved in ${error.encoding}. Ask for the original.`;
+    return (error as Error).message;
   }
 }
 

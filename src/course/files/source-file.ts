@@ -1,4 +1,4 @@
-import { decodeText } from '../../text/text-file.ts';
+import { decodeText, EncodingError } from '../../text/text-file.ts';
 import { hasFile, type Folder } from './folder.ts';
 import type { Mistakes } from '../mistakes.ts';
 
@@ -31,6 +31,6 @@ export class SourceFile {
     if (size === undefined) return this.report(1, 'This file is missing.');
     if (size > maxBytes) return this.report(1, `This file is larger than ${maxBytes / 1024} KB. Split it up.`);
     const text = decodeText(this.folder.read(this.name));
-    return text ?? this.report(1, "This doesn't look like a text file. Save it as UTF-8 and try again.");
+    return text ?? this.report(1, new EncodingError().message);
   }
 }

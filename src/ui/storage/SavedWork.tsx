@@ -35,7 +35,7 @@ function SavedWork({ locale }: { locale: Locale }): JSX.Element {
       setSaid([fill(w.opened, added), ...problems].join(' '));
       dispatchEvent(new Event('swarmbox:imported'));
     } catch (error) {
-      if (error instanceof EncodingError) setSaid(error.encoding === undefined ? w.faults.other : w.faults.encoding);
+      if (error instanceof EncodingError) setSaid(w.faults.encoding);
       else if (error instanceof WorkFileError) setSaid(w.faults[error.fault]);
       else setSaid(w.faults[problemOf(error)]);
     }

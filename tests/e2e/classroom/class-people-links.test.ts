@@ -203,6 +203,7 @@ test(
     // "이름,학번" and "김똠,007". The second syllable is in CP949, but not in EUC-KR.
     const buffer = Buffer.from('c0ccb8a72cc7d0b9f80ab1e88c632c303037', 'hex');
     await page.getByLabel(rw.file).setInputFiles({ name: 'roster.csv', mimeType: 'text/csv', buffer });
+    await page.getByRole('combobox', { name: rw.encoding }).selectOption('euc-kr');
     await expect(page.getByText(fill(rw.found, { n: 1, added: 1 }))).toBeVisible();
     expect(await violations(page)).toEqual([]);
     await button(page, rw.importNow).click();

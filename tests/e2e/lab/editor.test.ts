@@ -218,6 +218,6 @@ test(
     await expect(text(page)).toHaveText('이름');
     expect(await manager.output('cat notes.txt')).toBe('이름');
     await drop('old.txt', [0xc0, 0xcc, 0xb8, 0xa7, 0xc0, 0xba, 0x20, 0xb0, 0xaa]);
-    await expect(page.locator('.editor')).toContainText('old.txt is saved in EUC-KR. Save it as UTF-8');
+    await expect(page.locator('.editor')).toContainText("old.txt doesn't look like a text file. Save it as UTF-8");
   },
 );

@@ -95,7 +95,7 @@ describe('swarmbox', () => {
       for (const command of ['prove', 'replay'])
         expect(swarmbox(command, old)).toMatchObject({
           status: 2,
-          stderr: `${old}: This file is saved in EUC-KR. Save it as UTF-8.\n`,
+          stderr: `${old}: This doesn't look like a text file. Save it as UTF-8 and try again.\n`,
         });
     } finally {
       rmSync(folder, { recursive: true });

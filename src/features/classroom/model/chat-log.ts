@@ -39,17 +39,20 @@ export const mistypedIn = (chat: string): string[] =>
 
 const timeOnly = new RegExp(`^${times.source}$`);
 const leadingTime = new RegExp(`^(?:\\[[^\\]]+\\]\\s*)?${times.source}`);
-/** As in Slack and Discord. A sentence such as "done at 10:31" isn't a heading. */
-const nameAndTime = new RegExp(
-  `^([^:]+?)(?:\\s*[—-]\\s*(?:Today at|Yesterday at|오늘|어제|[\\d/. ]+(?=\\s))?)?(?<!\\s(?:at|by|since))${times.source}$`,
-);
+const trailingTime = new RegExp(`${times.source}$`);
+/** What Discord puts between a name and the time. */
+const discordDay = /\s+—\s*(?:Today at|Yesterday at|오늘|어제|[\d/., ]*)$/;
 const halfOfDay = /오전|오후|[ap]\.?m/i;
 /** What people call their code, which is never their name. */
 const label = /\b(?:code|answer|result|lesson|done|finished|here)\b|코드|정답|결과|완료|제출/i;
 
 /** Who wrote a message, if this text begins with the chat program's own heading. */
-const writerInHeading = (text: string): string =>
-  leadingTime.test(text) || /^From .+ to .+:/.test(text) ? nameIn(text) : (nameAndTime.exec(text)?.[1]?.trim() ?? '');
+function writerInHeading(text: string): string {
+  if (leadingTime.test(text) || /^From .+ to .+:/.test(text)) return nameIn(text);
+  const name = trailingTime.test(text) ? text.replace(trailingTime, '').replace(discordDay, '').trim() : '';
+  // A sentence such as "done at 10:31" isn't a heading.
+  return /:|\s(?:at|by|since|until)$/.test(name) || label.test(name) ? '' : name;
+}
 
 /**
  * The last code of each writer and lesson. A heading names the writer of everything up to the next one. In a list without

@@ -36,7 +36,7 @@ export function readHostFiles(folder: string, excluded: readonly string[]): Host
       throw new Error('This folder has more than 2,000 files or 20 MB. Leave some out with --exclude PATH.');
     const data = readFileSync(join(folder, path));
     try {
-      files.push({ path: `/root${path}`, content: textOfFile(data).replace(/^\ufeff|\r(?=\n)/g, '') });
+      files.push({ path: `/root${path}`, content: textOfFile(data).replace(/\r(?=\n)/g, '') });
     } catch (error) {
       if (!(error instanceof EncodingError)) throw error;
       // Pictures and archives are left out, but a text that a page may need is worth a message.

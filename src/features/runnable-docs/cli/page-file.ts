@@ -71,6 +71,9 @@ export class PageFile {
     const text = this.#lines.map((line, i) => this.#edits.get(i) ?? line).join('');
     const wide = (): Buffer => Buffer.from(`\ufeff${text}`, 'utf16le');
     const encoding = markedEncoding(this.#bytes);
-    writeFileSync(this.path, encoding === 'utf-16le' ? wide() : encoding === 'utf-16be' ? wide().swap16() : text);
+    writeFileSync(
+      this.path,
+      encoding === 'utf-16le' ? wide() : encoding === 'utf-16be' ? wide().swap16() : encoding ? `\ufeff${text}` : text,
+    );
   }
 }

@@ -15,17 +15,13 @@ export async function takeFiles({ lab, editor, t }: LabPage, files: Iterable<Fil
   let problem = '';
   for (const file of files)
     try {
-      if (file.size > maxSize) throw new EncodingError(undefined);
+      if (file.size > maxSize) throw new RangeError(file.name);
       const target = `${path === '/' ? '' : path}/${file.name}`;
       lab.send({ type: 'file.write', host, path: target, content: await textIn(file) });
       editor.open(host, target);
     } catch (error) {
       // Reading a folder fails too, with another error.
-      const encoding = error instanceof EncodingError ? error.encoding : undefined;
-      problem = fill(encoding === undefined ? t.noTextFile : t.otherEncoding, {
-        name: file.name,
-        encoding: encoding ?? '',
-      });
+      problem = fill(error instanceof EncodingError ? t.notUtf8 : t.noTextFile, { name: file.name });
     }
   return problem;
 }

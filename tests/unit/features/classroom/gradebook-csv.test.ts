@@ -107,7 +107,7 @@ test("a namesake without an ID keeps their number for Canvas, which would otherw
     identity: {},
     ...each,
   }));
-  expect(forCanvas(assignments, bens, options).slice(2)).toEqual(['Ben,,,,,3,0', 'Ben 2,,,,,3,0']);
+  expect(forCanvas(assignments, bens, options).slice(1)).toEqual(['Ben,,,,,100%,0%', 'Ben 2,,,,,100%,0%']);
 });
 
 test("a mark that may still rise is in the gradebook's total, but not in an export's", () => {

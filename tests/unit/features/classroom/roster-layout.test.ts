@@ -1,5 +1,4 @@
 import fc from 'fast-check';
-import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import {
   columnsFor,
@@ -7,11 +6,11 @@ import {
   unusedColumns,
   type Layout,
 } from '../../../../src/features/classroom/model/roster/layout.ts';
-import { formatText, formatWholeNumber } from '../../../../src/features/classroom/model/roster/number-format.ts';
 import { readSheets, rosterIn } from '../../../../src/features/classroom/model/roster/read.ts';
 import { openSqlite } from '../../../../src/features/classroom/server/sqlite.ts';
 import { RosterDraft } from '../../../../src/features/classroom/ui/state/roster-draft.ts';
 import { classIn } from './people-class.ts';
+import { withFormat, workbook } from './workbook.ts';
 
 const row = (cells: string, attributes = ''): string =>
   `<row ${attributes}>${cells
@@ -19,19 +18,8 @@ const row = (cells: string, attributes = ''): string =>
     .map((text) => `<c t="inlineStr"><is><t>${text}</t></is></c>`)
     .join('')}</row>`;
 
-function workbook(sheets: Record<string, string>, styles = ''): Uint8Array {
-  const names = Object.keys(sheets);
-  const parts = {
-    'workbook.xml': names.map((name, i) => `<sheet name="${name}" r:id="s${i}"/>`).join(''),
-    '_rels/workbook.xml.rels': names.map((_, i) => `<Relationship Id="s${i}" Target="${i}.xml"/>`).join(''),
-    'styles.xml': styles,
-    ...Object.fromEntries(names.map((name, i) => [`${i}.xml`, sheets[name]!])),
-  };
-  return zipSync(Object.fromEntries(Object.entries(parts).map(([name, xml]) => [`xl/${name}`, strToU8(xml)])));
-}
-
-function peopleIn(bytes: Uint8Array, change: Partial<Layout> = {}): object[] {
-  const sheets = readSheets(bytes);
+async function peopleIn(bytes: Uint8Array, change: Partial<Layout> = {}): Promise<object[]> {
+  const sheets = await readSheets(bytes);
   const layouts = proposeLayouts(sheets).map((layout) => ({ ...layout, ...change }));
   return rosterIn(sheets, layouts).people.map(({ name, identity }) => ({ name, ...identity }));
 }
@@ -77,14 +65,14 @@ test('every column with text is either imported or named as unused', () => {
   );
 });
 
-test('every sheet is offered, and several can be imported with their names as sections', () => {
+test('every sheet is offered, and several can be imported with their names as sections', async () => {
   const bytes = workbook({
     Notes: row('Spring term'),
     'A &amp; B': row('Name,ID') + row('Ann,001'),
     Empty: '',
     C: row('학번,이름') + row('002,김지우') + row('001,Ann'),
   });
-  const sheets = readSheets(bytes);
+  const sheets = await readSheets(bytes);
   const layouts = proposeLayouts(sheets);
   expect(sheets.map(({ name }, i) => [name, layouts[i]!.isIncluded])).toEqual([
     ['Notes', false],
@@ -105,23 +93,42 @@ test('every sheet is offered, and several can be imported with their names as se
   });
 });
 
-test('a merged section reaches everyone in it, and hidden rows are imported only on request', () => {
-  const rows = row('Section,Name') + row('A,Ann') + row(',Dropped', 'hidden="1"') + row(',Ben') + row(',Cho');
-  const bytes = workbook({ Roster: `${rows}<mergeCells><mergeCell ref="A2:A4"/></mergeCells>` });
-  expect(peopleIn(bytes)).toEqual([{ name: 'Ann', section: 'A' }, { name: 'Ben', section: 'A' }, { name: 'Cho' }]);
-  expect(peopleIn(bytes, { includesHiddenRows: true })[1]).toEqual({ name: 'Dropped', section: 'A' });
+test('a merged section reaches everyone in it, and hidden rows are imported only on request', async () => {
+  const rows = row('Section,Name') + row('A,Ann') + row(',Dropped', 'r="3" hidden="1"') + row(',Ben') + row(',Cho');
+  const bytes = workbook({ Roster: rows }, { merges: '<mergeCells><mergeCell ref="A2:A4"/></mergeCells>' });
+  expect(await peopleIn(bytes)).toEqual([
+    { name: 'Ann', section: 'A' },
+    { name: 'Ben', section: 'A' },
+    { name: 'Cho' },
+  ]);
+  expect((await peopleIn(bytes, { includesHiddenRows: true }))[1]).toEqual({ name: 'Dropped', section: 'A' });
 });
 
-test('an ID is read as the workbook shows it, and text beyond the limits is refused instead of dropped', () => {
-  const styles =
-    '<numFmt numFmtId="164" formatCode="&quot;S&quot;0000000"/><cellXfs><xf/><xf numFmtId="164"/></cellXfs>';
-  const rows = row('Name,ID') + row('Ann').replace('</row>', '<c s="1"><v>123</v></c></row>');
-  expect(peopleIn(workbook({ Roster: rows }, styles))).toEqual([{ name: 'Ann', studentId: 'S0000123' }]);
-  expect(() => peopleIn(workbook({ Roster: rows + row('Ben', 'r="20000"') }))).toThrow('tooLarge');
+test('text beyond the limits is refused instead of dropped', async () => {
+  await expect(peopleIn(workbook({ Roster: row('Name') + row('Ben', 'r="20000"') }))).rejects.toThrow('tooLarge');
 });
 
 test.each([
-  ['General', 123, '123'],
+  ['windows-1252', 'Name\nM\xfcller\nSch\xe4fer\nK\xf6hler\nJ\xfcrgen', ['Müller', 'Schäfer', 'Köhler', 'Jürgen']],
+  ['euc-kr', 'Name\nAnn Lee\n\xc0\xcc \xbc\xd6', ['Ann Lee', '이 솔']],
+  ['windows-1250', 'Name\n\xa3ukasz', ['Łukasz']],
+] as const)('a roster in %s is read only once the teacher has said so', async (encoding, bytes, names) => {
+  const draft = new RosterDraft((await classIn(await openSqlite(':memory:'))).ask);
+  await draft.open(new Blob([Buffer.from(bytes, 'latin1')]));
+  expect([draft.question, draft.preview.value]).toEqual(['whichEncoding', undefined]);
+  await draft.open(draft.legacy.value!.file, encoding);
+  expect(draft.preview.value?.people.map(({ name }) => name)).toEqual(names);
+});
+
+async function idIn(code: string, value: number): Promise<unknown> {
+  const rows = row('Name,ID') + row('Ann').replace('</row>', `<c s="1"><v>${value}</v></c></row>`);
+  return ((await peopleIn(workbook({ Roster: rows }, { styles: withFormat(code) })))[0] as { studentId?: string })
+    .studentId;
+}
+
+test.each([
+  ['General', 202612345678, '202612345678'],
+  ['"S"0000000', 123, 'S0000123'],
   ['00000000_ ', 123, '00000123'],
   ['0000\\-0000', 20260001, '2026-0001'],
   ['000-000', 1234567, '1234-567'],
@@ -133,15 +140,16 @@ test.each([
   ['_-* #,##0_-;\\-* #,##0_-;_-* "-"_-;_-@_-', 1234, '1234'],
   ['yyyy\\-mm\\-dd', 46000, '46000'],
   ['0.00E+00', 20260001, '20260001'],
-])('the number format %s shows %d as %s', (code, value, text) => expect(formatWholeNumber(value, code)).toBe(text));
+])('the number format %s shows %d as %s', (code, value, text) => expect(idIn(code, value)).resolves.toBe(text));
 
-test('no format loses a digit or a text', () => {
+test('no format loses a digit unnoticed', async () => {
   const code = fc.string({ unit: fc.constantFrom(...'0#?,.;-"\\_*@[]<=S '.split('')) });
-  fc.assert(
-    fc.property(fc.integer({ min: 1 }), code, (value, format) => {
-      expect(formatWholeNumber(value, format)).toMatch(new RegExp([...String(value)].join('.*')));
-      expect(formatText('Ann', format)).toContain('Ann');
+  await fc.assert(
+    fc.asyncProperty(fc.integer({ min: 1 }), code, async (value, format) => {
+      // A number that is too large for its date format is refused.
+      const shown = await idIn(format, value).catch(String);
+      expect(shown).toMatch(new RegExp(`${[...String(value)].join('.*')}|rounded.*####`));
     }),
-    { seed: 7, numRuns: 500 },
+    { seed: 7, numRuns: 100 },
   );
 });

@@ -5,32 +5,31 @@ import { RosterError } from '../../../../src/features/classroom/model/roster/err
 import { matchPeople } from '../../../../src/features/classroom/model/roster/match.ts';
 import { readSheets, rosterIn } from '../../../../src/features/classroom/model/roster/read.ts';
 import { proposeLayouts } from '../../../../src/features/classroom/model/roster/layout.ts';
+import { EncodingError } from '../../../../src/text/text-file.ts';
+import { withFormat, workbook as makeWorkbook } from './workbook.ts';
 
-function readRoster(bytes: Uint8Array) {
-  const sheets = readSheets(bytes);
+async function readRoster(bytes: Uint8Array) {
+  const sheets = await readSheets(bytes);
   return rosterIn(sheets, proposeLayouts(sheets));
 }
 
-const read = (source: string | Uint8Array) =>
-  readRoster(typeof source === 'string' ? strToU8(source) : source).people.map(({ name, identity }) => ({
+const read = async (source: string | Uint8Array) =>
+  (await readRoster(typeof source === 'string' ? strToU8(source) : source)).people.map(({ name, identity }) => ({
     name,
     ...identity,
   }));
 
-const workbook = zipSync(
-  Object.fromEntries(
-    Object.entries({
-      'workbook.xml': '<sheets><sheet state="hidden" r:id="a"/><sheet sheetId="2" r:id="b"/></sheets>',
-      '_rels/workbook.xml.rels': '<Relationship Id="a" Target="old.xml"/><Relationship Id="b" Target="/xl/new.xml"/>',
-      'styles.xml':
-        '<numFmt numFmtId="164" formatCode="00000"/><cellXfs><xf numFmtId="0"/><xf numFmtId="164"/></cellXfs>',
-      'sharedStrings.xml':
-        '<si><t>Name</t></si><si><r><t>Zo&#235; </t></r><r><t>O&apos;Neil</t></r><rPh><t>x</t></rPh></si>',
-      'old.xml': '<row><c t="s"><v>0</v></c></row>',
-      'new.xml': `<row r="3"><c r="A3"/><c r="B3" t="s"><v>0</v></c><c r="D3" t="inlineStr"><is><t>학번</t></is></c></row>
+const workbook = makeWorkbook(
+  {
+    Hidden: '<row><c t="s"><v>0</v></c></row>',
+    New: `<row r="3"><c r="A3"/><c r="B3" t="s"><v>0</v></c><c r="D3" t="inlineStr"><is><t>학번</t></is></c></row>
     <row r="5"><c r="B5" t="s"><v>1</v></c><c r="D5" s="1"><v>1.23E2</v></c></row>`,
-    }).map(([name, xml]) => [`xl/${name}`, strToU8(xml)]),
-  ),
+  },
+  {
+    styles: withFormat('00000'),
+    strings:
+      '<si><t>Name</t></si><si><r><t xml:space="preserve">Zo&#235; </t></r><r><t>O&apos;Neil</t></r><rPh><t>x</t></rPh></si>',
+  },
 );
 
 test.each([
@@ -45,8 +44,8 @@ test.each([
     [{ name: 'Ann Lee', studentId: '007', email: 'a@example.org' }],
   ],
   ['Korean names in two columns', '성,이름,학번\n계,지우,="01"\n합계,,1', [{ name: '계지우', studentId: '01' }]],
-  ['CP949', Buffer.from('c0ccb8a70ab1e8c1f6bfec', 'hex'), [{ name: '김지우' }]],
-  ['Windows-1252', Buffer.from('Name\nJürgen Größe\nJosé', 'latin1'), [{ name: 'Jürgen Größe' }, { name: 'José' }]],
+  ['a space before a quoted name', 'ID, Name\n007, "Lee, Ann"', [{ name: 'Lee, Ann', studentId: '007' }]],
+  ['a nickname in quotes', 'Name,ID\nBen "B" Cho,007', [{ name: 'Ben "B" Cho', studentId: '007' }]],
   ['a column of names', 'Name\nLee, Ann\nLee, Ann', [{ name: 'Lee, Ann' }, { name: 'Lee, Ann' }]],
   [
     'numbered rows without headings',
@@ -74,7 +73,7 @@ test.each([
     [{ name: 'Ann', studentId: '20260001' }],
   ]),
   ['a workbook', workbook, [{ name: "Zoë O'Neil", studentId: '00123' }]],
-])('reads %s', (_, source, people) => expect(read(source)).toEqual(people));
+])('reads %s', (_, source, people) => expect(read(source)).resolves.toEqual(people));
 
 test.each([
   ['format', zipSync({ 'content.xml': strToU8('') })],
@@ -90,9 +89,9 @@ test.each([
   ['sameId {"row":3', 'Name,ID\nAnn,1\nBen,1'],
   ['tooLong {"row":1', 'a'.repeat(61)],
   ['tooMany', Array.from({ length: 501 }, (_, i) => `Person ${i}`).join('\n')],
-])('refuses a roster with the fault %s', (fault, source) => expect(() => read(source)).toThrow(fault));
+])('refuses a roster with the fault %s', (fault, source) => expect(read(source)).rejects.toThrow(fault));
 
-test('a roster has the same people however it’s saved, and each matches only themselves', () => {
+test('a roster has the same people however it’s saved, and each matches only themselves', async () => {
   const saving = fc.record({
     names: fc.array(fc.constantFrom('김지우', 'Lee, Ann', 'Ben "B" Cho', 'José; Müller', "O'Neil"), { minLength: 1 }),
     headings: fc.constantFrom(['Name', 'Student ID', 'E-mail'], ['성 명', '학번', '이메일']),
@@ -103,15 +102,15 @@ test('a roster has the same people however it’s saved, and each matches only t
     newline: fc.constantFrom('\n', '\r\n', '\r'),
     encoding: fc.constantFrom('utf8', 'utf16le'),
   });
-  fc.assert(
-    fc.property(saving, ({ names, headings, order, above, below, delimiter, newline, encoding }) => {
+  await fc.assert(
+    fc.asyncProperty(saving, async ({ names, headings, order, above, below, delimiter, newline, encoding }) => {
       const people = names.map((name, i) => ({ name, identity: { studentId: `00${i}`, email: `${i}@example.org` } }));
       const table = [headings, ...people.map(({ name, identity }) => [name, identity.studentId, identity.email])];
       const quote = (cell: string) =>
         cell.includes(delimiter) || cell.includes('"') ? `"${cell.replaceAll('"', '""')}"` : cell;
       const rows = [...above, ...table.map((row) => order.map((i) => row[i]!)), ...below];
       const text = rows.map((row) => row.map(quote).join(delimiter)).join(newline);
-      const found = readRoster(Buffer.from(`\ufeff${text}`, encoding)).people;
+      const found = (await readRoster(Buffer.from(`\ufeff${text}`, encoding))).people;
       expect(found).toEqual(people);
       expect(matchPeople(found, people.toReversed())).toEqual(people);
     }),
@@ -119,15 +118,15 @@ test('a roster has the same people however it’s saved, and each matches only t
   );
 });
 
-test('a damaged workbook is either read or refused with a reason', () => {
-  const isHandled = (at: number, byte: number): boolean => {
+test('a damaged workbook is either read or refused with a reason', async () => {
+  const isHandled = async (at: number, byte: number): Promise<boolean> => {
     try {
-      return read(workbook.with(at, byte)).length > 0;
+      return (await read(workbook.with(at, byte))).length > 0;
     } catch (error) {
-      return error instanceof RosterError;
+      return error instanceof RosterError || error instanceof EncodingError;
     }
   };
   expect(
-    fc.check(fc.property(fc.nat(workbook.length - 1), fc.nat(255), isHandled), { seed: 7 }).counterexample,
+    (await fc.check(fc.asyncProperty(fc.nat(workbook.length - 1), fc.nat(255), isHandled), { seed: 7 })).counterexample,
   ).toBeNull();
 });

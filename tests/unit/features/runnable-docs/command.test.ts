@@ -94,7 +94,7 @@ it.each([
   [['--files', 'one.md', 'one.md'], '--files needs a folder'],
   [['none.md'], "none.md: This file doesn't exist."],
   [['.'], 'This is a folder.'],
-  [['korean.md'], 'korean.md: This file is saved in EUC-KR.'],
+  [['korean.md'], "korean.md: This doesn't look like a text file. Save it as UTF-8 and try again."],
   [['--hosts', 'a b!', 'one.md'], 'hosts: write NAME or NAME=ADDRESS'],
 ])('refuses %j', (args, message) => {
   expect(swarmboxTest(...args)).toMatchObject({ status: 2, stdout: '', stderr: expect.stringContaining(message) });

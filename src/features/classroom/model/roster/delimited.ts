@@ -1,48 +1,27 @@
-import { EncodingError, textOfFile, unicodeEncoding } from '../../../../text/text-file.ts';
+import Papa from 'papaparse';
 import { headerIn } from './columns.ts';
 import { RosterError } from './error.ts';
 
-/* Reads CSV and its relatives, in the encodings in which spreadsheets save them. */
-
-function decode(bytes: Uint8Array): string {
-  try {
-    return textOfFile(bytes);
-  } catch (error) {
-    const guess = error instanceof EncodingError ? error.encoding : undefined;
-    if (guess === undefined) throw new RosterError('format');
-    const as = (label: string): string => new TextDecoder(label).decode(bytes);
-    if (unicodeEncoding(bytes) !== 'utf-8') return as(unicodeEncoding(bytes));
-    // The guess relies on common words, which a list of names lacks. In browsers, `euc-kr` covers all of CP949.
-    const korean = as('euc-kr');
-    const count = (pattern: RegExp): number => korean.match(pattern)?.join('').length ?? 0;
-    if (!korean.includes('\ufffd') && count(/[가-힣]{2,}/g) > 4 * count(/\p{Script=Han}/gu)) return korean;
-    if (guess === 'Windows-1252' || guess === 'EUC-KR') return as(guess);
-    throw new RosterError('encoding', { value: guess });
-  }
-}
+/* Reads CSV and its relatives. */
 
 /** `unclosed` is the number of the first row in which a quotation mark opens a cell and never closes it. */
-function split(text: string, delimiter: string): { rows: string[][]; unclosed?: number | undefined } {
-  const cell = new RegExp(`(?: *"([^"]*(?:""[^"]*)*)" *|([^${delimiter}\\n]*))([${delimiter}\\n])`, 'gy');
-  const rows: string[][] = [[]];
-  let unclosed: number | undefined;
-  for (const [, quoted, plain = '', end] of `${text}\n`.matchAll(cell)) {
-    if (/^"[^"]*$/.test(plain)) unclosed ??= rows.length;
-    rows.at(-1)!.push(quoted?.replaceAll('""', '"') ?? plain);
-    if (end === '\n') rows.push([]);
-  }
-  return { rows, unclosed };
+function split(text: string, delimiter: string): { rows: string[][]; unclosed: number | undefined } {
+  // People put a space after the delimiter, which would make the quotation marks part of the cell.
+  const tight = text.replaceAll(new RegExp(`(?<=[${delimiter}]) +(?="[^"${delimiter}\\n])`, 'g'), '');
+  const { data, errors } = Papa.parse<string[]>(tight, { delimiter, newline: '\n' });
+  const row = errors.find(({ type }) => type === 'Quotes')?.row;
+  return { rows: data, unclosed: row === undefined ? undefined : row + 1 };
 }
 
 /** @throws RosterError */
-export function delimitedRows(bytes: Uint8Array): string[][] {
+export function delimitedRows(source: string): string[][] {
   // DOS programs end a file with Ctrl+Z.
-  const text = decode(bytes)
+  const text = source
     .replaceAll('\ufeff', '')
     .replaceAll('\x1a', '')
     .replaceAll(/\r+\n?/g, '\n');
   // Some systems export a web page, and call it .xls.
-  if (/^\s*(<[!?a-z]|%PDF|\{|\[\s*[{["])/i.test(text)) throw new RosterError('format');
+  if (text.includes('\0') || /^\s*(<[!?a-z]|%PDF|\{|\[\s*[{["])/i.test(text)) throw new RosterError('format');
   const tables = ['\t', ';', ',', '|'].map((delimiter) => {
     const table = split(text, delimiter);
     const filled = table.rows.filter((row) => row.join('').trim() !== '');

@@ -4,7 +4,6 @@ export const maxRosterBytes = 20_000_000;
 type RosterFault =
   | 'format'
   | 'damaged'
-  | 'encoding'
   | 'garbled'
   | 'tooLarge'
   | 'tooMany'

@@ -1,8 +1,10 @@
 import { cleanName } from '../../../../text/clean-name.ts';
+import { textOfFile } from '../../../../text/text-file.ts';
 import { nameKey, personLimits, type RosterPerson } from '../people.ts';
 import { maxLearners } from '../protocol.ts';
 import { headingKey, isEmail, type Columns, type Field } from './columns.ts';
 import { delimitedRows } from './delimited.ts';
+import type { LegacyEncoding } from './encodings.ts';
 import { RosterError } from './error.ts';
 import { filled, firstRowOf, summary, type Layout } from './layout.ts';
 import type { Rows, Sheet } from './sheet.ts';
@@ -68,7 +70,7 @@ function personIn(cells: readonly string[], columns: Columns, row: number, secti
       ? Object.values(details).find(({ length }) => length > personLimits.detail)
       : name;
   if (long) throw new RosterError('tooLong', { row, value: long.slice(0, 30) });
-  if (/^\d([.,]\d+)?e\+\d+$/i.test(studentId)) throw new RosterError('rounded', { row, value: studentId });
+  if (/^\d([.,]\d+)?e\+\d+$|^###+$/i.test(studentId)) throw new RosterError('rounded', { row, value: studentId });
   if (email && !isEmail(email)) throw new RosterError('badEmail', { row, value: email });
   return { name, identity: Object.fromEntries(Object.entries(details).filter(([, value]) => value !== '')) };
 }
@@ -123,14 +125,21 @@ export function rosterIn(sheets: readonly Sheet[], layouts: readonly Layout[]): 
   return roster;
 }
 
+const startsWith = (bytes: Uint8Array, start: readonly number[]): boolean =>
+  start.every((byte, i) => bytes[i] === byte);
+
 /**
  * Reads the sheets that have any text from a workbook or a text file.
- * @throws RosterError
+ * @param encoding for a text file that isn't Unicode
+ * @throws RosterError, or EncodingError if it needs an encoding
  */
-export function readSheets(bytes: Uint8Array): Sheet[] {
-  const isZip = [0x50, 0x4b, 3, 4].every((byte, i) => bytes[i] === byte);
+export async function readSheets(bytes: Uint8Array, encoding?: LegacyEncoding): Promise<Sheet[]> {
+  // An .xls file, or a workbook with a password.
+  if (startsWith(bytes, [0xd0, 0xcf, 0x11, 0xe0])) throw new RosterError('format');
+  const text = (): string => (encoding ? new TextDecoder(encoding).decode(bytes) : textOfFile(bytes));
   const clean = (rows: Rows): Rows => rows.map((cells) => cells.map(cleanCell));
-  const sheets = (isZip ? workbookSheets(bytes) : [{ name: '', rows: delimitedRows(bytes) }])
+  const isZip = startsWith(bytes, [0x50, 0x4b, 3, 4]);
+  const sheets = (isZip ? await workbookSheets(bytes) : [{ name: '', rows: delimitedRows(text()) }])
     .map((sheet: Sheet) => ({
       ...sheet,
       rows: clean(sheet.rows),

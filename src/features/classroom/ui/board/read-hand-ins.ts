@@ -22,8 +22,7 @@ export async function readHandInFile(
     if (read && lessons.some(({ id }) => id === read.lesson)) return read;
     if (read?.fault) return `${name}: ${w[read.fault]}`;
   } catch (error) {
-    if (error instanceof EncodingError && error.encoding !== undefined)
-      return fill(w.otherEncoding, { name, encoding: error.encoding });
+    if (error instanceof EncodingError) return fill(w.notText, { name });
   }
   return fill(w.unreadable, { name });
 }

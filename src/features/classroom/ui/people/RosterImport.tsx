@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import type { RosterOutcome } from '../../model/people.ts';
 import { hasNames } from '../../model/roster/columns.ts';
+import { legacyEncodings, type LegacyEncoding } from '../../model/roster/encodings.ts';
 import { RosterError } from '../../model/roster/error.ts';
 import type { Roster } from '../../model/roster/read.ts';
 import { rosterWords } from '../../words/index.ts';
@@ -30,6 +31,7 @@ export function RosterImport({
   const draft = useMemo(() => new RosterDraft((name, body) => board.request(name, body)), [board]);
   const [preview, leftOut, failure] = [draft.preview.value, draft.leftOut.value, draft.failure.value];
   const { sheets = [], layouts = [] } = draft.source.value ?? {};
+  const legacy = draft.legacy.value;
   const [isBusy, setBusy] = useState(false);
   const details = useRef<HTMLDetailsElement>(null);
   const inSheet = (name: string, text: string): string => (sheets.length > 1 && name ? `${name}: ${text}` : text);
@@ -89,6 +91,24 @@ export function RosterImport({
         <p role="alert" class="warn">
           {draft.question ? inSheet(unnamed?.name ?? '', w[draft.question]) : problem}
         </p>
+        {legacy && (
+          <label>
+            <span>{w.encoding}</span>
+            <select
+              value={legacy.encoding ?? ''}
+              onChange={(event) => void draft.open(legacy.file, event.currentTarget.value as LegacyEncoding)}
+            >
+              <option value="" disabled>
+                {w.chooseEncoding}
+              </option>
+              {legacyEncodings.map((encoding) => (
+                <option key={encoding} value={encoding}>
+                  {w.encodings[encoding]}
+                </option>
+              ))}
+            </select>
+          </label>
+        )}
         {sheets.map((sheet, i) => (
           <SheetLayout
             key={i}

@@ -1,6 +1,8 @@
 import { signal } from '@preact/signals';
+import { EncodingError } from '../../../../text/text-file.ts';
 import type { RosterOutcome } from '../../model/people.ts';
 import { hasNames } from '../../model/roster/columns.ts';
+import type { LegacyEncoding } from '../../model/roster/encodings.ts';
 import { maxRosterBytes, RosterError } from '../../model/roster/error.ts';
 import { proposeLayouts, type Layout } from '../../model/roster/layout.ts';
 import type { Roster } from '../../model/roster/read.ts';
@@ -19,6 +21,8 @@ export class RosterDraft {
   readonly preview = signal<(Roster & { readonly outcomes: readonly RosterOutcome[] }) | undefined>(undefined);
   /** The positions of the people whom the teacher has unticked. */
   readonly leftOut = signal<readonly number[]>([]);
+  /** Set for a file that isn't Unicode. Nothing is read from it until the teacher has chosen its encoding. */
+  readonly legacy = signal<{ readonly file: Blob; readonly encoding?: LegacyEncoding } | undefined>(undefined);
   readonly failure = signal<unknown>(undefined);
   readonly #request: ClassConnection['post'];
   #changes = 0;
@@ -29,7 +33,8 @@ export class RosterDraft {
   }
 
   /** What the teacher has to choose before there can be a preview. */
-  get question(): 'whichSheet' | 'whichColumn' | undefined {
+  get question(): 'whichEncoding' | 'whichSheet' | 'whichColumn' | undefined {
+    if (this.legacy.value && !this.legacy.value.encoding) return 'whichEncoding';
     const included = this.source.value?.layouts.filter(({ isIncluded }) => isIncluded);
     if (included?.length === 0) return 'whichSheet';
     return included?.some(({ columns }) => !hasNames(columns)) ? 'whichColumn' : undefined;
@@ -41,18 +46,21 @@ export class RosterDraft {
 
   clear(): void {
     this.#reset();
-    this.source.value = undefined;
+    this.source.value = this.legacy.value = undefined;
   }
 
-  async open(file: Blob): Promise<void> {
+  async open(file: Blob, encoding?: LegacyEncoding): Promise<void> {
     this.clear();
+    if (encoding) this.legacy.value = { file, encoding };
     const change = this.#changes;
     try {
       if (file.size > maxRosterBytes) throw new RosterError('tooLarge');
-      const sheets = (await loadReader()).readSheets(new Uint8Array(await file.arrayBuffer()));
+      const sheets = await (await loadReader()).readSheets(new Uint8Array(await file.arrayBuffer()), encoding);
       if (change === this.#changes) await this.#show(sheets, proposeLayouts(sheets));
     } catch (error) {
-      if (change === this.#changes) this.failure.value = error;
+      if (change !== this.#changes) return;
+      if (error instanceof EncodingError) this.legacy.value = { file };
+      else this.failure.value = error;
     }
   }
 

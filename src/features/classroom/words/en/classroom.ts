@@ -239,7 +239,7 @@ export const classroom = {
   codeOnly: "Codes can't be verified",
   unreadable:
     "{name} isn't a hand-in file for this course. Ask for the one from “Hand in to a teacher”, or from a shift's result.",
-  otherEncoding: '{name} is saved in {encoding}. Ask the learner for the original, unedited file.',
+  notText: "{name} isn't a text file in UTF-8. Ask the learner for the original, unedited file.",
   csv: 'Save as CSV',
   solvedCount: 'Steps done',
   reportedCount: 'Steps reported by a code',

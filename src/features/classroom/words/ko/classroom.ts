@@ -228,7 +228,7 @@ export const classroom: typeof en.classroom = {
   codeOnly: '코드만으로는 검증할 수 없어요',
   unreadable:
     '{name} 파일은 이 과정의 제출 파일이 아니에요. “강사에게 제출하기”나 근무 결과 화면에서 저장한 파일을 받으세요.',
-  otherEncoding: '{name}: {encoding} 인코딩으로 저장된 파일이에요. 페이지에서 저장한 원래 파일을 받아 주세요.',
+  notText: '{name}: UTF-8 텍스트 파일이 아니에요. 페이지에서 저장한 원래 파일을 받아 주세요.',
   csv: 'CSV로 저장',
   solvedCount: '마친 단계 수',
   reportedCount: '코드에 적힌 단계 수',

@@ -1,4 +1,4 @@
-import { unicodeEncoding } from '../../../../text/text-file.ts';
+import { markedEncoding } from '../../../../text/text-file.ts';
 import type { AttemptOutcome } from './attempt.ts';
 import { formatShiftId, parseShiftId, shiftLengths, type ShiftId } from './id.ts';
 
@@ -51,7 +51,7 @@ export function writeShiftHandIn({ name, shift, sections }: ShiftHandIn): string
  * in some other encoding. The rest of the file is ASCII.
  */
 export function readShiftFile(bytes: Uint8Array): ReturnType<typeof readShiftHandIn> {
-  return readShiftHandIn(new TextDecoder(unicodeEncoding(bytes)).decode(bytes));
+  return readShiftHandIn(new TextDecoder(markedEncoding(bytes) ?? 'utf-8').decode(bytes));
 }
 
 /** A heading is still found if the line break before it was lost, but not inside the learner's name. */

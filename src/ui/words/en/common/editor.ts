@@ -18,7 +18,7 @@ export const editor = {
   newFile: 'New file',
   noFile:
     'Open a file above, or drop your own here. Files that you open with vi or nano in a terminal appear here too.',
-  otherEncoding: '{name} is saved in {encoding}. Save it as UTF-8, then drop it again.',
+  notUtf8: "{name} doesn't look like a text file. Save it as UTF-8, then drop it again.",
   noTextFile: "{name} can't be added. Only text files up to 1 MB are supported.",
   savesHere: 'Saving changes the file on the host',
   savedElsewhere: "Couldn't save the file. The path isn't writable, or the disk is full.",

@@ -20,7 +20,7 @@ export const editor: typeof en.editor = {
   newFile: '새 파일',
   noFile:
     '위에서 파일을 열거나, 갖고 있는 파일을 여기에 끌어다 놓으세요. 터미널에서 vi나 nano로 연 파일도 여기에 나타나요.',
-  otherEncoding: '{name}: {encoding} 인코딩으로 저장된 파일이에요. UTF-8로 다시 저장한 다음 끌어다 놓으세요.',
+  notUtf8: '{name}: 텍스트로 읽을 수 없는 파일이에요. UTF-8로 다시 저장한 다음 끌어다 놓으세요.',
   noTextFile: '{name}: 1MB 이하의 텍스트 파일만 받을 수 있어요.',
   savesHere: '저장하면 호스트의 파일이 바뀌어요',
   savedElsewhere: '저장하지 못했어요. 쓸 수 없는 경로이거나 디스크가 가득 찼어요.',

@@ -39,7 +39,6 @@ describe("a shift's hand-in file", () => {
     'with a BOM and CRLF': (text) => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`),
     'as UTF-16': (text) => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le'),
     'as big-endian UTF-16': (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
-    'as UTF-16 without a BOM': (text) => Buffer.from(text, 'utf16le'),
     'with long lines wrapped and spaces at their ends': (text) =>
       Buffer.from(
         text
