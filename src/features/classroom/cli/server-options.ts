@@ -5,6 +5,7 @@ import { backUpSqlite } from '../server/backup.ts';
 import type { Database } from '../server/database.ts';
 import { openPostgres } from '../server/postgres.ts';
 import { openSqlite } from '../server/sqlite.ts';
+import { withJournal } from '../server/withdrawals.ts';
 
 /* The options of `swarmbox class` for operators. Each function ends the program with a message if it can't go on. */
 
@@ -12,7 +13,9 @@ const isPostgres = (database: string): boolean => /^postgres(ql)?:\/\//.test(dat
 
 export async function openDatabase(database: string): Promise<Database> {
   try {
-    return await (isPostgres(database) ? openPostgres(database) : openSqlite(database));
+    if (isPostgres(database)) return await openPostgres(database);
+    const opened = await openSqlite(database);
+    return existsSync(database) ? await withJournal(opened, `${database}.withdrawn`) : opened;
   } catch (error) {
     // Do not print the address of a database, which contains its password.
     return fail(`Can't open the database${isPostgres(database) ? '' : ` ${database}`}: ${(error as Error).message}`);

@@ -1,9 +1,10 @@
 import { assistantPrefix, isLmsKey, roleOfKey, type Role } from '../model/access.ts';
 import type { BoardNews } from '../model/protocol.ts';
-import { condition, rowsOf, type Database } from './database.ts';
+import type { Database } from './database.ts';
 import { Refused } from './refused.ts';
 import { classRow, type ClassRow } from './rows.ts';
 import { derivedSecret, hash, newSecret } from './secrets.ts';
+import { withdraw } from './withdrawals.ts';
 
 /* The keys of a class. The assistant's is derived from the teacher's, so it can be copied again without being stored. */
 
@@ -31,7 +32,7 @@ export async function assistantKey(database: Database, code: string, key: string
   return salt === null ? null : assistantKeyOf(key, salt);
 }
 
-/** Sets both keys, unless the teacher's has just been replaced. The change makes open boards check their keys again. */
+/** Sets both keys, unless the teacher's has just been replaced. */
 async function setKeys(
   database: Database,
   code: string,
@@ -39,15 +40,9 @@ async function setKeys(
   next: string,
   salt: string | null,
 ): Promise<void> {
-  const update = condition(
-    'UPDATE classes SET key_hash = $3, assistant_salt = $4, assistant_hash = $5 WHERE code = $1 AND key_hash = $2',
-    code,
-    keyHash,
-    hash(next),
-    salt,
-    salt && hash(assistantKeyOf(next, salt)),
-  );
-  if (!(await database.write([update], [rowsOf(code)]))) throw new Refused('not allowed');
+  const assistant = { assistantSalt: salt, assistantHash: salt && hash(assistantKeyOf(next, salt)) };
+  if (!(await withdraw(database, { code, from: keyHash, to: hash(next), ...assistant })))
+    throw new Refused('not allowed');
 }
 
 /** Also withdraws the assistant's link, since whoever had the old key could have copied it. */

@@ -16,7 +16,13 @@ export interface Change {
   readonly what: 'rows' | 'actions';
 }
 
+/** A learner's token or a class's keys being replaced. `from` and `to` are hashes. */
+export type Withdrawal = Readonly<Record<'code' | 'from' | 'to', string>> &
+  ({ readonly learner: string } | Readonly<Record<'assistantSalt' | 'assistantHash', string | null>>);
+
 export interface Database {
+  /** Records it outside the database, where there is a place for that. */
+  readonly noteWithdrawal?: (change: Withdrawal) => void;
   readonly read: <Row>(sql: string, ...values: readonly Value[]) => Promise<Row[]>;
   /**
    * Writes all statements or none. Once they are on the disk, the promise resolves and all servers of the database are

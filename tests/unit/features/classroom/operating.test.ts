@@ -6,12 +6,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { backUp, readAddress, readPassword } from '../../../../src/features/classroom/cli/server-options.ts';
+import {
+  backUp,
+  openDatabase,
+  readAddress,
+  readPassword,
+} from '../../../../src/features/classroom/cli/server-options.ts';
+import type { JoinAnswer } from '../../../../src/features/classroom/model/protocol.ts';
 import { connectToClass } from '../../../../src/features/classroom/model/server-connection.ts';
 import { Classes } from '../../../../src/features/classroom/server/classes.ts';
 import { createClassServer } from '../../../../src/features/classroom/server/http.ts';
 import { AttemptLimiter } from '../../../../src/features/classroom/server/slow-down.ts';
-import { openSqlite } from '../../../../src/features/classroom/server/sqlite.ts';
 import { Watchers } from '../../../../src/features/classroom/server/watchers.ts';
 
 type Teacher = Record<'code' | 'key', string>;
@@ -32,7 +37,7 @@ beforeEach(() => {
 });
 
 async function start({ file = ':memory:', password }: { file?: string; password?: string } = {}) {
-  const database = await openSqlite(file);
+  const database = await openDatabase(file);
   const classes = new Classes(database);
   const options = { classes, watchers: new Watchers(classes, database), address: () => undefined, behindProxy: false };
   const { handle, close } = createClassServer({ ...options, password });
@@ -111,6 +116,26 @@ test('a running server’s backup restores its classes', async () => {
   copyFileSync(at('backup.db'), at('restored.db'));
   const restored = await start({ file: at('restored.db') });
   expect(await restored.post('board', teacher)).toMatchObject({ rows: [{ name: 'Ada' }] });
+});
+
+test('restoring a backup revives no link that was replaced or withdrawn since', async () => {
+  const { post } = await start({ file: at('class.db') });
+  const teacher = await post<Teacher>('create', {});
+  const [ann, ben] = [await post<JoinAnswer>('join', teacher), await post<JoinAnswer>('join', { code: teacher.code })];
+  await post('replace-assistant', teacher);
+  const assistant = { ...teacher, ...(await post<Teacher>('assistant', teacher)) };
+  await backUp(at('class.db'), at('restored.db'));
+  await post('replace-link', { ...teacher, learner: ben.id });
+  await post('withdraw-assistant', teacher);
+  const newKey = 'abcdefghij-_0123456789';
+  await post('replace-key', { ...teacher, newKey });
+
+  copyFileSync(at('class.db.withdrawn'), at('restored.db.withdrawn'));
+  const restored = await start({ file: at('restored.db') });
+  for (const old of [teacher, assistant]) await expect(restored.post('board', old)).rejects.toThrow('not allowed');
+  await expect(restored.post('rejoin', ben)).rejects.toThrow('no such learner');
+  expect(await restored.post('rejoin', ann)).toMatchObject({ id: ann.id });
+  expect(await restored.post('board', { ...teacher, key: newKey })).toMatchObject({ whole: true });
 });
 
 test('a backup never creates, upgrades or overwrites a database', async () => {

@@ -1,7 +1,8 @@
 import type { LinkTokens } from '../../model/people.ts';
-import { actionsOf, condition, rowsOf, statement, type Database } from '../database.ts';
+import { rowsOf, statement, type Database } from '../database.ts';
 import { Refused } from '../refused.ts';
 import { derivedSecret, hash, newSecret } from '../secrets.ts';
+import { withdraw } from '../withdrawals.ts';
 import { membersOf, type Member } from './members.ts';
 
 /* The personal links that a teacher hands out. Their tokens are derived from the teacher's key, so none is stored. */
@@ -35,12 +36,12 @@ export async function listLinks(database: Database, code: string, key: string): 
 
 /** Signs a learner out on every device, and invalidates all of their links. `listLinks` then has a new one. */
 export async function replaceLink(database: Database, code: string, id: string): Promise<void> {
-  const statements = [
-    condition('UPDATE learners SET token_hash = $3 WHERE id = $1 AND class = $2', id, code, hash(newSecret())),
-    statement('DELETE FROM tokens WHERE learner = $1', id),
-  ];
-  // A change of the actions makes each learner's stream check its token again.
-  if (!(await database.write(statements, [actionsOf(code)]))) throw new Refused('no such learner');
+  // Start again if another board has just replaced it.
+  for (;;) {
+    const member = (await membersOf(database, code)).find((each) => each.id === id);
+    if (!member) throw new Refused('no such learner');
+    if (await withdraw(database, { code, learner: id, from: member.token_hash, to: hash(newSecret()) })) return;
+  }
 }
 
 /** Whether a learner exists. If so, a page whose token is refused knows that its link was replaced. */
