@@ -94,18 +94,18 @@ test(
   },
 );
 
-test('the next learner reaches the lesson even if another tab saves something meanwhile', async ({ page, context }) => {
+test('the next learner gets in even if another tab saves something meanwhile', async ({ page, context }) => {
   const other = await context.newPage();
   const { code } = await openBoard(other);
   await expect(button(other, w.big)).toBeVisible();
   await join(page, code, 'Ann', true);
-  await page.goto(addressOf('en/join/'));
+  await page.goto(addressOf(`en/join/#${code}`));
   await expect(button(page, fill(w.continueAs, { name: 'Ann' }))).toBeVisible();
   await page.evaluate(() =>
     addEventListener('storage', ({ key }) => key === 'question' && localStorage.setItem('answer', 'yes')),
   );
-  // Hold the lesson back until the page that is leaving has seen the other tab's write.
-  await page.route('**/en/service-modes/', async (route) => {
+  // Hold the next page back until the page that is leaving has seen the other tab's write.
+  await page.route('**/en/join/', async (route) => {
     await other.evaluate(async () => {
       const answer = new Promise((resolve) => addEventListener('storage', ({ key }) => key === 'answer' && resolve(0)));
       localStorage.setItem('question', 'yes');

@@ -54,7 +54,7 @@ test("a teacher maps a roster's columns, extends a deadline and changes a mark",
   await button(page, 'Ann').click();
   await page.getByRole('button', { name: marks.extend }).click();
   await page.getByLabel(marks.dueDate).fill('2999-01-01');
-  const afterEnd = page.getByText(/^Work is due on .*2999, but the class is deleted/);
+  const afterEnd = page.getByText(/^Work is due on .*2999, but the class takes none/);
   await expect(afterEnd).toBeVisible();
   await button(page, marks.save).click();
   await expect(cell).toHaveText(marks.extended);

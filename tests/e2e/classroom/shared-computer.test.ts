@@ -39,9 +39,11 @@ test('a teacher and two learners take turns, and none can reach or lose what is 
   // The teacher walks away from an open board.
   const ann = await context.newPage();
   await ann.goto(addressOf(`join/#${code}`));
+  // A new tab first joins the visit that is going on.
+  await expect(ann.locator('html')).not.toHaveAttribute('data-visit');
   await ann.getByRole('textbox', { name: w.name }).fill('Ann');
   await button(ann, w.join).click();
-  const link = await ann.getByRole('textbox', { name: pw.personalLink }).inputValue();
+  const link = await ann.getByRole('textbox', { name: pw.personalLink, exact: true }).inputValue();
   expect(await violations(ann)).toEqual([]);
   await expect(page.getByText(signedOut)).toBeVisible();
   await page.close();
@@ -99,7 +101,7 @@ test('keys from before 2.0.0 stay until their owners have been asked, and have h
   });
   await page.goto(addressOf('join/'));
   await button(page, pw.itIsShared).click();
-  await expect(page.getByRole('textbox', { name: pw.personalLink })).toHaveValue(new RegExp(`${token}$`));
+  await expect(page.getByRole('textbox', { name: pw.personalLink, exact: true })).toHaveValue(new RegExp(`${token}$`));
   expect(await stored(context)).not.toContain(token);
   expect(await stored(context)).toContain(teacher.key);
 
