@@ -6,6 +6,7 @@ import { isInput, isLine } from '../lab/script/valid-input.ts';
 import type { DownloadDelay } from '../lab/port.ts';
 import type { Chain, Claim, Counterfactual, WhyQuestion } from '../lab/why/types.ts';
 import type { Walkthrough } from '../lessons/run/walkthrough.ts';
+import { CrashGuard, type CrashNotes } from './crash-guard.ts';
 import { InputQueue, type Reply, type Request } from './input-queue.ts';
 import { isReady, nextPhase, scriptEnd, type Failure, type Micros, type Phase, type PhaseEvent } from './phase.ts';
 import { Preparation } from './preparation.ts';
@@ -34,6 +35,7 @@ export interface LabOptions {
   readonly startAt?: Micros | undefined;
   /** Whether the lab refuses all input, because it belongs to someone else. Its timeline still works. */
   readonly isReadOnly?: boolean | undefined;
+  readonly crashNotes?: CrashNotes | undefined;
 }
 
 /** What a page does with its lab besides running it. */
@@ -76,6 +78,7 @@ export class LabController {
 
   readonly #options: LabOptions;
   readonly #transport: Transport;
+  readonly #crashGuard: CrashGuard;
   readonly #header: Signal<LabHeader>;
   readonly #phase = signal<Phase>({ is: 'opening' });
   readonly #hosts = signal<readonly HostSpec[]>([]);
@@ -98,6 +101,7 @@ export class LabController {
   constructor(options: LabOptions) {
     this.#header = signal(options.header);
     this.#options = options;
+    this.#crashGuard = new CrashGuard(options.isReadOnly ? undefined : options.crashNotes);
     this.#hosts.value = options.header.topology.hosts;
     this.#transport = new Transport(options.connect, (message) => this.#receive(message));
     this.autosave = new Autosave(options.store, options.name, options.tabs);
@@ -342,6 +346,7 @@ export class LabController {
 
   /** The page is going away, and may never run again. Keeps everything without waiting for the database. */
   suspend(): void {
+    this.#crashGuard.disarm();
     void this.save();
     this.autosave.suspend(this.queue.drain().filter((input) => isByLearner({ input })));
   }
@@ -398,12 +403,18 @@ export class LabController {
     const reached = recording.lines.filter(({ at }) => at <= until);
     this.#hosts.value = hostsAfter(this.header.topology.hosts, reached);
     const message = () => ({ type: 'replay', script, until, goesOn, rate: goesOn ? 0 : this.time.rate }) as const;
-    const run = this.#startRun(origin, recording, message);
+    const crash = this.#crashGuard.takeEarlier();
+    const isHeldBack = crash !== undefined && origin === 'restore';
+    if (!isHeldBack) this.#crashGuard.arm();
+    const run = this.#startRun(origin, recording, isHeldBack ? undefined : message);
     this.#dispatch({ type: 'replay', until, end });
     this.#announce(run);
+    if (!isHeldBack) return;
+    run.suspect = crash.suspect;
+    this.#fail({ kind: 'page-died' });
   }
 
-  #startRun(origin: RunOrigin, recording: SavedLab | undefined, message: () => Parameters<Transport['start']>[0]) {
+  #startRun(origin: RunOrigin, recording: SavedLab | undefined, message?: () => Parameters<Transport['start']>[0]) {
     // A worker that failed before its first message may never send one, and the watchdog would wait for its download.
     const isDead = this.watchdog.isSilent.value || (this.phase.is === 'failed' && this.#transport.messageCount === 0);
     if (isDead) this.#transport.disconnect();
@@ -414,8 +425,9 @@ export class LabController {
     this.#run = new LabRun(this.header, origin, (toLab) => this.#transport.post(toLab), recording);
     this.clock.value = this.download.value = undefined;
     this.hasDiverged.value = recording !== undefined && isOfOtherVersion(recording.header);
-    this.#retry = () => this.#transport.start(message());
-    this.#retry();
+    this.#retry = message && (() => this.#transport.start(message()));
+    if (this.#retry) this.#retry();
+    else this.#transport.disconnect();
     return this.#run;
   }
 
@@ -451,6 +463,10 @@ export class LabController {
     if (message.type === 'failed')
       return this.#fail(message.missing ? { kind: 'not-loaded' } : { kind: 'crash', message: message.message });
     const run = this.#run;
+    if (message.type === 'suspect') {
+      if (run) run.suspect = message.suspect;
+      return this.#crashGuard.note(message.suspect);
+    }
     if (message.type === 'script.line') this.#hosts.value = hostsAfter(this.#hosts.peek(), [message.line]);
     run?.receive(message);
     // A listener may have started another run.
@@ -550,6 +566,7 @@ export class LabController {
 
   #ping() {
     this.#transport.post({ type: 'clock.get' });
+    if (this.isReady) this.#crashGuard.tick();
     const { is } = this.phase;
     const isOnItsWay = is === 'replaying' || (is === 'preparing' && !this.#preparing?.preparation.isProbing);
     return {

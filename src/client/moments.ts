@@ -1,4 +1,5 @@
 import type { Input, ScriptLine } from '../lab/index.ts';
+import type { Suspect } from '../lab/port.ts';
 import type { Micros } from './phase.ts';
 import { isByLearner } from './script.ts';
 import { hostOf } from '../lab/script/tabs.ts';
@@ -147,4 +148,20 @@ export function undoTarget(all: readonly Moment[]): UndoTarget | undefined {
     more++;
   }
   return { ...target, more };
+}
+
+/** The moment before the command or action that the emulator was working for. Undefined if that was the page's own. */
+export function culpritIn(all: readonly Moment[], { line, command }: Suspect): UndoTarget | undefined {
+  const own = all.filter(({ kind }) => kind !== 'step');
+  const earlier = own.filter(({ lineCount }) => lineCount <= line);
+  // Commands that were typed ahead are in the script before this one begins.
+  const firstLine = command?.trim().split('\n')[0];
+  const named = firstLine === undefined ? undefined : earlier.findLast(({ text }) => text === firstLine);
+  const culprit = named ?? earlier.at(-1);
+  return (
+    culprit && {
+      ...culprit,
+      more: own.filter((other) => other !== culprit && lastLineOf(other) >= culprit.lineCount).length,
+    }
+  );
 }

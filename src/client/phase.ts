@@ -6,6 +6,8 @@ export type Failure =
   | { readonly kind: 'crash'; readonly message: string }
   /** The emulator's code could not be fetched. */
   | { readonly kind: 'not-loaded' }
+  /** The lab wasn't replayed, because the page died the last time that it was. */
+  | { readonly kind: 'page-died' }
   /** A command or a condition of the preparation never ends. */
   | { readonly kind: 'endless-setup' };
 

@@ -1,5 +1,6 @@
 import type { DiagramName, FromLab, Input, LabHeader, LabPort, ScriptLine, ScriptMoment } from '../lab/index.ts';
 import type { Still, ToLab, View } from '../lab/index.ts';
+import type { Suspect } from '../lab/port.ts';
 import type { RecordingPart } from '../lab/recording/types.ts';
 import type { Chain, Claim, Counterfactual, WhyQuestion } from '../lab/why/types.ts';
 import { apply } from '../lab/view/patch.ts';
@@ -61,6 +62,8 @@ export class LabRun {
   now: Micros;
   /** The number of events that the emulator has run, which measures the work of a replay. */
   events = 0;
+  /** What the emulator last said it was working for. */
+  suspect: Suspect | undefined;
   /** Whether the learner has done anything that is worth saving. */
   hasWork: boolean;
   readonly #post: (message: ToLab) => void;

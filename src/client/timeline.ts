@@ -2,7 +2,7 @@ import { signal } from '@preact/signals-core';
 import type { View } from '../lab/index.ts';
 import { second } from '../lab/time.ts';
 import type { LabController } from './controller.ts';
-import { moments, undoTarget, type Moment, type UndoTarget } from './moments.ts';
+import { culpritIn, moments, undoTarget, type Moment, type UndoTarget } from './moments.ts';
 import { scriptEnd, type Micros } from './phase.ts';
 import type { LabRun } from './run.ts';
 import { isByLearner, isSameLab, markedStep } from './script.ts';
@@ -107,9 +107,14 @@ export class Timeline {
     return undoTarget(this.moments());
   }
 
-  /** Undoes the last command or action of the current step. Returns it, or undefined if there is none. */
-  undo(): UndoTarget | undefined {
-    const target = this.undoTarget();
+  /** Where to go back to if the lab hangs: before what it was working for, which needn't be the last command. */
+  culprit(): UndoTarget | undefined {
+    const suspect = this.#lab.run?.suspect;
+    return (suspect && culpritIn(this.moments(), suspect)) ?? this.undoTarget();
+  }
+
+  /** Undoes everything from a target on, by default the current step's last command or action. Returns the target. */
+  undo(target = this.undoTarget()): UndoTarget | undefined {
     if (!target) return undefined;
     const { lineCount, promptAt = 0, more } = target;
     const until = Math.max(this.#lab.lines[lineCount]!.at, promptAt);

@@ -14,7 +14,7 @@ import {
 import { packageList, packageListFor } from '../emulator/host/packages.ts';
 import { Fabric } from '../emulator/net/index.ts';
 import { userland } from '../emulator/programs/index.ts';
-import { Chance, Clock, lazy, load, second, Signal, type Micros, type Trace } from '../emulator/sim/index.ts';
+import { Budget, Chance, Clock, lazy, load, second, Signal, type Micros, type Trace } from '../emulator/sim/index.ts';
 import { Journal } from './journeys/journal.ts';
 import type { HostSpec, LabHeader } from './port.ts';
 
@@ -66,8 +66,9 @@ export function createCluster(
   cached: 'all' | readonly string[],
   hub?: HubLoader,
   recorder?: Recorder,
+  maxTasks = Infinity,
 ): Cluster {
-  const clock = new Clock(header.start - bootTime, recorder);
+  const clock = new Clock(header.start - bootTime, recorder, undefined, new Budget(maxTasks));
   const fabric = new Fabric(clock, new Chance(`${header.seed}/fabric`));
   fabric.pages = function* (request) {
     return (yield* load(internet)).respond(request);

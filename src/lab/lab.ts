@@ -30,7 +30,12 @@ export interface LabOptions {
   publishes?: boolean | 'containers';
   /** Records the emulator's decisions: see src/lab/why. */
   recorder?: Recorder | undefined;
+  /** The most tasks of a swarm. By default it's `pageTasks`, so that every replay of a page's script gives the same result. */
+  maxTasks?: number;
 }
+
+/** The most tasks that a page can draw while it stays usable. */
+const pageTasks = 1000;
 
 /** The code that only imported swarms and those with latency need at their start. */
 export const initialState = () => import('./script/initial-state.ts');
@@ -73,7 +78,8 @@ export class Lab {
     this.header = header;
     this.#options = options;
     this.#publishes = options.publishes ?? true;
-    this.cluster = createCluster(header, options.images, options.cached ?? 'all', options.hub, options.recorder);
+    const { images, cached = 'all', hub, recorder, maxTasks = pageTasks } = options;
+    this.cluster = createCluster(header, images, cached, hub, recorder, maxTasks);
     applyOlderRules(this.cluster, header);
     this.terminals = new Terminals((terminal, data) => {
       this.output.emit({ type: 'terminal.output', terminal, data });

@@ -83,6 +83,13 @@ export interface LabHeader {
   twin?: Twin;
 }
 
+/** What is to blame if a lab stops answering now. */
+export interface Suspect {
+  /** The index of an action's line in the script, or of the last line before a command began. */
+  readonly line: number;
+  readonly command?: string;
+}
+
 /** An action on a lab from outside; each becomes a line of the script. */
 export type Input =
   | { type: 'terminal.open'; terminal: string; host: string; cols: number; rows: number }
@@ -320,6 +327,8 @@ export type DownloadDelay = 'slow' | 'failing';
 
 /** Messages from the lab. */
 export type FromLab =
+  /** The lab is about to work for a command or an action. It's sent at once, because that work may never end. */
+  | { type: 'suspect'; suspect: Suspect }
   | { type: 'ready'; run?: number }
   | { type: 'view'; view: View }
   | { type: 'patch'; patches: readonly Patch[] }

@@ -1,7 +1,7 @@
 import { provide, second } from '../emulator/sim/index.ts';
 import * as initialStateCode from '../lab/script/initial-state.ts';
 import { startImportedSwarm } from '../twin/start.ts';
-import { advanceTo, createLab as emulate, headerOf, ownProblem, topologyOf } from '../lab/index.ts';
+import { advanceTo, createLab as createEmulated, headerOf, ownProblem, topologyOf } from '../lab/index.ts';
 import type { Lab as Emulated } from '../lab/index.ts';
 import { initialState } from '../lab/lab.ts';
 import { onEngine } from '../lab/script/header.ts';
@@ -14,6 +14,9 @@ import { Warnings } from './warnings.ts';
 /* The exports of `import … from 'swarmbox'`. docs/reference/library-api.md describes them for users. */
 
 export type * from './types.ts';
+
+/** Nothing draws a program's lab, so it hasn't got a page's limit on tasks. */
+const emulate = (header: Script['header']): Emulated => createEmulated(header, { maxTasks: Infinity });
 
 /** Creates a lab in this process. Several labs are independent of each other. */
 export function createLab(options?: Lenient<LabOptions & { swarm?: true }>): Lab<SwarmLabView>;

@@ -49,7 +49,7 @@ const imported =
 const header = imported
   ? { ...imported.header, seed: values.seed }
   : headerOf(topologyOf({ nodes: 3, managers: 1, swarm: !values['no-swarm'] }), values.seed);
-const lab = createLab(onEngine(header, engineOf(values.engine)));
+const lab = createLab(onEngine(header, engineOf(values.engine)), { maxTasks: Infinity });
 const names = [...lab.cluster.machines.keys()];
 const { host = names[0]! } = values;
 if (!names.includes(host)) fail(`Unknown host "${host}". Choose from: ${names.join(', ')}`);

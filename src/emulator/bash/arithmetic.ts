@@ -31,7 +31,7 @@ const binary: Readonly<Record<string, [number, (a: bigint, b: bigint) => bigint]
   '*': [10, (a, b) => wrap(a * b)],
   '/': [10, (a, b) => wrap(a / b)],
   '%': [10, (a, b) => a % b],
-  '**': [11, (a, b) => wrap(a ** b)],
+  '**': [11, (a, b) => power(a, b)],
 };
 
 const TOKEN =
@@ -267,3 +267,9 @@ const complement =
   (thunk: Thunk): Thunk =>
   () =>
     ~thunk();
+
+/** A power that wraps around at each step, so that a huge exponent takes no longer. */
+function power(base: bigint, exponent: bigint): bigint {
+  if (exponent === 0n) return 1n;
+  return wrap(power(wrap(base * base), exponent >> 1n) * (exponent % 2n === 0n ? 1n : base));
+}

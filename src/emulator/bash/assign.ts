@@ -34,7 +34,7 @@ function* assignedText(sh: Shell, value: Word, io: Io): Co<string> {
 
 function* assignArray(sh: Shell, name: string, value: ArrayValue, append: boolean, io: Io): Co<void> {
   const elements = new Map(append ? sh.vars.elements(name) : []);
-  let next = Math.max(-1, ...[...elements.keys()].map(Number)) + 1;
+  let next = [...elements.keys()].reduce((last, key) => Math.max(last, Number(key)), -1) + 1;
   const associative = sh.vars.find(name)?.associative === true;
   for (const word of value.elements) {
     const keyed = /^\[(.+?)\]=/.exec(word.text);

@@ -1,3 +1,5 @@
+import { bounded, listLength } from '../sim/index.ts';
+
 /** Brace expansion of a word, which keeps its quotes: `a{b,c}` → `ab`, `ac`. */
 export function expandBraces(text: string): string[] {
   for (let i = 0; i < text.length; i = skip(text, i)) {
@@ -6,6 +8,7 @@ export function expandBraces(text: string): string[] {
     if (!group) continue;
     const head = text.slice(0, i);
     const tails = expandBraces(text.slice(group.end));
+    listLength(group.items.length * tails.length);
     return group.items.flatMap((item) => tails.map((tail) => head + item + tail));
   }
   return [text];
@@ -45,7 +48,10 @@ function parse(text: string, open: number): { items: string[]; end: number } | u
       from = i + 1;
     } else if (text[i] === '}' && depth-- === 0) {
       parts.push(text.slice(from, i));
-      const items = parts.length > 1 ? parts.flatMap(expandBraces) : sequence(parts[0] ?? '');
+      const items =
+        parts.length > 1
+          ? parts.reduce<string[]>((all, part) => bounded(all.concat(expandBraces(part))), [])
+          : sequence(parts[0] ?? '');
       return items && { items, end: i + 1 };
     }
   }
@@ -63,6 +69,7 @@ function sequence(text: string): string[] | undefined {
   const to = letters ? high.charCodeAt(0) : Number(high);
   const by = Math.abs(Number(step)) || 1;
   const width = /^-?0\d/.test(low) || /^-?0\d/.test(high) ? Math.max(low.length, high.length) : 0;
+  listLength(Math.abs(to - from) / by);
   const items: string[] = [];
   for (let n = from; from <= to ? n <= to : n >= to; n += from <= to ? by : -by) {
     const digits = String(Math.abs(n)).padStart(n < 0 ? width - 1 : width, '0');

@@ -17,7 +17,7 @@ import { readFlags } from './builtins/flags.ts';
 import { builtinOf, builtins, declarers } from './builtins/table.ts';
 import { compound, tested } from './compound.ts';
 import { builtinError } from './dialect.ts';
-import { expandWords } from './expand.ts';
+import { append, expandWords } from './expand.ts';
 import { Exit, Return, ShellError } from './flow.ts';
 import { runInForeground } from './foreground.ts';
 import { isDirectory } from './glob.ts';
@@ -271,7 +271,7 @@ function* argumentsOf(sh: Shell, node: Command, io: Io): Co<string[]> {
   const declares = declarers.has(words[0] ?? '');
   const items: readonly CommandArgument[] = node.args;
   for (const item of items) {
-    if (item.type === 'Word') words.push(...(yield* expandWords(sh, [item], io)));
+    if (item.type === 'Word') append(words, yield* expandWords(sh, [item], io));
     else if (declares) words.push(yield* assignDeclared(sh, item, io));
     else words.push(item.text);
   }

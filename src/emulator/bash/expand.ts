@@ -9,7 +9,7 @@ import {
   type WordPart,
 } from 'unbash';
 import type { OpenFile } from '../host/index.ts';
-import type { Co } from '../sim/index.ts';
+import { listLength, type Co } from '../sim/index.ts';
 import { isPattern, patternSource, wholePattern } from '../text/pattern.ts';
 import { TypedRegExp } from '../text/regex.ts';
 import { arithmetic } from './arithmetic.ts';
@@ -34,6 +34,9 @@ import {
 import { fork, subshell } from './process.ts';
 import type { Io, Shell } from './state.ts';
 
+/** The cost of one field of a word. */
+const FIELD_STEPS = 8;
+
 /** Expands the words of a command: braces, tilde, parameters, substitutions, splitting, path names. */
 export function* expandWords(sh: Shell, words: readonly Word[], io: Io): Co<string[]> {
   const out: string[] = [];
@@ -42,11 +45,19 @@ export function* expandWords(sh: Shell, words: readonly Word[], io: Io): Co<stri
     if (!parts && !/[~\\]/.test(word.text)) out.push(word.value);
     else if (sh.flavour === 'bash' && parts?.some((part) => part.type === 'BraceExpansion'))
       for (const text of expandBraces(word.text)) {
-        if (text !== '') out.push(...(yield* expandField(sh, wordOf(text), io)));
+        // Parsing takes most of the time, and the words of a sequence need none.
+        if (/^[\w./-]+$/.test(text)) append(out, [text]);
+        else if (text !== '') append(out, yield* expandField(sh, wordOf(text), io));
       }
-    else out.push(...(yield* expandField(sh, word, io)));
+    else append(out, yield* expandField(sh, word, io));
   }
   return out;
+}
+
+/** Adds words to a list. Throws OverLimit if it gets too long. */
+export function append(words: string[], more: readonly string[]): void {
+  listLength(words.length + more.length);
+  for (const word of more) words.push(word);
 }
 
 /** Parses a text as one word. */
@@ -62,6 +73,8 @@ function* expandField(sh: Shell, word: Word, io: Io): Co<string[]> {
   yield* expandInto(sh, word, io, fields);
   return fields.take().flatMap((pieces) => {
     const pattern = patternOf(pieces);
+    sh.self.clock.budget.spend(FIELD_STEPS);
+    sh.vars.heap.count(pattern);
     if (!isPattern(pattern) || sh.options.has('noglob')) return [textOf(pieces)];
     const found = glob(sh.self, pattern, sh.options.has('dotglob'));
     return found.length > 0 || sh.options.has('nullglob') ? found : [textOf(pieces)];
@@ -342,7 +355,7 @@ function* operate(sh: Shell, target: Parameter, operation: ParameterOperation, i
   switch (operation.type) {
     case 'Remove': {
       const pattern = wholePattern(yield* expandPattern(sh, operation.operand, io));
-      return target.values.map((value) => remove(value, pattern, operation.operator));
+      return target.values.map((value) => remove(sh, value, pattern, operation.operator));
     }
     case 'Replace': {
       const pattern = patternSource(yield* expandPattern(sh, operation.pattern, io));

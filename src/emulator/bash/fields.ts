@@ -1,3 +1,4 @@
+import { listLength, textLength } from '../sim/index.ts';
 import { literalPattern } from '../text/pattern.ts';
 
 /** A piece of a word after expansion; a quoted one is neither split nor a pattern. */
@@ -11,6 +12,7 @@ export class Fields {
   readonly #ifs: string;
   readonly #all: Piece[][] = [];
   #current: Piece[] | undefined;
+  #length = 0;
 
   /** @param ifs the separators; undefined: no splitting (an assignment, a pattern, a redirection's target) */
   constructor(ifs: string | undefined) {
@@ -18,12 +20,13 @@ export class Fields {
   }
 
   add(text: string, quoted: boolean): void {
+    textLength((this.#length += text.length));
     (this.#current ??= []).push({ text, quoted });
   }
 
   /** Ends the current field, if there is one. */
   end(): void {
-    if (this.#current) this.#all.push(this.#current);
+    if (this.#current) listLength(this.#all.push(this.#current));
     this.#current = undefined;
   }
 
@@ -33,19 +36,15 @@ export class Fields {
       if (text) this.add(text, false);
       return;
     }
-    let word = '';
+    textLength(text.length);
     let i = 0;
     const blank = (c: string): boolean => this.#ifs.includes(c) && /\s/.test(c);
     const separator = (c: string): boolean => this.#ifs.includes(c);
     while (i < text.length) {
-      const c = text.charAt(i);
-      if (!separator(c)) {
-        word += c;
-        i++;
-        continue;
-      }
-      if (word) this.add(word, false);
-      word = '';
+      const start = i;
+      while (i < text.length && !separator(text.charAt(i))) i++;
+      if (i > start) this.add(text.slice(start, i), false);
+      if (i === text.length) return;
       while (i < text.length && blank(text.charAt(i))) i++;
       if (i < text.length && separator(text.charAt(i))) {
         if (!this.#current) this.add('', false);
@@ -54,7 +53,6 @@ export class Fields {
       }
       this.end();
     }
-    if (word) this.add(word, false);
   }
 
   /** The fields so far. */

@@ -1,5 +1,8 @@
-import type { FileSystem, Process } from '../host/index.ts';
+import { Errno, type FileSystem, type Process } from '../host/index.ts';
 import { isPattern, unescapePattern, wholePattern } from '../text/pattern.ts';
+
+/** The cost of matching a name. Compiling the pattern costs as much as ten. */
+const ENTRY_STEPS = 10;
 
 /** The paths that match a pattern, sorted. Relative patterns give relative paths. With `hidden`, `*` matches a leading dot. */
 export function glob(self: Process, pattern: string, hidden: boolean): string[] {
@@ -20,7 +23,9 @@ function step(self: Process, base: string, segment: string, last: boolean, hidde
     return path === '' || exists(files, self.resolve(path)) ? [path] : [];
   }
   const name = wholePattern(segment);
-  return names(files, self.resolve(base || '.'))
+  const entries = names(files, self.resolve(base || '.'));
+  self.clock.budget.spend(ENTRY_STEPS * (entries.length + 10));
+  return entries
     .filter((entry) => (hidden || segment.startsWith('.') || !entry.startsWith('.')) && name.test(entry))
     .map((entry) => base + entry)
     .filter((path) => last || isDirectory(files, self.resolve(path)));
@@ -30,7 +35,8 @@ function exists(files: FileSystem, path: string): boolean {
   try {
     files.stat(path, { followLink: false });
     return true;
-  } catch {
+  } catch (error) {
+    if (!(error instanceof Errno)) throw error;
     return false;
   }
 }
@@ -39,7 +45,8 @@ function exists(files: FileSystem, path: string): boolean {
 export function isDirectory(files: FileSystem, path: string): boolean {
   try {
     return files.stat(path).kind === 'directory';
-  } catch {
+  } catch (error) {
+    if (!(error instanceof Errno)) throw error;
     return false;
   }
 }
@@ -48,7 +55,8 @@ export function isDirectory(files: FileSystem, path: string): boolean {
 export function names(files: FileSystem, path: string): string[] {
   try {
     return files.list(path);
-  } catch {
+  } catch (error) {
+    if (!(error instanceof Errno)) throw error;
     return [];
   }
 }

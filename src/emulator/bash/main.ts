@@ -1,4 +1,4 @@
-import { Errno, Interrupted, type Process, type Program, type Terminal } from '../host/index.ts';
+import { Errno, Interrupted, limitIn, type Process, type Program, type Terminal } from '../host/index.ts';
 import { load, type Co, type Part } from '../sim/index.ts';
 import { Editor, type ReadLineResult } from './editor/editor.ts';
 import { oneLine } from './editor/history.ts';
@@ -208,6 +208,7 @@ class Prompt {
   *#runCommand(text: string): Co<void> {
     const sh = this.#sh;
     this.#setWindowSize();
+    sh.self.beginCommand();
     const { parse, malformed } = yield* this.#load();
     const script = parse(text);
     const error = malformed(text, script);
@@ -292,7 +293,11 @@ class Prompt {
     try {
       sh.status = yield* work();
     } catch (error) {
-      if (error instanceof ShellError) {
+      const limit = limitIn(error);
+      if (limit) {
+        yield* complain(sh, io, limit.message);
+        sh.status = 70;
+      } else if (error instanceof ShellError) {
         yield* complain(sh, io, error.message);
         sh.status = error.fatal ? 1 : error.status;
       } else if (error instanceof Interrupted && error.signal === 'SIGINT') {

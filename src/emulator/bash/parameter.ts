@@ -124,11 +124,11 @@ export function addValues(
   });
 }
 
-export function remove(value: string, pattern: RegExp, operator: '#' | '##' | '%' | '%%'): string {
-  const lengths = Array.from({ length: value.length + 1 }, (_, i) => i);
-  if (operator.length === 2) lengths.reverse();
+export function remove(sh: Shell, value: string, pattern: RegExp, operator: '#' | '##' | '%' | '%%'): string {
   const head = operator.startsWith('#');
-  for (const n of lengths) {
+  for (let i = 0; i <= value.length; i++) {
+    const n = operator.length === 2 ? value.length - i : i;
+    sh.self.clock.budget.spend(1 + (n >> 4));
     if (pattern.test(head ? value.slice(0, n) : value.slice(value.length - n)))
       return head ? value.slice(n) : value.slice(0, value.length - n);
   }

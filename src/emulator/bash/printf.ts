@@ -2,7 +2,7 @@ import { formatFloat, formatGeneral, formatScientific } from '../text/numbers.ts
 import { unescape } from './echo.ts';
 import { backslash, shellQuote } from '../text/quote.ts';
 import { strftime } from '../text/strftime.ts';
-import { type Micros } from '../sim/index.ts';
+import { textLength, type Micros } from '../sim/index.ts';
 import { byteText, joined } from '../sim/utf8.ts';
 
 const SPEC =
@@ -29,6 +29,7 @@ export function printf(format: string, args: readonly string[], now: Micros): { 
         const dot = whole.includes('.');
         const p = precision === '*' ? Number(next()) : dot ? Number(precision ?? 0) : undefined;
         const value = next();
+        if (numeric(kind)) textLength(p ?? 0);
         if (kind === 'b') {
           const decoded = unescape(value ?? '');
           stopped = decoded.stop;
@@ -47,6 +48,7 @@ export function printf(format: string, args: readonly string[], now: Micros): { 
         );
       },
     );
+    textLength(text.length);
     if (stopped || used === before) break;
   } while (used < args.length);
   return { text: joined(text), errors };
@@ -61,7 +63,7 @@ function escape(whole: string): string {
 const numeric = (kind: string): boolean => /[diouxXeEfFgG]/.test(kind);
 
 function pad(text: string, width: number, flags: string): string {
-  const size = Math.abs(width);
+  const size = textLength(Math.abs(width));
   if (flags.includes('-') || width < 0) return text.padEnd(size);
   if (!flags.includes('0')) return text.padStart(size);
   const sign = /^[+-]/.test(text) ? text.charAt(0) : '';

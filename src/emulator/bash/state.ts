@@ -95,7 +95,7 @@ export class Shell {
     this.flavour = flavour;
     this.secondsFrom = self.startedAt;
     this.name = self.argv[0] ?? flavour;
-    this.vars = vars ?? new Variables(self.env);
+    this.vars = vars ?? new Variables(self);
   }
 
   /** Runs statements; returns the status of the last. */
@@ -125,7 +125,7 @@ export class Shell {
 
   /** The copy for a forked child: without traps and jobs. */
   fork(child: Process): Shell {
-    const copy = new Shell(child, this.flavour, this.vars.fork(child.env));
+    const copy = new Shell(child, this.flavour, this.vars.fork(child));
     copy.interpreter = this.interpreter;
     copy.functions = new Map(this.functions);
     copy.aliases = new Map(this.aliases);

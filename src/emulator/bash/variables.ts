@@ -1,3 +1,5 @@
+import type { Process } from '../host/index.ts';
+import { Heap } from '../sim/index.ts';
 import { ShellError } from './flow.ts';
 
 /** A shell variable: a string, an indexed array or an associative one (keys in order of insertion). */
@@ -21,13 +23,15 @@ const emptyVariable = (): Variable => ({
 
 /** The variables of a shell, with function scopes. Exported ones are copied to the process's environment. */
 export class Variables {
+  readonly heap: Heap;
   #scopes = [new Map<string, Variable>()];
   readonly #env: Map<string, string>;
 
-  /** @param env the environment of the shell's process; its variables are exported from the start */
-  constructor(env: Map<string, string>) {
-    this.#env = env;
-    for (const [name, value] of env) this.#global.set(name, { ...emptyVariable(), value, exported: true });
+  /** @param self the shell's process, whose environment is exported from the start */
+  constructor(self: Process) {
+    this.#env = self.env;
+    this.heap = new Heap(self, () => this.#scopes);
+    for (const [name, value] of self.env) this.#global.set(name, { ...emptyVariable(), value, exported: true });
   }
 
   get #global(): Map<string, Variable> {
@@ -35,8 +39,8 @@ export class Variables {
   }
 
   /** A copy for a forked shell with its own environment. */
-  fork(env: Map<string, string>): Variables {
-    const copy = new Variables(env);
+  fork(self: Process): Variables {
+    const copy = new Variables(self);
     copy.#scopes = this.#scopes.map(
       (scope) =>
         new Map(
@@ -80,6 +84,7 @@ export class Variables {
   }
 
   set(name: string, value: string): void {
+    this.heap.count(value);
     const variable = this.#writable(name, false);
     if (variable.value instanceof Map) variable.value.set('0', value);
     else variable.value = value;
@@ -90,11 +95,11 @@ export class Variables {
     const variable = this.#writable(name, false);
     if (!(variable.value instanceof Map))
       variable.value = new Map(variable.value === undefined ? [] : [['0', variable.value]]);
-    variable.value.set(key, value);
+    variable.value.set(key, this.heap.count(value));
   }
 
   setArray(name: string, elements: Iterable<readonly [string, string]>): void {
-    this.#writable(name, false).value = new Map(elements);
+    this.#writable(name, false).value = this.heap.count(new Map(elements));
   }
 
   /** Declares a name in the innermost function scope, or changes the existing variable; sets attributes. */

@@ -17,3 +17,4 @@ export { PAGE, tmpfsSize } from './files/tmpfs.ts';
 export { installService } from './systemd/unit.ts';
 export { standIn } from './systemd/stand-in.ts';
 export { HELLO, isOutside, NetError, PortTaken, type HttpRequest, type HttpResponse } from '../net/index.ts';
+export { limitIn } from './process/crash.ts';

@@ -247,7 +247,7 @@ class HostClock extends Clock {
   readonly #lab: Clock;
 
   constructor(clock: Clock) {
-    super(clock.now, clock.trace, clock.context);
+    super(clock.now, clock.trace, clock.context, clock.budget);
     this.#lab = clock;
   }
 

@@ -199,6 +199,10 @@ export interface Process {
   sleep: (span: Micros) => Co<void>;
   /** Adds computing time; waits once it adds up to a millisecond, so that an endless loop advances the clock. */
   charge: (span: Micros) => Co<void>;
+  /** Adds computing time, which the next `charge` waits for. */
+  owe: (span: Micros) => void;
+  /** Called by an interactive shell for each command line, whose processes are limited together. */
+  beginCommand: () => void;
   /**
    * Runs a second coroutine of this process, for example to read keys while the first one writes. It ends with the process, or
    * by the function that is returned. Its uncaught errors only end itself.

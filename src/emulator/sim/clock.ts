@@ -1,4 +1,4 @@
-import { Budget } from './budget.ts';
+import { Budget, type Account } from './budget.ts';
 import type { Micros } from './time.ts';
 import type { Trace } from './trace.ts';
 
@@ -29,7 +29,12 @@ export interface Hold {
 export class Clock {
   readonly trace: Trace | undefined;
   /** A value that belongs to the running coroutine. The coroutines that it starts inherit it, but timers don't. */
-  readonly context: { current: object | undefined };
+  readonly context: {
+    current: object | undefined;
+    /** Called before a coroutine continues, with its value. It must not affect the lab. */
+    onResume?: (value: object | undefined) => void;
+  };
+  readonly budget: Budget;
   #now: Micros;
   #seq = 0;
   #ready: (() => void)[] = [];
@@ -40,7 +45,8 @@ export class Clock {
   #skipped: Micros = 0;
 
   /** @param start the first instant, microseconds since the Unix epoch */
-  constructor(start: Micros, trace?: Trace, context: Clock['context'] = { current: undefined }) {
+  constructor(start: Micros, trace?: Trace, context: Clock['context'] = { current: undefined }, budget = new Budget()) {
+    this.budget = budget;
     this.context = context;
     this.trace = trace;
     this.#now = start;
@@ -312,11 +318,8 @@ export function run<T>(clock: Clock, co: Co<T>, onEnd: (outcome: Settled<T>) => 
   return running;
 }
 
-/**
- * The most waits that may end immediately one after another at one instant: a hundred times more than any program
- * needs.
- */
-const MOST_WAITS = 2_000_000;
+/** The cost of a wait. Waits that end at the instant at which they begin can go on for ever too. */
+const WAIT_STEPS = 3;
 
 class Running<T> implements Routine {
   done = false;
@@ -335,7 +338,7 @@ class Running<T> implements Routine {
   #held: Settled<unknown> | undefined;
   /** Errors that have not been thrown into the coroutine yet. */
   #pending: unknown[] = [];
-  readonly #budget = new Budget(MOST_WAITS);
+  readonly #account: Account = { instant: -1, steps: 0 };
   /** A coroutine stays in its own activity, whoever wakes it up. */
   #activity: unknown;
   #context: object | undefined;
@@ -350,14 +353,20 @@ class Running<T> implements Routine {
 
   /** Continues with the result of the last wait, up to the next wait that does not end immediately. */
   go(resumed: Settled<unknown>): void {
-    const { trace, context } = this.#clock;
+    const { trace, context, budget, now } = this.#clock;
+    const [account, outerAccount] = [this.#account, budget.account];
+    if (account.instant !== now) account.steps = 0;
+    account.instant = now;
+    budget.account = account;
     const outerContext = context.current;
     const outerActivity = trace?.current;
     context.current = this.#context;
+    context.onResume?.(this.#context);
     if (trace) trace.current = this.#activity;
     this.#go(resumed);
     this.#context = context.current;
     this.#activity = trace?.current;
+    budget.account = outerAccount;
     context.current = outerContext;
     if (trace) trace.current = outerActivity;
   }
@@ -384,7 +393,7 @@ class Running<T> implements Routine {
 
   #checked(): Settled<unknown> | undefined {
     try {
-      this.#budget.spend(this.#clock.now);
+      this.#clock.budget.spend(WAIT_STEPS);
       return undefined;
     } catch (error) {
       return { ok: false, error };

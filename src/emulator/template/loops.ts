@@ -39,7 +39,6 @@ export function rangeOver(
   let rounds = 0;
   for (const [key, each] of entries) {
     rounds++;
-    run.round();
     if (first) set(first, second ? key : each);
     if (second) set(second, each);
     if (run.within(each, steps) === 'break') break;

@@ -1,3 +1,4 @@
+import { bounded } from '../sim/index.ts';
 import { accepted, argument, nothing, type Part } from './arguments.ts';
 import { fieldOf } from './fields.ts';
 import { builtins, type Type } from './functions.ts';
@@ -109,7 +110,9 @@ export function functionCall(at: number, name: string): Part {
       if (name === 'and' || name === 'or') return values.at(-1);
       try {
         if (name === 'call') throw new Error(uncallable(rest[0]?.shown ?? textOf(piped), values[0]));
-        return call(...values);
+        const result = call(...values);
+        if (typeof result === 'string') run.spend(bounded(result).length >> 4);
+        return result;
       } catch (error) {
         run.reach({ at, shown: [part, ...rest].map((each) => each.shown).join(' ') });
         return run.fail(`error calling ${name}: ${(error as Error).message}`);

@@ -1,3 +1,4 @@
+import { textLength } from '../sim/index.ts';
 import { formatScientific } from '../text/numbers.ts';
 import { encodeUtf8 } from '../sim/utf8.ts';
 import { kindOf, plain } from './comparison.ts';
@@ -41,7 +42,7 @@ export function sprintf(format: string, values: readonly unknown[]): string {
 }
 
 function padded(text: string, width: number | undefined, flags: string, zeros: boolean): string {
-  const gap = Math.max(0, (width ?? 0) - [...text].length);
+  const gap = Math.max(0, textLength(width ?? 0) - [...text].length);
   if (flags.includes('-')) return text + ' '.repeat(gap);
   if (!flags.includes('0') || !zeros) return ' '.repeat(gap) + text;
   const [sign = ''] = /^[+-]?/.exec(text) ?? [];

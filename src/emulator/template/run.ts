@@ -1,3 +1,4 @@
+import { checkSteps, textLength } from '../sim/index.ts';
 import { encodeUtf8 } from '../sim/utf8.ts';
 import { TemplateError } from './error.ts';
 import type { Functions } from './functions.ts';
@@ -33,6 +34,7 @@ export type Leave = 'break' | 'continue' | undefined;
 export type TemplateStep = (run: Run) => Leave;
 
 export function perform(run: Run, steps: readonly TemplateStep[]): Leave {
+  run.spend(steps.length);
   for (const step of steps) {
     const leave = step(run);
     if (leave) return leave;
@@ -42,8 +44,8 @@ export function perform(run: Run, steps: readonly TemplateStep[]): Leave {
 
 /** Go allows 100,000, but only endless recursion reaches either limit. */
 const deepest = 500;
-/** The limit for the rounds of all loops together. The real client goes on until it runs out of memory. */
-const mostRounds = 1_000_000;
+/** The cost of a template's step, in the lab's steps. */
+const STEP = 4;
 
 /** One execution of a template: its output, the values of its variables, and its position. */
 export class Run {
@@ -59,7 +61,7 @@ export class Run {
   /** The part that was evaluated last. Errors name it, even if they are detected later. */
   #position: TemplatePosition = { at: 0, shown: '' };
   #depth = 0;
-  #rounds = 0;
+  #steps = 0;
 
   constructor(
     source: string,
@@ -115,8 +117,10 @@ export class Run {
     return leave;
   }
 
-  round(): void {
-    if (++this.#rounds > mostRounds) this.fail('out of memory');
+  /** Counts a block of steps. A template runs at one instant, and also outside coroutines, so it has its own count. */
+  spend(steps: number): void {
+    textLength(this.out.length);
+    checkSteps((this.#steps += STEP * (steps + 1)));
   }
 
   #set(variable: Variable): Variable {

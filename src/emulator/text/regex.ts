@@ -1,4 +1,4 @@
-import { Endless } from '../sim/index.ts';
+import { checkSteps, limits, OverLimit } from '../sim/index.ts';
 
 /*
  * Regular expressions from users. JavaScript's engine tries one way after the other, so `(a+)+$` takes practically
@@ -224,10 +224,23 @@ function repeat({ inner, min, max, lazy }: Node & { kind: 'repeat' }, ops: Op[])
   for (const fork of forks) fork[lazy ? 'first' : 'second'] = ops.length;
 }
 
+/** How many operations take as long as one of the lab's steps. */
+const OPS_PER_STEP = 8;
+
+/** A copy that has room for an index. */
+function grown(words: Uint32Array, index: number): Uint32Array<ArrayBuffer> {
+  if (index * words.BYTES_PER_ELEMENT > limits.memory) throw new OverLimit('memory');
+  const copy = new Uint32Array(2 * index);
+  copy.set(words);
+  return copy;
+}
+
 /** The slots of the first match at or after `from`: start and end of the whole, then of each group. */
 function find(ops: readonly Op[], text: string, from: number, sticky: boolean, points = false): number[] | undefined {
   const words = Math.ceil(ops.length / 32);
-  const seen: Uint32Array[] = [];
+  // A bit for each operation at each position.
+  let seen = new Uint32Array(8 * words);
+  let steps = 0;
   // With backreferences, the same position may succeed after other texts in their groups.
   const named = ops.flatMap((op) => (op.kind === 'again' ? [2 * op.group, 2 * op.group + 1] : []));
   const states = new Set<string>();
@@ -246,15 +259,17 @@ function find(ops: readonly Op[], text: string, from: number, sticky: boolean, p
       let [pc, at] = next;
       for (;;) {
         const op = ops[pc] as Op;
+        checkSteps(++steps / OPS_PER_STEP);
+        if (open.length > limits.steps) throw new OverLimit('memory');
         if (named.length === 0) {
-          const tried = (seen[at - from] ??= new Uint32Array(words));
-          const bit = 1 << (pc & 31);
-          if (((tried[pc >> 5] ?? 0) & bit) !== 0) break;
-          tried[pc >> 5] = (tried[pc >> 5] ?? 0) | bit;
+          const [word, bit] = [(at - from) * words + (pc >> 5), 1 << (pc & 31)];
+          if (word >= seen.length) seen = grown(seen, word);
+          if ((seen[word]! & bit) !== 0) break;
+          seen[word]! |= bit;
         } else if (op.kind === 'fork') {
           const state = [pc, at, ...named.map((slot) => slots[slot])].join();
           if (states.has(state)) break;
-          if (states.add(state).size > MOST_STATES) throw new Endless();
+          if (states.add(state).size > MOST_STATES) throw new OverLimit('steps');
         }
         if (op.kind === 'end') {
           slots[1] = at;
@@ -289,7 +304,7 @@ function find(ops: readonly Op[], text: string, from: number, sticky: boolean, p
 /**
  * A regular expression from a user. It gives the same results as `RegExp`, in a time that only grows with the length of
  * the text. Patterns with backreferences run in JavaScript's engine, unless they have nested repetitions: then a search
- * takes longer, and throws Endless past MOST_STATES.
+ * takes longer, and throws OverLimit past MOST_STATES.
  */
 export class TypedRegExp extends RegExp {
   #ops: readonly Op[] | undefined;

@@ -5,6 +5,7 @@ import { probeInSlices } from './pace.ts';
 import type { FromLab, LabHeader, Script, ToLab } from '../port.ts';
 import { QuestionQueue } from './question-queue.ts';
 import { Run } from './run.ts';
+import { reportSuspects } from './suspects.ts';
 import { WatchedScripts } from './watched-scripts.ts';
 
 /** Inputs of a set-up that leave a stopped clock stopped. At full speed, it would run on until the next message. */
@@ -233,6 +234,7 @@ export class LabSession {
         else this.checkpoints?.drop(failed);
       },
     );
+    reportSuspects(run.lab, (suspect) => run === this.#run && this.#send({ type: 'suspect', suspect }));
     run.lab.output.subscribe((message) => {
       if (message.type !== 'exec.done' || run !== this.#run) return;
       if (message.id === this.#runningExec) this.#runningExec = undefined;

@@ -42,7 +42,11 @@ export function startSession(post: Post, prefetch: () => Promise<void>): LabSess
 /** Posts all messages of a task together. A replay has thousands, and each post is a task for the page. */
 function inBatches(post: Post): (message: FromLab) => void {
   const outbox: FromLab[] = [];
+  const flush = (): void => {
+    if (outbox.length > 0) post(outbox.splice(0));
+  };
   return (message) => {
-    if (outbox.push(message) === 1) queueMicrotask(() => post(outbox.splice(0)));
+    if (outbox.push(message) === 1) queueMicrotask(flush);
+    if (message.type === 'suspect') flush();
   };
 }

@@ -1,3 +1,4 @@
+import { crashNotesFor } from './crash-notes.ts';
 import { signal } from '@preact/signals';
 import type { ComponentType } from 'preact';
 import { CommandQueue } from './terminal/command-queue.ts';
@@ -108,7 +109,7 @@ export class LabPage {
   #isOpen = false;
 
   constructor({ locale, lesson, setup = [], progress, capabilities, diagram, focus, ...options }: LabPageOptions) {
-    const lab = (this.lab = new LabController(options));
+    const lab = (this.lab = new LabController({ ...options, crashNotes: crashNotesFor(options.name) }));
     const t = (): Messages => this.t;
     this.locale = locale;
     this.store = options.store;

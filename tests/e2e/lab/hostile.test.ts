@@ -47,9 +47,10 @@ test('a megabyte of output does not freeze the page', { tag: '@full' }, async ()
   expect(await terminal.rows()).toContain('150000');
 });
 
-// This is the last test, because nothing ends a fork bomb.
-test('a fork bomb does not freeze the page', { tag: '@full' }, async () => {
+test('a fork bomb ends with one line, and the next command answers', { tag: '@full' }, async () => {
   const terminal = await lesson();
   await terminal.start('b() { b | b & }; b');
-  await expectUsablePage(terminal);
+  await expect.poll(() => terminal.text()).toContain('it starts too many processes');
+  await terminal.press('Enter');
+  expect(await terminal.output('echo alive')).toBe('alive');
 });

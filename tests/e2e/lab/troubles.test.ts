@@ -128,6 +128,24 @@ test('after a crash of the emulator the lab goes back to before the last command
   expect(await manager.output('cat note')).toBe('kept');
 });
 
+test('a lab that froze its page is not replayed until the learner has chosen', { tag: '@full' }, async ({ page }) => {
+  const manager = await openLesson(page);
+  await manager.enter();
+  await manager.run('echo kept > note');
+  await manager.run('rm note');
+  // A page that freezes or crashes doesn't hear that it's closing.
+  await page.addInitScript(() => addEventListener('pagehide', (event) => event.stopImmediatePropagation()));
+  await page.reload();
+  await manager.expectPrompt();
+  await page.reload();
+  const alert = page.getByRole('alert');
+  await expect(alert).toContainText(en.pageDied);
+  await alert.getByRole('button', { name: fill(en.backBefore, { what: 'rm note' }) }).click();
+  await expect(alert).toHaveCount(0);
+  await manager.enter();
+  expect(await manager.output('cat note')).toBe('kept');
+});
+
 interface Emulator {
   /** Holds back the emulator's messages, as a command does that keeps it busy. */
   silence: () => Promise<void>;

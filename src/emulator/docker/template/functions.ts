@@ -1,3 +1,4 @@
+import { textLength } from '../../sim/index.ts';
 import { decodeUtf8, encodeUtf8 } from '../../sim/utf8.ts';
 import { kindOf } from '../../template/comparison.ts';
 import { builtins, text, type Fn, type Functions } from '../../template/functions.ts';
@@ -7,7 +8,7 @@ import { compactJson } from '../format/json.ts';
 
 const spaces = (count: unknown): string => {
   if (Number(bare(count)) < 0) throw new Error('strings: negative Repeat count');
-  return ' '.repeat(Number(bare(count)));
+  return ' '.repeat(textLength(Number(bare(count))));
 };
 
 /** Converts each letter on its own. Letters whose capital form has two letters, such as `ß`, stay as they are. */

@@ -121,7 +121,10 @@ function goName(type: string): string {
 function base64(value: unknown, at: At): string {
   if (typeof value !== 'string') throw mismatch(at, kindOf(value), '[]uint8');
   const plain = value.replace(/[\r\n]/g, '');
-  const wrong = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?/.exec(plain)?.[0].length ?? 0;
+  // A repeated group in a regular expression would overflow the stack on megabytes.
+  const digits = plain.search(/[^A-Za-z0-9+/]|$/);
+  const whole = digits - (digits % 4);
+  const wrong = whole + (/^(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)/.test(plain.slice(whole)) ? 4 : 0);
   if (wrong === plain.length) return plain;
   const bad = plain.slice(wrong).search(/[^A-Za-z0-9+/]/);
   throw new ApiError(

@@ -44,6 +44,12 @@ export function createContainer(
   { task, read }: { task?: ContainerTask; read?: MountReader } = {},
 ): Container {
   for (const problem of limitProblems(body.HostConfig ?? {}, daemon.host.cpus)) throw new ApiError(400, problem);
+  const { maxTasks, maxPorts } = daemon.clock.budget;
+  const { PublishAllPorts, PortBindings } = body.HostConfig ?? {};
+  if (!task && Object.keys({ ...PortBindings, ...(PublishAllPorts && body.ExposedPorts) }).length > maxPorts)
+    throw new ApiError(400, `more than ${maxPorts} ports of a container are not emulated by Swarmbox`);
+  if (!task && daemon.containers.all.filter((other) => !other.task).length >= maxTasks)
+    throw new ApiError(400, `more than ${maxTasks} containers on a host are not emulated by Swarmbox`);
   const image = daemon.images.get(body.Image);
   const id = daemon.chance.hex('container', daemon.host.name);
   const chosen = chooseName(daemon, name);

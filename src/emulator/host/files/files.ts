@@ -25,6 +25,9 @@ type WriteOptions = NonNullable<Parameters<FileSystem['writeFile']>[2]>;
 /** The bit with which a directory passes its group on to new files, and itself to new directories. */
 export const SETGID = 0o2000;
 
+/** The cost of resolving a short path. */
+const LOOKUP_STEPS = 2;
+
 /** The file system of one space: a tree with mounts. */
 export class Files implements FileSystem {
   readonly disk: Disk;
@@ -48,7 +51,7 @@ export class Files implements FileSystem {
   }
 
   #walk(path: string, followLast: boolean): ResolvedPath | undefined {
-    this.disk.spend();
+    this.disk.clock.budget.spend(LOOKUP_STEPS + (path.length >> 3));
     return walk(path, followLast, this.#mounts[0] as MountEntry, this.#covers);
   }
 
@@ -105,6 +108,7 @@ export class Files implements FileSystem {
     if (store) return store(content);
     const node = this.writable(path, options);
     const whole = options.append ? node.content + content : content;
+    this.disk.allow(spot.mount.tree, node.content.length, whole.length);
     const room = roomFor(spot.mount, node, whole.length);
     node.content = whole.slice(0, room);
     node.mtime = node.ctime = this.disk.now;

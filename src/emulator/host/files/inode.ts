@@ -1,5 +1,6 @@
 import type { HttpHandler } from '../../net/index.ts';
-import { Budget, utf8Length, type Clock, type Micros } from '../../sim/index.ts';
+import { limits, mebibytes, utf8Length, type Clock, type Micros } from '../../sim/index.ts';
+import { Errno } from '../errno.ts';
 import type { FileKind, Generated, LockKind, OpenFile, Stat, Tree } from './file-types.ts';
 import type { Program } from '../types.ts';
 
@@ -54,9 +55,6 @@ const MODES: Record<Body['kind'], number> = {
   socket: 0o660,
 };
 
-/** The most paths that may be looked up at one instant. */
-const MOST_LOOKUPS = 5_000_000;
-
 /** The bytes of a new disk, and what the system and the images of a new machine take of them. */
 const SIZE = 20 * 1024 ** 3;
 export const USED = 3_412_480 * 1024;
@@ -74,7 +72,8 @@ export class Disk {
   #filled = false;
   readonly clock: Clock;
   #last = 2;
-  readonly #budget = new Budget(MOST_LOOKUPS);
+  /** Characters that files have grown by since a tree was last found to be small enough. */
+  #grown = 0;
 
   constructor(clock: Clock) {
     this.clock = clock;
@@ -95,9 +94,14 @@ export class Disk {
     if (!full && this.full) this.size += SIZE;
   }
 
-  /** Counts a look-up. Throws Endless after too many. */
-  spend(): void {
-    this.#budget.spend(this.now);
+  /** Called before a file of a tree changes its length. Throws ENOSPC if that takes too much of the browser's memory. */
+  allow(tree: Tree, from: number, to: number): void {
+    if (to <= from || to <= BLOCK) return;
+    if (to > limits.characters) throw new Errno('ENOSPC', `Swarmbox limits files to ${mebibytes(limits.characters)}`);
+    if ((this.#grown += to - from) < limits.disk / 8) return;
+    if (sizeBelow(rootOf(tree)) + to - from > limits.disk)
+      throw new Errno('ENOSPC', `Swarmbox limits the files of a file system to ${mebibytes(limits.disk)}`);
+    this.#grown = 0;
   }
 
   make<B extends Body>(body: B, mode = MODES[body.kind], uid = 0, gid = 0): Attributes & B {
@@ -108,6 +112,13 @@ export class Disk {
   directory(mode?: number): Directory {
     return this.make({ kind: 'directory', entries: new Map() }, mode);
   }
+}
+
+/** The total length of the files in and below an inode. @param size converts each file's length to another unit */
+export function sizeBelow(node: Inode, size = (length: number): number => length): number {
+  if (node.kind === 'file') return size(node.content.length);
+  if (node.kind !== 'directory') return 0;
+  return [...node.entries.values()].reduce((sum, child) => sum + sizeBelow(child, size), 0);
 }
 
 /** A directory whose entries are created when they are first needed. */

@@ -67,9 +67,6 @@ export const closedFile: OpenFile = {
   close: () => undefined,
 };
 
-/** Most characters in a file, to protect the browser's memory from programs that append to their own input. */
-const FILE_LIMIT = 16_777_216;
-
 /** An open regular file with its offset, which all duplicated handles share. */
 class FileStream implements Stream {
   readonly kind = 'file';
@@ -108,7 +105,7 @@ class FileStream implements Stream {
     if (!this.#mayWrite || node.kind !== 'file') throw new Errno('EBADF');
     const at = this.#append ? node.content.length : this.#at;
     if (this.#disk.full && this.#mount.type !== 'tmpfs') throw new Errno('ENOSPC');
-    if (at + data.length > FILE_LIMIT) throw new Errno('ENOSPC', 'Swarmbox limits files to 16 MiB');
+    this.#disk.allow(this.#mount.tree, node.content.length, at + data.length);
     const fitting = data.slice(0, Math.max(0, roomFor(this.#mount, node, at + data.length) - at));
     const before = at === node.content.length ? node.content : node.content.slice(0, at).padEnd(at, '\0');
     node.content = before + fitting + node.content.slice(at + fitting.length);

@@ -1,4 +1,4 @@
-import { rootOf, type Inode } from './inode.ts';
+import { rootOf, sizeBelow, type Inode } from './inode.ts';
 import type { MountEntry } from './file-types.ts';
 
 /** Bytes of a page of memory: the files of a tmpfs take whole pages. */
@@ -6,10 +6,7 @@ export const PAGE = 4096;
 
 const pagesFor = (length: number): number => Math.ceil(length / PAGE);
 
-function pagesBelow(node: Inode): number {
-  if (node.kind === 'file') return pagesFor(node.content.length);
-  return node.kind === 'directory' ? [...node.entries.values()].reduce((sum, child) => sum + pagesBelow(child), 0) : 0;
-}
+const pagesBelow = (node: Inode): number => sizeBelow(node, pagesFor);
 
 /** The bytes that a tmpfs may hold; undefined for other mounts, and for a tmpfs without a `size` option. */
 export function tmpfsSize({ type, options = '' }: MountEntry): number | undefined {

@@ -1,6 +1,8 @@
 import type { Certified, Connection, Echo, HttpHandler, HttpRequest, HttpResponse } from '../../net/index.ts';
 import {
+  limits,
   LongText,
+  OverLimit,
   run,
   sleep,
   wait,
@@ -25,8 +27,8 @@ import type { OpenFile, Terminal } from '../files/file-types.ts';
 import type { ExitStatus, FileSystem, Host, Process, Program, SpawnOptions, User } from '../types.ts';
 import { logOutOfMemory } from '../kernel/kernel-log.ts';
 
-/** The most characters that a process may hold, whatever the memory of its host: four times the largest file. */
-const MOST_TEXT = 2 ** 26;
+/** On a host with more processes than `crowd`, each command may only have `few`. Many containers can run the same fork bomb. */
+const BUSY_HOST = { crowd: 2 * limits.processes, few: 32 };
 
 /** The initial state of a process. */
 export interface NewProcess {
@@ -83,6 +85,9 @@ export class LinuxProcess implements Process, Owner {
   #files = new Map<number, OpenFile>();
   #exit: ExitStatus | undefined;
   #threads = new Set<Routine>();
+  /** The processes of the command that has started this one, and those of the command that its children belong to. */
+  readonly #siblings: Set<LinuxProcess> | undefined;
+  #command: Set<LinuxProcess>;
   held = 0;
   computed = 0;
   #debt: Micros = 0;
@@ -94,6 +99,8 @@ export class LinuxProcess implements Process, Owner {
     const { space, parent } = start;
     this.space = space;
     this.parent = parent;
+    this.#siblings = parent ? parent.#command.add(this) : undefined;
+    this.#command = this.#siblings ?? new Set();
     this.pid = start.pid;
     this.hostPid = start.hostPid;
     this.pgid = start.pgid;
@@ -199,7 +206,7 @@ export class LinuxProcess implements Process, Owner {
 
   *hold(length: number): Co<void> {
     yield* this.growTo(length);
-    if (length > MOST_TEXT) yield* this.#starve();
+    if (length > limits.memory) yield* this.#starve();
   }
 
   *growTo(bytes: number): Co<void> {
@@ -224,7 +231,17 @@ export class LinuxProcess implements Process, Owner {
     return which(name, this.#caller());
   }
 
+  beginCommand(): void {
+    this.#command = new Set();
+  }
+
   spawn(options: SpawnOptions): LinuxProcess {
+    const isBusy = this.host.root.processes.size > BUSY_HOST.crowd;
+    if (this.#command.size >= (isBusy ? BUSY_HOST.few : limits.processes)) {
+      // If only this fork failed, the other processes of a fork bomb would keep it going.
+      for (const other of this.#command) if (other !== this) other.finish(statusAfter('SIGKILL'));
+      throw new OverLimit('processes');
+    }
     const caller = this.#caller(options);
     const { program, argv } = options.program
       ? { program: options.program, argv: options.argv }
@@ -359,6 +376,7 @@ export class LinuxProcess implements Process, Owner {
   }
 
   #drop(): void {
+    this.#siblings?.delete(this);
     this.#routine.kill();
     for (const thread of this.#threads) thread.kill();
   }

@@ -1,4 +1,4 @@
-import { second, type Co } from '../../sim/index.ts';
+import { second, textLength, type Co } from '../../sim/index.ts';
 import { TypedRegExp } from '../../text/regex.ts';
 import { strftime } from '../../text/strftime.ts';
 import { Failure } from '../shared/options.ts';
@@ -36,7 +36,7 @@ function* substitute(call: Call): Co<Value> {
   const result = awk.state
     .text(yield* awk.evaluate(target))
     .replace(new TypedRegExp(regex.source, name === 'gsub' ? 'g' : ''), (whole) => {
-      count++;
+      textLength(++count * replacement.length);
       return replacement.replace(/\\\\&|\\&|&/g, (m) => (m === '&' ? whole : '&'));
     });
   if (count > 0) yield* awk.assign(target, result);
@@ -62,7 +62,7 @@ const builtins: Readonly<Record<string, Builtin>> = {
     const [, into, by] = args;
     if (into?.t !== 'var') throw new Failure('split: second argument must be an array', 2);
     const separator = by?.t === 'regex' ? by.source : by ? yield* text(2) : state.textOf('FS');
-    const parts = state.split(whole, separator);
+    const parts = state.heap.count(state.split(whole, separator));
     const table = state.array(into.name);
     table.clear();
     parts.forEach((part, i) => table.set(String(i + 1), { input: part }));

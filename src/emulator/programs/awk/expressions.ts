@@ -1,4 +1,4 @@
-import type { Co } from '../../sim/index.ts';
+import { bounded, type Co } from '../../sim/index.ts';
 import { Failure } from '../shared/options.ts';
 import { callBuiltin } from './builtins.ts';
 import type { Expr } from './parser.ts';
@@ -54,7 +54,7 @@ export function* evaluate(awk: Runtime, e: Expr): Co<Value> {
     case 'getline':
       return yield* getline(awk, e);
     case 'call':
-      return e.user ? yield* callFunction(awk, e) : yield* callBuiltin(awk, e);
+      return e.user ? yield* callFunction(awk, e) : state.heap.count(yield* callBuiltin(awk, e));
   }
 }
 
@@ -62,7 +62,7 @@ export function* evaluate(awk: Runtime, e: Expr): Co<Value> {
 export function* keyOf(awk: Runtime, keys: readonly Expr[]): Co<string> {
   const parts: string[] = [];
   for (const key of keys) parts.push(awk.state.text(yield* evaluate(awk, key)));
-  return parts.join(awk.state.textOf('SUBSEP'));
+  return awk.state.heap.count(parts.join(awk.state.textOf('SUBSEP')));
 }
 
 /** Sets a variable, an array's item or a field. */
@@ -86,7 +86,7 @@ function* binary(awk: Runtime, e: Expr & { t: 'binary' }): Co<Value> {
     return Number(regex.test(state.text(left)) === (e.op === '~'));
   }
   const right = yield* evaluate(awk, e.b);
-  if (e.op === 'concat') return state.text(left) + state.text(right);
+  if (e.op === 'concat') return bounded(state.text(left) + state.text(right));
   if (!/^[<>=!]/.test(e.op)) return calculate(e.op, toNumber(left), toNumber(right));
   const numeric =
     (isNumber(left) || left === '') && (isNumber(right) || right === '') && !(left === '' && right === '');

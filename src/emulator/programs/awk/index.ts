@@ -20,7 +20,7 @@ export const main = program(function* (self) {
     return 2;
   }
   const { rules, functions } = parseAwk(source);
-  const state = new State(self.env);
+  const state = new State(self);
   const separator = options.value('F');
   if (separator !== undefined) state.set('FS', separator === 't' ? '\t' : unescape(separator).text);
   for (const assignment of options.values('v')) {

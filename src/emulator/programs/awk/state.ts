@@ -1,3 +1,5 @@
+import type { Process } from '../../host/index.ts';
+import { bounded, Heap, listLength } from '../../sim/index.ts';
 import { printf } from '../../bash/printf.ts';
 import { formatGeneral } from '../../text/numbers.ts';
 import { TypedRegExp } from '../../text/regex.ts';
@@ -13,6 +15,7 @@ const DEEPEST = 400;
 
 /** The state of a running program: its variables and arrays, and the current record with its fields. */
 export class State {
+  readonly heap: Heap;
   readonly #globals: Scope;
   /** The parameters of the present calls of functions, the innermost last. */
   readonly #locals: Scope[] = [];
@@ -20,7 +23,8 @@ export class State {
   #fields: string[] = [''];
   readonly #regexes = new Map<string, RegExp>();
 
-  constructor(environment: ReadonlyMap<string, string>) {
+  constructor(self: Process) {
+    this.heap = new Heap(self, () => [this.#globals, this.#locals]);
     this.#globals = new Map<string, Value | Table>(
       Object.entries({
         NR: 0,
@@ -38,7 +42,7 @@ export class State {
         FILENAME: '',
       }),
     );
-    this.#globals.set('ENVIRON', new Map([...environment].map(([name, value]) => [name, { input: value }])));
+    this.#globals.set('ENVIRON', new Map([...self.env].map(([name, value]) => [name, { input: value }])));
   }
 
   /** The value or array of a name; undefined if it was never used. */
@@ -117,7 +121,7 @@ export class State {
   }
 
   set record(text: string) {
-    this.#fields = [text, ...this.split(text, this.textOf('FS'))];
+    this.#fields = [text, ...bounded(this.split(text, this.textOf('FS')))];
     this.#globals.set('NF', this.#fields.length - 1);
   }
 
@@ -131,6 +135,7 @@ export class State {
       this.record = text;
       return;
     }
+    listLength(n);
     while (this.#fields.length <= n) this.#fields.push('');
     this.#fields[n] = text;
     this.#globals.set('NF', this.#fields.length - 1);
@@ -145,12 +150,13 @@ export class State {
         .trim()
         .split(/\s+/)
         .filter((word) => word !== '');
-    if (separator === '') return [...text];
+    if (separator === '') return bounded([...text]);
     if (separator.length === 1 && separator !== '\\') return text.split(separator);
     return text.split(new TypedRegExp(this.regex(separator).source.replace(/\((?!\?)/g, '(?:')));
   }
 
   #resize(count: number): void {
+    listLength(count);
     while (this.#fields.length - 1 < count) this.#fields.push('');
     this.#fields.length = count + 1;
     this.#rebuild();

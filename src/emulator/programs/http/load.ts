@@ -1,5 +1,5 @@
 import { utf8Length, type Process } from '../../host/index.ts';
-import { Channel, type Co, type Micros } from '../../sim/index.ts';
+import { Channel, limits, listLength, OverLimit, type Co, type Micros } from '../../sim/index.ts';
 import { headOf } from '../../text/http.ts';
 import { sendRequest, type Address, type Answer } from './client.ts';
 
@@ -53,6 +53,7 @@ export function* sendAll(
     done.push(undefined);
   }
   const workers = Math.min(together, requests);
+  if (workers > limits.requests) throw new OverLimit('requests');
   const ends = Array.from({ length: workers }, () => self.thread(shooter()));
   const shots: Result[] = [];
   try {
@@ -60,7 +61,7 @@ export function* sendAll(
       const shot = yield* done.receive();
       if (!shot) working--;
       else {
-        shots.push(shot);
+        listLength(shots.push(shot));
         if (!(yield* tell(shots))) break;
       }
     }

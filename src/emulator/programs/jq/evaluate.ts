@@ -1,6 +1,8 @@
+import { checkSteps, type Budget } from '../../sim/index.ts';
 import { Failure } from '../shared/options.ts';
 import type { Filter, Pattern } from './parser.ts';
 import { deletePaths, get, getPath, setPath, type PathSegment } from './paths.ts';
+import type { Sizes } from './sizes.ts';
 import { compare, isArray, isObject, JqError, operations, truthy, typeOf, type Json } from './values.ts';
 
 /** A value and its path in the input; undefined if it was computed. */
@@ -27,6 +29,8 @@ export interface Scope {
   /** By name and number of arguments: `map/1`. */
   readonly functions: ReadonlyMap<string, Closure | Run>;
   readonly natives: Readonly<Record<string, Native>>;
+  readonly budget: Budget;
+  readonly sizes: Sizes;
 }
 
 export const made = (value: Json): Found => ({ value, path: undefined });
@@ -37,7 +41,12 @@ const pathOf = ({ value, path }: Found): readonly PathSegment[] => {
 };
 
 /** The paths of a filter's results in the input. */
-export const pathsOf = (run: Run, value: Json): (readonly PathSegment[])[] => [...run({ value, path: [] })].map(pathOf);
+export function pathsOf(run: Run, value: Json): (readonly PathSegment[])[] {
+  const paths = Array.from(run({ value, path: [] }), pathOf);
+  // Changing a value at one path copies its containers, which may have an item for each of the other paths.
+  checkSteps(paths.length ** 2 / 100);
+  return paths;
+}
 
 export const into = ({ value, path }: Found, step: Json | PathSegment): Found => ({
   value: get(value, step),
@@ -87,6 +96,15 @@ function* bind(pattern: Pattern, value: Json, scope: Scope): Iterable<Scope> {
 
 /** Runs a filter on a value (models jq's language, see its manual). Throws JqError, and Failure for unknown names. */
 export function* evaluate(filter: Filter, input: Found, scope: Scope): Iterable<Found> {
+  scope.budget.spend(2);
+  for (const found of resultsOf(filter, input, scope)) {
+    scope.budget.spend(2);
+    scope.sizes.count(found.value);
+    yield found;
+  }
+}
+
+function* resultsOf(filter: Filter, input: Found, scope: Scope): Iterable<Found> {
   const run = (of: Filter, on = input): Iterable<Found> => evaluate(of, on, scope);
   switch (filter.is) {
     case 'identity':
@@ -145,7 +163,7 @@ export function* evaluate(filter: Filter, input: Found, scope: Scope): Iterable<
       }
       return;
     case 'array':
-      yield made(filter.of ? [...run(filter.of)].map(({ value }) => value) : []);
+      yield made(filter.of ? Array.from(run(filter.of), ({ value }) => value) : []);
       return;
     case 'object':
       yield* objects(filter.entries, input, scope);

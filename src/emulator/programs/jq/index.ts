@@ -5,6 +5,7 @@ import { evaluate, made, type Native, type Scope } from './evaluate.ts';
 import { functions } from './functions/index.ts';
 import { parse } from './parser.ts';
 import { print, type Style } from './print.ts';
+import { Sizes } from './sizes.ts';
 import { JqError, truthy, type Json } from './values.ts';
 
 interface Call {
@@ -119,7 +120,14 @@ function scopeOf(self: Process, variables: ReadonlyMap<string, Json>, rest: Json
       for (let next = rest.shift(); next !== undefined; next = rest.shift()) yield made(next);
     },
   };
-  return { variables: new Map([...variables, ['$ENV', env]]), functions: new Map(), natives: { ...functions, ...own } };
+  const { budget } = self.clock;
+  return {
+    variables: new Map([...variables, ['$ENV', env]]),
+    functions: new Map(),
+    natives: { ...functions, ...own },
+    budget,
+    sizes: new Sizes(budget),
+  };
 }
 
 /** Adds the program to the message of an error in it. */

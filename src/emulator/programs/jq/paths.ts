@@ -1,3 +1,4 @@
+import { listLength } from '../../sim/index.ts';
 import { described, isArray, isObject, JqError, typeOf, type Json } from './values.ts';
 
 /** A step into a value: a key, a position, or a part of an array. */
@@ -49,6 +50,7 @@ export function setPath(of: Json, path: readonly PathSegment[], value: Json): Js
   const list = [...((of ?? []) as readonly Json[])];
   const at = step < 0 ? step + list.length : step;
   if (at < 0) throw new JqError('Out of bounds negative array index');
+  listLength(at);
   while (list.length < at) list.push(null);
   list[at] = inner;
   return list;

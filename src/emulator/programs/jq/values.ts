@@ -1,3 +1,5 @@
+import { checkSteps } from '../../sim/index.ts';
+
 /* JSON values with jq's rules. */
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
@@ -106,8 +108,9 @@ export const operations: Readonly<Record<string, Operation>> = {
   },
   '-': (a, b) => {
     if (typeof a === 'number' && typeof b === 'number') return a - b;
-    if (isArray(a) && isArray(b)) return a.filter((each) => !b.some((other) => compare(each, other) === 0));
-    throw cannot(a, b, 'subtracted');
+    if (!isArray(a) || !isArray(b)) throw cannot(a, b, 'subtracted');
+    checkSteps((a.length * b.length) / 4);
+    return a.filter((each) => !b.some((other) => compare(each, other) === 0));
   },
   '*': (a, b) => {
     if (typeof a === 'number' && typeof b === 'number') return a * b;

@@ -1,6 +1,6 @@
 import type { Process } from '../../host/index.ts';
 import { sha256 } from '../../sim/digest.ts';
-import { second, type Co } from '../../sim/index.ts';
+import { listLength, second, type Co } from '../../sim/index.ts';
 import { encodeUtf8 } from '../../sim/utf8.ts';
 import { encodeBase64 } from '../../text/base64.ts';
 import { Failure, oneOf, program, readOptions } from '../shared/options.ts';
@@ -24,7 +24,7 @@ const rand: Command = function* (self, words) {
   const flags = yield* readOptions(self, 'out= hex base64', syntaxOf('rand', words));
   const count = Number(flags.operands[0]);
   if (!(count > 0)) throw new Failure('Extra arguments given.');
-  const hex = randomDigits(self, count);
+  const hex = randomDigits(self, listLength(count));
   const text = flags.has('hex')
     ? `${hex}\n`
     : flags.has('base64')

@@ -1,3 +1,5 @@
+import { checkSteps } from '../../sim/index.ts';
+
 /* bcrypt (Provos and Mazières 1999), as `htpasswd -B` writes and registries read it. */
 
 const DIGITS = './ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
@@ -79,6 +81,7 @@ export function bcrypt(password: Uint8Array, setting: string): string {
   const salted = words(decode(salt), 4);
   const cipher = new Blowfish();
   cipher.expand(key, salted);
+  checkSteps(256 * 2 ** Number(cost));
   for (let n = 2 ** Number(cost); n > 0; n--) {
     cipher.expand(key);
     cipher.expand(salted);

@@ -1,3 +1,4 @@
+import { listLength } from '../../sim/index.ts';
 import { Errno } from '../../host/index.ts';
 import { formatted } from './format.ts';
 import { integerOf, isInteger } from './integers.ts';
@@ -43,6 +44,12 @@ const float = (value: Value): Value => {
   const n = numberOf(value) ?? (textOf(value).trim() === '' ? NaN : Number(textOf(value)));
   return Number.isNaN(n) ? raise('ValueError', `could not convert string to float: ${shown(value)}`) : new Float(n);
 };
+
+export function* range([a = 0, b, step = 1]: readonly Value[]): Generator<number> {
+  const [from, to, by] = b === undefined ? [0, Number(a), 1] : [Number(a), Number(b), Number(step)];
+  if (by === 0) raise('ValueError', 'range() arg 3 must not be zero');
+  for (let n = from; by > 0 ? n < to : n > to; n += by) yield n;
+}
 
 /** The smallest or the largest of the arguments, or of a list. */
 const best = (sign: number): Call =>
@@ -134,10 +141,7 @@ const functions: Readonly<Record<string, Call>> = {
     return new Dict([...pairs, ...Object.entries(named).map(([key, value]): [Value, Value] => [key, value ?? null])]);
   },
   len: ([value = '']) => (typeof value === 'string' ? [...value].length : itemsOf(value).length),
-  range: ([a = 0, b, step = 1]) => {
-    const [from, to, by] = b === undefined ? [0, Number(a), 1] : [Number(a), Number(b), Number(step)];
-    return Array.from({ length: Math.max(0, Math.ceil((to - from) / by)) }, (_, i) => from + i * by);
-  },
+  range: (args) => Array.from(range(args), (n, i) => (listLength(i), n)),
   enumerate: ([items = [], start = 0]) => itemsOf(items).map((item, i) => new Tuple([i + Number(start), item])),
   zip: (lists) => {
     const all = lists.map(itemsOf);

@@ -1,4 +1,4 @@
-import type { Co } from '../../sim/index.ts';
+import { listLength, type Co } from '../../sim/index.ts';
 import { formatted, percent } from './format.ts';
 import { exactly } from './integers.ts';
 import { Unsupported, type Clause, type Node, type Parameter } from './syntax.ts';
@@ -43,7 +43,7 @@ export function* evaluate(py: Interpreter, node: Node, scope: Scope): Co<Value> 
           const plain = part.conversion === 'r' ? shown(found) : found instanceof Thing ? yield* py.text(found) : found;
           text += formatted(plain, part.format);
         }
-      return text;
+      return yield* py.count(text);
     }
     case 'name': {
       const found = scope.get(node.name);
@@ -79,7 +79,7 @@ export function* evaluate(py: Interpreter, node: Node, scope: Scope): Co<Value> 
       return of instanceof Float ? new Float(result) : result;
     }
     case 'binary':
-      return operate(node.op, yield* value(node.left), yield* value(node.right));
+      return yield* py.count(operate(node.op, yield* value(node.left), yield* value(node.right)));
     case 'logic': {
       const left = yield* value(node.left);
       return truth(left) === (node.op === 'or') ? left : yield* value(node.right);
@@ -100,7 +100,7 @@ export function* evaluate(py: Interpreter, node: Node, scope: Scope): Co<Value> 
       if (node.at.k !== 'slice') return itemAt(of, yield* value(node.at));
       const ends: (number | undefined)[] = [];
       for (const end of node.at.ends) ends.push(end && numberOf(yield* value(end)));
-      return slice(of, ends);
+      return yield* py.count(slice(of, ends));
     }
     case 'slice':
       throw new Unsupported('slice');
@@ -129,10 +129,11 @@ export function* evaluate(py: Interpreter, node: Node, scope: Scope): Co<Value> 
       );
     case 'comprehension': {
       const found: [Value, Value][] = [];
-      yield* each(py, node.clauses, new Scope(scope), function* (inner) {
+      const filling = each(py, node.clauses, new Scope(scope), function* (inner) {
         const key = node.key ? yield* evaluate(py, node.key, inner) : null;
-        found.push([key, yield* evaluate(py, node.value, inner)]);
+        listLength(found.push([key, yield* evaluate(py, node.value, inner)]));
       });
+      yield* py.keeping(found, filling);
       if (node.make === 'dict') return new Dict(found);
       const items = found.map(([, item]) => item);
       return node.make === 'list'
@@ -233,7 +234,7 @@ export function operate(op: string, a: Value, b: Value): Value {
     const [of, times] = y === undefined ? [b, x ?? 0] : [a, y];
     if (typeof of === 'string') return of.repeat(Math.max(0, times));
     if (Array.isArray(of))
-      return Array.from({ length: Math.max(0, times) * of.length }, (_, i) => of[i % of.length] as Value);
+      return Array.from({ length: listLength(Math.max(0, times) * of.length) }, (_, i) => of[i % of.length] as Value);
   }
   if (op === '+') {
     if (typeof a === 'string' && typeof b === 'string') return a + b;

@@ -1,6 +1,7 @@
+import { builtins, range } from './builtins.ts';
 import type { Co } from '../../sim/index.ts';
 import { assign, operate, usual } from './evaluate.ts';
-import { Unsupported, type Block, type Statement } from './syntax.ts';
+import { Unsupported, type Block, type Node, type Statement } from './syntax.ts';
 import {
   Class,
   Dict,
@@ -52,7 +53,7 @@ function* run(py: Interpreter, statement: Statement, scope: Scope): Co<BlockExit
     case 'augment': {
       const old = yield* py.evaluate(statement.target, scope);
       const by = yield* py.evaluate(statement.value, scope);
-      yield* assign(py, statement.target, operate(statement.op, old, by), scope);
+      yield* assign(py, statement.target, yield* py.count(operate(statement.op, old, by)), scope);
       return undefined;
     }
     case 'global':
@@ -90,7 +91,8 @@ function* run(py: Interpreter, statement: Statement, scope: Scope): Co<BlockExit
       }
       return yield* py.execute(statement.otherwise, scope);
     case 'for':
-      for (const item of itemsOf(yield* py.evaluate(statement.of, scope))) {
+      for (const item of yield* loopItems(py, statement.of, scope)) {
+        yield* py.step();
         yield* assign(py, statement.target, item, scope);
         const outcome = yield* py.execute(statement.body, scope);
         if (outcome === 'break') return undefined;
@@ -195,4 +197,17 @@ function* within(py: Interpreter, { items, body }: Extract<Statement, { s: 'with
   }
   if (failure) throw failure;
   return outcome;
+}
+
+/** What a `for` loop goes through. A `range` is a list elsewhere, but here it may have any length. */
+function* loopItems(py: Interpreter, node: Node, scope: Scope): Co<Iterable<Value>> {
+  const isRange =
+    node.k === 'call' &&
+    node.of.k === 'name' &&
+    scope.get(node.of.name) === builtins.get('range') &&
+    node.args.every(({ star }) => !star);
+  if (!isRange) return itemsOf(yield* py.evaluate(node, scope));
+  const args: Value[] = [];
+  for (const { value } of node.args) args.push(yield* py.evaluate(value, scope));
+  return range(args);
 }

@@ -36,5 +36,7 @@ export const isInteger = (value: unknown): value is number | bigint =>
 export function exactly(op: string, a: unknown, b: unknown): number | bigint | undefined {
   if (!isInteger(a) || !isInteger(b) || (b < 0 && /^(\*\*|<<|>>)$/.test(op))) return undefined;
   const result = operations[op]?.(BigInt(a), BigInt(b));
+  if (result !== undefined && op === '*' && BigInt.asIntN(2 * MOST_BITS, result) !== result)
+    throw new Unsupported('an integer of this size');
   return result === undefined ? undefined : integerOf(result);
 }

@@ -1,5 +1,5 @@
 import type { Process } from '../../host/index.ts';
-import { millisecond, type Co } from '../../sim/index.ts';
+import { Heap, millisecond, type Co } from '../../sim/index.ts';
 import { builtins } from './builtins.ts';
 import { evaluate } from './evaluate.ts';
 import { execute } from './execute.ts';
@@ -7,6 +7,7 @@ import { methodOf } from './methods.ts';
 import { parse } from './parser.ts';
 import { Unsupported, type Block, type Node } from './syntax.ts';
 import {
+  Bytes,
   Class,
   Dict,
   Func,
@@ -38,12 +39,16 @@ export class PythonInterpreter implements Interpreter {
   readonly globals: Scope;
   readonly #library: Library;
   readonly #modules = new Map<string, Value>();
+  /** The scopes of the running functions, and the lists that comprehensions are filling. */
+  readonly #inUse = new Set<object>();
+  readonly #heap: Heap;
   #steps = 0;
 
   constructor(self: Process, path: string, library: Library) {
     this.self = self;
     this.path = path;
     this.#library = library;
+    this.#heap = new Heap(self, () => [this.globals, ...this.#inUse]);
     this.globals = new Scope(new Scope());
     for (const [name, value] of builtins) this.globals.outer?.names.set(name, value);
   }
@@ -74,10 +79,33 @@ export class PythonInterpreter implements Interpreter {
     if (++this.#steps % STEPS === 0) yield* this.self.sleep(millisecond);
   }
 
+  *count(value: Value): Co<Value> {
+    this.#heap.count(
+      value instanceof Bytes
+        ? value.text
+        : value instanceof Tuple
+          ? value.items
+          : value instanceof Dict
+            ? value.entries
+            : value,
+    );
+    yield* this.self.charge(0);
+    return value;
+  }
+
+  *keeping<T>(data: object, work: Co<T>): Co<T> {
+    this.#inUse.add(data);
+    try {
+      return yield* work;
+    } finally {
+      this.#inUse.delete(data);
+    }
+  }
+
   *call(callee: Value, args: readonly Value[] = [], named: Named = {}): Co<Value> {
     if (callee instanceof Native) {
       const made = callee.call(args, named, this);
-      return isCo(made) ? yield* made : made;
+      return yield* this.count(isCo(made) ? yield* made : made);
     }
     if (callee instanceof Func) return yield* this.#enter(callee, args, named);
     if (callee instanceof Class) {
@@ -111,7 +139,7 @@ export class PythonInterpreter implements Interpreter {
     }
     if (rest.length > 0)
       raise('TypeError', `${name}() takes ${parameters.length} positional arguments but ${args.length} were given`);
-    const outcome = yield* this.execute(body, inner);
+    const outcome = yield* this.keeping(inner, this.execute(body, inner));
     return typeof outcome === 'object' ? outcome.value : null;
   }
 

@@ -1,4 +1,4 @@
-import { readable, type Co } from '../../sim/index.ts';
+import { listLength, readable, textLength, type Co } from '../../sim/index.ts';
 import { decodeUtf8, encodeUtf8 } from '../../sim/utf8.ts';
 import { filled } from './format.ts';
 import {
@@ -60,9 +60,9 @@ const strings: Methods<string> = {
   count: (text, [part = '']) => text.split(textOf(part)).length - 1,
   isdigit: (text) => /^\d+$/.test(text),
   isalpha: (text) => /^\p{L}+$/u.test(text),
-  zfill: (text, [width]) => text.padStart(Number(width), '0'),
-  ljust: (text, [width, fill = ' ']) => text.padEnd(Number(width), textOf(fill)),
-  rjust: (text, [width, fill = ' ']) => text.padStart(Number(width), textOf(fill)),
+  zfill: (text, [width]) => text.padStart(textLength(Number(width)), '0'),
+  ljust: (text, [width, fill = ' ']) => text.padEnd(textLength(Number(width)), textOf(fill)),
+  rjust: (text, [width, fill = ' ']) => text.padStart(textLength(Number(width)), textOf(fill)),
   encode: (text) => encoded(text),
 };
 
@@ -72,8 +72,11 @@ const bytes: Methods<Bytes> = {
 };
 
 const lists: Methods<Value[]> = {
-  append: (list, [item = null]) => (list.push(item), null),
-  extend: (list, [items = []]) => (list.push(...itemsOf(items)), null),
+  append: (list, [item = null]) => (listLength(list.push(item)), null),
+  extend: (list, [items = []]) => {
+    for (const item of [...itemsOf(items)]) listLength(list.push(item));
+    return null;
+  },
   insert: (list, [at, item = null]) => (list.splice(Number(at), 0, item), null),
   pop: (list, [at = -1]) => list.splice(Number(at), 1)[0] ?? raise('IndexError', 'pop from empty list'),
   remove: (list, [item = null]) => {
@@ -91,7 +94,7 @@ const lists: Methods<Value[]> = {
   copy: (list) => [...list],
   reverse: (list) => (list.reverse(), null),
   *sort(list, _, named, py) {
-    list.splice(0, list.length, ...(yield* sorted(list, named, py)));
+    Object.assign(list, yield* sorted(list, named, py));
     return null;
   },
 };

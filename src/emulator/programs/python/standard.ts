@@ -1,4 +1,4 @@
-import { civil, second, type Micros } from '../../sim/index.ts';
+import { civil, listLength, second, type Micros } from '../../sim/index.ts';
 import { md5, sha256 } from '../../sim/digest.ts';
 import { strftime } from '../../text/strftime.ts';
 import { natives } from './builtins.ts';
@@ -154,7 +154,9 @@ export const standard: Readonly<Record<string, Make>> = {
         getpid: () => py.self.pid,
         getcwd: () => py.self.cwd,
         urandom: ([size = 0]) =>
-          new Bytes(Array.from({ length: Number(size) }, () => String.fromCharCode(draw(py, 256))).join('')),
+          new Bytes(
+            Array.from({ length: listLength(Number(size)) }, () => String.fromCharCode(draw(py, 256))).join(''),
+          ),
         uname: () => thing('uname_result', { sysname: 'Linux', nodename: py.self.space.hostname, machine: 'x86_64' }),
         listdir: ([path = '.']) => py.self.space.files.list(py.self.resolve(textOf(path))),
       }),

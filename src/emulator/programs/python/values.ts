@@ -1,4 +1,4 @@
-import type { Co } from '../../sim/index.ts';
+import { bounded, textLength, type Co } from '../../sim/index.ts';
 import type { Process } from '../../host/index.ts';
 import { isInteger } from './integers.ts';
 import type { Block, Node, Parameter } from './syntax.ts';
@@ -86,6 +86,10 @@ export interface Interpreter {
   readonly execute: (block: Block, scope: Scope) => Co<BlockExit>;
   /** Computing takes virtual time, so that an endless loop can be interrupted. */
   readonly step: () => Co<void>;
+  /** Counts a new value against the limits on memory, and returns it. */
+  readonly count: (value: Value) => Co<Value>;
+  /** Does work, and meanwhile counts data that no global variable leads to. */
+  readonly keeping: <T>(data: object, work: Co<T>) => Co<T>;
   readonly call: (callee: Value, args?: readonly Value[], named?: Named) => Co<Value>;
   /** `value.name`; undefined: there is none. */
   readonly find: (value: Value, name: string) => Value | undefined;
@@ -332,6 +336,18 @@ function quoted(text: string): string {
   );
 }
 
+/** A list may contain another one many times, so its text can be far larger than its memory. */
+function listed<T>(items: readonly T[], show: (item: T) => string): string {
+  let length = 0;
+  return items
+    .map((item) => {
+      const text = show(item);
+      textLength((length += text.length + 2));
+      return text;
+    })
+    .join(', ');
+}
+
 /** `repr(value)`. */
 export function shown(value: Value): string {
   if (value === null) return 'None';
@@ -341,13 +357,13 @@ export function shown(value: Value): string {
   if (value instanceof Float) return floated(value.n);
   if (value instanceof Bytes)
     return `b${quoted(value.text).replace(/[\x7f-\xff]/g, (c) => `\\x${c.charCodeAt(0).toString(16)}`)}`;
-  if (Array.isArray(value)) return `[${value.map(shown).join(', ')}]`;
-  if (value instanceof Tuple) return `(${value.items.map(shown).join(', ')}${value.items.length === 1 ? ',' : ''})`;
+  if (Array.isArray(value)) return `[${listed(value, shown)}]`;
+  if (value instanceof Tuple) return `(${listed(value.items, shown)}${value.items.length === 1 ? ',' : ''})`;
   if (value instanceof Dict) {
-    const pairs = [...value.entries.values()].map(([key, item]) =>
+    const pairs = listed([...value.entries.values()], ([key, item]) =>
       value.isSet ? shown(key) : `${shown(key)}: ${shown(item)}`,
     );
-    return value.isSet && pairs.length === 0 ? 'set()' : `{${pairs.join(', ')}}`;
+    return value.isSet && pairs.length === 0 ? 'set()' : `{${pairs}}`;
   }
   if (value instanceof Thing) {
     const { type } = value;
@@ -381,7 +397,7 @@ export function textOf(value: Value): string {
 export function itemsOf(value: Value): readonly Value[] {
   if (Array.isArray(value)) return value;
   if (value instanceof Tuple) return value.items;
-  if (typeof value === 'string') return [...value];
+  if (typeof value === 'string') return bounded([...value]);
   if (value instanceof Dict) return value.keys;
   if (value instanceof Bytes) return [...value.text].map((c) => c.charCodeAt(0));
   return raise('TypeError', `'${typeName(value)}' object is not iterable`);

@@ -1,5 +1,5 @@
 import { Errno, type Process } from '../../host/index.ts';
-import type { Co } from '../../sim/index.ts';
+import { bounded, textLength, type Co } from '../../sim/index.ts';
 import { errorSubject, isBusybox } from '../shared/busybox.ts';
 import { linesOf, openInput } from '../shared/input.ts';
 import { Failure, program, readOptions } from '../shared/options.ts';
@@ -60,6 +60,7 @@ class Machine {
     };
     while (i < this.#commands.length) {
       if (++steps % 64 === 0) yield* self.charge(20);
+      for (const text of [this.#pattern, this.#hold, this.#appended, this.out]) bounded(text);
       const command = this.#commands[i] as SedCommand;
       i++;
       if (!this.#selected(command)) {
@@ -68,6 +69,7 @@ class Machine {
       }
       switch (command.name) {
         case 's':
+          self.clock.budget.spend(this.#pattern.length >> 2);
           this.#substitute(command);
           break;
         case 'y':
@@ -185,6 +187,7 @@ class Machine {
     const all = flags.includes('g');
     let count = 0;
     let done = false;
+    let length = 0;
     const result = this.#pattern.replace(regex, (...args: unknown[]) => {
       const groups = args
         .filter((arg): arg is string | undefined => typeof arg !== 'number' && typeof arg !== 'object')
@@ -193,7 +196,9 @@ class Machine {
       count++;
       if (count < wanted || (!all && count > wanted)) return whole;
       done = true;
-      return expand(replacement, groups);
+      const text = expand(replacement, groups);
+      textLength((length += text.length));
+      return text;
     });
     if (!done) return;
     this.#pattern = result;
@@ -204,7 +209,7 @@ class Machine {
 
 /** Builds a replacement from groups and the case changes \U \L \E \u \l. */
 function expand(parts: readonly (string | number)[], groups: readonly (string | undefined)[]): string {
-  let out = '';
+  const out: string[] = [];
   let mode = '';
   let once = '';
   for (const part of parts) {
@@ -220,9 +225,9 @@ function expand(parts: readonly (string | number)[], groups: readonly (string | 
       text = (once === '\\u' ? text.charAt(0).toUpperCase() : text.charAt(0).toLowerCase()) + text.slice(1);
       once = '';
     }
-    out += text;
+    out.push(text);
   }
-  return out;
+  return out.join('');
 }
 
 export const main = program(function* (self) {

@@ -1,3 +1,5 @@
+import { checkSteps } from '../../sim/index.ts';
+
 /** A run of lines that differ: half-open ranges in both files. */
 export interface Hunk {
   a: [number, number];
@@ -11,6 +13,7 @@ export function hunksOf(a: readonly string[], b: readonly string[]): Hunk[] {
   let [endA, endB] = [a.length, b.length];
   while (endA > head && endB > head && a[endA - 1] === b[endB - 1]) [endA, endB] = [endA - 1, endB - 1];
   const [rows, cols] = [endA - head, endB - head];
+  checkSteps((rows * cols) / 8);
   const table = Array.from({ length: rows + 1 }, () => new Uint32Array(cols + 1));
   const at = (i: number, j: number): number => table[i]?.[j] ?? 0;
   for (let i = rows - 1; i >= 0; i--)

@@ -1,3 +1,4 @@
+import { listLength } from '../../sim/index.ts';
 import { linesOf, readOperands } from '../shared/input.ts';
 import { program, readOptions } from '../shared/options.ts';
 
@@ -6,7 +7,7 @@ export const main = program(function* (self, name) {
   const options = yield* readOptions(self, 'i|input-range= n|head-count= e|echo');
   const [low = 0, high = -1] = (options.value('i') ?? '').split('-').map(Number);
   const lines = options.has('i')
-    ? Array.from({ length: high - low + 1 }, (_, n) => String(low + n))
+    ? Array.from({ length: listLength(high - low + 1) }, (_, n) => String(low + n))
     : options.has('e')
       ? options.operands
       : linesOf((yield* readOperands(self, name, options.operands)).text);

@@ -177,20 +177,22 @@ export class LeaderControl implements Omit<Control, 'watch'> {
   }
 
   *createService(spec: ServiceSpec): Co<Service> {
-    const { checkService, createService } = yield* load(parts.services);
+    const { checkService, checkSize, createService } = yield* load(parts.services);
     return yield* this.#write((tx) => {
       checkService(tx, spec);
+      checkSize(tx, spec, '', this.#leader.scope.clock.budget);
       return createService(this.#leader, tx, spec);
     });
   }
 
   *updateService(id: string, version: number, spec: ServiceSpec, options: { rollback?: 'previous' }): Co<Service> {
-    const { checkService, rollBack, updateService } = yield* load(parts.services);
+    const { checkService, checkSize, rollBack, updateService } = yield* load(parts.services);
     return yield* this.#write((tx) => {
       const service = need(tx, 'service', id);
-      if (options.rollback) return rollBack(tx, service, version);
-      checkService(tx, spec, id);
-      return updateService(tx, service, version, spec);
+      if (!options.rollback) checkService(tx, spec, id);
+      const next = options.rollback ? (service.previousSpec ?? service.spec) : spec;
+      checkSize(tx, next, id, this.#leader.scope.clock.budget);
+      return options.rollback ? rollBack(tx, service, version) : updateService(tx, service, version, spec);
     });
   }
 

@@ -1,3 +1,4 @@
+import { limits } from '../../sim/index.ts';
 import { goNumber } from '../../api/number.ts';
 import type { ContainerSpec, EndpointSpec, ServiceSpec, TaskSpec } from '../../api/index.ts';
 import { parseConstraints } from '../scheduler/constraint.ts';
@@ -16,8 +17,6 @@ type Mistakes = Generator<string | false>;
 const MIN_CPU = 1e6;
 const MIN_MEMORY = 4 * 1024 * 1024;
 const MIN_HEALTH = 1e6;
-/** The limit for the tasks of a service: more tasks would need more memory than a browser tab has. */
-const MOST_TASKS = 100_000;
 /** distribution/reference: domain, path components, tag, digest. */
 const IMAGE =
   /^(?:[a-zA-Z0-9](?:[a-zA-Z0-9.-]*[a-zA-Z0-9])?(?::\d+)?\/)?[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*(?:\/[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*)*(?::\w[\w.-]{0,127})?(?:@[a-z0-9]+:[0-9a-f]{32,})?$/;
@@ -57,8 +56,8 @@ function* inService(spec: ServiceSpec): Mistakes {
   yield MaxConcurrent < 0 && 'Maximum concurrent jobs must not be negative';
   yield TotalCompletions < 0 && 'Total completed jobs must not be negative';
   yield (
-    Math.max(Replicas, TotalCompletions) > MOST_TASKS &&
-    `more than ${String(MOST_TASKS)} tasks of a service are not emulated by Swarmbox`
+    Math.max(Replicas, TotalCompletions) > limits.tasks &&
+    `more than ${String(limits.tasks)} tasks of a service are not emulated by Swarmbox`
   );
 
   if (update) {

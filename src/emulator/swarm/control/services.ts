@@ -1,4 +1,5 @@
 import type { PortConfig, ServiceSpec } from '../../api/index.ts';
+import type { Budget } from '../../sim/index.ts';
 import type { Service } from '../objects.ts';
 import { jobSize, modeOf, replicasOf } from '../service.ts';
 import type { View } from '../store/transaction.ts';
@@ -41,6 +42,30 @@ export function checkService(view: View, spec: ServiceSpec, id = ''): void {
   };
   for (const [kind, names] of Object.entries(missing))
     if (names.length > 0) invalid(`${kind}${names.length === 1 ? '' : 's'} not found: ${names.join(', ')}`);
+}
+
+/**
+ * Throws a SwarmError if a spec takes the swarm past the lab's limit on tasks or ports. An imported swarm may be past them
+ * already, so a spec that adds none is always accepted.
+ *
+ * @param id the service that gets the spec; '' for a new one
+ */
+export function checkSize(view: View, spec: ServiceSpec, id: string, { maxTasks, maxPorts }: Budget): void {
+  const before = view.get('service', id)?.spec;
+  if ((spec.EndpointSpec?.Ports?.length ?? 0) > Math.max(maxPorts, before?.EndpointSpec?.Ports?.length ?? 0))
+    invalid(`more than ${maxPorts} ports of a service are not emulated by Swarmbox`);
+  if (maxTasks === Infinity) return;
+  const nodes = view.all('node').length;
+  const tasksFor = (each: ServiceSpec): number =>
+    each.Mode.ReplicatedJob
+      ? jobSize(each).total
+      : modeOf(each) === 'replicated'
+        ? (each.Mode.Replicated?.Replicas ?? 1)
+        : nodes;
+  const added = tasksFor(spec) - (before ? tasksFor(before) : 0);
+  const total = view.all('service').reduce((sum, service) => sum + tasksFor(service.spec), added);
+  if (added > 0 && total > maxTasks)
+    invalid(`more than ${maxTasks} tasks in a lab are not emulated by Swarmbox (this would make ${total})`);
 }
 
 /** Whether two services cannot publish these ports both. In host mode they can, on different nodes. */

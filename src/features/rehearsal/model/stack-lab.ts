@@ -31,7 +31,7 @@ export const visitEvery: Micros = second / 2;
 
 /** A lab for a rehearsal, which records its decisions and follows only containers from event to event. */
 export const rehearsalLab = (header: LabHeader): Lab =>
-  createLab(header, { publishes: 'containers', recorder: new LabRecording() });
+  createLab(header, { publishes: 'containers', recorder: new LabRecording(), maxTasks: Infinity });
 
 /** The longest update that is watched to its end. */
 export const longest: Micros = 1800 * second;

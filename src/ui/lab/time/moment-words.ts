@@ -20,8 +20,8 @@ export function undoInWords(page: LabPage, target: UndoTarget): string {
   return target.more === 0 ? what : fill(page.t.severalActions, { what, n: target.more + 1 });
 }
 
-/** Undoes the last command or action, and announces that. */
-export function undo(page: LabPage): void {
-  const undone = page.timeline.undo();
+/** Undoes the last command or action, or everything from a target on, and announces that. */
+export function undo(page: LabPage, target?: UndoTarget): void {
+  const undone = page.timeline.undo(target);
   if (undone) page.announcer.say(fill(page.t.wentBack, { what: undoInWords(page, undone) }));
 }

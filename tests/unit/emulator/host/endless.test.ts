@@ -11,7 +11,7 @@ async function after(program: Program): Promise<{ err: string; next: string }> {
   return { err, next: (await run(['echo', 'alive'], '', on)).out };
 }
 
-const stopped = { err: 'spin: stopped by Swarmbox, as it would never end\n', next: 'alive\n' };
+const stopped = { err: 'spin: stopped by Swarmbox, as it computes too much at once\n', next: 'alive\n' };
 
 it('stops a program that keeps waiting for data that are already there', async () => {
   expect(

@@ -99,7 +99,7 @@ it.each<readonly [string, string]>([
 it('continues with more tasks than a network has addresses', { tags: 'full' }, async () => {
   expect(
     await last(
-      'docker service create -d --name big --replicas 20000 nginx > x; sleep 2; docker service ls --format "{{.Name}}"',
+      'docker service create -d --name big --replicas 1000 nginx > x; sleep 2; docker service ls --format "{{.Name}}"',
     ),
   ).toBe('big\n0');
 });

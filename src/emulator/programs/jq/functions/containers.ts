@@ -1,3 +1,4 @@
+import { checkSteps, listLength } from '../../../sim/index.ts';
 import { each, made, pathsOf, update, type Found, type Run } from '../evaluate.ts';
 import { deletePaths, get, getPath, setPath, type PathSegment } from '../paths.ts';
 import {
@@ -35,11 +36,17 @@ function contains(a: Json, b: Json): boolean {
   const holds = (outer: Json | undefined, inner: Json): boolean =>
     outer !== undefined && typeOf(outer) === typeOf(inner) && contains(outer, inner);
   if (isObject(a) && isObject(b)) return Object.entries(b).every(([key, value]) => holds(a[key], value));
+  if (isArray(a) && isArray(b)) checkSteps((a.length * b.length) / 4);
   if (isArray(a) && isArray(b)) return b.every((value) => a.some((item) => holds(item, value)));
   return typeof a === 'string' ? a.includes(b as string) : compare(a, b) === 0;
 }
 
-const sum = (all: readonly Json[]): Json => all.reduce((total, item) => operations['+']?.(total, item) ?? null, null);
+function sum(all: readonly Json[]): Json {
+  // Adding these one by one would copy the total each time.
+  if (all.length > 0 && all.every(isArray)) return all.flatMap((items) => items);
+  if (all.length > 0 && all.every(isObject)) return Object.fromEntries(all.flatMap((each) => Object.entries(each)));
+  return all.reduce((total, item) => operations['+']?.(total, item) ?? null, null);
+}
 
 const flatten = (value: readonly Json[], depth: number): Json[] =>
   value.flatMap((item) => (isArray(item) && depth > 0 ? flatten(item, depth - 1) : [item]));
@@ -97,7 +104,11 @@ function transpose(rows: Json): Json {
 /** All combinations of one item from each list; the last list varies fastest. */
 const combinations = (lists: Json): Json[][] =>
   itemValues(lists).reduce<Json[][]>(
-    (begun, list) => begun.flatMap((taken) => itemValues(list).map((item) => [...taken, item])),
+    (begun, list) => {
+      const items = itemValues(list);
+      listLength(begun.length * items.length * ((begun[0]?.length ?? 0) + 1));
+      return begun.flatMap((taken) => items.map((item) => [...taken, item]));
+    },
     [[]],
   );
 

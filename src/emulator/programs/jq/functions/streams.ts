@@ -1,3 +1,4 @@
+import { OverLimit } from '../../../sim/index.ts';
 import { Failure } from '../../shared/options.ts';
 import { each, into, made, pathsOf, recurse, type Found, type Run } from '../evaluate.ts';
 import { type PathSegment } from '../paths.ts';
@@ -8,6 +9,9 @@ import { argument, asNumber, choices, passing, type Functions } from './native.t
 
 /** An outcome for a value: a result, or further values to explore before all others. */
 type Exploration = { readonly result: Found } | { readonly next: Iterable<Found> };
+
+/** Each level keeps a few kilobytes of suspended generators. */
+const DEEPEST = 30_000;
 
 /** Explores a value and all that follow from it, depth first. This is endless if `look` always finds more. */
 function* explore(start: Found, look: (found: Found) => Iterable<Exploration>): Iterable<Found> {
@@ -20,7 +24,7 @@ function* explore(start: Found, look: (found: Found) => Iterable<Exploration>): 
     const outcome = top.next().value;
     if (!outcome) open.pop();
     else if ('result' in outcome) yield outcome.result;
-    else open.push(outcomes(outcome.next));
+    else if (open.push(outcomes(outcome.next)) > DEEPEST) throw new OverLimit('depth');
   }
 }
 

@@ -11,7 +11,7 @@ interface Trouble {
   readonly text: string;
   readonly action: string;
   readonly act: () => void;
-  /** Whether the last command may be the reason, so that undoing it is offered. */
+  /** Whether a command may be the reason, so that undoing it is offered. */
   readonly offersUndo?: boolean;
   /** Whether the action already closes the message. */
   readonly closesItself?: boolean;
@@ -31,13 +31,13 @@ export function Troubles({ t }: { t: Messages }): JSX.Element | null {
       </div>
     );
   if (!trouble || trouble.text === closed) return null;
-  const last = trouble.offersUndo && page.capabilities.canUndo ? page.timeline.undoTarget() : undefined;
+  const last = trouble.offersUndo && page.capabilities.canUndo ? page.timeline.culprit() : undefined;
   const undoLabel = last && fill(t.backBefore, { what: momentInWords(page, last) });
   return (
     <div class="notice wraps trouble" role="alert">
       <p class="grow">{trouble.text}</p>
       {undoLabel && (
-        <button type="button" class="btn s clip" title={undoLabel} onClick={() => undo(page)}>
+        <button type="button" class="btn s clip" title={undoLabel} onClick={() => undo(page, last)}>
           <span class="clip">{undoLabel}</span>
         </button>
       )}
@@ -60,6 +60,14 @@ function troubleWithRunning({ lab, isPartMissing }: LabPage, t: Messages): Troub
   if (phase.is === 'failed') {
     const { failure } = phase;
     if (failure.kind === 'not-loaded') return { text: t.emulatorMissing, ...reload };
+    if (failure.kind === 'page-died')
+      return {
+        text: t.pageDied,
+        action: t.retry,
+        act: () => lab.replaceEmulator(),
+        offersUndo: true,
+        closesItself: true,
+      };
     return { text: failure.kind === 'crash' ? fill(t.stopped, failure) : t.endlessSetup, ...restart };
   }
   if (lab.download.value === 'failing')

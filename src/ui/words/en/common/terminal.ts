@@ -12,6 +12,7 @@ export const terminal = {
   replaying: 'Restoring your lab by running your commands again.',
   stopped: 'The emulator stopped: {message}',
   silent: "The emulator isn't responding.",
+  pageDied: "The page froze or crashed the last time it opened this lab, so the lab hasn't been started.",
   wait: 'Wait',
   backBefore: 'Go back to before: {what}',
   restart: 'Start over',

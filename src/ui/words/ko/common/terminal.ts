@@ -14,6 +14,7 @@ export const terminal: typeof en.terminal = {
   replaying: '입력했던 명령을 다시 실행해서 실습을 복원하고 있어요.',
   stopped: '에뮬레이터가 멈췄어요: {message}',
   silent: '에뮬레이터가 몇 초째 응답하지 않아요.',
+  pageDied: '지난번에 이 실습을 열다가 페이지가 멈추거나 꺼져서, 이번에는 실습을 시작하지 않았어요.',
   wait: '기다리기',
   backBefore: '{what} 이전으로 되감기',
   restart: '처음부터 다시 시작',

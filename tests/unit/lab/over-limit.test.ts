@@ -1,0 +1,107 @@
+import { expect, it } from 'vitest';
+import { limits, second } from '../../../src/emulator/sim/index.ts';
+import { advanceTo, createLab, headerOf, runCommand, type Lab } from '../../../src/lab/index.ts';
+import type { Suspect } from '../../../src/lab/port.ts';
+import { reportSuspects } from '../../../src/lab/run/suspects.ts';
+import { createLab as createLibraryLab } from '../../../src/library/index.ts';
+
+/* One case for each kind of limit. tests/fuzz/huge tries every program. */
+
+const header = headerOf({ hosts: [{ name: 'one', address: '192.168.99.101' }], swarm: ['one'] }, 'limits');
+
+function withTerminal(): { lab: Lab; type: (keys: string, seconds?: number) => Promise<string> } {
+  const lab = createLab(header);
+  lab.input({ type: 'terminal.open', terminal: 't', host: 'one', cols: 200, rows: 24 });
+  let output = '';
+  lab.output.subscribe((message) => message.type === 'terminal.output' && (output += message.data));
+  const type = async (data: string, seconds = 2): Promise<string> => {
+    await advanceTo(lab, lab.now + second / 10);
+    output = '';
+    lab.input({ type: 'terminal.input', terminal: 't', data });
+    await advanceTo(lab, lab.now + seconds * second);
+    return output;
+  };
+  return { lab, type };
+}
+
+it.each([
+  ['for i in {1..100000000}; do echo $i; done', 'it needs a list of more than 1048576 items'],
+  ['python3 -c "[0] * 10**9"', 'it needs a list of more than 1048576 items'],
+  ["jq -n '[range(1e9)] | length'", 'it computes too much at once'],
+  ["jq -n 'reduce range(60) as $i (1; [., .])'", 'it needs more than 64 MiB of memory'],
+  ["jq -n 'def f: f; f'", 'it nests too deeply'],
+  ["printf '%400000000s' a", 'it needs a text of more than 16 MiB'],
+  [`awk 'BEGIN { while (1) a[i++] = sprintf("%1000000d", i) }'`, 'it needs more than 64 MiB of memory'],
+  [':(){ :|:& };:', 'it starts too many processes'],
+  ['while :; do sleep 1000 & done 2> /dev/null', 'it starts too many processes'],
+])('%s fails with one line, and its shell goes on', async (line, reason) => {
+  const { lab, type } = withTerminal();
+  await type('kept=alive\r');
+  const { processes } = lab.cluster.machines.get('one')!.host.root;
+  const before = processes.size;
+  expect((await type(`${line}\r`, 5)).match(/stopped by Swarmbox.*/g)).toEqual([`stopped by Swarmbox, as ${reason}`]);
+  expect(processes.size).toBe(before);
+  expect(await type('echo $kept | cat\r')).toContain('alive');
+});
+
+it.each(['while :; do :; done', 'python3 -c "for i in range(10**12): pass"', "jq -n 'repeat(1)' > /dev/null"])(
+  '%s runs until Ctrl-C',
+  async (line) => {
+    const { type } = withTerminal();
+    expect(await type(`${line}\r`, 0.1)).not.toContain('root@one');
+    await type('\x03');
+    expect(await type('echo status $?\r')).toContain('status 130');
+  },
+);
+
+it('refuses to fill a file system beyond its limit, and has room again after a deletion', async () => {
+  const lab = createLab(header);
+  lab.cluster.machines.get('one')!.host.root.files.writeFile('/big', 'a'.repeat(limits.characters));
+  const { stderr } = await runCommand(lab, 'one', 'for i in {1..20}; do cat /big > f$i || break; done');
+  expect(stderr).toBe('cat: write error: Swarmbox limits the files of a file system to 128 MiB\n');
+  expect((await runCommand(lab, 'one', 'rm f*; cat /big > again')).exit).toBe(0);
+});
+
+it('limits the tasks of all services together, however they are asked for', async () => {
+  const lab = createLab(header);
+  const errorOf = async (line: string) => /more than .*/.exec((await runCommand(lab, 'one', line)).stderr)?.[0];
+  const refusal = (n: number) => `more than 1000 tasks in a lab are not emulated by Swarmbox (this would make ${n})`;
+  const create = 'docker service create -d --constraint node.role==worker';
+  expect(await errorOf(`${create} --replicas 100000 nginx`)).toBe(refusal(100_000));
+  expect(await errorOf(`${create} --name a --replicas 1000 nginx`)).toBeUndefined();
+  expect(await errorOf(`${create} --mode global nginx`)).toBe(refusal(1001));
+  expect(await errorOf(`${create} --mode replicated-job --replicas 5 nginx`)).toBe(refusal(1005));
+  expect(await errorOf('docker service scale -d a=1001')).toBe(refusal(1001));
+  expect(await errorOf(`docker service scale -d a=0; ${create} nginx`)).toBeUndefined();
+  expect(await errorOf('docker service rollback -d a')).toBe(refusal(1001));
+});
+
+it('limits the containers of a host', async () => {
+  const lab = createLab(header, { maxTasks: 2 });
+  const { stderr } = await runCommand(lab, 'one', 'for i in 1 2 3; do docker create nginx; done');
+  expect(stderr).toBe('Error response from daemon: more than 2 containers on a host are not emulated by Swarmbox\n');
+});
+
+it.each(['service create -d', 'run -d'])('limits the ports of docker %s', async (command) => {
+  const { stderr } = await runCommand(createLab(header), 'one', `docker ${command} -p 1000-2000:1000-2000 nginx`);
+  expect(stderr).toMatch(/more than 1000 ports of a \w+ are not emulated by Swarmbox/);
+});
+
+it("doesn't give a program's lab the limit of a page", async () => {
+  const lab = createLibraryLab({ nodes: 1 });
+  const { stderr } = await lab.run('docker service create -d --constraint node.role==worker --replicas 1001 nginx');
+  expect(stderr).toBe('');
+});
+
+it('names a command in the background when it works again, rather than the latest one', async () => {
+  const { lab, type } = withTerminal();
+  const suspects: Suspect[] = [];
+  reportSuspects(lab, (suspect) => suspects.push(suspect));
+  await type('(sleep 5; echo now) &\r');
+  await type('ls\r');
+  expect(suspects.at(-1)).toEqual({ line: 2, command: 'ls' });
+  let atWork: Suspect | undefined;
+  lab.output.subscribe((message) => message.type === 'terminal.output' && (atWork = suspects.at(-1)));
+  await advanceTo(lab, lab.now + 2 * second);
+  expect(atWork).toEqual({ line: 1, command: '(sleep 5; echo now) &' });
+});
