@@ -6,6 +6,7 @@ import {
   LineCounter,
   parseDocument,
   visit,
+  type Alias,
   type Document,
   type Pair,
   type YAMLError,
@@ -114,9 +115,23 @@ export class YamlFile {
     try {
       return this.#document.toJS() ?? {};
     } catch (error) {
-      // An alias without an anchor, or aliases that expand without end.
-      return this.#source.report(this.#linesBefore + 1, `${(error as Error).message}.`);
+      return this.#reportAliases(error as Error);
     }
+  }
+
+  /** The parser throws for an alias without an anchor, and for aliases that expand to too much. */
+  #reportAliases(error: Error): undefined {
+    const aliases: Alias[] = [];
+    visit(this.#document, { Alias: (_, alias) => void aliases.push(alias) });
+    const unknown = aliases.find((alias) => !alias.resolve(this.#document));
+    const line = this.#lineAt((unknown ?? aliases.at(-1))?.range?.[0] ?? 0);
+    if (unknown)
+      return this.#source.report(line, `Define the anchor &${unknown.source} before the alias *${unknown.source}.`);
+    if (!error.message.includes('alias count')) return this.#source.report(line, `${error.message}.`);
+    return this.#source.report(
+      line,
+      'Aliases repeat one value more than 100 times, counting those within other aliases. Write some of them out.',
+    );
   }
 
   #lineAt(offset: number): number {

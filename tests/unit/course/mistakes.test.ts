@@ -141,3 +141,10 @@ test('binary data in place of a mapping is a mistake', async () => {
     'scaling/lab.yaml:2: This must be a mapping, with a "name: value" on each line.',
   ]);
 });
+
+test.each([
+  [`a: &a [x]\nb: [${'*a, '.repeat(101)}]`, /:2: Aliases repeat one value more than 100 times/],
+  ['a: 1\nb: *a', /:2: Define the anchor &a before the alias \*a/],
+])('a mistake with aliases names its line and what to do: %#', async (yaml, message) => {
+  expect((await mistakesOf({ 'scaling/lab.yaml': yaml })).join('\n')).toMatch(message);
+});
