@@ -6,7 +6,7 @@ import { readHostFiles } from '../../features/runnable-docs/cli/host-files.ts';
 import { ignoredBlocks } from '../../features/runnable-docs/cli/ignored-blocks.ts';
 import { PageFile } from '../../features/runnable-docs/cli/page-file.ts';
 import { annotationsOf, jsonOf, markdownOf, textOf } from '../../features/runnable-docs/cli/report.ts';
-import { isFailure, testPages } from '../../features/runnable-docs/cli/test-pages.ts';
+import { hasPassed, testPages } from '../../features/runnable-docs/cli/test-pages.ts';
 import { second } from '../../lab/time.ts';
 
 const usage = `usage: swarmbox test [OPTIONS] PAGE.md …
@@ -23,7 +23,8 @@ const usage = `usage: swarmbox test [OPTIONS] PAGE.md …
   --strict           also fail if a command has a warning or isn't tested
   --timeout N        virtual seconds after which a command counts as hanging (default: 600)
 ${formatUsage}
-  Exit status: 0 if the pages pass, 1 if they fail, 2 if an option is wrong or a file can't be read.`;
+  Exit status: 0 if the pages pass, 1 if they fail or nothing was tested, 2 if an option is wrong or a file
+  can't be read.`;
 
 const { values, positionals } = readOptions(usage, {
   allowPositionals: true,
@@ -87,4 +88,4 @@ printReport(format, {
   github: () => textOf(entries, ignored) + annotationsOf(entries, ignored),
   json: () => jsonOf(entries, ignored),
 });
-if (entries.some(isFailure)) process.exitCode = 1;
+if (!hasPassed(entries)) process.exitCode = 1;

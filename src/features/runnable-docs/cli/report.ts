@@ -1,7 +1,7 @@
 import { annotationText, markdownBlock, markdownText, terminalText } from '../../../text/escape.ts';
 import { joined } from '../../../blocks/commands.ts';
 import type { IgnoredBlock } from './ignored-blocks.ts';
-import { isFailure, type Entry, type Status } from './test-pages.ts';
+import { hasPassed, isFailure, type Entry, type Status } from './test-pages.ts';
 
 /* The report of `swarmbox test`, in each of its formats. */
 
@@ -11,7 +11,7 @@ const countOf = (entries: readonly Entry[], wanted: Status): number =>
   entries.filter(({ status }) => status === wanted).length;
 
 function summaryOf(entries: readonly Entry[], ignored: readonly IgnoredBlock[]): string {
-  if (entries.length === 0) return 'No commands were found.';
+  if (entries.length === 0) return 'Failed: no commands were found.';
   const counts = statuses
     .filter((status) => countOf(entries, status) > 0)
     .map((each) => `${countOf(entries, each)} ${each}`);
@@ -22,6 +22,7 @@ function summaryOf(entries: readonly Entry[], ignored: readonly IgnoredBlock[]):
   if (ignored.length > 0) counts.push(`${ignored.length} ${ignored.length === 1 ? 'block' : 'blocks'} ignored`);
   const list = counts.join(', ');
   if (entries.some(isFailure)) return `Failed: ${list}.`;
+  if (!hasPassed(entries)) return `Failed, because nothing was tested: ${list}.`;
   return warnings > 0 ? `Check the warnings: ${list}. To make warnings fail the test, add --strict.` : `OK: ${list}.`;
 }
 
@@ -84,5 +85,5 @@ export function annotationsOf(entries: readonly Entry[], ignored: readonly Ignor
 
 export function jsonOf(entries: readonly Entry[], ignored: readonly IgnoredBlock[]): string {
   const counts = Object.fromEntries(statuses.map((status) => [status, countOf(entries, status)]));
-  return `${JSON.stringify({ passed: !entries.some(isFailure), counts, commands: entries, ignored })}\n`;
+  return `${JSON.stringify({ passed: hasPassed(entries), counts, commands: entries, ignored })}\n`;
 }

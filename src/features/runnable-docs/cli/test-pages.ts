@@ -55,6 +55,10 @@ export interface TestOptions {
 
 export const isFailure = ({ status }: Entry): boolean => /^(?:failed|hung|outdated)$/.test(status);
 
+/** A test that has run nothing proves nothing. */
+export const hasPassed = (entries: readonly Entry[]): boolean =>
+  !entries.some(isFailure) && entries.some(({ status }) => status === 'passed' || status === 'updated');
+
 const meanings: Readonly<Record<Outcome, readonly [Status, string?]>> = {
   passed: ['passed'],
   'failed as expected': ['passed', 'It failed, as the page expects.'],
@@ -258,14 +262,6 @@ export async function testPages(files: readonly PageFile[], options: TestOptions
       const block = blocks[f]![b];
       entries.add(file, source, block, (block && results.get(block)) ?? []);
     }
-  if (options.isStrict && entries.all.length === 0)
-    return files.map(({ path }) => ({
-      file: path,
-      line: 1,
-      status: 'failed',
-      command: '',
-      reason: 'No commands were found.',
-    }));
   const isDoubtful = ({ status, warning }: Entry): boolean =>
     status === 'not tested' || (status === 'passed' && warning !== undefined);
   return entries.all.map((entry) => (options.isStrict && isDoubtful(entry) ? { ...entry, status: 'failed' } : entry));

@@ -44,7 +44,7 @@ it("runs several pages on one swarm, and reports a failure to GitHub with the pa
 it('asks for the files beside a page, and copies them to the first host', () => {
   writeFileSync(join(folder, 'setup.sh'), '#!/bin/sh\r\ndocker network create net\r\n');
   writeFileSync(join(folder, 'script.md'), fenced('./setup.sh\ndocker network rm net'));
-  expect(swarmboxTest('script.md').stdout).toMatch(/add "--files \."[^]*OK: 2 not tested/);
+  expect(swarmboxTest('script.md').stdout).toMatch(/add "--files \."[^]*nothing was tested: 2 not tested/);
   expect(swarmboxTest('script.md', '--files', '.').stdout).toBe('OK: 2 passed.\n');
   expect(swarmboxTest('script.md', '--files', '.', '--exclude', './setup.sh').status).toBe(1);
 });
@@ -98,4 +98,10 @@ it.each([
   [['--hosts', 'a b!', 'one.md'], 'hosts: write NAME or NAME=ADDRESS'],
 ])('refuses %j', (args, message) => {
   expect(swarmboxTest(...args)).toMatchObject({ status: 2, stdout: '', stderr: expect.stringContaining(message) });
+});
+
+it('fails if nothing was tested, but not for one page without commands among others', () => {
+  writeFileSync(join(folder, 'prose.md'), 'Nothing to run.\n');
+  expect(swarmboxTest('prose.md')).toMatchObject({ status: 1, stdout: 'Failed: no commands were found.\n' });
+  expect(swarmboxTest('prose.md', 'one.md').status).toBe(0);
 });
