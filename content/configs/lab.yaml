@@ -30,7 +30,7 @@ steps:
     focus: registry-config
     checks:
       - question: addr
-      - { id: decoded, printed: 'addr: :', since: 2 }
+      - { id: decoded, printed: 'addr: :', by: [docker config inspect registry-config, base64, jq, openssl] }
     outputs:
       pretty:
         run: docker config inspect --pretty registry-config

@@ -58,6 +58,11 @@ decode:
     - actions:
         - docker config inspect registry-config
       unmet: decoded
+    - actions:
+        - cat config.yml
+      unmet: decoded
+  alternatives:
+    - - docker config inspect -f '{{json .Spec.Data}}' registry-config | tr -d '"' | base64 -d
 
 use:
   alternatives:

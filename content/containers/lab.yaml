@@ -47,13 +47,13 @@ steps:
       - { container: web2, host: swarm-manager }
       - question: note
       - { container: web2, repository: nginx, quiet: true, since: 2 }
-      - { id: listed, printed: usr, since: 2 }
+      - { id: listed, printed: usr, by: [ls, find, du], in: web2 }
 
   logs:
     diagram: containers
     focus: db
     checks:
-      - { id: read, printed: POSTGRES_PASSWORD, since: 2 }
+      - { id: read, printed: POSTGRES_PASSWORD, by: docker logs db }
       - { id: created, run: docker logs db, quiet: true }
       - question: cause
       - { container: db, repository: postgres, quiet: true, since: 2 }

@@ -68,6 +68,14 @@ second:
       unmet: { container: web2, repository: nginx }
     - actions: [docker run -d --name web2 nginx]
       unmet: listed
+    - actions:
+        - docker run -d --name web2 nginx
+        - docker exec web ls
+      unmet: listed
+    - actions:
+        - docker run -d --name web2 nginx
+        - docker inspect web2
+      unmet: listed
   expects:
     - { run: docker exec web2 test -e /note, exit: 1 }
     - { run: docker exec web test -e /note }
@@ -85,6 +93,10 @@ logs:
       unmet: { container: db, repository: postgres }
     - actions:
         - docker run -d --name db postgres
+      unmet: read
+    - actions:
+        - docker run -d --name db -e POSTGRES_PASSWORD= postgres
+        - docker inspect db
       unmet: read
   expects:
     - { run: 'sleep 3; docker ps -a -f name=db', stdout: Exited (1) }

@@ -82,7 +82,12 @@ steps:
     checks:
       - { tasks: shop_web, failed: 1 }
       - { service: shop_web, update: rollback_completed }
-      - { id: watched, printed: rollback, quiet: true, since: 2 }
+      - id: watched
+        printed: rollback
+        by: [docker stack deploy, docker service update, docker service inspect shop_web, docker events]
+        may-fail: true
+        once: { tasks: shop_web, failed: 1 }
+        quiet: true
     solution:
       - host: builder
         run: TAG=a90b docker --context prod stack deploy --detach=false --with-registry-auth -c shop.yml shop; echo status $?

@@ -119,6 +119,13 @@ verdict:
         - host: builder
           run: TAG=7c1f docker --context prod stack deploy --detach=false --with-registry-auth -c shop.yml shop
       unmet: { service: shop_web, update: rollback_completed }
+    - actions:
+        - { host: 'builder', run: 'cat shop.yml; docker --context prod service inspect shop_web' }
+        - {
+            host: 'builder',
+            run: 'TAG=a90b docker --context prod stack deploy --with-registry-auth -c shop.yml shop; sleep 40',
+          }
+      unmet: watched
   expects:
     - at: start
       host: builder

@@ -38,7 +38,10 @@ steps:
     checks:
       - id: web-back-2
         seen: { service: web, spec-image: demo/web:2.0-crash }
-      - { id: looked, printed: 2.0-crash, since: 2 }
+      - id: looked
+        printed: 2.0-crash
+        by: [docker service ls, docker service ps web, docker service inspect web, docker node ps, docker ps]
+        once: { service: web, spec-image: demo/web:2.0-crash }
     outputs:
       forward:
         at: start

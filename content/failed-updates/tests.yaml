@@ -74,6 +74,10 @@ rollback-twice:
     - actions:
         - docker service rollback -d web
       unmet: looked
+    - actions:
+        - docker service ps web
+        - docker service rollback -d web
+      unmet: looked
   expects:
     - at: start
       run: docker service rollback -d web; docker service ls --format '{{.Image}}'

@@ -65,6 +65,7 @@ steps:
     checks:
       - { service: web, running: 3, publish: 8080:80 }
       - { service: web, spec-image: demo/web:1.0, quiet: true, since: 2 }
+      - { service: web, protocol: tcp, quiet: true, since: 3 }
     outputs:
       placed:
         run: docker service ps web

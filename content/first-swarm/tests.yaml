@@ -164,6 +164,9 @@ first-service:
     - actions:
         - docker service create -d --name web --replicas 3 -p 8080:80 nginx
       unmet: { service: web, spec-image: demo/web:1.0 }
+    - actions:
+        - docker service create --name web --replicas 3 -p 8080:80/udp demo/web:1.0
+      unmet: { service: web, protocol: tcp }
   expects:
     - at: start
       run: docker service create --name web --replicas 3 -p 8080:80 demo/web:1.0

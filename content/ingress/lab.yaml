@@ -11,6 +11,7 @@ steps:
     checks:
       - { service: hostname, running: 4, publish: 80:80 }
       - { service: hostname, spec-image: alicek106/book:hostname, quiet: true, since: 2 }
+      - { service: hostname, protocol: tcp, quiet: true, since: 3 }
     outputs:
       ports:
         run: docker service ls

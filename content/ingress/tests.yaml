@@ -20,6 +20,9 @@ publish:
     - actions:
         - docker service create -d --name hostname -p 80:80 --replicas 4 nginx
       unmet: { service: hostname, spec-image: alicek106/book:hostname }
+    - actions:
+        - docker service create --name hostname --replicas 4 -p 80:80/udp alicek106/book:hostname
+      unmet: { service: hostname, protocol: tcp }
   expects:
     - run: docker service ls --format "{{.Ports}}"
       stdout: |

@@ -50,6 +50,7 @@ steps:
       - docker service rm sweep; sleep 3
     checks:
       - { service: migrate, reruns: '>= 1', completed: 1 }
+      - { service: migrate, repository: alpine, quiet: true, since: 3 }
     solution:
       - docker service update --force migrate
       - docker service ps migrate

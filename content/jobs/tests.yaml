@@ -94,6 +94,9 @@ again:
       message:
         en: migrate hasn't been rerun yet.
         ko: migrate를 아직 다시 실행하지 않았어요.
+    - actions:
+        - docker service update -d --image nginx migrate
+      unmet: { service: migrate, repository: alpine }
   expects:
     - run: docker service ls -f name=migrate --format '{{.Replicas}}'
       stdout: |

@@ -33,7 +33,11 @@ steps:
     checks:
       - { service: web, running: 6 }
       - question: replicas
-      - { id: listed, printed: /6, since: 2 }
+      - { id: listed, printed: /6, by: docker service ls, once: { service: web, running: 6 } }
+    solution:
+      - until: { service: web, running: 6 }
+      - docker service ls
+      - docker service ps web
     outputs:
       counted:
         run: docker service ls
@@ -93,7 +97,11 @@ steps:
     checks:
       - { node: swarm-worker2, status: down }
       - { id: cut-off-only, tasks: web, node: swarm-worker2, containers: '>= 1', quiet: true }
-      - { id: compared, all: [{ printed: swarm-worker2 Shutdown Running }, { printed: CONTAINER ID }], since: 2 }
+      - id: compared
+        all:
+          - { printed: swarm-worker2 Shutdown Running, by: [docker service ps, docker node ps] }
+          - { printed: CONTAINER ID, by: [docker ps, docker stats], host: swarm-worker2 }
+        once: { node: swarm-worker2, status: down }
     solution:
       - { link: cut, between: [swarm-manager, swarm-worker2] }
       - until: { node: swarm-worker2, status: down }

@@ -38,6 +38,7 @@ power-off:
 replaced:
   alternatives:
     - - docker node ps swarm-worker1
+      - until: { service: web, running: 6 }
       - docker service ls
     - - docker service update --force web
       - docker service ls
@@ -54,6 +55,10 @@ replaced:
       message:
         en: A question is waiting for your answer.
         ko: 아직 답하지 않은 질문이 있어요.
+    - actions:
+        - docker service ls
+        - sleep 15
+      unmet: listed
   expects:
     - run: docker service ls --format '{{.Name}} {{.Replicas}}'
       stdout: |
@@ -163,6 +168,18 @@ cut-cable:
       message:
         en: The node list still shows swarm-worker2 as Ready, not Down.
         ko: 노드 목록에서 swarm-worker2는 아직 Down이 아니라 Ready예요.
+    - actions:
+        - { link: cut, between: [swarm-manager, swarm-worker2] }
+        - until: { node: swarm-worker2, status: down }
+        - docker service ps web
+        - docker ps
+      unmet: compared
+    - actions:
+        - { host: 'swarm-worker2', run: 'docker ps' }
+        - { link: cut, between: [swarm-manager, swarm-worker2] }
+        - until: { node: swarm-worker2, status: down }
+        - docker service ps web
+      unmet: compared
   expects:
     - host: swarm-worker2
       run: docker ps -q -f name=web | wc -l

@@ -25,7 +25,7 @@ steps:
     checks:
       - question: which
       - question: howMany
-      - { id: read, printed: replicas.old, since: 2 }
+      - { id: read, printed: replicas.old, by: docker events }
     solution:
       - docker events --since 30m --until 0s --filter type=service
     outputs:

@@ -15,7 +15,7 @@ steps:
     checks:
       - question: spanning
       - question: gateway
-      - { id: listed, printed: docker_gwbridge, since: 2 }
+      - { id: listed, printed: docker_gwbridge, by: [docker network ls, docker network inspect] }
     outputs:
       networks:
         run: docker network ls
@@ -28,7 +28,7 @@ steps:
     checks:
       - question: card
       - question: twice
-      - { id: listed, printed: eth1, since: 2 }
+      - { id: listed, printed: 10.0.0., by: [ifconfig, ip, hostname, route, netstat] }
     outputs:
       cards:
         run: docker exec $(docker ps -q -f name=hostname | tail -1) ifconfig

@@ -18,6 +18,9 @@ list:
     - actions:
         - docker node ls
       unmet: listed
+    - actions:
+        - ip addr
+      unmet: listed
   expects:
     - run: docker network ls -f name=ingress -f name=docker_gwbridge --format '{{.Name}} {{.Driver}} {{.Scope}}'
       stdout: |
@@ -37,6 +40,9 @@ cards:
         ko: 아직 답하지 않은 질문이 있어요.
     - actions:
         - docker ps
+      unmet: listed
+    - actions:
+        - ifconfig; ip addr; ifconfig eth1 || true
       unmet: listed
   expects:
     - run: docker exec $(docker ps -q -f name=hostname | tail -1) ifconfig eth0

@@ -47,7 +47,7 @@ steps:
     checks:
       - { host: swarm-manager3, power: off }
       - { id: noticed, swarm: { leader: false } }
-      - { port: 80, host: swarm-worker1, answered: 1 }
+      - { id: served, port: 80, host: swarm-worker1, answered: 1, once: { host: swarm-manager3, power: off } }
     solution:
       - { power: off, host: swarm-manager3 }
       - until: { swarm: { leader: false } }
@@ -150,7 +150,7 @@ steps:
       - { node: swarm-worker1, role: manager }
       - { node: swarm-manager3, role: worker }
       - id: fewer-than-three
-        never: { swarm: { managers: < 3 } }
+        never: { swarm: { managers: < 3, promoted: < 3 } }
     solution:
       - host: swarm-manager2
         run: docker node promote swarm-worker1

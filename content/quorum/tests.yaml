@@ -94,10 +94,15 @@ no-quorum:
         - until: { swarm: { leader: false } }
         - host: swarm-worker1
           run: docker ps
-      unmet: { port: 80, host: swarm-worker1, answered: 1 }
+      unmet: served
       message:
-        en: You haven't had a response from port 80 on swarm-worker1 yet.
-        ko: swarm-worker1의 80번 포트에서 받은 응답이 아직 없어요.
+        en: With swarm-manager3 off, send a request to port 80 on swarm-worker1.
+        ko: swarm-manager3을 끈 상태에서 swarm-worker1의 80번 포트로 요청을 보내세요.
+    - actions:
+        - { host: 'swarm-worker1', run: 'for i in 1 2 3 4; do curl -s -m 2 127.0.0.1; done' }
+        - { power: off, host: swarm-manager3 }
+        - until: { swarm: { leader: false } }
+      unmet: served
   expects:
     - host: swarm-manager2
       run: docker service scale web=5
@@ -229,3 +234,5 @@ on-your-own:
         - host: swarm-manager2
           run: docker node promote swarm-worker1
       unmet: fewer-than-three
+  alternatives:
+    - - { host: 'swarm-manager2', run: 'docker node promote swarm-worker1 && docker node demote swarm-manager3' }

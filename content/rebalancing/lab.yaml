@@ -42,6 +42,7 @@ steps:
       - id: web-below-five
         never: { tasks: web, running: < 5 }
       - { id: updated, tasks: web, shutdown: 6, quiet: true, since: 2 }
+      - { service: web, repository: nginx, quiet: true, since: 3 }
     solution:
       - docker service update --force web
     outputs:
@@ -90,5 +91,9 @@ steps:
       - { service: web, running: 4 }
       - id: web-below-three
         never: { tasks: web, running: < 3 }
+      - { service: web, repository: nginx, quiet: true, since: 3 }
+      - { swarm: { active-workers: [swarm-worker1, swarm-worker2, swarm-worker3] }, quiet: true, since: 3 }
+      - { swarm: { ready: 4 }, quiet: true, since: 3 }
+      - { node: swarm-manager, availability: active, quiet: true, since: 3 }
     solution:
       - docker service update --force web

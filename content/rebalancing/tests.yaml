@@ -65,6 +65,9 @@ force:
       message:
         en: No web task is running on swarm-worker1.
         ko: swarm-worker1에서 실행 중인 web 태스크가 없어요.
+    - actions:
+        - docker service update -d --image httpd web
+      unmet: { service: web, repository: nginx }
   expects:
     - at: start
       run: docker service ps -q -f desired-state=running web | sort > before; docker service update --force web >/dev/null; docker service ps -q -f desired-state=running web | sort | comm -12 before - | wc -l
@@ -133,3 +136,14 @@ on-your-own:
     - actions:
         - docker service scale web=5
       unmet: { service: web, running: 4 }
+    - actions:
+        - docker service update -d --image httpd web
+      unmet: { service: web, repository: nginx }
+    - actions:
+        - docker node update --availability drain swarm-worker2
+      unmet: { swarm: { active-workers: [swarm-worker1, swarm-worker2, swarm-worker3] } }
+    - actions:
+        - { power: off, host: swarm-worker2 }
+        - until: { node: swarm-worker2, status: down }
+        - sleep 20
+      unmet: { swarm: { ready: 4 } }

@@ -81,6 +81,7 @@ steps:
     checks:
       - { service: solo, label: team=a, env: A=1 }
       - question: keeper
+      - { service: solo, replicas: '>= 1', quiet: true, since: 3 }
     outputs:
       rows:
         run: docker service ps solo

@@ -174,6 +174,9 @@ what-replaces:
       message:
         en: A question is waiting for your answer.
         ko: 아직 답하지 않은 질문이 있어요.
+    - actions:
+        - docker service update --replicas 0 --label-add team=a --env-add A=1 solo
+      unmet: { service: solo, replicas: '>= 1' }
   expects:
     - at: start
       run: n() { docker service ps -q solo | wc -l; }; n; docker service update -q --label-add team=a solo; n; docker service update -q --update-delay 3s solo; n; docker service update -q --env-add A=1 solo; n

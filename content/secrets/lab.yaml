@@ -16,7 +16,7 @@ steps:
     focus: [reports, my_mysql_password]
     checks:
       - { secret: my_mysql_password }
-      - { id: inspected, all: [{ printed: Created }, { printed: my_mysql_password }], since: 2 }
+      - { id: inspected, printed: my_mysql_password, by: docker secret inspect my_mysql_password }
     outputs:
       inspected:
         run: docker secret inspect my_mysql_password
@@ -40,6 +40,7 @@ steps:
       - { service: mysql, password-in-env: false, stable-for: 5s }
       - { service: mysql, env: MYSQL_PASSWORD_FILE=/run/secrets/mysql_password, quiet: true, since: 2 }
       - { service: mysql, repository: mysql, quiet: true, since: 2 }
+      - { service: mysql, secret-in-env: false, quiet: true, since: 3 }
     outputs:
       environment:
         run: docker service inspect -f '{{json .Spec.TaskTemplate.ContainerSpec.Env}}' mysql
@@ -49,7 +50,7 @@ steps:
     diagram: data
     focus: my_mysql_password
     checks:
-      - { id: found, printed: mysql_root_password, since: 2 }
+      - { id: found, printed: mysql_root_password, by: [ls, find, stat, du, grep, head, tail, mount, df], in: mysql }
     solution:
       - docker service ps mysql
       - host: '@mysql'
@@ -73,6 +74,7 @@ steps:
           quiet: true,
           since: 2,
         }
+      - { service: mysql, secret-in-env: false, quiet: true, since: 3 }
     solution:
       - printf n3w | docker secret create my_mysql_password_v2 -
       - docker service update --secret-rm my_mysql_password --secret-add source=my_mysql_password_v2,target=mysql_root_password --secret-add source=my_mysql_password_v2,target=mysql_password mysql
@@ -98,6 +100,7 @@ steps:
       - { service: reports, password-in-env: false }
       - { service: reports, secret: my_mysql_password_v2, target: /run/secrets/db_password }
       - { service: reports, env: DB_PASSWORD_FILE=/run/secrets/db_password, running: 1 }
+      - { service: reports, secret-in-env: false, quiet: true, since: 3 }
     outputs:
       environment:
         run: docker service inspect -f '{{json .Spec.TaskTemplate.ContainerSpec.Env}}' reports
@@ -120,6 +123,7 @@ steps:
           quiet: true,
           since: 2,
         }
+      - { service: app, secret-in-env: false, quiet: true, since: 3 }
     solution:
       - printf k3y | docker secret create api_key -
       - docker service create --name app --secret api_key nginx

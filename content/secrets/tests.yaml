@@ -26,6 +26,11 @@ make:
     - actions:
         - docker secret create my_mysql_password /dev/null
       unmet: { secret: my_mysql_password }
+    - actions:
+        - echo 1q2w3e4r | docker secret create my_mysql_password -
+        - docker secret ls
+        - docker service inspect reports
+      unmet: inspected
   expects:
     - run: docker secret inspect my_mysql_password | grep -c Data
       stdout: |
@@ -60,6 +65,9 @@ use:
     - actions:
         - docker service create --name mysql --secret source=my_mysql_password,target=mysql_root_password --secret source=my_mysql_password,target=mysql_password -e MYSQL_ROOT_PASSWORD_FILE=/run/secrets/mysql_root_password mysql:8.4
       unmet: { service: mysql, env: MYSQL_PASSWORD_FILE=/run/secrets/mysql_password }
+    - actions:
+        - docker service create --name mysql --secret source=my_mysql_password,target=mysql_root_password --secret source=my_mysql_password,target=mysql_password -e MYSQL_ROOT_PASSWORD_FILE=/run/secrets/mysql_root_password -e MYSQL_USER=wordpress -e MYSQL_PASSWORD_FILE=/run/secrets/mysql_password -e DB_URL=mysql://wordpress:1q2w3e4r@mysql mysql:8.4
+      unmet: { service: mysql, secret-in-env: false }
   expects:
     # The real client lists the secrets in a random order.
     - run: docker service inspect -f "{{range .Spec.TaskTemplate.ContainerSpec.Secrets}}{{.File.Name}} {{end}}" mysql
@@ -84,6 +92,21 @@ inside:
     - actions:
         - docker service ps mysql
       unmet: found
+    - actions:
+        - docker service inspect mysql
+      unmet: found
+    - actions:
+        - ls mysql_root_password || true
+      unmet: found
+    - actions:
+        - { host: '@mysql', run: 'docker inspect $(docker ps -q)' }
+      unmet: found
+    - actions:
+        - { host: '@mysql', run: "docker exec $(docker ps -q -f name=mysql) sh -c 'env | grep FILE'" }
+      unmet: found
+  alternatives:
+    - - { host: '@mysql', run: "docker exec $(docker ps -q -f name=mysql) sh -c 'cd /run/secrets; ls' | sort" }
+    - - ssh {node:mysql} 'docker exec $(docker ps -q -f name=mysql) find /run -type f'
 
 rotate:
   alternatives:
@@ -108,6 +131,10 @@ rotate:
         - printf 1q2w3e4r | docker secret create my_mysql_password_v2 -
         - docker service update --secret-rm my_mysql_password --secret-add source=my_mysql_password_v2,target=mysql_root_password --secret-add source=my_mysql_password_v2,target=mysql_password mysql
       unmet: changed
+    - actions:
+        - printf n3w | docker secret create my_mysql_password_v2 -
+        - docker service update --env-add NEW=n3w --secret-rm my_mysql_password --secret-add source=my_mysql_password_v2,target=mysql_root_password --secret-add source=my_mysql_password_v2,target=mysql_password mysql
+      unmet: { service: mysql, secret-in-env: false }
   expects:
     - host: '@mysql'
       run: docker exec $(docker ps -q -f name=mysql) cat /run/secrets/mysql_password
@@ -170,6 +197,9 @@ fix-reports:
     - actions:
         - docker service update --env-rm DB_PASSWORD reports
       unmet: { service: reports, secret: my_mysql_password_v2, target: /run/secrets/db_password }
+    - actions:
+        - docker service update --env-rm DB_PASSWORD --secret-add source=my_mysql_password_v2,target=db_password --env-add DB_PASSWORD_FILE=/run/secrets/db_password --env-add DB_LOGIN=n3w reports
+      unmet: { service: reports, secret-in-env: false }
   expects:
     - run: docker service inspect --pretty reports | grep -c 1q2w3e4r
       stdout: |
@@ -196,6 +226,10 @@ on-your-own:
         - printf k3y | docker secret create api_key -
         - docker service create --name app --secret api_key -e API_KEY=k3y nginx
       unmet: only-a-file
+    - actions:
+        - printf k3y | docker secret create api_key -
+        - docker service create --name app --secret api_key -e PAYMENT_API=k3y nginx
+      unmet: { service: app, secret-in-env: false }
   expects:
     - at: start
       run: docker service create --name app --secret api_key nginx

@@ -68,6 +68,7 @@ steps:
     checks:
       - { id: exited, tasks: shell, complete: 1 }
       - { service: shell, stable-for: 10s }
+      - { service: shell, replicas: '>= 1', quiet: true, since: 3 }
     solution:
       - docker service create -d --name shell alpine
       - until: { tasks: shell, complete: 1 }

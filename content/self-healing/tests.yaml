@@ -178,6 +178,11 @@ exits-zero:
     - actions:
         - docker service create -d --name shell alpine sleep 10000
       unmet: exited
+    - actions:
+        - docker service create -d --name shell alpine
+        - until: { tasks: shell, complete: 1 }
+        - docker service scale -d shell=0
+      unmet: { service: shell, replicas: '>= 1' }
 
 on-your-own:
   alternatives:

@@ -30,7 +30,7 @@ steps:
   tasks-name:
     diagram: networks
     checks:
-      - { id: looked-up, printed: tasks.api, since: 2 }
+      - { id: looked-up, printed: tasks.api, by: [nslookup, dig, host, getent, ping] }
 
   two-vips:
     diagram: networks

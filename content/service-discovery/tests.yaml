@@ -75,11 +75,19 @@ tasks-name:
     - actions:
         - nslookup tasks.api
       unmet: looked-up
+    - actions:
+        - dig tasks.api | head -8
+      unmet: looked-up
+    - actions:
+        - nslookup tasks.api 2>&1 | cat
+      unmet: looked-up
   expects:
     - host: '@client'
       run: "docker exec $(docker ps -q -f name=client) nslookup tasks.api | grep -c 'Address: 10'"
       stdout: |
         3
+  alternatives:
+    - - { host: '@client', run: 'docker exec $(docker ps -q -f name=client) getent hosts tasks.api' }
 
 two-vips:
   alternatives:

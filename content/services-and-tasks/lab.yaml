@@ -10,6 +10,7 @@ steps:
     checks:
       - { service: myweb, running: 2, publish: 80:80 }
       - { service: myweb, repository: nginx, quiet: true, since: 2 }
+      - { service: myweb, protocol: tcp, quiet: true, since: 3 }
     outputs:
       listed:
         run: docker service ls
@@ -21,7 +22,9 @@ steps:
     checks:
       - question: where
       - question: named
-      - { id: listed, printed: myweb.1, since: 2 }
+      - id: listed
+        printed: myweb.1
+        by: [docker service ps, docker node ps, docker ps, docker container inspect, docker service logs, docker stats]
     outputs:
       container:
         host: '@myweb'
@@ -45,7 +48,7 @@ steps:
     focus: typo
     checks:
       - { tasks: typo, rejected: 1 }
-      - { id: looked, printed: Rejected, since: 2 }
+      - { id: looked, printed: Rejected, by: [docker service ps, docker node ps] }
       - { service: typo, running: 1 }
     solution:
       - docker service create -d --name typo nginx:1.99
@@ -85,5 +88,6 @@ steps:
       - { shop: forum, 쇼핑몰: 게시판, 3: 4, three: four, 8080: 9000 }
     checks:
       - { service: shop, running: 3, image: nginx:1.25, publish: 8080:80 }
+      - { service: shop, protocol: tcp, quiet: true, since: 3 }
     solution:
       - docker service create --name shop --replicas 3 -p 8080:80 nginx:1.25

@@ -20,6 +20,9 @@ create:
     - actions:
         - docker service create -d --name myweb --replicas 2 -p 80:80 redis
       unmet: { service: myweb, repository: nginx }
+    - actions:
+        - docker service create --name myweb --replicas 2 -p 80:80/udp nginx
+      unmet: { service: myweb, protocol: tcp }
   expects:
     - at: start
       run: docker service create --name myweb --replicas 2 -p 80:80 nginx
@@ -42,6 +45,9 @@ find-it:
       unmet: named
     - actions:
         - docker service ls
+      unmet: listed
+    - actions:
+        - docker logs myweb.1 || true
       unmet: listed
   expects:
     - host: '@myweb'
@@ -176,3 +182,6 @@ on-your-own:
       message:
         en: shop doesn't publish a port yet.
         ko: shop이 아직 포트를 공개하지 않았어요.
+    - actions:
+        - docker service create --name shop --replicas 3 -p 8080:80/udp nginx:1.25
+      unmet: { service: shop, protocol: tcp }

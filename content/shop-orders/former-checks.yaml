@@ -1,6 +1,22 @@
 # Work that began with an earlier version of a step's checks is graded by these.
 move:
   - version: 1
+    words:
+      database:
+        en: '`shop_db` runs on `swarm-worker2`'
+        ko: '`shop_db`가 `swarm-worker2`에서 실행 중'
+      hidden:
+        en: 'No environment variable holds the password'
+        ko: '환경 변수에 비밀번호가 없음'
+      alone:
+        en: 'An update of `shop_db` stops the old database before it starts the new one'
+        ko: '`shop_db`를 업데이트할 때 이전 데이터베이스를 먼저 내림'
+      reboot:
+        en: 'No order is lost in a power cut on `swarm-worker2`'
+        ko: '`swarm-worker2`에 정전이 나도 주문 유실 없음'
+      office:
+        en: 'It sells green tea without the office PC, and the database has a secret password'
+        ko: '사무실 PC 없이 녹차를 팔고, 데이터베이스 비밀번호는 시크릿으로 보관'
     checks:
       - { id: database, tasks: shop_db, node: swarm-worker2, running: 1 }
       - id: hidden

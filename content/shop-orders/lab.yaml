@@ -114,6 +114,7 @@ steps:
               unmet:
                 en: 'The config {output} holds the password, and unlike a secret, a config can be read back.'
                 ko: '컨피그 {output}에 비밀번호가 들어 있어요. 시크릿과 달리 컨피그는 내용을 조회할 수 있어요.'
+      - { id: variables, stack: shop, secret-in-env: false, after: hidden, taughtIn: [secrets], since: 3 }
       - { id: database, tasks: shop_db, node: swarm-worker2, running: 1, after: password, taughtIn: [volumes] }
       - { id: alone, service: shop_db, update-order: stop-first, after: password, taughtIn: [rolling-updates, volumes] }
       - keeps: shop-servers/server

@@ -110,6 +110,12 @@ move:
         - docker stack deploy -d --prune -c shop/stack.yml shop
         - drills: run
       unmet: tea
+    - actions:
+        - { file: /root/shop/stack.yml, from: solution/stack.yml }
+        - { file: /root/shop/db_password.txt, from: solution/db_password.txt }
+        - "sed -i 's/DB_HOST: db/&\\n      DB_PASS: replace-me-outside-the-lab/' shop/stack.yml"
+        - drills: run
+      unmet: variables
   expects:
     - run: curl -s -d Mug 192.168.99.101/api/orders
       stdout: Saved Mug

@@ -1,6 +1,22 @@
 # Work that began with an earlier version of a step's checks is graded by these.
 connect:
   - version: 1
+    words:
+      running:
+        en: '`shop_pay` runs `demo/pay:1`'
+        ko: '`shop_pay`가 `demo/pay:1` 이미지로 실행 중'
+      isolated:
+        en: "`shop_pay` can't reach `shop_db` over the network"
+        ko: '`shop_pay`에서 `shop_db`에 네트워크로 접근할 수 없음'
+      closed:
+        en: 'Neither of them publishes a port'
+        ko: '두 서비스 모두 공개한 포트가 없음'
+      replaced:
+        en: 'The shop takes cards, `shop_pay` has no secrets or mounts, and no customer notices its update'
+        ko: '`shop_pay`에 시크릿이나 마운트 없이 카드 결제가 되고, 업데이트하는 동안 오류를 겪는 고객 없음'
+      power:
+        en: 'If `swarm-worker1` dies, at most 25 customers notice and no order is lost'
+        ko: '`swarm-worker1`이 죽어도 오류를 겪는 고객은 25명 이하, 주문 유실 없음'
     checks:
       - { id: running, service: shop_pay, image: 'demo/pay:1' }
       - { id: isolated, service: shop_pay, isolated-from: shop_db, after: replaced }

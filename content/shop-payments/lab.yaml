@@ -137,6 +137,7 @@ steps:
       - keeps: shop-orders/tea
       - keeps: shop-orders/password
       - keeps: shop-orders/hidden
+      - { keeps: shop-orders/variables, since: 3 }
       - keeps: shop-orders/alone
     solution:
       - { file: /root/shop/stack.yml, from: solution/stack.yml }

@@ -1,6 +1,13 @@
 # Work that began with an earlier version of a step's checks is graded by these.
 proxy:
   - version: 1
+    words:
+      private:
+        en: '`shop_web` publishes no port of its own'
+        ko: '`shop_web`이 포트를 직접 공개하지 않음'
+      release:
+        en: 'The blog answers, and no customer notices a release of the shop'
+        ko: '블로그가 응답하고, 쇼핑몰을 배포하는 동안 오류를 겪는 고객 없음'
     checks:
       - { id: private, service: shop_web, publish: none, after: release }
       - id: release
@@ -33,6 +40,13 @@ proxy:
               within: 30s
 alert:
   - version: 1
+    words:
+      running:
+        en: '`shop_prometheus` is running'
+        ko: '`shop_prometheus`가 실행 중'
+      alert:
+        en: 'An alert fires within two minutes of the database stopping, and clears afterwards'
+        ko: '데이터베이스가 멈추면 2분 안에 알림이 울리고, 돌아오면 해제됨'
     checks:
       - { id: running, service: shop_prometheus, running: all }
       - id: alert
@@ -73,6 +87,16 @@ alert:
               within: 3m
 backup:
   - version: 1
+    words:
+      script:
+        en: '`shop/restore.sh` exists'
+        ko: '`shop/restore.sh` 파일이 있음'
+      fire:
+        en: 'After the fire and your script, the shop works and at most 40 orders are lost'
+        ko: '화재 뒤 스크립트를 실행하면 쇼핑몰이 다시 열리고, 유실된 주문은 40건 이하'
+      safe:
+        en: 'The database is still out of reach of strangers and of `shop_pay`'
+        ko: '여전히 외부와 `shop_pay`에서 데이터베이스에 접근할 수 없음'
     checks:
       - { id: script, file: /root/shop/restore.sh }
       - id: fire

@@ -218,6 +218,7 @@ steps:
       - keeps: shop-production/blog
       - keeps: shop-production/alert
       - keeps: shop-orders/hidden
+      - { keeps: shop-orders/variables, since: 3 }
       - keeps: shop-payments/cards
       - keeps: shop-payments/isolated
       - keeps: shop-payments/bare
@@ -250,6 +251,7 @@ steps:
       - keeps: shop-orders/tea
       - keeps: shop-orders/password
       - keeps: shop-orders/hidden
+      - { keeps: shop-orders/variables, since: 3 }
       - keeps: shop-orders/alone
       - keeps: shop-payments/isolated
       - keeps: shop-payments/bare

@@ -1,6 +1,19 @@
 # Work that began with an earlier version of a step's checks is graded by these.
 release:
   - version: 1
+    words:
+      stack:
+        en: 'The stack `shop` has a service `web`'
+        ko: '`shop` 스택에 `web` 서비스가 있음'
+      good:
+        en: 'Version 1.1 goes out, and no customer notices'
+        ko: '1.1 버전을 배포하는 동안 오류를 겪는 고객 없음'
+      bad:
+        en: 'Version 2.0 is rolled back automatically, and no customer notices'
+        ko: '2.0 버전은 자동으로 롤백되고, 오류를 겪는 고객 없음'
+      power:
+        en: 'If a server dies, at most 20 customers notice and no order is lost'
+        ko: '서버가 죽어도 오류를 겪는 고객은 20명 이하, 주문 유실 없음'
     checks:
       - { id: stack, service: shop_web, stack: shop }
       - id: good

@@ -1,6 +1,19 @@
 # Work that began with an earlier version of a step's checks is graded by these.
 prepare:
   - version: 1
+    words:
+      limits:
+        en: '`shop_web` and `shop_pay` have memory limits of between 64 MB and 1 GB'
+        ko: '`shop_web`과 `shop_pay`의 메모리 제한이 64MB 이상, 1GB 이하'
+      restarts:
+        en: 'A task that is killed at its limit gets replaced, every time'
+        ko: '제한에 닿아 종료된 태스크가 매번 교체됨'
+      manager:
+        en: '`swarm-manager` dies, a release still goes out, and at most 25 customers notice'
+        ko: '`swarm-manager`가 죽어도 배포할 수 있고, 오류를 겪는 고객은 25명 이하'
+      patch:
+        en: '`swarm-worker1` is patched, no customer notices, and the small servers get no tasks'
+        ko: '`swarm-worker1`을 패치하는 동안 오류를 겪는 고객이 없고, 작은 서버에 태스크가 가지 않음'
     checks:
       - id: limits
         after: patch

@@ -127,6 +127,7 @@ steps:
       - keeps: shop-orders/tea
       - keeps: shop-orders/password
       - keeps: shop-orders/hidden
+      - { keeps: shop-orders/variables, since: 3 }
       - keeps: shop-orders/alone
       - keeps: shop-payments/isolated
       - keeps: shop-payments/bare

@@ -85,6 +85,7 @@ steps:
       - { tasks: cache, node: swarm-worker1, running: 1 }
       - { service: cache, stable-for: 5s }
       - { service: cache, repository: redis, quiet: true, since: 2 }
+      - { service: cache, writable: /data, quiet: true, since: 3 }
     solution:
       - docker service create --name cache --mount type=volume,source=cachedata,target=/data --constraint node.hostname==swarm-worker1 redis
 

@@ -188,3 +188,6 @@ on-your-own:
     - actions:
         - docker service create -d --name cache --mount source=cachedata,target=/data --constraint node.hostname==swarm-worker1 nginx
       unmet: { service: cache, repository: redis }
+    - actions:
+        - docker service create --name cache --constraint node.hostname==swarm-worker1 --mount type=volume,source=cachedata,target=/data,readonly redis
+      unmet: { service: cache, writable: /data }

@@ -58,6 +58,7 @@ steps:
       - { database: app_db, password: postgres }
       - { service: app_db, running: 1 }
       - { id: not-in-the-file, run: "! grep -qE 'PASSWORD *[:=]' app.yml", quiet: true, since: 2 }
+      - { service: app_db, secret-in-env: false, quiet: true, since: 3 }
     solution:
       - file: /root/app.yml
         from: secret/app.yml
@@ -126,6 +127,14 @@ steps:
       - { tasks: app_vote, node: swarm-worker1, running: 1 }
       - { tasks: app_vote, node: swarm-worker2, running: 1 }
       - { service: app_vote, update: idle, quiet: true, since: 2 }
+      - id: during
+        seen:
+          - { port: 5000, host: swarm-manager2, answered: 1 }
+          - { port: 5001, host: swarm-worker2, answered: 1 }
+          - { node: swarm-manager, status: down }
+          - { node: swarm-worker1, status: down }
+        quiet: true
+        since: 3
     solution:
       - host: swarm-manager2
         run: docker node ls

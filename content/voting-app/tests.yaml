@@ -312,6 +312,13 @@ storm:
       message:
         en: 3 nodes are Ready, but there should be 5.
         ko: Ready인 노드가 3대예요. 5대여야 해요.
+    - actions:
+        - { power: on, host: swarm-manager }
+        - { power: on, host: swarm-worker1 }
+        - until: { swarm: { ready: 5 } }
+        - docker service scale app_vote=4; docker service scale app_vote=2
+        - curl -s swarm-manager2:5000; curl -s swarm-worker2:5001
+      unmet: during
 
 hand-over:
   alternatives:

@@ -79,7 +79,14 @@ steps:
       - until: { service: mon_exporter, running: 3 }
     checks:
       - { service: clean, mode: global-job, completed: 3 }
-      - { id: pruned, run: "docker service logs --raw clean | grep reclaimed | grep -v ': 0B'", quiet: true, since: 2 }
+      - id: pruned
+        # An earlier attempt may have left nothing to prune.
+        run: |
+          reclaimed=$(docker service logs --raw clean | grep reclaimed) || exit
+          echo "$reclaimed" | grep -v ': 0B' && exit
+          for node in swarm-manager swarm-worker1 swarm-worker2; do ssh $node docker image prune -af | grep ': 0B' || exit; done
+        quiet: true
+        since: 2
     solution:
       - docker service create --name clean --mode global-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af
       - until: { service: clean, completed: 3 }

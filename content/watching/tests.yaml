@@ -86,6 +86,11 @@ alerts:
       - docker service update -q --force mon_prometheus
       - { power: off, host: swarm-worker2 }
       - until curl -s 127.0.0.1:9090/api/v1/alerts | grep firing; do sleep 5; done
+    - - { file: /root/prometheus/rules.yml, from: alerts/rules.yml }
+      - docker service update -q --force mon_prometheus
+      - { power: off, host: swarm-worker2 }
+      - sleep 60
+      - { open: 'http://swarm-manager:9090/alerts' }
   nearMisses:
     - actions:
         - { power: off, host: swarm-worker2 }
@@ -99,10 +104,22 @@ alerts:
         - sleep 60
         - curl -s 127.0.0.1:9090/api/v1/alerts
       unmet: fired
+    - actions:
+        - { file: /root/prometheus/rules.yml, from: alerts/rules.yml }
+        - docker service update -q --force mon_prometheus
+        - sleep 10
+        - { open: 'http://swarm-manager:9090/alerts' }
+        - { power: off, host: swarm-worker2 }
+        - sleep 60
+        - { open: 'http://swarm-manager:9090/targets' }
+      unmet: fired
 
 clean:
   alternatives:
     - - docker service create --name clean --mode global-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker system prune -af
+    - - docker service create -d --name clean --mode global --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af
+      - sleep 20; docker service rm clean; sleep 10
+      - docker service create --name clean --mode global-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af
   nearMisses:
     - actions:
         - docker service create --name clean --mode replicated-job --mount type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock docker:cli docker image prune -af

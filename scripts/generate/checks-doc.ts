@@ -3,6 +3,7 @@ import { signatures } from '../../src/lessons/checks/reading/positional.ts';
 import {
   combinators,
   modifiers,
+  preconditions,
   requiredBy,
   subjects,
   usersOf,
@@ -74,6 +75,7 @@ ${table(
     ['duration', "As in Docker's flags: `500ms`, `15s`, `1m30s`. Time is the lab's, so it follows the speed control."],
     ['size', "As in Docker's flags: `64M`, `1.5G`."],
     ['host', "The name of one of the lab's hosts; `hosts` is a list of them."],
+    ['commands', 'A command or a list of them: `[docker service ps web, docker node ps]`.'],
     ['name', "The name as Docker lists it. A stack's services have its prefix: `shop_web`."],
   ],
 )}
@@ -85,13 +87,15 @@ ${table(
   [
     ...Object.entries(combinators).map(([key, description]) => [code(key), 'a check or a list of checks', description]),
     ...Object.entries(modifiers).map(([key, { type, description }]) => [code(key), type.label, description]),
+    ...Object.entries(preconditions).map(([key, description]) => [code(key), 'a check', description]),
   ],
 )}
 
-\`for\` and \`confirmed\` go next to the subject or to one of the other keys:
+\`for\`, \`confirmed\` and \`once\` go next to the subject or to one of the other keys:
 
 \`\`\`yaml
 - { service: web, running: 3, for: 15s }
+- { port: 80, answered: 1, once: { swarm: { leader: false } } }
 - seen: { tasks: web, pending: true }
 - never: { tasks: web, running: '< 3' }
 - all:
@@ -156,8 +160,26 @@ A \`run\` check never touches the learner's lab. The command runs as root in a s
 - A command that hasn't finished after 30 seconds of lab time fails. The commands of one step run in order in the same copy.
 - A hand-in is graded by running the command again, so choose one whose result doesn't depend on the exact moment.
 - A file on a host is read once a second, whether or not the other checks hold. Only the first million characters of a file or an output count.
-- \`reachable-on\` sends its requests in such a copy too. \`printed\` searches the first 50,000 characters that each of the last 100 commands printed.
-- Commands, printed text and files on hosts are sampled rather than watched, so they don't work with \`seen\`, \`never\` or \`for\`.
+- \`reachable-on\` sends its requests in such a copy too.
+- Commands, printed text and files on hosts are sampled rather than watched, so they don't work with \`seen\`, \`never\` or \`for\`, or as the value of \`once\`.
+
+## Steps whose work is to look
+
+\`printed\` follows a text back to the program that wrote it, through pipes, aliases, scripts, \`ssh\` and \`docker exec\`. A terminal must have shown the text too. These never count by default:
+
+- the output of a program that failed, even after \`|| true\` or \`2>&1 | head\`, and \`dig\`'s answer for a name that it didn't find. Ending a program with Ctrl+C isn't a failure.
+- text that the learner typed and the shell only repeated, as with \`echo\` or \`history\`. If that's the task, write \`by: echo\`.
+
+Most words occur in the output of several commands, so say which ones you mean with \`by\`, where they run with \`in\` or \`host\`, and from when on with \`once\`:
+
+\`\`\`yaml
+- { printed: db_password, by: [ls, find], in: mysql }
+- printed: nginx:1.27
+  by: [docker service ls, docker service inspect web]
+  once: { service: web, spec-image: nginx:1.27 }
+\`\`\`
+
+A command in \`by\` matches with any flags, and with more operands than you give. An ID counts as its object's name, \`docker container ls\` as \`docker ps\`, and \`docker inspect\` as any other \`inspect\`. The check searches the first 50,000 characters of each of the last 100 command lines and 300 programs.
 
 ## Subjects
 

@@ -8,6 +8,7 @@ import {
   type Host,
   type HubLoader,
   type ImageDefinition,
+  type Process,
   type ShellReport,
   type TreeSource,
 } from '../emulator/host/index.ts';
@@ -41,6 +42,8 @@ export interface Cluster {
   readonly powerChanged: Signal<Host>;
   /** The commands of all interactive shells, those in containers included. */
   readonly shellReports: Signal<ShellReport & { readonly host: string }>;
+  /** What any process writes to its standard output or standard error. */
+  readonly outputs: Signal<{ readonly process: Process; readonly text: string }>;
 }
 
 /** A trace that also follows the cluster itself. */
@@ -81,12 +84,14 @@ export function createCluster(
   const hostAdded = new Signal<Machine>();
   const powerChanged = new Signal<Host>();
   const shellReports: Cluster['shellReports'] = new Signal();
+  const outputs: Cluster['outputs'] = new Signal();
+  const onOutput: Host['reportOutput'] = (process, text) => outputs.emit({ process, text });
   let hostsFile = `127.0.0.1\tlocalhost\n\n${header.topology.hosts.map(hostsEntry).join('')}`;
   const startMachine = (spec: HostSpec): Machine => {
     const chance = new Chance(`${header.seed}/${spec.name}`, ids);
     const onCommand = (report: ShellReport): void => shellReports.emit({ ...report, host: spec.name });
     const onPower = (): void => powerChanged.emit(host);
-    const host = createHost({ ...spec, releases, clock, chance, fabric, processors, onCommand, onPower });
+    const host = createHost({ ...spec, releases, clock, chance, fabric, processors, onCommand, onOutput, onPower });
     install(host.root.files, (programs ??= userland()));
     install(host.root.files, dockerClient);
     host.root.files.writeFile('/etc/hosts', hostsFile);
@@ -111,7 +116,18 @@ export function createCluster(
     hostAdded.emit(machine);
   };
   const journal = new Journal(fabric, machines);
-  const cluster = { clock, fabric, registry, journal, machines, addHost, hostAdded, powerChanged, shellReports };
+  const cluster = {
+    clock,
+    fabric,
+    registry,
+    journal,
+    machines,
+    addHost,
+    hostAdded,
+    powerChanged,
+    shellReports,
+    outputs,
+  };
   recorder?.watch(cluster);
   for (const spec of header.topology.hosts) hostAdded.emit(startMachine(spec));
   return cluster;

@@ -54,7 +54,7 @@ export class Lab {
   readonly terminals: Terminals;
   readonly commands = new Commands();
   readonly output = new Signal<FromLab>();
-  readonly printed = new PrintedText(this.output, () => this.now);
+  readonly printed: PrintedText;
   /** The simulated users, once an input has started them. */
   traffic: Traffic | undefined;
   visitors: Visitors | undefined;
@@ -80,6 +80,7 @@ export class Lab {
     });
     this.cluster.powerChanged.subscribe((host) => this.terminals.power(host, host.powered));
     reportCommands(this.cluster, this.terminals, this.output);
+    this.printed = new PrintedText(this.cluster, this.output, header);
     this.#observer = new Observer(this.cluster, header, {
       terminals: () => this.terminals.view(),
       traffic: () => this.traffic?.view,
@@ -119,7 +120,7 @@ export class Lab {
    */
   digest(): string {
     const known = (key: string, value: unknown) =>
-      /^(otherSwarms|hostPorts|abandonedRequests|createdWith|advertisedAddress|ignoresInput|sentBy|storefront)$/.test(
+      /^(otherSwarms|hostPorts|abandonedRequests|createdWith|advertisedAddress|ignoresInput|sentBy|storefront|fingerprint|firingAlerts)$/.test(
         key,
       )
         ? undefined

@@ -194,12 +194,26 @@ export interface ScriptMoment {
 export type Probe =
   | { readonly type: 'file'; readonly host: string; readonly path: string }
   | { readonly type: 'command'; readonly host: string; readonly command: string; readonly trial?: Trial }
-  /** Whether a command that succeeded has printed this text. */
+  /** Which programs have printed this text. */
   | { readonly type: 'printed'; readonly text: string }
   /** Sends requests to a port of every host, in a copy of the lab. */
   | { readonly type: 'port'; readonly port: number }
   /** Starts at the script's latest `drill.request`, so a grader gets the same result as the page. */
   | { readonly type: 'drill'; readonly drill: Drill };
+
+/** A program that a command line ran, directly or through a script, SSH or `docker exec`. */
+export interface Printer {
+  /** Its arguments after the shell's expansions, or the whole line if no single program wrote the text, as with `echo`. */
+  readonly command: readonly string[] | string;
+  readonly host: string;
+  /** The name of the container that it ran in. */
+  readonly container: string | undefined;
+  /** When it last wrote. */
+  readonly at: Micros;
+  readonly hasFailed: boolean;
+  /** Whether it got the text from another of the printers, through a pipe or because it started that one. */
+  readonly isRelay: boolean;
+}
 
 /**
  * Makes a command a test of the cluster's future. It starts once the lab has been left alone, with no input and no failed
@@ -218,7 +232,9 @@ export interface ProbeResult {
   readonly text?: string;
   /** Absent for a file, and for a command that did not end in time. */
   readonly exit?: number;
-  /** When the latest command that printed the text ended. */
+  /** The programs whose output had the text, if a terminal has shown it. */
+  readonly printers?: readonly Printer[];
+  /** Only in labs from before emulator 0.8.0: when the latest command line that printed the text and succeeded ended. */
   readonly printedAt?: Micros | undefined;
   /** The hosts at which a request to the port failed. */
   readonly failingHosts?: readonly string[];

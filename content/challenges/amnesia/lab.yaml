@@ -28,6 +28,7 @@ checks:
     }
   - { id: entries-survive-maintenance, service: guestbook, pinned: true }
   - { service: guestbook, running: 1 }
+  - { swarm: { ready: 3 }, quiet: true, since: 3 }
 
 solutions:
   pin-service-node:

@@ -28,3 +28,7 @@ nearMisses:
     message:
       en: The entries could vanish again at the next maintenance or reboot.
       ko: 다음에 노드를 점검하거나 재부팅하면 글이 또 사라질 수 있어요.
+  - actions:
+      - { host: 'swarm-worker1', run: 'docker swarm leave' }
+      - sleep 20; docker node rm --force swarm-worker1
+    unmet: { swarm: { ready: 3 } }

@@ -16,6 +16,7 @@ setup:
 checks:
   - { tasks: web, running: 4 }
   - { service: web, single-image: true, update: idle }
+  - { service: web, repository: nginx, quiet: true, since: 3 }
 
 solutions:
   roll-back:

@@ -14,3 +14,6 @@ nearMisses:
   - actions:
       - docker service update -d --force web
     unmet: { tasks: web, running: 4 }
+  - actions:
+      - docker service update -d --image httpd web
+    unmet: { service: web, repository: nginx }

@@ -12,6 +12,7 @@ setup:
 
 checks:
   - { service: slow, running: 3, health-check: true }
+  - { service: slow, repository: demo/slow, quiet: true, since: 3 }
 
 solutions:
   correct-port-add:

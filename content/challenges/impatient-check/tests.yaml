@@ -21,3 +21,6 @@ nearMisses:
     message:
       en: slow has no working health check that tests its server yet.
       ko: slow의 서버가 응답하는지 확인하는 헬스 체크가 아직 없어요.
+  - actions:
+      - docker service update --image demo/web:1.0 --health-cmd 'wget -qO- http://localhost/ || exit 1' slow
+    unmet: { service: slow, repository: demo/slow }

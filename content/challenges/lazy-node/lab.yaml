@@ -18,6 +18,7 @@ checks:
   - { service: web, min-replicas: 5 }
   - id: web-below-five
     never: { tasks: web, running: < 5 }
+  - { swarm: { ready: 3 }, quiet: true, since: 3 }
 
 solutions:
   end-drain-then:

@@ -20,3 +20,8 @@ nearMisses:
     message:
       en: 'Fewer than five tasks were running. Press Undo and try again.'
       ko: '실행 중인 태스크가 5개 아래로 줄었어요. 실행 취소를 누르고 다시 해 보세요.'
+  - actions:
+      - { power: off, host: swarm-worker1 }
+      - until: { node: swarm-worker1, status: down }
+      - sleep 20
+    unmet: { swarm: { ready: 3 } }

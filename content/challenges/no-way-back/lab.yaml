@@ -17,6 +17,7 @@ setup:
 
 checks:
   - { service: web, min-replicas: 3 }
+  - { service: web, repository: demo/web, quiet: true, since: 3 }
 
 solutions:
   set-old-image:

@@ -17,3 +17,6 @@ nearMisses:
   - actions:
       - docker service scale -d web=20
     unmet: { service: web, min-replicas: 3 }
+  - actions:
+      - docker service update -d --image nginx web
+    unmet: { service: web, repository: demo/web }

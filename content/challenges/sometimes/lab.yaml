@@ -16,6 +16,7 @@ checks:
   - { service: web, reachable-on: 8080 }
   - { tasks: web, per-ready-node: 1 }
   - { service: web, min-replicas: 3 }
+  - { swarm: { ready: 3 }, quiet: true, since: 3 }
 
 solutions:
   reseat-loose-cable:

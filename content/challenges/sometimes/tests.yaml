@@ -39,3 +39,8 @@ nearMisses:
     message:
       en: web is set to run 1 task, but it should run at least 3.
       ko: web의 태스크가 1개로 설정돼 있어요. 3개 이상이어야 해요.
+  - actions:
+      - { power: off, host: swarm-worker2 }
+      - until: { node: swarm-worker2, status: down }
+      - sleep 20
+    unmet: { swarm: { ready: 3 } }

@@ -13,6 +13,7 @@ setup:
 checks:
   - { service: api, running: 3 }
   - { tasks: api, node: swarm-manager, running: 0 }
+  - { service: api, kept-off: swarm-manager, quiet: true, since: 3 }
 
 solutions:
   correct-typo:

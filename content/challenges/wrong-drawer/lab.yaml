@@ -13,6 +13,8 @@ setup:
 
 checks:
   - { service: mysql, running: 1, password-in-env: false }
+  - { service: mysql, secret-in-env: false, quiet: true, since: 3 }
+  - { service: mysql, repository: mysql, quiet: true, since: 3 }
 
 solutions:
   change-path-environment:

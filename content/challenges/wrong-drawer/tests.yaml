@@ -20,3 +20,9 @@ nearMisses:
   - actions:
       - docker service update -d --force mysql
     unmet: { service: mysql, running: 1 }
+  - actions:
+      - docker service update --env-add MYSQL_ROOT_PASSWORD_FILE=/run/secrets/db_pw --env-add NOTE=1q2w3e4r mysql
+    unmet: { service: mysql, secret-in-env: false }
+  - actions:
+      - docker service update -d --image nginx mysql
+    unmet: { service: mysql, repository: mysql }

@@ -46,6 +46,7 @@ steps:
     checks:
       - { service: admin, running: 1, publish: 8081:80 }
       - { service: web, publish: 8080:80 }
+      - { service: admin, protocol: tcp, quiet: true, since: 3 }
     solution:
       - docker service create --name admin -p 8081:80 nginx
     outputs:

@@ -16,6 +16,10 @@ port-in-use:
       run: docker service create --name admin -p 8080:80 nginx
       exit: 1
       stderr: port '8080' is already in use by service 'web'
+  nearMisses:
+    - actions:
+        - docker service create --name admin -p 8081:80/udp nginx
+      unmet: { service: admin, protocol: tcp }
 
 no-such-image:
   expects:

@@ -15,14 +15,16 @@ steps:
     diagnosis: true
     checks:
       - question: outside
-      - { id: looked, printed: api.1, since: 2 }
+      - { id: looked, printed: api.1, by: [docker service ps api, docker node ps] }
 
   inside:
     diagram: replicas
     diagnosis: true
     checks:
       - question: inside
-      - { id: looked, printed: '6380', since: 2 }
+      - id: looked
+        printed: '6380'
+        by: [docker service logs, docker logs, docker service inspect api, docker container inspect, env, printenv]
 
   one-change:
     diagram: replicas

@@ -9,6 +9,10 @@ outside:
       stdout: |
         1/1
         1/1
+  nearMisses:
+    - actions:
+        - { host: '@api', run: 'docker ps' }
+      unmet: looked
 
 inside:
   expects:
@@ -17,6 +21,10 @@ inside:
     - host: '@api'
       run: docker exec $(docker ps -q -f name=api) nc -zv db 6379
       stderr: open
+  nearMisses:
+    - actions:
+        - nc -zv localhost 6380 2>&1 | cat
+      unmet: looked
 
 one-change:
   alternatives:

@@ -96,7 +96,7 @@ export function readLessonFolder(folder: Folder, place: LessonPlace): LessonSour
     ...{ files, lab, hasLogic, hosts: hosts!, logins: own?.logins },
     promises: (reference) => place.promises?.[reference],
     withPrelude: preludeOf(entry!.beforeDrills ?? [], { file: yaml, hosts: hosts!, edition: place.edition }),
-    formerChecks: readFormerChecks(folder, texts.en.steps, hosts!, mistakes),
+    formerChecks: readFormerChecks(folder, texts.en.steps, hosts!, mistakes, place.edition),
   });
   const revisions = readRevisions(lab, entry!, [...texts.en.steps.keys()], place.edition);
   const context = { lesson: folder.name, yaml, files: lab.files, start: start!, own };

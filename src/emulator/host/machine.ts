@@ -42,6 +42,7 @@ export interface HostOptions {
   /** Machines for /etc/hosts. */
   peers?: readonly { name: string; address: string }[];
   onCommand?: Host['reportCommand'];
+  onOutput?: Host['reportOutput'];
   /** Called after the machine has been switched off or on again, whether from outside or by a program such as `reboot`. */
   onPower?: (isOn: boolean) => void;
 }
@@ -74,6 +75,7 @@ export class Machine implements Host {
   readonly services = new Map<string, Unit>();
   readonly sockets: Map<string, HttpHandler>;
   readonly reportCommand: Host['reportCommand'];
+  readonly reportOutput: Host['reportOutput'];
   readonly deployments: Host['deployments'] = new Map();
   readonly #disk: Disk;
   /** Coroutines of the machine itself, such as services that are starting. */
@@ -93,6 +95,7 @@ export class Machine implements Host {
     this.journal = new Journal(this.clock, () => this.root.hostname);
     this.#onPower = options.onPower;
     this.reportCommand = options.onCommand ?? (() => undefined);
+    this.reportOutput = options.onOutput ?? (() => undefined);
     this.plug = options.fabric.plug(options.name, options.address);
     this.bootedAt = this.clock.now;
     this.#disk = new Disk(this.clock);

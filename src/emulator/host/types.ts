@@ -413,6 +413,8 @@ export interface Host {
   readonly sockets: Map<string, HttpHandler>;
   /** Tells whoever watches the machine what runs at a prompt. It takes no time and has no effect on the machine. */
   readonly reportCommand: (report: ShellReport) => void;
+  /** The same for what a process writes to its standard output or standard error. */
+  readonly reportOutput: (process: Process, text: string) => void;
   /** What was deployed from it, by the stack's name. Only watchers read it. */
   readonly deployments: Map<string, Deployment>;
   /** Creates the namespaces of a container. */

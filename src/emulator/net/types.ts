@@ -492,6 +492,8 @@ export interface Exchange {
   readonly status: number | undefined;
   /** The first line of an HTTP answer, see `opening`. */
   readonly answer: string | undefined;
+  /** The path and query of the page, if the browser pane asked for it. */
+  readonly page?: string;
   /** The server's namespace. */
   readonly server: string | undefined;
   readonly path: readonly string[];

@@ -68,7 +68,7 @@ export function* runProbes(
 
   // Files are read first, so that no command can change them.
   const results = probes.map((probe): ProbeResult => {
-    if (probe.type === 'printed') return { printedAt: probed.printed.lastTime(probe.text) };
+    if (probe.type === 'printed') return probed.printed.search(probe.text);
     const text = probe.type === 'file' ? probed.file(probe.host, probe.path) : undefined;
     return text === undefined ? {} : { text: text.slice(0, maxLength) };
   });

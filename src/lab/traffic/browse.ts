@@ -111,6 +111,7 @@ function* ask(cluster: Cluster, { url, form, language }: Asked, listed?: Attempt
     from: machine.name,
     to: name,
     port: Number(port),
+    page: target,
     status: undefined,
     answer: undefined,
     server: undefined,

@@ -42,6 +42,20 @@ const shownAddress = (from: string, to: string): string => (/^(localhost|127\..*
 const commandOf = (tag: RequestTag | undefined): Pick<RequestView, 'sentBy'> =>
   tag?.sentBy === undefined ? {} : { sentBy: tag.sentBy };
 
+/** The first line of such a page says nothing about them. */
+function alertsShown(
+  machines: Cluster['machines'],
+  { page = '', status, server }: Exchange,
+): Pick<RequestView, 'firingAlerts'> {
+  if (status !== 200 || !/^\/(api\/v1\/)?(alerts|rules)\b|=ALERTS\b/.test(page)) return {};
+  const monitor = [...machines.values()]
+    .flatMap(({ host }) => [...host.root.processes.values()])
+    .find(({ space }) => space.id === server)?.space.monitor;
+  return monitor
+    ? { firingAlerts: monitor.alerts().flatMap(({ name, state }) => (state === 'firing' ? name : [])) }
+    : {};
+}
+
 function present({ clock, machines }: Cluster, exchanged: Exchange, id: number): RequestView {
   const { from, to, port, fault, status, answer, server, path } = exchanged;
   const container = [...machines.values()].map(({ engine }) => engine.container(server ?? '')).find(Boolean);
@@ -58,5 +72,6 @@ function present({ clock, machines }: Cluster, exchanged: Exchange, id: number):
     containerId: container?.id,
     hops: path,
     ...commandOf(exchanged.tag),
+    ...alertsShown(machines, exchanged),
   };
 }

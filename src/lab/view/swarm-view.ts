@@ -1,3 +1,4 @@
+import { fingerprintOf } from './fingerprint.ts';
 import type { ServiceMode } from '../../emulator/api/index.ts';
 import { releasesFor } from '../../emulator/api/releases.ts';
 import {
@@ -223,6 +224,9 @@ const secretView = cached<Secret, SwarmView['secrets'][string]>(({ id, spec }) =
   id,
   name: spec.Name,
   labels: spec.Labels,
+  fingerprint: fingerprintOf(
+    new TextDecoder().decode(Uint8Array.from(atob(spec.Data ?? ''), (byte) => byte.charCodeAt(0))),
+  ),
 }));
 
 const configView = cached<Config, SwarmView['configs'][string]>(({ id, spec }) => ({

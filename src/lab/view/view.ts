@@ -119,7 +119,16 @@ export interface SwarmView {
   readonly tasks: Readonly<Record<string, TaskView>>;
   readonly networks: Readonly<Record<string, SwarmNetworkView>>;
   readonly secrets: Readonly<
-    Record<string, { readonly id: string; readonly name: string; readonly labels: Readonly<Record<string, string>> }>
+    Record<
+      string,
+      {
+        readonly id: string;
+        readonly name: string;
+        readonly labels: Readonly<Record<string, string>>;
+        /** Of its value: see `fingerprintOf`. */
+        readonly fingerprint: number;
+      }
+    >
   >;
   readonly configs: Readonly<
     Record<
@@ -259,6 +268,8 @@ export interface RequestView {
   readonly hops: readonly string[];
   /** The command that sent it (see `commandKey`). Absent for the browser pane, and for what apps ask by themselves. */
   readonly sentBy?: string;
+  /** For a page of Prometheus that lists alerts in the browser pane, the names of those that were firing. */
+  readonly firingAlerts?: readonly string[];
 }
 
 /**

@@ -59,7 +59,7 @@ export interface Predicate {
   readonly question?: Question;
   /** Set for predicates that are made of others. */
   readonly combination?: {
-    readonly type: 'both' | 'seen' | 'never' | 'lasting' | 'steady';
+    readonly type: 'both' | 'seen' | 'never' | 'once' | 'lasting' | 'steady';
     readonly parts: readonly Predicate[];
     readonly seconds?: number;
   };

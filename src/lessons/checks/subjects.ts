@@ -57,7 +57,7 @@ export const subjects = {
   printed: {
     type: is.text,
     description: 'Text in a terminal, for a step whose work is to look. Any white space matches any other.',
-    example: '{ printed: db_password }',
+    example: '{ printed: db_password, by: [ls, find], in: mysql }',
   },
   port: {
     type: is.port,

@@ -22,9 +22,16 @@ function formSwarm(nodes: readonly NodeView[], { name, address }: View['hosts'][
 
 function nodeSettings({ hostname, labels, availability, role }: NodeView): string[] {
   const options = Object.entries(labels).map(([key, value]) => `--label-add ${shellWord(`${key}=${value}`)}`);
-  if (role === 'manager') options.push('--role manager');
+  options.push(`--role ${role}`);
   if (availability !== 'active') options.push(`--availability ${availability}`);
-  return options.length > 0 ? [`docker node update ${options.join(' ')} ${shellWord(hostname)}`] : [];
+  return [`docker node update ${options.join(' ')} ${shellWord(hostname)}`];
+}
+
+/** The next project may begin with these hosts in its swarm, where they must get neither a vote nor a task. */
+function leftOut({ hosts }: View, { nodes }: SwarmView): string[] {
+  return Object.keys(hosts)
+    .filter((host) => !Object.values(nodes).some(({ hostname }) => hostname === host))
+    .map((host) => `docker node update --role worker --availability drain ${shellWord(host)} 2>/dev/null || true`);
 }
 
 function createNetwork({ name, driver, attachable, internal, createdWith }: SwarmNetworkView): string[] {
@@ -79,7 +86,7 @@ export function prepareScript(view: View, swarm: SwarmView, scripts: readonly st
       "# Swarmbox writes this file anew for each project and download, so don't edit it in the lab.",
     ],
     formSwarm(nodes, Object.values(view.hosts)[0]!),
-    nodes.flatMap(nodeSettings),
+    [...nodes.flatMap(nodeSettings), ...leftOut(view, swarm)],
     objects(swarm),
     bindSources(swarm),
     scripts.map((path) => `chmod +x ${shellWord(path)}`),

@@ -24,7 +24,7 @@ export interface Requirement {
   readonly promisedIn?: string | undefined;
   /** A deployment that Docker has refused, with what it printed. */
   readonly refusal?: FinishedCommand | undefined;
-  /** Whether its drill failed in a preparation, such as the deployment of the learner's file. */
+  /** Whether its drill failed before it began, because a preparation did or the site didn't work. */
   readonly isBlocked?: boolean;
   /** What Why? can tell about its failure, at the end of its drill. */
   readonly inquiry?: Inquiry | undefined;
@@ -68,6 +68,10 @@ function outputOf({ failed, log = [] }: DrillReport): string | undefined {
   return lines.join('\n') || undefined;
 }
 
+/** A page that lacks the expected text is the fault of one check. Any other failure before the start is that of all. */
+const isBlocked = ({ openedAt, failed, end }: DrillReport): boolean =>
+  openedAt === undefined && (failed !== undefined || (end?.failure ?? 'wrong page') !== 'wrong page');
+
 export function requirementsOf(
   { checks }: Pick<Step, 'checks'>,
   words: readonly string[],
@@ -92,7 +96,7 @@ export function requirementsOf(
       isPending,
       reason: isRepeated || (isPending && verdicts.findIndex(isAwaited) < i) ? undefined : reasons[i],
       promisedIn: check.promisedIn,
-      isBlocked: report?.failed !== undefined && report.openedAt === undefined,
+      isBlocked: report !== undefined && isBlocked(report),
       inquiry: question ? { drill, report, question, symptom: stuck && checkText(stuck.symptom, locale) } : undefined,
       refusal: state === 'failed' && drill && report ? refusalIn(drill, report) : undefined,
       output: state === 'failed' && report ? outputOf(report) : undefined,

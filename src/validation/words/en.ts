@@ -44,6 +44,7 @@ export const mistakes = {
     constraint: 'a constraint, such as node.role==manager',
     host: "one of the lab's hosts ({names})",
     hosts: 'a host or a list of hosts',
+    commands: 'a command or a list of commands',
     duration: 'a duration with its unit, such as 15s or 1m30s',
     size: 'a size, such as 64M or 1.5G',
     comparison: "a comparison in quotes, such as '>= {example}'",

@@ -40,6 +40,7 @@ export const mistakes: typeof en.mistakes = {
     constraint: 'node.role==manager 같은 제약 조건',
     host: '실습에 있는 호스트({names}) 중 하나',
     hosts: '호스트 이름이나 그 목록',
+    commands: '명령이나 그 목록',
     duration: '15s, 1m30s처럼 단위를 붙인 시간',
     size: '64M, 1.5G 같은 크기',
     comparison: "'>= {example}'처럼 따옴표로 묶은 비교식",

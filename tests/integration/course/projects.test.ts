@@ -119,6 +119,17 @@ test.each([
   expect(verdict().message?.en).toContain(cause);
 });
 
+test('lost orders are put down to a shop without a database', { tags: 'slow' }, async () => {
+  const { verdict } = await tested(
+    'shop-servers',
+    'server',
+    'docker swarm init; docker rm -f shop',
+    'for n in 1 2; do ssh swarm-worker$n docker swarm join --token $(docker swarm join-token -q worker) swarm-manager:2377; done',
+    'docker service create --name shop --replicas 3 -p 80:80 demo/shop:1.0',
+  );
+  expect(verdict().message?.en).toContain('`shop` has no `DB_HOST`');
+});
+
 test("a drill's picture shows that the payment service tried the database", { tags: 'slow' }, async () => {
   const lesson = named('shop-payments');
   const step = withDrillsFor(lesson.steps[0]!, 'survives(isolated)');
@@ -270,6 +281,17 @@ test('a shop that relies on things made by hand runs on hosts that have nothing'
   });
 });
 
+test('the next project leaves out the hosts that the learner has left out', { tags: 'slow' }, async () => {
+  const [lesson, next] = [named('shop-vacation'), named('shop-production')];
+  const { view } = await labAt(lesson, lesson.steps[0]!);
+  const lab = createLab(headerFor(next));
+  const host = 'swarm-manager';
+  lab.input({ type: 'file.write', host, path: '/root/prepare.sh', content: prepareScript(view, view.swarm!) });
+  expect(await runCommand(lab, host, 'sh -e prepare.sh; sleep 20')).toMatchObject({ exit: 0 });
+  const small = Object.values(lab.view().swarm!.nodes).filter(({ hostname }) => /manager[23]/.test(hostname));
+  expect(small).toMatchObject(Array(2).fill({ role: 'worker', availability: 'drain' }));
+});
+
 test('every promise is kept by each later project, and all of them by the last step', () => {
   const keptBy = ({ checks }: Step): string[] => checks.map(({ name }) => name);
   const finale = keptBy(projects.at(-1)!.steps.at(-1)!);
@@ -304,5 +326,6 @@ test('work that began before the checks were replaced is graded by the former on
       inputs.map((input, seq) => ({ at: 0, seq, input })),
     ).checks.map(({ name }) => name);
   expect(namesAfter()).toContain('survives(worker1)');
+  expect(asBegun(step, []).checks[0]!.words).toMatchObject({ en: 'The shop runs as a service named `shop`' });
   expect(namesAfter(versionMark(step)!)).toEqual(step.checks.map(({ name }) => name));
 });

@@ -175,10 +175,12 @@ export class LinuxProcess implements Process, Owner {
   }
 
   *print(text: string): Co<void> {
+    this.host.reportOutput(this, text);
     yield* this.stdout.write(text);
   }
 
   *printError(text: string): Co<void> {
+    this.host.reportOutput(this, text);
     yield* this.stderr.write(text);
   }
 

@@ -3,7 +3,16 @@ import type { View } from '../../../lab/index.ts';
 import { second } from '../../../lab/time.ts';
 import { rightAnswer } from '../../model/answers.ts';
 import type { Question } from '../../model/question.ts';
-import { met, sentence, unmet, type Judgement, type Moment, type Predicate, type RealCondition } from '../predicate.ts';
+import {
+  met,
+  sentence,
+  unmet,
+  type Judge,
+  type Judgement,
+  type Moment,
+  type Predicate,
+  type RealCondition,
+} from '../predicate.ts';
 import { nodesOf } from '../shared/lookup.ts';
 import { plain } from '../shared/sentences.ts';
 
@@ -15,6 +24,7 @@ const goals = {
   seen: text('한 번은 이 상태 만들기: {parts}', 'At some point: {parts}'),
   never: text('이 상태 피하기: {parts}', 'At no point: {parts}'),
   lasting: text('{parts} ({n}초 동안 유지)', '{parts} (for {n} {n|second|seconds})'),
+  once: text('{condition} 확인 후: {parts}', '{parts} (once this holds: {condition})'),
   separator: text(', ', '; '),
   steady: text('이 상태가 {n}초 동안 유지됨', 'Everything stays that way for {n} {n|second|seconds}'),
   question: text('질문에 답하기', 'Answer the question'),
@@ -120,6 +130,24 @@ export function never(check: Predicate, what?: Text): Predicate {
         happened ||= judge(unprobed(moment)).met;
         if (!happened) return met;
         return what ? unmet(messages.happened, { event: what }) : unmet(messages.forbidden);
+      };
+    },
+  };
+}
+
+/** The check begins when a condition first holds, so that requests and output from before then don't count. */
+export function once(check: Predicate, condition: Predicate): Predicate {
+  return {
+    name: `once(${check.name},${condition.name})`,
+    words: sentence(goals.once, { parts: goalOf(check), condition: goalOf(condition) }),
+    combination: { type: 'once', parts: [check, condition] },
+    begin: (start) => {
+      const judgeCondition = condition.begin(start);
+      let judge: Judge | undefined;
+      return (moment) => {
+        if (judge) return judge(moment);
+        const judgement = judgeCondition(unprobed(moment));
+        return judgement.met ? (judge = check.begin(moment.now))(moment) : judgement;
       };
     },
   };

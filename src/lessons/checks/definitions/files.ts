@@ -4,18 +4,9 @@ import { defineCheck, type Rule, type ValueTypes } from '../define.ts';
 import { met, sentence, unmet, type Judgement } from '../predicate.ts';
 import { configText, mountsOf, runningTasks, volumeFiles } from '../shared/lookup.ts';
 import { polled } from '../shared/polling.ts';
-import { withService } from '../shared/sentences.ts';
+import { excerpt, withService } from '../shared/sentences.ts';
 
 /* Checks on the content of files and on the output of commands. Hosts' files and commands aren't in the view, and need probes. */
-
-/** Text on one line, to go between backticks. */
-function excerpt(whole: string, length = 120): string {
-  const line = whole
-    .slice(0, 20 * length)
-    .replace(/[\s\x00-\x1f]+/g, ' ')
-    .trim();
-  return line.length > length ? `${line.slice(0, length)}…` : line;
-}
 
 /** Windows line endings match those of Unix, in both texts. */
 const includes = (whole: string, part: string): boolean =>
@@ -185,24 +176,5 @@ export const runAlone = defineCheck('run', {
       if (values.have === '') return unmet(messages.silent, values);
       return unmet(result.exit === 0 && !exit ? messages.otherOutput : messages.otherExit, values);
     });
-  },
-});
-
-export const printedAlone = defineCheck('printed', {
-  description: 'A command of this step has printed it, and has succeeded or been ended with Ctrl+C.',
-  goals: { printed: text('터미널에서 {want} 확인', "You've seen {want} in a terminal") },
-  messages: {
-    notPrinted: text('아직 어떤 명령도 {want} 내용을 출력하지 않았어요.', 'No command has printed {want} yet.'),
-  },
-  create: ({ goals, messages }, part) => {
-    const [probe, values] = [{ type: 'printed', text: part } as const, { want: excerpt(part) }];
-    return {
-      goal: sentence(goals.printed, values),
-      ...polled(probe),
-      begin:
-        (start) =>
-        ({ resultOf }) =>
-          (resultOf?.(probe)?.printedAt ?? -Infinity) > start.clock.now ? met : unmet(messages.notPrinted, values),
-    };
   },
 });

@@ -122,6 +122,28 @@ export const mountsConfig = defineMount('config', 'The service mounts this confi
 export const mountsVolume = defineMount('volume', 'The service mounts this volume.');
 export const mountsHostPath = defineMount('bind', 'The service mounts this path of the host.');
 
+export const serviceWritable = defineCheck('service.writable', {
+  description: "The service has a volume or a bind mount at this path, and it isn't read-only.",
+  value: (is) => is.path,
+  goals: { writable: text('{service|이/가} {target}에 쓸 수 있음', '{service} can write to {target}') },
+  messages: {
+    nothingMounted: text('{service}의 {target}에 마운트된 것이 없어요.', '{service} mounts nothing at {target}.'),
+    readOnly: text(
+      '{service}의 {target|이/가} 읽기 전용으로 마운트돼 있어서 데이터를 저장할 수 없어요.',
+      "{service} mounts {target} read-only, so it can't save anything there.",
+    ),
+  },
+  create: ({ goals, messages }, service, target) => ({
+    goal: sentence(goals.writable, { service, target }),
+    judge: withService(service, ({ spec }) => {
+      const mount = spec.TaskTemplate.ContainerSpec?.Mounts?.find(({ Target }) => Target === target);
+      return mount && !mount.ReadOnly
+        ? met
+        : unmet(mount ? messages.readOnly : messages.nothingMounted, { service, target });
+    }),
+  }),
+});
+
 /* @__NO_SIDE_EFFECTS__ */
 function defineWithout(kind: 'secret' | 'config') {
   return defineCheck(`service.without-${kind}`, {

@@ -14,6 +14,11 @@ const allowedNodes = (now: View, { spec }: ServiceView): NodeView[] =>
 
 const nodesRunning = (view: View, service: string): string[] => runningTasks(view, service).map(({ nodeId }) => nodeId);
 
+const alsoAllowed = text(
+  '{service|이/가} 아직 {host}에도 배치될 수 있어요.',
+  'Swarm could still place {service} on {host}.',
+);
+
 export const serviceConstraint = defineCheck('service.constraint', {
   description:
     "The service's constraints, however they are written, allow only nodes that satisfy this one. Tasks that run there by chance don't count.",
@@ -24,18 +29,29 @@ export const serviceConstraint = defineCheck('service.constraint', {
       '{service} can only be placed on nodes with {constraint}',
     ),
   },
-  messages: {
-    alsoAllowed: text(
-      '{service|이/가} 아직 {host}에도 배치될 수 있어요.',
-      'Swarm could still place {service} on {host}.',
-    ),
-  },
+  messages: { alsoAllowed },
   create: ({ goals, messages }, service, constraint) => ({
     goal: sentence(goals.constrained, { service, constraint }),
     judge: withService(service, (found, now) => {
       const other = allowedNodes(now, found).find((node) => !allows([constraint], node));
       return other ? unmet(messages.alsoAllowed, { service, host: other.hostname }) : met;
     }),
+  }),
+});
+
+export const serviceKeptOff = defineCheck('service.kept-off', {
+  description:
+    "No new task can be placed on this node, because of the service's constraints or the node's availability.",
+  value: (is) => is.host,
+  goals: { keptOff: text('{service|이/가} {host}에는 배치되지 않음', "{service} can't be placed on {host}") },
+  messages: { alsoAllowed },
+  create: ({ goals, messages }, service, host) => ({
+    goal: sentence(goals.keptOff, { service, host }),
+    judge: withService(service, (found, now) =>
+      allowedNodes(now, found).some(({ hostname, availability }) => hostname === host && availability === 'active')
+        ? unmet(messages.alsoAllowed, { service, host })
+        : met,
+    ),
   }),
 });
 

@@ -62,6 +62,31 @@ export const servicePublish = defineCheck('service.publish', {
 const areConnected = ({ hosts }: View, one: string, other: string): boolean =>
   !hosts[one]?.cutFrom.includes(other) && !hosts[other]?.cutFrom.includes(one);
 
+export const serviceProtocol = defineCheck('service.protocol', {
+  description: 'Every port that the service publishes uses this protocol.',
+  value: (is) => is.oneOf('tcp', 'udp'),
+  goals: { protocol: text('{service|이/가} {want} 포트만 공개함', '{service} only publishes {want} ports') },
+  messages: {
+    otherProtocol: text(
+      '{service}의 {port}번 포트가 {have|으로/로} 공개돼 있어요. {want|이어야/여야} 해요.',
+      '{service} publishes port {port} for {have}, but it should be {want}.',
+    ),
+  },
+  create: ({ goals, messages }, service, want) => ({
+    goal: sentence(goals.protocol, { service, want }),
+    judge: withService(service, ({ ports }) => {
+      const other = ports.find(({ Protocol = 'tcp' }) => Protocol !== want);
+      if (!other) return met;
+      return unmet(messages.otherProtocol, {
+        service,
+        port: other.PublishedPort ?? 0,
+        have: other.Protocol ?? 'tcp',
+        want,
+      });
+    }),
+  }),
+});
+
 export const serviceReachableOn = defineCheck('service.reachable-on', {
   description:
     'Every Ready node answers requests to this published port. They are sent in a copy of the lab. With `seen`, `never`, `for` or `after`, only the tasks and the links between hosts count.',

@@ -8,6 +8,7 @@ export {
   confirmed,
   lasting,
   never,
+  once,
   promisedIn,
   quiet,
   seen,
@@ -20,11 +21,13 @@ export * from './files.ts';
 export * from './health.ts';
 export * from './hosts.ts';
 export * from './jobs.ts';
+export * from './leaks.ts';
 export * from './mounts.ts';
 export * from './networks.ts';
 export * from './nodes.ts';
 export * from './placement.ts';
 export * from './ports.ts';
+export * from './printed.ts';
 export * from './proxies.ts';
 export * from './repositories.ts';
 export * from './requests.ts';

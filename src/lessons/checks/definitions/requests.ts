@@ -211,7 +211,7 @@ export const everyTaskAnswered = defineCheck('requests.every-task', {
 });
 
 export const alertFiring = defineCheck('service.alert-firing', {
-  description: 'The service, a Prometheus, has answered that this alert is firing.',
+  description: 'The service, a Prometheus, has shown this alert as firing, through its API or in the Browser pane.',
   value: (is) => is.name,
   goals: { alertFiring: text('{service}에서 {alert} 알림이 발생함', '{service} shows the alert {alert} as firing') },
   messages: {
@@ -225,7 +225,8 @@ export const alertFiring = defineCheck('service.alert-firing', {
     begin: collectFromRequests(
       (each, now) =>
         responderOf(each, now) === service &&
-        [`"alertname":"${alert}"`, '"firing"'].every((part) => each.answer?.includes(part)) &&
+        (each.firingAlerts?.includes(alert) ??
+          [`"alertname":"${alert}"`, '"firing"'].every((part) => each.answer?.includes(part))) &&
         alert,
       (found) => (found.size > 0 ? met : unmet(messages.notFiring, { service, have: alert })),
     ),

@@ -58,6 +58,29 @@ export const swarmReady = defineCheck('swarm.ready', {
   },
 });
 
+export const swarmPromoted = defineCheck('swarm.promoted', {
+  description: 'How many working nodes are meant to be managers. Unlike with `managers`, a promotion counts at once.',
+  value: (is) => is.count,
+  goals: { promotedCount: text('매니저로 지정한 노드 수: {bound}', 'The number of promoted nodes is {bound}') },
+  messages: {
+    promotedCount: text(
+      '매니저로 지정한 노드가 {have}대예요. {want|이어야/여야} 해요.',
+      '{have} {have|node is|nodes are} promoted, but you need {want}.',
+    ),
+  },
+  create: ({ goals, messages }, wanted) => ({
+    goal: countGoal(wanted, { other: goals.promotedCount }),
+    judge: (now) => {
+      const have = nodesOf(now).filter(
+        ({ desiredRole, reachability, state }) =>
+          desiredRole === 'manager' &&
+          (reachability === undefined ? state === 'ready' : reachability !== 'unreachable'),
+      ).length;
+      return satisfies(have, wanted) ? met : unmet(messages.promotedCount, { have, want: wantedCount(wanted, '대') });
+    },
+  }),
+});
+
 export const swarmManagers = defineCheck('swarm.managers', {
   description: 'How many managers are reachable. `odd` means that all of them are, and that their number is odd.',
   value: (is) => is.either(is.oneOf('odd'), is.count),

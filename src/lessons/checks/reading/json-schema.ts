@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { combinators, modifiers, subjects, type SubjectWithFields } from './table.ts';
+import { combinators, modifiers, preconditions, subjects, type SubjectWithFields } from './table.ts';
 import type { ValueType } from './values.ts';
 
 type JsonSchema = Readonly<Record<string, unknown>>;
@@ -34,7 +34,12 @@ export function checkSchema(extra: Readonly<Record<string, JsonSchema>> = {}): J
     title: key,
     type: 'object',
     required: [key],
-    properties: { ...properties, ...described(modifiers), ...extra },
+    properties: {
+      ...properties,
+      ...described(modifiers),
+      once: { description: preconditions.once, allOf: [check] },
+      ...extra,
+    },
     additionalProperties: false,
   });
   const ofSubject = (key: string, { type, description, fields }: SubjectWithFields): JsonSchema => {

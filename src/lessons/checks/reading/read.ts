@@ -6,7 +6,7 @@ import * as library from '../definitions/index.ts';
 import { makeCheck } from '../make.ts';
 import { needsProbe } from '../predicate.ts';
 import { positionalCheck } from './positional.ts';
-import { combinators, modifiers, requiredBy, subjects, usersOf, type Check } from './table.ts';
+import { combinators, modifiers, preconditions, requiredBy, subjects, usersOf, type Check } from './table.ts';
 import type { ValueType } from './values.ts';
 
 export interface CheckContext {
@@ -31,6 +31,8 @@ export function readNamedCheck(value: unknown, context: CheckContext): CheckCall
   const calls = reader.check(value, [], 0);
   return reader.mistakes > 0 ? [] : calls;
 }
+
+const generalFields = { ...modifiers, ...preconditions };
 
 const has = (table: object, key: string): boolean => Object.hasOwn(table, key);
 const alternatives = (keys: readonly string[]): string | Phrase =>
@@ -60,7 +62,7 @@ class CheckReader {
     }
     if (!isPlain(value)) return this.#fail(path, instead(mustBe(phrase('types.check')), value));
 
-    const fields = Object.fromEntries(Object.entries(value).filter(([key]) => !has(modifiers, key)));
+    const fields = Object.fromEntries(Object.entries(value).filter(([key]) => !has(generalFields, key)));
     const combinator = Object.keys(fields).find((key) => has(combinators, key));
     let calls = combinator ? this.#combination(combinator, fields, path, depth) : this.#subject(fields, path);
     if (has(value, 'confirmed') && this.#value(modifiers.confirmed.type, value, 'confirmed', path))
@@ -69,7 +71,9 @@ class CheckReader {
       const seconds = this.#value(modifiers.for.type, value, 'for', path);
       calls = this.#overTime('for', calls, path).map((call) => callOf('lasting', call, seconds));
     }
-    return calls;
+    if (!has(value, 'once')) return calls;
+    const [condition] = this.#overTime('once', this.check(value['once'], [...path, 'once'], depth + 1), path);
+    return condition ? calls.map((call) => callOf('once', call, condition)) : [];
   }
 
   #combination(key: string, fields: Plain, path: Path, depth: number): CheckCall[] {
@@ -168,10 +172,10 @@ const unknownField = (key: string, field: string): Flaw => ({
 
 function adviceOnField(key: string, field: string): Phrase[] {
   if (/^\w+:\S/.test(field)) return [phrase('advice.space')];
-  if (has(modifiers, field)) return [phrase('advice.moveOut', { key })];
+  if (has(generalFields, field)) return [phrase('advice.moveOut', { key })];
   const own = Object.keys(subjects[key]!.fields);
   const owners = Object.keys(subjects).filter((each) => has(subjects[each]!.fields, field));
-  const advice = didYouMean(field, [...own, ...Object.keys(modifiers)]);
+  const advice = didYouMean(field, [...own, ...Object.keys(generalFields)]);
   if (owners.length > 0) advice.push(phrase('advice.fieldOf', { names: alternatives(owners) }));
   return advice.length > 0 ? advice : [phrase('advice.fields', { names: own.join(', ') })];
 }

@@ -60,6 +60,11 @@ export const combinators = {
   never: 'The check has not held at any moment during the step.',
 } as const;
 
+/** Fields that any check can have, whose value is another check. */
+export const preconditions = {
+  once: "The check only begins when this other one first holds, so earlier requests and output don't count.",
+} as const;
+
 /** Fields that any check can have. They apply to all of its conditions together. */
 export const modifiers = {
   for: { type: is.seconds, description: 'The check has held without interruption for this long.' },

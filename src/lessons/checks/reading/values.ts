@@ -117,6 +117,13 @@ export const hostList: ValueType<readonly string[]> = {
   },
 };
 
+/** One command, or a list of them. */
+export const commandList: ValueType<readonly string[]> = {
+  label: 'commands',
+  expected: phrase('types.commands'),
+  schema: () => mapped(z.union([someText, z.array(someText).check(z.minLength(1))]), (given) => [given].flat()),
+};
+
 /** One of these values. */
 export function oneOf<const T extends readonly (string | number | boolean)[]>(...choices: T): ValueType<T[number]> {
   const words = choices.map(String);

@@ -140,3 +140,12 @@ const unfinished: Readonly<Record<string, Text>> = {
 /** The service's update has this state, and isn't over. */
 export const unfinishedUpdate = (service: string, state: string): Judgement =>
   unmet(unfinished[state] ?? sharedMessages.releasing, { service });
+
+/** Text on one line, to go between backticks. */
+export function excerpt(whole: string, length = 120): string {
+  const line = whole
+    .slice(0, 20 * length)
+    .replace(/[\s\x00-\x1f]+/g, ' ')
+    .trim();
+  return line.length > length ? `${line.slice(0, length)}…` : line;
+}

@@ -1,7 +1,7 @@
 import { text, type Text } from '../../../i18n/text.ts';
 import type { DrillView, ServiceView, TaskView, View } from '../../../lab/index.ts';
 import { sentence } from '../predicate.ts';
-import { hostOf, runningTasks, servicesOf, tasksOf } from './lookup.ts';
+import { hostOf, repositoryOf, runningTasks, servicesOf, tasksOf } from './lookup.ts';
 
 /* Why a site that has recovered from a drill lost orders or customers on the way. The view is that of the drill's end. */
 
@@ -9,6 +9,10 @@ export const weakSpotMessages = {
   weakAnonymous: text(
     '{service|은/는} 데이터를 {path}에 쓰는데, 그 경로에 이름 있는 볼륨이 없어서 새 태스크가 빈 상태로 시작했어요.',
     '{service} writes to {path}, where it has no named volume, so its new task started empty.',
+  ),
+  weakNoDatabase: text(
+    '{service}에 `DB_HOST`가 없어서 태스크마다 주문을 자기 컨테이너에 보관했어요.',
+    '{service} has no `DB_HOST`, so each task kept its orders in its own container.',
   ),
   weakMoved: text(
     '{service|이/가} {host|으로/로} 옮겨 갔는데, 볼륨은 원래 서버에 남아 있어요.',
@@ -23,8 +27,15 @@ export const weakSpotMessages = {
 const replacementOf = (view: View, { name }: ServiceView, { openedAt = 0 }: DrillView): TaskView | undefined =>
   runningTasks(view, name).find(({ createdAt }) => createdAt > openedAt);
 
-/** Only the service in the drill's focus is taken for the one that keeps the orders. */
+function isShopWithoutDatabase({ spec }: ServiceView): boolean {
+  const { Image = '', Env = [] } = spec.TaskTemplate.ContainerSpec ?? {};
+  return repositoryOf(Image) === 'demo/shop' && !Env.some((variable) => /^DB_HOST=./.test(variable));
+}
+
+/** Unless the shop keeps the orders itself, the service in the drill's focus is taken for the one that does. */
 export function whyLost(view: View, report: DrillView): Text | undefined {
+  const shop = servicesOf(view).find(isShopWithoutDatabase);
+  if (shop) return sentence(weakSpotMessages.weakNoDatabase, { service: shop.name });
   const found = servicesOf(view).find(({ name }) => report.focus?.includes(name));
   const task = found && replacementOf(view, found, report);
   if (!task) return undefined;

@@ -6,7 +6,7 @@ import { readExercise, type Exercise } from '../../../../src/lessons/formats/exe
 import { prove } from '../../../../src/lessons/formats/exercise/prove.ts';
 import type { LabWork } from '../../../../src/lessons/run/local-lab.ts';
 import { localLabFor } from '../../../../src/lessons/run/outputs.ts';
-import { begin, perform } from '../../../../src/lessons/run/walkthrough.ts';
+import { perform } from '../../../../src/lessons/run/walkthrough.ts';
 import { connect, eventually, Page, stopEmulator } from '../../../support/lesson-page/page.ts';
 
 async function finish<T>(work: LabWork<T>): Promise<T> {
@@ -99,25 +99,6 @@ describe('reachable-on', () => {
   it('can still be watched over time', async () => {
     const solution = [`${create} -p 80:80 nginx`, 'docker service rm web'];
     expect(await problems({ checks: [{ seen: checks }], solution })).toEqual([]);
-  });
-});
-
-describe('printed', () => {
-  const checks = [{ printed: 'tea pot' }];
-
-  it('ignores the set-up, what is typed, and the messages of a command that fails', async () => {
-    const { lesson } = exerciseOf({ id: 'look', setup: ['echo tea pot'], checks, solution: ['echo tea pot'] });
-    const local = localLabFor(lesson);
-    await finish(local.run(begin(lesson, lesson.steps[0]!, local.view)));
-    local.lab.input({ type: 'terminal.open', terminal: 'a', host, cols: 80, rows: 24 });
-    const isMetAfter = async (line: string): Promise<boolean> => {
-      local.lab.input({ type: 'terminal.input', terminal: 'a', data: `${line}\r` });
-      await finish(local.advance(10_000_000));
-      return local.tracker.standing.met;
-    };
-    for (const line of ['true tea pot', "ls 'tea pot'", 'docker run -it alpine sh'])
-      expect(await isMetAfter(line), line).toBe(false);
-    expect(await isMetAfter("printf 'tea\\t\\033[1m%s\\n' pot")).toBe(true);
   });
 });
 

@@ -27,6 +27,15 @@ test("a file that can't be deployed is one failure, and no lesson is blamed for 
   expect(obstacleIn(rowsOf(passed, refused, passed))).toBeUndefined();
 });
 
+test("a site that doesn't work at the start isn't blamed on the first check, unless only its text is missing", () => {
+  const obstacleFor = (failure: string) => {
+    const closed = verdict(false, { end: { at: 2, failure } });
+    return obstacleIn(rowsOf(closed, closed, closed));
+  };
+  expect(obstacleFor('error')).toMatchObject({ reason: 'No.' });
+  expect(obstacleFor('wrong page')).toBeUndefined();
+});
+
 test("a failed command's output is shown where the reason doesn't already quote all of it", () => {
   const outputOf = (lines: string[], timeout?: number) =>
     rowsOf(verdict(false, { failed: { title: message, lines, ...(timeout && { timeout }) } }))[1]!.output;
