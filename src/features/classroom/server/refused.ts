@@ -1,10 +1,12 @@
+import type { ContentfulStatusCode } from 'hono/utils/http-status';
 import type { Refusal } from '../model/protocol.ts';
 
-const statuses: Readonly<Record<Refusal, number>> = {
+const statuses: Readonly<Record<Refusal, ContentfulStatusCode>> = {
   'no such class': 404,
   'no such learner': 410,
   'door closed': 403,
   'class full': 403,
+  'class ended': 409,
   'shift over': 409,
   'not allowed': 403,
   'wrong password': 403,
@@ -13,6 +15,7 @@ const statuses: Readonly<Record<Refusal, number>> = {
   'too many assignments': 403,
   'date passed': 400,
   'too long': 400,
+  'deleted too soon': 400,
   'class exists': 409,
   'damaged archive': 400,
   'other host': 403,
@@ -33,7 +36,7 @@ export class Refused extends Error {
     this.isRemoved = isRemoved;
   }
 
-  get status(): number {
+  get status(): ContentfulStatusCode {
     return statuses[this.reason];
   }
 }
