@@ -1,3 +1,5 @@
+import { decodeUtf8 } from '../../emulator/sim/utf8.ts';
+import { decodeBase64 } from '../../emulator/text/base64.ts';
 import { fingerprintOf } from './fingerprint.ts';
 import type { ServiceMode } from '../../emulator/api/index.ts';
 import { releasesFor } from '../../emulator/api/releases.ts';
@@ -224,9 +226,7 @@ const secretView = cached<Secret, SwarmView['secrets'][string]>(({ id, spec }) =
   id,
   name: spec.Name,
   labels: spec.Labels,
-  fingerprint: fingerprintOf(
-    new TextDecoder().decode(Uint8Array.from(atob(spec.Data ?? ''), (byte) => byte.charCodeAt(0))),
-  ),
+  fingerprint: fingerprintOf(decodeUtf8(decodeBase64(spec.Data ?? '') ?? new Uint8Array())),
 }));
 
 const configView = cached<Config, SwarmView['configs'][string]>(({ id, spec }) => ({

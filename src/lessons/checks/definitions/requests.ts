@@ -225,7 +225,7 @@ export const alertFiring = defineCheck('service.alert-firing', {
     begin: collectFromRequests(
       (each, now) =>
         responderOf(each, now) === service &&
-        (each.firingAlerts?.includes(alert) ??
+        (each.firingAlerts?.includes(alert) === true ||
           [`"alertname":"${alert}"`, '"firing"'].every((part) => each.answer?.includes(part))) &&
         alert,
       (found) => (found.size > 0 ? met : unmet(messages.notFiring, { service, have: alert })),
