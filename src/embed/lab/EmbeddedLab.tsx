@@ -48,7 +48,7 @@ export function EmbeddedLab({ isDraft, controls, first, source, keeping, ...text
           >
             {controls ? (
               <TimeBar t={t} onReset={() => page.lesson!.restartStep(first)}>
-                {!isDraft && !isPackaged() && <ShareButton t={t} onClick={() => void shareLab(page, source)} />}
+                {!isDraft && !isPackaged() && <ShareButton t={t} onClick={() => shareLab(page, source)} />}
               </TimeBar>
             ) : (
               <MenuBar t={t} />

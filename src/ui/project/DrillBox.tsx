@@ -50,7 +50,7 @@ function Share({ test, replay }: { test: SharedTest; replay?: ScriptMoment }): J
   const [publicCopy] = useState((): PublicCopy => {
     const { header } = lab;
     const card = { script: { header, lines: [] }, until: header.start, about: w.card.shared };
-    return { ...(replay ? { ...replay, about: w.shared, hasOwnInput: true } : card), test, title, isReplay: true };
+    return { ...(replay ? { ...replay, about: w.shared } : card), test, title, isReplay: true };
   });
   if (!ShareDialog) return null;
   return (

@@ -5,7 +5,7 @@ import { Dialog } from '../controls/Dialog.tsx';
 import type { LabPage } from '../lab/lab-page.ts';
 import type { Locale } from '../words/index.ts';
 import { commonWords, projectWords } from '../words/sections.ts';
-import { openInBody } from './open-in-body.ts';
+import { openInBody } from '../controls/open-in-body.ts';
 import type { ReplayEmulator } from './replay-emulator.ts';
 import { ReplayPlayer } from './ReplayPlayer.tsx';
 

@@ -5,7 +5,7 @@ import { LabContext, useLab } from '../lab/context.tsx';
 import { fill } from '../words/index.ts';
 import { projectWords } from '../words/sections.ts';
 import type { ReplayParts } from './DrillReplay.tsx';
-import { openInBody } from './open-in-body.ts';
+import { openInBody } from '../controls/open-in-body.ts';
 import { ReportCard } from './ReportCard.tsx';
 
 /** Opens the report card of a test that is over. */

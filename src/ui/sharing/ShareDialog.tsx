@@ -1,13 +1,13 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { toText, type SharedTest } from '../../sharing/index.ts';
-import type { Script } from '../../lab/index.ts';
+import type { Script, ScriptMoment } from '../../lab/index.ts';
 import { fill, type Messages } from '../words/index.ts';
 import { sharingWords } from '../words/sections.ts';
 import { useLab } from '../lab/context.tsx';
 import { momentInWords } from '../lab/time/moment-words.ts';
 import { copyText } from '../controls/clipboard.ts';
-import { SecretsWarning } from './SecretsWarning.tsx';
+import { LabGate } from './LabGate.tsx';
 import { posterOf } from './poster.ts';
 import { transcriptText } from './transcript-text.ts';
 import { saveFile } from '../controls/save-file.ts';
@@ -24,8 +24,6 @@ export interface PublicCopy {
   readonly until: number;
   /** Tells the user how it differs from the lab on their screen. */
   readonly about: string;
-  /** Whether it still has what the user has typed, which may include secrets. */
-  readonly hasOwnInput?: boolean;
   /** A replay can't be handed in, embedded or continued as a lesson. */
   readonly isReplay?: boolean;
   readonly test?: SharedTest;
@@ -33,31 +31,27 @@ export interface PublicCopy {
   readonly title?: string;
 }
 
-/** Makes a link or a file of the lab, in its present state or at an earlier moment. */
-export default function ShareDialog(props: {
+interface Props {
   t: Messages;
   name: string | undefined;
   publicCopy: PublicCopy | undefined;
   onClose: () => void;
-}): JSX.Element {
-  const { t, name, publicCopy, onClose } = props;
+}
+
+/** Makes a link or a file of the lab, in its present state or at an earlier moment. */
+export default function ShareDialog({ t, name, publicCopy, onClose }: Props): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null);
   const page = useLab();
   const { lab, timeline, locale } = page;
   const { header } = lab;
   // A review task is shared as a plain lab.
   const own = page.lesson?.lesson.kind === 'review' || publicCopy?.isReplay ? undefined : page.lesson?.lesson;
-  const lesson = own?.id;
-  const commands = page.transcript.commands.value;
   const Section = publicCopy?.isReplay ? undefined : page.shareSection.value;
   const w = sharingWords[locale];
   const title = publicCopy?.title ?? w.title;
   const [moments] = useState(() => timeline.moments());
-  const [isTooLarge, setTooLarge] = useState(false);
   const [upTo, setUpTo] = useState('');
-  const [link, setLink] = useState('');
-  const [copied, setCopied] = useState(false);
-  const { script, until } = useMemo(() => {
+  const chosen = useMemo((): ScriptMoment => {
     if (publicCopy) return publicCopy;
     const all = lab.lines;
     const count = upTo === '' ? all.length : moments[Number(upTo)]!.lineCount;
@@ -66,44 +60,8 @@ export default function ShareDialog(props: {
       until: upTo === '' ? timeline.end : (all[count]?.at ?? header.start),
     };
   }, [publicCopy, upTo, moments, lab, timeline, header]);
-  // The page only has a view and a transcript of what it shows.
-  const isAsShown = upTo === '' && !publicCopy;
+  const test = publicCopy?.test;
   useEffect(() => dialog.current?.showModal(), []);
-  useEffect(() => {
-    const view = isAsShown && lab.phase.is === 'live' ? lab.run?.view : undefined;
-    setCopied(false);
-    let isLatest = true;
-    void toText({
-      script,
-      until,
-      ...(name ? { name } : {}),
-      ...(lesson ? { lesson } : {}),
-      ...(publicCopy?.test ? { test: publicCopy.test } : {}),
-      ...(view ? { poster: posterOf(page.asShown(view), t) } : {}),
-    })
-      .then(
-        (text) => `${sharedLabPage()}#${text}`,
-        () => '',
-      )
-      .then((made) => {
-        if (!isLatest) return;
-        setLink(made);
-        setTooLarge(made === '');
-      });
-    return () => (isLatest = false);
-  }, [script, until, isAsShown, lab, name, lesson, publicCopy?.test, page, t]);
-  const size = (link.length / 1024).toFixed(1);
-  const isLong = link.length > longestLink;
-  const save = (
-    <button
-      type="button"
-      class={`btn ${isLong ? 'primary' : ''}`}
-      aria-disabled={link === ''}
-      onClick={() => link && saveFile('swarmbox-lab.txt', link)}
-    >
-      {w.file}
-    </button>
-  );
   return (
     <dialog ref={dialog} class="finder share" aria-label={title} onClose={onClose}>
       <form method="dialog" class="row">
@@ -126,6 +84,72 @@ export default function ShareDialog(props: {
           </select>
         </label>
       )}
+      <LabGate moment={chosen} beside={test} canCut={!publicCopy}>
+        {(moment) => (
+          <LabLink
+            {...{ t, moment, name, test }}
+            lesson={own?.id}
+            isAsShown={moment === chosen && upTo === '' && !publicCopy}
+          />
+        )}
+      </LabGate>
+      {Section && <Section locale={locale} t={t} />}
+      {own && isEmbeddable(own) && <EmbedCode locale={locale} lesson={own} t={t} />}
+    </dialog>
+  );
+}
+
+interface LinkProps extends Pick<Props, 't' | 'name'> {
+  moment: ScriptMoment;
+  lesson: string | undefined;
+  test: SharedTest | undefined;
+  /** The page only has a view and a transcript of what it shows. */
+  isAsShown: boolean;
+}
+
+function LabLink({ t, moment, name, lesson, test, isAsShown }: LinkProps): JSX.Element {
+  const page = useLab();
+  const { lab } = page;
+  const w = sharingWords[page.locale];
+  const commands = page.transcript.commands.value;
+  const [made, setMade] = useState<{ of: ScriptMoment; link: string }>();
+  const [copied, setCopied] = useState(false);
+  useEffect(() => {
+    const view = isAsShown && lab.phase.is === 'live' ? lab.run?.view : undefined;
+    setCopied(false);
+    let isLatest = true;
+    void toText({
+      script: moment.script,
+      until: moment.until,
+      ...(name ? { name } : {}),
+      ...(lesson ? { lesson } : {}),
+      ...(test ? { test } : {}),
+      ...(view ? { poster: posterOf(page.asShown(view), t) } : {}),
+    })
+      .then(
+        (text) => `${sharedLabPage()}#${text}`,
+        () => '',
+      )
+      .then((link) => isLatest && setMade({ of: moment, link }));
+    return () => (isLatest = false);
+  }, [moment, isAsShown, lab, name, lesson, test, page, t]);
+  // The link of another moment may have the secrets that were just left out.
+  const link = made?.of === moment ? made.link : '';
+  const isTooLarge = made?.of === moment && link === '';
+  const size = (link.length / 1024).toFixed(1);
+  const isLong = link.length > longestLink;
+  const save = (
+    <button
+      type="button"
+      class={`btn ${isLong ? 'primary' : ''}`}
+      aria-disabled={link === ''}
+      onClick={() => link && saveFile('swarmbox-lab.txt', link)}
+    >
+      {w.file}
+    </button>
+  );
+  return (
+    <>
       <label>
         <span>
           {w.link} <small class="mute num">{link && fill(w.size, { n: size })}</small>
@@ -137,7 +161,6 @@ export default function ShareDialog(props: {
           onFocus={(event) => event.currentTarget.select()}
         />
       </label>
-      {(!publicCopy || publicCopy.hasOwnInput) && <SecretsWarning script={script} moments={moments} />}
       {isTooLarge && <p role="alert">{w.tooLarge}</p>}
       {isLong && <p class="mute">{fill(w.tooLong, { n: size })}</p>}
       <div class="row">
@@ -164,9 +187,7 @@ export default function ShareDialog(props: {
           {copied && w.copied}
         </span>
       </div>
-      {Section && <Section locale={locale} t={t} />}
-      {own && isEmbeddable(own) && <EmbedCode locale={locale} lesson={own} t={t} />}
-    </dialog>
+    </>
   );
 }
 

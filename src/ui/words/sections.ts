@@ -23,6 +23,7 @@ export const architectureDiagramWords = { en: en.architectureDiagram, ko: ko.arc
 export const imagesDiagramWords = { en: en.imagesDiagram, ko: ko.imagesDiagram };
 export const dataDiagramWords = { en: en.dataDiagram, ko: ko.dataDiagram };
 export const sharingWords = { en: en.sharing, ko: ko.sharing };
+export const secretWords = { en: en.secrets, ko: ko.secrets };
 export const composeWords = { en: en.compose, ko: ko.compose };
 export const scormWords = { en: en.scorm, ko: ko.scorm };
 export const elementWords = { en: en.element, ko: ko.element };

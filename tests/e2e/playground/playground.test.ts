@@ -1,9 +1,10 @@
 import { expect } from '@playwright/test';
 import { createLab, headerOf, runCommand, topologyOf } from '../../../src/lab/index.ts';
+import { fromText } from '../../../src/sharing/index.ts';
 import { twinLine } from '../../../src/twin/index.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
-import { denseMapWords, sharingWords } from '../../../src/ui/words/sections.ts';
+import { denseMapWords, secretWords, sharingWords } from '../../../src/ui/words/sections.ts';
 import { playgroundWords } from '../../../src/features/playground/words/index.ts';
 import { violations } from '../../support/axe.ts';
 import { labTime, test } from '../fixtures.ts';
@@ -102,7 +103,7 @@ test(
 );
 
 test(
-  'an unsaved stack file can be rehearsed, and Share warns once its password is saved',
+  'an unsaved stack file can be rehearsed, and Share makes no link once its password is saved',
   { tag: '@full' },
   async ({ page }) => {
     await page.goto('/en/lab/');
@@ -124,7 +125,19 @@ test(
     await page.getByRole('button', { name: en.labMenu }).click();
     await page.getByRole('button', { name: en.shareLab }).click();
     const warning = page.getByRole('dialog').getByRole('alert');
-    await expect(warning.getByRole('listitem')).toHaveText('In /root/shop.yml on swarm-manager: a password or token');
+    await expect(warning.getByRole('listitem')).toHaveText(
+      'In /root/shop.yml on swarm-manager: a password or token services: # TOKEN=•••',
+    );
+    const link = page.getByRole('dialog').getByRole('textbox');
+    await expect(link).toBeHidden();
+    const isInLink = async (): Promise<boolean> => {
+      await expect(link).toHaveValue(/#1/);
+      return JSON.stringify(await fromText((await link.inputValue()).split('#')[1]!)).includes('hunter2');
+    };
+    await page.getByRole('radio', { name: secretWords.en.madeUp }).check();
+    expect(await isInLink()).toBe(true);
+    await page.getByRole('radio', { name: secretWords.en.cut }).check();
+    expect(await isInLink()).toBe(false);
     await page.getByRole('combobox', { name: sharingWords.en.upTo }).selectOption({ index: 1 });
     await expect(warning).toBeHidden();
   },

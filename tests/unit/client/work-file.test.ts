@@ -5,8 +5,7 @@ import { afterEach, expect, test } from 'vitest';
 import type { LabStore } from '../../../src/client/storage/lab-store.ts';
 import { NamedLabs } from '../../../src/features/playground/model/named-labs.ts';
 import { progressKey } from '../../../src/client/storage/progress-store.ts';
-import type { SavedLab } from '../../../src/client/storage/saved-lab.ts';
-import { solutionsOf } from '../../../src/features/classroom/model/solutions.ts';
+import { solutionKey, type SavedLab } from '../../../src/client/storage/saved-lab.ts';
 import { exportWork, importWork } from '../../../src/client/storage/work-file.ts';
 import { headerOf, topologyOf, type Input } from '../../../src/lab/index.ts';
 import { newProgress, withHint, withStep, type Progress } from '../../../src/lessons/model/progress.ts';
@@ -142,7 +141,7 @@ test('a file of an earlier release is imported whole', async () => {
   expect(localStorage.getItem('starlight-theme')).toBe('dark');
   expect(typedIn(await to.load('nodes'))).toEqual(['echo 한글\r']);
   expect(await typedEarlier(to)).toEqual(['echo earlier\r']);
-  expect((await solutionsOf(to, 'nodes', ['one'])).flatMap(typedIn)).toEqual(['echo solved\r']);
+  expect(typedIn(await to.load(solutionKey('nodes', 'one')))).toEqual(['echo solved\r']);
   const named = new NamedLabs(to);
   expect(await named.list()).toMatchObject([{ name: 'Mine', saved: 7 }]);
   expect(typedIn(await named.startOf('Mine'))).toEqual(['echo start\r']);

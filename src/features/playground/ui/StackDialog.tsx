@@ -1,11 +1,13 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { SavedLab } from '../../../client/storage/saved-lab.ts';
-import { isStackName, maxStackBytes, stackFragment } from '../../../sharing/index.ts';
+import { isStackName, maxStackBytes, stackFragment, type LinkedStack } from '../../../sharing/index.ts';
 import { stackLab } from '../model/new-lab.ts';
 import { fill, type Locale, type Messages } from '../../../ui/words/index.ts';
 import { playgroundWords } from '../words/index.ts';
 import { CodeToCopy } from '../../../ui/sharing/CodeToCopy.tsx';
+import { filePassage, findSecrets } from '../../../sharing/secrets/index.ts';
+import { SecretsGate } from '../../../ui/sharing/SecretsGate.tsx';
 import { Dialog } from '../../../ui/controls/Dialog.tsx';
 import { FileField, OpenFile } from './FileField.tsx';
 import { RehearseLink } from './RehearseLink.tsx';
@@ -30,15 +32,9 @@ export default function StackDialog({ locale, t, initialText, rehearsalPage, onS
   const [typedName, setName] = useState<string>();
   const name = typedName ?? 'app';
   const [isUnreadable, setUnreadable] = useState(false);
-  const [link, setLink] = useState('');
   const isTooLarge = new Blob([file]).size > maxStackBytes;
   const isValid = file.trim() !== '' && !isTooLarge && isStackName(name);
-  useEffect(() => {
-    if (!isValid) return undefined;
-    let isLatest = true;
-    void stackFragment({ name, file }).then((hash) => isLatest && setLink(location.origin + location.pathname + hash));
-    return () => (isLatest = false);
-  }, [name, file, isValid]);
+  const found = useMemo(() => (isValid ? findSecrets([filePassage(`${name}.yml`, file)]) : []), [name, file, isValid]);
   const fileEvents = {
     onText: (text: string): void => {
       setFile(text);
@@ -85,17 +81,33 @@ export default function StackDialog({ locale, t, initialText, rehearsalPage, onS
         >
           {w.deploy}
         </button>
-        {isValid && link !== '' && (
+        {isValid && (
           <>
             <h3>{w.linkTitle}</h3>
-            <p>
-              {w.linkIntro} {link.length > longestSafeLink && w.longLink}
-            </p>
-            <CodeToCopy label={w.link} code={link} t={t} />
-            <CodeToCopy label={w.markdown} code={`[${w.linkText}](${link})`} t={t} />
+            <SecretsGate {...{ locale, found }}>{() => <StackLink {...{ locale, t, name, file }} />}</SecretsGate>
           </>
         )}
       </div>
     </Dialog>
+  );
+}
+
+function StackLink({ locale, t, name, file }: Pick<Props, 'locale' | 't'> & LinkedStack): JSX.Element | null {
+  const w = playgroundWords[locale];
+  const [link, setLink] = useState('');
+  useEffect(() => {
+    let isLatest = true;
+    void stackFragment({ name, file }).then((hash) => isLatest && setLink(location.origin + location.pathname + hash));
+    return () => (isLatest = false);
+  }, [name, file]);
+  if (link === '') return null;
+  return (
+    <>
+      <p>
+        {w.linkIntro} {link.length > longestSafeLink && w.longLink}
+      </p>
+      <CodeToCopy label={w.link} code={link} t={t} />
+      <CodeToCopy label={w.markdown} code={`[${w.linkText}](${link})`} t={t} />
+    </>
   );
 }

@@ -1,23 +1,18 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { codeNumber, codeOf } from '../../model/hand-in-code.ts';
-import { writeHandIn } from '../../model/hand-in-file.ts';
-import { SharingError, toText } from '../../../../sharing/index.ts';
-import { solutionsOf } from '../../model/solutions.ts';
 import { useLab } from '../../../../ui/lab/context.tsx';
-import { pagePerson } from '../state/people.ts';
 import type { Locale, Messages } from '../../../../ui/words/index.ts';
 import { classWords } from '../../words/index.ts';
 import { copyText } from '../../../../ui/controls/clipboard.ts';
-import { saveFile } from '../../../../ui/controls/save-file.ts';
+import { HandInFile } from './HandInFile.tsx';
 
 /** A code and a file that tell a teacher how far the learner came in the lesson. */
 export default function HandIn({ locale, t }: { locale: Locale; t: Messages }): JSX.Element | null {
   const w = classWords[locale];
-  const [name, setName] = useState(() => pagePerson()?.name ?? '');
   const [copied, setCopied] = useState(false);
-  const [problem, setProblem] = useState('');
-  const { lab, lesson: runner, store } = useLab();
+  const [isOpen, setOpen] = useState(false);
+  const { lesson: runner } = useLab();
   if (!runner) return null;
   const { lesson: own, progress } = runner;
   const { steps, hints } = progress.current;
@@ -28,18 +23,8 @@ export default function HandIn({ locale, t }: { locale: Locale; t: Messages }): 
     steps: ids.map((id) => (progress.isSolved(id) ? (steps[id] as 'solved' | 'shown') : 'open')),
     hints: Object.values(hints).reduce((sum, count) => sum + count, 0),
   });
-  const save = async (): Promise<void> => {
-    const solved = ids.filter((id) => progress.isSolved(id));
-    await lab.save();
-    const labs = await solutionsOf(store, own.id, solved);
-    const texts = labs.map((each) => toText({ script: each, until: each.now, lesson: own.id }));
-    saveFile(
-      `${[own.id, ...(name.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [])].join('-')}.swarmbox.txt`,
-      writeHandIn({ name, lesson: own.id, revision, solved, labs: await Promise.all(texts) }),
-    );
-  };
   return (
-    <details>
+    <details onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{w.handIn}</summary>
       <p>{w.handInText}</p>
       <div class="row">
@@ -51,25 +36,7 @@ export default function HandIn({ locale, t }: { locale: Locale; t: Messages }): 
           {copied ? t.copied : t.copy}
         </button>
       </div>
-      <div class="row">
-        <label class="grow">
-          <span>{w.handInName}</span>
-          <input maxLength={60} value={name} onInput={(event) => setName(event.currentTarget.value)} />
-        </label>
-        <button
-          type="button"
-          class="btn"
-          onClick={() =>
-            void save().then(
-              () => setProblem(''),
-              (error: unknown) => setProblem(error instanceof SharingError ? w.handInTooLarge : t.progressLost),
-            )
-          }
-        >
-          {w.handInFile}
-        </button>
-      </div>
-      {problem !== '' && <p role="alert">{problem}</p>}
+      {isOpen && <HandInFile />}
     </details>
   );
 }

@@ -11,6 +11,8 @@ import type { PlanChoice } from '../../../plans/model/agenda.ts';
 import { LessonOptions, type LessonChoice } from './LessonOptions.tsx';
 import { PlanPicker } from './PlanPicker.tsx';
 import { StartClass } from './StartClass.tsx';
+import { filePassage, findSecrets } from '../../../../sharing/secrets/index.ts';
+import { SecretsGate } from '../../../../ui/sharing/SecretsGate.tsx';
 import { QrCode } from '../../../../ui/controls/QrCode.tsx';
 import { inBrowser } from '../../../../ui/controls/in-browser.tsx';
 
@@ -69,6 +71,7 @@ function Teach({ locale, lessons, plans, copy }: Props): JSX.Element {
         </div>
       </section>
       <LinkMaker
+        locale={locale}
         w={w}
         copy={copy}
         lesson={lesson}
@@ -79,6 +82,7 @@ function Teach({ locale, lessons, plans, copy }: Props): JSX.Element {
 }
 
 function LinkMaker(props: {
+  locale: Locale;
   w: ClassWords;
   copy: Props['copy'];
   lesson: string;
@@ -102,6 +106,7 @@ function LinkMaker(props: {
       ...(written.length > 0 ? { hints: written } : {}),
       ...(made.length > 0 ? { files: made } : {}),
     });
+  const secrets = findSecrets(made.map(({ path, content }) => filePassage(path, content)));
   /** The most characters for which a phone still reads the QR code from the back of a room. */
   const fitsCode = link.length < 1000;
   return (
@@ -139,14 +144,20 @@ function LinkMaker(props: {
             onInput={(event) => setFiles(event.currentTarget.value)}
           />
         </label>
-        <label>
-          <span>{w.link}</span>
-          <input class="mono" readOnly value={link} onFocus={(event) => event.currentTarget.select()} />
-        </label>
-        <button type="button" class="btn" onClick={() => void copyText(link).then(setCopied)}>
-          {copied ? copy[1] : copy[0]}
-        </button>
-        {page !== '' && fitsCode && <QrCode text={link} label={w.qr} />}
+        <SecretsGate locale={props.locale} found={secrets}>
+          {() => (
+            <>
+              <label>
+                <span>{w.link}</span>
+                <input class="mono" readOnly value={link} onFocus={(event) => event.currentTarget.select()} />
+              </label>
+              <button type="button" class="btn" onClick={() => void copyText(link).then(setCopied)}>
+                {copied ? copy[1] : copy[0]}
+              </button>
+              {page !== '' && fitsCode && <QrCode text={link} label={w.qr} />}
+            </>
+          )}
+        </SecretsGate>
       </div>
     </section>
   );

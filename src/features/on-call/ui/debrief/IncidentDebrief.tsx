@@ -15,6 +15,9 @@ import { incidentDebriefWords, incidentWords } from '../../words/index.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { richText } from '../../../../ui/controls/RichText.tsx';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
+import { secretsInLab } from '../../../../sharing/secrets/index.ts';
+import { SecretsGate } from '../../../../ui/sharing/SecretsGate.tsx';
+import { secretWords } from '../../../../ui/words/sections.ts';
 import { DebriefTimeline } from './DebriefTimeline.tsx';
 import { ShortestPath } from './ShortestPath.tsx';
 import './incident-review.css';
@@ -52,6 +55,7 @@ export function IncidentDebrief({
   const looseEnds = typeof found === 'string' ? [] : found;
   const w = incidentDebriefWords[locale];
   const { id, faults, oddities } = debrief.incident;
+  const secrets = useMemo(() => secretsInLab(ended.lab, ended.incident.lesson), [ended]);
   const save = (): void =>
     saveFile(
       `post-mortem-${formatIncidentId(id)}.md`,
@@ -99,10 +103,14 @@ export function IncidentDebrief({
               </div>
             ))}
             <div class="acts">
-              <button type="button" class="btn s" onClick={save}>
-                <Icon name="save" size={14} />
-                {w.save}
-              </button>
+              <SecretsGate locale={locale} found={secrets} advice={secretWords[locale].doNotShare}>
+                {() => (
+                  <button type="button" class="btn s" onClick={save}>
+                    <Icon name="save" size={14} />
+                    {w.save}
+                  </button>
+                )}
+              </SecretsGate>
             </div>
           </section>
           {oddities.length > 0 && (

@@ -1,21 +1,65 @@
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
+import { markedStep } from '../../../../client/script.ts';
+import type { Script, ScriptLine } from '../../../../lab/index.ts';
 import { cleanName } from '../../../../text/clean-name.ts';
 import { currentShift } from './current-shift.ts';
 import type { ShiftProgress } from './shift-progress.ts';
-import type { Locale } from '../../../../ui/words/index.ts';
+import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { shiftWords } from '../../words/index.ts';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
+import { fromText } from '../../../../sharing/index.ts';
+import { joinSecrets, secretsInLab, type FoundSecret } from '../../../../sharing/secrets/index.ts';
+import { SecretsGate } from '../../../../ui/sharing/SecretsGate.tsx';
+import { secretWords } from '../../../../ui/words/sections.ts';
+
+interface Props {
+  locale: Locale;
+  progress: ShiftProgress;
+}
+
+/** The secrets in each attempt. Those of an incident are in its set-up. A lab that can't be read reveals nothing. */
+const secretsIn = (finished: ShiftProgress['finished']): Promise<FoundSecret[][]> =>
+  Promise.all(
+    finished.map(({ lab }) =>
+      fromText(lab).then(
+        ({ script }) => secretsInLab(script, setUpOf(script)),
+        () => [],
+      ),
+    ),
+  );
+
+const setUpOf = ({ lines }: Script): readonly ScriptLine[] =>
+  lines.slice(0, lines.findIndex(({ input }) => markedStep(input, 'step') !== undefined) + 1);
 
 /** Saves the hand-in file, with the incidents that have ended so far. */
-export function HandInForm({ locale, progress }: { locale: Locale; progress: ShiftProgress }): JSX.Element {
+export function HandInForm({ locale, progress }: Props): JSX.Element | null {
+  const w = secretWords[locale];
+  const { finished } = progress;
+  const [searched, setSearched] = useState<{ count: number; found: FoundSecret[][] }>();
+  useEffect(() => void secretsIn(finished).then((found) => setSearched({ count: finished.length, found })), [finished]);
+  if (searched?.count !== finished.length) return null;
+  const affected = searched.found.flatMap((secrets, i) => (secrets.length > 0 ? i : []));
+  return (
+    <SecretsGate
+      locale={locale}
+      found={joinSecrets(searched.found)}
+      leaveOut={fill(w.withoutIncidents, { numbers: affected.map((i) => i + 1).join(', ') })}
+      advice={w.readable}
+    >
+      {(leavesOut) => <NameForm {...{ locale, progress }} leftOut={leavesOut ? affected : []} />}
+    </SecretsGate>
+  );
+}
+
+function NameForm({ locale, progress, leftOut }: Props & { leftOut: readonly number[] }): JSX.Element {
   const w = shiftWords[locale];
   const [typedName, setName] = useState<string>();
   const name = typedName ?? currentShift().value?.learnerName.value ?? '';
   const save = (event: Event): void => {
     event.preventDefault();
     const words = cleanName(name).match(/[\p{L}\p{N}]+/gu) ?? [];
-    saveFile(`${['shift', progress.shift.seed, ...words].join('-')}.txt`, progress.handInFile(name));
+    saveFile(`${['shift', progress.shift.seed, ...words].join('-')}.txt`, progress.handInFile(name, leftOut));
   };
   return (
     <form class="fields" onSubmit={save}>

@@ -72,8 +72,12 @@ export class ShiftProgress {
     });
   }
 
-  handInFile(name: string): string {
-    return writeShiftHandIn({ name: cleanName(name), shift: this.shift, sections: this.sections });
+  /** @param leftOut the indexes of incidents to hand in as unfinished */
+  handInFile(name: string, leftOut: readonly number[] = []): string {
+    const sections = this.sections.map((each, i): Section =>
+      leftOut.includes(i) ? { claim: 'unfinished', lab: '' } : each,
+    );
+    return writeShiftHandIn({ name: cleanName(name), shift: this.shift, sections });
   }
 
   /** Opens the next incident. */

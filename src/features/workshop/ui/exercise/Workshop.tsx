@@ -4,6 +4,8 @@ import { hostCounts, hostNames } from '../../../../lessons/formats/exercise/host
 import { readExercise } from '../../../../lessons/formats/exercise/index.ts';
 import { markdownWarnings } from '../../../../lessons/formats/exercise/warnings.ts';
 import { exerciseFragment } from '../../../../sharing/exercise-address.ts';
+import { dataPassage, findSecrets } from '../../../../sharing/secrets/index.ts';
+import { SecretsGate } from '../../../../ui/sharing/SecretsGate.tsx';
 import { siteRoot } from '../../../../ui/layout/site-root.ts';
 import { preference, savePreference } from '../../../../ui/storage/preferences.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
@@ -61,6 +63,7 @@ export default function Workshop({ locale, copy }: Props): JSX.Element {
       : { mistakes: [], warnings: markdownWarnings(read) };
   }, [source]);
   const sound = mistakes.length === 0;
+  const found = useMemo(() => findSecrets([dataPassage(draft)]), [draft]);
   const [isStored, setStored] = useState(true);
   useEffect(() => {
     savePreference(kept, source);
@@ -149,7 +152,11 @@ export default function Workshop({ locale, copy }: Props): JSX.Element {
         <details class="share">
           <summary>{w.take}</summary>
           {sound && draft ? (
-            <TakeAway {...{ source, address, embed, locale, w, copy }} title={textIn(draft['title'], locale)} />
+            <SecretsGate {...{ locale, found }}>
+              {() => (
+                <TakeAway {...{ source, address, embed, locale, w, copy }} title={textIn(draft['title'], locale)} />
+              )}
+            </SecretsGate>
           ) : (
             <p>{w.takeFirst}</p>
           )}
