@@ -268,7 +268,11 @@ export class LessonRunner {
   #repeatAnswers(): void {
     for (const { question } of this.#attempt ? this.progress.questions(this.#attempt.step.id) : []) {
       const given = this.progress.answerTo(question);
-      if (given) this.answer(question, given.option);
+      const view = this.#lab.isReady ? this.#lab.run?.view : undefined;
+      // A solved step's answer may be about another cluster, such as an imported one, and it stays right.
+      const isSettled = given?.right && view && this.progress.isSolved(this.#attempt!.step.id);
+      if (isSettled) this.#attempt!.tracker.answer(question, rightAnswer(question, view));
+      else if (given) this.answer(question, given.option);
     }
   }
 

@@ -26,9 +26,7 @@ export function contentsOf(
 export function projectNotices(activities: readonly Lesson[]): string[] {
   const projects = withRole(activities, 'project');
   if (projects.length === 0) return [];
-  return [
-    `A packaged project takes one sitting, because learners lose their cluster and files when they leave: ${namesOf(projects)}`,
-  ];
+  return [`Learners have to finish a packaged project in one browser, which keeps its cluster: ${namesOf(projects)}`];
 }
 
 /** For a package with several activities. Moodle's defaults grade and complete it by the best one. */

@@ -2,8 +2,9 @@ import { signal } from '@preact/signals-core';
 import type { Input } from '../../lab/index.ts';
 import { problemOf, type StorageProblem } from './backend.ts';
 import type { LabStore } from './lab-store.ts';
-import { versionOf, type LabWrite, type Version } from './lab-write.ts';
-import type { EarlierLab, SavedLab } from './saved-lab.ts';
+import { versionOf, type LabWrite } from './lab-write.ts';
+import { earlierKey, type EarlierLab, type SavedLab } from './saved-lab.ts';
+import type { Version } from './write-rule.ts';
 
 /** Messages between the tabs of one browser. A BroadcastChannel also works over plain http, where Web Locks do not. */
 export interface TabChannel {
@@ -33,7 +34,7 @@ export class Autosave {
   /** The earlier labs, newest first. */
   readonly earlier = signal<readonly EarlierLab[]>([]);
   readonly #store: LabStore;
-  readonly name: string;
+  #name: string;
   readonly #tabs: TabChannel | undefined;
   #outbox: LabWrite[] = [];
   #writing: LabWrite | undefined;
@@ -48,8 +49,29 @@ export class Autosave {
 
   constructor(store: LabStore, name: string, tabs?: TabChannel) {
     this.#store = store;
-    this.name = name;
+    this.#name = name;
     this.#tabs = tabs;
+  }
+
+  get name(): string {
+    return this.#name;
+  }
+
+  /** Follows the lab to the name under which another tab has stored it. */
+  rename(name: string): void {
+    const from = this.#name;
+    const moved = (version: Version): Version => ({
+      ...version,
+      key: version.key === from ? name : earlierKey(name, version.saved ?? 0),
+    });
+    this.#name = name;
+    this.#latest &&= { ...this.#latest, version: moved(this.#latest.version) };
+    this.#outbox = this.#outbox.map((write) =>
+      write.name !== from || write === this.#writing
+        ? write
+        : { ...write, name, replaces: write.replaces && moved(write.replaces) },
+    );
+    void this.listEarlier();
   }
 
   /** Makes this the tab that saves the lab, and loads it. Resolves to undefined if there is none, or storage fails. */
@@ -61,7 +83,7 @@ export class Autosave {
     try {
       const lab = await this.#store.load(this.name);
       this.#lastStamp = lab?.saved ?? 0;
-      void this.#listEarlier();
+      void this.listEarlier();
       return lab;
     } catch (error) {
       this.problem.value = problemOf(error);
@@ -98,7 +120,7 @@ export class Autosave {
     this.#tooLargeAt = Infinity;
     this.isTooLarge.value = false;
     if (!latest) return;
-    if (latest.version.key !== this.name) void this.#listEarlier();
+    if (latest.version.key !== this.name) void this.listEarlier();
     else if (!this.isOpenElsewhere.peek()) this.#add(this.name, 'earlier', latest.lab, latest.version);
   }
 
@@ -197,7 +219,7 @@ export class Autosave {
         this.#outbox = this.#outbox.filter((other) => other !== write);
         this.#store.journal.removeWrite(write);
         if (write.name === this.name) this.#stored = write.lab;
-        if (hasEarlierChanged) await this.#listEarlier();
+        if (hasEarlierChanged) await this.listEarlier();
       } catch (error) {
         failures.set(write.name, problemOf(error));
       }
@@ -208,7 +230,8 @@ export class Autosave {
     this.problem.value = this.#outbox.map(({ name }) => failures.get(name)).at(-1);
   }
 
-  async #listEarlier(): Promise<void> {
+  /** Reads the list of earlier labs again. */
+  async listEarlier(): Promise<void> {
     // If this fails, the list stays as it is. No work is at risk.
     const all = await this.#store.earlierLabs(this.name).catch(() => this.earlier.peek());
     this.#lastStamp = Math.max(this.#lastStamp, all[0]?.lab.saved ?? 0);

@@ -12,8 +12,8 @@ const prefixes = {
   lab: 'swarmbox closed lab ',
 };
 
-/** The most writes that are kept for one name, so that a database which never works cannot fill up the journal. */
-const maxWrites = 8;
+/** The number of waiting writes from which on they're stored without their pictures. */
+const maxPictures = 8;
 
 /** A write as JSON. */
 interface Entry extends LabWrite {
@@ -41,10 +41,11 @@ export class Journal {
     const ownKey = this.#ownKeys.get(write.lab) ?? this.#freeKey(write);
     this.#ownKeys.set(write.lab, ownKey);
     const store = (entry: Entry): boolean => this.#set(ownKey, entry);
-    const older = this.#keys(prefixes.write).filter((key) => key.replace(/^\D*\d+ /, '') === write.name);
-    for (const key of older.slice(0, 1 - maxWrites)) this.remove(key);
     const { picture } = write.lab;
-    if (picture && store({ ...write, lab, snapshot: { ...picture, terminals: [...picture.terminals] } })) return;
+    // Writes pile up if the database never works, and pictures would soon take all the room.
+    const isCrowded = this.#keys(prefixes.write).length >= maxPictures;
+    if (picture && !isCrowded && store({ ...write, lab, snapshot: { ...picture, terminals: [...picture.terminals] } }))
+      return;
     if (store({ ...write, lab }) || !base || !startsWith(lab, base)) return;
     // There is room for a few megabytes, and a lab with files may be larger.
     store({ ...write, lab: { ...lab, lines: lab.lines.slice(base.lines.length) }, omitted: base.lines.length });

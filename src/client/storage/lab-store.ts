@@ -1,7 +1,8 @@
 import type { KeyValueStore, LabReader, LabTransaction, StorageBackend } from './backend.ts';
 import { Journal } from './journal.ts';
-import { applyWrite, earlierKeys, type LabWrite } from './lab-write.ts';
+import { applyWrite, type LabWrite } from './lab-write.ts';
 import type { EarlierLab, SavedLab } from './saved-lab.ts';
+import { earlierKeys } from './write-rule.ts';
 
 /** All access to stored labs. Every method rejects with a StorageError if storage fails, and then has changed nothing. */
 export class LabStore {

@@ -1,5 +1,6 @@
 import type { KeyValueStore, LabReader, LabTransaction, StorageBackend } from './backend.ts';
 import type { SavedLab } from './saved-lab.ts';
+import { shelfOf } from './write-rule.ts';
 
 /** Storage that lasts as long as the page. Embedded labs use it, because they must not touch the browser's storage. */
 export class MemoryBackend implements StorageBackend {
@@ -20,12 +21,7 @@ export class MemoryBackend implements StorageBackend {
   write<T>(work: (labs: LabTransaction) => Promise<T>): Promise<T> {
     const done = this.#last.then(async () => {
       const draft = new Map(this.#labs);
-      const result = await work({
-        keys: () => Promise.resolve([...draft.keys()].sort()),
-        get: (key) => Promise.resolve(draft.get(key)),
-        put: (key, lab) => Promise.resolve(draft.set(key, lab)),
-        delete: (key) => Promise.resolve(draft.delete(key)),
-      });
+      const result = await work(shelfOf(draft));
       this.#labs = draft;
       return result;
     });

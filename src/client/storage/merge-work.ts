@@ -1,7 +1,7 @@
 import { anything, count, list, read, record, type Read } from '../../lab/script/schema.ts';
 import { mergeProgress, storedProgress } from '../../lessons/model/progress.ts';
 import { jsonIn } from '../../text/json.ts';
-import { startsWith, stepsIn } from '../script.ts';
+import { markedStep, startsWith, stepsIn } from '../script.ts';
 import type { KeyValueStore, LabTransaction } from './backend.ts';
 import { applyWrite } from './lab-write.ts';
 import { progressKey, progressPrefix } from './progress-store.ts';
@@ -28,22 +28,35 @@ export function mergeValues(key: string, preferred: string, other: string): stri
 }
 
 const addsNothing = (name: string, lab: SavedLab, own: SavedLab): boolean =>
-  parseEarlierKey(name) !== undefined || isSolutionKey(name) || (startsWith(own, lab) && own.now >= lab.now);
+  isSolutionKey(name) || (startsWith(own, lab) && own.now >= lab.now);
 
 /** Whether `addLab` would put a lab in the place of this browser's own. */
 export const supersedes = (name: string, lab: SavedLab & { saved: number }, own: SavedLab): boolean =>
-  !addsNothing(name, lab, own) && lab.saved > (own.saved ?? 0);
+  !parseEarlierKey(name) && !addsNothing(name, lab, own) && lab.saved > (own.saved ?? 0);
 
 /**
  * Adds another browser's lab. The newer of two is opened from now on, and the other becomes an earlier lab.
- * @returns whether the lab has taken the place of one that this browser had
+ * @param isPreferred it's opened even if it's the older one
  */
-export async function addLab(labs: LabTransaction, name: string, lab: SavedLab & { saved: number }): Promise<boolean> {
+export async function addLab(
+  labs: LabTransaction,
+  name: string,
+  lab: SavedLab & { saved: number },
+  isPreferred = false,
+): Promise<void> {
   const own = await labs.get(name);
+  const earlier = parseEarlierKey(name);
   if (!own) await labs.put(name, lab);
-  if (!own || addsNothing(name, lab, own)) return false;
-  await applyWrite(labs, { name, as: 'current', lab }, true);
-  return supersedes(name, lab, own);
+  else if (addsNothing(name, lab, own)) return;
+  else if (earlier) await applyWrite(labs, { name: earlier.name, as: 'earlier', lab });
+  else await applyWrite(labs, { name, as: 'current', lab }, !isPreferred);
+}
+
+/** Whether a lab has solved a step that this browser's progress lacks. */
+export function solvesMore(values: KeyValueStore, lesson: string, { lines }: SavedLab): boolean {
+  const { steps } = storedProgress(values.get(progressKey(lesson)), lesson);
+  const goals = lines.flatMap(({ input }) => markedStep(input, 'goal') ?? []);
+  return goals.some((step) => steps[step] !== 'solved' && steps[step] !== 'shown');
 }
 
 /** Makes a lesson open at the last step that began in its lab. */

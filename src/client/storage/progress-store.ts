@@ -15,6 +15,11 @@ export const progressPrefix = 'swarmbox:progress:';
 /** The key of a lesson's progress. */
 export const progressKey = (lesson: string): string => progressPrefix + lesson;
 
+/** The key of the files that passed a project. */
+export const filesKey = (project: string): string => `swarmbox:project:${project}`;
+
+export const isFilesKey = (key: string): boolean => key.startsWith(filesKey(''));
+
 /** The key of the lesson that the learner worked on last. */
 export const lastLessonKey = 'swarmbox:last-lesson';
 
@@ -23,6 +28,8 @@ export class ProgressStore {
   /** Why the latest progress is not stored; undefined if it is. */
   readonly problem = signal<StorageProblem | undefined>(undefined);
   readonly #values: KeyValueStore;
+  /** Each lesson's progress as this page last read or stored it. */
+  readonly #seen = new Map<string, Progress>();
 
   constructor(values: KeyValueStore) {
     this.#values = values;
@@ -30,7 +37,9 @@ export class ProgressStore {
 
   read(lesson: Lesson): Progress {
     try {
-      return parseProgress(this.#values.get(progressKey(lesson.id)), lesson);
+      const progress = parseProgress(this.#values.get(progressKey(lesson.id)), lesson);
+      this.#seen.set(lesson.id, progress);
+      return progress;
     } catch (error) {
       this.problem.value = problemOf(error);
       return newProgress(lesson.id);
@@ -46,7 +55,9 @@ export class ProgressStore {
     const key = progressKey(progress.lesson);
     try {
       const stored = storedProgress(this.#values.get(key), progress.lesson);
-      this.#values.set(key, serialize(progressToStore(progress, stored)));
+      const seen = this.#seen.get(progress.lesson) ?? newProgress(progress.lesson);
+      this.#values.set(key, serialize(progressToStore(progress, stored, seen)));
+      this.#seen.set(progress.lesson, progress);
       if (isInCourse) {
         this.#values.set(lastLessonKey, progress.lesson);
         // LookBack.astro reads this at the beginning of a lesson.

@@ -1,10 +1,13 @@
 import { isPlain } from '../../lab/script/guards.ts';
 import { anything, count, entries, list, read, readable, record, text, type Read } from '../../lab/script/schema.ts';
 import { fromText, SharingError, toText } from '../../sharing/index.ts';
+import type { TabChannel } from './autosave.ts';
 import type { LabStore } from './lab-store.ts';
-import { addLab, mergeValues, placeAtStepOf } from './merge-work.ts';
-import { progressPrefix } from './progress-store.ts';
-import { isSolutionKey, parseEarlierKey } from './saved-lab.ts';
+import { addLab, mergeValues, placeAtStepOf, solvesMore } from './merge-work.ts';
+import { importedKeys } from './named-imports.ts';
+import { progressKey, progressPrefix } from './progress-store.ts';
+import { isSolutionKey, parseEarlierKey, type SavedLab } from './saved-lab.ts';
+import { addDraft, draftKeyOf } from './stored-draft.ts';
 
 /*
  * Everything that a learner has in this browser as one file: progress, reviews, results of challenges, settings, and
@@ -37,6 +40,7 @@ export class WorkFileError extends Error {
 /** Profiles and memberships in classes are left out: in two browsers, both would act as the same learner. */
 const isExported = (key: string): boolean =>
   key === 'starlight-theme' ||
+  draftKeyOf(key) !== undefined ||
   (key.startsWith('swarmbox:') && !/^swarmbox:(class|class-left|people|profile)$/.test(key));
 
 /** The limits of links do not apply: whatever the browser could store must fit into its backup. */
@@ -73,30 +77,63 @@ export interface ImportResult {
 }
 
 /**
- * Adds the work in a file to this browser. If both have a lab of the same name, the newer one is opened from now on, and
- * the other becomes an earlier lab. A lab that cannot be added does not keep the rest from being added.
+ * Adds the work in a file to this browser. If both have a lab of the same name, the newer one is opened from now on, or
+ * the file's if it has solved further steps. The other becomes an earlier lab. A lab that cannot be added does not keep
+ * the rest from being added.
  *
+ * @param tabs hear of each lab that has taken the place of theirs
  * @throws WorkFileError if the file as a whole cannot be read; StorageError if not even the progress can be stored
  */
-export async function importWork(store: LabStore, source: string, course = ''): Promise<ImportResult> {
+export async function importWork(
+  store: LabStore,
+  source: string,
+  course = '',
+  tabs?: Pick<TabChannel, 'postMessage'>,
+): Promise<ImportResult> {
   const file = parse(source, course);
+  const { values } = store;
+  const { imported, skipped } = await unpack(file.labs);
+  const begun = values.keys();
+  const isLesson = (name: string): boolean => progressKey(name) in file.stored;
+  const further = [...imported].filter(([name, lab]) => isLesson(name) && solvesMore(values, name, lab));
   for (const [key, value] of Object.entries(file.stored)) {
-    const own = store.values.get(key);
-    store.values.set(key, own === undefined ? value : mergeValues(key, own, value));
+    const own = values.get(key);
+    if (draftKeyOf(key)) await addDraft(values, key, value);
+    else values.set(key, own === undefined ? value : mergeValues(key, own, value));
   }
-  const skipped: { name: string; cause: unknown }[] = [];
+  const keys = await store.read((own) => importedKeys(own, imported)).catch(() => undefined);
   let labs = 0;
-  for (const { name, saved, lab: packed } of file.labs)
+  for (const [name, lab] of imported)
     try {
-      const { script, until } = await fromText(packed, textOptions);
-      const lab = { ...script, now: until, saved };
-      if (await store.update((all) => addLab(all, name, lab))) placeAtStepOf(store.values, name, lab);
+      const key = keys?.get(name) ?? name;
+      const isPreferred = further.some(([each]) => each === name);
+      const [before, after] = await store.update(async (all) => {
+        const own = await all.get(key);
+        await addLab(all, key, lab, isPreferred);
+        return [own, (await all.get(key))!] as const;
+      });
+      if (before && before.saved !== after.saved) tabs?.postMessage(key);
+      // The place may have come from the other browser than the lab, and the lesson would then build a new cluster.
+      if (begun.includes(progressKey(key))) placeAtStepOf(values, key, after);
       if (!parseEarlierKey(name) && !isSolutionKey(name) && !hasCurrentLab(name, file.labs)) labs++;
+    } catch (cause) {
+      skipped.push({ name, cause });
+    }
+  return { lessons: Object.keys(file.stored).filter((key) => key.startsWith(progressPrefix)).length, labs, skipped };
+}
+
+async function unpack(labs: Read<typeof workFile>['labs']) {
+  const imported = new Map<string, SavedLab & { saved: number }>();
+  const skipped: { name: string; cause: unknown }[] = [];
+  for (const { name, saved, lab } of labs)
+    try {
+      const { script, until } = await fromText(lab, textOptions);
+      imported.set(name, { ...script, now: until, saved });
     } catch (cause) {
       if (cause instanceof SharingError && cause.fault === 'newer') throw new WorkFileError('newer', { cause });
       skipped.push({ name, cause });
     }
-  return { lessons: Object.keys(file.stored).filter((key) => key.startsWith(progressPrefix)).length, labs, skipped };
+  return { imported, skipped };
 }
 
 /** A named lab has up to two entries, but counts once. */

@@ -1,5 +1,5 @@
 import type { SwarmLabElement } from '../page/element.ts';
-import { isSameWork, mergeState } from './merge-state.ts';
+import { mergeState, withOwnLab, workOf } from './merge-state.ts';
 
 /* The entry of remember.js, which stores the state of a lab with `remember` in its page's `localStorage`. */
 
@@ -9,9 +9,9 @@ function keyOf(element: HTMLElement): string {
   return `swarmbox:lab:${location.pathname}#${name}`;
 }
 
-function read(key: string): string {
+function read(key: string, storage = (): Storage => localStorage): string {
   try {
-    return localStorage.getItem(key) ?? '';
+    return storage().getItem(key) ?? '';
   } catch {
     // The reader hears of it when the first state can't be stored.
     return '';
@@ -23,28 +23,33 @@ export default function remember(element: SwarmLabElement, signal: AbortSignal):
   if (signal.aborted) return;
   const key = keyOf(element);
   const ask: SwarmLabElement['request'] = (request) => element.request(request).catch(() => undefined);
-  const restore = (): void => void ask({ type: 'restore', state: read(key) });
+  /** The frame's latest state that is stored, or the one that it has taken to start with. */
+  let seen = '';
+  let hasStarted = false;
+  const restore = (): void => {
+    // After a reload, a tab goes on with its own lab.
+    const state = withOwnLab(
+      read(key),
+      read(key, () => sessionStorage),
+    );
+    void ask({ type: 'restore', state }).then((isTaken) => isTaken && (seen = state));
+  };
   restore();
-  /** Whether the latest stored work is another tab's. */
-  let isBehind = false;
-  let previous = '';
-  const follow = (event: StorageEvent): void => {
-    if (event.key !== key) return;
-    isBehind = true;
-    // A lab that hasn't started continues from there.
-    if (!previous) restore();
+  // A lab that hasn't started continues from another tab's work.
+  addEventListener('storage', (event) => event.key === key && !hasStarted && restore(), { signal });
+  const store = async (state: string): Promise<void> => {
+    hasStarted = true;
+    localStorage.setItem(key, await mergeState(state, seen, read(key)));
+    seen = state;
+    sessionStorage.setItem(key, workOf(state));
   };
-  addEventListener('storage', follow, { signal });
-  const store = (event: Event): void => {
-    const { state } = (event as CustomEvent<{ state: string }>).detail;
-    if (isBehind && isSameWork(state, previous)) return;
-    [isBehind, previous] = [false, state];
-    try {
-      localStorage.setItem(key, mergeState(state, read(key)));
-    } catch (error) {
-      void ask({ type: 'unsaved' });
-      element.dispatchEvent(new CustomEvent('error', { detail: { message: String(error) } }));
-    }
+  const report = (error: unknown): void => {
+    void ask({ type: 'unsaved' });
+    element.dispatchEvent(new CustomEvent('error', { detail: { message: String(error) } }));
   };
-  element.addEventListener('state', store, { signal });
+  element.addEventListener(
+    'state',
+    (event) => void store((event as CustomEvent<{ state: string }>).detail.state).catch(report),
+    { signal },
+  );
 }

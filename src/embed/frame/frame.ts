@@ -123,9 +123,9 @@ class Frame {
     },
     restore: async ({ state }) => {
       await this.#given?.promise;
-      if (this.#running && this.#state !== undefined) return;
+      if (this.#running && this.#state !== undefined) return false;
       this.#state = state;
-      // See lab/remembered.ts.
+      // See ui/embedded/lab-state.ts.
       const { step, solved } = Object(jsonIn(state)) as Record<string, unknown>;
       if (typeof step === 'string' && this.#chooseStep(step)) {
         this.#solved = [solved].flat();
@@ -133,6 +133,7 @@ class Frame {
         find('#run')!.lastChild!.textContent = w.resume;
       }
       this.#restored?.resolve();
+      return true;
     },
     unsaved: async () => (await this.#running)?.warnUnsaved(),
     exercise: (request) => {

@@ -7,6 +7,7 @@ import { useLab } from '../../ui/lab/context.tsx';
 import { MenuBar } from '../../ui/lab/LabMenu.tsx';
 import { LessonPanes } from '../../ui/lab/LessonPanes.tsx';
 import { TimeBar } from '../../ui/lab/time/TimeBar.tsx';
+import { EarlierLabsSlot } from '../../ui/lab/time/TimeMenu.tsx';
 import { ShareButton } from '../../ui/sharing/ShareButton.tsx';
 import { embedWords, type EmbedWords } from '../../ui/words/sections.ts';
 import { EmbeddedText, type TextProps } from './EmbeddedText.tsx';
@@ -51,7 +52,9 @@ export function EmbeddedLab({ isDraft, controls, first, source, keeping, ...text
                 {!isDraft && !isPackaged() && <ShareButton t={t} onClick={() => shareLab(page, source)} />}
               </TimeBar>
             ) : (
-              <MenuBar t={t} />
+              <MenuBar t={t}>
+                {keeping !== 'not kept' && page.timeline.earlierLabs.length > 0 && <EarlierLabsSlot t={t} />}
+              </MenuBar>
             )}
           </LessonPanes>
         </section>

@@ -26,7 +26,7 @@ import { followDialogs } from '../../ui/embedded/growing.ts';
 import { markStepSections } from '../../ui/lesson/steps/step-sections.ts';
 import { Prose } from '../../ui/lesson/text/Prose.tsx';
 import { linkInFrame, watchText } from '../frame/text-links.ts';
-import { readState, tellState } from './remembered.ts';
+import { storedIn, tellState } from './remembered.ts';
 import { arrange, type Reading } from './arrange.ts';
 import { localeOf } from '../../i18n/text.ts';
 
@@ -151,7 +151,7 @@ function createPage({
   const header = headerFor(lesson);
   const wanted = stepsIn(recorded?.script.lines ?? []).at(-1) ?? step;
   const first = stepFor(lesson, wanted) ?? lesson.steps[0]!;
-  const { lab, progress } = readState(memory?.state ?? '', source);
+  const opening = { name: lesson.id, header, exercise: source, recorded: recorded && asSaved(recorded, header) };
   return createFramedPage({
     ...{ locale, diagram, focus, header, worker, startWorker },
     name: lesson.id,
@@ -161,8 +161,7 @@ function createPage({
       first: { id: first.id, from: 'progress' },
       ...(challenge && { challenge: challenge.content }),
     },
-    savedProgress: progress,
-    saved: recorded ? asSaved(recorded, header) : lab,
+    ...storedIn(memory?.state ?? '', opening),
   });
 }
 

@@ -36,6 +36,8 @@ export class Activity {
   readonly stepToOpen: string | undefined;
   /** What earlier visits have achieved. `solved` counts the current revision's steps. */
   readonly atLaunch: { readonly solved: number; readonly isComplete: boolean };
+  /** The step to open, if the learner has been there in this attempt without solving it. */
+  readonly unsolvedStep: string | undefined;
   readonly session: Session;
   readonly #backup: Backup;
   readonly #unchecked: readonly string[];
@@ -64,6 +66,7 @@ export class Activity {
     const missed = solved.findLast((step) => !recorded.solved.includes(step));
     const place = missed ?? (session.read('cmi.core.lesson_location').trim() || (saved.solved.at(-1) ?? ''));
     this.stepToOpen = stepToOpen(replacements[place] ?? place, this.#progress, steps);
+    this.unsolvedStep = isNew || solved.includes(this.stepToOpen!) ? undefined : this.stepToOpen;
     session.record({
       // Without it, learning systems begin anew at the next visit. Set it at once: a page may be closed at any time.
       'cmi.core.exit': 'suspend',
@@ -75,6 +78,10 @@ export class Activity {
     });
   }
 
+  get progress(): SavedProgress {
+    return this.#progress;
+  }
+
   opened(step: string): void {
     this.session.record({ 'cmi.core.lesson_location': step });
     if (this.#unchecked.includes(step)) this.solved(step, false);
@@ -82,7 +89,12 @@ export class Activity {
 
   /** @param wasShown whether the learner has opened the solution. The better of several attempts counts */
   solved(step: string, wasShown: boolean): void {
-    this.#progress = mergeProgress(this.#progress, { solved: [step], shown: wasShown ? [step] : [] });
+    this.add({ solved: [step], shown: wasShown ? [step] : [] });
+  }
+
+  /** Adds progress, such as another window's, to the record. Its files replace the ones that were there. */
+  add(progress: SavedProgress): void {
+    this.#progress = { ...mergeProgress(this.#progress, progress), ...(progress.files && { files: progress.files }) };
     // First, because a server that doesn't answer can block the page until the learner closes it.
     this.#backup.keep(this.#progress, true);
     this.session.record({ 'cmi.suspend_data': writeProgress(this.#progress), ...this.#results({ repeats: false }) });

@@ -10,14 +10,15 @@ interface StoredBackup {
   readonly unsent: boolean;
 }
 
-interface Owner {
+export interface Owner {
   /** `cmi.core.student_id`. If it's empty, nothing is kept, since learners couldn't be told apart. */
   readonly learner: string;
   /** The path of the activity's page, which differs between two uploads of a package. */
   readonly path: string;
 }
 
-function prefixOf({ learner, path }: Owner): string {
+/** Names what the browser keeps for an owner. */
+export function prefixOf({ learner, path }: Owner): string {
   // Moodle's path has a number that goes up when a teacher replaces the package.
   const activity = path.replace(/(\/mod_scorm\/content)\/\d+/, '$1');
   return hashedKey('swarmbox:scorm:', [learner, activity]);

@@ -90,6 +90,7 @@ async function page(lesson: Packed, locale: Locale): Promise<string> {
     unchecked: steps.filter(({ checks }) => checks.length === 0).map((step) => step.id),
     ...(revisions && { revisions }),
     ...(replacements.length > 0 && { replacements: Object.fromEntries(replacements) }),
+    ...(project && { project: lesson.id }),
     frame: folder + frameOf(lesson, locale),
     ...(exercise === undefined ? {} : { exercise: await exerciseFragment(exercise) }),
   };
@@ -112,7 +113,7 @@ async function page(lesson: Packed, locale: Locale): Promise<string> {
     [role=alert], [role=note] { background: #37240e; color: #f3b35f }
   }
 </style>
-${project ? `<p role="note">${w.oneSitting}</p>\n` : ''}<div role="status" id="record">
+${project ? `<p role="note">${w.sameBrowser}</p>\n` : ''}<div role="status" id="record">
   <p id="recorded" hidden>${fill(w.recorded, { all: steps.length })}</p>
   <p id="completed" hidden>${w.completed}</p>
 </div>

@@ -1,6 +1,13 @@
 import { databaseValues } from '../../client/storage/database-values.ts';
-import { readEnvelope, version, type LabEvent } from '../../ui/embedded/messages.ts';
+import { filesKey } from '../../client/storage/progress-store.ts';
+import { compressed, decompressed } from '../../sharing/compressed.ts';
+import { readState } from '../../ui/embedded/lab-state.ts';
+import { readEnvelope, type LabEvent } from '../../ui/embedded/messages.ts';
 import { packagedOption } from '../../ui/embedded/packaged.ts';
+import { Channel } from '../element/channel.ts';
+import { prefixOf } from './backup.ts';
+import { KeptLab } from './kept-lab.ts';
+import type { SavedProgress } from './progress.ts';
 import { Activity, type ActivitySteps, type SaveState } from './activity.ts';
 import { expectingLearner, isOtherLearner } from './expected-learner.ts';
 import { findApi } from './find-api.ts';
@@ -16,7 +23,12 @@ export interface PackagePage extends ActivitySteps {
   readonly frame: string;
   /** The exercise that the frame shows, as a fragment for its address; absent for a lesson. */
   readonly exercise?: string;
+  /** The lesson's ID, if it's a project. */
+  readonly project?: string;
 }
+
+/** The most bytes that a project's files may unpack to. */
+const maxFileBytes = 2_000_000;
 
 function showState(state: SaveState, signInAddress: string | undefined): void {
   const shown = signInAddress ? `signed-out-${state}` : state;
@@ -58,30 +70,73 @@ async function openActivity(page: PackagePage): Promise<Activity | undefined> {
   return activity;
 }
 
+/** The files that passed the project, if the LMS has them. */
+async function recordedFiles({ project }: PackagePage, { progress }: Activity): Promise<Record<string, string>> {
+  if (project === undefined || progress.files === undefined) return {};
+  const bytes = await decompressed(progress.files, maxFileBytes).catch(() => undefined);
+  return bytes ? { [filesKey(project)]: new TextDecoder().decode(bytes) } : {};
+}
+
+/** Keeps the lab in the browser, and a project's files in the LMS too. Returns what to do with each of the frame's states. */
+async function keepLab(page: PackagePage, activity: Activity, learner: string, channel: Channel) {
+  const lab = new KeptLab({ learner, path: location.pathname });
+  const first = await lab.open(activity.unsolvedStep, await recordedFiles(page, activity));
+  const filesIn = (state: string): string | undefined => readState(state).files[filesKey(page.project ?? '')];
+  let [latest, files] = [first, filesIn(first)];
+  return {
+    restore: (): void => void channel.ask({ type: 'restore', state: latest }).catch(() => undefined),
+    save: async (state: string): Promise<void> => {
+      const [before, saving] = [files, lab.save(state)];
+      [latest, files] = [state, filesIn(state)];
+      // A lesson loses little without its lab, since it resumes at the same step.
+      saving.catch(() => page.project !== undefined && channel.ask({ type: 'unsaved' })).catch(() => undefined);
+      if (files !== undefined && files !== before)
+        activity.add({ solved: [], shown: [], files: await compressed(new TextEncoder().encode(files)) });
+    },
+  };
+}
+
+/** An LMS only tells a window what was recorded when it opens, so the windows tell each other. */
+function joinOtherWindows(activity: Activity, learner: string): () => void {
+  const windows = new BroadcastChannel(prefixOf({ learner, path: location.pathname }));
+  windows.addEventListener('message', ({ data }: MessageEvent<SavedProgress>) => activity.add(data));
+  let told = activity.progress;
+  return () => void (told !== activity.progress && windows.postMessage((told = activity.progress)));
+}
+
 async function play(page: PackagePage): Promise<void> {
   const activity = await openActivity(page);
+  // Without an ID, learners who share the browser couldn't be told apart.
+  const learner = activity?.session.read('cmi.core.student_id');
+  const channel = new Channel((event) => void hear(event));
+  const lab = learner ? await keepLab(page, activity!, learner, channel) : undefined;
+  const tellOtherWindows = learner ? joinOtherWindows(activity!, learner) : undefined;
   const query = new URLSearchParams({
     theme: 'auto',
     text: 'full',
     [packagedOption]: '',
+    ...(lab && { remember: '1' }),
     ...(activity?.stepToOpen === undefined ? {} : { step: activity.stepToOpen }),
   });
   const frame = document.querySelector('iframe')!;
   frame.src = `${page.frame}?${query}${page.exercise ?? ''}`;
   document.getElementById('unrecorded')!.hidden = activity?.session.isOpen ?? false;
 
-  function hear(event: LabEvent): void {
+  async function hear(event: LabEvent): Promise<void> {
     if (event.type === 'step') activity?.opened(event.step);
-    if (event.type !== 'complete') return;
-    document.getElementById('record')!.replaceChildren();
-    activity?.solved(event.step, event.shown ?? false);
+    if (event.type === 'state') await lab?.save(event.state);
+    if (event.type === 'complete') {
+      document.getElementById('record')!.replaceChildren();
+      activity?.solved(event.step, event.shown ?? false);
+    }
+    tellOtherWindows?.();
   }
 
   addEventListener('message', ({ source, data }) => {
-    if (source !== frame.contentWindow || readEnvelope(data)?.['type'] !== 'hello') return;
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = ({ data: event }: MessageEvent<LabEvent>) => hear(event);
-    frame.contentWindow!.postMessage({ swarmbox: version, type: 'connect' }, '*', [port2]);
+    if (!source || source !== frame.contentWindow || readEnvelope(data)?.['type'] !== 'hello') return;
+    channel.open(source);
+    lab?.restore();
+    channel.sendWaiting();
   });
 }
 

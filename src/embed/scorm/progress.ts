@@ -9,6 +9,8 @@ export interface SavedProgress {
   readonly shown: readonly string[];
   /** If the lesson has several revisions, the one in which the learner began. */
   readonly began?: number;
+  /** The files that passed a project, compressed. */
+  readonly files?: string;
 }
 
 /** The most characters that SCORM 1.2 stores for a package (`cmi.suspend_data`). */
@@ -17,24 +19,29 @@ export const storageLimit = 4096;
 const format = '1';
 /** Stands behind a step whose solution was shown. */
 const shownMark = '*';
+/** Stands before the files. */
+const filesMark = '~';
 
-export const writeProgress = ({ solved, shown, began }: SavedProgress): string =>
-  [
-    format,
-    ...(began ? [`@${began}`] : []),
-    ...solved.map((step) => (shown.includes(step) ? step + shownMark : step)),
-  ].join(' ');
+/** The files are left out if there's no room for them. */
+export function writeProgress({ solved, shown, began, files }: SavedProgress): string {
+  const steps = solved.map((step) => (shown.includes(step) ? step + shownMark : step));
+  const text = [format, ...(began ? [`@${began}`] : []), ...steps].join(' ');
+  const whole = `${text} ${filesMark}${files}`;
+  return files !== undefined && whole.length <= storageLimit ? whole : text;
+}
 
 /** Reads stored progress. For an invalid text, no step counts as solved. */
 export function readProgress(text: string, steps: readonly string[]): SavedProgress {
   const [version, ...stored] = text.trim().split(/\s+/);
   if (version !== format) return { solved: [], shown: [] };
   const shown = steps.filter((step) => stored.includes(step + shownMark));
+  const files = stored.find((word) => word.startsWith(filesMark))?.slice(1);
   const began = Number(/^@(\d+)$/.exec(stored[0] ?? '')?.[1]);
   return {
     solved: steps.filter((step) => stored.includes(step) || shown.includes(step)),
     shown,
     ...(began && { began }),
+    ...(files && { files }),
   };
 }
 

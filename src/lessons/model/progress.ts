@@ -87,11 +87,18 @@ export function mergeProgress(own: Progress, other: Progress): Progress {
   return merged;
 }
 
-/** Keeps whatever another tab has achieved. Restarting a step removes its answers, so the stored ones don't come back. */
-export const progressToStore = (own: Progress, stored: Progress): Progress => ({
-  ...mergeProgress(own, stored),
-  answers: own.answers ?? {},
-});
+/**
+ * Keeps whatever another tab or an import has added. An answer is only replaced or removed if this tab has changed it.
+ * @param seen this tab's progress when it last read or stored it
+ */
+export function progressToStore(own: Progress, stored: Progress, seen: Progress): Progress {
+  const isChanged = (id: string): boolean => JSON.stringify(own.answers?.[id]) !== JSON.stringify(seen.answers?.[id]);
+  const answers = [
+    ...Object.entries(stored.answers ?? {}).filter(([id]) => !isChanged(id)),
+    ...Object.entries(own.answers ?? {}).filter(([id]) => isChanged(id)),
+  ];
+  return { ...mergeProgress(own, stored), answers: Object.fromEntries(answers) };
+}
 
 /** Stored progress, including steps that the lesson may not have. Opening the lesson leaves out what is invalid. */
 export function storedProgress(text: string | undefined, lesson: string): Progress {

@@ -1,6 +1,5 @@
 import { LabStore } from '../../client/storage/lab-store.ts';
 import { MemoryBackend } from '../../client/storage/memory.ts';
-import { progressKey } from '../../client/storage/progress-store.ts';
 import type { SavedLab } from '../../client/storage/saved-lab.ts';
 import { LabPage, type LabPageOptions } from '../lab/lab-page.ts';
 import { outliveRelease } from './outlive-release.ts';
@@ -10,18 +9,26 @@ import { portTo } from './worker-port.ts';
 interface Options extends Omit<LabPageOptions, 'store' | 'connect'> {
   /** A lab to continue. */
   readonly saved: SavedLab | undefined;
-  /** Progress in the lesson of that name, as it's stored. */
-  readonly savedProgress?: string | undefined;
+  /** What else its store begins with, by key. */
+  readonly earlierLabs?: Readonly<Record<string, SavedLab>>;
+  readonly values?: Readonly<Record<string, string>>;
   readonly worker: Promise<Worker>;
   /** Starts another worker, if the first one fails. */
   readonly startWorker: () => Promise<Worker>;
 }
 
 /** A lab in a frame stores nothing in the browser, and gets its worker from the frame's script. */
-export function createFramedPage({ saved, savedProgress, worker, startWorker, ...options }: Options): LabPage {
+export function createFramedPage({
+  saved,
+  earlierLabs,
+  values = {},
+  worker,
+  startWorker,
+  ...options
+}: Options): LabPage {
   const started = [worker];
-  const backend = new MemoryBackend(saved ? { [options.name]: saved } : {});
-  if (savedProgress !== undefined) backend.values.set(progressKey(options.name), savedProgress);
+  const backend = new MemoryBackend({ ...earlierLabs, ...(saved && { [options.name]: saved }) });
+  for (const [key, value] of Object.entries(values)) backend.values.set(key, value);
   const page = new LabPage({
     ...options,
     store: new LabStore(backend),

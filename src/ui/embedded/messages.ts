@@ -40,7 +40,7 @@ export type LabRequest =
   | { type: 'lang'; lang: string }
   /** A lab's script as in an address, after `#lab=`. The reader is asked before it runs. */
   | { type: 'script'; script: string }
-  /** The last `state`, or an empty text. A frame whose address has `remember` waits for it. */
+  /** The last `state`, or an empty text. A frame whose address has `remember` waits for it. Answered with whether it was in time. */
   | { type: 'restore'; state: string }
   /** The page couldn't store a `state`. The lab warns the reader. */
   | { type: 'unsaved' }

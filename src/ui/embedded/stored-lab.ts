@@ -4,20 +4,21 @@ import { isPlain } from '../../lab/script/guards.ts';
 import { isHeader } from '../../lab/script/valid-header.ts';
 import { isLine } from '../../lab/script/valid-input.ts';
 import { second } from '../../lab/time.ts';
+import { jsonIn } from '../../text/json.ts';
 
 /* A frame's lab as its page stores it: JSON with `format: 1`, the script's `header` and `lines`, and the time, `now`. */
 
-/** Undefined if there is no such lab, or it's damaged. */
+/** Undefined if it's no lab, or a damaged one. */
+export function checkedLab(stored: unknown): SavedLab | undefined {
+  if (!isPlain(stored)) return undefined;
+  const { header, lines, now } = stored;
+  const isWhole = isHeader(header) && Array.isArray(lines) && Number.isSafeInteger(now);
+  return isWhole ? { header, lines: lines.filter(isLine), now: now as number } : undefined;
+}
+
 export function readStoredLab(text: string | undefined): SavedLab | undefined {
-  try {
-    const stored: unknown = JSON.parse(text ?? '');
-    if (!isPlain(stored) || stored['format'] !== 1) return undefined;
-    const { header, lines, now } = stored;
-    const isWhole = isHeader(header) && Array.isArray(lines) && Number.isSafeInteger(now);
-    return isWhole ? { header, lines: lines.filter(isLine), now: now as number } : undefined;
-  } catch {
-    return undefined;
-  }
+  const stored = jsonIn(text);
+  return isPlain(stored) && stored['format'] === 1 ? checkedLab(stored) : undefined;
 }
 
 /** Milliseconds for which inputs are collected. The page can't ask once it's closing, so it needs each of them soon. */
@@ -47,7 +48,8 @@ export function keepLab(
       const { run, header } = lab;
       if (!run || !lab.isReady || lab.autosave.isTooLarge.peek()) return;
       savedAt = run.now;
-      save(JSON.stringify({ format: 1, header, lines: run.linesWithInFlight(), now: run.now, ...extra?.() }));
+      // While the reader looks at an earlier moment, the rest of the script is still theirs.
+      save(JSON.stringify({ format: 1, header, lines: lab.lines, now: run.recording?.now ?? run.now, ...extra?.() }));
     }, delay);
   };
   lab.eachRun((run) => {

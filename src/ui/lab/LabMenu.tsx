@@ -28,9 +28,9 @@ export function LabMenu({ t, children }: { t: Messages; children?: ComponentChil
 }
 
 /** Takes the time bar's place in a lab without time controls. */
-export const MenuBar = ({ t }: { t: Messages }): JSX.Element => (
+export const MenuBar = ({ t, children }: { t: Messages; children?: ComponentChildren }): JSX.Element => (
   <div class="time">
     <span class="grow" />
-    <LabMenu t={t} />
+    <LabMenu t={t}>{children}</LabMenu>
   </div>
 );

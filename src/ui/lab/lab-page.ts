@@ -30,6 +30,7 @@ import { stageOf } from './page-stage.ts';
 import type { Screen } from './terminal/screen/screen.ts';
 import { partMissing } from '../offline/protocol.ts';
 import { OwnFiles } from '../project/own-files.ts';
+import { TestedFiles } from '../project/tested-files.ts';
 import { SafeStore } from '../storage/safe-store.ts';
 import { takeSnapshot } from './snapshot.ts';
 import { Transcript } from './terminal/transcript.ts';
@@ -83,6 +84,8 @@ export class LabPage {
   readonly challenge: ChallengeAttempt | undefined;
   /** Only in a project. */
   readonly ownFiles: OwnFiles | undefined;
+  /** Only in a project that has a folder. */
+  readonly testedFiles: TestedFiles | undefined;
   readonly layout = new Layout();
   readonly drawn: DrawnView;
   readonly announcer: Announcer;
@@ -145,6 +148,8 @@ export class LabPage {
       lesson?.challenge &&
       new ChallengeAttempt(lesson.challenge, lab, this.lesson!, this.transcript, new SafeStore(this.store.values));
     this.ownFiles = lesson?.content.project && new OwnFiles(lesson.content, new SafeStore(this.store.values));
+    const folder = lab.isReadOnly ? undefined : lesson?.content.project?.folder;
+    this.testedFiles = folder === undefined ? undefined : new TestedFiles(this, folder);
     this.editor = new Editor(lab, this.layout, this.announcer, t);
     this.advice = new Advice(this);
     this.browser = new BrowserPane(lab, locale);

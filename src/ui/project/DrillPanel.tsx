@@ -10,6 +10,7 @@ import { fill } from '../words/index.ts';
 import { projectWords } from '../words/sections.ts';
 import { DrillButton } from './DrillButton.tsx';
 import { showReplay, type Recordings, type ReplayParts } from './DrillReplay.tsx';
+import { PassedFiles } from './PassedFiles.tsx';
 import { ReportButton } from './ReportButton.tsx';
 import { RequirementRow, type LinkTo } from './RequirementRow.tsx';
 import { isAwaited, obstacleIn, requirementsOf, untested, type Requirement } from './requirements.ts';
@@ -81,10 +82,10 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
     </ul>
   );
   return (
-    <section ref={panel} class="box drills" aria-label={w.title}>
+    <section ref={panel} class={`box drills ${staleness === 'savedSince' ? 'stale' : ''}`} aria-label={w.title}>
       <header>
         <span class="grow">{w.title}</span>
-        {isOver && !obstacle && kept.length > 0 && (
+        {isOver && !obstacle && kept.length > 0 && staleness !== 'savedSince' && (
           <ReportButton
             {...parts}
             read={() => sharedTest(page, step, rows, linkTo)}
@@ -118,6 +119,7 @@ export function DrillPanel({ step, words, linkTo = () => undefined, ...parts }: 
           <DrillButton step={step.id} />
           <small>{warning ? <b>{warning}</b> : deploys(step) ? w.aboutDeployed : w.about}</small>
         </p>
+        <PassedFiles isPassing={runner!.resultsOf(step.id)?.met !== false} />
       </div>
     </section>
   );

@@ -1,7 +1,9 @@
+import { signal } from '@preact/signals';
 import type { ScriptLine } from '../../lab/index.ts';
 import { entries, read, record, text } from '../../lab/script/schema.ts';
 import { firstHost } from '../../lessons/model/actions.ts';
 import type { Action, Lesson } from '../../lessons/model/schema.ts';
+import { filesKey } from '../../client/storage/progress-store.ts';
 import type { SafeStore } from '../storage/safe-store.ts';
 
 /** The text of each file in a project's folder, by its path from there. */
@@ -9,29 +11,37 @@ export type ProjectFiles = Readonly<Record<string, string>>;
 
 const stored = record({ files: entries(text()) });
 
-const filesKey = (project: string): string => `swarmbox:project:${project}`;
 const declinedKey = (project: string): string => `${filesKey(project)}:declined`;
 
 /** Carries a learner's files from one project to the next. */
 export class OwnFiles {
   readonly #lesson: Lesson;
   readonly #store: SafeStore;
+  readonly #passed;
   #isDeclined: boolean | undefined;
 
   constructor(lesson: Lesson, store: SafeStore) {
     this.#lesson = lesson;
     this.#store = store;
+    this.#passed = signal(this.#read(lesson.id));
+  }
+
+  /** The files with which the learner last passed this project. */
+  get passed(): ProjectFiles | undefined {
+    return this.#passed.value;
   }
 
   /** The files with which the learner passed the project that this one continues. */
   get inherited(): ProjectFiles | undefined {
     const earlier = this.#lesson.project?.continues;
-    return earlier === undefined ? undefined : read(stored, this.#store.readJson(filesKey(earlier)))?.files;
+    return earlier === undefined ? undefined : this.#read(earlier);
   }
 
   /** Keeps files for the next project. Returns false if the browser refuses. */
   keep(files: ProjectFiles): boolean {
-    return this.#store.writeJson(filesKey(this.#lesson.id), { version: 1, files });
+    const isStored = this.#store.writeJson(filesKey(this.#lesson.id), { version: 1, files });
+    this.#passed.value = files;
+    return isStored;
   }
 
   /** Decides whose files new labs start with. */
@@ -59,6 +69,10 @@ export class OwnFiles {
     const isWritten = ({ path, content }: (typeof own)[number]): boolean =>
       lines.some(({ input }) => input.type === 'file.write' && input.path === path && input.content === content);
     return own.length > 0 && own.every(isWritten);
+  }
+
+  #read(project: string): ProjectFiles | undefined {
+    return read(stored, this.#store.readJson(filesKey(project)))?.files;
   }
 
   get #prefix(): string {

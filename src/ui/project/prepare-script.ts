@@ -20,6 +20,19 @@ function formSwarm(nodes: readonly NodeView[], { name, address }: View['hosts'][
   ];
 }
 
+/** The next project's hosts may begin as one swarm, with other roles than the learner has given them. */
+function undoDefaults({ hosts }: View, swarm: SwarmView): string[] {
+  const nodes = Object.values(swarm.nodes);
+  return Object.keys(hosts).flatMap((host) => {
+    const name = shellWord(host);
+    const roles = nodes.filter(({ hostname }) => hostname === host).map(({ role }) => role);
+    if (roles.includes('manager')) return [];
+    const demote = `if docker node ls -f role=manager --format '{{.Hostname}}' | grep -qx ${name}; then docker node demote ${name}; sleep 10; fi`;
+    const remove = `if docker node inspect ${name} >/dev/null 2>&1; then ssh ${name} docker swarm leave --force; docker node rm -f ${name}; fi`;
+    return [...(host.includes('manager') ? [demote] : []), ...(roles.length === 0 ? [remove] : [])];
+  });
+}
+
 function nodeSettings({ hostname, labels, availability, role }: NodeView): string[] {
   const options = Object.entries(labels).map(([key, value]) => `--label-add ${shellWord(`${key}=${value}`)}`);
   if (role === 'manager') options.push('--role manager');
@@ -80,6 +93,7 @@ export function prepareScript(view: View, swarm: SwarmView, scripts: readonly st
     ],
     formSwarm(nodes, Object.values(view.hosts)[0]!),
     nodes.flatMap(nodeSettings),
+    undoDefaults(view, swarm),
     objects(swarm),
     bindSources(swarm),
     scripts.map((path) => `chmod +x ${shellWord(path)}`),

@@ -4,7 +4,7 @@ import { EncodingError } from '../../text/text-file.ts';
 import { textIn } from '../controls/read-text-file.ts';
 import { problemOf, StorageError } from '../../client/storage/backend.ts';
 import { importWork, WorkFileError } from '../../client/storage/work-file.ts';
-import { browserStore } from './browser-store.ts';
+import { browserStore, tabChannel } from './browser-store.ts';
 import { coursePrefix } from './course-storage.ts';
 import { fill, type Locale } from '../words/index.ts';
 import { savedWorkWords } from '../words/sections.ts';
@@ -26,8 +26,9 @@ function SavedWork({ locale }: { locale: Locale }): JSX.Element {
   };
   const open = async (file: File): Promise<void> => {
     setSaid(w.reading);
+    const tabs = tabChannel();
     try {
-      const { skipped, ...added } = await importWork(store, await textIn(file), coursePrefix());
+      const { skipped, ...added } = await importWork(store, await textIn(file), coursePrefix(), tabs);
       const problems = Object.entries(w.skipped).flatMap(([why, text]) => {
         const names = skipped.filter(({ cause }) => reasonOf(cause) === why).map(({ name }) => name);
         return names.length > 0 ? [fill(text, { names: names.join(', ') })] : [];
@@ -39,6 +40,7 @@ function SavedWork({ locale }: { locale: Locale }): JSX.Element {
       else if (error instanceof WorkFileError) setSaid(w.faults[error.fault]);
       else setSaid(w.faults[problemOf(error)]);
     }
+    tabs.close();
   };
   return (
     <div class="saved-work">

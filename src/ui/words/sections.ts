@@ -40,6 +40,7 @@ export const projectWords = { en: en.project, ko: ko.project };
 export const cheatSheetWords = { en: en.cheatSheet, ko: ko.cheatSheet };
 export const challengeWords = { en: en.challenges, ko: ko.challenges };
 export const savedWorkWords = { en: en.savedWork, ko: ko.savedWork };
+export const deleteLabWords = { en: en.deleteLabs, ko: ko.deleteLabs };
 export const offlineWords = { en: en.offline, ko: ko.offline };
 export const taskStateWords = { en: en.taskStates, ko: ko.taskStates };
 export const emulatedWords = { en: en.emulated, ko: ko.emulated };

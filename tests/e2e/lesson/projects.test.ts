@@ -193,7 +193,7 @@ test('the bar below the text says when the results are older than the file', asy
   await page.keyboard.type('#');
   await expect(dockOf(page)).toContainText('Save your changes');
   await page.keyboard.press('Control+s');
-  await expect(dockOf(page)).toContainText('saved a file since the test');
+  await expect(dockOf(page)).toContainText('changed a file since the test');
 });
 
 test('passing a project moves the learner past its part on the home page', async ({ page }) => {

@@ -270,6 +270,23 @@ test('a shop that relies on things made by hand runs on hosts that have nothing'
   });
 });
 
+test('hosts that the learner has left out, or made workers, are so in the next project', { tags: 'slow' }, async () => {
+  const host = 'swarm-manager';
+  const before = createLab(headerFor(named('shop-vacation')));
+  const join = 'ssh swarm-manager3 docker swarm join --token "$(docker swarm join-token -q worker)" 192.168.99.101';
+  await runCommand(before, host, `docker node promote swarm-worker1 swarm-worker2; ${join}; sleep 10`);
+  const next = createLab(headerFor(named('shop-production')));
+  const content = prepareScript(before.view(), before.view().swarm!);
+  next.input({ type: 'file.write', host, path: '/root/prepare.sh', content });
+  expect(await runCommand(next, host, 'sh -e prepare.sh && sleep 10')).toMatchObject({ exit: 0 });
+  const rolesIn = (lab: typeof next): string[] =>
+    Object.values(lab.view().swarm!.nodes)
+      .map(({ hostname, role, state }) => `${hostname} ${role} ${state}`)
+      .sort();
+  expect(rolesIn(before)).toHaveLength(4);
+  expect(rolesIn(next)).toEqual(rolesIn(before));
+});
+
 test('every promise is kept by each later project, and all of them by the last step', () => {
   const keptBy = ({ checks }: Step): string[] => checks.map(({ name }) => name);
   const finale = keptBy(projects.at(-1)!.steps.at(-1)!);

@@ -5,10 +5,8 @@ import {
   type LabTransaction,
   type StorageBackend,
 } from '../../../src/client/storage/backend.ts';
-import { Journal } from '../../../src/client/storage/journal.ts';
-import type { LabWrite } from '../../../src/client/storage/lab-write.ts';
 import { MemoryBackend } from '../../../src/client/storage/memory.ts';
-import { isSolutionKey, parseEarlierKey, type SavedLab } from '../../../src/client/storage/saved-lab.ts';
+import { isSolutionKey } from '../../../src/client/storage/saved-lab.ts';
 import type { Part } from '../../../src/emulator/sim/index.ts';
 import type { LabHeader } from '../../../src/lab/index.ts';
 import { Lab } from '../../../src/lab/lab.ts';
@@ -24,9 +22,6 @@ import type { Situation } from './situations.ts';
  */
 export type StorageState = 'working' | 'flaky' | 'full' | 'unreadable' | 'blocked';
 
-/** How many earlier labs the store promises to keep, and how many writes the journal does. */
-const [earlierLabsKept, journalWritesKept] = [5, 8];
-
 export const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** What the tabs of one browser share: a slow database, the key-value store and a broadcast channel. */
@@ -39,13 +34,9 @@ export class Browser {
   failingLoads = 0;
   /** Until this time, the code that a running worker downloads arrives late, or not at all. */
   outage: { readonly kind: DownloadDelay; readonly until: number } = { kind: 'slow', until: 0 };
-  /** Whether a page has told the learner that storage fails. */
-  wasFailureReported = false;
-  /** Whether a page is handing its writes to the journal right now. */
-  isSuspending = false;
   /** The numbers of the inputs in the stored labs. */
   stored: ReadonlySet<number> = new Set();
-  /** Inputs that storage may forget: they were undone, or exceeded one of the two limits above. */
+  /** Inputs that storage may forget: they were undone. */
   readonly expendable = new Set<number>();
   /** The invariants that were broken. Throwing would not do, because the code under test catches errors. */
   readonly violations: string[] = [];
@@ -53,8 +44,6 @@ export class Browser {
   readonly #hasRealHosts: boolean;
   readonly #memory = new MemoryBackend();
   readonly #listeners = new Map<TabChannel, (event: { data: unknown }) => void>();
-  /** The labs that a full journal has dropped. */
-  readonly #dropped: SavedLab[] = [];
   #lastTransaction: Promise<void> = Promise.resolve();
 
   constructor(random: Random, hasRealHosts: boolean) {
@@ -91,7 +80,7 @@ export class Browser {
       values: {
         ...values,
         set: (key, value) => void (isAlive() && values.set(key, value)),
-        delete: (key) => void (isAlive() && this.#deleteValue(key)),
+        delete: (key) => void (isAlive() && values.delete(key)),
       },
     };
   }
@@ -124,50 +113,21 @@ export class Browser {
     if (this.storage === 'blocked' || (isFailing && this.random.percent(30))) throw new StorageError('blocked');
     const isFull = this.storage === 'full' || isFailing;
     return this.#memory.write(async (labs) => {
-      const surplus: SavedLab[] = [];
       const result = await work({
         ...labs,
         put: (key, lab) => (isFull ? Promise.reject(new StorageError('full')) : labs.put(key, lab)),
-        delete: async (key) => {
-          const earlier = (await labs.keys()).filter((other) => parseEarlierKey(other));
-          if (earlier.length > earlierLabsKept && earlier.includes(key)) surplus.push((await labs.get(key))!);
-          return labs.delete(key);
-        },
       });
-      for (const lab of surplus) this.#giveUp(lab);
       await this.#checkNothingLost(labs);
       return result;
     });
   }
 
   async #checkNothingLost(labs: LabReader): Promise<void> {
-    const times = (await labs.keys()).flatMap((key) => parseEarlierKey(key)?.saved ?? []);
-    for (const lab of this.#dropped)
-      if (times.filter((time) => time > lab.saved!).length >= earlierLabsKept) this.#giveUp(lab);
     const stored = new Set<number>();
     for (const key of await labs.keys())
       if (!isSolutionKey(key)) for (const n of numbersIn((await labs.get(key))!.lines)) stored.add(n);
     const lost = [...this.stored].filter((n) => !stored.has(n) && !this.expendable.has(n));
     this.check(lost.length === 0, `stored inputs have disappeared: ${lost.join()}`);
     this.stored = stored;
-  }
-
-  /**
-   * A full journal drops its oldest write. That is acceptable only after the learner was told that storage fails, or if
-   * newer earlier labs would have displaced it anyway.
-   */
-  #deleteValue(key: string): void {
-    const { values } = this.#memory;
-    const writes = new Journal(values).writeKeys();
-    if (this.isSuspending && writes.length >= journalWritesKept && writes[0] === key) {
-      const { lab } = JSON.parse(values.get(key)!) as LabWrite;
-      if (this.wasFailureReported) this.#giveUp(lab);
-      else this.#dropped.push(lab);
-    }
-    values.delete(key);
-  }
-
-  #giveUp({ lines }: SavedLab): void {
-    for (const n of numbersIn(lines)) this.expendable.add(n);
   }
 }

@@ -75,7 +75,6 @@ export class Tab {
     const runner = (this.runner = new LessonRunner(lab, lesson, progress, first));
     this.#solved = new Set(lesson.steps.map(({ id }) => id).filter((id) => runner.progress.isSolved(id)));
     effect(() => this.#checkSteps());
-    effect(() => void (lab.autosave.problem.value && (browser.wasFailureReported = true)));
     this.track('open', lab.open({ accepts: (saved) => runner.accepts(saved), setUp: (view) => runner.setUp(view) }));
     for (const host of hosts) setTimeout(() => this.#attach(host), browser.random.pick([0, 0, 400, 3000]));
   }
@@ -187,9 +186,7 @@ export class Tab {
   }
 
   #suspend(): void {
-    this.#browser.isSuspending = true;
     this.lab.suspend();
-    this.#browser.isSuspending = false;
   }
 
   #attach(host: string): void {

@@ -29,9 +29,9 @@ test.each(['Learning objects', 'All SCOs must return completion status'])(
   },
 );
 
-test('projects are named as taking one sitting', async () => {
+test('projects are named as staying in one browser', async () => {
   const [project, lesson] = [await readLesson('shop-servers'), await readLesson('jobs')];
-  expect(projectNotices([lesson, project])).toEqual([expect.stringMatching(/one sitting.*: shop-servers$/)]);
+  expect(projectNotices([lesson, project])).toEqual([expect.stringMatching(/one browser.*: shop-servers$/)]);
   expect(projectNotices([lesson])).toEqual([]);
 });
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { localValues } from '../../../src/client/storage/browser.ts';
 import { progressKey, ProgressStore } from '../../../src/client/storage/progress-store.ts';
-import { newProgress, withStep, type Progress } from '../../../src/lessons/model/progress.ts';
+import { newProgress, withAnswer, withStep, type Progress } from '../../../src/lessons/model/progress.ts';
 import { memoryStorage } from '../ui/memory-storage.ts';
 import { LessonProgress } from '../../../src/client/lesson-progress.ts';
 import { asLesson, challengeStep } from '../../../src/lessons/model/challenge.ts';
@@ -35,6 +35,17 @@ test.each(['{', 'null', '"text"'])('progress that cannot be read is replaced: %s
   store.write(withStep(newProgress('nodes'), 'here', 'begun'), true);
   expect(storedSteps()).toEqual({ here: 'begun' });
   expect(store.problem.value).toBeUndefined();
+});
+
+test('a tab keeps the answers that it has never seen, and removes only those that it has forgotten', () => {
+  const answered = (step: string): Progress => withAnswer(newProgress('nodes'), step, 0, { option: 'a', right: true });
+  const storedAnswers = (): string[] =>
+    Object.keys((JSON.parse(localStorage.getItem(progressKey('nodes'))!) as Progress).answers!);
+  new ProgressStore(localValues()).write(answered('imported'), true);
+  store.write(answered('own'), true);
+  expect(storedAnswers()).toEqual(['imported/0', 'own/0']);
+  store.write(newProgress('nodes'), true);
+  expect(storedAnswers()).toEqual(['imported/0']);
 });
 
 test('blocked storage is reported', () => {

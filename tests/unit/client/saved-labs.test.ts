@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { NamedLabs } from '../../../src/features/playground/model/named-labs.ts';
 import { LabController, type LabOptions, type LabPlan } from '../../../src/client/controller.ts';
 import type { TabChannel } from '../../../src/client/storage/autosave.ts';
 import { LabStore } from '../../../src/client/storage/lab-store.ts';
@@ -142,11 +143,21 @@ test('a lab that was rewound to its start, or left for a new one, is an earlier 
   expect(await keysIn(store)).toHaveLength(2);
 });
 
-test('the newest five earlier labs are kept', async () => {
+test('a lab that another tab has renamed goes on under its new name', async () => {
+  const page = await openPage({}, { name: 'lab Old' });
+  await page.works(off);
+  await new NamedLabs(store).rename('Old', 'New');
+  page.lab.autosave.rename('lab New');
+  await page.works(off);
+  expect(await store.read((labs) => labs.keys())).toEqual(['lab New']);
+  expect(inputsOf(await store.load('lab New'))).toEqual([step, off, off]);
+});
+
+test('every earlier lab is kept, newest first', async () => {
   for (let saved = 1000; saved < 1007; saved++)
     await store.write({ name: 'nodes', as: 'earlier', lab: { ...other, saved } });
   await store.write({ name: 'nodes 2', as: 'earlier', lab: { ...other, saved: 2000 } });
-  expect((await earlierLabs()).map(({ saved }) => saved)).toEqual([1006, 1005, 1004, 1003, 1002]);
+  expect((await earlierLabs()).map(({ saved }) => saved)).toEqual([1006, 1005, 1004, 1003, 1002, 1001, 1000]);
 });
 
 test('a lab that has been idle for more than six hours is still saved', async () => {

@@ -78,8 +78,27 @@ test.each([
   expect(storedProgress()).toMatchObject({
     steps: { one: 'solved', two: 'shown' },
     hints: { two: 1 },
-    at: opens === 'theirs' ? 'two' : 'one',
+    at: 'two',
   });
+});
+
+test('an older lab that has solved further steps opens, at its own step, and open tabs hear of it', async () => {
+  const solved = labWith(1, [keys('theirs'), { type: 'mark', name: 'goal two' }, { type: 'mark', name: 'step three' }]);
+  const file = await fileOf(await browserWith({ nodes: solved }, withStep(newProgress('nodes'), 'two', 'solved')));
+  const to = await browserWith({ nodes: lab(5, 'ours') }, withStep(newProgress('nodes'), 'two', 'begun'));
+  const told: string[] = [];
+  await importWork(to, file, '', { postMessage: (name) => told.push(name) });
+  expect([typedIn(await to.load('nodes')), await typedEarlier(to)]).toEqual([['theirs'], ['ours']]);
+  expect([storedProgress().at, told]).toEqual(['three', ['nodes']]);
+});
+
+test('a named lab whose name means another lab here gets a number, only once', async () => {
+  const theirs = { 'start Mine': lab(1, 'a'), 'lab Mine': lab(9, 'theirs'), 'earlier/lab Mine/2': lab(2, 'b') };
+  const file = await fileOf(await browserWith(theirs));
+  const to = await browserWith({ 'start Mine': lab(1, 'c'), 'lab Mine': lab(5, 'ours') });
+  for (let i = 0; i < 2; i++) await importWork(to, file);
+  expect(await keysIn(to)).toEqual(['earlier/lab Mine 2/2', 'lab Mine', 'lab Mine 2', 'start Mine', 'start Mine 2']);
+  expect(typedIn(await to.load('lab Mine'))).toEqual(['ours']);
 });
 
 test.each([

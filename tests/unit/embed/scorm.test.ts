@@ -108,10 +108,10 @@ test('a challenge is an activity that is named as one, and has no file of text',
   ]);
 });
 
-test('only a project’s page says that it takes one sitting', async () => {
+test('only a project’s page says to come back to the same browser', async () => {
   const files = await unpacked([await readLesson('shop-servers'), await readLesson('jobs')]);
-  expect(files['shop-servers.html']).toContain('one sitting');
-  expect(files['jobs.html']).not.toContain('one sitting');
+  expect(files['shop-servers.html']).toContain('come back to it');
+  expect(files['jobs.html']).not.toContain('come back to it');
 });
 
 test('an exercise with mistakes gives no package', () => {

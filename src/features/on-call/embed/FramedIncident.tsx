@@ -42,7 +42,7 @@ export function FramedIncident({ attempt, locale, controls, lessonPage, onDebrie
     showDebrief();
   };
   const title = fill(incidentPosterWords[locale].titles[incident.id.difficulty], { n: incident.id.seed });
-  const timeBar = controls ? <IncidentTimeBar attempt={attempt} /> : <MenuBar t={page.t} />;
+  const timeBar = controls ? <IncidentTimeBar attempt={attempt} hasEarlierLabs /> : <MenuBar t={page.t} />;
   const summary = (
     <PhoneSummary attempt={attempt} time={() => attempt.elapsed}>
       {ended && (

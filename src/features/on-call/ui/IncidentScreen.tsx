@@ -3,9 +3,9 @@ import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Micros } from '../../../client/phase.ts';
 import type { LabStore } from '../../../client/storage/lab-store.ts';
+import { retireLab } from '../../../client/storage/lab-write.ts';
 import { generateIncident } from '../model/generate.ts';
 import type { IncidentId } from '../model/id.ts';
-import { forgetIncidentLab, pruneIncidentLabs } from './state/incident-labs.ts';
 import type { EndedIncident, IncidentAttempt } from './state/incident.ts';
 import type { LessonSteps } from './state/next-incident.ts';
 import { OnCallHistory } from './state/on-call-history.ts';
@@ -53,13 +53,11 @@ export default function IncidentScreen({ locale, id, store, lessons, lessonTitle
     const follow = (): void => setPlace(currentPlace());
     document.title = `${fill(incidentWords[locale].number, { n: incident.id.seed })} | ${title}`;
     addEventListener('popstate', follow);
-    // If storage fails, the lab reports it.
-    pruneIncidentLabs(store, name).catch(() => undefined);
     return () => {
       document.title = title;
       removeEventListener('popstate', follow);
     };
-  }, [incident, locale, store, name]);
+  }, [incident, locale]);
   // After a reload, the workbench has to restore the result before there can be a debrief.
   const debriefed = place.isReview ? ended : undefined;
   useFocusOnChange(debriefed && place);
@@ -81,7 +79,8 @@ export default function IncidentScreen({ locale, id, store, lessons, lessonTitle
   if (debriefed) {
     const onReplay = (at: Micros): void => go({ isReview: true, replayAt: at }, 'pushState');
     const onRetry = (): void =>
-      void forgetIncidentLab(store, name)
+      void store
+        .update((labs) => retireLab(labs, name))
         .catch(() => undefined)
         .then(() => go({}));
     const onWatch = (): void => go({ isReview: true, isWatching: true }, 'pushState');

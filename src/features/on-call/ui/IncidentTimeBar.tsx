@@ -4,10 +4,17 @@ import { incidentWords } from '../words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { LabMenu } from '../../../ui/lab/LabMenu.tsx';
+import { EarlierLabsSlot } from '../../../ui/lab/time/TimeMenu.tsx';
+
+interface Props {
+  attempt: IncidentAttempt;
+  /** In a shift, they'd be a way to turn back time. */
+  hasEarlierLabs: boolean;
+}
 
 /** An incident's time can be paused or skipped, but not turned back. */
-export function IncidentTimeBar({ attempt }: { attempt: IncidentAttempt }): JSX.Element {
-  const { lab, locale, t } = useLab();
+export function IncidentTimeBar({ attempt, hasEarlierLabs }: Props): JSX.Element {
+  const { lab, timeline, locale, t } = useLab();
   const w = incidentWords[locale].time;
   const { status, ended } = attempt;
   const { isPaused } = lab.time;
@@ -30,7 +37,7 @@ export function IncidentTimeBar({ attempt }: { attempt: IncidentAttempt }): JSX.
       </button>
       <WaitButton attempt={attempt} />
       <p class="mute grow">{note}</p>
-      <LabMenu t={t} />
+      <LabMenu t={t}>{hasEarlierLabs && timeline.earlierLabs.length > 0 && <EarlierLabsSlot t={t} />}</LabMenu>
     </div>
   );
 }

@@ -73,7 +73,10 @@ export function IncidentWorkbench(props: Props): JSX.Element {
     </PhoneSummary>
   );
   return (
-    <IncidentLayout {...{ page, summary }} timeBar={<IncidentTimeBar attempt={attempt} />}>
+    <IncidentLayout
+      {...{ page, summary }}
+      timeBar={<IncidentTimeBar attempt={attempt} hasEarlierLabs={canStartOver} />}
+    >
       <IncidentPanel {...{ attempt, time }} eyebrow={labels.eyebrow} hasHints={hints}>
         {hints && <HintBox attempt={attempt} />}
       </IncidentPanel>

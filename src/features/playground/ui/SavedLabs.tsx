@@ -9,6 +9,7 @@ import { fill, type Locale } from '../../../ui/words/index.ts';
 import { playgroundWords } from '../words/index.ts';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { addressOf } from './address.ts';
+import { tellOtherTabs } from './follow-other-tabs.ts';
 import { displayName } from './lab-title.ts';
 import { isComposing } from '../../../ui/controls/composing.ts';
 
@@ -32,7 +33,7 @@ export function SavedLabs({ labs, current, courseLab }: Props): JSX.Element | nu
   // A starting point joins the list with the first work in it. If storage is blocked, there's nothing to list.
   useEffect(() => {
     (hasWork ? lab.save() : Promise.resolve()).then(() => labs.list()).then(setList, () => undefined);
-  }, [lab, labs, hasWork, hostCount]);
+  }, [lab, labs, hasWork, hostCount, current]);
   useEffect(() => firstControl.current?.focus(), [editing]);
   if (list.length === 0) return null;
 
@@ -62,11 +63,17 @@ export function SavedLabs({ labs, current, courseLab }: Props): JSX.Element | nu
     if (wanted === '' || wanted === displayName(name, locale)) return close();
     void change(name, async () => {
       const renamed = await labs.rename(name, wanted, await labs.startOf(name, builtInStart(name, courseLab)));
+      tellOtherTabs(name, renamed);
       announcer.say(fill(w.renamed, { name: renamed }));
       return addressOf(renamed);
     });
   };
-  const remove = (name: string): void => void change(name, () => labs.delete(name).then(() => location.pathname));
+  const remove = (name: string): void =>
+    void change(name, async () => {
+      await labs.delete(name);
+      tellOtherTabs(name, undefined);
+      return location.pathname;
+    });
   const focusFirst = (element: HTMLElement | null): void => void (firstControl.current = element);
 
   const row = (saved: NamedLab): JSX.Element => {

@@ -16,6 +16,7 @@ import { Tip } from '../../../ui/lab/terminal/notices/Tip.tsx';
 import { TimeBar } from '../../../ui/lab/time/TimeBar.tsx';
 import { ShareLab } from '../../../ui/sharing/ShareLab.tsx';
 import { asksForImport } from './address.ts';
+import { followOtherTabs } from './follow-other-tabs.ts';
 import { RehearseLink } from './RehearseLink.tsx';
 import { SidePanel } from './SidePanel.tsx';
 import { SuggestedCommands } from './SuggestedCommands.tsx';
@@ -36,6 +37,9 @@ interface Props {
 export function Workbench({ locale, lab, problem, courseLab, offersImport, rehearsalPage }: Props): JSX.Element {
   const { key, header, start, setup = [] } = lab;
   const [page] = useState(() => createSitePage({ locale, name: key, header, start, setup }));
+  const [newName, setNewName] = useState<string>();
+  useLayoutEffect(() => followOtherTabs(page.lab, setNewName), [page]);
+  const current = newName === undefined ? lab : { ...lab, name: newName };
   const { t } = page;
   const w = playgroundWords[locale];
   const app = sampleAppIn(start?.lines ?? []);
@@ -61,7 +65,7 @@ export function Workbench({ locale, lab, problem, courseLab, offersImport, rehea
   return (
     <LabContext.Provider value={page}>
       <div class="work workbench">
-        <SidePanel current={lab} {...{ app, problem, courseLab, offersImport, rehearsalPage }} />
+        <SidePanel current={current} {...{ app, problem, courseLab, offersImport, rehearsalPage }} />
         <section class="lab" aria-label={t.lab}>
           <Splitter
             label={w.resizePanel}
@@ -81,7 +85,7 @@ export function Workbench({ locale, lab, problem, courseLab, offersImport, rehea
             }
           >
             <TimeBar t={t}>
-              <ShareLab t={t} name={lab.name === undefined ? lab.title : displayName(lab.name, locale)} />
+              <ShareLab t={t} name={current.name === undefined ? lab.title : displayName(current.name, locale)} />
             </TimeBar>
           </LabPanes>
           <PhoneBar t={t} textLabel={w.panelTab} />

@@ -1,4 +1,7 @@
 import type { JSX } from 'preact';
+import { parseEarlierKey } from '../../../client/storage/saved-lab.ts';
+import { chooseLabsToDelete } from '../../storage/choose-labs-to-delete.tsx';
+import { savedTime } from '../../storage/saved-time.ts';
 import type { Messages } from '../../words/index.ts';
 import { timelineWords } from '../../words/sections.ts';
 import { useLab } from '../context.tsx';
@@ -7,15 +10,20 @@ import { earlierInWords } from './earlier-lab-words.ts';
 /** The part of the time bar's menu that leads back to earlier labs. */
 export default function EarlierLabs(_: { t: Messages }): JSX.Element {
   const page = useLab();
-  const { earlier: label } = timelineWords[page.locale];
+  const { earlier: label, deleteLabs } = timelineWords[page.locale];
   return (
-    <div class="earlier" role="group" aria-label={label}>
-      <p aria-hidden="true">{label}</p>
-      {page.timeline.earlierLabs.map((earlier) => (
-        <button type="button" key={earlier.key} class="btn quiet" onClick={() => page.lab.switchTo(earlier)}>
-          {earlierInWords(page, earlier)}
-        </button>
-      ))}
-    </div>
+    <>
+      <div class="earlier" role="group" aria-label={label}>
+        <p aria-hidden="true">{label}</p>
+        {page.timeline.earlierLabs.map((earlier) => (
+          <button type="button" key={earlier.key} class="btn quiet" onClick={() => page.lab.switchTo(earlier)}>
+            {earlierInWords(page, earlier)} <small>{savedTime(parseEarlierKey(earlier.key)!.saved, page.locale)}</small>
+          </button>
+        ))}
+      </div>
+      <button type="button" class="btn quiet" onClick={() => chooseLabsToDelete(page)}>
+        {deleteLabs}
+      </button>
+    </>
   );
 }

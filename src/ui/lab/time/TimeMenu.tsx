@@ -11,7 +11,7 @@ const speeds = [1, 10, 100, 1000];
 /** The time bar's rarely needed controls: speed, step, the page's own buttons, reset and earlier labs. */
 export function TimeMenu(props: { t: Messages; onReset: () => void; children: ComponentChildren }): JSX.Element {
   const { t, onReset, children } = props;
-  const { lab, timeline } = useLab();
+  const { lab } = useLab();
   return (
     <LabMenu t={t}>
       <SpeedChoice t={t} />
@@ -24,9 +24,14 @@ export function TimeMenu(props: { t: Messages; onReset: () => void; children: Co
         <Icon name="reset" />
         {t.reset}
       </button>
-      {timeline.earlierLabs.length > 0 && <EarlierLabs t={t} />}
+      <EarlierLabsSlot t={t} />
     </LabMenu>
   );
+}
+
+/** The part of a lab's menu that lists the earlier labs, if there are any. */
+export function EarlierLabsSlot({ t }: { t: Messages }): JSX.Element | null {
+  return useLab().timeline.earlierLabs.length > 0 ? <EarlierLabs t={t} /> : null;
 }
 
 /** Shows a speed other than the normal one beside the clock, and opens the menu. */

@@ -4,7 +4,7 @@ export const project = {
   about: 'It runs on a copy of your cluster, so try as often as you like.',
   aboutDeployed: 'It deploys your file to a copy of your cluster, so your services’ settings must be in that file.',
   unsaved: 'The editor has unsaved changes, which the test won’t see.',
-  savedSince: 'You’ve saved a file since these results, so run the test again.',
+  savedSince: 'You’ve changed a file since these results, so run the test again.',
   undeployed: 'The test deployed your file only in its copy. Deploy it yourself to see it in your cluster.',
   notStarted: 'The test couldn’t start',
   tested: 'The test is over: {n} of {all} checks passed.',
@@ -69,6 +69,7 @@ export const project = {
       'The project starts over on new servers. Your files from the last project are kept, so you can switch back.',
     startOver: 'Start over',
     download: 'Download your files',
+    downloadPassed: 'Download the files that passed',
     readme:
       'These are your files from the project “{title}”. Its recap says what to do next:\n{address}\n\n' +
       '{script} gives new hosts whatever you set up by hand in the lab, such as the swarm itself and its node labels. ' +

@@ -2,8 +2,7 @@
 export const scorm = {
   course: 'Learn Docker Swarm',
   unrecorded: "This page isn't connected to your course, so your progress won't be recorded.",
-  oneSitting:
-    'Do this project in one sitting. If you leave, you keep your solved steps but lose your cluster and files.',
+  sameBrowser: 'Your cluster and files are saved in this browser, so come back to it to finish this project.',
   recorded: 'Recorded so far: {n} of {all} steps solved.',
   completed: "Recorded as complete. Practicing again won't lower your score.",
   kept: 'Progress not sent yet, but you can carry on. If you leave, reopen this lesson in this browser to send it.',

@@ -5,6 +5,7 @@ export const timeline = {
   now: 'Now',
   backToNow: 'Back to the present',
   earlier: 'Earlier labs',
+  deleteLabs: 'Delete saved labs…',
   branch: 'Branch at {time}: {what}',
   longBranch: 'Branch at {time}: {what}, then {n} more',
   before: 'Before: {what}',

@@ -24,6 +24,7 @@ export * from './revisions.ts';
 export * from './saved-work.ts';
 export * from './scorm.ts';
 export * from './search.ts';
+export * from './delete-labs.ts';
 export * from './secrets.ts';
 export * from './sharing.ts';
 export * from './site-links.ts';

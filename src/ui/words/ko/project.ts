@@ -5,7 +5,7 @@ export const project: typeof en.project = {
   about: '클러스터의 사본에서 실행하니 몇 번이든 해 보세요.',
   aboutDeployed: '클러스터의 사본에 파일을 배포해서 검사하니, 서비스 설정은 그 파일에 적어야 해요.',
   unsaved: '편집기에 저장하지 않은 내용은 테스트에 반영되지 않아요.',
-  savedSince: '이 결과가 나온 뒤에 파일을 저장했어요. 테스트를 다시 실행하세요.',
+  savedSince: '이 결과가 나온 뒤에 파일이 바뀌었어요. 테스트를 다시 실행하세요.',
   undeployed: '테스트는 파일을 사본에만 배포했어요. 내 클러스터에서도 보려면 직접 배포하세요.',
   notStarted: '테스트를 시작하지 못했어요',
   tested: '테스트가 끝났어요. {all}개 항목 중 {n}개를 통과했어요.',
@@ -70,6 +70,7 @@ export const project: typeof en.project = {
       '새 서버에서 프로젝트를 처음부터 시작해요. 지난 프로젝트의 내 파일은 남아 있어서 언제든 다시 바꿀 수 있어요.',
     startOver: '처음부터 시작',
     download: '내 파일 내려받기',
+    downloadPassed: '통과한 파일 내려받기',
     readme:
       '“{title}” 프로젝트에서 만든 파일이에요. 다음에 할 일은 프로젝트 끝의 정리에 나와 있어요.\n{address}\n\n' +
       '{script} 스크립트는 스웜 구성이나 노드 라벨처럼 실습에서 직접 설정한 것을 새 호스트에 다시 만들어요. ' +

@@ -3,7 +3,7 @@ import type * as en from '../en/scorm.ts';
 export const scorm: typeof en.scorm = {
   course: 'Docker Swarm 배우기',
   unrecorded: '강의 사이트에 연결되지 않아서 진도가 기록되지 않아요.',
-  oneSitting: '이 프로젝트는 한 번에 끝내세요. 중간에 나가면 완료한 단계만 남고 클러스터와 파일은 사라져요.',
+  sameBrowser: '클러스터와 파일은 이 브라우저에 저장돼요. 프로젝트를 이어서 하려면 같은 브라우저에서 여세요.',
   recorded: '지금까지 {all}단계 중 {n}개를 완료한 것으로 기록돼 있어요.',
   completed: '완료로 기록된 수업이에요. 다시 풀어도 점수는 내려가지 않아요.',
   kept: '진도를 아직 못 보냈지만 계속해도 돼요. 나간 뒤에는 이 브라우저로 수업을 다시 열어야 반영돼요.',

@@ -6,6 +6,7 @@ export const timeline: typeof en.timeline = {
   now: '지금',
   backToNow: '현재 시점으로 돌아가기',
   earlier: '이전 실습',
+  deleteLabs: '저장된 실습 삭제…',
   branch: '{time}에서 분기: {what}',
   longBranch: '{time}에서 분기: {what} 외 {n}개',
   before: '실행 전: {what}',

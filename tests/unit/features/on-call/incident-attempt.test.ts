@@ -124,3 +124,20 @@ test('giving up ends the attempt unresolved', async () => {
   attempt.giveUp();
   await eventually(() => expect(attempt.ended).toMatchObject({ resolved: false, hints: 0 }));
 });
+
+test('hints still count after Start over and a reload, but not after an attempt has ended', async () => {
+  const first = await open();
+  first.attempt.openHint(0, 1);
+  await eventually(() => expect(first.attempt.record.hints).toHaveLength(1));
+  first.page.lab.restart();
+  await first.page.lab.autosave.flushed();
+  first.page.lab.close();
+
+  const { page, attempt } = await open(first.page.store);
+  attempt.giveUp();
+  await eventually(() => expect(attempt.ended?.hints).toBe(1));
+  page.lab.restart();
+  await eventually(() => expect(attempt.status).toBe('ready'));
+  attempt.giveUp();
+  await eventually(() => expect(attempt.ended?.hints).toBe(0));
+});

@@ -133,28 +133,31 @@ describe('with workers and storage', () => {
     expect(answered).toEqual(['d']);
   });
 
-  test('a draft is stored whole, and another tab follows it', () => {
+  test('a draft is stored whole, and another tab follows it', async () => {
     const [session, otherTab] = [
       new LessonSession(example, 'en', startWorker),
       new LessonSession(example, 'en', startWorker),
     ];
     const draft = withFile(edited('en.mdx', 'sale', '할인'), 'map.png', Uint8Array.of(0, 137, 255));
     session.edit(draft);
+    await vi.advanceTimersByTimeAsync(0);
     expect(new LessonSession(example, 'en', startWorker).draft.value).toEqual(draft);
-    otherTab.followStorage();
+    otherTab.showStored(otherTab.stored.follow()!);
     expect(otherTab.draft.value).toEqual(draft);
     for (const damaged of ['null', '{}', serialize(draft).slice(0, -1)]) expect(deserialize(damaged)).toBeUndefined();
   });
 
-  test('a storage that refuses the draft is noticed, and so is its recovery', () => {
+  test('a storage that refuses the draft is noticed, and so is its recovery', async () => {
     const session = new LessonSession(example, 'en', startWorker);
     vi.spyOn(stored, 'set').mockImplementationOnce(() => {
       throw new DOMException('full', 'QuotaExceededError');
     });
     session.edit(edited('en.mdx', 'sale', 'party'));
-    expect(session.isStored.value).toBe(false);
+    await vi.advanceTimersByTimeAsync(0);
+    expect(session.stored.isStored.value).toBe(false);
     session.edit(edited('en.mdx', 'sale', 'show'));
-    expect(session.isStored.value).toBe(true);
+    await vi.advanceTimersByTimeAsync(0);
+    expect(session.stored.isStored.value).toBe(true);
   });
 
   test('an edit clears the proof, and a mistake keeps the last good lesson', async () => {

@@ -7,7 +7,6 @@ import type { IncidentId } from '../../model/id.ts';
 import type { Incident } from '../../model/incident.ts';
 import { formatShiftId, type ShiftId } from '../../model/shift/id.ts';
 import { incidentsOf } from '../../model/shift/incidents.ts';
-import { forgetIncidentLab } from '../state/incident-labs.ts';
 import type { EndedIncident } from '../state/incident.ts';
 import { ShiftProgress } from './shift-progress.ts';
 import { fill, type Locale, type Messages } from '../../../../ui/words/index.ts';
@@ -70,8 +69,8 @@ export default function ShiftScreen({ t, locale, shift, store, lessonTitles }: P
   useEffect(() => {
     // A finished incident's lab is part of the progress, so the autosaved copy only takes up room.
     if (index !== undefined || progress.isUnstored.peek()) return;
-    for (const i of progress.finished.keys())
-      forgetIncidentLab(store, labName(progress.shift, i)).catch(() => undefined);
+    for (const [i, { lab }] of progress.finished.entries())
+      if (lab !== '') store.update((labs) => labs.delete(labName(progress.shift, i))).catch(() => undefined);
   }, [index, progress, store]);
 
   if (setting === 'asking' && index === undefined)

@@ -4,13 +4,13 @@ import type { Micros } from '../../../../client/phase.ts';
 import type { LabRun } from '../../../../client/run.ts';
 import { isByLearner } from '../../../../client/script.ts';
 import type { SavedLab } from '../../../../client/storage/saved-lab.ts';
-import type { Incident } from '../../model/incident.ts';
+import { incidentStep, type Incident } from '../../model/incident.ts';
 import type { IncidentOutcome } from '../../model/result.ts';
 import { ActivityLog } from '../../model/debrief/activity-log.ts';
 import { hintCount, mapMark, whyMark, type ActivityRecord } from '../../model/debrief/activity.ts';
 import { debriefOf, type Debrief } from '../../model/debrief/debrief.ts';
 import { resolvedAt } from '../../model/end-time.ts';
-import type { TrafficView } from '../../../../lab/index.ts';
+import type { ScriptLine, TrafficView } from '../../../../lab/index.ts';
 import { second } from '../../../../lab/time.ts';
 import { SideEffectCheck } from './side-effect-check.ts';
 
@@ -58,6 +58,8 @@ export class IncidentAttempt {
   });
   /** The latest time that the lab was asked to run to. */
   #target: Micros = 0;
+  /** The hints of this page's unfinished attempts, in case storage has refused their labs. */
+  readonly #abandoned = new Set<string>();
 
   constructor(incident: Incident, lab: LabController) {
     this.incident = incident;
@@ -103,6 +105,7 @@ export class IncidentAttempt {
       this.#hasStarted.value = true;
       time.setPaused(false);
     });
+    this.#repeatHints();
   }
 
   /** Lets 30 seconds pass at once, on the clock and in the cluster. */
@@ -132,6 +135,18 @@ export class IncidentAttempt {
     this.#mark('gave up');
   }
 
+  /** Starting over doesn't make anyone forget a hint, so the script gets those of the attempts that were left unfinished. */
+  #repeatHints(): void {
+    const marksOf = (lines: readonly ScriptLine[]): string[] =>
+      lines.flatMap(({ input }) => (input.type === 'mark' ? input.name : []));
+    const earlier = this.#lab.autosave.earlier.peek().map(({ lab }) => marksOf(lab.lines));
+    const ended = earlier.findIndex((marks) => marks.includes('gave up') || marks.includes(`goal ${incidentStep}`));
+    const hints = [...earlier.slice(0, ended < 0 ? undefined : ended).flat(), ...this.#abandoned];
+    const own = marksOf(this.#lab.lines);
+    for (const name of new Set(hints))
+      if (name.startsWith('hint ') && !own.includes(name)) this.#lab.send({ type: 'mark', name });
+  }
+
   #mark(name: string): void {
     if (this.status !== 'ready' && this.status !== 'working') return;
     this.start();
@@ -147,6 +162,7 @@ export class IncidentAttempt {
     const lab = this.#lab;
     const log = new ActivityLog(this.incident.faults);
     this.#target = 0;
+    if (this.#ended.peek()) this.#abandoned.clear();
     batch(() => {
       this.#record.value = log.record;
       this.#traffic.value = this.#ended.value = undefined;
@@ -158,11 +174,15 @@ export class IncidentAttempt {
       this.#update(run, log.record);
     });
     run.on('line', (line) => {
+      if (line.input.type === 'mark' && isByLearner(line)) this.#abandoned.add(line.input.name);
       if (!lab.isReady) return;
       if (isByLearner(line)) this.start();
       else if (line.input.type === 'terminal.open' && lab.time.isPaused) this.#advanceTo(line.at + promptTime);
     });
-    run.on('ready', () => this.#update(run, log.record));
+    run.on('ready', () => {
+      this.#update(run, log.record);
+      if (run.origin === 'switch' && !log.record.end) this.#repeatHints();
+    });
   }
 
   #update(run: LabRun, record: ActivityRecord): void {

@@ -1,5 +1,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
+import { StoredDraft } from '../../../../client/storage/stored-draft.ts';
+import { webStorage } from '../../../../client/storage/web-storage.ts';
 import { hostCounts, hostNames } from '../../../../lessons/formats/exercise/hosts.ts';
 import { readExercise } from '../../../../lessons/formats/exercise/index.ts';
 import { markdownWarnings } from '../../../../lessons/formats/exercise/warnings.ts';
@@ -7,9 +9,10 @@ import { exerciseFragment } from '../../../../sharing/exercise-address.ts';
 import { dataPassage, findSecrets } from '../../../../sharing/secrets/index.ts';
 import { SecretsGate } from '../../../../ui/sharing/SecretsGate.tsx';
 import { siteRoot } from '../../../../ui/layout/site-root.ts';
-import { preference, savePreference } from '../../../../ui/storage/preferences.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { lessonEditorWords, workshopWords, type WorkshopWords } from '../../words/index.ts';
+import { EarlierDrafts } from '../EarlierDrafts.tsx';
+import { useStoredDraft } from '../use-stored-draft.ts';
 import { ActionsField } from './ActionsField.tsx';
 import { changed, draftFrom, objects, textIn, written, type Json } from './draft.ts';
 import { Field, TextField, type Form } from './Field.tsx';
@@ -17,9 +20,6 @@ import { mistakeInForm } from './places.ts';
 import { Problems, Proof } from './Proof.tsx';
 import { StepForm } from './StepForm.tsx';
 import { TakeAway } from './TakeAway.tsx';
-
-/** The draft's place among what the browser keeps. */
-const kept = 'workshop';
 
 const example = ({ example: texts }: WorkshopWords): string =>
   written({
@@ -49,7 +49,23 @@ interface Props {
 /** Writes an exercise: as a form and as JSON, which follow each other. */
 export default function Workshop({ locale, copy }: Props): JSX.Element {
   const w = workshopWords[locale];
-  const [source, setSource] = useState(() => preference(kept) ?? example(w));
+  const [stored] = useState(
+    () =>
+      new StoredDraft(
+        webStorage(() => localStorage),
+        'swarmbox:workshop',
+      ),
+  );
+  const [source, show] = useState(() => stored.text ?? example(w));
+  useStoredDraft(stored, show);
+  const setSource = (text: string): void => {
+    show(text);
+    void stored.save(text);
+  };
+  const replace = (text: string): void => {
+    show(text);
+    void stored.replace(text);
+  };
   const [address, setAddress] = useState('');
   /** The address that is being tried. */
   const [tried, setTried] = useState('');
@@ -64,11 +80,6 @@ export default function Workshop({ locale, copy }: Props): JSX.Element {
   }, [source]);
   const sound = mistakes.length === 0;
   const found = useMemo(() => findSecrets([dataPassage(draft)]), [draft]);
-  const [isStored, setStored] = useState(true);
-  useEffect(() => {
-    savePreference(kept, source);
-    setStored(preference(kept) === source);
-  }, [source]);
   useEffect(() => {
     if (!sound) return undefined;
     let isLatest = true;
@@ -105,7 +116,7 @@ export default function Workshop({ locale, copy }: Props): JSX.Element {
         </label>
         <div id="workshop-mistakes">
           <p role="alert" class="mistake">
-            {!isStored && lessonEditorWords[locale].notStored}
+            {!stored.isStored.value && lessonEditorWords[locale].notStored}
           </p>
           <p role="status">{sound ? w.fine : fill(w.mistakes, { n: mistakes.length })}</p>
           {!sound && (
@@ -134,10 +145,15 @@ export default function Workshop({ locale, copy }: Props): JSX.Element {
             {w.tryIt}
           </button>
           <Proof {...{ source, sound, root, locale, w }} />
-          <button type="button" class="btn quiet" onClick={() => confirm(w.sure) && setSource(example(w))}>
+          <button type="button" class="btn quiet" onClick={() => confirm(w.sure) && replace(example(w))}>
             {w.startAgain}
           </button>
         </div>
+        <EarlierDrafts
+          {...{ locale, stored }}
+          titleOf={(text) => textIn(draftFrom(text)?.['title'], locale)}
+          onOpen={replace}
+        />
         {tried !== '' && (
           // Another fragment alone would not load the frame again.
           <iframe

@@ -6,7 +6,9 @@ import { localeOf } from '../../../../i18n/text.ts';
 import { siteRoot } from '../../../../ui/layout/site-root.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { lessonEditorWords, type LessonEditorWords } from '../../words/index.ts';
-import { namesIn } from './draft.ts';
+import { EarlierDrafts } from '../EarlierDrafts.tsx';
+import { useStoredDraft } from '../use-stored-draft.ts';
+import { deserialize, namesIn } from './draft.ts';
 import { exampleIn } from './example.ts';
 import { Files, type Place } from './Files.tsx';
 import { Findings, mistakesOf } from './Findings.tsx';
@@ -16,31 +18,26 @@ import { Toolbar } from './Toolbar.tsx';
 
 const embed = (): string => `${siteRoot().href}embed/v1/`;
 
-const askBeforeLeaving = (event: Event): void => event.preventDefault();
-
 /** Edits a lesson's folder, beside a preview that follows it. */
 export default function LessonEditor({ locale }: { locale: Locale }): JSX.Element {
   const w = lessonEditorWords[locale];
   const [session] = useState(
     () => new LessonSession(exampleIn(locale), locale, () => new Worker(`${embed()}tools.js`, { name: 'prove' })),
   );
+  useStoredDraft(session.stored, session.showStored);
   useEffect(() => {
-    const follow = (): void => session.followStorage();
-    addEventListener('storage', follow);
     session.read();
-    return () => {
-      removeEventListener('storage', follow);
-      session.close();
-    };
+    return () => session.close();
   }, [session]);
-  const isStored = session.isStored.value;
-  useEffect(() => {
-    if (!isStored) addEventListener('beforeunload', askBeforeLeaving);
-    return () => removeEventListener('beforeunload', askBeforeLeaving);
-  }, [isStored]);
   return (
     <div class="lesson-editor">
       <Toolbar {...{ session, locale, w }} />
+      <EarlierDrafts
+        locale={locale}
+        stored={session.stored}
+        titleOf={(text) => deserialize(text)?.id ?? ''}
+        onOpen={(text) => session.replace(deserialize(text) ?? exampleIn(locale))}
+      />
       <Panes key={session.generation.value} {...{ session, locale, w }} />
     </div>
   );

@@ -49,7 +49,7 @@ export function Toolbar({ session, locale, w }: Props): JSX.Element {
     const current = session.draft.value;
     const taken = [...files.keys()].filter((name) => current.files.has(name));
     if (taken.length > 0 && !confirm(fill(w.confirmOverwrite, { names: taken.join(', ') }))) return;
-    session.edit({ ...current, files: new Map([...current.files, ...files]) });
+    session.edit({ ...current, files: new Map([...current.files, ...files]) }, { keepsCopy: taken.length > 0 });
     say(fill(w.added, { names: [...files.keys()].join(', ') }));
   };
   const open = async (picked: readonly File[]): Promise<void> => {
@@ -120,7 +120,7 @@ export function Toolbar({ session, locale, w }: Props): JSX.Element {
         </label>
       </div>
       <p role="alert" class="mistake">
-        {!session.isStored.value && w.notStored}
+        {!session.stored.isStored.value && w.notStored}
       </p>
       <p role="status" class={notice.isProblem ? 'mistake' : undefined}>
         {notice.text}

@@ -1,11 +1,11 @@
 import { batch, signal } from '@preact/signals';
-import { preference, savePreference } from '../../../../ui/storage/preferences.ts';
+import { StoredDraft } from '../../../../client/storage/stored-draft.ts';
+import { webStorage } from '../../../../client/storage/web-storage.ts';
 import { outputsKey } from './changes.ts';
 import { deserialize, serialize, type Draft } from './draft.ts';
 import { JobRunner, type JobWorker } from './job-runner.ts';
 import type { Job, JobResult, Outputs, ParsedLesson } from './protocol.ts';
 
-const storageName = 'workshop-lesson';
 /** Milliseconds from the last keystroke until the draft is parsed. */
 const typingPause = 300;
 
@@ -14,8 +14,10 @@ export class LessonSession {
   readonly draft;
   /** The language of the preview. */
   readonly language;
-  /** False after the browser has refused to store the draft. */
-  readonly isStored = signal(true);
+  readonly stored = new StoredDraft(
+    webStorage(() => localStorage),
+    'swarmbox:workshop-lesson',
+  );
   /** The latest result of the parser. */
   readonly reading = signal<JobResult | undefined>(undefined);
   /** The latest version that could be parsed. */
@@ -30,31 +32,29 @@ export class LessonSession {
   readonly #reader: JobRunner;
   readonly #recorder: JobRunner;
   readonly #prover: JobRunner;
-  #stored = preference(storageName);
   #outputsKey: string | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** @param example the draft of an author who has none */
   constructor(example: Draft, language: string, startWorker: () => JobWorker) {
-    this.draft = signal(deserialize(this.#stored ?? '') ?? example);
+    this.draft = signal(deserialize(this.stored.text ?? '') ?? example);
     this.language = signal(language);
     this.#reader = new JobRunner(startWorker);
     this.#recorder = new JobRunner(startWorker);
     this.#prover = new JobRunner(startWorker);
   }
 
-  edit(draft: Draft): void {
+  /** @param keepsCopy whether the present version becomes an earlier draft */
+  edit(draft: Draft, { keepsCopy = false } = {}): void {
     this.#show(draft);
-    const text = serialize(draft);
-    savePreference(storageName, text);
-    this.#stored = preference(storageName);
-    this.isStored.value = this.#stored === text;
+    void this.stored[keepsCopy ? 'replace' : 'save'](serialize(draft));
   }
 
-  /** Starts on another lesson. */
+  /** Starts on another lesson. The present one becomes an earlier draft. */
   replace(draft: Draft): void {
     batch(() => {
-      this.edit(draft);
+      this.#show(draft);
+      void this.stored.replace(serialize(draft));
       this.reading.value = this.lesson.value = undefined;
       this.#record(draft, undefined);
       this.generation.value++;
@@ -62,14 +62,11 @@ export class LessonSession {
     this.read();
   }
 
-  /** Takes over what another tab has stored, so that the next keystroke here doesn't undo that tab's work. */
-  followStorage(): void {
-    const stored = preference(storageName);
-    if (stored === this.#stored || !this.isStored.value) return;
-    this.#stored = stored;
-    const draft = deserialize(stored ?? '');
+  /** Shows what another tab has stored. */
+  readonly showStored = (text: string): void => {
+    const draft = deserialize(text);
     if (draft) this.#show(draft);
-  }
+  };
 
   /** Parses the draft now. */
   read(): void {

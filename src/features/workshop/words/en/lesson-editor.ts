@@ -18,7 +18,7 @@ export const lessonEditor = {
   keys: 'Tab indents. To leave the editor, press Esc, then Tab.',
   binary: "{name} ({size} KB) isn't a text file, so you can't edit it here.",
   confirmRemove: 'Delete {name}?',
-  confirmReplace: 'Replace your draft? If you want to keep it, cancel and export it first.',
+  confirmReplace: 'Replace your draft? It’s kept under “Earlier drafts”.',
   confirmOverwrite: 'Overwrite {names} in your draft?',
   choose: 'This zip has several lessons. Choose the one to edit.',
   opened: 'Opened the lesson {name}.',

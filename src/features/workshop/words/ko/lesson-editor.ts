@@ -19,7 +19,7 @@ export const lessonEditor: typeof en.lessonEditor = {
   keys: 'Tab은 들여쓰기예요. 편집기에서 나가려면 Esc 다음에 Tab을 누르세요.',
   binary: '{name}({size}KB) 파일은 텍스트가 아니라서 여기서는 고칠 수 없어요.',
   confirmRemove: '{name} 파일을 삭제할까요?',
-  confirmReplace: '작성 중인 수업을 바꿀까요? 남겨 두려면 취소하고 먼저 내보내세요.',
+  confirmReplace: '작성 중인 수업을 바꿀까요? 쓰던 수업은 “이전 초안”에 남아요.',
   confirmOverwrite: '작성 중인 {names} 파일을 덮어쓸까요?',
   choose: '이 zip 파일에는 수업이 여러 개 있어요. 편집할 수업을 고르세요.',
   opened: '{name} 수업을 열었어요.',

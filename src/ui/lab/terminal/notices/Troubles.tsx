@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { LabPage } from '../../lab-page.ts';
 import { reloadIfReachable } from '../../../offline/reload.ts';
+import { chooseLabsToDelete } from '../../../storage/choose-labs-to-delete.tsx';
 import { fill, type Messages } from '../../../words/index.ts';
 import { useLab } from '../../context.tsx';
 import { momentInWords, undo } from '../../time/moment-words.ts';
@@ -74,13 +75,19 @@ function troubleWithRunning({ lab, isPartMissing }: LabPage, t: Messages): Troub
   return { text: t.silent, action: t.wait, act: wait, offersUndo: true, closesItself: true };
 }
 
-function troubleWithSaving({ lab, lesson }: LabPage, t: Messages): Trouble | undefined {
+function troubleWithSaving(page: LabPage, t: Messages): Trouble | undefined {
+  const { lab, lesson } = page;
   const { autosave } = lab;
   const retry = { action: t.retry, act: () => void lab.save() };
   if (autosave.isTooLarge.value) return { text: t.pastLimits, action: t.restart, act: () => lab.restart() };
-  if (autosave.problem.value === 'full') return { text: t.storageFull, ...retry };
+  if (autosave.problem.value === 'full')
+    return { text: t.storageFull, action: t.makeRoom, act: () => chooseLabsToDelete(page) };
   // If the browser cannot save progress either, the lesson says so below its text.
   if (autosave.problem.value && !lesson?.progress.store.problem.value) return { text: t.progressLost, ...retry };
   if (!autosave.isOpenElsewhere.value || autosave.isSuperseded.value) return undefined;
-  return { text: t.openElsewhere, action: t.continueHere, act: () => autosave.takeOver() };
+  const takeOver = (): void => {
+    autosave.takeOver();
+    lesson?.progress.recordPlace(lesson.shownStep);
+  };
+  return { text: t.openElsewhere, action: t.continueHere, act: takeOver };
 }

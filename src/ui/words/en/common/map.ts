@@ -135,7 +135,7 @@ export const map = {
     run: 'Run the test',
     running: 'Testing…',
     unsaved: 'Save your changes before you run the test',
-    savedSince: 'You’ve saved a file since the test, so run it again',
+    savedSince: 'You’ve changed a file since the test, so run it again',
     calm: 'Customers are shopping',
     over: 'The test is over',
     waiting: 'Waiting for this: {event}',

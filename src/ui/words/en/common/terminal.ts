@@ -26,6 +26,7 @@ export const terminal = {
   endlessSetup: "This lab's setup commands never finish.",
   continueHere: 'Continue here',
   stuck: 'The lab is stuck.',
+  makeRoom: 'Free up space',
   storageFull: "Your browser's storage is full, so you'll lose your latest work if you reload or close this tab.",
   lightTerminal: 'Light terminal',
   wrap: 'Wrap tables',

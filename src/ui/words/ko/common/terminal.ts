@@ -28,6 +28,7 @@ export const terminal: typeof en.terminal = {
   endlessSetup: '이 실습의 준비 명령이 끝나지 않아요.',
   continueHere: '여기서 계속하기',
   stuck: '실습이 멈춰서 더 진행되지 않아요.',
+  makeRoom: '공간 확보하기',
   storageFull: '브라우저 저장 공간이 부족해요. 새로고침하거나 탭을 닫으면 최근 작업이 사라져요.',
   lightTerminal: '밝은 터미널',
   wrap: '표 줄바꿈',

@@ -1,0 +1,26 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { useLab } from '../lab/context.tsx';
+import { projectWords } from '../words/sections.ts';
+import { saveProjectFiles } from './save-files.ts';
+
+/** Offers the files that passed the project, once the lab no longer has them. */
+export function PassedFiles({ isPassing }: { isPassing: boolean }): JSX.Element | null {
+  const { ownFiles, testedFiles, lesson: runner, locale } = useLab();
+  const [hasFailed, setFailed] = useState(false);
+  const w = projectWords[locale].files;
+  const files = ownFiles?.passed;
+  if (!files || (isPassing && !testedFiles?.haveChanged.value)) return null;
+  return (
+    <p class="passed-files">
+      <button
+        type="button"
+        class="link"
+        onClick={() => void saveProjectFiles(runner!.lesson, files, locale).catch(() => setFailed(true))}
+      >
+        {w.downloadPassed}
+      </button>{' '}
+      <span role="alert">{hasFailed && w.notSaved}</span>
+    </p>
+  );
+}

@@ -1,0 +1,48 @@
+// @module-tag slow
+import { afterAll, expect, test } from 'vitest';
+import { stateless } from '../../../../src/lessons/checks/predicate.ts';
+import type { Lesson } from '../../../../src/lessons/index.ts';
+import { Transcript } from '../../../../src/ui/lab/terminal/transcript.ts';
+import { OwnFiles } from '../../../../src/ui/project/own-files.ts';
+import { TestedFiles } from '../../../../src/ui/project/tested-files.ts';
+import { SafeStore } from '../../../../src/ui/storage/safe-store.ts';
+import { eventually, Page, stopEmulator } from '../../../support/lesson-page/page.ts';
+
+afterAll(stopEmulator);
+
+const text = { en: '', ko: '' };
+const folder = '/root/shop';
+const hasService = stateless('service', (view) => ({ met: Object.keys(view.swarm?.services ?? {}).length > 0 }));
+const project: Lesson = {
+  ...{ id: 'project', number: 1, title: text, minutes: 5, start: 'S3', project: { folder } },
+  setup: ['mkdir shop; echo good > shop/stack.yml'],
+  steps: [{ id: 'build', title: text, goal: text, hint: text, solution: [], checks: [hasService] }],
+};
+
+async function follow(page: Page) {
+  const { lab, timeline, terminals, runner: lesson, store } = page;
+  const ownFiles = new OwnFiles(project, new SafeStore(store.values));
+  const tested = new TestedFiles(
+    { lab, lesson, timeline, ownFiles, transcript: new Transcript(lab, terminals) },
+    folder,
+  );
+  await page.reaches('build');
+  return { page, tested, passed: () => ownFiles.passed?.['stack.yml'] };
+}
+
+test('a change in the terminal outdates the results, and leaves the files that passed alone', async () => {
+  const { page, tested, passed } = await follow(new Page(project));
+  await page.types('docker service create -d --name web nginx; echo $((6*7))', '42');
+  await eventually(() => expect(passed()).toBe('good\n'));
+  expect(tested.haveChanged.value).toBe(false);
+  await page.types('sed -i s/good/bad/ shop/stack.yml; cat shop/stack.yml', '\nbad');
+  await eventually(() => expect(tested.haveChanged.value).toBe(true));
+  expect(passed()).toBe('good\n');
+  await page.types('echo good > shop/stack.yml; echo $((7*8))', '56');
+  await eventually(() => expect(tested.haveChanged.value).toBe(false));
+  await page.types('rm shop/stack.yml; echo $((8*9))', '72');
+
+  const reopened = await follow(await page.reload());
+  await eventually(() => expect(reopened.tested.haveChanged.value).toBe(true));
+  expect(reopened.passed()).toBe('good\n');
+});
