@@ -12,7 +12,7 @@ import { LessonProgress } from './lesson-progress.ts';
 import type { Moment } from './moments.ts';
 import type { Timeline } from './timeline.ts';
 import type { LabRun } from './run.ts';
-import { markedStep, stepsIn } from './script.ts';
+import { isByLearner, markedStep, stepsIn } from './script.ts';
 import type { ProgressStore } from './storage/progress-store.ts';
 import { solutionKey, type SavedLab } from './storage/saved-lab.ts';
 import { ignoreMark, skippedCommand, type SkippedCommand } from './skipped-commands.ts';
@@ -229,6 +229,14 @@ export class LessonRunner {
       this.#readMark(run, line);
       this.#probe();
       const { input } = line;
+      // The lesson reopens where the learner has worked, which the home page can only tell from the progress.
+      if (
+        this.#origin === 'link' &&
+        this.#lab.isReady &&
+        isByLearner(line) &&
+        this.progress.current.at !== this.shownStep
+      )
+        this.progress.recordPlace(this.shownStep);
       if (input.type === 'drill.request' || (input.type === 'mark' && input.name === ignoreMark)) this.#publish();
     });
     run.on('view', (view) => {

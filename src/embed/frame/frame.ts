@@ -168,7 +168,13 @@ class Frame {
       swarmboxExercise!
         .exerciseIn(location.hash)
         .then((source) => this.#takeExercise(source!))
-        .catch(() => refuse(w.damaged));
+        .catch(() => {
+          // The poster still shows the default lab, which has nothing to do with the link.
+          for (const part of document.querySelectorAll<HTMLElement>('#poster > :not(#said), #full'))
+            part.style.display = 'none';
+          find('#said')!.textContent = w.damagedExercise;
+          this.#tell({ type: 'error', message: w.damagedExercise });
+        });
     this.#reportHeight();
     if (this.#script !== undefined) return;
     if (this.#query.get('run') === 'visible') this.#runWhenVisible();

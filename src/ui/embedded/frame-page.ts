@@ -12,7 +12,7 @@ export const frameWords = [
   'resume',
   'noStep',
   'notLoaded',
-  'damaged',
+  'damagedExercise',
   'mistakes',
 ] as const satisfies readonly (keyof EmbedWords)[];
 

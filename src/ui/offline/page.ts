@@ -1,6 +1,7 @@
 import { whenSet } from './attribute.ts';
 import { watchMissingParts } from './missing-parts.ts';
 import { OfflineCopy, type OfflineState } from './offline-copy.ts';
+import { hasLanguageLinkFailed } from './other-language.ts';
 import { releaseTag } from './protocol.ts';
 import { notePlace, returnToPlace } from './reading-place.ts';
 import { saveAndReload } from './reload.ts';
@@ -41,7 +42,9 @@ export async function startOffline(): Promise<void> {
   addEventListener('swarmbox:reload', () => notePlace(tag.content));
   const updated = notice.querySelector<HTMLElement>('[data-updated]')!;
   updated.hidden = (returnToPlace() ?? tag.content) === tag.content;
-  setTimeout(() => (updated.hidden = true), updateNotice);
+  const noLanguage = notice.querySelector<HTMLElement>('[data-no-language]')!;
+  noLanguage.hidden = !hasLanguageLinkFailed();
+  setTimeout(() => (updated.hidden = noLanguage.hidden = true), updateNotice);
 
   const offer = notice.querySelector<HTMLElement>('div')!;
   let [isDismissed, isReplaced] = [false, false];

@@ -17,6 +17,7 @@ export const embed = {
   solvedBefore: 'You’ve solved this step.',
   noStep: 'There is no step “{name}”, so the lab starts at the first one.',
   notLoaded: 'The lab could not be loaded. Check your connection and press the button again.',
+  damagedExercise: 'The exercise in this link cannot be read. Check that you copied the whole link.',
   damaged: 'The recorded lab in this link cannot be read. Check that you copied the whole link.',
   mistakes: "This lab's definition has errors.",
   kept: 'Your progress is saved in this browser.',

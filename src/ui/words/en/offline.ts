@@ -12,6 +12,7 @@ export const offline = {
   newRelease: 'A new version is available. Reloading keeps your lab, your edits and your progress.',
   replaced: "The site has been updated, so this page needs a reload. Copy anything you haven't saved first.",
   updated: 'The page has reloaded to get a new version of the site.',
+  noLanguage: "The other language isn't available offline yet. Open it once while you're online.",
   reload: 'Reload',
   later: 'Later',
 };

@@ -1,8 +1,7 @@
 import type { JSX } from 'preact';
 import { textIn, withText, type Json } from './draft.ts';
 import { Choice, Field, TextField, type Form } from './Field.tsx';
-
-const letters = 'abcdefghijklmnopqrstuvwxyz';
+import { optionIds } from './option-ids.ts';
 
 /** A question to the reader, which is a condition of the step. */
 export function QuestionForm(props: {
@@ -17,17 +16,16 @@ export function QuestionForm(props: {
   const place = `${props.place}[1]`;
   const options = (value['options'] ?? {}) as Json;
   const ids = Object.keys(options);
-  const setOptions = (lines: readonly string[]): void =>
-    form.change(
-      [...path, 'options'],
-      Object.fromEntries(
-        lines.map((line, i) => {
-          const id = ids[i] ?? letters[i] ?? `option-${i}`;
-          return [id, withText(options[id], locale, line) ?? ''];
-        }),
-      ),
-    );
   const lines = ids.map((id) => textIn(options[id], locale));
+  const setOptions = (edited: readonly string[]): void => {
+    const kept = optionIds(
+      ids.map((id, i) => [id, lines[i]!]),
+      edited,
+      value['answer'],
+    );
+    const entries = kept.map((id, i) => [id, withText(options[id], locale, edited[i]!) ?? '']);
+    form.change([...path, 'options'], Object.fromEntries(entries));
+  };
   const field = (name: string): { form: Form; path: (string | number)[]; place: string; value: unknown } => ({
     form,
     path: [...path, name],
