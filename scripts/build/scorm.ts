@@ -1,6 +1,7 @@
 /*
- * `npm run build:scorm -- [NAME…]`: writes course packages of the built site to `scorm/`, in each language: one for each
+ * `npm run build:scorm -- [--separate] [NAME…]`: writes course packages of the built site to `scorm/`, in each language: one for each
  * lesson and challenge, `course` with all lessons, and `challenges` with all challenges. Names choose among these.
+ * `--separate` is as in `swarmbox scorm`.
  */
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -26,7 +27,9 @@ const packages = new Map<string, readonly Packed[]>([
   ['course', withRole(course.lessons, 'lesson')],
   ['challenges', challenges],
 ]);
-const names = process.argv.length > 2 ? process.argv.slice(2) : [...packages.keys()];
+const separate = process.argv.includes('--separate');
+const given = process.argv.slice(2).filter((name) => name !== '--separate');
+const names = given.length > 0 ? given : [...packages.keys()];
 const unknown = names.find((name) => !packages.has(name));
 if (unknown !== undefined) fail(`There is no package "${unknown}". Choose from: ${[...packages.keys()].join(', ')}`);
 
@@ -36,10 +39,10 @@ const read = (file: string): Promise<Uint8Array> => readFile(embed + file);
 for (const locale of locales)
   for (const name of names) {
     const title = name === 'challenges' ? challengeWords[locale].title : undefined;
-    const packed = await makePackage(packages.get(name)!, locale, read, title);
+    const packed = await makePackage(packages.get(name)!, locale, read, title, separate);
     const file = `${out}${name}-${locale}.zip`;
     writeFileSync(file, packed);
     console.log(`${file}: ${(packed.length / 1e6).toFixed(2)} MB`);
   }
-if (names.some((name) => packages.get(name)!.length > 1)) console.log(gradingNotice);
+if (names.some((name) => packages.get(name)!.length > 1)) console.log(gradingNotice(separate));
 for (const notice of projectNotices(course.lessons.filter(({ id }) => names.includes(id)))) console.log(notice);

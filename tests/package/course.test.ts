@@ -178,7 +178,7 @@ it('embeds a lesson with its text, in a page and in a SCORM package', { tags: 'f
   writeFileSync(inProject('blog.html'), `<!doctype html><script src="site/embed/v1/embed.js"></script>${element}`);
   expect(swarmbox('scorm', 'kurs').status).toBe(0);
   const files = unzipSync(readFileSync(inProject('kurs.zip')));
-  expect(new TextDecoder().decode(files['imsmanifest.xml'])).toContain('Dienste starten');
+  expect(new TextDecoder().decode(files['first-service.html'])).toContain('Dienste starten');
   writeFiles(inProject('lms'), Object.entries(files));
 
   for (const path of ['blog.html', 'lms/first-service.html']) {

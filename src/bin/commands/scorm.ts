@@ -2,7 +2,7 @@ import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, extname, join, resolve } from 'node:path';
 import { isSingleLesson } from '../../course/read/single-lesson.ts';
-import { makePackage, packedExercise, type Packed } from '../../embed/scorm/package.ts';
+import { CourseTooLargeError, makePackage, packedExercise, type Packed } from '../../embed/scorm/package.ts';
 import { exerciseFiles, proveExercise } from '../shared/exercise-files.ts';
 import { fail, readOptions } from '../../cli/options.ts';
 import { gradingNotice } from '../shared/scorm-contents.ts';
@@ -16,6 +16,7 @@ const usage = `usage: swarmbox scorm COURSE|COURSE/LESSON|FILE.json|FOLDER [OUT.
   --lang LANG    for a course or lesson, the language to package (default: English, or else its first language)
                  for exercises, the interface language, ko or en (default: the exercises' language, or English)
   --challenges   for a course, add its challenges after the lessons
+  --separate     make each lesson an activity with its own score (default: one activity, with their average)
   --help         show this help
   A package's interface is in English or Korean: a course's interface.LANG.yaml doesn't apply.
   If \`swarmbox prove\` rejects the course or an exercise, writes nothing and exits with status 1.`;
@@ -25,6 +26,7 @@ const options = {
   lang: { type: 'string' },
   title: { type: 'string' },
   challenges: { type: 'boolean' },
+  separate: { type: 'boolean' },
 } as const;
 const { positionals, values } = readOptions(usage, { allowPositionals: true, options });
 const [from, out = values.out ?? `${basename(resolve(from ?? '')).replace(/\.json$/i, '')}.zip`] = positionals;
@@ -58,18 +60,20 @@ async function packExercises(path: string): Promise<{ zip: Uint8Array; titles: s
   const read = (file: string): Promise<Uint8Array> => readFile(join(embed, file));
   const title = values.title ?? (exercises.length > 1 ? basename(resolve(path)) : undefined);
   return {
-    zip: await makePackage(exercises, locale, read, title),
+    zip: await makePackage(exercises, locale, read, title, values.separate),
     titles: exercises.map((each) => each.title[locale]),
   };
 }
 
 const isCourse =
   mayBeIncluded || ['course.yaml', 'lab.yaml'].some((name) => existsSync(join(from, name))) || isSingleLesson(from);
-const packed = isCourse
-  ? await (await import('../shared/scorm-course.ts')).packCourse(from, values)
-  : await packExercises(from);
+const packing = isCourse ? (await import('../shared/scorm-course.ts')).packCourse(from, values) : packExercises(from);
+const packed = await packing.catch((error: unknown) => {
+  if (error instanceof CourseTooLargeError) fail(error.message);
+  throw error;
+});
 if (packed) {
   writeFileSync(out, packed.zip);
   process.stdout.write(`${out}: ${packed.titles.join(', ')}\n`);
-  if (packed.titles.length > 1) process.stderr.write(`${gradingNotice}\n`);
+  if (packed.titles.length > 1) process.stderr.write(`${gradingNotice(values.separate)}\n`);
 } else process.exitCode = 1;

@@ -29,9 +29,12 @@ export function projectNotices(activities: readonly Lesson[]): string[] {
   return [`Learners have to finish a packaged project in one browser, which keeps its cluster: ${namesOf(projects)}`];
 }
 
-/** For a package with several activities. Moodle's defaults grade and complete it by the best one. */
-export const gradingNotice =
-  'In Moodle, set "Grading method" to "Learning objects" for a package with several activities. ' +
-  'With any other method, one finished activity earns the full grade. ' +
-  'If completion requires a status, also tick "All SCOs must return completion status", ' +
-  'or one finished activity marks the whole package as done.';
+/** For a package with several lessons. Moodle's defaults grade and complete separate activities by the best one. */
+export const gradingNotice = (separate = false): string =>
+  separate
+    ? 'In Moodle, set "Grading method" to "Learning objects" for a package with several activities. ' +
+      'With any other method, one finished activity earns the full grade. ' +
+      'If completion requires a status, also tick "All SCOs must return completion status", ' +
+      'or one finished activity marks the whole package as done.'
+    : 'The lessons are one activity, whose score is their average. To replace a package that has an activity for each ' +
+      "lesson, add --separate, or the LMS drops its learners' records.";

@@ -27,7 +27,13 @@ export async function packCourse(
     lang,
     title,
     challenges = false,
-  }: { lang?: string | undefined; title?: string | undefined; challenges?: boolean | undefined },
+    separate = false,
+  }: {
+    lang?: string | undefined;
+    title?: string | undefined;
+    challenges?: boolean | undefined;
+    separate?: boolean | undefined;
+  },
 ): Promise<{ zip: Uint8Array; titles: string[] } | undefined> {
   const folder =
     [path, join(path, '..'), join(path, '../..')].find((each) => existsSync(join(each, 'course.yaml'))) ?? path;
@@ -53,7 +59,7 @@ export async function packCourse(
       `${interfaceFile(language)} doesn't apply to packages, so buttons and messages are in English\n`,
     );
   const zip = await unlessMistaken(
-    makePackage(activities, locale, read, title ?? (only ? undefined : course.title[locale])),
+    makePackage(activities, locale, read, title ?? (only ? undefined : course.title[locale]), separate),
   );
   return { zip, titles: activities.map((lesson) => lesson.title[locale]) };
 }

@@ -1,6 +1,5 @@
-import type { Lesson } from '../../lessons/model/schema.ts';
 import type { Locale } from '../../ui/words/index.ts';
-import { activityTitle, escapeTitle, pageOf } from './names.ts';
+import { escapeTitle } from './names.ts';
 
 /** What a learning system calls a package: `id` in its records, `title` on its pages. */
 export interface PackageName {
@@ -8,23 +7,23 @@ export interface PackageName {
   readonly title: string;
 }
 
-/** `imsmanifest.xml`, the list of pages for a learning system: SCORM 1.2, with one activity for each lesson. */
+/** `imsmanifest.xml`, the list of pages for a learning system: SCORM 1.2. */
 export function manifest(
   { id, title }: PackageName,
-  lessons: readonly Lesson[],
+  activities: readonly (PackageName & { readonly page: string })[],
   locale: Locale,
   files: readonly string[],
 ): string {
-  const items = lessons.map(
-    (lesson) => `      <item identifier="item-${lesson.id}" identifierref="page-${lesson.id}">
-        <title>${escapeTitle(activityTitle(lesson, locale))}</title>
+  const items = activities.map(
+    (activity) => `      <item identifier="item-${activity.id}" identifierref="page-${activity.id}">
+        <title>${escapeTitle(activity.title)}</title>
       </item>`,
   );
-  const resources = lessons.map(
+  const resources = activities.map(
     (
-      lesson,
-    ) => `    <resource identifier="page-${lesson.id}" type="webcontent" adlcp:scormtype="sco" href="${pageOf(lesson)}">
-      <file href="${pageOf(lesson)}"/>
+      activity,
+    ) => `    <resource identifier="page-${activity.id}" type="webcontent" adlcp:scormtype="sco" href="${activity.page}">
+      <file href="${activity.page}"/>
       <dependency identifierref="shared"/>
     </resource>`,
   );

@@ -8,8 +8,10 @@ import { fill, type Locale } from '../../ui/words/index.ts';
 import { scormWords } from '../../ui/words/sections.ts';
 import { exerciseFragment } from '../../sharing/exercise-address.ts';
 import { withoutSite } from '../build/without-site.ts';
+import { launchQuery } from './course-page.ts';
+import { fitsOneActivity, type CourseLesson } from './course-record.ts';
 import { manifest, type PackageName } from './manifest.ts';
-import { escapeTitle, identifierOf, pageOf, slugOf } from './names.ts';
+import { activityTitle, escapeTitle, identifierOf, pageOf, slugOf } from './names.ts';
 import type { PackagePage } from './player.ts';
 
 /*
@@ -81,8 +83,37 @@ function experimentsOf({ id }: Packed, locale: Locale, script: Uint8Array | unde
   return { frames, files: frames.length > 0 ? ['figure.js', 'figure.css', ...experimentFiles] : [] };
 }
 
-/** The page of a lesson: its frame, as large as the window. */
-async function page(lesson: Packed, locale: Locale): Promise<string> {
+const asCourseLesson = (lesson: Packed): CourseLesson => ({
+  id: lesson.id,
+  steps: [
+    ...new Set([
+      ...lesson.steps.flatMap((step) => [step.id, ...formerIds(lesson, step)]),
+      ...(lesson.revisions ?? []).flat(),
+    ]),
+  ],
+});
+
+/** The list of a course's lessons, and the way to the next one. */
+function navigation(lesson: Packed, course: readonly Packed[], locale: Locale): string {
+  const w = scormWords[locale];
+  const at = course.indexOf(lesson);
+  const next = course[at + 1];
+  const items = course.map((each) => {
+    const current = each === lesson ? ' aria-current="page"' : '';
+    return `<li><a href="${pageOf(each)}"${current}>${escapeTitle(activityTitle(each, locale))}</a> <span></span>`;
+  });
+  return `<nav aria-label="${w.contents}">
+  <details><summary>${w.contents} (${at + 1}/${course.length})</summary><ol>${items.join('')}</ol></details>
+  ${next ? `<a href="${pageOf(next)}">${fill(w.next, { title: escapeTitle(next.title[locale]) })}</a>` : ''}
+</nav>
+`;
+}
+
+/**
+ * The page of a lesson: its frame, as large as the window.
+ * @param course the lessons with which it shares an activity
+ */
+async function page(lesson: Packed, locale: Locale, course: readonly Packed[] | undefined): Promise<string> {
   const { title, steps, revisions, exercise, project } = lesson;
   const replacements = steps.flatMap((step) => formerIds(lesson, step).map((id) => [id, step.id] as const));
   const about: PackagePage = {
@@ -91,6 +122,7 @@ async function page(lesson: Packed, locale: Locale): Promise<string> {
     ...(revisions && { revisions }),
     ...(replacements.length > 0 && { replacements: Object.fromEntries(replacements) }),
     ...(project && { project: lesson.id }),
+    ...(course && { course: { lessons: course.map(({ id }) => id), lesson: asCourseLesson(lesson) } }),
     frame: folder + frameOf(lesson, locale),
     ...(exercise === undefined ? {} : { exercise: await exerciseFragment(exercise) }),
   };
@@ -106,6 +138,12 @@ async function page(lesson: Packed, locale: Locale): Promise<string> {
   iframe { flex: 1; width: 100%; border: 0 }
   p { margin: 0; padding: 6px 12px; word-break: keep-all }
   a { color: inherit; font-weight: 600; white-space: nowrap }
+  nav { display: flex; gap: 12px; justify-content: space-between; align-items: start; padding: 0 12px; border-bottom: 1px solid #8886 }
+  nav > a { min-width: 0; overflow: hidden; text-overflow: ellipsis }
+  nav > a, summary { padding: 8px 0; cursor: pointer; white-space: nowrap }
+  ol { max-height: 50vh; overflow-y: auto; margin: 0 0 8px; padding-left: 2.5em }
+  li a { display: inline-block; padding: 4px 0; font-weight: 400; white-space: normal }
+  li a[aria-current] { font-weight: 700 }
   [role=status] { background: #eff4f6; color: #152026 }
   [role=alert], [role=note] { background: #fdefd7; color: #854c0a }
   @media (prefers-color-scheme: dark) {
@@ -113,7 +151,7 @@ async function page(lesson: Packed, locale: Locale): Promise<string> {
     [role=alert], [role=note] { background: #37240e; color: #f3b35f }
   }
 </style>
-${project ? `<p role="note">${w.sameBrowser}</p>\n` : ''}<div role="status" id="record">
+${course ? navigation(lesson, course, locale) : ''}${project ? `<p role="note">${w.sameBrowser}</p>\n` : ''}<div role="status" id="record">
   <p id="recorded" hidden>${fill(w.recorded, { all: steps.length })}</p>
   <p id="completed" hidden>${w.completed}</p>
 </div>
@@ -139,18 +177,29 @@ function nameOf(lessons: readonly Packed[], locale: Locale, title: string | unde
   return { id: 'course', title: scormWords[locale].course };
 }
 
+export class CourseTooLargeError extends Error {
+  constructor() {
+    super("These lessons don't fit into the record of one activity. Package fewer of them, or add --separate.");
+  }
+}
+
 /**
  * Makes a package of one or more lessons, challenges or exercises.
  *
  * @param read reads a file of the built site, by its path below `embed/v1/`
  * @param title by default that of the only lesson, or of the built-in course
+ * @param separate whether each lesson is an activity of its own, with its own score
+ * @throws CourseTooLargeError
  */
 export async function makePackage(
   lessons: readonly Packed[],
   locale: Locale,
   read: (file: string) => Promise<Uint8Array>,
   title?: string,
+  separate = false,
 ): Promise<Uint8Array> {
+  const course = lessons.length > 1 && !separate ? lessons : undefined;
+  if (course && !fitsOneActivity(course.map(asCourseLesson))) throw new CourseTooLargeError();
   const [first] = lessons;
   const files: Zippable = {};
   for (const file of new Set([...shared, ...lessons.flatMap((each) => scriptsOf(each, locale))]))
@@ -165,11 +214,16 @@ export async function makePackage(
     for (const file of experiments.files) files[folder + file] ??= await read(file);
     for (const frame of [frameOf(lesson, locale), ...experiments.frames])
       files[folder + frame] = text.encode(withoutSite(new TextDecoder().decode(await read(frame))));
-    files[pageOf(lesson)] = text.encode(await page(lesson, locale));
+    files[pageOf(lesson)] = text.encode(await page(lesson, locale, course));
   }
-  files['imsmanifest.xml'] = text.encode(manifest(nameOf(lessons, locale, title), lessons, locale, Object.keys(files)));
-  // The page that a web server shows for the folder, where there is no learning system.
-  files['index.html'] = text.encode(`<!doctype html><meta http-equiv="refresh" content="0; url=${pageOf(first!)}">`);
+  const name = nameOf(lessons, locale, title);
+  const activities = course
+    ? [{ id: name.id, title: name.title, page: 'index.html' }]
+    : lessons.map((lesson) => ({ id: lesson.id, title: activityTitle(lesson, locale), page: pageOf(lesson) }));
+  files['imsmanifest.xml'] = text.encode(manifest(name, activities, locale, Object.keys(files)));
+  // It's also the page that a web server shows for the folder, where there is no learning system.
+  const start = `${pageOf(first!)}${course ? `?${launchQuery}` : ''}`;
+  files['index.html'] = text.encode(`<!doctype html><meta http-equiv="refresh" content="0; url=${start}">`);
   // `zipSync` works in this thread: the site's policy forbids workers from a Blob. The fixed time makes packages of the
   // same site equal.
   return zipSync(files, { mtime: new Date(2026, 0, 1) });

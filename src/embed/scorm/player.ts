@@ -4,8 +4,10 @@ import { compressed, decompressed } from '../../sharing/compressed.ts';
 import { readState } from '../../ui/embedded/lab-state.ts';
 import { readEnvelope, type LabEvent } from '../../ui/embedded/messages.ts';
 import { packagedOption } from '../../ui/embedded/packaged.ts';
+import type { Scorm } from './api.ts';
 import { Channel } from '../element/channel.ts';
 import { prefixOf } from './backup.ts';
+import { CoursePage, type PackagedCourse } from './course-page.ts';
 import { KeptLab } from './kept-lab.ts';
 import type { SavedProgress } from './progress.ts';
 import { Activity, type ActivitySteps, type SaveState } from './activity.ts';
@@ -25,6 +27,8 @@ export interface PackagePage extends ActivitySteps {
   readonly exercise?: string;
   /** The lesson's ID, if it's a project. */
   readonly project?: string;
+  /** Only if the lesson shares its activity with others. */
+  readonly course?: PackagedCourse;
 }
 
 /** The most bytes that a project's files may unpack to. */
@@ -33,7 +37,8 @@ const maxFileBytes = 2_000_000;
 function showState(state: SaveState, signInAddress: string | undefined): void {
   const shown = signInAddress ? `signed-out-${state}` : state;
   for (const warning of document.querySelectorAll<HTMLElement>('[role=alert] p')) warning.hidden = warning.id !== shown;
-  if (signInAddress) for (const link of document.links) link.href = signInAddress;
+  if (signInAddress)
+    for (const link of document.querySelectorAll<HTMLAnchorElement>('[role=alert] a')) link.href = signInAddress;
   document.getElementById('record')!.hidden = state !== 'saved';
   window.onbeforeunload = shown === 'unsaved' ? (event) => event.preventDefault() : null;
 }
@@ -46,10 +51,7 @@ function showRecord({ solved, isComplete }: Activity['atLaunch']): void {
   line.hidden = false;
 }
 
-/** Undefined outside a learning system. */
-async function openActivity(page: PackagePage): Promise<Activity | undefined> {
-  const api = findApi(window.parent === window ? window : window.parent) ?? findApi(window);
-  if (!api) return undefined;
+async function openActivity(page: PackagePage, api: Scorm, course: CoursePage | undefined): Promise<Activity> {
   // Moodle clears `localStorage` at every sign-in (lib/amd/src/storage_validation.js).
   const store = await databaseValues('swarmbox:scorm');
   const learner = (): string => api.LMSGetValue('cmi.core.student_id');
@@ -66,7 +68,10 @@ async function openActivity(page: PackagePage): Promise<Activity | undefined> {
     activity.session.read('cmi.core.student_id'),
   );
   addEventListener('online', () => activity.session.retry());
-  addEventListener('pagehide', () => activity.session.finish(), { once: true });
+  addEventListener('pagehide', () => (course?.isMoving ? activity.session.retry() : activity.session.finish()), {
+    once: true,
+  });
+  if (activity.session.isOpen) course?.follow(learner());
   return activity;
 }
 
@@ -105,7 +110,10 @@ function joinOtherWindows(activity: Activity, learner: string): () => void {
 }
 
 async function play(page: PackagePage): Promise<void> {
-  const activity = await openActivity(page);
+  const api = findApi(window.parent === window ? window : window.parent) ?? findApi(window);
+  const course = api && page.course && new CoursePage(api, page.course);
+  if (course?.resume()) return;
+  const activity = api && (await openActivity(page, course?.record ?? api, course));
   // Without an ID, learners who share the browser couldn't be told apart.
   const learner = activity?.session.read('cmi.core.student_id');
   const channel = new Channel((event) => void hear(event));

@@ -24,6 +24,12 @@ const exercise = {
 };
 const json = (value: string): string => `<script type="application/json">${value}</script>`;
 
+test('a truncated link says so, and offers no other lab', { tag: '@full' }, async ({ page }) => {
+  await page.goto('/embed/v1/en/#exercise=1eJyrVirJLMlJVbJS');
+  await expect(page.locator('#said')).toContainText('The exercise in this link cannot be read');
+  await expect(page.locator('#run, #poster section').filter({ visible: true })).toHaveCount(0);
+});
+
 test('a page supplies its own exercise, and receives events of what its reader does', async ({
   page,
   host,

@@ -1,4 +1,5 @@
 import { expect, type Page } from '@playwright/test';
+import { commonWords, timelineWords } from '../../../src/ui/words/sections.ts';
 import { EmbeddedLab } from '../embed-host.ts';
 import { labTime } from '../fixtures.ts';
 import { element, test } from './host-page.ts';
@@ -98,3 +99,30 @@ test('a lab starts over after damaged storage, and warns when storage is full', 
   const lab = await started(page);
   await expect(lab.frame.getByRole('alert').filter({ hasText: 'can’t store' })).toBeVisible();
 });
+
+test(
+  'two tabs keep their own clusters, and list each other’s',
+  { tag: '@full' },
+  async ({ page, context, host, baseURL }) => {
+    const address = await host(element(baseURL, exercise('true'), 'remember'));
+    const first = await started(page);
+    const other = await context.newPage();
+    await other.goto(address);
+    const second = await started(other);
+    await first.type('echo 안녕 > note');
+    await expect.poll(() => stored(page), labTime).toMatch(/녕.*\\r/);
+    await second.type('echo 둘');
+    await expect.poll(() => stored(page), labTime).toMatch(/둘.*\\r.*"earlier".*녕/);
+
+    await page.reload();
+    const again = await started(page);
+    await again.type('clear; cat note');
+    await again.expectRow(/^안녕$/);
+    await again.frame.getByRole('button', { name: commonWords.en.labMenu }).click();
+    await expect(again.frame.getByRole('group', { name: timelineWords.en.earlier })).toContainText('echo 둘');
+    await again.frame.getByRole('button', { name: timelineWords.en.deleteLabs }).click();
+    await again.frame.getByRole('dialog').getByRole('checkbox').check();
+    await again.frame.getByRole('button', { name: 'Delete 1 lab' }).click();
+    await expect.poll(() => stored(page), labTime).not.toContain('둘');
+  },
+);

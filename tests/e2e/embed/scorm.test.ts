@@ -34,12 +34,13 @@ let origin = '';
 // The packages are files, which all tests share: two workers would write them at the same time.
 test.describe.configure({ mode: 'default' });
 test.beforeAll(async () => {
-  execFileSync('npm', ['run', '-s', 'build:scorm', '--', 'jobs', 'first-swarm', 'course', 'challenges']);
+  execFileSync('npm', ['run', '-s', 'build:scorm', '--', 'jobs', 'first-swarm', 'course', 'half-and-half']);
   files = unzipSync(readFileSync('scorm/jobs-en.zip'));
   const firstLesson = unzipSync(readFileSync('scorm/first-swarm-en.zip'));
   const others: Record<string, typeof files> = {
     first: firstLesson,
-    challenges: unzipSync(readFileSync('scorm/challenges-en.zip')),
+    challenges: unzipSync(readFileSync('scorm/half-and-half-en.zip')),
+    course: unzipSync(readFileSync('scorm/course-en.zip')),
   };
   const system = `<!doctype html><title>Learning system</title><script src="/scorm12.js"></script>
     <script>
@@ -55,7 +56,7 @@ test.beforeAll(async () => {
     <script>document.querySelector('iframe').src = location.hash.slice(1) || '/package/jobs.html';</script>`;
   server = createServer(({ url = '' }, response) => {
     const path = url.replace(/\?.*/, '');
-    const [, folder = '', name = ''] = /^\/(package|first|challenges)\/(.*)/.exec(path) ?? [];
+    const [, folder = '', name = ''] = /^\/(package|first|challenges|course)\/(.*)/.exec(path) ?? [];
     const file = (others[folder] ?? files)[name];
     const content =
       path === '/'
@@ -80,6 +81,16 @@ interface Core {
 /** The data that the learning system has stored. */
 const kept = async (page: Page): Promise<{ core: Core; suspend_data: string }> =>
   JSON.parse((await page.evaluate(() => localStorage.getItem('cmi')))!) as { core: Core; suspend_data: string };
+
+/** Runs in the page. */
+const keptLabs = (): Promise<string> =>
+  new Promise((resolve) => {
+    const opening = indexedDB.open('swarmbox:scorm-labs');
+    opening.onsuccess = () => {
+      const all = opening.result.transaction('states').objectStore('states').getAll();
+      all.onsuccess = () => resolve(all.result.join());
+    };
+  });
 
 test('a package starts, resumes, scores and completes in a learning system', { tag: '@full' }, async ({ page }) => {
   await page.goto(origin);
@@ -162,11 +173,47 @@ test(
 );
 
 test('the package of the whole course has its numbered lessons, and nothing else', { tag: '@full' }, async () => {
-  const manifest = Buffer.from(unzipSync(readFileSync('scorm/course-en.zip'))['imsmanifest.xml']!).toString();
-  expect(manifest).toContain('identifier="swarmbox-course-en"');
-  const activities = [...manifest.matchAll(/identifier="item-([^"]+)"/g)].map(([, id]) => id);
-  expect(activities).toEqual(withRole((await loadCourse()).lessons, 'lesson').map(({ id }) => id));
+  const course = unzipSync(readFileSync('scorm/course-en.zip'));
+  expect(Buffer.from(course['imsmanifest.xml']!).toString()).toContain('identifier="swarmbox-course-en"');
+  const listed = [
+    ...Buffer.from(course['jobs.html']!)
+      .toString()
+      .matchAll(/<li><a href="([^"]+)\.html"/g),
+  ];
+  expect(listed.map(([, id]) => id)).toEqual(withRole((await loadCourse()).lessons, 'lesson').map(({ id }) => id));
 });
+
+test(
+  'a course is one activity, which resumes in its last lesson with the learner’s cluster',
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.addInitScript(() => {
+      if (window === top && !localStorage.getItem('cmi')) localStorage.setItem('cmi', '{"core":{"student_id":"mina"}}');
+    });
+    await page.goto(`${origin}/#/course/index.html`);
+    const player = page.frameLocator('iframe');
+    await player.getByText(scormWords.en.contents).click();
+    await player.getByRole('link', { name: jobs.title.en, exact: true }).click();
+    await expect.poll(async () => (await kept(page)).core.lesson_location).toBe('jobs');
+    const [lab] = await EmbeddedLab.all(page);
+    await lab!.start();
+    await lab!.type('echo $((6*7)) | tee note');
+    await lab!.expectRow(/^42$/);
+    await expect.poll(() => page.evaluate(keptLabs)).toContain(String.raw`\r`);
+
+    await page.reload();
+    await expect(player.locator('[aria-current]')).toHaveText(jobs.title.en);
+    const [again] = await EmbeddedLab.all(page);
+    await again!.start();
+    await again!.type('clear; cat note');
+    await again!.expectRow(/^42$/);
+    for (const action of jobs.steps[0]!.solution) await again!.type(asCommand(jobs, action)!.line);
+    await expect(player.locator('[aria-current] + span')).toHaveText(
+      `${Math.round(100 / jobs.steps.length)}%`,
+      labTime,
+    );
+  },
+);
 
 test('without a learning system it works, and says that nothing is recorded', async ({ page }) => {
   await page.goto(`${origin}/package/index.html`);

@@ -24,7 +24,7 @@ test('on request, the challenges follow the lessons', async () => {
 test.each(['Learning objects', 'All SCOs must return completion status'])(
   'the notice and the manual name Moodle’s setting "%s"',
   (setting) => {
-    expect(gradingNotice).toContain(setting);
+    expect(gradingNotice(true)).toContain(setting);
     expect(readFileSync('docs/guides/scorm.md', 'utf8')).toContain(setting);
   },
 );

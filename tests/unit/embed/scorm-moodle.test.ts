@@ -142,7 +142,7 @@ test('a step counts half after its solution, and in full once it is solved witho
   expect(scores).toEqual([13, 13, 25, 25]);
 });
 
-test('only "Learning objects" tells one finished lesson from a finished course, as the manual says', () => {
+test('with separate activities, only "Learning objects" tells one finished lesson from a finished course', () => {
   const moodle = new Moodle();
   const [first] = ['a', 'b', 'c', 'd'].map((lesson) => visit(moodle, lesson).activity);
   for (const step of steps) first!.solved(step, false);

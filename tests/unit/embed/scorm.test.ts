@@ -55,8 +55,8 @@ const json = JSON.stringify({ title: 'Scale', steps: [{ title: 'Read' }, { title
 const read = (file: string): Promise<Uint8Array> => Promise.resolve(new TextEncoder().encode(`"worker":"x" ${file}`));
 
 /** The files of a package, as texts. */
-async function unpacked(lessons: readonly Packed[], title?: string): Promise<Record<string, string>> {
-  const files = unzipSync(await makePackage(lessons, 'en', read, title));
+async function unpacked(lessons: readonly Packed[], title?: string, separate = true): Promise<Record<string, string>> {
+  const files = unzipSync(await makePackage(lessons, 'en', read, title, separate));
   return Object.fromEntries(Object.entries(files).map(([name, bytes]) => [name, new TextDecoder().decode(bytes)]));
 }
 
@@ -70,6 +70,14 @@ test('a package of exercises has a page for each, and every file that it names',
   expect(named).toEqual(expect.arrayContaining(['scale-up.html', 'exercise.html', ...frame]));
   expect(list).toContain('<title>Mine &amp; yours</title>');
   expect(new TextDecoder().decode(files['scale-up.html'])).toMatch(/"unchecked":\["step-1","step-2"\].*#exercise=1/);
+});
+
+test('several lessons are one activity by default, and their pages lead to each other', async () => {
+  const files = await unpacked([packedExercise(json, 'a'), packedExercise(json, 'b')], 'Mine', false);
+  expect(files['imsmanifest.xml']!.match(/scormtype="sco" href="[^"]*"/g)).toEqual([
+    'scormtype="sco" href="index.html"',
+  ]);
+  expect(files['a.html']).toContain('<a href="b.html">Next: Scale</a>');
 });
 
 test('every exercise gets a page of its own, whatever its file is called', async () => {

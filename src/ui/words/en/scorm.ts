@@ -1,6 +1,8 @@
 /** SCORM packages. */
 export const scorm = {
   course: 'Learn Docker Swarm',
+  contents: 'Contents',
+  next: 'Next: {title}',
   unrecorded: "This page isn't connected to your course, so your progress won't be recorded.",
   sameBrowser: 'Your cluster and files are saved in this browser, so come back to it to finish this project.',
   recorded: 'Recorded so far: {n} of {all} steps solved.',

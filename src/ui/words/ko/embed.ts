@@ -18,7 +18,7 @@ export const embed: typeof en.embed = {
   solvedBefore: '이 단계는 이미 완료했어요.',
   noStep: '“{name}” 단계를 찾을 수 없어서 첫 단계부터 시작해요.',
   notLoaded: '실습을 불러오지 못했어요. 인터넷 연결을 확인하고 다시 눌러 보세요.',
-  damagedExercise: '링크에 든 연습 문제를 읽을 수 없어요. 링크가 끝까지 복사됐는지 확인해 보세요.',
+  damagedExercise: '링크에 든 실습을 읽을 수 없어요. 링크가 끝까지 복사됐는지 확인해 보세요.',
   damaged: '링크에 든 실습 기록을 읽을 수 없어요. 링크가 끝까지 복사됐는지 확인해 보세요.',
   mistakes: '이 실습의 정의에 오류가 있어요.',
   kept: '진행 상황은 이 브라우저에 저장돼요.',

@@ -2,6 +2,8 @@ import type * as en from '../en/scorm.ts';
 
 export const scorm: typeof en.scorm = {
   course: 'Docker Swarm 배우기',
+  contents: '목차',
+  next: '다음: {title}',
   unrecorded: '강의 사이트에 연결되지 않아서 진도가 기록되지 않아요.',
   sameBrowser: '클러스터와 파일은 이 브라우저에 저장돼요. 프로젝트를 이어서 하려면 같은 브라우저에서 여세요.',
   recorded: '지금까지 {all}단계 중 {n}개를 완료한 것으로 기록돼 있어요.',
