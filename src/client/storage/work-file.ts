@@ -38,10 +38,13 @@ export class WorkFileError extends Error {
 }
 
 /** Profiles and memberships in classes are left out: in two browsers, both would act as the same learner. */
-const isExported = (key: string): boolean =>
+const isImported = (key: string): boolean =>
   key === 'starlight-theme' ||
   draftKeyOf(key) !== undefined ||
-  (key.startsWith('swarmbox:') && !/^swarmbox:(class|class-left|people|profile)$/.test(key));
+  (key.startsWith('swarmbox:') && !/^swarmbox:(class|class-left|people|profile|guests|visit|visit-left)$/.test(key));
+
+/** A file that is passed on mustn't open its owner's boards. Those from before 2.0.0 may have a teacher's only keys. */
+const isExported = (key: string): boolean => isImported(key) && key !== 'swarmbox:classes';
 
 /** The limits of links do not apply: whatever the browser could store must fit into its backup. */
 const textOptions = { unlimited: true };
@@ -156,5 +159,5 @@ function parse(
   if (((value as { course?: unknown }).course ?? '') !== course) throw new WorkFileError('other');
   const file = read(workFile, value);
   if (!file) throw new WorkFileError('damaged');
-  return { labs: file.labs, stored: readable(file.stored, (key) => (isExported(key) ? text() : undefined)) };
+  return { labs: file.labs, stored: readable(file.stored, (key) => (isImported(key) ? text() : undefined)) };
 }

@@ -7,7 +7,7 @@ it.each([
   ["import { createLab } from 'swarmbox';", "import { createLab } from '@team/box';"],
   ["from 'swarmbox/embed'", "from '@team/box/embed'"],
   ['node_modules/swarmbox/scripts/swarmbox.mjs', 'node_modules/@team/box/scripts/swarmbox.mjs'],
-  ['../swarmbox/swarmbox-1.1.0.tgz', '../swarmbox/team-box-1.1.0.tgz'],
+  ['../swarmbox/swarmbox-2.0.0.tgz', '../swarmbox/team-box-2.0.0.tgz'],
   ['--allow-build="swarmbox@$ADDRESS"', '--allow-build="@team/box@$ADDRESS"'],
   ['add swarmbox@git+https://git.example/you/swarmbox.git', 'add @team/box@git+https://code.example/team/box.git'],
   ['["https://git.example/you/**"]', '["https://code.example/team/**"]'],

@@ -48,7 +48,8 @@ test('all work moves to another browser in one file', async () => {
   const labs = { nodes: lab(5, '한글\r'), 'earlier/nodes/4': lab(4, 'before\r') };
   const from = await browserWith(labs, withStep(newProgress('nodes'), 'one', 'solved'));
   localStorage.setItem('starlight-theme', 'dark');
-  for (const key of ['class', 'people', 'profile']) localStorage.setItem(`swarmbox:${key}`, '{"token":"secret"}');
+  for (const key of ['class', 'classes', 'people', 'profile'])
+    localStorage.setItem(`swarmbox:${key}`, '{"token":"secret"}');
   const file = await fileOf(from);
   expect(file).not.toContain('secret');
 
