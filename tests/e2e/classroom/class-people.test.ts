@@ -167,7 +167,7 @@ test(
 
     await board.getByRole('tab', { name: w.tabs.settings }).click();
     await button(board, w.end).click();
-    await button(board, w.endNow).click();
+    await button(board, w.endConfirm).click();
     await expect(page.getByText(w.ended)).toBeVisible();
     await button(board, termWords.en.reopen).click();
     await expect(button(page, w.raise)).toBeVisible();

@@ -215,7 +215,7 @@ test(
 
     await board.getByRole('tab', { name: w.tabs.settings }).click();
     await board.getByRole('button', { name: w.end }).click();
-    await board.getByRole('button', { name: w.endNow }).click();
+    await board.getByRole('button', { name: w.endConfirm }).click();
     for (const { page } of [ada, ben, cho, dan, eve]) await expect(page.getByText(w.ended)).toBeVisible();
     await dan.run('echo still here');
   },

@@ -30,6 +30,6 @@ export async function joinAndContinue(page: Page, { isOwnComputer = false } = {}
 }
 
 export async function signOut(page: Page): Promise<void> {
-  await press(page, peopleWords.en.signOut);
+  await press(page, peopleWords.en.signOutLabel);
   await press(page, peopleWords.en.signOutNow);
 }

@@ -9,11 +9,10 @@ import type { TabProps } from './tab-props.ts';
 
 type Props = Pick<TabProps, 'locale' | 'board'>;
 
-/** The link that leads back to this board, and whether the browser remembers it. */
+/** The link that leads back to this board. */
 function WayBack({ locale, board }: Props): JSX.Element {
   const [w, cw] = [termWords[locale], classWords[locale]];
   if (isLmsKey(board.teacher.key)) return <p>{ltiWords[locale].board.access}</p>;
-  const signIn = board.signIn.value;
   return (
     <>
       <p>{w.teacherLinkHelp}</p>
@@ -23,13 +22,6 @@ function WayBack({ locale, board }: Props): JSX.Element {
         label={board.isAssistant ? w.copyAssistantLink : cw.copyTeacherLink}
         copied={board.isAssistant ? w.assistantLinkCopied : cw.teacherLinkCopied}
       />
-      {signIn && (
-        <OwnComputer
-          w={peopleWords[locale]}
-          isRemembered={signIn.isRemembered}
-          onChange={(isOwn) => board.remember(isOwn)}
-        />
-      )}
     </>
   );
 }
@@ -41,6 +33,11 @@ export function SaveBoardLink({ locale, board }: Props): JSX.Element {
     <section class="my-class save-board-link fields">
       <h2>{w.saveLinkFirst}</h2>
       <WayBack {...{ locale, board }} />
+      <OwnComputer
+        w={peopleWords[locale]}
+        isRemembered={board.signIn.value?.isRemembered}
+        onChange={(isOwn) => board.remember(isOwn)}
+      />
       <button type="button" class="btn primary" onClick={() => board.confirmLink()}>
         {w.openBoard}
       </button>
@@ -54,10 +51,10 @@ export function BoardSignOut({ locale, board }: Props): JSX.Element {
   return (
     <>
       <button type="button" class="btn s quiet" aria-haspopup="dialog" onClick={() => setState('asking')}>
-        {w.signOut}
+        {w.signOutLabel}
       </button>
       {state && (
-        <Dialog locale={locale} title={w.signOut} onClose={() => setState(undefined)}>
+        <Dialog locale={locale} title={w.signOutLabel} onClose={() => setState(undefined)}>
           <div class="fields">
             <WayBack {...{ locale, board }} />
             <button

@@ -46,7 +46,7 @@ export function LiveBoard({ teacher, address, onNavigate, ...course }: Props): J
     () => computed(() => board.rows.value.filter((row) => row.hand && !isAway(row, board.serverTime.value)).length),
     [board],
   );
-  const raised = hands.value > 0 && !isShutOut ? fill(w.handsUp, { n: hands.value }) : '';
+  const raised = hands.value > 0 && !isShutOut && !board.isReadOnly.value ? fill(w.handsUp, { n: hands.value }) : '';
   useEffect(() => {
     const { title } = document;
     if (raised) document.title = `${raised} · ${title}`;

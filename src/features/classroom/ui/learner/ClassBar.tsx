@@ -71,7 +71,7 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
           </button>
         )}
         <button type="button" class="btn s quiet leave" onClick={isRemembered ? leave : () => setLeaving(true)}>
-          {isRemembered ? w.leave : pw.signOut}
+          {isRemembered ? w.leave : pw.signOutLabel}
         </button>
       </div>
       <div class="notes" role="status">

@@ -4,9 +4,17 @@ import { copyText } from '../../../../ui/controls/clipboard.ts';
 import { QrCode } from '../../../../ui/controls/QrCode.tsx';
 import type { PeopleWords } from '../../words/index.ts';
 
+interface Props {
+  readonly w: PeopleWords;
+  readonly link: string;
+  /** Keeps what follows in sight. */
+  readonly foldsCode?: boolean;
+}
+
 /** A personal link as text and as a QR code, with a button that copies it. */
-export function CopyLink({ w, link }: { w: PeopleWords; link: string }): JSX.Element {
+export function CopyLink({ w, link, foldsCode }: Props): JSX.Element {
   const [isCopied, setCopied] = useState<boolean>();
+  const code = <QrCode text={link} label={w.qr} />;
   return (
     <div class="fields">
       <input
@@ -22,7 +30,14 @@ export function CopyLink({ w, link }: { w: PeopleWords; link: string }): JSX.Ele
         </button>
         <span role="status">{isCopied !== undefined && (isCopied ? w.copied : w.notCopied)}</span>
       </div>
-      <QrCode text={link} label={w.qr} />
+      {foldsCode ? (
+        <details>
+          <summary>{w.qr}</summary>
+          {code}
+        </details>
+      ) : (
+        code
+      )}
     </div>
   );
 }

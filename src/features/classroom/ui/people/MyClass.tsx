@@ -95,7 +95,7 @@ export function MyClass({ locale, member, onContinue }: Props): JSX.Element {
         )}
         <DeleteButton
           w={cw}
-          label={w.signOut}
+          label={w.signOutLabel}
           question={signOutWarning(w, member, copy)}
           confirmLabel={w.signOutNow}
           onConfirm={() => leave(signOut)}

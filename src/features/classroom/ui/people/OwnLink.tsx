@@ -9,7 +9,9 @@ import { CopyLink } from './CopyLink.tsx';
 /** A learner's personal link. Once they've had it, it's hidden until they ask, because others may see their screen. */
 export function OwnLink({ w, member }: { w: PeopleWords; member: Membership }): JSX.Element {
   const { root } = useInvitation(member.code);
-  const [isShown, setShown] = useState(member.isNew ?? false);
+  const [isShown, setShown] = useState(false);
+  const link = personalLink(root, document.documentElement.lang, member.token);
+  if (member.isNew) return <CopyLink {...{ w, link }} foldsCode />;
   return (
     <>
       <button type="button" class="btn" aria-expanded={isShown} onClick={() => setShown(!isShown)}>
@@ -18,7 +20,7 @@ export function OwnLink({ w, member }: { w: PeopleWords; member: Membership }): 
       {isShown && (
         <>
           <p>{w.linkIsSecret}</p>
-          <CopyLink w={w} link={personalLink(root, document.documentElement.lang, member.token)} />
+          <CopyLink {...{ w, link }} />
         </>
       )}
     </>

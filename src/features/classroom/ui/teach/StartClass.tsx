@@ -87,7 +87,7 @@ export function StartClass({ locale, server, items, lesson }: Props): JSX.Elemen
       }}
     >
       <label>
-        <span>{w.keep}</span>
+        <span>{w.runsUntil}</span>
         <select value={idleDays} onChange={(event) => setIdleDays(event.currentTarget.value)}>
           <option value="">{w.untilDate}</option>
           {idleChoices

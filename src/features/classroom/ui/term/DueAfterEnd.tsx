@@ -14,7 +14,7 @@ export function DueAfterEnd({ locale, due, endsAt = Infinity }: Props): JSX.Elem
   if (!due || due <= endsAt) return null;
   return (
     <p role="status" class="caution">
-      {fill(markWords[locale].dueAfterEnd, { due: dateText(due), date: dateText(endsAt) })}
+      {fill(markWords[locale].dueAfterLastDay, { due: dateText(due), date: dateText(endsAt) })}
     </p>
   );
 }

@@ -31,7 +31,7 @@ export function LastDayField({ locale, now, maxDays, value, onInput }: Props): J
           onInput={(event) => onInput(event.currentTarget.value)}
         />
       </label>
-      <small id={help}>{fill(w.lastDayHelp, { date: dateText(latest) })}</small>
+      <small id={help}>{fill(w.lastDayNote, { date: dateText(latest) })}</small>
     </div>
   );
 }

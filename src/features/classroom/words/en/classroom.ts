@@ -157,8 +157,8 @@ export const classroom = {
   send: 'Send',
   toAll: 'Message to everyone',
   end: 'End the class',
-  endSure: "Learners can't hand in anything more. All work and marks stay, and you can reopen the class.",
-  endNow: 'End now',
+  endQuestion: "Learners can't hand in anything more. All work and marks stay, and you can reopen the class.",
+  endConfirm: 'End now',
   endOrDelete: 'Ending and deleting',
   deleteClass: 'Delete the class',
   deleteClassSure:

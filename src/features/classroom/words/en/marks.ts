@@ -97,7 +97,8 @@ export const marks = {
   dueTime: 'Time',
   dueHelp: 'In your time zone ({zone}). Later work is accepted and marked late. Leave the date empty for no deadline.',
   duePassed: 'This time has already passed, so any new work will be late.',
-  dueAfterEnd: 'Work is due on {due}, but the class takes none after {date}. Choose a later last day under Settings.',
+  dueAfterLastDay:
+    'Work is due on {due}, but the class takes none after {date}. Choose a later last day under Settings.',
   assignNow: 'Assign',
   save: 'Save',
   withdraw: 'Withdraw',

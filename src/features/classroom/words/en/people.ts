@@ -22,7 +22,7 @@ export const people = {
   },
   personalLink: 'Personal link',
   keepLink:
-    "It's your way back to your work, on this computer or any other. Send it to yourself, or scan its code with your phone. If you lose it, your teacher can give you another.",
+    "It's your way back to your work on any device, so send it to yourself and to nobody else. If you lose it, your teacher can give you another.",
   linkIsSecret:
     "Anyone with this link can work as you, so don't share it. On a shared computer, paste it into the class code field, which keeps it out of the browser's history.",
   gotIt: 'Got it',
@@ -59,7 +59,7 @@ export const people = {
   whoseComputer: 'This browser keeps you signed in. Is it your own computer?',
   itIsMine: 'Yes, remember me',
   itIsShared: "No, it's shared",
-  signOut: 'Sign out',
+  signOutLabel: 'Sign out',
   signOutNow: 'Sign out now',
   backWithLink:
     "Your work is kept, and you'll need your personal link to get back to it. If you don't have the link yet, copy it under “My class” first.",

@@ -1,10 +1,10 @@
 /** How long a class is kept, and moving it to another server. */
 export const term = {
-  keep: 'The class runs',
+  runsUntil: 'The class runs',
   untilDate: 'Until a date',
   untilIdle: 'Until it has been idle for {n} {n|day|days}',
   lastDay: 'Last day',
-  lastDayHelp:
+  lastDayNote:
     'After this day, the class is read-only, and its work and marks stay. You can change it later. This server allows dates up to {date}.',
   password: 'Server password',
   heading: 'How long the class lasts',

@@ -95,7 +95,7 @@ export const marks: typeof en.marks = {
   dueTime: '마감 시각',
   dueHelp: '{zone} 시간 기준이에요. 마감 뒤에 낸 것도 받되 지각으로 표시해요. 마감을 두지 않으려면 날짜를 비우세요.',
   duePassed: '이미 지난 시각이라, 지금부터 내는 과제는 모두 지각으로 표시돼요.',
-  dueAfterEnd:
+  dueAfterLastDay:
     '마감일은 {due}인데, 클래스가 {date}에 끝나서 그 뒤에는 과제를 받을 수 없어요. 설정 탭에서 종료일을 늦추세요.',
   assignNow: '등록',
   save: '저장',

@@ -1,11 +1,11 @@
 import type * as en from '../en/term.ts';
 
 export const term: typeof en.term = {
-  keep: '클래스 운영 기간',
+  runsUntil: '클래스 운영 기간',
   untilDate: '정한 날짜까지',
   untilIdle: '활동 없이 {n}일이 지날 때까지',
   lastDay: '종료일',
-  lastDayHelp:
+  lastDayNote:
     '이 날이 지나면 클래스를 읽기만 할 수 있고, 실습 내용과 성적은 그대로 남아요. 날짜는 나중에 바꿀 수 있고, 이 서버에서는 {date}까지 고를 수 있어요.',
   password: '서버 비밀번호',
   heading: '운영 기간',

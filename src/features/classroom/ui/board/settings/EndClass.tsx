@@ -15,8 +15,8 @@ export function EndClass({ locale, board, openTab }: TabProps): JSX.Element {
         <DeleteButton
           w={w}
           label={w.end}
-          question={w.endSure}
-          confirmLabel={w.endNow}
+          question={w.endQuestion}
+          confirmLabel={w.endConfirm}
           onConfirm={() => void board.endClass()}
         />
       )}
