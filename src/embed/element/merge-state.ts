@@ -1,4 +1,4 @@
-import { isByLearner, startsWith, stepsIn } from '../../client/script.ts';
+import { isByLearner, sameInput, stepsIn } from '../../client/script.ts';
 import { hashedKey } from '../../client/storage/hashed-key.ts';
 import { earlierKey, parseEarlierKey, type SavedLab } from '../../client/storage/saved-lab.ts';
 import { earlierKeys, shelfOf, writeWork, type WorkKind } from '../../client/storage/write-rule.ts';
@@ -9,18 +9,26 @@ import { readState, withoutLab, writeState, type LabState } from '../../ui/embed
 
 const name = 'lab';
 
-/** A lab up to the reader's last input. Merely opening one adds lines, and lets time pass. */
-const workIn = ({ header, lines }: SavedLab) => ({
-  header,
-  lines: lines.slice(0, lines.findLastIndex(isByLearner) + 1),
-});
+/** The reader's inputs. Merely opening a lab adds others, and an input only gets its time once the emulator has it. */
+const workIn = (lab: SavedLab | undefined) => lab?.lines.filter(isByLearner).map(({ input }) => input) ?? [];
 
-const hasWork = (lab: SavedLab | undefined): lab is SavedLab => lab?.lines.some(isByLearner) ?? false;
+const hasWork = (lab: SavedLab | undefined): lab is SavedLab => workIn(lab).length > 0;
 
 const kind: WorkKind<SavedLab> = {
-  contains: (lab, other) => !hasWork(other) || startsWith(lab, workIn(other)),
-  fingerprint: (lab) => hashedKey('', [JSON.stringify(workIn(lab).lines)]),
+  contains: (lab, other) => {
+    const [work, part] = [workIn(lab), workIn(other)];
+    const isPrefix = part.length <= work.length && part.every((input, i) => sameInput(input, work[i]!));
+    return (
+      part.length === 0 ||
+      (isPrefix && firstStepOf(lab) === firstStepOf(other) && lab.header.seed === other.header.seed)
+    );
+  },
+  fingerprint: (lab) => hashedKey('', [JSON.stringify([firstStepOf(lab), workIn(lab)])]),
 };
+
+/** The step at which the reader's work began. */
+const firstStepOf = ({ lines }: SavedLab): string | undefined =>
+  stepsIn(lines.slice(0, lines.findIndex(isByLearner))).at(-1);
 
 const fingerprintOf = (lab: SavedLab | undefined): string => (hasWork(lab) ? kind.fingerprint(lab) : '');
 
@@ -32,10 +40,12 @@ async function mergeLabs(own: LabState, seen: LabState, stored: LabState, writes
   if (stored.lab) labs.set(name, stored.lab);
   const shelf = shelfOf(labs);
   const [ownEarlier, seenEarlier] = [own.earlier.map(fingerprintOf), seen.earlier.map(fingerprintOf)];
-  // The reader has deleted or reopened these.
   for (const key of await earlierKeys(shelf, name)) {
-    const fingerprint = fingerprintOf(labs.get(key));
-    if (seenEarlier.includes(fingerprint) && !ownEarlier.includes(fingerprint)) labs.delete(key);
+    const lab = labs.get(key)!;
+    const fingerprint = fingerprintOf(lab);
+    // The reader has deleted or reopened it, or another tab has set aside a part of this tab's lab.
+    const isPart = writesLab && own.lab !== undefined && kind.contains(own.lab, lab);
+    if ((seenEarlier.includes(fingerprint) || isPart) && !ownEarlier.includes(fingerprint)) labs.delete(key);
   }
   const replaces = seen.lab && { key: name, saved: undefined, fingerprint: kind.fingerprint(seen.lab) };
   if (own.lab && writesLab) await writeWork(shelf, kind, { name, as: 'current', work: own.lab, replaces });
@@ -79,6 +89,12 @@ export async function mergeState(ownText: string, seenText: string, storedText: 
 
 /** Identifies the work in a state's lab; empty if there is none. */
 export const workOf = (text: string): string => fingerprintOf(readState(text).lab);
+
+/** Whether a stored state has the work of a tab's lab, in any place. */
+export function hasLabOf(storedText: string, ownText: string): boolean {
+  const [{ lab, earlier }, { lab: own }] = [readState(storedText), readState(ownText)];
+  return !hasWork(own) || [...earlier, ...(lab ? [lab] : [])].some((each) => kind.contains(each, own));
+}
 
 /** A state that opens the earlier lab with this work, if another tab has set it aside. */
 export function withOwnLab(text: string, work: string): string {

@@ -1,5 +1,5 @@
 import type { SwarmLabElement } from '../page/element.ts';
-import { mergeState, withOwnLab, workOf } from './merge-state.ts';
+import { hasLabOf, mergeState, withOwnLab, workOf } from './merge-state.ts';
 
 /* The entry of remember.js, which stores the state of a lab with `remember` in its page's `localStorage`. */
 
@@ -35,11 +35,9 @@ export default function remember(element: SwarmLabElement, signal: AbortSignal):
     void ask({ type: 'restore', state }).then((isTaken) => isTaken && (seen = state));
   };
   restore();
-  // A lab that hasn't started continues from another tab's work.
-  addEventListener('storage', (event) => event.key === key && !hasStarted && restore(), { signal });
-  const store = async (state: string): Promise<void> => {
+  const store = async (state: string, base = seen): Promise<void> => {
     hasStarted = true;
-    localStorage.setItem(key, await mergeState(state, seen, read(key)));
+    localStorage.setItem(key, await mergeState(state, base, read(key)));
     seen = state;
     sessionStorage.setItem(key, workOf(state));
   };
@@ -47,6 +45,14 @@ export default function remember(element: SwarmLabElement, signal: AbortSignal):
     void ask({ type: 'unsaved' });
     element.dispatchEvent(new CustomEvent('error', { detail: { message: String(error) } }));
   };
+  const follow = (event: StorageEvent): void => {
+    if (event.key !== key || event.newValue === null) return;
+    // A lab that hasn't started continues from another tab's work.
+    if (!hasStarted) restore();
+    // `localStorage` has no transactions, so the other tab may have written without seeing this one's last state.
+    else if (!hasLabOf(read(key), seen)) store(seen, '').catch(report);
+  };
+  addEventListener('storage', follow, { signal });
   element.addEventListener(
     'state',
     (event) => void store((event as CustomEvent<{ state: string }>).detail.state).catch(report),

@@ -114,12 +114,13 @@ test(
     await second.type('echo 둘');
     await expect.poll(() => stored(page), labTime).toMatch(/둘.*\\r.*"earlier".*녕/);
 
+    await other.close();
     await page.reload();
     const again = await started(page);
     await again.type('clear; cat note');
     await again.expectRow(/^안녕$/);
     await again.frame.getByRole('button', { name: commonWords.en.labMenu }).click();
-    await expect(again.frame.getByRole('group', { name: timelineWords.en.earlier })).toContainText('echo 둘');
+    await expect(again.frame.getByRole('group', { name: timelineWords.en.earlier })).toContainText('1 command');
     await again.frame.getByRole('button', { name: timelineWords.en.deleteLabs }).click();
     await again.frame.getByRole('dialog').getByRole('checkbox').check();
     await again.frame.getByRole('button', { name: 'Delete 1 lab' }).click();

@@ -223,3 +223,24 @@ test(
     expect(await violations(page)).toEqual([]);
   },
 );
+
+test('a lab that is renamed in another tab stays one lab', { tag: '@full' }, async ({ page, context }) => {
+  await page.goto(emptyLab);
+  const manager = new HostTerminal(page, 'swarm-manager');
+  await manager.enter();
+  await manager.run('echo one > note');
+  const saved = '.saved-labs li';
+  await expect(page.locator(saved)).toHaveCount(1);
+  const other = await context.newPage();
+  await other.goto('/en/lab/');
+  await other.locator(saved).getByRole('button', { name: w.rename }).click();
+  await other.locator(saved).getByRole('textbox').fill('Mine');
+  await other.keyboard.press('Enter');
+  await expect(page).toHaveURL(/\?lab=Mine$/);
+  await page.bringToFront();
+  await manager.run('echo two >> note');
+  await page.reload();
+  await manager.enter();
+  expect(await manager.output('cat note | xargs')).toBe('one two');
+  await expect(page.locator(saved)).toHaveCount(1);
+});

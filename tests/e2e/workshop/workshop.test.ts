@@ -91,3 +91,23 @@ test('a lesson is edited beside its preview, checked and exported', { tag: '@ful
   const files = unzipSync(readFileSync(await (await saving).path()));
   expect(strFromU8(files['scale-the-shop-course/scale-the-shop/en.mdx']!)).toContain('Start three copies');
 });
+
+test('two tabs write one exercise, and starting again keeps it', { tag: '@full' }, async ({ page, context }) => {
+  const other = await context.newPage();
+  for (const tab of [page, other]) await tab.goto('/en/workshop/#exercise');
+  await page.getByRole('button', { name: w.addStep }).click();
+  await expect(other.getByRole('textbox', { name: w.json })).toHaveValue(new RegExp(w.example.newStep));
+  await other.getByRole('textbox', { name: w.title, exact: true }).first().fill('Mine');
+  await page.reload();
+  const json = page.getByRole('textbox', { name: w.json });
+  const both = new RegExp(`Mine.*${w.example.newStep}`, 's');
+  await expect(json).toHaveValue(both);
+
+  page.on('dialog', (dialog) => void dialog.accept());
+  await page.getByRole('button', { name: w.startAgain }).click();
+  await expect(json).not.toHaveValue(both);
+  await page.getByText('Earlier drafts (1)').click();
+  expect(await violations(page, { within: '.workshop' })).toEqual([]);
+  await page.getByRole('button', { name: `${w.earlier.open}: Mine` }).click();
+  await expect(json).toHaveValue(both);
+});

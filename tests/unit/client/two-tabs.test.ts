@@ -6,7 +6,7 @@ import { MemoryBackend } from '../../../src/client/storage/memory.ts';
 import type { SavedLab } from '../../../src/client/storage/saved-lab.ts';
 import { StoredDraft } from '../../../src/client/storage/stored-draft.ts';
 import { exportWork, importWork } from '../../../src/client/storage/work-file.ts';
-import { mergeState, withOwnLab, workOf } from '../../../src/embed/element/merge-state.ts';
+import { hasLabOf, mergeState, withOwnLab, workOf } from '../../../src/embed/element/merge-state.ts';
 import { headerOf, topologyOf } from '../../../src/lab/index.ts';
 import { readState, withoutLab, writeState, type LabState } from '../../../src/ui/embedded/lab-state.ts';
 
@@ -179,4 +179,14 @@ test('an embedded lab that is reloaded goes on with its own cluster, and lists t
   await second.work('second');
   const { lab, earlier } = readState(withOwnLab(await browser.contents(), own));
   expect([lab, ...earlier]).toMatchObject([withWork(newLab, 'first'), withWork(newLab, 'second')]);
+});
+
+test('two tabs that store an embedded lab in the same instant notice it, and leave no half-typed copy', async () => {
+  const stateOf = (lab: SavedLab): string => writeState({ lab, earlier: [], solved: [], files: {} });
+  const half = withWork(newLab, 'l');
+  const [typing, typed, other] = [stateOf(half), stateOf(withWork(half, 's')), stateOf(withWork(newLab, 'other'))];
+  const overwritten = await mergeState(other, '', typing);
+  expect(hasLabOf(overwritten, typed)).toBe(false);
+  const { lab, earlier } = readState(await mergeState(typed, '', overwritten));
+  expect([lab, ...earlier]).toMatchObject([withWork(half, 's'), withWork(newLab, 'other')]);
 });
