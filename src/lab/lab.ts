@@ -30,7 +30,12 @@ export interface LabOptions {
   publishes?: boolean | 'containers';
   /** Records the emulator's decisions: see src/lab/why. */
   recorder?: Recorder | undefined;
+  /** The most tasks of a swarm. By default it's `pageTasks`, so that every replay of a page's script gives the same result. */
+  maxTasks?: number;
 }
+
+/** The most tasks that a page can draw while it stays usable. */
+const pageTasks = 1000;
 
 /** The code that only imported swarms and those with latency need at their start. */
 export const initialState = () => import('./script/initial-state.ts');
@@ -54,7 +59,7 @@ export class Lab {
   readonly terminals: Terminals;
   readonly commands = new Commands();
   readonly output = new Signal<FromLab>();
-  readonly printed = new PrintedText(this.output, () => this.now);
+  readonly printed: PrintedText;
   /** The simulated users, once an input has started them. */
   traffic: Traffic | undefined;
   visitors: Visitors | undefined;
@@ -73,13 +78,15 @@ export class Lab {
     this.header = header;
     this.#options = options;
     this.#publishes = options.publishes ?? true;
-    this.cluster = createCluster(header, options.images, options.cached ?? 'all', options.hub, options.recorder);
+    const { images, cached = 'all', hub, recorder, maxTasks = pageTasks } = options;
+    this.cluster = createCluster(header, images, cached, hub, recorder, maxTasks);
     applyOlderRules(this.cluster, header);
     this.terminals = new Terminals((terminal, data) => {
       this.output.emit({ type: 'terminal.output', terminal, data });
     });
     this.cluster.powerChanged.subscribe((host) => this.terminals.power(host, host.powered));
     reportCommands(this.cluster, this.terminals, this.output);
+    this.printed = new PrintedText(this.cluster, this.output, header);
     this.#observer = new Observer(this.cluster, header, {
       terminals: () => this.terminals.view(),
       traffic: () => this.traffic?.view,
@@ -119,7 +126,7 @@ export class Lab {
    */
   digest(): string {
     const known = (key: string, value: unknown) =>
-      /^(otherSwarms|hostPorts|abandonedRequests|createdWith|advertisedAddress|ignoresInput|sentBy|storefront)$/.test(
+      /^(otherSwarms|hostPorts|abandonedRequests|createdWith|advertisedAddress|ignoresInput|sentBy|storefront|fingerprint|firingAlerts)$/.test(
         key,
       )
         ? undefined

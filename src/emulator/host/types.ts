@@ -199,6 +199,10 @@ export interface Process {
   sleep: (span: Micros) => Co<void>;
   /** Adds computing time; waits once it adds up to a millisecond, so that an endless loop advances the clock. */
   charge: (span: Micros) => Co<void>;
+  /** Adds computing time, which the next `charge` waits for. */
+  owe: (span: Micros) => void;
+  /** Called by an interactive shell for each command line, whose processes are limited together. */
+  beginCommand: () => void;
   /**
    * Runs a second coroutine of this process, for example to read keys while the first one writes. It ends with the process, or
    * by the function that is returned. Its uncaught errors only end itself.
@@ -413,6 +417,8 @@ export interface Host {
   readonly sockets: Map<string, HttpHandler>;
   /** Tells whoever watches the machine what runs at a prompt. It takes no time and has no effect on the machine. */
   readonly reportCommand: (report: ShellReport) => void;
+  /** The same for what a process writes to its standard output or standard error. */
+  readonly reportOutput: (process: Process, text: string) => void;
   /** What was deployed from it, by the stack's name. Only watchers read it. */
   readonly deployments: Map<string, Deployment>;
   /** Creates the namespaces of a container. */

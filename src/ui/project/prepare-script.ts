@@ -20,24 +20,18 @@ function formSwarm(nodes: readonly NodeView[], { name, address }: View['hosts'][
   ];
 }
 
-/** The next project's hosts may begin as one swarm, with other roles than the learner has given them. */
-function undoDefaults({ hosts }: View, swarm: SwarmView): string[] {
-  const nodes = Object.values(swarm.nodes);
-  return Object.keys(hosts).flatMap((host) => {
-    const name = shellWord(host);
-    const roles = nodes.filter(({ hostname }) => hostname === host).map(({ role }) => role);
-    if (roles.includes('manager')) return [];
-    const demote = `if docker node ls -f role=manager --format '{{.Hostname}}' | grep -qx ${name}; then docker node demote ${name}; sleep 10; fi`;
-    const remove = `if docker node inspect ${name} >/dev/null 2>&1; then ssh ${name} docker swarm leave --force; docker node rm -f ${name}; fi`;
-    return [...(host.includes('manager') ? [demote] : []), ...(roles.length === 0 ? [remove] : [])];
-  });
-}
-
 function nodeSettings({ hostname, labels, availability, role }: NodeView): string[] {
   const options = Object.entries(labels).map(([key, value]) => `--label-add ${shellWord(`${key}=${value}`)}`);
-  if (role === 'manager') options.push('--role manager');
+  options.push(`--role ${role}`);
   if (availability !== 'active') options.push(`--availability ${availability}`);
-  return options.length > 0 ? [`docker node update ${options.join(' ')} ${shellWord(hostname)}`] : [];
+  return [`docker node update ${options.join(' ')} ${shellWord(hostname)}`];
+}
+
+/** The next project may begin with these hosts in its swarm, where they must get neither a vote nor a task. */
+function leftOut({ hosts }: View, { nodes }: SwarmView): string[] {
+  return Object.keys(hosts)
+    .filter((host) => !Object.values(nodes).some(({ hostname }) => hostname === host))
+    .map((host) => `docker node update --role worker --availability drain ${shellWord(host)} 2>/dev/null || true`);
 }
 
 function createNetwork({ name, driver, attachable, internal, createdWith }: SwarmNetworkView): string[] {
@@ -92,8 +86,7 @@ export function prepareScript(view: View, swarm: SwarmView, scripts: readonly st
       "# Swarmbox writes this file anew for each project and download, so don't edit it in the lab.",
     ],
     formSwarm(nodes, Object.values(view.hosts)[0]!),
-    nodes.flatMap(nodeSettings),
-    undoDefaults(view, swarm),
+    [...nodes.flatMap(nodeSettings), ...leftOut(view, swarm)],
     objects(swarm),
     bindSources(swarm),
     scripts.map((path) => `chmod +x ${shellWord(path)}`),

@@ -54,7 +54,7 @@ test("a teacher maps a roster's columns, extends a deadline and changes a mark",
   await button(page, 'Ann').click();
   await page.getByRole('button', { name: marks.extend }).click();
   await page.getByLabel(marks.dueDate).fill('2999-01-01');
-  const afterEnd = page.getByText(/^Work is due on .*2999, but the class is deleted/);
+  const afterEnd = page.getByText(/^Work is due on .*2999, but the class takes none/);
   await expect(afterEnd).toBeVisible();
   await button(page, marks.save).click();
   await expect(cell).toHaveText(marks.extended);
@@ -70,7 +70,9 @@ test("a teacher maps a roster's columns, extends a deadline and changes a mark",
   await expect(afterEnd).toBeVisible();
   await button(page, marks.export).click();
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, marks.csv.canvas).click()]);
-  expect(readFileSync(await file.path(), 'utf8')).toContain('Ann,,007,,,1.5');
+  expect(readFileSync(await file.path(), 'utf8')).toContain(
+    `Ann,,007,,,${Number((150 / (await readLesson('jobs')).steps.length).toFixed(4))}%`,
+  );
 
   const learner = await browser.newPage();
   await learner.goto(await firstLink());

@@ -44,7 +44,7 @@ it("runs several pages on one swarm, and reports a failure to GitHub with the pa
 it('asks for the files beside a page, and copies them to the first host', () => {
   writeFileSync(join(folder, 'setup.sh'), '#!/bin/sh\r\ndocker network create net\r\n');
   writeFileSync(join(folder, 'script.md'), fenced('./setup.sh\ndocker network rm net'));
-  expect(swarmboxTest('script.md').stdout).toMatch(/add "--files \."[^]*OK: 2 not tested/);
+  expect(swarmboxTest('script.md').stdout).toMatch(/add "--files \."[^]*nothing was tested: 2 not tested/);
   expect(swarmboxTest('script.md', '--files', '.').stdout).toBe('OK: 2 passed.\n');
   expect(swarmboxTest('script.md', '--files', '.', '--exclude', './setup.sh').status).toBe(1);
 });
@@ -94,8 +94,14 @@ it.each([
   [['--files', 'one.md', 'one.md'], '--files needs a folder'],
   [['none.md'], "none.md: This file doesn't exist."],
   [['.'], 'This is a folder.'],
-  [['korean.md'], 'korean.md: This file is saved in EUC-KR.'],
+  [['korean.md'], "korean.md: This doesn't look like a text file. Save it as UTF-8 and try again."],
   [['--hosts', 'a b!', 'one.md'], 'hosts: write NAME or NAME=ADDRESS'],
 ])('refuses %j', (args, message) => {
   expect(swarmboxTest(...args)).toMatchObject({ status: 2, stdout: '', stderr: expect.stringContaining(message) });
+});
+
+it('fails if nothing was tested, but not for one page without commands among others', () => {
+  writeFileSync(join(folder, 'prose.md'), 'Nothing to run.\n');
+  expect(swarmboxTest('prose.md')).toMatchObject({ status: 1, stdout: 'Failed: no commands were found.\n' });
+  expect(swarmboxTest('prose.md', 'one.md').status).toBe(0);
 });

@@ -93,6 +93,7 @@ export const classroom = {
   tabs: { live: 'Live', plan: 'Plan', exam: 'Exam', marks: 'Marks', people: 'People', settings: 'Settings' },
   invite: 'Invite learners',
   locked: 'locked',
+  handsUp: '{n} {n|hand|hands} up',
   endsOn: 'Ends {date}',
   deletedOn: 'Will be deleted {date}',
   summary: {
@@ -231,13 +232,14 @@ export const classroom = {
     'This file cannot be checked because it replays differently here. Another version of Swarmbox may have made it.',
   fileTooLarge: '{name} is too large: a hand-in file can be up to 5 MB.',
   sameWork: 'Identical to the work of {names}',
+  fileSaved: 'File saved {date}',
   mistyped: '{code} has a typo.',
   clear: 'Clear the board',
   clearSure: "This deletes every result on the board, and can't be undone.",
   codeOnly: "Codes can't be verified",
   unreadable:
     "{name} isn't a hand-in file for this course. Ask for the one from “Hand in to a teacher”, or from a shift's result.",
-  otherEncoding: '{name} is saved in {encoding}. Ask the learner for the original, unedited file.',
+  notText: "{name} isn't a text file in UTF-8. Ask the learner for the original, unedited file.",
   csv: 'Save as CSV',
   solvedCount: 'Steps done',
   reportedCount: 'Steps reported by a code',
