@@ -62,9 +62,6 @@ test('after one visit, the whole course works without the server', async ({ page
   // Korean was never opened, so it isn't stored.
   await page.goto(`${site}ko/nodes?slides`);
   await expect(page).toHaveURL(`${site}en/nodes/?slides`);
-  await page.goto(`${site}en/glossary/`);
-  await page.getByRole('link', { name: en.toOtherLabel }).click();
-  await expect(page.getByText(w.noLanguage)).toBeVisible();
   expect((await page.goto(`${site}en/no/such/page/`))?.status()).toBe(404);
   await expect(page.getByRole('link', { name: 'Go to the home page' })).toBeVisible();
   await page.goto(site);
@@ -83,6 +80,10 @@ test('after one visit, the whole course works without the server', async ({ page
     manifest.icons ?? [],
   );
   expect(widths).toEqual([192, 512, 512]);
+
+  await page.goto(`${site}en/glossary/`);
+  await page.getByRole('link', { name: en.toOtherLabel }).click();
+  await expect(page.getByText(w.noLanguage)).toBeVisible();
 });
 
 test('another language and the rehearsal are added on first use', { tag: '@full' }, async ({ page, server }) => {
