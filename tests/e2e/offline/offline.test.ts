@@ -80,6 +80,10 @@ test('after one visit, the whole course works without the server', async ({ page
     manifest.icons ?? [],
   );
   expect(widths).toEqual([192, 512, 512]);
+
+  await page.goto(`${site}en/glossary/`);
+  await page.getByRole('link', { name: en.toOtherLabel }).click();
+  await expect(page.getByText(w.noLanguage)).toBeVisible();
 });
 
 test('another language and the rehearsal are added on first use', { tag: '@full' }, async ({ page, server }) => {
