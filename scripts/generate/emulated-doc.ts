@@ -55,7 +55,7 @@ function section({ name, rows }: Family): string[] {
   const working = rows.filter((row) => row.emulated);
   const limited = working.filter(({ idle, refused }) => idle.length + refused.length > 0);
   const table = [
-    '| Command | Accepted without effect | Refused flags |',
+    '| Command | Accepted with a warning | Refused flags |',
     '| --- | --- | --- |',
     ...limited.map((row) => `| ${short(row)} | ${code(row.idle)} | ${code(row.refused)} |`),
     '',
@@ -92,7 +92,9 @@ export async function emulatedDoc(): Promise<string> {
     '',
     'This page lists the `docker` commands, flags and Linux programs that work in a lab. The site has a searchable list of every flag at `/en/emulated/`.',
     '',
-    `${working.length} of ${rows.length} commands are emulated, and the others are refused with a one-line message. Of their ${flags} flags, ${flags - idle - refused} are emulated, ${idle} are accepted without effect, and ${refused} are refused.`,
+    `${working.length} of ${rows.length} commands are emulated, and the others are refused with a one-line message. Of their ${flags} flags, ${flags - idle - refused} are emulated, ${idle} are accepted with a one-line warning that they have no effect or aren't enforced, and ${refused} are refused.`,
+    '',
+    "A flag needs no warning if it can't make a difference in a lab, such as `--isolation`, or if its value asks for what happens anyway, such as `--platform linux/amd64`.",
     '',
     PROGRAMS,
     ...all.flatMap(section),

@@ -20,7 +20,7 @@ export async function families(): Promise<Family[]> {
       also: also.map(([short]) => `docker ${short}`),
       about: spec.about,
       flags: named(flags.filter(({ note }) => note === '')),
-      idle: named(flags.filter(({ effect }) => effect === 'none')),
+      idle: named(flags.filter(({ effect }) => effect === 'none' || effect === 'unenforced')),
       refused: named(flags.filter(({ effect }) => effect === 'refused')),
       emulated,
     });

@@ -12,6 +12,17 @@ export interface KnownDifference {
 /** Every recorded step that need not match. After a change, run `node tests/conformance/run.ts --update`. */
 export const knownDifferences: readonly KnownDifference[] = [
   {
+    cause: 'timing',
+    steps: { '245': [11] },
+    reason:
+      '`docker exec … kill 1` was itself killed, because its container ended first. In Swarmbox, `kill` exits before that.',
+  },
+  {
+    cause: 'timing',
+    steps: { '245': [26], '246': [3] },
+    reason: 'Tasks took a few seconds longer to start on the recording machine.',
+  },
+  {
     cause: 'not emulated',
     steps: { '41': [4, 20, 22, 23, 49, 50] },
     reason: 'Nodes cannot advertise generic resources such as GPUs. `docker info` says so.',
@@ -289,9 +300,8 @@ export const knownDifferences: readonly KnownDifference[] = [
   },
   {
     cause: 'not emulated',
-    steps: { '164': [17, 20, 21] },
-    reason:
-      'When the ingress network is replaced, its sandbox leaves `docker_gwbridge`, and the new network gets a new VXLAN ID. A worker without tasks still lacked it eight seconds later. Swarmbox keeps the sandbox, may reuse the ID, and updates every node at once.',
+    steps: { '164': [17] },
+    reason: 'When the ingress network is replaced, its sandbox leaves `docker_gwbridge`. Swarmbox keeps it there.',
   },
   {
     cause: 'installation',

@@ -161,6 +161,7 @@ function* runCommand(
   if (missing.length > 0) throw new Failure(missing.join('\n'));
   const command = group.commands[name];
   if (!command) throw notEmulated(path);
+  if (flags.warnings.size > 0) yield* self.printError([...flags.warnings].join(''));
   return (yield* command({ self, api, path, args, flags, docker })) ?? 0;
 }
 

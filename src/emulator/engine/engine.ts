@@ -58,6 +58,7 @@ export function createEngine({ host, registry, cached }: EngineOptions): Engine 
     chance,
     plug: host.plug,
     log,
+    follows: (rule) => host.olderRules?.has(rule) === true,
     executor: createExecutor(
       () => daemon,
       () => store.follow(),

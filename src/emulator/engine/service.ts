@@ -86,6 +86,9 @@ export class DockerService implements Service {
       return 1;
     }
     for (const [name, mode] of Object.entries(folders)) files.mkdir(`/var/lib/docker/${name}`, { parents: true, mode });
+    // The volume store's own files (recording 246). They have no content here.
+    for (const name of ['backingFsBlockDev', 'metadata.db'])
+      files.writeFile(`/var/lib/docker/volumes/${name}`, '', { mode: 0o600 });
     const { isContainerd } = daemon.images;
     for (const path of [...Object.keys(daemon.images.folders), ...(isContainerd ? ['/var/lib/docker/rootfs'] : [])])
       files.mkdir(path, { parents: true, mode: 0o710 });

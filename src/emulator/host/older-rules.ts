@@ -9,6 +9,10 @@ export const olderRules = {
   'containers are lenient': 7,
   /** Databases and web servers don't check who may log in, or read a file. */
   'servers are lenient': 7,
+  /** So an update of a service stranded its pending tasks at once. */
+  'every commit starts a scheduling round': 8,
+  'a new ingress network reaches every node': 8,
+  "a task's container can be connected to any attachable network": 8,
 } as const;
 
 export type OlderRule = keyof typeof olderRules;

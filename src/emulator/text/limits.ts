@@ -16,3 +16,15 @@ const phrases = {
 
 /** Whether an emulated program reports a kind of limit in a text. */
 export const reportsLimit = (text: string, kind: keyof typeof phrases): boolean => phrases[kind].test(text);
+
+const shortfalls = {
+  none: 'is not emulated by Swarmbox and has no effect',
+  unenforced: "is shown in the container, but Swarmbox doesn't enforce it",
+} as const;
+
+/** The line that `docker` prints for a flag that does less than the real one. */
+export const flagWarning = (name: string, effect: keyof typeof shortfalls): string =>
+  `WARNING: --${name} ${shortfalls[effect]}\n`;
+
+/** A command's output as the real `docker` would print it. */
+export const withoutFlagWarnings = (text: string): string => text.replace(/^WARNING: --\S+ .*Swarmbox.*\r?\n/gm, '');

@@ -1,1 +1,1 @@
-export { reportsLimit } from '../../emulator/text/limits.ts';
+export { reportsLimit, withoutFlagWarnings } from '../../emulator/text/limits.ts';

@@ -40,7 +40,8 @@ export const group: Group = {
     unpause,
     up,
     *version({ self, flags }) {
-      yield* self.print(flags.is('short') ? `${version}\n` : `Docker Compose version v${version}\n`);
+      const full = flags.text('format') === 'json' ? `{"version":"v${version}"}` : `Docker Compose version v${version}`;
+      yield* self.print(`${flags.is('short') ? version : full}\n`);
     },
   },
 };

@@ -28,12 +28,21 @@ const listing: Listing = {
   show: ['Name', 'Image', 'Command', 'Service', 'RunningFor', 'Status', 'Ports'],
 };
 
+/** The state that `--filter` asks for, if any. */
+function statusIn(filter: string): string[] {
+  if (filter === '') return [];
+  const [key, value] = filter.split(/=(.*)/);
+  if (value === undefined) throw new Failure('arguments to --filter should be in form KEY=VAL');
+  if (key !== 'status') throw new Failure(`unknown filter ${key}`);
+  return [value];
+}
+
 /** `docker compose ps`. */
 export const ps: Command = function* (call) {
   const { self, flags, args } = call;
   const project = yield* projectOf(call);
   const names = args.length > 0 ? selected(project, args).map(({ name }) => name) : undefined;
-  const states = flags.all('status');
+  const states = [...flags.all('status'), ...statusIn(flags.text('filter'))];
   const containers = (yield* containersOf(call, project.name, flags.is('all') || states.length > 0)).filter(
     (each) => (names?.includes(serviceName(each)) ?? true) && (states.length === 0 || states.includes(each.State)),
   );

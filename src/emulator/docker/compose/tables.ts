@@ -1,3 +1,6 @@
+import { TypedRegExp } from '../../text/regex.ts';
+import { Failure } from '../failure.ts';
+import { filtersOf } from '../flags/filters.ts';
 import { columns } from '../format/columns.ts';
 import { compactJson } from '../format/json.ts';
 import { shortId } from '../format/text.ts';
@@ -20,9 +23,21 @@ function* print(
   yield* self.print(isJson ? `${compactJson(rows)}\n` : columns([headers, ...lines], 20));
 }
 
+/** Whether a name matches a regular expression. An invalid one matches nothing, as in the engine's filters. */
+function matches(name: string, pattern: string): boolean {
+  try {
+    return new TypedRegExp(pattern).test(name);
+  } catch (error) {
+    if (error instanceof SyntaxError) return false;
+    throw error;
+  }
+}
+
 /** `docker compose ls`: the projects of this engine. */
 export const ls: Command = function* (call) {
   const { self, api, flags } = call;
+  const { name: names = [], ...others } = filtersOf(flags);
+  for (const key of Object.keys(others)) throw new Failure(`invalid filter '${key}'`);
   const filters = { label: [label('project'), label('config-hash')] };
   const found = yield* api.get<Listed[]>('/containers/json', { all: flags.is('all'), filters });
   const projects = new Map<string, Listed[]>();
@@ -31,6 +46,7 @@ export const ls: Command = function* (call) {
     projects.set(name, [...(projects.get(name) ?? []), each]);
   }
   const rows = [...projects]
+    .filter(([name]) => names.length === 0 || names.some((pattern) => matches(name, pattern)))
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([Name, containers]) => {
       const states = [...new Set(containers.map(({ State }) => State))].sort();

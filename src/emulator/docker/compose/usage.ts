@@ -11,7 +11,7 @@ const common: FlagTable = {
   '--progress string': '',
 };
 /** The same, for commands on which `--progress` has no effect. */
-const withoutProgress: FlagTable = { ...common, '--progress string': withoutEffect('') };
+const withoutProgress: FlagTable = { ...common, '--progress string': withoutEffect('', /^(auto)?$/) };
 const timeout = 'Specify a shutdown timeout in seconds';
 
 /** `docker compose`: the commands of Compose 2.36.2. */
@@ -29,7 +29,7 @@ export const composeSpecs: Specs = {
     flags: {
       '--build-arg stringArray': 'Set build-time variables for services',
       '--builder string': withoutEffect('Set builder to use'),
-      '-m, --memory bytes': withoutEffect('Set memory limit for the build container. Not supported by BuildKit.'),
+      '-m, --memory bytes': 'Set memory limit for the build container. Not supported by BuildKit.',
       '--no-cache': 'Do not use cache when building the image',
       '--print': withoutEffect('Print equivalent bake file'),
       '--pull': 'Always attempt to pull a newer version of the image',
@@ -93,7 +93,7 @@ export const composeSpecs: Specs = {
       '--remove-orphans': 'Remove containers for services not defined in the Compose file',
       '--scale stringArray':
         'Scale SERVICE to NUM instances. Overrides the `scale` setting in the Compose file if present.',
-      '-y, --yes': withoutEffect('Assume "yes" as answer to all prompts and run non-interactively'),
+      '-y, --yes': 'Assume "yes" as answer to all prompts and run non-interactively',
       ...common,
     },
   },
@@ -182,7 +182,7 @@ export const composeSpecs: Specs = {
     args: [0],
     flags: {
       '-a, --all': 'Show all stopped Compose projects',
-      '--filter filter': withoutEffect('Filter output based on conditions provided'),
+      '--filter filter': 'Filter output based on conditions provided',
       '--format string': 'Format the output. Values: [table | json] (default "table")',
       '-q, --quiet': 'Only display project names',
       ...withoutProgress,
@@ -206,10 +206,10 @@ export const composeSpecs: Specs = {
     args: [0],
     flags: {
       '-a, --all': 'Show all stopped containers (including those created by the run command)',
-      '--filter string': withoutEffect('Filter services by a property (supported filters: status)'),
+      '--filter string': 'Filter services by a property (supported filters: status)',
       '--format string': 'Format output using a custom template',
       '--no-trunc': "Don't truncate output",
-      '--orphans': withoutEffect('Include orphaned services (not declared by project) (default true)'),
+      '--orphans': withoutEffect('Include orphaned services (not declared by project) (default true)', /^true$/),
       '-q, --quiet': 'Only display IDs',
       '--services': 'Display services',
       '--status stringArray':
@@ -353,7 +353,7 @@ export const composeSpecs: Specs = {
       '-t, --timeout int':
         'Use this timeout in seconds for container shutdown when attached or when containers are already running',
       '--wait': 'Wait for services to be running|healthy. Implies detached mode.',
-      '-y, --yes': withoutEffect('Assume "yes" as answer to all prompts and run non-interactively'),
+      '-y, --yes': 'Assume "yes" as answer to all prompts and run non-interactively',
       ...common,
     },
   },
@@ -362,7 +362,7 @@ export const composeSpecs: Specs = {
     use: '[OPTIONS]',
     args: [0, 0],
     flags: {
-      '-f, --format string': withoutEffect('Format the output. Values: [pretty | json]. (Default: pretty)'),
+      '-f, --format string': 'Format the output. Values: [pretty | json]. (Default: pretty)',
       '--short': "Shows only Compose's version number",
       ...withoutProgress,
     },

@@ -33,11 +33,8 @@ export const run: Command = function* (call) {
   return yield* runAttached(call, id, wanted);
 };
 
-/** Starts the container, and warns of flags whose effect a user would look for inside it. */
-function* start({ self, api, flags }: Call, id: string): Co<void> {
+function* start({ api }: Call, id: string): Co<void> {
   yield* asStatus(api.post(pathOf('containers', id, '/start')));
-  for (const name of ['pid', 'pids-limit', 'cpuset-cpus', 'device'])
-    if (flags.has(name)) yield* self.printError(`WARNING: --${name} is not emulated by Swarmbox and has no effect\n`);
 }
 
 function* runAttached(call: Call, id: string, config: ContainerCreate): Co<number> {

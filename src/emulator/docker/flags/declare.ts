@@ -3,10 +3,13 @@ export interface Details {
   /** Empty for flags that help does not show. */
   readonly help: string;
   /**
-   * What it does less than in Docker. `none`: it is read, checked and shown by inspect, but changes nothing in what runs.
-   * `refused`: its command says that it is not emulated.
+   * What it does less than in Docker, which its command then says in one line. `none`: it's read, checked and shown by
+   * inspect, but changes nothing in what runs. `unenforced`: a container reports the limit too. `refused`: the command fails.
+   * A flag that can't make a difference in a lab, such as `--isolation`, needs none of these.
    */
-  readonly effect?: 'none' | 'refused';
+  readonly effect?: 'none' | 'unenforced' | 'refused';
+  /** The values that ask for what happens anyway, and so need no warning. */
+  readonly harmless?: RegExp;
   /**
    * Why help does not show it: it needs a `windows` or `experimental` engine, it is another name of a flag (`=network`), an
    * old one (`~timeout`), or has no effect any more (`hidden`).
@@ -24,7 +27,14 @@ export interface Details {
  */
 export type FlagTable = Readonly<Record<string, string | Details>>;
 
-export const withoutEffect = (help: string): Details => ({ help, effect: 'none' });
+export const withoutEffect = (help: string, harmless = /^(false|default|0|)$/): Details => ({
+  help,
+  effect: 'none',
+  harmless,
+});
+export const unenforced = (help: string): Details => ({ help, effect: 'unenforced', harmless: /^(0|-1)$/ });
+/** For `--platform`: a lab's hosts and images have only one. */
+export const forOtherPlatforms = (help: string): Details => withoutEffect(help, /^(linux|(linux\/)?(amd64|x86_64))?$/);
 export const refused = (help: string): Details => ({ help, effect: 'refused' });
 export const deprecated = (deprecation: string): Details => ({ help: '', deprecation });
 export const hidden = (note: string): Details => ({ help: '', note });

@@ -5,6 +5,8 @@ export class Flags {
   readonly notices: string[] = [];
   /** Names of given flags that the command refuses because they are not emulated. */
   readonly refused: string[] = [];
+  /** A line for each given flag that does less than in Docker. */
+  readonly warnings = new Set<string>();
 
   add(name: string, value: unknown): void {
     const values = this.#given.get(name);

@@ -1,3 +1,4 @@
+import { flagWarning } from '../../text/limits.ts';
 import { isOlder } from '../api.ts';
 import { Failure, messageOf } from '../failure.ts';
 import type { Flag } from './declare.ts';
@@ -50,6 +51,7 @@ export function parseFlags(
       const deprecation = flag.note.startsWith('~') ? oldName(flag) : flag.deprecation;
       if (deprecation) flags.notices.push(`Flag --${flag.name} has been deprecated, ${deprecation}`);
       if (flag.effect === 'refused') flags.refused.push(flag.name);
+      else if (flag.effect && !flag.harmless?.test(text)) flags.warnings.add(flagWarning(flag.name, flag.effect));
       flags.add(/^[=~]./.test(flag.note) ? flag.note.slice(1) : flag.name, value);
     } catch (error) {
       const names = flag.short ? `-${flag.short}, --${flag.name}` : `--${flag.name}`;

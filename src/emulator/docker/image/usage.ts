@@ -1,5 +1,5 @@
 import type { Specs } from '../command.ts';
-import { hidden, withoutEffect } from '../flags/declare.ts';
+import { forOtherPlatforms, hidden, withoutEffect } from '../flags/declare.ts';
 import { format, listFormat } from '../flags/formats.ts';
 
 /** `docker image`: its commands and their flags as Docker 28.2.2 has them. */
@@ -14,26 +14,26 @@ export const imageSpecs: Specs = {
       '--build-arg list': 'Set build-time variables',
       '--cache-from strings': withoutEffect('Images to consider as cache sources'),
       '--cgroup-parent string': withoutEffect('Set the parent cgroup for the "RUN" instructions during build'),
-      '--compress': withoutEffect('Compress the build context using gzip'),
+      '--compress': 'Compress the build context using gzip',
       '--cpu-period int': withoutEffect('Limit the CPU CFS (Completely Fair Scheduler) period'),
       '--cpu-quota int': withoutEffect('Limit the CPU CFS (Completely Fair Scheduler) quota'),
       '-c, --cpu-shares int': withoutEffect('CPU shares (relative weight)'),
       '--cpuset-cpus string': withoutEffect('CPUs in which to allow execution (0-3, 0,1)'),
       '--cpuset-mems string': withoutEffect('MEMs in which to allow execution (0-3, 0,1)'),
-      '--disable-content-trust': withoutEffect('Skip image verification (default true)'),
+      '--disable-content-trust': 'Skip image verification (default true)',
       '-f, --file string': 'Name of the Dockerfile (Default is "PATH/Dockerfile")',
-      '--force-rm': withoutEffect('Always remove intermediate containers'),
+      '--force-rm': 'Always remove intermediate containers',
       '--iidfile string': withoutEffect('Write the image ID to the file'),
-      '--isolation string': withoutEffect('Container isolation technology'),
+      '--isolation string': 'Container isolation technology',
       '--label list': 'Set metadata for an image',
       '-m, --memory bytes': withoutEffect('Memory limit'),
       '--memory-swap bytes': withoutEffect('Swap limit equal to memory plus swap: -1 to enable unlimited swap'),
       '--network string': 'Set the networking mode for the RUN instructions during build (default "default")',
       '--no-cache': 'Do not use cache when building the image',
-      '--platform string': withoutEffect('Set platform if server is multi-platform capable'),
+      '--platform string': forOtherPlatforms('Set platform if server is multi-platform capable'),
       '--pull': 'Always attempt to pull a newer version of the image',
       '-q, --quiet': 'Suppress the build output and print image ID on success',
-      '--rm': withoutEffect('Remove intermediate containers after a successful build (default true)'),
+      '--rm': withoutEffect('Remove intermediate containers after a successful build (default true)', /^true$/),
       '--security-opt strings': withoutEffect('Security options'),
       '--shm-size bytes': withoutEffect('Size of "/dev/shm"'),
       '-t, --tag list': 'Name and optionally a tag in the "name:tag" format',
@@ -62,7 +62,7 @@ export const imageSpecs: Specs = {
     flags: {
       '-c, --change list': 'Apply Dockerfile instruction to the created image',
       '-m, --message string': withoutEffect('Set commit message for imported image'),
-      '--platform string': withoutEffect('Set platform if server is multi-platform capable'),
+      '--platform string': forOtherPlatforms('Set platform if server is multi-platform capable'),
     },
   },
   inspect: {
@@ -81,7 +81,7 @@ export const imageSpecs: Specs = {
     args: [0, 0],
     flags: {
       '-i, --input string': 'Read from tar archive file, instead of STDIN',
-      '--platform string': withoutEffect(
+      '--platform string': forOtherPlatforms(
         'Load only the given platform variant. Formatted as "os[/arch[/variant]]" (e.g., "linux/amd64")',
       ),
       '-q, --quiet': 'Suppress the load output',
@@ -129,8 +129,8 @@ export const imageSpecs: Specs = {
     args: [1, 1],
     flags: {
       '-a, --all-tags': 'Push all tags of an image to the repository',
-      '--disable-content-trust': withoutEffect('Skip image signing (default true)'),
-      '--platform string': withoutEffect(
+      '--disable-content-trust': 'Skip image signing (default true)',
+      '--platform string': forOtherPlatforms(
         "Push a platform-specific manifest as a single-platform image to the registry.\nImage index won't be pushed, meaning that other manifests, including attestations won't be preserved.\n'os[/arch[/variant]]': Explicit platform (eg. linux/amd64)",
       ),
       '-q, --quiet': 'Suppress verbose output',
@@ -154,7 +154,7 @@ export const imageSpecs: Specs = {
     args: [1],
     flags: {
       '-o, --output string': 'Write to a file, instead of STDOUT',
-      '--platform string': withoutEffect(
+      '--platform string': forOtherPlatforms(
         'Save only the given platform variant. Formatted as "os[/arch[/variant]]" (e.g., "linux/amd64")',
       ),
     },

@@ -36,7 +36,7 @@ export const networkSpecs: Specs = {
       '--ip-range strings': 'Allocate container ip from a sub-range',
       '--ipam-driver string': withoutEffect('IP Address Management Driver (default "default")'),
       '--ipam-opt map': withoutEffect('Set IPAM driver specific options (default map[])'),
-      '--ipv4': withoutEffect('Enable or disable IPv4 address assignment (default true)'),
+      '--ipv4': withoutEffect('Enable or disable IPv4 address assignment (default true)', /^true$/),
       '--ipv6': withoutEffect('Enable or disable IPv6 address assignment'),
       '--label list': 'Set metadata on a network',
       '-o, --opt map': 'Set driver specific options (default map[])',

@@ -8,6 +8,19 @@ import type { ClientTraits } from '../versions.ts';
 const answers: Readonly<Record<string, string>> = {
   'swarm.Secret': 'ID Version:swarm.Version CreatedAt:t UpdatedAt:t Spec:swarm.SecretSpec',
   'swarm.Config': 'ID Version:swarm.Version CreatedAt:t UpdatedAt:t Spec:swarm.ConfigSpec',
+  'swarm.Task':
+    'ID Version:swarm.Version CreatedAt:t UpdatedAt:t Name Labels:map Spec:swarm.TaskSpec ServiceID Slot:i NodeID Status:swarm.TaskStatus DesiredState NetworksAttachments:[]swarm.NetworkAttachment GenericResources:[]swarm.GenericResource JobIteration:*swarm.Version Volumes:[]',
+  'swarm.TaskStatus':
+    'Timestamp:t State Message Err ContainerStatus:*swarm.ContainerStatus PortStatus:swarm.PortStatus',
+  'swarm.ContainerStatus': 'ContainerID PID:i ExitCode:i',
+  'swarm.PortStatus': 'Ports:[]swarm.PortConfig',
+  'swarm.NetworkAttachment': 'Network:swarm.Network Addresses:[]',
+  'swarm.Network':
+    'ID Version:swarm.Version CreatedAt:t UpdatedAt:t Spec:swarm.NetworkSpec DriverState:swarm.Driver IPAMOptions:*swarm.IPAMOptions',
+  'swarm.NetworkSpec':
+    'Name Labels:map DriverConfiguration:*swarm.Driver IPv6Enabled:b Internal:b Attachable:b Ingress:b IPAMOptions:*swarm.IPAMOptions ConfigFrom:*network.ConfigReference Scope',
+  'swarm.IPAMOptions': 'Driver:swarm.Driver Configs:[]swarm.IPAMConfig',
+  'swarm.IPAMConfig': 'Subnet Range Gateway',
   'events.Message':
     'Status=status ID=id From=from Type Action Actor:events.Actor Scope=scope Time=time:n TimeNano=timeNano:n',
   'events.Actor': 'ID Attributes:map',

@@ -11,6 +11,7 @@ const types: Readonly<Record<string, string>> = {
   network: 'network.Inspect',
   volume: 'volume.Volume',
   service: 'swarm.Service',
+  task: 'swarm.Task',
   node: 'swarm.Node',
   secret: 'swarm.Secret',
   config: 'swarm.Config',

@@ -1,5 +1,5 @@
 import type { Specs } from '../command.ts';
-import { hidden, refused, withoutEffect } from '../flags/declare.ts';
+import { hidden, refused } from '../flags/declare.ts';
 import { format, listFormat } from '../flags/formats.ts';
 
 /** `docker volume`: its commands and their flags as Docker 28.2.2 has them. */
@@ -17,12 +17,12 @@ export const volumeSpecs: Specs = {
       '-o, --opt map': 'Set driver specific options (default map[])',
       '--required-bytes bytes': refused('Maximum size of the Cluster Volume in bytes'),
       '--scope string': refused('Cluster Volume access scope ("single", "multi") (default "single")'),
-      '--secret map': withoutEffect('Cluster Volume secrets (default map[])'),
+      '--secret map': 'Cluster Volume secrets (default map[])',
       '--sharing string': refused(
         'Cluster Volume access sharing ("none", "readonly", "onewriter", "all") (default "none")',
       ),
-      '--topology-preferred list': withoutEffect('A topology that the Cluster Volume would be preferred in'),
-      '--topology-required list': withoutEffect('A topology that the Cluster Volume must be accessible from'),
+      '--topology-preferred list': 'A topology that the Cluster Volume would be preferred in',
+      '--topology-required list': 'A topology that the Cluster Volume must be accessible from',
       '--type string': refused('Cluster Volume access type ("mount", "block") (default "block")'),
       '--name string': hidden('hidden'),
     },

@@ -147,7 +147,10 @@ export function routes(daemon: Daemon): Route[] {
     const local = networks.find(call.id);
     const name = local?.name ?? call.id;
     const overlay = local?.scope === 'swarm' || (!local && swarm.member.state === 'active');
-    if (!local && !overlay) throw new ApiError(404, `network ${name} not found`);
+    // The engine only asks the managers for a network on behalf of a container without a task (recording 241).
+    const mayAttach =
+      !container.task || daemon.host.olderRules?.has("a task's container can be connected to any attachable network");
+    if (!local && !(overlay && mayAttach)) throw new ApiError(404, `network ${name} not found`);
     if (container.endpoints.has(name))
       throw overlay
         ? new ApiError(409, `${container.name} is already attached to network ${name}`)

@@ -51,8 +51,8 @@ export const main = program(function* (self, name) {
   // A single column of one file is not padded; several columns of standard input are seven wide.
   const widest = Math.max(...rows.flatMap((row) => row.counts.map((n) => String(n).length)), 1);
   const width = rows.length === 1 && columns.length === 1 ? 1 : options.operands.length === 0 ? 7 : widest;
-  // With BusyBox, each column is nine wide.
-  const room = isBusybox(self) && columns.length > 1 ? 9 : width;
+  // With BusyBox, each column is nine wide, unless there is only one number (recording 246).
+  const room = isBusybox(self) && (columns.length > 1 || rows.length > 1) ? 9 : width;
   for (const row of rows)
     yield* self.print(`${row.counts.map((n) => String(n).padStart(room)).join(' ')}${row.label}\n`);
   return status;

@@ -4,6 +4,8 @@ import { terminal, wanted } from '../states.ts';
 import type { Kind, StoreChange } from '../store/tables.ts';
 import { contains, formatIp, parseIp, parseSubnet, sizeOf } from './subnet.ts';
 
+const FIRST_VXLAN = 4096;
+
 type Held = readonly (readonly [networkId: string, address: string])[];
 
 /** A task keeps its addresses until it has ended and is meant to be stopped. Nobody stops an attachment. */
@@ -27,6 +29,7 @@ const holders: { readonly [K in Kind]?: (object: Kinds[K]) => Held } = {
  */
 export class Addresses {
   #last = new Map<string, number>();
+  #lastVxlanId = FIRST_VXLAN - 1;
   /** How many stored objects use an address, by network and address. */
   #used = new Map<string, Map<number, number>>();
   /** The addresses that were allocated in the present round and are not stored yet. */
@@ -38,10 +41,16 @@ export class Addresses {
   follow({ kind, before, after }: StoreChange): void {
     if (kind === 'task' && before && after && before.networks === after.networks && holds(before) === holds(after))
       return;
+    if (kind === 'network') this.#lastVxlanId = Math.max(this.#lastVxlanId, after?.vxlanId ?? 0);
     const held = holders[kind] as ((object: unknown) => Held) | undefined;
     if (!held) return;
     for (const [id, address] of before ? held(before) : []) this.#count(id, address, -1);
     for (const [id, address] of after ? held(after) : []) this.#count(id, address, 1);
+  }
+
+  /** VXLAN IDs are given in turn too, so a leader doesn't reuse that of a removed network (recording 242). */
+  nextVxlanId(networks: readonly Network[]): number {
+    return Math.max(this.#lastVxlanId, ...networks.map(({ vxlanId }) => vxlanId)) + 1;
   }
 
   /** Begins a new round: the addresses of the previous one are stored by now. */

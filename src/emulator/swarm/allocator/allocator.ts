@@ -4,14 +4,13 @@ import { same } from '../same.ts';
 import { moved, terminal, wanted } from '../states.ts';
 import { watch, worklist, type Leader } from '../store/store.ts';
 import type { StoreChange } from '../store/tables.ts';
-import type { Transaction } from '../store/transaction.ts';
+import type { Transaction, View } from '../store/transaction.ts';
 import { Addresses } from './addresses.ts';
 import { Ports } from './ports.ts';
 import { formatIp, formatSubnet, freeSubnet, overlaps, parseSubnet, type Subnet } from './subnet.ts';
 import type { SwarmEvent } from '../trace-events.ts';
 
 export const DEFAULT_POOL = '10.0.0.0/8';
-const FIRST_VXLAN = 4096;
 /** Networks that belong to each node. The swarm allocates nothing on them. */
 const LOCAL = new Set(['host', 'bridge', 'none', 'null']);
 
@@ -52,15 +51,18 @@ export function allocate(leader: Leader): void {
   for (const [kind, after] of store.snapshot()) addresses.follow({ kind, before: undefined, after } as StoreChange);
   watch(leader, (change) => {
     addresses.follow(change);
+    // Nodes get an address on a new ingress network only when they change or get a task (recordings 242 and 243).
+    const isEager = leader.follows?.('a new ingress network reaches every node') === true;
     if (change.kind === 'network') {
-      unsettle();
+      if (!change.after || isEager) unsettle();
       complete = new WeakSet();
     }
     if (change.kind === 'network' || change.kind === 'service') round('');
     else if (change.kind === 'node') {
       if (!change.after) unsettled.delete(change.before?.id ?? '');
-      else if (!change.before) recheck(change.after.id);
-      if (!change.after || !change.before) round('');
+      else if (!change.before || lacksIngress(store, change.after)) recheck(change.after.id);
+      else return;
+      round('');
     } else if (change.kind === 'task') {
       const { before: old, after } = change;
       const ended = old && after && terminal(old) !== terminal(after);
@@ -72,6 +74,9 @@ export function allocate(leader: Leader): void {
   unsettle();
   round('');
 }
+
+const lacksIngress = (view: View, { attachments }: Node): boolean =>
+  view.all('network').some(({ id, spec }) => spec.Ingress && !(id in attachments));
 
 /** Whether a service needs no allocation and never had one: it has no ports, and no network for an address. */
 function bare({ spec: { EndpointSpec: spec }, endpoint }: Service, targets: readonly Network[]): boolean {
@@ -143,7 +148,7 @@ class Round {
         `failed allocating pools and gateway IP for network ${network.id}: ${reason}`,
       );
     }
-    const vxlanId = Math.max(FIRST_VXLAN - 1, ...others.map((other) => other.vxlanId)) + 1;
+    const vxlanId = this.#addresses.nextVxlanId(others);
     const gateway = config?.Gateway || formatIp(subnet.base + 1);
     const range = config?.IPRange;
     this.#tx.update('network', { ...network, vxlanId, ipam: { subnet: formatSubnet(subnet), gateway, range } });

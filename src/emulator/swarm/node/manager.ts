@@ -38,6 +38,7 @@ const KEEPALIVE_LIMIT = 30 * second;
 interface ManagerOptions {
   readonly scope: Scope;
   readonly chance: Chance;
+  readonly follows?: Leader['follows'];
   readonly caller: Caller;
   /** Whether the node joined without `--advertise-addr`. */
   readonly isAddressDetected: boolean;
@@ -255,7 +256,7 @@ export class Manager {
     this.#leadership = leadership;
     const start = (): void => {
       if (leadership.ended) return;
-      const leader: Leader = { scope: leadership, chance, store: disk.store };
+      const leader: Leader = { scope: leadership, chance, store: disk.store, follows: this.#o.follows };
       this.#dispatcher = new Dispatcher(leader, () => [...this.raft.members.values()]);
       this.#control.lead(new LeaderControl(leader, this.raft, this.#dispatcher));
       allocate(leader);

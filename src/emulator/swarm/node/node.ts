@@ -23,6 +23,7 @@ import { bootstrapSwarm } from './bootstrap.ts';
 import { blankDisk, copyDisk, type Backup, type NodeDisk } from './disk.ts';
 import { apply, enlist, HEALTH_CHECK, outcomeOf, type JoinRecord } from './joining.ts';
 import { Manager } from './manager.ts';
+import type { Leader } from '../store/store.ts';
 import type { SwarmEvent } from '../trace-events.ts';
 
 /** How long it takes to create keys and certificates. */
@@ -49,6 +50,7 @@ export interface MemberOptions {
   readonly plug: Plug;
   readonly executor: Executor;
   readonly log?: Logger;
+  readonly follows?: Leader['follows'];
   /** Called when a promoted node has caught up with the cluster's state, and when a manager has become a worker. */
   readonly onRoleChange?: () => void;
 }
@@ -435,6 +437,7 @@ class SwarmNode implements Member {
       isAddressDetected: disk.origin !== undefined && 'isDetected' in disk.origin && disk.origin.isDetected,
       scope,
       chance: this.#o.chance,
+      follows: this.#o.follows,
       caller: this.#caller,
       nodeId: disk.identity.nodeId,
       port: disk.port,

@@ -189,11 +189,16 @@ export class Store implements View {
 export const lostLeadership = (): SwarmError =>
   new SwarmError('Unknown', 'raft: failed to process the request: node lost leader status');
 
+/** Those of host/older-rules.ts that concern a leader. */
+type OlderSwarmRule = 'every commit starts a scheduling round' | 'a new ingress network reaches every node';
+
 /** What the parts of the leader work with. The scope ends when this manager no longer leads. */
 export interface Leader {
   readonly scope: Scope;
   readonly chance: Chance;
   readonly store: Store;
+  /** Whether the lab replays a script that relies on a rule of an older emulator. */
+  readonly follows?: ((rule: OlderSwarmRule) => boolean) | undefined;
 }
 
 /** Calls the listener with each committed change until the leadership ends. */

@@ -22,7 +22,7 @@ export const emulated = {
   yes: 'works',
   no: 'not emulated',
   also: 'Aliases: {names}',
-  idle: 'Accepted but ignored: {n} {n|flag|flags}',
+  idle: 'Accepted with a warning: {n} {n|flag|flags}',
   refusedFlags: 'Not emulated: {n} {n|flag|flags}',
   top: 'Top-level commands',
   refused: 'Plugins and other commands',

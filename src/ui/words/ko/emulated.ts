@@ -20,7 +20,7 @@ export const emulated: typeof en.emulated = {
   yes: '동작',
   no: '미지원',
   also: '별칭: {names}',
-  idle: '입력할 수 있지만 효과가 없는 플래그 {n}개',
+  idle: '입력하면 효과가 없다는 경고가 나오는 플래그 {n}개',
   refusedFlags: '지원하지 않는 플래그 {n}개',
   top: '최상위 명령',
   refused: '플러그인과 그 밖의 명령',

@@ -156,7 +156,9 @@ describe('limits', () => {
       "sed -i 's/-H fd/--default-ulimit nproc=70:80 &/' /lib/systemd/system/docker.service; systemctl daemon-reload; systemctl restart docker",
     );
     expect(await inside('', 'ulimit -u; ulimit -n')).toBe('70\n1048576\n');
-    expect(await inside('--ulimit nproc=60', 'ulimit -u')).toBe('60\n');
+    expect(await inside('--ulimit nproc=60', 'ulimit -u')).toBe(
+      "WARNING: --ulimit is shown in the container, but Swarmbox doesn't enforce it\n60\n",
+    );
   });
 });
 

@@ -1,7 +1,7 @@
 import type { ContainerSpec, Ulimit } from '../../../api/index.ts';
 import type { Call } from '../../command.ts';
 import { Failure } from '../../failure.ts';
-import { withoutEffect } from '../../flags/declare.ts';
+import { unenforced, withoutEffect } from '../../flags/declare.ts';
 import { given } from '../../flags/environment.ts';
 import type { Flags } from '../../flags/flags.ts';
 import { pairs } from '../../flags/text.ts';
@@ -20,14 +20,14 @@ export const containerFlags: ServiceFlags = {
     '--group list': 'Set one or more supplementary user groups for the container',
     '--host list': 'Set one or more custom host-to-IP mappings (host:ip)',
     '--sysctl list': 'Sysctl options',
-    '--ulimit ulimit': withoutEffect('Ulimit options (default [])'),
+    '--ulimit ulimit': unenforced('Ulimit options (default [])'),
   },
   both: {
-    '--credential-spec credential-spec': withoutEffect('Credential spec for managed service account (Windows only)'),
+    '--credential-spec credential-spec': 'Credential spec for managed service account (Windows only)',
     '--entrypoint command': 'Overwrite the default ENTRYPOINT of the image',
     '--hostname string': 'Container hostname',
     '--init': 'Use an init inside each service container to forward signals and reap processes',
-    '--isolation string': withoutEffect('Service container isolation mode'),
+    '--isolation string': 'Service container isolation mode',
     '--oom-score-adj int': withoutEffect("Tune host's OOM preferences (-1000 to 1000) "),
     '--read-only': "Mount the container's root filesystem as read only",
     '--stop-grace-period duration': 'Time to wait before force killing a container (ns|us|ms|s|m|h)',
@@ -58,8 +58,8 @@ export const containerFlags: ServiceFlags = {
     '--image string': 'Service image tag',
     '--sysctl-add list': 'Add or update a Sysctl option',
     '--sysctl-rm list': 'Remove a Sysctl option',
-    '--ulimit-add ulimit': withoutEffect('Add or update a ulimit option (default [])'),
-    '--ulimit-rm list': withoutEffect('Remove a ulimit option'),
+    '--ulimit-add ulimit': unenforced('Add or update a ulimit option (default [])'),
+    '--ulimit-rm list': 'Remove a ulimit option',
   },
 };
 

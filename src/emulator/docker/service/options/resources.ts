@@ -1,6 +1,6 @@
 import type { GenericResource, ResourceRequirements } from '../../../api/index.ts';
 import { Failure } from '../../failure.ts';
-import { withoutEffect } from '../../flags/declare.ts';
+import { unenforced } from '../../flags/declare.ts';
 import type { Flags } from '../../flags/flags.ts';
 import { omitEmpty } from '../../format/omit.ts';
 import type { ServiceFlags } from './flags.ts';
@@ -10,9 +10,9 @@ export const resourceFlags: ServiceFlags = {
     '--generic-resource list': 'User defined resources',
   },
   both: {
-    '--limit-cpu decimal': withoutEffect('Limit CPUs'),
+    '--limit-cpu decimal': 'Limit CPUs',
     '--limit-memory bytes': 'Limit Memory',
-    '--limit-pids int': withoutEffect('Limit maximum number of processes (default 0 = unlimited)'),
+    '--limit-pids int': unenforced('Limit maximum number of processes (default 0 = unlimited)'),
     '--reserve-cpu decimal': 'Reserve CPUs',
     '--reserve-memory bytes': 'Reserve Memory',
   },

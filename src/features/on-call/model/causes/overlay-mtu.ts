@@ -82,6 +82,8 @@ export const overlayMtu: Cause = {
             : [
                 'yes | docker network rm ingress && sleep 5',
                 `docker network create -d overlay --ingress --opt ${option}=1350 ingress`,
+                // A node without tasks only joins the new network when something about it changes.
+                'docker node ls -q | xargs -n 1 docker node update',
               ]),
           '{deploy}',
         ],

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { emulatorVersion } from '../../src/lab/index.ts';
+import { createLab, replayLab } from '../../src/library/index.ts';
+
+test.each([
+  [
+    'an update strands a pending task at once',
+    `docker service create -d --name a --constraint node.labels.a==a nginx; sleep 2; docker service update -d a; sleep 2
+    docker node update --label-add a=a swarm-manager; sleep 20; docker service ls | grep 0/1`,
+  ],
+  [
+    'a new ingress network reaches a node without tasks',
+    `yes | docker network rm ingress; sleep 5; docker network create -d overlay --ingress ingress; sleep 5
+    ssh swarm-worker1 docker network ls | grep ingress`,
+  ],
+  [
+    "a task's container can be connected to a network that its node doesn't use",
+    `docker network create -d overlay --attachable open; docker service create --mode global nginx
+    docker network connect open $(docker ps -q)`,
+  ],
+])('only before 0.8.0, %s', async (_, line) => {
+  const script = createLab({ nodes: 2 }).script();
+  const succeeds = async (emulator: string): Promise<boolean> => {
+    const lab = await replayLab({ ...script, header: { ...script.header, emulator } });
+    return (await lab.run(line)).exitCode === 0;
+  };
+  expect([await succeeds('0.7.0'), await succeeds(emulatorVersion)]).toEqual([true, false]);
+});
