@@ -23,6 +23,7 @@ export default {
         'scripts/{size/main,stacks/main,test/coverage}.ts',
         'scripts/generate/{daily-schedule,image-table,emulated-doc,schemas,screenshots,power-cut-animation,real-options}.ts',
         'bench/{index,answers,page,map,class,emulator,offline,build,preview,rehearsal,open,visitors,reload,docs-test,term,why,diagrams,replay,first-result}.ts',
+        'tests/fuzz/swarm/planted.ts',
         'tests/fuzz/huge/{run,child}.ts',
         'tests/{fuzz,browsers,mutation,tour,conformance/differential,integration/{on-call,why}}/run.ts',
         'tests/tour/{config,tour}.ts', // given to Playwright by run.ts

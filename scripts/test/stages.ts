@@ -75,6 +75,7 @@ export const tiers: Readonly<Record<Tier, readonly Stage[]>> = {
     { name: 'incidents', command: 'node tests/integration/on-call/run.ts' },
     { name: 'blind-repairs', command: 'node tests/integration/on-call/blind.ts' },
     { name: 'planted-faults', command: 'node tests/conformance/faults.ts' },
+    { name: 'planted-bugs', command: 'node tests/fuzz/swarm/planted.ts' },
     { name: 'huge-arguments', command: 'node tests/fuzz/huge/run.ts' },
     // Each commit gets new cases, but running it again doesn't make a failure go away.
     { name: 'long-fuzz', command: 'node tests/fuzz/run.ts --minutes 3 --series "$(git rev-parse HEAD)"' },

@@ -2,20 +2,17 @@ import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { ServiceMode } from '../../src/emulator/api/index.ts';
 import { checkPipelines } from './host/pipelines.ts';
-import { properties, tally } from './properties.ts';
+import { properties, tally, usualSeed } from './properties.ts';
 import { machineMemory } from './swarm/engine.ts';
 import type { Operation, Scenario } from './swarm/operations.ts';
 import { runScenario } from './swarm/run-scenario.ts';
 import { unsettled } from './swarm/settled.ts';
 import type { World } from './swarm/world.ts';
 
-/** Every run tries the same cases. `node tests/fuzz/run.ts` tries new ones. */
-const SEED = 20261124;
-
 describe('with random input', { tags: 'full' }, () => {
   for (const [name, { description, runs, property }] of Object.entries(properties))
     it(`${name}: ${description}`, async () => {
-      await fc.assert(property, { seed: SEED, numRuns: runs });
+      await fc.assert(property, { seed: usualSeed, numRuns: runs });
     });
 
   afterAll(() => {
@@ -43,7 +40,7 @@ describe('when a service whose tasks never restart is scaled up again while they
       ],
     });
 
-  it("accepts the empty slots that a waiting update hasn't reached", () => {
+  it("accepts the empty slots that a waiting update hasn't reached (recording 175)", () => {
     expect(scaleUp().ledger.tasks.map(({ slot }) => slot)).toEqual([4, 1]);
   });
 

@@ -8,6 +8,7 @@ import { checkYaml, yamlTexts } from './client/yaml.ts';
 import { checkPipelines, pipelines } from './host/pipelines.ts';
 import { checkValues, values } from './host/values.ts';
 import { labScript, checkReplay } from './lab/replay.ts';
+import { disturbedUpdate } from './swarm/disturbed-update.ts';
 import { scenario } from './swarm/operations.ts';
 import { runScenario } from './swarm/run-scenario.ts';
 import { checkGrowth, growth } from './swarm/placement.ts';
@@ -19,6 +20,9 @@ interface FuzzProperty {
   readonly runs: number;
   readonly property: fc.IRawProperty<unknown>;
 }
+
+/** With this seed, the tests try the same cases in every run. `node tests/fuzz/run.ts` tries new ones. */
+export const usualSeed = 20261124;
 
 /** Counts the operations of all cases in this process. */
 export const tally = { operations: 0 };
@@ -32,7 +36,9 @@ export const properties: Readonly<Record<string, FuzzProperty>> = {
   swarm: {
     description: 'a swarm never breaks its invariants, and settles once its faults have ended',
     runs: 160,
-    property: fc.property(scenario(40, 90), (what) => void runScenario(count(what))),
+    property: fc.property(scenario(40, 90), disturbedUpdate, (...both) => {
+      for (const what of both) runScenario(count(what));
+    }),
   },
   rollout: {
     description: 'an update never stops more tasks at once than its parallelism allows',

@@ -1,12 +1,6 @@
-/** One rule of the emulator, broken by changing its source. */
-export interface Fault {
-  /** The rule that no longer holds. */
-  rule: string;
-  /** Below `src/emulator`. */
-  file: string;
-  /** A text that occurs once in the file, and its replacement. */
-  from: string;
-  to: string;
+import type { PlantedFault } from '../../support/planted-faults.ts';
+
+interface Fault extends PlantedFault {
   /** The number of a recording in which the rule shows. */
   recording: string;
 }

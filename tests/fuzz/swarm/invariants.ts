@@ -34,7 +34,22 @@ function checkTask(ledger: Ledger, old: Task | undefined, task: Task): void {
     check(!before(task.status.state, old.status.state), () => `state of ${name(task)} went back: ${path}`);
     check(old.nodeId === '' || old.nodeId === task.nodeId, () => `${name(task)} changed its node`);
   }
+  if (!old) checkCreation(ledger, task);
   if (isPlaced(task) && !(old && isPlaced(old))) checkPlacement(ledger, task);
+}
+
+/**
+ * Checks that a global service gets no task on a drained node. Only an update that has no old task to stop first doesn't
+ * look at the node again (recording 176).
+ */
+function checkCreation(ledger: Ledger, task: Task): void {
+  const { serviceId, nodeId } = task;
+  if (task.jobIteration !== undefined || ledger.hasUsedStartFirst(serviceId) || ledger.hasLimitedRestarts(serviceId))
+    return;
+  check(
+    ledger.tables.node.get(nodeId)?.spec.Availability !== 'drain',
+    () => `${name(task)} was created on a drained node`,
+  );
 }
 
 /** Checks the node that the scheduler chose for a task. */

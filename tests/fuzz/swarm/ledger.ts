@@ -16,6 +16,9 @@ const blank = (): Tables => ({
 const startsFirst = ({ spec }: Kinds['service']): boolean =>
   spec.UpdateConfig?.Order === 'start-first' || spec.RollbackConfig?.Order === 'start-first';
 
+export const alwaysRestarts = ({ RestartPolicy }: Kinds['task']['spec']): boolean =>
+  (RestartPolicy?.Condition ?? 'any') === 'any' && !RestartPolicy?.MaxAttempts;
+
 /** A copy of one manager's store, built from its change events. */
 export class StoreCopy {
   readonly tables = blank();
@@ -46,6 +49,8 @@ export class Ledger {
   #removed = new Set<string>();
   readonly #deletedTasks = new Map<string, Kinds['task'][]>();
   readonly #startFirst = new Set<string>();
+  readonly #limitedRestarts = new Set<string>();
+  readonly #updates = new Map<string, number>();
   readonly #superseded = new Set<string>();
 
   constructor(onChange: (change: Change) => void) {
@@ -68,10 +73,7 @@ export class Ledger {
       this.#removed.add(`${kind}/${id}`);
       table.delete(id);
     }
-    if (kind === 'service' && after && startsFirst(after as Kinds['service'])) this.#startFirst.add(id);
-    if (kind === 'service' && after)
-      for (const task of this.tasksOf(id))
-        if (task.specVersion < (after as Kinds['service']).specVersion) this.#superseded.add(task.id);
+    if (kind === 'service' && after) this.#noteSpec(after as Kinds['service'], old as Kinds['service'] | undefined);
     if (kind === 'service') this.#deletedTasks.delete(id);
     else if (kind === 'task' && !after) {
       const task = old as Kinds['task'];
@@ -81,6 +83,14 @@ export class Ledger {
     if ([old, after].some((object) => object && 'certificate' in object && object.certificate === 'renew'))
       this.renewals++;
     this.#onChange({ kind, before: old, after });
+  }
+
+  #noteSpec(service: Kinds['service'], old: Kinds['service'] | undefined): void {
+    const { id, spec, specVersion } = service;
+    if (startsFirst(service)) this.#startFirst.add(id);
+    if (!alwaysRestarts(spec.TaskTemplate)) this.#limitedRestarts.add(id);
+    if (old && old.specVersion !== specVersion) this.#updates.set(id, this.updatesOf(id) + 1);
+    for (const task of this.tasksOf(id)) if (task.specVersion < specVersion) this.#superseded.add(task.id);
   }
 
   get nodes(): Kinds['node'][] {
@@ -102,6 +112,16 @@ export class Ledger {
   /** Whether any spec of a service, current or past, has used start-first for updates or rollbacks. */
   hasUsedStartFirst(serviceId: string): boolean {
     return this.#startFirst.has(serviceId);
+  }
+
+  /** Whether any spec of a service, current or past, has left some tasks without a successor. */
+  hasLimitedRestarts(serviceId: string): boolean {
+    return this.#limitedRestarts.has(serviceId);
+  }
+
+  /** How often a service has got another spec. */
+  updatesOf(serviceId: string): number {
+    return this.#updates.get(serviceId) ?? 0;
   }
 
   /** Whether a task's service has ever had a newer spec than the task. */

@@ -147,5 +147,6 @@ const handlers: Handlers = {
 
 /** Performs one operation on a swarm. */
 export function perform<K extends Operation['do']>(world: World, operation: Extract<Operation, { do: K }>): void {
+  if (/^(power|daemon|link|role|leave|join|removeNode)$/.test(operation.do)) world.deadlines.suspend();
   handlers[operation.do](world, operation);
 }

@@ -22,6 +22,7 @@ export function runScenario({ shape, operations }: Scenario): World {
   }
   world.endFaults();
   world.pass(REQUESTS_END);
+  world.deadlines.check(world.ledger, world.clock.now);
   settle(world, unsettled);
   expectNone(lostWrites(world));
   // Check again while managers that were cut off still elect a leader.

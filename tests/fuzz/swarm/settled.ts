@@ -4,16 +4,13 @@ import { jobSize, modeOf, replicasOf } from '../../../src/emulator/swarm/service
 import { active, terminal, wanted } from '../../../src/emulator/swarm/states.ts';
 import { longRunning } from './engine.ts';
 import { meetsConstraints, hostPorts, isPlaced } from './invariants.ts';
-import { difference, type Ledger } from './ledger.ts';
+import { alwaysRestarts, difference, type Ledger } from './ledger.ts';
 import { isUpdating } from './stranded-updates.ts';
 import type { Machine, World } from './world.ts';
 
 /* The state that a swarm must reach after its faults have ended. Each function returns a list of problems. */
 
 const imageOf = (spec: Service['spec']): string => spec.TaskTemplate.ContainerSpec?.Image ?? '';
-
-const alwaysRestarts = ({ RestartPolicy }: Task['spec']): boolean =>
-  (RestartPolicy?.Condition ?? 'any') === 'any' && !RestartPolicy?.MaxAttempts;
 
 /** Whether a service's tasks run until they are stopped, and are always replaced when they fail. */
 function isLongRunning({ spec, previousSpec }: Service): boolean {

@@ -11,6 +11,7 @@ import {
 } from '../../../src/emulator/swarm/index.ts';
 import type { Message } from '../../../src/emulator/swarm/raft/messages.ts';
 import { clusterSpec, START } from '../../unit/emulator/swarm/cluster.ts';
+import { Deadlines } from './deadlines.ts';
 import { FuzzEngine, machineMemory } from './engine.ts';
 import { checkChange, checkState } from './invariants.ts';
 import { StoreCopy, Ledger } from './ledger.ts';
@@ -48,6 +49,7 @@ export class World {
   readonly fabric: Fabric;
   readonly machines: Machine[] = [];
   readonly ledger: Ledger;
+  readonly deadlines = new Deadlines();
   readonly strandedUpdates = new StrandedUpdates();
   /** Managers that left without a demotion. The raft group still counts them as members. */
   readonly departedManagers = new Set<string>();
@@ -74,6 +76,7 @@ export class World {
       this.clock.soon(() => {
         this.#checkScheduled = false;
         checkState(this.ledger);
+        this.deadlines.check(this.ledger, this.clock.now);
         this.strandedUpdates.observe(this.ledger);
       });
     });
