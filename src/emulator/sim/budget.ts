@@ -40,8 +40,12 @@ const reasons = {
 
 /** Ends the command that has passed a limit. Its message is the one line that the command prints. */
 export class OverLimit extends Error {
+  /** Whether the command wanted more memory, rather than more time or processes. */
+  readonly isAboutMemory: boolean;
+
   constructor(limit: keyof typeof reasons) {
     super(`stopped by Swarmbox, as ${reasons[limit]}`);
+    this.isAboutMemory = limit === 'characters' || limit === 'items' || limit === 'memory';
   }
 }
 

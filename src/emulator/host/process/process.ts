@@ -391,6 +391,8 @@ export class LinuxProcess implements Process, Owner {
       if (isOutOfMemory(error)) yield* this.#starve();
       const [what, status] = crashReport(error);
       yield* this.printError(`${this.argv[0] ?? ''}: ${what}\n`);
+      // People let a program grow in order to see a container's memory limit at work.
+      if (error instanceof OverLimit && error.isAboutMemory && this.space.memory !== undefined) yield* this.#starve();
       return status;
     }
   }

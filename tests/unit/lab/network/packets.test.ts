@@ -109,6 +109,7 @@ it('respects the MTU of the ingress network', async () => {
   expect(await works('curl -sm 2 localhost:8080')).toBe(false);
   await manager('docker service update --publish-rm 80 web; yes | docker network rm ingress; sleep 5');
   await manager('docker network create -d overlay --ingress -o com.docker.network.driver.mtu=600 ingress');
+  await manager('docker node update swarm-manager');
   await manager('docker service update --publish-add 8080:80 web');
   expect(await works('curl -sm 2 localhost:8080')).toBe(true);
 });
