@@ -28,7 +28,7 @@ export const layers = {
   lessons: { may: ['lab', ...helpers], packages: ['zod/mini'] },
   library: {
     may: ['why', 'lab', 'twin', ...helpers, 'emulator/sim'],
-    packages: ['node:fs', 'node:http', 'node:net', 'node:path', 'node:timers'],
+    packages: ['node:fs', 'node:http', 'node:net', 'node:os', 'node:path', 'node:timers'],
   },
   sharing: { may: ['lab', ...helpers] },
   twin: { may: ['lab', ...helpers] },
@@ -39,7 +39,7 @@ export const layers = {
   shell: { may: ['text'] },
   validation: { may: ['i18n', 'text'], packages: ['zod/mini', 'jsonc-parser'] },
   i18n: { may: [] },
-  text: { may: [] },
+  text: { may: [], packages: ['@exodus/bytes'] },
   lab: {
     may: ['validation', ...emulator('internet images docker engine programs bash swarm text host api net sim')],
     packages: ['zod/mini'],

@@ -12,6 +12,7 @@ import { writeFiles } from '../../src/publish/write-site.ts';
 import { classWords, markWords } from '../../src/features/classroom/words/index.ts';
 import { goOn } from '../e2e/goal-dock.ts';
 import { User } from './user.ts';
+import { joinAndContinue, startClass } from '../e2e/classroom/signing-in.ts';
 
 /* An author installs the package in an empty folder, creates a course in German, changes it, and uses it in every way. */
 
@@ -178,7 +179,7 @@ it('embeds a lesson with its text, in a page and in a SCORM package', { tags: 'f
   writeFileSync(inProject('blog.html'), `<!doctype html><script src="site/embed/v1/embed.js"></script>${element}`);
   expect(swarmbox('scorm', 'kurs').status).toBe(0);
   const files = unzipSync(readFileSync(inProject('kurs.zip')));
-  expect(new TextDecoder().decode(files['imsmanifest.xml'])).toContain('Dienste starten');
+  expect(new TextDecoder().decode(files['first-service.html'])).toContain('Dienste starten');
   writeFiles(inProject('lms'), Object.entries(files));
 
   for (const path of ['blog.html', 'lms/first-service.html']) {
@@ -200,12 +201,12 @@ it('teaches it to a class', { tags: 'full' }, async () => {
   );
   const board = await open(/Teachers +(\S+)/.exec(said)![1]!);
   await board.getByRole('combobox', { name: w.lesson }).selectOption('first-service');
-  await board.getByRole('button', { name: w.startLive }).click();
+  await startClass(board);
   await see(board.locator('.code')).toHaveText(/\d\d$/);
 
   const learner = await open(`${new URL(board.url()).origin}/join#${await board.locator('.code').textContent()}`);
   await learner.getByRole('textbox', { name: w.name }).fill('Mina');
-  await learner.getByRole('button', { name: w.join }).click();
+  await joinAndContinue(learner);
   await solveFirstStep(learner);
   await board.bringToFront();
   await board.setViewportSize({ width: 1440, height: 900 });

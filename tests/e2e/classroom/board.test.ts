@@ -10,6 +10,7 @@ import { forgetfulShop } from '../../support/forgetful-shop.ts';
 import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { startClassServer } from './class-server.ts';
+import { joinAndContinue, startClass, teachLink } from './signing-in.ts';
 import { command, learner, lesson, minute, now, stageClass } from './staged-class.ts';
 
 const w = classWords.en;
@@ -21,7 +22,7 @@ test('24 learners, their whole commands and the hint box are in view', async ({ 
   const working = Array.from({ length: 23 }, (_, i) => learner(`Learner ${i + 1}`));
   await stageClass(page, {
     rows: [...working, learner('Ada', { heldSince: now - 9 * minute })],
-    deleteAt: now + 60 * minute,
+    term: { endsAt: now + 60 * minute },
     lasting: [
       {
         type: 'agenda',
@@ -48,7 +49,7 @@ test('24 learners, their whole commands and the hint box are in view', async ({ 
 test('the teacher keeps their place while the class moves', { tag: '@full' }, async ({ page }) => {
   const report = await stageClass(page, {
     rows: [learner('Ada', { hand: true }), learner('Ben'), learner('Cho'), learner('Dan')],
-    deleteAt: now + minute,
+    term: { endsAt: now + 30 * minute },
   });
   await page.goto(`/en/${address}`);
   const [hint, ada] = [
@@ -73,7 +74,7 @@ test('the teacher keeps their place while the class moves', { tag: '@full' }, as
   await expect(hint).toHaveValue('My own words');
   expect(await violations(page)).toEqual([]);
 
-  await page.getByRole('button', { name: fill(w.expiresSoon, { date: '' }) }).click();
+  await page.getByRole('button', { name: fill(w.endsOn, { date: '' }) }).click();
   await page.reload();
   await expect(page.getByRole('tab', { selected: true })).toHaveText(w.tabs.settings);
   await page.getByRole('tab', { selected: true }).press('Home');
@@ -116,11 +117,11 @@ test(
     const page = await browser.newPage();
     try {
       const site = `http://127.0.0.1:${server.port}/en`;
-      await board.goto(`${site}/teach/`);
+      await board.goto(teachLink(server));
       await board.getByRole('combobox', { name: w.lesson }).selectOption(lesson.id);
-      await board.getByRole('button', { name: w.startLive }).click();
+      await startClass(board);
       await page.goto(`${site}/join/#${await board.locator('.code').textContent()}`);
-      await page.getByRole('button', { name: w.join, exact: true }).click();
+      await joinAndContinue(page);
       const manager = new HostTerminal(page, 'swarm-manager');
       const screen = board.locator('.xterm-rows');
       await manager.enter();

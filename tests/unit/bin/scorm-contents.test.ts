@@ -24,14 +24,14 @@ test('on request, the challenges follow the lessons', async () => {
 test.each(['Learning objects', 'All SCOs must return completion status'])(
   'the notice and the manual name Moodle’s setting "%s"',
   (setting) => {
-    expect(gradingNotice).toContain(setting);
+    expect(gradingNotice(true)).toContain(setting);
     expect(readFileSync('docs/guides/scorm.md', 'utf8')).toContain(setting);
   },
 );
 
-test('projects are named as taking one sitting', async () => {
+test('projects are named as staying in one browser', async () => {
   const [project, lesson] = [await readLesson('shop-servers'), await readLesson('jobs')];
-  expect(projectNotices([lesson, project])).toEqual([expect.stringMatching(/one sitting.*: shop-servers$/)]);
+  expect(projectNotices([lesson, project])).toEqual([expect.stringMatching(/one browser.*: shop-servers$/)]);
   expect(projectNotices([lesson])).toEqual([]);
 });
 

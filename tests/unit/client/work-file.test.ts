@@ -5,8 +5,7 @@ import { afterEach, expect, test } from 'vitest';
 import type { LabStore } from '../../../src/client/storage/lab-store.ts';
 import { NamedLabs } from '../../../src/features/playground/model/named-labs.ts';
 import { progressKey } from '../../../src/client/storage/progress-store.ts';
-import type { SavedLab } from '../../../src/client/storage/saved-lab.ts';
-import { solutionsOf } from '../../../src/features/classroom/model/solutions.ts';
+import { solutionKey, type SavedLab } from '../../../src/client/storage/saved-lab.ts';
 import { exportWork, importWork } from '../../../src/client/storage/work-file.ts';
 import { headerOf, topologyOf, type Input } from '../../../src/lab/index.ts';
 import { newProgress, withHint, withStep, type Progress } from '../../../src/lessons/model/progress.ts';
@@ -49,7 +48,8 @@ test('all work moves to another browser in one file', async () => {
   const labs = { nodes: lab(5, '한글\r'), 'earlier/nodes/4': lab(4, 'before\r') };
   const from = await browserWith(labs, withStep(newProgress('nodes'), 'one', 'solved'));
   localStorage.setItem('starlight-theme', 'dark');
-  for (const key of ['class', 'people', 'profile']) localStorage.setItem(`swarmbox:${key}`, '{"token":"secret"}');
+  for (const key of ['class', 'classes', 'people', 'profile'])
+    localStorage.setItem(`swarmbox:${key}`, '{"token":"secret"}');
   const file = await fileOf(from);
   expect(file).not.toContain('secret');
 
@@ -79,8 +79,27 @@ test.each([
   expect(storedProgress()).toMatchObject({
     steps: { one: 'solved', two: 'shown' },
     hints: { two: 1 },
-    at: opens === 'theirs' ? 'two' : 'one',
+    at: 'two',
   });
+});
+
+test('an older lab that has solved further steps opens, at its own step, and open tabs hear of it', async () => {
+  const solved = labWith(1, [keys('theirs'), { type: 'mark', name: 'goal two' }, { type: 'mark', name: 'step three' }]);
+  const file = await fileOf(await browserWith({ nodes: solved }, withStep(newProgress('nodes'), 'two', 'solved')));
+  const to = await browserWith({ nodes: lab(5, 'ours') }, withStep(newProgress('nodes'), 'two', 'begun'));
+  const told: string[] = [];
+  await importWork(to, file, '', { postMessage: (name) => told.push(name) });
+  expect([typedIn(await to.load('nodes')), await typedEarlier(to)]).toEqual([['theirs'], ['ours']]);
+  expect([storedProgress().at, told]).toEqual(['three', ['nodes']]);
+});
+
+test('a named lab whose name means another lab here gets a number, only once', async () => {
+  const theirs = { 'start Mine': lab(1, 'a'), 'lab Mine': lab(9, 'theirs'), 'earlier/lab Mine/2': lab(2, 'b') };
+  const file = await fileOf(await browserWith(theirs));
+  const to = await browserWith({ 'start Mine': lab(1, 'c'), 'lab Mine': lab(5, 'ours') });
+  for (let i = 0; i < 2; i++) await importWork(to, file);
+  expect(await keysIn(to)).toEqual(['earlier/lab Mine 2/2', 'lab Mine', 'lab Mine 2', 'start Mine', 'start Mine 2']);
+  expect(typedIn(await to.load('lab Mine'))).toEqual(['ours']);
 });
 
 test.each([
@@ -142,7 +161,7 @@ test('a file of an earlier release is imported whole', async () => {
   expect(localStorage.getItem('starlight-theme')).toBe('dark');
   expect(typedIn(await to.load('nodes'))).toEqual(['echo 한글\r']);
   expect(await typedEarlier(to)).toEqual(['echo earlier\r']);
-  expect((await solutionsOf(to, 'nodes', ['one'])).flatMap(typedIn)).toEqual(['echo solved\r']);
+  expect(typedIn(await to.load(solutionKey('nodes', 'one')))).toEqual(['echo solved\r']);
   const named = new NamedLabs(to);
   expect(await named.list()).toMatchObject([{ name: 'Mine', saved: 7 }]);
   expect(typedIn(await named.startOf('Mine'))).toEqual(['echo start\r']);

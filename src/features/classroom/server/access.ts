@@ -1,9 +1,10 @@
 import { assistantPrefix, isLmsKey, roleOfKey, type Role } from '../model/access.ts';
 import type { BoardNews } from '../model/protocol.ts';
-import { condition, rowsOf, type Database } from './database.ts';
+import type { Database } from './database.ts';
 import { Refused } from './refused.ts';
 import { classRow, type ClassRow } from './rows.ts';
 import { derivedSecret, hash, newSecret } from './secrets.ts';
+import { withdraw } from './withdrawals.ts';
 
 /* The keys of a class. The assistant's is derived from the teacher's, so it can be copied again without being stored. */
 
@@ -31,32 +32,26 @@ export async function assistantKey(database: Database, code: string, key: string
   return salt === null ? null : assistantKeyOf(key, salt);
 }
 
-/** Sets both keys, unless the teacher's has just been replaced. The change makes open boards check their keys again. */
+/** Sets both keys, unless the teacher's has just been replaced. */
 async function setKeys(
   database: Database,
   code: string,
-  key: string,
+  keyHash: string,
   next: string,
   salt: string | null,
 ): Promise<void> {
-  const update = condition(
-    'UPDATE classes SET key_hash = $3, assistant_salt = $4, assistant_hash = $5 WHERE code = $1 AND key_hash = $2',
-    code,
-    hash(key),
-    hash(next),
-    salt,
-    salt && hash(assistantKeyOf(next, salt)),
-  );
-  if (!(await database.write([update], [rowsOf(code)]))) throw new Refused('not allowed');
+  const assistant = { assistantSalt: salt, assistantHash: salt && hash(assistantKeyOf(next, salt)) };
+  if (!(await withdraw(database, { code, from: keyHash, to: hash(next), ...assistant })))
+    throw new Refused('not allowed');
 }
 
 /** Also withdraws the assistant's link, since whoever had the old key could have copied it. */
-export const replaceTeacherKey = (database: Database, code: string, key: string, next: string): Promise<void> =>
-  setKeys(database, code, key, next, null);
+export const replaceTeacherKey = (database: Database, code: string, keyHash: string, next: string): Promise<void> =>
+  setKeys(database, code, keyHash, next, null);
 
 /** Creates the assistant's link, or replaces it. */
 export const replaceAssistantKey = (database: Database, code: string, key: string): Promise<void> =>
-  setKeys(database, code, key, key, newSecret());
+  setKeys(database, code, hash(key), key, newSecret());
 
 export const withdrawAssistantKey = (database: Database, code: string, key: string): Promise<void> =>
-  setKeys(database, code, key, key, null);
+  setKeys(database, code, hash(key), key, null);

@@ -5,6 +5,7 @@ import type { Gradebook } from '../../../../src/features/classroom/model/marks/a
 import { day } from '../../../../src/features/classroom/model/term.ts';
 import { roleOf } from '../../../../src/features/classroom/server/lti/claims.ts';
 import { idOf, removePlatform } from '../../../../src/features/classroom/server/lti/platforms.ts';
+import { withCanvasOrigins } from '../../../../src/features/classroom/server/lti/platforms.ts';
 import { ltiTables } from '../../../../src/features/classroom/server/schema.ts';
 import { openSqlite } from '../../../../src/features/classroom/server/sqlite.ts';
 import { claim, role } from '../../../support/lms.ts';
@@ -25,7 +26,7 @@ describe.each(all)('on $name', (kind) => {
   test('a learner gets to the activity, as the same person on any device, in a locked class', async () => {
     const { launch, classes } = await room();
     const [first, second] = await Promise.all([launch(ann), launch(ann)]);
-    expect(first.location).toBe(`../../en/join/#me=${first.token}&to=on-call%2F%23shift%3D1-easy-2-1`);
+    expect(first.location).toBe(`../../en/join/#ticket=${first.ticket}&to=on-call%2F%23shift%3D1-easy-2-1`);
     expect(second.token).toBe(first.token);
     const { code } = await classes.rejoin(first.token);
     expect(await classes.rows(code)).toMatchObject({
@@ -34,7 +35,7 @@ describe.each(all)('on $name', (kind) => {
     });
   });
 
-  test("a teacher gets the board with the whole roster for a day, and ending the class deletes the LMS's data", async () => {
+  test("a teacher gets the board with the whole roster for a day, and deleting the class deletes the LMS's data", async () => {
     const { launch, post, lms, wait, database } = await room();
     lms.users.push(...['6', '7', '8'].map((id) => ({ ...ann, id, name: `No ${id}` })));
     const { board } = await launch(teacher);
@@ -47,8 +48,25 @@ describe.each(all)('on $name', (kind) => {
     wait(day + 1);
     await expect(names()).rejects.toThrow('not allowed');
     expect((await launch(teacher)).board).toEqual(board);
-    await post('end', board);
+    await post('delete', board);
     for (const table of ltiTables) expect(await database.read(`SELECT * FROM ${table}`), table).toEqual([]);
+  });
+
+  test('a ticket is redeemed once, and only within two minutes', async () => {
+    const { launch, post, wait } = await room();
+    const { ticket, token } = await launch(ann);
+    await expect(post('redeem', { ticket })).rejects.toThrow('ticket used');
+    const late = await post<object>('ticket', { token });
+    wait(121_000);
+    await expect(post('redeem', late)).rejects.toThrow('ticket used');
+  });
+
+  test('a class that has ended lets its people look, and nobody new in', async () => {
+    const { launch, post } = await room();
+    const { token } = await launch(ann);
+    await post('end', (await launch(teacher)).board);
+    expect(await launch(ann)).toMatchObject({ token });
+    expect((await launch({ ...ann, id: 'late' })).text).toContain('has ended');
   });
 
   test('a launch is accepted once', async () => {
@@ -111,8 +129,8 @@ test('a launch that is forged, misdirected or stale is refused, and creates noth
 test('roles come from the course', async () => {
   const { launch, post, classes } = await newRoom();
   const { board } = await launch(teacher);
-  const { token, location } = await launch(ann);
-  expect(location).not.toContain('board');
+  const { token, board: own } = await launch(ann);
+  expect(own.key).toBe('');
   await expect(post('board', { ...board, key: token })).rejects.toThrow('not allowed');
   expect((await launch(ann, null)).text).toContain('Only teachers');
   expect((await launch({ ...ann, id: '9', roles: [role('Mentor')] })).status).toBe(403);
@@ -213,4 +231,16 @@ test("an invitation registers one platform, and makes the server call no other's
   const late = await invitedLms();
   wait(7 * day);
   expect((await visit(late.lms.registrationUrl(late.link))).text).toContain('has expired');
+});
+
+test('hosted Canvas is told of all its origins at once, and its deployment is found', async () => {
+  const { visit, invitedLms, launch } = await newRoom();
+  const { lms, link } = await invitedLms();
+  lms.configuration = { issuer: 'https://canvas.instructure.com' };
+  expect((await visit(lms.registrationUrl(link))).text).toContain('canvas.instructure.com\nhttps://sso.canvaslms.com');
+  expect(withCanvasOrigins(['https://school.beta.instructure.com'])).toContain('https://sso.beta.canvaslms.com');
+  lms.configuration = {};
+  lms.registered = { deployment_id: '1' };
+  await visit(lms.registrationUrl(link));
+  expect((await launch(ann, activity, lms)).status).toBe(303);
 });

@@ -6,13 +6,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { backUp, readAddress, readPassword } from '../../../../src/features/classroom/cli/server-options.ts';
-import { keyCookie } from '../../../../src/features/classroom/model/protocol.ts';
+import {
+  backUp,
+  openDatabase,
+  readAddress,
+  readPassword,
+} from '../../../../src/features/classroom/cli/server-options.ts';
+import type { JoinAnswer } from '../../../../src/features/classroom/model/protocol.ts';
 import { connectToClass } from '../../../../src/features/classroom/model/server-connection.ts';
 import { Classes } from '../../../../src/features/classroom/server/classes.ts';
 import { createClassServer } from '../../../../src/features/classroom/server/http.ts';
 import { AttemptLimiter } from '../../../../src/features/classroom/server/slow-down.ts';
-import { openSqlite } from '../../../../src/features/classroom/server/sqlite.ts';
 import { Watchers } from '../../../../src/features/classroom/server/watchers.ts';
 
 type Teacher = Record<'code' | 'key', string>;
@@ -33,7 +37,7 @@ beforeEach(() => {
 });
 
 async function start({ file = ':memory:', password }: { file?: string; password?: string } = {}) {
-  const database = await openSqlite(file);
+  const database = await openDatabase(file);
   const classes = new Classes(database);
   const options = { classes, watchers: new Watchers(classes, database), address: () => undefined, behindProxy: false };
   const { handle, close } = createClassServer({ ...options, password });
@@ -82,22 +86,19 @@ test('--address takes a web address, which may have a path', () => {
     expect(() => readAddress(text)).toThrow('must be a web address');
 });
 
-test('a closing server finishes its requests, and ends old and new streams without ending the class', async () => {
+test('a closing server finishes its requests, and ends its streams without ending the class', async () => {
   const { api, post, server, close } = await start();
   const { code, key } = await post<Teacher>('create', {});
   const open = (body: object) => fetch(`${api}board/stream`, { ...json, body: JSON.stringify(body) });
   expect((await open({ code, key: 'wrong' })).status).toBe(403);
-  const streams = [
-    await open({ code, key }),
-    await fetch(`${api}board?code=${code}`, { headers: { cookie: `${keyCookie(code)}=${key}` } }),
-  ];
+  const stream = await open({ code, key });
   const slow = request(`${api}join`, json);
   slow.write('{"code":');
   await once(server, 'request');
 
   const onClosed = vi.fn();
   const closing = close().then(onClosed);
-  for (const stream of streams) expect(await stream.text()).toMatch(/^retry: (?!.*event: ended)/s);
+  expect(await stream.text()).not.toContain('event: ended');
   expect((await fetch(`${api}health`)).status).toBe(503);
   expect(onClosed).not.toHaveBeenCalled();
   const [answer] = (await once(slow.end(`"${code}"}`), 'response')) as [IncomingMessage];
@@ -110,11 +111,31 @@ test('a running server’s backup restores its classes', async () => {
   const teacher = await post<Teacher>('create', {});
   await post('join', { code: teacher.code, name: 'Ada' });
   await backUp(at('class.db'), at('backup.db'));
-  await post('end', teacher);
+  await post('delete', teacher);
 
   copyFileSync(at('backup.db'), at('restored.db'));
   const restored = await start({ file: at('restored.db') });
   expect(await restored.post('board', teacher)).toMatchObject({ rows: [{ name: 'Ada' }] });
+});
+
+test('restoring a backup revives no link that was replaced or withdrawn since', async () => {
+  const { post } = await start({ file: at('class.db') });
+  const teacher = await post<Teacher>('create', {});
+  const [ann, ben] = [await post<JoinAnswer>('join', teacher), await post<JoinAnswer>('join', { code: teacher.code })];
+  await post('replace-assistant', teacher);
+  const assistant = { ...teacher, ...(await post<Teacher>('assistant', teacher)) };
+  await backUp(at('class.db'), at('restored.db'));
+  await post('replace-link', { ...teacher, learner: ben.id });
+  await post('withdraw-assistant', teacher);
+  const newKey = 'abcdefghij-_0123456789';
+  await post('replace-key', { ...teacher, newKey });
+
+  copyFileSync(at('class.db.withdrawn'), at('restored.db.withdrawn'));
+  const restored = await start({ file: at('restored.db') });
+  for (const old of [teacher, assistant]) await expect(restored.post('board', old)).rejects.toThrow('not allowed');
+  await expect(restored.post('rejoin', ben)).rejects.toThrow('no such learner');
+  expect(await restored.post('rejoin', ann)).toMatchObject({ id: ann.id });
+  expect(await restored.post('board', { ...teacher, key: newKey })).toMatchObject({ whole: true });
 });
 
 test('a backup never creates, upgrades or overwrites a database', async () => {

@@ -11,6 +11,8 @@ import type { PlanChoice } from '../../../plans/model/agenda.ts';
 import { LessonOptions, type LessonChoice } from './LessonOptions.tsx';
 import { PlanPicker } from './PlanPicker.tsx';
 import { StartClass } from './StartClass.tsx';
+import { filePassage, findSecrets } from '../../../../sharing/secrets/index.ts';
+import { SecretsGate } from '../../../../ui/sharing/SecretsGate.tsx';
 import { QrCode } from '../../../../ui/controls/QrCode.tsx';
 import { inBrowser } from '../../../../ui/controls/in-browser.tsx';
 
@@ -69,6 +71,7 @@ function Teach({ locale, lessons, plans, copy }: Props): JSX.Element {
         </div>
       </section>
       <LinkMaker
+        locale={locale}
         w={w}
         copy={copy}
         lesson={lesson}
@@ -79,13 +82,15 @@ function Teach({ locale, lessons, plans, copy }: Props): JSX.Element {
 }
 
 function LinkMaker(props: {
+  locale: Locale;
   w: ClassWords;
   copy: Props['copy'];
   lesson: string;
   steps: LessonChoice['steps'];
 }): JSX.Element {
   const { w, copy, lesson, steps } = props;
-  const [open, setOpen] = useState('');
+  const [limit, setLimit] = useState({ lesson, open: '' });
+  const open = limit.lesson === lesson ? limit.open : '';
   const [hints, setHints] = useState('');
   const [files, setFiles] = useState('');
   const [copied, setCopied] = useState(false);
@@ -102,6 +107,7 @@ function LinkMaker(props: {
       ...(written.length > 0 ? { hints: written } : {}),
       ...(made.length > 0 ? { files: made } : {}),
     });
+  const secrets = findSecrets(made.map(({ path, content }) => filePassage(path, content)));
   /** The most characters for which a phone still reads the QR code from the back of a room. */
   const fitsCode = link.length < 1000;
   return (
@@ -114,7 +120,7 @@ function LinkMaker(props: {
         {steps.length > 0 && (
           <label>
             <span>{w.steps}</span>
-            <select value={open} onChange={(event) => setOpen(event.currentTarget.value)}>
+            <select value={open} onChange={(event) => setLimit({ lesson, open: event.currentTarget.value })}>
               <option value="">{w.allSteps}</option>
               {steps.map(({ id, title }, i) => (
                 <option key={id} value={i + 1}>
@@ -139,14 +145,20 @@ function LinkMaker(props: {
             onInput={(event) => setFiles(event.currentTarget.value)}
           />
         </label>
-        <label>
-          <span>{w.link}</span>
-          <input class="mono" readOnly value={link} onFocus={(event) => event.currentTarget.select()} />
-        </label>
-        <button type="button" class="btn" onClick={() => void copyText(link).then(setCopied)}>
-          {copied ? copy[1] : copy[0]}
-        </button>
-        {page !== '' && fitsCode && <QrCode text={link} label={w.qr} />}
+        <SecretsGate locale={props.locale} found={secrets}>
+          {() => (
+            <>
+              <label>
+                <span>{w.link}</span>
+                <input class="mono" readOnly value={link} onFocus={(event) => event.currentTarget.select()} />
+              </label>
+              <button type="button" class="btn" onClick={() => void copyText(link).then(setCopied)}>
+                {copied ? copy[1] : copy[0]}
+              </button>
+              {page !== '' && fitsCode && <QrCode text={link} label={w.qr} />}
+            </>
+          )}
+        </SecretsGate>
       </div>
     </section>
   );

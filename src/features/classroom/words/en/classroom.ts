@@ -6,8 +6,9 @@ export const classroom = {
   raised: 'Hand raised',
   leave: 'Leave the class',
   late: "You're not connected to the class. Keep working: your progress is saved here and will be sent when you reconnect.",
-  ended: 'The class has ended. Your work stays in this browser.',
-  leaveWhenDone: "Leave the class when you're done, so that the next person doesn't get it.",
+  ended: "The class has ended. What you do from now on stays in this browser, and isn't marked.",
+  deleted:
+    'The class was deleted from the server. To keep your work, export it from the home page before you sign out.',
   youWereRemoved:
     'Your teacher removed you from the class. Your work stays in this browser, and this page reconnects if they bring you back.',
   paused: 'Your teacher paused the class.',
@@ -42,6 +43,7 @@ export const classroom = {
   refused: {
     'no such class': 'There is no class with this code. Check it with your teacher.',
     'door closed': 'Your teacher has locked this class, so nobody else can join.',
+    'class ended': "This class has ended, so it's read-only. Its teacher can reopen it.",
     'class full': 'This class is full.',
     'other host':
       "The class server is behind a proxy that doesn't forward this page's address. See docs/guides/class-server.md for the lines to add to the proxy's configuration.",
@@ -66,7 +68,7 @@ export const classroom = {
     "Watch your learners' clusters as they work, send hints and pause the class. Learners don't need an account.",
   days: '{n} {n|day|days}',
   startLive: 'Start a live class',
-  running: 'Classes you started in this browser',
+  running: "Classes that you're signed in to",
   challenges: 'Challenges',
   noServer:
     'This site has no class server. To teach a live class, run “swarmbox class” on your computer, and add “--course FOLDER” for a course of your own.',
@@ -91,8 +93,9 @@ export const classroom = {
   tabs: { live: 'Live', plan: 'Plan', exam: 'Exam', marks: 'Marks', people: 'People', settings: 'Settings' },
   invite: 'Invite learners',
   locked: 'locked',
-  expires: 'Kept until {date}',
-  expiresSoon: 'Will be deleted {date}',
+  handsUp: '{n} {n|hand|hands} up',
+  endsOn: 'Ends {date}',
+  deletedOn: 'Will be deleted {date}',
   summary: {
     present: 'of {n} here',
     stuck: 'stuck',
@@ -116,7 +119,7 @@ export const classroom = {
   timeOnStep: '{time} on step {n}',
   hintsOpened: 'Opened {n} {n|hint|hints} in this lesson.',
   noLabYet: 'Their cluster appears here once they open a lab.',
-  readOnly: 'read-only',
+  readOnly: "This class has ended, so it's read-only. Its teacher can reopen it under Settings.",
   showMap: 'Show the map',
   hideMap: 'Hide the map',
   canType: 'you can type here',
@@ -154,9 +157,13 @@ export const classroom = {
   send: 'Send',
   toAll: 'Message to everyone',
   end: 'End the class',
-  endSure:
-    "Ending the class deletes all of your learners' work and marks from the server. Export what you want to keep first.",
-  endNow: 'Delete and end',
+  endSure: "Learners can't hand in anything more. All work and marks stay, and you can reopen the class.",
+  endNow: 'End now',
+  endOrDelete: 'Ending and deleting',
+  deleteClass: 'Delete the class',
+  deleteClassSure:
+    "This deletes all of your learners' work and marks from the server, for good. Export what you want to keep first.",
+  deleteClassNow: 'Delete everything',
   cancel: 'Cancel',
   big: 'Projector view',
   guesses: 'Predictions',
@@ -197,7 +204,7 @@ export const classroom = {
   teacherLinkCopied: "Copied. Anyone with this link can act as the teacher, so don't share it with learners.",
   teacherLinkNotCopied: "The browser couldn't copy the link, so copy it from here. Don't let learners see it.",
   noKey:
-    "This browser can't open class {code}. If the class is still running, press “Copy the teacher's link” on a board that has it open, and open that link here.",
+    "You aren't signed in to class {code}, or someone else has signed in here since. Open the teacher's link, or an activity in your LMS. If the link is lost, whoever runs the server can give you a new one.",
   hintFor: 'Send a hint',
   hintTo: 'To {name}',
   sent: 'Sent',
@@ -225,13 +232,14 @@ export const classroom = {
     'This file cannot be checked because it replays differently here. Another version of Swarmbox may have made it.',
   fileTooLarge: '{name} is too large: a hand-in file can be up to 5 MB.',
   sameWork: 'Identical to the work of {names}',
+  fileSaved: 'File saved {date}',
   mistyped: '{code} has a typo.',
   clear: 'Clear the board',
   clearSure: "This deletes every result on the board, and can't be undone.",
   codeOnly: "Codes can't be verified",
   unreadable:
     "{name} isn't a hand-in file for this course. Ask for the one from “Hand in to a teacher”, or from a shift's result.",
-  otherEncoding: '{name} is saved in {encoding}. Ask the learner for the original, unedited file.',
+  notText: "{name} isn't a text file in UTF-8. Ask the learner for the original, unedited file.",
   csv: 'Save as CSV',
   solvedCount: 'Steps done',
   reportedCount: 'Steps reported by a code',

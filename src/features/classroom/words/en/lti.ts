@@ -30,6 +30,7 @@ export const lti = {
     teachersOnly: 'Only teachers can choose an activity.',
     noRole: 'Only a course’s teachers and learners can open this activity.',
     removed: 'Your teacher has removed you from this class. Ask them to bring you back.',
+    ended: 'This class has ended, so nobody new can join. Its teacher can reopen it.',
     noLesson: 'This server doesn’t have the activity’s lesson. The teacher has to select its content again.',
     full: 'This class has reached its limit of learners or assignments. Tell your teacher.',
     busy: 'The server is busy. Open the activity again in a moment.',
@@ -37,7 +38,7 @@ export const lti = {
   board: {
     title: 'Access from your LMS',
     access:
-      'Teachers and assistants open this board from any of the course’s activities. That works for a day, and then they open the activity again.',
+      'Teachers and assistants open this board from any of the course’s activities. They stay signed in until they close its last tab, for a day at most.',
     expired: 'Open the activity in your LMS again to return to this board. Access lasts for a day.',
     delivered: 'Every mark has reached the gradebook of {name}.',
     othersDelivered: 'All other marks have reached the gradebook of {name}.',

@@ -37,7 +37,6 @@ export const marks = {
   overdue: 'Was due {date}. You can still do it, and it will be marked late.',
   noHomework: "Your teacher hasn't set any homework.",
   automatic: "Each step is handed in automatically when you solve it, or when you're next online.",
-  keptUntil: 'The class is kept on the server until {date}.',
   ownUnconfirmed:
     "The server couldn't confirm some of your work. Open “My class” on the device where you did it. If that doesn't help, start the lesson over and solve it again, or tell your teacher.",
   unavailable: "Your homework can't be loaded right now.",
@@ -98,8 +97,7 @@ export const marks = {
   dueTime: 'Time',
   dueHelp: 'In your time zone ({zone}). Later work is accepted and marked late. Leave the date empty for no deadline.',
   duePassed: 'This time has already passed, so any new work will be late.',
-  dueAfterEnd:
-    'Work is due on {due}, but the class is deleted with all of its work and marks after {date}. Choose a later last day under Settings.',
+  dueAfterEnd: 'Work is due on {due}, but the class takes none after {date}. Choose a later last day under Settings.',
   assignNow: 'Assign',
   save: 'Save',
   withdraw: 'Withdraw',
@@ -113,8 +111,8 @@ export const marks = {
   export: 'Export marks',
   exportWhat: 'Assignments to export',
   allAssignments: 'All assignments',
-  emptyCells:
-    'The files for Canvas and Moodle have {n} empty {n|cell|cells}, and importing an empty cell erases any grade that you entered there. To avoid that, export one assignment at a time.',
+  oneAtATime:
+    "For Canvas or Moodle, choose one assignment above. A file with all of them would have empty cells, which erase the grades that you've entered there.",
   noEmptyCells:
     'The files for Canvas and Moodle replace the grades of those who have a mark here. Everyone else is left out, so their grades stay as they are.',
   noMarksYet: "There's no file for Canvas or Moodle yet, because nobody has a mark.",
@@ -127,10 +125,8 @@ export const marks = {
     moodle: 'CSV for Moodle',
   },
   sheetHelp: 'Also has sections, totals, your reasons, and which work is late or missing.',
-  canvasHelp: 'In Canvas, open Grades and choose Import.',
-  setPoints: 'Set the points possible in Canvas',
-  pointsSet: 'If Canvas already has an assignment with the same title, this changes what it is out of.',
-  pointsKept: "Canvas keeps its own points possible, and the marks aren't scaled to them.",
+  canvasHelp:
+    'In Canvas, open Grades and choose Import. The file has percentages, which Canvas scales to its own points.',
   moodleExcused: "Moodle can't import “excused”, so those marks become “no grade”.",
   moodleHelp:
     'In Moodle, open Grades, choose Import, and identify users by the column “{column}”. Create the grade items first, because new ones are out of 100.',

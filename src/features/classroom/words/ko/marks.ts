@@ -37,7 +37,6 @@ export const marks: typeof en.marks = {
   overdue: '{date}에 마감됐어요. 지금 풀면 지각 제출로 기록돼요.',
   noHomework: '아직 과제가 없어요.',
   automatic: '단계를 풀 때마다 자동으로 제출돼요. 오프라인에서 풀었다면 다시 연결될 때 제출돼요.',
-  keptUntil: '클래스는 {date}까지 서버에 보관돼요.',
   ownUnconfirmed:
     '서버에서 확인하지 못한 제출이 있어요. 과제를 풀었던 기기에서 “내 클래스”를 열어 보세요. 그래도 그대로면 수업을 처음부터 다시 풀거나 강사에게 알리세요.',
   unavailable: '지금은 과제를 불러올 수 없어요.',
@@ -97,7 +96,7 @@ export const marks: typeof en.marks = {
   dueHelp: '{zone} 시간 기준이에요. 마감 뒤에 낸 것도 받되 지각으로 표시해요. 마감을 두지 않으려면 날짜를 비우세요.',
   duePassed: '이미 지난 시각이라, 지금부터 내는 과제는 모두 지각으로 표시돼요.',
   dueAfterEnd:
-    '마감일은 {due}인데, 클래스는 {date}까지만 보관되고 그 뒤에는 실습 내용과 성적이 모두 삭제돼요. 설정 탭에서 마지막 보관일을 늦추세요.',
+    '마감일은 {due}인데, 클래스가 {date}에 끝나서 그 뒤에는 과제를 받을 수 없어요. 설정 탭에서 종료일을 늦추세요.',
   assignNow: '등록',
   save: '저장',
   withdraw: '철회',
@@ -111,8 +110,8 @@ export const marks: typeof en.marks = {
   export: '성적 내보내기',
   exportWhat: '내보낼 과제',
   allAssignments: '모든 과제',
-  emptyCells:
-    'Canvas와 Moodle용 파일에 빈칸이 {n}개 있어요. 빈칸을 가져오면 LMS에 직접 입력한 점수가 지워지니, 그런 점수가 있다면 과제를 하나씩 내보내세요.',
+  oneAtATime:
+    'Canvas나 Moodle로 내보내려면 위에서 과제를 하나 고르세요. 전체를 한 파일에 담으면 빈칸이 생겨서 LMS에 직접 입력한 점수가 지워지거든요.',
   noEmptyCells:
     'Canvas와 Moodle용 파일은 여기에 점수가 있는 학습자의 성적만 덮어써요. 나머지 학습자는 파일에서 빠지니 LMS의 성적이 그대로 남아요.',
   noMarksYet: '아직 점수를 받은 학습자가 없어서 Canvas나 Moodle용 파일은 만들 수 없어요.',
@@ -125,10 +124,7 @@ export const marks: typeof en.marks = {
     moodle: 'Moodle용 CSV',
   },
   sheetHelp: '분반과 합계, 점수를 수정한 사유, 지각과 미제출 여부도 함께 나와요.',
-  canvasHelp: 'Canvas의 성적 화면에서 가져오기를 선택하세요.',
-  setPoints: 'Canvas의 만점도 함께 설정',
-  pointsSet: 'Canvas에 제목이 같은 과제가 이미 있으면 그 과제의 만점도 바뀌어요.',
-  pointsKept: 'Canvas에 설정된 만점을 그대로 두고, 점수는 환산하지 않아요.',
+  canvasHelp: 'Canvas의 성적 화면에서 가져오기를 선택하세요. 점수는 백분율이라 Canvas에 설정된 만점에 맞게 환산돼요.',
   moodleExcused: 'Moodle은 면제를 가져올 수 없어서, 면제한 과제는 “성적 없음”으로 들어가요.',
   moodleHelp:
     'Moodle의 성적 화면에서 가져오기를 선택하고, “{column}” 열로 사용자를 식별하세요. 새 성적 항목은 100점 만점이 되니 항목을 미리 만들어 두세요.',
