@@ -4,7 +4,7 @@ import type { PublishedLesson } from '../../lessons/formats/data.ts';
 import { buildPublished, type LoadedLesson } from '../build-published.ts';
 import { logicOf } from './lesson-logic.ts';
 
-/** Like `buildLesson`, but loads the checks that are slow to import only if the lesson uses one of them. */
+/** Like `buildLesson`, but loads the checks that are rare or slow to import only if the lesson uses one of them. */
 export async function buildPageLesson(id: string, published: PublishedLesson): Promise<LoadedLesson> {
   const logic = logicOf(id, published);
   try {

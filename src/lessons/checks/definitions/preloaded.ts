@@ -1,4 +1,4 @@
-/* The checks that every lesson's page loads before its prompt. One that needs a package belongs in `index.ts` instead. */
+/* The checks that every lesson's page loads before its prompt. Those that few lessons use are only in `index.ts`. */
 
 export * from './availability.ts';
 export {
@@ -15,20 +15,17 @@ export {
   taughtIn,
   worded,
 } from './combinations.ts';
-export * from './databases.ts';
 export { afterDrill, survives } from './drills.ts';
 export * from './files.ts';
 export * from './health.ts';
 export * from './hosts.ts';
 export * from './jobs.ts';
-export * from './leaks.ts';
 export * from './mounts.ts';
 export * from './networks.ts';
 export * from './nodes.ts';
 export * from './placement.ts';
 export * from './ports.ts';
 export * from './printed.ts';
-export * from './proxies.ts';
 export * from './repositories.ts';
 export * from './requests.ts';
 export * from './services.ts';
@@ -37,5 +34,4 @@ export * from './stacks.ts';
 export * from './swarm.ts';
 export * from './tasks.ts';
 export * from './updates.ts';
-export * from './upgrades.ts';
 export * from './volumes.ts';
