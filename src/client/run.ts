@@ -8,6 +8,7 @@ import type { ProbeRequest } from '../lessons/checks/predicate.ts';
 import { second } from '../lab/time.ts';
 import type { Micros } from './phase.ts';
 import { isByLearner, sameInput } from './script.ts';
+import { Scrollback, type Printed } from './scrollback.ts';
 import type { SavedLab } from './storage/saved-lab.ts';
 
 /**
@@ -38,11 +39,9 @@ type Answer = Extract<FromLab, { id: number }>;
 interface Terminal extends TerminalSize {
   /** Undefined until the emulator has opened the terminal. */
   openedAt: Micros | undefined;
-  output: string;
+  readonly output: Scrollback;
 }
 
-/** The characters of a terminal's output that are kept for a screen that is attached later. */
-const scrollback = 200_000;
 /** A terminal that has printed no prompt after this time takes keys anyway: its host may be off. */
 const promptTimeout: Micros = 500_000;
 
@@ -189,13 +188,18 @@ export class LabRun {
   }
 
   outputOf(terminal: string): string {
-    return this.#terminals.get(terminal)?.output ?? '';
+    return this.scrollbackOf(terminal).reduce((output, { text }) => output + text, '');
+  }
+
+  scrollbackOf(terminal: string): readonly Printed[] {
+    return this.#terminals.get(terminal)?.output.parts ?? [];
   }
 
   /** Whether a terminal's shell is there to read keys. Earlier keys would be echoed twice. */
   takesKeys(id: string): boolean {
-    const { openedAt, output = '' } = this.#terminals.get(id) ?? {};
-    return output !== '' || (openedAt !== undefined && (this.#rate === 0 || this.now - openedAt >= promptTimeout));
+    if (this.scrollbackOf(id).length > 0) return true;
+    const openedAt = this.#terminals.get(id)?.openedAt;
+    return openedAt !== undefined && (this.#rate === 0 || this.now - openedAt >= promptTimeout);
   }
 
   receive(message: FromLab): void {
@@ -249,13 +253,12 @@ export class LabRun {
     const { terminal, cols, rows } = input;
     const known = this.#terminals.get(terminal);
     if (known || input.type === 'terminal.open')
-      this.#terminals.set(terminal, { openedAt: undefined, output: '', ...known, cols, rows });
+      this.#terminals.set(terminal, { openedAt: undefined, output: new Scrollback(), ...known, cols, rows });
   }
 
   #print(id: string, data: string): void {
     const terminal = this.#terminals.get(id);
-    if (terminal) terminal.output += data;
-    if (terminal && terminal.output.length > 2 * scrollback) terminal.output = terminal.output.slice(-scrollback);
+    terminal?.output.add(data, terminal.cols);
     this.emit('output', id, data);
   }
 }

@@ -9,7 +9,10 @@ export interface TerminalScreen {
   readonly clear: () => void;
   /** While a screen is held, it takes output but draws nothing. It draws once when it's released. */
   readonly hold: (isHeld: boolean) => void;
+  /** The size that suits the screen's place on the page. */
   readonly size: () => TerminalSize;
+  /** Gives the screen the width that replayed output was wrapped for, or its own again. */
+  readonly setColumns: (cols: number | undefined) => void;
   /** Scrolls to the newest output. */
   readonly follow: () => void;
 }
@@ -95,8 +98,10 @@ export class Terminals<Screen extends TerminalScreen = TerminalScreen> {
   attach(host: string, screen: Screen): () => void {
     this.#screens.set(host, screen);
     screen.hold(this.#lab.isReplaying);
-    const output = this.#lab.run?.outputOf(terminalOf(host));
-    if (output) screen.write(output);
+    for (const { cols, text } of this.#lab.run?.scrollbackOf(terminalOf(host)) ?? []) {
+      screen.setColumns(cols);
+      screen.write(text);
+    }
     this.fit(host);
     for (const listener of this.#attachListeners) listener();
     return () => this.#screens.get(host) === screen && this.#screens.delete(host);
@@ -110,9 +115,10 @@ export class Terminals<Screen extends TerminalScreen = TerminalScreen> {
 
   /** Opens a host's terminal in the lab, or gives it the size of its screen. Only a live lab is changed. */
   fit(host: string, screen = this.#screens.get(host)): void {
-    const { run, phase, isReadOnly } = this.#lab;
-    const size = screen?.size();
-    if (!run || !size || phase.is !== 'live' || isReadOnly || !this.#exists(host)) return;
+    const { run } = this.#lab;
+    if (!run || !screen || !this.#setsSizes || !this.#exists(host)) return;
+    screen.setColumns(undefined);
+    const size = screen.size();
     const terminal = terminalOf(host);
     const [cols, rows] = [Math.min(size.cols, 1000), Math.min(size.rows, 1000)];
     const known = run.sizeOf(terminal);
@@ -120,12 +126,21 @@ export class Terminals<Screen extends TerminalScreen = TerminalScreen> {
     else if (known.cols !== cols || known.rows !== rows) run.send({ type: 'terminal.resize', terminal, cols, rows });
   }
 
+  /** Whether the lab's terminals take their sizes from the screens. Otherwise, the script has the sizes. */
+  get #setsSizes(): boolean {
+    return this.#lab.phase.is === 'live' && !this.#lab.isReadOnly;
+  }
+
   #follow(run: LabRun): void {
     for (const screen of this.#screens.values()) screen.clear();
     // Going back can remove a host that was added later.
     if (!this.#exists(this.#active.peek())) this.#activate(this.#lab.hosts[0]?.name ?? '');
     this.#showRecorded(run);
-    run.on('output', (terminal, data) => this.#screens.get(hostOf(terminal))?.write(data));
+    run.on('output', (terminal, data) => {
+      const screen = this.#screens.get(hostOf(terminal));
+      screen?.setColumns(this.#setsSizes ? undefined : run.sizeOf(terminal)?.cols);
+      screen?.write(data);
+    });
     run.on('line', ({ input }) => {
       if (input.type === 'host.add') this.fit(input.host);
       // While the past is played back, the learner sees the terminal that is being typed in.

@@ -139,6 +139,28 @@ test("a teacher sees why an absent learner's project failed, and opens a copy of
   expect(await stored()).toEqual(before);
 });
 
+test("a copy of a learner's lab shows a long command whole, whatever the width of their terminal", async ({ page }) => {
+  const header = headerFor(await readLesson('shop-servers'));
+  const command = `echo ${Array.from({ length: 40 }, (_, n) => `word${n}`).join('-')} >/dev/null`;
+  const terminal = 'tab:swarm-manager';
+  const inputs = [
+    { type: 'terminal.open', terminal, host: 'swarm-manager', cols: 180, rows: 24 },
+    { type: 'terminal.input', terminal, data: `${command}\r` },
+  ] as const;
+  const lines = inputs.map((input, seq) => ({ at: header.start + seq * 1e6, seq, input }));
+  const body = labBody(1, await toText({ script: { header, lines }, until: header.start + 2e6 }));
+  const { ask, post, board, code } = await startClass();
+  await ask('assign', { item: 'shop-servers' });
+  const { token } = await post<{ token: string }>('join', { code, name: 'Ann' });
+  await post('store-work', { token, entries: [{ name: 'shop-servers', version: 0, body }] });
+  await page.goto(`${board}/marks`);
+  for (const name of ['Ann', marks.work.show, marks.work.open])
+    await page.getByRole('button', { name }).first().click(labTime);
+  const shown = async (): Promise<string | undefined> =>
+    (await page.locator('.xterm-rows').textContent())?.replaceAll(/\s/g, '');
+  await expect.poll(shown, labTime).toContain(command.replaceAll(' ', ''));
+});
+
 test("a teacher tests a learner's untested project, and reads its files beside their lab", async ({ page }) => {
   const lesson = await readLesson('shop-releases');
   const header = headerFor(lesson);

@@ -39,6 +39,8 @@ test.describe('in Korean', () => {
       .poll(async () => (await shares.locator('.num').allTextContents()).reduce((sum, n) => sum + Number(n), 0))
       .toBe(10);
     for (const n of await shares.locator('.num').allTextContents()) expect([3, 4]).toContain(Number(n));
+    const answers = page.locator('.browser aside');
+    expect(await answers.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
     // The frame of the page allows no scripts, so axe cannot run there.
     expect(await violations(page, { within: '#map', without: '.browser iframe' })).toEqual([]);
 

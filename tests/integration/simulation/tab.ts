@@ -197,6 +197,7 @@ export class Tab {
       write: (data) => void (screen.text += data),
       clear: () => void (screen.text = ''),
       size: () => ({ cols: 100, rows: 20 }),
+      setColumns: () => undefined,
       hold: () => undefined,
       follow: () => undefined,
     });

@@ -11,6 +11,7 @@ export function textScreen(): Screen {
     write: (data) => void (output += data),
     clear: () => void ([output, markedRow] = ['', 0]),
     size: () => defaultTerminalSize,
+    setColumns: () => undefined,
     hold: () => undefined,
     follow: () => undefined,
     mark: () => void (markedRow = rows().length - 1),

@@ -102,16 +102,15 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
   };
 
   let wrap = false;
-  const fit = (): void => {
-    const fits = fitting.proposeDimensions();
-    if (!fits || Number.isNaN(fits.cols) || fits.rows < 1) return;
-    const cols = wrap || fits.cols >= minColumns ? fits.cols : scrolledColumns;
-    // A scroll bar that came and went with each table would change the number of rows.
-    element.style.overflowX = cols === fits.cols ? '' : 'scroll';
+  /** The size that suits the pane, and how many columns the pane has room for. */
+  let own = { cols: terminal.cols, rows: terminal.rows, room: terminal.cols };
+  let replayedColumns: number | undefined;
+  const resize = (): void => {
+    const [cols, { rows, room }] = [replayedColumns ?? own.cols, own];
     // Where tables scroll, the edge fades, so text ends a column earlier.
-    const inSight = cols === fits.cols ? cols : fits.cols - 1;
-    // While a phone shows the text, the terminal has no height, and keeps its number of rows.
-    const rows = inner.clientHeight > 0 ? fits.rows : terminal.rows;
+    const inSight = cols <= room ? cols : room - 1;
+    // A scroll bar that came and went with each table would change the number of rows.
+    element.style.overflowX = cols <= room ? '' : 'scroll';
     if (inSight === pane && cols === terminal.cols && rows === terminal.rows) return;
     pane = inSight;
     model.terminal.resize(cols, rows);
@@ -119,7 +118,20 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
     painter.invalidate();
     if (!model.isBlank) write('');
   };
-  fit();
+  const measure = (): void => {
+    const fits = fitting.proposeDimensions();
+    if (!fits || Number.isNaN(fits.cols) || fits.rows < 1) return;
+    const cols = wrap || fits.cols >= minColumns ? fits.cols : scrolledColumns;
+    // While a phone shows the text, the terminal has no height, and keeps its number of rows.
+    own = { cols, rows: inner.clientHeight > 0 ? fits.rows : own.rows, room: fits.cols };
+    resize();
+  };
+  const fit = (): void => {
+    const before = own;
+    measure();
+    if (own.cols !== before.cols || own.rows !== before.rows) onResize();
+  };
+  measure();
   // xterm measures a character when the font family changes. Before the font has loaded, it has measured the fallback
   // font.
   const font = `12px ${fontFamily.split(',')[0]}`;
@@ -160,7 +172,6 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
   // that delay.
   terminal.input('');
   terminal.onData(onInput);
-  terminal.onResize(onResize);
   // The cursor is always left of the pane's edge, except in programs that use the whole screen.
   let following = 0;
   terminal.onCursorMove(() => {
@@ -190,7 +201,12 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
     focus: () => terminal.focus(),
     follow: () => terminal.scrollToBottom(),
     paste: (text) => terminal.paste(text),
-    size: () => ({ cols: terminal.cols, rows: terminal.rows }),
+    size: () => ({ cols: own.cols, rows: own.rows }),
+    setColumns: (cols) => {
+      if (cols === replayedColumns) return;
+      replayedColumns = cols;
+      resize();
+    },
     setFontSize: (pixels) => {
       if (pixels === terminal.options.fontSize) return;
       terminal.options.fontSize = pixels;
