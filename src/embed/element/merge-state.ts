@@ -96,11 +96,18 @@ export function hasLabOf(storedText: string, ownText: string): boolean {
   return !hasWork(own) || [...earlier, ...(lab ? [lab] : [])].some((each) => kind.contains(each, own));
 }
 
-/** A state that opens the earlier lab with this work, if another tab has set it aside. */
+/** Two tabs that write in the same instant can leave a copy of a lab from a few keys before its end. */
+function withoutParts(state: LabState): LabState {
+  const all = [...state.earlier, ...(state.lab ? [state.lab] : [])];
+  const isPart = (part: SavedLab): boolean => all.some((lab) => kind.contains(lab, part) && !kind.contains(part, lab));
+  return { ...state, earlier: state.earlier.filter((lab) => !isPart(lab)) };
+}
+
+/** The state for a tab to start from. It opens the lab with the tab's own work, if another tab has set that aside. */
 export function withOwnLab(text: string, work: string): string {
-  const state = readState(text);
+  const state = withoutParts(readState(text));
   const own = state.earlier.find((lab) => fingerprintOf(lab) === work);
-  if (!own || fingerprintOf(state.lab) === work) return text;
+  if (!own || fingerprintOf(state.lab) === work) return text === '' ? '' : writeState(state);
   const step = stepsIn(own.lines).at(-1) ?? state.step;
   const { earlier } = withoutLab({ ...state, earlier: state.earlier.filter((lab) => lab !== own) });
   return writeState({ ...state, lab: timeless(own), earlier, step });

@@ -22,7 +22,7 @@ import { tellPage, whenPrompted } from './page-events.ts';
 import { answerPage } from '../../ui/embedded/page-requests.ts';
 import { parseInline } from '../../lessons/formats/exercise/markup.ts';
 import { startExpanding } from '../../ui/embedded/expand.ts';
-import { followDialogs } from '../../ui/embedded/growing.ts';
+import { followDialogs } from '../../ui/embedded/follow-dialogs.ts';
 import { markStepSections } from '../../ui/lesson/steps/step-sections.ts';
 import { Prose } from '../../ui/lesson/text/Prose.tsx';
 import { linkInFrame, watchText } from '../frame/text-links.ts';

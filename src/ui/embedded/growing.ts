@@ -5,11 +5,3 @@ export const isGrowing = (): boolean => document.documentElement.classList.conta
 export function followInPage(element: Element): void {
   if (isGrowing() && document.hasFocus()) element.scrollIntoView({ block: 'nearest' });
 }
-
-/** A dialog opens in the middle of its frame, which may be off screen. */
-export function followDialogs(): void {
-  document.addEventListener('focusin', ({ target, relatedTarget }) => {
-    const dialog = (target as Element).closest('dialog');
-    if (dialog && !dialog.contains(relatedTarget as Node | null)) followInPage(dialog);
-  });
-}

@@ -31,7 +31,7 @@ import { stageOf } from './page-stage.ts';
 import type { Screen } from './terminal/screen/screen.ts';
 import { partMissing } from '../offline/protocol.ts';
 import { OwnFiles } from '../project/own-files.ts';
-import { TestedFiles } from '../project/tested-files.ts';
+import type { TestedFiles } from '../project/tested-files.ts';
 import { SafeStore } from '../storage/safe-store.ts';
 import { takeSnapshot } from './snapshot.ts';
 import { Transcript } from './terminal/transcript.ts';
@@ -85,8 +85,7 @@ export class LabPage {
   readonly challenge: ChallengeAttempt | undefined;
   /** Only in a project. */
   readonly ownFiles: OwnFiles | undefined;
-  /** Only in a project that has a folder. */
-  readonly testedFiles: TestedFiles | undefined;
+  readonly #testedFiles = signal<TestedFiles | undefined>(undefined);
   readonly layout = new Layout();
   readonly drawn: DrawnView;
   readonly announcer: Announcer;
@@ -150,7 +149,12 @@ export class LabPage {
       new ChallengeAttempt(lesson.challenge, lab, this.lesson!, this.transcript, new SafeStore(this.store.values));
     this.ownFiles = lesson?.content.project && new OwnFiles(lesson.content, new SafeStore(this.store.values));
     const folder = lab.isReadOnly ? undefined : lesson?.content.project?.folder;
-    this.testedFiles = folder === undefined ? undefined : new TestedFiles(this, folder);
+    // Only projects need its code. The page reports it if that can't be fetched.
+    if (folder !== undefined)
+      import('../project/tested-files.ts').then(
+        ({ TestedFiles }) => (this.#testedFiles.value = new TestedFiles(this, folder)),
+        () => undefined,
+      );
     this.editor = new Editor(lab, this.layout, this.announcer, t);
     this.advice = new Advice(this);
     this.browser = new BrowserPane(lab, locale);
@@ -174,6 +178,11 @@ export class LabPage {
 
   set locale(locale: Locale) {
     this.#locale.value = locale;
+  }
+
+  /** Only in a project that has a folder. */
+  get testedFiles(): TestedFiles | undefined {
+    return this.#testedFiles.value;
   }
 
   get hosts(): readonly HostSpec[] {

@@ -9,7 +9,7 @@ import { classWords, examWords, markWords } from '../../../src/features/classroo
 import { violations } from '../../support/axe.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
 import { joinAndContinue, startClass, teachLink } from './signing-in.ts';
-import { test } from '../fixtures.ts';
+import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
 const [w, exam, inClass, incident] = [shiftWords.en, examWords.en, classWords.en, incidentWords.en];
@@ -40,7 +40,7 @@ async function resolveFirst(page: Page, halfway?: () => Promise<void>): Promise<
 }
 
 async function giveUp(page: Page): Promise<void> {
-  await button(page, incident.confirm.giveUpAction).click();
+  await button(page, incident.confirm.giveUpAction).click(labTime);
   await page.getByRole('dialog').getByRole('button', { name: incident.confirm.giveUpAction }).click();
 }
 

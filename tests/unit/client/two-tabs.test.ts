@@ -190,3 +190,9 @@ test('two tabs that store an embedded lab in the same instant notice it, and lea
   const { lab, earlier } = readState(await mergeState(typed, '', overwritten));
   expect([lab, ...earlier]).toMatchObject([withWork(half, 's'), withWork(newLab, 'other')]);
 });
+
+test('a half-typed copy that was left in storage isn’t offered as an earlier lab', () => {
+  const half = withWork(newLab, 'l');
+  const stored = writeState({ lab: withWork(half, 's'), earlier: [{ ...half, saved: 1 }], solved: [], files: {} });
+  expect(readState(withOwnLab(stored, '')).earlier).toEqual([]);
+});
