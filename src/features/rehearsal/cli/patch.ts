@@ -67,7 +67,7 @@ export function writePatch(
     const file = paths.get(name) ?? name;
     return { file, mark: markOf(file), hunks: diff.slice(header.length) };
   });
-  const wide = diffs.find(({ mark }) => mark !== undefined && mark !== 'utf-8');
+  const wide = diffs.find(({ mark }) => mark?.startsWith('utf-16'));
   if (wide) return save('', `${target} is empty, because git can't patch UTF-16. Save ${wide.file} as UTF-8.`);
   const cr = diffs.find(({ file }) => statSync(file).isFile() && /\r(?!\n)/.test(readFileSync(file, 'utf8')));
   if (cr) return save('', `${target} is empty, because git can't patch lines that end in CR. Save ${cr.file} with LF.`);

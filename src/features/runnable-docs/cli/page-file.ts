@@ -30,7 +30,7 @@ export class PageFile {
     this.path = path;
     this.#bytes = readFileSync(path);
     this.#lines = textOfFile(this.#bytes).match(/[^\r\n]*(?:\r\n?|\n)|[^\r\n]+$/g) ?? [];
-    this.markdown = readMarkdown(this.#lines.map((line) => line.replace(/^\ufeff|[\r\n]+$/g, '')));
+    this.markdown = readMarkdown(this.#lines.map((line) => line.replace(/[\r\n]+$/, '')));
   }
 
   get text(): string {
