@@ -9,8 +9,8 @@ import type { Facts, Finding, Severity, RehearsalVerdict } from './types.ts';
  *
  * 1. A file that Docker accepts passes when it's compared with itself.
  * 2. A guess never causes a failure. The finding says what would settle it.
- * 3. The change that introduces a risk of losing or corrupting data fails, not the change after it. On a first deployment,
- *    everything is new.
+ * 3. The change that introduces a risk of losing or corrupting data fails, and so does one in which the risk
+ *    strikes. On a first deployment, everything is new.
  * 4. "OK" never stands beside a finding that says otherwise, or rests on something that the rehearsal supplied.
  */
 
@@ -20,10 +20,10 @@ export const isUnchanged = ({ files, running, facts }: Context): boolean =>
   files.every(({ text }, i) => text === running.files[i]?.text) &&
   facts.changes.every(({ fields }) => fields.length === 0);
 
-/** Rules 2 and 3. An old risk that strikes in this deployment is worth a warning. */
+/** Rules 2 and 3. An old risk counts like a new one if it strikes in this deployment. */
 export function severityOf(level: Severity, facts: Record<'isNew' | 'isGuess' | 'happensNow', boolean>): Severity {
   if (level === 'risk' || !(facts.isNew || facts.happensNow)) return 'risk';
-  return facts.isNew && !facts.isGuess ? level : 'warning';
+  return facts.isGuess ? 'warning' : level;
 }
 
 /**

@@ -72,11 +72,6 @@ const supersedes: Readonly<Record<string, readonly string[]>> = {
   'shared-volume': ['left-data', 'divided-data'],
 };
 
-const notNew = {
-  ko: '운영 중인 버전에도 있는 위험이라 경고로만 알려요.',
-  en: "The running version has this risk too, so it's only a warning.",
-};
-
 const levelOf = ({ severity }: Finding): number => ['error', 'warning', 'risk'].indexOf(severity);
 
 /** By severity. Within one, a refusal and the loss of data come first, and general advice last. */
@@ -107,9 +102,7 @@ export function findingsOf(context: Context): Assessed[] {
     const severity = severityOf(level, { isNew, isGuess: guess !== undefined, happensNow });
     const reason = reasonFor(accepted, draft);
     const more = { ...(isGeneral && { isGeneral }), ...(guess && { guess }), ...(reason && { accepted: reason }) };
-    return [
-      { ...finding, severity, what: joined(draft.what, !isNew && severity === 'warning' && notNew, guess), ...more },
-    ];
+    return [{ ...finding, severity, what: joined(draft.what, guess), ...more }];
   });
   const covers = (other: Assessed, each: Finding): boolean =>
     [other.service, ...(other.subject?.split(', ') ?? [])].includes(each.service) &&

@@ -56,9 +56,9 @@ export const replacedVolumes = perService((context, service, content) => {
     const isHandedOn = [...deployed.values()].some(({ spec }) =>
       spec.TaskTemplate.ContainerSpec?.Mounts?.some(({ Source }) => Source === old),
     );
-    // Any update drops an anonymous volume, so the change that names it adds no risk.
+    // Apart from a database's, anonymous volumes seldom hold anything that is missed.
     const isLost =
-      isEmpty && old !== '' && !isCache(content) && (isDatabase(content) || now !== undefined || !isHandedOn);
+      isEmpty && !isCache(content) && (isDatabase(content) || (old !== '' && (now !== undefined || !isHandedOn)));
     const name = context.lines.textOf(['volumes', key, 'name']);
     const isNamed = [context, context.running].some((each) => each?.content.volumes?.[key]?.name !== undefined);
     const isScoped = !isNamed && [old, now?.Source].every((each) => each?.startsWith(`${context.facts.name}_`));

@@ -76,9 +76,9 @@ big: { ${nginx}, deploy: { resources: { reservations: { cpus: "5" } }, ${startFi
       ['warning pause-for-data'],
     ],
     [
-      'drops an anonymous volume, as any update would',
+      'drops the anonymous volume of a database',
       `db: { ${postgres} }`,
-      ['warning unnamed-volume', 'warning pause-for-data'],
+      ['error unnamed-volume', 'warning pause-for-data'],
     ],
     [
       'renames a volume',
@@ -102,9 +102,9 @@ big: { ${nginx}, deploy: { resources: { reservations: { cpus: "5" } }, ${startFi
     expect(caused(await updating(web, twoHosts))).toEqual(['warning removed-port']);
   });
 
-  it('that moves a task off its volume, as any update would', async () => {
+  it('that moves a task off its volume, although any update would', async () => {
     const rehearsal = await updating(`dns: { ${nginx}, ${hostPort}, volumes: ["data:/data"] }`, twoHosts);
-    expect(caused(rehearsal)).toEqual(['warning update-leaves-data']);
+    expect(caused(rehearsal)).toEqual(['error update-leaves-data']);
   });
 
   it("says that Docker doesn't apply changes to a network", async () => {

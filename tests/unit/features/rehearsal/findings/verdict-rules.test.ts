@@ -23,14 +23,15 @@ const safe = {
   volumes: ['orders:/var/lib/postgresql/data'],
   deploy: pinned,
 };
-const hazards = [
-  { deploy: { ...pinned, update_config: { order: 'start-first' } } },
-  { volumes: [] },
-  { deploy: { ...pinned, replicas: 2 } },
-  { deploy: {} },
-  { volumes: ['orders:/var/lib/postgres'] },
-  { deploy: { ...pinned, rollback_config: { order: 'start-first' } } },
-  { environment: { POSTGRES_PASSWORD: 'x', PGDATA: '/pgdata' } },
+/** Each with the errors of a later update of the database, in which the risk may strike. */
+const hazards: [settings: object, errors: string[]][] = [
+  [{ deploy: { ...pinned, update_config: { order: 'start-first' } } }, ['two-writers orders']],
+  [{ volumes: [] }, ['unnamed-volume orders']],
+  [{ deploy: { ...pinned, replicas: 2 } }, []],
+  [{ deploy: {} }, []],
+  [{ volumes: ['orders:/var/lib/postgres'] }, ['unnamed-volume orders']],
+  [{ deploy: { ...pinned, rollback_config: { order: 'start-first' } } }, []],
+  [{ environment: { POSTGRES_PASSWORD: 'x', PGDATA: '/pgdata' } }, ['no-volume orders']],
 ];
 
 /** Services that fail in the rehearsal's own swarm, but would work in another. */
@@ -82,13 +83,14 @@ describe.each([...files].map(([text, path], i) => ({ text, path, i })))('$path',
       expect(errorsIn(unsure)).toEqual([]);
       expect(unsure.findings.map(({ guess }) => guess?.en).join()).toMatch(/\(--[a-z]+/);
 
-      const risky = { ...safe, ...hazards[i % hazards.length] };
+      const [hazard, laterErrors] = hazards[i % hazards.length]!;
+      const risky = { ...safe, ...hazard };
       const aboutOrders = expect.stringMatching(/(volume|data|writers|folder) orders$/);
       const stated = { assumptions: { hosts: 3 } };
       expect(errorsIn(await rehearsed(withOrders(safe), withOrders(risky)))).toContainEqual(aboutOrders);
       expect(errorsIn(await rehearsed(undefined, withOrders(risky), stated))).toContainEqual(aboutOrders);
       const later = { ...risky, image: 'postgres:16.4', volumes: [...risky.volumes, '/srv/dumps:/dumps'] };
-      expect(errorsIn(await rehearsed(withOrders(risky), withOrders(later), stated))).toEqual([]);
+      expect(errorsIn(await rehearsed(withOrders(risky), withOrders(later), stated))).toEqual(laterErrors);
     },
   );
 });
