@@ -71,6 +71,8 @@ export function containerOf(project: Project, service: ProjectService, number: n
   ];
   const endpoint = (key: string): [string, unknown] => [fullName(project, 'networks', key), { Aliases: aliases(key) }];
   const ports = (spec.ports ?? []).map((port) => ({ key: `${port.target ?? 0}/${port.protocol ?? 'tcp'}`, port }));
+  const portsByKey = new Map(ports.map(({ key }) => [key, [] as NonNullable<typeof spec.ports>[number][]]));
+  for (const { key, port } of ports) portsByKey.get(key)!.push(port);
   const restart = 'restart' in spec ? spec.restart : undefined;
   const body = {
     Image: image,
@@ -99,13 +101,12 @@ export function containerOf(project: Project, service: ProjectService, number: n
     HostConfig: {
       NetworkMode: hasMode(spec) ? spec.network_mode : fullName(project, 'networks', networks[0] ?? 'default'),
       PortBindings: Object.fromEntries(
-        ports.map(({ key }) => [
+        [...portsByKey].map(([key, same]) => [
           key,
-          ports.flatMap(({ key: other, port }) =>
-            other === key
-              ? [{ HostIp: service.addressOf(port), HostPort: port.published ? String(port.published) : '' }]
-              : [],
-          ),
+          same.map((port) => ({
+            HostIp: service.addressOf(port),
+            HostPort: port.published ? String(port.published) : '',
+          })),
         ]),
       ),
       RestartPolicy: restartPolicy(restart),
