@@ -128,7 +128,8 @@ export function remove(sh: Shell, value: string, pattern: RegExp, operator: '#' 
   const head = operator.startsWith('#');
   for (let i = 0; i <= value.length; i++) {
     const n = operator.length === 2 ? value.length - i : i;
-    sh.self.clock.budget.spend(1 + (n >> 4));
+    // Matching a very long text costs more for each character, because its alternatives fill memory.
+    sh.self.clock.budget.spend(1 + (n > 65_536 ? n >> 1 : n >> 4));
     if (pattern.test(head ? value.slice(0, n) : value.slice(value.length - n)))
       return head ? value.slice(n) : value.slice(0, value.length - n);
   }
