@@ -80,7 +80,10 @@ export class Files implements FileSystem {
   }
 
   stat(path: string, options: { followLink?: boolean } = {}): Stat {
-    return statOf(this.node(path, options.followLink ?? true));
+    const node = this.node(path, options.followLink ?? true);
+    // A file's size in bytes takes a pass over its text.
+    if (node.kind === 'file') this.disk.clock.budget.spend(node.content.length >> 8);
+    return statOf(node);
   }
 
   exists(path: string): boolean {
