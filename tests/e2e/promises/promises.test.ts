@@ -16,5 +16,7 @@ test('the site still uses every key under which a release has stored work', { ta
   const code = globSync(['dist/_astro/*.js', 'dist/index.html', 'dist/en/{,first-swarm/,secrets/}index.html'])
     .map((file) => readFileSync(file, 'utf8'))
     .join('\n');
-  expect(released.storageKeys.filter((key) => !new RegExp(`['"\`]${key}['"\`$]`).test(code))).toEqual([]);
+  // Preferences are listed without the prefix that their keys share.
+  const isUsed = (key: string): boolean => new RegExp(`['"\`](?:swarmbox:)?${key}['"\`$]`).test(code);
+  expect(released.storageKeys.filter((key) => !isUsed(key))).toEqual([]);
 });
