@@ -44,7 +44,7 @@ export function endVisit(): boolean {
  */
 export function stopAsking(): boolean {
   const dataset = globalThis.document?.documentElement.dataset ?? {};
-  if (dataset['visit'] === 'resuming') return false;
-  delete dataset['visit'];
+  if (dataset['visitState'] === 'resuming') return false;
+  delete dataset['visitState'];
   return true;
 }
