@@ -3,8 +3,9 @@ import { connectToClass } from '../../../src/features/classroom/model/server-con
 import type { Teacher } from '../../../src/features/classroom/ui/state/own-classes.ts';
 import { classWords, peopleWords, termWords } from '../../../src/features/classroom/words/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
+import { secretWords } from '../../../src/ui/words/sections.ts';
 import { violations } from '../../support/axe.ts';
-import { test } from '../fixtures.ts';
+import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import { startClassServer, type ClassServer } from './class-server.ts';
 import { joinAndContinue, signOut, startClass, teachLink } from './signing-in.ts';
@@ -40,7 +41,7 @@ test('a teacher and two learners take turns, and none can reach or lose what is 
   const ann = await context.newPage();
   await ann.goto(addressOf(`join/#${code}`));
   // A new tab first joins the visit that is going on.
-  await expect(ann.locator('html')).not.toHaveAttribute('data-visit');
+  await expect(ann.locator('html')).not.toHaveAttribute('data-visit-state');
   await ann.getByRole('textbox', { name: w.name }).fill('Ann');
   await button(ann, w.join).click();
   const link = await ann.getByRole('textbox', { name: pw.personalLink, exact: true }).inputValue();
@@ -59,6 +60,7 @@ test('a teacher and two learners take turns, and none can reach or lose what is 
   await next.goto(addressOf(`join/#${code}`));
   await next.getByRole('textbox', { name: w.name }).fill('Ben');
   await expect(next.getByText('Ann')).toHaveCount(0);
+  await expect(next.locator('html')).toHaveCSS('text-decoration-line', 'none');
   expect(await stored(context)).not.toMatch(/token|Ann/);
   await joinAndContinue(next);
   const { screen } = new HostTerminal(next, 'swarm-manager');
@@ -72,6 +74,47 @@ test('a teacher and two learners take turns, and none can reach or lose what is 
   await expect(next.getByText(pw.work.copied)).toBeVisible();
   await button(next, fill(w.continueAs, { name: 'Ann' })).click();
   await expect(screen).toContainText('never-sent');
+});
+
+test('a password is shown to the class only knowingly, and work can be removed after the end', async ({
+  page,
+  browser,
+}) => {
+  const teacher = await post<Teacher>('create', { lesson: 'service-modes', password: server.password });
+  const ann = await browser.newPage();
+  await ann.goto(addressOf(`join/#${teacher.code}`));
+  await ann.getByRole('textbox', { name: w.name }).fill('Ann');
+  await joinAndContinue(ann);
+  const terminal = new HostTerminal(ann, 'swarm-manager');
+  await terminal.enter();
+  await terminal.run('export DB_PASSWORD=Sunfl0wer-77x');
+
+  await page.goto(addressOf(`board/#${teacher.code}.${teacher.key}`));
+  await button(page, 'Ann').click();
+  const panel = page.locator('.learner-panel');
+  await expect(panel.locator('.xterm-rows')).toContainText('Sunfl0wer-77x', labTime);
+  await expect(panel.getByText('read-only', { exact: true })).toBeVisible();
+  await button(page, w.moreForLearner).click();
+  await button(page, w.showToAll).click();
+  const gate = page.getByRole('dialog', { name: w.showToAll });
+  await expect(gate).toContainText('DB_PASSWORD=•••');
+  await expect(button(page, w.stopShowing)).toHaveCount(0);
+  await gate.getByLabel(secretWords.en.madeUp).check();
+  await gate.getByRole('button', { name: w.showToAll }).click();
+  await expect(ann.getByRole('heading', { name: w.looked })).toBeVisible();
+  await button(page, w.stopShowing).click();
+
+  await post('end', teacher);
+  await expect(page.getByText(w.hasEnded)).toBeVisible();
+  await expect(panel.getByLabel(w.hintFor)).toBeHidden();
+  await terminal.enter();
+  await terminal.run('echo too-late');
+  await ann.evaluate(() => document.labPage!.lab.save());
+  await ann.goto(addressOf('join/'));
+  for (const name of [pw.erase, w.deleteNow, pw.eraseAnyway, pw.eraseUnsent]) await button(ann, name).click();
+  await expect(ann.getByRole('textbox', { name: w.code })).toBeVisible();
+  expect(JSON.stringify(await ann.context().storageState({ indexedDB: true }))).not.toContain('service-modes');
+  await ann.close();
 });
 
 test('Back doesn’t return to a board that was left a while ago', async ({ page, context }) => {

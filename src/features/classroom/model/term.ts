@@ -10,6 +10,9 @@ export const meetingLength = 3 * 3_600_000;
 /** The most days that any server lets a teacher plan ahead. */
 export const longestTerm = 366;
 
+/** The end that a form suggests: a term and time for late work, if the server allows that. */
+export const usualEnd = (maxDays: number, now: number): number => now + Math.min(150, maxDays) * day;
+
 /** When a class that is used now will end. */
 export const endingTime = ({ endsAt, keepDays }: ClassSettings, now: number): number => endsAt ?? now + keepDays * day;
 

@@ -1,7 +1,7 @@
 /** Sharing a lab, and opening a shared one. */
 export const sharing = {
   title: 'Share this lab',
-  what: 'The link contains the whole cluster and everything you did in it. Nothing is uploaded.',
+  what: 'The link contains the whole cluster and everything you did in it. Making it uploads nothing.',
   secrets: 'This lab contains secrets.',
   secretsText: "Anyone you share it with can read them, even if you've deleted them since.",
   shareEarlier: 'If any of them are real, share an earlier moment instead.',
@@ -52,7 +52,7 @@ export const sharing = {
   minutes: '{n} {n|minute|minutes} long',
   fromLesson: 'This lab comes from a lesson.',
   toLesson: 'Open the lesson',
-  ask: "Opening it replays everything that was done in it. It runs only in this tab and doesn't affect your own labs.",
+  ask: "Opening it replays everything that was done in it. It doesn't affect your own labs.",
   open: 'Open this lab',
   faults: {
     damaged:

@@ -2,7 +2,7 @@ import type * as en from '../en/sharing.ts';
 
 export const sharing: typeof en.sharing = {
   title: '실습 공유하기',
-  what: '링크에 클러스터와 지금까지 한 일이 모두 들어 있어요. 서버에는 아무것도 올리지 않아요.',
+  what: '링크에 클러스터와 지금까지 한 일이 모두 들어 있어요. 링크를 만들 때 서버에 올리는 것은 없어요.',
   secrets: '이 실습에는 비밀 정보가 들어 있어요.',
   secretsText: '나중에 지운 값도 기록에 남아 있어서 공유받은 사람이 읽을 수 있어요.',
   shareEarlier: '실제로 쓰는 값이라면 입력하기 전 시점을 골라 공유하세요.',
@@ -52,7 +52,7 @@ export const sharing: typeof en.sharing = {
   minutes: '{n}분 분량',
   fromLesson: '수업 중에 만든 실습이에요.',
   toLesson: '해당 수업으로 가기',
-  ask: '실습을 열면 기록된 작업을 다시 실행해요. 이 탭에서만 실행되고, 내 실습에는 영향이 없어요.',
+  ask: '실습을 열면 기록된 작업을 다시 실행해요. 내 실습에는 영향이 없어요.',
   open: '이 실습 열기',
   faults: {
     damaged: '공유받은 실습을 읽을 수 없어요. 링크나 파일의 일부가 빠졌거나 바뀌었어요. 다시 보내 달라고 하세요.',

@@ -63,7 +63,7 @@ export function ConnectionNotices({ locale, board }: Pick<TabProps, 'locale' | '
     <>
       {board.isReadOnly.value && (
         <p class="board-notice" role="status">
-          {w.readOnly}
+          {w.hasEnded}
         </p>
       )}
       {board.isUnsent.value && !board.isReadOnly.value && (

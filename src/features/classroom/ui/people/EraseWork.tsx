@@ -5,7 +5,7 @@ import type { Locale } from '../../../../ui/words/index.ts';
 import { connectToClass, RefusedByServer } from '../../model/server-connection.ts';
 import { classWords, peopleWords, type PeopleWords } from '../../words/index.ts';
 import { DeleteButton } from '../board/settings/DeleteButton.tsx';
-import { signOutAndErase } from '../state/erase-work.ts';
+import { sendAllWork, signOutAndErase } from '../state/erase-work.ts';
 import { backToJoining } from '../state/leave.ts';
 import type { Membership } from '../state/membership.ts';
 
@@ -20,13 +20,16 @@ interface Props {
 export function EraseWork({ locale, member, onBusy }: Props): JSX.Element {
   const w = peopleWords[locale];
   const [state, setState] = useState<keyof PeopleWords['erasing']>();
-  const erase = async (): Promise<void> => {
+  const erase = async (needsCopy: boolean): Promise<void> => {
     if (state === 'busy') return;
     setState('busy');
     await onBusy(true);
     try {
       const person = { profile: member.profile, name: member.name, member };
-      if (await signOutAndErase(connectToClass(siteRoot()).post, person)) return backToJoining(member.code);
+      if (!needsCopy || (await sendAllWork(connectToClass(siteRoot()).post, person))) {
+        await signOutAndErase(person);
+        return backToJoining(member.code);
+      }
       setState('incomplete');
     } catch (error) {
       setState(error instanceof RefusedByServer ? 'refused' : 'lost');
@@ -35,8 +38,17 @@ export function EraseWork({ locale, member, onBusy }: Props): JSX.Element {
   };
   return (
     <>
-      <DeleteButton w={classWords[locale]} label={w.erase} question={w.eraseSure} onConfirm={() => void erase()} />
+      <DeleteButton w={classWords[locale]} label={w.erase} question={w.eraseSure} onConfirm={() => void erase(true)} />
       <p role="alert">{state && w.erasing[state]}</p>
+      {state && state !== 'busy' && (
+        <DeleteButton
+          w={classWords[locale]}
+          label={w.eraseAnyway}
+          question={w.eraseAnywaySure}
+          confirmLabel={w.eraseUnsent}
+          onConfirm={() => void erase(false)}
+        />
+      )}
     </>
   );
 }

@@ -8,7 +8,7 @@ import { actionsToReach } from '../../model/agenda-actions.ts';
 import { importClass } from '../../model/archive.ts';
 import type { ServerInfo } from '../../model/protocol.ts';
 import { connectToClass } from '../../model/server-connection.ts';
-import { day, longestTerm } from '../../model/term.ts';
+import { longestTerm, usualEnd } from '../../model/term.ts';
 import { classWords, termWords } from '../../words/index.ts';
 import { teacherFragment } from '../state/board-address.ts';
 import { keepClass, type Teacher } from '../state/own-classes.ts';
@@ -27,8 +27,6 @@ interface Props {
 
 /** Days without input after which a class without a last day ends. */
 const idleChoices = [7, 3, 1];
-/** Days for which a class lasts by default: a term, and time for late work. */
-const usualTerm = 150;
 
 function openBoard(teacher: Teacher): void {
   location.href = `../board/${keepClass(teacher, { isNew: true }) ? `#${teacher.code}` : teacherFragment(teacher)}`;
@@ -55,7 +53,7 @@ export function StartClass({ locale, server, items, lesson }: Props): JSX.Elemen
     addEventListener('hashchange', follow);
     return () => removeEventListener('hashchange', follow);
   }, []);
-  const lastDay = typedDay ?? dateValue(now + Math.min(usualTerm, maxDays) * day);
+  const lastDay = typedDay ?? dateValue(usualEnd(maxDays, now));
 
   const start = async (): Promise<void> => {
     const { post } = connectToClass(siteRoot());

@@ -2,7 +2,7 @@ import { useId, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { lastDeadline } from '../../model/marks/entry.ts';
-import { longestTerm } from '../../model/term.ts';
+import { longestTerm, usualEnd } from '../../model/term.ts';
 import { termWords } from '../../words/index.ts';
 import { useGradebook } from '../marks/use-gradebook.ts';
 import type { BoardState } from '../state/board.ts';
@@ -28,7 +28,8 @@ export function TermSettings({ locale, board }: Props): JSX.Element | null {
   const { settings, term } = board.news.value ?? {};
   if (!settings || !term) return null;
   const [now, hasEnded] = [board.serverTime.peek(), board.isReadOnly.value];
-  const value = typed ?? dateValue(Math.max(term.endsAt, now));
+  const value =
+    typed ?? dateValue(hasEnded ? Math.min(usualEnd(maxDays, now), term.deleteAt ?? Infinity) : term.endsAt);
   const save = (event: Event): void => {
     event.preventDefault();
     run(() => board.request('term', { endsAt: endOfMinute(value) }));

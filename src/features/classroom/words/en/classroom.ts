@@ -6,7 +6,7 @@ export const classroom = {
   raised: 'Hand raised',
   leave: 'Leave the class',
   late: "You're not connected to the class. Keep working: your progress is saved here and will be sent when you reconnect.",
-  ended: "The class has ended. What you do from now on stays in this browser, and isn't marked.",
+  ended: 'The class has ended. What you do from now on stays in this browser, unless your teacher reopens the class.',
   deleted:
     'The class was deleted from the server. To keep your work, export it from the home page before you sign out.',
   youWereRemoved:
@@ -119,7 +119,8 @@ export const classroom = {
   timeOnStep: '{time} on step {n}',
   hintsOpened: 'Opened {n} {n|hint|hints} in this lesson.',
   noLabYet: 'Their cluster appears here once they open a lab.',
-  readOnly: "This class has ended, so it's read-only. Its teacher can reopen it under Settings.",
+  readOnly: 'read-only',
+  hasEnded: "This class has ended, so it's read-only. Its teacher can reopen it under Settings.",
   showMap: 'Show the map',
   hideMap: 'Hide the map',
   canType: 'you can type here',

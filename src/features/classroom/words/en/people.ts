@@ -73,6 +73,9 @@ export const people = {
   erase: 'Sign out and remove my work from this computer',
   eraseSure:
     'Your progress and current labs are saved on the class server first, but “Earlier labs” and drafts are deleted for good.',
+  eraseAnyway: 'Remove it anyway',
+  eraseAnywaySure: "Any work that hasn't reached the server will be lost.",
+  eraseUnsent: 'Delete unsent work too',
   erasing: {
     busy: 'Checking that the server has all of your work…',
     incomplete:

@@ -7,7 +7,7 @@ export const classroom: typeof en.classroom = {
   raised: '손들었어요',
   leave: '클래스 나가기',
   late: '클래스와 연결이 끊겼어요. 그대로 계속 실습하세요. 한 일은 여기에 저장해 두었다가 다시 연결되면 보내요.',
-  ended: '클래스가 끝났어요. 지금부터 하는 실습은 이 브라우저에만 남고 채점되지 않아요.',
+  ended: '클래스가 끝났어요. 강사가 다시 열지 않으면, 지금부터 하는 실습은 이 브라우저에만 남아요.',
   deleted: '클래스가 서버에서 삭제됐어요. 실습 내용을 남기려면 로그아웃하기 전에 첫 화면에서 내보내세요.',
   youWereRemoved:
     '강사가 나를 클래스에서 제외했어요. 실습한 내용은 이 브라우저에 남아 있고, 강사가 되돌리면 자동으로 다시 연결돼요.',
@@ -110,7 +110,8 @@ export const classroom: typeof en.classroom = {
   timeOnStep: '{n}단계에서 {time}',
   hintsOpened: '이 수업에서 힌트를 {n}개 열었어요.',
   noLabYet: '실습을 시작하면 여기에 클러스터가 보여요.',
-  readOnly: '끝난 클래스라서 읽기만 할 수 있어요. 강사가 설정 탭에서 다시 열 수 있어요.',
+  readOnly: '읽기 전용',
+  hasEnded: '끝난 클래스라서 읽기만 할 수 있어요. 강사가 설정 탭에서 다시 열 수 있어요.',
   showMap: '클러스터 보기',
   hideMap: '클러스터 숨기기',
   canType: '함께 입력 가능',

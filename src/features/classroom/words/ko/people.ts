@@ -72,6 +72,9 @@ export const people: typeof en.people = {
     '서버에 보내지 못한 작업을 남기고 로그아웃한 학습자가 있어요. 그 학습자가 이 브라우저에서 다시 로그인하면 전송돼요.',
   erase: '로그아웃하고 이 컴퓨터에서 내 작업 지우기',
   eraseSure: '진도와 현재 실습은 클래스 서버에 먼저 저장하지만, “이전 실습”과 초안은 완전히 지워져요.',
+  eraseAnyway: '그래도 지우기',
+  eraseAnywaySure: '서버에 저장되지 않은 작업은 사라져요.',
+  eraseUnsent: '보내지 못한 작업까지 지우기',
   erasing: {
     busy: '서버에 작업이 모두 저장됐는지 확인하고 있어요…',
     incomplete:

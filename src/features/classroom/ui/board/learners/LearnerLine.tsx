@@ -45,7 +45,7 @@ export function LearnerLine({
   // The row is drawn every second for its times. These cells are most of it, and rarely change.
   const progress = useMemo(
     () =>
-      columns && (lesson === columns || !row.standing) ? (
+      columns && (row.standing ? lesson === columns : row.lab === 0) ? (
         <StepCells w={w} states={columns.steps.map(({ id }) => stateOf(row, id, stuck))} />
       ) : (
         <td class="place" colSpan={columns?.steps.length} title={shift ? undefined : lesson?.title}>

@@ -13,6 +13,7 @@ import { durationInWords } from '../durations.ts';
 import { HintBox } from './HintBox.tsx';
 import { MirrorView } from './MirrorView.tsx';
 import { ShowButton } from './ShowButton.tsx';
+import { useShowGate } from './use-show-gate.tsx';
 
 interface Props {
   readonly locale: Locale;
@@ -30,6 +31,8 @@ export function LearnerPanel({ locale, board, row, lesson, learners, now, onRemo
   const w = classWords[locale];
   const { id, name, standing, agreed, heldSince } = row;
   const [asked, setAsked] = useState(false);
+  const gate = useShowGate(locale, board);
+  const isRunning = !board.isReadOnly.value;
   const isHere = !isAway(row, now);
   const alike = learners.filter((other) => other === row || (!isAway(other, now) && areHeldAlike(row, other)));
   const askToType = (): void => {
@@ -47,14 +50,21 @@ export function LearnerPanel({ locale, board, row, lesson, learners, now, onRemo
             </span>
           )}
           <span class="grow" />
-          {isHere && !agreed && !standing?.shift && (
+          {isRunning && isHere && !agreed && !standing?.shift && (
             <button type="button" class="btn s" onClick={askToType}>
               {asked ? w.askAgain : w.askToType}
             </button>
           )}
           {!board.isAssistant && (
             <MoreMenu id="learner-menu" label={w.moreForLearner}>
-              {row.lab > 0 && <ShowButton {...{ w, board }} learner={id} word={w.showToAll} />}
+              {row.lab > 0 && isRunning && (
+                <ShowButton
+                  {...{ w, board }}
+                  learner={id}
+                  word={w.showToAll}
+                  onShow={() => gate.show(id, lesson?.id)}
+                />
+              )}
               <button type="button" class="btn s danger" onClick={onRemove}>
                 {w.remove}
               </button>
@@ -77,7 +87,8 @@ export function LearnerPanel({ locale, board, row, lesson, learners, now, onRemo
       ) : (
         <p class="mirror none">{w.noLabYet}</p>
       )}
-      <HintBox {...{ locale, board, row, alike }} lesson={lesson?.id} />
+      {isRunning && <HintBox {...{ locale, board, row, alike }} lesson={lesson?.id} />}
+      {gate.dialog}
     </section>
   );
 }
