@@ -28,6 +28,7 @@ test('a lab is shared by a link, opened after a question, and continues from its
   // The moment before the note was written.
   await dialog.getByRole('combobox').selectOption({ index: 1 });
   await expect(dialog.getByRole('textbox')).not.toHaveValue(link);
+  await expect(dialog.getByRole('textbox')).toHaveValue(/#1[\w-]+$/);
   const earlier = await dialog.getByRole('textbox').inputValue();
   const saving = page.waitForEvent('download');
   await dialog.getByRole('button', { name: w.file }).click();
