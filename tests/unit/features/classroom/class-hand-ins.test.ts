@@ -24,6 +24,7 @@ const lesson = { id: jobs.id, title: 'Jobs', steps: jobs.steps };
 
 beforeEach(() => {
   vi.stubGlobal('localStorage', memoryStorage());
+  vi.stubGlobal('sessionStorage', memoryStorage());
   return () => {
     vi.unstubAllGlobals();
     vi.useRealTimers();

@@ -24,7 +24,6 @@ import type { Script, ScriptLine } from '../../../../src/lab/index.ts';
 import { openLocalLab } from '../../../../src/lab/run/local-port.ts';
 import type { Lesson, Step } from '../../../../src/lessons/model/schema.ts';
 import { toText, type SharedLab } from '../../../../src/sharing/index.ts';
-import { localStore } from '../../../../src/ui/storage/safe-store.ts';
 import { typedSolutions } from '../../../integration/course/typed-solutions.ts';
 import { asText, attempt } from '../../../integration/on-call/attempts.ts';
 import { memoryStorage } from '../../ui/memory-storage.ts';
@@ -140,10 +139,7 @@ async function byBoard(): Promise<Results> {
   vi.stubGlobal('localStorage', memoryStorage());
   onTestFinished(() => void vi.unstubAllGlobals());
   const tools = { openLab: openLocalLab, loadLesson: findLesson };
-  const [lessons, shifts] = [
-    new HandIns(tools),
-    new ShiftGrading({ ...tools, storage: localStore, storageKey: 'marks' }),
-  ];
+  const [lessons, shifts] = [new HandIns(tools), new ShiftGrading(tools)];
   for (const { name, text } of table) {
     const shifted = asShift(text);
     await (shifted ? shifts.addFile(name, shifted) : lessons.addFiles([{ name, file: readHandIn(text)! }]));
@@ -151,8 +147,8 @@ async function byBoard(): Promise<Results> {
   const results: Results = {};
   for (const row of lessons.rows.value)
     results[row.name] = { marks: row.checked?.length, sameAs: sameWorkAs(row, lessons.rows.value) };
-  for (const row of shifts.files)
-    results[row.name] = { marks: scoreOf(row), sameAs: duplicatesOf(row, shifts.files).map(({ name }) => name) };
+  for (const row of shifts.rows.value)
+    results[row.name] = { marks: scoreOf(row), sameAs: duplicatesOf(row, shifts.rows.value).map(({ name }) => name) };
   return results;
 }
 

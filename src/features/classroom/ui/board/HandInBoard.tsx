@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { mistypedIn } from '../../model/chat-log.ts';
 import type { ReceivedFile } from '../../model/hand-in-file.ts';
@@ -6,9 +6,9 @@ import { openLab } from '../../../../lab/worker/open.ts';
 import { inEachRevision } from '../state/revisions.ts';
 import { csvOf, HandIns, resultOf, rowsByLesson, stepStatesOf } from '../state/handed-in.ts';
 import { ShiftGrading } from '../state/shift-grading.ts';
-import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
+import { areResultsRemembered, rememberResults } from '../state/stored-results.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { classWords } from '../../words/index.ts';
+import { classWords, peopleWords } from '../../words/index.ts';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 import { DeleteButton } from './settings/DeleteButton.tsx';
 import { LessonTable } from './learners/LessonTable.tsx';
@@ -17,7 +17,7 @@ import { readHandInFile } from './read-hand-ins.ts';
 import { ShiftTables } from './ShiftTable.tsx';
 import { StepCells } from './learners/StepCells.tsx';
 import type { LessonChoice } from '../teach/LessonOptions.tsx';
-import { localStore } from '../../../../ui/storage/safe-store.ts';
+import { OwnComputer } from '../people/OwnComputer.tsx';
 
 /** The board of a class without a server: shows what was handed in at once, and checks files by replaying them. */
 export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: readonly LessonChoice[] }): JSX.Element {
@@ -25,15 +25,16 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
   const [problems, setProblems] = useState<readonly string[]>([]);
   const [chat, setChat] = useState('');
   const [handIns] = useState(() => new HandIns({ openLab, loadLesson }));
-  const [shifts] = useState(
-    () =>
-      new ShiftGrading({
-        openLab,
-        loadLesson,
-        storage: localStore,
-        storageKey: acrossProfiles('swarmbox:shift-marks'),
-      }),
-  );
+  const [shifts] = useState(() => new ShiftGrading({ openLab, loadLesson }));
+  const [isRemembered, setRemembered] = useState(areResultsRemembered);
+  useEffect(() => {
+    const follow = (event: StorageEvent): void => {
+      for (const results of [handIns, shifts]) results.follow(event);
+      setRemembered(areResultsRemembered());
+    };
+    addEventListener('storage', follow);
+    return () => removeEventListener('storage', follow);
+  }, [handIns, shifts]);
   const rows = handIns.rows.value;
   const revisions = lessons.flatMap(inEachRevision);
 
@@ -52,7 +53,8 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
   };
   const clear = (): void => {
     handIns.clear();
-    shifts.clearFiles();
+    shifts.clear();
+    setRemembered(areResultsRemembered());
   };
   const takeChat = (): void => {
     handIns.addCodes(chat, (number) => revisions.filter((lesson) => lesson.number === number));
@@ -93,10 +95,18 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
             {w.csv}
           </button>
         )}
-        {rows.length + shifts.files.length > 0 && (
+        {rows.length + shifts.rows.value.length > 0 && (
           <DeleteButton w={w} label={w.clear} question={w.clearSure} onConfirm={clear} />
         )}
       </div>
+      <OwnComputer
+        w={{ ...peopleWords[locale], ...w.keepResults }}
+        isRemembered={isRemembered}
+        onChange={(isOwn) => {
+          rememberResults(isOwn, [handIns, shifts]);
+          setRemembered(areResultsRemembered());
+        }}
+      />
       <div role="alert">
         {problems.map((problem) => (
           <p key={problem}>{problem}</p>
@@ -116,7 +126,7 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
           ))}
         </LessonTable>
       ))}
-      <ShiftTables locale={locale} rows={shifts.files} />
+      <ShiftTables locale={locale} rows={shifts.rows.value} />
     </div>
   );
 }

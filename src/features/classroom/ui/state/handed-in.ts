@@ -1,4 +1,3 @@
-import { signal } from '@preact/signals';
 import { codesIn } from '../../model/chat-log.ts';
 import { toCsv } from '../../../../text/csv.ts';
 import type { ReceivedFile } from '../../model/hand-in-file.ts';
@@ -6,11 +5,10 @@ import { gradeLessonFile, withSameWork, type FileGrade, type FileState } from '.
 import type { GradingTools } from '../../model/marks/grade-submission.ts';
 import type { ClassWords } from '../../words/index.ts';
 import { fill } from '../../../../ui/words/index.ts';
-import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
-import { localStore } from '../../../../ui/storage/safe-store.ts';
 import { momentText } from '../term/dates.ts';
+import { StoredResults } from './stored-results.ts';
 
-/* What learners handed in to the board of a class without a server. The browser keeps the results. */
+/* What learners handed in to the board of a class without a server. */
 
 export interface HandIn extends Omit<FileGrade, 'state'> {
   /** The same for a file or code that comes twice. */
@@ -28,18 +26,14 @@ export interface HandIn extends Omit<FileGrade, 'state'> {
   readonly state: FileState | 'codeOnly' | 'notChecked' | 'checking';
 }
 
-const place = 'swarmbox:hand-ins';
-
 /** The files are not stored: what was not checked yet needs its file again. */
-const stored = (): readonly HandIn[] =>
-  localStore.readJson<(HandIn & { labs?: string[] })[]>(acrossProfiles(place), (all) =>
-    all.map(({ labs, ...row }) => ({
-      // Older rows have digests of whole labs instead, which can still be compared with each other.
-      ...(labs && { fingerprints: labs }),
-      ...row,
-      state: row.state === 'checking' ? 'notChecked' : row.state,
-    })),
-  ) ?? [];
+const revived = (stored: readonly (HandIn & { labs?: string[] })[]): HandIn[] =>
+  stored.map(({ labs, ...row }) => ({
+    // Older rows have digests of whole labs instead, which can still be compared with each other.
+    ...(labs && { fingerprints: labs }),
+    ...row,
+    state: row.state === 'checking' ? 'notChecked' : row.state,
+  }));
 
 /** What the board needs to know about a lesson to show its rows. */
 interface LessonOutline {
@@ -62,16 +56,12 @@ export function rowsByLesson<T extends LessonOutline>(rows: readonly HandIn[], l
 }
 
 /** The rows of the board, starting with those that this browser has stored. */
-export class HandIns {
-  readonly rows = signal<readonly HandIn[]>(stored());
+export class HandIns extends StoredResults<HandIn> {
   readonly #tools: GradingTools;
 
   constructor(tools: GradingTools) {
+    super('swarmbox:hand-ins', { read: revived, write: (rows) => rows });
     this.#tools = tools;
-  }
-
-  clear(): void {
-    this.#set([]);
   }
 
   /** Adds files to the board, and checks one after another. */
@@ -84,16 +74,16 @@ export class HandIns {
       const row: HandIn = { key, name, lesson, revision, saved, claimed: solved, state: 'checking' };
       return { row, file };
     });
-    this.#add(found.map(({ row }) => row));
+    this.add(found.map(({ row }) => row));
     for (const { row, file } of found) {
       const result = await gradeLessonFile(file, this.#tools);
-      this.#set(this.rows.value.map((each) => (each.key === row.key ? { ...row, ...result } : each)));
+      this.update(row.key, () => ({ ...row, ...result }));
     }
   }
 
   /** Adds the codes in a chat. `revisionsOf` finds all revisions of a lesson, oldest first, by its number in codes. */
   addCodes(chat: string, revisionsOf: (number: number) => readonly LessonOutline[]): void {
-    this.#add(
+    this.add(
       codesIn(chat).flatMap(({ name, isGuess, code, handedIn }): HandIn[] => {
         const { revision, steps } = handedIn;
         const revisions = revisionsOf(handedIn.lesson);
@@ -107,19 +97,6 @@ export class HandIns {
         ];
       }),
     );
-  }
-
-  /** Adds rows; a row whose key is there already takes the place of the other. */
-  #add(fresh: readonly HandIn[]): void {
-    const kept = new Map(this.rows.value.map((row) => [row.key, row]));
-    for (const row of fresh) kept.delete(row.key);
-    for (const row of fresh) kept.set(row.key, row);
-    this.#set([...kept.values()]);
-  }
-
-  #set(all: readonly HandIn[]): void {
-    this.rows.value = all;
-    localStore.writeJson(acrossProfiles(place), all);
   }
 }
 

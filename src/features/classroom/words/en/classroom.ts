@@ -237,6 +237,14 @@ export const classroom = {
   mistyped: '{code} has a typo.',
   clear: 'Clear the board',
   clearSure: "This deletes every result on the board, and can't be undone.",
+  keepResults: {
+    rememberMe: 'This is my own computer, so keep the results',
+    rememberMeOff: 'The results go when you close this tab, so save the CSV first.',
+    rememberMeOn: 'Anyone who uses this browser can see the names and results.',
+    whoseComputer: 'This browser keeps these names and results. Is it your own computer?',
+    itIsMine: 'Yes, keep them',
+    itIsShared: 'No, only until I close this tab',
+  },
   codeOnly: "Codes can't be verified",
   unreadable:
     "{name} isn't a hand-in file for this course. Ask for the one from “Hand in to a teacher”, or from a shift's result.",

@@ -226,6 +226,14 @@ export const classroom: typeof en.classroom = {
   mistyped: '{code}에 오타가 있어요.',
   clear: '현황판 비우기',
   clearSure: '현황판의 결과를 모두 지워요. 지우면 되돌릴 수 없어요.',
+  keepResults: {
+    rememberMe: '내 컴퓨터이니 결과 보관하기',
+    rememberMeOff: '이 탭을 닫으면 결과가 지워지니 먼저 CSV로 저장하세요.',
+    rememberMeOn: '이 브라우저를 쓰는 사람은 누구나 이름과 결과를 볼 수 있어요.',
+    whoseComputer: '이 브라우저에 학습자의 이름과 결과가 저장되어 있어요. 본인 컴퓨터인가요?',
+    itIsMine: '네, 보관할게요',
+    itIsShared: '아니요, 탭을 닫을 때까지만요',
+  },
   codeOnly: '코드만으로는 검증할 수 없어요',
   unreadable:
     '{name} 파일은 이 과정의 제출 파일이 아니에요. “강사에게 제출하기”나 근무 결과 화면에서 저장한 파일을 받으세요.',
