@@ -42,6 +42,7 @@ test('a teacher and two learners take turns, and none can reach or lose what is 
   await ann.goto(addressOf(`join/#${code}`));
   // A new tab first joins the visit that is going on.
   await expect(ann.locator('html')).not.toHaveAttribute('data-visit-state');
+  await expect(ann.getByText(fill(pw.signsTeacherOut, { code }))).toBeVisible();
   await ann.getByRole('textbox', { name: w.name }).fill('Ann');
   await button(ann, w.join).click();
   const link = await ann.getByRole('textbox', { name: pw.personalLink, exact: true }).inputValue();
@@ -101,7 +102,7 @@ test('a password is shown to the class only knowingly, and work can be removed a
   await expect(button(page, w.stopShowing)).toHaveCount(0);
   await gate.getByLabel(secretWords.en.madeUp).check();
   await gate.getByRole('button', { name: w.showToAll }).click();
-  await expect(ann.getByRole('heading', { name: w.looked })).toBeVisible();
+  await expect(ann.getByText(w.shown)).toBeVisible();
   await button(page, w.stopShowing).click();
 
   await post('end', teacher);

@@ -1,7 +1,7 @@
 /** Sharing a lab, and opening a shared one. */
 export const sharing = {
   title: 'Share this lab',
-  what: 'The link contains the whole cluster and everything you did in it. Making it uploads nothing.',
+  what: 'The link contains the whole cluster and everything you did in it.',
   secrets: 'This lab contains secrets.',
   secretsText: "Anyone you share it with can read them, even if you've deleted them since.",
   shareEarlier: 'If any of them are real, share an earlier moment instead.',

@@ -2,7 +2,7 @@ import type * as en from '../en/sharing.ts';
 
 export const sharing: typeof en.sharing = {
   title: '실습 공유하기',
-  what: '링크에 클러스터와 지금까지 한 일이 모두 들어 있어요. 링크를 만들 때 서버에 올리는 것은 없어요.',
+  what: '링크에 클러스터와 지금까지 한 일이 모두 들어 있어요.',
   secrets: '이 실습에는 비밀 정보가 들어 있어요.',
   secretsText: '나중에 지운 값도 기록에 남아 있어서 공유받은 사람이 읽을 수 있어요.',
   shareEarlier: '실제로 쓰는 값이라면 입력하기 전 시점을 골라 공유하세요.',

@@ -50,13 +50,15 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
     <section class="class-bar" aria-label={fill(w.inClass, { code, name })}>
       <div class="row">
         <span class="member hide-s">{fill(w.inClass, { code, name })}</span>
-        <b class="member clip only-s">{name}</b>
+        <a class="member clip only-s" href={pageAddress('join/')} aria-label={`${pw.myClass}: ${name}`}>
+          <b>{name}</b>
+        </a>
         {isIn && solved && <span class="mute hide-s">{pw.solved[solved]}</span>}
         <ExamTimer {...{ locale, openShift }} />
         {isIn && !learner.shift.value && <HomeworkButton locale={locale} token={learner.member.token} />}
         {isIn && top !== self && <NewWindow locale={locale} token={learner.member.token} />}
         {!isDeleted && (
-          <a class="btn s quiet" href={pageAddress('join/')}>
+          <a class="btn s quiet hide-s" href={pageAddress('join/')}>
             {pw.myClass}
           </a>
         )}
@@ -70,7 +72,7 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
             {isHandRaised.value ? w.raised : w.raise}
           </button>
         )}
-        <button type="button" class="btn s quiet leave" onClick={isRemembered ? leave : () => setLeaving(true)}>
+        <button type="button" class="btn s quiet" onClick={isRemembered ? leave : () => setLeaving(true)}>
           {isRemembered ? w.leave : pw.signOutLabel}
         </button>
       </div>
@@ -95,6 +97,7 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
         {(isLate.value || (isIn && openShift?.isDisconnected)) && !isDeleted && !learner.copy.isSolvedUnsent && (
           <p class="warn">{w.late}</p>
         )}
+        {learner.isShown.value && <p class="note paused">{w.shown}</p>}
         {isPausedByTeacher.value && <p class="note paused">{w.paused}</p>}
         <ShiftNotes {...{ locale, learner, openShift }} />
         {isAskedToType.value && (

@@ -4,6 +4,7 @@ import { codeFrom } from '../../model/class-code.ts';
 import { JoinForm } from '../state/join-form.ts';
 import { membership } from '../state/membership.ts';
 import { migrateGuest, pagePerson, people, profileOwners, type Person } from '../state/people.ts';
+import { classVisit } from '../state/sign-in.ts';
 import { hasUnsentWork, sendOthersWork, unsentProfiles } from '../state/unsent-work.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { commonWords } from '../../../../ui/words/sections.ts';
@@ -23,6 +24,7 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
   // Somebody who follows a link to another class, or a link that doesn't work, isn't looking for this home.
   const isHome = member !== undefined && (linked === undefined || codeFrom(linked) === member.code);
   const known = people();
+  const board = classVisit()?.board;
   const current = member && known.find((person) => person.member?.token === member.token);
   // A visitor who is still signed in is offered only their home.
   const listed = known.filter(
@@ -115,6 +117,7 @@ function Join({ locale }: { locale: Locale }): JSX.Element {
           <h2>{pw.someoneElse}</h2>
         </>
       )}
+      {board && <p class="warn">{fill(pw.signsTeacherOut, { code: board.code })}</p>}
       {hasLeftWork && <p class="warn">{pw.someoneLeftUnsent}</p>}
       {inClass.length > 0 && (
         <div class="people">

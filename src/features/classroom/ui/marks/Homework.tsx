@@ -87,7 +87,11 @@ export function HomeworkList({ locale, token }: Props): JSX.Element {
       {list('done')}
       {list('closed')}
       {homework.assignments.some(({ mark, override }) => mark?.unconfirmed && !override) && <p>{w.ownUnconfirmed}</p>}
-      <p class="mute">{homework.assignments.length > 0 ? w.automatic : w.noHomework}</p>
+      {homework.assignments.length === 0 ? (
+        <p class="mute">{w.noHomework}</p>
+      ) : (
+        homework.now < homework.endsAt && <p class="mute">{w.automatic}</p>
+      )}
     </div>
   );
 }

@@ -45,6 +45,8 @@ export class Learner {
   readonly allowsTyping = signal(false);
   /** The teacher is showing one cluster to the whole class. */
   readonly isWatching = signal(false);
+  /** The teacher is showing this learner's lab to the class. */
+  readonly isShown = signal(false);
   /** The server does not have the latest inputs yet, because the connection is lost. */
   readonly isLate = signal(false);
   /** The class is read-only. The page carries on if the teacher reopens it. */
@@ -218,7 +220,8 @@ export class Learner {
     this.stop();
     this.shift.value = undefined;
     if (this.isPausedByTeacher.value) this.#page?.lab.time.setPaused(false);
-    this.isPausedByTeacher.value = this.isWatching.value = this.isLate.value = this.isOnBreak.value = false;
+    for (const state of [this.isPausedByTeacher, this.isWatching, this.isShown, this.isLate, this.isOnBreak])
+      state.value = false;
     if (this.#page?.lesson) this.#page.lesson.openSteps.value = undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const stopWaiting = (this.#stopWaiting = () => clearTimeout(timer));
@@ -285,7 +288,8 @@ export class Learner {
       case 'message':
         return this.#addNote({ n, type: action.type, text: action.text });
       case 'look':
-        this.isWatching.value = action.learner !== null;
+        this.isShown.value = action.learner === this.copy.who.peek().id;
+        this.isWatching.value = action.learner !== null && !this.isShown.value;
         return;
       case 'ask':
         this.isAskedToType.value = !this.allowsTyping.value && !this.#placeInShift;

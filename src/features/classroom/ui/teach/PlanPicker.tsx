@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { AgendaItem } from '../../../plans/model/agenda.ts';
-import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
+import { inCourse } from '../../../../ui/storage/course-storage.ts';
 import { present, slidesOf } from '../../../plans/ui/slides/presentation.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { agendaWords, planWords } from '../../../plans/words/index.ts';
@@ -22,11 +22,11 @@ const place = 'swarmbox:own-plan';
 
 /** The plan that the teacher last edited in this browser, without lessons that the course no longer has. */
 const ownPlan = (lessons: readonly LessonChoice[]): readonly AgendaItem[] =>
-  localStore.readJson<AgendaItem[]>(acrossProfiles(place), (items) =>
+  localStore.readJson<AgendaItem[]>(inCourse(place), (items) =>
     items.filter(({ folder }) => folder === undefined || lessons.some((lesson) => lesson.folder === folder)),
   ) ?? [];
 
-const saveOwnPlan = (items: readonly AgendaItem[]): void => void localStore.writeJson(acrossProfiles(place), items);
+const saveOwnPlan = (items: readonly AgendaItem[]): void => void localStore.writeJson(inCourse(place), items);
 
 /** Chooses the plan for a class. Changing a ready-made plan makes it the teacher's own. */
 export function PlanPicker({ locale, lessons, plans, items, onChange }: Props): JSX.Element {

@@ -172,7 +172,7 @@ export const classroom = {
   record: 'Class record',
   joinAt: 'Learners join at',
   lower: 'Lower hand',
-  shown: 'done after seeing the solution',
+  shown: 'The whole class can see your cluster and everything you type.',
   shownCount: 'Steps done after seeing the solution',
   shownNote: '* Looked at the solution of at least one step',
   challengeColumn: 'C{n}',

@@ -57,6 +57,8 @@ export const people = {
   rememberMeOff: "Leave this off on a shared computer. You're signed out when you close this site's last tab.",
   rememberMeOn: 'You stay signed in, and so does anyone else who uses this browser.',
   whoseComputer: 'This browser keeps you signed in. Is it your own computer?',
+  signsTeacherOut:
+    "The board of class {code} is open in this browser, and joining signs its teacher out. To try the learners' view beside the board, use a private window.",
   itIsMine: 'Yes, remember me',
   itIsShared: "No, it's shared",
   signOutLabel: 'Sign out',

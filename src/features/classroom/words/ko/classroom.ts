@@ -162,7 +162,7 @@ export const classroom: typeof en.classroom = {
   record: '클래스 기록',
   joinAt: '참여 주소:',
   lower: '손 내리기',
-  shown: '풀이를 보고 완료',
+  shown: '지금 내 클러스터와 입력하는 내용이 클래스 전체에 보여요.',
   shownCount: '풀이를 보고 마친 단계 수',
   shownNote: '* 한 단계 이상 풀이를 봤어요',
   challengeColumn: 'C{n}',

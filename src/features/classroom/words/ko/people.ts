@@ -57,6 +57,8 @@ export const people: typeof en.people = {
   rememberMeOff: '공용 컴퓨터에서는 선택하지 마세요. 이 사이트의 탭을 모두 닫으면 로그아웃돼요.',
   rememberMeOn: '탭을 닫아도 로그인 상태가 유지되니, 이 브라우저를 쓰는 사람은 누구나 내 이름으로 들어올 수 있어요.',
   whoseComputer: '이 브라우저에 로그인 상태가 저장되어 있어요. 본인 컴퓨터인가요?',
+  signsTeacherOut:
+    '이 브라우저에 {code} 클래스의 현황판이 열려 있어요. 여기서 참여하면 강사는 로그아웃돼요. 현황판을 열어 둔 채 학습자 화면을 보려면 시크릿 창을 쓰세요.',
   itIsMine: '네, 유지할게요',
   itIsShared: '아니요, 공용이에요',
   signOutLabel: '로그아웃',

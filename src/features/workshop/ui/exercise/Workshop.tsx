@@ -1,7 +1,6 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { StoredDraft } from '../../../../client/storage/stored-draft.ts';
-import { webStorage } from '../../../../client/storage/web-storage.ts';
+import { openDraft } from '../open-draft.ts';
 import { hostCounts, hostNames } from '../../../../lessons/formats/exercise/hosts.ts';
 import { readExercise } from '../../../../lessons/formats/exercise/index.ts';
 import { markdownWarnings } from '../../../../lessons/formats/exercise/warnings.ts';
@@ -49,13 +48,7 @@ interface Props {
 /** Writes an exercise: as a form and as JSON, which follow each other. */
 export default function Workshop({ locale, copy }: Props): JSX.Element {
   const w = workshopWords[locale];
-  const [stored] = useState(
-    () =>
-      new StoredDraft(
-        webStorage(() => localStorage),
-        'swarmbox:workshop',
-      ),
-  );
+  const [stored] = useState(() => openDraft('swarmbox:workshop'));
   const [source, show] = useState(() => stored.text ?? example(w));
   useStoredDraft(stored, show);
   const setSource = (text: string): void => {

@@ -1,6 +1,5 @@
 import { batch, signal } from '@preact/signals';
-import { StoredDraft } from '../../../../client/storage/stored-draft.ts';
-import { webStorage } from '../../../../client/storage/web-storage.ts';
+import { openDraft } from '../open-draft.ts';
 import { outputsKey } from './changes.ts';
 import { deserialize, serialize, type Draft } from './draft.ts';
 import { JobRunner, type JobWorker } from './job-runner.ts';
@@ -14,10 +13,7 @@ export class LessonSession {
   readonly draft;
   /** The language of the preview. */
   readonly language;
-  readonly stored = new StoredDraft(
-    webStorage(() => localStorage),
-    'swarmbox:workshop-lesson',
-  );
+  readonly stored = openDraft('swarmbox:workshop-lesson');
   /** The latest result of the parser. */
   readonly reading = signal<JobResult | undefined>(undefined);
   /** The latest version that could be parsed. */
