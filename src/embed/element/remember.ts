@@ -1,12 +1,35 @@
 import type { SwarmLabElement } from '../page/element.ts';
+import { readState } from '../../ui/embedded/lab-state.ts';
+import { ownExercise } from './exercise.ts';
+import { labNumbers } from './lab-numbers.ts';
 import { hasLabOf, mergeState, withOwnLab, workOf } from './merge-state.ts';
 
 /* The entry of remember.js, which stores the state of a lab with `remember` in its page's `localStorage`. */
 
-function keyOf(element: HTMLElement): string {
-  const content = ['lesson', 'incident', 'src', 'step'].flatMap((name) => element.getAttribute(name) ?? []).join('/');
-  const name = element.id || content || [...document.querySelectorAll<HTMLElement>('swarm-lab')].indexOf(element);
-  return `swarmbox:lab:${location.pathname}#${name}`;
+const nameOf = (element: HTMLElement): string =>
+  element.id || ['lesson', 'incident', 'src', 'step'].flatMap((name) => element.getAttribute(name) ?? []).join('/');
+
+async function keyOf(element: HTMLElement): Promise<string> {
+  const prefix = `swarmbox:lab:${location.pathname}#`;
+  if (nameOf(element)) return prefix + nameOf(element);
+  const labs = [...document.querySelectorAll<HTMLElement>('swarm-lab')];
+  const isNumbered = (lab: HTMLElement): boolean => lab.hasAttribute('remember') && !nameOf(lab);
+  const exercises = await Promise.all(
+    labs.map(async (lab) => (isNumbered(lab) ? ownExercise(lab).catch(() => undefined) : undefined)),
+  );
+  const stored = storedKeys()
+    .filter((key) => key.startsWith(prefix) && /^\d+$/.test(key.slice(prefix.length)))
+    .map((key) => [Number(key.slice(prefix.length)), readState(read(key)).exercise] as const);
+  const position = labs.indexOf(element);
+  return `${prefix}${labNumbers(exercises, new Map(stored))[position] ?? position}`;
+}
+
+function storedKeys(): string[] {
+  try {
+    return Object.keys(localStorage).sort();
+  } catch {
+    return [];
+  }
 }
 
 function read(key: string, storage = (): Storage => localStorage): string {
@@ -20,8 +43,10 @@ function read(key: string, storage = (): Storage => localStorage): string {
 
 /** Gives a frame that has just loaded its state, and stores the following ones until the signal says to stop. */
 export default function remember(element: SwarmLabElement, signal: AbortSignal): void {
-  if (signal.aborted) return;
-  const key = keyOf(element);
+  void keyOf(element).then((key) => signal.aborted || keep(element, key, signal));
+}
+
+function keep(element: SwarmLabElement, key: string, signal: AbortSignal): void {
   const ask: SwarmLabElement['request'] = (request) => element.request(request).catch(() => undefined);
   /** The frame's latest state that is stored, or the one that it has taken to start with. */
   let seen = '';

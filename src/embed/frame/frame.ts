@@ -7,7 +7,7 @@ import { jsonIn } from '../../text/json.ts';
 import type { LessonText } from '../../ui/embedded/lesson-text.ts';
 import type { EmbeddedIncident, RunningLab, StartLab, ViewName } from '../../ui/embedded/options.ts';
 import { textLimit } from '../../ui/embedded/messages.ts';
-import { isPackaged } from '../../ui/embedded/packaged.ts';
+import { isStoredByPage } from '../../ui/embedded/packaged.ts';
 import { connect } from './connect.ts';
 import { isPosterOf } from './poster.ts';
 import type * as ExerciseScript from './exercise.ts';
@@ -162,7 +162,7 @@ class Frame {
     // opens in a window.
     const fragment = isIncident ? `incident=${encodeURIComponent(this.#query.get('incident')!)}` : (this.#step ?? '');
     if (lessonPage && this.#script === undefined) full.href = `${lessonPage}#${fragment}`;
-    else if (parent !== self && !isPackaged() && (lesson !== undefined || inAddress)) full.href = location.href;
+    else if (parent !== self && !isStoredByPage() && (lesson !== undefined || inAddress)) full.href = location.href;
     else full.hidden = true;
     if (inAddress)
       swarmboxExercise!

@@ -4,7 +4,7 @@ import { embedWords, scormWords } from '../words/sections.ts';
 import { openFullSize } from './full-size.ts';
 import { ExpandButton } from './header-controls.tsx';
 import { Header } from './Header.tsx';
-import { isPackaged } from './packaged.ts';
+import { isPackaged, isStoredByPage } from './packaged.ts';
 
 interface Props {
   title: string;
@@ -27,7 +27,7 @@ export function FrameLayout({ title, isDraft = false, source, steps, children }:
   };
   return (
     <>
-      <Header title={title} w={w} hidesLink={isDraft || isPackaged() || parent === self} onFullSize={onFullSize}>
+      <Header title={title} w={w} hidesLink={isDraft || isStoredByPage() || parent === self} onFullSize={onFullSize}>
         {steps}
         <ExpandButton w={w} />
       </Header>

@@ -41,6 +41,7 @@ test('a lesson continues at its step after a reload, with its cluster', async ({
   const after = await started(page);
   await after.type('clear; cat note');
   await after.expectRow(/^안녕$/);
+  await expect(after.frame.locator('#full')).toBeHidden();
 });
 
 test('an edited exercise keeps what was solved, in a new cluster', async ({ page, host, baseURL }) => {
