@@ -1,5 +1,5 @@
 export { servicesAsImported } from './compare.ts';
 export { differencesOf } from './differences.ts';
-export { twinLine } from './line.ts';
+export { saveTwinLine, twinLine } from './line.ts';
 export { emptyFile, leftOut } from './placeholders.ts';
 export { twinOf, TwinError, type TwinFault, type TwinLab } from './twin.ts';

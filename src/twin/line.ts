@@ -6,3 +6,6 @@ const taskSpecs = `docker service ps -q -f desired-state=running $s | xargs -r d
 
 /** The command that describes a swarm, for a manager's shell. It only reads. */
 export const twinLine = `(${objects}; for s in $(docker service ls -q); do ${tasks}; ${taskSpecs}; done)`;
+
+/** Saves the description for its owner's eyes only, since it has the services' passwords. */
+export const saveTwinLine = `(umask 077; ${twinLine} > swarm.json)`;

@@ -8,7 +8,7 @@ import { jsonOf } from '../../features/rehearsal/model/report/json.ts';
 import { markdownOf } from '../../features/rehearsal/model/report/markdown.ts';
 import { selectionOf } from '../../features/rehearsal/model/report/selection.ts';
 import { textOf } from '../../features/rehearsal/model/report/text.ts';
-import { TwinError, twinLine } from '../../twin/index.ts';
+import { TwinError, saveTwinLine } from '../../twin/index.ts';
 import { choiceOf, fail, readOptions, secondsOf, wholeOf } from '../../cli/options.ts';
 import { formatOptions, formatUsage, printReport, readFormat } from '../../cli/report-format.ts';
 import { nameOf, readInput, readRunningStack, readStack } from '../../features/rehearsal/cli/files.ts';
@@ -62,7 +62,7 @@ const { values, positionals } = readOptions(usage, {
   },
 });
 if (values.line) {
-  process.stdout.write(`${twinLine} > swarm.json\n`);
+  process.stdout.write(`${saveTwinLine}\n`);
   process.exit(0);
 }
 const [first] = positionals;

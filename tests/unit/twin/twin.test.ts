@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { second } from '../../../src/emulator/sim/index.ts';
 import { advanceTo, createLab, headerOf, isHeader, runCommand, topologyOf, type Lab } from '../../../src/lab/index.ts';
 import { fromText, toText } from '../../../src/sharing/index.ts';
-import { twinLine, twinOf, type TwinLab } from '../../../src/twin/index.ts';
+import { saveTwinLine, twinLine, twinOf, type TwinLab } from '../../../src/twin/index.ts';
 
 const output = async (lab: Lab, command: string, host = lab.header.topology.hosts[0]!.name): Promise<string> => {
   const { stdout, stderr } = await runCommand(lab, host, command);
@@ -58,6 +58,12 @@ describe('a twin', () => {
     expect(await output(twin, "docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Image}}' web")).toContain(
       'nginx:1.25',
     );
+  });
+
+  test('is saved where other users of the manager can’t read it', async () => {
+    const lab = await labWith([], topologyOf({ nodes: 1, managers: 1, swarm: true }));
+    expect(await output(lab, `${saveTwinLine}; stat -c %a swarm.json; umask`)).toBe('600\n0022\n');
+    expect(await output(lab, 'cat swarm.json')).toContain('swarm-manager');
   });
 
   test('of an empty swarm has its nodes', async () => {

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { SavedLab } from '../../../client/storage/saved-lab.ts';
-import { TwinError, twinLine, twinOf, type TwinFault, type TwinLab } from '../../../twin/index.ts';
+import { TwinError, saveTwinLine, twinOf, type TwinFault, type TwinLab } from '../../../twin/index.ts';
 import { fileKind } from '../model/file-kind.ts';
 import { fill, type Locale, type Messages } from '../../../ui/words/index.ts';
 import { playgroundWords } from '../words/index.ts';
@@ -45,7 +45,7 @@ export default function ImportDialog(props: Props): JSX.Element {
     <Dialog locale={locale} title={w.importTitle} onClose={onClose}>
       <div class="fields">
         <p>{w.importIntro}</p>
-        <CodeToCopy label={w.importCommand} code={`${twinLine} > swarm.json`} t={t} />
+        <CodeToCopy label={w.importCommand} code={saveTwinLine} t={t} />
         <div class="field drop-zone">
           <FileField label={w.importField} text={text} rows={4} {...fileEvents} />
           <OpenFile label={w.chooseFile} {...fileEvents} />

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { twinLine } from '../../../twin/line.ts';
+import { saveTwinLine } from '../../../twin/line.ts';
 import { normalized } from './state/draft.ts';
 import { fill } from '../../../ui/words/index.ts';
 import { RichText } from '../../../ui/controls/RichText.tsx';
@@ -17,7 +17,7 @@ export function SwarmTab(): JSX.Element {
   return (
     <div class="form">
       <p>{w.swarm.run}</p>
-      <Snippet text={`${twinLine} > swarm.json`} />
+      <Snippet text={saveTwinLine} />
       {swarm.length > longestShown ? (
         <p class="row">
           <span class="grow">{fill(w.swarm.loaded, { n: Math.round(swarm.length / 1000) })}</span>
