@@ -83,6 +83,7 @@ export function ClassBar({ locale, learner, openShift }: Props): JSX.Element {
             onChosen={() => setLeaving(false)}
             choices={[
               [w.cancel, () => undefined],
+              [pw.myClass, () => location.assign(pageAddress('join/'))],
               [pw.signOutNow, leave],
             ]}
           />

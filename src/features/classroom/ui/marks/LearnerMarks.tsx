@@ -18,7 +18,7 @@ interface Props {
   readonly board: BoardState;
   readonly row: GradebookRow;
   readonly moment: Moment;
-  /** When the class is deleted. */
+  /** When the class ends. */
   readonly endsAt: number | undefined;
   readonly onAdjust: (item: string, change: AdjustmentChange) => Promise<void>;
 }
