@@ -10,7 +10,7 @@ export type { HandedInLab, HandInClaim };
 /** The folder of the server's addresses, from the root of the site. */
 export const classPath = 'class/';
 /** Raise this when a page of an older release could misread an answer. */
-export const protocolVersion = 1;
+export const protocolVersion = 2;
 /**
  * The most bytes of a lab that a page sends to the board. A file of 1 MB always fits, even if JSON escapes each of its
  * characters as six.
@@ -146,7 +146,7 @@ export interface Action {
   readonly n: number;
   /** The learners that it is for; absent: the whole class. */
   readonly to?: readonly string[];
-  /** What the teacher did. Released pages and stored actions use this name for the field. */
+  /** What the teacher did. Class databases and archives store it under this name. */
   readonly deed: TeacherAction;
   /** The lesson or plan of an earlier meeting, which shouldn't lead anyone away from their homework. */
   readonly isPast?: boolean;
@@ -204,12 +204,11 @@ export interface BoardNews {
   readonly whole: boolean;
   readonly rows: readonly LearnerRow[];
   readonly gone: readonly string[];
-  /** Everyone who can be brought back, starting with the latest. Servers before 1.0.0 may omit it. */
-  readonly removed?: readonly RemovedLearner[];
+  /** Everyone who can be brought back, starting with the latest. */
+  readonly removed: readonly RemovedLearner[];
   readonly doorOpen: boolean;
-  /** Servers before 1.0.0 may omit it. */
-  readonly settings?: ClassSettings;
-  readonly term?: Term;
+  readonly settings: ClassSettings;
+  readonly term: Term;
   /** The teacher's actions that are still in effect, such as a pause. */
   readonly lasting: readonly TeacherAction[];
 }
@@ -222,10 +221,10 @@ export interface ServerInfo {
   readonly address?: string;
   /** Creating or importing a class takes a password. */
   readonly needsPassword?: boolean;
-  /** How many days ahead a class's last day can be. Servers before 1.0.0 may omit it. */
-  readonly maxDays?: number;
-  /** The server's time. Servers before 1.0.0 may omit it. */
-  readonly now?: number;
+  /** How many days ahead a class's last day can be. */
+  readonly maxDays: number;
+  /** The server's time. */
+  readonly now: number;
 }
 
 export interface JoinAnswer {
@@ -253,7 +252,7 @@ export type Credentials = { readonly token: string } | { readonly code: string; 
 export interface BatchAnswer {
   /** The highest number of a batch that the server has stored for this learner. */
   readonly batch: number;
-  /** The batch was not stored because its number was too low. Servers before 1.0.0 may omit it. */
+  /** The batch was not stored because its number was too low. */
   readonly ignored?: boolean;
   readonly resend?: number;
   /** The number of the last action, if the page has heard later ones: the database was restored from a backup. */

@@ -146,9 +146,7 @@ export class Sender {
       upload.failed(slice);
       return 'failed';
     }
-    // Servers before 1.0.0 may show only by the higher number that they have ignored a batch.
-    const isIgnored = answer.ignored === true || answer.batch > batch.batch;
-    if (isIgnored) this.#batch = answer.batch;
+    if (answer.ignored) this.#batch = answer.batch;
     else {
       upload.answered(slice, answer.resend);
       this.#isDisplaced = answer.resend === 0;
@@ -160,7 +158,7 @@ export class Sender {
       this.#options.onRewound?.();
     }
     this.hear(answer.actions);
-    return isIgnored ? 'again' : 'done';
+    return answer.ignored ? 'again' : 'done';
   }
 }
 

@@ -119,9 +119,6 @@ export const standingFields = {
   shift: optional(record({ id: shiftId, index: incident.index, seconds: count })),
 };
 
-/** Pages from before 1.0.0 may go on sending past the most lines that a board shows, and must not be refused for it. */
-const lines = whole(0, 1_000_000_000);
-
 const header = like<LabHeader>(isHeader, "a lab's header");
 const encodedLines = matching(/^[\w-]*$/, 'lines as text');
 
@@ -131,8 +128,8 @@ export const batch = {
   batch: count,
   lab: count,
   header: optional(header),
-  first: lines,
-  count: lines,
+  first: count,
+  count,
   since: count,
   now: count,
   lines: encodedLines,

@@ -3,12 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import type {
-  BatchAnswer,
-  LearnerProgress,
-  LearnerRow,
-  SentLab,
-} from '../../../../src/features/classroom/model/protocol.ts';
+import type { LearnerProgress, LearnerRow, SentLab } from '../../../../src/features/classroom/model/protocol.ts';
 import { Sender, type LearnerState } from '../../../../src/features/classroom/model/sender.ts';
 import { connectToClass, type ClassConnection } from '../../../../src/features/classroom/model/server-connection.ts';
 import { Classes } from '../../../../src/features/classroom/server/classes.ts';
@@ -170,7 +165,7 @@ describe('large labs', () => {
     expect((await room.row()).standing).toMatchObject({ solved: ['run'], command: 'a'.repeat(1_000) });
   });
 
-  test('a page of an earlier release that sends too many inputs is still heard', async () => {
+  test('inputs past the limit mark the lab as too large, and the rest of the batch counts', async () => {
     const room = await startClass();
     for (let first = 0; first <= 25_000; first += 5_000) {
       const lines = linesToText(script(...keys('x'.repeat(5_000))), header.start);
@@ -183,22 +178,16 @@ describe('large labs', () => {
 });
 
 describe('a clock that is set back', () => {
-  const asEarlierRelease =
-    (post: Post): Post =>
-    async <T>(name: string, body: object) =>
-      ({ ...(await post<BatchAnswer>(name, body)), ignored: undefined }) as T;
-
   test.each([
-    ['an hour earlier', -hour, (post: Post) => post],
-    ['at the same millisecond', 0, (post: Post) => post],
-    ['an hour earlier, with a server of an earlier release', -hour, asEarlierRelease],
-  ])('a page that is reloaded %s reaches the board', async (_, shift, through) => {
+    ['an hour earlier', -hour],
+    ['at the same millisecond', 0],
+  ])('a page that is reloaded %s reaches the board', async (_, shift) => {
     const room = await startClass();
     const before = new Page(room);
     await before.change({ lines: script(...keys('before')) });
     const { lab } = await room.row();
     // The new page has another lab under the same name.
-    const after = new Page({ ...room, post: through(room.post) }, before.time + shift);
+    const after = new Page(room, before.time + shift);
     await after.change({ header: { ...header, seed: 'other' }, lines: script(...keys('new')), hand: true });
     expect((await room.row()).hand).toBe(true);
     expect((await room.row()).lab).toBeGreaterThan(lab);

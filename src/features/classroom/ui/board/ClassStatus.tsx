@@ -39,7 +39,7 @@ export function TermDate({ locale, board, openTab }: TabProps): JSX.Element | nu
   const w = classWords[locale];
   const news = board.news.value;
   const hasEnded = board.isReadOnly.value;
-  const time = news?.term && (hasEnded ? deletionOf(news.term)?.at : news.term.endsAt);
+  const time = news && (hasEnded ? deletionOf(news.term)?.at : news.term.endsAt);
   if (!news || time === undefined) return null;
   const day = new Date(time);
   const isSoon = time - news.now < warnBefore;

@@ -78,7 +78,7 @@ export function AssignmentForm({
               {w.duePassed}
             </p>
           )}
-          <DueAfterEnd {...{ locale, due }} endsAt={board.news.value?.settings?.endsAt} />
+          <DueAfterEnd {...{ locale, due }} endsAt={board.news.value?.settings.endsAt} />
         </>
       )}
       <label>

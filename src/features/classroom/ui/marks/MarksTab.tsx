@@ -41,7 +41,7 @@ export function MarksTab(tab: TabProps): JSX.Element {
       0,
     );
   }).value;
-  const endsAt = useComputed(() => board.news.value?.term?.endsAt).value;
+  const endsAt = useComputed(() => board.news.value?.term.endsAt).value;
   const exam = board.lastingAction('shift')?.shift;
   const content = useMemo(
     () => ({

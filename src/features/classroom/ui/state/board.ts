@@ -27,7 +27,7 @@ export class BoardState {
   readonly serverTime = signal(Date.now());
   readonly secondsWithoutNews = signal(0);
   /** The class has ended, as of the server's clock. */
-  readonly isReadOnly = computed(() => (this.news.value?.term?.endsAt ?? Infinity) <= this.serverTime.value);
+  readonly isReadOnly = computed(() => (this.news.value?.term.endsAt ?? Infinity) <= this.serverTime.value);
   /** The key opens no class anymore. */
   readonly isShutOut = signal(false);
   /** The key with which a new board should take this one's place, because this one's has been replaced. */
@@ -113,9 +113,7 @@ export class BoardState {
   /** The folder of the lesson that the teacher has chosen for the class. */
   get lesson(): string | undefined {
     const { agenda } = this;
-    return (
-      agenda?.items[agenda.at]?.folder ?? this.lastingAction('lesson')?.lesson ?? this.news.value?.settings?.lesson
-    );
+    return agenda?.items[agenda.at]?.folder ?? this.lastingAction('lesson')?.lesson ?? this.news.value?.settings.lesson;
   }
 
   /** Changes the plan. An agenda without `since` starts its current item, and tells learners to open it. */
@@ -263,7 +261,7 @@ export class BoardState {
 
   #apply(news: BoardNews): void {
     this.doorOpen.value = news.doorOpen;
-    this.removed.value = news.removed ?? [];
+    this.removed.value = news.removed;
     this.news.value = news;
     this.#setLasting(news.lasting);
     const known = news.whole ? [] : this.rows.value;
