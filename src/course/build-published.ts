@@ -9,15 +9,11 @@ export interface LoadedLesson {
   readonly challenge?: Challenge;
 }
 
-/** What a `lab.ts` exports. */
-export type LabModule = LessonLogic & { readonly default?: Lesson };
-
 /**
  * Like `fromPublished`, for code that mustn't import every check.
  * @throws MissingCheckError if the lesson uses a check that the library lacks
  */
-export function buildPublished(library: CheckLibrary, published: PublishedLesson, logic: LabModule = {}): LoadedLesson {
-  if ('number' in published) return { content: { ...logic.default!, number: published.number } };
+export function buildPublished(library: CheckLibrary, published: PublishedLesson, logic?: LessonLogic): LoadedLesson {
   const builder = new LessonBuilder(library, logic);
   if ('lesson' in published) return { content: builder.lesson(published.lesson) };
   const challenge = builder.challenge(published.challenge);

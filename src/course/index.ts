@@ -99,8 +99,7 @@ export async function loadCourse(folder = contentFolder, builtIn?: Course): Prom
     const source = outline.included.has(id)
       ? builtIn!.published.get(id)!
       : { lesson: folder.lesson(id, outline).data, ...origin };
-    const data = 'lesson' in source && source.lesson;
-    published.set(id, data ? { ...source, lesson: { ...data, number } } : { builtIn: true, number });
+    if ('lesson' in source) published.set(id, { ...source, lesson: { ...source.lesson, number } });
   }
   for (const { id } of challenges) published.set(id, { challenge: folder.challenge(id, outline).data, ...origin });
   const { id, title, description, logo, features, lab, languages, parts } = outline;

@@ -1,25 +1,18 @@
 import { z } from 'zod';
 import { checkSchema } from '../lessons/checks/index.ts';
-import { actionSchemas } from './lab/action-schemas.ts';
-import { checkSchemas } from './lab/checks.ts';
+import { actionSchemas } from '../lessons/notation/action-schemas.ts';
+import { checkSchemas, goalFields } from './lab/checks.ts';
 import { challengeLab, challengeTests, courseFile, lessonLab, lessonTests } from './lab/schemas.ts';
 
-const convert = (schema: z.ZodType): Record<string, unknown> =>
+const convert = (schema: z.core.$ZodType): Record<string, unknown> =>
   z.toJSONSchema(schema, { target: 'draft-7', io: 'input' });
 
 /** A schema for use inside another. */
-const nested = (schema: z.ZodType): Record<string, unknown> => ({ ...convert(schema), $schema: undefined });
+const nested = (schema: z.core.$ZodType): Record<string, unknown> => ({ ...convert(schema), $schema: undefined });
 
 /** The JSON Schemas that give editors completion for a course's YAML, by their file name in `public/schemas/`. */
 export function jsonSchemas(): Record<string, unknown> {
-  const { id, taughtIn, after, since, quiet } = checkSchemas.custom.shape;
-  const named = checkSchema({
-    id: nested(id),
-    taughtIn: nested(taughtIn),
-    after: nested(after),
-    since: nested(since),
-    quiet: nested(quiet),
-  });
+  const named = checkSchema(Object.fromEntries(Object.entries(goalFields).map(([key, field]) => [key, nested(field)])));
   const command = { type: 'string', description: 'A command to run on the first host.' };
   return {
     'course.json': convert(courseFile),

@@ -96,11 +96,6 @@ export class Lab {
     this.#boot();
   }
 
-  /** An older name of `cluster`. */
-  get world(): Cluster {
-    return this.cluster;
-  }
-
   /** The present instant, microseconds since the Unix epoch. */
   get now(): Micros {
     return this.cluster.clock.now;

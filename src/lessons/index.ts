@@ -1,14 +1,11 @@
 export * from './model/actions.ts';
 export type { LessonLogic } from './formats/data.ts';
-export { LessonBuilder } from './older-builder.ts';
-export * from './deprecated.ts';
 export { diagnose, tellsCause, tipMessages } from './diagnose/diagnose.ts';
 export * from './diagnose/diagnosis.ts';
 export * from './model/hints.ts';
 export * from './model/map-actions.ts';
 export * from '../i18n/particles.ts';
 export * from './model/places.ts';
-export * from './checks/aliases.ts';
 export { ask, both, confirmed, lasting, never, seen } from './checks/definitions/combinations.ts';
 export type { Comparison, Judge, Judgement, Moment, Predicate } from './checks/predicate.ts';
 export {
@@ -28,7 +25,6 @@ export * from './model/schema.ts';
 export type { ShownLine } from './run/shown.ts';
 export * from './model/starts.ts';
 export * from '../i18n/text.ts';
-export { fill, say } from './older-plurals.ts';
 export * from './run/tracker.ts';
 export { validateLesson } from './model/validate.ts';
 export * from './run/waiting.ts';

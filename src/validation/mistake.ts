@@ -6,7 +6,7 @@ import { mistakes as english } from './words/en.ts';
 
 export type MistakeWords = typeof english;
 
-type Group = 'given' | 'wanted' | 'types' | 'others' | 'checks' | 'advice';
+type Group = 'given' | 'wanted' | 'types' | 'others' | 'checks' | 'actions' | 'advice';
 export type Code = { [G in Group]: `${G}.${keyof MistakeWords[G] & string}` }[Group];
 
 /** A sentence or a part of one, with the values of its placeholders. */

@@ -114,3 +114,9 @@ export function dictionary<T>(key: z.ZodMiniString<string>, entry: Schema<T>): S
   });
   return z.pipe(guard, z.record(key, entry));
 }
+
+export const matching = (pattern: RegExp, wanted: Phrase) => expecting(z.string().check(z.regex(pattern)), wanted);
+
+/** A field with the text that editors and the reference show for it. */
+export const required = <S extends Schema>(schema: S, description: string): S => schema.check(z.describe(description));
+export const optional = <T>(schema: Schema<T>, description: string) => required(z.optional(schema), description);

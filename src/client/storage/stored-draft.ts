@@ -65,6 +65,11 @@ export class StoredDraft {
     return this.#seen;
   }
 
+  /** Resolves when all writes so far have ended, and `earlier` is up to date. */
+  get settled(): Promise<void> {
+    return this.#last;
+  }
+
   /** Takes over what another tab has stored, unless this one has unstored work. Returns the text if it's new. */
   follow(): string | undefined {
     void this.#inTurn(() => Promise.resolve());

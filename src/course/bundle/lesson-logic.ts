@@ -1,8 +1,7 @@
-import type { PublishedLesson } from '../../lessons/formats/data.ts';
-import type { LabModule } from '../published.ts';
+import type { LessonLogic, PublishedLesson } from '../../lessons/formats/data.ts';
 
 /** The only part of our lessons that is bundled. Node can't run this line, so it uses `loaders.ts` instead. */
-const logic = import.meta.glob<LabModule>(
+const logic = import.meta.glob<LessonLogic>(
   ['../../../content/*/lab.ts', '../../../content/{guide,challenges}/*/lab.ts'],
   {
     eager: true,
@@ -10,5 +9,5 @@ const logic = import.meta.glob<LabModule>(
 );
 
 /** A lesson's `lab.ts`. Another author's lesson has none, even if it's named like one of ours. */
-export const logicOf = (id: string, { builtIn }: PublishedLesson): LabModule | undefined =>
+export const logicOf = (id: string, { builtIn }: PublishedLesson): LessonLogic | undefined =>
   builtIn && Object.entries(logic).find(([path]) => path.endsWith(`/${id}/lab.ts`))?.[1];

@@ -13,12 +13,12 @@ import {
 } from 'yaml';
 import type { z } from 'zod';
 import { nearest, suggest } from '../../text/nearest.ts';
-import { explain, withPeriod } from '../../validation/mistake.ts';
-import { ownFlaw } from '../../validation/schemas.ts';
+import { explain, withPeriod, type Flaw, type Path } from '../../validation/mistake.ts';
+import { ownFlaw, type Schema } from '../../validation/schemas.ts';
+import { sentenceOf } from './flaws.ts';
 import type { SourceFile } from './source-file.ts';
 
-/** The keys and indexes that lead to a value. */
-export type Path = readonly PropertyKey[];
+export type { Path };
 
 type Mapping = Record<PropertyKey, unknown>;
 
@@ -40,7 +40,8 @@ export class YamlFile {
     this.value = error ? source.report(this.#lineAt(error.pos[0]), explainSyntax(error, text)) : this.#toValue();
   }
 
-  report(path: Path, message: string): undefined {
+  report(path: Path, mistake: string | Flaw): undefined {
+    const message = typeof mistake === 'string' ? mistake : sentenceOf(path.at(-1), mistake);
     return this.#source.report(this.lineOf(path), message);
   }
 
@@ -71,7 +72,7 @@ export class YamlFile {
    * The value at a path as the schema reads it; undefined if it doesn't fit. An unknown field is reported, and then read
    * as the field that was meant or else ignored, so that it doesn't hide the file's other mistakes.
    */
-  readAt<T>(path: Path, value: unknown, schema: z.ZodType<T>): T | undefined {
+  readAt<T>(path: Path, value: unknown, schema: z.ZodType<T> | Schema<T>): T | undefined {
     // The known fields of each mapping that has others. Only the error map sees an issue's schema.
     const known = new Map<unknown, string[]>();
     const { data, error } = schema.safeParse(value, {
@@ -84,7 +85,7 @@ export class YamlFile {
     const unknown = issues.filter((issue) => issue.code === 'unrecognized_keys');
     for (const issue of unknown) {
       const mapping = issue.path.reduce((parent, key) => (parent as Mapping)[key], value) as Mapping;
-      const at = [...path, ...issue.path];
+      const at = [...path, ...(issue.path as Path)];
       // YAML's tags, such as `!!binary`, make other kinds of object.
       if (Object.getPrototypeOf(mapping) !== Object.prototype)
         return this.report(at, `This must be ${typeNames['object']}.`);
@@ -92,7 +93,7 @@ export class YamlFile {
     }
     if (unknown.length > 0) return this.readAt(path, value, schema);
     for (const issue of issues) {
-      const at = [...path, ...issue.path];
+      const at = [...path, ...(issue.path as Path)];
       const name = at.findLast((key) => typeof key === 'string');
       this.report(at, `${name === undefined ? 'This file' : `"${name}"`} ${issue.message}`);
     }

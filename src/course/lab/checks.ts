@@ -1,26 +1,20 @@
 import { z } from 'zod';
 import { isPlain } from '../../lab/script/guards.ts';
-import { isCall } from '../../lessons/checks/call.ts';
-import { allOf, callOf, readNamedCheck, type CheckCall } from '../../lessons/checks/index.ts';
-import type { QuestionData } from '../../lessons/formats/data.ts';
-import type { Text } from '../../i18n/text.ts';
-import { explain, withPeriod, type Code, type Flaw } from '../../validation/mistake.ts';
+import { isCall, isQuestion } from '../../lessons/checks/call.ts';
+import { callOf, type CheckCall } from '../../lessons/checks/index.ts';
+import {
+  questionSchema,
+  readCheck,
+  readGoalEntry,
+  withOwnWords,
+  withWords,
+  type CheckTexts,
+  type GoalEntry,
+} from '../../lessons/notation/checks.ts';
 import type { Path, YamlFile } from '../files/yaml-file.ts';
 import { suggest } from '../../text/nearest.ts';
 import { drillCall, drillSchema } from './drills.ts';
 import { identifier } from './fields.ts';
-
-/** The author's own words for a check. */
-export interface CheckWords {
-  readonly label: Text;
-  readonly unmet: Text | undefined;
-}
-
-/** What the text of a step or challenge adds to its checks. A method returns undefined if no tag has the ID. */
-export interface CheckTexts {
-  words(id: string): CheckWords | undefined;
-  question(id: string): QuestionData | undefined;
-}
 
 /** The check that `LESSON/CHECK` names, if that is in an earlier step or lesson. */
 export type Promises = (reference: string) => CheckCall | undefined;
@@ -50,17 +44,12 @@ const quiet = z
   .optional()
   .describe("Leaves the check out of the goal's list until it fails while all the listed ones hold.");
 
-/** The kinds of check that only lessons have. The others are in `src/lessons/checks`. */
+/** The fields that go next to a subject in a step's goal. */
+export const goalFields = { id, taughtIn, after, since, quiet };
+
+/** The entries of a goal that have no subject. */
 export const checkSchemas = {
-  question: z.strictObject({ question: z.string().describe('The learner has answered the <Question> with this ID.') }),
-  custom: z.strictObject({
-    custom: z.string().describe('A check that lab.ts exports in "checks".'),
-    id,
-    taughtIn,
-    after,
-    since,
-    quiet,
-  }),
+  question: questionSchema,
   keeps: z.strictObject({
     keeps: z
       .string()
@@ -82,26 +71,17 @@ export const checkSchemas = {
 export class CheckReader {
   readonly #file: YamlFile;
   readonly #hosts: readonly string[];
-  readonly #hasLogic: boolean;
   readonly #edition: string | undefined;
 
-  constructor(file: YamlFile, hosts: readonly string[], hasLogic: boolean, edition?: string) {
+  constructor(file: YamlFile, hosts: readonly string[], edition?: string) {
     this.#edition = edition;
     this.#file = file;
     this.#hosts = hosts;
-    this.#hasLogic = hasLogic;
   }
 
   /** A check without words of its own, as one call for each of its conditions. */
   read(path: Path, value: unknown): CheckCall[] {
-    if (!isPlain(value) || !('custom' in value))
-      return readNamedCheck(value, {
-        hosts: this.#hosts,
-        report: (at, flaw) => this.#file.report([...path, ...at], sentenceOf(at.at(-1), flaw)),
-      });
-    if (!this.#hasLogic) this.#file.report(path, 'A custom check needs a lab.ts that exports it in "checks".');
-    const entry = this.#file.readAt(path, value, checkSchemas.custom);
-    return entry ? [callOf('custom', entry.custom)] : [];
+    return readCheck({ source: this.#file, hosts: this.#hosts }, path, value);
   }
 
   /** The checks of a step or challenge, with the ID of each that has one. */
@@ -110,7 +90,7 @@ export class CheckReader {
     values: readonly unknown[],
     texts: CheckTexts,
     promises: Promises = () => undefined,
-  ): { id?: string; call: CheckCall }[] {
+  ): GoalEntry[] {
     const drills = values.flatMap((value) => {
       if (!isPlain(value)) return [];
       return 'drill' in value ? String(value['id']) : idsIn(promises(String(value['keeps'])), 'survives', 0);
@@ -132,23 +112,25 @@ export class CheckReader {
         const judged = drill === undefined ? call : callOf('afterDrill', call, drill);
         const taught = lessons ? callOf('taughtIn', judged, lessons) : judged;
         // A question is always shown, and no grader asks for its answer.
-        if (call.kind === 'ask') return { ...rest, call: taught };
+        if (isQuestion(call)) return { ...rest, call: taught };
         const shown = isQuiet ? callOf('quiet', taught) : taught;
         return { ...rest, call: version ? callOf('addedIn', shown, version) : shown };
       });
     });
   }
 
-  #goalEntry(at: Path, value: unknown, texts: CheckTexts): { id?: string; call: CheckCall }[] {
-    if (isPlain(value) && 'question' in value) return [this.#question(at, value, texts) ?? []].flat();
-    if (!isPlain(value) || !('id' in value || 'drill' in value)) return this.read(at, value).map((call) => ({ call }));
-    const { id: given, ...check } = value;
-    const name = String(given);
-    const call = 'drill' in value ? this.#drill(at, value) : allOf(this.read(at, check));
-    const words = texts.words(name);
-    if (!words && 'id' in value)
-      this.#file.report([...at, 'id'], `Add <Check id="${name}">…</Check> to the text, or remove this id.`);
-    return call && words ? [{ id: name, call: withWords(call, words) }] : [];
+  #goalEntry(at: Path, value: unknown, texts: CheckTexts): GoalEntry[] {
+    const reportMissing = (path: Path, kind: keyof CheckTexts, name: string): void =>
+      this.#file.report(
+        path,
+        kind === 'words'
+          ? `Add <Check id="${name}">…</Check> to the text, or remove this id.`
+          : `Add <Question id="${name}">…</Question> to the text of this step.`,
+      );
+    const scope = { source: this.#file, hosts: this.#hosts, texts, reportMissing };
+    if (!isPlain(value) || !('drill' in value)) return readGoalEntry(scope, at, value);
+    const call = this.#drill(at, value);
+    return 'id' in value ? withOwnWords(scope, at, String(value['id']), call) : [];
   }
 
   #kept(
@@ -177,14 +159,6 @@ export class CheckReader {
     const context = { file: this.#file, hosts: this.#hosts, edition: this.#edition };
     return entry && drillCall(entry.id, [...path, 'drill'], entry.drill, context);
   }
-
-  #question(path: Path, value: unknown, texts: CheckTexts): { id: string; call: CheckCall } | undefined {
-    const name = this.#file.readAt(path, value, checkSchemas.question)?.question;
-    if (name === undefined) return undefined;
-    const question = texts.question(name);
-    if (!question) return this.#file.report(path, `Add <Question id="${name}">…</Question> to the text of this step.`);
-    return { id: name, call: callOf('ask', name, question) };
-  }
 }
 
 /** The arguments at an index of all calls of a kind within a call. */
@@ -194,20 +168,3 @@ const idsIn = (call: unknown, kind: string, index: number): string[] =>
     : call.kind === kind
       ? [String(call.args[index])]
       : call.args.flatMap((arg) => idsIn(arg, kind, index));
-
-/** These have a subject of their own, as do the codes of `checks`. */
-const statements: readonly Code[] = ['others.unknownCheck', 'others.similarCheck', 'others.unknownHost'];
-
-/** A mistake in YAML has a line instead of a path, so its sentence has to name the value that it's about. */
-function sentenceOf(key: string | number | undefined, flaw: Flaw): string {
-  const sentence = withPeriod(explain(flaw));
-  if (flaw.code.startsWith('checks.') || statements.includes(flaw.code))
-    return sentence.replace(/^./, (first) => first.toUpperCase());
-  return `${key === undefined ? 'This' : typeof key === 'number' ? `Item ${key + 1}` : `"${key}"`} ${sentence}`;
-}
-
-/** The page puts the label of `seen` and `never` into its own sentences. Any other label is shown as it is. */
-function withWords(call: CheckCall, { label, unmet }: CheckWords): CheckCall {
-  if ((call.kind === 'seen' || call.kind === 'never') && !unmet) return callOf(call.kind, ...call.args, label);
-  return callOf('worded', call, label, ...(unmet ? [unmet] : []));
-}

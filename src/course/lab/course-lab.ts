@@ -4,7 +4,7 @@ import type { Folder } from '../files/folder.ts';
 import type { Mistakes } from '../mistakes.ts';
 import type { YamlFile } from '../files/yaml-file.ts';
 import { HostFiles } from './host-files.ts';
-import { readTopology } from './hosts.ts';
+import { readTopology } from '../../lessons/notation/hosts.ts';
 import type { ClusterEntry } from './schemas.ts';
 
 /**

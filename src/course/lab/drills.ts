@@ -5,7 +5,8 @@ import { isCall } from '../../lessons/checks/call.ts';
 import { callOf, type CheckCall } from '../../lessons/checks/index.ts';
 import { suggest } from '../../text/nearest.ts';
 import type { Path, YamlFile } from '../files/yaml-file.ts';
-import { duration, microseconds } from './duration.ts';
+import { optional } from '../../validation/schemas.ts';
+import { duration, microseconds } from '../../lessons/notation/duration.ts';
 import { focusSchema } from './fields.ts';
 import { text, textOf } from './text-entry.ts';
 
@@ -46,13 +47,12 @@ const event = z.strictObject({
     .describe('What it means if the command fails, as a sentence. `{output}` is the last line that it printed.'),
   log: z.boolean().optional().describe("Shows the command's output if the drill fails for any reason."),
   quiet: z.boolean().optional().describe('Marks an event with nothing to see. The replay begins after such events.'),
-  within: duration
-    .optional()
-    .describe(
-      'For how long the command is tried again while it fails. The replay shows the last line that it printed.',
-    ),
-  timeout: duration.optional().describe('How long one run of the command may take. Default: `3m`.'),
-  wait: duration.optional().describe('The time until the next event.'),
+  within: optional(
+    duration,
+    'For how long the command is tried again while it fails. The replay shows the last line that it printed.',
+  ),
+  timeout: optional(duration, 'How long one run of the command may take. Default: `3m`.'),
+  wait: optional(duration, 'The time until the next event.'),
 });
 export const drillEvents = z.array(event).max(drillLimits.events);
 

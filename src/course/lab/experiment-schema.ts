@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { diagramNames } from '../../lab/details/names.ts';
 import { experimentLimits } from '../../lessons/experiments/types.ts';
-import { duration } from './duration.ts';
+import { required } from '../../validation/schemas.ts';
+import { duration } from '../../lessons/notation/duration.ts';
 import { actions, check, command, focusSchema, identifier } from './fields.ts';
 
 /* An entry of `experiments` in `lab.yaml`. Fields that can have placeholders are only read once those are filled in. */
@@ -25,7 +26,7 @@ export const resultSchemas = {
   }),
 };
 
-export const waitSchema = z.strictObject({ wait: duration.describe('Lets time pass before the next event.') });
+export const waitSchema = z.strictObject({ wait: required(duration, 'Lets time pass before the next event.') });
 
 /** For editors. The reader picks the alternative itself, which gives better messages than a union would. */
 const jsonSchemaOf = (schema: z.ZodType) => ({
@@ -58,7 +59,7 @@ export const experimentSchema = z.strictObject({
     .min(1)
     .max(20)
     .describe('What happens, in order. A pause is written as `wait: 10s`.'),
-  length: duration.default('60s').describe('From the first event to the end, up to `10m`.'),
+  length: z.prefault(duration, '60s').describe('From the first event to the end, up to `10m`.'),
   diagram: z.enum(diagramNames).default('history').describe('The [diagram](diagrams.md) that it shows.'),
   focus: focusSchema.describe('What that diagram is [about](diagrams.md#choosing-its-focus), by name.'),
   results: z

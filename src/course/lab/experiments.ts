@@ -15,11 +15,11 @@ import type { Path, YamlFile } from '../files/yaml-file.ts';
 import { ActionReader } from './actions.ts';
 import { CheckReader } from './checks.ts';
 import { combinationsOf, fillIn, itemsOf, readChoices, valuesOf, type Choices } from './choices.ts';
-import { microseconds } from './duration.ts';
+import { microseconds } from '../../lessons/notation/duration.ts';
 import { readClaims } from './experiment-claims.ts';
 import { resultSchemas, waitSchema, type ExperimentEntry } from './experiment-schema.ts';
 import type { HostFiles } from './host-files.ts';
-import { readTopology } from './hosts.ts';
+import { readTopology } from '../../lessons/notation/hosts.ts';
 import { cluster } from './schemas.ts';
 
 /** What an experiment takes from its lesson. */
@@ -71,8 +71,8 @@ function readCombination(
   const hosts = yaml.readAt(path, fillIn({ hosts: entry.hosts, swarm: entry.swarm }, values, onMismatch), cluster);
   if (!hosts) return undefined;
   const start = readTopology(yaml, hosts, { ...inherited, swarm: hostNames(inherited) }, path);
-  const checks = new CheckReader(yaml, hostNames(start), false);
-  const actions = new ActionReader(yaml, hostNames(start), checks, files);
+  const checks = new CheckReader(yaml, hostNames(start));
+  const actions = new ActionReader(yaml, hostNames(start), files);
   const read = <T>(list: 'setup' | 'events', readOne: (at: Path, value: unknown) => T | undefined) =>
     entry[list].flatMap((item, index) =>
       itemsOf(item, values, onMismatch).flatMap((value) => {

@@ -48,7 +48,7 @@ export function readFormerChecks(
         const labels = new Map(Object.entries(words).map(([name, entry]) => [name, textOf(entry, edition)]));
         const given = checks.map((check) => withLabel(check, labels, edition));
         const texts = {
-          words: (name: string) => ({ label: labels.get(name)!, unmet: undefined }),
+          words: (name: string) => ({ label: labels.get(name)!, isEvent: true }),
           question: () => undefined,
         };
         return { version, checks: reader.readGoal([id, i, 'checks'], given, texts).map(({ call }) => call) };

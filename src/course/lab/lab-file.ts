@@ -1,4 +1,4 @@
-import { hasFile, type Folder } from '../files/folder.ts';
+import { type Folder } from '../files/folder.ts';
 import type { Mistakes } from '../mistakes.ts';
 import { SourceFile } from '../files/source-file.ts';
 import { YamlFile } from '../files/yaml-file.ts';
@@ -30,7 +30,7 @@ export function labFile(
   mistakes: Mistakes,
   edition?: string,
 ): LabFile {
-  const checks = new CheckReader(yaml, hosts, hasFile(folder, 'lab.ts'), edition);
+  const checks = new CheckReader(yaml, hosts, edition);
   const files = new HostFiles(folder, mistakes);
-  return { yaml, checks, files, actions: new ActionReader(yaml, hosts, checks, files) };
+  return { yaml, checks, files, actions: new ActionReader(yaml, hosts, files) };
 }

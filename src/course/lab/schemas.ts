@@ -2,6 +2,8 @@ import { z } from 'zod';
 import { imageFields } from '../../lab/script/image-schemas.ts';
 import { diagramNames } from '../../lab/details/names.ts';
 import { controlNames } from '../../lessons/model/controls.ts';
+import { clusterFields } from '../../lessons/notation/hosts.ts';
+import { required } from '../../validation/schemas.ts';
 import { featureNames } from '../features.ts';
 import { drillEvents } from './drills.ts';
 import { experimentSchema } from './experiment-schema.ts';
@@ -25,47 +27,8 @@ function isPattern(source: string): boolean {
   }
 }
 
-const hostName = z.string().regex(/^[a-z][a-z\d-]{0,30}$/, 'must be a host name, such as swarm-worker1.');
-
-const host = z.strictObject({
-  name: hostName.describe(
-    'Its name. The first host in the swarm, and any whose name contains `manager`, join as managers.',
-  ),
-  address: z.ipv4('must be an address such as 192.168.99.110.').optional().describe('Its IP address.'),
-  engine: z
-    .string()
-    .regex(/^\d+\.\d+\.\d+$/, 'must be a version such as 27.5.1.')
-    .optional()
-    .describe("The version of Docker that it has installed, if it's older than the lab's `engine`."),
-  cpus: z.int().min(1).max(64).optional().describe('Its number of processors.'),
-});
-export type HostEntry = z.infer<typeof host>;
-
-const hosts = z
-  .array(z.union([hostName, host], 'must list host names, or mappings such as { name: db, cpus: 4 }.'))
-  .min(1)
-  .max(9)
-  .optional();
-
 /** What `course.yaml` can set for all labs, and each `lab.yaml` for its own. */
-export const cluster = z.object({
-  hosts: hosts.describe(
-    "The hosts. Commands run on the first one unless they name another. By default, the course's hosts.",
-  ),
-  swarm: z
-    .array(z.string())
-    .optional()
-    .describe(
-      "The hosts that already form a swarm, or `[]` for none. By default, the course's `swarm`, or all hosts if this file lists its own.",
-    ),
-  engine: z
-    .literal([28, 29], 'must be 28 or 29.')
-    .optional()
-    .describe(
-      "The version of Docker on the hosts: 29, as a new installation has it, or 28. By default, the course's `engine`, or 28.",
-    ),
-  ...imageFields(),
-});
+export const cluster = z.object({ ...clusterFields, ...imageFields() });
 export type ClusterEntry = z.infer<typeof cluster>;
 
 const lab = {
@@ -300,11 +263,13 @@ export const courseFile = z.strictObject({
     )
     .min(1)
     .describe('The parts of the course, in order.'),
-  hosts: hosts.describe(
+  hosts: required(
+    clusterFields.hosts,
     'The hosts of every lab, written [as in a lesson](#labyaml). By default, `swarm-manager`, `swarm-worker1` and `swarm-worker2`.',
   ),
-  swarm: cluster.shape.swarm.describe('The hosts that already form a swarm: all by default, `[]` for none.'),
-  engine: cluster.shape.engine.describe(
+  swarm: required(clusterFields.swarm, 'The hosts that already form a swarm: all by default, `[]` for none.'),
+  engine: required(
+    clusterFields.engine,
     "The version of Docker in every lab and in the playground: 29, as a new installation has it, or 28, the default. Learners' saved labs keep theirs.",
   ),
   files: z

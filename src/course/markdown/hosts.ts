@@ -5,7 +5,7 @@ import { managersOn, mentionedHosts } from '../../blocks/host-names.ts';
 import type { Topology } from '../../lab/index.ts';
 import { hostNames } from '../../lessons/model/course-lab.ts';
 import { starts } from '../../lessons/model/starts.ts';
-import { readTopology } from '../lab/hosts.ts';
+import { readTopology } from '../../lessons/notation/hosts.ts';
 import type { ClusterEntry } from '../lab/schemas.ts';
 import type { YamlFile } from '../files/yaml-file.ts';
 

@@ -5,7 +5,7 @@ import { fileWrites, hostNames } from '../../lessons/model/course-lab.ts';
 import { languages } from '../../i18n/text.ts';
 import type { Folder } from '../files/folder.ts';
 import { readRegistries } from '../lab/course-lab.ts';
-import { readTopology } from '../lab/hosts.ts';
+import { readTopology } from '../../lessons/notation/hosts.ts';
 import { labFile, openYaml } from '../lab/lab-file.ts';
 import { challengeLab } from '../lab/schemas.ts';
 import type { LessonPlace } from './lesson-folder.ts';

@@ -13,7 +13,7 @@ import { preludeOf } from '../lab/drills.ts';
 import { readFormerChecks } from '../lab/former-checks.ts';
 import { readRegistries } from '../lab/course-lab.ts';
 import { readRevisions } from '../lab/revisions.ts';
-import { readTopology } from '../lab/hosts.ts';
+import { readTopology } from '../../lessons/notation/hosts.ts';
 import { labFile, openOptionalYaml } from '../lab/lab-file.ts';
 import { readExperiment } from '../lab/experiments.ts';
 import { identifier } from '../lab/fields.ts';
@@ -33,8 +33,7 @@ import { unreadTexts } from './unread-texts.ts';
 export interface LessonSource {
   readonly folder: string;
   readonly documents: Translations<LessonDocument>;
-  /** Undefined where the folder has no `lab.yaml`: the default export of its `lab.ts` is then the whole lesson. */
-  readonly data: LessonData | undefined;
+  readonly data: LessonData;
   readonly steps: readonly StepSource[];
   readonly experiments: readonly ExperimentSpec[];
   readonly references: readonly Reference[];
@@ -61,12 +60,6 @@ export function readLessonFolder(folder: Folder, place: LessonPlace): LessonSour
   const mistakes = new Mistakes();
   const files = parseTexts(folder, mistakes, place.edition);
   const hasLogic = hasFile(folder, 'lab.ts');
-  if (hasLogic && !hasFile(folder, 'lab.yaml')) {
-    mistakes.throwIfAny();
-    const documents = mapLanguages(files, (file) => readLessonText(file, { isDefinedInCode: true }).document);
-    mistakes.throwIfAny();
-    return { folder: folder.path, documents, data: undefined, steps: [], experiments: [], ...notesOn(files) };
-  }
 
   // Each stage stops at its mistakes, because the next one would only report their consequences.
   const yaml = openOptionalYaml(folder, 'lab.yaml', mistakes);
@@ -146,9 +139,9 @@ function notesOn(files: Translations<MdxFile>): Pick<LessonSource, 'references' 
 
 /** Headings differ between languages, so the steps of a translation in plain Markdown are matched by their order. */
 function readTexts(files: Translations<MdxFile>, start: Topology | undefined): Translations<LessonText> {
-  const en = readLessonText(files.en, { isDefinedInCode: false, start });
+  const en = readLessonText(files.en, { start });
   if (files.ko === files.en) return { ko: en, en };
-  const ko = readLessonText(files.ko, { isDefinedInCode: false, start, stepIds: [...en.steps.keys()] });
+  const ko = readLessonText(files.ko, { start, stepIds: [...en.steps.keys()] });
   const counted = ({ steps: { size } }: LessonText): string => `${size} ${size === 1 ? 'step' : 'steps'}`;
   if (files.ko.isMarkdown && ko.steps.size !== en.steps.size)
     files.ko.report(

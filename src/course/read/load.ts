@@ -27,14 +27,9 @@ function withLogic<T>(folder: string, build: () => T): T {
 
 /** @throws CourseError */
 export async function loadLesson({ folder, data, steps }: LessonSource): Promise<Lesson> {
-  const logic = await importLogic(folder);
-  const builder = fullBuilder(logic);
-  const lesson = withLogic(folder, () => {
-    if (data) return builder.lesson(data);
-    if (logic.default) return logic.default;
-    throw new Error('Add a lab.yaml beside this file, or export the whole lesson as its default.');
-  });
-  return data ? withTests(lesson, new DiskFolder(folder), steps, builder) : lesson;
+  const builder = fullBuilder(await importLogic(folder));
+  const lesson = withLogic(folder, () => builder.lesson(data));
+  return withTests(lesson, new DiskFolder(folder), steps, builder);
 }
 
 /** @throws CourseError */

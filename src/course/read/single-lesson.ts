@@ -30,7 +30,7 @@ export function singleLessonFolder(root: string): DiskFolder {
 export function singleLessonOutline(root: string, { edition, isForClass }: CourseOptions): Outline {
   const folder = singleLessonFolder(root);
   const { data, documents } = readLessonFolder(folder, { number: 1, edition });
-  const [title, lessons] = [data!.title, [folder.name]];
+  const [title, lessons] = [data.title, [folder.name]];
   return {
     id: folder.name,
     title,

@@ -1,7 +1,7 @@
 import { focusFrom } from '../../lab/details/names.ts';
 import type { OwnRegistries } from '../../lab/index.ts';
 import { defaultHint } from '../../lessons/model/hints.ts';
-import type { CheckCall } from '../../lessons/checks/index.ts';
+import { isQuestion, type CheckCall } from '../../lessons/checks/call.ts';
 import type { OutputData, StepData } from '../../lessons/formats/data.ts';
 import type { ShownBlock } from '../../lessons/model/schema.ts';
 import { languages } from '../../i18n/text.ts';
@@ -49,7 +49,7 @@ export function mergeStep(
   const hasChecks = (entry.checks ?? []).length > 0;
   for (const language of languages) {
     const [file, { tag, title, goal, hints }] = [files[language], texts[language]];
-    if (!title) file.report(tag, '<Step> needs the attribute title="…".');
+    if (title === '') file.report(tag, 'Give this step a title.');
     if (hasChecks && goal === undefined && !file.isMarkdown)
       file.report(tag, 'Add a <Goal> that says what to achieve in this step.');
     if (!hasChecks && (goal !== undefined || hints.length > 0))
@@ -84,8 +84,8 @@ export function mergeStep(
     ...(entry.diagnosis && { diagnosis: true }),
     ...(entry.found !== undefined && { found: entry.found }),
     ...(entry.introduces && { introduces: entry.introduces }),
-    title: mapLanguages(texts, ({ title }) => title ?? ''),
-    goal: mapLanguages(texts, ({ goal, title }) => goal ?? title ?? ''),
+    title: mapLanguages(texts, ({ title }) => title),
+    goal: mapLanguages(texts, ({ goal, title }) => goal ?? title),
     ...((entry.setup ?? setup[0]) && { setup }),
     checks: checks.map(({ call }) => context.withPrelude(call)),
     ...(formerChecks && { formerChecks }),
@@ -96,7 +96,7 @@ export function mergeStep(
     ...(Object.keys(predictions).length > 0 && { predictions }),
     ...(entry.outputs && { outputs }),
   };
-  if (data.solution.length === 0 && !entry.solution && data.checks.some(({ kind }) => kind !== 'ask')) {
+  if (data.solution.length === 0 && !entry.solution && !data.checks.every(isQuestion)) {
     lab.yaml.report(path, `The text of the step "${id}" has no commands, so add its "solution" here.`);
     for (const block of shown.en.blocks) if ('lacksRun' in block) files.en.source.report(block.line, missingRun);
   }

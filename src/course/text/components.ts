@@ -21,10 +21,9 @@ const inQuestion = 'inside a <Predict> or <Question>';
 export const components = {
   Step: {
     place: topLevel,
-    required: ['id'],
-    // A lesson that `lab.ts` defines has its titles there.
-    optional: ['title', 'keywords'],
-    description: 'A step. It needs a `title`. `keywords` are more words for the search, separated by commas.',
+    required: ['id', 'title'],
+    optional: ['keywords'],
+    description: 'A step. `keywords` are more words for the search, separated by commas.',
   },
   Goal: {
     place: directlyInStep,

@@ -3,9 +3,10 @@ import { z } from 'zod';
 import type { Topology } from '../../lab/index.ts';
 import { hostNames } from '../../lessons/model/course-lab.ts';
 import type { DocumentNode, LessonDocument, StepDocument } from '../../lessons/model/document.ts';
-import { hostProblem } from '../lab/hosts.ts';
+import { commandHostFlaw } from '../../lessons/notation/hosts.ts';
 import { MarkdownCommands } from '../markdown/commands.ts';
 import { withSteps } from '../markdown/headings.ts';
+import { sentenceOf } from '../files/flaws.ts';
 import { languageOf } from '../files/names.ts';
 import { listing, readCodeBlock } from './code-block.ts';
 import { components } from './components.ts';
@@ -22,7 +23,7 @@ import { byId, Tags } from './tags.ts';
 export interface StepText {
   readonly id: string;
   readonly tag: Component;
-  readonly title: string | undefined;
+  readonly title: string;
   readonly goal: string | undefined;
   readonly hints: readonly string[];
   /** What the code blocks in its hints contain. */
@@ -47,8 +48,6 @@ export interface LessonText {
 }
 
 export interface TextOptions {
-  /** Whether `lab.ts` defines the whole lesson. Its text then only refers to questions, and `<Hint>` is folded prose. */
-  readonly isDefinedInCode: boolean;
   /** The lesson's hosts, if they're known. */
   readonly start?: Topology | undefined;
   /** For a translation in plain Markdown: the IDs of the original's steps. */
@@ -56,7 +55,7 @@ export interface TextOptions {
 }
 
 /** A text with its steps as tags, and the way to read its code blocks. */
-interface Structure extends Omit<z.infer<typeof frontMatter>, 'lab'>, Omit<ProseHooks, 'tag'> {
+interface Structure extends z.infer<typeof frontMatter>, Omit<ProseHooks, 'tag'> {
   readonly content: readonly RootContent[];
 }
 
@@ -71,8 +70,6 @@ const frontMatter = z.strictObject({
   keywords: z
     .union([z.array(z.coerce.string()), z.string().transform(splitKeywords)], 'must be words separated by commas.')
     .default([]),
-  /** Lessons that `lab.ts` defines may name themselves here. */
-  lab: z.string().optional(),
 });
 
 /** A site generator's front matter has many more fields, and may use ours differently. */
@@ -116,7 +113,6 @@ export function readLessonText(file: MdxFile, options: TextOptions): LessonText 
   const tags = new Tags(file, content);
   const experiments = new Map<string, ExperimentText>();
   const readExperiment = (tag: Component): DocumentNode | undefined => {
-    if (options.isDefinedInCode) return file.report(tag, 'An experiment needs a lab.yaml.') ?? '';
     const text = readExperimentText(file, tag);
     if (experiments.has(text.id)) file.report(tag, `Another <Experiment> already has the id "${text.id}". Change one.`);
     experiments.set(text.id, text);
@@ -125,11 +121,7 @@ export function readLessonText(file: MdxFile, options: TextOptions): LessonText 
   const hooks: ProseHooks = {
     ...readers,
     hosts: options.start?.hosts,
-    tag(tag, prose) {
-      if (tag.name === 'Experiment') return readExperiment(tag);
-      if (!options.isDefinedInCode || tag.name !== 'Hint') return undefined;
-      return { type: 'folded', kind: 'hint', children: prose.convert(blocksOf(tag)) };
-    },
+    tag: (tag) => (tag.name === 'Experiment' ? readExperiment(tag) : undefined),
   };
   const prose = new Prose(file, hooks);
   const [teacherNotes] = tags.takeTexts('TeacherNotes');
@@ -140,7 +132,7 @@ export function readLessonText(file: MdxFile, options: TextOptions): LessonText 
     meaning: plainText(file, blocksOf(tag)),
   }));
   const firstStep = tags.rest.findIndex((node) => isComponent(node) && node.name === 'Step');
-  const steps = byId(file, tags.take('Step'), (tag) => readStep(file, tag, options, hooks));
+  const steps = byId(file, tags.take('Step'), (tag) => readStep(file, tag, hooks));
   if (file.isMarkdown && steps.size > maxSteps)
     file.report(
       undefined,
@@ -149,8 +141,8 @@ export function readLessonText(file: MdxFile, options: TextOptions): LessonText 
   if (firstStep < 0) file.report(undefined, 'A lesson needs at least one <Step id="…" title="…">.');
   const introduction = prose.read(firstStep < 0 ? tags.rest : tags.rest.slice(0, firstStep));
   const stray = firstStep < 0 ? [] : tags.rest.slice(firstStep);
-  if (options.isDefinedInCode || stray.some(isComponent)) recap.push(...prose.read(stray));
-  if (!options.isDefinedInCode && stray.some((node) => !isComponent(node)))
+  if (stray.some(isComponent)) recap.push(...prose.read(stray));
+  if (stray.some((node) => !isComponent(node)))
     file.report(stray[0], 'This text is outside the steps. Move it into a <Step>, or into <Recap>.');
   const stepDocuments = [...steps.values()].map((step) => step.document);
   if (options.start) requireHosts(file, hostNames(options.start));
@@ -168,12 +160,12 @@ function readReview(file: MdxFile, tag: Component): LessonText['review'] {
 
 function requireHosts(file: MdxFile, hosts: readonly string[]): void {
   for (const [node, { line, hostLine = line }] of file.facts) {
-    const problem = typeof node !== 'string' && node.type === 'command' && node.host && hostProblem(node.host, hosts);
-    if (problem) file.source.report(hostLine, problem);
+    const flaw = typeof node !== 'string' && node.type === 'command' && node.host && commandHostFlaw(node.host, hosts);
+    if (flaw) file.source.report(hostLine, sentenceOf(undefined, flaw));
   }
 }
 
-function readStep(file: MdxFile, tag: Component, options: TextOptions, common: ProseHooks): StepText {
+function readStep(file: MdxFile, tag: Component, common: ProseHooks): StepText {
   const { id, title, keywords = '' } = file.attributes(tag, components.Step);
   const tags = new Tags(file, tag);
   const [goal] = tags.takeTexts('Goal');
@@ -183,9 +175,7 @@ function readStep(file: MdxFile, tag: Component, options: TextOptions, common: P
     hintNodes.push(...nodes);
     return nodes;
   };
-  const hints = options.isDefinedInCode
-    ? []
-    : tags.takeTexts('Hint', 2, (_, blocks) => hintText(file, blocks, readHintCode));
+  const hints = tags.takeTexts('Hint', 2, (_, blocks) => hintText(file, blocks, readHintCode));
   const questions = byId(file, tags.take('Question'), (each) => readQuestion(file, each));
   const checks = byId(file, tags.take('Check'), (each) => readCheckText(file, each));
   const explanation = tags.take('Afterwards', 1).flatMap(blocksOf);
@@ -199,7 +189,7 @@ function readStep(file: MdxFile, tag: Component, options: TextOptions, common: P
     ...common,
     tag(each, self): DocumentNode | undefined {
       if (each.name === 'Predict') {
-        if (!options.isDefinedInCode) asked.push(each);
+        asked.push(each);
         return { type: 'prediction', id: file.attributes(each, components.Predict).id };
       }
       // `Prose` works on copies of the tags, and reports an <Explain> that is nested more deeply.

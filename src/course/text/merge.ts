@@ -1,6 +1,6 @@
 import type { QuestionData } from '../../lessons/formats/data.ts';
 import { languages } from '../../i18n/text.ts';
-import type { CheckTexts, CheckWords } from '../lab/checks.ts';
+import type { CheckTexts, CheckWords } from '../../lessons/notation/checks.ts';
 import type { Component, MdxFile } from './mdx-file.ts';
 import type { CheckText, QuestionText } from './questions.ts';
 import { mapLanguages, optionalText, type Translations } from './translations.ts';
@@ -77,9 +77,9 @@ export class GoalWords implements CheckTexts {
   words(id: string): CheckWords | undefined {
     this.#used.add(this.#checks.en.get(id));
     const texts = inAllLanguages(this.#checks, id);
-    return (
-      texts && { label: mapLanguages(texts, ({ label }) => label), unmet: optionalText(texts, ({ unmet }) => unmet) }
-    );
+    if (!texts) return undefined;
+    const unmet = optionalText(texts, (text) => text.unmet);
+    return { label: mapLanguages(texts, ({ label }) => label), unmet, isEvent: !unmet };
   }
 
   question(id: string): QuestionData | undefined {

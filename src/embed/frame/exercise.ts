@@ -1,4 +1,4 @@
-import { hostCounts, hostNames } from '../../lessons/formats/exercise/hosts.ts';
+import { hostNamesOf } from '../../lessons/formats/exercise/hosts.ts';
 import { fillPlain } from '../../i18n/text.ts';
 import type { FramePage } from '../../ui/embedded/frame-page.ts';
 
@@ -30,7 +30,7 @@ export function showExercise(source: string, page: FramePage, isBegun = false): 
   const title = own && typeof own === 'object' ? (own[locale] ?? own['en'] ?? own['ko']) : own;
   if (typeof title === 'string')
     for (const place of ['title', '#title', '#poster h1']) find(place).textContent = title.slice(0, 200);
-  const names = hostNames(hostCounts(given?.['hosts'] ?? 3));
+  const names = hostNamesOf(given ?? {});
   const cards = find('.cards');
   const [first, second = first] = cards.children;
   cards.replaceChildren(

@@ -34,7 +34,7 @@ export function startCommand(
   command: string,
   { terminal }: Pick<ExecuteOptions, 'terminal'> = {},
 ): Execution {
-  if (!lab.world.machines.has(host)) throw new Error(`no host ${host}`);
+  if (!lab.cluster.machines.has(host)) throw new Error(`no host ${host}`);
   const id = lab.commands.newId();
   let done: { stdout: string; stderr: string; exit: number } | undefined;
   const unsubscribe = lab.output.subscribe((message) => {
@@ -70,7 +70,7 @@ export async function runCommand(
   { limit = 600 * second, ...options }: Pick<ExecuteOptions, 'terminal'> & { limit?: Micros } = {},
 ): Promise<{ stdout: string; stderr: string; exit: number }> {
   const execution = startCommand(lab, hostName, command, options);
-  const host = lab.world.machines.get(hostName)?.host;
+  const host = lab.cluster.machines.get(hostName)?.host;
   await advanceTo(lab, lab.now + limit, () => execution.exit !== undefined || !host?.powered);
   const { stdout, stderr, exit = -1 } = execution;
   if (execution.exit === undefined) execution.signal('SIGKILL');
@@ -343,7 +343,7 @@ export class Pace {
 
   /** Real milliseconds until the next event is due, at most a tenth of a second so that the clock on the page moves. */
   #untilNext(): number {
-    const next = this.#lab.world.clock.next();
+    const next = this.#lab.cluster.clock.next();
     const longest = 100;
     if (next === undefined || this.rate === 0) return longest;
     return Math.min(longest, Math.max(1, (next - this.#lab.now) / 1000 / this.#rate));

@@ -1,14 +1,20 @@
 import * as z from 'zod/mini';
 import type { OwnImage, WebApp } from '../../emulator/host/image.ts';
 import { phrase, type Phrase } from '../../validation/mistake.ts';
-import { dictionary, expecting, mustBe, number, whole, type Schema } from '../../validation/schemas.ts';
+import {
+  dictionary,
+  expecting,
+  matching,
+  mustBe,
+  number,
+  optional,
+  required,
+  whole,
+  type Schema,
+} from '../../validation/schemas.ts';
 import { isImageName, loginPattern, routePattern } from './own-images.ts';
 
 /* An author's own images and registries, as courses, exercises, the library and `swarmbox serve` take them. */
-
-const required = <S extends Schema>(schema: S, description: string): S => schema.check(z.describe(description));
-const optional = <T>(schema: Schema<T>, description: string) => required(z.optional(schema), description);
-const matching = (pattern: RegExp, wanted: Phrase) => expecting(z.string().check(z.regex(pattern)), wanted);
 
 /** Reading stops at the first wrong entry: these lists have no limit, and too many issues would overflow zod's stack. */
 function listOf<T>(entry: Schema<T>, wanted: Phrase): Schema<T[]> {

@@ -12,3 +12,7 @@ export const isCall = (value: unknown): value is CheckCall =>
 /** One call that holds when all of these do; undefined if there are none. */
 export const allOf = (calls: readonly CheckCall[]): CheckCall | undefined =>
   calls.length > 0 ? calls.reduce((first, second) => callOf('both', first, second)) : undefined;
+
+/** Whether the learner meets it by answering, rather than by doing something in the lab. */
+export const isQuestion = ({ kind, args: [inner] }: CheckCall): boolean =>
+  kind === 'ask' || (kind === 'worded' && isQuestion(inner as CheckCall));

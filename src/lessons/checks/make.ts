@@ -1,7 +1,7 @@
 import { isCall, type CheckCall } from './call.ts';
 import type { Predicate } from './predicate.ts';
 
-/** The exports of `definitions/index.ts`, or the checks that a `lab.ts` has chosen. */
+/** The exports of `definitions/index.ts`, or some of them. */
 export type CheckLibrary = Readonly<Record<string, unknown>>;
 
 /** The name under which a library has a kind of check. The kind of a combination, such as `seen`, is that name. */

@@ -54,19 +54,13 @@ export interface ChallengeData extends Omit<Challenge, 'setup' | 'checks' | 'way
   readonly ways: readonly { readonly name: Challenge['title']; readonly actions: readonly ActionData[] }[];
 }
 
-/**
- * A lesson or challenge as its site serves it. Ours are `builtIn`, and may have a `lab.ts` among the site's scripts. If
- * that file defines the whole lesson, there's no data.
- */
-export type PublishedLesson =
-  | { readonly lesson: LessonData; readonly builtIn?: true }
-  | { readonly challenge: ChallengeData; readonly builtIn?: true }
-  | { readonly builtIn: true; readonly number: number };
+/** A lesson or challenge as its site serves it. Ours are `builtIn`, and may have a `lab.ts` among the site's scripts. */
+export type PublishedLesson = ({ readonly lesson: LessonData } | { readonly challenge: ChallengeData }) & {
+  readonly builtIn?: true;
+};
 
-/** What a `lab.ts` beside a `lab.yaml` exports: the logic that data can't express. */
+/** What a `lab.ts` exports: the answers that depend on the learner's lab. */
 export interface LessonLogic {
-  /** By the name in `{ custom: NAME }`. */
-  readonly checks?: Readonly<Record<string, Predicate>>;
   /** By the ID of a question without an `answer`. Each returns the ID of the correct option. */
   readonly answers?: Readonly<Record<string, (view: View) => string>>;
 }
@@ -83,7 +77,6 @@ export class LessonBuilder {
     this.#library = {
       ...library,
       ask: (id: string, question: QuestionData) => ask(id, this.#question(id, question)),
-      custom: (name: string) => exported(logic.checks, 'checks', name),
     };
   }
 
@@ -136,7 +129,10 @@ export class LessonBuilder {
   }
 
   #question(id: string, question: QuestionData): Question {
-    return { ...question, answer: question.answer ?? exported(this.#logic.answers, 'answers', id) };
+    const { answers = {} } = this.#logic;
+    const answer = question.answer ?? (Object.hasOwn(answers, id) ? answers[id] : undefined);
+    if (answer === undefined) throw new Error(`lab.ts must export "answers" with the key "${id}".`);
+    return { ...question, answer };
   }
 }
 
@@ -148,8 +144,3 @@ const outputSource = ({ keep, mark, ...rest }: OutputData): OutputSource => ({
   ...(keep && { keep: new RegExp(keep) }),
   ...(mark && { mark: new RegExp(mark) }),
 });
-
-function exported<T>(table: Readonly<Record<string, T>> | undefined, name: string, key: string): T {
-  if (!table || !Object.hasOwn(table, key)) throw new Error(`lab.ts must export "${name}" with the key "${key}".`);
-  return table[key]!;
-}

@@ -99,7 +99,7 @@ export interface TermNode {
 /** Text that stays folded until the learner opens it. An outcome also opens when the command above it has run. */
 export interface FoldedNode {
   readonly type: 'folded';
-  readonly kind: 'hint' | 'solution' | 'outcome' | 'details';
+  readonly kind: 'solution' | 'outcome' | 'details';
   /** The author's own label. */
   readonly summary?: string;
   readonly children: readonly DocumentNode[];

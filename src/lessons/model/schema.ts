@@ -190,8 +190,3 @@ export interface Lesson {
   /** A question about it, asked when the learner starts the next lesson on another day. */
   readonly review?: { readonly question: Text; readonly answer: Text };
 }
-
-/** Returns the lesson unchanged; the parameter's type checks it. */
-export function defineLesson(lesson: Lesson): Lesson {
-  return lesson;
-}

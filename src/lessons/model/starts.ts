@@ -36,6 +36,16 @@ export const starts: Readonly<Record<StartName, Topology>> = {
   },
 };
 
+/** The most hosts that a lab may have. */
+export const maxHosts = 9;
+
+/** `swarm-manager`, `swarm-manager2` and so on, then `swarm-worker1` and so on, at consecutive addresses. */
+export const numberedHosts = (managers: number, workers: number): HostSpec[] =>
+  [
+    ...Array.from({ length: managers }, (_, i) => `swarm-manager${i === 0 ? '' : i + 1}`),
+    ...Array.from({ length: workers }, (_, i) => `swarm-worker${i + 1}`),
+  ].map((name, i) => ({ name, address: `192.168.99.${101 + i}` }));
+
 /** The topology that a lesson starts with: one from this table, or its own. */
 export const startOf = (start: StartName | Topology): Topology => (typeof start === 'string' ? starts[start] : start);
 

@@ -1,5 +1,5 @@
 import { isPlain } from '../../lab/script/guards.ts';
-import { movedSentences, upgradeTranslation } from '../../lessons/checks/older-sentences.ts';
+import { movedSentences, upgradeTranslation } from './older-sentences.ts';
 import { englishChecks, englishStrings } from '../../site/render/interface-strings.ts';
 import { nearest } from '../../text/nearest.ts';
 import type { Translation, WordTree } from '../../ui/words/current-translation.ts';

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import sharp from 'sharp';
-import { parse } from 'yaml';
 import { packageFolder } from '../../cli/package-folder.ts';
 import { withPublishedNames } from '../../cli/published-names.ts';
 import { manualPath, manualRoot, type Manual, type ManualPage } from '../../ui/render/manual.ts';
@@ -12,9 +11,6 @@ import { renderPage, type Picture } from './render-page.ts';
 export async function readManual(): Promise<Manual> {
   const files = manualFiles();
   const addresses = new Map(files.map(({ name, path }) => [path, manualPath(name)])).set('docs/README.md', manualRoot);
-  const movedSections = parse(readFileSync(join(packageFolder, 'docs/moved-sections.yaml'), 'utf8')) as Partial<
-    Record<string, Record<string, string>>
-  >;
 
   const pictures = new Map<string, Uint8Array<ArrayBuffer>>();
   const picture = async (file: string): Promise<Picture> => {
@@ -27,11 +23,7 @@ export async function readManual(): Promise<Manual> {
   const pages: ManualPage[] = [];
   for (const { name, section, path, markdown } of files) {
     const targets = { folder: posix.dirname(path), address: (file: string) => addresses.get(file), picture };
-    const moved = Object.entries(movedSections[name] ?? {}).map(([anchor, target]) => ({
-      anchor,
-      href: target.replace(/^[^#]+/, manualPath),
-    }));
-    pages.push({ name, section, moved, ...(await renderPage(withPublishedNames(markdown), targets)) });
+    pages.push({ name, section, ...(await renderPage(withPublishedNames(markdown), targets)) });
   }
   return { pages, pictures };
 }

@@ -19,8 +19,6 @@ export interface ManualPage {
   readonly description: string;
   /** Everything after the title. */
   readonly html: string;
-  /** The anchors that it used to have, with their addresses now. */
-  readonly moved: readonly { readonly anchor: string; readonly href: string }[];
 }
 
 export interface Manual {

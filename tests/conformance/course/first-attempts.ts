@@ -1,4 +1,5 @@
-import { stable, up, type Action } from '../../../src/lessons/index.ts';
+import type { Action } from '../../../src/lessons/index.ts';
+import { checkOf } from '../../support/checks.ts';
 
 /*
  * In these steps the learner first meets a failure and diagnoses it, while the solution goes straight to the fix. Each
@@ -14,7 +15,7 @@ export const firstAttempts: Readonly<Record<string, Readonly<Record<string, Atte
   'front-door': {
     proxy: (solution) => [
       'docker stack deploy -c front.yml front',
-      { until: stable('front_proxy', 10) },
+      { until: checkOf('{ service: front_proxy, stable-for: 10s }') },
       'docker service ps front_proxy',
       'docker service logs --raw --tail 2 front_proxy',
       ...solution,
@@ -22,13 +23,13 @@ export const firstAttempts: Readonly<Record<string, Readonly<Record<string, Atte
     release: (solution) => [
       String.raw`sed -i 's/^    command:$/&\n      - --accesslog=true/' secure.yml`,
       'docker stack deploy -c front.yml -c secure.yml front',
-      { until: stable('front_proxy', 16) },
+      { until: checkOf('{ service: front_proxy, stable-for: 16s }') },
       {
         host: 'swarm-worker1',
         line: String.raw`for i in $(seq 60); do curl -s -o /dev/null -w '%{http_code}\n' --cacert site.crt https://shop.lab.test; sleep 0.5; done > statuses &`,
       },
       'docker service update --image demo/web:1.1 site_shop',
-      { until: stable('site_shop', 30) },
+      { until: checkOf('{ service: site_shop, stable-for: 30s }') },
       { host: 'swarm-worker1', line: 'sort -u statuses' },
       'docker service ps site_shop',
       "docker service logs --raw front_proxy 2>&1 | grep ' 502 '",
@@ -48,7 +49,7 @@ export const firstAttempts: Readonly<Record<string, Readonly<Record<string, Atte
   'voting-app': {
     write: (solution) => [
       'docker stack deploy -c app.yml app',
-      { until: up('app', 5) },
+      { until: checkOf('{ stack: app, services: 5 }') },
       'sleep 15',
       'docker service logs --tail 5 app_worker',
       ...solution,

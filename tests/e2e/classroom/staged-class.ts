@@ -42,7 +42,8 @@ export const learner = (
 
 /** Answers a board's requests for news. Returns a function that changes what they report. */
 export async function stageClass(page: Page, first: Partial<BoardNews>): Promise<(next: Partial<BoardNews>) => void> {
-  const news: BoardNews = { now, whole: true, rows: [], gone: [], doorOpen: true, lasting: [], ...first };
+  const usual = { removed: [], doorOpen: true, settings: { keepDays: 7 }, term: { endsAt: now + 7 * 86_400_000 } };
+  const news: BoardNews = { now, whole: true, rows: [], gone: [], lasting: [], ...usual, ...first };
   // Without its stream, the board polls.
   await page.route(/\/class\/board/, (route) =>
     route.request().method() === 'POST' ? route.fulfill({ json: news }) : route.fulfill({ status: 502 }),

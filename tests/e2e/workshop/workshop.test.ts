@@ -3,44 +3,44 @@ import { expect } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { violations } from '../../support/axe.ts';
 import { lessonEditorWords, workshopWords } from '../../../src/features/workshop/words/index.ts';
-import { exampleIn } from '../../../src/features/workshop/ui/lesson/example.ts';
-import { EmbeddedLab } from '../embed-host.ts';
+import { exampleIn } from '../../../src/features/workshop/ui/editor/example.ts';
 import { test } from '../fixtures.ts';
 
-const w = workshopWords.en;
+const [w, words] = [workshopWords.en, lessonEditorWords.en];
 
 test('an exercise is written, checked, tried and taken away', async ({ page }) => {
   await page.goto('/en/workshop/#exercise');
-  const json = page.getByRole('textbox', { name: w.json });
   const title = page.getByRole('textbox', { name: w.title, exact: true });
+  const json = page.getByRole('textbox', { name: 'exercise.json' });
 
-  // Form and JSON follow each other, and mistakes stand at their place.
+  // Mistakes stand at their place in the form, and lead to their line in the JSON.
   await title.first().fill('Grow the shop');
-  await expect(json).toHaveValue(/"title": "Grow the shop"/);
-  await json.fill((await json.inputValue()).replace('"shop", 6', '"shop", "six"'));
-  const condition = page.getByRole('group', { name: 'Condition 1' });
-  await expect(condition).toContainText('Step 1, condition 1, value 2: must be a whole number');
-  await condition.getByRole('textbox', { name: w.values.n }).fill('7');
-  await expect(page.getByText(w.fine)).toBeVisible();
-  expect(await violations(page, { within: '.workshop' })).toEqual([]);
+  const running = page.getByRole('textbox', { name: 'running' });
+  await running.fill('six');
+  await expect(page.getByRole('group', { name: 'Condition 1' })).toContainText('Step 1, condition 1, running: must be');
+  await page.getByRole('button', { name: /^exercise\.json:11 / }).click();
+  await expect(json).toContainText('"title": "Grow the shop"');
+  await expect(page.locator('.cm-activeLine')).toContainText('"running": "six"');
+  await page.getByRole('tab', { name: words.form }).click();
+  await running.fill('7');
+  await expect(page.getByText(words.noMistakes)).toBeVisible();
+  expect(await violations(page, { within: '.source' })).toEqual([]);
 
   // The solution makes six tasks, not seven.
-  const prove = page.getByRole('button', { name: w.proveIt });
+  const prove = page.getByRole('button', { name: words.prove });
   await prove.click();
-  await expect(page.locator('.proof')).toContainText('Step 1, condition 1:');
+  await expect(page.locator('.findings')).toContainText('Step 1, condition 1: not met');
   await page.getByRole('textbox', { name: w.solution }).fill('docker service scale shop=7');
   await prove.click();
-  await expect(page.getByText(w.proved)).toBeVisible();
+  await expect(page.getByText(words.proved)).toBeVisible();
 
-  await page.getByRole('button', { name: w.tryIt }).click();
-  const [lab] = await EmbeddedLab.all(page);
-  await lab!.expectRow(/^root@swarm-manager:~#$/);
-  await expect(lab!.frame.locator('.dock').getByText('shop is running 7 tasks')).toBeVisible();
+  const preview = page.frameLocator('.stage iframe:not(.loading)');
+  await expect(preview.locator('.dock').getByText('shop is running 7 tasks')).toBeVisible();
 
   // The draft stays.
   await page.reload();
   await expect(title.first()).toHaveValue('Grow the shop');
-  await page.getByRole('tabpanel').getByText(w.take).click();
+  await page.getByRole('button', { name: words.export, exact: true }).click();
   await expect(page.getByRole('textbox', { name: w.link, exact: true })).toHaveValue(
     /\/embed\/v1\/en\/#exercise=1[\w-]+$/,
   );
@@ -51,7 +51,6 @@ test('an exercise is written, checked, tried and taken away', async ({ page }) =
 });
 
 test('a lesson is edited beside its preview, checked and exported', { tag: '@full' }, async ({ page }) => {
-  const words = lessonEditorWords.en;
   await page.goto('/en/workshop/');
   const preview = page.frameLocator('.stage iframe:not(.loading)');
   const terminal = preview.locator('.xterm-rows');
@@ -95,19 +94,19 @@ test('a lesson is edited beside its preview, checked and exported', { tag: '@ful
 test('two tabs write one exercise, and starting again keeps it', { tag: '@full' }, async ({ page, context }) => {
   const other = await context.newPage();
   for (const tab of [page, other]) await tab.goto('/en/workshop/#exercise');
+  const titles = (tab: typeof page) => tab.getByRole('textbox', { name: w.title, exact: true });
   await page.getByRole('button', { name: w.addStep }).click();
-  await expect(other.getByRole('textbox', { name: w.json })).toHaveValue(new RegExp(w.example.newStep));
-  await other.getByRole('textbox', { name: w.title, exact: true }).first().fill('Mine');
+  await expect(titles(other).last()).toHaveValue(w.example.newStep);
+  await titles(other).first().fill('Mine');
   await page.reload();
-  const json = page.getByRole('textbox', { name: w.json });
-  const both = new RegExp(`Mine.*${w.example.newStep}`, 's');
-  await expect(json).toHaveValue(both);
+  await expect(titles(page).first()).toHaveValue('Mine');
+  await expect(titles(page)).toHaveCount(3);
 
   page.on('dialog', (dialog) => void dialog.accept());
-  await page.getByRole('button', { name: w.startAgain }).click();
-  await expect(json).not.toHaveValue(both);
+  await page.getByRole('button', { name: words.startNew.lesson }).click();
+  await expect(other.getByRole('tab', { name: 'lab.yaml' })).toBeVisible();
   await page.getByText('Earlier drafts (1)').click();
-  expect(await violations(page, { within: '.workshop' })).toEqual([]);
+  expect(await violations(page, { within: '.earlier-drafts' })).toEqual([]);
   await page.getByRole('button', { name: `${w.earlier.open}: Mine` }).click();
-  await expect(json).toHaveValue(both);
+  await expect(titles(page)).toHaveCount(3);
 });

@@ -20,7 +20,7 @@ const folder = new MemoryFolder('notes', [
   ['en.md', text.join('')],
   ['lab.yaml', 'steps: { remove: { checks: [{ service: web, exists: false }] } }'],
 ]);
-const lesson = fullBuilder().lesson(readLessonFolder(folder, { number: 1 }).data!);
+const lesson = fullBuilder().lesson(readLessonFolder(folder, { number: 1 }).data);
 
 async function pressThrough(...ids: string[]): Promise<Page> {
   const page = new Page(lesson);
@@ -76,7 +76,7 @@ test('someone who presses every button is offered nothing', async () => {
   ];
   const notes = `## A\n~~~yaml title="e/f.yml"\ng: h\n~~~\n\n~~~sh\n${commands.join('\n')}\n~~~\n\nOn the worker:\n\n~~~sh\ndocker swarm join --token <TOKEN> swarm-manager:2377\n~~~\n\n## B\nText.`;
   const { data, documents } = readLessonFolder(new MemoryFolder('notes', [['en.md', notes]]), { number: 1 });
-  const page = new Page(fullBuilder().lesson(data!));
+  const page = new Page(fullBuilder().lesson(data));
   const queue = new CommandQueue(page.lab, page.terminals);
   await page.reaches('a');
   page.runner.next();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { replay } from '../../../src/bin/shared/transcript.ts';
-import { conv, defineLesson, never, noLeader, type Lesson, type Step } from '../../../src/lessons/index.ts';
+import { never, type Lesson, type Step } from '../../../src/lessons/index.ts';
 import { layOut, readTable } from '../../conformance/comparer/tables.ts';
 import { drift, findings } from '../../conformance/course/check.ts';
 import { waitFor } from '../../../src/features/laptop-kit/model/conditions.ts';
@@ -17,23 +17,22 @@ const nodes = [{ host: 'swarm-manager', addr: '192.168.99.101' }];
 const create = 'docker service create -d --name web nginx';
 const replicas = "docker service ls --format '{{.Replicas}}'";
 
-const lessonWith = (...steps: Partial<Step>[]): Lesson =>
-  defineLesson({
-    id: 'sample',
-    number: 1,
+const lessonWith = (...steps: Partial<Step>[]): Lesson => ({
+  id: 'sample',
+  number: 1,
+  title: text,
+  minutes: 1,
+  start: { hosts: nodes.map(({ host, addr }) => ({ name: host, address: addr })), swarm: ['swarm-manager'] },
+  steps: steps.map((step, i) => ({
+    id: `step${i + 1}`,
     title: text,
-    minutes: 1,
-    start: { hosts: nodes.map(({ host, addr }) => ({ name: host, address: addr })), swarm: ['swarm-manager'] },
-    steps: steps.map((step, i) => ({
-      id: `step${i + 1}`,
-      title: text,
-      goal: text,
-      hint: text,
-      checks: [conv('web', 1)],
-      solution: [create],
-      ...step,
-    })),
-  });
+    goal: text,
+    hint: text,
+    checks: [checkOf('{ service: web, running: 1 }')],
+    solution: [create],
+    ...step,
+  })),
+});
 
 const scriptOf = (lesson: Lesson, plan: Plan = {}): Script => scriptsOf(lesson, plan)[0]!;
 const linesOf = ({ entries }: Script): string[] => entries.map(lineOf);
@@ -49,7 +48,11 @@ async function recordingOf({ name, entries }: Script): Promise<Recording> {
 describe('a script generated from a lesson', () => {
   it('runs the solution, waits for the goal, runs the shown commands, and shows the state', () => {
     const lines = linesOf(scriptOf(lessonWith({ outputs: { shown: { run: replicas } } })));
-    const expected = [`$ ${create}`, `! until 180 ${conv('web', 1).onRealSwarm?.command}`, `$ ${replicas}`];
+    const expected = [
+      `$ ${create}`,
+      `! until 180 ${checkOf('{ service: web, running: 1 }').onRealSwarm?.command}`,
+      `$ ${replicas}`,
+    ];
     expect(lines.filter((line) => expected.includes(line))).toEqual(expected);
     expect(lines.slice(-3, -1)).toEqual(['$ docker node ls', '$ docker service ls']);
   });
@@ -110,7 +113,7 @@ describe('a script generated from a lesson', () => {
     expect(linesOf(scriptOf(lesson, { omit: [{ steps: ['step1'], reason: text }] }))).toEqual([
       '! swarm swarm-manager',
     ]);
-    const waiting = lessonWith({ solution: [{ until: never(noLeader, text) }] });
+    const waiting = lessonWith({ solution: [{ until: never(checkOf('swarm: { leader: false }'), text) }] });
     expect(() => scriptOf(waiting)).toThrow('cannot record the wait for never(!leader)');
   });
 });

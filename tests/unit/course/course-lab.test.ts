@@ -115,7 +115,7 @@ test('a lesson is read again when the course changes its hosts', async () => {
 });
 
 test.each([
-  ['hosts: [a]\nswarm: [b]\n', 'course.yaml:6: There is no host "b". Choose from: a.'],
+  ['hosts: [a]\nswarm: [b]\n', 'course.yaml:6: There is no host "b". The hosts are a.'],
   ['images:\n  app:\n    prot: 80\n', 'course.yaml:7: There is no field "prot" here. Did you mean "port"?'],
   ['images:\n  app:\n    port: web\n', 'course.yaml:7: "port" must be a port or a list of ports, not "web".'],
   [

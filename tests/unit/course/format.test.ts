@@ -98,30 +98,12 @@ test('Markdown becomes lists, tables, listings and pictures', async () => {
   ]);
 });
 
-test('lab.ts supplies custom checks and computed answers', async () => {
+test('lab.ts supplies computed answers', async () => {
   const { step } = await readSample({
-    'scaling/en.mdx': inStep('<Check id="mine">It works</Check>').replace(' answer="spread"', ''),
-    'scaling/lab.yaml': lab.replace('{ service: web, running: 2 }', '{ custom: works, id: mine }'),
-    'scaling/lab.ts':
-      "export const checks = { works: { name: 'works' } };\nexport const answers = { where: () => 'here' };",
+    'scaling/en.mdx': inStep('').replace(' answer="spread"', ''),
+    'scaling/lab.ts': "export const answers = { where: () => 'here' };",
   });
-  expect(step.checks).toMatchObject([{ name: 'works', words: { en: 'It works' } }]);
   expect((step.predictions!['where']!.answer as () => string)()).toBe('here');
-});
-
-test('a lesson that lab.ts defines as a whole still loads, with the tags of its time', async () => {
-  const step = `<Predict id="where" />\n\n<Run host="@web" line='echo "a"' />\n\n<Hint>\n  Look.{' '}\n</Hint>`;
-  const { lesson, document } = await readSample({
-    'scaling/lab.yaml': undefined,
-    'scaling/lab.ts': "export default { id: 'scaling', number: 40, steps: [{ id: 'create', checks: [] }] };",
-    'scaling/en.mdx': `---\ntitle: Old\ndescription: Old.\nlab: scaling\n---\n\n<Step id="create">\n\n${step}\n\n</Step>\n`,
-  });
-  expect(lesson.number).toBe(40);
-  expect(document.steps[0]!.body).toMatchObject([
-    { type: 'prediction', id: 'where' },
-    { type: 'command', host: '@web', line: 'echo "a"' },
-    { type: 'folded', kind: 'hint' },
-  ]);
 });
 
 test('test data reaches Node, but not the published data', async () => {
@@ -151,7 +133,7 @@ test('a later build takes a parsed lesson from its cache, until the lesson chang
   expect(build()).toEqual(first);
   expect(write).toHaveBeenCalledOnce();
   writeFileSync(join(root, 'scaling/lab.yaml'), lab.replace('minutes: 5', 'minutes: 15'));
-  expect(build().data!.minutes).toBe(15);
+  expect(build().data.minutes).toBe(15);
 });
 
 test('a lesson is parsed again only after one of its files has changed', () => {
@@ -161,7 +143,7 @@ test('a lesson is parsed again only after one of its files has changed', () => {
   const path = join(folder.root, 'scaling/en.mdx');
   writeFileSync(path, text.replace('title: Scaling', 'title: Changed'));
   utimesSync(path, 1, 1);
-  expect(folder.lesson('scaling').data!.title.en).toBe('Changed');
+  expect(folder.lesson('scaling').data.title.en).toBe('Changed');
 });
 
 test.each(Object.entries(jsonSchemas()))(

@@ -10,7 +10,7 @@ import { mistakesOf } from './sample.ts';
 function read(text: string, more: Record<string, string> = {}) {
   const folder = new MemoryFolder('my-notes', Object.entries({ 'en.md': text, ...more }));
   const { data, documents, warnings } = readLessonFolder(folder, { number: 1 });
-  return { ...data!, warnings, documents, body: documents.en.steps[0]!.body };
+  return { ...data, warnings, documents, body: documents.en.steps[0]!.body };
 }
 
 const sh = (text: string): string => `\`\`\`sh\n${text}\n\`\`\`\n\n`;

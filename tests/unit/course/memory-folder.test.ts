@@ -20,7 +20,7 @@ test('a lesson in memory is read like the same lesson on disk', () => {
   );
   const { data, documents } = read(files);
   expect(onDisk.lesson('scaling')).toMatchObject({ data, documents });
-  expect(data!.setup).toHaveLength(2);
+  expect(data.setup).toHaveLength(2);
   expect(JSON.stringify(documents.en)).toContain('data:image/png;base64,iVAA/w==');
 });
 

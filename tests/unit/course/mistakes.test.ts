@@ -23,7 +23,7 @@ describe('a mistake in the text names its line and what to do', () => {
     ['</Step>', '', /:8: Expected a closing tag for `<Step>`/],
     ['answer="spread"', 'answer="spraed"', /:10: No <Option> has the id "spraed". Did you mean "spread"\?/],
     [' answer="spread"', '', /:10: Name the correct option/],
-    ['sh run', 'sh run host=swarm-wroker1', /:21: There is no host "swarm-wroker1". Did you mean "swarm-worker1"\?/],
+    ['sh run', 'sh run host=swarm-wroker1', /:21: There is no host "swarm-wroker1".* Did you mean "swarm-worker1"\?/],
     ['web \\', 'web', /:21: End the line before "--replicas 2 nginx" with \\/],
     ['of="tasks"', 'of="rows"', /:26: Add "rows" to this step's outputs/],
     ['<Hint>Use `--replicas`.</Hint>', '<Hnit>A</Hnit>', /:29: There is no tag <Hnit>. Did you mean "Hint"\?/],
@@ -45,7 +45,7 @@ describe('a mistake in YAML names its line and what to do', () => {
   test.each([
     ['minutes: 5', 'minutes: five', /:1: "minutes" must be a/],
     ['minutes: 5', 'setup:\n  - echo a: b', /:2: .*Put the whole command in quotes/],
-    ['minutes: 5', 'setup:\n  - { pwoer: off }', /:2: There is no action "pwoer". Did you mean "power"\?/],
+    ['minutes: 5', 'setup:\n  - { pwoer: off }', /:2: There is no action "pwoer".* Did you mean "power"\?/],
     ['minutes: 5', 'setup:\n  - { power: off }', /:2: "host" is missing/],
     ['minutes: 5', 'setup:\n  - { power: off, host: db }', /:2: There is no host "db"/],
     ['minutes: 5', 'setup:\n  - { file: /a, from: ../course.yaml }', /:2: There is no file "files\/..\/course.yaml"/],
@@ -55,7 +55,6 @@ describe('a mistake in YAML names its line and what to do', () => {
     ['    checks:', '\tchecks:', /:4: Tabs are not allowed/],
     ['running: 2', 'image: a: b', /:5: .*put it in quotes/],
     ['running: 2', 'runing: 2', /:5: .*"runing".*"running"/],
-    ['{ service: web, running: 2 }', 'custom: mine', /:5: A custom check needs a lab.ts/],
     ['{ service: web, running: 2 }', 'question: where', /:5: Add <Question id="where">/],
     ['outputs:', 'output:', /:6: There is no field "output" here. Did you mean "outputs"\?/],
     ['mark: Running', 'mark: (Running', /:9: "mark" must be a regular expression/],
@@ -124,9 +123,13 @@ test('each misspelling in a file gets a message of its own', async () => {
 
 test.each([
   ['{ service: web, for: 15 }', '"for" must be a duration with its unit, such as 15s or 1m30s, not 15.'],
-  ['[conv, web, many]', 'Item 3 must be a whole number from 0 to 100000, not "many".'],
-  ['[img, web]', 'This must be written as [img, name, text].'],
-  ['seen: [convv, web]', 'There is no check "convv". Did you mean "conv"?'],
+  ['[conv, web, 2]', 'Checks are no longer written as lists. Write this one as { service: web, running: 2 }.'],
+  [
+    "seen: [running, web, '>=', 2]",
+    'Checks are no longer written as lists. Write this one as { tasks: web, running: ">= 2" }.',
+  ],
+  ['[ask, { question: Why? }]', 'Checks are no longer written as lists. Write this one as { question: ID }.'],
+  ['[convv, web]', 'Item 1 must be a check, such as { "service": "web", "running": 3 }, not a list.'],
 ])('the mistake in the check %s is a whole sentence', async (check, sentence) => {
   const yaml = `steps:\n  create:\n    checks:\n      - ${check}\n`;
   expect(await mistakesOf({ 'scaling/lab.yaml': yaml })).toContain(`scaling/lab.yaml:4: ${sentence}`);

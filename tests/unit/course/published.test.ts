@@ -4,7 +4,6 @@ import { buildLesson } from '../../../src/course/bundle/build-lesson.ts';
 import { courseFromJson, courseToJson } from '../../../src/course/bundle/course-json.ts';
 import { buildPageLesson } from '../../../src/course/bundle/page-lesson.ts';
 import type { Course } from '../../../src/course/index.ts';
-import { fromPublished } from '../../../src/course/published.ts';
 import type { LessonData } from '../../../src/lessons/formats/data.ts';
 import { embeddableIn } from '../../../src/lessons/model/embeddable.ts';
 
@@ -29,9 +28,4 @@ it('builds the same lessons for pages, including those with checks that are not 
 it("doesn't give our lab.ts to another author's lesson of the same name", () => {
   const { lesson } = course.published.get('configs') as { lesson: LessonData };
   expect(() => buildLesson('configs', { lesson })).toThrow('lab.ts must export "answers"');
-});
-
-it('takes a lesson without data from its lab.ts', () => {
-  const lesson = course.lessons[1]!;
-  expect(fromPublished({ builtIn: true, number: 7 }, { default: lesson }).content).toEqual({ ...lesson, number: 7 });
 });

@@ -10,7 +10,7 @@ import { packedIn } from '../../../src/ui/embedded/lab-address.ts';
 const step = {
   title: 'Run six tasks',
   text: 'The shop is busy. Give `shop` six tasks. '.repeat(20),
-  checks: [['conv', 'shop', 6]],
+  checks: [{ service: 'shop', running: 6 }],
   solution: ['docker service scale shop=6'],
 };
 const json = JSON.stringify({ title: 'Scale the shop', steps: [step, { ...step, id: 'again' }] });

@@ -16,7 +16,7 @@ afterAll(stopEmulator);
 const create = 'docker service create -d --name web nginx';
 const createStep = { id: 'create', title: 'Create', checks: [{ service: 'web', running: 1 }], solution: [create] };
 const question = { question: 'How many?', options: { one: 'One', two: 'Two' }, answer: 'one', reason: 'The default.' };
-const askStep = { id: 'count', title: 'Count', checks: [['ask', question]] };
+const askStep = { id: 'count', title: 'Count', checks: [{ question: 'many' }], questions: { many: question } };
 
 const lessonOf = (...steps: object[]): Lesson => (readExercise(JSON.stringify({ steps })) as Exercise).lesson;
 

@@ -8,12 +8,10 @@ import {
   fillLine,
   hintsOf,
   walkthroughTo,
-  mode,
   newProgress,
   nextStep,
   parseProgress,
   serialize,
-  svc,
   runWalkthrough,
   withHint,
   withPrediction,
@@ -22,6 +20,7 @@ import {
   type Question,
   type Step,
 } from '../../../src/lessons/index.ts';
+import { checkOf } from '../../support/checks.ts';
 import type { Input, View } from '../../../src/lab/index.ts';
 import { service, view } from './views.ts';
 
@@ -37,7 +36,7 @@ const step = (id: string, more: Partial<Step> = {}): Step => ({
   title: text(id),
   goal: text(id),
   hint: text('look'),
-  checks: [svc(id)],
+  checks: [checkOf(`{ service: ${id} }`)],
   solution: [`docker service create --name ${id} -p 80:80 nginx`],
   predictions: { many: question },
   ...more,
@@ -62,10 +61,14 @@ describe('validation', () => {
     ['long goals', { goal: { ko: '가'.repeat(81), en: 'x' } }, 'step two: goal too long (ko)'],
     [
       'near misses without their check',
-      { nearMisses: [{ actions: [], unmet: 'svc(x)' }] },
-      'step two: near miss names no check: svc(x)',
+      { nearMisses: [{ actions: [], unmet: 'service.exists(x,true)' }] },
+      'step two: near miss names no check: service.exists(x,true)',
     ],
-    ['checks with the same name', { checks: [svc('a'), svc('a')] }, 'step two: check svc(a) occurs twice'],
+    [
+      'checks with the same name',
+      { checks: [checkOf('{ service: a }'), checkOf('{ service: a }')] },
+      'step two: check service.exists(a,true) occurs twice',
+    ],
     [
       'answers that are not among the options',
       { predictions: { p: { ...question, answer: 'x' } } },
@@ -166,7 +169,10 @@ describe('a walkthrough', () => {
 
 describe('the tracker', () => {
   it('evaluates all checks on every view', () => {
-    const tracker = createTracker(step('web', { checks: [svc('web'), mode('web', 'global')] }), view());
+    const tracker = createTracker(
+      step('web', { checks: [checkOf('{ service: web }'), checkOf('{ service: web, mode: global }')] }),
+      view(),
+    );
     expect(tracker.standing.met).toBe(false);
     const standing = tracker.update(view({ services: [service('web')] }));
     expect(standing.verdicts.map((verdict) => verdict.met)).toEqual([true, false]);

@@ -5,11 +5,11 @@ import {
   hintsOf,
   walkthroughTo,
   solve,
-  svc,
   runWalkthrough,
   type Lesson,
   type Step,
 } from '../../../src/lessons/index.ts';
+import { checkOf } from '../../support/checks.ts';
 import type { Input } from '../../../src/lab/index.ts';
 import { service, view } from './views.ts';
 
@@ -20,7 +20,7 @@ const step = (id: string, more: Partial<Step>): Step => ({
   title: text(id),
   goal: text(id),
   hint: text('look'),
-  checks: [svc('web')],
+  checks: [checkOf('{ service: web }')],
   solution: [],
   ...more,
 });
@@ -37,8 +37,8 @@ const lesson: Lesson = {
   minutes: 5,
   start: 'S3',
   steps: [
-    step('fault', { solution: [off, { until: svc('web') }, 'docker node ls'] }),
-    step('look', { checks: [svc('web'), ask('count', count)], solution: ['docker service ls'] }),
+    step('fault', { solution: [off, { until: checkOf('{ service: web }') }, 'docker node ls'] }),
+    step('look', { checks: [checkOf('{ service: web }'), ask('count', count)], solution: ['docker service ls'] }),
   ],
 };
 const withWeb = view({ services: [service('web')] });
@@ -100,7 +100,10 @@ describe('an action on the map', () => {
     expect(describeMapAction({ type: 'disk', host: 'swarm-worker1', full: true })?.ko).toBe(
       '클러스터 화면에서 swarm-worker1의 도구 메뉴를 열고 디스크를 가득 채워요.',
     );
-    expect([describeMapAction('docker ps'), describeMapAction({ until: svc('web') })]).toEqual([undefined, undefined]);
+    expect([describeMapAction('docker ps'), describeMapAction({ until: checkOf('{ service: web }') })]).toEqual([
+      undefined,
+      undefined,
+    ]);
     expect(fault && hintsOf(lesson, fault)[2]).toMatchObject({
       onMap: [description],
       commands: [{ line: 'docker node ls' }],

@@ -9,19 +9,18 @@ const inKorean = (source: string): string[] => {
 };
 
 const step = (more: object): object => ({ steps: [{ title: 'a', ...more }] });
-const check = (...one: unknown[]): object => step({ checks: [one], solution: ['ls'] });
 const named = (one: object): object => step({ checks: [one], solution: ['ls'] });
-const question = (options: object, answer: string): object => ({ question: 'a', options, answer, reason: 'b' });
+const question = (options: object, answer: string): object =>
+  step({ checks: [{ question: 'q' }], questions: { q: { question: 'a', options, answer, reason: 'b' } } });
 
 test.each<[unknown, string]>([
   [[], '실습: { … }처럼 쓴 객체여야 해요. 지금 값: 빈 목록'],
   [{ swarmbox: 2 }, 'swarmbox: 이 형식의 버전인 1이어야 해요. 지금 값: 2'],
   [{ hosts: 500 }, 'hosts: 1부터 9까지의 정수여야 해요. 지금 값: 500'],
-  [{ hosts: { managers: 9, workers: 9 } }, 'hosts: 호스트는 모두 합해 1대부터 9대까지여야 해요. 지금 값: 18'],
-  [{ hosts: { workers: 2 } }, 'hosts: 워커가 있으면 매니저도 있어야 해요'],
+  [{ hosts: { workers: 2 } }, 'hosts: 1부터 9까지의 수 또는 그만큼의 호스트 목록이어야 해요. 지금 값: 객체'],
   [{ steps: [{}] }, 'steps[0].title: "…"처럼 따옴표로 묶은 문자열이어야 해요. 지금은 비어 있어요'],
   [{ setup: 'ls' }, 'setup: [ … ]처럼 쓴 목록이어야 해요. 지금 값: "ls"'],
-  [{ setup: Array(60).fill('ls') }, 'setup: 항목이 60개예요. 50개까지 쓸 수 있어요'],
+  [{ setup: Array(120).fill('ls') }, 'setup: 항목이 120개예요. 100개까지 쓸 수 있어요'],
   [{ title: 'a'.repeat(5000) }, 'title: 4000자보다 길어요'],
   [{ step: 1 }, '실습: "step" 필드는 없어요. 쓸 수 있는 필드: swarmbox, title'],
   [step({ id: 'A b' }), 'steps[0].id: "A b"에는 영문 소문자와'],
@@ -34,7 +33,7 @@ test.each<[unknown, string]>([
     },
     'steps[1].id: "x"는 앞 단계에서 이미 쓴 ID예요',
   ],
-  [step({ checks: [['svc', 'web']] }), 'steps[0].solution: 풀이가 없어요'],
+  [step({ checks: [{ service: 'web' }] }), 'steps[0].solution: 풀이가 없어요'],
   [step({ checks: ['svc'] }), 'steps[0].checks[0]: { "service": "web", "running": 3 } 같은 조건이어야 해요'],
   [named({ service: 'web', runing: 3 }), '.runing: "service"에는 "runing" 필드가 없어요. 혹시 "running" 아닌가요?'],
   [named({ service: 'web', for: 15 }), '.for: 15s, 1m30s처럼 단위를 붙인 시간이어야 해요. 지금 값: 15'],
@@ -43,18 +42,12 @@ test.each<[unknown, string]>([
     '.node: 실습에 있는 호스트(swarm-manager, swarm-worker1, swarm-worker2) 중 하나여야 해요',
   ],
   [named({ never: { run: 'ls' } }), '.never: 명령과 호스트의 파일은 가끔씩만 확인하기 때문에'],
-  [{ setup: [{ type: 'power', host: 'swarm-manager', on: 'no' }] }, 'setup[0].on: true 또는 false여야 해요'],
-  [check(1), '조건의 이름으로 시작하는 목록이어야 해요: ["conv", "web", 6]'],
-  [check('convv', 'web'), 'steps[0].checks[0]: "convv" 조건은 없어요. 비슷한 조건: conv'],
-  [check('zzz'), 'steps[0].checks[0]: "zzz" 조건은 없어요'],
-  [check('img', 'web'), 'steps[0].checks[0]: [img, name, text]처럼 써야 해요'],
-  [check('running', 'web', '==', 2), 'steps[0].checks[0][2]: 다음 중 하나여야 해요: =, !='],
-  [check('idle', 'w9'), 'steps[0].checks[0][1]: "w9" 호스트는 없어요. 쓸 수 있는 호스트: swarm-manager'],
-  [check('only', 'web', 'zone'), '제약 조건이 아니에요: constraint expected one operator'],
-  [check('ask', question({ a: 'b' }, 'a')), '선택지가 두 개 이상 있어야 해요'],
-  [check('ask', question({ a: 'b', c: 'd' }, 'e')), '선택지 중 하나여야 해요: a, c'],
-  [{ setup: [{ type: 'flood' }] }, 'setup[0]: 실습에서 낼 수 있는 장애가 아니에요'],
-  [{ setup: [{ file: 'a.yaml', content: '' }] }, 'setup[0].file: /root/compose.yaml처럼 /로 시작하는 경로여야 해요'],
+  [{ setup: [{ power: 'no', host: 'swarm-manager' }] }, 'setup[0].power: 다음 중 하나여야 해요: on, off'],
+  [named({ service: 'web', constraint: '==a' }), '제약 조건이 아니에요: '],
+  [question({ a: 'b' }, 'a'), '선택지가 두 개 이상 있어야 해요'],
+  [question({ a: 'b', c: 'd' }, 'e'), '선택지 중 하나여야 해요: a, c'],
+  [{ setup: [{ flood: true }] }, 'setup[0]: "flood" 동작은 없어요'],
+  [{ setup: [{ file: 'a.yaml', content: '' }] }, 'setup[0].file: /data/notes.txt 같은 절대 경로여야 해요'],
   [{ images: { 'Shop: 1': {} } }, 'images["Shop: 1"]: 이미지 이름은 소문자로 적어야 해요'],
   [{ images: { shop: { port: 'x' } } }, 'images["shop"].port: 포트 번호나 포트 번호의 목록이어야 해요'],
   [{ images: { shop: { tags: 1 } } }, '태그의 목록이어야 해요'],

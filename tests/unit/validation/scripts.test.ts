@@ -57,7 +57,10 @@ test.each([
     { latency: 1, loss: 0, mtu: 1_400, oneWay: true },
   ],
   [{ type: 'registry' }, { reachable: true, slowness: 1 }],
-])('the fault %j', (fixed, fields) => {
-  for (const fault of [...variations(fields)].map((each) => ({ ...fixed, ...each })))
-    expect('lesson' in readExercise(JSON.stringify({ setup: [fault] })), JSON.stringify(fault)).toBe(isInput(fault));
+])('an exercise gives the lab the stored fault %j, and never one that it would refuse', (fixed, fields) => {
+  for (const fault of [...variations(fields)].map((each) => ({ ...fixed, ...each }))) {
+    const exercise = readExercise(JSON.stringify({ setup: [fault] }));
+    const isRead = 'lesson' in exercise;
+    expect(isRead ? isInput(exercise.lesson.setup![0]) : !isInput(fault), JSON.stringify(fault)).toBe(true);
+  }
 });

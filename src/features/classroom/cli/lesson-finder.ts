@@ -18,6 +18,6 @@ export const lessonFinder =
     const data = published.get(id);
     if (!data?.builtIn) return data && fromPublished(data).content;
     // One of our lessons may need its lab.ts, but has its number from this course.
-    const { number } = 'lesson' in data ? data.lesson : 'challenge' in data ? data.challenge : data;
+    const { number } = 'lesson' in data ? data.lesson : data.challenge;
     return { ...(await findOurs(id))!, number };
   };

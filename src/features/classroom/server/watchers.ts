@@ -134,7 +134,10 @@ export class Watchers {
   }
 }
 
-function newsFor(told: SentRows, texts: ReadonlyMap<LearnerRow, string>): Omit<BoardNews, 'doorOpen' | 'lasting'> {
+function newsFor(
+  told: SentRows,
+  texts: ReadonlyMap<LearnerRow, string>,
+): Pick<BoardNews, 'now' | 'whole' | 'rows' | 'gone'> {
   const rows = [...texts].filter(([row, text]) => told.get(row.id) !== text).map(([row]) => row);
   const whole = told.size === 0;
   const present = new Set([...texts.keys()].map(({ id }) => id));

@@ -273,8 +273,6 @@ export interface Finding {
   readonly what: Text;
   /** Advice that may not have been rehearsed. */
   readonly suggestion?: Suggestion;
-  /** The former name of `suggestion`. */
-  readonly cure?: Suggestion;
   readonly fix?: Fix;
   /** The lesson that treats it: the name of its folder in `content/`. */
   readonly lesson?: string;

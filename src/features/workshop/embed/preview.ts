@@ -1,6 +1,6 @@
 import type { buildLesson } from '../../../course/bundle/build-lesson.ts';
 import type { Lesson } from '../../../lessons/model/schema.ts';
-import type { FromPreview, ToPreview } from '../ui/lesson/protocol.ts';
+import type { FromPreview, ToPreview } from '../ui/editor/protocol.ts';
 import type { RunningLab, StartLab } from '../../../ui/embedded/options.ts';
 import { frameScripts } from '../../../ui/embedded/frame-scripts.ts';
 import { followTheme } from '../../../ui/embedded/theme.ts';
@@ -27,10 +27,10 @@ async function start(draft: ToPreview): Promise<RunningLab> {
     view: 'split',
     controls: true,
     isDraft: true,
-    lesson: lessonOf(draft),
+    lesson: draft.exercise ? undefined : lessonOf(draft),
     text: draft,
     lessonPage: new URL(`../../${draft.locale}/${draft.data.id}/`, base).href,
-    exercise: undefined,
+    exercise: draft.exercise?.source,
     step: draft.step,
     script: undefined,
     worker,

@@ -11,14 +11,18 @@ import { fullBuilder } from '../../../lessons/formats/full-builder.ts';
 import { recordOutputs } from '../../../lessons/run/outputs.ts';
 import type { Lesson } from '../../../lessons/model/schema.ts';
 import { languages } from '../../../i18n/text.ts';
-import type { Job, JobResult, Outputs, ParsedLesson } from '../ui/lesson/protocol.ts';
+import { exerciseIn } from '../ui/editor/draft.ts';
+import { runExerciseJob } from './exercise.ts';
+import type { Job, JobResult, Outputs, ParsedLesson } from '../ui/editor/protocol.ts';
 import { brokenReferences } from '../../../ui/render/references.ts';
 import { glossary } from '../../../ui/words/glossary.ts';
 
-/** Does a job of the workshop's lesson editor, with the parser and the proof that the command line uses. */
+/** Does a job of the workshop's editor, with the parser and the proof that the command line uses. */
 export async function runJob(job: Job): Promise<JobResult> {
   const [mistakes, warnings] = [new Mistakes(), new Mistakes()];
   try {
+    const json = exerciseIn(job.draft);
+    if (json !== undefined) return await runExerciseJob(job, json);
     const result = await attempt(job, mistakes, warnings);
     return { ...result, mistakes: mistakes.all, warnings: warnings.all };
   } catch (error) {
@@ -65,7 +69,7 @@ function readEdition(
     edition,
   });
   const builder = fullBuilder();
-  const lesson = withTests(builder.lesson(data!), folder, steps, builder);
+  const lesson = withTests(builder.lesson(data), folder, steps, builder);
   const broken = brokenReferences({
     isBuiltIn: false,
     lessons: [lesson],
@@ -80,7 +84,7 @@ function readEdition(
     .map(({ id, means }) => [id, means] as const);
   return {
     lesson,
-    parsed: { data: data!, documents, terms: Object.fromEntries(terms) },
+    parsed: { data: data, documents, terms: Object.fromEntries(terms) },
     broken,
     experiments,
     warnings,

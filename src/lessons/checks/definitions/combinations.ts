@@ -58,7 +58,7 @@ const messages = {
 
 export const combinationWords = { goals, messages };
 
-/** A check's goal. One that a `lab.ts` has written may have only its name. */
+/** A check's goal, or its name if it has none. */
 export const goalOf = ({ name, words }: Predicate): Text => words ?? plain(`\`${name}\``);
 
 function bothConditions(one: RealCondition, two: RealCondition): RealCondition {

@@ -5,6 +5,7 @@ import { met, sentence, unmet, type Judgement } from '../predicate.ts';
 import { configText, mountsOf, runningTasks, volumeFiles } from '../shared/lookup.ts';
 import { polled } from '../shared/polling.ts';
 import { excerpt, withService } from '../shared/sentences.ts';
+import { worded } from './combinations.ts';
 
 /* Checks on the content of files and on the output of commands. Hosts' files and commands aren't in the view, and need probes. */
 
@@ -52,14 +53,30 @@ function hostFileRule(host: string, path: string, part?: string): Rule {
   });
 }
 
-const hostOption = (is: ValueTypes) => is.hostOrFirst("Looks on this host. The default is the lab's first host.");
+const placeOptions = (is: ValueTypes) => ({
+  host: is.hostOrFirst("Looks on this host. The default is the lab's first host."),
+  service: is.optional(
+    is.name,
+    'Looks in every running task of this service. The file must be a config or in a volume.',
+  ),
+  volume: is.optional(is.name, "Looks in this volume on any host. The path starts at the volume's root."),
+});
 
 export const fileAlone = defineCheck('file', {
-  description: 'The first host has it.',
-  options: (is) => ({ host: hostOption(is) }),
-  goals: hostFileGoals,
-  messages: hostFileMessages,
-  create: (_, path, { host }) => hostFileRule(host, path),
+  description: 'It exists.',
+  options: placeOptions,
+  exclusive: ['host', 'service', 'volume'],
+  goals: { ...hostFileGoals, fileExistsIn: text('{place}에 {path} 파일이 있음', '{path} exists in {place}') },
+  messages: {
+    ...hostFileMessages,
+    noFileIn: text('{place}에 아직 {path} 파일이 없어요.', "{path} doesn't exist in {place} yet."),
+  },
+  create: ({ goals, messages }, path, { host, service, volume }) => {
+    const place = service ?? volume;
+    if (place === undefined) return hostFileRule(host, path);
+    const [goal, message] = [goals.fileExistsIn, messages.noFileIn].map((each) => sentence(each, { place, path }));
+    return worded(fileContains(path, '', { service, volume }), goal!, message);
+  },
 });
 
 /** The content of the file at an absolute path in a task's container; undefined unless it's a config or in a volume. */
@@ -74,14 +91,7 @@ function fileOfTask(now: View, service: ServiceView, { containerId = '', upToDat
 export const fileContains = defineCheck('file.contains', {
   description: 'The file contains this text.',
   value: (is) => is.text,
-  options: (is) => ({
-    host: hostOption(is),
-    service: is.optional(
-      is.name,
-      'Looks in every running task of this service. The file must be a config or in a volume.',
-    ),
-    volume: is.optional(is.name, "Looks in this volume on any host. The path starts at the volume's root."),
-  }),
+  options: placeOptions,
   exclusive: ['host', 'service', 'volume'],
   goals: {
     fileContains: text('{service}의 {path} 파일에 {text|이/가} 있음', '{path} in {service} contains {text}'),

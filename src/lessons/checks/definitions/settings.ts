@@ -70,7 +70,7 @@ interface Setting {
 /* @__NO_SIDE_EFFECTS__ */
 function defineSetting(flag: string, { name, read, format = String, ...rest }: Setting) {
   const shown = (value: SettingValue): string | undefined => (typeof value === 'number' ? format(value) : value);
-  const check = defineCheck(`service.${flag}`, {
+  return defineCheck(`service.${flag}`, {
     ...rest,
     goals: settingGoals,
     messages: settingMessages,
@@ -90,7 +90,6 @@ function defineSetting(flag: string, { name, read, format = String, ...rest }: S
       };
     },
   });
-  return Object.assign(check, { asFlagValue: shown });
 }
 
 export const replicasSetting = defineSetting('replicas', {
@@ -103,14 +102,14 @@ export const replicasSetting = defineSetting('replicas', {
 
 export const imageSetting = defineSetting('spec-image', {
   description: 'The spec names this image and tag, whatever the tasks are running.',
-  value: (is) => is.image,
+  value: (is) => is.orNot(is.image),
   name: text('이미지', 'image'),
   read: (spec) => spec.TaskTemplate.ContainerSpec?.Image?.split('@')[0],
 });
 
 export const restartCondition = defineSetting('restart-condition', {
   description: 'When a task is restarted.',
-  value: (is) => is.oneOf('none', 'on-failure', 'any'),
+  value: (is) => is.orNot(is.oneOf('none', 'on-failure', 'any')),
   name: text('재시작 조건', 'restart condition'),
   read: (spec) => spec.TaskTemplate.RestartPolicy?.Condition ?? 'any',
 });
@@ -167,14 +166,14 @@ export const updateParallelism = defineSetting('update-parallelism', {
 
 export const updateOrder = defineSetting('update-order', {
   description: 'The order of an update.',
-  value: (is) => is.oneOf('start-first', 'stop-first'),
+  value: (is) => is.orNot(is.oneOf('start-first', 'stop-first')),
   name: text('업데이트 순서', 'update order'),
   read: (spec) => spec.UpdateConfig?.Order ?? 'stop-first',
 });
 
 export const updateFailureAction = defineSetting('update-failure-action', {
   description: 'What happens when an update fails.',
-  value: (is) => is.oneOf('pause', 'continue', 'rollback'),
+  value: (is) => is.orNot(is.oneOf('pause', 'continue', 'rollback')),
   name: text('업데이트 실패 시 동작', 'update failure action'),
   read: (spec) => spec.UpdateConfig?.FailureAction ?? 'pause',
 });
@@ -204,21 +203,21 @@ export const replicasMaxPerNode = defineSetting('replicas-max-per-node', {
 
 export const placementPreference = defineSetting('placement-pref', {
   description: 'The label of the first `spread` preference, such as `node.labels.rack`.',
-  value: (is) => is.nodeLabel,
+  value: (is) => is.orNot(is.nodeLabel),
   name: text('배치 선호', 'placement preference'),
   read: (spec) => spec.TaskTemplate.Placement?.Preferences?.[0]?.Spread.SpreadDescriptor,
 });
 
 export const endpointMode = defineSetting('endpoint-mode', {
   description: 'How other services find its tasks.',
-  value: (is) => is.oneOf('vip', 'dnsrr'),
+  value: (is) => is.orNot(is.oneOf('vip', 'dnsrr')),
   name: text('엔드포인트 모드', 'endpoint mode'),
   read: (spec) => spec.EndpointSpec?.Mode ?? 'vip',
 });
 
 export const healthCommand = defineSetting('health-cmd', {
   description: 'The exact command of the health check.',
-  value: (is) => is.text,
+  value: (is) => is.orNot(is.text),
   name: text('헬스 체크', 'health check'),
   read: (spec) => spec.TaskTemplate.ContainerSpec?.Healthcheck?.Test?.slice(1).join(' '),
 });

@@ -56,12 +56,6 @@ export function checkSchema(extra: Readonly<Record<string, JsonSchema>> = {}): J
       ...Object.entries(combinators).map(([key, description]) =>
         mapping(key, { [key]: { description, anyOf: [check, { type: 'array', items: check, minItems: 1 }] } }),
       ),
-      {
-        description: 'A positional check, such as [conv, web, 3].',
-        type: 'array',
-        items: [{ type: 'string' }],
-        minItems: 1,
-      },
     ],
   };
 }

@@ -1,11 +1,11 @@
 import { isPlain, type Plain } from '../../../lab/script/guards.ts';
 import { didYouMean, instead, phrase, quoted, type Flaw, type Path, type Phrase } from '../../../validation/mistake.ts';
-import { mustBe, validate } from '../../../validation/schemas.ts';
+import { mustBe } from '../../../validation/schemas.ts';
 import { allOf, callOf, type CheckCall } from '../call.ts';
 import * as library from '../definitions/index.ts';
 import { makeCheck } from '../make.ts';
 import { needsProbe } from '../predicate.ts';
-import { positionalCheck } from './positional.ts';
+import { inlineYaml, namedForm } from './positional.ts';
 import { combinators, modifiers, preconditions, requiredBy, subjects, usersOf, type Check } from './table.ts';
 import type { ValueType } from './values.ts';
 
@@ -22,9 +22,9 @@ const maxDepth = 6;
 const maxParts = 100;
 
 /**
- * Reads a check as an author writes it: a mapping such as `{ service: shop, running: 6 }`, or a positional list such as
- * `[conv, shop, 6]`. Returns one call per condition, in the order written, and none if the check has a mistake. The calls of
- * `seen` and `never` lack their optional last argument, the text.
+ * Reads a check as an author writes it, such as `{ service: shop, running: 6 }`. Returns one call per condition, in the
+ * order written, and none if the check has a mistake. The calls of `seen` and `never` lack their optional last argument,
+ * the text.
  */
 export function readNamedCheck(value: unknown, context: CheckContext): CheckCall[] {
   const reader = new CheckReader(context);
@@ -39,6 +39,13 @@ const alternatives = (keys: readonly string[]): string | Phrase =>
   keys.length > 1
     ? phrase('checks.or', { first: quoted(keys[0]!), second: alternatives(keys.slice(1)) })
     : quoted(keys[0]!);
+
+/** `service` and `network` are subjects and also fields of other subjects. The subject is the one that knows the most keys. */
+export function subjectOf(check: Plain): string | undefined {
+  const keys = Object.keys(check);
+  const known = (name: string): number => keys.filter((key) => has(subjects[name]!.fields, key)).length;
+  return keys.filter((each) => has(subjects, each)).sort((a, b) => known(b) - known(a))[0];
+}
 
 const together = (calls: readonly CheckCall[]): CheckCall[] => (calls.length > 0 ? [allOf(calls)!] : []);
 
@@ -55,12 +62,7 @@ class CheckReader {
     if (++this.#parts > maxParts)
       return this.#parts > maxParts + 1 ? [] : this.#fail(path, phrase('checks.tooManyParts', { max: maxParts }));
     if (depth > maxDepth) return this.#fail(path, phrase('checks.tooDeep', { max: maxDepth }));
-    if (Array.isArray(value)) {
-      const { data, mistakes } = validate(positionalCheck(this.#context.hosts), value);
-      for (const { path: at, ...flaw } of mistakes) this.#fail([...path, ...at], flaw);
-      return data ? [data] : [];
-    }
-    if (!isPlain(value)) return this.#fail(path, instead(mustBe(phrase('types.check')), value));
+    if (!isPlain(value)) return this.#fail(path, notAMapping(value));
 
     const fields = Object.fromEntries(Object.entries(value).filter(([key]) => !has(generalFields, key)));
     const combinator = Object.keys(fields).find((key) => has(combinators, key));
@@ -82,7 +84,7 @@ class CheckReader {
     const value = fields[key];
     const at = [...path, key];
     if (Array.isArray(value) && value.length === 0) return this.#fail(at, phrase('checks.emptyCombinator', { key }));
-    // A list that starts with a word is one positional check.
+    // A list that starts with a word is one check in the positional notation, which is refused as a whole.
     const parts =
       Array.isArray(value) && typeof value[0] !== 'string'
         ? value.flatMap((each, i) => this.check(each, [...at, i], depth + 1))
@@ -98,9 +100,7 @@ class CheckReader {
 
   #subject(fields: Plain, path: Path): CheckCall[] {
     const keys = Object.keys(fields);
-    // `service` and `network` are subjects and also fields of other subjects. The subject is the one that knows the most keys.
-    const known = (name: string): number => keys.filter((key) => has(subjects[name]!.fields, key)).length;
-    const [key] = keys.filter((each) => has(subjects, each)).sort((a, b) => known(b) - known(a));
+    const key = subjectOf(fields);
     if (key === undefined) {
       const names = [...Object.keys(subjects), ...Object.keys(combinators)];
       const mistyped = keys.find((each) => didYouMean(each, names).length > 0);
@@ -163,6 +163,13 @@ class CheckReader {
     this.#context.report(path, flaw);
     return [];
   }
+}
+
+function notAMapping(value: unknown): Flaw {
+  if (Array.isArray(value) && value[0] === 'ask') return phrase('checks.positional', { example: '{ question: ID }' });
+  const named = namedForm(value);
+  if (named) return phrase('checks.positional', { example: inlineYaml(named) });
+  return instead(mustBe(phrase('types.check')), value);
 }
 
 const unknownField = (key: string, field: string): Flaw => ({

@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
+import { constraintFault } from '../../../lab/rules/constraints.ts';
 import { didYouMean, instead, phrase, type Code, type Flaw, type Phrase } from '../../../validation/mistake.ts';
 import { mapped, mustBe, report, string, type Schema } from '../../../validation/schemas.ts';
 import type { Compared, Comparison } from '../predicate.ts';
-import { constraintFlaw } from './shared.ts';
 
 /* The types of the values that the fields of checks take. */
 
@@ -11,6 +11,10 @@ export interface ValueType<T> {
   readonly label: string;
   /** What messages ask for: "must be …". */
   readonly expected: Phrase;
+  /** A usual value, for a new check in the workshop. Hosts have none. */
+  readonly sample?: string | number | boolean;
+  /** All of its values, if it has only a few. */
+  readonly choices?: readonly (string | number | boolean)[];
   /** Reads a value, given the lab's hosts. The JSON Schema for editors describes its input. */
   readonly schema: (hosts: readonly string[]) => Schema<T>;
   /** The mistake in a value that the schema rejects, if there is more to say than `expected`. */
@@ -47,13 +51,21 @@ const someText = string(maxLength).check(z.minLength(1), z.maxLength(maxLength))
 /** Whole numbers and booleans count as text, because YAML reads `200` and `true` without quotes that way. */
 export const text = textType(
   'text',
+  'hello',
   phrase('types.text', { max: maxLength }),
   mapped(z.union([someText, z.int(), z.boolean()]), String),
 );
 
-function textType(label: string, expected: Phrase, schema: Schema<string>, pattern = /./): ValueType<string> {
+function textType(
+  label: string,
+  sample: string,
+  expected: Phrase,
+  schema: Schema<string>,
+  pattern = /./,
+): ValueType<string> {
   return {
     label,
+    sample,
     expected,
     schema: () => schema,
     explain: (value) =>
@@ -64,32 +76,38 @@ function textType(label: string, expected: Phrase, schema: Schema<string>, patte
 }
 
 /** Text that matches a pattern. */
-function matching(label: string, expected: Code, pattern: RegExp): ValueType<string> {
+function matching(label: string, sample: string, expected: Code, pattern: RegExp): ValueType<string> {
   const digits = z.int().check(z.refine((n) => pattern.test(String(n))));
   return textType(
     label,
+    sample,
     phrase(expected),
     mapped(z.union([someText.check(z.regex(pattern)), digits]), String),
     pattern,
   );
 }
 
-export const name = matching('name', 'types.name', /^[^\s,]+$/);
-export const image = matching('image', 'types.image', /^\S+$/);
-export const path = matching('path', 'types.path', /^\/.*$/);
-export const version = matching('version', 'types.version', /^(\d+\.\d+\.\d+|latest)$/);
-export const subnet = matching('subnet', 'types.subnet', /^[\da-f.:]+\/\d+$/);
-export const nodeLabel = matching('node label', 'types.nodeLabel', /^[^=\s]+$/);
-export const portMapping = matching('`8080:80`', 'types.portMapping', /^\d+:\d+$/);
+export const name = matching('name', 'backend', 'types.name', /^[^\s,]+$/);
+export const image = matching('image', 'nginx:1.27', 'types.image', /^\S+$/);
+export const path = matching('path', '/data', 'types.path', /^\/.*$/);
+export const version = matching('version', 'latest', 'types.version', /^(\d+\.\d+\.\d+|latest)$/);
+export const subnet = matching('subnet', '10.0.9.0/24', 'types.subnet', /^[\da-f.:]+\/\d+$/);
+export const nodeLabel = matching('node label', 'node.labels.rack', 'types.nodeLabel', /^[^=\s]+$/);
+export const portMapping = matching('`8080:80`', '8080:80', 'types.portMapping', /^\d+:\d+$/);
 
 /** `key=value`, as `--label` and `--env` take it. */
 export const keyValue: ValueType<readonly [key: string, value: string]> = convert(
-  matching('`key=value`', 'types.keyValue', /^[^=]+=/),
+  matching('`key=value`', 'team=shop', 'types.keyValue', /^[^=]+=/),
   (pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)],
 );
 
+function constraintFlaw(given: string): Flaw | undefined {
+  const reason = constraintFault(given);
+  return reason === undefined ? undefined : phrase('others.notAConstraint', { reason });
+}
+
 export const constraint: ValueType<string> = {
-  ...convert(matching('constraint', 'types.constraint', /[=!]=/), (given) =>
+  ...convert(matching('constraint', 'node.role==manager', 'types.constraint', /[=!]=/), (given) =>
     constraintFlaw(given) ? undefined : given,
   ),
   explain: (value) => (typeof value === 'string' && /[=!]=/.test(value) ? constraintFlaw(value) : undefined),
@@ -120,6 +138,7 @@ export const hostList: ValueType<readonly string[]> = {
 /** One command, or a list of them. */
 export const commandList: ValueType<readonly string[]> = {
   label: 'commands',
+  sample: 'docker service ls',
   expected: phrase('types.commands'),
   schema: () => mapped(z.union([someText, z.array(someText).check(z.minLength(1))]), (given) => [given].flat()),
 };
@@ -134,6 +153,8 @@ export function oneOf<const T extends readonly (string | number | boolean)[]>(..
       : value;
   return {
     label: words.map((word) => `\`${word}\``).join(', '),
+    sample: choices[0]!,
+    choices,
     expected:
       words.length > 2
         ? phrase('types.choice', { values: words.join(', ') })
@@ -146,11 +167,12 @@ export const yes = oneOf(true);
 export const no = oneOf(false);
 export const flag = oneOf(true, false);
 
-function whole(label: string, min: number, max: number): ValueType<number> {
+function whole(label: string, min: number, max: number, sample = 2): ValueType<number> {
   const unquoted = (value: unknown): unknown =>
     typeof value === 'string' && /^\d+$/.test(value) ? Number(value) : value;
   return {
     label,
+    sample,
     expected: phrase('types.wholeNumber', { min, max }),
     schema: () => z.pipe(z.transform(unquoted), z.int().check(z.gte(min), z.lte(max))),
   };
@@ -158,7 +180,7 @@ function whole(label: string, min: number, max: number): ValueType<number> {
 
 export const number = whole('number', 0, maxNumber);
 export const exitCode = whole('number', 0, 255);
-export const port = whole('port', 1, 65_535);
+export const port = whole('port', 1, 65_535, 80);
 
 const nanosecondsIn: Readonly<Record<string, number>> = { ms: 1e6, s: 1e9, m: 60e9, h: 3600e9 };
 const durationPart = /(\d+(?:\.\d+)?)(ms|s|m|h)/g;
@@ -166,7 +188,7 @@ const durationPattern = '(?:(?:\\d+(?:\\.\\d+)?(?:ms|s|m|h))+|0)';
 
 /** A duration as Docker's flags take it, in nanoseconds. */
 export const nanoseconds: ValueType<number> = convert(
-  matching('duration', 'types.duration', new RegExp(`^${durationPattern}$`)),
+  matching('duration', '10s', 'types.duration', new RegExp(`^${durationPattern}$`)),
   (given) => {
     const parts = [...given.matchAll(durationPart)].map(([, n, unit]) => Math.round(Number(n) * nanosecondsIn[unit!]!));
     const sum = parts.reduce((a, b) => a + b, 0);
@@ -180,7 +202,7 @@ const sizePattern = '(\\d+(?:\\.\\d+)?)(?:([kKmMgG])i?)?[bB]?';
 
 /** A size as Docker's flags take it, in bytes. */
 export const bytes: ValueType<number> = convert(
-  matching('size', 'types.size', new RegExp(`^${sizePattern}$`)),
+  matching('size', '64M', 'types.size', new RegExp(`^${sizePattern}$`)),
   (given) => {
     const [, n, unit = ''] = new RegExp(sizePattern).exec(given)!;
     const size = Math.floor(Number(n) * (bytesIn[unit.toLowerCase()] ?? 1));
@@ -200,6 +222,7 @@ function comparison(operators: string, pattern: string, value: Schema<number>): 
 export function compared(type: ValueType<number>, example: string, pattern = '\\d+'): ValueType<Compared> {
   return {
     label: type === number ? 'count' : `${type.label} or comparison`,
+    sample: type.sample!,
     expected: phrase('types.either', { first: type.expected, second: phrase('types.comparison', { example }) }),
     schema: (hosts) =>
       z.union([
@@ -216,6 +239,7 @@ export const comparedSize = compared(bytes, '64M', sizePattern);
 /** A lower bound: `2` and `'>= 2'` mean the same. */
 export const minimum: ValueType<number> = {
   label: 'minimum',
+  sample: 2,
   expected: phrase('types.minimum'),
   schema: (hosts) =>
     z.union([
@@ -231,10 +255,21 @@ export const minimum: ValueType<number> = {
       : undefined,
 };
 
+/** A value, or `'!= VALUE'` for any other. */
+export function orNot(type: ValueType<string>): ValueType<string | Compared<string>> {
+  const other = (hosts: readonly string[]) =>
+    z.pipe(
+      mapped(z.string().check(z.regex(/^!=/)), (given): unknown => given.slice(2).trim()),
+      mapped(type.schema(hosts), (value): Compared<string> => ['!=', value]),
+    );
+  return { ...type, schema: (hosts) => z.union([other(hosts), type.schema(hosts)]) };
+}
+
 /** A value of either type. */
 export function either<A, B>(first: ValueType<A>, second: ValueType<B>): ValueType<A | B> {
   return {
     label: `${first.label} or ${second.label}`,
+    sample: (first.choices ? second : first).sample!,
     expected: phrase('types.either', { first: first.expected, second: second.expected }),
     schema: (hosts) => z.union([first.schema(hosts), second.schema(hosts)]),
   };

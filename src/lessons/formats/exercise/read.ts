@@ -1,15 +1,16 @@
+import * as z from 'zod/mini';
 import { focusFrom } from '../../../lab/details/names.ts';
-import { withEngine } from '../../../lab/script/header.ts';
 import { isPlain } from '../../../lab/script/guards.ts';
 import { defaultHint } from '../../model/hints.ts';
-import type { HostSpec, OwnRegistries, Topology } from '../../../lab/index.ts';
+import type { OwnRegistries } from '../../../lab/index.ts';
 import type { Text } from '../../../i18n/text.ts';
 import { parseJson } from '../../../validation/json.ts';
 import type { Mistake } from '../../../validation/mistake.ts';
 import { tooLong, validate } from '../../../validation/schemas.ts';
+import { clusterFields, readTopology } from '../../notation/hosts.ts';
 import type { LessonData, StepData } from '../data.ts';
-import { hostNames, type HostCounts } from './hosts.ts';
-import { exerciseSchema, hostsSchema, limits, stepId, type StepEntry } from './schemas.ts';
+import { migrateExercise } from './migrate.ts';
+import { exerciseSchema, limits, sourceOf, stepId, type StepEntry } from './schemas.ts';
 
 /* Translates a JSON exercise into lesson data. docs/reference/exercises.md describes the format. */
 
@@ -43,11 +44,23 @@ export function readExerciseData(source: string): ExerciseData | { mistakes: rea
   if (source.length > limits.characters) return { mistakes: [{ ...tooLong(limits.characters), path: [] }] };
   const json = parseJson(source);
   if ('mistake' in json) return { mistakes: [json.mistake] };
-  const given = isPlain(json.value) ? json.value : {};
+  const exercise = migrateExercise(json.value);
+  const given = isPlain(exercise) ? exercise : {};
+  const mistakes: Mistake[] = [];
   // Checks and actions refer to the hosts. If those are wrong, the usual ones let us find the other mistakes.
-  const start = topologyOf(hostsSchema.safeParse(given['hosts']).data ?? hostsSchema.parse(undefined));
-  const { data, mistakes } = validate(exerciseSchema(start.hosts.map(({ name }) => name)), json.value);
-  if (!data) return { mistakes };
+  const cluster = z.object(clusterFields).safeParse(given).data ?? {};
+  const start = readTopology(
+    sourceOf((mistake) => mistakes.push(mistake)),
+    cluster,
+  );
+  const { data, ...others } = validate(
+    exerciseSchema(
+      start.hosts.map(({ name }) => name),
+      given,
+    ),
+    exercise,
+  );
+  if (!data || mistakes.length > 0) return { mistakes: [...mistakes, ...others.mistakes] };
 
   const { title = { ko: 'Docker Swarm 실습', en: 'Docker Swarm lab' }, minutes = 0, lang, setup, run, steps } = data;
   // As written, because the schema reorders fields, and a saved lab only continues under the very same header.
@@ -58,7 +71,7 @@ export function readExerciseData(source: string): ExerciseData | { mistakes: rea
       number: 0,
       title,
       minutes,
-      start: withEngine(start, data.engine),
+      start,
       ...((images ?? logins) && { own: { ...(images && { images }), ...(logins && { logins }) } }),
       setup,
       steps: steps.length > 0 ? steps.map(stepOf) : [freeStep(title)],
@@ -82,24 +95,17 @@ const freeStep = (title: Text): StepData => ({
   solution: [],
 });
 
-function topologyOf(all: HostCounts): Topology {
-  const names = hostNames(all);
-  const hosts = names.map((name, i): HostSpec => ({ name, address: `192.168.99.${101 + i}` }));
-  const swarm = names.slice(0, all.managers + all.workers);
-  return { hosts, ...(swarm.length > 0 && { swarm }) };
-}
-
 function stepOf(step: StepEntry, i: number): StepData {
-  const { title, goal = title, setup, checks, hint, diagram, focus, solution } = step;
+  const { title, goal = title, setup, checks, hint, unaided, diagram, focus, solution } = step;
   return {
     id: stepId(step, i),
     title,
     goal,
     setup,
     checks: checks.flat(),
-    hint: hint || (solution.length > 0 ? defaultHint : lookHint),
+    hint: hint ?? (solution.length > 0 ? defaultHint : lookHint),
     ...(!hint && { hasNoOwnHint: true }),
-    ...(hint === false && { unaided: true }),
+    ...(unaided && { unaided: true }),
     ...(diagram && { diagram }),
     ...(focus && { focus: focusFrom(focus) }),
     solution,

@@ -13,6 +13,7 @@ import { readLesson } from '../../../support/content.ts';
 import { typedSolutions } from '../../../integration/course/typed-solutions.ts';
 import { kinds } from './databases.ts';
 import { classIn, header } from './people-class.ts';
+import type { LessonData } from '../../../../src/lessons/formats/data.ts';
 
 const item = 'services-and-tasks';
 const lesson = await readLesson(item);
@@ -321,7 +322,7 @@ describe.each(all)('on $name', (kind) => {
 });
 
 test("finds our lessons in an author's course only if it includes them", async () => {
-  const find = lessonFinder(new Map([[item, { builtIn: true, number: 1 }]]));
+  const find = lessonFinder(new Map([[item, { builtIn: true, lesson: { number: 1 } as LessonData }]]));
   expect([(await find(item))?.number, await find('jobs'), await lessonFinder()('constructor')]).toEqual([
     1,
     undefined,

@@ -97,7 +97,7 @@ describe('what a deployment changes', () => {
     expect(refusal).toContain('only updates to Labels are allowed');
     expect(changes).toMatchObject([{ service: 'web', change: 'unreached' }]);
     expect(findings).toMatchObject([
-      { kind: 'changed-file', place: { line: 4 }, cure: { lines: 'configs:\n  page:\n    name: shop_page_v2' } },
+      { kind: 'changed-file', place: { line: 4 }, suggestion: { lines: 'configs:\n  page:\n    name: shop_page_v2' } },
     ]);
     const renamed = stackOf(text.replace('{ file', '{ name: shop_page_v2, file'), { 'page.txt': 'two' });
     const cured = await changed(before, renamed);

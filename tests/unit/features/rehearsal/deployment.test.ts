@@ -104,8 +104,7 @@ networks: { proxy: { external: true } }
         .replace(/ {2}status.*\n/, ''),
     );
     expect(rehearsal.changes[0]).toMatchObject({ service: 'web', replaced: 3, ran: 3 });
-    const { suggestion, cure } = findingIn(rehearsal, 'port-taken');
-    expect(cure).toBe(suggestion);
+    const { suggestion } = findingIn(rehearsal, 'port-taken');
     expect(suggestion).toEqual({
       commands: ['docker stack deploy --prune -c shop.yml shop'],
     });
@@ -116,7 +115,7 @@ networks: { proxy: { external: true } }
     const rehearsal = await after(old.replace('networks: [proxy]', 'ports: ["80:80"]'));
     expect(findingIn(rehearsal, 'port-taken')).toMatchObject({
       place: { line: 4 },
-      cure: { lines: expect.stringContaining('82:80') },
+      suggestion: { lines: expect.stringContaining('82:80') },
     });
   });
 });

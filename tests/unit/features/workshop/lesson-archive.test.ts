@@ -1,9 +1,9 @@
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { loadCourse } from '../../../../src/course/index.ts';
-import { exportCourse, openFiles } from '../../../../src/features/workshop/ui/lesson/archive.ts';
-import { withFile, type Draft } from '../../../../src/features/workshop/ui/lesson/draft.ts';
-import { exampleIn } from '../../../../src/features/workshop/ui/lesson/example.ts';
+import { exportCourse, openFiles } from '../../../../src/features/workshop/ui/editor/archive.ts';
+import { exerciseIn, withFile, type Draft } from '../../../../src/features/workshop/ui/editor/draft.ts';
+import { exampleIn } from '../../../../src/features/workshop/ui/editor/example.ts';
 import { writeCourse } from '../../course/sample.ts';
 
 const example = exampleIn('en');
@@ -72,7 +72,12 @@ test.each([
   ['fileTooLarge', [file('en.mdx', new Uint8Array(600_000))]],
   ['lessonTooLarge', [file('a.zip', zipOf({ ...lessonAt(''), ...many }))]],
   ['notText', [file('ko.mdx', Uint8Array.of(0xbe, 0xc8, 0xb3, 0xe7))]],
-  ['exercise', [file('scale.json', '{ "steps": [{ "checks": [] }] }')]],
 ])('refusal %#: %s', async (reason, files) => {
   await expect(draftsIn(...files)).rejects.toMatchObject({ reason });
+});
+
+test('an exercise opens as a draft in the present notation, and any other JSON is a file for the lesson', async () => {
+  const [draft] = await draftsIn(file('scale.json', '{ "steps": [{ "checks": [["svc", "web"]] }] }'));
+  expect(JSON.parse(exerciseIn(draft!)!)).toEqual({ steps: [{ checks: [{ service: 'web' }] }] });
+  expect(await openFiles([file('daemon.json', '{}')])).toEqual({ files: new Map([['files/daemon.json', '{}']]) });
 });

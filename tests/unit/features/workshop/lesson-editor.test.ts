@@ -1,5 +1,8 @@
 // @module-tag slow
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { localValues } from '../../../../src/client/storage/browser.ts';
+import { StoredDraft } from '../../../../src/client/storage/stored-draft.ts';
+import { draftKey } from '../../../../src/features/workshop/ui/editor/migrate.ts';
 import { runJob as runInLanguage } from '../../../../src/features/workshop/worker/lesson.ts';
 import {
   deserialize,
@@ -9,12 +12,12 @@ import {
   withFile,
   withNewFile,
   type Draft,
-} from '../../../../src/features/workshop/ui/lesson/draft.ts';
-import { exampleIn } from '../../../../src/features/workshop/ui/lesson/example.ts';
-import { JobRunner, type JobWorker } from '../../../../src/features/workshop/ui/lesson/job-runner.ts';
-import { PreviewFrames } from '../../../../src/features/workshop/ui/lesson/preview-frames.ts';
-import type { Job, JobResult, ToPreview } from '../../../../src/features/workshop/ui/lesson/protocol.ts';
-import { LessonSession } from '../../../../src/features/workshop/ui/lesson/session.ts';
+} from '../../../../src/features/workshop/ui/editor/draft.ts';
+import { exampleIn } from '../../../../src/features/workshop/ui/editor/example.ts';
+import { JobRunner, type JobWorker } from '../../../../src/features/workshop/ui/editor/job-runner.ts';
+import { PreviewFrames } from '../../../../src/features/workshop/ui/editor/preview-frames.ts';
+import type { Job, JobResult, ToPreview } from '../../../../src/features/workshop/ui/editor/protocol.ts';
+import { Session } from '../../../../src/features/workshop/ui/editor/session.ts';
 
 const runJob = (job: Omit<Job, 'language'>): Promise<JobResult> => runInLanguage({ ...job, language: 'en' });
 const example = exampleIn('en');
@@ -28,6 +31,23 @@ describe('jobs', () => {
     expect(await runJob({ kind: 'prove', draft })).toMatchObject({ mistakes: [], lesson: { data: { id: draft.id } } });
     const { outputs } = await runJob({ kind: 'record', draft });
     expect(JSON.stringify(outputs!['scale/tasks'])).toContain('shop_web.3');
+  });
+
+  test("an exercise's mistakes, warnings and problems are at their lines, in the page's language", async () => {
+    const exercise = exampleIn('en', 'exercise');
+    expect(await runJob({ kind: 'prove', draft: exercise })).toMatchObject({
+      mistakes: [],
+      lesson: { data: { start: { engine: 29 } }, exercise: { run: [] } },
+    });
+    const misspelled = edited('exercise.json', 'running', 'runing', exercise);
+    expect((await runInLanguage({ kind: 'read', draft: misspelled, language: 'ko' })).mistakes).toMatchObject([
+      { file: 'exercise.json', line: 11, message: expect.stringMatching(/^1단계, 조건 1, runing: .*필드가 없어요/) },
+    ]);
+    const unsolved = edited('exercise.json', 'busy', '~~busy~~', edited('exercise.json', 'shop=6', 'shop=5', exercise));
+    expect(await runJob({ kind: 'prove', draft: unsolved })).toMatchObject({
+      mistakes: [{ line: 11, message: expect.stringContaining('Step 1, condition 1: not met') }],
+      warnings: [{ line: 9 }],
+    });
   });
 
   test('the warnings of the parser and of the proof are passed on', async () => {
@@ -135,20 +155,22 @@ describe('with workers and storage', () => {
 
   test('a draft is stored whole, and another tab follows it', async () => {
     const [session, otherTab] = [
-      new LessonSession(example, 'en', startWorker),
-      new LessonSession(example, 'en', startWorker),
+      new Session(new StoredDraft(localValues(''), draftKey), example, 'en', startWorker),
+      new Session(new StoredDraft(localValues(''), draftKey), example, 'en', startWorker),
     ];
     const draft = withFile(edited('en.mdx', 'sale', '할인'), 'map.png', Uint8Array.of(0, 137, 255));
     session.edit(draft);
     await vi.advanceTimersByTimeAsync(0);
-    expect(new LessonSession(example, 'en', startWorker).draft.value).toEqual(draft);
+    expect(new Session(new StoredDraft(localValues(''), draftKey), example, 'en', startWorker).draft.value).toEqual(
+      draft,
+    );
     otherTab.showStored(otherTab.stored.follow()!);
     expect(otherTab.draft.value).toEqual(draft);
     for (const damaged of ['null', '{}', serialize(draft).slice(0, -1)]) expect(deserialize(damaged)).toBeUndefined();
   });
 
   test('a storage that refuses the draft is noticed, and so is its recovery', async () => {
-    const session = new LessonSession(example, 'en', startWorker);
+    const session = new Session(new StoredDraft(localValues(''), draftKey), example, 'en', startWorker);
     vi.spyOn(stored, 'set').mockImplementationOnce(() => {
       throw new DOMException('full', 'QuotaExceededError');
     });
@@ -161,7 +183,7 @@ describe('with workers and storage', () => {
   });
 
   test('an edit clears the proof, and a mistake keeps the last good lesson', async () => {
-    const session = new LessonSession(example, 'en', startWorker);
+    const session = new Session(new StoredDraft(localValues(''), draftKey), example, 'en', startWorker);
     const good = await runJob({ kind: 'read', draft: example });
     session.read();
     workers[0]!.answer(good);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { optionIds } from '../../../../src/features/workshop/ui/exercise/option-ids.ts';
+import { optionIds } from '../../../../src/features/workshop/ui/form/option-ids.ts';
 
 const before = Object.entries({ a: 'one', b: 'two', c: 'three' });
 

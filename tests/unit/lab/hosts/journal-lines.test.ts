@@ -80,7 +80,7 @@ describe('the journal', () => {
     const lab = createLab(headerOf({ hosts: [{ name: 'node1', address: '192.168.99.101' }] }, 'journal'));
     await runCommand(lab, 'node1', `docker run -m 16m alpine sh -c 'x=a; while :; do x=$x$x; done'`);
     await runCommand(lab, 'node1', `docker run -d alpine sh -c 'while sleep 1; do echo a; done'`);
-    const { storage } = lab.world.machines.get('node1')!.host;
+    const { storage } = lab.cluster.machines.get('node1')!.host;
     storage.used = storage.size;
     const { stdout } = await runCommand(lab, 'node1', 'sleep 3; dmesg -t | grep oom; journalctl -o cat -g "no space"');
     expect(shapes(stdout.trim())).toHaveLength(4);

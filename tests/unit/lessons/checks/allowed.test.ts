@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { evicted, fillLine, only, pinned, type Predicate, type Judgement } from '../../../../src/lessons/index.ts';
+import { fillLine, type Predicate, type Judgement } from '../../../../src/lessons/index.ts';
+import { checkOf } from '../../../support/checks.ts';
 import type { ServiceView, View } from '../../../../src/lab/index.ts';
 import { node, service, task, view } from '../views.ts';
 
@@ -33,16 +34,19 @@ describe('a service is pinned to one node', () => {
     'node.ip==192.168.99.103',
     'node.ip==192.168.99.103/32',
     'engine.labels.gpu==yes',
-  ])('by %s', (constraint) => expect(judge(pinned('db'), running('swarm-worker2', constraint)).met).toBe(true));
+  ])('by %s', (constraint) =>
+    expect(judge(checkOf('{ service: db, pinned: true }'), running('swarm-worker2', constraint)).met).toBe(true),
+  );
 
   it.each(['node.ip==192.168.99.0/24', 'node.platform.os==linux', 'node.role==worker', 'node.ip!=192.168.99.101'])(
     'not by %s',
-    (constraint) => expect(judge(pinned('db'), running('swarm-worker2', constraint)).met).toBe(false),
+    (constraint) =>
+      expect(judge(checkOf('{ service: db, pinned: true }'), running('swarm-worker2', constraint)).met).toBe(false),
   );
 });
 
 describe('a service runs only on some nodes', () => {
-  const onManagers = only('db', 'node.role==manager');
+  const onManagers = checkOf('{ service: db, constraint: node.role==manager }');
 
   it('because its own constraints say so, in whatever way', () => {
     for (const constraint of ['node.role==manager', 'node.hostname==swarm-manager', 'node.role != worker'])
@@ -63,8 +67,8 @@ it('a service is evicted when its constraints no longer allow its node, wherever
     services: [db('node.labels.disk==ssd')],
     tasks: [task('db', 1, 'swarm-worker2')],
   });
-  expect(judge(evicted('db'), labelled).met).toBe(false);
-  expect(judge(evicted('db'), labelled, moved).met).toBe(true);
+  expect(judge(checkOf('{ service: db, evicted: true }'), labelled).met).toBe(false);
+  expect(judge(checkOf('{ service: db, evicted: true }'), labelled, moved).met).toBe(true);
 });
 
 it('another node for a service is neither the one that runs it nor the one that did', () => {

@@ -1,17 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createLab, headerOf, advanceTo } from '../../../../src/lab/index.ts';
-import {
-  config,
-  file,
-  fillLine,
-  hostAt,
-  noSecret,
-  placeName,
-  secret,
-  shownLine,
-  starts,
-  stored,
-} from '../../../../src/lessons/index.ts';
+import { fillLine, hostAt, placeName, shownLine, starts } from '../../../../src/lessons/index.ts';
+import { checkOf } from '../../../support/checks.ts';
 import type { Predicate } from '../../../../src/lessons/index.ts';
 import { service, task, view } from '../views.ts';
 
@@ -51,16 +41,19 @@ describe('checks on files', () => {
       'docker service create -d --name store --constraint node.role==manager --config source=page,target=/page ' +
         '--secret word --mount type=volume,source=notes,target=/data alpine sleep 1000',
     );
-    expect(holds(config('page', '한글'))).toBe(true);
-    expect(holds(file('store', '/page', '한글'))).toBe(true);
-    expect(holds(file('store', '/page', '다른'))).toBe(false);
-    expect(holds(file('store', '/data/sub/memo', 'memo'))).toBe(false);
+    expect(holds(checkOf("{ config: page, contains: '한글' }"))).toBe(true);
+    expect(holds(checkOf("{ file: /page, service: store, contains: '한글' }"))).toBe(true);
+    expect(holds(checkOf("{ file: /page, service: store, contains: '다른' }"))).toBe(false);
+    expect(holds(checkOf('{ file: /data/sub/memo, service: store, contains: memo }'))).toBe(false);
     await run(`docker exec $(docker ps -q -f name=store) sh -c 'mkdir /data/sub; echo memo > /data/sub/memo'`);
-    expect(holds(file('store', '/data/sub/memo', 'memo'))).toBe(true);
-    expect(holds(stored('notes', '/sub/memo', 'memo'))).toBe(true);
-    expect([holds(secret('word')), holds(noSecret('word'))]).toEqual([true, false]);
+    expect(holds(checkOf('{ file: /data/sub/memo, service: store, contains: memo }'))).toBe(true);
+    expect(holds(checkOf('{ file: /sub/memo, volume: notes, contains: memo }'))).toBe(true);
+    expect([holds(checkOf('{ secret: word }')), holds(checkOf('{ secret: word, exists: false }'))]).toEqual([
+      true,
+      false,
+    ]);
     expect(JSON.stringify(lab.view())).not.toContain('s3cret');
     await run('docker service rm store; docker volume rm notes; rm -rf /var/lib/docker/volumes');
-    expect(holds(stored('notes', '/sub/memo', 'memo'))).toBe(false);
+    expect(holds(checkOf('{ file: /sub/memo, volume: notes, contains: memo }'))).toBe(false);
   });
 });

@@ -1,39 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  by,
-  changed,
-  conv,
-  cured,
-  differ,
-  each,
-  empty,
-  even,
-  fellIll,
-  has,
-  healthy,
-  hist,
-  http,
-  img,
-  kept,
-  knows,
-  lost,
-  mode,
-  never,
-  node as nodeIs,
-  noSvc,
-  on,
-  pub,
-  ready,
-  role,
-  seen,
-  spec,
-  stable,
-  svc,
-  turnedAway,
-  upd,
-  type Predicate,
-  type Judgement,
-} from '../../../../src/lessons/index.ts';
+import { never, seen, type Predicate, type Judgement } from '../../../../src/lessons/index.ts';
+import { checkOf } from '../../../support/checks.ts';
 import type { ContainerView, RequestView, View } from '../../../../src/lab/index.ts';
 import { node, service, task, view } from '../views.ts';
 
@@ -52,19 +19,21 @@ const en = (verdict: Judgement): string | undefined => verdict.message?.en;
 
 describe('existence and mode', () => {
   it('reports a missing service', () => {
-    expect(ko(judge(svc('myweb'), view()))).toBe('`myweb` 서비스가 없어요.');
-    expect(en(judge(conv('myweb', 2), view()))).toBe("There's no service named `myweb`.");
-    expect(judge(noSvc('myweb'), view()).met).toBe(true);
+    expect(ko(judge(checkOf('{ service: myweb }'), view()))).toBe('`myweb` 서비스가 없어요.');
+    expect(en(judge(checkOf('{ service: myweb, running: 2 }'), view()))).toBe("There's no service named `myweb`.");
+    expect(judge(checkOf('{ service: myweb, exists: false }'), view()).met).toBe(true);
   });
 
   it('reports a service that still exists', () => {
-    expect(ko(judge(noSvc('redis'), view({ services: [service('redis')] })))).toBe('`redis` 서비스가 아직 있어요.');
+    expect(ko(judge(checkOf('{ service: redis, exists: false }'), view({ services: [service('redis')] })))).toBe(
+      '`redis` 서비스가 아직 있어요.',
+    );
   });
 
   it('reports the present mode', () => {
     const now = view({ services: [service('myweb', { mode: 'global' })] });
-    expect(judge(mode('myweb', 'global'), now).met).toBe(true);
-    expect(ko(judge(mode('myweb', 'replicated'), now))).toBe(
+    expect(judge(checkOf('{ service: myweb, mode: global }'), now).met).toBe(true);
+    expect(ko(judge(checkOf('{ service: myweb, mode: replicated }'), now))).toBe(
       '`myweb`은 `global` 모드예요. `replicated` 모드여야 해요.',
     );
   });
@@ -74,19 +43,22 @@ describe('conv', () => {
   const services = [service('myweb', { desired: 2 })];
 
   it('holds when all desired tasks run', () => {
-    expect(judge(conv('myweb', 2), view({ services, tasks: tasksOn('myweb', hosts.slice(0, 2)) })).met).toBe(true);
+    expect(
+      judge(checkOf('{ service: myweb, running: 2 }'), view({ services, tasks: tasksOn('myweb', hosts.slice(0, 2)) }))
+        .met,
+    ).toBe(true);
   });
 
   it('counts the running tasks', () => {
     const tasks = [task('myweb', 1, 'swarm-manager'), task('myweb', 2, 'swarm-worker1', { state: 'preparing' })];
-    const verdict = judge(conv('myweb', 2), view({ services, tasks }));
+    const verdict = judge(checkOf('{ service: myweb, running: 2 }'), view({ services, tasks }));
     expect(ko(verdict)).toBe('`myweb`의 태스크 2개 중 1개가 실행 중이에요.');
     expect(en(verdict)).toBe('1 of 2 `myweb` tasks is running.');
   });
 
   it('says so when tasks run that still have the earlier settings', () => {
     const tasks = [task('myweb', 1, 'swarm-manager'), task('myweb', 2, 'swarm-worker1', { upToDate: false })];
-    const verdict = judge(conv('myweb', 2), view({ services, tasks }));
+    const verdict = judge(checkOf('{ service: myweb, running: 2 }'), view({ services, tasks }));
     expect(ko(verdict)).toBe('`myweb`의 태스크 2개 중 1개가 새 설정으로 실행 중이에요.');
     expect(en(verdict)).toBe('1 of 2 `myweb` tasks runs with the new settings.');
   });
@@ -100,20 +72,27 @@ describe('conv', () => {
     ];
     for (const other of ways)
       expect(
-        judge(conv('myweb', 2), view({ nodes, services, tasks: [task('myweb', 1, 'swarm-manager'), other] })).met,
+        judge(
+          checkOf('{ service: myweb, running: 2 }'),
+          view({ nodes, services, tasks: [task('myweb', 1, 'swarm-manager'), other] }),
+        ).met,
       ).toBe(false);
   });
 
   it('reports a service with another number of tasks', () => {
     const now = view({ services: [service('myweb', { desired: 5 })], tasks: tasksOn('myweb', hosts) });
-    expect(ko(judge(conv('myweb', 2), now))).toBe('`myweb`의 태스크가 5개로 설정돼 있어요. 2개여야 해요.');
+    expect(ko(judge(checkOf('{ service: myweb, running: 2 }'), now))).toBe(
+      '`myweb`의 태스크가 5개로 설정돼 있어요. 2개여야 해요.',
+    );
   });
 
   it('does not hold during an update', () => {
     const update = { state: 'updating', message: '', startedAt: 0, completedAt: undefined } as const;
     const now = view({ services: [service('myweb', { update })], tasks: tasksOn('myweb', ['swarm-manager']) });
-    expect(ko(judge(conv('myweb', 1), now))).toBe('`myweb`의 업데이트가 아직 끝나지 않았어요.');
-    expect(judge(upd('myweb', 'updating'), now).met).toBe(true);
+    expect(ko(judge(checkOf('{ service: myweb, running: 1 }'), now))).toBe(
+      '`myweb`의 업데이트가 아직 끝나지 않았어요.',
+    );
+    expect(judge(checkOf('{ service: myweb, update: updating }'), now).met).toBe(true);
   });
 });
 
@@ -124,14 +103,18 @@ describe('spec, image and ports', () => {
 
   it('compares images by tag, whatever the digest', () => {
     const now = view({ services: [web], tasks: [task('web', 1, 'swarm-manager', { image: 'nginx:1.25@sha256:00' })] });
-    expect(judge(img('web', 'nginx:1.25'), now).met).toBe(true);
-    expect(ko(judge(img('web', 'nginx'), now))).toBe('`web`의 이미지가 아직 `nginx`가 아니라 `nginx:1.25`예요.');
+    expect(judge(checkOf('{ service: web, image: nginx:1.25 }'), now).met).toBe(true);
+    expect(ko(judge(checkOf('{ service: web, image: nginx }'), now))).toBe(
+      '`web`의 이미지가 아직 `nginx`가 아니라 `nginx:1.25`예요.',
+    );
   });
 
   it("counts the tasks that run an image against the service's replicas", () => {
     const onImages = (...images: string[]) => {
       const tasks = images.map((image, i) => task('web', i + 1, 'swarm-manager', { image }));
-      return en(judge(img('web', 'web:2'), view({ services: [service('web', { desired: 3 })], tasks })));
+      return en(
+        judge(checkOf('{ service: web, image: web:2 }'), view({ services: [service('web', { desired: 3 })], tasks })),
+      );
     };
     expect(onImages()).toBe('0 of 3 `web` tasks are running.');
     expect(onImages('web:1', 'web:1', 'web:1')).toBe('`web` still runs `web:1`, not `web:2`.');
@@ -141,24 +124,26 @@ describe('spec, image and ports', () => {
   });
 
   it('reports the published ports', () => {
-    expect(judge(pub('web', '8080:80'), view({ services: [web] })).met).toBe(true);
-    expect(ko(judge(pub('web', '80:80'), view({ services: [web] })))).toBe(
+    expect(judge(checkOf("{ service: web, publish: '8080:80' }"), view({ services: [web] })).met).toBe(true);
+    expect(ko(judge(checkOf("{ service: web, publish: '80:80' }"), view({ services: [web] })))).toBe(
       '`web`의 포트가 `8080:80`으로 공개돼 있어요. `80:80`이어야 해요.',
     );
     const more = service('web', { ports: [...web.ports, { PublishedPort: 30000, TargetPort: 8080 }] });
-    expect(ko(judge(pub('web', '8080:80'), view({ services: [more] })))).toBe(
+    expect(ko(judge(checkOf("{ service: web, publish: '8080:80' }"), view({ services: [more] })))).toBe(
       '`web`이 아직 `30000:8080` 포트를 공개하고 있어요.',
     );
-    expect(judge(pub('web', '8080:80', 'host'), view({ services: [web] })).met).toBe(false);
+    expect(
+      judge(checkOf("{ service: web, publish: '8080:80', publish-mode: host }"), view({ services: [web] })).met,
+    ).toBe(false);
   });
 
   it('knows the defaults of fields, and shows durations in the format of the flags', () => {
     const now = view({ services: [web] });
-    expect(judge(spec('web', 'update.order', '=', 'stop-first'), now).met).toBe(true);
-    expect(en(judge(spec('web', 'restart.delay', '=', 15e9), now))).toBe(
+    expect(judge(checkOf('{ service: web, update-order: stop-first }'), now).met).toBe(true);
+    expect(en(judge(checkOf("{ service: web, restart-delay: '15000ms' }"), now))).toBe(
       "`web`'s restart delay is `5s`, but it should be `15s`.",
     );
-    expect(ko(judge(has('web', 'env', 'A', '1'), now))).toBe('`web`에 아직 `A=1` 환경 변수가 없어요.');
+    expect(ko(judge(checkOf('{ service: web, env: A=1 }'), now))).toBe('`web`에 아직 `A=1` 환경 변수가 없어요.');
   });
 });
 
@@ -168,33 +153,44 @@ describe('placement', () => {
   const now = view({ services, tasks });
 
   it('counts tasks per node', () => {
-    expect(judge(on('web', 'swarm-manager', '=', 3), now).met).toBe(true);
-    expect(ko(judge(each('web', 1), now))).toBe('`swarm-worker2`에서 실행 중인 `web` 태스크가 없어요.');
-    expect(judge(even('web'), now).met).toBe(false);
+    expect(judge(checkOf('{ tasks: web, node: swarm-manager, running: 3 }'), now).met).toBe(true);
+    expect(ko(judge(checkOf('{ tasks: web, per-active-node: 1 }'), now))).toBe(
+      '`swarm-worker2`에서 실행 중인 `web` 태스크가 없어요.',
+    );
+    expect(judge(checkOf('{ tasks: web, balanced: true }'), now).met).toBe(false);
   });
 
   it('ignores drained nodes', () => {
     const nodes = [node('swarm-manager'), node('swarm-worker1', { availability: 'drain' })];
-    expect(judge(each('web', 1), view({ nodes, services, tasks: tasksOn('web', ['swarm-manager']) })).met).toBe(true);
+    expect(
+      judge(
+        checkOf('{ tasks: web, per-active-node: 1 }'),
+        view({ nodes, services, tasks: tasksOn('web', ['swarm-manager']) }),
+      ).met,
+    ).toBe(true);
   });
 });
 
 describe('nodes', () => {
   it('checks state, role and number', () => {
     const nodes = [node('swarm-manager'), node('swarm-worker1', { state: 'down' })];
-    expect(ko(judge(nodeIs('swarm-worker1', 'STATUS', 'ready'), view({ nodes })))).toBe(
+    expect(ko(judge(checkOf('{ node: swarm-worker1, status: ready }'), view({ nodes })))).toBe(
       '노드 목록에서 `swarm-worker1`은 아직 `Ready`가 아니라 `Down`이에요.',
     );
-    expect(ko(judge(ready(2), view({ nodes })))).toBe('`Ready`인 노드가 1대예요. 2대여야 해요.');
-    expect(ko(judge(role('swarm-worker3', 'worker'), view({ nodes })))).toBe(
+    expect(ko(judge(checkOf('{ swarm: { ready: 2 } }'), view({ nodes })))).toBe(
+      '`Ready`인 노드가 1대예요. 2대여야 해요.',
+    );
+    expect(ko(judge(checkOf('{ node: swarm-worker3, role: worker }'), view({ nodes })))).toBe(
       '`swarm-worker3`이 아직 스웜에 참가하지 않았어요.',
     );
-    expect(judge(role('swarm-manager', 'manager'), view({ nodes })).met).toBe(true);
+    expect(judge(checkOf('{ node: swarm-manager, role: manager }'), view({ nodes })).met).toBe(true);
   });
 
   it('detects a changed token', () => {
-    expect(judge(changed('workerToken'), view(), view({ workerToken: 'SWMTKN-1-c-x' })).met).toBe(true);
-    expect(judge(changed('workerToken'), view(), view()).met).toBe(false);
+    expect(
+      judge(checkOf('{ swarm: { changed: worker-token } }'), view(), view({ workerToken: 'SWMTKN-1-c-x' })).met,
+    ).toBe(true);
+    expect(judge(checkOf('{ swarm: { changed: worker-token } }'), view(), view()).met).toBe(false);
   });
 });
 
@@ -204,17 +200,19 @@ describe('checks that remember earlier states', () => {
   const what = { ko: 'web이 0개로 줄어든 것', en: 'web with no tasks' };
 
   it('remember what happened since the step began', () => {
-    expect(judge(seen(empty('web'), what), one, none, one).met).toBe(true);
-    expect(ko(judge(seen(empty('web'), what), one, one))).toBe('먼저 web이 0개로 줄어든 것을 확인해야 해요.');
-    expect(judge(never(empty('web'), what), one, none, one).met).toBe(false);
-    expect(judge(never(empty('web'), what), one, one).met).toBe(true);
+    expect(judge(seen(checkOf('{ service: web, scaled-to-zero: true }'), what), one, none, one).met).toBe(true);
+    expect(ko(judge(seen(checkOf('{ service: web, scaled-to-zero: true }'), what), one, one))).toBe(
+      '먼저 web이 0개로 줄어든 것을 확인해야 해요.',
+    );
+    expect(judge(never(checkOf('{ service: web, scaled-to-zero: true }'), what), one, none, one).met).toBe(false);
+    expect(judge(never(checkOf('{ service: web, scaled-to-zero: true }'), what), one, one).met).toBe(true);
   });
 
   it('measure how long a condition has held, and start again after an interruption', () => {
     const at = (seconds: number, tasks = tasksOn('web', ['swarm-manager'])) =>
       view({ seconds, services: [service('web')], tasks });
-    expect(judge(stable('web', 10), at(0), at(10)).met).toBe(true);
-    expect(ko(judge(stable('web', 10), at(0), at(5, []), at(6), at(12)))).toBe(
+    expect(judge(checkOf('{ service: web, stable-for: 10s }'), at(0), at(10)).met).toBe(true);
+    expect(ko(judge(checkOf('{ service: web, stable-for: 10s }'), at(0), at(5, []), at(6), at(12)))).toBe(
       '`web`이 떴어요. 계속 실행되는지 4초 더 지켜볼게요.',
     );
   });
@@ -222,26 +220,28 @@ describe('checks that remember earlier states', () => {
   it('require the tasks that ran as the step began', () => {
     const grown = view({ services: [service('web')], tasks: tasksOn('web', ['swarm-manager', 'swarm-worker1']) });
     const moved = view({ services: [service('web')], tasks: tasksOn('web', ['swarm-worker1']) });
-    expect(judge(kept('web'), one, grown).met).toBe(true);
-    expect(judge(kept('web'), one, moved).met).toBe(false);
+    expect(judge(checkOf('{ tasks: web, kept: true }'), one, grown).met).toBe(true);
+    expect(judge(checkOf('{ tasks: web, kept: true }'), one, moved).met).toBe(false);
   });
 
   it('can leave out the tasks of one host, or require that they stopped', () => {
     const services = [service('web')];
     const three = view({ services, tasks: tasksOn('web', hosts) });
     const two = view({ services, tasks: tasksOn('web', hosts).slice(1) });
-    expect(judge(kept('web', 'swarm-manager'), three, two).met).toBe(true);
-    expect(judge(kept('web', 'swarm-worker1'), three, two).met).toBe(false);
-    expect(judge(cured('web', 'swarm-manager'), three, two).met).toBe(true);
-    expect(ko(judge(cured('web', 'swarm-worker1'), three, two))).toBe('고장 난 `web` 태스크가 아직 실행 중이에요.');
+    expect(judge(checkOf('{ tasks: web, kept: true, except: swarm-manager }'), three, two).met).toBe(true);
+    expect(judge(checkOf('{ tasks: web, kept: true, except: swarm-worker1 }'), three, two).met).toBe(false);
+    expect(judge(checkOf('{ tasks: web, replaced-on: swarm-manager }'), three, two).met).toBe(true);
+    expect(ko(judge(checkOf('{ tasks: web, replaced-on: swarm-worker1 }'), three, two))).toBe(
+      '고장 난 `web` 태스크가 아직 실행 중이에요.',
+    );
   });
 
   it('count ended tasks even after the swarm has deleted them', () => {
     const failed = (slot: number) => task('web', slot, 'swarm-manager', { state: 'failed', desiredState: 'shutdown' });
     const services = [service('web')];
     const views = [[failed(1)], [failed(1), failed(2)], [failed(3)]].map((tasks) => view({ services, tasks }));
-    expect(judge(hist('web', 'failed', 2), ...views).met).toBe(true);
-    expect(ko(judge(hist('web', 'failed', 3), ...views))).toBe(
+    expect(judge(checkOf('{ tasks: web, failed: 2 }'), ...views).met).toBe(true);
+    expect(ko(judge(checkOf('{ tasks: web, failed: 3 }'), ...views))).toBe(
       '`web`의 태스크 2개가 `Failed`로 끝났어요. 3개가 필요해요.',
     );
   });
@@ -267,9 +267,11 @@ describe('health', () => {
   });
 
   it('counts running tasks with a healthy container', () => {
-    expect(judge(healthy('web', 1), at('healthy')).met).toBe(true);
-    expect(ko(judge(healthy('web', 1), at('starting')))).toBe('헬스 체크를 통과한 `web` 태스크가 아직 없어요.');
-    expect(judge(healthy('web', 1), at(undefined)).met).toBe(false);
+    expect(judge(checkOf('{ tasks: web, healthy: 1 }'), at('healthy')).met).toBe(true);
+    expect(ko(judge(checkOf('{ tasks: web, healthy: 1 }'), at('starting')))).toBe(
+      '헬스 체크를 통과한 `web` 태스크가 아직 없어요.',
+    );
+    expect(judge(checkOf('{ tasks: web, healthy: 1 }'), at(undefined)).met).toBe(false);
   });
 
   it('remembers tasks that became unhealthy and ended', () => {
@@ -277,11 +279,11 @@ describe('health', () => {
       services: [service('web')],
       tasks: [task('web', 1, 'swarm-manager', { containerId: 'c1', state: 'complete', desiredState: 'shutdown' })],
     });
-    expect(judge(fellIll('web', 1), at('healthy'), at('unhealthy'), ended).met).toBe(true);
-    expect(judge(fellIll('web', 1), at('healthy'), ended).met).toBe(false);
+    expect(judge(checkOf('{ tasks: web, unhealthy: 1 }'), at('healthy'), at('unhealthy'), ended).met).toBe(true);
+    expect(judge(checkOf('{ tasks: web, unhealthy: 1 }'), at('healthy'), ended).met).toBe(false);
     const stopped = { ...ended, containers: { c1: { ...container('unhealthy'), state: 'exited' as const } } };
-    expect(judge(fellIll('web', 1), at('healthy'), stopped).met).toBe(false);
-    expect(ko(judge(fellIll('web', 1), at('healthy'), at('unhealthy')))).toBe(
+    expect(judge(checkOf('{ tasks: web, unhealthy: 1 }'), at('healthy'), stopped).met).toBe(false);
+    expect(ko(judge(checkOf('{ tasks: web, unhealthy: 1 }'), at('healthy'), at('unhealthy')))).toBe(
       '헬스 체크에 실패해서 교체된 `web` 태스크가 아직 없어요.',
     );
   });
@@ -308,53 +310,75 @@ describe('requests', () => {
 
   it('count once each, from the beginning of the step', () => {
     const views = [at([request(0)]), at([request(0), request(1)]), at([request(1), request(2)])];
-    expect(judge(http('swarm-manager', 80, 2), ...views).met).toBe(true);
-    expect(ko(judge(http('swarm-manager', 80, 3), ...views))).toBe(
+    expect(judge(checkOf('{ port: 80, host: swarm-manager, answered: 2 }'), ...views).met).toBe(true);
+    expect(ko(judge(checkOf('{ port: 80, host: swarm-manager, answered: 3 }'), ...views))).toBe(
       '`swarm-manager`의 80번 포트에서 받은 응답이 2개예요. 3개가 필요해요.',
     );
-    expect(judge(by('web', 2), ...views).met).toBe(true);
+    expect(judge(checkOf('{ requests: web, answered-by: 2 }'), ...views).met).toBe(true);
   });
 
   it('do not count when a health check sends them to its own container', () => {
     const probe = request(1, { from: 'c1', to: 'c1', containerId: 'c1' });
-    expect(judge(by('web', 1), at([]), at([probe])).met).toBe(false);
-    expect(judge(by('web', 1), at([]), at([probe]), at([probe, request(2)])).met).toBe(true);
+    expect(judge(checkOf('{ requests: web, answered-by: 1 }'), at([]), at([probe])).met).toBe(false);
+    expect(judge(checkOf('{ requests: web, answered-by: 1 }'), at([]), at([probe]), at([probe, request(2)])).met).toBe(
+      true,
+    );
   });
 
   it('are reported when they failed', () => {
-    expect(ko(judge(lost('web'), at([]), at([request(1, { outcome: 'refused' })])))).toBe(
+    expect(ko(judge(checkOf('{ requests: web, failed: 0 }'), at([]), at([request(1, { outcome: 'refused' })])))).toBe(
       '`web`에 보낸 요청 1개가 실패했어요.',
     );
   });
 
   it('show whether two tasks answer with different pages; failures do not count', () => {
     const other = request(2, { answer: '<!DOCTYPE html>' });
-    expect(judge(differ('web'), at([]), at([request(1)]), at([request(1), other])).met).toBe(true);
+    expect(
+      judge(checkOf('{ requests: web, responses-differ: true }'), at([]), at([request(1)]), at([request(1), other]))
+        .met,
+    ).toBe(true);
     const same = [request(1), request(2)];
-    expect(ko(judge(differ('web'), at([]), at(same)))).toBe('`web`의 태스크가 모두 같은 페이지로 응답했어요.');
-    expect(ko(judge(differ('web'), at([])))).toBe('요청에 응답한 `web` 태스크가 아직 없어요.');
-    expect(ko(judge(differ('web'), at([]), at([request(1)])))).toBe(
+    expect(ko(judge(checkOf('{ requests: web, responses-differ: true }'), at([]), at(same)))).toBe(
+      '`web`의 태스크가 모두 같은 페이지로 응답했어요.',
+    );
+    expect(ko(judge(checkOf('{ requests: web, responses-differ: true }'), at([])))).toBe(
+      '요청에 응답한 `web` 태스크가 아직 없어요.',
+    );
+    expect(ko(judge(checkOf('{ requests: web, responses-differ: true }'), at([]), at([request(1)])))).toBe(
       '지금까지 `web`의 태스크 1개가 응답했어요. 2개가 응답해야 해요.',
     );
-    expect(judge(differ('web'), at([]), at([request(1), { ...other, status: 404 }])).met).toBe(false);
-    expect(judge(differ('web'), at([]), at([request(1), { ...other, taskId: 'web.1.swarm-manager' }])).met).toBe(false);
+    expect(
+      judge(checkOf('{ requests: web, responses-differ: true }'), at([]), at([request(1), { ...other, status: 404 }]))
+        .met,
+    ).toBe(false);
+    expect(
+      judge(
+        checkOf('{ requests: web, responses-differ: true }'),
+        at([]),
+        at([request(1), { ...other, taskId: 'web.1.swarm-manager' }]),
+      ).met,
+    ).toBe(false);
   });
 
   it('tell a name that was never called from one that nothing answered to', () => {
     const client = { taskId: 'web.1.swarm-manager' } as ContainerView;
     const from = (requests: RequestView[]) => ({ ...at(requests), containers: { client } });
     const call = (more: Partial<RequestView>) => from([request(2, { from: 'client', to: 'api', ...more })]);
-    expect(ko(judge(knows('web', 'api'), from([])))).toBe('`web`에서 `api`로 보낸 요청이 아직 없어요.');
+    expect(ko(judge(checkOf('{ requests: api, from: web, answered-by: 1 }'), from([])))).toBe(
+      '`web`에서 `api`로 보낸 요청이 아직 없어요.',
+    );
     const unknown = call({ outcome: 'no such host', taskId: undefined });
-    expect(ko(judge(knows('web', 'api'), from([]), unknown))).toBe('`web`에서 `api`를 호출할 수 없어요.');
-    expect(judge(knows('web', 'api'), from([]), call({})).met).toBe(true);
+    expect(ko(judge(checkOf('{ requests: api, from: web, answered-by: 1 }'), from([]), unknown))).toBe(
+      '`web`에서 `api`를 호출할 수 없어요.',
+    );
+    expect(judge(checkOf('{ requests: api, from: web, answered-by: 1 }'), from([]), call({})).met).toBe(true);
   });
 
   it('are recognised when refused although every task ran', () => {
     const refused = request(1, { outcome: 'refused', taskId: undefined });
     const starting = view({ services, tasks: [], requests: [refused] });
-    expect(judge(turnedAway('web'), at([]), at([refused])).met).toBe(true);
-    expect(judge(turnedAway('web'), at([]), starting, at([refused])).met).toBe(false);
-    expect(judge(turnedAway('web'), at([refused]), at([refused])).met).toBe(false);
+    expect(judge(checkOf('{ requests: web, refused: true }'), at([]), at([refused])).met).toBe(true);
+    expect(judge(checkOf('{ requests: web, refused: true }'), at([]), starting, at([refused])).met).toBe(false);
+    expect(judge(checkOf('{ requests: web, refused: true }'), at([refused]), at([refused])).met).toBe(false);
   });
 });

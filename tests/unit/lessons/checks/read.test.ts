@@ -2,17 +2,9 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import * as z from 'zod/mini';
-import {
-  checksDoc,
-  checksDocPath,
-  otherFormatsDoc,
-  otherFormatsDocPath,
-} from '../../../../scripts/generate/checks-doc.ts';
-import { equivalents } from '../../../../scripts/generate/checks-equivalents.ts';
+import { checksDoc, checksDocPath } from '../../../../scripts/generate/checks-doc.ts';
 import { checkSchema, makeCheck, readNamedCheck } from '../../../../src/lessons/checks/index.ts';
 import * as library from '../../../../src/lessons/checks/definitions/index.ts';
-import { signatures } from '../../../../src/lessons/checks/reading/positional.ts';
 import { combinators, modifiers, requiredBy, subjects, usersOf } from '../../../../src/lessons/checks/reading/table.ts';
 import { condition } from '../../../../src/ui/words/conditions.ts';
 import { explain } from '../../../../src/validation/mistake.ts';
@@ -34,18 +26,21 @@ const predicateOf = (yaml: string) => makeCheck(callsOf(yaml)[0]!, library);
 
 describe('a named check', () => {
   it.each([
-    ['{ service: shop, image: nginx:1.27, running: 6 }', '[[img, shop, nginx:1.27], [conv, shop, 6]]'],
-    ['{ network: back, service: web }', '[[joined, web, back]]'],
-    ["{ service: web, running: '>=2' }", "[[running, web, '>=', 2]]"],
-    ['{ service: web, update-delay: 1m30s }', "[[spec, web, update.delay, '=', 90000000000]]"],
-    ["{ service: web, limit-memory: '<= 1.5g' }", "[[spec, web, limits.memory, '<=', 1610612736]]"],
-    ['{ node: swarm-worker1, availability: Drain }', '[[node, swarm-worker1, AVAILABILITY, drain]]'],
-    ['{ swarm: { ready: 3, leader: true }, for: 15s }', '[[lasting, [both, [ready, 3], [leader]], 15]]'],
-    ['seen: [{ service: a }, [svc, b]]', '[[seen, [both, [svc, a], [svc, b]]]]'],
-  ])('%s', (yaml, positional) => {
-    const namesOf = (check: unknown): string[] => read(check).calls.map((call) => makeCheck(call, library).name);
-    expect(namesOf(parse(yaml))).toEqual((parse(positional) as unknown[]).flatMap(namesOf));
-    expect(callsOf(yaml)).not.toEqual([]);
+    ['{ service: shop, image: nginx:1.27, running: 6 }', 'service.image(shop,nginx:1.27) service.running(shop,=,6)'],
+    ['{ network: back, service: web }', 'service.network(web,back)'],
+    ["{ service: web, running: '>=2' }", 'tasks.running(web,>=,2)'],
+    ['{ service: web, update-delay: 1m30s }', 'service.update-delay(web,=,90000000000)'],
+    ["{ service: web, limit-memory: '<= 1.5g' }", 'service.limit-memory(web,<=,1610612736)'],
+    ["{ service: web, restart-condition: '!= any' }", 'service.restart-condition(web,!=,any)'],
+    ['{ node: swarm-worker1, availability: Drain }', 'node.availability(swarm-worker1,drain)'],
+    ['{ swarm: { ready: 3, leader: true }, for: 15s }', 'lasting(swarm.ready(3)&swarm.leader(true),15s)'],
+    ['seen: [{ service: a }, { service: b }]', 'seen(service.exists(a,true)&service.exists(b,true))'],
+  ])('%s', (yaml, names) => {
+    expect(
+      callsOf(yaml)
+        .map((call) => makeCheck(call, library).name)
+        .join(' '),
+    ).toBe(names);
   });
 
   it.each([
@@ -69,7 +64,7 @@ describe('a named check', () => {
     ['{ swarm: true, managers: 3 }', 'the fields of "swarm" go inside it'],
     ['{ file: /a, contains: b, service: c, host: swarm-manager }', 'only one of them'],
     ['never: { run: ls }', 'never: "never" can\'t be used with this check'],
-    ['all: [{ service: a }, [conv, web, x]]', 'all.1.2: must be a whole number'],
+    ['all: [{ service: a }, [conv, web, x]]', 'all.1: checks are no longer written as lists'],
     ['&a { all: [*a, *a, *a, *a] }', 'nested at most'],
   ])('explains the mistake in %s', (yaml, message) => {
     const { calls, mistakes } = read(parse(yaml, { maxAliasCount: -1 }));
@@ -96,10 +91,9 @@ function* validChecks(): Generator<[field: string, checks: unknown[]]> {
   for (const [key, subject] of Object.entries(subjects)) {
     const { type, fields } = subject;
     const accepted = (of: NonNullable<typeof type> | (typeof fields)[string]['type']): unknown[] =>
-      [
-        ...((z.toJSONSchema(of.schema([]), { io: 'input' }).enum as unknown[] | undefined) ?? samples),
-        of.expected.values?.['first'],
-      ].filter((value) => of.schema(hosts).safeParse(value).success);
+      [...(of.choices ?? samples), of.expected.values?.['first']].filter(
+        (value) => of.schema(hosts).safeParse(value).success,
+      );
     const first = (name: string): [string, unknown] => [name, accepted(fields[name]!.type)[0]];
     for (const [name, field] of Object.entries(fields)) {
       const [user] = usersOf(subject, name);
@@ -138,7 +132,9 @@ it('either reports a mistake or returns JSON that makes predicates, whatever it 
       .tuple(valid, fc.constantFrom(...keys), value)
       .map(([base, key, given]) => ({ ...(base as object), [key]: given })),
     fc.dictionary(fc.constantFrom(...Object.keys(combinators)), fc.array(value, { maxLength: 3 }), { maxKeys: 1 }),
-    fc.tuple(fc.constantFrom(...Object.keys(signatures)), fc.array(value, { maxLength: 4 })).map(([a, b]) => [a, ...b]),
+    fc
+      .tuple(fc.constantFrom('conv', 'spec', 'both', 'seen'), fc.array(value, { maxLength: 4 }))
+      .map(([a, b]) => [a, ...b]),
   );
   const property = fc.property(check, (given) => {
     const { calls, mistakes } = read(given);
@@ -150,24 +146,14 @@ it('either reports a mistake or returns JSON that makes predicates, whatever it 
 });
 
 describe('the reference', () => {
-  it('is current: run `npx node scripts/generate/checks-doc.ts`', async () => {
+  it('is current: run `npx node scripts/generate/checks-doc.ts`', () => {
     expect(readFileSync(checksDocPath, 'utf8')).toBe(checksDoc());
-    expect(readFileSync(otherFormatsDocPath, 'utf8')).toBe(await otherFormatsDoc());
   });
 
   it('has only examples that are valid', () => {
     const blocks = [...checksDoc().matchAll(/```yaml\n(?:checks:\n)?([^`]+)```/g)];
     for (const check of blocks.flatMap(([, yaml]) => parse(yaml!) as unknown[]))
       expect(read(check).mistakes).toEqual([]);
-  });
-
-  it('gives each positional check a named form with the same predicate', () => {
-    const names = equivalents.map(([positional]) => (parse(positional) as string[])[0]);
-    expect([...names, 'ask']).toEqual(Object.keys(signatures));
-    for (const [positional, named] of equivalents) {
-      expect(predicateOf(named).name).toBe(predicateOf(positional).name);
-      expect(predicateOf(named).words).toEqual(predicateOf(positional).words);
-    }
   });
 });
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RequestView, ServiceView, View } from '../../../../src/lab/index.ts';
-import { released, underLoad, type Predicate } from '../../../../src/lessons/index.ts';
+import type { Predicate } from '../../../../src/lessons/index.ts';
+import { checkOf } from '../../../support/checks.ts';
 import { service, view } from '../views.ts';
 
 const second = 1_000_000;
@@ -41,7 +42,7 @@ function after(check: Predicate, start: View, ...views: View[]): string | undefi
 const done = status('completed', 10, 20);
 
 describe('released', () => {
-  const check = released('web', 5);
+  const check = checkOf('{ service: web, zero-downtime: true, grace-period: 5s, proxy: web }');
 
   it('waits for the end of the update, and some seconds more', () => {
     expect(after(check, at(0), at(15, status('updating', 10), request(12)))).toMatch(/hasn't finished/);
@@ -71,6 +72,14 @@ describe('released', () => {
 });
 
 it('underLoad needs an answer between the start and the end of the update', () => {
-  expect(after(underLoad('web'), at(0), at(30, done, request(5), request(25)))).toMatch(/^No request/);
-  expect(after(underLoad('web'), at(0), at(30, done, request(15)))).toBe('met');
+  expect(
+    after(
+      checkOf('{ service: web, updated-under-load: true, proxy: web }'),
+      at(0),
+      at(30, done, request(5), request(25)),
+    ),
+  ).toMatch(/^No request/);
+  expect(
+    after(checkOf('{ service: web, updated-under-load: true, proxy: web }'), at(0), at(30, done, request(15))),
+  ).toBe('met');
 });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { bodies, both, quiet, running, slots, slotsOn, svc, type Predicate } from '../../../../src/lessons/index.ts';
+import { both, slotsOn, type Predicate } from '../../../../src/lessons/index.ts';
+import { checkOf } from '../../../support/checks.ts';
 import type { ContainerView, View } from '../../../../src/lab/index.ts';
 import { service, task, view } from '../views.ts';
 
@@ -30,23 +31,30 @@ describe('checks on slots, tasks and containers', () => {
   it('use the newest task of each slot', () => {
     expect(slotsOn(half, 'web', crash)).toBe(1);
     expect(slotsOn(half, 'web', 'demo/web:1.0')).toBe(1);
-    expect(evaluate(slots('web', crash, '=', 1), half)).toBe(true);
-    expect(evaluate(slots('web', crash, '=', 2), half)).toBe(
+    expect(evaluate(checkOf(`{ tasks: web, image: ${crash}, slots: 1 }`), half)).toBe(true);
+    expect(evaluate(checkOf(`{ tasks: web, image: ${crash}, slots: 2 }`), half)).toBe(
       '`web`의 슬롯 1개가 `demo/web:2.0-crash` 이미지를 써요. 2개여야 해요.',
     );
   });
 
   it('count the tasks that run and are supposed to', () => {
-    expect(evaluate(running('web', '<', 2), half)).toBe(true);
-    expect(evaluate(running('web', '>=', 2), half)).toBe('`web`의 태스크 2개 중 1개가 실행 중이에요.');
+    expect(evaluate(checkOf("{ tasks: web, running: '< 2' }"), half)).toBe(true);
+    expect(evaluate(checkOf("{ tasks: web, running: '>= 2' }"), half)).toBe(
+      '`web`의 태스크 2개 중 1개가 실행 중이에요.',
+    );
   });
 
   it('call a service quiet when none of its tasks runs or will start', () => {
-    expect(evaluate(quiet('web'), view())).toBe('`web` 서비스가 없어요.');
-    expect(evaluate(quiet('web'), half)).toBe('`web`에 아직 끝나지 않은 태스크가 있어요.');
-    expect(evaluate(quiet('web'), view({ services, tasks: [task('web', 1, 'swarm-manager', old)] }))).toBe(true);
+    expect(evaluate(checkOf('{ tasks: web, stopped: true }'), view())).toBe('`web` 서비스가 없어요.');
+    expect(evaluate(checkOf('{ tasks: web, stopped: true }'), half)).toBe('`web`에 아직 끝나지 않은 태스크가 있어요.');
+    expect(
+      evaluate(
+        checkOf('{ tasks: web, stopped: true }'),
+        view({ services, tasks: [task('web', 1, 'swarm-manager', old)] }),
+      ),
+    ).toBe(true);
     const waits = task('web', 1, 'swarm-manager', { state: 'ready', desiredState: 'ready' });
-    expect(evaluate(quiet('web'), view({ services, tasks: [waits] }))).not.toBe(true);
+    expect(evaluate(checkOf('{ tasks: web, stopped: true }'), view({ services, tasks: [waits] }))).not.toBe(true);
   });
 
   it('count containers that the swarm has given up', () => {
@@ -64,15 +72,15 @@ describe('checks on slots, tasks and containers', () => {
       networks: {},
     };
     const now = { ...view({ services, tasks: [lost] }), containers: { c: container } };
-    expect(evaluate(bodies('web', 'swarm-worker2', '=', 1), now)).toBe(true);
-    expect(evaluate(bodies('web', 'swarm-worker1', '=', 1), now)).toBe(
+    expect(evaluate(checkOf('{ tasks: web, node: swarm-worker2, containers: 1 }'), now)).toBe(true);
+    expect(evaluate(checkOf('{ tasks: web, node: swarm-worker1, containers: 1 }'), now)).toBe(
       '`swarm-worker1`에서 실행 중인 `web` 컨테이너가 0개예요. 1개여야 해요.',
     );
   });
 
   it('can require two conditions at the same time, and name the missing one', () => {
-    const two = both(svc('web'), running('web', '=', 1));
-    expect(two.name).toBe('svc(web)&running(web)=1');
+    const two = both(checkOf('{ service: web }'), checkOf('{ tasks: web, running: 1 }'));
+    expect(two.name).toBe('service.exists(web,true)&tasks.running(web,=,1)');
     expect(evaluate(two, half)).toBe(true);
     expect(evaluate(two, view())).toBe('`web` 서비스가 없어요.');
   });

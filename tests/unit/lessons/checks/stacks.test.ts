@@ -1,19 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ContainerView, View } from '../../../../src/lab/index.ts';
-import {
-  apart,
-  closed,
-  sharedNetwork,
-  opens,
-  outlived,
-  redeployed,
-  faultTolerance,
-  together,
-  rollbackChange,
-  up,
-  votes,
-  type Predicate,
-} from '../../../../src/lessons/index.ts';
+import { sharedNetwork, faultTolerance, rollbackChange, type Predicate } from '../../../../src/lessons/index.ts';
+import { checkOf } from '../../../support/checks.ts';
 import { node, service, task, view } from '../views.ts';
 
 /** True if the predicate holds, otherwise its message. */
@@ -55,28 +43,34 @@ const app: View = { ...base, swarm: { ...base.swarm!, networks } };
 
 describe('services of a stack', () => {
   it('are counted when all their tasks run', () => {
-    expect(evaluate(up('app', 2), app)).toBe(true);
-    expect(evaluate(up('app', 3), app)).toBe('2 of 3 services in the `app` stack are up.');
+    expect(evaluate(checkOf('{ stack: app, services: 2 }'), app)).toBe(true);
+    expect(evaluate(checkOf('{ stack: app, services: 3 }'), app)).toBe('2 of 3 services in the `app` stack are up.');
   });
 
   it('share a network only if it is not the ingress network', () => {
     expect(sharedNetwork(app, 'app_vote', 'app_db')).toBeUndefined();
-    expect(evaluate(apart('app_vote', 'app_db'), app)).toBe(true);
-    expect(evaluate(together('app_worker', 'app_db'), app)).toBe(true);
-    expect(evaluate(together('app_vote', 'app_db'), app)).toBe("`app_vote` and `app_db` don't share a network yet.");
-    expect(evaluate(apart('app_vote', 'app_worker'), app)).toBe(
+    expect(evaluate(checkOf('{ service: app_vote, isolated-from: app_db }'), app)).toBe(true);
+    expect(evaluate(checkOf('{ service: app_worker, shares-network-with: app_db }'), app)).toBe(true);
+    expect(evaluate(checkOf('{ service: app_vote, shares-network-with: app_db }'), app)).toBe(
+      "`app_vote` and `app_db` don't share a network yet.",
+    );
+    expect(evaluate(checkOf('{ service: app_vote, isolated-from: app_worker }'), app)).toBe(
       "`app_vote` and `app_worker` are both on the `front` network, but they shouldn't share one.",
     );
-    expect(evaluate(apart('app_vote', 'gone'), app)).toBe("There's no service named `gone`.");
+    expect(evaluate(checkOf('{ service: app_vote, isolated-from: gone }'), app)).toBe(
+      "There's no service named `gone`.",
+    );
   });
 
   it('publish ports or not', () => {
-    expect(evaluate(closed('app_db'), app)).toBe(true);
-    expect(evaluate(closed('app_vote'), app)).toBe('`app_vote` still publishes `5000:80`.');
+    expect(evaluate(checkOf('{ service: app_db, publish: none }'), app)).toBe(true);
+    expect(evaluate(checkOf('{ service: app_vote, publish: none }'), app)).toBe(
+      '`app_vote` still publishes `5000:80`.',
+    );
   });
 
   it('count as deployed again even when their spec has not changed', () => {
-    const judge = redeployed('app_worker').begin(app);
+    const judge = checkOf('{ service: app_worker, redeployed: true }').begin(app);
     expect(judge({ now: app, answers: new Map() }).met).toBe(false);
     const now = view({ services: [service('app_worker', { specVersion: 8 })] });
     expect(judge({ now, answers: new Map() }).met).toBe(true);
@@ -126,17 +120,22 @@ const holding = (n: number) => ({
 
 describe('the database of the voting app', () => {
   it('shows its votes and its password', () => {
-    expect(evaluate(votes('db', 2), database('a', holding(2)))).toBe(true);
-    expect(evaluate(votes('db', 2), database('a', holding(1)))).toBe('`db` holds 1 vote, and you need 2.');
-    expect(evaluate(votes('db', 99), database('a', { PG_VERSION: '15\n' })), 'a file too big for the view').toBe(true);
-    expect(evaluate(opens('db', 'postgres'), database('a', holding(0)))).toBe(true);
-    expect(evaluate(opens('db', 's3cret'), database('a', holding(0)))).toBe(
+    expect(evaluate(checkOf('{ database: db, votes: 2 }'), database('a', holding(2)))).toBe(true);
+    expect(evaluate(checkOf('{ database: db, votes: 2 }'), database('a', holding(1)))).toBe(
+      '`db` holds 1 vote, and you need 2.',
+    );
+    expect(
+      evaluate(checkOf('{ database: db, votes: 99 }'), database('a', { PG_VERSION: '15\n' })),
+      'a file too big for the view',
+    ).toBe(true);
+    expect(evaluate(checkOf('{ database: db, password: postgres }'), database('a', holding(0)))).toBe(true);
+    expect(evaluate(checkOf('{ database: db, password: s3cret }'), database('a', holding(0)))).toBe(
       "`db` doesn't accept the password `s3cret`.",
     );
   });
 
   it('keeps its votes when its container is replaced, or loses them', () => {
-    const judge = outlived('db').begin(database('a', holding(0)));
+    const judge = checkOf('{ database: db, votes-survived: true }').begin(database('a', holding(0)));
     const met = (now: View) => judge({ now, answers: new Map() }).met;
     const views = [database('a', holding(1)), database('b', holding(0)), database('b', holding(1))];
     expect(views.map(met), 'lost, then a new vote').toEqual([false, false, false]);

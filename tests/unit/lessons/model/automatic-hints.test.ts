@@ -12,7 +12,7 @@ const folder = new MemoryFolder('notes', [
   ['lab.yaml', 'steps: { a: { checks: [{ service: shop_web, running: 1 }] } }'],
 ]);
 const { data, documents } = readLessonFolder(folder, { number: 1 });
-const lesson = fullBuilder().lesson(data!);
+const lesson = fullBuilder().lesson(data);
 const step = lesson.steps[0]!;
 const shown = commandsOfStep(documents.en.steps[0]!).map(({ line }) => line);
 

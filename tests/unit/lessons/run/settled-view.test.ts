@@ -1,15 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  ask,
-  conv,
-  createTracker,
-  img,
-  lasting,
-  never,
-  svc,
-  type Predicate,
-  type Step,
-} from '../../../../src/lessons/index.ts';
+import { ask, createTracker, lasting, never, type Predicate, type Step } from '../../../../src/lessons/index.ts';
+import { checkOf } from '../../../support/checks.ts';
 import { later, settledView } from '../../../../src/lessons/run/settled-view.ts';
 import type { View } from '../../../../src/lab/index.ts';
 import { node, service, task, view } from '../views.ts';
@@ -29,7 +20,7 @@ function canOnlyWait(check: Predicate, now: View): boolean {
 
 describe('whether waiting can meet a goal', () => {
   it("can't undo what must never happen", () => {
-    const checks = [never(svc('web'))];
+    const checks = [never(checkOf('{ service: web }'))];
     const step: Step = { id: 's', title: text('s'), goal: text('s'), hint: text('s'), checks, solution: [] };
     const tracker = createTracker(step, view({}));
     tracker.update(view({ services: [service('web')] }));
@@ -55,29 +46,39 @@ describe('whether waiting can meet a goal', () => {
   const rejected = task('web', 1, worker, { state: 'rejected', desiredState: 'shutdown', createdAt: 1 });
 
   it.each<[string, boolean, Predicate, View]>([
-    ['a task that starts', true, conv('web', 2), view({ services: web, tasks: begun })],
-    ['a task that starts, and must stay', true, lasting(conv('web'), 30), view({ services: web, tasks: begun })],
-    ['too few replicas', false, conv('web', 3), view({ services: web, tasks: begun })],
-    ['another service', false, svc('api'), view({ services: web, tasks: begun })],
+    ['a task that starts', true, checkOf('{ service: web, running: 2 }'), view({ services: web, tasks: begun })],
+    [
+      'a task that starts, and must stay',
+      true,
+      lasting(checkOf('{ service: web, running: all }'), 30),
+      view({ services: web, tasks: begun }),
+    ],
+    ['too few replicas', false, checkOf('{ service: web, running: 3 }'), view({ services: web, tasks: begun })],
+    ['another service', false, checkOf('{ service: api }'), view({ services: web, tasks: begun })],
     ['a question', false, ask('q', question), view({ services: web, tasks: begun })],
     [
       'an update',
       true,
-      img('web', 'nginx:1.25'),
+      checkOf('{ service: web, image: nginx:1.25 }'),
       view({ services: [newer], tasks: [task('web', 1, worker, { upToDate: false })] }),
     ],
-    ['a lost node', true, conv('web', 2), lost],
-    ['a lost node after an election', true, conv('web', 2), { ...lost, swarm: { ...lost.swarm!, nodes: unknown } }],
+    ['a lost node', true, checkOf('{ service: web, running: 2 }'), lost],
+    [
+      'a lost node after an election',
+      true,
+      checkOf('{ service: web, running: 2 }'),
+      { ...lost, swarm: { ...lost.swarm!, nodes: unknown } },
+    ],
     [
       'an image that does not exist',
       false,
-      conv('web', 2),
+      checkOf('{ service: web, running: 2 }'),
       view({ services: web, tasks: [...begun, { ...rejected, id: 'old' }] }),
     ],
     [
       'an update that a failed task has paused',
       false,
-      conv('web', 2),
+      checkOf('{ service: web, running: 2 }'),
       view({
         services: [service('web', { desired: 2, update: { ...updating, state: 'paused' } })],
         tasks: [...begun, { ...rejected, id: 'old', state: 'failed' }],
@@ -86,7 +87,7 @@ describe('whether waiting can meet a goal', () => {
     [
       'a node that nobody starts',
       false,
-      conv('web', 2),
+      checkOf('{ service: web, running: 2 }'),
       view({ services: web, tasks: [begun[1]!], nodes: [node('swarm-manager')] }),
     ],
   ])('%s: %s', (_, expected, check, now) => expect(canOnlyWait(check, now)).toBe(expected));

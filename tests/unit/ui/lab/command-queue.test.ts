@@ -14,7 +14,7 @@ const { data } = readLessonFolder(new MemoryFolder('notes', [['en.md', '~~~sh\nd
 const echo = 'echo late$((1+1))';
 
 async function open() {
-  const page = new Page(fullBuilder().lesson(data!));
+  const page = new Page(fullBuilder().lesson(data));
   const queue = new CommandQueue(page.lab, page.terminals);
   await page.reaches('notes');
   page.lab.time.setSpeed(10);
@@ -105,7 +105,7 @@ test("an echo that trickles in through ssh isn't taken for a free prompt", async
 });
 
 test('a command with a token waits for the swarm, and lets others pass', async () => {
-  const page = new Page(fullBuilder().lesson({ ...data!, start: 'T3' }));
+  const page = new Page(fullBuilder().lesson({ ...data, start: 'T3' }));
   const queue = new CommandQueue(page.lab, page.terminals);
   await page.reaches('notes');
   const host = 'swarm-worker1';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { met, stateless, type Predicate } from '../../../../src/lessons/checks/predicate.ts';
 import type { FilledText } from '../../../../src/i18n/text.ts';
-import { empty, never, seen } from '../../../../src/lessons/index.ts';
+import { ask, never, seen } from '../../../../src/lessons/index.ts';
 import { checkOf } from '../../../support/checks.ts';
 import { condition, conditions } from '../../../../src/ui/words/conditions.ts';
 import { unmarkedNames } from '../../../integration/course/style.ts';
@@ -26,7 +26,6 @@ test.each([
   ["{ service: mem, limit-memory: '> 0' }", '`mem`에 메모리 제한을 설정함', "`mem`'s memory limit is set"],
   ['{ service: a, update-delay: 10s }', '`a`의 업데이트 간격을 `10s`로 설정함', "`a`'s update delay is `10s`"],
   ['swarm: { task-history-limit: 2 }', '태스크 기록 한도를 `2`로 설정함', 'The task history limit is `2`'],
-  ['[ask, { question: q, options: { a: a, b: b }, answer: a, reason: r }]', '질문에 답하기', 'Answer the question'],
   [
     '{ service: api, vip-on: extra }',
     '`extra` 네트워크에 `api`의 VIP가 있음',
@@ -43,10 +42,18 @@ test.each([
   expect(condition(checkOf(yaml), 'en')).toBe(en);
 });
 
+test('a question is one condition', () => {
+  const words = { ko: '?', en: '?' };
+  const check = ask('q', { question: words, options: {}, answer: 'a', reason: words });
+  expect([condition(check, 'ko'), condition(check, 'en')]).toEqual(['질문에 답하기', 'Answer the question']);
+});
+
 test('a condition on what was seen uses the words of the lesson', () => {
   const what = { ko: 'web이 0개로 줄어든 것', en: 'web with no tasks' };
-  expect(condition(seen(empty('web'), what), 'en')).toBe('See web with no tasks');
-  expect(condition(never(empty('web'), what), 'ko')).toBe('web이 0개로 줄어든 것 피하기');
+  expect(condition(seen(checkOf('{ service: web, scaled-to-zero: true }'), what), 'en')).toBe('See web with no tasks');
+  expect(condition(never(checkOf('{ service: web, scaled-to-zero: true }'), what), 'ko')).toBe(
+    'web이 0개로 줄어든 것 피하기',
+  );
 });
 
 test('the name of an unknown check is shown as it is', () => {

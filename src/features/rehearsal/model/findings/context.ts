@@ -32,7 +32,7 @@ export interface Context {
 }
 
 /** A finding as a rule returns it. `verdict.ts` decides its final severity. */
-export interface Draft extends Omit<Finding, 'kind' | 'severity' | 'guess' | 'accepted' | 'fix' | 'cure'> {
+export interface Draft extends Omit<Finding, 'kind' | 'severity' | 'guess' | 'accepted' | 'fix'> {
   readonly kind: Kind;
   /** Its severity if it's new and certain. By default, general advice is a risk and anything else a warning. */
   readonly severity?: Severity;

@@ -83,7 +83,7 @@ export function withFixes(
     const fix = works[i] && fixFor(editor, [each]);
     return {
       ...finding,
-      ...(suggestion && works[i] !== false && { suggestion, cure: suggestion }),
+      ...(suggestion && works[i] !== false && { suggestion }),
       ...(fix && { fix }),
     };
   });

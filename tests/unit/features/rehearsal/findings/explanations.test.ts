@@ -48,9 +48,9 @@ describe('a report with hidden values', () => {
   });
 
   it("asks for the other file if a service has no image and can't be built", async () => {
-    const { what, cure } = findingIn(await deploying(['web: { deploy: { replicas: 2 } }']), 'refused');
+    const { what, suggestion } = findingIn(await deploying(['web: { deploy: { replicas: 2 } }']), 'refused');
     expect(what.en).toContain('If the file overrides another');
-    expect(cure).toBeUndefined();
+    expect(suggestion).toBeUndefined();
   });
 });
 

@@ -126,18 +126,18 @@ describe('what it advises', () => {
     const build = findings.find(({ kind }) => kind === 'ignored-key');
     expect(build).toMatchObject({
       what: { en: expect.stringContaining('Push REGISTRY/web:1 to a registry') },
-      cure: {
+      suggestion: {
         lines: 'services:\n  web:\n    image: REGISTRY/web:1',
         commands: ['docker build -t REGISTRY/web:1 . && docker push REGISTRY/web:1'],
       },
     });
-    expect(findings[0]).toMatchObject({ kind: 'refused', place: { line: 3 }, cure: build?.cure });
+    expect(findings[0]).toMatchObject({ kind: 'refused', place: { line: 3 }, suggestion: build?.suggestion });
   });
 
   it('builds an image from the folder and the file that the stack file names', async () => {
     const build = 'build: { context: ./web, dockerfile: Dockerfile.prod }';
     const { findings } = await deployed(`services:\n  web:\n    image: acme/web:3\n    ${build}\n`);
-    expect(findings.find(({ kind }) => kind === 'ignored-key')?.cure).toEqual({
+    expect(findings.find(({ kind }) => kind === 'ignored-key')?.suggestion).toEqual({
       commands: ['docker build -t acme/web:3 -f ./web/Dockerfile.prod ./web && docker push acme/web:3'],
     });
   });

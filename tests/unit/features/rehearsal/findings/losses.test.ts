@@ -62,7 +62,7 @@ describe('the loss of a node', () => {
   });
 
   it('gives a second node the label that the constraint asks for', () => {
-    expect(findingIn(about('front'), 'no-spare-place').cure).toEqual({
+    expect(findingIn(about('front'), 'no-spare-place').suggestion).toEqual({
       commands: [expect.stringMatching(/^docker node update --label-add tier=front NODE +# /)],
     });
   });

@@ -223,7 +223,7 @@ volumes:
     const services = `big: { ${nginx}, deploy: { ${pinned}, resources: { reservations: { cpus: "5" } } } }\nweb: { ${nginx} }`;
     const { findings, fix } = await updating(services, { skipFixes: false });
     const gaps = findings.filter(({ kind }) => kind === 'gap');
-    expect(gaps.map(({ service, fix: own, cure }) => [service, Boolean(own), Boolean(cure)])).toEqual([
+    expect(gaps.map(({ service, fix: own, suggestion }) => [service, Boolean(own), Boolean(suggestion)])).toEqual([
       ['big', false, false],
       ['web', true, true],
     ]);
@@ -238,7 +238,7 @@ volumes:
 
   it("quote the user's text in commands", async () => {
     const { findings } = await deploying('web: { image: "x; echo MARK", build: "${A:-$(id)}" }', { showValues: true });
-    expect(findings.find(({ kind }) => kind === 'ignored-key')?.cure?.commands).toEqual([
+    expect(findings.find(({ kind }) => kind === 'ignored-key')?.suggestion?.commands).toEqual([
       "docker build -t 'x; echo MARK' '${A:-$(id)}' && docker push 'x; echo MARK'",
     ]);
   });

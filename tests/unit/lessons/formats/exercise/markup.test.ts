@@ -109,9 +109,11 @@ describe('warnings', () => {
   test('name a check by its place in the JSON, even after one with several conditions', () => {
     const checks = [
       { service: 'web', running: 2, image: 'nginx:1.27' },
-      { check: ['svc', 'db'], text: 'A _database_' },
+      { service: 'db', id: 'db' },
     ];
-    expect(warnings({ checks, solution: ['true'] })).toEqual([expect.stringContaining('steps[0].checks[1]: ')]);
+    expect(warnings({ checks, words: { db: 'A _database_' }, solution: ['true'] })).toEqual([
+      expect.stringContaining('steps[0].checks[1]: '),
+    ]);
   });
 
   test('leave code and ordinary text alone', () => {

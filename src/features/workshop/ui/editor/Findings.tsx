@@ -1,0 +1,70 @@
+import type { JSX } from 'preact';
+import type { Mistake } from '../../../../course/mistakes.ts';
+import { fill, type Locale } from '../../../../ui/words/index.ts';
+import { lessonEditorWords, type LessonEditorWords } from '../../words/index.ts';
+import { kindOf } from './draft.ts';
+import type { JobResult } from './protocol.ts';
+import type { Session } from './session.ts';
+
+/** More would only be consequences of the first ones, and slow the page down. */
+const mostListed = 50;
+
+/** What the proof has found or, without a finished proof, the parser. */
+function resultOf({ proof, reading }: Session): JobResult | undefined {
+  const proved = typeof proof.value === 'object' && proof.value.failure === undefined ? proof.value : undefined;
+  return proved ?? reading.value;
+}
+
+export const mistakesOf = (session: Session): readonly Mistake[] => resultOf(session)?.mistakes ?? [];
+
+function summaryOf({ proof: { value: proof }, reading: { value: reading } }: Session, w: LessonEditorWords): string {
+  const describe = ({ failure, mistakes }: JobResult, success: string): string => {
+    if (failure !== undefined) return failure === '' ? w.notLoaded : fill(w.crashed, { reason: failure });
+    return mistakes.length > 0 ? fill(w.mistakes, { n: mistakes.length }) : success;
+  };
+  if (proof === 'running') return w.proving;
+  if (proof) return describe(proof, w.proved);
+  return reading ? describe(reading, w.noMistakes) : w.reading;
+}
+
+/** Says whether the lesson has mistakes, and lists them and its warnings as buttons that lead to their lines. */
+export function Findings(props: {
+  session: Session;
+  locale: Locale;
+  w: LessonEditorWords;
+  onPick: (mistake: Mistake) => void;
+}): JSX.Element {
+  const { session, locale, w, onPick } = props;
+  const mistakes = mistakesOf(session);
+  const findings = [...mistakes, ...(resultOf(session)?.warnings ?? [])];
+  const summary = summaryOf(session, w);
+  const language = kindOf(session.draft.value) === 'exercise' ? locale : 'en';
+  return (
+    <div class="findings">
+      <div class="row">
+        <p role="status" class={summary === w.proved ? 'passed' : mistakes.length > 0 ? 'mistake' : undefined}>
+          {summary}
+        </p>
+        {session.reading.value?.failure === '' && (
+          <button type="button" class="btn s" onClick={() => session.read()}>
+            {w.retry}
+          </button>
+        )}
+      </div>
+      {findings.length > 0 && (
+        // A lesson's messages are the same as on the command line, in English.
+        <ul lang={language}>
+          {findings.slice(0, mostListed).map((mistake, i) => (
+            <li key={JSON.stringify(mistake)} class={i < mistakes.length ? undefined : 'only-warning'}>
+              <button type="button" onClick={() => onPick(mistake)}>
+                <span class="mono">{`${mistake.file}:${mistake.line}`}</span>{' '}
+                {i >= mistakes.length && `${lessonEditorWords[language].warning}: `}
+                {mistake.message}
+              </button>
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}
