@@ -7,6 +7,7 @@ swarm: [swarm-manager, swarm-worker1, swarm-worker2]
 
 setup:
   - docker service create -d --name web --replicas 6 nginx:1.25
+  - until: { service: web, running: 6 }
   - docker node update --availability drain swarm-worker1
   - until: { tasks: web, node: swarm-worker1, running: 0 }
   - until: { service: web, running: 6 }

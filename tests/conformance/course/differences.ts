@@ -70,14 +70,6 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
   ],
   rebalancing: [
     {
-      steps: ['scale-trick'],
-      matching: /^\$ docker service ps web$/,
-      reason: {
-        en: 'The set-up drains a node right after creating the service, so whether that node had any tasks yet is a matter of chance.',
-        ko: '준비 과정에서 서비스를 만들자마자 노드를 드레인하기 때문에, 그 노드에 태스크가 배치된 뒤였는지는 매번 달라요.',
-      },
-    },
-    {
       steps: ['shrink'],
       matching: /^\$ docker service ps -f desired-state=running web$/,
       reason: {
