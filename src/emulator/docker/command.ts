@@ -56,4 +56,6 @@ export interface Group {
   readonly inFull?: readonly string[];
   /** The prefix of a plugin for errors about the number of arguments. */
   readonly complaint?: string;
+  /** Whether the error for an invalid flag comes without the usage line, and with exit status 1 (recording 248). */
+  readonly isTerse?: boolean;
 }

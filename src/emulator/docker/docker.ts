@@ -145,7 +145,9 @@ function* runCommand(
   const traits = clientTraits(self);
   const declared = yield* flagsOf(spec, traits.flags[`${groupName} ${name}`]);
   const types = traits.hasStrictMounts ? { ...spec.types, ...strictMounts } : spec.types;
-  const { flags, args } = parse(words, declared, spec.stop ?? false, path, usage, types);
+  const { flags, args } = group.isTerse
+    ? parseFlags(words, declared, spec.stop, types)
+    : parse(words, declared, spec.stop ?? false, path, usage, types);
   // The engine is only asked for its version where that matters.
   const asksVersion = declared.some((flag) => flag.needsApi && flags.has(flag.name, 'help', 'h'));
   const version = asksVersion ? yield* api.version() : '';

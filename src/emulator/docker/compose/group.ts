@@ -13,6 +13,7 @@ import { create, scale, up } from './up.ts';
 export const group: Group = {
   about: 'Define and run multi-container applications with Docker',
   helps: true,
+  isTerse: true,
   specs: composeSpecs,
   refused: ['alpha', 'bridge', 'volumes'],
   commands: {

@@ -28,11 +28,12 @@ const listing: Listing = {
   show: ['Name', 'Image', 'Command', 'Service', 'RunningFor', 'Status', 'Ports'],
 };
 
-/** The state that `--filter` asks for, if any. */
+/** The state that `--filter` asks for, if any. The errors are those of recording 248. */
 function statusIn(filter: string): string[] {
   if (filter === '') return [];
   const [key, value] = filter.split(/=(.*)/);
   if (value === undefined) throw new Failure('arguments to --filter should be in form KEY=VAL');
+  if (key === 'source') throw new Failure('not implemented');
   if (key !== 'status') throw new Failure(`unknown filter ${key}`);
   return [value];
 }
@@ -40,15 +41,15 @@ function statusIn(filter: string): string[] {
 /** `docker compose ps`. */
 export const ps: Command = function* (call) {
   const { self, flags, args } = call;
+  const states = [...flags.all('status'), ...statusIn(flags.text('filter'))];
   const project = yield* projectOf(call);
   const names = args.length > 0 ? selected(project, args).map(({ name }) => name) : undefined;
-  const states = [...flags.all('status'), ...statusIn(flags.text('filter'))];
   const containers = (yield* containersOf(call, project.name, flags.is('all') || states.length > 0)).filter(
     (each) => (names?.includes(serviceName(each)) ?? true) && (states.length === 0 || states.includes(each.State)),
   );
   if (flags.is('services')) {
     const services = [...new Set(containers.map(serviceName))];
-    return yield* self.print(services.map((name) => `${name}\n`).join(''));
+    return yield* self.print(`${services.join('\n')}\n`);
   }
   if (flags.is('quiet')) return yield* self.print(containers.map(({ Id }) => `${Id}\n`).join(''));
   const now = self.clock.now / second;
