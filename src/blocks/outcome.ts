@@ -1,5 +1,5 @@
 import { leadingDocker, dockerCommandsIn } from '../shell/invocations.ts';
-import { reportsLimit, withoutFlagWarnings } from '../lab/rules/limits.ts';
+import { reportsLimit, withoutKeyWarnings, withoutSettingWarnings } from '../lab/rules/limits.ts';
 import type { Block, BlockCommand } from './page.ts';
 import type { RequestView } from '../lab/index.ts';
 import { programs } from './programs.ts';
@@ -76,7 +76,7 @@ export function isBeyondEmulator(typed: string, output: string): boolean {
   // A short name is too close to too many others to be called a typo.
   if (missing !== undefined) return missing.length < 4 || programs.includes(missing) || !nearest(missing, programs);
   return (
-    reportsLimit(dockerError.test(output) ? withoutFlagWarnings(output) : output, 'any') ||
+    reportsLimit(dockerError.test(output) ? withoutSettingWarnings(output) : withoutKeyWarnings(output), 'any') ||
     (usesInternet.test(typed) && !dockerError.test(output)) ||
     windowsImage.test(typed) ||
     lacking.some((pattern) => pattern.test(output)) ||

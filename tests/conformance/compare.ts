@@ -1,4 +1,4 @@
-import { withoutFlagWarnings } from '../../src/emulator/text/limits.ts';
+import { withoutSettingWarnings } from '../../src/emulator/text/limits.ts';
 import type { Answer as Replayed } from '../../src/bin/shared/transcript.ts';
 import { readAnswer } from './comparer/answer.ts';
 import type { Answer, Block } from './comparer/block.ts';
@@ -45,7 +45,7 @@ export function compareTranscript(
     const read = (side: 0 | 1, text = ''): Answer =>
       readAnswer(text, { ...base, mask: (part, isId) => mask(part, names[side], isId) });
     const pairs = (['stdout', 'stderr'] as const).map(
-      (key) => [read(0, step[key]), read(1, withoutFlagWarnings(answer?.[key] ?? ''))] as const,
+      (key) => [read(0, step[key]), read(1, withoutSettingWarnings(answer?.[key] ?? ''))] as const,
     );
     const outcome = outcomeDifferences(step, answer, recorded.durations ?? recorded.mesh !== true);
     const sameOutcome = outcome.length === 0;

@@ -18,6 +18,10 @@ test.each([
     `docker network create -d overlay --attachable open; docker service create --mode global nginx
     docker network connect open $(docker ps -q)`,
   ],
+  [
+    'Compose starts a service with a log driver that the host lacks',
+    `echo 'services: {web: {image: nginx, logging: {driver: loki}}}' > compose.yml; docker compose up -d`,
+  ],
 ])('only before 0.8.0, %s', async (_, line) => {
   const script = createLab({ nodes: 2 }).script();
   const succeeds = async (emulator: string): Promise<boolean> => {

@@ -13,6 +13,8 @@ export const olderRules = {
   'every commit starts a scheduling round': 8,
   'a new ingress network reaches every node': 8,
   "a task's container can be connected to any attachable network": 8,
+  /** So a service started whatever its `mem_limit`, `logging` or `ipv4_address`. */
+  'Compose passes on only the common keys': 8,
 } as const;
 
 export type OlderRule = keyof typeof olderRules;

@@ -22,9 +22,14 @@ const shortfalls = {
   unenforced: "is shown in the container, but Swarmbox doesn't enforce it",
 } as const;
 
-/** The line that `docker` prints for a flag that does less than the real one. */
-export const flagWarning = (name: string, effect: keyof typeof shortfalls): string =>
-  `WARNING: --${name} ${shortfalls[effect]}\n`;
+/** The line that `docker` prints for a flag, or a key of a Compose file, that does less than the real one. */
+export const settingWarning = (name: string, effect: keyof typeof shortfalls): string =>
+  `WARNING: ${name} ${shortfalls[effect]}\n`;
+
+/** A command's output without the warnings about a file's keys, which a failure is hardly ever due to. */
+export const withoutKeyWarnings = (text: string): string =>
+  text.replace(/^WARNING: (services|networks)\.\S+ .*Swarmbox.*\r?\n/gm, '');
 
 /** A command's output as the real `docker` would print it. */
-export const withoutFlagWarnings = (text: string): string => text.replace(/^WARNING: --\S+ .*Swarmbox.*\r?\n/gm, '');
+export const withoutSettingWarnings = (text: string): string =>
+  withoutKeyWarnings(text).replace(/^WARNING: --\S+ .*Swarmbox.*\r?\n/gm, '');

@@ -1,1 +1,1 @@
-export { reportsLimit, withoutFlagWarnings } from '../../emulator/text/limits.ts';
+export { reportsLimit, withoutKeyWarnings, withoutSettingWarnings } from '../../emulator/text/limits.ts';

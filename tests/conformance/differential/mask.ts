@@ -1,4 +1,4 @@
-import { withoutFlagWarnings } from '../../../src/emulator/text/limits.ts';
+import { withoutSettingWarnings } from '../../../src/emulator/text/limits.ts';
 import type { Lab } from '../../../src/lab/index.ts';
 import type { Answer } from './real-client.ts';
 
@@ -52,5 +52,9 @@ export function masker(lab: Lab, home: string): (answer: Answer) => Answer {
       .map((line) => (word.test(line) || header.test(line) ? line.replace(/ {2,}/g, '  ') : line))
       .join('\n');
   };
-  return ({ stdout, stderr, exit }) => ({ stdout: masked(stdout), stderr: masked(withoutFlagWarnings(stderr)), exit });
+  return ({ stdout, stderr, exit }) => ({
+    stdout: masked(stdout),
+    stderr: masked(withoutSettingWarnings(stderr)),
+    exit,
+  });
 }

@@ -7,4 +7,6 @@ export { payloadsOf } from './convert/payloads.ts';
 export { sourcesOf } from './files.ts';
 export { ForbiddenKeys, ignored, load } from './load.ts';
 export { printCompose } from './print.ts';
+export { warnOfShortfalls } from './settings.ts';
+export { stackSettings } from './stack-settings.ts';
 export type { Compose } from './types.ts';

@@ -38,6 +38,7 @@ export interface ServiceVolume {
 export interface ServiceNetwork {
   aliases?: string[];
   driver_opts?: Texts;
+  ipv4_address?: string;
 }
 
 export interface UpdatePolicy {

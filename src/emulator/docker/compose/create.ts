@@ -1,8 +1,14 @@
 import type { Mount } from '../../api/index.ts';
 import { Chance } from '../../sim/index.ts';
+import type { Call } from '../command.ts';
+import { mountsOf } from '../compose-file/convert/mounts.ts';
+import { portsOf } from '../container/config.ts';
 import { Failure } from '../failure.ts';
+import { Flags } from '../flags/flags.ts';
 import { duration } from '../flags/numbers.ts';
+import { omitEmpty } from '../format/omit.ts';
 import type { Project, ProjectService } from './file.ts';
+import { changedBy, flagsFor } from './flag-settings.ts';
 
 /** Labels that mark Compose's own objects. */
 export const label = (name: string): string => `com.docker.compose.${name}`;
@@ -60,16 +66,32 @@ function limitsOf({ deploy }: ProjectService['spec']): Record<string, number> {
 }
 
 /** The request that creates a container of a service (models docker/compose pkg/compose/create.go). */
-export function containerOf(project: Project, service: ProjectService, number: number): Record<string, unknown> {
+export function containerOf(
+  call: Call,
+  project: Project,
+  service: ProjectService,
+  number: number,
+): Record<string, unknown> {
   const { spec, name, image } = service;
   const { healthcheck: health } = spec;
   const networks = networksOf(service);
+  const isOlder = call.self.host.olderRules?.has('Compose passes on only the common keys');
+  const flags = isOlder ? new Flags() : flagsFor(service);
+  // A tmpfs or an anonymous volume.
+  const sourceless = isOlder ? [] : (spec.volumes ?? []).filter(({ source }) => !source);
   const aliases = (key: string): string[] => [
     `${project.name}-${name}-${number}`,
     name,
     ...(spec.networks?.[key]?.aliases ?? []),
   ];
-  const endpoint = (key: string): [string, unknown] => [fullName(project, 'networks', key), { Aliases: aliases(key) }];
+  const endpoint = (key: string, i: number): [string, unknown] => [
+    fullName(project, 'networks', key),
+    omitEmpty({
+      Aliases: aliases(key),
+      IPAMConfig: isOlder ? undefined : omitEmpty({ IPv4Address: spec.networks?.[key]?.ipv4_address }),
+      MacAddress: i === 0 ? flags.text('mac-address') : '',
+    }),
+  ];
   const ports = (spec.ports ?? []).map((port) => ({ key: `${port.target ?? 0}/${port.protocol ?? 'tcp'}`, port }));
   const portsByKey = new Map(ports.map(({ key }) => [key, [] as NonNullable<typeof spec.ports>[number][]]));
   for (const { key, port } of ports) portsByKey.get(key)!.push(port);
@@ -77,6 +99,7 @@ export function containerOf(project: Project, service: ProjectService, number: n
   const body = {
     Image: image,
     Hostname: spec.hostname ?? '',
+    ...omitEmpty({ Domainname: flags.text('domainname') }),
     User: spec.user ?? '',
     Tty: spec.tty ?? false,
     OpenStdin: spec.stdin_open ?? false,
@@ -84,7 +107,7 @@ export function containerOf(project: Project, service: ProjectService, number: n
     ...(spec.command ? { Cmd: spec.command } : {}),
     ...(spec.entrypoint ? { Entrypoint: spec.entrypoint } : {}),
     Env: Object.entries(spec.environment ?? {}).map(([key, value]) => (value === null ? key : `${key}=${value}`)),
-    ExposedPorts: Object.fromEntries(ports.map(({ key }) => [key, {}])),
+    ExposedPorts: { ...portsOf(flags).exposed, ...Object.fromEntries(ports.map(({ key }) => [key, {}])) },
     ...(spec.stop_signal ? { StopSignal: spec.stop_signal } : {}),
     ...(spec.stop_grace_period ? { StopTimeout: seconds(spec.stop_grace_period) } : {}),
     ...(health
@@ -94,11 +117,13 @@ export function containerOf(project: Project, service: ProjectService, number: n
             Interval: nanoseconds(health.interval),
             Timeout: nanoseconds(health.timeout),
             StartPeriod: nanoseconds(health.start_period),
+            ...omitEmpty({ StartInterval: flags.number('health-start-interval') }),
             Retries: health.retries ?? 0,
           },
         }
       : {}),
     HostConfig: {
+      ...changedBy(call, flags),
       NetworkMode: hasMode(spec) ? spec.network_mode : fullName(project, 'networks', networks[0] ?? 'default'),
       PortBindings: Object.fromEntries(
         [...portsByKey].map(([key, same]) => [
@@ -116,7 +141,11 @@ export function containerOf(project: Project, service: ProjectService, number: n
           volume.type === 'volume' && volume.source ? fullName(project, 'volumes', volume.source) : volume.source;
         return source ? [`${source}:${volume.target}:${volume.read_only ? 'ro' : 'rw'}`] : [];
       }),
-      Mounts: [...filesOf(project, service, 'secrets'), ...filesOf(project, service, 'configs')],
+      Mounts: [
+        ...filesOf(project, service, 'secrets'),
+        ...filesOf(project, service, 'configs'),
+        ...mountsOf(project.name, sourceless, {}),
+      ],
       CapAdd: spec.cap_add ?? null,
       CapDrop: spec.cap_drop ?? null,
       Dns: spec.dns ?? null,

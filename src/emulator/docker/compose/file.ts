@@ -1,12 +1,16 @@
 import type { Co } from '../../sim/index.ts';
 import { readInput } from '../local-files.ts';
 import { substitute, type Lookup } from '../compose-file/interpolate.ts';
+import { serviceFields } from '../compose-file/fields.ts';
 import { load } from '../compose-file/load.ts';
+import { settingsIn, type Setting } from '../compose-file/settings.ts';
 import type { Compose } from '../compose-file/types.ts';
 import { isDict, type Dict, type Value } from '../../text/yaml/value.ts';
 import { Failure, messageOf } from '../failure.ts';
+import type { Flag } from '../flags/declare.ts';
 import type { Call } from '../command.ts';
 import { asFiles, inlineFilesIn, kinds, type InlineFiles } from './inline-files.ts';
+import { flagKeys, ignoredKeys, nestedSettings } from './keys.ts';
 import { activeProfiles, obsoleteVersion, parseFile, projectName, sourcesOf, warn } from './sources.ts';
 
 type ComposeService = Compose['services'][string];
@@ -40,6 +44,10 @@ export interface ProjectService {
   readonly profiles: readonly string[];
   readonly scale: number;
   readonly containerName: string | undefined;
+  /** The values of its keys that stand for flags of `docker create`. */
+  readonly settings: readonly Setting<Flag>[];
+  /** Those of its keys that are only warned of. */
+  readonly ignored: readonly Setting[];
   /** The address on which a published port listens; '' for all. */
   readonly addressOf: (port: Port) => string;
 }
@@ -58,8 +66,9 @@ export interface Project {
 }
 
 /** Keys that `docker compose` uses, but the format for swarms lacks. */
-const beyond =
-  'profiles platform pull_policy mem_limit mem_reservation cpus cpu_shares cpuset scale develop attach'.split(' ');
+const beyond = ['profiles', 'scale', 'develop', ...Object.keys({ ...flagKeys, ...ignoredKeys })].filter(
+  (key) => !key.includes('.') && !(key in serviceFields),
+);
 
 const listed = (value: Value | undefined): readonly Value[] =>
   Array.isArray(value) ? (value as readonly Value[]) : [];
@@ -105,6 +114,9 @@ function filled(value: Value, lookup: Lookup): Value {
   }
 }
 
+const only = (part: Dict, keys: readonly string[]): Dict =>
+  Object.fromEntries(Object.entries(part).filter(([key]) => keys.includes(key)));
+
 /** A file with the variables in those parts that are read before `load` fills in all others. */
 function filledEarly(content: Dict, lookup: Lookup): Dict {
   const own = Object.entries(content).map(([key, value]): [string, Value] => {
@@ -112,7 +124,7 @@ function filledEarly(content: Dict, lookup: Lookup): Dict {
     if (key !== 'services' || !isDict(value)) return [key, value];
     const services = Object.entries(value).map(([name, each]): [string, Value] => [
       name,
-      isDict(each) && each['ports'] ? { ...each, ports: filled(each['ports'], lookup) } : each,
+      isDict(each) ? { ...each, ...(filled(only(each, ['ports', ...beyond]), lookup) as Dict) } : each,
     ]);
     return [key, Object.fromEntries(services)];
   });
@@ -224,6 +236,9 @@ function serviceOf(
   const context = build?.context ?? '.';
   const ports = raw.flatMap((each) => listed(each['ports']));
   const scale = raw.findLast((each) => typeof each['scale'] === 'number')?.['scale'];
+  const path = `services.${name}`;
+  // `load` hasn't merged the keys that it doesn't know. Like flags, their lists add up, and otherwise the last one wins.
+  const parts = [...raw.map((each) => only(each, beyond)), spec];
   return {
     name,
     spec,
@@ -239,6 +254,8 @@ function serviceOf(
     profiles: raw.flatMap((each) => (Array.isArray(each['profiles']) ? each['profiles'].map(String) : [])),
     scale: typeof scale === 'number' ? scale : (spec.deploy?.replicas ?? 1),
     containerName: container_name,
+    settings: parts.flatMap((part) => settingsIn(path, part, flagKeys)),
+    ignored: [...parts.flatMap((part) => settingsIn(path, part, ignoredKeys)), ...nestedSettings(path, spec)],
     addressOf: (port) => addressOf(ports, port),
   };
 }

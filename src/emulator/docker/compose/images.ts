@@ -2,11 +2,13 @@ import type { Co, Source } from '../../sim/index.ts';
 import { inputsOf } from '../buildx/context.ts';
 import { valuesText } from '../buildx/build.ts';
 import { displayOf, solve } from '../buildx/session.ts';
+import { settingsIn, warnOfShortfalls } from '../compose-file/settings.ts';
 import { DaemonError, Failure } from '../failure.ts';
 import { parseImage } from '../images.ts';
 import type { Call, Command } from '../command.ts';
 import { eventsOf, type Events } from './events.ts';
 import { projectOf, selected, type Building, type Project, type ProjectService } from './file.ts';
+import { buildKeys } from './keys.ts';
 
 /** Whether the engine has the object at a path of its API. */
 export function* exists({ api }: Call, path: string): Co<boolean> {
@@ -28,6 +30,10 @@ export function* buildServices(call: Call, services: readonly ProjectService[]):
     (service): service is ProjectService & { build: Building } => service.build !== undefined,
   );
   if (building.length === 0) return;
+  yield* warnOfShortfalls(
+    call,
+    building.flatMap(({ name, spec }) => settingsIn(`services.${name}`, spec, buildKeys)),
+  );
   if (!flags.is('quiet'))
     yield* self.print(
       'Compose can now delegate builds to bake for better performance.\n To do so, set COMPOSE_BAKE=true.\n',

@@ -7,7 +7,7 @@ import { containerOf, label } from './create.ts';
 import { inject } from './inline-files.ts';
 import { eventsOf } from './events.ts';
 import { projectOf, selected, type ProjectService } from './file.ts';
-import { createServices, prepareImages, startInOrder } from './up.ts';
+import { createServices, prepareImages, startInOrder, warnOfKeys } from './up.ts';
 import { waitFor } from './wait.ts';
 
 /**
@@ -20,6 +20,7 @@ export const run: Command = function* (call) {
   const project = yield* projectOf({ ...call, args: [name] });
   const service = selected(project, [name]).find((each) => each.name === name) as ProjectService;
   const needed = flags.is('no-deps') ? [] : selected(project, [name], true).filter((each) => each !== service);
+  yield* warnOfKeys(call, project, [...needed, service]);
   yield* prepareImages(call, [...needed, service]);
   const events = eventsOf(self, 'Running');
   try {
@@ -33,6 +34,7 @@ export const run: Command = function* (call) {
   const { spec } = service;
   const interactive = !flags.has('interactive') || flags.is('interactive');
   const { HostConfig, NetworkingConfig, Labels, ...body } = containerOf(
+    call,
     project,
     {
       ...service,

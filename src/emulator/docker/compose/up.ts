@@ -1,5 +1,7 @@
 import { Interrupted } from '../../host/index.ts';
 import type { Co } from '../../sim/index.ts';
+import { warnOfShortfalls } from '../compose-file/settings.ts';
+import { networkSettings } from '../compose-file/stack-settings.ts';
 import { DaemonError, Failure } from '../failure.ts';
 import { pathOf } from '../service/find.ts';
 import type { Call, Command } from '../command.ts';
@@ -22,6 +24,7 @@ export const up: Command = function* (call) {
   const { self, flags, args } = call;
   const project = yield* projectOf(call);
   const services = selected(project, args, !flags.is('no-deps'));
+  yield* warnOfKeys(call, project, services);
   yield* prepareImages(call, services);
   const events = eventsOf(self, 'Running');
   const ready: Listed[] = [];
@@ -76,6 +79,13 @@ export const scale: Command = (call) => {
   flags.add('detach', true);
   return up({ ...call, args: args.map((text) => text.replace(/=.*/, '')) });
 };
+
+/** Prints a line for each key of services and networks that does less than in Docker. */
+export const warnOfKeys = (call: Call, project: Project, services: readonly ProjectService[]): Co<void> =>
+  warnOfShortfalls(call, [
+    ...services.flatMap(({ settings, ignored }) => [...settings, ...ignored]),
+    ...networkSettings(project.compose, usedNetworks(project)),
+  ]);
 
 /** Creates the networks and volumes of a project, and the containers of services, without starting any. */
 export function* createServices(
@@ -252,7 +262,7 @@ function* converge(
   for (const container of mine.slice(scale)) yield* remove(call, container, events);
   for (let number = 1; ready.length < scale; number++) {
     const known = mine.slice(0, scale).find((each) => numberOf(each) === number);
-    const body = containerOf(project, service, number);
+    const body = containerOf(call, project, service, number);
     const labels = body['Labels'] as Record<string, string>;
     const name = service.containerName ?? `${project.name}-${service.name}-${number}`;
     const id = `Container ${name}`;

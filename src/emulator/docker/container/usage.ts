@@ -4,7 +4,7 @@ import { format, listFormat } from '../flags/formats.ts';
 import { containerTypes as types } from './types.ts';
 
 /** Flags of both `run` and `create`. */
-const creating: FlagTable = {
+export const creating: FlagTable = {
   '--add-host list': 'Add a custom host-to-IP mapping (host:ip)',
   '--annotation map': 'Add an annotation to the container (passed through to the OCI runtime) (default map[])',
   '-a, --attach list': 'Attach to STDIN, STDOUT or STDERR',

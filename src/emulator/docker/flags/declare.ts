@@ -1,3 +1,5 @@
+import { settingWarning } from '../../text/limits.ts';
+
 /** What there is to say of a flag besides its help. */
 export interface Details {
   /** Empty for flags that help does not show. */
@@ -38,6 +40,10 @@ export const forOtherPlatforms = (help: string): Details => withoutEffect(help, 
 export const refused = (help: string): Details => ({ help, effect: 'refused' });
 export const deprecated = (deprecation: string): Details => ({ help: '', deprecation });
 export const hidden = (note: string): Details => ({ help: '', note });
+
+/** The line that a value of a flag or key calls for, if any. */
+export const warningAbout = (name: string, { effect, harmless }: Details, text: string): string | undefined =>
+  effect === undefined || effect === 'refused' || harmless?.test(text) ? undefined : settingWarning(name, effect);
 
 /** A flag as the parser knows it. */
 export interface Flag extends Details {

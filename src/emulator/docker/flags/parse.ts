@@ -1,7 +1,6 @@
-import { flagWarning } from '../../text/limits.ts';
 import { isOlder } from '../api.ts';
 import { Failure, messageOf } from '../failure.ts';
-import type { Flag } from './declare.ts';
+import { warningAbout, type Flag } from './declare.ts';
 import { Flags } from './flags.ts';
 import { typeOf, type Types } from './types.ts';
 
@@ -51,7 +50,8 @@ export function parseFlags(
       const deprecation = flag.note.startsWith('~') ? oldName(flag) : flag.deprecation;
       if (deprecation) flags.notices.push(`Flag --${flag.name} has been deprecated, ${deprecation}`);
       if (flag.effect === 'refused') flags.refused.push(flag.name);
-      else if (flag.effect && !flag.harmless?.test(text)) flags.warnings.add(flagWarning(flag.name, flag.effect));
+      const warning = warningAbout(`--${flag.name}`, flag, text);
+      if (warning) flags.warnings.add(warning);
       flags.add(/^[=~]./.test(flag.note) ? flag.note.slice(1) : flag.name, value);
     } catch (error) {
       const names = flag.short ? `-${flag.short}, --${flag.name}` : `--${flag.name}`;

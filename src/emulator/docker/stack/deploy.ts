@@ -34,7 +34,9 @@ function* prepare(call: Call): Co<Target> {
   if (!flags.has('detach')) yield* self.printError(notice);
   const info = yield* api.get<{ Swarm: { ControlAvailable?: boolean } }>('/info');
   if (!info.Swarm.ControlAvailable) throw new Failure(notManager);
-  return { call, compose: yield* composer(), stack, file, resolve };
+  const compose = yield* composer();
+  yield* compose.warnOfShortfalls(call, compose.stackSettings(file));
+  return { call, compose, stack, file, resolve };
 }
 
 /** Waits for one service after the other. Those that fail are reported together at the end. */

@@ -1,5 +1,6 @@
 import { mix, second, type Micros } from '../../../emulator/sim/index.ts';
 import { advanceTo, createLab, runCommand, type Lab, type LabHeader } from '../../../lab/index.ts';
+import { withoutSettingWarnings } from '../../../lab/rules/limits.ts';
 import { LabRecording } from '../../../lab/why/lab-recording.ts';
 import { quoted } from '../../../shell/shell-word.ts';
 import { dataOf } from './parse.ts';
@@ -94,7 +95,8 @@ export class StackLab {
 
   async run(line: string): Promise<Output> {
     const exports = `export HOSTNAME=${quoted(this.manager)}; ${this.#exports}`;
-    return await runCommand(this.lab, this.manager, `cd ${folder}; ${exports}${line}`);
+    const output = await runCommand(this.lab, this.manager, `cd ${folder}; ${exports}${line}`);
+    return { ...output, stderr: withoutSettingWarnings(output.stderr) };
   }
 
   /** A command from the lab's script, without the user's variables that `run` added to it. */

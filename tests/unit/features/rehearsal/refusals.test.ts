@@ -160,3 +160,10 @@ it("doesn't fail for a change to a config that it had to invent", { tags: 'full'
   });
   expect(rehearsal.findings).toContainEqual(expect.objectContaining({ kind: 'changed-file', severity: 'warning' }));
 });
+
+it("doesn't quote the emulator's warnings as part of a refusal", async () => {
+  const stack = stackOf(web('ulimits: {nofile: 99}\nnetworks: [typo]'));
+  const { rehearsal } = await reported({ stack, showValues: true });
+  expect(rehearsal.findings).toMatchObject([{ kind: 'refused', severity: 'error' }]);
+  expect(JSON.stringify(rehearsal)).not.toContain('WARNING');
+});

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
 import { createLab, headerOf, runCommand, topologyOf } from '../../../../src/lab/index.ts';
-import { withoutFlagWarnings } from '../../../../src/lab/rules/limits.ts';
+import { withoutSettingWarnings } from '../../../../src/lab/rules/limits.ts';
 
 /*
  * The engine's answers to common commands about containers, volumes and local networks. The texts are those of moby and
@@ -16,7 +16,7 @@ async function last(...lines: readonly string[]): Promise<string> {
   let output = '';
   for (const line of lines) {
     const { stdout, stderr, exit } = await runCommand(lab, host, line);
-    output = `${stdout}${withoutFlagWarnings(stderr).replace(/\n\nRun 'docker run --help' for more information\n$/, '\n')}${exit}`;
+    output = `${stdout}${withoutSettingWarnings(stderr).replace(/\n\nRun 'docker run --help' for more information\n$/, '\n')}${exit}`;
   }
   return output;
 }

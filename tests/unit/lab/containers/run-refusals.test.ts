@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
 import { createLab, headerOf, runCommand, type Lab } from '../../../../src/lab/index.ts';
-import { withoutFlagWarnings } from '../../../../src/lab/rules/limits.ts';
+import { withoutSettingWarnings } from '../../../../src/lab/rules/limits.ts';
 
 /*
  * The engine's errors for mistakes in `docker run`, as in moby 28.2.2 (runconfig, daemon/daemon_unix.go,
@@ -12,7 +12,7 @@ let lab: Lab;
 /** The error of a line, without the client's prefix and hint, followed by the exit status. */
 async function answer(line: string): Promise<string> {
   const { stdout, stderr, exit } = await runCommand(lab, 'host', line);
-  const text = withoutFlagWarnings(stderr)
+  const text = withoutSettingWarnings(stderr)
     .replace(/^docker: Error response from daemon: /, '')
     .replace(/\n\nRun 'docker run[^]*$/, '');
   return `${stdout}${text.replace(/[0-9a-f]{64}/g, '<id>')} [${String(exit)}]`;

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
 import { createLab, headerOf, runCommand, topologyOf, type Lab } from '../../../../src/lab/index.ts';
-import { withoutFlagWarnings } from '../../../../src/lab/rules/limits.ts';
+import { withoutSettingWarnings } from '../../../../src/lab/rules/limits.ts';
 
 /* The engine's errors for mistakes in `docker network create`, as in moby 28.2.2 (daemon/network.go, libnetwork). */
 
@@ -8,7 +8,7 @@ let lab: Lab;
 
 async function answer(line: string, host = 'swarm-manager'): Promise<string> {
   const { stdout, stderr, exit } = await runCommand(lab, host, line);
-  return `${stdout}${withoutFlagWarnings(stderr).replace('Error response from daemon: ', '')}${String(exit)}`;
+  return `${stdout}${withoutSettingWarnings(stderr).replace('Error response from daemon: ', '')}${String(exit)}`;
 }
 
 beforeAll(() => {
