@@ -81,6 +81,8 @@ export interface LabHeader {
   own?: OwnRegistries;
   /** Another swarm, of which this lab's swarm is a copy. */
   twin?: Twin;
+  /** Present if the lab has the library's limit on tasks, for `replayLab`. Pages and graders always keep a page's. */
+  limits?: 'library';
 }
 
 /** What is to blame if a lab stops answering now. */

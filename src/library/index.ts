@@ -2,9 +2,10 @@ import { provide, second } from '../emulator/sim/index.ts';
 import * as initialStateCode from '../lab/script/initial-state.ts';
 import { startImportedSwarm } from '../twin/start.ts';
 import { advanceTo, createLab as createEmulated, headerOf, ownProblem, topologyOf } from '../lab/index.ts';
-import type { Lab as Emulated } from '../lab/index.ts';
+import type { Lab as Emulated, LabHeader } from '../lab/index.ts';
 import { initialState } from '../lab/lab.ts';
-import { onEngine } from '../lab/script/header.ts';
+import { isRecordedBefore, onEngine } from '../lab/script/header.ts';
+import { isLine } from '../lab/script/valid-input.ts';
 import { twinOf } from '../twin/index.ts';
 import { whole } from './checks.ts';
 import { internalsOf, open } from './lab.ts';
@@ -15,8 +16,17 @@ import { Warnings } from './warnings.ts';
 
 export type * from './types.ts';
 
-/** Nothing draws a program's lab, so it hasn't got a page's limit on tasks. */
-const emulate = (header: Script['header']): Emulated => createEmulated(header, { maxTasks: Infinity });
+/** Nothing draws a program's lab, so it hasn't got a page's limit on tasks. Its header says so, for replays. */
+const withOwnLimits = (header: LabHeader): LabHeader => ({ ...header, limits: 'library' });
+
+const emulate = (header: LabHeader): Emulated =>
+  createEmulated(header, header.limits === 'library' ? { maxTasks: Infinity } : {});
+
+/** Before emulator 0.8.0, only the mark that `script()` adds tells the library's scripts from a page's. */
+function currentHeader({ header, lines }: Script): LabHeader {
+  const isOwn = lines.filter(isLine).some(({ input }) => input.type === 'mark' && input.name === 'end');
+  return isRecordedBefore(header, 8) && isOwn ? withOwnLimits(header) : header;
+}
 
 /** Creates a lab in this process. Several labs are independent of each other. */
 export function createLab(options?: Lenient<LabOptions & { swarm?: true }>): Lab<SwarmLabView>;
@@ -60,7 +70,7 @@ export function createLab(options: LabOptions = {}): Lab {
     twin === undefined
       ? headerOf(topologyOf({ nodes, managers, swarm }), seed)
       : twinOf(twin, { keepValues: options.showValues === true }).header;
-  const header = { ...onEngine(hosts, engine), seed, ...(images || logins ? { own } : {}) };
+  const header = withOwnLimits({ ...onEngine(hosts, engine), seed, ...(images || logins ? { own } : {}) });
   const make = (): Emulated => {
     if (start === undefined) return emulate(header);
     const date = start === 'now' ? Date.now() : start instanceof Date ? start.getTime() : NaN;
@@ -87,7 +97,7 @@ export function createLab(options: LabOptions = {}): Lab {
 /** Creates a lab from the script of another one, and runs it up to the time at which the script was taken. */
 export async function replayLab(script: Script): Promise<Lab> {
   const make = async (): Promise<Emulated> => {
-    const lab = emulate(script.header);
+    const lab = emulate(currentHeader(script));
     lab.replay(script.lines);
     await advanceTo(lab, script.lines.at(-1)?.at ?? lab.now);
     return lab;

@@ -1,9 +1,17 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { limits, second } from '../../../src/emulator/sim/index.ts';
-import { advanceTo, createLab, headerOf, runCommand, type Lab } from '../../../src/lab/index.ts';
+import {
+  advanceTo,
+  createLab,
+  emulatorVersion,
+  headerOf,
+  runCommand,
+  type Lab,
+  type Script,
+} from '../../../src/lab/index.ts';
 import type { Suspect } from '../../../src/lab/port.ts';
 import { reportSuspects } from '../../../src/lab/run/suspects.ts';
-import { createLab as createLibraryLab } from '../../../src/library/index.ts';
+import { createLab as createLibraryLab, replayLab } from '../../../src/library/index.ts';
 
 /* One case for each kind of limit. tests/fuzz/huge tries every program. */
 
@@ -104,4 +112,30 @@ it('names a command in the background when it works again, rather than the lates
   lab.output.subscribe((message) => message.type === 'terminal.output' && (atWork = suspects.at(-1)));
   await advanceTo(lab, lab.now + 2 * second);
   expect(atWork).toEqual({ line: 1, command: '(sleep 5; echo now) &' });
+});
+
+describe('a replay in the library', () => {
+  const create = 'docker service create -d --constraint node.role==worker --replicas 1001 nginx';
+  const servicesAfter = async (script: Script, emulator = emulatorVersion): Promise<number> => {
+    const lab = await replayLab({ ...script, header: { ...script.header, emulator } });
+    return Object.keys(lab.view().swarm?.services ?? {}).length;
+  };
+
+  it("refuses what the page refused, if the script is a page's", async () => {
+    const lab = createLab(header);
+    await runCommand(lab, 'one', create);
+    await runCommand(lab, 'one', 'sleep 1');
+    lab.input({ type: 'mark', name: 'step next' });
+    expect([await servicesAfter(lab.script()), await servicesAfter(lab.script(), '0.7.0')]).toEqual([0, 0]);
+  });
+
+  it("keeps the library's limit, if the script is the library's", async () => {
+    const lab = createLibraryLab({ nodes: 1 });
+    await lab.run(create);
+    const script = JSON.parse(JSON.stringify(lab.script())) as Script;
+    const { limits: _, ...unmarked } = script.header;
+    expect([await servicesAfter(script), await servicesAfter({ ...script, header: unmarked }, '0.7.0')]).toEqual([
+      1, 1,
+    ]);
+  });
 });
