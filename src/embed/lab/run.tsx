@@ -161,6 +161,7 @@ function createPage({
       first: { id: first.id, from: 'progress' },
       ...(challenge && { challenge: challenge.content }),
     },
+    isKept: memory !== undefined,
     ...storedIn(memory?.state ?? '', opening),
   });
 }

@@ -111,7 +111,7 @@ export class LabPage {
   #isOpen = false;
 
   constructor({ locale, lesson, setup = [], progress, capabilities, diagram, focus, ...options }: LabPageOptions) {
-    const lab = (this.lab = new LabController({ ...options, crashNotes: crashNotesFor(options.name) }));
+    const lab = (this.lab = new LabController({ crashNotes: crashNotesFor(options.name), ...options }));
     const t = (): Messages => this.t;
     this.locale = locale;
     this.store = options.store;

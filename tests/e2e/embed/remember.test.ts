@@ -44,6 +44,34 @@ test('a lesson continues at its step after a reload, with its cluster', async ({
   await expect(after.frame.locator('#full')).toBeHidden();
 });
 
+test(
+  'a remembered lab that crashed its page waits for the reader',
+  { tag: '@full' },
+  async ({ page, host, baseURL }) => {
+    await host(element(baseURL, exercise('true'), 'remember'));
+    const first = await started(page);
+    await first.type('echo kept > note');
+    await first.type('rm note');
+    await expect.poll(() => stored(page), labTime).toMatch(/kept.*\\r.*\\r/);
+    await page.reload();
+    await (await started(page)).expectRow(/rm note$/);
+    // A page that crashes doesn't hear that it's closing.
+    await page.addInitScript(() => addEventListener('pagehide', (event) => event.stopImmediatePropagation()));
+    await page.reload();
+    await (await started(page)).expectRow(/rm note$/);
+
+    await page.reload();
+    const frame = page.frameLocator('swarm-lab iframe');
+    await frame.locator('#run').click();
+    const alert = frame.getByRole('alert').filter({ hasText: commonWords.en.pageDied });
+    await alert.getByRole('button', { name: /rm note/ }).click();
+    await expect(alert).toHaveCount(0);
+    const [lab] = await EmbeddedLab.all(page);
+    await lab!.type('clear; cat note');
+    await lab!.expectRow(/^kept$/);
+  },
+);
+
 test('an edited exercise keeps what was solved, in a new cluster', async ({ page, host, baseURL }) => {
   await host(element(baseURL, exercise('echo old > version'), 'remember'));
   await (await started(page)).type('docker service create -d --name one nginx');

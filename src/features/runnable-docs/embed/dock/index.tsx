@@ -49,6 +49,7 @@ function start(
     capabilities: { canInjectFaults: false, canControlTime: false, hasBrowser: false },
     header,
     saved,
+    isKept: true,
     locale: frameLocale(),
     ...workers,
   });
