@@ -142,7 +142,7 @@ export class LessonRunner {
     const [from, to] = [this.shownStep, this.indexOf(step)];
     if (to < 0 || step === from || to >= (this.openSteps.value ?? Infinity)) return;
     if (to === this.indexOf(from) + 1 && !this.progress.isSolved(from)) this.progress.recordStep(from, 'skipped');
-    this.#lab.endVisit();
+    this.#lab.requests.endVisit();
     this.#navigate(step);
     this.#catchUp();
   }

@@ -22,6 +22,9 @@ export interface TerminalSize {
   readonly rows: number;
 }
 
+/** The size of a terminal that has no screen yet. Its width fits a `docker swarm join` line. */
+export const defaultTerminalSize: TerminalSize = { cols: 135, rows: 24 };
+
 interface RunEvents {
   /** The first view, each change of it, and its clock once a virtual second. */
   view: [view: View];

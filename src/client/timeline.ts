@@ -84,7 +84,7 @@ export class Timeline {
 
   /** Shows the lab as it was at a moment. The end of the timeline leads back to the present. */
   goTo(moment: Micros): void {
-    this.#lab.seek(moment >= this.end ? Infinity : Math.max(moment, this.#preparedAt()));
+    this.#lab.requests.seek(moment >= this.end ? Infinity : Math.max(moment, this.#preparedAt()));
   }
 
   /** The earliest moment of the learner's own part of the lab. */

@@ -39,7 +39,7 @@ export function takeOver({ lab, origin, question, onBack, ...options }: TakeOver
   else if (!matchMedia('(min-width: 640px) and (min-height: 570px)').matches) page.layout.showView('terminal');
   void page.open({ isFirstVisit: true });
   if (question) answer(page, question, lab.now, onBack);
-  else if (!matchMedia('(pointer: coarse)').matches) void page.lab.arrived().then(() => enterTerminal());
+  else if (!matchMedia('(pointer: coarse)').matches) void page.lab.requests.arrived().then(() => enterTerminal());
 }
 
 /** The reader only came for the answer, unless they've begun to work in the lab. */

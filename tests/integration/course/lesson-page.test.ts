@@ -212,7 +212,7 @@ test('the tip about swapped ports stays until it is closed or the container is g
 test('the lab is asked which of several reasons keeps a task pending', async () => {
   const page = new Page(selfHealing, first);
   const advice = adviceOf(page);
-  const explain = vi.spyOn(page.lab, 'explain');
+  const explain = vi.spyOn(page.lab.why, 'explain');
   await page.reaches(first);
   const create = 'docker service create -d --name far --constraint node.hostname==swarm-worker1 nginx';
   await page.types(`docker node update --availability pause swarm-worker1; ${create}; sleep 0.3; echo made$?`, 'made0');
@@ -227,7 +227,7 @@ test.each([
 ] as const)('the tip for a stuck command in %s', async (_, lesson, part, questions) => {
   const page = new Page(lesson, first);
   const advice = adviceOf(page);
-  const explain = vi.spyOn(page.lab, 'explain');
+  const explain = vi.spyOn(page.lab.why, 'explain');
   await page.reaches(first);
   await page.types('docker service create --name typo ngnix', 'pull access denied');
   await eventually(() => expect(advice.tip.value?.en).toContain(part));

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
-import { defaultTerminalSize } from '../../../src/client/controller.ts';
+import { defaultTerminalSize } from '../../../src/client/run.ts';
 import type { Screen } from '../../../src/ui/lab/terminal/screen/screen.ts';
 
 /** A screen that keeps its output as plain text. It has only the methods that a page's state uses. */

@@ -24,7 +24,7 @@ function open(isReadOnly = false) {
   const store = new LabStore(new MemoryBackend());
   const lab = new LabController({ header, name: '', store, connect, start, isReadOnly });
   onTestFinished(() => lab.close());
-  const blamed = async (name = host) => (await lab.explain({ about: 'name', name }))?.blamed;
+  const blamed = async (name = host) => (await lab.why.explain({ about: 'name', name }))?.blamed;
   return lab.open().then(() => ({ lab, blamed }));
 }
 
@@ -37,7 +37,7 @@ test('a question ends with its run, and one in the past neither sees the future 
   const { lab, blamed } = await open();
   await blamed();
   const overtaken = blamed();
-  lab.seek(header.start + 5e6);
+  lab.requests.seek(header.start + 5e6);
   expect(await overtaken).toBeUndefined();
   expect(await blamed()).toEqual([]);
   expect([lab.phase.is, lab.lines.length]).toEqual(['past', 1]);
@@ -55,31 +55,31 @@ test('an error in the explainer harms neither the lab nor the next question', as
 
 test('an input during a visit to the past takes effect in the present', async () => {
   const { lab } = await open();
-  lab.visit(header.start + 5e6);
-  await lab.arrived();
-  expect([lab.phase.is, lab.isVisiting]).toEqual(['past', true]);
-  lab.visit(header.start + 6e6);
+  lab.requests.visit(header.start + 5e6);
+  await lab.requests.arrived();
+  expect([lab.phase.is, lab.requests.isVisiting]).toEqual(['past', true]);
+  lab.requests.visit(header.start + 6e6);
   lab.send({ type: 'power', host, on: true });
-  await lab.arrived();
-  expect([lab.phase.is, lab.isVisiting, lab.lines.length]).toEqual(['live', false, 2]);
+  await lab.requests.arrived();
+  expect([lab.phase.is, lab.requests.isVisiting, lab.lines.length]).toEqual(['live', false, 2]);
 });
 
 test('a visit that began in the past returns there', async () => {
   const { lab } = await open();
-  lab.seek(header.start + 30e6);
-  await lab.arrived();
-  lab.visit(header.start + 5e6);
-  lab.endVisit();
-  await lab.arrived();
+  lab.requests.seek(header.start + 30e6);
+  await lab.requests.arrived();
+  lab.requests.visit(header.start + 5e6);
+  lab.requests.endVisit();
+  await lab.requests.arrived();
   expect(lab.run?.now).toBe(header.start + 30e6);
 });
 
 test('an answer can be tested later, but not from before it was given', async () => {
   const { lab } = await open();
-  const { claim } = (await lab.explain({ about: 'name', name: host }))!;
+  const { claim } = (await lab.why.explain({ about: 'name', name: host }))!;
   lab.send({ type: 'power', host, on: true });
-  expect(await lab.counterfactuals(claim!)).toMatchObject([{ without: [0], result: 'different' }]);
-  lab.seek(header.start + 5e6);
-  await lab.arrived();
-  expect(await lab.counterfactuals(claim!)).toBeUndefined();
+  expect(await lab.why.counterfactuals(claim!)).toMatchObject([{ without: [0], result: 'different' }]);
+  lab.requests.seek(header.start + 5e6);
+  await lab.requests.arrived();
+  expect(await lab.why.counterfactuals(claim!)).toBeUndefined();
 });

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { NamedLabs } from '../../../src/features/playground/model/named-labs.ts';
-import { LabController, type LabOptions, type LabPlan } from '../../../src/client/controller.ts';
+import { LabController } from '../../../src/client/controller.ts';
+import type { LabOptions, LabPlan } from '../../../src/client/lab-options.ts';
 import type { TabChannel } from '../../../src/client/storage/autosave.ts';
 import { LabStore } from '../../../src/client/storage/lab-store.ts';
 import { MemoryBackend } from '../../../src/client/storage/memory.ts';

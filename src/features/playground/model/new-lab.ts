@@ -1,5 +1,5 @@
 import { engineFor } from '../../../emulator/api/releases.ts';
-import { defaultTerminalSize } from '../../../client/controller.ts';
+import { defaultTerminalSize } from '../../../client/run.ts';
 import { terminalOf } from '../../../lab/script/tabs.ts';
 import type { SavedLab } from '../../../client/storage/saved-lab.ts';
 import { headerOf, onEngine } from '../../../lab/script/header.ts';

@@ -166,7 +166,7 @@ export default function Timeline({ t, steps }: Props): JSX.Element | null {
           <div class="tip" style={{ '--at': scale.place(shown!) }}>
             <b class="num">{elapsed(shown! - timeline.origin)}</b> <span>{tip.mark}</span>
             <p>{tip.then}</p>
-            {isPast && pointed === undefined && !lab.isReadOnly && !lab.isVisiting && (
+            {isPast && pointed === undefined && !lab.isReadOnly && !lab.requests.isVisiting && (
               <p class="mute">
                 {w.past} {w.rest}
               </p>

@@ -87,15 +87,15 @@ export function ReplayBar({ events, walk }: Props): JSX.Element {
   return (
     <div class="why-replay">
       <p role="status">
-        {lab.isVisiting ? (event && event.at < timeline.start ? w.tooEarly : w.past) : event && w.noRewind}
+        {lab.requests.isVisiting ? (event && event.at < timeline.start ? w.tooEarly : w.past) : event && w.noRewind}
       </p>
       <button type="button" class="btn primary" ref={toggle} onClick={walk.toggle}>
         <Icon name={walk.isPlaying ? 'stop' : 'play'} size={14} />
         {walk.isPlaying ? w.stop : w.replay}
       </button>
-      {(lab.isVisiting || event) && (
+      {(lab.requests.isVisiting || event) && (
         <button type="button" class="btn" onClick={leave}>
-          {lab.isVisiting ? w.back : w.showAll}
+          {lab.requests.isVisiting ? w.back : w.showAll}
         </button>
       )}
     </div>

@@ -34,9 +34,9 @@ function Explained({ chain, question }: { chain: Chain; question: WhyQuestion })
   const goTo = capabilities.canControlTime ? walk.goTo : undefined;
   const times = { start: timeline.start, origin: timeline.origin, shown: why.shownEvent.value, goTo };
   const test: TestClaim = async (claim) => {
-    lab.endVisit();
-    await lab.arrived();
-    return lab.counterfactuals(claim);
+    lab.requests.endVisit();
+    await lab.requests.arrived();
+    return lab.why.counterfactuals(claim);
   };
   return (
     <>
@@ -57,9 +57,9 @@ function Commands({ commands }: Pick<Explanation, 'commands'>): JSX.Element {
     if (!button) return;
     event.stopPropagation();
     if (event.detail > 1) return;
-    lab.endVisit();
+    lab.requests.endVisit();
     if (getComputedStyle(button.closest('.why-panel')!).position === 'fixed') why.close();
-    if (!(await lab.arrived())) return;
+    if (!(await lab.requests.arrived())) return;
     queue.add({ host: button.dataset['host']!, line: button.dataset['run']! });
     layout.revealTerminal();
   };

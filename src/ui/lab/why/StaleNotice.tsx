@@ -36,7 +36,7 @@ export function StaleNotice({
   const w = whyWords[locale];
   const [asked] = useState(() => stateOf(lab.run?.view, service));
   // The drawn view only sets the pace. It may be older than the answer.
-  if (!drawn.view || lab.isVisiting || !lab.isReady || asked === stateOf(lab.run?.view, service)) return null;
+  if (!drawn.view || lab.requests.isVisiting || !lab.isReady || asked === stateOf(lab.run?.view, service)) return null;
   return (
     <p class="why-stale">
       {w.stale}

@@ -37,7 +37,7 @@ export function WhySlot({ t }: { t: Messages }): JSX.Element | null {
     const focused = focusSubject(before);
     // The subject may not exist until the lab is back in the present.
     if (!lab.isReady)
-      void lab
+      void lab.requests
         .arrived()
         .then(() =>
           requestAnimationFrame(

@@ -10,7 +10,7 @@ import { aboutCommand, type Subject } from './subjects.ts';
 export function useCurrentProblem(view: View, hosts: readonly HostRow[], isPast: boolean): Subject | undefined {
   const { lastCommands, lab } = useLab();
   const kept = useRef<{ after: unknown; run: unknown; problem: Subject | undefined }>();
-  if (isPast || lab.isVisiting) return kept.current?.problem;
+  if (isPast || lab.requests.isVisiting) return kept.current?.problem;
   const command = lastCommands.latest;
   const request = ownRequest(view, command);
   const problem: Subject | undefined =

@@ -8,7 +8,7 @@ export function useIllustration(chain: Chain): void {
   const { why, lab, diagrams, layout, capabilities } = useLab();
   const event = chain.events[why.shownEvent.value ?? -1];
   // The walk takes the lab itself to an event's moment, if it can. On its way back, it has no present to copy.
-  const needsStill = !(event && capabilities.canControlTime) && lab.isReady && !lab.isVisiting;
+  const needsStill = !(event && capabilities.canControlTime) && lab.isReady && !lab.requests.isVisiting;
   useLayoutEffect(() => {
     const { illustration } = diagrams;
     const found = illustrationOf(chain, event);

@@ -21,14 +21,15 @@ export function useWalk(events: Explanation['events']): Walk {
   const index = shownEvent.value;
   const [wantsToPlay, setPlaying] = useState(false);
   const isPlaying = wantsToPlay && index !== undefined;
-  const { isVisiting, isReady } = lab;
+  const { isVisiting } = lab.requests;
+  const { isReady } = lab;
   const event = events[index ?? -1];
 
   useLayoutEffect(() => {
     if (!event) return;
     const moment = Math.min(Math.max(event.at, timeline.start), timeline.end - 1);
-    const isThere = lab.isVisiting && moment === timeline.position;
-    if (capabilities.canControlTime && !isThere) lab.visit(moment);
+    const isThere = lab.requests.isVisiting && moment === timeline.position;
+    if (capabilities.canControlTime && !isThere) lab.requests.visit(moment);
     layout.upperView.value = 'map';
     if (document.getElementById('upper-pane')?.checkVisibility({ visibilityProperty: true }) === false)
       layout.showView('map');
@@ -62,7 +63,7 @@ export function useWalk(events: Explanation['events']): Walk {
     },
     leave: () => {
       shownEvent.value = undefined;
-      lab.endVisit();
+      lab.requests.endVisit();
     },
   };
 }

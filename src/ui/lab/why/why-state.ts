@@ -55,23 +55,23 @@ export class WhyState {
   async ask(question: WhyQuestion): Promise<void> {
     const id = ++this.#count;
     this.#show({ id, question, answer: 'pending' });
-    const answer = (await this.#lab.explain(question)) ?? 'failed';
+    const answer = (await this.#lab.why.explain(question)) ?? 'failed';
     if (this.inquiry.peek()?.id === id) this.#show({ id, question, answer });
   }
 
   /** A question is likely to come. The first costs a replay and a download, which one about nothing starts now. */
   prepare(): void {
-    const { run, isReady, isVisiting } = this.#lab;
-    if (this.#preparing === run || !isReady || isVisiting) return;
+    const { run, isReady, requests } = this.#lab;
+    if (this.#preparing === run || !isReady || requests.isVisiting) return;
     this.#preparing = run;
-    void Promise.all([this.#lab.explain({ about: 'name', name: '' }), this.loadPanel.peek()?.()]).then(
+    void Promise.all([this.#lab.why.explain({ about: 'name', name: '' }), this.loadPanel.peek()?.()]).then(
       ([chain]) => chain && this.#preparing === run && (this.#preparing = undefined),
       () => undefined,
     );
   }
 
   close(): void {
-    this.#lab.endVisit();
+    this.#lab.requests.endVisit();
     this.#show(undefined);
   }
 

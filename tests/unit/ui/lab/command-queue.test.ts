@@ -84,7 +84,7 @@ test('going back drops the waiting commands, and a new one continues from there'
   await prints('Every 2.0s');
   const { now } = page.lab.run!;
   await eventually(() => expect(page.lab.run!.now).toBeGreaterThan(now + 2_000_000));
-  page.lab.seek(now + 1_000_000);
+  page.lab.requests.seek(now + 1_000_000);
   await eventually(() => expect(page.lab.phase.is).toBe('past'));
   expect(queue.waitingOn(page.host)).toEqual([]);
   add(echo);

@@ -137,7 +137,7 @@ export class Advice {
     const rules = await finishedRules();
     if (!rules || run !== lab.run) return;
     const question = this.#isCauseHidden ? undefined : rules.questionAbout(command, run?.view);
-    const chain = question && (await lab.explain(question));
+    const chain = question && (await lab.why.explain(question));
     if (question && this.#lastCommands.get(command.host) !== command) return;
     const found = rules.diagnose(command, run?.view, chain);
     if (found && rules.tellsCause(found) && (this.#isCauseHidden || this.#isStaged(command)))
@@ -156,7 +156,7 @@ export class Advice {
     const found = view && rules?.findStuckCommand(view);
     if (!found || found.command === this.#stuckCommands.get(found.host)?.command) return;
     this.#stuckCommands.set(found.host, found);
-    const chain = found.question && !this.#isCauseHidden ? await this.#page.lab.explain(found.question) : undefined;
+    const chain = found.question && !this.#isCauseHidden ? await this.#page.lab.why.explain(found.question) : undefined;
     if (this.#stuckCommands.get(found.host) === found)
       this.#give(found.host, rules?.findStuckCommand(view, chain)?.message);
   }

@@ -1,7 +1,7 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal, type ITheme } from '@xterm/xterm';
 import type { Screen } from './screen.ts';
-import { defaultTerminalSize } from '../../../../client/controller.ts';
+import { defaultTerminalSize } from '../../../../client/run.ts';
 import { cursorLine, lastRows } from './buffer-lines.ts';
 import { shareCharacterWidths } from './character-widths.ts';
 import { LineMarks } from './line-marks.ts';
