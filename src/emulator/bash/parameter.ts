@@ -1,5 +1,6 @@
 import { second } from '../sim/index.ts';
 import { shellQuote } from '../text/quote.ts';
+import type { TypedRegExp } from '../text/regex.ts';
 import type { Fields } from './fields.ts';
 import { ShellError } from './flow.ts';
 import type { Shell } from './state.ts';
@@ -124,14 +125,13 @@ export function addValues(
   });
 }
 
-export function remove(sh: Shell, value: string, pattern: RegExp, operator: '#' | '##' | '%' | '%%'): string {
+export function remove(sh: Shell, value: string, pattern: TypedRegExp, operator: '#' | '##' | '%' | '%%'): string {
   const head = operator.startsWith('#');
   for (let i = 0; i <= value.length; i++) {
     const n = operator.length === 2 ? value.length - i : i;
-    // Matching a very long text costs more for each character, because its alternatives fill memory.
-    sh.self.clock.budget.spend(1 + (n > 65_536 ? n >> 1 : n >> 4));
-    if (pattern.test(head ? value.slice(0, n) : value.slice(value.length - n)))
-      return head ? value.slice(n) : value.slice(0, value.length - n);
+    const matches = pattern.test(head ? value.slice(0, n) : value.slice(value.length - n));
+    sh.self.clock.budget.spend(1 + pattern.steps);
+    if (matches) return head ? value.slice(n) : value.slice(0, value.length - n);
   }
   return value;
 }

@@ -53,7 +53,7 @@ export function matches(pattern: string, text: string): boolean {
   return wholePattern(pattern).test(text);
 }
 
-export function wholePattern(pattern: string): RegExp {
+export function wholePattern(pattern: string): TypedRegExp {
   return new TypedRegExp(`^(?:${patternSource(pattern)})$`, 'u');
 }
 

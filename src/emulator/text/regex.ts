@@ -235,12 +235,21 @@ function grown(words: Uint32Array, index: number): Uint32Array<ArrayBuffer> {
   return copy;
 }
 
-/** The slots of the first match at or after `from`: start and end of the whole, then of each group. */
-function find(ops: readonly Op[], text: string, from: number, sticky: boolean, points = false): number[] | undefined {
+/**
+ * The slots of the first match at or after `from`: start and end of the whole, then of each group.
+ * @param work counts the operations
+ */
+function find(
+  ops: readonly Op[],
+  text: string,
+  from: number,
+  sticky: boolean,
+  points = false,
+  work = { ops: 0 },
+): number[] | undefined {
   const words = Math.ceil(ops.length / 32);
   // A bit for each operation at each position.
   let seen = new Uint32Array(8 * words);
-  let steps = 0;
   // With backreferences, the same position may succeed after other texts in their groups.
   const named = ops.flatMap((op) => (op.kind === 'again' ? [2 * op.group, 2 * op.group + 1] : []));
   const states = new Set<string>();
@@ -259,7 +268,7 @@ function find(ops: readonly Op[], text: string, from: number, sticky: boolean, p
       let [pc, at] = next;
       for (;;) {
         const op = ops[pc] as Op;
-        checkSteps(++steps / OPS_PER_STEP);
+        checkSteps(++work.ops / OPS_PER_STEP);
         if (open.length > limits.steps) throw new OverLimit('memory');
         if (named.length === 0) {
           const [word, bit] = [(at - from) * words + (pc >> 5), 1 << (pc & 31)];
@@ -310,6 +319,9 @@ export class TypedRegExp extends RegExp {
   #ops: readonly Op[] | undefined;
   #groups = 0;
   #nested = false;
+  /** Whether a match can only begin at the start of the text. */
+  #anchored = false;
+  #work = { ops: 0 };
 
   /** @throws SyntaxError as `RegExp` does, and for a pattern that is too big */
   constructor(source: string | RegExp, flags?: string) {
@@ -317,6 +329,7 @@ export class TypedRegExp extends RegExp {
     const parser = new Parser(this.source, this.flags);
     try {
       const tree = parser.choice();
+      this.#anchored = tree.kind === 'row' && this.source.startsWith('^') && !this.multiline;
       const isOurs = parser.named.every((group) => parser.nested && group <= parser.groups);
       if (parser.repeats > 0 && isOurs) this.#ops = [...compile(tree), { kind: 'end' }];
     } catch (error) {
@@ -326,10 +339,23 @@ export class TypedRegExp extends RegExp {
     this.#nested = parser.nested;
   }
 
+  /** The lab's steps that the latest search took. JavaScript's engine only gets searches that take hardly any. */
+  get steps(): number {
+    return Math.floor(this.#work.ops / OPS_PER_STEP);
+  }
+
   override exec(text: string): RegExpExecArray | null {
+    this.#work = { ops: 0 };
     if (!this.#ops || (!this.#nested && text.length <= SHORT)) return super.exec(text);
     const moves = this.global || this.sticky;
-    const found = find(this.#ops, text, moves ? this.lastIndex : 0, this.sticky, this.unicode);
+    const found = find(
+      this.#ops,
+      text,
+      moves ? this.lastIndex : 0,
+      this.sticky || this.#anchored,
+      this.unicode,
+      this.#work,
+    );
     if (moves) this.lastIndex = found?.[1] ?? 0;
     if (!found) return null;
     const part = (n: number): string | undefined =>

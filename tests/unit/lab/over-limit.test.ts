@@ -139,3 +139,11 @@ describe('a replay in the library', () => {
     ]);
   });
 });
+
+it('counts the trimming of a value by the work of its pattern, rather than by its length', async () => {
+  const value = `x=$(printf '%50000s' a)`;
+  const cheap = await runCommand(createLab(header), 'one', `${value}; y=\${x%/}; z=\${x%%b*}; echo \${#y} \${#z}`);
+  expect(cheap.stdout).toBe('50000 50000\n');
+  const costly = await runCommand(createLab(header), 'one', `${value}; echo \${x##*b}`);
+  expect(costly.stderr).toContain('it computes too much at once');
+});
