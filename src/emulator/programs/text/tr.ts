@@ -58,20 +58,21 @@ export const main = program(function* (self) {
   const squeezed = new Set(second === undefined ? from : to);
   let last = '';
   for (let data = yield* self.stdin.read(); data !== ''; data = yield* self.stdin.read()) {
-    let out = '';
+    // A text that grows by one character at a time keeps each of them as an object of its own.
+    const out: string[] = [];
     for (const c of data) {
       if (options.has('d')) {
         if (inFirst(c) || (options.has('s') && c === last && squeezed.has(c))) continue;
-        out += last = c;
+        out.push((last = c));
         continue;
       }
       const mapped = second === undefined ? c : translate(c);
       const squeezes = second === undefined ? inFirst(mapped) : squeezed.has(mapped);
       if (options.has('s') && mapped === last && squeezes) continue;
       last = mapped;
-      out += mapped;
+      out.push(mapped);
     }
-    yield* self.print(out);
+    yield* self.print(out.join(''));
   }
   return 0;
 });
