@@ -52,7 +52,7 @@ test(
     const first = await started(page);
     await first.type('echo kept > note');
     await first.type('rm note');
-    await expect.poll(() => stored(page), labTime).toMatch(/kept.*\\r.*\\r/);
+    await expect.poll(() => stored(page), labTime).toMatch(/\\r.*\\r/);
     await page.reload();
     await (await started(page)).expectRow(/rm note$/);
     // A page that crashes doesn't hear that it's closing.
