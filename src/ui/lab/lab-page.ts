@@ -2,7 +2,8 @@ import { crashNotesFor } from './crash-notes.ts';
 import { signal } from '@preact/signals';
 import type { ComponentType } from 'preact';
 import { CommandQueue } from './terminal/command-queue.ts';
-import { LabController, type LabOptions } from '../../client/controller.ts';
+import { LabController } from '../../client/controller.ts';
+import type { LabOptions } from '../../client/lab-options.ts';
 import { FastForward } from '../../client/fast-forward.ts';
 import { LessonRunner, type FirstStep } from '../../client/lesson-runner.ts';
 import { whenCodeIsMissing } from '../../client/missing-code.ts';
@@ -111,7 +112,7 @@ export class LabPage {
   #isOpen = false;
 
   constructor({ locale, lesson, setup = [], progress, capabilities, diagram, focus, ...options }: LabPageOptions) {
-    const lab = (this.lab = new LabController({ ...options, crashNotes: crashNotesFor(options.name) }));
+    const lab = (this.lab = new LabController({ crashNotes: crashNotesFor(options.name), ...options }));
     const t = (): Messages => this.t;
     this.locale = locale;
     this.store = options.store;
