@@ -337,6 +337,7 @@ function* callFunction(sh: Shell, words: readonly string[], io: Io): Co<number> 
   if (!found) return 127;
   const { args: outer, source, loops } = sh;
   [sh.args, sh.source, sh.loops] = [args, found.source, 0];
+  sh.callerLoops += loops;
   sh.calls.push(name);
   // Functions inherit the ERR trap only under `set -E`.
   const onError = sh.options.has('errtrace') ? undefined : sh.traps.get('ERR');
@@ -356,6 +357,7 @@ function* callFunction(sh: Shell, words: readonly string[], io: Io): Co<number> 
     sh.calls.pop();
     if (onError && !sh.traps.has('ERR')) sh.traps.set('ERR', onError);
     [sh.args, sh.source, sh.loops] = [outer, source, loops];
+    sh.callerLoops -= loops;
   }
 }
 

@@ -19,6 +19,7 @@ export function* runInForeground(sh: Shell, children: readonly Process[], io: Io
   const leader = children[0];
   if (terminal && leader) terminal.foreground = leader.pgid;
   const exits: ExitStatus[] = [];
+  const interrupts = terminal?.interrupts;
   try {
     for (const child of children) {
       exits.push(yield* sh.self.wait(child, { untraced: true }));
@@ -33,8 +34,16 @@ export function* runInForeground(sh: Shell, children: readonly Process[], io: Io
   }
   yield* io.get(2)?.write(outcome(sh, children, exits, job)) ?? sh.self.charge(0);
   if (exits.some((exit) => exit.signal === 'SIGINT' && !exit.stopped)) throw new Interrupted('SIGINT');
+  if (terminal?.interrupts !== interrupts && endsOnAnyInterrupt(sh)) throw new Interrupted('SIGINT');
   return exits.map((exit) => exit.code);
 }
+
+/**
+ * Bash goes on with a loop if its command handles SIGINT, as `docker` does. A lab's terminal can't be closed to stop
+ * such a loop, so Ctrl-C always ends it.
+ */
+const endsOnAnyInterrupt = (sh: Shell): boolean =>
+  sh.loops + sh.callerLoops > 0 && !sh.self.host.olderRules?.has('a loop outlasts a handled Ctrl-C');
 
 /** Waits for a child of a script. After SIGINT the shell still waits, and ends by the signal only if the child did. */
 function* waitInScript(sh: Shell, child: Process): Co<number> {
@@ -43,7 +52,7 @@ function* waitInScript(sh: Shell, child: Process): Co<number> {
   } catch (error) {
     if (!(error instanceof Interrupted) || error.signal !== 'SIGINT') throw error;
     const { code, signal } = yield* sh.self.wait(child);
-    if (signal === 'SIGINT') throw error;
+    if (signal === 'SIGINT' || endsOnAnyInterrupt(sh)) throw error;
     return code;
   }
 }

@@ -66,6 +66,8 @@ export class Shell {
   /** Greater than 0 in conditions (`if`, `&&`, `!`), where `set -e` has no effect. */
   tested = 0;
   loops = 0;
+  /** The loops around the calls of the running function, which `break` can't reach. */
+  callerLoops = 0;
   /** The number of nested commands. */
   depth = 0;
   calls: string[] = [];

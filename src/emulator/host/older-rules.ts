@@ -15,6 +15,7 @@ export const olderRules = {
   "a task's container can be connected to any attachable network": 8,
   /** So a service started whatever its `mem_limit`, `logging` or `ipv4_address`. */
   'Compose passes on only the common keys': 8,
+  'a loop outlasts a handled Ctrl-C': 8,
 } as const;
 
 export type OlderRule = keyof typeof olderRules;

@@ -62,6 +62,21 @@ it.each(['while :; do :; done', 'python3 -c "for i in range(10**12): pass"', "jq
   },
 );
 
+it.each([
+  'while :; do docker events; done',
+  'f() { ping localhost; }; while :; do f; done',
+  'sh -c "while :; do docker events; done"',
+])('Ctrl-C ends %s, although its command handles the signal', async (line) => {
+  const { type } = withTerminal();
+  await type(`${line}\r`);
+  expect(await type('\x03')).toContain('root@one');
+});
+
+it("names a page's limit on tasks even for a number beyond the library's", async () => {
+  const { stderr } = await runCommand(createLab(header), 'one', 'docker service create -d --replicas 1000000 nginx');
+  expect(stderr).toContain('more than 1000 tasks in a lab');
+});
+
 it('refuses to fill a file system beyond its limit, and has room again after a deletion', async () => {
   const lab = createLab(header);
   lab.cluster.machines.get('one')!.host.root.files.writeFile('/big', 'a'.repeat(limits.characters));

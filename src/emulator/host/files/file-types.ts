@@ -32,6 +32,8 @@ export interface Terminal {
   echo: boolean;
   /** The process group that gets Ctrl-C. */
   foreground: number;
+  /** How often Ctrl-C has sent SIGINT. */
+  readonly interrupts: number;
 }
 
 /** The master end of a terminal, for a page, ssh or `docker exec -it`. */

@@ -16,6 +16,7 @@ export class PseudoTerminal implements Terminal, TerminalMaster, Stream {
   handles = 0;
   echo = true;
   foreground = 0;
+  interrupts = 0;
   size: { cols: number; rows: number };
   #mode: Terminal['mode'] = 'cooked';
   readonly #clock: Clock;
@@ -42,6 +43,7 @@ export class PseudoTerminal implements Terminal, TerminalMaster, Stream {
       submit: (line) => this.#offer(line),
       signal: (signal) => {
         this.#ready = [];
+        if (signal === 'SIGINT') this.interrupts++;
         deliver(this, signal, 'foreground');
       },
     });

@@ -179,8 +179,8 @@ export class LeaderControl implements Omit<Control, 'watch'> {
   *createService(spec: ServiceSpec): Co<Service> {
     const { checkService, checkSize, createService } = yield* load(parts.services);
     return yield* this.#write((tx) => {
-      checkService(tx, spec);
       checkSize(tx, spec, '', this.#leader.scope.clock.budget);
+      checkService(tx, spec);
       return createService(this.#leader, tx, spec);
     });
   }
@@ -189,9 +189,9 @@ export class LeaderControl implements Omit<Control, 'watch'> {
     const { checkService, checkSize, rollBack, updateService } = yield* load(parts.services);
     return yield* this.#write((tx) => {
       const service = need(tx, 'service', id);
-      if (!options.rollback) checkService(tx, spec, id);
       const next = options.rollback ? (service.previousSpec ?? service.spec) : spec;
       checkSize(tx, next, id, this.#leader.scope.clock.budget);
+      if (!options.rollback) checkService(tx, spec, id);
       return options.rollback ? rollBack(tx, service, version) : updateService(tx, service, version, spec);
     });
   }

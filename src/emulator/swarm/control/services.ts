@@ -54,7 +54,8 @@ export function checkSize(view: View, spec: ServiceSpec, id: string, { maxTasks,
   const before = view.get('service', id)?.spec;
   if ((spec.EndpointSpec?.Ports?.length ?? 0) > Math.max(maxPorts, before?.EndpointSpec?.Ports?.length ?? 0))
     invalid(`more than ${maxPorts} ports of a service are not emulated by Swarmbox`);
-  if (maxTasks === Infinity) return;
+  // `checkService` refuses a spec without a mode.
+  if (maxTasks === Infinity || !spec.Mode) return;
   const nodes = view.all('node').length;
   const tasksFor = (each: ServiceSpec): number =>
     each.Mode.ReplicatedJob
