@@ -15,6 +15,7 @@ import { addDraft, draftKeyOf } from './stored-draft.ts';
  *
  *   swarmbox  1, the format
  *   course    the storage prefix of another author's course; absent for ours
+ *   owner     the name of the learner in a class whose work it is; absent for the browser's owner
  *   saved     when it was written, ISO 8601
  *   stored    what the site keeps in localStorage, by key
  *   labs      name, when it was saved (milliseconds since the Unix epoch), and the lab as text (docs/reference/sharing.md)
@@ -53,7 +54,11 @@ const textOptions = { unlimited: true };
  * Writes all of the learner's work as the text of a file. `skipped` names the labs that are too damaged to be written.
  * @throws StorageError
  */
-export async function exportWork(store: LabStore, course = ''): Promise<{ text: string; skipped: string[] }> {
+export async function exportWork(
+  store: LabStore,
+  course = '',
+  owner?: string,
+): Promise<{ text: string; skipped: string[] }> {
   const { values } = store;
   const stored = Object.fromEntries(values.keys().flatMap((key) => (isExported(key) ? [[key, values.get(key)]] : [])));
   const labs: Read<typeof workFile>['labs'][number][] = [];
@@ -68,9 +73,12 @@ export async function exportWork(store: LabStore, course = ''): Promise<{ text: 
       skipped.push(name);
     }
   }
-  const file = { swarmbox: 1, ...(course && { course }), saved: new Date().toISOString(), stored, labs };
+  const file = { swarmbox: 1, ...(course && { course }), owner, saved: new Date().toISOString(), stored, labs };
   return { text: `${JSON.stringify(file, undefined, 1)}\n`, skipped };
 }
+
+/** The name of the learner whose work a file has, if it says so. @throws WorkFileError */
+export const ownerOfWork = (source: string, course = ''): string | undefined => parse(source, course).owner;
 
 /** What an import has added. `skipped` names the labs that could not be read, or for which there was no room. */
 export interface ImportResult {
@@ -146,7 +154,7 @@ const hasCurrentLab = (key: string, labs: readonly { name: string }[]): boolean 
 function parse(
   source: string,
   course: string,
-): { stored: Record<string, string>; labs: Read<typeof workFile>['labs'] } {
+): { stored: Record<string, string>; labs: Read<typeof workFile>['labs']; owner: string | undefined } {
   let value: unknown;
   try {
     value = JSON.parse(source.replace(/^\ufeff/, ''));
@@ -159,5 +167,10 @@ function parse(
   if (((value as { course?: unknown }).course ?? '') !== course) throw new WorkFileError('other');
   const file = read(workFile, value);
   if (!file) throw new WorkFileError('damaged');
-  return { labs: file.labs, stored: readable(file.stored, (key) => (isImported(key) ? text() : undefined)) };
+  const { owner } = value as { owner?: unknown };
+  return {
+    owner: typeof owner === 'string' ? owner.slice(0, 60) : undefined,
+    labs: file.labs,
+    stored: readable(file.stored, (key) => (isImported(key) ? text() : undefined)),
+  };
 }

@@ -3,13 +3,14 @@ import type { JSX } from 'preact';
 import { EncodingError } from '../../text/text-file.ts';
 import { textIn } from '../controls/read-text-file.ts';
 import { problemOf, StorageError } from '../../client/storage/backend.ts';
-import { importWork, WorkFileError } from '../../client/storage/work-file.ts';
+import { importWork, ownerOfWork, WorkFileError } from '../../client/storage/work-file.ts';
 import { browserStore, tabChannel } from './browser-store.ts';
 import { coursePrefix } from './course-storage.ts';
 import { fill, type Locale } from '../words/index.ts';
 import { savedWorkWords } from '../words/sections.ts';
 import { inBrowser } from '../controls/in-browser.tsx';
 import { saveWork } from './save.ts';
+import { profileName } from './visit.ts';
 
 /** Saves all of the learner's work to a file, and adds the work from such a file. */
 function SavedWork({ locale }: { locale: Locale }): JSX.Element {
@@ -28,7 +29,16 @@ function SavedWork({ locale }: { locale: Locale }): JSX.Element {
     setSaid(w.reading);
     const tabs = tabChannel();
     try {
-      const { skipped, ...added } = await importWork(store, await textIn(file), coursePrefix(), tabs);
+      const source = await textIn(file);
+      const [name, owner] = [profileName(), ownerOfWork(source, coursePrefix())];
+      // In a class, what is imported is handed in under this learner's name.
+      if (
+        name !== undefined &&
+        owner !== name &&
+        !confirm(fill(owner ? w.otherOwner : w.noOwner, { name, owner: owner ?? '' }))
+      )
+        return setSaid('');
+      const { skipped, ...added } = await importWork(store, source, coursePrefix(), tabs);
       const problems = Object.entries(w.skipped).flatMap(([why, text]) => {
         const names = skipped.filter(({ cause }) => reasonOf(cause) === why).map(({ name }) => name);
         return names.length > 0 ? [fill(text, { names: names.join(', ') })] : [];
@@ -39,8 +49,9 @@ function SavedWork({ locale }: { locale: Locale }): JSX.Element {
       if (error instanceof EncodingError) setSaid(w.faults.encoding);
       else if (error instanceof WorkFileError) setSaid(w.faults[error.fault]);
       else setSaid(w.faults[problemOf(error)]);
+    } finally {
+      tabs.close();
     }
-    tabs.close();
   };
   return (
     <div class="saved-work">

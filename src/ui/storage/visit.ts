@@ -1,4 +1,4 @@
-import { acrossProfiles } from './course-storage.ts';
+import { acrossProfiles, pageProfile } from './course-storage.ts';
 import { localStore, tabStore } from './safe-store.ts';
 
 /*
@@ -47,4 +47,13 @@ export function stopAsking(): boolean {
   if (dataset['visitState'] === 'resuming') return false;
   delete dataset['visitState'];
   return true;
+}
+
+/** The name of the learner whose work the page shows; undefined for the browser's owner. */
+export function profileName(): string | undefined {
+  if (pageProfile() === '') return undefined;
+  return (
+    currentVisit<Visit & { name?: string }>() ??
+    localStore.readJson<{ name?: string }>(acrossProfiles('swarmbox:class'))
+  )?.name;
 }

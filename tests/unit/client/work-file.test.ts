@@ -6,7 +6,7 @@ import type { LabStore } from '../../../src/client/storage/lab-store.ts';
 import { NamedLabs } from '../../../src/features/playground/model/named-labs.ts';
 import { progressKey } from '../../../src/client/storage/progress-store.ts';
 import { solutionKey, type SavedLab } from '../../../src/client/storage/saved-lab.ts';
-import { exportWork, importWork } from '../../../src/client/storage/work-file.ts';
+import { exportWork, importWork, ownerOfWork } from '../../../src/client/storage/work-file.ts';
 import { headerOf, topologyOf, type Input } from '../../../src/lab/index.ts';
 import { newProgress, withHint, withStep, type Progress } from '../../../src/lessons/model/progress.ts';
 import { fillDatabase, keysIn, newBrowser, restoreBrowser } from './browser-storage.ts';
@@ -173,4 +173,10 @@ test('work can only be imported into the course that it came from', async () => 
   await expect(importWork(newBrowser(), text)).rejects.toMatchObject({ fault: 'other' });
   await expect(importWork(newBrowser(), text, 'course:yours:')).rejects.toMatchObject({ fault: 'other' });
   expect(await importWork(newBrowser(), text, 'course:mine:')).toMatchObject({ labs: 1 });
+});
+
+test("a file says whose work it has, unless that is the browser's owner", async () => {
+  const store = await browserWith({ nodes: lab(5, 'ls\r') });
+  expect(ownerOfWork((await exportWork(store, '', 'José')).text)).toBe('José');
+  expect(ownerOfWork(await fileOf(store))).toBeUndefined();
 });

@@ -1,11 +1,15 @@
 /** Saving all of a learner's work to a file, and opening it. */
 export const savedWork = {
   title: 'Back up or move your work',
-  what: 'Your progress, labs and files are kept in this browser only. Save them to a file, and open it in another browser or on another computer.',
+  what: "Your progress, labs and files are kept in this browser only, unless you're in a live class. Save them to a file, and open it in another browser or on another computer.",
   save: 'Save to a file',
   open: 'Open a saved file',
   making: 'Creating the file',
   reading: 'Reading the file',
+  otherOwner:
+    "This file has {owner}'s work, but you're working as {name}. If you add it, it counts as {name}'s, and that can't be undone. Add it anyway?",
+  noOwner:
+    "This file doesn't say whose work it is. If you add it, it counts as {name}'s, and that can't be undone. Is it yours?",
   opened: 'Imported {labs} {labs|lab|labs} and your progress in {lessons} {lessons|lesson|lessons}.',
   notWritten: "The file couldn't be created, because your browser is blocking access to your saved work.",
   notSaved: 'The file has everything except these labs, which are damaged: {names}.',
