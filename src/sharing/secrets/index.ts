@@ -98,3 +98,10 @@ export function labBefore({ header, lines }: Script, secrets: readonly FoundSecr
 /** The secrets of several labs as one list, which has each of them once. */
 export const joinSecrets = (lists: readonly (readonly FoundSecret[])[]): FoundSecret[] =>
   lists.flat().filter(({ value }, i, all) => all.findIndex((other) => other.value === value) === i);
+
+/** A command with dots in place of its secrets. */
+export const withoutSecrets = (text: string): string =>
+  findSecrets([{ place: { source: 'other' }, text }]).reduce(
+    (rest, { value }) => (value ? rest.replaceAll(value, '•••') : rest),
+    text,
+  );

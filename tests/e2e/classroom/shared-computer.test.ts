@@ -1,7 +1,9 @@
 import { expect, type BrowserContext, type Locator, type Page } from '@playwright/test';
+import { codeOf } from '../../../src/features/classroom/model/hand-in-code.ts';
 import { connectToClass } from '../../../src/features/classroom/model/server-connection.ts';
 import type { Teacher } from '../../../src/features/classroom/ui/state/own-classes.ts';
 import { classWords, peopleWords, termWords } from '../../../src/features/classroom/words/index.ts';
+import { shiftWords } from '../../../src/features/on-call/words/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { secretWords } from '../../../src/ui/words/sections.ts';
 import { violations } from '../../support/axe.ts';
@@ -129,6 +131,30 @@ test('Back doesn’t return to a board that was left a while ago', async ({ page
   await context.clock.setFixedTime(Date.now() + 60_000);
   await page.goBack();
   await expect(page.getByText(fill(w.noKey, { code }))).toBeVisible();
+});
+
+test('a pasted link opens the board, and a running exam opens for nobody who is signed out', async ({ page }) => {
+  const teacher = await post<Teacher>('create', { password: server.password });
+  const shift = '2-easy-2-31';
+  await post('act', { ...teacher, deed: { type: 'shift', shift } });
+  await page.goto(addressOf(`on-call/#shift=${shift}`));
+  await page.getByRole('link', { name: shiftWords.en.signedOut.action, exact: true }).click();
+  await page.getByLabel(w.code).fill(addressOf(`board/#${teacher.code}.${teacher.key}`));
+  await button(page, w.join).click();
+  await expect(page.getByText(w.nobody)).toBeVisible();
+});
+
+test('Back doesn’t return to results that the board without a server had a while ago', async ({ page, context }) => {
+  await page.goto(addressOf('board/'));
+  await page.getByLabel(w.chat).fill(`Ann: ${codeOf({ lesson: 1, revision: 1, steps: ['solved'], hints: 0 })}`);
+  await button(page, w.codes).click();
+  await page.reload();
+  await expect(page.getByRole('rowheader', { name: 'Ann' })).toBeVisible();
+  await page.goto(`http://localhost:${server.port}/class/health`);
+  await context.clock.setFixedTime(Date.now() + 60_000);
+  await page.goBack();
+  await expect(button(page, w.codes)).toBeVisible();
+  await expect(page.getByRole('rowheader')).toHaveCount(0);
 });
 
 test('keys from before 2.0.0 stay until their owners have been asked, and have had their links', async ({

@@ -286,6 +286,8 @@ export type Refusal =
   /** The ticket has been redeemed, or is too old. */
   | 'ticket used'
   | 'name taken'
+  /** A merge would drop one of two marks that the teacher has set. */
+  | 'marks differ'
   | 'no such lesson'
   | 'too many assignments'
   /** The class would end in the past, or later than the server allows. */

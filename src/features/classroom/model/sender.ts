@@ -1,3 +1,4 @@
+import { withoutSecrets } from '../../../sharing/secrets/index.ts';
 import { isByLearner } from '../../../client/script.ts';
 import type { LabHeader, ScriptLine } from '../../../lab/index.ts';
 import { progressLimits, type Action, type Batch, type BatchAnswer, type LearnerProgress } from './protocol.ts';
@@ -174,13 +175,16 @@ const activityIn = ({ lines, hand, agreed, standing }: LearnerState): string =>
     standing?.guesses,
   ]);
 
-/** Cuts progress down to what the server accepts. A condition's text can quote anything that the learner has made. */
+/**
+ * Cuts progress down to what the server accepts. A condition's text can quote anything that the learner has made,
+ * and the command shows on a board that others may see.
+ */
 function shortened({ unmet, command, hints, ...rest }: LearnerProgress): LearnerProgress {
   const cut = (text: string): string => text.slice(0, progressLimits.text);
   return {
     ...rest,
     hints: Math.min(hints, progressLimits.hints),
-    ...(command === undefined ? {} : { command: cut(command) }),
+    ...(command === undefined ? {} : { command: withoutSecrets(cut(command)) }),
     ...(unmet && {
       unmet: {
         name: unmet.name.slice(0, progressLimits.name),

@@ -12,6 +12,7 @@ const statuses: Readonly<Record<Refusal, ContentfulStatusCode>> = {
   'wrong password': 403,
   'ticket used': 410,
   'name taken': 409,
+  'marks differ': 409,
   'no such lesson': 404,
   'too many assignments': 403,
   'date passed': 400,

@@ -2,6 +2,7 @@ import type { Action, BoardNews, LearnerRow } from '../model/protocol.ts';
 import { roleIn, visibleTo } from './access.ts';
 import type { Classes } from './classes.ts';
 import type { Change, Database } from './database.ts';
+import { Refused } from './refused.ts';
 import type { ClassRow } from './rows.ts';
 
 /** Milliseconds between two reads of a class for its boards. */
@@ -18,6 +19,9 @@ interface LearnerWatcher extends Watcher<readonly Action[]> {
   readonly token: string;
   heard: number;
 }
+
+/** Milliseconds between two checks of a board's key while nothing happens in its class. */
+const keyInterval = 5_000;
 
 interface BoardWatcher extends Watcher<BoardNews> {
   readonly key: string;
@@ -48,7 +52,13 @@ export class Watchers {
     const boards = this.#boards.get(code) ?? new Map<BoardWatcher, SentRows>();
     this.#boards.set(code, boards.set(entry, new Map()));
     this.#lookSoon(code, 0);
+    // `swarmbox classes` replaces keys from another process, which SQLite doesn't announce.
+    const keyCheck = setInterval(
+      () => void this.#classes.roleOf(code, key).catch((error: unknown) => error instanceof Refused && watcher.end()),
+      keyInterval,
+    ).unref();
     return () => {
+      clearInterval(keyCheck);
       boards.delete(entry);
       if (boards.size === 0 && this.#boards.get(code) === boards) this.#boards.delete(code);
     };

@@ -105,6 +105,16 @@ describe.each(all)('on $name', (kind) => {
     expect(await database.read("SELECT 1 FROM adjustments WHERE override LIKE '%Private%'")).toEqual([]);
   });
 
+  test('a merge that would drop a mark is refused', async () => {
+    const { ask, ann, ben, adjust, entries } = await lateClass();
+    await adjust(ann, { override: { score: 0, reason: 'Missing' } });
+    await adjust(ben, { override: { score: 2, reason: 'Oral check' } });
+    await expect(ask('merge', { learner: ben.id, into: ann.id })).rejects.toMatchObject({ reason: 'marks differ' });
+    await adjust(ann, { override: null });
+    await ask('merge', { learner: ben.id, into: ann.id });
+    expect(await entries()).toMatchObject([{ override: { score: 2, reason: 'Oral check' } }]);
+  });
+
   test("a namesake's real name is kept, and a number that belongs to a name isn't mistaken for theirs", async () => {
     const { ask, join, ann, rows } = await lateClass();
     const twin = await join('Ann');

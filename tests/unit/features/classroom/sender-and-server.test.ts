@@ -165,6 +165,12 @@ describe('large labs', () => {
     expect((await room.row()).standing).toMatchObject({ solved: ['run'], command: 'a'.repeat(1_000) });
   });
 
+  test("the board doesn't show the password in a learner's last command", async () => {
+    const room = await startClass();
+    await new Page(room).change({ standing: { ...standing, command: 'docker login -u ann -p Tr0ub4dor-real' } });
+    expect((await room.row()).standing?.command).toBe('docker login -u ann -p •••');
+  });
+
   test('inputs past the limit mark the lab as too large, and the rest of the batch counts', async () => {
     const room = await startClass();
     for (let first = 0; first <= 25_000; first += 5_000) {

@@ -75,6 +75,18 @@ export const waiverStatements = (code: string, item: string, learners: readonly 
   ...learners.map((learner) => setColumn('due', code, learner, item, noDeadline)),
 ];
 
+/** Whether the teacher has given two learners different marks for an assignment that the class still has. */
+export async function haveRivalMarks(database: Database, one: string, other: string): Promise<boolean> {
+  const rivals = await database.read(
+    `SELECT 1 AS found FROM adjustments AS a JOIN adjustments AS b ON a.item = b.item AND a.override <> b.override
+    JOIN learners ON learners.id = a.learner JOIN assignments ON assignments.class = learners.class AND assignments.item = a.item
+    WHERE a.learner = $1 AND b.learner = $2`,
+    one,
+    other,
+  );
+  return rivals.length > 0;
+}
+
 /** Passes one learner's adjustments on to another, who keeps their own override and gets the later due date. */
 export const mergedAdjustments = (from: string, into: string): Statement =>
   statement(

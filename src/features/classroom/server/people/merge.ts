@@ -2,7 +2,7 @@ import { mergeValues } from '../../../../client/storage/merge-work.ts';
 import { isSolutionKey } from '../../../../client/storage/saved-lab.ts';
 import { isValueName, readLabBody, sumOfVersions, type WorkEntry } from '../../model/work/entries.ts';
 import { actionsOf, condition, rowsOf, statement, type Database, type Statement } from '../database.ts';
-import { mergedAdjustments } from '../marks/adjustments.ts';
+import { haveRivalMarks, mergedAdjustments } from '../marks/adjustments.ts';
 import { mergedRecords } from '../records.ts';
 import { Refused } from '../refused.ts';
 import { learnerTables } from '../schema.ts';
@@ -53,7 +53,7 @@ function liveStatements(from: Member, into: Member): Statement[] {
 
 /**
  * Makes one learner of two. The second keeps their name, and the links and devices of both keep working.
- * @throws Refused unless they're two different learners of the class
+ * @throws Refused unless they're two different learners of the class, without different marks by the teacher for the same work
  */
 export async function mergeLearners(database: Database, code: string, fromId: string, intoId: string): Promise<void> {
   const workOf = (id: string): Promise<WorkEntry[]> =>
@@ -62,6 +62,7 @@ export async function mergeLearners(database: Database, code: string, fromId: st
   for (;;) {
     const [from, into] = [await memberOf(database, code, fromId), await memberOf(database, code, intoId)];
     if (fromId === intoId || from.teacher || into.teacher) throw new Refused('not understood');
+    if (await haveRivalMarks(database, fromId, intoId)) throw new Refused('marks differ');
     const [moved, kept] = [await workOf(fromId), await workOf(intoId)];
     const bodies = new Map(kept.map(({ name, body }) => [name, body]));
     const statements = [

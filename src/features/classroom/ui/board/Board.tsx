@@ -4,7 +4,7 @@ import { readBoardAddress, writeBoardAddress, type BoardAddress } from '../state
 import { classesKey } from '../state/own-classes.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { commonWords } from '../../../../ui/words/sections.ts';
-import { classWords } from '../../words/index.ts';
+import { classWords, termWords } from '../../words/index.ts';
 import type { PlanChoice } from '../../../plans/model/agenda.ts';
 import { HandInBoard } from './HandInBoard.tsx';
 import { LiveBoard } from './LiveBoard.tsx';
@@ -46,7 +46,15 @@ export default function Board({
   const teacher = useMemo(() => (code && key ? { code, key } : undefined), [code, key]);
   if (address === 'unknown') return <p class="none">{commonWords[locale].loading}</p>;
   if (!address) return <HandInBoard {...{ locale, lessons }} />;
-  if (!teacher) return <p role="status">{fill(classWords[locale].noKey, { code: address.code })}</p>;
+  if (!teacher)
+    return (
+      <>
+        <p role="status">{fill(classWords[locale].noKey, { code: address.code })}</p>
+        <p>
+          {termWords[locale].pasteLink} <a href="../join/">{termWords[locale].toJoinPage}</a>
+        </p>
+      </>
+    );
   return (
     <LiveBoard
       key={code}

@@ -22,6 +22,7 @@ function WayBack({ locale, board }: Props): JSX.Element {
         label={board.isAssistant ? w.copyAssistantLink : cw.copyTeacherLink}
         copied={board.isAssistant ? w.assistantLinkCopied : cw.teacherLinkCopied}
       />
+      {!board.isAssistant && <small class="mute">{w.pasteLink}</small>}
     </>
   );
 }

@@ -120,7 +120,7 @@ export function HandInBoard({ locale, lessons }: { locale: Locale; lessons: read
               <StepCells w={w} states={stepStatesOf(row, lesson)} />
               <td>
                 {resultOf(row, rows, w)}
-                {row.state === 'codeOnly' && <small class="mute"> · {w.claims}</small>}
+                {row.state === 'codeOnly' && <small class="mute"> · {w.dashedTicks}</small>}
               </td>
             </tr>
           ))}

@@ -18,11 +18,12 @@ function hasClassServer(): boolean {
 }
 
 /**
- * Keeps a shift's reviews closed while any class on the site's server has it as an exam. Neither leaving the class nor
+ * While any class on the site's server has a shift as an exam, keeps its reviews closed, and the shift itself too for
+ * anyone who isn't signed in: their work wouldn't count. Neither leaving the class nor
  * going offline opens them, because the browser remembers the last answer.
  * @returns a function that stops it
  */
-export function holdReviews({ progress, areReviewsHeld }: OpenShift): () => void {
+export function holdReviews({ progress, areReviewsHeld, setting }: OpenShift, isMember: boolean): () => void {
   const shift = formatShiftId(progress.shift);
   const key = acrossProfiles(`swarmbox exam ${shift}`);
   if (!hasClassServer()) return () => undefined;
@@ -30,6 +31,7 @@ export function holdReviews({ progress, areReviewsHeld }: OpenShift): () => void
   const stopHolding = effect(() => {
     const isRunning = exam.answer?.isRunning ?? localStore.readText(key) !== undefined;
     localStore.writeText(key, isRunning ? 'running' : undefined);
+    if (!isMember) setting.value = isRunning ? 'signedOut' : undefined;
     areReviewsHeld.value = isRunning || (!exam.answer && !exam.hasFailed.value);
   });
   const stopAsking = exam.follow();

@@ -20,6 +20,12 @@ export interface BoardAddress {
 /** The fragment of the link that makes whoever opens it a teacher of the class. */
 export const teacherFragment = ({ code, key }: Teacher): string => `#${code}.${key}`;
 
+/** Finds the code and key in a teacher's or an assistant's link that was pasted. */
+export function readBoardLink(text: string): Teacher | undefined {
+  const [, code, key] = /#([a-z]+-[a-z]+-\d+)\.([\w-]+)/.exec(text.replaceAll(/\s/g, '')) ?? [];
+  return code && key ? { code, key } : undefined;
+}
+
 /** The tab remembers that it's projected, because Back may lead to an earlier address of the same board. */
 const projectedKey = (code: string): string => acrossProfiles(`swarmbox:projector:${code}`);
 

@@ -70,7 +70,7 @@ export class HandIns extends StoredResults<HandIn> {
   ): Promise<void> {
     const found = files.map(({ file, name, saved }) => {
       const { lesson, revision = 1, solved } = file;
-      const key = [lesson, name, ...file.labs.map(digest)].join(' ');
+      const key = [lesson, name, ...(file.labs.length > 0 ? file.labs.map(digest) : ['no labs'])].join(' ');
       const row: HandIn = { key, name, lesson, revision, saved, claimed: solved, state: 'checking' };
       return { row, file };
     });

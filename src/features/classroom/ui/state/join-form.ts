@@ -5,10 +5,11 @@ import { fill, lookUp, type Locale } from '../../../../ui/words/index.ts';
 import { readPersonalLink } from '../../model/personal-link.ts';
 import type { Credentials } from '../../model/protocol.ts';
 import { connectToClass, RefusedByServer } from '../../model/server-connection.ts';
-import { classWords, ltiWords, peopleWords } from '../../words/index.ts';
+import { classWords, ltiWords, peopleWords, termWords } from '../../words/index.ts';
+import { readBoardLink } from './board-address.ts';
 import { endOtherLaunches, joinAgain, joinAsNew, joinByLink, type Arrival } from './join.ts';
 import { storedMembership } from './membership.ts';
-import { keepClass } from './own-classes.ts';
+import { keepClass, type Teacher } from './own-classes.ts';
 import { switchTo, type Person } from './people.ts';
 
 /** What has been entered on the page for joining, and the ways into a class from there. */
@@ -50,6 +51,8 @@ export class JoinForm {
   submit({ isNamesake = false } = {}): Promise<void> {
     const link = readPersonalLink(this.code.value);
     if (link) return this.#openLink(link);
+    const teacher = readBoardLink(this.code.value);
+    if (teacher) return this.#openBoard(teacher);
     // The class's own link may have been pasted too.
     const [code, name] = [this.code.value.replace(/^.*\/#/, ''), this.name.value];
     return this.#enter(async () => {
@@ -112,6 +115,19 @@ export class JoinForm {
         return error.isRemoved ? w.removed : w.unknown;
       });
     });
+  }
+
+  /** Unlike opening the link, this leaves its key out of the browser's history. */
+  async #openBoard(teacher: Teacher): Promise<void> {
+    const w = classWords[this.#locale];
+    try {
+      await this.#post('board', teacher);
+      this.type('code', teacher.code);
+      if (keepClass(teacher)) location.assign(pageAddress(`board/#${teacher.code}`));
+      else this.problem.value = w.noStorage;
+    } catch (error) {
+      this.problem.value = error instanceof RefusedByServer ? termWords[this.#locale].gone : w.refused.other;
+    }
   }
 
   /** @param join resolves to a message if the learner can't go in */

@@ -42,6 +42,8 @@ export const roster = {
   },
   refused: {
     'name taken': 'Someone else in the class has this name. Choose another one, or merge the two.',
+    'marks differ':
+      "Nothing was merged, because you've set a mark for each of them in the same assignment. Under Marks, remove the one that shouldn't count.",
     'not understood': "A name can't be blank.",
     'class full': 'Nobody was added, because a class can have at most 500 people.',
   },

@@ -27,6 +27,9 @@ export const term = {
   teacherLink: 'Your access to this class',
   teacherLinkHelp:
     'This link is your way back to the board, so keep it somewhere safe. If you lose it, whoever runs the server can give you another.',
+  pasteLink:
+    "On a shared computer, paste the link into the class code field instead of opening it, or the address bar may offer it to the next person. If you've opened it there, replace it under Settings.",
+  toJoinPage: 'Paste a link',
   saveLinkFirst: 'First, save your link to this class',
   openBoard: 'Open the board',
   replaceTeacherLink: "Replace the teacher's link",

@@ -42,6 +42,8 @@ export const roster: typeof en.roster = {
   },
   refused: {
     'name taken': '이름이 같은 학습자가 이미 있어요. 다른 이름을 쓰거나 두 사람을 합치세요.',
+    'marks differ':
+      '같은 과제에 두 사람의 점수를 각각 직접 입력해 둬서 합치지 않았어요. 성적 탭에서 필요 없는 점수를 먼저 지우세요.',
     'not understood': '이름은 비워 둘 수 없어요.',
     'class full': '클래스 정원인 500명을 넘기 때문에 아무도 추가하지 않았어요.',
   },

@@ -27,6 +27,9 @@ export const term: typeof en.term = {
   teacherLink: '강사용 링크',
   teacherLinkHelp:
     '현황판으로 돌아오려면 이 링크가 필요하니 안전한 곳에 보관하세요. 잃어버리면 서버 운영자에게 새로 받을 수 있어요.',
+  pasteLink:
+    '여럿이 쓰는 컴퓨터에서는 링크를 열지 말고 클래스 코드 입력란에 붙여 넣으세요. 링크를 열면 다음 사람의 주소창에 추천될 수 있어요. 이미 열었다면 설정에서 링크를 재발급하세요.',
+  toJoinPage: '링크 붙여 넣기',
   saveLinkFirst: '먼저 클래스 링크를 저장하세요',
   openBoard: '현황판 열기',
   replaceTeacherLink: '강사용 링크 재발급',

@@ -73,6 +73,18 @@ export default function ShiftScreen({ t, locale, shift, store, lessonTitles }: P
       if (lab !== '') store.update((labs) => labs.delete(labName(progress.shift, i))).catch(() => undefined);
   }, [index, progress, store]);
 
+  if (setting === 'signedOut')
+    return (
+      <OnCallPage>
+        <div class="on-call-notice">
+          <h1 id="_top">{w.signedOut.title}</h1>
+          <p role="status">{w.signedOut.text}</p>
+          <a class="btn primary" href="../join/">
+            {w.signedOut.action}
+          </a>
+        </div>
+      </OnCallPage>
+    );
   if (setting === 'asking' && index === undefined)
     return (
       <OnCallPage>

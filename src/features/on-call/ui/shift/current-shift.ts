@@ -13,9 +13,9 @@ export interface OpenIncident {
 
 /**
  * How a teacher has set a shift. It's `asking` until the class has answered. With `timeUp` and `ended`, it's an exam on
- * which the learner can no longer work.
+ * which the learner can no longer work. With `signedOut`, it's an exam that is running, and nobody is signed in to take it.
  */
-export type ShiftSetting = 'asking' | 'homework' | 'exam' | 'timeUp' | 'ended';
+export type ShiftSetting = 'asking' | 'homework' | 'exam' | 'timeUp' | 'ended' | 'signedOut';
 
 export interface OpenShift {
   readonly locale: Locale;

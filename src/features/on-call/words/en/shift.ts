@@ -14,6 +14,11 @@ export const shift = {
   newer: 'This shift needs a newer release of Swarmbox. Reload the page to look for one.',
   badLink: "This shift can't be opened",
   toOnCall: 'Back to On call',
+  signedOut: {
+    title: 'Sign in to take this exam',
+    text: "This shift is an exam that's running now, and you aren't signed in to its class. Its clock keeps running, so sign in with your personal link or through your course.",
+    action: 'Sign in',
+  },
   rules: {
     marks: "You'll get {n} incidents, one after another. Each one that you resolve earns a mark.",
     noHelp: "There are no hints, and you can't undo, rewind or start over. The reviews open when the shift is over.",

@@ -7,6 +7,7 @@ export type StepState = 'solved' | 'shown' | 'stuck' | 'doing' | 'open' | 'repor
 /** What each state draws inside its hexagon. */
 const paths: Readonly<Partial<Record<StepState, string>>> = {
   solved: 'm4.8 8.2 2.2 2.2 4.2-4.4',
+  reported: 'm4.8 8.2 2.2 2.2 4.2-4.4',
   shown: 'M3.4 8Q8 2.6 12.6 8 8 13.4 3.4 8zM8 7v2',
   stuck: 'M8 4.4v4.4M8 10.2v1.6',
   doing: 'M8 1.5h4L15.3 8 12 14.5H8z',
@@ -19,16 +20,13 @@ export const StepHexagon = ({ state }: { state: StepState }): JSX.Element => (
   </svg>
 );
 
-/** Unchecked steps get plain characters, which nobody mistakes for a tick. */
-const signs: Readonly<Partial<Record<StepState, string>>> = { reported: '○', unknown: '?' };
-
 /** A learner's steps as cells of a table row: each has a sign and a word, so that colour is not needed. */
 export function StepCells({ states, w }: { states: readonly StepState[]; w: ClassWords }): JSX.Element {
   return (
     <>
       {states.map((state, i) => (
         <td key={i} class={`mark ${state}`} title={state === 'shown' ? w.shown : undefined}>
-          {signs[state] ? <span aria-hidden="true">{signs[state]}</span> : <StepHexagon state={state} />}
+          {state === 'unknown' ? <span aria-hidden="true">?</span> : <StepHexagon state={state} />}
           <span class="vh">{w[state]}</span>
         </td>
       ))}
