@@ -1,7 +1,7 @@
 import { second } from '../../emulator/sim/index.ts';
 import { mayLoseMarks } from '../../lab/script/header.ts';
 import type { Input, LabPort, ScriptLine, View } from '../../lab/index.ts';
-import { asBegun } from '../../lessons/model/check-versions.ts';
+import { stepBegunAt } from '../../lessons/model/step-versions.ts';
 import { gradedStep } from '../../lessons/model/revisions.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import type { Text } from '../../i18n/text.ts';
@@ -45,19 +45,19 @@ export async function checkScript(lesson: Lesson, lab: SharedLab, port: LabPort)
   let probed: ProbedStep | undefined;
   /** Whether the learner has done anything since the step began. */
   let isOwn = false;
-  let lineCount = 0;
+  const replayed: ScriptLine[] = [];
 
   const judgeProbed = (view: View): void => {
-    if (probed?.at.lines === lineCount) judge?.look(viewAt(view, probed.at.now), isOwn);
+    if (probed?.at.lines === replayed.length) judge?.look(viewAt(view, probed.at.now), isOwn);
   };
   /** Some steps take no input, such as a question or a wait. They count if the learner stayed until the goal was met. */
   const judgeUnattended = (view: View, now: number): void => judge?.look(viewAt(view, now), !probed);
   const note = ({ input, at }: ScriptLine, view: View): void => {
     if (judge && gradedStep(lesson, markedStep(input, 'goal'))?.id === judge.step.id) judgeUnattended(view, at);
-    const step = gradedStep(lesson, markedStep(input, 'step'));
+    const step = stepBegunAt(lesson, replayed, replayed.length - 1);
     if (step) {
-      probed = probedSteps.get(lineCount);
-      judge = new StepJudge(asBegun(step, script.lines.slice(0, lineCount)), view, probed?.resultOf);
+      probed = probedSteps.get(replayed.length - 1);
+      judge = new StepJudge(step, view, probed?.resultOf);
       judges.push(judge);
       isOwn = false;
     } else if (!isByPage(input)) isOwn = true;
@@ -72,8 +72,8 @@ export async function checkScript(lesson: Lesson, lab: SharedLab, port: LabPort)
       judge?.look(now, isOwn && !probed);
     } else if (message.type === 'script.line') {
       judgeProbed(now);
+      replayed.push(message.line);
       note(message.line, now);
-      lineCount++;
     }
     return message.type === 'clock' && message.now >= until ? now : undefined;
   });

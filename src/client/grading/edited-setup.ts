@@ -1,6 +1,6 @@
 import type { Input, LabPort, Script } from '../../lab/index.ts';
 import { asCommand } from '../../lessons/model/actions.ts';
-import { asBegun } from '../../lessons/model/check-versions.ts';
+import { stepBegunAt } from '../../lessons/model/step-versions.ts';
 import { allRevisions, gradedStep } from '../../lessons/model/revisions.ts';
 import type { Action, Lesson, Step } from '../../lessons/model/schema.ts';
 import { headerFor } from '../../lessons/model/starts.ts';
@@ -55,7 +55,8 @@ export async function isSolvedBySetup(lesson: Lesson, step: Step, lab: SharedLab
   const start = lines.findIndex(({ input }) => gradedStep(lesson, markedStep(input, 'step')) === step);
   const before = lines.slice(0, start);
   // Answers aren't in a script, so a step that only had questions is solved in any lab.
-  const needsWork = step.solution.some(needsInput) && asBegun(step, before).checks.some(({ question }) => !question);
+  const needsWork =
+    step.solution.some(needsInput) && stepBegunAt(lesson, lines, start)?.checks.some(({ question }) => !question);
   if (!needsWork || hasOriginalSetup(lesson, step, { header, lines: before })) return false;
   const unattended = [...before, ...lines.slice(start).filter((line) => !isByLearner(line))];
   const { solved } = await checkScript(lesson, { ...lab, script: { header, lines: unattended } }, port);

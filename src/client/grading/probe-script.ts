@@ -1,6 +1,5 @@
 import type { LabPort, Probe, ProbeMoment, ProbeResult, Script } from '../../lab/index.ts';
-import { asBegun } from '../../lessons/model/check-versions.ts';
-import { gradedStep } from '../../lessons/model/revisions.ts';
+import { stepBegunAt } from '../../lessons/model/step-versions.ts';
 import { withParts } from '../../lessons/checks/predicate.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import type { SharedLab } from '../../sharing/index.ts';
@@ -44,10 +43,9 @@ function momentsToProbe(lesson: Lesson, script: Script, until: number) {
   const moments: { begin: number; probes: Probe[]; at: ProbeMoment }[] = [];
   let open: { id: string; begin: number; probes: Probe[] } | undefined;
   for (const [i, { input, at }] of lines.entries()) {
-    const step = gradedStep(lesson, markedStep(input, 'step'));
+    const step = stepBegunAt(lesson, lines, i);
     if (step) {
-      const { checks } = asBegun(step, lines.slice(0, i));
-      open = { id: step.id, begin: i, probes: checks.flatMap(withParts).flatMap(({ probe }) => probe ?? []) };
+      open = { id: step.id, begin: i, probes: step.checks.flatMap(withParts).flatMap(({ probe }) => probe ?? []) };
     } else if (open && markedStep(input, 'goal') === open.id) {
       moments.push({ ...open, at: { now: at, lines: i } });
       open = undefined;

@@ -53,7 +53,7 @@ export interface Predicate {
   readonly promisedIn?: string;
   /** It guards against a rare mistake, so the page only lists it while it's what keeps the step unsolved. */
   readonly isQuiet?: true;
-  /** The version of its step's checks that added it: see `model/check-versions.ts`. */
+  /** The version of its step's checks that added it: see `model/step-versions.ts`. */
   readonly since?: number;
   /** Set for `ask`: the question to the learner. */
   readonly question?: Question;

@@ -104,7 +104,7 @@ export interface Step {
   readonly setup?: readonly Action[];
   /** Without any, the step is solved on arrival, and its solution only prepares the later steps. */
   readonly checks: readonly Predicate[];
-  /** Those that they have replaced, oldest first, each with the last version that had them: see `check-versions.ts`. */
+  /** Those that they have replaced, oldest first, each with the last version that had them: see `step-versions.ts`. */
   readonly formerChecks?: readonly { readonly version: number; readonly checks: readonly Predicate[] }[];
   /** The first hint: where to look. Hints are written in the Markdown of `exercise/markup.ts`. */
   readonly hint: Text;

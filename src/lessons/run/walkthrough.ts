@@ -1,6 +1,6 @@
 import type { Input, View } from '../../lab/index.ts';
 import { asInput } from '../model/actions.ts';
-import { versionMark } from '../model/check-versions.ts';
+import { versionMark } from '../model/step-versions.ts';
 import { withoutDrills } from '../model/drills.ts';
 import type { Predicate } from '../checks/predicate.ts';
 import type { Action, Lesson, Step } from '../model/schema.ts';

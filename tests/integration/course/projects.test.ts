@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { course } from '../../../src/course/built-in.ts';
 import { advanceTo, createLab, runCommand, type Input } from '../../../src/lab/index.ts';
 import { perform, startOf, type Action, type Step } from '../../../src/lessons/index.ts';
-import { asBegun, versionMark } from '../../../src/lessons/model/check-versions.ts';
+import { stepBegunAt, versionMark } from '../../../src/lessons/model/step-versions.ts';
 import { drillOf, withDrillsFor } from '../../../src/lessons/model/drills.ts';
 import { withRole } from '../../../src/lessons/model/roles.ts';
 import { headerFor } from '../../../src/lessons/model/starts.ts';
@@ -320,12 +320,13 @@ test('results arrive one drill at a time, in the order of the checks', async () 
 
 test('work that began before the checks were replaced is graded by the former ones', () => {
   const step = named('shop-servers').steps[0]!;
-  const namesAfter = (...inputs: Input[]): string[] =>
-    asBegun(
-      step,
-      inputs.map((input, seq) => ({ at: 0, seq, input })),
-    ).checks.map(({ name }) => name);
+  const checksAfter = (...inputs: Input[]) => {
+    const begun: Input[] = [...inputs, { type: 'mark', name: `step ${step.id}` }];
+    const lines = begun.map((input, seq) => ({ at: 0, seq, input }));
+    return stepBegunAt(named('shop-servers'), lines, inputs.length)!.checks;
+  };
+  const namesAfter = (...inputs: Input[]): string[] => checksAfter(...inputs).map(({ name }) => name);
   expect(namesAfter()).toContain('survives(worker1)');
-  expect(asBegun(step, []).checks[0]!.words).toMatchObject({ en: 'The shop runs as a service named `shop`' });
+  expect(checksAfter()[0]!.words).toMatchObject({ en: 'The shop runs as a service named `shop`' });
   expect(namesAfter(versionMark(step)!)).toEqual(step.checks.map(({ name }) => name));
 });
