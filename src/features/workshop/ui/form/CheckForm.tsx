@@ -26,7 +26,7 @@ export function CheckForm(props: Props): JSX.Element {
   const id = typeof question === 'string' ? question : undefined;
   return (
     <fieldset>
-      <legend>{id === undefined ? (sentence ?? fill(w.check, { n: n + 1 })) : w.question}</legend>
+      <legend>{id === undefined ? fill(w.check, { n: n + 1 }) : w.question}</legend>
       {id === undefined ? (
         <ConditionForm {...props} sentence={sentence} />
       ) : (
@@ -57,7 +57,7 @@ function ConditionForm({ form, step, i, n, sentence }: Props & { sentence: strin
   return (
     <>
       <Choice
-        label={fill(w.check, { n: n + 1 })}
+        label={w.checkKind}
         value={shape.kind}
         onPick={(kind) => change(path, { ...sampleOf(kind, hosts, check), ...(id !== undefined && { id }) })}
       >
@@ -97,7 +97,8 @@ function ValueField(props: { form: Form; field: CheckField; onChange: (value: un
   const { form, field, onChange } = props;
   const { path, type, value, isOptional } = field;
   const text = value === undefined ? '' : typeof value === 'string' ? value : JSON.stringify(value);
-  const label = isOptional ? fill(form.w.optional, { name: path.at(-1)! }) : path.at(-1)!;
+  const name = path.at(-1)!;
+  const label = name === 'for' ? form.w.lasting : isOptional ? fill(form.w.optional, { name }) : name;
   const choices = type.label === 'host' ? form.hosts : type.choices;
   if (!isOptional && choices?.length === 1 && choices[0] === value && type.label !== 'host') return null;
   const read = (next: string): unknown => {
