@@ -169,7 +169,7 @@ export class LabRun {
     return (await this.#ask({ type: 'experiment', id: this.#questionId(), claim, at }, 'experiment.done'))?.experiments;
   }
 
-  /** The controller's questions have the positive numbers. */
+  /** Negative, so that it can't clash with the IDs of `WhyQuestions`. */
   #questionId(): number {
     return -++this.#probeCount;
   }

@@ -25,7 +25,7 @@ export const stageOf = (page: Page): Stage => ({
   get isReady() {
     return page.lab.isReady;
   },
-  get chapter() {
+  get layoutKey() {
     return page.lesson?.shownStep;
   },
   subject: page.diagrams.subject,

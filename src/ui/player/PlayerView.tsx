@@ -73,7 +73,7 @@ function Picture({ player, diagram, drawings, focus, origin, hasFixedAxis, menu 
   const scene = useScene(player, name, { focus, origin, hasFixedAxis });
   const { view, hosts, subject } = scene;
   const draw = hosts.length <= mostPanels ? drawings[name] : undefined;
-  const { picture, step } = usePicture(draw, scene, { playsEvents: true, run: player.chapter });
+  const { picture, step } = usePicture(draw, scene, { playsEvents: true, run: player.layoutKey });
   const shown = { name, view, hosts, picture, step, isComplete: Boolean(picture), withheld: undefined, isPast: false };
   const problem =
     picture?.chart || (picture?.isGraph && picture.question) ? undefined : clusterProblem(view, hosts, origin);

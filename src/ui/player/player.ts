@@ -83,7 +83,8 @@ export class Player implements Stage {
     this.#speed.value = speed;
   }
 
-  get chapter(): number {
+  /** The number of seeks so far. A picture may be rearranged whenever it changes. */
+  get layoutKey(): number {
     return this.#jumps.value;
   }
 

@@ -50,14 +50,14 @@ const grantCreates = ({ facts }: Client): boolean => !/^[89]\./.test(String(fact
 export const userStatements: readonly Statement<MysqlAccess>[] = [
   [
     /^(create|alter|drop) user (if (?:not )?exists )?(.+)$/i,
-    (session, [word = '', calmly, list = '']) => {
+    (session, [word = '', ifExists, list = '']) => {
       const { accounts, user: self } = session.access;
       const verb = word.toUpperCase();
       for (const account of parts(list).map((text) => accountIn(session, text))) {
         const { user, host, exists } = account;
         if (verb !== 'ALTER' || user !== self) demandControl(session);
         if (exists === (verb === 'CREATE')) {
-          if (calmly && !accounts.isLenient) continue;
+          if (ifExists && !accounts.isLenient) continue;
           accounts.deny(`1396 (HY000): Operation ${verb} USER failed for '${user}'@'${host}'`);
         }
         (verb === 'DROP' ? drop : store)(session, account);

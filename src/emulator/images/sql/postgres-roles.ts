@@ -117,8 +117,8 @@ function grant(session: Client, verb: string, privileges: string, kind: Kind, na
   return done(verb.toUpperCase());
 }
 
-/** A role that the user gives an object to. */
-function heirIn(session: Client, text: string): string {
+/** The role that is to own an object. The user has to be a member of it. */
+function newOwnerIn(session: Client, text: string): string {
   const role = roleIn(session, text);
   if (!session.access.belongsTo(role)) session.access.accounts.deny(`must be member of role "${role}"`);
   return role;
@@ -151,9 +151,9 @@ export const roleStatements: readonly Statement<PostgresAccess>[] = [
   ],
   [
     new RegExp(`^drop (?:user|role|group) (if exists )?${ROLES}$`, 'i'),
-    (session, [calmly, names = '']) => {
+    (session, [ifExists, names = '']) => {
       const { accounts, user } = session.access;
-      for (const role of parts(names).map((text) => (calmly ? nameIn : roleIn)(session, text))) {
+      for (const role of parts(names).map((text) => (ifExists ? nameIn : roleIn)(session, text))) {
         demandControl(session, 'drop', role);
         if (role === user) accounts.deny('current user cannot be dropped');
         const lines = dependents(accounts, role).join('\n');
@@ -199,7 +199,7 @@ export const roleStatements: readonly Statement<PostgresAccess>[] = [
     ),
     (session, [creator = 'current_user', verb = '', privileges = '', noun = '', roles = '']) => {
       const kind = noun.toLowerCase() as Kind;
-      const object = objects.future(kind, session.database, heirIn(session, creator));
+      const object = objects.future(kind, session.database, newOwnerIn(session, creator));
       assign(session, verb, privileges, kind, [object], roles);
       return done('ALTER DEFAULT PRIVILEGES');
     },
@@ -212,12 +212,12 @@ export const roleStatements: readonly Statement<PostgresAccess>[] = [
     (session, [noun = '', text = '', role = '']) => {
       const { accounts } = session.access;
       const kind = noun.toLowerCase() as Kind;
-      const heir = roleIn(session, role);
+      const newOwner = roleIn(session, role);
       // Dumps also give sequences and views their owners in this way.
       if (kind !== 'table' || session.find(text)) {
         const { object, name, isOwn } = targetOf(session, kind, text);
         if (!isOwn) accounts.deny(`must be owner of ${kind} ${name}`);
-        if (ownerOf(accounts, object) !== heir) setOwner(accounts, object, heirIn(session, role));
+        if (ownerOf(accounts, object) !== newOwner) setOwner(accounts, object, newOwnerIn(session, role));
       }
       return done(`ALTER ${noun.toUpperCase()}`);
     },
@@ -226,7 +226,7 @@ export const roleStatements: readonly Statement<PostgresAccess>[] = [
     new RegExp(`^create database ${NAME}( .*)?$`, 'i'),
     (session, [text = '', options = '']) => {
       const [, role = 'current_user'] = new RegExp(` owner(?: ?= ?| )${ROLE}`, 'i').exec(options) ?? [];
-      const owner = heirIn(session, role);
+      const owner = newOwnerIn(session, role);
       const result = createDatabase(session, text, false);
       setOwner(session.access.accounts, objects.database(text.replaceAll('"', '')), owner);
       const copies = / template(?: ?= ?| )(?![= ]|"?template[01]\b|default\b)/i.test(options);

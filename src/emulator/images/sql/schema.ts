@@ -97,13 +97,13 @@ function sequenceNamed(session: Session, text: string): Column['sequence'] {
     .find(({ sequence }) => sequence?.name === name)?.sequence;
 }
 
-export function createDatabase(session: Session, text: string, calmly: boolean): Result {
+export function createDatabase(session: Session, text: string, ifNotExists: boolean): Result {
   const name = text.replace(/[`"]/g, '');
   session.access.demand('CREATE', name);
   if (!Object.hasOwn(session.all, name)) {
     session.all[name] = {};
     session.access.created(name);
-  } else if (!calmly)
+  } else if (!ifNotExists)
     throw session.invalid(
       `database "${name}" already exists`,
       `1007 (HY000): Can't create database '${name}'; database exists`,
@@ -114,18 +114,18 @@ export function createDatabase(session: Session, text: string, calmly: boolean):
 export const schemaStatements: readonly Statement[] = [
   [
     new RegExp(`^create (database|schema) (if not exists )?${NAME}`, 'i'),
-    (session, [kind = '', calmly, text = '']) => {
+    (session, [kind = '', ifNotExists, text = '']) => {
       if (session.dialect === 'postgres' && /^s/i.test(kind))
         return { ...done('CREATE SCHEMA'), ignored: 'CREATE SCHEMA' };
-      return createDatabase(session, text, calmly !== undefined);
+      return createDatabase(session, text, ifNotExists !== undefined);
     },
   ],
   [
     new RegExp(`^drop database (if exists )?${NAME}$`, 'i'),
-    ({ all, database, dialect, access }, [calmly, text = '']) => {
+    ({ all, database, dialect, access }, [ifExists, text = '']) => {
       const name = text.replace(/[`"]/g, '');
       access.demand('DROP', name);
-      if (!Object.hasOwn(all, name) && !calmly) throw new SqlError('database', name);
+      if (!Object.hasOwn(all, name) && !ifExists) throw new SqlError('database', name);
       if (dialect === 'postgres' && name === database)
         throw new SqlError('invalid', 'cannot drop the currently open database');
       Reflect.deleteProperty(all, name);
@@ -135,11 +135,11 @@ export const schemaStatements: readonly Statement[] = [
   ],
   [
     new RegExp(`^create table (if not exists )?${NAME} ?\\((.*)\\)([^)]*)$`, 'i'),
-    (session, [calmly, text = '', body = '', options = '']) => {
+    (session, [ifNotExists, text = '', body = '', options = '']) => {
       session.access.demand('CREATE', ...session.placeOf(text));
       const [tables, name] = session.locate(text);
       if (session.find(text)) {
-        if (calmly) return done('CREATE TABLE');
+        if (ifNotExists) return done('CREATE TABLE');
         throw new SqlError('exists', name);
       }
       const table: Table = { columns: [], rows: [], keys: [] };
@@ -153,10 +153,10 @@ export const schemaStatements: readonly Statement[] = [
   ],
   [
     /^drop table (if exists )?(.+?)(?: cascade)?$/i,
-    (session, [calmly, names = '']) => {
+    (session, [ifExists, names = '']) => {
       for (const text of parts(names)) session.access.demand('DROP', ...session.placeOf(text));
       const missing = parts(names).find((text) => !session.find(text));
-      if (missing !== undefined && !calmly) {
+      if (missing !== undefined && !ifExists) {
         const [, name] = session.locate(missing);
         throw session.invalid(
           `table "${name}" does not exist`,
@@ -172,8 +172,8 @@ export const schemaStatements: readonly Statement[] = [
   ],
   [
     new RegExp(`^alter table (if exists )?(?:only )?${NAME} (.*)$`, 'i'),
-    (session, [calmly, text = '', changes = '']) => {
-      if (calmly && !session.find(text)) return done('ALTER TABLE');
+    (session, [ifExists, text = '', changes = '']) => {
+      if (ifExists && !session.find(text)) return done('ALTER TABLE');
       const table = session.table(text, 'ALTER');
       for (const change of parts(changes)) alter(session, session.locate(text)[1], table, change);
       return defined('ALTER TABLE', changes);
@@ -184,14 +184,14 @@ export const schemaStatements: readonly Statement[] = [
       `^create (unique )?index (?:concurrently )?(if not exists )?(\\S+ )?on ${NAME}(?: using btree)? ?\\(([\\w\`", ]*)\\)$`,
       'i',
     ),
-    (session, [unique, calmly, index, text = '', names = '']) => {
+    (session, [unique, ifNotExists, index, text = '', names = '']) => {
       const [table, name, columns] = [
         session.table(text, 'INDEX'),
         session.locate(text)[1],
         parts(names).map(unquoted),
       ];
       const own = unquoted(index ?? [name, ...columns, 'idx'].join('_'));
-      if (!calmly || !table.keys.some((key) => key.name === own))
+      if (!ifNotExists || !table.keys.some((key) => key.name === own))
         addKeys(session, name, table, [{ name: own, kind: unique ? 'UNIQUE INDEX' : 'INDEX', columns }]);
       return done('CREATE INDEX');
     },

@@ -12,7 +12,7 @@ export interface Stage {
   /** False on the way to another moment, which nobody watches. */
   readonly isReady: boolean;
   /** Changes when the picture may be rearranged: at a new step, or after a jump in time. */
-  readonly chapter: unknown;
+  readonly layoutKey: unknown;
   /** See `Scene.subject`. */
   readonly subject: Signal<string | undefined>;
   readonly playback: Playback;

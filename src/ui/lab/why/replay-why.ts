@@ -19,9 +19,9 @@ interface Inquiry {
 interface ShownEvent {
   readonly index: number;
   readonly diagram: DiagramName | undefined;
-  /** The player's position and chapter, which tell when the viewer has moved on. */
+  /** The player's position and number of seeks, which tell when the viewer has moved on. */
   readonly at: Micros;
-  readonly chapter: number;
+  readonly layoutKey: number;
 }
 
 /** The question that was asked about a moment of a replay, and its answer. Only a question makes the emulator replay. */
@@ -42,8 +42,8 @@ export class ReplayWhy {
 
   /** The event of the answer that the player shows. */
   get shownEvent(): ShownEvent | undefined {
-    const [event, { at, chapter }] = [this.#event.value, this.player];
-    return event?.at === at && event.chapter === chapter ? event : undefined;
+    const [event, { at, layoutKey }] = [this.#event.value, this.player];
+    return event?.at === at && event.layoutKey === layoutKey ? event : undefined;
   }
 
   /** Pauses the player, and asks about the moment that it shows. */
@@ -68,7 +68,7 @@ export class ReplayWhy {
       player.pause();
       player.seek(at);
       player.subject.value = subject;
-      this.#event.value = { index, diagram, at: player.at, chapter: player.chapter };
+      this.#event.value = { index, diagram, at: player.at, layoutKey: player.layoutKey };
     });
   }
 

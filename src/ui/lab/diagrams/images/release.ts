@@ -38,7 +38,7 @@ export function releaseOf(scene: Scene, details: ImagesDetails, w: Release['w'])
     .filter((each) => names.has(shortName(imageOf(each))))
     .sort((a, b) => changedAt(b) - changedAt(a));
   const [built] = stored.filter(({ isOriginal }) => isOriginal).sort((a, b) => b.at - a.at);
-  // A release that was rolled back leaves its build as the news.
+  // A service is the subject if it changed after the latest build, or runs it. After a rollback, the build stays the subject.
   const isCurrent = (each: ServiceView): boolean =>
     !built ||
     (changedAt(each) > built.at && !(each.update?.state.startsWith('rollback') && built.at >= (scene.since ?? 0))) ||

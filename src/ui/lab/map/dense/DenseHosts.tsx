@@ -38,7 +38,7 @@ export function DenseHosts(props: Props): JSX.Element {
   const { rows, swarms, waiting, palette, targets, t } = props;
   const { locale } = useStage();
   const terminals = useLiveLab()?.terminals;
-  const w = denseMapWords[locale];
+  const mapWords = denseMapWords[locale];
   const tiles = useRef<HTMLDivElement>(null);
   const [chosen, setChosen] = useState<{ host: string; taskId?: string | undefined }>();
   const [wanted, setFilter] = useState<MapFilter>({ text: '', serviceId: undefined, onlyProblems: false });
@@ -79,8 +79,8 @@ export function DenseHosts(props: Props): JSX.Element {
               <Icon name="search" size={14} />
               <input
                 type="search"
-                aria-label={w.find}
-                placeholder={w.find}
+                aria-label={mapWords.find}
+                placeholder={mapWords.find}
                 value={filter.text}
                 spellcheck={false}
                 autocapitalize="off"
@@ -90,11 +90,11 @@ export function DenseHosts(props: Props): JSX.Element {
             <button
               type="button"
               class="btn s"
-              title={w.stateOnlyHelp}
+              title={mapWords.stateOnlyHelp}
               aria-pressed={isStateOnly}
               onClick={() => setStateOnly(!isStateOnly)}
             >
-              {w.stateOnly}
+              {mapWords.stateOnly}
             </button>
             <button
               type="button"
@@ -102,19 +102,19 @@ export function DenseHosts(props: Props): JSX.Element {
               aria-pressed={filter.onlyProblems}
               onClick={() => setFilter({ ...filter, onlyProblems: !filter.onlyProblems })}
             >
-              {w.onlyProblems}
+              {mapWords.onlyProblems}
             </button>
             <button
               type="button"
               class={problems > 0 ? 'btn s danger' : 'btn s'}
-              title={w.next}
+              title={mapWords.next}
               aria-disabled={problems === 0}
               onClick={next}
             >
-              {problems === 0 ? w.none : fill(w.problems, { n: problems })}
+              {problems === 0 ? mapWords.none : fill(mapWords.problems, { n: problems })}
               {problems > 0 && (
                 <>
-                  <span class="vh">{w.next}</span> <kbd class="hide-s">N</kbd>
+                  <span class="vh">{mapWords.next}</span> <kbd class="hide-s">N</kbd>
                 </>
               )}
             </button>
@@ -131,7 +131,7 @@ export function DenseHosts(props: Props): JSX.Element {
                 <WhyButton {...aboutTask(task)} />
               </>
             ) : (
-              <span class="mute">{w.help}</span>
+              <span class="mute">{mapWords.help}</span>
             )}
           </p>
         </div>
@@ -140,18 +140,19 @@ export function DenseHosts(props: Props): JSX.Element {
             <Tile
               key={each.name}
               {...{ row: each, errors, matching: shown.tasks, palette, targets, t, isStateOnly }}
-              label={w.tasks}
+              label={mapWords.tasks}
               isChosen={each === row}
               onChoose={(taskId) => setChosen({ host: each.name, taskId })}
               onOpen={() => terminals?.show(each.name)}
             />
           ))}
         </div>
-        {shown.hosts.length === 0 && <p class="none">{w.noMatch}</p>}
+        {shown.hosts.length === 0 && <p class="none">{mapWords.noMatch}</p>}
       </div>
       <div class="beside">
         <Overview
-          {...{ services, palette, w }}
+          {...{ services, palette }}
+          w={mapWords}
           states={stateCounts(rows, waiting, failing)}
           chosen={filter.serviceId}
           onChoose={(serviceId) => setFilter({ ...filter, serviceId })}

@@ -21,11 +21,11 @@ export function WorkloadList({ shape, drawing, draw }: Props): JSX.Element {
   const items = new Map(grouped(shape.items.filter(({ foldsAt }) => foldsAt > now)).map((each) => [each.id, each]));
   const seats = useRef<readonly (string | undefined)[]>([]);
   // A new step closes the gaps, and so does the way to it, which nobody watches.
-  const { chapter, isReady } = useStage();
-  const seated = useRef(chapter);
-  if (seated.current !== chapter || !isReady) seats.current = seats.current.filter((id) => items.has(id ?? ''));
+  const { layoutKey, isReady } = useStage();
+  const seated = useRef(layoutKey);
+  if (seated.current !== layoutKey || !isReady) seats.current = seats.current.filter((id) => items.has(id ?? ''));
   seats.current = reseat(seats.current, [...items.keys()]);
-  seated.current = chapter;
+  seated.current = layoutKey;
   if (items.size === 0) return <p class="no-workloads">{view.swarm ? t.noTasks : t.noContainers}</p>;
   return (
     <ul class="cells">
