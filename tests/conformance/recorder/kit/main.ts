@@ -25,7 +25,7 @@ scenario, it runs the kit's own checks. Needs root.
   --project NAME   solve this project in the emulator first, and put its download in the kit's folder
   --keep           afterwards, keep the laptop running until Ctrl-C, and print how to open a shell on it
 
-Exits with 1 if a command or a wait fails, and with 2 after an error. See docs/contributing/laptop-kit.md.`;
+Exits with 1 if a command or a wait fails, and with 2 after an error. See src/features/laptop-kit/README.md.`;
 
 const { values, positionals } = readOptions(usage, {
   allowPositionals: true,
