@@ -18,6 +18,8 @@ markdown-lessons:
 
 embedding:
   tutorial: embedding#1-embed-a-step-of-a-lesson
+  4-give-readers-a-task: embedding#4-write-your-own-lab
+  5-test-the-exercise: embedding#5-prove-it
   challenges: embedding-api#what-to-expect
   attributes: embedding-api#attributes
   using-an-iframe: embedding-api#using-an-iframe

@@ -113,7 +113,6 @@ const scenes: Record<string, Scene> = {
   },
   'embed-poster': embedded('step="update"', 720),
   'embed-lesson': embedded('text="full"', 1020, run),
-  'embed-exercise': embedded('Scale the shop', 720, (frame) => run(frame, 'docker service scale shop=6')),
 };
 
 const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(scenes);

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { DiskFolder } from '../course/files/disk-folder.ts';
+import { folderAt } from '../course/files/lab-file-folder.ts';
 import { contentFolder, CourseError, CourseFolder, loadCourse, type Course } from '../course/index.ts';
 import { Mistakes, warningLine, type Mistake } from '../course/mistakes.ts';
 import type { CourseOptions } from '../course/read/outline.ts';
@@ -65,7 +65,7 @@ export class CourseReader {
     const translations = new Map<string, Course>();
     for (const language of languages.filter((each) => !interfaceLanguages.some((known) => known === each)))
       translations.set(language, (await load(this.#folderFor(language)))!);
-    const { interfaces, warnings } = readInterfaces(new DiskFolder(this.root), languages, mistakes);
+    const { interfaces, warnings } = readInterfaces(folderAt(this.root), languages, mistakes);
     mistakes.throwIfAny();
     const known = new Set(warningsIn(course!).map(warningLine));
     const translated = new Mistakes((warning) => !known.has(warningLine(warning)) && matters(warning));

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { filesIn } from '../course/files/files-in.ts';
+import { isLabFile } from '../course/files/lab-file-folder.ts';
 import { CourseError } from '../course/index.ts';
 import { warningLine } from '../course/mistakes.ts';
 import { isTextFile } from '../course/files/names.ts';
@@ -38,21 +39,8 @@ export class Preview {
     this.#report = report;
   }
 
-  /**
-   * Changes whenever a file of the course does. Looking at the files works everywhere, whereas file systems in
-   * containers and on networks often don't report changes.
-   */
   version(): string {
-    const hash = createHash('sha256');
-    try {
-      for (const file of courseFiles(this.#reader.root)) {
-        const { mtimeMs, size } = statSync(file);
-        hash.update(`${file}\0${mtimeMs}\0${size}\0`);
-      }
-    } catch {
-      // An editor is replacing a file, or the folder is gone. The next look will tell.
-    }
-    return hash.digest('hex').slice(0, 16);
+    return versionOf(this.#reader.root);
   }
 
   /** Reads the course if it has changed. */
@@ -100,8 +88,30 @@ export class Preview {
   }
 }
 
+/**
+ * Changes whenever a file of a course does. Looking at the files works everywhere, whereas file systems in containers and
+ * on networks often don't report changes.
+ */
+export function versionOf(root: string): string {
+  const hash = createHash('sha256');
+  try {
+    for (const file of courseFiles(root)) {
+      const { mtimeMs, size } = statSync(file);
+      hash.update(`${file}\0${mtimeMs}\0${size}\0`);
+    }
+  } catch {
+    // An editor is replacing a file, or the folder is gone. The next look will tell.
+  }
+  return hash.digest('hex').slice(0, 16);
+}
+
 /** The files at the top of a course, and all in its lessons. Built sites and packages may lie beside those. */
 function courseFiles(root: string): string[] {
+  // Its translations and pictures are beside it.
+  if (isLabFile(root))
+    return readdirSync(dirname(root), { withFileTypes: true }).flatMap((entry) =>
+      entry.isFile() ? join(dirname(root), entry.name) : [],
+    );
   return readdirSync(root, { withFileTypes: true }).flatMap((entry) => {
     const path = join(root, entry.name);
     if (!entry.isDirectory()) return entry.isFile() ? path : [];

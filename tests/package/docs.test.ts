@@ -29,7 +29,8 @@ const pages = ['README.md', ...manual.map(({ path }) => path)]
   .map((page) => ({
     page,
     blocks: blocksOf(page).filter(
-      ({ language, where }) => language === 'sh' || language === 'js' || /^file=(?:my-course|scaling)\//.test(where),
+      ({ language, where }) =>
+        language === 'sh' || language === 'js' || /^file=(?:my-course|scaling|labs)\//.test(where),
     ),
   }))
   .filter(({ blocks }) => blocks.length > 0);
@@ -51,6 +52,12 @@ beforeAll(() => {
   });
   symlinkSync(resolve('node_modules'), join(clone, 'node_modules'));
   expect(user.run('npm', ['init', '--yes']).status).toBe(0);
+  // The documentation shows the exercise in a page's HTML, but the commands read it from a file.
+  const reference = readFileSync('docs/reference/embedding-api.md', 'utf8');
+  writeFileSync(
+    join(user.folder, 'scale.json'),
+    /<script type="application\/json">([^]*?)<\/script>/.exec(reference)![1]!,
+  );
 });
 afterAll(() => user.leave());
 
@@ -90,10 +97,7 @@ async function typeIntoLab(text: string): Promise<void> {
 }
 
 describe('what the pages say', () => {
-  it.each(pages)('works: $page', async ({ page, blocks }) => {
-    // The documentation shows the exercise in a page's HTML, but the commands read it from a file.
-    const exercise = /<script type="application\/json">([^]*?)<\/script>/.exec(readFileSync(page, 'utf8'))?.[1];
-    if (exercise !== undefined) writeFileSync(join(user.folder, 'scale.json'), exercise);
+  it.each(pages)('works: $page', async ({ blocks }) => {
     const running = [];
     for (const block of blocks) {
       const { place, language, where, text } = block;

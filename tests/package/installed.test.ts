@@ -13,6 +13,7 @@ import { findShell } from '../../scripts/browser/find-browser.ts';
 import { missing } from '../support/missing.ts';
 import { siteFiles } from '../../src/bin/shared/site-files.ts';
 import { freePort } from '../../scripts/browser/free-port.ts';
+import { labFile } from '../unit/course/sample.ts';
 import { User } from './user.ts';
 
 /*
@@ -79,6 +80,25 @@ describe('npx swarmbox', () => {
     expect(replayed.stdout).toMatch(/"stdout":"Swarm initialized: current node \(\w{25}\) is now a manager\.\\n"/);
   });
 
+  it("proves a page's labs whatever is beside it, and embeds none while one fails", () => {
+    const cwd = join(user.folder, 'other-site');
+    const files = {
+      'docs/api.mdx': '<Tabs>',
+      'docs/page.md':
+        '# Page\n\n<swarm-lab lesson="shop" step="add"></swarm-lab>\n<swarm-lab src="/a.json"></swarm-lab>',
+      'static/a.json': '{\n"host": 2 }',
+      'labs/shop.lab.md': labFile.replace('running: 3', 'running: 4'),
+    };
+    writeFiles(cwd, Object.entries(files));
+    const places = (...args: string[]): unknown[] => {
+      const { status, stdout, stderr } = user.run('node', [join(installed, 'scripts/swarmbox.mjs'), ...args], {}, cwd);
+      return [status, ...((stdout + stderr).match(/^\S+/gm) ?? [])];
+    };
+    expect(places('prove', 'docs/page.md')).toEqual([1, 'labs/shop.lab.md:18:', 'docs/page.md:3:', 'static/a.json:2:']);
+    expect(places('embed', 'static')).toEqual([1, 'labs/shop.lab.md:18:']);
+    expect(existsSync(join(cwd, 'static/embed'))).toBe(false);
+  });
+
   it('serves the course, compressed; names a port that is taken; opens a browser when asked', async () => {
     const port = await freePort();
     // This user's browser only records the addresses that it should open.
@@ -139,19 +159,23 @@ it('holds a site that runs from any folder of a plain file server', async () => 
   }
 });
 
-it('has an Astro integration that needs no other package, and finds its files', () => {
+it('has an Astro integration that needs no other package, finds its files, and compiles a lab', () => {
   const program = `const { default: swarmbox } = await import('${packageName()}/astro');
     const { hooks } = swarmbox({ lessons: ['jobs'] });
-    hooks['astro:config:setup']({ config: { base: '/docs' }, injectScript: (_, script) => console.log(script) });
-    hooks['astro:build:done']({ dir: new URL('built/', import.meta.url), logger: console });`;
+    const root = new URL('docs-site/', import.meta.url);
+    const config = { base: '/docs', root, cacheDir: new URL('.cache/', root) };
+    hooks['astro:config:setup']({ config, injectScript: (_, script) => console.log(script) });
+    await hooks['astro:build:done']({ dir: new URL('built/', import.meta.url), logger: console });`;
   writeFiles(user.folder, [
     ['integrate.mjs', program],
     ['built/index.html', ''],
+    ['docs-site/labs/scale.lab.md', labFile],
   ]);
   expect(user.run('node', ['integrate.mjs']).stdout).toContain('"/docs/swarmbox/embed/v1/embed.js"');
-  expect(readFileSync(join(user.folder, 'built/swarmbox/embed/v1/en/jobs/index.html'), 'utf8')).toContain(
-    '"worker":""',
-  );
+  for (const id of ['jobs', 'scale'])
+    expect(readFileSync(join(user.folder, `built/swarmbox/embed/v1/en/${id}/index.html`), 'utf8')).toContain(
+      '"worker":""',
+    );
 });
 
 describe('in a strict program', () => {

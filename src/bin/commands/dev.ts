@@ -13,7 +13,7 @@ import { siteFiles } from '../shared/site-files.ts';
 // Not the port of `swarmbox`: its site may have left an offline copy in the browser, which would hide the preview.
 const usage = `usage: swarmbox dev [COURSE] [OPTIONS]
   Previews a course as you write it. Pages reload whenever you save, and stay on the same step.
-  COURSE     a course's folder, or the folder of a single lesson (default: the current folder)
+  COURSE     a course's folder, the folder of a single lesson, or NAME.lab.md (default: the current folder)
   --port P   port to listen on (default: 4322)
   --host H   address to listen on (default: localhost); use 0.0.0.0 to allow other machines
   --open     open the preview in your browser`;

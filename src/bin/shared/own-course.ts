@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CourseError } from '../../course/index.ts';
+import { isLabFile } from '../../course/files/lab-file-folder.ts';
 import { warningLine } from '../../course/mistakes.ts';
 import { isSingleLesson } from '../../course/read/single-lesson.ts';
 import { CourseReader, type Editions } from '../../publish/course-reader.ts';
@@ -14,12 +15,13 @@ import { fail } from '../../cli/options.ts';
 /* What the commands for an author's course share. Each function ends the program with a message if it can't go on. */
 
 export function requireCourse(folder: string): void {
-  if (existsSync(join(folder, 'course.yaml'))) return;
+  if (isLabFile(folder) || existsSync(join(folder, 'course.yaml'))) return;
   // Challenges and guides are one folder further down than lessons.
   const root = [join(folder, '..'), join(folder, '../..')].find((each) => existsSync(join(each, 'course.yaml')));
   if (root !== undefined && existsSync(folder))
     fail(`${folder} is only part of a course. Pass the course's folder instead: ${root}`);
   if (isSingleLesson(folder)) return;
+  if (folder.endsWith('.md') && existsSync(folder)) fail(`To make ${folder} a lab, name it NAME.lab.md.`);
   const cause = existsSync(folder)
     ? `${folder} has neither a course.yaml nor a text such as en.md`
     : `The folder ${folder} doesn't exist`;

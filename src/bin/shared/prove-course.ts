@@ -1,14 +1,13 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { DiskFolder } from '../../course/files/disk-folder.ts';
+import { isLabFile } from '../../course/files/lab-file-folder.ts';
 import { CourseError, type Course } from '../../course/index.ts';
 import { warningLine } from '../../course/mistakes.ts';
 import { isTextFile } from '../../course/files/names.ts';
-import { proveLesson } from '../../course/prove/prove.ts';
-import { proveExperiment, resultLines } from '../../course/prove/prove-experiments.ts';
+import { proveEach } from '../../course/prove/prove-course.ts';
 import { isSingleLesson } from '../../course/read/single-lesson.ts';
-import { withHealthyClaims } from '../../lessons/model/challenge.ts';
 import { CourseReader } from '../../publish/course-reader.ts';
+import { printFindings } from './own-labs.ts';
 
 const hasCourseFile = (folder: string): boolean => existsSync(join(folder, 'course.yaml'));
 
@@ -18,10 +17,11 @@ export interface ProofTarget {
   readonly only?: string;
 }
 
-/** What a path within a course stands for; undefined for any other path, and for JSON exercises. */
+/** What a lab file or a path within a course stands for; undefined for any other path, and for JSON exercises. */
 export function targetOf(path: string): ProofTarget | undefined {
   if (!statSync(path, { throwIfNoEntry: false })?.isFile()) return folderTarget(path);
   if (/\.json$/i.test(path)) return undefined;
+  if (isLabFile(path)) return { root: path };
   for (let folder = dirname(path); resolve(folder) !== resolve(folder, '..'); folder = join(folder, '..')) {
     const target = folderTarget(folder);
     if (target) return target;
@@ -47,35 +47,17 @@ export async function proveCourse({ root, only }: ProofTarget): Promise<boolean>
 
 /** Like `proveCourse`, for a course that has been read already. */
 export async function proveLessons(course: Course, root: string, path = root): Promise<boolean> {
-  // Lessons that a course includes from ours have no folder in it, and are proven already.
-  const own = course.lessons.filter(({ id }) => course.references.has(id));
-  const all = [
-    ...own.map((lesson) => ({ lesson, folder: isSingleLesson(root) ? root : join(root, lesson.id) })),
-    ...course.guides.map((lesson) => ({ lesson, folder: join(root, 'guide', lesson.id) })),
-    ...course.challenges.map((each) => ({
-      lesson: withHealthyClaims(each),
-      folder: join(root, 'challenges', each.id),
-    })),
-  ];
-  const chosen = all.filter(({ folder }) => path === root || resolve(folder) === resolve(path));
-  let allPassed = chosen.length > 0 || path === root;
-  if (!allPassed) process.stdout.write(`${path}: a lesson needs a text file, such as en.md or en.mdx\n`);
-  for (const { lesson, folder } of chosen) {
-    const results: string[] = [];
-    const warnings = await printMistakes(async () => {
-      const found = await proveLesson(lesson, new DiskFolder(folder));
-      for (const spec of course.experiments.filter((each) => each.lesson === lesson.id))
-        results.push(...resultLines(spec, await proveExperiment(spec, new DiskFolder(folder))));
-      return found;
-    });
-    for (const warning of [...(course.warnings.get(lesson.id) ?? []), ...(warnings ?? [])])
-      process.stdout.write(`${warningLine(warning)}\n`);
+  let [allPassed, isEmpty] = [true, path !== root];
+  for await (const { lesson, path: folder, mistakes, warnings, results } of proveEach(course, root, path)) {
     const hasChecks = lesson.steps.some(({ checks }) => checks.length > 0);
     const result = hasChecks ? 'every step starts unsolved and can be solved' : 'no mistakes, and no checks yet';
-    if (warnings) process.stdout.write(`${[`${folder}: ${result}`, ...results].join('\n  ')}\n`);
+    isEmpty = false;
+    if (printFindings({ mistakes, warnings }, process.stdout))
+      process.stdout.write(`${[`${folder}: ${result}`, ...results].join('\n  ')}\n`);
     else allPassed = false;
   }
-  return allPassed;
+  if (isEmpty) process.stdout.write(`${path}: a lesson needs a text file, such as en.md or en.mdx\n`);
+  return allPassed && !isEmpty;
 }
 
 /** The result of some work; undefined if it found mistakes. */

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { filesIn } from './files-in.ts';
 import { hasFile, type Folder } from './folder.ts';
@@ -23,7 +23,8 @@ export class DiskFolder implements Folder {
   }
 
   sizeOf(name: string): number | undefined {
-    const stat = statSync(join(this.path, name), { throwIfNoEntry: false });
+    // `statSync` can throw where a part of the path is a file.
+    const stat = existsSync(join(this.path, name)) ? statSync(join(this.path, name)) : undefined;
     return stat?.isFile() ? stat.size : undefined;
   }
 

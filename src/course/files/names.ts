@@ -25,3 +25,14 @@ export function intendedName(name: string): string | undefined {
   const text = `${base.replace('_', '-').replace(/^[^-]*/, (language) => language.toLowerCase())}.${extension.toLowerCase()}`;
   return text !== name && /^[a-z]{2}\b/.test(text) && isTextFile(text) ? text : undefined;
 }
+
+/**
+ * The ID and language of a lab file, such as `scale.lab.md` or `scale.ko.lab.md`; undefined for any other name. An
+ * underscore before the name, with which some site generators skip a file, isn't part of the ID.
+ */
+export function readLabName(name: string): { id: string; language: string } | undefined {
+  const [, base] = /^_?([^.].*)\.lab\.md$/.exec(name) ?? [];
+  if (base === undefined) return undefined;
+  const [, id, language = ''] = /^(.+)\.([^.]+)$/.exec(base) ?? [];
+  return id !== undefined && isTextFile(`${language}.md`) ? { id, language } : { id: base, language: 'en' };
+}

@@ -29,12 +29,12 @@ export class YamlFile {
   readonly #source: SourceFile;
   readonly #document: Document;
   readonly #lines = new LineCounter();
-  readonly #linesBefore: number;
+  readonly #lineInFile: (line: number) => number;
 
-  /** `text` and `linesBefore` are for YAML inside another file, as in the front matter of MDX. */
-  constructor(source: SourceFile, text = source.text, linesBefore = 0) {
+  /** `text` and `lineInFile` are for YAML inside another file, as in the front matter of MDX. */
+  constructor(source: SourceFile, text = source.text, lineInFile = (line: number) => line) {
     this.#source = source;
-    this.#linesBefore = linesBefore;
+    this.#lineInFile = lineInFile;
     this.#document = parseDocument(text, { lineCounter: this.#lines, prettyErrors: false, logLevel: 'silent' });
     const [error] = this.#document.errors;
     this.value = error ? source.report(this.#lineAt(error.pos[0]), explainSyntax(error, text)) : this.#toValue();
@@ -135,7 +135,7 @@ export class YamlFile {
   }
 
   #lineAt(offset: number): number {
-    return this.#linesBefore + Math.max(1, this.#lines.linePos(offset).line);
+    return this.#lineInFile(Math.max(1, this.#lines.linePos(offset).line));
   }
 
   /** Where the value at a path begins or, if there is none, the nearest value around it. */

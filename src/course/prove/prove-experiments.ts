@@ -16,8 +16,8 @@ import { hasSameLetters, nearest } from '../../text/nearest.ts';
 import { withPeriod } from '../../validation/mistake.ts';
 import type { Folder } from '../files/folder.ts';
 import type { Path } from '../files/yaml-file.ts';
-import { openOptionalYaml } from '../lab/lab-file.ts';
 import { Mistakes } from '../mistakes.ts';
+import { reopenLab } from '../read/lab-yaml.ts';
 import { finish } from './prove.ts';
 
 const notFound = 127;
@@ -27,7 +27,7 @@ function mistakesIn({ id }: ExperimentSpec, folder: Folder) {
   const mistakes = new Mistakes();
   return {
     report: (path: Path, message: string): void =>
-      openOptionalYaml(folder, 'lab.yaml', mistakes).report(['experiments', id, ...path], message),
+      reopenLab(folder, mistakes).report(['experiments', id, ...path], message),
     throwIfAny: (): void => mistakes.throwIfAny(),
   };
 }

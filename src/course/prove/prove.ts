@@ -5,9 +5,11 @@ import { prove, solvedBefore, type Problem } from '../../lessons/formats/exercis
 import { endless, type LabWork } from '../../lessons/run/local-lab.ts';
 import { reviewedStep, reviewTasks } from '../../lessons/model/review-task.ts';
 import type { Lesson, ShownBlock, Step } from '../../lessons/model/schema.ts';
+import { startOf } from '../../lessons/model/starts.ts';
 import type { Folder } from '../files/folder.ts';
 import { openOptionalYaml } from '../lab/lab-file.ts';
 import { Mistakes, type Mistake } from '../mistakes.ts';
+import { reopenLab } from '../read/lab-yaml.ts';
 import { dockerCommandsIn } from '../../shell/invocations.ts';
 import { adviceOnTask, tryBlocks } from './prove-blocks.ts';
 import { testStep, type Failure } from './prove-tests.ts';
@@ -22,12 +24,13 @@ import type { Path, YamlFile } from '../files/yaml-file.ts';
  */
 export async function proveLesson(lesson: Lesson, folder: Folder): Promise<Mistake[]> {
   const [mistakes, warnings] = [new Mistakes(), new Mistakes()];
-  const report = (file: string, path: Path, message: string): void =>
-    openOptionalYaml(folder, file, mistakes).report(path, message);
+  const open = (file: string): YamlFile =>
+    file === 'lab.yaml' ? reopenLab(folder, mistakes, startOf(lesson.start)) : openOptionalYaml(folder, file, mistakes);
+  const report = (file: string, path: Path, message: string): void => open(file).report(path, message);
 
   for (const problem of await finish(prove({ lesson, run: [] }))) {
     const { path, message, command, step } = explain(problem, lesson);
-    const yaml = openOptionalYaml(folder, 'lab.yaml', mistakes);
+    const yaml = open('lab.yaml');
     const isShown = command !== undefined && path.at(-1) === 'solution' && valueAt(yaml, path) === undefined;
     const buttons = isShown ? buttonsFor(command, step) : [];
     for (const { file, line } of buttons) mistakes.add({ file: folder.pathOf(file), line, message });

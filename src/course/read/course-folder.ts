@@ -9,6 +9,7 @@ import { promisesOf, readLessonFolder, type LessonPlace, type LessonSource } fro
 import { CourseError, Mistakes } from '../mistakes.ts';
 import { readOutline, type CourseOptions, type Outline } from './outline.ts';
 import { isSingleLesson, singleLessonFolder, singleLessonOutline } from './single-lesson.ts';
+import { mainTextIn } from '../text/translations.ts';
 
 /** A course on disk. Each lesson is parsed when it is first needed, and again only after its files have changed. */
 export class CourseFolder {
@@ -48,7 +49,8 @@ export class CourseFolder {
 
   /** Only the earlier lessons that a folder names are read for it. */
   #promisesFor(folder: DiskFolder, earlier: readonly string[], outline: Outline): Pick<LessonPlace, 'promises'> {
-    const { text } = new SourceFile(folder, 'lab.yaml', new Mistakes(), { isOptional: true });
+    const name = hasFile(folder, 'lab.yaml') ? 'lab.yaml' : mainTextIn(folder);
+    const { text } = new SourceFile(folder, name, new Mistakes(), { isOptional: true });
     const named = new Set(text.match(/(?<=\bkeeps['"]?:\s*['"]?)[a-z\d-]+(?=\/)/g));
     const all = earlier
       .filter((id) => named.has(id) && !outline.included.has(id))

@@ -2,6 +2,7 @@ import { readPage } from '../../blocks/machines.ts';
 import type { CheckCall } from '../../lessons/checks/call.ts';
 import type { ExperimentSpec } from '../../lessons/experiments/types.ts';
 import type { LessonData } from '../../lessons/formats/data.ts';
+import type { Language } from '../../i18n/text.ts';
 import type { Topology } from '../../lab/index.ts';
 import { fileWrites, hostNames, type CourseLab } from '../../lessons/model/course-lab.ts';
 import type { LessonDocument } from '../../lessons/model/document.ts';
@@ -14,19 +15,20 @@ import { readFormerChecks } from '../lab/former-checks.ts';
 import { readRegistries } from '../lab/course-lab.ts';
 import { readRevisions } from '../lab/revisions.ts';
 import { readTopology } from '../lab/hosts.ts';
-import { labFile, openOptionalYaml } from '../lab/lab-file.ts';
+import { labFile } from '../lab/lab-file.ts';
 import { readExperiment } from '../lab/experiments.ts';
 import { identifier } from '../lab/fields.ts';
 import { lessonLab, type StepEntry } from '../lab/schemas.ts';
 import { topologyFor } from '../markdown/hosts.ts';
 import { Mistakes, type Mistake } from '../mistakes.ts';
 import { matchExperiments, withFiles } from './experiments.ts';
+import { openLab, warnAboutOwnBlocks } from './lab-yaml.ts';
 import { shownBlocks } from './shown-commands.ts';
 import { mergeStep, type StepContext, type StepSource } from './step.ts';
 import { readLessonText, type LessonText } from '../text/lesson-text.ts';
 import type { MdxFile, Reference } from '../text/mdx-file.ts';
 import { inAllLanguages, requireSameIds } from '../text/merge.ts';
-import { mapLanguages, optionalText, parseTexts, type Translations } from '../text/translations.ts';
+import { mainTextIn, mapLanguages, optionalText, parseTexts, type Translations } from '../text/translations.ts';
 import { unreadTexts } from './unread-texts.ts';
 
 /** What a lesson's folder contains, without its tests. */
@@ -69,19 +71,31 @@ export function readLessonFolder(folder: Folder, place: LessonPlace): LessonSour
   }
 
   // Each stage stops at its mistakes, because the next one would only report their consequences.
-  const yaml = openOptionalYaml(folder, 'lab.yaml', mistakes);
+  const main = files.en.source.name === mainTextIn(folder) ? 'en' : 'ko';
+  let yaml = openLab(files[main], mistakes);
   mistakes.throwIfAny();
-  const entry = yaml.read(lessonLab);
+  let entry = yaml.read(lessonLab);
   // Misspelled fields have been corrected, so they have no consequences.
-  const harmless = entry ? mistakes.all.length : 0;
+  let harmless = entry ? mistakes.all.length : 0;
   const page = files.en.markdownBlocks && readPage(files.en.markdownBlocks);
   const inherited = place.courseLab?.start;
   const start =
     entry &&
     (page ? topologyFor(page, files.en.source.text, yaml, entry, inherited) : readTopology(yaml, entry, inherited));
   const hosts = start && hostNames(start);
-  const texts = readTexts(files, start);
-  if (entry && !entry.steps && [...texts.en.steps.values()].some(({ goal }) => goal !== undefined))
+  const texts = readTexts(files, start, main);
+  if (files[main].holdsLab && mistakes.all.length === harmless) {
+    // The blocks of steps can only be read once the steps are known, and those depend on the hosts.
+    yaml = openLab(files[main], mistakes, texts[main].steps);
+    entry = yaml.read(lessonLab);
+    if (entry) harmless = mistakes.all.length;
+    warnAboutOwnBlocks(files[main === 'en' ? 'ko' : 'en'], files[main]);
+  } else if (
+    entry &&
+    !entry.steps &&
+    !files[main].holdsLab &&
+    [...texts.en.steps.values()].some(({ goal }) => goal !== undefined)
+  )
     yaml.report(
       [],
       `${hasFile(folder, 'lab.yaml') ? '"steps"' : 'This file'} is missing. The text's goals need checks.`,
@@ -145,10 +159,14 @@ function notesOn(files: Translations<MdxFile>): Pick<LessonSource, 'references' 
 }
 
 /** Headings differ between languages, so the steps of a translation in plain Markdown are matched by their order. */
-function readTexts(files: Translations<MdxFile>, start: Topology | undefined): Translations<LessonText> {
-  const en = readLessonText(files.en, { isDefinedInCode: false, start });
-  if (files.ko === files.en) return { ko: en, en };
-  const ko = readLessonText(files.ko, { isDefinedInCode: false, start, stepIds: [...en.steps.keys()] });
+function readTexts(
+  files: Translations<MdxFile>,
+  start: Topology | undefined,
+  main: Language,
+): Translations<LessonText> {
+  const original = readLessonText(files[main], { isDefinedInCode: false, start });
+  const options = { isDefinedInCode: false, start, stepIds: [...original.steps.keys()] };
+  const { ko, en } = mapLanguages(files, (file) => (file === files[main] ? original : readLessonText(file, options)));
   const counted = ({ steps: { size } }: LessonText): string => `${size} ${size === 1 ? 'step' : 'steps'}`;
   if (files.ko.isMarkdown && ko.steps.size !== en.steps.size)
     files.ko.report(

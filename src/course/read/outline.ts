@@ -4,6 +4,7 @@ import type { CourseLab } from '../../lessons/model/course-lab.ts';
 import { languages as interfaceLanguages, type Text } from '../../i18n/text.ts';
 import { suggest } from '../../text/nearest.ts';
 import { DiskFolder } from '../files/disk-folder.ts';
+import type { Folder } from '../files/folder.ts';
 import type { Feature } from '../features.ts';
 import type { DiskCache } from '../files/disk-cache.ts';
 import { readCourseLab } from '../lab/course-lab.ts';
@@ -187,7 +188,7 @@ function requireFreeNames(all: DiskFolder[], lessons: DiskFolder[], included: st
 }
 
 /** Korean and English come first. A course of only our lessons has both. */
-export function languagesOf(folders: readonly DiskFolder[]): string[] {
+export function languagesOf(folders: readonly Folder[]): string[] {
   const found = new Set(folders.flatMap(textFilesIn).map((name) => languageOf(name)));
   const first = interfaceLanguages.filter((language) => found.size === 0 || found.has(language));
   return [...new Set([...first, ...[...found].sort()])];

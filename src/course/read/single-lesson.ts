@@ -1,17 +1,21 @@
 import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { DiskFolder } from '../files/disk-folder.ts';
-import { hasFile } from '../files/folder.ts';
+import { hasFile, type Folder } from '../files/folder.ts';
+import { folderAt, isLabFile } from '../files/lab-file-folder.ts';
+import { identifier } from '../lab/fields.ts';
+import { CourseError } from '../mistakes.ts';
 import { readLessonFolder } from './lesson-folder.ts';
 import { slugOf } from '../markdown/headings.ts';
 import { languagesOf, type CourseOptions, type Outline } from './outline.ts';
 import { reservedNames } from '../site-pages.ts';
-import { mapLanguages, textFilesIn } from '../text/translations.ts';
+import { mainTextIn, mapLanguages, textFilesIn } from '../text/translations.ts';
 
-/* A lesson's folder outside any course is a course of that one lesson. */
+/* A lesson's folder outside any course, or a lab file, is a course of that one lesson. */
 
-/** Whether a folder has a lesson's text instead of a `course.yaml`. */
+/** Whether a path is a lab file, or a folder that has a lesson's text instead of a `course.yaml`. */
 export function isSingleLesson(root: string): boolean {
+  if (isLabFile(root)) return true;
   const folder = new DiskFolder(root);
   return (
     statSync(root, { throwIfNoEntry: false })?.isDirectory() === true &&
@@ -21,14 +25,25 @@ export function isSingleLesson(root: string): boolean {
 }
 
 /** Such a folder may have any name, so the lesson's ID is derived from it. */
-export function singleLessonFolder(root: string): DiskFolder {
+export function singleLessonFolder(root: string): Folder {
+  if (isLabFile(root)) return folderAt(root);
   const name = slugOf(basename(resolve(root)));
   return new DiskFolder(root, name === '' || reservedNames.includes(name) ? 'lesson' : name);
+}
+
+/** Pages name a lab file by its ID, so that is taken as it's written. */
+function requireUsableId(folder: Folder): void {
+  const rule = reservedNames.includes(folder.name)
+    ? `Swarmbox uses the name "${folder.name}" itself`
+    : !identifier.safeParse(folder.name).success && 'use only lowercase letters, digits and hyphens before .lab.md';
+  const file = folder.pathOf(mainTextIn(folder));
+  if (rule) throw new CourseError([{ file, line: 1, message: `Rename this file: ${rule}.` }]);
 }
 
 /** @throws CourseError */
 export function singleLessonOutline(root: string, { edition, isForClass }: CourseOptions): Outline {
   const folder = singleLessonFolder(root);
+  requireUsableId(folder);
   const { data, documents } = readLessonFolder(folder, { number: 1, edition });
   const [title, lessons] = [data!.title, [folder.name]];
   return {

@@ -53,7 +53,12 @@ export function mergeStep(
     if (hasChecks && goal === undefined && !file.isMarkdown)
       file.report(tag, 'Add a <Goal> that says what to achieve in this step.');
     if (!hasChecks && (goal !== undefined || hints.length > 0))
-      file.report(tag, `Add "${id}" with its checks to "steps" in lab.yaml, or remove its <Goal> and <Hint>.`);
+      file.report(
+        tag,
+        file.holdsLab
+          ? 'Add a "yaml step" block with the checks for this step, or remove its <Goal> and <Hint>.'
+          : `Add "${id}" with its checks to "steps" in lab.yaml, or remove its <Goal> and <Hint>.`,
+      );
   }
   if (!hasChecks && (entry.own || entry.review || entry.variants))
     lab.yaml.report(path, 'A step that learners solve on their own needs checks.');
@@ -140,7 +145,8 @@ function readOutputs(texts: Translations<StepText>, entry: StepEntry, { files, l
   const outputs = new Map(Object.entries(entry.outputs ?? {}));
   for (const language of languages)
     for (const { of, tag } of texts[language].outputs)
-      if (!outputs.has(of)) files[language].report(tag, `Add "${of}" to this step's outputs in lab.yaml.`);
+      if (!outputs.has(of))
+        files[language].report(tag, `Add "${of}" to this step's outputs in ${files.en.stepFields}.`);
   const sources = [...outputs].map(([name, { at, keep, mark, columns, ...command }]): [string, OutputData] => [
     name,
     {

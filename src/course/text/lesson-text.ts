@@ -6,6 +6,7 @@ import type { DocumentNode, LessonDocument, StepDocument } from '../../lessons/m
 import { hostProblem } from '../lab/hosts.ts';
 import { MarkdownCommands } from '../markdown/commands.ts';
 import { withSteps } from '../markdown/headings.ts';
+import { labBlockKind } from '../markdown/lab-blocks.ts';
 import { languageOf } from '../files/names.ts';
 import { listing, readCodeBlock } from './code-block.ts';
 import { components } from './components.ts';
@@ -96,7 +97,7 @@ function structureOf(file: MdxFile, { start, stepIds }: TextOptions): Structure 
   const fields = markdownFrontMatter.parse(file.frontMatter.value);
   const planned = start && new MarkdownCommands(file, file.markdownBlocks, start).nodes;
   const code: ProseHooks['code'] = (block) =>
-    planned?.get(block.position!.start.line) ?? [listing(block.value, block.lang)];
+    labBlockKind(block) ? [] : (planned?.get(block.position!.start.line) ?? [listing(block.value, block.lang)]);
   const hasCommands = (nodes: readonly Nodes[]): boolean =>
     nodes.some((node) =>
       node.type === 'code'

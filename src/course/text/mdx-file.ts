@@ -11,7 +11,9 @@ import { findBlocks, type MarkdownBlock } from '../../blocks/markdown/find-block
 import { parseMarkdown } from '../../blocks/markdown/parse.ts';
 import type { DocumentNode } from '../../lessons/model/document.ts';
 import { suggest } from '../../text/nearest.ts';
-import { readHtml } from '../markdown/html.ts';
+import { hasFile } from '../files/folder.ts';
+import { allOf, readHtml } from '../markdown/html.ts';
+import { labBlocksIn, lacksMark, type LabBlock } from '../markdown/lab-blocks.ts';
 import type { Mistake } from '../mistakes.ts';
 import type { SourceFile } from '../files/source-file.ts';
 import { YamlFile } from '../files/yaml-file.ts';
@@ -39,6 +41,8 @@ const parser = unified().use(remarkParse).use(remarkFrontmatter).use(syntax).use
 
 const runOnLink =
   'This link includes the words after it, because an address only ends at a space. Write it as [text](address).';
+const unmarked =
+  'Begin this block with ```yaml step or ```yaml lab. If it is only for learners to read, write ```yaml skip.';
 const noCode = "Lessons can't contain imports or expressions. To show a brace, write \\{ or put it in backticks.";
 
 /** A link or a `<Term>`, which only the whole site can check. */
@@ -76,20 +80,37 @@ export class MdxFile {
   readonly warnings: Mistake[] = [];
   /** The code blocks of plain Markdown; undefined for MDX. */
   readonly markdownBlocks: readonly MarkdownBlock[] | undefined;
+  /** The parts of its lab that plain Markdown has in place of a `lab.yaml`. Learners don't see them. */
+  readonly labBlocks: readonly LabBlock[];
 
   constructor(source: SourceFile) {
     this.source = source;
     const lines = source.text.split('\n');
     const { root, blocks } = this.isMarkdown ? this.#parseMarkdown(lines) : { root: this.#parseMdx(lines) };
-    this.markdownBlocks = blocks;
+    this.labBlocks = this.isMarkdown ? labBlocksIn(root) : [];
+    this.markdownBlocks = blocks?.filter(({ nodeLine }) => !this.labBlocks.some(({ line }) => line === nodeLine));
+    for (const node of this.holdsLab ? allOf(root).filter(lacksMark) : [])
+      // Unlike a lab file, another page may not have been written for us.
+      if (source.folder.pathOf(source.name).endsWith('.lab.md')) this.report(node, unmarked);
+      else this.warn(node.position!.start.line, unmarked);
     const frontMatter = takeFrontMatter(root);
-    this.frontMatter = new YamlFile(source, frontMatter, frontMatter === '' ? 0 : 1);
+    this.frontMatter = new YamlFile(source, frontMatter, (line) => (frontMatter === '' ? line : line + 1));
     this.#simplify(root);
     this.content = root.children;
   }
 
   get isMarkdown(): boolean {
     return this.source.name.endsWith('.md');
+  }
+
+  /** Whether the lesson's checks belong in its Markdown, because it has no `lab.yaml`. */
+  get holdsLab(): boolean {
+    return this.isMarkdown && !hasFile(this.source.folder, 'lab.yaml');
+  }
+
+  /** Where a step's fields are, for messages. */
+  get stepFields(): string {
+    return this.holdsLab ? 'its "yaml step" block' : 'lab.yaml';
   }
 
   /** Records the facts about a node, and returns it. */

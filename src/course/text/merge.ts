@@ -91,9 +91,13 @@ export class GoalWords implements CheckTexts {
   /** Reports the tags that no check refers to. */
   reportUnused(): void {
     for (const text of this.#checks.en.values())
-      if (!this.#used.has(text)) this.#files.en.report(text.tag, `Add "id: ${text.id}" to a check in lab.yaml.`);
+      if (!this.#used.has(text))
+        this.#files.en.report(text.tag, `Add "id: ${text.id}" to a check in ${this.#files.en.stepFields}.`);
     for (const text of this.#questions.en.values())
       if (!this.#used.has(text))
-        this.#files.en.report(text.tag, `Add "- question: ${text.id}" to this step's checks in lab.yaml.`);
+        this.#files.en.report(
+          text.tag,
+          `Add "- question: ${text.id}" to this step's checks in ${this.#files.en.stepFields}.`,
+        );
   }
 }

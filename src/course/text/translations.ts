@@ -23,6 +23,12 @@ export function optionalText<T>(all: Translations<T>, pick: (one: T) => string |
 /** The names of a folder's texts: `en.mdx`, `ko.md` … */
 export const textFilesIn = (folder: Folder): string[] => folder.entries().filter(isTextFile).sort();
 
+/** The text that translations have to match: the English one, or else the first. */
+export function mainTextIn(folder: Folder): string {
+  const names = textFilesIn(folder);
+  return names.findLast((name) => languageOf(name) === 'en') ?? names[0] ?? 'en.mdx';
+}
+
 /**
  * Parses a folder's texts. A language without a file of its own uses the English one, or else the first.
  *
@@ -34,7 +40,7 @@ export function parseTexts(folder: Folder, mistakes: Mistakes, edition?: string)
   const textIn = (language: string): string | undefined => names.findLast((name) => languageOf(name) === language);
   for (const name of names.filter((each) => each !== textIn(languageOf(each))))
     mistakes.add({ file: folder.pathOf(name), line: 1, message: `There is also ${name}x. Keep only one of the two.` });
-  const fallback = textIn('en') ?? names[0] ?? 'en.mdx';
+  const fallback = mainTextIn(folder);
   const nameFor = (language: Language): string => {
     const wanted = edition === undefined ? [language] : localeOf(edition) === language ? [edition, language] : [];
     return wanted.map(textIn).find(Boolean) ?? fallback;

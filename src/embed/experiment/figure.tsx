@@ -135,6 +135,12 @@ function followPageTheme({ documentElement: page }: Document): void {
   follow();
 }
 
+/** A frame doesn't inherit its page's fonts. Their files are in the browser's cache, and a failure leaves the system's. */
+function loadPageFonts(page: Document): void {
+  const textFont = page.querySelector<HTMLLinkElement>('[data-text-font]')?.href;
+  for (const file of [address('fonts.css'), ...(textFont ? [textFont] : [])]) loadFile(file).catch(() => undefined);
+}
+
 /** The picture keeps its greatest height so far, or the page around it would jump while it plays. */
 const sizes = new ResizeObserver(() => {
   const picture = document.querySelector<HTMLElement>('.grows .experiment-picture');
@@ -161,7 +167,10 @@ function playWhenVisible(): void {
 root.classList.add('js');
 root.classList.toggle('grows', query.get('height') === 'auto');
 if (place) root.dataset['in'] = place;
-if (place && frameElement) followPageTheme(frameElement.ownerDocument);
+if (place && frameElement) {
+  followPageTheme(frameElement.ownerDocument);
+  loadPageFonts(frameElement.ownerDocument);
+}
 const shown = state.show();
 document.addEventListener('DOMContentLoaded', () => {
   render(<ExperimentView state={state} />, document.getElementById('experiment')!);

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { filesIn } from '../../course/files/files-in.ts';
@@ -17,15 +18,26 @@ export interface Selection {
   readonly languages?: readonly string[] | undefined;
 }
 
+/** What a site adds to our lessons. A lesson of its own takes the place of ours of the same name. */
+export interface OwnFiles {
+  /** By their paths below `embedFolder`. */
+  readonly files: ReadonlyMap<string, Buffer>;
+  /** The IDs of its lab files. */
+  readonly labs: readonly string[];
+  /** Whether a lesson has no files because of its mistakes. */
+  readonly isBroken: (lesson: string) => boolean;
+}
+
 const languages = ['en', 'ko'];
 /** Only the site's own pages and SCORM packages load these. */
 const siteOnly = ['tools.js', 'preview.js', 'package.js', 'player.js'];
 
 const languageOf = (file: string): string | undefined => /^(?:texts\/)?(en|ko)\//.exec(file)?.[1];
 
-function lessonOf(file: string): string | undefined {
+/** The lesson that a file below `embedFolder` belongs to; undefined if all labs share it. */
+export function lessonOf(file: string): string | undefined {
   if (file.startsWith('incident')) return incidentFolder;
-  const [, folder, script] = /^(?:en|ko|experiments)\/([^/]+)\/|^(?:lessons|texts)\/.*?([^/]+)\.js$/.exec(file) ?? [];
+  const [, script, folder] = /^(?:lessons|texts)\/.*?([^/]+)\.js$|^[^/]+\/([^/]+)\//.exec(file) ?? [];
   return folder ?? script;
 }
 
@@ -38,10 +50,14 @@ function checkNames(kind: string, names: readonly string[], known: readonly stri
 }
 
 /**
- * What another site needs to show our labs without our site: a reader for each file, by its path below `embedFolder`.
+ * What another site needs to show labs without our site: a reader for each file, by its path below `embedFolder`.
  * @throws Error if the selection names something that doesn't exist
  */
-export function embedFiles(selection: Selection = {}, site = siteFolder): Map<string, () => Buffer> {
+export function embedFiles(
+  selection: Selection = {},
+  own?: Omit<OwnFiles, 'isBroken'>,
+  site = siteFolder,
+): Map<string, () => Buffer> {
   const folder = join(site, embedFolder);
   if (!existsSync(join(folder, 'en')))
     throw new Error(`The site hasn't been built yet (${site}). Run npm run build first.`);
@@ -55,16 +71,25 @@ export function embedFiles(selection: Selection = {}, site = siteFolder): Map<st
 
   const isIn = (name: string | undefined, names: readonly string[]): boolean =>
     name === undefined || names.includes(name);
+  const ownFiles = own?.files ?? new Map<string, Buffer>();
+  const ownIds = [...new Set([...(own?.labs ?? []), ...[...ownFiles.keys()].flatMap((file) => lessonOf(file) ?? [])])];
+  const ours = lessons.filter((id) => !ownIds.includes(id));
+  // All frames of a copy get one version, so that a reader of several labs downloads the emulator only once.
+  const hash = createHash('sha256').update(readFileSync(join(folder, 'en/index.html')));
+  for (const content of ownFiles.values()) hash.update(content);
+  const version = ownFiles.size > 0 ? hash.digest('hex').slice(0, 8) : undefined;
   const read = (file: string): Buffer => {
-    const content = readFileSync(join(folder, file));
-    if (file.endsWith('.html')) return Buffer.from(withoutSite(content.toString(), lessons));
+    const content = ownFiles.get(file) ?? readFileSync(join(folder, file));
+    if (file.endsWith('.html'))
+      return Buffer.from(withoutSite(content.toString(), { lessons: ours, own: ownIds, withText: own?.labs, version }));
     if (file === 'embed.js' && others.length === 0)
       return Buffer.from(`self.swarmboxLocale="${only}";${content.toString()}`);
     return content;
   };
-  const files = all.filter(
-    (file) => !siteOnly.includes(file) && isIn(lessonOf(file), lessons) && isIn(languageOf(file), wanted),
-  );
+  const files = [
+    ...all.filter((file) => !siteOnly.includes(file) && isIn(lessonOf(file), ours)),
+    ...ownFiles.keys(),
+  ].filter((file) => isIn(languageOf(file), wanted));
   return new Map([
     ...files.map((file) => [file, () => read(file)] as const),
     ['licenses.txt', () => readFileSync(join(site, 'licenses.txt'))],

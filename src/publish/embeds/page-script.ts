@@ -44,10 +44,30 @@ for (const type of ['DOMContentLoaded', 'astro:page-load']) document.addEventLis
 });`;
 }
 
-/** For the preview: sends a page with labs to be checked, and repeats the warnings in the browser's console. */
-export const checkScript = (address: string): string => `addEventListener('load', async () => {
-  if (!document.querySelector('swarm-lab')) return;
-  const body = await (await fetch(location.href)).text();
-  const answer = await fetch(${literal(`${address}?page=`)} + encodeURIComponent(location.pathname), { method: 'POST', body });
-  for (const mistake of await answer.json()) console.warn('swarmbox: ' + mistake);
-});`;
+/** For the preview: sends a page with labs to be checked, shows its mistakes, and repeats warnings in the console. */
+export const checkScript = (address: string): string => `{
+  let checked;
+  for (const type of ['DOMContentLoaded', 'astro:page-load']) document.addEventListener(type, async () => {
+    if (checked === document.body || !document.querySelector('swarm-lab')) return;
+    checked = document.body;
+    const body = await (await fetch(location.href)).text();
+    const answer = await fetch(${literal(`${address}?page=`)} + encodeURIComponent(location.pathname), { method: 'POST', body });
+    if (!answer.ok) return console.warn('swarmbox: the labs could not be checked. See the terminal.');
+    const { mistakes, warnings } = await answer.json();
+    for (const line of [...mistakes, ...warnings]) console.warn('swarmbox: ' + line);
+    if (mistakes.length === 0) return;
+    const make = (tag, cssText, ...children) => {
+      const element = document.createElement(tag);
+      element.style.cssText = cssText;
+      element.append(...children);
+      return element;
+    };
+    const notice = make(
+      'details',
+      'position: fixed; inset: auto 0 0; z-index: 2147483647; max-height: 50vh; overflow: auto; padding: 12px 16px 48px; border-top: 4px solid #f87171; background: #1c1917; color: #fafaf9; font: 14px/1.5 ui-monospace, monospace',
+      make('summary', 'cursor: pointer; font-weight: 700', 'Swarmbox: fix this before you build'),
+      ...mistakes.map((line) => make('p', 'margin: 8px 0 0; white-space: pre-wrap; overflow-wrap: anywhere', line)),
+    );
+    checked.append(Object.assign(notice, { id: 'swarmbox-mistakes', role: 'alert', open: true }));
+  });
+}`;

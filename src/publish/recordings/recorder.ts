@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import type { DiskCache } from '../../course/files/disk-cache.ts';
-import { DiskFolder } from '../../course/files/disk-folder.ts';
+import type { Folder } from '../../course/files/folder.ts';
+import { folderAt } from '../../course/files/lab-file-folder.ts';
 import type { Course } from '../../course/index.ts';
 import { proveLesson } from '../../course/prove/prove.ts';
 import { isSingleLesson } from '../../course/read/single-lesson.ts';
@@ -62,8 +63,8 @@ export class Recorder {
     };
   }
 
-  #folderOf(lesson: Lesson): DiskFolder {
-    return new DiskFolder(isSingleLesson(this.#root) ? this.#root : join(this.#root, folderOf(lesson)));
+  #folderOf(lesson: Lesson): Folder {
+    return folderAt(isSingleLesson(this.#root) ? this.#root : join(this.#root, folderOf(lesson)));
   }
 
   async #record(lesson: Lesson, revision: string): Promise<SiteRecordings> {

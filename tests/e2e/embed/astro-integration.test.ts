@@ -1,10 +1,11 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { freePort } from '../../../scripts/browser/free-port.ts';
 import { writeFiles } from '../../../src/publish/write-site.ts';
+import { labFile } from '../../unit/course/sample.ts';
 import { EmbeddedLab } from '../embed-host.ts';
 import { serveIn } from '../file-server.ts';
 import { test } from '../fixtures.ts';
@@ -16,12 +17,14 @@ const files = {
   'astro.config.mjs': `import swarmbox from ${JSON.stringify(resolve('src/publish/embeds/astro.ts'))};
 export default {
   base: '/my/docs',
+  trailingSlash: process.env.SLASH,
   cacheDir: '.cache',
   vite: { cacheDir: '.cache/vite' },
   devToolbar: { enabled: false },
   integrations: [swarmbox({ lessons: ['nodes'], runButtons: { paths: ['/guide', '/tutorials/**'], hosts: 'alpha' } })],
 };`,
-  'src/pages/index.md': `<swarm-lab lesson="nodes" remeber></swarm-lab>\n\n${block}`,
+  'src/pages/index.md': `<swarm-lab lesson="scale"></swarm-lab>\n\n${block}`,
+  'labs/scale.lab.md': labFile,
   'src/pages/guide/first.md': block,
 };
 const astro = resolve('node_modules/.bin/astro');
@@ -35,12 +38,13 @@ test.beforeEach(() => {
 });
 test.afterEach(() => rmSync(cwd, { recursive: true, maxRetries: 5 }));
 
-async function tryPages(page: Page, site: string): Promise<void> {
-  await page.goto(site);
+async function tryPages(page: Page, site: string, slash = '/'): Promise<void> {
+  await page.goto(site + slash);
   const [lab] = await EmbeddedLab.all(page);
   await lab!.start();
+  await expect(page.frameLocator('swarm-lab iframe').getByText('The shop is busy.')).toBeVisible();
   await expect(page.locator('swarm-run')).toHaveCount(0);
-  await page.goto(`${site}guide/first/`);
+  await page.goto(`${site}/guide/first${slash}`);
   await new DocsPage(page).run(0, 'Ran on alpha');
 }
 
@@ -48,20 +52,30 @@ test('the integration supplies labs and Run buttons in a build', async ({ page }
   const build = spawnSync(process.execPath, [astro, 'build'], { cwd, env, encoding: 'utf8' });
   expect(build).toMatchObject({ status: 0 });
   expect((build.stdout + build.stderr).match(/no page is in "[^"]*"/g)).toEqual(['no page is in "/tutorials/**"']);
+  expect(existsSync(join(cwd, 'dist/swarmbox/embed/v1/en/nodes/index.html'))).toBe(true);
   const server = await serveIn('/my/docs/', join(cwd, 'dist'));
-  await tryPages(page, server.address).finally(server.close);
+  await tryPages(page, server.address.slice(0, -1)).finally(server.close);
 });
 
-test('the integration supplies them in the preview', async ({ page }) => {
+test('mistakes in labs fail the build, with their files and lines', { tag: '@full' }, () => {
+  writeFiles(cwd, [
+    ['labs/scale.lab.md', labFile.replace('running', 'runing')],
+    ['public/a.json', '{}'],
+    ['src/pages/more.md', '# More\n\n<swarm-lab src="/a.json"></swarm-lab>\n'],
+  ]);
+  const { status, stderr } = spawnSync(process.execPath, [astro, 'build'], { cwd, env, encoding: 'utf8' });
+  expect([status, stderr.match(/\S+\.md:\d+/g)]).toEqual([1, ['labs/scale.lab.md:19', 'src/pages/more.md:3']]);
+});
+
+test('the integration supplies them in the preview, which follows edits', async ({ page }) => {
   const port = await freePort();
   // The command `astro dev` may detach itself.
   const program = `import('astro').then(({ dev }) => dev({ server: { host: '127.0.0.1', port: ${port} } }))`;
-  const server = spawn(process.execPath, ['--eval', program], { cwd, env });
-  let [log, warnings] = ['', ''];
+  const server = spawn(process.execPath, ['--eval', program], { cwd, env: { ...env, SLASH: 'never' } });
+  let log = '';
   for (const stream of [server.stdout, server.stderr]) stream.on('data', (data: Buffer) => (log += String(data)));
-  page.on('console', (message) => (warnings += message.text()));
   try {
-    const site = `http://127.0.0.1:${port}/my/docs/`;
+    const site = `http://127.0.0.1:${port}/my/docs`;
     await expect
       .poll(() =>
         fetch(site).then(
@@ -70,8 +84,14 @@ test('the integration supplies them in the preview', async ({ page }) => {
         ),
       )
       .toBe(true);
-    await tryPages(page, site);
-    expect([log, warnings]).toEqual(Array(2).fill(expect.stringMatching(/Did you mean \\?"remember/)));
+    await tryPages(page, site, '');
+    await page.goto(site);
+    const title = page.frameLocator('swarm-lab iframe').locator('#title');
+    await expect(title).toHaveText('Scale the shop');
+    writeFiles(cwd, [['labs/scale.lab.md', labFile.replace('the shop', 'it').replace('running: 3', 'running: 4')]]);
+    await expect(title).toHaveText('Scale it');
+    await expect(page.locator('#swarmbox-mistakes')).toContainText('labs/scale.lab.md:18: ');
+    await expect.poll(() => log).toContain('labs/scale.lab.md:18: ');
   } finally {
     server.kill();
   }

@@ -114,3 +114,26 @@ export const challenge = (more = ''): Files => ({
   'challenges/gone/en.mdx': challengeText,
   'challenges/gone/lab.yaml': challengeLab + more,
 });
+
+/** A whole lesson in one file. */
+export const labFile = `# Scale the shop
+
+\`\`\`yaml lab
+engine: 29
+setup:
+  - docker service create --name shop nginx
+\`\`\`
+
+## Add replicas
+
+The shop is busy.
+
+\`\`\`sh
+docker service scale shop=3
+\`\`\`
+
+\`\`\`yaml step
+checks:
+  - { service: shop, running: 3 }
+\`\`\`
+`;

@@ -5,7 +5,7 @@ import { afterAll, expect, it } from 'vitest';
 import { embedFiles, type Selection } from '../../../src/publish/embeds/embed-files.ts';
 import { writeFiles } from '../../../src/publish/write-site.ts';
 
-const frame = `<script type="application/json" id="frame">{"lessons":["nodes","jobs"],"files":{"worker":"_astro/w.js"}}</script>
+const frame = `<script type="application/json" id="frame">{"lessons":["nodes","jobs"],"files":{"version":"0a0a0a0a","worker":"_astro/w.js"}}</script>
 <a href="../../../en/" target="_blank" data-site>Swarmbox</a>`;
 const shared = ['embed.js', 'diagrams/data.js', 'en/index.html', 'ko/index.html'];
 const ofLesson = (id: string): string[] =>
@@ -28,8 +28,9 @@ writeFiles(site, [
 ]);
 afterAll(() => rmSync(site, { recursive: true }));
 
-const names = (selection: Selection): string[] => [...embedFiles(selection, site).keys()].sort();
-const text = (selection: Selection, file: string): string => embedFiles(selection, site).get(file)!().toString();
+const names = (selection: Selection): string[] => [...embedFiles(selection, undefined, site).keys()].sort();
+const text = (selection: Selection, file: string): string =>
+  embedFiles(selection, undefined, site).get(file)!().toString();
 
 it.each([
   [undefined, [...ofLesson('nodes'), ...ofLesson('jobs'), ...incidents]],
@@ -48,8 +49,18 @@ it('with one language, leaves out the other and tells the element', () => {
 
 it('has frames that refer to nothing outside the copy', () => {
   expect(text({ lessons: ['jobs'] }, 'en/index.html')).toBe(
-    '<script type="application/json" id="frame">{"lessons":["nodes","jobs"],"files":{"worker":""},"omitted":["nodes"]}</script>\nSwarmbox',
+    '<script type="application/json" id="frame">{"lessons":["nodes","jobs"],"files":{"version":"0a0a0a0a","worker":""},"omitted":["nodes"]}</script>\nSwarmbox',
   );
+});
+
+it("puts a site's own lesson in the place of ours, and gives all frames one version", () => {
+  const page = frame.replace('"lessons":["nodes","jobs"]', '"lesson":"jobs","text":"if asked"');
+  const own = new Map([['en/jobs/index.html', Buffer.from(page.replace('0a0a0a0a', '1b1b1b1b'))]]);
+  const files = embedFiles({}, { files: own, labs: ['jobs'] }, site);
+  expect([...files.keys()].filter((file) => file.includes('jobs'))).toEqual([...own.keys()]);
+  const [ofOwn, ofOurs] = ['jobs', 'nodes'].map((id) => String(files.get(`en/${id}/index.html`)!()));
+  expect(ofOwn).toContain('"text":"always"');
+  expect(ofOwn).toContain(/"version":"(?!0a0a0a0a)\w+"/.exec(ofOurs!)![0]);
 });
 
 it.each([

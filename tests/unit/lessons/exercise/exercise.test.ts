@@ -294,10 +294,11 @@ it('knows every check of the lessons', async () => {
   expect(Object.keys(all).filter((name) => !Object.hasOwn(signatures, name))).toEqual(['specFields']);
 });
 
-it('reads the exercise that docs/guides/embedding.md shows', async () => {
+it('reads the exercise that docs/reference/embedding-api.md shows', async () => {
   const [, example = ''] =
-    /<script type="application\/json">([\s\S]*?)<\/script>/.exec(readFileSync('docs/guides/embedding.md', 'utf8')) ??
-    [];
+    /<script type="application\/json">([\s\S]*?)<\/script>/.exec(
+      readFileSync('docs/reference/embedding-api.md', 'utf8'),
+    ) ?? [];
   expect(await problems(example)).toEqual([]);
 });
 

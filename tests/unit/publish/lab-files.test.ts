@@ -1,0 +1,76 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { CourseReader } from '../../../src/publish/course-reader.ts';
+import { labFilesIn, misplaced } from '../../../src/publish/embeds/lab-files.ts';
+import { writeFiles } from '../../../src/publish/write-site.ts';
+import { labFile } from '../course/sample.ts';
+
+function project(files: Record<string, string>): string {
+  const root = mkdtempSync(join(tmpdir(), 'lab-files-'));
+  writeFiles(root, Object.entries(files));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  return root;
+}
+
+it.each([
+  [
+    'astro.config.mjs',
+    '',
+    ['src/content/docs/a', 'src/content/docs/_x/a', 'src/pages/a', 'public/a'],
+    ['labs/a', 'src/content/docs/_a', 'src/pages/_x/a'],
+  ],
+  ['docusaurus.config.ts', '', ['docs/a', 'blog/a', 'static/_a'], ['labs/a', 'docs/_a', 'docs/_x/a']],
+  ['docs/.vitepress/config.mts', '', ['docs/a', 'docs/labs/_a'], ['labs/a']],
+  ['.vitepress/config.js', "srcDir: './src',", ['src/a'], ['labs/a']],
+  ['.vitepress/config.js', "srcExclude: ['**/*.lab.md']", [], ['labs/a']],
+  ['mkdocs.yml', '# docs_dir: labs', ['docs/_a'], ['labs/a']],
+  ['mkdocs.yml', 'docs_dir: pages', ['pages/a'], ['docs/a']],
+  ['hugo.toml', '', ['content/a', 'static/a'], ['labs/a']],
+  ['conf.py', "extensions = ['myst_parser']", ['labs/a'], []],
+  ['conf.py', '', ['_static/a'], ['labs/a']],
+])('with %s (%s), refuses labs in %j but not in %j', (config, text, published, kept) => {
+  const root = project({ [config]: text });
+  const refused = [...published, ...kept].filter((path) => misplaced(join(root, `${path}.lab.md`)).length > 0);
+  expect(refused).toEqual(published);
+});
+
+it('finds lab files outside packages, and those that lack the name', () => {
+  const example = `\`\`\`\`md\n${labFile}\`\`\`\`\n`;
+  const names = [
+    'labs/a.lab.md',
+    'labs/b.md',
+    'labs/c-lab.mdx',
+    'course/d/en.md',
+    'node_modules/e.lab.md',
+    '.f/g.lab.md',
+  ];
+  const { files, warnings } = labFilesIn(
+    project({ ...Object.fromEntries(names.map((name) => [name, labFile])), 'h.md': example }),
+  );
+  expect(files.map((file) => basename(file))).toEqual(['a.lab.md']);
+  expect(warnings).toMatchObject([
+    { line: 3, message: 'To make this a lab, name it b.lab.md.' },
+    { line: 3, message: 'To make this a lab, name it c.lab.md.' },
+  ]);
+});
+
+it('a lab file has its translations, and nothing else from its folder', async () => {
+  const root = project({
+    '_scale.lab.md': labFile,
+    'scale.ko.lab.md': labFile.replace('Scale the shop', '가게 늘리기'),
+    ...{ 'other.de.lab.md': '', 'de.md': '', 'lab.yaml': 'wrong: 1', 'files/private.txt': 'private' },
+  });
+  const { course } = await new CourseReader(join(root, '_scale.lab.md')).read();
+  expect(course).toMatchObject({ languages: ['ko', 'en'], lessons: [{ id: 'scale', title: { ko: '가게 늘리기' } }] });
+  expect(JSON.stringify([...course.published])).not.toContain('private');
+});
+
+it.each([
+  ['My Lab.lab.md', labFile, ':1: Rename this file: use only lowercase'],
+  ['on-call.lab.md', labFile, ':1: Rename this file: Swarmbox uses'],
+  ['a.lab.md', labFile.replace('yaml step', 'yaml'), 'a.lab.md:17: Begin this block with'],
+])('refuses %s', (name, text, message) =>
+  expect(new CourseReader(join(project({ [name]: text }), name)).read()).rejects.toThrow(message),
+);
