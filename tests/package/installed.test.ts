@@ -94,7 +94,7 @@ describe('npx swarmbox', () => {
       const { status, stdout, stderr } = user.run('node', [join(installed, 'scripts/swarmbox.mjs'), ...args], {}, cwd);
       return [status, ...((stdout + stderr).match(/^\S+/gm) ?? [])];
     };
-    expect(places('prove', 'docs/page.md')).toEqual([1, 'labs/shop.lab.md:18:', 'docs/page.md:3:', 'static/a.json:2:']);
+    expect(places('prove', 'docs')).toEqual([1, 'labs/shop.lab.md:18:', 'docs/page.md:3:', 'static/a.json:2:']);
     expect(places('embed', 'static')).toEqual([1, 'labs/shop.lab.md:18:']);
     expect(existsSync(join(cwd, 'static/embed'))).toBe(false);
   });

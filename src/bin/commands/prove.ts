@@ -2,7 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { exerciseFiles, proveExercise } from '../shared/exercise-files.ts';
 import { fail, readOptions } from '../../cli/options.ts';
 import { ownOptions } from '../shared/own-labs.ts';
-import { pagesAt, provePages } from '../shared/prove-pages.ts';
+import { isCourseFolder, isPageWithoutLabs, pagesAt, provePages } from '../shared/prove-pages.ts';
 import { proveCourse, targetOf } from '../shared/prove-course.ts';
 import { readText } from '../../cli/read-text.ts';
 
@@ -27,11 +27,18 @@ if (positionals.length === 0 && !targetOf('.')) fail(usage);
 const paths = positionals.length > 0 ? positionals : ['.'];
 for (const path of paths) if (!path.endsWith('.json') && !existsSync(path)) fail(`${path} doesn't exist`);
 
-const inputs = paths.map((path) => {
+/** Whether a path is a page of a site that has no labs. A pattern such as `docs/*.md` names those too. */
+function isPlainPage(path: string): boolean {
+  const { root } = targetOf(path) ?? {};
+  return isPageWithoutLabs(path) && (root === undefined || !isCourseFolder(root));
+}
+
+const chosen = paths.filter((path) => !isPlainPage(path));
+const inputs = (chosen.length > 0 ? chosen : paths).map((path) => {
   const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
-  const target = targetOf(path);
+  const target = chosen.length > 0 ? targetOf(path) : undefined;
   // A page with labs stands for itself, even if it's beside a lesson's text.
-  const pages = isFolder && target ? undefined : pagesAt(path);
+  const pages = isFolder && target && isCourseFolder(path) ? undefined : pagesAt(path);
   if (!pages) return { target, exercises: target ? [] : exerciseFiles(path) };
   // Beside pages, a JSON file may be anything.
   const hasJson = isFolder && readdirSync(path).some((name) => /^[^.].*\.json$/i.test(name));

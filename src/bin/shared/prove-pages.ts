@@ -1,4 +1,4 @@
-import { readFileSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { isTextFile, readLabName } from '../../course/files/names.ts';
 import type { JsonProof } from '../../course/prove/prove-json.ts';
@@ -18,14 +18,23 @@ export interface Pages {
   readonly labFiles: readonly string[];
 }
 
-/** A lesson's own text may have `<swarm-lab blocks>`. Three letters, as in `faq.mdx`, are more often a page. */
-const isLessonText = (name: string): boolean =>
-  readLabName(name) !== undefined || (isTextFile(name) && /^[a-z]{2}\b/.test(name));
+/** Three letters, as in `faq.mdx`, are more often a page than a language. */
+const hasLanguageName = (name: string): boolean => isTextFile(name) && /^[a-z]{2}\b/.test(name);
+
+/** A lesson's own text may have `<swarm-lab blocks>`. */
+const isLessonText = (name: string): boolean => readLabName(name) !== undefined || hasLanguageName(name);
+
+export const isPageWithoutLabs = (path: string): boolean =>
+  pageName.test(path) && !isLessonText(basename(path)) && statSync(path).isFile() && labsIn(path).length === 0;
 
 const labsIn = (file: string): PageLab[] =>
   pageName.test(file) && !isLessonText(basename(file))
     ? labsOn(relative('', file), decodeText(readFileSync(file)) ?? '')
     : [];
+
+/** Whether a folder is certainly a course's or a lesson's, and doesn't only have a page such as `api.mdx`. */
+export const isCourseFolder = (folder: string): boolean =>
+  readdirSync(folder).some((name) => /^(?:course|lab)\.yaml$/.test(name) || hasLanguageName(name));
 
 /** The labs on a page, or those in and below a folder; undefined if there are none. */
 export function pagesAt(path: string): Pages | undefined {

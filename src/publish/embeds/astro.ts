@@ -58,7 +58,8 @@ function preview(site: AstroSite, { server, logger }: HookParameters<'astro:serv
     const path = resolve(changed);
     const isInCourse = course !== undefined && path.startsWith(course + sep);
     if (/\.(?:md|svg|png|jpe?g|gif|webp)$/i.test(path) || isInCourse) site.refresh();
-    if (readLabName(basename(path)) || isInCourse) server.ws.send({ type: 'full-reload' });
+    const mayBeExercise = path.endsWith('.json') && path.startsWith(resolve(server.config.publicDir) + sep);
+    if (readLabName(basename(path)) || isInCourse || mayBeExercise) server.ws.send({ type: 'full-reload' });
   });
   const answer = async (request: IncomingMessage, response: ServerResponse, url: URL): Promise<void> => {
     response.setHeader('cache-control', 'no-store');

@@ -9,6 +9,8 @@ import { isSingleLesson } from '../../course/read/single-lesson.ts';
 import { embeddableIn } from '../../lessons/model/embeddable.ts';
 import { CourseReader } from '../course-reader.ts';
 import { versionOf } from '../preview.ts';
+import { ExperimentRecorder } from '../recordings/experiment-recorder.ts';
+import { record } from '../recordings/record.ts';
 import { Recorder } from '../recordings/recorder.ts';
 import { SiteBuilder } from '../site-builder.ts';
 import { loadToolkit, readToolkitManifest } from '../toolkit.ts';
@@ -92,7 +94,12 @@ export class OwnLessons {
   async #compile(root: string): Promise<Compiled> {
     const { reader, recorder } = this.#sources.get(root) ?? {
       reader: new CourseReader(root, { withoutDrafts: true }),
-      recorder: new Recorder(root, cacheIn(this.#cache, 'recordings')),
+      recorder: new Recorder(
+        root,
+        cacheIn(this.#cache, 'recordings'),
+        record,
+        new ExperimentRecorder(cacheIn(this.#cache, 'experiments')),
+      ),
     };
     this.#sources.set(root, { reader, recorder });
     const [mistakes, warnings]: [Mistake[], Mistake[]] = [[], []];

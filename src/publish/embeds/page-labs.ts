@@ -78,7 +78,8 @@ export function labsOn(file: string, source: string): PageLab[] {
       json: json === undefined ? undefined : { text: text.slice(at, at + json.length), line: lineAt(at) },
       blankLine: blank < 0 ? undefined : lineAt(at + blank + 1),
       // A generator may have added the end tag, at the end of the page.
-      isUnclosed: !element.hasAttribute('blocks') && (!hasEnd || /<h[23]\b/.test(content.replace(json ?? '', ''))),
+      isUnclosed:
+        !element.hasAttribute('blocks') && (!hasEnd || (isBuilt && /<h[23]\b/.test(content.replace(json ?? '', '')))),
       isComputed:
         isTemplate ||
         (!isBuilt && /=\{|\s\{|\s(?::|v-bind)/.test(tag.replace(/"[^"]*"|'[^']*'/g, ''))) ||
@@ -109,11 +110,12 @@ export function atSource(built: PageLab, address: string, sources: readonly Page
   const computed = sources.filter(({ isComputed }) => isComputed);
   const source = [...same, ...alike, ...computed].find(isPage) ?? same[0] ?? alike[0];
   if (!source) return built;
-  const { file, line, json, blankLine } = source;
+  const { file, line, json, blankLine, isUnclosed } = source;
   return {
     ...built,
     file,
     line,
+    isUnclosed: built.isUnclosed && isUnclosed,
     json: built.json && { ...built.json, line: json?.line ?? line },
     blankLine: same.includes(source) ? undefined : blankLine,
   };

@@ -21,7 +21,7 @@ import type { PageLab } from './page-labs.ts';
 
 const known = [...attributes, 'blocks', 'swarm', 'lang'];
 const anyElement =
-  /^(?:id|class(?:name)?|style|title|role|slot|part|hidden|inert|dir|translate|tabindex|key|ref|markdown|item\w+|(?:data|aria|v)-.*|on.*|@.*)$/i;
+  /^(?:id|class(?:name)?|style|title|role|slot|part|hidden|inert|dir|translate|tabindex|key|ref|markdown|item\w+|on.*|.*[-:@].*)$/i;
 const values: Readonly<Record<string, readonly string[]>> = {
   text: ['full'],
   view: ['split', 'terminal', 'map'],
@@ -139,7 +139,8 @@ export async function checkLab(lab: PageLab, context: LabContext): Promise<Findi
 
   const proof = await proofOf(source.json, context);
   const { step } = given;
-  if (step && proof.steps?.includes(step) === false)
+  // A script may give an empty element its exercise later.
+  if (step && !source.isImplied && proof.steps?.includes(step) === false)
     mistakes.push(here(`This exercise has no step "${step}". Its steps are ${proof.steps.join(', ')}.`));
   // Readers watch the commands of `run`, which may be meant to fail or to go on.
   const mayBeMeant = ({ message }: JsonFinding): boolean =>

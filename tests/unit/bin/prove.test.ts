@@ -49,8 +49,13 @@ test('a file stands for the lesson or course that it is in, unless it is an exer
   ]);
 });
 
-test.each(['notes', 'notes/README.md'])('says how to make a lesson of %s', (path) => {
-  const { root } = writeCourse({ 'course.yaml': undefined, 'notes/README.md': '# Notes' });
+test.each(['notes', 'notes/README.md', 'site/page.md'])('says how to make a lesson of %s', (path) => {
+  const { root } = writeCourse({
+    'course.yaml': undefined,
+    'notes/README.md': '# Notes',
+    'site/page.md': '',
+    'site/api.mdx': '<Tabs>',
+  });
   const { stderr } = spawnSync(process.execPath, [resolve('src/bin/swarmbox.ts'), 'prove', path], { cwd: root });
   expect(String(stderr)).toContain('name it after its language, such as en.md');
 });

@@ -84,7 +84,10 @@ it("reports a built page's mistakes in its source", async () => {
     ...labsOn('docs/other.md', wrong),
     ...labsOn('docs/guide/index.md', `# Guide\n\n${wrong}\n\n${inline('"running": 2', '\n')}`),
   ];
-  const built = labsOn('dist/guide/index.html', `${wrong}${inline('"running": 2', '\n<pre><code>')}`);
+  const built = labsOn(
+    'dist/guide/index.html',
+    `${wrong.replace('><', '><h3>Title</h3><')}${inline('"running": 2', '\n<pre><code>')}`,
+  );
   expect(await mistakesOf(built.map((lab) => atSource(lab, 'guide/', sources)))).toEqual([
     expect.stringMatching(/^docs.guide.index.md:3: "node"/),
     expect.stringMatching(/^docs.guide.index.md:8: Remove this blank line/),
