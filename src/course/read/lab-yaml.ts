@@ -67,7 +67,7 @@ export function reopenLab(folder: Folder, mistakes: Mistakes, start?: Topology):
   const name = mainTextIn(folder);
   if (hasFile(folder, 'lab.yaml') || !name.endsWith('.md')) return openOptionalYaml(folder, 'lab.yaml', mistakes);
   const text = new MdxFile(new SourceFile(folder, name, new Mistakes()));
-  return openLab(text, mistakes, start && readLessonText(text, { isDefinedInCode: false, start }).steps);
+  return openLab(text, mistakes, start && readLessonText(text, { start }).steps);
 }
 
 /** A translation may repeat the main text's blocks, but changing them there has no effect. */

@@ -14,7 +14,7 @@ import { preludeOf } from '../lab/drills.ts';
 import { readFormerChecks } from '../lab/former-checks.ts';
 import { readRegistries } from '../lab/course-lab.ts';
 import { readRevisions } from '../lab/revisions.ts';
-import { readTopology } from '../lab/hosts.ts';
+import { readTopology } from '../../lessons/notation/hosts.ts';
 import { labFile } from '../lab/lab-file.ts';
 import { readExperiment } from '../lab/experiments.ts';
 import { identifier } from '../lab/fields.ts';
@@ -35,8 +35,7 @@ import { unreadTexts } from './unread-texts.ts';
 export interface LessonSource {
   readonly folder: string;
   readonly documents: Translations<LessonDocument>;
-  /** Undefined where the folder has no `lab.yaml`: the default export of its `lab.ts` is then the whole lesson. */
-  readonly data: LessonData | undefined;
+  readonly data: LessonData;
   readonly steps: readonly StepSource[];
   readonly experiments: readonly ExperimentSpec[];
   readonly references: readonly Reference[];
@@ -63,12 +62,6 @@ export function readLessonFolder(folder: Folder, place: LessonPlace): LessonSour
   const mistakes = new Mistakes();
   const files = parseTexts(folder, mistakes, place.edition);
   const hasLogic = hasFile(folder, 'lab.ts');
-  if (hasLogic && !hasFile(folder, 'lab.yaml')) {
-    mistakes.throwIfAny();
-    const documents = mapLanguages(files, (file) => readLessonText(file, { isDefinedInCode: true }).document);
-    mistakes.throwIfAny();
-    return { folder: folder.path, documents, data: undefined, steps: [], experiments: [], ...notesOn(files) };
-  }
 
   // Each stage stops at its mistakes, because the next one would only report their consequences.
   const main = files.en.source.name === mainTextIn(folder) ? 'en' : 'ko';
@@ -164,8 +157,8 @@ function readTexts(
   start: Topology | undefined,
   main: Language,
 ): Translations<LessonText> {
-  const original = readLessonText(files[main], { isDefinedInCode: false, start });
-  const options = { isDefinedInCode: false, start, stepIds: [...original.steps.keys()] };
+  const original = readLessonText(files[main], { start });
+  const options = { start, stepIds: [...original.steps.keys()] };
   const { ko, en } = mapLanguages(files, (file) => (file === files[main] ? original : readLessonText(file, options)));
   const counted = ({ steps: { size } }: LessonText): string => `${size} ${size === 1 ? 'step' : 'steps'}`;
   if (files.ko.isMarkdown && ko.steps.size !== en.steps.size)

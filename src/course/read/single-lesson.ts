@@ -45,7 +45,7 @@ export function singleLessonOutline(root: string, { edition, isForClass }: Cours
   const folder = singleLessonFolder(root);
   requireUsableId(folder);
   const { data, documents } = readLessonFolder(folder, { number: 1, edition });
-  const [title, lessons] = [data!.title, [folder.name]];
+  const [title, lessons] = [data.title, [folder.name]];
   return {
     id: folder.name,
     title,

@@ -1,3 +1,4 @@
+import { withoutSecrets } from '../../../sharing/secrets/index.ts';
 import { isByLearner } from '../../../client/script.ts';
 import type { LabHeader, ScriptLine } from '../../../lab/index.ts';
 import { progressLimits, type Action, type Batch, type BatchAnswer, type LearnerProgress } from './protocol.ts';
@@ -146,9 +147,7 @@ export class Sender {
       upload.failed(slice);
       return 'failed';
     }
-    // Servers before 1.0.0 may show only by the higher number that they have ignored a batch.
-    const isIgnored = answer.ignored === true || answer.batch > batch.batch;
-    if (isIgnored) this.#batch = answer.batch;
+    if (answer.ignored) this.#batch = answer.batch;
     else {
       upload.answered(slice, answer.resend);
       this.#isDisplaced = answer.resend === 0;
@@ -160,7 +159,7 @@ export class Sender {
       this.#options.onRewound?.();
     }
     this.hear(answer.actions);
-    return isIgnored ? 'again' : 'done';
+    return answer.ignored ? 'again' : 'done';
   }
 }
 
@@ -176,13 +175,16 @@ const activityIn = ({ lines, hand, agreed, standing }: LearnerState): string =>
     standing?.guesses,
   ]);
 
-/** Cuts progress down to what the server accepts. A condition's text can quote anything that the learner has made. */
+/**
+ * Cuts progress down to what the server accepts. A condition's text can quote anything that the learner has made,
+ * and the command shows on a board that others may see.
+ */
 function shortened({ unmet, command, hints, ...rest }: LearnerProgress): LearnerProgress {
   const cut = (text: string): string => text.slice(0, progressLimits.text);
   return {
     ...rest,
     hints: Math.min(hints, progressLimits.hints),
-    ...(command === undefined ? {} : { command: cut(command) }),
+    ...(command === undefined ? {} : { command: withoutSecrets(cut(command)) }),
     ...(unmet && {
       unmet: {
         name: unmet.name.slice(0, progressLimits.name),
