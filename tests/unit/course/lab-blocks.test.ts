@@ -16,7 +16,7 @@ test('blocks in the text make the same lesson as a lab.yaml', () => {
 setup: [docker service create --name shop nginx]
 steps: { add-replicas: { checks: [{ service: shop, running: 3 }] } }`;
   const [inText, beside] = [read(labFile), read(plain, { 'lab.yaml': lab })];
-  expect(inText.data!.steps[0]!.checks).toHaveLength(1);
+  expect(inText.data.steps[0]!.checks).toHaveLength(1);
   expect([inText.data, inText.documents]).toEqual([beside.data, beside.documents]);
 });
 
@@ -30,7 +30,7 @@ test.each([
   ['after a step without one', `## 하나\n\nA\n\n## 둘\n\n\`\`\`sh\nls\n\`\`\`\n\n${step}`, [0, 1]],
   ['that is empty', '## A\n\nA\n\n```yaml step\n# later\n```\n', [0]],
 ])('a block belongs to its step %s', (_, text, counts) =>
-  expect(read(text).data!.steps.map(({ checks }) => checks.length)).toEqual(counts),
+  expect(read(text).data.steps.map(({ checks }) => checks.length)).toEqual(counts),
 );
 
 test.each([
@@ -55,7 +55,7 @@ test('warns about checks in a block that lacks its mark', () =>
 test.each(['ko', 'de'])('a translation in %s has the checks and IDs of the English text', (language) => {
   const translated = labFile.replace('Add replicas', 'Mehr').replace('running: 3', 'running: 4');
   const { data, warnings } = read(labFile, { [`${language}.md`]: translated }, language === 'de' ? 'de' : undefined);
-  expect(data!.steps).toMatchObject([{ id: 'add-replicas', checks: read(labFile).data!.steps[0]!.checks }]);
+  expect(data.steps).toMatchObject([{ id: 'add-replicas', checks: read(labFile).data.steps[0]!.checks }]);
   expect(warnings).toMatchObject([{ file: `${language}.md`, line: 17 }]);
 });
 
@@ -64,7 +64,7 @@ test.each([
   ['--name shop', '--nam shop', /^en.md:6: setup `docker service create/],
 ])('a proof that fails for %s as %s names the line', { tags: 'slow' }, async (from, to, message) => {
   const text = labFile.replace(from, to);
-  await expect(proveLesson(fullBuilder().lesson(read(text).data!), folderOf({ 'en.md': text }))).rejects.toThrow(
+  await expect(proveLesson(fullBuilder().lesson(read(text).data), folderOf({ 'en.md': text }))).rejects.toThrow(
     message,
   );
 });
