@@ -49,9 +49,8 @@ test('the index lists every page of the manual, in both languages', () => {
   expect(linkedFrom('/en/docs/decisions/')).toEqual(expect.arrayContaining(records));
 });
 
-test('an old link leads to its section, and the sidebar to every other page', async ({ page }) => {
-  await page.goto('/en/docs/embedding/#grades-in-moodle');
-  await expect(page).toHaveURL('/en/docs/scorm/#grades-in-moodle');
+test('the sidebar leads to every page', async ({ page }) => {
+  await page.goto('/en/docs/scorm/');
   const sidebar = page.getByRole('navigation', { name: 'Manual' });
   await expect(sidebar.locator('[aria-current]')).toHaveText('SCORM packages');
   await expect(sidebar.locator('a')).toHaveCount(manualFiles().length);

@@ -190,7 +190,7 @@ describeLessons(({ lesson, texts: documents }) => {
 describe('every message has the right particles', () => {
   const fields = [
     ...'service host network proxy monitor event role reachable answering others'.split(' '),
-    ...'volume secret config stack container source archive command exit'.split(' '),
+    ...'volume secret config stack container source archive command exit place'.split(' '),
     'what',
     'have',
     'want',

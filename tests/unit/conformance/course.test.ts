@@ -114,7 +114,7 @@ describe('a script generated from a lesson', () => {
       '! swarm swarm-manager',
     ]);
     const waiting = lessonWith({ solution: [{ until: never(checkOf('swarm: { leader: false }'), text) }] });
-    expect(() => scriptOf(waiting)).toThrow('cannot record the wait for never(!leader)');
+    expect(() => scriptOf(waiting)).toThrow('cannot record the wait for never(swarm.leader(false))');
   });
 });
 

@@ -88,5 +88,5 @@ describe('templates', () => {
 });
 
 it('picks the singular or plural for a number in an English template', () => {
-  expect([0, 1, 2].map((n) => fill('{n|task/tasks}', { n }, 'en'))).toEqual(['0 tasks', '1 task', '2 tasks']);
+  expect([0, 1, 2].map((n) => fill('{n} {n|task|tasks}', { n }, 'en'))).toEqual(['0 tasks', '1 task', '2 tasks']);
 });
