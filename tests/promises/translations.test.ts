@@ -1,7 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { MemoryFolder } from '../../src/course/files/memory-folder.ts';
+import { readLessonFolder } from '../../src/course/read/lesson-folder.ts';
 import { readExercise } from '../../src/lessons/formats/exercise/index.ts';
+import { fullBuilder } from '../../src/lessons/formats/full-builder.ts';
+import { parseProgress } from '../../src/lessons/model/progress.ts';
 import { englishChecks, englishSections } from '../../src/site/render/interface-strings.ts';
 import type { WordTree } from '../../src/ui/words/current-translation.ts';
 import { mistakeLine, type MistakeWords } from '../../src/validation/mistake.ts';
@@ -200,4 +204,17 @@ test("the mistakes of exercises keep version 0.1.0's keys, and show their transl
     'hosts: de de must be a whole number from 1 to 9, not 99',
     'run: de de must be a list, [ … ], not de an object',
   ]);
+});
+
+test('progress that was stored under the headings of a Markdown translation is kept', () => {
+  const text = (...titles: string[]): string => titles.map((title) => `## ${title}\n\n    docker ps\n`).join('\n');
+  const folder = new MemoryFolder('tour', [
+    ['en.md', text('Look', 'Status', 'End')],
+    ['de.md', text('Status', 'Zustand', 'Ende')],
+  ]);
+  const lesson = fullBuilder().lesson(readLessonFolder(folder, { number: 1, edition: 'de' }).data);
+  const opened = (stored: object) => parseProgress(JSON.stringify({ version: 1, lesson: 'tour', ...stored }), lesson);
+  const migrated = opened({ at: 'zustand', steps: { status: 'solved', zustand: 'begun' } });
+  expect(migrated).toMatchObject({ at: 'status', steps: { look: 'solved', status: 'begun' } });
+  expect(opened(migrated)).toEqual(migrated);
 });

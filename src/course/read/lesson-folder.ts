@@ -9,6 +9,7 @@ import type { LessonDocument } from '../../lessons/model/document.ts';
 import type { Project } from '../../lessons/model/schema.ts';
 import { suggest } from '../../text/nearest.ts';
 import { hasFile, type Folder } from '../files/folder.ts';
+import { SourceFile } from '../files/source-file.ts';
 import type { Promises } from '../lab/checks.ts';
 import { preludeOf } from '../lab/drills.ts';
 import { readFormerChecks } from '../lab/former-checks.ts';
@@ -26,7 +27,7 @@ import { openLab, warnAboutOwnBlocks } from './lab-yaml.ts';
 import { shownBlocks } from './shown-commands.ts';
 import { mergeStep, type StepContext, type StepSource } from './step.ts';
 import { readLessonText, type LessonText } from '../text/lesson-text.ts';
-import type { MdxFile, Reference } from '../text/mdx-file.ts';
+import { MdxFile, type Reference } from '../text/mdx-file.ts';
 import { inAllLanguages, requireSameIds } from '../text/merge.ts';
 import { mainTextIn, mapLanguages, optionalText, parseTexts, type Translations } from '../text/translations.ts';
 import { unreadTexts } from './unread-texts.ts';
@@ -130,6 +131,7 @@ export function readLessonFolder(folder: Folder, place: LessonPlace): LessonSour
     ...(setup.length > 0 && { setup }),
     steps: steps.map((step) => step.data),
     ...revisions,
+    ...(main === 'ko' && translatedIdsOf(texts.en, start)),
     ...(highlights && { highlights }),
     ...teachingAids(texts),
   };
@@ -167,6 +169,14 @@ function readTexts(
       `This text has ${counted(ko)}, but ${files.en.source.name} has ${counted(en)}. Give both the same headings.`,
     );
   return { ko, en };
+}
+
+/** The IDs that a Markdown translation's own headings make, where they differ from those that it was given. */
+function translatedIdsOf({ file, steps }: LessonText, start: Topology | undefined): Pick<LessonData, 'translatedIds'> {
+  if (!file.isMarkdown) return {};
+  const alone = new MdxFile(new SourceFile(file.source.folder, file.source.name, new Mistakes()));
+  const translatedIds = [...readLessonText(alone, { start }).steps.keys()];
+  return translatedIds.join() === [...steps.keys()].join() ? {} : { translatedIds };
 }
 
 function mergeSteps(

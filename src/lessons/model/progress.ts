@@ -120,7 +120,7 @@ export function serialize(progress: Progress): string {
  * that a learner keeps the rest.
  */
 export function parseProgress(text: string | null | undefined, lesson: Lesson): Progress {
-  const stored = object(jsonIn(text));
+  const stored = withCurrentIds(object(jsonIn(text)), lesson);
   const isValid = stored.version === 1 && stored.lesson === lesson.id;
   const revision = isValid && Object.keys(object(stored.steps)).length > 0 ? stored.revision : revisionOf(lesson);
   const empty = {
@@ -157,6 +157,23 @@ export function parseProgress(text: string | null | undefined, lesson: Lesson): 
     ),
     hints: keep(stored.hints, (id, value): value is number => hintIds.has(id) && [1, 2, 3].includes(value as number)),
     predictions: keep(stored.predictions, isOption(options)),
+  };
+}
+
+/** Renames the steps of progress that a Markdown translation has stored under its own headings. */
+function withCurrentIds(
+  stored: Record<string, unknown>,
+  { steps, translatedIds = [] }: Lesson,
+): Record<string, unknown> {
+  const entries = Object.entries(object(stored.steps));
+  const isTranslated = (id: unknown): boolean =>
+    translatedIds.includes(id as string) && !steps.some((step) => step.id === id);
+  if (!isTranslated(stored.at) && !entries.some(([id]) => isTranslated(id))) return stored;
+  const current = (id: unknown): unknown => steps[translatedIds.indexOf(id as string)]?.id ?? id;
+  return {
+    ...stored,
+    at: current(stored.at),
+    steps: Object.fromEntries(entries.map(([id, state]) => [current(id), state])),
   };
 }
 

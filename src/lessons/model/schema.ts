@@ -183,6 +183,8 @@ export interface Lesson {
   /** The step IDs of each earlier revision, oldest first: see `revisions.ts`. */
   readonly revisions?: readonly (readonly string[])[];
   readonly removed?: readonly RemovedStep[];
+  /** The IDs under which stored progress may have the steps, in their order: those of a translation's own headings. */
+  readonly translatedIds?: readonly string[];
   /** A few of its commands, shown beside its title in the list of lessons. */
   readonly highlights?: readonly string[];
   /** What a teacher can say about it. An empty line separates paragraphs. */
