@@ -23,7 +23,8 @@ export async function verify(lesson: Lesson, verbose: boolean): Promise<boolean>
     if (!recording || outdated !== undefined) {
       console.error(`${script.name}: the lesson has changed since it was recorded on a real swarm.`);
       console.error(indented([outdated ?? '']));
-      console.error(`  Record it again, as root: npm run record:course -- --engine FOLDER ${lesson.id}`);
+      const engine = script.engine === 28 ? '' : `--engine FOLDER_OF_ENGINE_${script.engine} `;
+      console.error(`  Record it again, as root: npm run record:course -- ${engine}${lesson.id}`);
       passed = false;
       continue;
     }

@@ -28,7 +28,7 @@ describeLessons(({ lesson }) => {
   /** Recorded once for all steps, as the site's build does. */
   let outputs: Promise<ReadonlyMap<string, StepOutputs>> | undefined;
 
-  it('has a diagram for every step', () => {
+  it('names a `diagram` for every step in lab.yaml', () => {
     expect(lesson.steps.filter(({ diagram }) => !diagram).map(({ id }) => id)).toEqual([]);
   });
 

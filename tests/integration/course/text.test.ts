@@ -188,33 +188,15 @@ describeLessons(({ lesson, texts: documents }) => {
 });
 
 describe('every message has the right particles', () => {
-  const fields = [
-    ...'service host network proxy monitor event role reachable answering others'.split(' '),
-    ...'volume secret config stack container source archive command exit place'.split(' '),
-    'what',
-    'have',
-    'want',
-    'n',
-    'path',
-    'state',
-    'target',
-    'name',
-    'wrong',
-    'typed',
-    'meant',
-    'port',
-    'holder',
-    'image',
-    'tag',
-  ];
   const messages = [...Object.values(allSentences('messages')), ...tipMessages];
+  const fields = new Set(messages.flatMap(({ en }) => en.match(/(?<=\{)\w+/g) ?? []));
   const users = lessons.flatMap(({ lesson }) => namesOf(lesson).map((name) => ({ name, id: lesson.id })));
 
   it("finds the names of the lessons' services", () => expect(users).toContainEqual({ name: 'mysql', id: 'secrets' }));
 
   for (const name of new Set(users.map((each) => each.name)))
     it(`after ${name}`, { tags: users.filter((each) => each.name === name).map(({ id }) => id) }, () => {
-      const values = Object.fromEntries(fields.map((field) => [field, name]));
+      const values = Object.fromEntries([...fields].map((field) => [field, name]));
       const filled = messages.map((message) => say(message, values));
       expect(filled.filter(({ ko, en }) => /[{}|]|undefined|\([이을은]\)|[이을은]\([가를는]\)/.test(ko + en))).toEqual(
         [],
