@@ -44,7 +44,8 @@ export function readAction(scope: ActionScope, path: Path, value: unknown): Acti
   if (kind === undefined) {
     const key = Object.keys(value).find((each) => each !== 'host') ?? '';
     const unknown = phrase('actions.unknown', { name: quoted(key), names: kinds.join(', ') });
-    return source.report(path, { ...unknown, advice: didYouMean(key, kinds) });
+    const advice = /^(wait|sleep|delay|pause)$/.test(key) ? [phrase('advice.sleep')] : didYouMean(key, kinds);
+    return source.report(path, { ...unknown, advice });
   }
   const entry = source.readAt<Entry>(path, value, actionSchemas[kind]);
   if (!entry) return undefined;

@@ -126,5 +126,6 @@ export const mistakes = {
     moveOut: 'Put it next to "{key}", not inside it.',
     fieldOf: 'It is a field of {names}.',
     fields: 'Its fields are {names}.',
+    sleep: 'To wait, use a command such as "sleep 10", or "until" with a check.',
   },
 };

@@ -119,5 +119,6 @@ export const mistakes: typeof en.mistakes = {
     moveOut: '"{key}" 안이 아니라 옆에 적으세요.',
     fieldOf: '{names}에 쓰는 필드예요.',
     fields: '쓸 수 있는 필드: {names}',
+    sleep: '기다리려면 "sleep 10" 같은 명령을 쓰거나, "until"에 조건을 적으세요.',
   },
 };

@@ -183,8 +183,11 @@ function adviceOnField(key: string, field: string): Phrase[] {
   const own = Object.keys(subjects[key]!.fields);
   const owners = Object.keys(subjects).filter((each) => has(subjects[each]!.fields, field));
   const advice = didYouMean(field, [...own, ...Object.keys(generalFields)]);
-  if (owners.length > 0) advice.push(phrase('advice.fieldOf', { names: alternatives(owners) }));
-  return advice.length > 0 ? advice : [phrase('advice.fields', { names: own.join(', ') })];
+  if (owners.length > 0) advice.unshift(phrase('advice.fieldOf', { names: alternatives(owners) }));
+  const conditions = own.filter((each) => subjects[key]!.fields[each]!.check);
+  return advice.length > 0
+    ? advice
+    : [phrase('advice.fields', { names: (conditions.length > 0 ? conditions : own).join(', ') })];
 }
 
 /** Options that are missing, have no effect or contradict each other, each with the field to report it at. */

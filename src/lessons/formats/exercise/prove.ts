@@ -97,7 +97,10 @@ function* goThrough({ lesson, run, checkPlaces }: Provable, problems: Problem[])
     // A solution may contain a command that is meant to fail, so failures count only if the step stays unsolved.
     note(`${place}.solution`, step.solution, results);
     const unmet = [...verdicts.entries()].filter(([, verdict]) => !verdict.met);
-    const telling = unmet.filter(([, { message, waitsForOthers }]) => message && !waitsForOthers);
+    // Questions are only answered once the other checks hold.
+    const telling = unmet.filter(
+      ([n, { message, waitsForOthers }]) => message && !waitsForOthers && !step.checks[n]!.question,
+    );
     const taskError = taskErrorIn(lab.lab.view());
     for (const [n, { message = goalOf(step.checks[n]!) }] of telling.length > 0 ? telling : unmet) {
       const [at, what] = [checkPlaces?.[i]?.[n] ?? `${place}.checks[${n}]`, say(unsolved, { why: message })];

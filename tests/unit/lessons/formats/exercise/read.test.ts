@@ -306,3 +306,23 @@ it('has Engine 28 unless it chooses 29', () => {
   expect(read(undefined)).not.toHaveProperty('lesson.start.engine');
   expect(read('29.7')).toMatchObject({ mistakes: [{ path: ['engine'] }] });
 });
+
+describe('advice', () => {
+  const withStep = (step: object) => ({ ...scaling, steps: [{ ...scaling.steps[0], ...step }] });
+  const questions = { why: { question: 'Why?', options: { a: 'A', b: 'B' }, answer: 'a', reason: 'Because.' } };
+
+  it("doesn't blame a question for a check that the solution fails", async () => {
+    const checks = [{ service: 'shop', running: 7 }, { question: 'why' }];
+    expect(await problems(withStep({ checks, words: {}, questions }))).toEqual([expect.stringContaining('checks[0]')]);
+  });
+
+  it('says how to wait', () => {
+    expect(mistakes(withStep({ setup: [{ wait: '10s' }] }))).toEqual([expect.stringContaining('"sleep 10"')]);
+  });
+
+  it('says whose field it is before it offers another', () => {
+    expect(mistakes(withStep({ checks: [{ service: 'shop', running: 6, node: 'a' }], words: {} }))).toEqual([
+      expect.stringContaining('It is a field of "tasks". Did you mean "mode"?'),
+    ]);
+  });
+});
