@@ -38,12 +38,6 @@ export function fill(template: string, values: Values, language: Language = 'en'
   });
 }
 
-/** `fill` for templates with only its first two forms. It spares a small script the rules for particles and languages. */
-export const fillPlain = (template: string, values: Readonly<Record<string, string | number>>): string =>
-  template.replace(/\{(\w+)(?:\|([^|}]*)\|([^}]*))?\}/g, (whole, name: string, one?: string, many?: string) =>
-    String((values[name] === 1 ? one : many) ?? values[name] ?? whole),
-  );
-
 /** A text that `say` has made remembers what from, so that a course's translation can fill in its own template. */
 export type FilledText = Text & {
   readonly source?: { readonly template: Text; readonly values: Values };

@@ -26,20 +26,8 @@ const frameEnvironment: Plugin = {
   },
 };
 
-/** The minifier leaves the style sheets in a script's template literals as they are. */
-const inlineStyles: Plugin = {
-  name: 'swarmbox:inline-styles',
-  transform: {
-    filter: { code: 'replaceSync(`' },
-    handler: (code) =>
-      code.replaceAll(/(?<=replaceSync\(`)[^`]+/g, (css) =>
-        css.replaceAll(/\s*([{};,])\s+|\s+(?=[{}])|(?<=:) /g, '$1'),
-      ),
-  },
-};
-
 const optionsFor = (scope: 'page' | 'worker'): InputOptions => ({
-  plugins: [viteImportGlobPlugin({ root }), ...(scope === 'page' ? [frameEnvironment, inlineStyles] : [])],
+  plugins: [viteImportGlobPlugin({ root }), ...(scope === 'page' ? [frameEnvironment] : [])],
   cwd: root,
   platform: 'browser',
   // Frames get the styles of the site's components from the sheets in styles/.

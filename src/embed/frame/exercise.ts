@@ -1,5 +1,5 @@
 import { hostCounts, hostNames } from '../../lessons/formats/exercise/hosts.ts';
-import { fillPlain } from '../../i18n/text.ts';
+import { fill } from '../../i18n/text.ts';
 import type { FramePage } from '../../ui/embedded/frame-page.ts';
 
 /*
@@ -47,9 +47,9 @@ export function showExercise(source: string, page: FramePage, isBegun = false): 
   const steps = Array.isArray(given?.['steps']) ? (given['steps'] as ({ id?: string } | null)[]) : [];
   const minutes = given?.['minutes'];
   const facts = [
-    fillPlain(w.hosts, { n: names.length }),
-    steps.length > 0 && fillPlain(w.steps, { n: steps.length }),
-    typeof minutes === 'number' && fillPlain(w.minutes, { n: minutes }),
+    fill(w.hosts, { n: names.length }),
+    steps.length > 0 && fill(w.steps, { n: steps.length }),
+    typeof minutes === 'number' && fill(w.minutes, { n: minutes }),
   ];
   find('#facts').textContent = facts.filter(Boolean).join(' · ');
   return steps.length > 0 ? steps.map((step, i) => step?.id ?? `step-${i + 1}`) : ['lab'];

@@ -2,7 +2,7 @@ import { packedIn, windowNameOf } from '../../ui/embedded/lab-address.ts';
 import { diagramNames, focusFrom } from '../../lab/details/names.ts';
 import type { Challenge } from '../../lessons/model/challenge.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
-import { fillPlain } from '../../i18n/text.ts';
+import { fill } from '../../i18n/text.ts';
 import { jsonIn } from '../../text/json.ts';
 import type { LessonText } from '../../ui/embedded/lesson-text.ts';
 import type { EmbeddedIncident, RunningLab, StartLab, ViewName } from '../../ui/embedded/options.ts';
@@ -155,7 +155,7 @@ class Frame {
     this.#showOrigin();
     const [own, whole] = files.sizes;
     const size = (isApart() || !files.worker ? whole : own) + (isIncident ? files.incidentSize : 0);
-    find('#cost')!.textContent = fillPlain(w.cost, { n: size });
+    find('#cost')!.textContent = fill(w.cost, { n: size });
     find('#run')!.addEventListener('click', ({ detail }) => void this.#run(detail > 0));
     const full = find('#full') as HTMLAnchorElement;
     // Before the lab starts, the link leads to the lesson's page. An exercise has no such page, so its frame itself
@@ -272,7 +272,7 @@ class Frame {
     const name = this.#step.slice(0, 60);
     const known = this.#exerciseSteps ?? posters().map(({ dataset }) => dataset['poster']);
     this.#step = undefined;
-    find('#said')!.textContent = fillPlain(w.noStep, { name });
+    find('#said')!.textContent = fill(w.noStep, { name });
     this.#tell({ type: 'error', message: `no step "${name}": ${known.join(', ')}` });
   }
 
