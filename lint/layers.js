@@ -22,7 +22,7 @@ export const layers = {
   course: { may: ['lessons', 'lab', 'blocks', ...helpers], packages: 'any' },
   client: {
     may: ['lessons', 'lab', 'sharing', ...helpers, 'emulator/sim'],
-    packages: ['@preact/signals-core', 'idb'],
+    packages: ['@preact/signals-core', 'idb', 'zod/mini'],
   },
   why: { may: ['lab', ...helpers] },
   lessons: { may: ['lab', ...helpers], packages: ['zod/mini'] },
@@ -30,7 +30,7 @@ export const layers = {
     may: ['why', 'lab', 'twin', ...helpers, 'emulator/sim'],
     packages: ['node:fs', 'node:http', 'node:net', 'node:os', 'node:path', 'node:timers'],
   },
-  sharing: { may: ['lab', ...helpers] },
+  sharing: { may: ['lab', ...helpers], packages: ['zod/mini'] },
   twin: { may: ['lab', ...helpers] },
   blocks: {
     may: ['lab', ...helpers, 'emulator/sim'],

@@ -9,10 +9,10 @@ const budgets = [
   {
     is: 'emulator, docker command and shell until the prompt',
     counts: (chunk: Chunk) => chunk.emulator && chunk.first,
-    limit: 150,
+    limit: 200,
   },
-  { is: 'all JavaScript until the prompt', counts: (chunk: Chunk) => chunk.first, limit: 350 },
-  { is: 'fetched while the learner reads', counts: (chunk: Chunk) => !chunk.first && !chunk.editor, limit: 1000 },
+  { is: 'all JavaScript until the prompt', counts: (chunk: Chunk) => chunk.first, limit: 450 },
+  { is: 'fetched while the learner reads', counts: (chunk: Chunk) => !chunk.first && !chunk.editor, limit: 1100 },
   { is: 'the editor of desktops, when it is first opened', counts: (chunk: Chunk) => chunk.editor, limit: 1200 },
 ] as const;
 

@@ -1,22 +1,24 @@
-import { count, list, record, text, whole, type Read } from '../lab/script/schema.ts';
+import * as z from 'zod/mini';
+import { count } from '../validation/read.ts';
+import { list, string, whole } from '../validation/schemas.ts';
 
 /** The most tasks that a poster shows for one host. */
 export const maxPosterTasks = 12;
 
-const task = record({
+const task = z.object({
   /** Such as `web.1`. */
-  name: text(200),
+  name: string(200),
   /** The slot, or `G` for a global service. */
-  label: text(10),
+  label: string(10),
   /** The number of the service's colour. */
   colour: whole(1, 8),
-  state: text(20),
+  state: string(20),
 });
 
-const host = record({
-  name: text(200),
+const host = z.object({
+  name: string(200),
   /** Such as `leader`, `ready` and `drain`. */
-  states: list(text(20), 5),
+  states: list(string(20), 5),
   tasks: list(task, maxPosterTasks),
   /** The number of tasks that are left out. */
   more: count,
@@ -25,4 +27,4 @@ const host = record({
 export const poster = list(host, 100);
 
 /** A picture of a shared lab's hosts and tasks, which a page can show without replaying the lab. */
-export type Poster = Read<typeof poster>;
+export type Poster = z.infer<typeof poster>;

@@ -1,16 +1,6 @@
+import * as z from 'zod/mini';
 import type { LabHeader, Script } from '../lab/index.ts';
-import {
-  anything,
-  count,
-  like,
-  matching,
-  optional,
-  read,
-  record,
-  text,
-  type Mistake,
-  type Read,
-} from '../lab/script/schema.ts';
+import { count, matches, read } from '../validation/read.ts';
 import { isHeader } from '../lab/script/valid-header.ts';
 import { DamagedError, Reader, Writer } from './bytes.ts';
 import { jsonFrom, readLines, writeLines } from './line-bytes.ts';
@@ -34,16 +24,16 @@ export interface SharedLab {
   readonly test?: SharedTest;
 }
 
-const head = record({
-  lab: like<LabHeader>(isHeader, 'a cluster'),
+const head = z.object({
+  lab: z.custom<LabHeader>(isHeader),
   /** Microseconds from the lab's start to the time at which it was shared. */
   until: count,
-  name: optional(text()),
-  lesson: optional(matching(/^[a-z\d-]{1,60}$/, 'the name of a lesson')),
-  exercise: optional(text()),
+  name: z.exactOptional(z.string()),
+  lesson: z.exactOptional(matches(/^[a-z\d-]{1,60}$/)),
+  exercise: z.exactOptional(z.string()),
   /** These two are read separately, so that a lab opens even if they can't be shown. */
-  poster: optional(anything),
-  test: optional(anything),
+  poster: z.exactOptional(z.unknown()),
+  test: z.exactOptional(z.unknown()),
 });
 
 /** Encodes a lab as bytes: docs/reference/sharing.md describes the format. */
@@ -51,7 +41,7 @@ export function scriptToBytes(lab: SharedLab): Uint8Array<ArrayBuffer> {
   const { script, until, name, lesson, exercise, poster, test } = lab;
   const { header, lines } = script;
   const out = new Writer();
-  const first: Read<typeof head> = {
+  const first: z.infer<typeof head> = {
     lab: header,
     until: until - header.start,
     ...(name === undefined ? {} : { name }),
@@ -82,9 +72,8 @@ export function scriptFromBytes(bytes: Uint8Array, maxLines: number): SharedLab 
   };
 }
 
-function headFrom(from: Reader): Read<typeof head> {
-  const mistakes: Mistake[] = [];
-  const found = head(jsonFrom(from), '', mistakes);
-  for (const { place, what } of mistakes) throw new DamagedError(`${place || 'Its head'} ${what}.`);
-  return found;
+function headFrom(from: Reader): z.infer<typeof head> {
+  const { data, error } = head.safeParse(jsonFrom(from));
+  if (error) throw new DamagedError(`Its ${String(error.issues[0]?.path[0] ?? 'head')} is missing or invalid.`);
+  return data;
 }

@@ -1,4 +1,5 @@
-import { anything, count, list, read, record, type Read } from '../../lab/script/schema.ts';
+import * as z from 'zod/mini';
+import { count, read } from '../../validation/read.ts';
 import { mergeProgress, storedProgress } from '../../lessons/model/progress.ts';
 import { jsonIn } from '../../text/json.ts';
 import { markedStep, startsWith, stepsIn } from '../script.ts';
@@ -10,9 +11,9 @@ import { isSolutionKey, parseEarlierKey, type SavedLab } from './saved-lab.ts';
 
 /* The rules for uniting the work of two browsers, whether it travels in a file or through a class server. */
 
-const shift = record({ opened: count, finished: list(anything) });
+const shift = z.object({ opened: count, finished: z.array(z.unknown()) });
 
-const storedShift = (text: string): Read<typeof shift> => read(shift, jsonIn(text)) ?? { opened: 0, finished: [] };
+const storedShift = (text: string): z.infer<typeof shift> => read(shift, jsonIn(text)) ?? { opened: 0, finished: [] };
 
 /** Unites two values of a key. Progress, reviews and shifts only move forward, and in all else `preferred` stays. */
 export function mergeValues(key: string, preferred: string, other: string): string {

@@ -1,5 +1,6 @@
+import * as z from 'zod/mini';
 import { isPlain } from '../../lab/script/guards.ts';
-import { anything, count, entries, list, read, readable, record, text, type Read } from '../../lab/script/schema.ts';
+import { count, read } from '../../validation/read.ts';
 import { fromText, SharingError, toText } from '../../sharing/index.ts';
 import type { TabChannel } from './autosave.ts';
 import type { LabStore } from './lab-store.ts';
@@ -20,9 +21,9 @@ import { addDraft, draftKeyOf } from './stored-draft.ts';
  *   labs      name, when it was saved (milliseconds since the Unix epoch), and the lab as text (docs/reference/sharing.md)
  */
 
-const workFile = record({
-  stored: entries(anything),
-  labs: list(record({ name: text(), saved: count, lab: text() })),
+const workFile = z.object({
+  stored: z.record(z.string(), z.unknown()),
+  labs: z.array(z.object({ name: z.string(), saved: count, lab: z.string() })),
 });
 
 /** Why a file is refused. `other`: it is another kind of file, or from another course; `damaged`: it is incomplete; `newer`: of a later release. */
@@ -56,7 +57,7 @@ const textOptions = { unlimited: true };
 export async function exportWork(store: LabStore, course = ''): Promise<{ text: string; skipped: string[] }> {
   const { values } = store;
   const stored = Object.fromEntries(values.keys().flatMap((key) => (isExported(key) ? [[key, values.get(key)]] : [])));
-  const labs: Read<typeof workFile>['labs'][number][] = [];
+  const labs: z.infer<typeof workFile>['labs'][number][] = [];
   const skipped: string[] = [];
   for (const name of await store.read((all) => all.keys())) {
     const lab = await store.load(name);
@@ -125,7 +126,7 @@ export async function importWork(
   return { lessons: Object.keys(file.stored).filter((key) => key.startsWith(progressPrefix)).length, labs, skipped };
 }
 
-async function unpack(labs: Read<typeof workFile>['labs']) {
+async function unpack(labs: z.infer<typeof workFile>['labs']) {
   const imported = new Map<string, SavedLab & { saved: number }>();
   const skipped: { name: string; cause: unknown }[] = [];
   for (const { name, saved, lab } of labs)
@@ -146,7 +147,7 @@ const hasCurrentLab = (key: string, labs: readonly { name: string }[]): boolean 
 function parse(
   source: string,
   course: string,
-): { stored: Record<string, string>; labs: Read<typeof workFile>['labs'] } {
+): { stored: Record<string, string>; labs: z.infer<typeof workFile>['labs'] } {
   let value: unknown;
   try {
     value = JSON.parse(source.replace(/^\ufeff/, ''));
@@ -159,5 +160,8 @@ function parse(
   if (((value as { course?: unknown }).course ?? '') !== course) throw new WorkFileError('other');
   const file = read(workFile, value);
   if (!file) throw new WorkFileError('damaged');
-  return { labs: file.labs, stored: readable(file.stored, (key) => (isImported(key) ? text() : undefined)) };
+  const stored = Object.entries(file.stored).filter(
+    (entry): entry is [string, string] => isImported(entry[0]) && typeof entry[1] === 'string',
+  );
+  return { labs: file.labs, stored: Object.fromEntries(stored) };
 }

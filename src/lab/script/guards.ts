@@ -1,4 +1,4 @@
-/* Type guards for untrusted values. To say what is wrong with a value, and where, use schema.ts. */
+/* Type guards for untrusted values. For anything larger, use a schema (`validation/read.ts`). */
 
 type Guard = (value: unknown) => boolean;
 export type Plain = Readonly<Record<string, unknown>>;

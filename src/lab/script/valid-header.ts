@@ -1,53 +1,55 @@
+import * as z from 'zod/mini';
 import { engines } from '../../emulator/api/releases.ts';
 import { hostNamePattern, isAddress, maxHosts } from './added-hosts.ts';
-import { ownSchema } from './own-images.ts';
+import { ownSchema } from './image-schemas.ts';
 import type { LabHeader } from '../port.ts';
 import { isPlain } from './guards.ts';
-import { count, entries, like, list, matching, optional, oneOf, read, record, text, boolean, whole } from './schema.ts';
+import { count, matches, read } from '../../validation/read.ts';
+import { dictionary, list, whole } from '../../validation/schemas.ts';
 
-const address = like(isAddress, 'an IPv4 address');
+const address = z.custom(isAddress);
 const [megabyte, terabyte] = [1e6, 1e12];
 /** The latest start, in microseconds: a hundred years after 1970. */
 const latest = 3_153_600_000_000_000;
-const host = record({
-  name: matching(hostNamePattern, 'the name of a host'),
+const host = z.object({
+  name: matches(hostNamePattern),
   address,
-  cpus: optional(whole(1, 1_000)),
-  memory: optional(whole(megabyte, terabyte)),
-  engine: optional(matching(/^(1[7-9]|[2-9]\d)(\.\d{1,2}){2}$/, 'a version of Docker, like 27.5.1')),
-  place: optional(text()),
+  cpus: z.optional(whole(1, 1_000)),
+  memory: z.optional(whole(megabyte, terabyte)),
+  engine: z.optional(matches(/^(1[7-9]|[2-9]\d)(\.\d{1,2}){2}$/)),
+  place: z.optional(z.string()),
 });
 /** The lab reads the copied objects one by one, and leaves out what it cannot read. */
-const twin = record({
-  ids: entries(text()),
-  images: list(text()),
-  off: optional(list(text())),
-  objects: like(isPlain, 'an object'),
-  notes: optional(
-    record({
-      replaced: record({ variables: count, configs: count, others: count }),
-      plugins: list(text()),
-      skipped: list(text()),
-      readdressed: list(text()),
-      withoutTasks: boolean,
+const twin = z.object({
+  ids: dictionary(z.string(), z.string()),
+  images: z.array(z.string()),
+  off: z.optional(z.array(z.string())),
+  objects: z.custom(isPlain),
+  notes: z.optional(
+    z.object({
+      replaced: z.object({ variables: count, configs: count, others: count }),
+      plugins: z.array(z.string()),
+      skipped: z.array(z.string()),
+      readdressed: z.array(z.string()),
+      withoutTasks: z.boolean(),
     }),
   ),
 });
-const header = record({
-  format: oneOf(1),
-  emulator: text(),
-  seed: text(),
+const header = z.object({
+  format: z.literal(1),
+  emulator: z.string(),
+  seed: z.string(),
   start: whole(0, latest),
-  images: oneOf('default'),
-  own: optional(ownSchema),
-  topology: record({
+  images: z.literal('default'),
+  own: z.optional(ownSchema),
+  topology: z.object({
     hosts: list(host, maxHosts),
-    engine: optional(oneOf(...engines)),
-    swarm: optional(list(text())),
-    managers: optional(list(text())),
-    latency: optional(whole(0, 1e9)),
+    engine: z.optional(z.literal(engines)),
+    swarm: z.optional(z.array(z.string())),
+    managers: z.optional(z.array(z.string())),
+    latency: z.optional(whole(0, 1e9)),
   }),
-  twin: optional(twin),
+  twin: z.optional(twin),
 });
 
 const areDistinct = (values: readonly unknown[]): boolean => new Set(values).size === values.length;

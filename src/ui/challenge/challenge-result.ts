@@ -1,4 +1,6 @@
-import { list, number, read, record, text, type Schema } from '../../lab/script/schema.ts';
+import * as z from 'zod/mini';
+import { read } from '../../validation/read.ts';
+import { number, type Schema } from '../../validation/schemas.ts';
 import { fill } from '../words/index.ts';
 import { inCourse } from '../storage/course-storage.ts';
 import { localStore } from '../storage/safe-store.ts';
@@ -13,9 +15,9 @@ export interface ChallengeResult {
 /** The key of a challenge's result in localStorage. */
 export const resultKey = (challenge: string): string => `swarmbox:challenge:${challenge}`;
 
-const result: Schema<ChallengeResult> = record({
+const result: Schema<ChallengeResult> = z.object({
   took: number(0, Infinity),
-  commands: list(record({ host: text(), command: text() })),
+  commands: z.array(z.object({ host: z.string(), command: z.string() })),
 });
 
 /** A stored value as a result; undefined if it is invalid. */

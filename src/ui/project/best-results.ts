@@ -1,10 +1,11 @@
-import { count, entries, read, record } from '../../lab/script/schema.ts';
+import * as z from 'zod/mini';
+import { count, read } from '../../validation/read.ts';
 import type { SafeStore } from '../storage/safe-store.ts';
 
 /** The fewest customers who noticed or orders lost, by the name of the drill's check. */
 export type Results = Readonly<Record<string, number>>;
 
-const stored = record({ results: entries(count) });
+const stored = z.object({ results: z.record(z.string(), count) });
 
 /** A learner's best results in the tests of a step that they passed. */
 export class BestResults {

@@ -1,6 +1,7 @@
+import * as z from 'zod/mini';
 import { signal } from '@preact/signals';
 import type { ScriptLine } from '../../lab/index.ts';
-import { entries, read, record, text } from '../../lab/script/schema.ts';
+import { read } from '../../validation/read.ts';
 import { firstHost } from '../../lessons/model/actions.ts';
 import type { Action, Lesson } from '../../lessons/model/schema.ts';
 import { filesKey } from '../../client/storage/progress-store.ts';
@@ -9,7 +10,7 @@ import type { SafeStore } from '../storage/safe-store.ts';
 /** The text of each file in a project's folder, by its path from there. */
 export type ProjectFiles = Readonly<Record<string, string>>;
 
-const stored = record({ files: entries(text()) });
+const stored = z.object({ files: z.record(z.string(), z.string()) });
 
 const declinedKey = (project: string): string => `${filesKey(project)}:declined`;
 

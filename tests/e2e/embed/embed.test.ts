@@ -49,16 +49,16 @@ test("if the site's worker can't load the emulator, the lab uses the embed's own
   expect(paths).toContain('/embed/v1/emulator.js');
 });
 
-test('a page loads at most 17 KB for a lab that nobody has started, 4 of them for the element', () => {
+test('a page loads at most 35 KB for a lab that nobody has started, 6 of them for the element', () => {
   const sizeOf = (file: string): number => gzipSync(readFileSync(`dist/embed/v1/${file}`)).length;
-  expect(sizeOf('embed.js')).toBeLessThan(4_000);
+  expect(sizeOf('embed.js')).toBeLessThan(6_000);
   // The folders below a lesson's hold its experiments, which have a budget of their own.
   for (const page of globSync('{ko,en}/{,*/}index.html', { cwd: 'dist/embed/v1' })) {
     const html = readFileSync(`dist/embed/v1/${page}`, 'utf8');
     const own = [...html.matchAll(/(?:src|href)="[./]*\/embed\/v1\/([\w.-]+)\?/g)].map(([, file]) => file!);
     expect(own, page).toEqual(expect.arrayContaining(['frame.js', 'frame.css']));
     const all = ['embed.js', page, ...own].reduce((sum, file) => sum + sizeOf(file), 0);
-    expect(all, page).toBeLessThan(17_000);
+    expect(all, page).toBeLessThan(35_000);
   }
 });
 

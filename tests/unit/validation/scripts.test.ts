@@ -1,13 +1,9 @@
 import { expect, test } from 'vitest';
-import * as z from 'zod/mini';
-import { imageFields } from '../../../src/lab/script/image-schemas.ts';
 import { ownProblem } from '../../../src/lab/script/own-problem.ts';
-import { ownSchema } from '../../../src/lab/script/own-images.ts';
-import { read } from '../../../src/lab/script/schema.ts';
 import { isInput } from '../../../src/lab/script/valid-input.ts';
 import { readExercise } from '../../../src/lessons/formats/exercise/index.ts';
 
-/* What an author writes ends up in scripts, which are checked without zod. Both must accept the same. */
+/* What an author writes ends up in scripts, which have schemas of their own. Both must accept the same. */
 
 const numbers = [
   -1, 0, 0.5, 1, 64, 65, 199, 200, 255, 256, 575, 576, 599, 600, 1_000, 1_001, 9_000, 9_001, 65_535, 65_536,
@@ -23,16 +19,6 @@ function* variations(original: object): Generator<object> {
     for (const value of [...values, ...inner]) yield JSON.parse(JSON.stringify({ ...original, [key]: value }));
   }
 }
-
-test('own images', () => {
-  const webApp = { title: 'a', table: 'b', records: 'c', fragilePool: true, requires: ['D'], megabytes: 1, bug: 'e' };
-  const answers = { '/': 'a', '*': { status: 500, type: 'b', body: 'c' } };
-  const shop = { port: 80, answers, log: 'a', startsIn: 1, exit: { status: 1, after: 2 }, tags: ['1'], webApp };
-  const schema = z.strictObject(imageFields());
-  const reserved = JSON.parse('{ "images": { "__proto__": 5 } }') as object;
-  for (const own of [reserved, ...variations({ images: { shop }, logins: { hub: 'a:b' } })])
-    expect(schema.safeParse(own).success, JSON.stringify(own)).toBe(read(ownSchema, own) !== undefined);
-});
 
 test('a program may describe its images with any kind of object', () => {
   class Images {

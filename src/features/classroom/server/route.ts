@@ -1,5 +1,5 @@
 import type { Plain } from '../../../lab/script/guards.ts';
-import type { Fields, ReadFields } from '../../../lab/script/schema.ts';
+import type { Fields, ReadFields } from '../../../validation/read.ts';
 import type { Classes } from './classes.ts';
 import { fieldsOf, teacher } from './requests.ts';
 

@@ -1,4 +1,6 @@
-import { boolean, count, matching, optional, text } from '../../../lab/script/schema.ts';
+import * as z from 'zod/mini';
+import { count, matches } from '../../../validation/read.ts';
+import { string } from '../../../validation/schemas.ts';
 import { teacherKeyPattern } from '../model/access.ts';
 import { handInName } from '../model/protocol.ts';
 import { assistantKey, replaceAssistantKey, replaceTeacherKey, visibleTo, withdrawAssistantKey } from './access.ts';
@@ -17,7 +19,6 @@ import {
   joining,
   learner,
   maxBatchBody,
-  orNull,
   part,
   settings,
   teacher,
@@ -39,13 +40,17 @@ export function routesOf(classes: Classes): Routes {
     create: route(settings, ({ keepDays = 7, ...rest }) => classes.create({ ...rest, keepDays }), {
       needsPassword: true,
     }),
-    term: teacherRoute(classes, { endsAt: optional(time), deleteAt: optional(orNull(time)) }, ({ code, ...dates }) => {
-      if (dates.endsAt !== undefined) checkEnd(dates.endsAt, classes.maxDays, classes.now());
-      if ((dates.deleteAt ?? Infinity) <= classes.now()) throw new Refused('date passed');
-      return setTerm(classes.database, code, dates);
-    }),
+    term: teacherRoute(
+      classes,
+      { endsAt: z.exactOptional(time), deleteAt: z.exactOptional(z.nullable(time)) },
+      ({ code, ...dates }) => {
+        if (dates.endsAt !== undefined) checkEnd(dates.endsAt, classes.maxDays, classes.now());
+        if ((dates.deleteAt ?? Infinity) <= classes.now()) throw new Refused('date passed');
+        return setTerm(classes.database, code, dates);
+      },
+    ),
     // The page chooses the new key, so that a lost answer can't lock the teacher out.
-    'replace-key': teacherRoute(classes, { newKey: matching(teacherKeyPattern, 'a key') }, ({ code, key, newKey }) =>
+    'replace-key': teacherRoute(classes, { newKey: matches(teacherKeyPattern) }, ({ code, key, newKey }) =>
       replaceTeacherKey(classes.database, code, hash(key), newKey),
     ),
     assistant: teacherRoute(classes, {}, async ({ code, key }) => ({
@@ -68,20 +73,22 @@ export function routesOf(classes: Classes): Routes {
       large,
     ),
     'hand-in': route({ ...learner, ...handIn }, ({ token, ...sent }) => classes.handIn(token, sent), large),
-    'handed-in': route({ ...teacher, ...incident, learner: text(200) }, ({ code, key, learner: id, shift, index }) =>
+    'handed-in': route({ ...teacher, ...incident, learner: string(200) }, ({ code, key, learner: id, shift, index }) =>
       classes.handedIn(code, key, id, handInName(shift, index)),
     ),
     shown: route({ ...learner, ...part }, ({ token, from, lab }) => classes.labShown(token, from, lab)),
     act: route({ ...teacher, ...actionFields }, ({ code, key, deed: action, to }) =>
       classes.act(code, key, action, to),
     ),
-    door: route({ ...teacher, open: boolean }, ({ code, key, open }) => classes.setDoor(code, key, open)),
-    remove: route({ ...teacher, learner: text(200) }, ({ code, key, learner: id }) => classes.remove(code, key, id)),
-    restore: route({ ...teacher, learner: text(200) }, ({ code, key, learner: id }) => classes.restore(code, key, id)),
-    erase: route({ ...teacher, learner: text(200) }, ({ code, key, learner: id }) => classes.erase(code, key, id)),
+    door: route({ ...teacher, open: z.boolean() }, ({ code, key, open }) => classes.setDoor(code, key, open)),
+    remove: route({ ...teacher, learner: string(200) }, ({ code, key, learner: id }) => classes.remove(code, key, id)),
+    restore: route({ ...teacher, learner: string(200) }, ({ code, key, learner: id }) =>
+      classes.restore(code, key, id),
+    ),
+    erase: route({ ...teacher, learner: string(200) }, ({ code, key, learner: id }) => classes.erase(code, key, id)),
     end: route(teacher, ({ code, key }) => classes.end(code, key)),
     delete: route(teacher, ({ code, key }) => classes.delete(code, key)),
-    lab: route({ ...teacher, ...part, learner: text(200) }, ({ code, key, learner: id, from, lab }) =>
+    lab: route({ ...teacher, ...part, learner: string(200) }, ({ code, key, learner: id, from, lab }) =>
       classes.labFor(code, key, id, from, lab),
     ),
     /** The whole board, for pages whose streams are blocked. */

@@ -1,4 +1,5 @@
-import { read, record } from '../../../../lab/script/schema.ts';
+import * as z from 'zod/mini';
+import { read } from '../../../../validation/read.ts';
 import type { ArchiveHead } from '../../model/archive.ts';
 import { shiftOf } from '../../model/marks/assignments.ts';
 import type { ClassSettings } from '../../model/protocol.ts';
@@ -53,7 +54,7 @@ export async function startImport(classes: Classes, head: ArchiveHead): Promise<
 function insertOf(draft: string, given: Readonly<Record<string, unknown>>): Statement {
   const table = String(given['table']);
   const columns = archiveColumns.get(table);
-  const row = columns && read(record(columns), given);
+  const row = columns && read(z.object(columns), given);
   if (!row) throw new Refused('damaged archive');
   if (
     table === 'assignments' &&

@@ -1,14 +1,6 @@
-import {
-  anything,
-  boolean,
-  count,
-  entries,
-  list,
-  matching,
-  record,
-  text,
-  whole,
-} from '../../../../lab/script/schema.ts';
+import * as z from 'zod/mini';
+import { count, matches } from '../../../../validation/read.ts';
+import { list, string, whole } from '../../../../validation/schemas.ts';
 import { archiveFormat } from '../../model/archive.ts';
 import type { Classes } from '../classes.ts';
 import { maxBatchBody, settings } from '../requests.ts';
@@ -18,9 +10,9 @@ import { cancelImport, finishImport, importRows, startImport } from './import.ts
 
 const head = {
   swarmboxClass: whole(1, archiveFormat),
-  code: matching(/^[a-z]{1,20}-[a-z]{1,20}-\d\d$/, "a class's code"),
-  settings: record({ ...settings, keepDays: whole(0, 7) }),
-  doorOpen: boolean,
+  code: matches(/^[a-z]{1,20}-[a-z]{1,20}-\d\d$/),
+  settings: z.object({ ...settings, keepDays: whole(0, 7) }),
+  doorOpen: z.boolean(),
 };
 
 /** The routes that move a class to another server. */
@@ -28,13 +20,13 @@ export function archiveRoutes(classes: Classes): Routes {
   const { database } = classes;
   return {
     export: teacherRoute(classes, {}, ({ code }) => startExport(database, code, classes.now())),
-    'export-learner': teacherRoute(classes, { learner: text(200) }, ({ code, learner }) =>
+    'export-learner': teacherRoute(classes, { learner: string(200) }, ({ code, learner }) =>
       exportLearner(database, code, learner),
     ),
     import: route(head, (body) => startImport(classes, body), { needsPassword: true }),
     'import-rows': teacherRoute(
       classes,
-      { rows: list(entries(anything), 1_000) },
+      { rows: list(z.record(z.string(), z.unknown()), 1_000) },
       ({ code, rows }) => importRows(database, code, rows),
       {
         maxBytes: maxBatchBody,

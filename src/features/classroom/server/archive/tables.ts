@@ -1,84 +1,59 @@
-import {
-  boolean,
-  count,
-  entries,
-  exactly,
-  like,
-  list,
-  matching,
-  oneOf,
-  optional,
-  read,
-  record,
-  text,
-  whole,
-  type Fields,
-  type Schema,
-} from '../../../../lab/script/schema.ts';
+import * as z from 'zod/mini';
+import { count, matches, read, type Fields } from '../../../../validation/read.ts';
+import { whole, type Schema } from '../../../../validation/schemas.ts';
 import { verdictTexts } from '../../../on-call/model/shift/verdict.ts';
 import { maxExamMinutes } from '../../model/exam.ts';
-import {
-  actionFields,
-  handIn,
-  incident,
-  item,
-  name,
-  orNull,
-  override,
-  points,
-  standingFields,
-  time,
-} from '../requests.ts';
+import { actionFields, handIn, incident, item, name, override, points, standingFields, time } from '../requests.ts';
 import type { learnerTables } from '../schema.ts';
 
 /* The tables and columns in an archive, with what each may contain. This is a file format: only add to it. */
 
 /** PostgreSQL can't store a null character, or index a long text. */
 const plain = (most = Infinity): Schema<string> =>
-  like((value) => typeof value === 'string' && value.length <= most && !value.includes('\0'), 'text');
+  z.custom((value) => typeof value === 'string' && value.length <= most && !value.includes('\0'));
 
 const json = (of: Schema<unknown>, most = Infinity): Schema<string> =>
-  like((value) => {
+  z.custom((value) => {
     try {
       return typeof value === 'string' && value.length <= most && read(of, JSON.parse(value)) !== undefined;
     } catch {
       return false;
     }
-  }, 'JSON');
+  });
 
 const [flag, integer] = [whole(0, 1), whole(0, 2 ** 31 - 1)];
-const [id, short] = [matching(/^[\w-]{1,60}$/, 'an ID or a hash'), plain(600)];
-const steps = list(name);
-const note = optional(text());
+const [id, short] = [matches(/^[\w-]{1,60}$/), plain(600)];
+const steps = z.array(name);
+const note = z.exactOptional(z.string());
 const schedule = {
-  due: optional(time),
-  points: optional(points),
+  due: z.exactOptional(time),
+  points: z.exactOptional(points),
   // Only in format 1.
-  excused: optional(list(short)),
-  isExam: optional(boolean),
-  isWithdrawn: optional(boolean),
+  excused: z.exactOptional(z.array(short)),
+  isExam: z.exactOptional(z.boolean()),
+  isWithdrawn: z.exactOptional(z.boolean()),
 };
 
 /** The `body` of a lesson's assignment. That of a shift has only the schedule. */
 export const lessonAssignment = json(
-  record({
+  z.object({
     ...schedule,
-    title: record({ en: text(), ko: text() }),
-    path: matching(/^([a-z\d-]+\/){1,2}$/, 'a folder'),
+    title: z.object({ en: z.string(), ko: z.string() }),
+    path: matches(/^([a-z\d-]+\/){1,2}$/),
     parts: steps,
   }),
 );
-export const shiftAssignment = json(exactly(schedule));
+export const shiftAssignment = json(z.strictObject(schedule));
 
 /** These have the column `class`, which an archive leaves out. */
 export const classColumns = {
-  actions: { n: integer, body: json(record(actionFields)) },
+  actions: { n: integer, body: json(z.object(actionFields)) },
   assignments: { item, created: count, body: plain() },
   learners: {
     id,
     token_hash: id,
     name: short,
-    real_name: optional(orNull(short)),
+    real_name: z.exactOptional(z.nullable(short)),
     teacher: flag,
     joined: time,
     seen: time,
@@ -87,32 +62,32 @@ export const classColumns = {
     inputs: integer,
     now: count,
     hand: flag,
-    hand_since: orNull(time),
+    hand_since: z.nullable(time),
     agreed: flag,
-    standing: orNull(json(record(standingFields))),
-    held: orNull(short),
-    held_since: orNull(time),
+    standing: z.nullable(json(z.object(standingFields))),
+    held: z.nullable(short),
+    held_since: z.nullable(time),
     too_large: flag,
-    removed: orNull(time),
-    removed_name: orNull(short),
-    identity: orNull(json(entries(text()))),
+    removed: z.nullable(time),
+    removed_name: z.nullable(short),
+    identity: z.nullable(json(z.record(z.string(), z.string()))),
     extra_minutes: whole(0, maxExamMinutes),
   },
 } satisfies Record<string, Fields>;
 
-const lessonRecord = record({
+const lessonRecord = z.object({
   solved: steps,
   hints: count,
-  shown: optional(steps),
-  began: optional(count),
-  guesses: optional(entries(text())),
-  handIn: optional(record({ ...incident, outcome: handIn.outcome, seconds: count })),
+  shown: z.exactOptional(steps),
+  began: z.exactOptional(count),
+  guesses: z.exactOptional(z.record(z.string(), z.string())),
+  handIn: z.exactOptional(z.object({ ...incident, outcome: handIn.outcome, seconds: count })),
 });
-const result = record({
-  verdict: oneOf(...Object.keys(verdictTexts)),
+const result = z.object({
+  verdict: z.literal(Object.keys(verdictTexts)),
   solved: steps,
-  seconds: optional(count),
-  sideEffects: optional(count),
+  seconds: z.exactOptional(count),
+  sideEffects: z.exactOptional(count),
   detail: note,
   emulator: note,
   fingerprint: note,
@@ -120,7 +95,7 @@ const result = record({
 
 const learnerColumns = {
   tokens: { learner: id, hash: id },
-  labs: { learner: id, lab: count, lesson: orNull(name), header: json(handIn.header) },
+  labs: { learner: id, lab: count, lesson: z.nullable(name), header: json(handIn.header) },
   lines: { learner: id, lab: count, first: integer, since: count, lines: handIn.lines },
   records: { learner: id, lesson: short, began: time, body: json(lessonRecord) },
   work: { learner: id, name: short, version: whole(0, 2 ** 40), body: plain() },
@@ -130,11 +105,11 @@ const learnerColumns = {
     item,
     part: name,
     received: time,
-    file: orNull(short),
-    result: orNull(json(result, 1_500)),
-    body: json(record({})),
+    file: z.nullable(short),
+    result: z.nullable(json(result, 1_500)),
+    body: json(z.object({})),
   },
-  adjustments: { learner: id, item, due: orNull(time), override: orNull(json(override)) },
+  adjustments: { learner: id, item, due: z.nullable(time), override: z.nullable(json(override)) },
 } satisfies Record<(typeof learnerTables)[number], Fields>;
 
 export const archiveColumns: ReadonlyMap<string, Fields> = new Map(

@@ -1,4 +1,4 @@
-import { read } from '../../../../lab/script/schema.ts';
+import { read } from '../../../../validation/read.ts';
 import { cleanName } from '../../../../text/clean-name.ts';
 import { assistantPrefix, lmsPrefix, type Role } from '../../model/access.ts';
 import type { Assignment } from '../../model/marks/assignments.ts';

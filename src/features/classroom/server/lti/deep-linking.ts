@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { read } from '../../../../lab/script/schema.ts';
+import { read } from '../../../../validation/read.ts';
 import type { Lesson } from '../../../../lessons/model/schema.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { generatorVersion, maxSeed } from '../../../on-call/model/id.ts';

@@ -1,4 +1,4 @@
-import { text } from '../../../../lab/script/schema.ts';
+import { string } from '../../../../validation/schemas.ts';
 import type { Credentials } from '../../model/protocol.ts';
 import type { Classes } from '../classes.ts';
 import { Refused } from '../refused.ts';
@@ -25,7 +25,7 @@ export function ticketRoutes(classes: Classes): Routes {
       await classes.whoIs(token);
       return { ticket: await issueTicket(key, { token }) };
     }),
-    redeem: route({ ticket: text(2_000) }, async ({ ticket }) => {
+    redeem: route({ ticket: string(2_000) }, async ({ ticket }) => {
       const sealed = await key.unseal<{ credentials: Credentials; nonce: string }>('ticket', ticket);
       if (!sealed || !(await spendNonce(database, sealed.nonce, now()))) throw new Refused('ticket used');
       return sealed.credentials;

@@ -1,4 +1,6 @@
-import { boolean, list, matching, oneOf, optional, record, text, whole } from '../../../../lab/script/schema.ts';
+import * as z from 'zod/mini';
+import { matches } from '../../../../validation/read.ts';
+import { list, string, whole } from '../../../../validation/schemas.ts';
 import { outcomes } from '../../../on-call/model/shift/attempt.ts';
 import { maxExamMinutes } from '../../model/exam.ts';
 import { noDeadline } from '../../model/marks/assignments.ts';
@@ -9,7 +11,7 @@ import type { Classes } from '../classes.ts';
 import { rowsOf } from '../database.ts';
 import { isExamRunning, setExtraTime } from '../exams.ts';
 import { forgetActivity, lmsStatus, resendScores } from '../lti/scores.ts';
-import { item, learner, maxBatchBody, name, orNull, override, points, shiftId, time } from '../requests.ts';
+import { item, learner, maxBatchBody, name, override, points, shiftId, time } from '../requests.ts';
 import { route, teacherRoute, type Routes } from '../route.ts';
 import { keepOpenUntil } from '../term.ts';
 import { adjust, waiverStatements } from './adjustments.ts';
@@ -17,9 +19,9 @@ import { assign } from './assignments.ts';
 import { addFile, removeFile } from './files.ts';
 import { gradebookOf, homeworkOf } from './gradebook.ts';
 
-const short = text(200);
-const file = matching(/^\P{Cc}{1,255}$/u, "a file's name");
-const labs = list(record({ part: name, claim: oneOf(...outcomes, 'tooLarge'), lab: text() }), 200);
+const short = string(200);
+const file = matches(/^\P{Cc}{1,255}$/u);
+const labs = list(z.object({ part: name, claim: z.enum([...outcomes, 'tooLarge']), lab: z.string() }), 200);
 
 /** The routes for homework, exams and marks. */
 export function marksRoutes(classes: Classes): Routes {
@@ -32,10 +34,10 @@ export function marksRoutes(classes: Classes): Routes {
       classes,
       {
         item,
-        due: optional(orNull(time)),
-        points: optional(orNull(points)),
-        excused: optional(list(short, maxLearners)),
-        isWithdrawn: optional(boolean),
+        due: z.exactOptional(z.nullable(time)),
+        points: z.exactOptional(z.nullable(points)),
+        excused: z.exactOptional(list(short, maxLearners)),
+        isWithdrawn: z.exactOptional(z.boolean()),
       },
       async ({ code, excused, ...change }) => {
         await assign(database, code, change, findLesson);
@@ -45,7 +47,7 @@ export function marksRoutes(classes: Classes): Routes {
     ),
     adjust: teacherRoute(
       classes,
-      { learner: short, item, due: optional(orNull(time)), override: optional(orNull(override)) },
+      { learner: short, item, due: z.exactOptional(z.nullable(time)), override: z.exactOptional(z.nullable(override)) },
       (body) => adjust(database, body.code, body).then(() => waitFor(body.code, body.due)),
     ),
     gradebook: teacherRoute(classes, {}, async ({ code }) => {
@@ -53,15 +55,13 @@ export function marksRoutes(classes: Classes): Routes {
       const lms = await lmsStatus(database, code, book);
       return { ...book, ...(lms && { lms }) };
     }),
-    'forget-activity': teacherRoute(
-      classes,
-      { link: matching(/^[^\0]{1,255}$/, "an activity's ID") },
-      ({ code, link }) => forgetActivity(database, code, link),
+    'forget-activity': teacherRoute(classes, { link: matches(/^[^\0]{1,255}$/) }, ({ code, link }) =>
+      forgetActivity(database, code, link),
     ),
     resend: teacherRoute(classes, {}, ({ code }) => resendScores(database, code, now())),
     'add-file': teacherRoute(
       classes,
-      { file, item, labs, learner: optional(short), name: short, isOnTime: boolean },
+      { file, item, labs, learner: z.exactOptional(short), name: short, isOnTime: z.boolean() },
       (body) => addFile(classes, body.code, body),
       { maxBytes: maxBatchBody },
     ),

@@ -1,4 +1,6 @@
-import { list, read, record, text } from '../../../../lab/script/schema.ts';
+import * as z from 'zod/mini';
+import { read } from '../../../../validation/read.ts';
+import { list } from '../../../../validation/schemas.ts';
 import { SharingError } from '../../../../sharing/index.ts';
 import { jsonIn } from '../../../../text/json.ts';
 import { shiftLengths } from '../../../on-call/model/shift/id.ts';
@@ -10,8 +12,8 @@ import { takesHandIns } from '../hand-ins.ts';
 import { Refused } from '../refused.ts';
 import { handIn } from '../requests.ts';
 
-const progress = record({
-  finished: list(record({ outcome: handIn.outcome, seconds: handIn.seconds, lab: text() }), shiftLengths.max),
+const progress = z.object({
+  finished: list(z.object({ outcome: handIn.outcome, seconds: handIn.seconds, lab: z.string() }), shiftLengths.max),
 });
 
 const finishedIn = (body: string) => read(progress, jsonIn(body))?.finished ?? [];

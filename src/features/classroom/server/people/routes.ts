@@ -1,4 +1,6 @@
-import { boolean, count, like, list, optional, record, text } from '../../../../lab/script/schema.ts';
+import * as z from 'zod/mini';
+import { count } from '../../../../validation/read.ts';
+import { list, string } from '../../../../validation/schemas.ts';
 import { codeFrom } from '../../model/class-code.ts';
 import { personLimits } from '../../model/people.ts';
 import { maxLearners } from '../../model/protocol.ts';
@@ -13,17 +15,16 @@ import { editLearner, importRoster, isNameTaken } from './roster.ts';
 import { storedLab } from './stored-lab.ts';
 import { listWork, readWork, storeWork } from './work.ts';
 
-const short = text(200);
-const detail = optional(text(personLimits.detail));
+const short = string(200);
+const detail = z.exactOptional(string(personLimits.detail));
 const person = {
-  name: text(1000),
-  identity: record({ studentId: detail, email: detail, login: detail, canvasId: detail, section: detail }),
+  name: string(1000),
+  identity: z.object({ studentId: detail, email: detail, login: detail, canvasId: detail, section: detail }),
 };
-const entryName = like<string>(
+const entryName = z.custom<string>(
   (name) => typeof name === 'string' && name.length <= workLimits.name && !name.includes('\0'),
-  'the name of an entry',
 );
-const entry = record({ name: entryName, version: count, body: text() });
+const entry = z.object({ name: entryName, version: count, body: z.string() });
 
 /** The routes for personal links, rosters and the copy of each learner's work. */
 export function peopleRoutes(classes: Classes): Routes {
@@ -41,7 +42,7 @@ export function peopleRoutes(classes: Classes): Routes {
     ),
     roster: teacherRoute(
       classes,
-      { people: list(record(person), maxLearners), preview: boolean },
+      { people: list(z.object(person), maxLearners), preview: z.boolean() },
       ({ code, people, preview }) => importRoster(database, code, people, { now: now(), isPreview: preview }),
     ),
     'stored-lab': teacherRoute(classes, { learner: short, item: entryName }, ({ code, learner: id, item }) =>

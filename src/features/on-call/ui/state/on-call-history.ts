@@ -1,19 +1,11 @@
+import * as z from 'zod/mini';
 import type { KeyValueStore } from '../../../../client/storage/backend.ts';
 import { jsonIn } from '../../../../text/json.ts';
 import type { CalendarDay } from '../../model/daily.ts';
 import { formatIncidentId, parseIncidentId, type IncidentId } from '../../model/id.ts';
 import type { IncidentResult, IncidentOutcome } from '../../model/result.ts';
-import {
-  count,
-  number,
-  optional,
-  read,
-  record,
-  boolean,
-  whole,
-  type Read,
-  type Schema,
-} from '../../../../lab/script/schema.ts';
+import { count, read } from '../../../../validation/read.ts';
+import { number, whole, type Schema } from '../../../../validation/schemas.ts';
 
 /*
  * The incidents that a learner has played. Each attempt has a key of its own, and a result only ever gains the number of
@@ -29,14 +21,14 @@ const time = whole(-8.64e15, 8.64e15);
 const day = whole(-1e8, 1e8);
 /** `attempt` counts from 1. Unlike `at`, it doesn't depend on the clock being right. */
 const begunFields = { attempt: count, began: day, at: time };
-const begun = record(begunFields);
-const ended = record({
+const begun = z.object(begunFields);
+const ended = z.object({
   ...begunFields,
   ended: day,
-  resolved: boolean,
+  resolved: z.boolean(),
   took: number(0, Infinity),
   hints: count,
-  sideEffects: optional(count),
+  sideEffects: z.exactOptional(count),
 });
 
 export const dayLength = 24 * 60 * 60 * 1000;
@@ -92,7 +84,7 @@ export class OnCallHistory {
   begin(id: IncidentId, now: Date): boolean {
     return this.#change(id, (name, keys) => {
       if (this.#current(name, keys)) return;
-      const attempt: Read<typeof begun> = { attempt: keys.length + 1, began: calendarDay(now), at: now.getTime() };
+      const attempt: z.infer<typeof begun> = { attempt: keys.length + 1, began: calendarDay(now), at: now.getTime() };
       this.#values.set(prefix + name, JSON.stringify(attempt));
     });
   }
@@ -107,7 +99,7 @@ export class OnCallHistory {
       const today = calendarDay(now);
       const began = this.#current(name, keys)?.began ?? today;
       const attempt = keys.length + 1;
-      const result: Read<typeof ended> = { attempt, began, ended: today, at: now.getTime(), resolved, took, hints };
+      const result: z.infer<typeof ended> = { attempt, began, ended: today, at: now.getTime(), resolved, took, hints };
       if (!keys.includes(key)) this.#values.set(key, JSON.stringify(result));
       this.#values.delete(prefix + name);
     });
@@ -144,7 +136,7 @@ export class OnCallHistory {
   }
 
   /** The attempt that is under way. An old backup can bring back one that has ended since. */
-  #current(name: string, resultKeys: readonly string[]): Read<typeof begun> | undefined {
+  #current(name: string, resultKeys: readonly string[]): z.infer<typeof begun> | undefined {
     const stored = this.#get(prefix + name, begun);
     return stored && stored.attempt > resultKeys.length ? stored : undefined;
   }
