@@ -100,9 +100,6 @@ export const standingFields = {
   shift: z.exactOptional(z.object({ id: shiftId, index: incident.index, seconds: count })),
 };
 
-/** Pages from before 1.0.0 may go on sending past the most lines that a board shows, and must not be refused for it. */
-const lines = whole(0, 1_000_000_000);
-
 const header = z.custom<LabHeader>(isHeader);
 const encodedLines = matches(/^[\w-]*$/);
 
@@ -112,8 +109,8 @@ export const batch = {
   batch: count,
   lab: count,
   header: z.exactOptional(header),
-  first: lines,
-  count: lines,
+  first: count,
+  count,
   since: count,
   now: count,
   lines: encodedLines,
