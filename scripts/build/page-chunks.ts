@@ -36,7 +36,7 @@ const files: Readonly<Record<string, readonly string[]>> = {
   /** All that the prompt needs. Polling is here because incidents use it without the checks. */
   first: ['lab/start/boot.ts', '../lessons/formats/data.ts', '../lessons/checks/shared/polling.ts'],
   /** What a lesson's prompt needs besides. */
-  checks: ['../lessons/checks/definitions/preloaded.ts', '../course/build-published.ts'],
+  checks: ['../course/published.ts'],
   /** The components around the terminal. */
   components: [
     'lab/LabPanes.tsx',

@@ -10,7 +10,6 @@ export const localeOf = (language: string): Language => (/^ko\b/.test(language) 
 /** A text that learners read, in every language. */
 export type Text = Readonly<Record<Language, string>>;
 
-/* @__NO_SIDE_EFFECTS__ */
 export const text = (ko: string, en: string): Text => ({ ko, en });
 
 /** Values for the placeholders of a template. A value may have its own wording in each language. */

@@ -40,3 +40,9 @@ export function markdownBlock(text: string, language = ''): string {
 /** The message or a property of a GitHub Actions workflow command. Only properties end at a colon or a comma. */
 export const annotationText = (text: string, part: 'message' | 'property'): string =>
   terminalText(text).replace(part === 'message' ? /%/g : /[%:,]/g, encodeURIComponent);
+
+/** Text for the content of an HTML element. */
+export const htmlText = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+
+/** Text for an attribute's value in double quotes. */
+export const attributeText = (text: string): string => htmlText(text).replaceAll('"', '&quot;');

@@ -67,7 +67,6 @@ export interface CheckDefinition extends Omit<
  *
  * @param kind `SUBJECT.FIELD`, or only the subject for the check that it makes without a field
  */
-/* @__NO_SIDE_EFFECTS__ */
 export function defineCheck<
   const Kind extends SubjectName | `${SubjectName}.${string}`,
   Value,

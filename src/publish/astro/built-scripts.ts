@@ -29,7 +29,7 @@ export class BuiltScripts implements ScriptGraph {
         this.lazyStyles = lazyStylesOf(chunksOf(bundle));
         for (const { fileName, moduleIds, imports } of chunksOf(bundle)) {
           this.imports[fileName] = imports;
-          if (moduleIds.some((id) => id.endsWith('/course/bundle/page-lesson.ts'))) this.lessonBuilder = fileName;
+          if (moduleIds.some((id) => id.endsWith('/course/bundle/build-lesson.ts'))) this.lessonBuilder = fileName;
         }
       },
     };

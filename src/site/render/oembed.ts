@@ -1,7 +1,7 @@
 import { folderOf } from '../../lessons/model/folder.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { localeOf } from '../../i18n/text.ts';
-import { attributeText } from '../../text/html-text.ts';
+import { attributeText } from '../../text/escape.ts';
 import { frameHeights } from '../../ui/sharing/frame-heights.ts';
 
 /**

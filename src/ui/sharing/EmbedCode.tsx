@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { folderOf } from '../../lessons/model/folder.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
-import { attributeText } from '../../text/html-text.ts';
+import { attributeText } from '../../text/escape.ts';
 import { pageAddress, siteRoot } from '../layout/site-root.ts';
 import { useLesson } from '../lab/context.tsx';
 import { fill, type Locale, type Messages } from '../words/index.ts';

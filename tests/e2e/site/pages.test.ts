@@ -7,7 +7,7 @@ import { violations } from '../../support/axe.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { homeWords } from '../../../src/ui/words/sections.ts';
-import { labTime, test } from '../fixtures.ts';
+import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 
 const screens = { desktop: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
@@ -222,15 +222,10 @@ test('a page with a lab preloads exactly what its first script, its lesson and i
   expect(labs).toBeGreaterThan(0);
 });
 
-test("a lesson's prompt waits for only a few scripts, and not for fflate", { tag: '@smoke' }, () => {
+test("a lesson's prompt waits for only a few scripts", { tag: '@smoke' }, () => {
   const preloaded = parse(readFileSync('dist/ko/service-modes/index.html', 'utf8'))
     .querySelectorAll('head link[rel="modulepreload"]')
     .map((link) => basename(link.getAttribute('href')!));
-  // This is one of fflate's error messages.
-  const hasFflate = (name: string): boolean =>
-    readFileSync(`dist/_astro/${name}`, 'utf8').includes('invalid length/literal');
-  expect(globSync('*.js', { cwd: 'dist/_astro' }).some(hasFflate)).toBe(true);
-  expect(preloaded.filter(hasFflate)).toEqual([]);
   expect(preloaded.length, `Group these in page-chunks.ts: ${preloaded.join(', ')}`).toBeLessThanOrEqual(6);
 });
 
@@ -239,11 +234,6 @@ test("no page waits for Monaco's styles", () => {
   expect(sheets).toHaveLength(1);
   const name = basename(sheets[0]!);
   expect(globSync('dist/**/*.html').filter((page) => readFileSync(page, 'utf8').includes(name))).toEqual([]);
-});
-
-test("a lesson starts although one of its checks isn't preloaded", async ({ page }) => {
-  await page.goto('/en/upgrades/');
-  await expect(page.locator('html')).toHaveAttribute('data-prompt', '', labTime);
 });
 
 test('code in the words of a page is shown as code, never as backticks', () => {

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { course } from '../../../src/course/built-in.ts';
 import { buildLesson } from '../../../src/course/bundle/build-lesson.ts';
 import { courseFromJson, courseToJson } from '../../../src/course/bundle/course-json.ts';
-import { buildPageLesson } from '../../../src/course/bundle/page-lesson.ts';
 import type { Course } from '../../../src/course/index.ts';
 import type { LessonData } from '../../../src/lessons/formats/data.ts';
 import { embeddableIn } from '../../../src/lessons/model/embeddable.ts';
@@ -18,11 +17,6 @@ it('builds all of our course again from its JSON and its lab.ts files', () => {
   const packaged = courseFromJson(courseToJson(course), buildLesson);
   expect(outlineOf(packaged)).toEqual(outlineOf(course));
   expect(packaged.documents.get('secrets')).toEqual(course.documents.get('secrets'));
-});
-
-it('builds the same lessons for pages, including those with checks that are not preloaded', async () => {
-  for (const [id, published] of course.published)
-    expect(JSON.stringify(await buildPageLesson(id, published)), id).toBe(JSON.stringify(buildLesson(id, published)));
 });
 
 it("doesn't give our lab.ts to another author's lesson of the same name", () => {

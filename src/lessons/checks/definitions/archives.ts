@@ -4,7 +4,7 @@ import { defineCheck } from '../define.ts';
 import { met, sentence, unmet } from '../predicate.ts';
 import { volumeFiles } from '../shared/lookup.ts';
 
-/* Checks that unpack archives. They need fflate, which computes its tables on import, so they aren't in `preloaded.ts`. */
+/* Checks that unpack archives. */
 
 export const swarmBackup = defineCheck('volume.swarm-backup', {
   description:

@@ -65,7 +65,6 @@ const mountTerms = {
 };
 
 /** @param folder where the mount appears if the author gives no target. Without it, they have to. */
-/* @__NO_SIDE_EFFECTS__ */
 function defineMount(kind: MountKind, description: string, folder = '') {
   return defineCheck(`service.${kind}`, {
     description,
@@ -144,7 +143,6 @@ export const serviceWritable = defineCheck('service.writable', {
   }),
 });
 
-/* @__NO_SIDE_EFFECTS__ */
 function defineWithout(kind: 'secret' | 'config') {
   return defineCheck(`service.without-${kind}`, {
     description: `The service doesn't use this ${kind}.`,

@@ -67,7 +67,6 @@ interface Setting {
   readonly format?: (value: number) => string;
 }
 
-/* @__NO_SIDE_EFFECTS__ */
 function defineSetting(flag: string, { name, read, format = String, ...rest }: Setting) {
   const shown = (value: SettingValue): string | undefined => (typeof value === 'number' ? format(value) : value);
   return defineCheck(`service.${flag}`, {

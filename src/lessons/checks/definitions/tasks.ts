@@ -196,7 +196,6 @@ export const tasksKept = defineCheck('tasks.kept', {
 const unseenEnd = 255;
 
 /** Tasks are counted as they end, because the swarm deletes old ones. */
-/* @__NO_SIDE_EFFECTS__ */
 function defineEnded(finalState: 'complete' | 'failed' | 'rejected' | 'shutdown') {
   const state = capitalized(finalState);
   return defineCheck(`tasks.${finalState}`, {

@@ -1,6 +1,6 @@
 /* A page from inside the lab as a document that runs no script and loads nothing. */
 
-import { htmlText } from '../../../text/html-text.ts';
+import { htmlText } from '../../../text/escape.ts';
 
 const policy = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; img-src data:; form-action 'none'; base-uri 'none'">`;
 

@@ -1,6 +1,6 @@
 import type { Context } from 'hono';
 import type { ContentfulStatusCode } from 'hono/utils/http-status';
-import { attributeText } from '../../../../text/html-text.ts';
+import { attributeText } from '../../../../text/escape.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
 import { ltiWords } from '../../words/index.ts';
 import { newSecret } from '../secrets.ts';

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { exerciseFragment } from '../../../../sharing/exercise-address.ts';
 import { dataPassage, findSecrets } from '../../../../sharing/secrets/index.ts';
-import { attributeText } from '../../../../text/html-text.ts';
+import { attributeText } from '../../../../text/escape.ts';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 import { CodeToCopy } from '../../../../ui/sharing/CodeToCopy.tsx';
 import { packageMaker } from '../../../../ui/sharing/package-maker.ts';

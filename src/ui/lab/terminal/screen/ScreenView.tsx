@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { htmlText } from '../../../../text/html-text.ts';
+import { htmlText } from '../../../../text/escape.ts';
 import { withPlainSpaces } from '../plain-text.ts';
 import type { Screen } from './screen.ts';
 import { fill, type Messages } from '../../../words/index.ts';
