@@ -12,7 +12,7 @@ import { publish } from './src/publish/astro/integration.ts';
 import { keepLazyCss } from './src/site/build/keep-lazy-css.ts';
 import { requestRuntime } from './src/site/build/request-runtime.ts';
 import { retryImports } from './src/site/build/retry-imports.ts';
-import { translatableWords, wordSections } from './src/ui/words/plugin.ts';
+import { commonWordsFromPage, translatableWords } from './src/ui/words/plugin.ts';
 
 export default defineConfig({
   srcDir: './src/site',
@@ -33,7 +33,7 @@ export default defineConfig({
     embeddedLabs(),
   ],
   vite: {
-    plugins: [keepLazyCss(), retryImports(), wordSections(), translatableWords(), await emulated()],
+    plugins: [keepLazyCss(), retryImports(), commonWordsFromPage(), translatableWords(), await emulated()],
     worker: {
       format: 'es',
       plugins: () => [requestRuntime(), retryImports(isLoadedLater)],

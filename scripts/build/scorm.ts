@@ -12,7 +12,7 @@ import { makePackage, type Packed } from '../../src/embed/scorm/package.ts';
 import { withRole } from '../../src/lessons/model/roles.ts';
 import { asLesson } from '../../src/lessons/model/challenge.ts';
 import { locales } from '../../src/ui/words/index.ts';
-import { challengeWords } from '../../src/ui/words/sections.ts';
+import { challengeWords } from '../../src/ui/words/sections/challenge.ts';
 
 const embed = 'dist/embed/v1/';
 const out = 'scorm/';

@@ -1,7 +1,7 @@
 /* `node scripts/generate/power-cut-animation.ts`: films the home page's power cut for the README. Run `npm run build` first. */
 import { chromium } from '@playwright/test';
 import sharp from 'sharp';
-import { homeWords } from '../../src/ui/words/sections.ts';
+import { homeWords } from '../../src/ui/words/sections/home.ts';
 import { findBrowser } from '../browser/find-browser.ts';
 import { serveDist } from '../browser/dist-server.ts';
 

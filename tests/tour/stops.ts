@@ -3,7 +3,7 @@ import { classWords } from '../../src/features/classroom/words/index.ts';
 import { incidentWords } from '../../src/features/on-call/words/index.ts';
 import { rehearsalWords } from '../../src/features/rehearsal/words/index.ts';
 import { reviewWords } from '../../src/features/review/words/index.ts';
-import { commonWords } from '../../src/ui/words/sections.ts';
+import { commonWords } from '../../src/ui/words/sections/common.ts';
 import { startClassServer } from '../e2e/classroom/class-server.ts';
 import { EmbeddedLab, openHost } from '../e2e/embed-host.ts';
 import { serveIn } from '../e2e/file-server.ts';

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { commonWords } from '../../src/ui/words/sections.ts';
+import { commonWords } from '../../src/ui/words/sections/common.ts';
 import type { Language } from '../e2e/host-terminal.ts';
 import { visibleFaults } from './faults.ts';
 import { screenshotPath } from './sheets.ts';

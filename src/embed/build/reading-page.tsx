@@ -6,7 +6,7 @@ import type { LessonText as Text } from '../../ui/embedded/lesson-text.ts';
 import { LessonText } from '../../ui/lesson/text/LessonText.tsx';
 import { drawLivePart } from '../../ui/lesson/text/live-parts.ts';
 import type { Locale } from '../../ui/words/index.ts';
-import { embedWords } from '../../ui/words/sections.ts';
+import { embedWords } from '../../ui/words/sections/embed.ts';
 import type { ReadingPage } from '../frame/reader.ts';
 
 export function readingPage(lesson: Lesson, text: Text, locale: Locale): ReadingPage {

@@ -1,4 +1,4 @@
-import { elementWords } from '../../ui/words/sections.ts';
+import { elementWords } from '../../ui/words/sections/element.ts';
 import { incidentFolder } from '../../ui/embedded/frame-page.ts';
 import { readEnvelope, type LabEvent, type LabRequest } from '../../ui/embedded/messages.ts';
 import { openFrame } from '../../ui/embedded/open-frame.ts';

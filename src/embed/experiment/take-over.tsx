@@ -15,7 +15,7 @@ import { enterTerminal } from '../../ui/lab/terminal/enter.ts';
 import { Tip } from '../../ui/lab/terminal/notices/Tip.tsx';
 import { TimeBar } from '../../ui/lab/time/TimeBar.tsx';
 import { WhySlot } from '../../ui/lab/why/WhySlot.tsx';
-import { experimentWords } from '../../ui/words/sections.ts';
+import { experimentWords } from '../../ui/words/sections/experiment.ts';
 import { arrange } from '../lab/arrange.ts';
 import { leaveWheel } from '../lab/mouse-wheel.ts';
 import type { TakeOverOptions } from './experiment-page.ts';

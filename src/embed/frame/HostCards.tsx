@@ -4,7 +4,7 @@ import type { View } from '../../lab/index.ts';
 import { Glyph, Hex, Status } from '../../ui/controls/status.tsx';
 import { hostRows } from '../../ui/lab/map/model/hosts.ts';
 import type { Palette } from '../../ui/lab/map/model/services.ts';
-import type { EmbedWords } from '../../ui/words/sections.ts';
+import type { EmbedWords } from '../../ui/words/sections/embed.ts';
 
 /** The most tasks that a card lists: more would push the other hosts out of view. */
 const tasksShown = 12;

@@ -1,6 +1,6 @@
 import { nearest } from '../../text/nearest.ts';
 import { fill } from '../../ui/words/index.ts';
-import { embedWords } from '../../ui/words/sections.ts';
+import { embedWords } from '../../ui/words/sections/embed.ts';
 import { framePageId, type FramePage } from '../../ui/embedded/frame-page.ts';
 
 /*

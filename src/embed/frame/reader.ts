@@ -7,7 +7,7 @@ import { watchAnswers } from '../../ui/lesson/steps/answers.ts';
 import { showSection } from '../../ui/lesson/steps/reading.ts';
 import { showMeanings } from '../../ui/lesson/text/meanings.ts';
 import { fill } from '../../ui/words/index.ts';
-import type { EmbedWords } from '../../ui/words/sections.ts';
+import type { EmbedWords } from '../../ui/words/sections/embed.ts';
 import { linkInFrame, watchText } from './text-links.ts';
 
 /* The script that lets a lesson be read before its lab is downloaded. frame.ts loads it as `swarmboxReader`. */

@@ -9,7 +9,7 @@ import { LessonPanes } from '../../ui/lab/LessonPanes.tsx';
 import { TimeBar } from '../../ui/lab/time/TimeBar.tsx';
 import { EarlierLabsSlot } from '../../ui/lab/time/TimeMenu.tsx';
 import { ShareButton } from '../../ui/sharing/ShareButton.tsx';
-import { embedWords, type EmbedWords } from '../../ui/words/sections.ts';
+import { embedWords, type EmbedWords } from '../../ui/words/sections/embed.ts';
 import { EmbeddedText, type TextProps } from './EmbeddedText.tsx';
 import { GoalStatus } from './GoalStatus.tsx';
 

@@ -9,7 +9,7 @@ import { GoalDock } from '../../ui/lesson/goal/GoalDock.tsx';
 import { LessonText } from '../../ui/lesson/text/LessonText.tsx';
 import { drawLivePart } from '../../ui/lesson/text/live-parts.ts';
 import { conditions } from '../../ui/words/conditions.ts';
-import { challengeWords } from '../../ui/words/sections.ts';
+import { challengeWords } from '../../ui/words/sections/challenge.ts';
 import { linkInFrame } from '../frame/text-links.ts';
 import { ChallengeRules } from './ChallengeRules.tsx';
 

@@ -1,6 +1,6 @@
 import type { Lesson } from '../../lessons/model/schema.ts';
 import { fill, type Locale } from '../../ui/words/index.ts';
-import { challengeWords } from '../../ui/words/sections.ts';
+import { challengeWords } from '../../ui/words/sections/challenge.ts';
 
 /* Turns authors' titles and file names into text and names that are valid in a package. */
 

@@ -5,7 +5,7 @@ import { mistakeLine } from '../../validation/mistake.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import type { LessonText } from '../../ui/embedded/lesson-text.ts';
 import { fill, type Locale } from '../../ui/words/index.ts';
-import { scormWords } from '../../ui/words/sections.ts';
+import { scormWords } from '../../ui/words/sections/scorm.ts';
 import { exerciseFragment } from '../../sharing/exercise-address.ts';
 import { withoutSite } from '../build/without-site.ts';
 import { launchQuery } from './course-page.ts';

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import type { HostSpec, View } from '../../lab/index.ts';
 import { createPalette } from '../../ui/lab/map/model/services.ts';
 import type { Locale } from '../../ui/words/index.ts';
-import { commonWords } from '../../ui/words/sections.ts';
+import { commonWords } from '../../ui/words/sections/common.ts';
 import { LabPlaceholder } from '../../ui/lab/context.tsx';
 import { MapView } from '../../ui/lab/map/MapView.tsx';
 

@@ -15,7 +15,7 @@ import { TimeBar } from '../../ui/lab/time/TimeBar.tsx';
 import { UpperPanes } from '../../ui/lab/UpperPanes.tsx';
 import { ShareLab } from '../../ui/sharing/ShareLab.tsx';
 import { fill, type Locale } from '../../ui/words/index.ts';
-import type { homeWords } from '../../ui/words/sections.ts';
+import type { homeWords } from '../../ui/words/sections/home.ts';
 import { sceneOf, type Scene } from './power-cut.ts';
 
 const suggestions = ['docker service ps shop', 'docker service update --image demo/web:1.1 shop'];

@@ -6,7 +6,7 @@ import type { Action } from '../../lessons/model/schema.ts';
 import { inMinutes } from './challenge-result.ts';
 import { island, LabContext } from '../lab/context.tsx';
 import { challengeStep } from '../../lessons/model/challenge.ts';
-import { challengeWords } from '../words/sections.ts';
+import { challengeWords } from '../words/sections/challenge.ts';
 import { fill, type Locale } from '../words/index.ts';
 import { CommandWords } from '../controls/CommandWords.tsx';
 import { Icon } from '../controls/icons.tsx';

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
 import type { Locale } from '../words/index.ts';
-import { commonWords } from '../words/sections.ts';
+import { commonWords } from '../words/sections/common.ts';
 
 interface Props {
   locale: Locale;

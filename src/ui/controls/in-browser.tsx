@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { ComponentType, JSX } from 'preact';
 import type { Locale } from '../words/index.ts';
-import { commonWords } from '../words/sections.ts';
+import { commonWords } from '../words/sections/common.ts';
 
 /**
  * A component that is rendered in the browser only. Hydrating a prerendered form would lose what the visitor has

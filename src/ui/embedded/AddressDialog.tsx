@@ -6,7 +6,7 @@ import { Dialog } from '../controls/Dialog.tsx';
 import { LabContext } from '../lab/context.tsx';
 import type { LabPage } from '../lab/lab-page.ts';
 import { LabGate } from '../sharing/LabGate.tsx';
-import { embedWords } from '../words/sections.ts';
+import { embedWords } from '../words/sections/embed.ts';
 
 interface Props {
   page: LabPage;

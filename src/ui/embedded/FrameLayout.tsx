@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useLab } from '../lab/context.tsx';
-import { embedWords, scormWords } from '../words/sections.ts';
+import { embedWords } from '../words/sections/embed.ts';
+import { scormWords } from '../words/sections/scorm.ts';
 import { openFullSize } from './full-size.ts';
 import { ExpandButton } from './header-controls.tsx';
 import { Header } from './Header.tsx';

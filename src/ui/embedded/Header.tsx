@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { Icon, Logo } from '../controls/icons.tsx';
-import type { EmbedWords } from '../words/sections.ts';
+import type { EmbedWords } from '../words/sections/embed.ts';
 
 /** The top line of a frame. It does not change when the lab starts. */
 export function Header(props: {

@@ -1,5 +1,5 @@
 import type { Locale } from '../words/index.ts';
-import type { EmbedWords } from '../words/sections.ts';
+import type { EmbedWords } from '../words/sections/embed.ts';
 
 /** The words that the frame's script needs. The script itself is the same for all languages, and small without any. */
 export const frameWords = [

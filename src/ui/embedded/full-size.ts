@@ -4,7 +4,7 @@ import { openInBody } from '../controls/open-in-body.ts';
 import { AddressDialog } from './AddressDialog.tsx';
 import { toText } from '../../sharing/index.ts';
 import { windowNameOf } from './lab-address.ts';
-import { embedWords } from '../words/sections.ts';
+import { embedWords } from '../words/sections/embed.ts';
 import type { LabPage } from '../lab/lab-page.ts';
 
 const presentOf = ({ lab, timeline }: LabPage): ScriptMoment => ({

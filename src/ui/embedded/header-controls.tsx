@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { Icon } from '../controls/icons.tsx';
 import { fill } from '../words/index.ts';
-import type { EmbedWords } from '../words/sections.ts';
+import type { EmbedWords } from '../words/sections/embed.ts';
 
 /* The buttons in a frame's header. They also work as static HTML, before the lab starts. */
 

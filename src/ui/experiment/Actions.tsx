@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { CommandWords } from '../controls/CommandWords.tsx';
 import { fill } from '../words/index.ts';
-import { experimentWords } from '../words/sections.ts';
+import { experimentWords } from '../words/sections/experiment.ts';
 import type { ExperimentState } from './experiment-state.ts';
 
 /** The commands and faults of the chosen combination. Those that the player has yet to reach are dimmed. */

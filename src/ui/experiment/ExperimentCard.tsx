@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import type { ExperimentNode } from '../../lessons/model/document.ts';
 import { Icon } from '../controls/icons.tsx';
 import type { Locale } from '../words/index.ts';
-import { experimentWords } from '../words/sections.ts';
+import { experimentWords } from '../words/sections/experiment.ts';
 import { Paragraphs } from './Paragraphs.tsx';
 import { ResultTable, type TabledExperiment } from './ResultTable.tsx';
 

@@ -3,7 +3,7 @@ import { useEffect } from 'preact/hooks';
 import { Icon } from '../controls/icons.tsx';
 import { richText } from '../controls/RichText.tsx';
 import { PlayerView } from '../player/PlayerView.tsx';
-import { experimentWords } from '../words/sections.ts';
+import { experimentWords } from '../words/sections/experiment.ts';
 import { Actions } from './Actions.tsx';
 import type { ExperimentState } from './experiment-state.ts';
 import { Results } from './Results.tsx';

@@ -4,7 +4,7 @@ import { Icon } from '../controls/icons.tsx';
 import { MoreMenu } from '../controls/MoreMenu.tsx';
 import { richText } from '../controls/RichText.tsx';
 import { fill } from '../words/index.ts';
-import { experimentWords } from '../words/sections.ts';
+import { experimentWords } from '../words/sections/experiment.ts';
 import type { ExperimentState } from './experiment-state.ts';
 import { ResultTable } from './ResultTable.tsx';
 import { resultText, type ShownExperiment } from './shown-experiment.ts';

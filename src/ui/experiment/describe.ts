@@ -13,7 +13,7 @@ import { shownLine } from '../../lessons/model/actions.ts';
 import type { ExperimentNode } from '../../lessons/model/document.ts';
 import { placeName } from '../../lessons/model/places.ts';
 import { fill, type Locale } from '../words/index.ts';
-import { experimentWords } from '../words/sections.ts';
+import { experimentWords } from '../words/sections/experiment.ts';
 import type { ShownAction, ShownExperiment } from './shown-experiment.ts';
 
 /* Puts an experiment into words, while the site is built. */

@@ -3,7 +3,7 @@ import type { DiagramName, Focus } from '../../lab/index.ts';
 import { second } from '../../lab/time.ts';
 import type { Measurement } from '../../lessons/experiments/types.ts';
 import { fill, type Locale } from '../words/index.ts';
-import { experimentWords } from '../words/sections.ts';
+import { experimentWords } from '../words/sections/experiment.ts';
 
 export interface ShownChoice {
   readonly id: string;

@@ -5,7 +5,7 @@ import type { Diagram } from '../lab/diagrams/diagram.ts';
 import { Player } from '../player/player.ts';
 import { PlayerPicture } from '../player/PlayerView.tsx';
 import { fill, type Locale } from '../words/index.ts';
-import { experimentWords } from '../words/sections.ts';
+import { experimentWords } from '../words/sections/experiment.ts';
 import { optionsText, type ShownExperiment } from './shown-experiment.ts';
 
 /** The renderer has no `import()`. */

@@ -17,7 +17,7 @@ import type { Challenge } from '../../lessons/model/challenge.ts';
 import type { Lesson } from '../../lessons/model/schema.ts';
 import type { Walkthrough } from '../../lessons/run/walkthrough.ts';
 import type { Locale, Messages } from '../words/index.ts';
-import { commonWords } from '../words/sections.ts';
+import { commonWords } from '../words/sections/common.ts';
 import { Advice } from './terminal/notices/advice.ts';
 import { Announcer } from './accessibility/announcer.ts';
 import { BrowserPane } from './browser/browser-pane.ts';

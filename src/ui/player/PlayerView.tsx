@@ -12,7 +12,7 @@ import { usePicture } from '../lab/diagrams/use-picture.ts';
 import { mostPanels } from '../lab/map/model/hosts.ts';
 import { clusterProblem } from '../lab/why/problems.ts';
 import { fill } from '../words/index.ts';
-import { playerWords } from '../words/sections.ts';
+import { playerWords } from '../words/sections/player.ts';
 import type { Player } from './player.ts';
 import { useScene } from './use-scene.ts';
 

@@ -6,7 +6,7 @@ import { Playback } from '../lab/diagrams/playback.ts';
 import type { Stage } from '../lab/diagrams/stage.ts';
 import { createPalette } from '../lab/map/model/services.ts';
 import type { Locale, Messages } from '../words/index.ts';
-import { commonWords } from '../words/sections.ts';
+import { commonWords } from '../words/sections/common.ts';
 
 export interface PlayerOptions {
   readonly locale: Locale;

@@ -10,7 +10,8 @@ import { pageAddress } from '../layout/site-root.ts';
 import { Checks } from '../lesson/goal/Checks.tsx';
 import type { PublicCopy } from '../sharing/ShareDialog.tsx';
 import type { Locale } from '../words/index.ts';
-import { commonWords, projectWords } from '../words/sections.ts';
+import { commonWords } from '../words/sections/common.ts';
+import { projectWords } from '../words/sections/project.ts';
 import { DrillPanel } from './DrillPanel.tsx';
 
 const ShareDialog = loadShareDialog && lazy(loadShareDialog);

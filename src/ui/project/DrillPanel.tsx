@@ -7,7 +7,7 @@ import { useLab } from '../lab/context.tsx';
 import { prefersStill } from '../lab/motion.ts';
 import { reveal } from '../lesson/steps/reading.ts';
 import { fill } from '../words/index.ts';
-import { projectWords } from '../words/sections.ts';
+import { projectWords } from '../words/sections/project.ts';
 import { DrillButton } from './DrillButton.tsx';
 import { showReplay, type Recordings, type ReplayParts } from './DrillReplay.tsx';
 import { PassedFiles } from './PassedFiles.tsx';

@@ -7,7 +7,7 @@ import { richText } from '../controls/RichText.tsx';
 import { LabContext } from '../lab/context.tsx';
 import type { LabPage } from '../lab/lab-page.ts';
 import { fill } from '../words/index.ts';
-import { projectWords } from '../words/sections.ts';
+import { projectWords } from '../words/sections/project.ts';
 import { drillScript } from './drill-script.ts';
 import { emulatorOf } from './replay-emulator.ts';
 import { openReplay } from './ReplayDialog.tsx';

@@ -4,7 +4,7 @@ import { Icon } from '../controls/icons.tsx';
 import { richText } from '../controls/RichText.tsx';
 import { island, LabContext } from '../lab/context.tsx';
 import { fill, type Locale } from '../words/index.ts';
-import { projectWords } from '../words/sections.ts';
+import { projectWords } from '../words/sections/project.ts';
 import { collectFiles, folderLimits } from './collect-files.ts';
 import { saveProjectFiles } from './save-files.ts';
 

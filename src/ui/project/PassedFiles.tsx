@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { useLab } from '../lab/context.tsx';
-import { projectWords } from '../words/sections.ts';
+import { projectWords } from '../words/sections/project.ts';
 import { saveProjectFiles } from './save-files.ts';
 
 /** Offers the files that passed the project, once the lab no longer has them. */

@@ -12,7 +12,7 @@ import { headline } from '../lab/map/visitors/DrillStrip.tsx';
 import type { Player } from '../player/player.ts';
 import { useScene } from '../player/use-scene.ts';
 import { fill } from '../words/index.ts';
-import { projectWords } from '../words/sections.ts';
+import { projectWords } from '../words/sections/project.ts';
 import type { StagedEvent } from './drill-events.ts';
 
 /** The share of the axis after an event in which no other mark may cut its label short. */

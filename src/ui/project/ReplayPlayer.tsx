@@ -13,7 +13,7 @@ import { WhyPanel } from '../lab/why/WhyPanel.tsx';
 import { Player } from '../player/player.ts';
 import { PlayerView } from '../player/PlayerView.tsx';
 import type { Locale } from '../words/index.ts';
-import { projectWords } from '../words/sections.ts';
+import { projectWords } from '../words/sections/project.ts';
 import { eventsIn } from './drill-events.ts';
 import type { ReplayEmulator } from './replay-emulator.ts';
 import { ReplayHistory } from './ReplayHistory.tsx';

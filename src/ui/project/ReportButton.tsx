@@ -3,7 +3,7 @@ import type { SharedTest } from '../../sharing/index.ts';
 import { Dialog } from '../controls/Dialog.tsx';
 import { LabContext, useLab } from '../lab/context.tsx';
 import { fill } from '../words/index.ts';
-import { projectWords } from '../words/sections.ts';
+import { projectWords } from '../words/sections/project.ts';
 import type { ReplayParts } from './DrillReplay.tsx';
 import { openInBody } from '../controls/open-in-body.ts';
 import { ReportCard } from './ReportCard.tsx';

@@ -3,7 +3,8 @@ import type { SharedTest } from '../../sharing/index.ts';
 import { Icon } from '../controls/icons.tsx';
 import { richText } from '../controls/RichText.tsx';
 import { fill, type Locale } from '../words/index.ts';
-import { commonWords, projectWords } from '../words/sections.ts';
+import { commonWords } from '../words/sections/common.ts';
+import { projectWords } from '../words/sections/project.ts';
 
 type Check = SharedTest['checks'][number];
 

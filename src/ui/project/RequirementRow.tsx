@@ -5,7 +5,7 @@ import { richText } from '../controls/RichText.tsx';
 import { useLab } from '../lab/context.tsx';
 import { tallyOf } from '../lab/map/visitors/DrillStrip.tsx';
 import { fill } from '../words/index.ts';
-import { projectWords } from '../words/sections.ts';
+import { projectWords } from '../words/sections/project.ts';
 import type { Requirement } from './requirements.ts';
 import type { Score } from './use-scores.ts';
 

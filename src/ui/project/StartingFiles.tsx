@@ -3,7 +3,7 @@ import { useContext, useState } from 'preact/hooks';
 import { Dialog } from '../controls/Dialog.tsx';
 import { island, LabContext } from '../lab/context.tsx';
 import type { Locale } from '../words/index.ts';
-import { projectWords } from '../words/sections.ts';
+import { projectWords } from '../words/sections/project.ts';
 
 /** Says whose files a project's lab began with, and offers the others. */
 export function StartingFiles({ locale }: { locale: Locale }): JSX.Element {

@@ -5,7 +5,7 @@ import { sourceOf } from '../lab/browser/browser-page.ts';
 import { SmallHost } from '../lab/diagrams/SmallHost.tsx';
 import { hostRows, mostPanels } from '../lab/map/model/hosts.ts';
 import type { Player } from '../player/player.ts';
-import { projectWords } from '../words/sections.ts';
+import { projectWords } from '../words/sections/project.ts';
 
 /** A failure stays for this much real time, so that nothing flashes when only some customers run into it. */
 const shownFor = 1.5 * second;

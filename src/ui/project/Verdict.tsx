@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { richText } from '../controls/RichText.tsx';
 import type { Locale } from '../words/index.ts';
-import { projectWords } from '../words/sections.ts';
+import { projectWords } from '../words/sections/project.ts';
 
 interface Props {
   locale: Locale;

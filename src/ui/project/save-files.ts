@@ -2,7 +2,7 @@ import type { Lesson } from '../../lessons/model/schema.ts';
 import { saveFile } from '../controls/save-file.ts';
 import { siteRoot } from '../lab/environment.ts';
 import { fill, type Locale } from '../words/index.ts';
-import { projectWords } from '../words/sections.ts';
+import { projectWords } from '../words/sections/project.ts';
 import type { ProjectFiles } from './own-files.ts';
 import { prepareScriptName } from './prepare-script.ts';
 

@@ -1,4 +1,5 @@
-import { answerWords, siteLinkWords } from '../words/sections.ts';
+import { answerWords } from '../words/sections/answer.ts';
+import { siteLinkWords } from '../words/sections/site-link.ts';
 import type { Edition } from './edition.ts';
 import type { Site } from './site.ts';
 

@@ -6,7 +6,7 @@ import { attributeText } from '../../text/escape.ts';
 import { pageAddress, siteRoot } from '../layout/site-root.ts';
 import { useLesson } from '../lab/context.tsx';
 import { fill, type Locale, type Messages } from '../words/index.ts';
-import { sharingWords } from '../words/sections.ts';
+import { sharingWords } from '../words/sections/sharing.ts';
 import { saveFile } from '../controls/save-file.ts';
 import { CodeToCopy } from './CodeToCopy.tsx';
 import { embeddedLanguage } from './embedded-language.ts';

@@ -3,7 +3,8 @@ import type { ComponentChildren, JSX } from 'preact';
 import type { ScriptMoment } from '../../lab/index.ts';
 import { dataPassage, labBefore, secretsInLab } from '../../sharing/secrets/index.ts';
 import { useLab } from '../lab/context.tsx';
-import { secretWords, sharingWords } from '../words/sections.ts';
+import { secretWords } from '../words/sections/secret.ts';
+import { sharingWords } from '../words/sections/sharing.ts';
 import { SecretsGate } from './SecretsGate.tsx';
 
 interface Props {

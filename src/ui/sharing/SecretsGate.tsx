@@ -2,7 +2,8 @@ import { useId, useState } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
 import type { FoundSecret } from '../../sharing/secrets/index.ts';
 import { fill, type Locale } from '../words/index.ts';
-import { secretWords, sharingWords } from '../words/sections.ts';
+import { secretWords } from '../words/sections/secret.ts';
+import { sharingWords } from '../words/sections/sharing.ts';
 
 interface Props {
   locale: Locale;

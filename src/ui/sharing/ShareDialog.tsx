@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { toText, type SharedTest } from '../../sharing/index.ts';
 import type { Script, ScriptMoment } from '../../lab/index.ts';
 import { fill, type Messages } from '../words/index.ts';
-import { sharingWords } from '../words/sections.ts';
+import { sharingWords } from '../words/sections/sharing.ts';
 import { useLab } from '../lab/context.tsx';
 import { momentInWords } from '../lab/time/moment-words.ts';
 import { copyText } from '../controls/clipboard.ts';

@@ -5,7 +5,7 @@ import { isSolutionKey, parseEarlierKey } from '../../client/storage/saved-lab.t
 import { Dialog } from '../controls/Dialog.tsx';
 import type { LabPage } from '../lab/lab-page.ts';
 import { fill, type Messages } from '../words/index.ts';
-import { deleteLabWords } from '../words/sections.ts';
+import { deleteLabWords } from '../words/sections/delete-lab.ts';
 import { savedTime } from './saved-time.ts';
 
 interface Row {

@@ -2,7 +2,7 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { noteTold } from './safari-storage.ts';
 import type { Locale, Messages } from '../words/index.ts';
-import { savedWorkWords } from '../words/sections.ts';
+import { savedWorkWords } from '../words/sections/saved-work.ts';
 import { Icon } from '../controls/icons.tsx';
 import { saveWork } from './save.ts';
 import { useLab } from '../lab/context.tsx';

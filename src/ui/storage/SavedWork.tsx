@@ -7,7 +7,7 @@ import { importWork, WorkFileError } from '../../client/storage/work-file.ts';
 import { browserStore, tabChannel } from './browser-store.ts';
 import { coursePrefix } from './course-storage.ts';
 import { fill, type Locale } from '../words/index.ts';
-import { savedWorkWords } from '../words/sections.ts';
+import { savedWorkWords } from '../words/sections/saved-work.ts';
 import { inBrowser } from '../controls/in-browser.tsx';
 import { saveWork } from './save.ts';
 

@@ -4,10 +4,10 @@ let parsed: Messages | undefined;
 const read = (): Messages => (parsed ??= JSON.parse(document.getElementById(messagesId)!.textContent) as Messages);
 
 /**
- * Takes the place of `commonWords` in the built site's scripts (plugin.ts). A page carries this section in its own
+ * Takes the place of `sections/common.ts` in the built site's scripts (plugin.ts). A page carries this section in its own
  * language, which is the only one that its scripts ask for.
  */
-export default {
+export const commonWords = {
   get en() {
     return read();
   },

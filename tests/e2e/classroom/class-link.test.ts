@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { violations } from '../../support/axe.ts';
-import { sharingWords } from '../../../src/ui/words/sections.ts';
+import { sharingWords } from '../../../src/ui/words/sections/sharing.ts';
 import { classWords } from '../../../src/features/classroom/words/index.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';

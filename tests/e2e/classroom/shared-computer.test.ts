@@ -3,7 +3,7 @@ import { connectToClass } from '../../../src/features/classroom/model/server-con
 import type { Teacher } from '../../../src/features/classroom/ui/state/own-classes.ts';
 import { classWords, peopleWords, termWords } from '../../../src/features/classroom/words/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
-import { secretWords } from '../../../src/ui/words/sections.ts';
+import { secretWords } from '../../../src/ui/words/sections/secret.ts';
 import { violations } from '../../support/axe.ts';
 import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';

@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test';
-import { commonWords, timelineWords } from '../../../src/ui/words/sections.ts';
+import { commonWords } from '../../../src/ui/words/sections/common.ts';
+import { timelineWords } from '../../../src/ui/words/sections/timeline.ts';
 import { EmbeddedLab } from '../embed-host.ts';
 import { labTime } from '../fixtures.ts';
 import { element, test } from './host-page.ts';

@@ -1,7 +1,8 @@
 import { gzipSync } from 'node:zlib';
 import { expect, type Page } from '@playwright/test';
 import { common } from '../../../src/ui/words/en/index.ts';
-import { experimentWords, playerWords } from '../../../src/ui/words/sections.ts';
+import { experimentWords } from '../../../src/ui/words/sections/experiment.ts';
+import { playerWords } from '../../../src/ui/words/sections/player.ts';
 import { EmbeddedLab } from '../embed-host.ts';
 import { element, errorsOf, test } from '../embed/host-page.ts';
 

@@ -1,6 +1,6 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect } from '@playwright/test';
-import { experimentWords } from '../../../src/ui/words/sections.ts';
+import { experimentWords } from '../../../src/ui/words/sections/experiment.ts';
 import { EmbeddedLab } from '../embed-host.ts';
 import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';

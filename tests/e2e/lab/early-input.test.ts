@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
-import { homeWords, searchWords } from '../../../src/ui/words/sections.ts';
+import { homeWords } from '../../../src/ui/words/sections/home.ts';
+import { searchWords } from '../../../src/ui/words/sections/search.ts';
 import { labTime, test } from '../fixtures.ts';
 import { hold, lessons, topBar } from '../hold.ts';
 import { chooseInDock, dockOf } from '../goal-dock.ts';

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { violations } from '../../support/axe.ts';
-import { composeWords } from '../../../src/ui/words/sections.ts';
+import { composeWords } from '../../../src/ui/words/sections/compose.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
-import { timelineWords } from '../../../src/ui/words/sections.ts';
+import { timelineWords } from '../../../src/ui/words/sections/timeline.ts';
 import { violations } from '../../support/axe.ts';
 import { test } from '../fixtures.ts';
 import { forwardButton, readToEnd } from '../goal-dock.ts';

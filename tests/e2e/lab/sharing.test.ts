@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { violations } from '../../support/axe.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
-import { sharingWords } from '../../../src/ui/words/sections.ts';
+import { sharingWords } from '../../../src/ui/words/sections/sharing.ts';
 import { playgroundWords } from '../../../src/features/playground/words/index.ts';
 import { labTime, test } from '../fixtures.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';

@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
-import { homeWords, timelineWords } from '../../../src/ui/words/sections.ts';
+import { homeWords } from '../../../src/ui/words/sections/home.ts';
+import { timelineWords } from '../../../src/ui/words/sections/timeline.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { test, testOnDisk } from '../fixtures.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';

@@ -2,7 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { violations } from '../../support/axe.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
-import { challengeWords } from '../../../src/ui/words/sections.ts';
+import { challengeWords } from '../../../src/ui/words/sections/challenge.ts';
 import { labTime, test } from '../fixtures.ts';
 import { dockOf, forwardButton, readToEnd } from '../goal-dock.ts';
 import { HostTerminal, type Language } from '../host-terminal.ts';

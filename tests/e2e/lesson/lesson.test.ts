@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
-import { cheatSheetWords } from '../../../src/ui/words/sections.ts';
+import { cheatSheetWords } from '../../../src/ui/words/sections/cheat-sheet.ts';
 import { test } from '../fixtures.ts';
 import { chooseInDock, dockOf, goOn } from '../goal-dock.ts';
 import { HostTerminal, openLesson, sharedLesson } from '../host-terminal.ts';

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { readLesson } from '../../support/content.ts';
-import { recallWords } from '../../../src/ui/words/sections.ts';
+import { recallWords } from '../../../src/ui/words/sections/recall.ts';
 import { setDay, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 

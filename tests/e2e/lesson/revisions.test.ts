@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { progressKey } from '../../../src/client/storage/progress-store.ts';
-import { revisionWords } from '../../../src/ui/words/sections.ts';
+import { revisionWords } from '../../../src/ui/words/sections/revision.ts';
 import old from '../../integration/course/first-swarm-revision-1.json' with { type: 'json' };
 import { EmbeddedLab } from '../embed-host.ts';
 import { test } from '../fixtures.ts';

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
-import { cheatSheetWords } from '../../../src/ui/words/sections.ts';
+import { cheatSheetWords } from '../../../src/ui/words/sections/cheat-sheet.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { asCommand } from '../../../src/lessons/model/actions.ts';
 import { labTime, test } from '../fixtures.ts';

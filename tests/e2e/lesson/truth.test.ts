@@ -1,7 +1,8 @@
 import { lessons as allLessons } from '../../../src/course/loaders.ts';
 import { expect, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
-import { cheatSheetWords, homeWords } from '../../../src/ui/words/sections.ts';
+import { cheatSheetWords } from '../../../src/ui/words/sections/cheat-sheet.ts';
+import { homeWords } from '../../../src/ui/words/sections/home.ts';
 import { progressKey } from '../../../src/client/storage/progress-store.ts';
 import { readLesson } from '../../support/content.ts';
 import { labTime, test } from '../fixtures.ts';

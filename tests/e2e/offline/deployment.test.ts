@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
-import { offlineWords } from '../../../src/ui/words/sections.ts';
+import { offlineWords } from '../../../src/ui/words/sections/offline.ts';
 import { EmbeddedLab } from '../embed-host.ts';
 import { labTime } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';

@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import type { OfflineState } from '../../../src/ui/offline/offline-copy.ts';
-import { offlineWords } from '../../../src/ui/words/sections.ts';
+import { offlineWords } from '../../../src/ui/words/sections/offline.ts';
 import { test as base, testOnDisk } from '../fixtures.ts';
 import { nextRelease } from './next-release.ts';
 import { OfflineServer, smallRelease } from './offline-server.ts';

@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
-import { menuWords, offlineWords } from '../../../src/ui/words/sections.ts';
+import { menuWords } from '../../../src/ui/words/sections/menu.ts';
+import { offlineWords } from '../../../src/ui/words/sections/offline.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { startClassServer } from '../classroom/class-server.ts';
 import { EmbeddedLab } from '../embed-host.ts';

@@ -2,7 +2,7 @@ import { globSync } from 'node:fs';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect } from '@playwright/test';
 import type { SaveDetail } from '../../../src/ui/offline/reload.ts';
-import { offlineWords } from '../../../src/ui/words/sections.ts';
+import { offlineWords } from '../../../src/ui/words/sections/offline.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { HostTerminal } from '../host-terminal.ts';
 import {

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
-import { recallWords } from '../../../src/ui/words/sections.ts';
+import { recallWords } from '../../../src/ui/words/sections/recall.ts';
 import { test } from '../fixtures.ts';
 import { goOn } from '../goal-dock.ts';
 import { HostTerminal } from '../host-terminal.ts';

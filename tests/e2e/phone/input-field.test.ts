@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
-import { noticeWords } from '../../../src/ui/words/sections.ts';
+import { noticeWords } from '../../../src/ui/words/sections/notice.ts';
 import { test } from '../fixtures.ts';
 import { openLesson } from '../host-terminal.ts';
 import { openTerminal, phone, send, sizes, tab } from './phone.ts';

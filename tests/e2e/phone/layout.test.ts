@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import { fill } from '../../../src/ui/words/index.ts';
-import { homeWords, timelineWords } from '../../../src/ui/words/sections.ts';
+import { homeWords } from '../../../src/ui/words/sections/home.ts';
+import { timelineWords } from '../../../src/ui/words/sections/timeline.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal, languages } from '../host-terminal.ts';
 import { openTerminal, phone, send, sizes, tab } from './phone.ts';

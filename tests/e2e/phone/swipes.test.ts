@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { findBrowser } from '../../../scripts/browser/find-browser.ts';
 import { common } from '../../../src/ui/words/en/index.ts';
-import { homeWords } from '../../../src/ui/words/sections.ts';
+import { homeWords } from '../../../src/ui/words/sections/home.ts';
 import { EmbeddedLab } from '../embed-host.ts';
 import { element, test } from '../embed/host-page.ts';
 import { HostTerminal, openLesson } from '../host-terminal.ts';

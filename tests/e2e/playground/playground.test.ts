@@ -4,12 +4,14 @@ import { fromText } from '../../../src/sharing/index.ts';
 import { twinLine } from '../../../src/twin/index.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
-import { denseMapWords, secretWords, sharingWords } from '../../../src/ui/words/sections.ts';
+import { denseMapWords } from '../../../src/ui/words/sections/dense-map.ts';
+import { secretWords } from '../../../src/ui/words/sections/secret.ts';
+import { sharingWords } from '../../../src/ui/words/sections/sharing.ts';
 import { playgroundWords } from '../../../src/features/playground/words/index.ts';
 import { violations } from '../../support/axe.ts';
 import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
-import { importErrorWords } from '../../../src/ui/words/sections.ts';
+import { importErrorWords } from '../../../src/ui/words/sections/import-error.ts';
 
 const w = playgroundWords.en;
 /** The starting point that opens fastest. */

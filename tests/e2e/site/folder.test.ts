@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
-import { notFoundWords } from '../../../src/ui/words/sections.ts';
+import { notFoundWords } from '../../../src/ui/words/sections/not-found.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { serveIn, type FileServer } from '../file-server.ts';
 import { test as base } from '../fixtures.ts';

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
-import { homeWords } from '../../../src/ui/words/sections.ts';
+import { homeWords } from '../../../src/ui/words/sections/home.ts';
 import { violations } from '../../support/axe.ts';
 import { test } from '../fixtures.ts';
 import { hold } from '../hold.ts';

@@ -1,7 +1,9 @@
 import { expect } from '@playwright/test';
 import { violations } from '../../support/axe.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
-import { menuWords, searchWords, siteLinkWords } from '../../../src/ui/words/sections.ts';
+import { menuWords } from '../../../src/ui/words/sections/menu.ts';
+import { searchWords } from '../../../src/ui/words/sections/search.ts';
+import { siteLinkWords } from '../../../src/ui/words/sections/site-link.ts';
 import { test } from '../fixtures.ts';
 import { chooseInDock } from '../goal-dock.ts';
 import { hold, lessons, topBar } from '../hold.ts';

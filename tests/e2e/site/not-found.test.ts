@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { notFoundWords } from '../../../src/ui/words/sections.ts';
+import { notFoundWords } from '../../../src/ui/words/sections/not-found.ts';
 import { test } from '../fixtures.ts';
 
 for (const [locale, path, chosen, language] of [

@@ -6,7 +6,7 @@ import { parseSync } from 'rolldown/utils';
 import { violations } from '../../support/axe.ts';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
-import { homeWords } from '../../../src/ui/words/sections.ts';
+import { homeWords } from '../../../src/ui/words/sections/home.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { readPage } from '../../../src/publish/html.ts';
 import { locales } from '../../../src/ui/words/index.ts';
-import { homeWords } from '../../../src/ui/words/sections.ts';
+import { homeWords } from '../../../src/ui/words/sections/home.ts';
 import { test } from '../fixtures.ts';
 import { buildStarterCourse } from '../starter-course.ts';
 

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
-import { savedWorkWords } from '../../../src/ui/words/sections.ts';
+import { savedWorkWords } from '../../../src/ui/words/sections/saved-work.ts';
 import { labTime, testOnDisk as test } from '../fixtures.ts';
 import { hold } from '../hold.ts';
 import { HostTerminal } from '../host-terminal.ts';

@@ -9,7 +9,7 @@ import { headerFor } from '../../../src/lessons/model/starts.ts';
 import { tallyOf } from '../../../src/ui/lab/map/visitors/DrillStrip.tsx';
 import { prepareScript } from '../../../src/ui/project/prepare-script.ts';
 import { requirementsOf } from '../../../src/ui/project/requirements.ts';
-import { commonWords } from '../../../src/ui/words/sections.ts';
+import { commonWords } from '../../../src/ui/words/sections/common.ts';
 import { DrawnLab } from '../../unit/ui/lab/diagrams/drawn-lab.ts';
 import { tipAfter } from '../../unit/lessons/tips.ts';
 import { attempt } from './attempt.ts';

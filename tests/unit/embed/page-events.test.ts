@@ -8,7 +8,7 @@ import { hintLevels } from '../../../src/lessons/model/hints.ts';
 import type { Question } from '../../../src/lessons/model/question.ts';
 import type { Lesson } from '../../../src/lessons/model/schema.ts';
 import { text } from '../../../src/i18n/text.ts';
-import { commonWords } from '../../../src/ui/words/sections.ts';
+import { commonWords } from '../../../src/ui/words/sections/common.ts';
 import { eventually, Page, stopEmulator } from '../../support/lesson-page/page.ts';
 
 afterAll(stopEmulator);

@@ -9,7 +9,7 @@ import { englishSections } from '../../../src/site/render/interface-strings.ts';
 import { interfaceTemplate } from '../../../src/publish/interface/template.ts';
 import { checkText } from '../../../src/ui/words/check-text.ts';
 import { condition } from '../../../src/ui/words/conditions.ts';
-import { menuWords } from '../../../src/ui/words/sections.ts';
+import { menuWords } from '../../../src/ui/words/sections/*.ts';
 import { translatable } from '../../../src/ui/words/translatable.ts';
 
 function showPageWith(content: string): void {
@@ -116,7 +116,7 @@ test.each([
 });
 
 test('each section has the name by which the build looks it up', async () => {
-  const files = globSync(['src/features/*/words/index.ts', 'src/ui/words/sections.ts']);
+  const files = globSync(['src/features/*/words/index.ts', 'src/ui/words/sections/*.ts']);
   const exported = Object.assign({}, ...(await Promise.all(files.map((file) => import(resolve(file))))));
   for (const [name, section] of Object.entries(englishSections))
     expect(exported, name).toMatchObject({ [`${name}Words`]: { en: section } });

@@ -6,7 +6,7 @@ import type { Lesson } from '../../../lessons/model/schema.ts';
 import { startOf } from '../../../lessons/model/starts.ts';
 import { minutesFor, minutesForChallenge } from '../../plans/model/schedule.ts';
 import type { LessonChoice } from './teach/LessonOptions.tsx';
-import { revisionWords } from '../../../ui/words/sections.ts';
+import { revisionWords } from '../../../ui/words/sections/revision.ts';
 import { fill } from '../../../ui/words/index.ts';
 import type { Edition } from '../../../ui/render/edition.ts';
 

@@ -7,7 +7,7 @@ import { Icon } from '../../../ui/controls/icons.tsx';
 import { IncidentDebrief } from '../ui/debrief/IncidentDebrief.tsx';
 import type { EndedIncident } from '../ui/state/incident.ts';
 import type { Locale } from '../../../ui/words/index.ts';
-import { embedWords } from '../../../ui/words/sections.ts';
+import { embedWords } from '../../../ui/words/sections/embed.ts';
 import { lessonTitlesId } from '../../../ui/embedded/frame-page.ts';
 
 interface Props {

@@ -8,7 +8,7 @@ import { incidentIn, type BadIncidentLink } from './state/incident-address.ts';
 import type { LessonSteps } from './state/next-incident.ts';
 import { shiftIn } from './shift/shift-address.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
-import { commonWords } from '../../../ui/words/sections.ts';
+import { commonWords } from '../../../ui/words/sections/common.ts';
 import { incidentWords, shiftWords } from '../words/index.ts';
 import { lazy } from '../../../ui/controls/lazy.tsx';
 import { richText } from '../../../ui/controls/RichText.tsx';

@@ -9,7 +9,7 @@ import { CodeToCopy } from '../../../ui/sharing/CodeToCopy.tsx';
 import { Dialog } from '../../../ui/controls/Dialog.tsx';
 import { FileField, OpenFile } from './FileField.tsx';
 import { RehearseLink } from './RehearseLink.tsx';
-import { importErrorWords } from '../../../ui/words/sections.ts';
+import { importErrorWords } from '../../../ui/words/sections/import-error.ts';
 
 /** How long the imported swarm has run when it's first shown, in microseconds. By then most tasks have started. */
 const startTime = 30_000_000;

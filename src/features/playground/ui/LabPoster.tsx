@@ -2,7 +2,8 @@ import type { JSX } from 'preact';
 import type { Poster } from '../../../sharing/index.ts';
 import { stateWord } from '../../../ui/lab/map/model/tasks.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
-import { commonWords, sharingWords } from '../../../ui/words/sections.ts';
+import { commonWords } from '../../../ui/words/sections/common.ts';
+import { sharingWords } from '../../../ui/words/sections/sharing.ts';
 import { Hex, isGlyphName, Status } from '../../../ui/controls/status.tsx';
 
 /** The hosts of a shared lab with their tasks, as they were when it was shared. */

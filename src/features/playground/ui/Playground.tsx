@@ -4,7 +4,7 @@ import type { CourseLab } from '../../../lessons/model/course-lab.ts';
 import { browserStore } from '../../../ui/storage/browser-store.ts';
 import { destinationOf, isLabFragment, type Destination } from '../model/playground-address.ts';
 import type { Locale } from '../../../ui/words/index.ts';
-import { commonWords } from '../../../ui/words/sections.ts';
+import { commonWords } from '../../../ui/words/sections/common.ts';
 import { playgroundWords } from '../words/index.ts';
 import { keepInLanguageLink } from './address.ts';
 import { labTitle } from './lab-title.ts';

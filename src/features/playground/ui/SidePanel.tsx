@@ -9,7 +9,7 @@ import { inCourse } from '../model/new-lab.ts';
 import type { SampleAppName } from '../model/sample-apps.ts';
 import type { AddressProblem, PlaygroundLab } from '../model/playground-address.ts';
 import { fill, type Locale } from '../../../ui/words/index.ts';
-import { sharingWords } from '../../../ui/words/sections.ts';
+import { sharingWords } from '../../../ui/words/sections/sharing.ts';
 import { playgroundWords } from '../words/index.ts';
 import { useLab } from '../../../ui/lab/context.tsx';
 import { lazy } from '../../../ui/controls/lazy.tsx';
@@ -22,7 +22,7 @@ import { labTitle } from './lab-title.ts';
 import { NewLabForm } from './NewLabForm.tsx';
 import { SavedLabs } from './SavedLabs.tsx';
 import { StartingPoints } from './StartingPoints.tsx';
-import { importErrorWords } from '../../../ui/words/sections.ts';
+import { importErrorWords } from '../../../ui/words/sections/import-error.ts';
 
 const ImportDialog = lazy(() => import('./ImportDialog.tsx'));
 const ImportedSwarm = lazy(() => import('./ImportedSwarm.tsx'));

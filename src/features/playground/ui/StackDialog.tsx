@@ -11,7 +11,7 @@ import { SecretsGate } from '../../../ui/sharing/SecretsGate.tsx';
 import { Dialog } from '../../../ui/controls/Dialog.tsx';
 import { FileField, OpenFile } from './FileField.tsx';
 import { RehearseLink } from './RehearseLink.tsx';
-import { importErrorWords } from '../../../ui/words/sections.ts';
+import { importErrorWords } from '../../../ui/words/sections/import-error.ts';
 
 /** The longest link that chat and email apps leave intact. */
 const longestSafeLink = 8192;

@@ -8,7 +8,8 @@ import { emulatorOf, ownEmulator } from '../../../ui/project/replay-emulator.ts'
 import { openReplay } from '../../../ui/project/ReplayDialog.tsx';
 import { Verdict } from '../../../ui/project/Verdict.tsx';
 import type { Locale } from '../../../ui/words/index.ts';
-import { projectWords, sharingWords } from '../../../ui/words/sections.ts';
+import { projectWords } from '../../../ui/words/sections/project.ts';
+import { sharingWords } from '../../../ui/words/sections/sharing.ts';
 import type { PlaygroundLab } from '../model/playground-address.ts';
 import { playgroundWords } from '../words/index.ts';
 import { labTitle } from './lab-title.ts';

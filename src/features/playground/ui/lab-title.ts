@@ -1,7 +1,7 @@
 import { isStartingPoint } from '../model/new-lab.ts';
 import type { PlaygroundLab } from '../model/playground-address.ts';
 import type { Locale } from '../../../ui/words/index.ts';
-import { sharingWords } from '../../../ui/words/sections.ts';
+import { sharingWords } from '../../../ui/words/sections/sharing.ts';
 import { playgroundWords } from '../words/index.ts';
 
 /** A saved lab's name as the user sees it. The names of starting points are IDs. */

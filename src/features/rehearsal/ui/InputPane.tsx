@@ -7,7 +7,7 @@ import { examples, type ExampleName } from './state/examples.ts';
 import type { InputTab, RehearsalSession } from './state/session.ts';
 import { textIn } from '../../../ui/controls/read-text-file.ts';
 import { fill } from '../../../ui/words/index.ts';
-import { commonWords } from '../../../ui/words/sections.ts';
+import { commonWords } from '../../../ui/words/sections/common.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { Tabs } from '../../../ui/controls/Tabs.tsx';
 import { lazy } from '../../../ui/controls/lazy.tsx';

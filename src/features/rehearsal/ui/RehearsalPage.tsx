@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { canWatch } from './state/replay.ts';
 import type { Locale } from '../../../ui/words/index.ts';
-import { commonWords } from '../../../ui/words/sections.ts';
+import { commonWords } from '../../../ui/words/sections/common.ts';
 import { rehearsalWords } from '../words/index.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { Splitter } from '../../../ui/controls/Splitter.tsx';

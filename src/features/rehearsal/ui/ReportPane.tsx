@@ -9,7 +9,7 @@ import type { Report } from './state/saved-draft.ts';
 import type { Attempt } from './state/session.ts';
 import { fill, lookUp } from '../../../ui/words/index.ts';
 import type { RehearsalWords } from '../words/index.ts';
-import { importErrorWords } from '../../../ui/words/sections.ts';
+import { importErrorWords } from '../../../ui/words/sections/import-error.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { Changes } from './Changes.tsx';
 import { useRehearsal } from './context.ts';

@@ -1,6 +1,6 @@
 import type { ServiceView } from '../../../lab/index.ts';
 import { fill } from '../../words/index.ts';
-import { networksDiagramWords } from '../../words/sections.ts';
+import { networksDiagramWords } from '../../words/sections/networks-diagram.ts';
 import { code } from '../map/model/code.ts';
 import type { Picture, Shape } from '../map/model/picture.ts';
 import { plainPicture } from '../map/model/plain-picture.ts';

@@ -1,6 +1,6 @@
 import type { HeartbeatDetails } from '../../../lab/details/waits.ts';
 import { fill } from '../../words/index.ts';
-import { replicasDiagramWords } from '../../words/sections.ts';
+import { replicasDiagramWords } from '../../words/sections/replicas-diagram.ts';
 import type { HostRow } from '../map/model/hosts.ts';
 import type { Shape } from '../map/model/picture.ts';
 import type { Workload } from '../map/model/workloads.ts';

@@ -2,7 +2,7 @@ import { deprecated, unsupported } from '../../../lab/rules/compose-files.ts';
 import { isKey, keyIn, suggestionsAt, type Suggestion } from './compose-keys.ts';
 import { problemsIn } from './compose-problems.ts';
 import { namesBelow, placeIn } from './yaml-place.ts';
-import { composeWords } from '../../words/sections.ts';
+import { composeWords } from '../../words/sections/compose.ts';
 import { lookUp, type Locale } from '../../words/index.ts';
 import { monaco } from './monaco.ts';
 import type { ShownFault } from './text-editor.ts';

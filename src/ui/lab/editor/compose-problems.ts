@@ -1,6 +1,6 @@
 import { duration, faultsOf, parseYaml, placesIn, type Schema } from '../../../lab/rules/compose-files.ts';
 import { fill } from '../../words/index.ts';
-import type { composeWords } from '../../words/sections.ts';
+import type { composeWords } from '../../words/sections/compose.ts';
 import { formsAt } from './compose-keys.ts';
 import { entry } from './yaml-place.ts';
 

@@ -3,7 +3,7 @@ import { parseEarlierKey } from '../../../client/storage/saved-lab.ts';
 import { chooseLabsToDelete } from '../../storage/choose-labs-to-delete.tsx';
 import { savedTime } from '../../storage/saved-time.ts';
 import type { Messages } from '../../words/index.ts';
-import { timelineWords } from '../../words/sections.ts';
+import { timelineWords } from '../../words/sections/timeline.ts';
 import { useLab } from '../context.tsx';
 import { earlierInWords } from './earlier-lab-words.ts';
 

@@ -8,7 +8,7 @@ import { changesBetween } from '../accessibility/announced-changes.ts';
 import { useLab } from '../context.tsx';
 import { momentInWords, stepTitle } from './moment-words.ts';
 import { fill, type Messages } from '../../words/index.ts';
-import { timelineWords } from '../../words/sections.ts';
+import { timelineWords } from '../../words/sections/timeline.ts';
 import { Icon, type IconName } from '../../controls/icons.tsx';
 import { Glyph } from '../../controls/status.tsx';
 

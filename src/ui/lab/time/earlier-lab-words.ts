@@ -2,7 +2,7 @@ import { moments } from '../../../client/moments.ts';
 import { stepsIn } from '../../../client/script.ts';
 import type { EarlierLab } from '../../../client/storage/saved-lab.ts';
 import { fill } from '../../words/index.ts';
-import { timelineWords } from '../../words/sections.ts';
+import { timelineWords } from '../../words/sections/timeline.ts';
 import type { LabPage } from '../lab-page.ts';
 import { branchOf } from './branches.ts';
 import { elapsed } from './elapsed.ts';

@@ -2,7 +2,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Chain } from '../../../lab/why/types.ts';
 import type { Explanation } from '../../../why/types.ts';
-import { whyWords } from '../../words/sections.ts';
+import { whyWords } from '../../words/sections/why.ts';
 import { useStage } from '../context.tsx';
 import { siteRoot } from '../environment.ts';
 import { Counterfactuals, type TestClaim } from './Counterfactuals.tsx';

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Chain, Claim, Counterfactual } from '../../../lab/why/types.ts';
 import { describeCounterfactuals } from '../../../why/describe-counterfactuals.ts';
-import { whyWords } from '../../words/sections.ts';
+import { whyWords } from '../../words/sections/why.ts';
 import { useStage } from '../context.tsx';
 import { Sentence } from './Sentence.tsx';
 

@@ -4,7 +4,7 @@ import type { Micros } from '../../../client/phase.ts';
 import type { Explanation } from '../../../why/types.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { fill } from '../../words/index.ts';
-import { whyWords } from '../../words/sections.ts';
+import { whyWords } from '../../words/sections/why.ts';
 import { useLab, useStage } from '../context.tsx';
 import { shortElapsed } from '../time/elapsed.ts';
 import { Sentence } from './Sentence.tsx';

@@ -4,7 +4,7 @@ import type { Chain, WhyQuestion } from '../../../lab/why/types.ts';
 import { describe } from '../../../why/describe.ts';
 import type { Explanation } from '../../../why/types.ts';
 import { CommandBlock } from '../../lesson/text/CommandBlock.tsx';
-import { whyWords } from '../../words/sections.ts';
+import { whyWords } from '../../words/sections/why.ts';
 import { useLab } from '../context.tsx';
 import { AnswerBody, NoAnswer, tellsEvents } from './AnswerBody.tsx';
 import type { TestClaim } from './Counterfactuals.tsx';

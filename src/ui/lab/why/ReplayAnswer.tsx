@@ -4,7 +4,7 @@ import { illustrationOf } from '../../../lab/why/illustration.ts';
 import type { Chain } from '../../../lab/why/types.ts';
 import { describe } from '../../../why/describe.ts';
 import { CommandBlock } from '../../lesson/text/CommandBlock.tsx';
-import { whyWords } from '../../words/sections.ts';
+import { whyWords } from '../../words/sections/why.ts';
 import { AnswerBody, NoAnswer } from './AnswerBody.tsx';
 import type { ReplayWhy } from './replay-why.ts';
 

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { View } from '../../../lab/index.ts';
 import type { Fact, WhyQuestion } from '../../../lab/why/types.ts';
-import { whyWords } from '../../words/sections.ts';
+import { whyWords } from '../../words/sections/why.ts';
 import { useLab } from '../context.tsx';
 
 /** What answers are about, without times and counters, which change by themselves. */

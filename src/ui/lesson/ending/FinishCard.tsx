@@ -8,7 +8,7 @@ import { richText } from '../../controls/RichText.tsx';
 import { island, LabContext } from '../../lab/context.tsx';
 import { isDone, storedLesson } from '../../storage/course-progress.ts';
 import { fill, type Locale } from '../../words/index.ts';
-import { finishWords } from '../../words/sections.ts';
+import { finishWords } from '../../words/sections/finish.ts';
 import { goToStep } from '../steps/go-to-step.ts';
 import { milestoneOf, type Milestone } from './milestone.ts';
 

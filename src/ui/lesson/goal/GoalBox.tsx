@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useContext, useRef } from 'preact/hooks';
 import type { Locale } from '../../words/index.ts';
-import { commonWords } from '../../words/sections.ts';
+import { commonWords } from '../../words/sections/common.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { lazy } from '../../controls/lazy.tsx';
 import { richText } from '../../controls/RichText.tsx';

@@ -9,7 +9,7 @@ import { richText } from '../../controls/RichText.tsx';
 import { island, LabContext } from '../../lab/context.tsx';
 import { keepFocus } from '../../lab/accessibility/keep-focus.ts';
 import { fill, type Locale, type Messages } from '../../words/index.ts';
-import { commonWords } from '../../words/sections.ts';
+import { commonWords } from '../../words/sections/common.ts';
 import { nextToMeet, statusOf } from './check-rows.ts';
 import { Checks, checksOf } from './Checks.tsx';
 import { useExplanationInView } from '../steps/explanation.ts';

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { fill, type Locale, type Messages } from '../../words/index.ts';
-import { commonWords } from '../../words/sections.ts';
+import { commonWords } from '../../words/sections/common.ts';
 import { firstHost, shownLine } from '../../../lessons/model/actions.ts';
 import { hintLevels, hintsOf, type Hint } from '../../../lessons/model/hints.ts';
 import { placeName } from '../../../lessons/model/places.ts';

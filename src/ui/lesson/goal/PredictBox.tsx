@@ -1,7 +1,7 @@
 import { useContext } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Locale } from '../../words/index.ts';
-import { commonWords } from '../../words/sections.ts';
+import { commonWords } from '../../words/sections/common.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { richText } from '../../controls/RichText.tsx';
 import { island, LabContext } from '../../lab/context.tsx';

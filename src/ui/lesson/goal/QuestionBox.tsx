@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { fill, type Locale } from '../../words/index.ts';
-import { commonWords } from '../../words/sections.ts';
+import { commonWords } from '../../words/sections/common.ts';
 import type { Question } from '../../../lessons/model/question.ts';
 import { richText } from '../../controls/RichText.tsx';
 import { useLesson } from '../../lab/context.tsx';

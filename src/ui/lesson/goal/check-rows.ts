@@ -2,7 +2,7 @@ import type { Step } from '../../../lessons/model/schema.ts';
 import type { Judgement } from '../../../lessons/checks/predicate.ts';
 import { checkText } from '../../words/check-text.ts';
 import { fill, type Locale, type Messages } from '../../words/index.ts';
-import { commonWords } from '../../words/sections.ts';
+import { commonWords } from '../../words/sections/common.ts';
 
 /** A check as the learner sees it. */
 export interface CheckRow {

@@ -4,7 +4,7 @@ import { Icon } from '../../controls/icons.tsx';
 import { RichText } from '../../controls/RichText.tsx';
 import type { Edition } from '../../render/edition.ts';
 import type { Locale } from '../../words/index.ts';
-import { recallWords } from '../../words/sections.ts';
+import { recallWords } from '../../words/sections/recall.ts';
 import { Command } from '../text/Prose.tsx';
 import type { TextScope } from '../text/scope.ts';
 import { recallPrompt } from './recall-prompt.ts';

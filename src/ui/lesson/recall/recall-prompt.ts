@@ -1,7 +1,7 @@
 import { shownLine } from '../../../lessons/model/actions.ts';
 import { fill } from '../../../i18n/text.ts';
 import { lookUp, type Locale } from '../../words/index.ts';
-import { recallWords } from '../../words/sections.ts';
+import { recallWords } from '../../words/sections/recall.ts';
 import { tokenize } from '../../../shell/tokens.ts';
 import type { Usage } from './taught-commands.ts';
 

@@ -3,7 +3,7 @@ import { shownLine } from '../../../lessons/model/actions.ts';
 import { fileSavedBy } from '../../../lessons/model/file-command.ts';
 import { useLab } from '../../lab/context.tsx';
 import { fill } from '../../words/index.ts';
-import { noticeWords } from '../../words/sections.ts';
+import { noticeWords } from '../../words/sections/notice.ts';
 
 /** Offers a prepared cluster to a learner who has left a step without running its commands. */
 export function SkippedNotice(): JSX.Element | null {

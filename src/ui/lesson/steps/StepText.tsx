@@ -5,7 +5,7 @@ import { hasDrills } from '../../../lessons/model/drills.ts';
 import type { Lesson, Step } from '../../../lessons/model/schema.ts';
 import { richText } from '../../controls/RichText.tsx';
 import { conditions } from '../../words/conditions.ts';
-import { recallWords } from '../../words/sections.ts';
+import { recallWords } from '../../words/sections/recall.ts';
 import { Prose } from '../text/Prose.tsx';
 import type { TextScope } from '../text/scope.ts';
 

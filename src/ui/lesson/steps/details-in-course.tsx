@@ -3,7 +3,7 @@ import { formerIds } from '../../../lessons/model/revisions.ts';
 import type { Lesson, Step } from '../../../lessons/model/schema.ts';
 import type { Edition } from '../../render/edition.ts';
 import { fill } from '../../words/index.ts';
-import { commonWords } from '../../words/sections.ts';
+import { commonWords } from '../../words/sections/common.ts';
 import { movedSteps } from './moved-steps.ts';
 import type { StepDetails } from './StepText.tsx';
 

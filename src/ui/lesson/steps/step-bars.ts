@@ -1,6 +1,6 @@
 import { effect } from '@preact/signals';
 import { fill, type Locale } from '../../words/index.ts';
-import { commonWords } from '../../words/sections.ts';
+import { commonWords } from '../../words/sections/common.ts';
 import type { LessonRunner } from '../../../client/lesson-runner.ts';
 import { goToStep } from './go-to-step.ts';
 

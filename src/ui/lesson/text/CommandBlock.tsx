@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { fill, type Locale } from '../../words/index.ts';
-import { commonWords } from '../../words/sections.ts';
+import { commonWords } from '../../words/sections/common.ts';
 import { shownLine } from '../../../lessons/model/actions.ts';
 import { fileSavedBy } from '../../../lessons/model/file-command.ts';
 import { placeName } from '../../../lessons/model/places.ts';

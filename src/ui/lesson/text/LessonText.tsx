@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import type { LessonDocument, StepDocument } from '../../../lessons/model/document.ts';
 import type { Lesson, Step } from '../../../lessons/model/schema.ts';
-import { recallWords } from '../../words/sections.ts';
+import { recallWords } from '../../words/sections/recall.ts';
 import { StepText, type StepDetails } from '../steps/StepText.tsx';
 import { Prose } from './Prose.tsx';
 import type { TextScope } from './scope.ts';

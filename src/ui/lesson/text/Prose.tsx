@@ -3,7 +3,7 @@ import type { CommandNode, DocumentNode, ElementNode, TermNode } from '../../../
 import { CommandWords } from '../../controls/CommandWords.tsx';
 import { richText } from '../../controls/RichText.tsx';
 import { ExperimentCard } from '../../experiment/ExperimentCard.tsx';
-import { commonWords } from '../../words/sections.ts';
+import { commonWords } from '../../words/sections/common.ts';
 import { CommandBlock } from './CommandBlock.tsx';
 import { Explain } from './Explain.tsx';
 import { Listing, Output } from './figures.tsx';

@@ -2,7 +2,7 @@ import { h, type JSX } from 'preact';
 import type { ListingNode, OutputNode } from '../../../lessons/model/document.ts';
 import { isHeader } from '../../../lessons/model/table.ts';
 import { textOfLine } from '../../../lessons/run/shown.ts';
-import { commonWords } from '../../words/sections.ts';
+import { commonWords } from '../../words/sections/common.ts';
 import { OutputLines } from '../output/OutputLines.tsx';
 import { ListingText } from './ListingText.tsx';
 import type { TextScope } from './scope.ts';

@@ -1,4 +1,3 @@
-import { joined } from '../joined.ts';
 import { announcements } from './common/announcements.ts';
 import { browser } from './common/browser.ts';
 import { editor } from './common/editor.ts';
@@ -11,15 +10,15 @@ import { time } from './common/time.ts';
 import { why } from './common/why.ts';
 
 /** What a page with a lab needs from the start. It is part of the page, so keep rarely used strings out of it. */
-export const common = /* @__PURE__ */ joined(
-  page,
-  map,
-  browser,
-  editor,
-  terminal,
-  time,
-  keys,
-  lesson,
-  announcements,
-  why,
-);
+export const common = {
+  ...page,
+  ...map,
+  ...browser,
+  ...editor,
+  ...terminal,
+  ...time,
+  ...keys,
+  ...lesson,
+  ...announcements,
+  ...why,
+};

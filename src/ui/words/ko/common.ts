@@ -1,4 +1,3 @@
-import { joined } from '../joined.ts';
 import { announcements } from './common/announcements.ts';
 import { browser } from './common/browser.ts';
 import { editor } from './common/editor.ts';
@@ -10,15 +9,15 @@ import { terminal } from './common/terminal.ts';
 import { time } from './common/time.ts';
 import { why } from './common/why.ts';
 
-export const common = /* @__PURE__ */ joined(
-  page,
-  map,
-  browser,
-  editor,
-  terminal,
-  time,
-  keys,
-  lesson,
-  announcements,
-  why,
-);
+export const common = {
+  ...page,
+  ...map,
+  ...browser,
+  ...editor,
+  ...terminal,
+  ...time,
+  ...keys,
+  ...lesson,
+  ...announcements,
+  ...why,
+};

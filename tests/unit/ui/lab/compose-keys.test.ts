@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { deprecated, unsupported } from '../../../../src/lab/rules/compose-files.ts';
 import { allKeys, isKey, keyIn, suggestionsAt } from '../../../../src/ui/lab/editor/compose-keys.ts';
 import { placeIn, type YamlPlace } from '../../../../src/ui/lab/editor/yaml-place.ts';
-import { composeWords } from '../../../../src/ui/words/sections.ts';
+import { composeWords } from '../../../../src/ui/words/sections/compose.ts';
 
 /** The position of the `¦` in a text. */
 function placeOf(marked: string): YamlPlace | undefined {

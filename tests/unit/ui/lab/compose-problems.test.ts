@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { problemsIn } from '../../../../src/ui/lab/editor/compose-problems.ts';
-import { composeWords } from '../../../../src/ui/words/sections.ts';
+import { composeWords } from '../../../../src/ui/words/sections/compose.ts';
 
 const w = composeWords.en.advice;
 const fileWith = (line: string): string => `services:\n  web:\n    image: nginx\n    ${line}\n`;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DrillView } from '../../../../src/lab/index.ts';
 import { headline, tallyOf } from '../../../../src/ui/lab/map/visitors/DrillStrip.tsx';
-import { commonWords } from '../../../../src/ui/words/sections.ts';
+import { commonWords } from '../../../../src/ui/words/sections/common.ts';
 
 test("orders aren't called lost while a restore can still bring them back", () => {
   const running = { customers: 40, noticed: 0, orders: 10, lost: 3 };

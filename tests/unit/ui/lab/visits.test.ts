@@ -3,7 +3,7 @@ import { advanceTo, createLab, headerOf, runCommand, topologyOf, type Lab } from
 import { routeOf, sharesOf } from '../../../../src/ui/lab/map/visitors/routes.ts';
 import { taskAt } from '../../../../src/lab/view/visits.ts';
 import { sentenceOf, summarize } from '../../../../src/ui/lab/map/visitors/visits.ts';
-import { commonWords } from '../../../../src/ui/words/sections.ts';
+import { commonWords } from '../../../../src/ui/words/sections/common.ts';
 
 const docker = (lab: Lab, line: string) => runCommand(lab, 'swarm-manager', `docker ${line}`);
 const wait = (lab: Lab, seconds: number): Promise<void> => advanceTo(lab, lab.now + seconds * 1_000_000);

@@ -4,13 +4,14 @@ import { expect, test } from 'vitest';
 import * as en from '../../../../src/ui/words/en/index.ts';
 import { fill, lookUp } from '../../../../src/ui/words/index.ts';
 import * as ko from '../../../../src/ui/words/ko/index.ts';
-import * as sections from '../../../../src/ui/words/sections.ts';
 
 /** Sections hold strings and groups of them, nothing else. */
 type Tree = string | { readonly [key: string]: Tree };
 
-const ofFeatures = await Promise.all(globSync('src/features/*/words/index.ts').map((file) => import(resolve(file))));
-const allSections: Record<string, Record<'en' | 'ko', Tree>> = Object.assign({}, sections, ...ofFeatures);
+const exportsOf = async (pattern: string): Promise<Record<string, Record<'en' | 'ko', Tree>>> =>
+  Object.assign({}, ...(await Promise.all(globSync(pattern).map((file) => import(resolve(file))))));
+const sections = await exportsOf('src/ui/words/sections/*.ts');
+const allSections = { ...sections, ...(await exportsOf('src/features/*/words/index.ts')) };
 const allIn = (locale: 'en' | 'ko'): Tree =>
   Object.fromEntries(Object.entries(allSections).map(([name, section]) => [name, section[locale]]));
 

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { readBoardAddress, writeBoardAddress, type BoardAddress } from '../state/board-address.ts';
 import { classesKey } from '../state/own-classes.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { commonWords } from '../../../../ui/words/sections.ts';
+import { commonWords } from '../../../../ui/words/sections/common.ts';
 import { classWords } from '../../words/index.ts';
 import type { PlanChoice } from '../../../plans/model/agenda.ts';
 import { HandInBoard } from './HandInBoard.tsx';

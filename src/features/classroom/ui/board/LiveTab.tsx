@@ -4,7 +4,7 @@ import { Dialog } from '../../../../ui/controls/Dialog.tsx';
 import { keepFocus } from '../../../../ui/lab/accessibility/keep-focus.ts';
 import { acrossProfiles } from '../../../../ui/storage/course-storage.ts';
 import { tabStore } from '../../../../ui/storage/safe-store.ts';
-import { commonWords } from '../../../../ui/words/sections.ts';
+import { commonWords } from '../../../../ui/words/sections/common.ts';
 import type { LearnerRow, RemovedLearner } from '../../model/protocol.ts';
 import { classWords } from '../../words/index.ts';
 import { lessonOf } from '../state/board-lessons.ts';

@@ -5,7 +5,7 @@ import { saveFile } from '../../../../ui/controls/save-file.ts';
 import { useLab } from '../../../../ui/lab/context.tsx';
 import { SecretsGate } from '../../../../ui/sharing/SecretsGate.tsx';
 import { fill } from '../../../../ui/words/index.ts';
-import { secretWords } from '../../../../ui/words/sections.ts';
+import { secretWords } from '../../../../ui/words/sections/secret.ts';
 import { writeHandIn } from '../../model/hand-in-file.ts';
 import { searchSolutions, type HandedIn, type SearchedSolutions } from '../../model/solutions.ts';
 import { classWords } from '../../words/index.ts';

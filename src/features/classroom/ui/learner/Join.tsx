@@ -7,7 +7,7 @@ import { migrateGuest, pagePerson, people, profileOwners, type Person } from '..
 import { classVisit } from '../state/sign-in.ts';
 import { hasUnsentWork, sendOthersWork, unsentProfiles } from '../state/unsent-work.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { commonWords } from '../../../../ui/words/sections.ts';
+import { commonWords } from '../../../../ui/words/sections/common.ts';
 import { classWords, ltiWords, peopleWords } from '../../words/index.ts';
 import { inBrowser } from '../../../../ui/controls/in-browser.tsx';
 import { MyClass } from '../people/MyClass.tsx';

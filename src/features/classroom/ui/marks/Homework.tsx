@@ -5,7 +5,7 @@ import { pageAddress } from '../../../../ui/layout/site-root.ts';
 import { inCourse } from '../../../../ui/storage/course-storage.ts';
 import { localStore } from '../../../../ui/storage/safe-store.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { commonWords } from '../../../../ui/words/sections.ts';
+import { commonWords } from '../../../../ui/words/sections/common.ts';
 import type { Entry, Homework } from '../../model/marks/assignments.ts';
 import { isOver, type Moment } from '../../model/marks/entry.ts';
 import { groupOf, type Group } from '../../model/marks/homework-groups.ts';

@@ -3,7 +3,7 @@ import { useMemo, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { Dialog } from '../../../../ui/controls/Dialog.tsx';
 import { fill } from '../../../../ui/words/index.ts';
-import { commonWords } from '../../../../ui/words/sections.ts';
+import { commonWords } from '../../../../ui/words/sections/common.ts';
 import type { Assignment } from '../../model/marks/assignments.ts';
 import { classWords, markWords } from '../../words/index.ts';
 import { ClassRecord } from '../board/ClassRecord.tsx';

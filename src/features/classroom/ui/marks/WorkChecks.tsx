@@ -7,7 +7,8 @@ import { checkRows } from '../../../../ui/lesson/goal/check-rows.ts';
 import { obstacleIn, requirementsOf, untested, type Requirement } from '../../../../ui/project/requirements.ts';
 import { conditions } from '../../../../ui/words/conditions.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
-import { commonWords, projectWords } from '../../../../ui/words/sections.ts';
+import { commonWords } from '../../../../ui/words/sections/common.ts';
+import { projectWords } from '../../../../ui/words/sections/project.ts';
 import { markWords } from '../../words/index.ts';
 
 const icons = { met: 'check', open: 'circle', failed: 'cross' } as const;

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
-import { commonWords } from '../../../../ui/words/sections.ts';
+import { commonWords } from '../../../../ui/words/sections/common.ts';
 import type { Assignment } from '../../model/marks/assignments.ts';
 import { classWords, markWords } from '../../words/index.ts';
 import type { BoardState } from '../state/board.ts';

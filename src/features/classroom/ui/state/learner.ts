@@ -10,7 +10,7 @@ import { reopenPage } from '../../../../ui/storage/course-storage.ts';
 import type { LabPage } from '../../../../ui/lab/lab-page.ts';
 import { redirectNextLessonLink } from '../../../../ui/lesson/steps/next-lesson-link.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
-import { commonWords } from '../../../../ui/words/sections.ts';
+import { commonWords } from '../../../../ui/words/sections/common.ts';
 import {
   membership,
   membershipKey,

@@ -17,7 +17,7 @@ import { richText } from '../../../../ui/controls/RichText.tsx';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
 import { secretsInLab } from '../../../../sharing/secrets/index.ts';
 import { SecretsGate } from '../../../../ui/sharing/SecretsGate.tsx';
-import { secretWords } from '../../../../ui/words/sections.ts';
+import { secretWords } from '../../../../ui/words/sections/secret.ts';
 import { DebriefTimeline } from './DebriefTimeline.tsx';
 import { ShortestPath } from './ShortestPath.tsx';
 import './incident-review.css';

@@ -11,7 +11,7 @@ import { saveFile } from '../../../../ui/controls/save-file.ts';
 import { fromText } from '../../../../sharing/index.ts';
 import { joinSecrets, secretsInLab, type FoundSecret } from '../../../../sharing/secrets/index.ts';
 import { SecretsGate } from '../../../../ui/sharing/SecretsGate.tsx';
-import { secretWords } from '../../../../ui/words/sections.ts';
+import { secretWords } from '../../../../ui/words/sections/secret.ts';
 
 interface Props {
   locale: Locale;

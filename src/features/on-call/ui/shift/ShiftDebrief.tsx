@@ -9,7 +9,7 @@ import { pageAddress } from '../../../../ui/layout/site-root.ts';
 import type { EndedIncident } from '../state/incident.ts';
 import { restoreIncident } from '../state/restore-incident.ts';
 import type { Locale } from '../../../../ui/words/index.ts';
-import { commonWords } from '../../../../ui/words/sections.ts';
+import { commonWords } from '../../../../ui/words/sections/common.ts';
 import { shiftWords } from '../../words/index.ts';
 import { Icon } from '../../../../ui/controls/icons.tsx';
 import { IncidentReplay } from '../IncidentReplay.tsx';

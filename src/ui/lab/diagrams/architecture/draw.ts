@@ -1,7 +1,7 @@
 import type { ArchitectureDetails } from '../../../../lab/details/architecture.ts';
 import type { ServiceView } from '../../../../lab/index.ts';
 import { fill } from '../../../words/index.ts';
-import { architectureDiagramWords } from '../../../words/sections.ts';
+import { architectureDiagramWords } from '../../../words/sections/architecture-diagram.ts';
 import { listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { Link, Shape } from '../../map/model/picture.ts';

@@ -1,6 +1,8 @@
 import type { ContainersDetails } from '../../../../lab/details/containers.ts';
 import { fill } from '../../../words/index.ts';
-import { containersDiagramWords, networksDiagramWords, replicasDiagramWords } from '../../../words/sections.ts';
+import { containersDiagramWords } from '../../../words/sections/containers-diagram.ts';
+import { networksDiagramWords } from '../../../words/sections/networks-diagram.ts';
+import { replicasDiagramWords } from '../../../words/sections/replicas-diagram.ts';
 import { choicesOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { Diagram } from '../diagram.ts';

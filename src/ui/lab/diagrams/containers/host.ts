@@ -1,7 +1,7 @@
 import type { ContainerDetails, ContainersDetails, ImageDetails } from '../../../../lab/details/containers.ts';
 import type { Journey } from '../../../../lab/journeys/journey.ts';
 import { fill } from '../../../words/index.ts';
-import type { containersDiagramWords } from '../../../words/sections.ts';
+import type { containersDiagramWords } from '../../../words/sections/containers-diagram.ts';
 import { listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';

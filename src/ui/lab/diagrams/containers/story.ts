@@ -1,6 +1,6 @@
 import type { ContainersDetails } from '../../../../lab/details/containers.ts';
 import { fill } from '../../../words/index.ts';
-import type { containersDiagramWords } from '../../../words/sections.ts';
+import type { containersDiagramWords } from '../../../words/sections/containers-diagram.ts';
 import { listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import { isUp } from '../../map/model/workloads.ts';

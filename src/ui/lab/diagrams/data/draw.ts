@@ -1,6 +1,6 @@
 import type { DataDetails } from '../../../../lab/details/data.ts';
 import { fill } from '../../../words/index.ts';
-import { dataDiagramWords } from '../../../words/sections.ts';
+import { dataDiagramWords } from '../../../words/sections/data-diagram.ts';
 import { choicesOf, listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { Link, Picture, Shape } from '../../map/model/picture.ts';

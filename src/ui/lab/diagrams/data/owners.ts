@@ -1,6 +1,6 @@
 import type { DataDetails, DeliveredFile } from '../../../../lab/details/data.ts';
 import type { ContainerView, ServiceView } from '../../../../lab/index.ts';
-import type { dataDiagramWords } from '../../../words/sections.ts';
+import type { dataDiagramWords } from '../../../words/sections/data-diagram.ts';
 import type { Scene } from '../diagram.ts';
 import { isFocused, isInFocus } from '../focus.ts';
 

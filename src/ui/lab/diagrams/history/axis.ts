@@ -1,7 +1,7 @@
 import type { Micros } from '../../../../client/phase.ts';
 import { second } from '../../../../lab/time.ts';
 import { fill } from '../../../words/index.ts';
-import type { historyDiagramWords } from '../../../words/sections.ts';
+import type { historyDiagramWords } from '../../../words/sections/history-diagram.ts';
 import type { ChartMark, Piece } from '../../../charts/chart.ts';
 
 export type Words = (typeof historyDiagramWords)['en'];

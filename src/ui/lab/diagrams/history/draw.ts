@@ -1,5 +1,5 @@
 import type { Micros } from '../../../../client/phase.ts';
-import { historyDiagramWords } from '../../../words/sections.ts';
+import { historyDiagramWords } from '../../../words/sections/history-diagram.ts';
 import type { Diagram } from '../diagram.ts';
 import { isFocused, nothingInFocus } from '../focus.ts';
 import { workloadPicture } from '../workload.ts';

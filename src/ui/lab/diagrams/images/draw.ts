@@ -1,6 +1,6 @@
 import type { Build, ImagesDetails } from '../../../../lab/details/images.ts';
 import { fill } from '../../../words/index.ts';
-import { imagesDiagramWords } from '../../../words/sections.ts';
+import { imagesDiagramWords } from '../../../words/sections/images-diagram.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { HostPicture, Link, Shape } from '../../map/model/picture.ts';

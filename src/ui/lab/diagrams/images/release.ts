@@ -1,6 +1,6 @@
 import type { Build, ImagesDetails } from '../../../../lab/details/images.ts';
 import type { ServiceView } from '../../../../lab/index.ts';
-import type { imagesDiagramWords } from '../../../words/sections.ts';
+import type { imagesDiagramWords } from '../../../words/sections/images-diagram.ts';
 import type { Scene } from '../diagram.ts';
 import { eligibleServices } from '../focus.ts';
 

@@ -1,6 +1,6 @@
 import type { LoggedChange, ManagerDetails, ManagersDetails, RaftGroup } from '../../../../lab/details/managers.ts';
 import { fill } from '../../../words/index.ts';
-import { managersDiagramWords } from '../../../words/sections.ts';
+import { managersDiagramWords } from '../../../words/sections/managers-diagram.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { Cell, HostPicture, Link, Picture, Shape, Tone } from '../../map/model/picture.ts';

@@ -1,6 +1,6 @@
 import type { LoggedChange, RaftGroup } from '../../../../lab/details/managers.ts';
 import { fill } from '../../../words/index.ts';
-import type { managersDiagramWords } from '../../../words/sections.ts';
+import type { managersDiagramWords } from '../../../words/sections/managers-diagram.ts';
 import { code } from '../../map/model/code.ts';
 import type { FastEvent } from '../../map/model/picture.ts';
 import type { Quorum } from './quorum.ts';

@@ -1,7 +1,7 @@
 import type { NetworksDetails } from '../../../../lab/details/networks.ts';
 import type { Journey } from '../../../../lab/journeys/journey.ts';
 import { fill } from '../../../words/index.ts';
-import { networksDiagramWords } from '../../../words/sections.ts';
+import { networksDiagramWords } from '../../../words/sections/networks-diagram.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { Picture, Shape, Tier } from '../../map/model/picture.ts';

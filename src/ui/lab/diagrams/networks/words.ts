@@ -1,3 +1,3 @@
-import type { networksDiagramWords } from '../../../words/sections.ts';
+import type { networksDiagramWords } from '../../../words/sections/networks-diagram.ts';
 
 export type Words = (typeof networksDiagramWords)['en'];

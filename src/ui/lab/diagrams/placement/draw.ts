@@ -1,7 +1,7 @@
 import type { PlacementDetails, SwarmPlacement } from '../../../../lab/details/placement.ts';
 import type { ServiceView } from '../../../../lab/index.ts';
 import { fill } from '../../../words/index.ts';
-import { placementDiagramWords } from '../../../words/sections.ts';
+import { placementDiagramWords } from '../../../words/sections/placement-diagram.ts';
 import { choicesOf, listOf } from '../../map/model/brief.ts';
 import { sizeText } from '../../map/model/bytes.ts';
 import { code } from '../../map/model/code.ts';

@@ -1,6 +1,6 @@
 import type { Decision, ServicePlacement, Standing, SwarmPlacement } from '../../../../lab/details/placement.ts';
 import type { ServiceView, TaskView } from '../../../../lab/index.ts';
-import type { placementDiagramWords } from '../../../words/sections.ts';
+import type { placementDiagramWords } from '../../../words/sections/placement-diagram.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { Scene } from '../diagram.ts';
 import { eligibleServices } from '../focus.ts';

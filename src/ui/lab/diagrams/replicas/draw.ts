@@ -1,5 +1,5 @@
 import type { ReplicasDetails } from '../../../../lab/details/replicas.ts';
-import { replicasDiagramWords } from '../../../words/sections.ts';
+import { replicasDiagramWords } from '../../../words/sections/replicas-diagram.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { HostPicture, Picture } from '../../map/model/picture.ts';
 import { plainPicture, separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';

@@ -1,6 +1,6 @@
 import type { ReplicasDetails } from '../../../../lab/details/replicas.ts';
 import type { ServiceView, TaskView } from '../../../../lab/index.ts';
-import type { replicasDiagramWords } from '../../../words/sections.ts';
+import type { replicasDiagramWords } from '../../../words/sections/replicas-diagram.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import { taskRows, withoutNode, type TaskRow } from '../../map/model/tasks.ts';
 import type { Scene } from '../diagram.ts';

@@ -1,7 +1,8 @@
 import type { ProxyDecision, ProxyDetails, RoutesDetails } from '../../../../lab/details/routes.ts';
 import type { Journey } from '../../../../lab/journeys/journey.ts';
 import { fill } from '../../../words/index.ts';
-import { networksDiagramWords, routesDiagramWords } from '../../../words/sections.ts';
+import { networksDiagramWords } from '../../../words/sections/networks-diagram.ts';
+import { routesDiagramWords } from '../../../words/sections/routes-diagram.ts';
 import { choicesOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { Shape } from '../../map/model/picture.ts';

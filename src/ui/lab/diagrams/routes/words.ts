@@ -1,3 +1,3 @@
-import type { routesDiagramWords } from '../../../words/sections.ts';
+import type { routesDiagramWords } from '../../../words/sections/routes-diagram.ts';
 
 export type Words = (typeof routesDiagramWords)['en'];

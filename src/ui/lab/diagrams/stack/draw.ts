@@ -1,7 +1,7 @@
 import type { DeploymentDetails, StackDetails } from '../../../../lab/details/stack.ts';
 import type { ServiceView } from '../../../../lab/index.ts';
 import { fill } from '../../../words/index.ts';
-import { stackDiagramWords } from '../../../words/sections.ts';
+import { stackDiagramWords } from '../../../words/sections/stack-diagram.ts';
 import { choicesOf, listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { Link, Shape, Tone } from '../../map/model/picture.ts';

@@ -1,7 +1,7 @@
 import type { DeploymentDetails } from '../../../../lab/details/stack.ts';
 import { kindOf } from '../../../../shell/command-kind.ts';
 import { fill } from '../../../words/index.ts';
-import type { stackDiagramWords } from '../../../words/sections.ts';
+import type { stackDiagramWords } from '../../../words/sections/stack-diagram.ts';
 import { listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { Scene } from '../diagram.ts';

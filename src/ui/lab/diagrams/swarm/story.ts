@@ -1,6 +1,6 @@
 import type { Join, NodeNews, SwarmDetails } from '../../../../lab/details/swarm.ts';
 import { fill } from '../../../words/index.ts';
-import type { swarmDiagramWords } from '../../../words/sections.ts';
+import type { swarmDiagramWords } from '../../../words/sections/swarm-diagram.ts';
 import { listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';

@@ -7,7 +7,7 @@ import { failingTasks, isTroubled } from './problems.ts';
 import type { Palette } from '../model/services.ts';
 import type { TaskRow } from '../model/tasks.ts';
 import { fill, type Messages } from '../../../words/index.ts';
-import { denseMapWords } from '../../../words/sections.ts';
+import { denseMapWords } from '../../../words/sections/dense-map.ts';
 import { Icon } from '../../../controls/icons.tsx';
 import { Status } from '../../../controls/status.tsx';
 import { useLiveLab, useStage } from '../../context.tsx';

@@ -3,7 +3,7 @@ import type { ServiceRow, stateCounts } from './dense-map.ts';
 import { sharedPrefixes } from '../model/names.ts';
 import type { Palette } from '../model/services.ts';
 import { fill, type Locale } from '../../../words/index.ts';
-import type { denseMapWords } from '../../../words/sections.ts';
+import type { denseMapWords } from '../../../words/sections/dense-map.ts';
 import { Hex, Status } from '../../../controls/status.tsx';
 import { ShortName } from '../ShortName.tsx';
 import { WhyButton } from '../../why/WhyButton.tsx';

@@ -8,7 +8,7 @@ import { fill, type Messages } from '../../../words/index.ts';
 import { Icon, type IconName } from '../../../controls/icons.tsx';
 import { typeOn } from '../enter.ts';
 import { richText } from '../../../controls/RichText.tsx';
-import { noticeWords } from '../../../words/sections.ts';
+import { noticeWords } from '../../../words/sections/notice.ts';
 
 interface Reason {
   icon: IconName;

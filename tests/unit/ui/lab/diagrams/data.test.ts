@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { readDetails } from '../../../../../src/lab/details/index.ts';
 import { hostRows } from '../../../../../src/ui/lab/map/model/hosts.ts';
-import { commonWords } from '../../../../../src/ui/words/sections.ts';
+import { commonWords } from '../../../../../src/ui/words/sections/common.ts';
 import { allShapes, DrawnLab, wordsIn, wordsOf } from './drawn-lab.ts';
 
 const [manager, first, second] = ['swarm-manager', 'swarm-worker1', 'swarm-worker2'];

@@ -16,7 +16,7 @@ import { withoutFates } from '../../../../../src/ui/lab/hidden-causes.ts';
 import { hostRows } from '../../../../../src/ui/lab/map/model/hosts.ts';
 import type { Picture, Shape } from '../../../../../src/ui/lab/map/model/picture.ts';
 import { createPalette } from '../../../../../src/ui/lab/map/model/services.ts';
-import { commonWords } from '../../../../../src/ui/words/sections.ts';
+import { commonWords } from '../../../../../src/ui/words/sections/common.ts';
 
 export type SceneOptions = Partial<
   Pick<Scene, 'locale' | 'subject' | 'focus' | 'step' | 'details' | 'span' | 'since'>

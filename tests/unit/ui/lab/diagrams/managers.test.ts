@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { diagramNames } from '../../../../../src/lab/details/names.ts';
 import type { Input } from '../../../../../src/lab/index.ts';
 import { hostRows } from '../../../../../src/ui/lab/map/model/hosts.ts';
-import { commonWords } from '../../../../../src/ui/words/sections.ts';
+import { commonWords } from '../../../../../src/ui/words/sections/common.ts';
 import { allShapes, DrawnLab, wordsIn, wordsOf } from './drawn-lab.ts';
 
 const [first, second, third] = ['swarm-manager', 'swarm-manager2', 'swarm-manager3'];

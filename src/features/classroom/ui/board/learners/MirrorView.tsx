@@ -5,7 +5,7 @@ import { RefusedByServer } from '../../../model/server-connection.ts';
 import { terminalOf } from '../../../../../lab/script/tabs.ts';
 import { Mirror } from '../../state/mirror.ts';
 import { fill, type Locale } from '../../../../../ui/words/index.ts';
-import { commonWords } from '../../../../../ui/words/sections.ts';
+import { commonWords } from '../../../../../ui/words/sections/common.ts';
 import type { ClassWords } from '../../../words/index.ts';
 import { LabContext, useLab } from '../../../../../ui/lab/context.tsx';
 import { DiagramView } from '../../../../../ui/lab/diagrams/DiagramView.tsx';

@@ -3,7 +3,7 @@ import { hintAsMessage, hintsOf, type Hint } from '../../../../../lessons/model/
 import { placeName } from '../../../../../lessons/model/places.ts';
 import type { Lesson, Step } from '../../../../../lessons/model/schema.ts';
 import { fill, type Locale } from '../../../../../ui/words/index.ts';
-import { commonWords } from '../../../../../ui/words/sections.ts';
+import { commonWords } from '../../../../../ui/words/sections/common.ts';
 
 /** The most characters that the server accepts in a hint. */
 export const maxHintLength = 2000;

@@ -1,0 +1,4 @@
+import { emulated as en } from '../en/emulated.ts';
+import { emulated as ko } from '../ko/emulated.ts';
+
+export const emulatedWords = { en, ko };
