@@ -1,5 +1,6 @@
-import { run, second, sleep, type Co, type Micros } from '../../emulator/sim/index.ts';
+import { run, second, type Co, type Micros } from '../../emulator/sim/index.ts';
 import type { Cluster } from '../cluster.ts';
+import { LoadGenerator } from './load-generator.ts';
 import { Ledger } from './stored-records.ts';
 import type { Input } from '../port.ts';
 import { failureOf, rethrow, SiteClient } from './site-client.ts';
@@ -28,7 +29,7 @@ export class Traffic {
   #period: TrafficPeriod;
 
   constructor(cluster: Cluster, site: TrafficInput) {
-    const { clock } = cluster;
+    const { clock, machines } = cluster;
     this.#cluster = cluster;
     this.#site = site;
     const caFile = site.caFile === undefined ? undefined : { host: site.hosts[0] ?? '', path: site.caFile };
@@ -36,7 +37,16 @@ export class Traffic {
     this.#ledger = site.records === undefined ? undefined : new Ledger(clock, site.records);
     this.#view = { since: clock.now, periods: [] };
     this.#period = { from: clock.now, requests: 0, failed: 0 };
-    run(clock, this.#keepRequesting(), rethrow);
+    const addresses = site.hosts.flatMap((name) => machines.get(name)?.host.address ?? []);
+    const load = new LoadGenerator(
+      () => addresses,
+      (address) => {
+        if (clock.now >= this.#period.from + periodLength) this.#endPeriod();
+        run(clock, this.#visit(address!), rethrow);
+      },
+    );
+    const hasHosts = (): boolean => addresses.length > 0;
+    run(clock, load.sendWhile(hasHosts, clock, requestEvery), rethrow);
   }
 
   /** The same object until something changes. */
@@ -47,17 +57,6 @@ export class Traffic {
   /** A moment soon after `time`, just before a request is due, when a healthy site has answered all earlier ones. */
   lullAfter(time: Micros): Micros {
     return time - ((time - this.#view.since) % requestEvery) + requestEvery - 1;
-  }
-
-  *#keepRequesting(): Co<void> {
-    const { clock, machines } = this.#cluster;
-    const addresses = this.#site.hosts.flatMap((name) => machines.get(name)?.host.address ?? []);
-    while (addresses.length > 0)
-      for (const address of addresses) {
-        if (clock.now >= this.#period.from + periodLength) this.#endPeriod();
-        run(clock, this.#visit(address), rethrow);
-        yield* sleep(clock, requestEvery);
-      }
   }
 
   #endPeriod(): void {

@@ -1,7 +1,8 @@
-import { run, second, sleep, type Co, type Micros, type Routine } from '../../emulator/sim/index.ts';
+import { run, second, type Co, type Micros, type Routine } from '../../emulator/sim/index.ts';
 import { isUnplugged } from './browse.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Customers } from './customers.ts';
+import { LoadGenerator } from './load-generator.ts';
 import type { Input } from '../port.ts';
 import { rethrow, SiteClient } from './site-client.ts';
 import type { VisitorsView, VisitView } from '../view/view.ts';
@@ -22,8 +23,8 @@ interface Crowd {
   /** The only hosts that they know; undefined if they come through a load balancer. */
   readonly hosts: readonly string[] | undefined;
   readonly customers: Customers | undefined;
+  readonly load: LoadGenerator;
   view: VisitorsView;
-  turn: number;
 }
 
 /** Simulated users of a published port. The view shows each of their requests, with the way that it took. */
@@ -52,13 +53,17 @@ export class Visitors {
     this.#arrivals = this.#crowd = undefined;
     if (port === undefined) return;
     const trusted = caFile === undefined ? undefined : { host: firstHost, path: caFile };
-    this.#crowd = {
+    const crowd: Crowd = {
       client: new SiteClient(this.#cluster, { port, domain, caFile: trusted }),
       hosts: hosts?.filter((name) => machines.has(name)),
       customers,
       view: { port, state: 'waiting', entries: [], recent: [], failed: 0 },
-      turn: 0,
+      load: new LoadGenerator(
+        () => this.#chooseEntries(crowd),
+        (entry) => entry !== undefined && run(this.#cluster.clock, this.#visit(crowd, entry), rethrow),
+      ),
     };
+    this.#crowd = crowd;
     this.noteInput();
   }
 
@@ -71,12 +76,7 @@ export class Visitors {
 
   *#keepArriving(crowd: Crowd): Co<void> {
     const { clock } = this.#cluster;
-    while (clock.now < this.#lastInput + restAfter) {
-      this.#chooseEntries(crowd);
-      const { entries } = crowd.view;
-      if (entries.length > 0) run(clock, this.#visit(crowd, entries[crowd.turn++ % entries.length]!), rethrow);
-      yield* sleep(clock, visitsEvery);
-    }
+    yield* crowd.load.sendWhile(() => clock.now < this.#lastInput + restAfter, clock, visitsEvery);
     if (crowd.view.state === 'arriving') crowd.view = { ...crowd.view, state: 'resting' };
     this.#arrivals = undefined;
   }
@@ -85,15 +85,16 @@ export class Visitors {
    * Stands in for a load balancer in front of the cluster, which knows at once where the port is open. While it's open
    * nowhere, visitors keep trying where it was.
    */
-  #chooseEntries(crowd: Crowd): void {
+  #chooseEntries(crowd: Crowd): readonly string[] {
     const { view, hosts } = crowd;
     const open = [...this.#cluster.machines].flatMap(([name, { host }]) =>
       host.powered && host.plug.listening.includes(view.port) && !isUnplugged(this.#cluster, name) ? name : [],
     );
-    if (open.length === 0 && view.state === 'waiting') return;
+    if (open.length === 0 && view.state === 'waiting') return [];
     const entries = hosts ?? (open.length > 0 ? open : view.entries);
     if (view.state !== 'arriving' || entries.join() !== view.entries.join())
       crowd.view = { ...view, state: 'arriving', entries };
+    return entries;
   }
 
   *#visit(crowd: Crowd, entry: string): Co<void> {

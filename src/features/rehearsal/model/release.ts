@@ -4,7 +4,7 @@ import { whyGone } from './diagnosis.ts';
 import { servicesOf } from './stack-view.ts';
 import { visitEvery, type StackLab } from './stack-lab.ts';
 import type { Availability } from './types.ts';
-import { Visitors } from './visitors.ts';
+import { PortProbes } from './port-probes.ts';
 import { Watch } from './watch.ts';
 
 /** Published ports of a stack's services that HTTP requests can reach. */
@@ -39,7 +39,7 @@ export async function follow<T>(
   const services = servicesOf(lab.view(), name);
   const published = portsOf(lab, name);
   const watch = new Watch(lab);
-  const visitors = new Visitors(lab, ports);
+  const visitors = new PortProbes(lab, ports);
   const owners = new Map([...published].flatMap(([service, own]) => own.map((port) => [port, `${name}_${service}`])));
   const isChanging = (port: number): boolean => lab.now - watch.changedAt(owners.get(port) ?? '') < afterChange;
   const result = await during(
@@ -83,7 +83,7 @@ interface TriedPorts {
 /** Tries each published port a few times. */
 export async function answeringPorts(stackLab: StackLab): Promise<TriedPorts> {
   const ports = [...portsOf(stackLab.lab, stackLab.name).values()].flat();
-  const visitors = new Visitors(stackLab.lab, ports);
+  const visitors = new PortProbes(stackLab.lab, ports);
   for (let i = 0; i < 6; i++) {
     visitors.ask();
     await stackLab.pass(visitEvery);

@@ -1,6 +1,7 @@
 import type { Micros } from '../../../emulator/sim/index.ts';
 import { second } from '../../../emulator/sim/index.ts';
 import { openPorts, type FromLab, type Lab } from '../../../lab/index.ts';
+import { LoadGenerator } from '../../../lab/traffic/load-generator.ts';
 import { whyLost } from './diagnosis.ts';
 import { visitEvery } from './stack-lab.ts';
 import type { PortAvailability } from './types.ts';
@@ -25,9 +26,9 @@ type Done = Extract<FromLab, { type: 'request.done' }>;
  * Requests from outside to the published ports of a lab, as inputs of its script. They go to all hosts in turn on which the
  * port was open at the start, as through a load balancer that leaves out hosts without power.
  */
-export class Visitors {
+export class PortProbes {
   readonly #lab: Lab;
-  readonly #hosts: ReadonlyMap<number, readonly string[]>;
+  readonly #loads = new Map<number, LoadGenerator>();
   readonly #visits = new Map<string, Visit>();
   readonly #visitsOf = new Map<number, Visit[]>();
   readonly #unsubscribe: () => void;
@@ -38,8 +39,12 @@ export class Visitors {
   constructor(lab: Lab, ports: readonly number[]) {
     this.#lab = lab;
     this.#begin = lab.now;
-    this.#hosts = new Map([...openPorts(lab)].filter(([port]) => ports.includes(port)));
-    for (const port of this.#hosts.keys()) this.#visitsOf.set(port, []);
+    for (const [port, hosts] of openPorts(lab)) {
+      if (!ports.includes(port)) continue;
+      const powered = (): string[] => hosts.filter((name) => lab.cluster.machines.get(name)?.host.powered);
+      this.#loads.set(port, new LoadGenerator(powered, (host) => this.#request(port, host)));
+      this.#visitsOf.set(port, []);
+    }
     this.#unsubscribe = lab.output.subscribe((message) => {
       if (message.type === 'request.done') this.#receive(message);
     });
@@ -52,20 +57,19 @@ export class Visitors {
    * @param isChanging whether the containers behind a port have just changed
    */
   ask(isChanging: (port: number) => boolean = () => true): void {
-    const round = this.#round++;
-    const turns = Math.ceil(this.#hosts.size / quietPerRound);
-    for (const [i, [port, hosts]] of [...this.#hosts].entries()) {
-      if ((round + i) % turns !== 0 && !isChanging(port) && !this.isFailing(port)) continue;
-      const visits = this.#visitsOf.get(port) ?? [];
-      const on = hosts.filter((name) => this.#lab.cluster.machines.get(name)?.host.powered);
-      const host = on[visits.length % Math.max(1, on.length)];
-      const id = `visit-${this.#begin}-${round}-${port}`;
-      const visit = { id, port, at: this.#lab.now, answered: false };
-      this.#visits.set(id, visit);
-      visits.push(visit);
-      // A redirect is an answer, and usually leads out of the lab: to HTTPS, or to a domain.
-      if (host) this.#lab.input({ type: 'request', id, url: `http://${host}:${port}/`, redirects: false });
-    }
+    const turns = Math.ceil(this.#loads.size / quietPerRound);
+    for (const [i, [port, load]] of [...this.#loads].entries())
+      if ((this.#round + i) % turns === 0 || isChanging(port) || this.isFailing(port)) load.sendOne();
+    this.#round++;
+  }
+
+  #request(port: number, host: string | undefined): void {
+    const id = `visit-${this.#begin}-${this.#round}-${port}`;
+    const visit = { id, port, at: this.#lab.now, answered: false };
+    this.#visits.set(id, visit);
+    this.#visitsOf.get(port)!.push(visit);
+    // A redirect is an answer, and usually leads out of the lab: to HTTPS, or to a domain.
+    if (host) this.#lab.input({ type: 'request', id, url: `http://${host}:${port}/`, redirects: false });
   }
 
   /** Whether one of the recent requests to a port has had no answer. */
