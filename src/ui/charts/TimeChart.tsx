@@ -55,9 +55,10 @@ export function TimeChart({ chart, controls }: Props): JSX.Element {
       </div>
       {legend && (
         <p class="chart-legend" aria-hidden="true">
-          {legend.map(({ look, text, colour }) => (
+          {legend.map(({ look, icon, text, colour }) => (
             <span key={text} style={paintOf(colour)}>
               {look && <i class="piece" data-look={look} />}
+              {icon}
               <span data-label={text} />
             </span>
           ))}
@@ -65,7 +66,7 @@ export function TimeChart({ chart, controls }: Props): JSX.Element {
       )}
       <div class="chart-lines" aria-hidden="true">
         {ticks.map(({ at }) => line('tick', at))}
-        {marks.map(({ at, isFault }) => line(isFault ? 'mark fault' : 'mark', at))}
+        {marks.map(({ at, isFault, icon }) => !icon && line(isFault ? 'mark fault' : 'mark', at))}
         {controls?.asked !== undefined && line('asked', controls.asked)}
         {now && line('now', now.at, now.text)}
       </div>
@@ -81,7 +82,13 @@ interface PartProps {
 /** @param props.end how far its label may reach */
 function Moment(props: PartProps & { mark: ChartMark; id: string; end: Micros }): JSX.Element {
   const { mark, id, end, chart, controls } = props;
-  const { at, text, description, isFault } = mark;
+  const { at, text, description, isFault, icon } = mark;
+  if (icon)
+    return (
+      <span class="chart-icon" style={{ left: placeOf(chart, at, at).left }} title={description}>
+        {icon}
+      </span>
+    );
   const look = { class: isFault ? 'chart-moment fault' : 'chart-moment', style: placeOf(chart, at, end) };
   const label = <span data-label={text} />;
   if (!controls || at > (chart.present?.at ?? Infinity))
@@ -104,7 +111,7 @@ function Moment(props: PartProps & { mark: ChartMark; id: string; end: Micros })
 }
 
 function Row({ row, chart, controls }: PartProps & { row: ChartRow }): JSX.Element {
-  const { id, name, isContinued, isSpacer, summary, note, colour, pieces = [], items } = row;
+  const { id, name, isContinued, isSpacer, summary, scale, note, colour, pieces = [], items } = row;
   return (
     <div
       class="chart-row"
@@ -114,8 +121,11 @@ function Row({ row, chart, controls }: PartProps & { row: ChartRow }): JSX.Eleme
       data-row={id}
       style={paintOf(colour)}
     >
-      <span class="chart-name" aria-hidden="true">
-        {!isContinued && !isSpacer && <Label text={name} />}
+      <span class={scale ? 'chart-scale' : 'chart-name'} aria-hidden="true">
+        {scale?.map((value) => (
+          <span key={value} data-label={value} />
+        ))}
+        {!scale && !isContinued && !isSpacer && <Label text={name} />}
       </span>
       {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions, jsx-a11y/click-events-have-key-events -- Keyboards use the marks and the ticks. */}
       <div

@@ -1,3 +1,4 @@
+import type { JSX } from 'preact';
 import type { Micros } from '../../client/phase.ts';
 import type { KeyboardTargets } from '../lab/map/keyboard.ts';
 import type { Subject } from '../lab/why/subjects.ts';
@@ -15,7 +16,9 @@ export type PieceLook =
   | 'wait'
   | 'answered'
   | 'failed'
-  | 'count';
+  | 'count'
+  | 'healthy-bar'
+  | 'failing-bar';
 
 export interface Piece {
   readonly from: Micros;
@@ -25,7 +28,7 @@ export interface Piece {
   readonly labels?: readonly string[];
   /** How far its labels may reach, if beyond its end. */
   readonly labelsUntil?: Micros;
-  /** How much of its height a `count` fills, from 0 to 1. */
+  /** How much of its height a `count` or a bar fills, from 0 to 1. */
   readonly level?: number;
   /** It's waiting for its predecessor, which still has the row. */
   readonly isThin?: boolean;
@@ -56,6 +59,8 @@ export interface ChartRow {
   readonly isSpacer?: boolean;
   /** Says in words what its `pieces` show. */
   readonly summary?: string;
+  /** The values at its top and its bottom, which are shown instead of its name. */
+  readonly scale?: readonly [top: string, bottom: string];
   /** Words at its end. */
   readonly note?: string;
   /** The number in the palette that its `pieces` have. */
@@ -72,12 +77,15 @@ export interface ChartMark {
   /** The whole of it, with its time. */
   readonly description: string;
   readonly isFault?: boolean;
+  /** Shown instead of its text and its line, where marks are too many for those. */
+  readonly icon?: JSX.Element;
 }
 
 /** An entry of a legend. */
 export interface ChartKey {
   readonly text: string;
   readonly look?: PieceLook;
+  readonly icon?: JSX.Element;
   readonly colour?: number | undefined;
 }
 

@@ -1,4 +1,4 @@
-import type { CSSProperties, JSX } from 'preact';
+import type { JSX } from 'preact';
 import type { Micros } from '../../../client/phase.ts';
 import type { TrafficPeriod } from '../../../lab/index.ts';
 import {
@@ -10,6 +10,8 @@ import {
   type TrafficChart,
   type TrafficMarker,
 } from './traffic-graph.ts';
+import type { Chart, Piece } from '../../../ui/charts/chart.ts';
+import { TimeChart } from '../../../ui/charts/TimeChart.tsx';
 import { fill, type Locale } from '../../../ui/words/index.ts';
 import { incidentWords } from '../words/index.ts';
 import './traffic-graph.css';
@@ -45,56 +47,37 @@ export function MarkerGlyph({ kind, size = 12 }: { kind: MarkerKind; size?: numb
   );
 }
 
-const left = (x: number): CSSProperties => ({ left: `${(100 * x).toFixed(2)}%` });
 /** The height of a bar without failures, as a share of the graph's. A single failure gets twice that. */
 const stub = 0.025;
 
 /** The share of requests that failed over time, with markers for what the learner did. */
 export function TrafficGraph({ locale, periods, markers, origin, isLive = false, legend = [] }: Props): JSX.Element {
   const w = incidentWords[locale].traffic;
-  const chart = trafficChart(periods, markers, origin);
-  const hasBars = chart.bars.length > 0;
-  const ticks = hasBars ? chart.ticks.filter(({ x }) => x < (isLive ? 0.86 : 0.97)) : [];
+  const traffic = trafficChart(periods, markers, origin);
+  const { from, until, top, bars } = traffic;
+  const pieces = bars.map(({ at, share }): Piece => ({
+    from: at,
+    until: at + traffic.barTime,
+    ...(share === 0
+      ? { look: 'healthy-bar', level: stub }
+      : { look: 'failing-bar', level: Math.max(2 * stub, share / top) }),
+  }));
+  const named = (kind: MarkerKind) => ({ text: w.markers[kind], icon: <MarkerGlyph kind={kind} /> });
+  const chart: Chart = {
+    from,
+    until,
+    ...(isLive && bars.length > 0 && { present: { at: until, text: w.now } }),
+    ticks: (bars.length > 0 ? traffic.ticks : []).map((at) => {
+      const text = clockTime(at - origin);
+      return { at, text, description: text };
+    }),
+    marks: traffic.markers.map(({ at, kind }) => ({ at, ...named(kind), description: w.markers[kind] })),
+    rows: [{ id: 'failed', name: w.title, scale: [`${top * 100}%`, '0'], pieces, items: [] }],
+    ...(legend.length > 0 && { legend: legend.map(named) }),
+  };
   return (
-    <div class="traffic-graph">
-      <div role="img" aria-label={summary(chart, periods, origin, locale)}>
-        <div class="markers">
-          {chart.markers.map(({ x, kind }, i) => (
-            <span key={i} style={left(x)} title={w.markers[kind]}>
-              <MarkerGlyph kind={kind} />
-            </span>
-          ))}
-        </div>
-        <div class="area">
-          <span>{chart.top * 100}%</span>
-          <span>0</span>
-          <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
-            {chart.bars.map(({ x, at, share }) => {
-              const height = share === 0 ? stub : Math.max(2 * stub, share / chart.top);
-              const box = { x, y: 1 - height, width: 0.78 * chart.barWidth, height };
-              return <rect key={at} class={share === 0 ? undefined : 'failing'} {...box} />;
-            })}
-          </svg>
-        </div>
-        <div class="axis">
-          {ticks.map(({ x, at }) => (
-            <span key={at} style={left(x)}>
-              {clockTime(at - origin)}
-            </span>
-          ))}
-          {isLive && hasBars && <span class="present">{w.now}</span>}
-        </div>
-      </div>
-      {legend.length > 0 && (
-        <p class="marker-legend" aria-hidden="true">
-          {legend.map((kind) => (
-            <span key={kind}>
-              <MarkerGlyph kind={kind} />
-              {w.markers[kind]}
-            </span>
-          ))}
-        </p>
-      )}
+    <div class="traffic-graph" role="img" aria-label={summary(traffic, periods, origin, locale)}>
+      <TimeChart chart={chart} />
     </div>
   );
 }

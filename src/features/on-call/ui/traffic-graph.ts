@@ -3,7 +3,7 @@ import type { ActivityRecord } from '../model/debrief/activity.ts';
 import type { TrafficPeriod } from '../../../lab/index.ts';
 import { second } from '../../../lab/time.ts';
 
-/* The graph of an incident's failed requests. Positions are shares of its width, from 0 to 1. */
+/* What the graph of an incident's failed requests shows. */
 
 /** Of several markers above one bar, the first in this list is drawn. */
 export const markerKinds = ['revealed', 'broke', 'resolved', 'gaveUp', 'report', 'hint', 'changed', 'looked'] as const;
@@ -16,14 +16,17 @@ export interface TrafficMarker {
 
 export interface TrafficChart {
   readonly from: Micros;
+  /** The end of the last period. */
   readonly to: Micros;
+  /** The graph's right edge. */
+  readonly until: Micros;
   /** The share of failed requests at the top of the graph. */
   readonly top: number;
-  readonly barWidth: number;
+  readonly barTime: Micros;
   /** Times without requests have no bar. */
-  readonly bars: readonly { readonly x: number; readonly at: Micros; readonly share: number }[];
-  readonly ticks: readonly { readonly x: number; readonly at: Micros }[];
-  readonly markers: readonly { readonly x: number; readonly kind: MarkerKind }[];
+  readonly bars: readonly { readonly at: Micros; readonly share: number }[];
+  readonly ticks: readonly Micros[];
+  readonly markers: readonly TrafficMarker[];
 }
 
 const period = 5 * second;
@@ -31,7 +34,7 @@ const period = 5 * second;
 const maxBars = 90;
 const maxTicks = 6;
 const tickMinutes = [1, 2, 5, 10, 15, 30];
-/** Markers that are closer than this would overlap. */
+/** Markers that are closer than this share of the graph's width would overlap. */
 const markerWidth = 1 / 36;
 
 /** `3:42`, `−1:00` or `1:02:03`: a time on the clock of an incident. */
@@ -80,8 +83,7 @@ export function trafficChart(
   const last = Math.max(origin, (periods.at(-1)?.from ?? origin) + period);
   const barTime = Math.ceil((last - from) / period / maxBars) * period;
   // There is room for the bar that is still being counted, since markers come before their bar.
-  const to = from + (Math.floor((last - from) / barTime) + 1) * barTime;
-  const x = (at: Micros): number => Math.max(0, Math.min(1, (at - from) / (to - from)));
+  const until = from + (Math.floor((last - from) / barTime) + 1) * barTime;
 
   const groups = new Map<Micros, TrafficPeriod[]>();
   for (const each of periods) {
@@ -90,19 +92,21 @@ export function trafficChart(
   }
   const bars = [...groups].flatMap(([at, group]) => {
     const share = failedShare(group);
-    return share === undefined ? [] : { x: x(at), at, share };
+    return share === undefined ? [] : { at, share };
   });
 
-  const minutes = (to - from) / (60 * second) / maxTicks;
+  const minutes = (until - from) / (60 * second) / maxTicks;
   const step = (tickMinutes.find((each) => each >= minutes) ?? Math.ceil(minutes / 60) * 60) * 60 * second;
   const ticks = [];
-  for (let at = origin + Math.ceil((from - origin) / step) * step; at <= to; at += step) ticks.push({ x: x(at), at });
+  for (let at = origin + Math.ceil((from - origin) / step) * step; at <= until; at += step) ticks.push(at);
 
-  const drawn: { x: number; kind: MarkerKind }[] = [];
+  const drawn: TrafficMarker[] = [];
   for (const kind of markerKinds)
-    for (const { at } of markers.filter((marker) => marker.kind === kind && marker.at >= from))
-      if (drawn.every((other) => Math.abs(other.x - x(at)) >= markerWidth)) drawn.push({ x: x(at), kind });
+    for (const marker of markers.filter((each) => each.kind === kind && each.at >= from)) {
+      const at = Math.min(marker.at, until);
+      if (drawn.every((other) => Math.abs(other.at - at) >= markerWidth * (until - from))) drawn.push({ at, kind });
+    }
 
   const top = bars.some(({ share }) => share > 0.5) ? 1 : 0.5;
-  return { from, to: last, top, barWidth: barTime / (to - from), bars, ticks, markers: drawn };
+  return { from, to: last, until, top, barTime, bars, ticks, markers: drawn };
 }

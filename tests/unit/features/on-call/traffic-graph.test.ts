@@ -21,12 +21,12 @@ test('the recent share covers 30 seconds', () => {
 
 test('each period has a bar, and the scale grows when more than half fail', () => {
   const chart = trafficChart(periodsOf([0, 3, 5]), [], 10 * second);
-  expect(chart.bars.map(({ x, share }) => [x, share])).toEqual([
+  expect(chart.bars.map(({ at, share }) => [at / chart.until, share])).toEqual([
     [0, 0],
     [0.25, 0.3],
     [0.5, 0.5],
   ]);
-  expect(chart).toMatchObject({ top: 0.5, ticks: [{ x: 0.5, at: 10 * second }] });
+  expect(chart).toMatchObject({ top: 0.5, ticks: [10 * second] });
   expect(trafficChart(periodsOf([0, 6]), [], 0).top).toBe(1);
 });
 
@@ -45,8 +45,8 @@ test('of two markers that would overlap, the more important one is drawn', () =>
   ] as const;
   const chart = trafficChart(periodsOf(Array<number>(19).fill(1)), markers, 0);
   expect(chart.markers).toEqual([
-    { x: 0.51, kind: 'changed' },
-    { x: 0.8, kind: 'looked' },
+    { at: 51 * second, kind: 'changed' },
+    { at: 80 * second, kind: 'looked' },
   ]);
 });
 
