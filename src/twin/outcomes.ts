@@ -1,5 +1,6 @@
 import type { Twin } from '../lab/index.ts';
 import type { History, TaskRow } from './task-rows.ts';
+import { reasonOf, type TaskErrorReason } from '../lab/rules/task-errors.ts';
 
 /* Tells from the task histories of a service whether its program keeps running, finishes or fails. */
 
@@ -8,18 +9,17 @@ export type TaskOutcome = NonNullable<Twin['objects']['services'][number]['Outco
 export const [running, complete]: readonly [TaskOutcome, TaskOutcome] = [{ State: 'running' }, { State: 'complete' }];
 
 /** The swarm itself ends a task with these errors. They say nothing about the program. */
-const bySwarm = /no longer meets constraints|node is missing network attachments/;
+const bySwarm: readonly (TaskErrorReason | undefined)[] = ['evicted', 'no-address'];
 
 /** How a task ended by itself; undefined if it is still there or was stopped. */
 function endOf({ state, error }: TaskRow): TaskOutcome | undefined {
   if (state === 'complete') return complete;
-  const hasFailed = (state === 'failed' || state === 'rejected') && !bySwarm.test(error);
+  const hasFailed = (state === 'failed' || state === 'rejected') && !bySwarm.includes(reasonOf({ error }));
   return hasFailed ? { State: state, ...(error === '' ? {} : { Error: error }) } : undefined;
 }
 
 /** Whether a task ended before its program could start. */
-const neverRan = ({ state, error }: TaskRow): boolean =>
-  state === 'rejected' || error.startsWith('starting container failed');
+const neverRan = ({ state, error }: TaskRow): boolean => state === 'rejected' || reasonOf({ error }) === 'not-started';
 
 /** The outcome in one slot, with the task that shows it; undefined if no task has got far enough. */
 function evidenceIn(history: History): { readonly outcome: TaskOutcome; readonly row: TaskRow } | undefined {

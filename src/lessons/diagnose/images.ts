@@ -2,6 +2,7 @@ import type { Chain } from '../../lab/why/types.ts';
 import { text } from '../../i18n/text.ts';
 import type { Rule } from './diagnosis.ts';
 import { imageMeant } from './nearest-image.ts';
+import { taskErrors } from '../../lab/rules/task-errors.ts';
 
 /* Explains why a service didn't get its image. Its error is cut off, or only says `No such image`, so the lab is asked. */
 
@@ -38,8 +39,7 @@ export function failedPull(chain: Chain | undefined) {
   return { reason, image, host, what: event.quote ?? '' };
 }
 
-/** The start of a task's error if its image couldn't be pulled: on Engine 28, on a fresh 29, and on an upgraded one. */
-export const pullError = /No such image|(?:unknown: )?failed to resolve ref|pull access denied|manifest for /;
+const pullError = taskErrors['no-image'];
 
 /** What precedes the image's name where a task's error shows that its pull failed. */
 export const beforeRejectedImage = [

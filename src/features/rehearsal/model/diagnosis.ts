@@ -8,6 +8,7 @@ import type { EventKind } from '../../../lab/why/types.ts';
 import { reportsLimit } from '../../../lab/rules/limits.ts';
 import type { StackLab } from './stack-lab.ts';
 import type { Availability, LossCause, Requirement } from './types.ts';
+import { reasonOf, type TaskErrorReason } from '../../../lab/rules/task-errors.ts';
 
 /* Reads why tasks don't run and requests fail from the decisions that a `rehearsalLab` records. */
 
@@ -35,6 +36,8 @@ export interface Diagnosis {
     | 'finished'
     | 'other';
   readonly unmet?: Requirement | undefined;
+  /** What the task's own error says. */
+  readonly reason?: TaskErrorReason | undefined;
   /** The newest error, as `docker service ps` shows it, with what the program or its health check printed. */
   readonly why: string;
   /** The part of `why` that the program or its health check printed. */
@@ -103,10 +106,12 @@ function reasonIn(log: string): string | undefined {
 
 /** An imported task only repeats its original's error or exit code, so no failed pull or health check is recorded. */
 function importedCause({ header }: Lab, { serviceId, nodeId, error }: TaskView): Diagnosis['cause'] | undefined {
-  if (error.startsWith('No such image')) return 'no-image';
+  if (reasonOf({ error }) === 'no-image') return 'no-image';
   const service = header.twin?.objects.services.find(({ ID }) => ID === serviceId);
   const original = (service?.FailsOn?.[nodeId] ?? service?.Outcome)?.Error;
-  return error && original?.startsWith(error) && original.endsWith('unhealthy container') ? 'unhealthy' : undefined;
+  return error && original?.startsWith(error) && reasonOf({ error: original }) === 'unhealthy'
+    ? 'unhealthy'
+    : undefined;
 }
 
 /** Why the tasks of one service don't run. */
@@ -127,11 +132,14 @@ export async function diagnose(stackLab: Pick<StackLab, 'lab' | 'run'>, all: rea
   const cause =
     importedCause(stackLab.lab, task) ?? recorded ?? (state === 'pending' || state === 'rejected' ? state : 'other');
   const status = error ? `"${error}"` : cause === 'unhealthy' ? 'unhealthy container' : `task state: ${state}`;
+  // A task stays new while the manager has no address for it.
+  const reason = state === 'new' ? 'no-address' : reasonOf(task);
   const container = past.last('container', id);
-  if (!container) return { cause, why: status, unmet: unmetBy(stackLab.lab, task), exitCode, log: '', unreached: [] };
+  if (!container)
+    return { cause, reason, why: status, unmet: unmetBy(stackLab.lab, task), exitCode, log: '', unreached: [] };
   const { stdout: log } = await stackLab.run(`docker service logs --raw --tail 30 ${id} 2>&1`);
   const check = past.all('health', container.about).find((each) => each.status === 'unhealthy');
   const printed = cause === 'exited' ? reasonIn(log) : check && (check.output.trim().split('\n').at(-1) || 'no output');
   const unreached = [container, check?.parent].flatMap(unreachedIn).map((name) => name.replace(/^tasks\./, ''));
-  return { cause, why: printed ? `${status} (${printed})` : status, printed, exitCode, log, unreached };
+  return { cause, reason, why: printed ? `${status} (${printed})` : status, printed, exitCode, log, unreached };
 }

@@ -8,7 +8,7 @@ import { isStartFirst, runsOnce, stopFirst } from './services.ts';
 
 /* Findings about services that don't come up, and updates that fail or never finish. */
 
-type Symptom = Pick<Problem, 'cause' | 'unmet' | 'why'>;
+type Symptom = Pick<Problem, 'cause' | 'reason' | 'unmet' | 'why'>;
 
 interface Reason {
   readonly matches: (symptom: Symptom) => boolean;
@@ -75,7 +75,7 @@ const reasons: readonly Reason[] = [
     lesson: 'placement#label',
   },
   {
-    matches: ({ why }) => /^task state: new|addresses may be exhausted/.test(why),
+    matches: ({ reason }) => reason === 'no-address',
     kind: 'not-up',
     keys: ['deploy.replicas', 'networks'],
     what: {
@@ -112,7 +112,7 @@ const reasons: readonly Reason[] = [
     lesson: 'self-healing#how-it-died',
   },
   {
-    matches: ({ cause, why }) => cause === 'no-path' || (cause === 'rejected' && why.includes('invalid mount')),
+    matches: ({ cause, reason }) => cause === 'no-path' || reason === 'bad-mount',
     kind: 'not-up',
     keys: ['volumes'],
     what: {
