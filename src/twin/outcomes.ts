@@ -1,6 +1,6 @@
 import type { Twin } from '../lab/index.ts';
 import type { History, TaskRow } from './task-rows.ts';
-import { reasonOf, type TaskErrorReason } from '../lab/rules/task-errors.ts';
+import { errorReasonOf, type TaskErrorReason } from '../lab/rules/task-errors.ts';
 
 /* Tells from the task histories of a service whether its program keeps running, finishes or fails. */
 
@@ -14,12 +14,13 @@ const bySwarm: readonly (TaskErrorReason | undefined)[] = ['evicted', 'no-addres
 /** How a task ended by itself; undefined if it is still there or was stopped. */
 function endOf({ state, error }: TaskRow): TaskOutcome | undefined {
   if (state === 'complete') return complete;
-  const hasFailed = (state === 'failed' || state === 'rejected') && !bySwarm.includes(reasonOf({ error }));
+  const hasFailed = (state === 'failed' || state === 'rejected') && !bySwarm.includes(errorReasonOf({ error }));
   return hasFailed ? { State: state, ...(error === '' ? {} : { Error: error }) } : undefined;
 }
 
 /** Whether a task ended before its program could start. */
-const neverRan = ({ state, error }: TaskRow): boolean => state === 'rejected' || reasonOf({ error }) === 'not-started';
+const neverRan = ({ state, error }: TaskRow): boolean =>
+  state === 'rejected' || errorReasonOf({ error }) === 'not-started';
 
 /** The outcome in one slot, with the task that shows it; undefined if no task has got far enough. */
 function evidenceIn(history: History): { readonly outcome: TaskOutcome; readonly row: TaskRow } | undefined {

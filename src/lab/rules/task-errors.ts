@@ -20,7 +20,7 @@ export const taskErrors = {
 export type TaskErrorReason = keyof typeof taskErrors;
 
 /** Undefined if the task has no error, or another one, such as its program's exit status. */
-export const reasonOf = ({ error }: { readonly error: string }): TaskErrorReason | undefined =>
+export const errorReasonOf = ({ error }: { readonly error: string }): TaskErrorReason | undefined =>
   (Object.keys(taskErrors) as TaskErrorReason[]).find((reason) => error.search(taskErrors[reason]) === 0);
 
 /** What a task asks of its node. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { reasonOf, requirementsIn } from '../../../src/lab/rules/task-errors.ts';
+import { errorReasonOf, requirementsIn } from '../../../src/lab/rules/task-errors.ts';
 
 test.each([
   ['no suitable node (insufficient resources on 3 nodes)', 'no-node'],
@@ -15,7 +15,7 @@ test.each([
   ['task: non-zero exit (1)', undefined],
   ['', undefined],
 ])('the error %j has the reason %s', (error, reason) => {
-  expect(reasonOf({ error })).toBe(reason);
+  expect(errorReasonOf({ error })).toBe(reason);
 });
 
 test('an error names each requirement that a node failed', () => {

@@ -9,7 +9,7 @@ import { englishSections } from '../../../src/site/render/interface-strings.ts';
 import { interfaceTemplate } from '../../../src/publish/interface/template.ts';
 import { checkText } from '../../../src/ui/words/check-text.ts';
 import { condition } from '../../../src/ui/words/conditions.ts';
-import { menuWords } from '../../../src/ui/words/sections/*.ts';
+import { menuWords } from '../../../src/ui/words/sections/menu.ts';
 import { translatable } from '../../../src/ui/words/translatable.ts';
 
 function showPageWith(content: string): void {

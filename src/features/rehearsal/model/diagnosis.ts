@@ -8,7 +8,7 @@ import type { EventKind } from '../../../lab/why/types.ts';
 import { reportsLimit } from '../../../lab/rules/limits.ts';
 import type { StackLab } from './stack-lab.ts';
 import type { Availability, LossCause, Requirement } from './types.ts';
-import { reasonOf, type TaskErrorReason } from '../../../lab/rules/task-errors.ts';
+import { errorReasonOf, type TaskErrorReason } from '../../../lab/rules/task-errors.ts';
 
 /* Reads why tasks don't run and requests fail from the decisions that a `rehearsalLab` records. */
 
@@ -106,10 +106,10 @@ function reasonIn(log: string): string | undefined {
 
 /** An imported task only repeats its original's error or exit code, so no failed pull or health check is recorded. */
 function importedCause({ header }: Lab, { serviceId, nodeId, error }: TaskView): Diagnosis['cause'] | undefined {
-  if (reasonOf({ error }) === 'no-image') return 'no-image';
+  if (errorReasonOf({ error }) === 'no-image') return 'no-image';
   const service = header.twin?.objects.services.find(({ ID }) => ID === serviceId);
   const original = (service?.FailsOn?.[nodeId] ?? service?.Outcome)?.Error;
-  return error && original?.startsWith(error) && reasonOf({ error: original }) === 'unhealthy'
+  return error && original?.startsWith(error) && errorReasonOf({ error: original }) === 'unhealthy'
     ? 'unhealthy'
     : undefined;
 }
@@ -133,7 +133,7 @@ export async function diagnose(stackLab: Pick<StackLab, 'lab' | 'run'>, all: rea
     importedCause(stackLab.lab, task) ?? recorded ?? (state === 'pending' || state === 'rejected' ? state : 'other');
   const status = error ? `"${error}"` : cause === 'unhealthy' ? 'unhealthy container' : `task state: ${state}`;
   // A task stays new while the manager has no address for it.
-  const reason = state === 'new' ? 'no-address' : reasonOf(task);
+  const reason = state === 'new' ? 'no-address' : errorReasonOf(task);
   const container = past.last('container', id);
   if (!container)
     return { cause, reason, why: status, unmet: unmetBy(stackLab.lab, task), exitCode, log: '', unreached: [] };

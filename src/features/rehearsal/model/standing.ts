@@ -1,7 +1,7 @@
 import type { ServiceView, View } from '../../../lab/index.ts';
 import { hasTasks, tasksByService } from './stack-view.ts';
 import { steady } from './stack-lab.ts';
-import { reasonOf } from '../../../lab/rules/task-errors.ts';
+import { errorReasonOf } from '../../../lab/rules/task-errors.ts';
 
 /* Tells which services of a lab are not up. */
 
@@ -24,4 +24,4 @@ export function isBetweenCrashes(view: View, service: ServiceView): boolean {
 
 /** Whether waiting can't help a service, because its image doesn't exist. */
 export const hasNoImage = (view: View, service: ServiceView): boolean =>
-  tasksByService(view)(service.id).some((task) => reasonOf(task) === 'no-image');
+  tasksByService(view)(service.id).some((task) => errorReasonOf(task) === 'no-image');

@@ -6,7 +6,7 @@ import { met, sentence, unmet } from '../predicate.ts';
 import { countOnHost, nodesOf, openNodes, readyNodes, runningTasks, tasksOf } from '../shared/lookup.ts';
 import { hasLine, inspectService, listTasks } from '../shared/real-swarm.ts';
 import { withService, wrongCountOnHost } from '../shared/sentences.ts';
-import { reasonOf, taskErrors } from '../../../lab/rules/task-errors.ts';
+import { errorReasonOf, taskErrors } from '../../../lab/rules/task-errors.ts';
 
 /* Checks on where a service's tasks may run, and where they do. */
 
@@ -217,7 +217,7 @@ export const tasksPending = defineCheck('tasks.pending', {
     goal: sentence(goals.pending, { service }),
     judge: withService(service, (_, now) => {
       const waits = tasksOf(now, service).some(
-        (task) => task.state === 'pending' && task.desiredState === 'running' && reasonOf(task) === 'no-node',
+        (task) => task.state === 'pending' && task.desiredState === 'running' && errorReasonOf(task) === 'no-node',
       );
       return waits ? met : unmet(messages.notPending, { service });
     }),

@@ -5,7 +5,7 @@ import type { FastEvent } from '../../map/model/picture.ts';
 import type { Scene } from '../diagram.ts';
 import { shortKey } from './checks.ts';
 import { candidatesOf, nameOf, type Situation, type Words } from './situation.ts';
-import { reasonOf } from '../../../../lab/rules/task-errors.ts';
+import { errorReasonOf } from '../../../../lab/rules/task-errors.ts';
 
 export function sentenceOf(situation: Situation, scene: Scene, w: Words): string {
   const { service, isGlobal, pending, candidates, decision, scaling } = situation;
@@ -56,7 +56,7 @@ function aboutOtherNode(
     host: code(nodes[task.nodeId]?.hostname ?? ''),
     service: code(service.name),
   };
-  if (former && reasonOf(former) === 'evicted' && former.nodeId in nodes)
+  if (former && errorReasonOf(former) === 'evicted' && former.nodeId in nodes)
     return fill(says.evicted, { ...values, other: code(nodes[former.nodeId]!.hostname) });
   const paused = candidates.find(
     ({ row, checks }) =>
