@@ -159,4 +159,4 @@ const teacherAction = variants({
 } satisfies { readonly [K in TeacherAction['type']]: Fields });
 
 /** What a teacher does, and the learners that it is for; undefined: the whole class. */
-export const actionFields = { deed: teacherAction, to: z.exactOptional(list(string(20), 500)) };
+export const actionFields = { deed: teacherAction, to: z.optional(list(string(20), 500)) };
