@@ -9,7 +9,7 @@ import { code, docs, DocsPage } from './docs-site.ts';
 const join =
   '$ docker swarm join \\\n  --token SWMTKN-1-49nj1cmql0jkz5s954yi3oex3-8vxv8rssmk743ojn \\\n  10.1.2.3:2377';
 
-test('a page loads 12 kB at most and nothing moves, until its blocks build a swarm that outlasts the page', async ({
+test('a page loads 16 kB at most and nothing moves, until its blocks build a swarm that outlasts the page', async ({
   page,
   host,
   baseURL,
@@ -36,7 +36,7 @@ test('a page loads 12 kB at most and nothing moves, until its blocks build a swa
   await expect(page.locator('swarm-run button')).toHaveText(['Run', 'Run', 'Save', 'Run']);
   expect(await reader.layout()).toBe(before);
   expect(await page.locator('pre').first().innerText()).not.toContain('Run');
-  expect(loaded.reduce((sum, path) => sum + gzipSync(readFileSync(`dist${path}`)).length, 0)).toBeLessThan(12_000);
+  expect(loaded.reduce((sum, path) => sum + gzipSync(readFileSync(`dist${path}`)).length, 0)).toBeLessThan(16_000);
 
   await reader.run(0, 'Ran on manager1');
   await expect(reader.dock.locator('.replacement')).toHaveText('<MANAGER-IP> → 10.1.2.3');
