@@ -16,6 +16,7 @@ import { addDraft, draftKeyOf } from './stored-draft.ts';
  *
  *   swarmbox  1, the format
  *   course    the storage prefix of another author's course; absent for ours
+ *   owner     the name of the learner in a class whose work it is; absent for the browser's owner
  *   saved     when it was written, ISO 8601
  *   stored    what the site keeps in localStorage, by key
  *   labs      name, when it was saved (milliseconds since the Unix epoch), and the lab as text (docs/reference/sharing.md)
@@ -54,7 +55,11 @@ const textOptions = { unlimited: true };
  * Writes all of the learner's work as the text of a file. `skipped` names the labs that are too damaged to be written.
  * @throws StorageError
  */
-export async function exportWork(store: LabStore, course = ''): Promise<{ text: string; skipped: string[] }> {
+export async function exportWork(
+  store: LabStore,
+  course = '',
+  owner?: string,
+): Promise<{ text: string; skipped: string[] }> {
   const { values } = store;
   const stored = Object.fromEntries(values.keys().flatMap((key) => (isExported(key) ? [[key, values.get(key)]] : [])));
   const labs: z.infer<typeof workFile>['labs'][number][] = [];
@@ -69,9 +74,12 @@ export async function exportWork(store: LabStore, course = ''): Promise<{ text: 
       skipped.push(name);
     }
   }
-  const file = { swarmbox: 1, ...(course && { course }), saved: new Date().toISOString(), stored, labs };
+  const file = { swarmbox: 1, ...(course && { course }), owner, saved: new Date().toISOString(), stored, labs };
   return { text: `${JSON.stringify(file, undefined, 1)}\n`, skipped };
 }
+
+/** The name of the learner whose work a file has, if it says so. @throws WorkFileError */
+export const ownerOfWork = (source: string, course = ''): string | undefined => parse(source, course).owner;
 
 /** What an import has added. `skipped` names the labs that could not be read, or for which there was no room. */
 export interface ImportResult {
@@ -147,7 +155,7 @@ const hasCurrentLab = (key: string, labs: readonly { name: string }[]): boolean 
 function parse(
   source: string,
   course: string,
-): { stored: Record<string, string>; labs: z.infer<typeof workFile>['labs'] } {
+): { stored: Record<string, string>; labs: z.infer<typeof workFile>['labs']; owner: string | undefined } {
   let value: unknown;
   try {
     value = JSON.parse(source.replace(/^\ufeff/, ''));
@@ -163,5 +171,10 @@ function parse(
   const stored = Object.entries(file.stored).filter(
     (entry): entry is [string, string] => isImported(entry[0]) && typeof entry[1] === 'string',
   );
-  return { labs: file.labs, stored: Object.fromEntries(stored) };
+  const { owner } = value as { owner?: unknown };
+  return {
+    labs: file.labs,
+    stored: Object.fromEntries(stored),
+    owner: typeof owner === 'string' ? owner.slice(0, 60) : undefined,
+  };
 }
