@@ -118,7 +118,7 @@ export const batch = {
   standing: z.exactOptional(z.object(standingFields)),
   hand: z.boolean(),
   agreed: z.boolean(),
-} satisfies { readonly [K in keyof Batch]-?: Schema<unknown> };
+} satisfies { readonly [K in keyof Batch]-?: Schema };
 
 const faults = ['power', 'engine', 'link', 'link.quality', 'disk', 'clock', 'registry'];
 const input = z.custom<Input>(isInput);

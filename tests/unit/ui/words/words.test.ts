@@ -8,8 +8,9 @@ import * as ko from '../../../../src/ui/words/ko/index.ts';
 /** Sections hold strings and groups of them, nothing else. */
 type Tree = string | { readonly [key: string]: Tree };
 
-const exportsOf = async (pattern: string): Promise<Record<string, Record<'en' | 'ko', Tree>>> =>
-  Object.assign({}, ...(await Promise.all(globSync(pattern).map((file) => import(resolve(file))))));
+type Sections = Record<string, Record<'en' | 'ko', Tree>>;
+const exportsOf = async (pattern: string): Promise<Sections> =>
+  Object.assign({}, ...(await Promise.all(globSync(pattern).map((file) => import(resolve(file)))))) as Sections;
 const sections = await exportsOf('src/ui/words/sections/*.ts');
 const allSections = { ...sections, ...(await exportsOf('src/features/*/words/index.ts')) };
 const allIn = (locale: 'en' | 'ko'): Tree =>

@@ -12,7 +12,7 @@ import type { learnerTables } from '../schema.ts';
 const plain = (most = Infinity): Schema<string> =>
   z.custom((value) => typeof value === 'string' && value.length <= most && !value.includes('\0'));
 
-const json = (of: Schema<unknown>, most = Infinity): Schema<string> =>
+const json = (of: Schema, most = Infinity): Schema<string> =>
   z.custom((value) => {
     try {
       return typeof value === 'string' && value.length <= most && read(of, JSON.parse(value)) !== undefined;
