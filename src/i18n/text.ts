@@ -10,7 +10,6 @@ export const localeOf = (language: string): Language => (/^ko\b/.test(language) 
 /** A text that learners read, in every language. */
 export type Text = Readonly<Record<Language, string>>;
 
-/* @__NO_SIDE_EFFECTS__ */
 export const text = (ko: string, en: string): Text => ({ ko, en });
 
 /** Values for the placeholders of a template. A value may have its own wording in each language. */
@@ -37,12 +36,6 @@ export function fill(template: string, values: Values, language: Language = 'en'
     return afterConsonant === undefined ? word : word + particle(word, afterConsonant, afterVowel!);
   });
 }
-
-/** `fill` for templates with only its first two forms. It spares a small script the rules for particles and languages. */
-export const fillPlain = (template: string, values: Readonly<Record<string, string | number>>): string =>
-  template.replace(/\{(\w+)(?:\|([^|}]*)\|([^}]*))?\}/g, (whole, name: string, one?: string, many?: string) =>
-    String((values[name] === 1 ? one : many) ?? values[name] ?? whole),
-  );
 
 /** A text that `say` has made remembers what from, so that a course's translation can fill in its own template. */
 export type FilledText = Text & {

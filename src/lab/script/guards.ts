@@ -1,10 +1,9 @@
-/* Type guards for untrusted values. To say what is wrong with a value, and where, use schema.ts. */
+/* Type guards for untrusted values. For anything larger, use a schema (`validation/read.ts`). */
 
 type Guard = (value: unknown) => boolean;
 export type Plain = Readonly<Record<string, unknown>>;
 
 export const isText = (value: unknown): value is string => typeof value === 'string';
-export const isBoolean = (value: unknown): value is boolean => typeof value === 'boolean';
 export const isPlain = (value: unknown): value is Plain =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 

@@ -5,7 +5,7 @@ import type { Teacher } from '../../../src/features/classroom/ui/state/own-class
 import { classWords, peopleWords, termWords } from '../../../src/features/classroom/words/index.ts';
 import { shiftWords } from '../../../src/features/on-call/words/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
-import { secretWords } from '../../../src/ui/words/sections.ts';
+import { secretWords } from '../../../src/ui/words/sections/secret.ts';
 import { violations } from '../../support/axe.ts';
 import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
