@@ -174,15 +174,16 @@ test('an exercise reaches a lab whose page comes slowly', { tag: '@full' }, asyn
 });
 
 for (const [language, message] of [
-  ['en', 'there is no check "convv"'],
-  ['ko', '"convv" 조건은 없어요'],
+  ['en', 'Did you mean "service"?'],
+  ['ko', '혹시 "service" 아닌가요?'],
 ])
   test(`mistakes in an exercise are named with their places: ${language}`, async ({ page, host, baseURL }) => {
-    const wrong = json('{ "steps": [{ "title": "a", "checks": [["convv", "web"]] }] }');
+    const wrong = json('{ "steps": [{ "title": "a", "checks": [{ "servce": "web" }] }] }');
     await host(element(baseURL, wrong, `lang="${language}"`));
     const [lab] = await EmbeddedLab.all(page);
     await lab!.frame.locator('#run').click();
-    await expect(lab!.frame.locator('#said')).toContainText(`steps[0].checks[0]: ${message}`);
+    await expect(lab!.frame.locator('#said')).toContainText('steps[0].checks[0].servce: ');
+    await expect(lab!.frame.locator('#said')).toContainText(message!);
   });
 
 test('an exercise of 10 MB is refused at once', async ({ page, host, baseURL }) => {

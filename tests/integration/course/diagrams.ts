@@ -53,7 +53,8 @@ export async function drawEachStep(lesson: Lesson): Promise<ReadonlyMap<Step, Ch
     await expectWellDrawn(drawn, `before ${step.id}`, step.focus);
     await solveStep(local, lesson, step);
     await expectWellDrawn(drawn, `after ${step.id}`, step.focus);
-    const { sentence } = await drawn.picture(step.diagram!, { focus: step.focus ?? [] });
+    if (!step.diagram) continue;
+    const { sentence } = await drawn.picture(step.diagram, { focus: step.focus ?? [] });
     expect(sentence, step.id).not.toContain('will appear here');
   }
   return checkpoints;

@@ -215,7 +215,7 @@ describe.each(all)('the class server on $name', ({ name, open, empty }) => {
     await expect(server.post('board/stream', { code, key: 'x' })).rejects.toThrow('403');
     expect(await (await server.fetch('')).json()).toEqual({
       swarmbox: 'class',
-      version: 1,
+      version: 2,
       maxDays: 366,
       now: expect.any(Number),
       address: 'http://192.168.0.7:4321',

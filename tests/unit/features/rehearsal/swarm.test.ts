@@ -87,7 +87,7 @@ describe('on a copy of a swarm', () => {
     const next =
       'services:\n  web: { image: "nginx:1.27", networks: [proxy] }\nnetworks:\n  proxy: { external: true }\n';
     const { findings } = await rehearsed(next);
-    const cure = { commands: ['docker network create -d overlay proxy'] };
-    expect(findings).toMatchObject([{ kind: 'missing-object', place: { line: 4 }, cure }]);
+    const suggestion = { commands: ['docker network create -d overlay proxy'] };
+    expect(findings).toMatchObject([{ kind: 'missing-object', place: { line: 4 }, suggestion }]);
   });
 });
