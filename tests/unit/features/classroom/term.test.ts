@@ -160,7 +160,7 @@ describe.each(all)('on $name', (kind) => {
     for (const [id, token] of Object.entries(links))
       expect(await target.post('rejoin', { token })).toMatchObject({ id, code: room.code });
     const { doorOpen, term } = (await target.classes.rows(room.code))!;
-    expect([doorOpen, Math.floor(term!.endsAt / day)]).toEqual([false, 31]);
+    expect([doorOpen, Math.floor(term.endsAt / day)]).toEqual([false, 31]);
   });
 
   test('an archive has the earlier labs of a learner whose page has never stored its work', async () => {
