@@ -81,3 +81,11 @@ test('an exercise opens as a draft in the present notation, and any other JSON i
   expect(JSON.parse(exerciseIn(draft!)!)).toEqual({ steps: [{ checks: [{ service: 'web' }] }] });
   expect(await openFiles([file('daemon.json', '{}')])).toEqual({ files: new Map([['files/daemon.json', '{}']]) });
 });
+
+test('opens a lab file with its translation as a lesson', async () => {
+  const picked = (...names: string[]) => openFiles(names.map((name) => new File(['# A'], name)));
+  const opened = await picked('scale.lab.md', 'scale.ko.lab.md');
+  const draft = 'lessons' in opened ? opened.lessons[0]!.open() : undefined;
+  expect([draft?.id, [...draft!.files.keys()]]).toEqual(['scale', ['en.md', 'ko.md']]);
+  await expect(picked('a.lab.md', 'b.lab.md')).rejects.toMatchObject({ reason: 'severalLabs' });
+});

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
 import type { Mistake } from '../../../../course/mistakes.ts';
 import { fill, type Locale } from '../../../../ui/words/index.ts';
 import { lessonEditorWords, type LessonEditorWords } from '../../words/index.ts';
@@ -39,8 +40,13 @@ export function Findings(props: {
   const findings = [...mistakes, ...(resultOf(session)?.warnings ?? [])];
   const summary = summaryOf(session, w);
   const language = kindOf(session.draft.value) === 'exercise' ? locale : 'en';
+  const element = useRef<HTMLDivElement>(null);
+  const isProving = session.proof.value === 'running';
+  useEffect(() => {
+    if (isProving) element.current!.scrollIntoView({ block: 'center' });
+  }, [isProving]);
   return (
-    <div class="findings">
+    <div class="findings" ref={element}>
       <div class="row">
         <p role="status" class={summary === w.proved ? 'passed' : mistakes.length > 0 ? 'mistake' : undefined}>
           {summary}

@@ -1,6 +1,6 @@
 import { strToU8, unzipSync, zipSync, type UnzipFileInfo } from 'fflate';
 import { isClutter } from '../../../../course/files/folder.ts';
-import { isTextFile } from '../../../../course/files/names.ts';
+import { isTextFile, readLabName } from '../../../../course/files/names.ts';
 import { decodeText } from '../../../../text/text-file.ts';
 import { DraftError, exerciseDraft, isPicture, isPortable, lessonId, placeOf, type Draft } from './draft.ts';
 import { migratedJson } from './migrate.ts';
@@ -39,7 +39,7 @@ export type Opened = { readonly lessons: readonly FoundLesson[] } | { readonly f
 const fallbackId = 'my-lesson';
 
 /**
- * Reads what the author has picked. Single files are a whole lesson if they include a text and `lab.yaml`.
+ * Reads what the author has picked. Single files are a whole lesson if they include a lab file, or a text and `lab.yaml`.
  * @throws DraftError
  */
 export async function openFiles(picked: readonly File[]): Promise<Opened> {
@@ -52,14 +52,18 @@ export async function openFiles(picked: readonly File[]): Promise<Opened> {
   requireSmall(wanted);
   const files = new Map<string, string | Uint8Array>();
   for (const file of wanted) {
-    const place = placeOf(file.name);
+    const lab = readLabName(file.name);
+    const place = lab ? `${lab.language}.md` : placeOf(file.name);
     files.set(place, contentOf(place, await bytesOf(file, limits.file)));
   }
   const [name, content] = [...files][0]!;
   if (files.size === 1 && typeof content === 'string' && isExercise(name, content))
     return { lessons: [{ id: wanted[0]!.name, open: () => exerciseDraft(migratedJson(content)) }] };
-  const isWhole = files.has('lab.yaml') && [...files.keys()].some(isTextFile);
-  return isWhole ? { lessons: [{ id: fallbackId, open: () => ({ id: fallbackId, files }) }] } : { files };
+  const labs = new Set(wanted.flatMap((file) => readLabName(file.name)?.id ?? []));
+  if (labs.size > 1) throw new DraftError('severalLabs');
+  const isWhole = labs.size > 0 || (files.has('lab.yaml') && [...files.keys()].some(isTextFile));
+  const id = lessonId([...labs][0] ?? '') ?? fallbackId;
+  return isWhole ? { lessons: [{ id, open: () => ({ id, files }) }] } : { files };
 }
 
 /** Any other JSON, such as a `daemon.json`, is a file for the lesson. */

@@ -42,6 +42,7 @@ export type Refusal =
   | 'notZip'
   | 'damaged'
   | 'noLesson'
+  | 'severalLabs'
   | 'notText'
   | 'noLanguage'
   | 'fileTooLarge'

@@ -48,6 +48,7 @@ export const lessonEditor = {
     exists: 'The lesson already has {name}.',
     notZip: "{name} isn't a zip file. Open a zip of a course or lesson folder, or the lesson's files themselves.",
     damaged: "{name} can't be unzipped. It may be damaged or protected by a password.",
+    severalLabs: 'Open one lab at a time, with its translations.',
     noLesson: 'There is no lesson in {name}. A lesson is a folder with a text such as en.md or en.mdx.',
     notText: "{name} doesn't look like a text file. Save it as UTF-8 and try again.",
     noLanguage: "A lesson's text is named after its language. Rename {name} to en.mdx, for example.",

@@ -49,6 +49,7 @@ export const lessonEditor: typeof en.lessonEditor = {
     exists: '{name} 파일이 이미 있어요.',
     notZip: '{name} 파일은 zip 형식이 아니에요. 코스나 수업 폴더를 압축한 파일을 열거나, 수업의 파일을 직접 고르세요.',
     damaged: '{name} 파일의 압축을 풀 수 없어요. 파일이 손상됐거나 암호가 걸려 있는지 확인하세요.',
+    severalLabs: '실습은 한 번에 하나만 열 수 있어요. 번역 파일은 함께 골라도 돼요.',
     noLesson: '{name} 파일에는 수업이 없어요. 수업 폴더에는 ko.md나 ko.mdx 같은 본문이 있어야 해요.',
     notText: '{name} 파일은 텍스트 파일이 아닌 것 같아요. UTF-8로 저장한 뒤 다시 열어 보세요.',
     noLanguage: '본문 파일의 이름은 언어를 나타내야 해요. {name} 파일의 이름을 ko.mdx처럼 바꾸세요.',
