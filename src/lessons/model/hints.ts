@@ -70,6 +70,12 @@ function automaticHint(lines: readonly string[], hidden: readonly string[]): Tex
   };
 }
 
+/** For a step that only asks questions. */
+const lookHint: Text = {
+  ko: '클러스터의 지금 상태를 살펴보고 골라 보세요.',
+  en: 'Look at the present state of the cluster, then choose.',
+};
+
 /**
  * The three hints of a step.
  * @param shown the commands that its text shows openly. Hints that no author wrote make no secret of them.
@@ -86,8 +92,9 @@ export function hintsOf(lesson: Lesson, step: Step, shown: readonly string[] = [
   const isShown = (line: string): boolean =>
     shown.some((each) => each === line || [each, line].every((one) => kindOf(one) === 'docker login'));
   const hidden = lines.filter((line) => !fileSavedBy(line) && !(isAutomatic && isShown(line)));
+  const onlyAsks = step.hasNoOwnHint && step.checks.length > 0 && step.checks.every(({ question }) => question);
   return [
-    { level: 1, text: isAutomatic ? automaticHint(lines, hidden) : step.hint },
+    { level: 1, text: onlyAsks ? lookHint : isAutomatic ? automaticHint(lines, hidden) : step.hint },
     step.secondHint
       ? { level: 2, text: step.secondHint }
       : {

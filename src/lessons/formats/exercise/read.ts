@@ -30,12 +30,6 @@ export interface ExerciseData {
   checkPlaces?: readonly (readonly string[])[];
 }
 
-/** The hint for a question that needs no command. */
-const lookHint: Text = {
-  ko: '클러스터의 지금 상태를 살펴보고 골라 보세요.',
-  en: 'Look at the present state of the cluster, then choose.',
-};
-
 /**
  * Reads an exercise, and finds all of its mistakes at once.
  * @param source JSON text
@@ -103,7 +97,7 @@ function stepOf(step: StepEntry, i: number): StepData {
     goal,
     setup,
     checks: checks.flat(),
-    hint: hint ?? (solution.length > 0 ? defaultHint : lookHint),
+    hint: hint ?? defaultHint,
     ...(!hint && { hasNoOwnHint: true }),
     ...(unaided && { unaided: true }),
     ...(diagram && { diagram }),
