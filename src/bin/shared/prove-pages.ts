@@ -81,6 +81,7 @@ export async function provePages(
   const site = {
     files: embedFiles({}, own),
     isBroken: own.isBroken,
+    unusedLabs: found.files.map(idOf),
     cache: cacheIn<JsonProof>(cacheFolder(), 'exercises'),
   };
   for (const lab of labs) {

@@ -21,6 +21,11 @@ export class SourceFile {
     this.text = isAbsent ? '' : (this.#read(maxBytes)?.replace(/\r\n?/g, '\n') ?? '');
   }
 
+  /** What its author calls it. A lab file's `name` is that of a lesson's text, such as `en.md`. */
+  get nameOnDisk(): string {
+    return this.folder.pathOf(this.name).split(/[\\/]/).at(-1)!;
+  }
+
   report(line: number, message: string): undefined {
     this.#mistakes.add({ file: this.folder.pathOf(this.name), line, message });
     return undefined;

@@ -37,7 +37,7 @@ export class YamlFile {
     this.#lineInFile = lineInFile;
     this.#document = parseDocument(text, { lineCounter: this.#lines, prettyErrors: false, logLevel: 'silent' });
     const [error] = this.#document.errors;
-    this.value = error ? source.report(this.#lineAt(error.pos[0]), explainSyntax(error, text)) : this.#toValue();
+    this.value = error ? this.#reportSyntax(error, text) : this.#toValue();
   }
 
   report(path: Path, mistake: string | Flaw): undefined {
@@ -110,6 +110,27 @@ export class YamlFile {
       if (isScalar(name)) name.value = meant;
     }
     Reflect.deleteProperty(mapping, key);
+  }
+
+  /** The parser only notices a missing bracket where the next entry begins, which may be far away. */
+  #reportSyntax(error: YAMLError, text: string): undefined {
+    const [, bracket] = /^Flow \w+ .*end with a ([}\]])/.exec(error.message) ?? [];
+    if (bracket === undefined) return this.#source.report(this.#lineAt(error.pos[0]), explainSyntax(error, text));
+    const opener = bracket === '}' ? '{' : '[';
+    let opening = error.pos[0];
+    visit(this.#document, {
+      Collection: (_, { flow, range }) => {
+        const [start, end] = range!;
+        if (
+          flow &&
+          start <= error.pos[0] &&
+          end >= text.slice(0, error.pos[0]).trimEnd().length &&
+          text[start] === opener
+        )
+          opening = Math.min(opening, start);
+      },
+    });
+    return this.#source.report(this.#lineAt(opening), `Add the missing ${bracket}. If this is text, put it in quotes.`);
   }
 
   #toValue(): unknown {

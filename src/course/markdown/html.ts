@@ -13,12 +13,12 @@ interface Tag {
 
 const emptyTags = ['br', 'hr', 'img', 'wbr'];
 /** A heading begins a step instead. */
-const lessonTags = Object.keys(components).filter((name) => name !== 'Step');
+export const lessonTags = Object.keys(components).filter((name) => name !== 'Step');
 const blockTags = [...lessonTags.filter((name) => name !== 'Term'), ...foldingTags];
 /** These are left out, but their ends still separate paragraphs. */
 const separating = /^(?:p|div|li|tr|h\d|hr|pre|blockquote|center|tabitem)$/;
 
-function readTag(html: string): Tag | undefined {
+export function readTag(html: string): Tag | undefined {
   const [, slash, written, rest = ''] = /^<(\/?)([a-z][\w-]*)([^]*)>$/i.exec(html) ?? [];
   if (written === undefined) return undefined;
   const name = lessonTags.includes(written) ? written : written.toLowerCase();

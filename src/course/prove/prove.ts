@@ -85,7 +85,7 @@ function explain({ place, what, taskError }: Problem, { steps, setup, kind }: Le
   const subject = list === 'checks' || typeof line !== 'string' ? list : `${list} \`${line}\``;
   const command = list !== 'checks' && typeof line === 'string' ? line : undefined;
   const cause = taskError === undefined ? '' : `\n  ${taskError}.${adviceOnTask(taskError)}`;
-  const reason = what.en + cause + (what === endless ? adviceOnHanging(command ?? '') : '');
+  const reason = what.en + (what === endless ? adviceOnHanging(command ?? '') : '') + cause;
   if (!step || kind === 'challenge')
     return { path: [list === 'solution' ? 'solutions' : list], message: `${subject}: ${reason}`, command };
   return {

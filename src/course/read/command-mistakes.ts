@@ -28,19 +28,19 @@ export function reportDifference(
   const at = (en.length > ko.length ? en : ko).findIndex((_, i) => !areSameCommands(en[i]?.command, ko[i]?.command));
   const [original, translated] = [en[at], ko[at]];
   const describe = (own: typeof original, other: typeof original, { source }: MdxFile): string => {
-    if (!own) return `${source.name} has no button there`;
+    if (!own) return `${source.nameOnDisk} has no button there`;
     const lines = own.command.line.split('\n');
     const line =
       lines.find((each) => !other?.command.line.split('\n').some((same) => areSameCommands(each, same))) ?? lines[0]!;
     const host = other && own.command.host !== other.command.host ? ` on ${own.command.host ?? 'the first host'}` : '';
-    return `${source.name}:${own.line} has \`${line.trim()}\`${host}`;
+    return `${source.nameOnDisk}:${own.line} has \`${line.trim()}\`${host}`;
   };
   const advice = files.en.isMarkdown
     ? ' The sentence before a block can choose its host or take away its button, so give both blocks the same <!-- swarmbox host=NAME --> or <!-- swarmbox skip --> if necessary.'
     : '';
   files.ko.report(
     tag,
-    `The commands of this step differ from those in ${files.en.source.name}: ${describe(original, translated, files.en)}, but ${describe(translated, original, files.ko)}. Make them the same.${advice}`,
+    `The commands of this step differ from those in ${files.en.source.nameOnDisk}: ${describe(original, translated, files.en)}, but ${describe(translated, original, files.ko)}. Make them the same.${advice}`,
   );
 }
 

@@ -18,7 +18,7 @@ export function matchExperiments(
 ): void {
   for (const { file, experiments } of new Set(Object.values(texts))) {
     for (const id of [...specs.keys()].filter((each) => !experiments.has(each)))
-      yaml.report(['experiments', id], `${file.source.name} has no <Experiment id="${id}">. Add it there.`);
+      yaml.report(['experiments', id], `${file.source.nameOnDisk} has no <Experiment id="${id}">. Add it there.`);
     for (const text of experiments.values()) {
       const spec = specs.get(text.id);
       if (spec) matchLabels(file, text, spec);

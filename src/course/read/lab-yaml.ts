@@ -74,5 +74,8 @@ export function reopenLab(folder: Folder, mistakes: Mistakes, start?: Topology):
 export function warnAboutOwnBlocks(translation: MdxFile, main: MdxFile): void {
   for (const { line, text } of translation.labBlocks)
     if (!main.labBlocks.some((block) => block.text === text))
-      translation.warn(line, `This block has no effect. The lab is read from ${main.source.name}, for all languages.`);
+      translation.warn(
+        line,
+        `This block has no effect. The lab is read from ${main.source.nameOnDisk}, for all languages.`,
+      );
 }

@@ -166,7 +166,7 @@ function readTexts(
   if (files.ko.isMarkdown && ko.steps.size !== en.steps.size)
     files.ko.report(
       undefined,
-      `This text has ${counted(ko)}, but ${files.en.source.name} has ${counted(en)}. Give both the same headings.`,
+      `This text has ${counted(ko)}, but ${files.en.source.nameOnDisk} has ${counted(en)}. Give both the same headings.`,
     );
   return { ko, en };
 }
@@ -191,7 +191,7 @@ function mergeSteps(
   requireSameIds(files, all);
   const misplaced = [...all.ko.values()].find(({ id }, i) => id !== ids[i]);
   if (misplaced && ids.length === all.ko.size && all.en.has(misplaced.id))
-    files.ko.report(misplaced.tag, `Put the steps in the same order as in ${files.en.source.name}.`);
+    files.ko.report(misplaced.tag, `Put the steps in the same order as in ${files.en.source.nameOnDisk}.`);
   for (const id of Object.keys(entries).filter((each) => !all.en.has(each)))
     lab.yaml.report(
       ['steps', id],

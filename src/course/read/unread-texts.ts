@@ -14,7 +14,7 @@ const aliases = [
 ] as const;
 
 /** The code of the language that a part of a name stands for, if any. */
-function languageNamed(part: string): string | undefined {
+export function languageNamed(part: string): string | undefined {
   const code = part.replace('_', '-').replace(/^[^-]*/, (language) => language.toLowerCase());
   return (
     aliases.find(([, names]) => names.test(part.normalize()))?.[0] ?? (isTextFile(`${code}.md`) ? code : undefined)

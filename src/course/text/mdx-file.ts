@@ -14,6 +14,7 @@ import { suggest } from '../../text/nearest.ts';
 import { hasFile } from '../files/folder.ts';
 import { allOf, readHtml } from '../markdown/html.ts';
 import { labBlocksIn, lacksMark, type LabBlock } from '../markdown/lab-blocks.ts';
+import { slipsIn, type Slip } from '../markdown/slips.ts';
 import type { Mistake } from '../mistakes.ts';
 import type { SourceFile } from '../files/source-file.ts';
 import { YamlFile } from '../files/yaml-file.ts';
@@ -90,9 +91,7 @@ export class MdxFile {
     this.labBlocks = this.isMarkdown ? labBlocksIn(root) : [];
     this.markdownBlocks = blocks?.filter(({ nodeLine }) => !this.labBlocks.some(({ line }) => line === nodeLine));
     for (const node of this.holdsLab ? allOf(root).filter(lacksMark) : [])
-      // Unlike a lab file, another page may not have been written for us.
-      if (source.folder.pathOf(source.name).endsWith('.lab.md')) this.report(node, unmarked);
-      else this.warn(node.position!.start.line, unmarked);
+      this.#noteSlip({ line: node.position!.start.line, message: unmarked });
     const frontMatter = takeFrontMatter(root);
     this.frontMatter = new YamlFile(source, frontMatter, (line) => (frontMatter === '' ? line : line + 1));
     this.#simplify(root);
@@ -158,9 +157,23 @@ export class MdxFile {
     return Object.fromEntries(values) as Record<Required, string> & Partial<Record<Optional, string>>;
   }
 
+  get #isLabFile(): boolean {
+    return this.source.nameOnDisk.endsWith('.lab.md');
+  }
+
+  /** Unlike a lab file, another page may not have been written for us. */
+  #noteSlip({ line, message }: Slip): void {
+    if (this.#isLabFile) this.source.report(line, message);
+    else this.warn(line, message);
+  }
+
   #parseMarkdown(lines: readonly string[]): { root: Root; blocks?: readonly MarkdownBlock[] } {
     try {
       const root = parseMarkdown(lines, syntax);
+      const slips = this.#isLabFile || labBlocksIn(root).length > 0 ? slipsIn(root, lines) : [];
+      for (const slip of slips) this.#noteSlip(slip);
+      // Other mistakes would only be their consequences.
+      if (this.#isLabFile && slips.length > 0) return { root: { type: 'root', children: [] }, blocks: [] };
       const { blocks } = findBlocks(root, lines);
       readHtml(root);
       return { root, blocks };

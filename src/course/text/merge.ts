@@ -14,7 +14,7 @@ export function requireSameIds(files: Translations<MdxFile>, tags: Translations<
       for (const other of languages.filter((each) => !tags[each].has(id)))
         files[language].report(
           tag,
-          `${files[other].source.name} has no <${tag.name} id="${id}"> in the same place. Add it there.`,
+          `${files[other].source.nameOnDisk} has no <${tag.name} id="${id}"> in the same place. Add it there.`,
         );
 }
 
@@ -38,7 +38,7 @@ export function mergeQuestion(
   if (ids.ko.join() !== ids.en.join() || texts.ko.answer !== answer)
     files.ko.report(
       texts.ko.tag,
-      `Give this question the same options, in the same order, and answer as in ${files.en.source.name}.`,
+      `Give this question the same options, in the same order, and answer as in ${files.en.source.nameOnDisk}.`,
     );
   if (answer === undefined && !canCompute) files.en.report(tag, 'Name the correct option with answer="…".');
   const labelOf = (id: string) => mapLanguages(texts, ({ options }) => options.get(id)?.text ?? '');

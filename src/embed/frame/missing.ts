@@ -22,6 +22,7 @@ function explanation(): string {
   const [lesson = '', experiment] = name.split('/');
   if (omitted.includes(lesson)) return fill(w.omitted, { name: lesson });
   if (experiment !== undefined) return fill(w.noExperiment, { name: experiment });
+  if (lessons.includes(name)) return fill(w.brokenLesson, { name });
   const near = nearest(name, lessons, { loose: true });
   return [fill(w.noLesson, { name }), ...(near === undefined ? [] : [fill(w.nearLesson, { name: near })])].join(' ');
 }

@@ -3,6 +3,7 @@ import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { fencedLines } from '../../blocks/markdown/fences.ts';
 import { isTextFile, readLabName } from '../../course/files/names.ts';
 import type { Mistake } from '../../course/mistakes.ts';
+import { languageNamed } from '../../course/read/unread-texts.ts';
 import { projectFiles } from './project-files.ts';
 
 /* Finds the lab files of somebody's site, and those that are in the wrong place or have the wrong name. */
@@ -84,9 +85,15 @@ export function misplaced(file: string): Mistake[] {
   return [];
 }
 
-/** The warning for a Markdown file that has a step's checks, but that nothing will read as a lab. */
+/** The warning for a translation with the wrong name, or a file that has a step's checks but won't be read as a lab. */
 function misnamed(file: string): Mistake[] {
   const name = basename(file);
+  const [, id, before, after] = /^(.+?)\.(?:([^.]+)\.lab|lab\.([^.]+))\.md$/.exec(name) ?? [];
+  const language = languageNamed(before ?? after ?? '');
+  if (language !== undefined && language !== before)
+    return [
+      { file: relative('', file), line: 1, message: `To make this a translation, name it ${id}.${language}.lab.md.` },
+    ];
   if (readLabName(name) || isTextFile(name)) return [];
   const lines = readFileSync(file, 'utf8').split('\n');
   const isCode = fencedLines(lines);

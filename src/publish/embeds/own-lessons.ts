@@ -140,7 +140,8 @@ function mainFiles(files: readonly string[], mistakes: Mistakes): Map<string, st
     const { id, language } = readLabName(basename(file))!;
     const main = labs.get(id) ?? file;
     const other = dirname(main) === dirname(file) ? languages.get(`${id}.${language}`) : main;
-    if (other !== undefined) mistakes.add(sameName(file, other, id));
+    if (other !== undefined)
+      mistakes.add(sameName(file, other, id, ` A translation goes beside its original, as ${id}.ko.lab.md.`));
     for (const mistake of misplaced(file)) mistakes.add(mistake);
     labs.set(id, main);
     languages.set(`${id}.${language}`, file);
@@ -148,10 +149,10 @@ function mainFiles(files: readonly string[], mistakes: Mistakes): Map<string, st
   return labs;
 }
 
-const sameName = (file: string, other: string, id: string): Mistake => ({
+const sameName = (file: string, other: string, id: string, advice = ''): Mistake => ({
   file: relative('', file),
   line: 1,
-  message: `The name "${id}" is already taken by ${relative('', other) || 'the course'}. Rename one of the two.`,
+  message: `The name "${id}" is already taken by ${relative('', other) || 'the course'}. Rename one of the two.${advice}`,
 });
 
 const unlisted = (root: string, id: string): Mistake => ({

@@ -33,6 +33,8 @@ const values: Readonly<Record<string, readonly string[]>> = {
 export interface LabContext {
   /** Those of the site's copy, by their paths below `embed/v1/`. */
   readonly files: ReadonlyMap<string, () => Buffer>;
+  /** The IDs of lab files that aren't among them, because no page names them. */
+  readonly unusedLabs?: readonly string[];
   /** Whether a lesson has no files because of its own mistakes, which are reported at their place. */
   readonly isBroken: (lesson: string) => boolean;
   /** The file that a `src` on this site leads to, or why it leads to none. Undefined if that can't be told. */
@@ -65,7 +67,10 @@ function nameInstead(path: string): string {
   return `Name a lab without its folder and extension: lesson="${id}" shows ${id}.lab.md.`;
 }
 
-function* lessonMistakes({ attributes: given }: PageLab, { files, isBroken }: LabContext): Generator<string> {
+function* lessonMistakes(
+  { attributes: given }: PageLab,
+  { files, isBroken, unusedLabs = [] }: LabContext,
+): Generator<string> {
   const { incident, experiment, step } = given;
   const lesson = incident ? incidentFolder : (given['lesson'] ?? '');
   const folder = [lesson, experiment].filter(Boolean).join('/');
@@ -74,7 +79,7 @@ function* lessonMistakes({ attributes: given }: PageLab, { files, isBroken }: La
   else if (!frame && !isBroken(lesson)) {
     const folders = [...files.keys()].flatMap((file) => /^(?:en|ko)\/(.+)\/index\.html$/.exec(file)?.[1] ?? []);
     const where = experiment || incident ? '' : ` there's no ${lesson}.lab.md, and`;
-    yield `"${folder}" doesn't exist:${where} the options "course" and "lessons" don't include it.${suggestion(folder, folders)}`;
+    yield `"${folder}" doesn't exist:${where} the options "course" and "lessons" don't include it.${suggestion(folder, [...unusedLabs, ...folders])}`;
   } else if (frame && step && !incident && !experiment) {
     const posters = parse(frame().toString()).querySelectorAll('[data-poster]');
     const steps = posters.map((poster) => poster.getAttribute('data-poster'));

@@ -62,6 +62,7 @@ test.each(['ko', 'de'])('a translation in %s has the checks and IDs of the Engli
 test.each([
   ['running: 3', 'running: 4', /^en.md:18: step "add-replicas", checks: not met/],
   ['--name shop', '--nam shop', /^en.md:6: setup `docker service create/],
+  ['shop nginx', 'shop ngnix', /^en.md:6: setup .*\n.*pull access denied for ngnix/],
 ])('a proof that fails for %s as %s names the line', { tags: 'slow' }, async (from, to, message) => {
   const text = labFile.replace(from, to);
   await expect(proveLesson(fullBuilder().lesson(read(text).data), folderOf({ 'en.md': text }))).rejects.toThrow(

@@ -56,6 +56,17 @@ it('finds lab files outside packages, and those that lack the name', () => {
   ]);
 });
 
+it.each(['a.lab.ko.md', 'a.kr.lab.md'])('says how to name the translation %s', (name) =>
+  expect(labFilesIn(project({ [name]: '# A' })).warnings).toMatchObject([
+    { message: 'To make this a translation, name it a.ko.lab.md.' },
+  ]),
+);
+
+it("names a translation's files as they are on disk", async () => {
+  const root = project({ 'a.lab.md': labFile, 'a.ko.lab.md': `${labFile}\n## More\n\nText.\n` });
+  await expect(new CourseReader(join(root, 'a.lab.md')).read()).rejects.toThrow('but a.lab.md has 1 step');
+});
+
 it('a lab file has its translations, and nothing else from its folder', async () => {
   const root = project({
     '_scale.lab.md': labFile,
@@ -71,6 +82,20 @@ it.each([
   ['My Lab.lab.md', labFile, ':1: Rename this file: use only lowercase'],
   ['on-call.lab.md', labFile, ':1: Rename this file: Swarmbox uses'],
   ['a.lab.md', labFile.replace('yaml step', 'yaml'), 'a.lab.md:17: Begin this block with'],
+  ['a.lab.md', labFile.replace('shop=3\n```', 'shop=3'), /^[^\n]*a.lab.md:13: This block isn't closed[^\n]*$/],
+  ['a.lab.md', labFile.replace('nginx\n```', 'nginx'), /^[^\n]*a.lab.md:3: This block isn't closed[^\n]*$/],
+  ['a.lab.md', labFile.replace('The shop is', '<Hint>A\n\n<Hint>B</Hint>'), "a.lab.md:11: This <Hint> isn't closed"],
+  [
+    'a.lab.md',
+    labFile.replace('The shop is', '<hint>A</hint>'),
+    'a.lab.md:11: There is no tag <hint>. Did you mean "Hint"?',
+  ],
+  ['a.lab.md', labFile.replace('The shop is', '<Tip>A</Tip>'), 'a.lab.md:11: There is no tag <Tip>.'],
+  [
+    'a.lab.md',
+    `${labFile.replace('3 }', '3')}\n## More\n\n\`\`\`yaml step\n\`\`\`\n`,
+    'a.lab.md:19: Add the missing }.',
+  ],
 ])('refuses %s', (name, text, message) =>
   expect(new CourseReader(join(project({ [name]: text }), name)).read()).rejects.toThrow(message),
 );

@@ -1,7 +1,7 @@
 import { second } from '../../../lab/time.ts';
 import { goalOf } from '../../checks/definitions/combinations.ts';
 import type { View } from '../../../lab/index.ts';
-import { UnendedError, type CommandResult, type LabWork } from '../../run/local-lab.ts';
+import { UnendedError, type CommandResult, type LabWork, type LocalLab } from '../../run/local-lab.ts';
 import { localLabFor } from '../../run/outputs.ts';
 import type { Action, Lesson } from '../../model/schema.ts';
 import { say, type Text } from '../../../i18n/text.ts';
@@ -17,7 +17,7 @@ export interface Problem {
   /** The place in the JSON, such as `steps[0].solution[1]`. */
   readonly place: string;
   readonly what: Text;
-  /** For a check that isn't met, the last error of a service that lacks tasks. */
+  /** For a check that isn't met or a command that doesn't end, the last error of a service that lacks tasks. */
   readonly taskError?: string;
 }
 
@@ -31,11 +31,13 @@ const unsolved: Text = { ko: '해법을 실행해도 맞지 않아요: {why}', e
 /** Works through an exercise as a reader would, and finds steps that fail. */
 export function* prove(exercise: Provable): LabWork<Problem[]> {
   const problems: Problem[] = [];
+  const lab = localLabFor(exercise.lesson, exercise.lesson.id);
   try {
-    yield* goThrough(exercise, problems);
+    yield* goThrough(exercise, lab, problems);
   } catch (error) {
     if (!(error instanceof UnendedError)) throw error;
-    problems.push({ place: placeOf(error.id, exercise.lesson), what: error.what });
+    const taskError = taskErrorIn(lab.lab.view());
+    problems.push({ place: placeOf(error.id, exercise.lesson), what: error.what, ...(taskError && { taskError }) });
   }
   return problems;
 }
@@ -63,8 +65,7 @@ function taskErrorIn({ swarm }: View): string | undefined {
   return task && `${task.serviceName}: ${task.error}`;
 }
 
-function* goThrough({ lesson, run, checkPlaces }: Provable, problems: Problem[]): LabWork<void> {
-  const lab = localLabFor(lesson, lesson.id);
+function* goThrough({ lesson, run, checkPlaces }: Provable, lab: LocalLab, problems: Problem[]): LabWork<void> {
   /** Failing commands are mistakes of the author, which readers would not see. */
   const note = (place: string, actions: readonly Action[], results: readonly CommandResult[]): void => {
     const commands = actions.flatMap((action, i) => (typeof action === 'string' || 'line' in action ? [i] : []));

@@ -32,6 +32,7 @@ export const embed = {
   resume: 'Continue the lab',
   omitted: 'This site was built without the lesson “{name}”. Add it to the list of lessons to include.',
   noLesson: 'There is no lesson “{name}”.',
+  brokenLesson: 'The lab “{name}” has a mistake. It will appear here once that is fixed.',
   noExperiment: 'There is no experiment “{name}” here. Check the attributes lesson and experiment.',
   nearLesson: 'Did you mean “{name}”?',
   noFile: "Couldn't read this lab's file: {name}",

@@ -33,6 +33,7 @@ export const embed: typeof en.embed = {
   resume: '이어서 하기',
   omitted: '“{name}” 수업은 이 사이트에 포함돼 있지 않아요. 포함할 수업 목록에 추가하세요.',
   noLesson: '“{name}” 수업을 찾을 수 없어요.',
+  brokenLesson: '“{name}” 실습에 오류가 있어요. 고치면 여기에 나타나요.',
   noExperiment: '“{name}” 실험을 찾을 수 없어요. lesson 속성과 experiment 속성을 확인하세요.',
   nearLesson: '혹시 “{name}” 수업을 찾으세요?',
   noFile: '이 실습의 파일을 읽을 수 없어요: {name}',
