@@ -249,14 +249,14 @@ export const connectionSurvives = defineCheck('service.connection-survives', {
     ),
   },
   create: ({ goals, messages }, service, seconds) => ({
-    goal: sentence(goals.survivesIdle, { service, n: seconds / 60 }),
+    goal: sentence(goals.survivesIdle, { service, n: Number((seconds / 60).toFixed(2)) }),
     begin: watchRequests((since, now) => {
       const own = since.filter((each) => senderOf(each, now) === service);
       const survived = own.some(({ at, from, outcome }, i) => {
         const before = own.slice(0, i).findLast((each) => each.from === from);
         return outcome === 'answered' && before?.outcome === 'answered' && at - before.at >= seconds * second;
       });
-      return survived ? met : unmet(messages.notReused, { service, n: seconds / 60 });
+      return survived ? met : unmet(messages.notReused, { service, n: Number((seconds / 60).toFixed(2)) });
     }),
   }),
 });

@@ -1,7 +1,7 @@
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { loadCourse } from '../../../../src/course/index.ts';
-import { exportCourse, openFiles } from '../../../../src/features/workshop/ui/editor/archive.ts';
+import { exportCourse, labFilesOf, openFiles } from '../../../../src/features/workshop/ui/editor/archive.ts';
 import { exerciseIn, withFile, type Draft } from '../../../../src/features/workshop/ui/editor/draft.ts';
 import { exampleIn } from '../../../../src/features/workshop/ui/editor/example.ts';
 import { writeCourse } from '../../course/sample.ts';
@@ -82,10 +82,11 @@ test('an exercise opens as a draft in the present notation, and any other JSON i
   expect(await openFiles([file('daemon.json', '{}')])).toEqual({ files: new Map([['files/daemon.json', '{}']]) });
 });
 
-test('opens a lab file with its translation as a lesson', async () => {
-  const picked = (...names: string[]) => openFiles(names.map((name) => new File(['# A'], name)));
+test('opens a lab file with its translation, and exports the same files', async () => {
+  const picked = (...names: string[]) => openFiles(names.map((name) => new File(['# A\n\n```yaml lab\n```\n'], name)));
   const opened = await picked('scale.lab.md', 'scale.ko.lab.md');
   const draft = 'lessons' in opened ? opened.lessons[0]!.open() : undefined;
   expect([draft?.id, [...draft!.files.keys()]]).toEqual(['scale', ['en.md', 'ko.md']]);
+  expect(labFilesOf(draft!)?.map(([name]) => name)).toEqual(['scale.lab.md', 'scale.ko.lab.md']);
   await expect(picked('a.lab.md', 'b.lab.md')).rejects.toMatchObject({ reason: 'severalLabs' });
 });

@@ -21,8 +21,11 @@ export default function ExerciseExport(props: EditorProps): JSX.Element {
   const checked = session.reading.value?.lesson?.exercise?.source;
   const exercise = useMemo(() => draftFrom(checked ?? ''), [checked]);
   const found = useMemo(() => findSecrets([dataPassage(exercise)]), [exercise]);
+  const proof = session.proof.value;
+  const hasPassed = typeof proof === 'object' && proof.failure === undefined && proof.mistakes.length === 0;
   return (
     <section class="share" aria-label={w.take}>
+      {checked !== undefined && !hasPassed && <p class="mistake">{w.unproved}</p>}
       {checked !== undefined && exercise ? (
         <SecretsGate {...{ locale, found }}>
           {() => <Published {...props} {...{ exercise }} source={checked} />}

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { fill } from '../../../../ui/words/index.ts';
 import { lazy } from '../../../../ui/controls/lazy.tsx';
 import { saveFile } from '../../../../ui/controls/save-file.ts';
-import { courseName, exportCourse, openFiles, type FoundLesson } from './archive.ts';
+import { courseName, exportCourse, labFilesOf, openFiles, type FoundLesson } from './archive.ts';
 import { DraftError, kindOf, lessonId, serialize, type Draft } from './draft.ts';
 import { exampleIn } from './example.ts';
 import type { EditorProps } from './editor-props.ts';
@@ -65,6 +65,9 @@ export function Toolbar(props: EditorProps): JSX.Element {
   };
   // A draft with mistakes can be exported too, since that may be the only way to keep it.
   const save = (): void => {
+    const labs = labFilesOf(draft);
+    for (const [name, text] of labs ?? []) saveFile(name, text, 'text/markdown');
+    if (labs) return say(fill(w.exportedLab, { names: labs.map(([name]) => name).join(', ') }));
     const title = session.lesson.value?.data.title[locale] ?? draft.id;
     saveFile(`${courseName(draft)}.zip`, exportCourse(draft, title), 'application/zip');
     say(fill(w.exported, { name: courseName(draft) }));

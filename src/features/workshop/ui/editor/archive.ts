@@ -1,6 +1,6 @@
 import { strToU8, unzipSync, zipSync, type UnzipFileInfo } from 'fflate';
 import { isClutter } from '../../../../course/files/folder.ts';
-import { isTextFile, readLabName } from '../../../../course/files/names.ts';
+import { isTextFile, languageOf, readLabName } from '../../../../course/files/names.ts';
 import { decodeText } from '../../../../text/text-file.ts';
 import { DraftError, exerciseDraft, isPicture, isPortable, lessonId, placeOf, type Draft } from './draft.ts';
 import { migratedJson } from './migrate.ts';
@@ -25,6 +25,14 @@ export function exportCourse(draft: Draft, title: string): Uint8Array<ArrayBuffe
       [`${root}/${draft.id}/${file}`, typeof content === 'string' ? strToU8(content) : content] as const,
   );
   return zipSync({ [`${root}/course.yaml`]: strToU8(course), ...Object.fromEntries(files) });
+}
+
+/** The draft as lab files, by their names; undefined unless it's only Markdown with its lab inside. */
+export function labFilesOf({ id, files }: Draft): [name: string, text: string][] | undefined {
+  const texts = [...files].filter((file): file is [string, string] => isTextFile(file[0]) && file[0].endsWith('.md'));
+  if (texts.length < files.size || !texts.some(([, text]) => /^ *(?:`{3,}|~{3,}) *ya?ml +(?:step|lab)\b/m.test(text)))
+    return undefined;
+  return texts.map(([name, text]) => [name === 'en.md' ? `${id}.lab.md` : `${id}.${languageOf(name)}.lab.md`, text]);
 }
 
 /** A lesson that the author has picked. `open` throws a DraftError if it can't be a draft. */

@@ -24,6 +24,7 @@ export const lessonEditor = {
   added: 'Added {names}.',
   needsLesson: 'An exercise is a single file. To add files to it, use “Add a file” in the form.',
   exported: 'Exported {name}.zip. Unzip it, then run: swarmbox dev {name}',
+  exportedLab: 'Exported {names}.',
   notStored:
     "Your draft isn't being saved, because this browser's storage is full or blocked. Export it before you leave the page.",
   reading: 'Reading the draft…',

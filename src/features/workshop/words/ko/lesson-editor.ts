@@ -25,6 +25,7 @@ export const lessonEditor: typeof en.lessonEditor = {
   added: '{names} 파일을 추가했어요.',
   needsLesson: '실습은 파일 하나로 이뤄져요. 파일을 넣으려면 양식에서 “파일 추가”를 누르세요.',
   exported: '{name}.zip 파일로 내보냈어요. 압축을 풀고 이 명령을 실행하세요: swarmbox dev {name}',
+  exportedLab: '{names} 파일로 내보냈어요.',
   notStored:
     '브라우저 저장 공간이 가득 찼거나 차단돼 있어서 작성 중인 내용이 저장되지 않아요. 페이지를 떠나기 전에 내보내세요.',
   reading: '초안을 읽는 중…',
