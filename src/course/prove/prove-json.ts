@@ -33,9 +33,10 @@ export async function proveJson(json: string): Promise<JsonProof> {
     line: lineOfProblem(json, problem),
     message: `${problem.place}: ${problem.what.en}`,
   });
+  const warnings = markdownWarnings(exercise);
   return {
-    mistakes: (await finish(prove(exercise))).map(findingOf),
-    warnings: markdownWarnings(exercise).map(findingOf),
+    mistakes: (await finish(prove(exercise, warnings))).map(findingOf),
+    warnings: warnings.map(findingOf),
     steps: exercise.lesson.steps.map(({ id }) => id),
   };
 }

@@ -19,7 +19,7 @@ import type { Path, YamlFile } from '../files/yaml-file.ts';
 /**
  * Works through a lesson, or a challenge as one, as a learner would. Then runs its Run buttons, tests and
  * outputs, and solves the variants of its review task.
- * @returns warnings about commands that fail, but may be meant to
+ * @returns warnings about checks that may do nothing, and commands that fail but may be meant to
  * @throws CourseError if a set-up, a button or a test fails, or a step is solved on arrival or not by its solution
  */
 export async function proveLesson(lesson: Lesson, folder: Folder): Promise<Mistake[]> {
@@ -28,7 +28,8 @@ export async function proveLesson(lesson: Lesson, folder: Folder): Promise<Mista
     file === 'lab.yaml' ? reopenLab(folder, mistakes, startOf(lesson.start)) : openOptionalYaml(folder, file, mistakes);
   const report = (file: string, path: Path, message: string): void => open(file).report(path, message);
 
-  for (const problem of await finish(prove({ lesson, run: [] }))) {
+  const doubts: Problem[] = [];
+  for (const problem of await finish(prove({ lesson, run: [] }, doubts))) {
     const { path, message, command, step } = explain(problem, lesson);
     const yaml = open('lab.yaml');
     const isShown = command !== undefined && path.at(-1) === 'solution' && valueAt(yaml, path) === undefined;
@@ -42,6 +43,8 @@ export async function proveLesson(lesson: Lesson, folder: Folder): Promise<Mista
     if (problem.taskError !== undefined) break;
   }
   mistakes.throwIfAny();
+  for (const { path, message } of doubts.map((each) => explain(each, lesson)))
+    reopenLab(folder, warnings, startOf(lesson.start)).report(path, message);
 
   const labs = new StepLabs(lesson, 'proof');
   for (const step of lesson.steps) {

@@ -69,3 +69,24 @@ test.each([
     message,
   );
 });
+
+const question =
+  '<Question id="q" answer="a">\n\nWhy?\n\n<Option id="a">A</Option>\n<Option id="b">B</Option>\n<Why>So.</Why>\n\n</Question>\n\n';
+test.each([
+  [
+    'a misspelled service',
+    `${labFile.replace('3 }', '3 }\n  - never: { tasks: shopp, failed: 1 }')}`,
+    'Did you mean "shop"?',
+  ],
+  [
+    'checks that a question hides',
+    labFile
+      .replace('3 }', '1 }\n  - question: q')
+      .replace('running: 1', "running: '>= 1'")
+      .replace('```yaml step', `${question}$&`),
+    'all but the question',
+  ],
+])('a proof warns about %s', { tags: 'slow' }, async (_, text, message) => {
+  const warnings = await proveLesson(fullBuilder().lesson(read(text).data), folderOf({ 'en.md': text }));
+  expect(warnings).toMatchObject([{ file: 'en.md', message: expect.stringContaining(message) }]);
+});

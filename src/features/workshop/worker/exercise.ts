@@ -31,9 +31,10 @@ export async function runExerciseJob({ kind, language }: Job, source: string): P
   });
   const exercise = { ...data, lesson: fullBuilder().lesson(data.lesson) };
   const { documents } = textOfExercise(exercise);
+  const warnings = markdownWarnings(exercise);
   return {
-    mistakes: kind === 'prove' ? (await finish(prove(exercise))).map(atItsLine) : [],
-    warnings: markdownWarnings(exercise).map(atItsLine),
+    mistakes: kind === 'prove' ? (await finish(prove(exercise, warnings))).map(atItsLine) : [],
+    warnings: warnings.map(atItsLine),
     lesson: { data: data.lesson, documents, terms: {}, exercise: { source, run: data.run } },
   };
 }

@@ -6,6 +6,7 @@ import { localLabFor } from '../../run/outputs.ts';
 import type { Action, Lesson } from '../../model/schema.ts';
 import { say, type Text } from '../../../i18n/text.ts';
 import { begin, perform, solve, solvePrepared } from '../../run/walkthrough.ts';
+import { misspelledServices, onlyQuestionLeft } from './doubts.ts';
 import type { Exercise } from './index.ts';
 
 /** The virtual time for which a step is left alone, to check that it does not solve itself. */
@@ -28,12 +29,15 @@ export const solvedBefore: Text = {
 };
 const unsolved: Text = { ko: '해법을 실행해도 맞지 않아요: {why}', en: 'not met by the solution: {why}' };
 
-/** Works through an exercise as a reader would, and finds steps that fail. */
-export function* prove(exercise: Provable): LabWork<Problem[]> {
+/**
+ * Works through an exercise as a reader would, and finds steps that fail.
+ * @param doubts receives the checks that pass, but may not do their job
+ */
+export function* prove(exercise: Provable, doubts: Problem[] = []): LabWork<Problem[]> {
   const problems: Problem[] = [];
   const lab = localLabFor(exercise.lesson, exercise.lesson.id);
   try {
-    yield* goThrough(exercise, lab, problems);
+    yield* goThrough(exercise, lab, problems, doubts);
   } catch (error) {
     if (!(error instanceof UnendedError)) throw error;
     const taskError = taskErrorIn(lab.lab.view());
@@ -65,7 +69,19 @@ function taskErrorIn({ swarm }: View): string | undefined {
   return task && `${task.serviceName}: ${task.error}`;
 }
 
-function* goThrough({ lesson, run, checkPlaces }: Provable, lab: LocalLab, problems: Problem[]): LabWork<void> {
+/** Changes when a command has changed the swarm, rather than only looked at it. */
+const specsIn = ({ swarm }: View): string =>
+  JSON.stringify([
+    Object.values(swarm?.services ?? {}).map(({ id, specVersion }) => [id, specVersion]),
+    Object.values(swarm?.nodes ?? {}).map(({ role, availability }) => [role, availability]),
+  ]);
+
+function* goThrough(
+  { lesson, run, checkPlaces }: Provable,
+  lab: LocalLab,
+  problems: Problem[],
+  doubts: Problem[],
+): LabWork<void> {
   /** Failing commands are mistakes of the author, which readers would not see. */
   const note = (place: string, actions: readonly Action[], results: readonly CommandResult[]): void => {
     const commands = actions.flatMap((action, i) => (typeof action === 'string' || 'line' in action ? [i] : []));
@@ -80,9 +96,14 @@ function* goThrough({ lesson, run, checkPlaces }: Provable, lab: LocalLab, probl
   note('setup', setup, yield* lab.run(perform(lesson, setup, 'setup', lab.view)));
   note('run', run, yield* lab.run(perform(lesson, run, 'run', lab.view)));
   yield* lab.run(solvePrepared(lesson, lab.view));
+  const services = new Set<string>();
+  const noteServices = (): void => {
+    for (const { name } of Object.values(lab.lab.view().swarm?.services ?? {})) services.add(name);
+  };
   for (const [i, step] of lesson.steps.entries()) {
     const place = `steps[${i}]`;
     note(`${place}.setup`, step.setup ?? [], yield* lab.run(begin(lesson, step, lab.view)));
+    noteServices();
     if (step.checks.length === 0) {
       yield* lab.run(solve(lesson, step, lab.view));
       continue;
@@ -92,7 +113,11 @@ function* goThrough({ lesson, run, checkPlaces }: Provable, lab: LocalLab, probl
       problems.push({ place: `${place}.checks`, what: solvedBefore });
       continue;
     }
+    const ofCluster = lab.tracker.standing.verdicts.filter((_, n) => !step.checks[n]!.question);
+    const before = specsIn(lab.lab.view());
     const results = yield* lab.run(solve(lesson, step, lab.view));
+    if (ofCluster.length > 0 && ofCluster.every(({ met }) => met) && specsIn(lab.lab.view()) !== before)
+      doubts.push({ place: `${place}.checks`, what: onlyQuestionLeft });
     const { verdicts, met } = lab.tracker.standing;
     if (met) continue;
     // A solution may contain a command that is meant to fail, so failures count only if the step stays unsolved.
@@ -110,4 +135,8 @@ function* goThrough({ lesson, run, checkPlaces }: Provable, lab: LocalLab, probl
         problems.push({ place: at, what, ...(taskError && { taskError }) });
     }
   }
+  noteServices();
+  for (const [i, { checks }] of lesson.steps.entries())
+    for (const what of checks.flatMap((check) => misspelledServices(check, [...services])))
+      doubts.push({ place: `steps[${i}].checks`, what });
 }
