@@ -15,6 +15,9 @@ export interface Folder {
   pathOf(name: string): string;
 }
 
+/** What its author calls a file. A lab file goes by the name of a lesson's text, such as `en.md`. */
+export const nameOnDisk = (folder: Folder, name: string): string => folder.pathOf(name).split(/[\\/]/).at(-1)!;
+
 export const hasFile = (folder: Folder, name: string): boolean => folder.sizeOf(name) !== undefined;
 
 /** Whether a file is one of those that operating systems and git leave in folders. */

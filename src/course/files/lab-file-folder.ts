@@ -2,7 +2,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { DiskFolder } from './disk-folder.ts';
 import type { Folder } from './folder.ts';
-import { isTextFile, readLabName } from './names.ts';
+import { isTextFile, languageOf, readLabName } from './names.ts';
 
 /**
  * Presents a lab file as a lesson's folder: `scale.lab.md` is its `en.md`, and `scale.ko.lab.md` its `ko.md`. Of the other
@@ -14,6 +14,8 @@ class LabFileFolder implements Folder {
   readonly #parent: DiskFolder;
   /** The names on disk, by those in a lesson's folder. */
   readonly #texts = new Map<string, string>();
+  /** Files such as `scale.ko.md`, which may have been meant as translations. */
+  readonly #strays: string[] = [];
 
   constructor(path: string, id: string) {
     this.path = path;
@@ -24,11 +26,12 @@ class LabFileFolder implements Folder {
       const isOwn =
         lab?.id === id && (lab.language !== readLabName(basename(path))!.language || file === basename(path));
       if (isOwn) this.#texts.set(`${lab.language}.md`, file);
+      else if (!lab && /^_?([^.]+)\..+\.md$/.exec(file)?.[1] === id) this.#strays.push(file);
     }
   }
 
   entries(): string[] {
-    return [...this.#texts.keys()];
+    return [...this.#texts.keys(), ...this.#strays];
   }
 
   filesIn(): string[] {
@@ -45,7 +48,8 @@ class LabFileFolder implements Folder {
   }
 
   pathOf(name: string): string {
-    return this.#parent.pathOf(this.#texts.get(name) ?? name);
+    const unwritten = isTextFile(name) ? `${this.name}.${languageOf(name)}.lab.md` : name;
+    return this.#parent.pathOf(this.#texts.get(name) ?? unwritten);
   }
 }
 

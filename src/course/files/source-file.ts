@@ -1,5 +1,5 @@
 import { decodeText, EncodingError } from '../../text/text-file.ts';
-import { hasFile, type Folder } from './folder.ts';
+import { hasFile, nameOnDisk, type Folder } from './folder.ts';
 import type { Mistakes } from '../mistakes.ts';
 
 /** Several times the size of our longest lesson. */
@@ -21,9 +21,8 @@ export class SourceFile {
     this.text = isAbsent ? '' : (this.#read(maxBytes)?.replace(/\r\n?/g, '\n') ?? '');
   }
 
-  /** What its author calls it. A lab file's `name` is that of a lesson's text, such as `en.md`. */
   get nameOnDisk(): string {
-    return this.folder.pathOf(this.name).split(/[\\/]/).at(-1)!;
+    return nameOnDisk(this.folder, this.name);
   }
 
   report(line: number, message: string): undefined {

@@ -21,15 +21,17 @@ function formsSwarm(page: Page): boolean {
  */
 export function topologyFor(
   page: Page,
-  text: string,
+  { text, isLab }: { text: string; isLab: boolean },
   yaml: YamlFile,
   entry: ClusterEntry,
   course: Topology = starts.S3,
 ): Topology {
+  // A lab's author who names one of the usual hosts counts on the others too.
+  const isUsual = (name: string): boolean => isLab && hostNames(starts.S3).includes(name);
   const isFromPage =
     !entry.hosts &&
     course.hosts === starts.S3.hosts &&
-    (mentionedHosts(page, text).some(Boolean) || managerAddresses(page).length > 0);
+    (mentionedHosts(page, text).some((name) => name && !isUsual(name)) || managerAddresses(page).length > 0);
   const mentioned = isFromPage && clusterOf({ hosts: '', swarm: 'yes' }, page, text).header.topology;
   const inherited = mentioned ? { ...course, hosts: mentioned.hosts, swarm: hostNames(mentioned) } : course;
   const start = readTopology(yaml, formsSwarm(page) ? { ...entry, swarm: entry.swarm ?? [] } : entry, inherited);

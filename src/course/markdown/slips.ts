@@ -46,8 +46,26 @@ function wrongTags(root: Root): Slip[] {
   return [...slips, ...open.filter(({ name }) => lessonTags.includes(name)).map(unclosed)];
 }
 
+/** Lines that look like a step's heading, or like a lab's settings, but aren't read as such. */
+function ignoredLines(root: Root, lines: readonly string[]): Slip[] {
+  return root.children.flatMap(({ type, position }) => {
+    const { start, end } = position ?? { start: { line: 1 }, end: { line: 0 } };
+    return lines.slice(start.line - 1, end.line).flatMap((text, i) => {
+      const line = start.line + i;
+      if (type === 'paragraph' && /^#{2,6}[^#\s]/.test(text)) return { line, message: 'Put a space after the #.' };
+      const [field] = (type === 'yaml' && /^(?:engine|setup|hosts|swarm|checks)(?=:)/.exec(text)) || [];
+      return field
+        ? {
+            line,
+            message: `Move "${field}" from the front matter into a block marked yaml ${field === 'checks' ? 'step' : 'lab'}.`,
+          }
+        : [];
+    });
+  });
+}
+
 /** The slips in a tree that still has its HTML. After an unclosed block, the rest can't be judged. */
 export function slipsIn(root: Root, lines: readonly string[]): Slip[] {
   const [block] = unclosedBlocks(root, lines);
-  return block ? [block] : wrongTags(root);
+  return block ? [block] : [...ignoredLines(root, lines), ...wrongTags(root)];
 }

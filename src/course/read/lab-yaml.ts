@@ -27,7 +27,10 @@ function stepLines(text: MdxFile, steps: LessonText['steps']): Line[] {
     const step = [...steps.values()].findLast(({ tag }) => (tag.position?.start.line ?? 0) < block.line);
     if (!step) text.source.report(block.line, "Move this block below its step's heading.");
     else if (entries.has(step.id))
-      text.source.report(block.line, `The step "${step.title}" already has a "yaml step" block. Merge the two.`);
+      text.source.report(
+        block.line,
+        `The step "${step.title}" already has a "yaml step" block. Merge the two, or give the next step a heading of the same level.`,
+      );
     else {
       const isEmpty = !/^\s*[^\s#]/m.test(block.text);
       entries.set(step.id, [[`  "${step.id}":${isEmpty ? ' {}' : ''}`, block.line], ...linesOf(block, '    ')]);

@@ -75,7 +75,9 @@ export function readLessonFolder(folder: Folder, place: LessonPlace): LessonSour
   const inherited = place.courseLab?.start;
   const start =
     entry &&
-    (page ? topologyFor(page, files.en.source.text, yaml, entry, inherited) : readTopology(yaml, entry, inherited));
+    (page
+      ? topologyFor(page, { text: files.en.source.text, isLab: files[main].isLab }, yaml, entry, inherited)
+      : readTopology(yaml, entry, inherited));
   const hosts = start && hostNames(start);
   const texts = readTexts(files, start, main);
   if (files[main].holdsLab && mistakes.all.length === harmless) {

@@ -52,6 +52,15 @@ export function mergeStep(
     if (title === '') file.report(tag, 'Give this step a title.');
     if (hasChecks && goal === undefined && !file.isMarkdown)
       file.report(tag, 'Add a <Goal> that says what to achieve in this step.');
+    const other = language === 'en' ? 'ko' : 'en';
+    const lacks =
+      (texts[other].goal !== undefined && goal === undefined && 'Goal') ||
+      (texts[other].hints.length > hints.length && 'Hint');
+    if (lacks && file.isMarkdown)
+      file.warn(
+        tag.position?.start.line ?? 1,
+        `${files[other].source.nameOnDisk} has a <${lacks}> in this step. Add its translation.`,
+      );
     if (!hasChecks && (goal !== undefined || hints.length > 0))
       file.report(
         tag,

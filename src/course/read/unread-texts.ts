@@ -1,4 +1,4 @@
-import { isClutter, type Folder } from '../files/folder.ts';
+import { isClutter, nameOnDisk, type Folder } from '../files/folder.ts';
 import type { Mistake } from '../mistakes.ts';
 import { isTextFile, languageOf } from '../files/names.ts';
 import { textFilesIn } from '../text/translations.ts';
@@ -22,7 +22,7 @@ export function languageNamed(part: string): string | undefined {
 }
 
 /** What to do so that a Markdown file is read; undefined if it doesn't look like a lesson's text. */
-function fixFor(name: string, texts: readonly string[]): string | undefined {
+function fixFor(name: string, texts: readonly string[], folder: Folder): string | undefined {
   const base = name.replace(markdown, '');
   // A hyphen only counts after the usual names, or `how-to.md` would be Tongan.
   const parts = base.replace(/^(?:readme|index|lesson|tutorial)[-_]/i, '').split(/[./]/);
@@ -34,8 +34,8 @@ function fixFor(name: string, texts: readonly string[]): string | undefined {
       : undefined;
   const existing = texts.find((text) => languageOf(text) === language);
   return existing
-    ? `move its content into ${existing}`
-    : `rename it to ${language}.${isMdx ? 'mdx' : 'md'}, beside ${texts[0]}`;
+    ? `move its content into ${nameOnDisk(folder, existing)}`
+    : `rename it to ${nameOnDisk(folder, `${language}.${isMdx ? 'mdx' : 'md'}`)}, beside ${nameOnDisk(folder, texts[0]!)}`;
 }
 
 /** Warnings about the files that look like a lesson's text or its translation, but aren't named like one. */
@@ -46,7 +46,7 @@ export function unreadTexts(folder: Folder): Mistake[] {
     .flatMap((name) => (languageNamed(name) ? folder.filesIn(name).map((file) => `${name}/${file}`) : name))
     .filter((name) => markdown.test(name) && !texts.includes(name) && !isClutter(name))
     .flatMap((name) => {
-      const fix = fixFor(name, texts);
+      const fix = fixFor(name, texts, folder);
       return fix
         ? { file: folder.pathOf(name), line: 1, message: `This file isn't read. If learners should see it, ${fix}.` }
         : [];

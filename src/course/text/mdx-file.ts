@@ -107,6 +107,11 @@ export class MdxFile {
     return this.isMarkdown && !hasFile(this.source.folder, 'lab.yaml');
   }
 
+  /** Whether it was written as a lab, rather than as a page that may know nothing of us. */
+  get isLab(): boolean {
+    return this.#isLabFile || this.labBlocks.length > 0;
+  }
+
   /** Where a step's fields are, for messages. */
   get stepFields(): string {
     return this.holdsLab ? 'its "yaml step" block' : 'lab.yaml';

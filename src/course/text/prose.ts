@@ -183,6 +183,11 @@ export class Prose {
     if (isValid && this.#isInLab(href)) return element('button', children, { type: 'button', 'data-visit': href });
     if (file.isMarkdown) {
       const address = isValid && (URL.canParse(href) ? href : this.#hooks.relativeLink?.(href));
+      if (!address && file.isLab)
+        file.warn(
+          link.position?.start.line ?? 1,
+          `"${href}" shows as text. Link to a step's heading, or write a full address.`,
+        );
       // A picture that is left out has become a link itself.
       const label = children.flatMap((node) =>
         typeof node !== 'string' && 'tag' in node && node.tag === 'a' ? node.children : node,

@@ -50,7 +50,9 @@ export function checkQuestion(
 
 /** Reads an `<Option>`, or another tag that has only an ID and a text. */
 export function readLabel(file: MdxFile, tag: Component): { id: string; text: string } {
-  return { id: file.attributes(tag, components.Option).id, text: plainText(file, blocksOf(tag)) };
+  const text = plainText(file, blocksOf(tag));
+  if (text === '') file.report(tag, `Write a text inside this <${tag.name}>.`);
+  return { id: file.attributes(tag, components.Option).id, text };
 }
 
 export function readCheckText(file: MdxFile, tag: Component): CheckText {

@@ -88,9 +88,9 @@ export function misplaced(file: string): Mistake[] {
 /** The warning for a translation with the wrong name, or a file that has a step's checks but won't be read as a lab. */
 function misnamed(file: string): Mistake[] {
   const name = basename(file);
-  const [, id, before, after] = /^(.+?)\.(?:([^.]+)\.lab|lab\.([^.]+))\.md$/.exec(name) ?? [];
-  const language = languageNamed(before ?? after ?? '');
-  if (language !== undefined && language !== before)
+  const [, id, written = ''] = /^(.+)\.([^.]+)\.lab\.md$/.exec(name) ?? [];
+  const language = languageNamed(written);
+  if (language !== undefined && language !== written)
     return [
       { file: relative('', file), line: 1, message: `To make this a translation, name it ${id}.${language}.lab.md.` },
     ];

@@ -12,6 +12,7 @@ export interface PageLab {
   /** A line within that exercise at which Markdown ends the element's HTML. */
   readonly blankLine: number | undefined;
   readonly isUnclosed: boolean;
+  readonly hasScriptInMdx: boolean;
   /** Whether a template fills in some of it, so that only the built page tells what it is. */
   readonly isComputed: boolean;
 }
@@ -77,6 +78,7 @@ export function labsOn(file: string, source: string): PageLab[] {
       attributes: element.attrs,
       json: json === undefined ? undefined : { text: text.slice(at, at + json.length), line: lineAt(at) },
       blankLine: blank < 0 ? undefined : lineAt(at + blank + 1),
+      hasScriptInMdx: json !== undefined && /\.mdx$/i.test(file),
       // A generator may have added the end tag, at the end of the page.
       isUnclosed:
         !element.hasAttribute('blocks') && (!hasEnd || (isBuilt && /<h[23]\b/.test(content.replace(json ?? '', '')))),

@@ -135,6 +135,11 @@ export async function checkLab(lab: PageLab, context: LabContext): Promise<Findi
     const message = "Remove this blank line. In Markdown it ends the HTML, which breaks the lab's JSON.";
     return { mistakes: [{ file, line: lab.blankLine, message }], warnings: [] };
   }
+  if (lab.hasScriptInMdx)
+    return {
+      mistakes: [here("MDX can't hold this script. Save the JSON as a file, and name it in src.")],
+      warnings: [],
+    };
   const isLesson = Boolean(given['lesson'] || given['incident'] || given['experiment']);
   const mistakes = [...attributeMistakes(lab), ...(isLesson ? lessonMistakes(lab, context) : [])].map(here);
   const source = isLesson || 'blocks' in given ? undefined : await exerciseOf(lab, context);

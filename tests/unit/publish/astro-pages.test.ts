@@ -109,3 +109,6 @@ it.each([['/tutorials/'], ['tutorials'], ['/team/tutorials/']])('gives Run butto
   const pattern = pathPattern('/team/', [path]);
   expect([...wanted, ...others].filter((page) => pattern.test(page))).toEqual(wanted);
 });
+
+it("refuses an exercise's script in MDX", async () =>
+  expect(await mistakesOn(inline('"running": 2'), 'a.mdx')).toEqual([expect.stringContaining('name it in src')]));

@@ -2,6 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { folderAt } from '../../../src/course/files/lab-file-folder.ts';
+import { readLessonFolder } from '../../../src/course/read/lesson-folder.ts';
 import { CourseReader } from '../../../src/publish/course-reader.ts';
 import { labFilesIn, misplaced } from '../../../src/publish/embeds/lab-files.ts';
 import { writeFiles } from '../../../src/publish/write-site.ts';
@@ -56,11 +58,31 @@ it('finds lab files outside packages, and those that lack the name', () => {
   ]);
 });
 
-it.each(['a.lab.ko.md', 'a.kr.lab.md'])('says how to name the translation %s', (name) =>
-  expect(labFilesIn(project({ [name]: '# A' })).warnings).toMatchObject([
+it("warns about a country's code in place of a language's", () =>
+  expect(labFilesIn(project({ 'a.kr.lab.md': '# A' })).warnings).toMatchObject([
     { message: 'To make this a translation, name it a.ko.lab.md.' },
+  ]));
+
+const readLab = (files: Record<string, string>) =>
+  readLessonFolder(folderAt(join(project(files), 'a.lab.md')), { number: 1 });
+
+it.each([
+  [{ 'a.ko.md': '' }, 'rename it to a.ko.lab.md, beside a.lab.md'],
+  [{ 'a.lab.ko.md': '' }, 'rename it to a.ko.lab.md, beside a.lab.md'],
+  [{ 'a.ko.lab.md': labFile.replace('The shop is busy.', '<Hint>A</Hint>') }, 'a.ko.lab.md has a <Hint>'],
+  [{ 'a.lab.md': labFile.replace('busy', '[busy](#ad-replicas)') }, '"#ad-replicas" shows as text'],
+])('warns about %j', (files, message) =>
+  expect(readLab({ 'a.lab.md': labFile, 'a.md': '', ...files }).warnings).toMatchObject([
+    { message: expect.stringContaining(message) },
   ]),
 );
+
+it('keeps the usual hosts if a lab names one of them', () => {
+  const { start } = readLab({
+    'a.lab.md': labFile.replace('service scale shop=3', 'node update --label-add a=b swarm-worker2'),
+  }).data;
+  expect(start).toMatchObject({ swarm: ['swarm-manager', 'swarm-worker1', 'swarm-worker2'] });
+});
 
 it("names a translation's files as they are on disk", async () => {
   const root = project({ 'a.lab.md': labFile, 'a.ko.lab.md': `${labFile}\n## More\n\nText.\n` });
@@ -96,6 +118,8 @@ it.each([
     `${labFile.replace('3 }', '3')}\n## More\n\n\`\`\`yaml step\n\`\`\`\n`,
     'a.lab.md:19: Add the missing }.',
   ],
+  ['a.lab.md', labFile.replace('## Add', '##Add'), 'a.lab.md:9: Put a space after the #.'],
+  ['a.lab.md', `---\nengine: 29\n---\n${labFile}`, 'a.lab.md:2: Move "engine" from the front matter'],
 ])('refuses %s', (name, text, message) =>
   expect(new CourseReader(join(project({ [name]: text }), name)).read()).rejects.toThrow(message),
 );
