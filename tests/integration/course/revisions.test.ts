@@ -40,6 +40,7 @@ const choice = { id: lesson.id, ...outline(newSteps), earlier: [outline(oldSteps
 afterAll(stopEmulator);
 beforeEach(() => {
   vi.stubGlobal('localStorage', memoryStorage());
+  vi.stubGlobal('sessionStorage', memoryStorage());
   return () => vi.unstubAllGlobals();
 });
 

@@ -137,6 +137,7 @@ async function byServer(): Promise<Results> {
 
 async function byBoard(): Promise<Results> {
   vi.stubGlobal('localStorage', memoryStorage());
+  vi.stubGlobal('sessionStorage', memoryStorage());
   onTestFinished(() => void vi.unstubAllGlobals());
   const tools = { openLab: openLocalLab, loadLesson: findLesson };
   const [lessons, shifts] = [new HandIns(tools), new ShiftGrading(tools)];
