@@ -135,7 +135,7 @@ function followPageTheme({ documentElement: page }: Document): void {
   follow();
 }
 
-/** A frame doesn't inherit its page's fonts. Their files are in the browser's cache, and a failure leaves the system's. */
+/** A frame doesn't inherit its page's fonts. If they can't be loaded, it keeps the system's. */
 function loadPageFonts(page: Document): void {
   const textFont = page.querySelector<HTMLLinkElement>('[data-text-font]')?.href;
   for (const file of [address('fonts.css'), ...(textFont ? [textFont] : [])]) loadFile(file).catch(() => undefined);

@@ -46,7 +46,7 @@ const first: Record<string, Record<string, string>> = {
     'port already in use': 'guide/common-errors/#port-in-use',
   },
   en: {
-    'port already in use': 'ingress/#busy-port',
+    'port already in use': 'guide/common-errors/#port-in-use',
     "Error response from daemon: rpc error: code = InvalidArgument desc = port '80' is already in use by service 'web' (k2j3) as an ingress port":
       'guide/common-errors/#port-in-use',
     '"no suitable node (host-mode port already in use on 3 nodes)"': 'ingress/#host-mode',
@@ -95,7 +95,7 @@ const amongThree: Record<string, Record<string, string>> = {
     '토큰 재발급': 'nodes/#leave',
   },
   en: {
-    'port already in use': 'guide/common-errors/#port-in-use',
+    'port already in use': 'ingress/#busy-port',
     'This node is not a swarm manager': 'first-swarm/#join-two',
     'No such image': 'services-and-tasks/#bad-image',
     'The swarm does not have a leader': 'quorum/#no-quorum',
