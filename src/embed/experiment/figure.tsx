@@ -135,10 +135,16 @@ function followPageTheme({ documentElement: page }: Document): void {
   follow();
 }
 
-/** A frame doesn't inherit its page's fonts. If they can't be loaded, it keeps the system's. */
+/** A frame doesn't inherit its page's fonts, so it loads the same files. A failure leaves it the system's. */
 function loadPageFonts(page: Document): void {
-  const textFont = page.querySelector<HTMLLinkElement>('[data-text-font]')?.href;
-  for (const file of [address('fonts.css'), ...(textFont ? [textFont] : [])]) loadFile(file).catch(() => undefined);
+  const [text, code] = ['[data-text-font]', '[as="font"]'].map(
+    (link) => page.querySelector<HTMLLinkElement>(link)?.href,
+  );
+  if (text) loadFile(text).catch(() => undefined);
+  if (code)
+    document.fonts.add(
+      new FontFace('JetBrains Mono Variable', `url("${code}")`, { weight: '100 800', display: 'swap' }),
+    );
 }
 
 /** The picture keeps its greatest height so far, or the page around it would jump while it plays. */

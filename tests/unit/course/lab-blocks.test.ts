@@ -75,7 +75,7 @@ const question =
 test.each([
   [
     'a misspelled service',
-    `${labFile.replace('3 }', '3 }\n  - never: { tasks: shopp, failed: 1 }')}`,
+    labFile.replace('3 }', '3 }\n  - never: { tasks: shopp, failed: 1 }'),
     'Did you mean "shop"?',
   ],
   [
