@@ -63,7 +63,7 @@ function ConditionForm({ form, step, i, n, sentence }: Props & { sentence: strin
       >
         {!isListed && <option value={shape.kind}>{sentence ?? shape.kind}</option>}
         {choices.map(([subject, all]) => (
-          <optgroup key={subject} label={subject}>
+          <optgroup key={subject} label={subject ?? w.commonChecks}>
             {all.map(({ kind, words: usual }) => (
               <option key={kind} value={kind}>
                 {kind === shape.kind ? (sentence ?? usual) : usual}

@@ -55,15 +55,29 @@ export function checkInWords(check: unknown, hosts: readonly string[], locale: L
   return call && condition(makeCheck(call, library), locale).replaceAll('`', '');
 }
 
-/** For each subject, its checks in words that are made from usual values. */
-export function checkChoices(locale: Locale): [subject: string, { kind: string; words: string }[]][] {
+const commonKinds = [
+  ...['running', 'exists', 'image', 'publish', 'env', 'constraint', 'network'].map((field) => `service.${field}`),
+  ...['node.availability', 'node.label', 'printed'],
+];
+
+/** The checks in words that are made from usual values: the common ones, and then each subject's others. */
+export function checkChoices(locale: Locale): [subject: string | undefined, { kind: string; words: string }[]][] {
   const hosts = ['swarm-manager', 'swarm-worker1'];
-  return Object.entries(subjects).map(([key, { alone, fields }]) => {
-    const checks = [alone, ...Object.values(fields).map(({ check }) => check)];
-    const kinds = checks.flatMap((check) => check?.definition.kind ?? []);
-    const choices = kinds.map((kind) => ({ kind, words: checkInWords(sampleOf(kind, hosts), hosts, locale)! }));
-    return [key, choices.filter(({ words }, i) => choices.findIndex((each) => each.words === words) === i)];
-  });
+  const choiceOf = (kind: string) => ({ kind, words: checkInWords(sampleOf(kind, hosts), hosts, locale)! });
+  const common = commonKinds.map(choiceOf);
+  const taken = new Set(common.map(({ words }) => words));
+  const bySubject = Object.entries(subjects).map(
+    ([key, { alone, fields }]): ReturnType<typeof checkChoices>[number] => {
+      const checks = [alone, ...Object.values(fields).map(({ check }) => check)];
+      const kinds = checks.flatMap((check) => check?.definition.kind ?? []);
+      const choices = kinds.map(choiceOf);
+      return [
+        key,
+        choices.filter(({ words }, i) => !taken.has(words) && choices.findIndex((each) => each.words === words) === i),
+      ];
+    },
+  );
+  return [[undefined, common], ...bySubject.filter(([, all]) => all.length > 0)];
 }
 
 export interface CheckField {

@@ -19,6 +19,7 @@ export const workshop = {
   checks: 'Goal',
   check: 'Condition {n}',
   checkKind: 'What has to be true',
+  commonChecks: 'Common',
   addCheck: 'Add a condition',
   removeCheck: 'Remove condition {n}',
   asJson: 'Edit this condition in exercise.json.',

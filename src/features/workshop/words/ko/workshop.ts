@@ -21,6 +21,7 @@ export const workshop: typeof en.workshop = {
   checks: '목표',
   check: '조건 {n}',
   checkKind: '확인할 상태',
+  commonChecks: '자주 쓰는 조건',
   addCheck: '조건 추가',
   removeCheck: '조건 {n} 지우기',
   asJson: '이 조건은 exercise.json에서 고치세요.',
