@@ -163,11 +163,8 @@ test(
       // A private window is no way around it.
       const outsider = await (await browser.newContext()).newPage();
       await outsider.goto(page.url());
-      for (const start of [w.begin, fill(w.next, { i: 2 })]) {
-        await button(outsider, start).click();
-        await giveUp(outsider);
-      }
-      await expect(review(outsider)).toBeDisabled();
+      await expect(outsider.getByRole('link', { name: w.signedOut.action, exact: true })).toBeVisible();
+      await expect(button(outsider, w.begin)).toBeHidden();
       await outsider.context().close();
 
       await button(board, exam.end).click();
