@@ -36,14 +36,16 @@ test.afterAll(() => server.stop());
 
 const addressAt = (host: string): string => `http://${host}:${server.port}`;
 
-/** Opens a class on a lesson; returns its board and code. */
-async function openBoard(browser: Browser): Promise<{ board: Page; code: string }> {
+/** Opens a class on a lesson; returns its board, its code and its teacher's key. */
+async function openBoard(browser: Browser): Promise<{ board: Page; code: string; key: string }> {
   const board = await (await browser.newContext({ locale: 'en-GB' })).newPage();
   await board.goto(teachLink(server));
   await board.getByRole('combobox', { name: w.lesson }).selectOption(modes.id);
+  const stream = board.waitForRequest('**/class/board/stream');
   await startClass(board);
   await expect(board.locator('.code')).toHaveText(/^[a-z]+-[a-z]+-\d\d$/);
-  return { board, code: (await board.locator('.code').textContent())! };
+  const { code, key } = (await stream).postDataJSON() as { code: string; key: string };
+  return { board, code, key };
 }
 
 interface LearnerBrowser {
@@ -74,10 +76,9 @@ function untilKept(context: BrowserContext): () => Promise<void> {
 }
 
 /** Replays a learner's lab from the class server, and compares the digests that the learner's page recorded. */
-async function expectSameReplay(board: Page, name: string): Promise<void> {
-  const { code, key } = await board.evaluate(() => history.state as { code: string; key: string });
+async function expectSameReplay(board: Page, teacher: { code: string; key: string }, name: string): Promise<void> {
   const ask = async <T>(what: string, more: object): Promise<T> => {
-    const data = { code, key, ...more };
+    const data = { ...teacher, ...more };
     return (await (await board.request.post(`${addressAt('127.0.0.1')}/class/${what}`, { data })).json()) as T;
   };
   const { rows } = await ask<BoardNews>('board', {});
@@ -99,7 +100,7 @@ test(
   async ({ browser }) => {
     // Six pages share this machine, and one of them is offline for a minute.
     test.setTimeout(900_000);
-    const { board, code } = await openBoard(browser);
+    const { board, code, key } = await openBoard(browser);
     const rowOf = (name: string): Locator => board.getByRole('row', { name: new RegExp(`^${name}`) });
     const expectSolved = (name: string, count: number): Promise<void> =>
       expect(rowOf(name).getByRole('cell', { name: w.solved })).toHaveCount(count);
@@ -151,7 +152,7 @@ test(
       await expect(rowOf('Cho')).toContainText(createOne);
       await rowOf('Cho').getByRole('button', { name: 'Cho' }).click();
       const panel = board.getByRole('region', { name: fill(w.clusterOf, { name: 'Cho' }) });
-      await expect(panel.getByText('myweb.1').first()).toBeVisible();
+      await expect(panel.getByRole('button', { name: /^myweb\.1 .*Running/ })).toBeVisible();
       await panel.getByRole('button', { name: w.hideMap }).click();
       await expect(panel.locator('.xterm-rows')).toContainText('docker service create');
       await panel.getByRole('textbox', { name: w.hintFor }).fill('<i>Look</i> at REPLICAS.');
@@ -211,7 +212,7 @@ test(
       for (const { page } of [ada, ben, eve]) await expect(page.getByText('at REPLICAS.')).toHaveCount(0);
     });
 
-    for (const name of ['Ada', 'Ben', 'Dan']) await expectSameReplay(board, name);
+    for (const name of ['Ada', 'Ben', 'Dan']) await expectSameReplay(board, { code, key }, name);
 
     await board.getByRole('tab', { name: w.tabs.settings }).click();
     await board.getByRole('button', { name: w.end }).click();
