@@ -1,3 +1,4 @@
+import { signal } from '@preact/signals';
 import type { LabController } from '../../client/controller.ts';
 import type { LessonRunner } from '../../client/lesson-runner.ts';
 import type { Announcer } from './accessibility/announcer.ts';
@@ -29,6 +30,7 @@ export const stageOf = (page: Page): Stage => ({
     return page.lesson?.shownStep;
   },
   subject: page.diagrams.subject,
+  pointed: signal(),
   playback: page.diagrams.playback,
   get why() {
     return page.why.isOffered.value ? page.why : undefined;

@@ -28,6 +28,7 @@ export class Player implements Stage {
   readonly isReady = true;
   readonly locale: Locale;
   readonly subject = signal<string | undefined>(undefined);
+  readonly pointed: Stage['pointed'] = signal();
   readonly playback = new Playback();
   readonly palette = createPalette();
   readonly why: Stage['why'];

@@ -2,6 +2,7 @@ import type { ReadonlySignal, Signal } from '@preact/signals';
 import type { Micros } from '../../../client/phase.ts';
 import type { WhyQuestion } from '../../../lab/why/types.ts';
 import type { Locale, Messages } from '../../words/index.ts';
+import type { Thing } from '../map/model/things.ts';
 import type { Playback } from './playback.ts';
 
 /** What the parts of a picture need from whatever shows it: a lab's page, or a player. */
@@ -15,6 +16,8 @@ export interface Stage {
   readonly layoutKey: unknown;
   /** See `Scene.subject`. */
   readonly subject: Signal<string | undefined>;
+  /** What the learner is pointing at, in the picture or beside it. */
+  readonly pointed: Signal<Thing | undefined>;
   readonly playback: Playback;
   /** Undefined where nobody answers. `prepare` says that a question is likely to come. */
   readonly why: { ask(question: WhyQuestion): unknown; prepare?(): void } | undefined;

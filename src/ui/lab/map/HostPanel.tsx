@@ -10,6 +10,7 @@ import { isOutsider, type HostRow } from './model/hosts.ts';
 import { tierAnchor, type HostPicture, type Picture } from './model/picture.ts';
 import type { Drawing } from './shapes/drawing.ts';
 import { Shapes } from './shapes/Shapes.tsx';
+import { usePointer } from './use-pointer.ts';
 import { ShortName } from './ShortName.tsx';
 
 interface Props {
@@ -65,7 +66,7 @@ export function HostPanel({ row, picture, tiers, drawing: shared }: Props): JSX.
       onClick={(event) => opensMenu.current && openMenu(event)}
     >
       <div class="host-top">
-        <header role="none">
+        <header role="none" {...usePointer({ kind: 'node', key: name })}>
           <h3 aria-label={name} {...targets.target(name)}>
             <ShortName name={name} prefix={row.prefix} />
           </h3>

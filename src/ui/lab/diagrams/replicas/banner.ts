@@ -67,7 +67,7 @@ export function bannerOf(scene: ServiceScene): Shape {
       {
         is: 'row',
         shapes: [
-          { is: 'text', text: fill(w.wants[mode], values) },
+          { is: 'text', text: fill(w.wants[mode], values), thing: { kind: 'service', key: name } },
           { is: 'ports', ports },
         ],
       },

@@ -5,6 +5,7 @@ import type { HexProps } from '../../../controls/status.tsx';
 import type { Subject } from '../../why/subjects.ts';
 import type { HostRow } from './hosts.ts';
 import type { PublishedPort } from './published-ports.ts';
+import type { Thing } from './things.ts';
 import type { Workload } from './workloads.ts';
 
 /*
@@ -42,6 +43,8 @@ export interface Annotation {
 export type Shape = {
   /** Makes it an end for links. A workload's ID and a host's name work without this. */
   readonly id?: string | undefined;
+  /** What it stands for. Pressing it then opens that thing's details. */
+  readonly thing?: Thing | undefined;
   /** It isn't what the picture is about, so it's paler, and the first to shrink. */
   readonly isDimmed?: boolean | undefined;
   /** It's left out where the picture wouldn't fit otherwise. */

@@ -2,6 +2,7 @@ import type { ContainerView, View } from '../../../../lab/index.ts';
 import type { HexProps } from '../../../controls/status.tsx';
 import { isUpdating } from './services.ts';
 import { stateWord, type TaskRow } from './tasks.ts';
+import type { Thing } from './things.ts';
 
 /**
  * A container on a host, or a task that should have one there or has just lost it. Its `look` is the truth: it's filled
@@ -66,4 +67,9 @@ export const symbolOf = (workload: Workload, colourOf: (service: string) => numb
   colour: isStandalone(workload) ? undefined : colourOf(workload.row?.serviceId ?? workload.owner),
   label: workload.label,
   look: workload.look,
+});
+
+export const thingOf = (workload: Workload): Thing => ({
+  kind: isStandalone(workload) ? 'container' : 'task',
+  key: workload.id,
 });

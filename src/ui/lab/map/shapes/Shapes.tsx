@@ -8,6 +8,7 @@ import { ServicePorts } from '../ServicePorts.tsx';
 import type { Drawing } from './drawing.ts';
 import { Label } from './Label.tsx';
 import { paintOf } from './paint.ts';
+import { ThingButton } from './ThingButton.tsx';
 import { WorkloadList } from './WorkloadList.tsx';
 
 export function Shapes({ shapes, drawing }: { shapes: readonly Shape[]; drawing: Drawing }): JSX.Element {
@@ -43,7 +44,13 @@ function OneShape({ shape, drawing }: { shape: Shape; drawing: Drawing }): JSX.E
           {...paintOf(shape)}
         >
           {shape.icon && <Icon name={shape.icon} size={13} />}
-          <Label text={shape.text} />
+          {shape.thing ? (
+            <ThingButton thing={shape.thing}>
+              <Label text={shape.text} />
+            </ThingButton>
+          ) : (
+            <Label text={shape.text} />
+          )}
         </p>
       );
     case 'workloads':

@@ -6,7 +6,9 @@ import { Hex, Status } from '../../../controls/status.tsx';
 import { code } from '../model/code.ts';
 import type { Annotation } from '../model/picture.ts';
 import { shortImageName } from '../model/services.ts';
-import { symbolOf, type Workload } from '../model/workloads.ts';
+import { symbolOf, thingOf, type Workload } from '../model/workloads.ts';
+import { usePointer } from '../use-pointer.ts';
+import { connectPopover } from './ThingButton.tsx';
 import type { Drawing } from './drawing.ts';
 import { Breakable, Label } from './Label.tsx';
 
@@ -25,22 +27,20 @@ export function WorkloadItem({ item, drawing, children }: Props): JSX.Element {
   const [isOpen, setOpen] = useState(false);
   const hasArrived = useRef(isNew(id)).current;
   const { repository, tag } = shortImageName(image);
-  // A replay shows the same tasks as the lab behind it, so the button can't find its popover by ID.
-  const connect = (button: HTMLButtonElement | null): void => {
-    if (button) button.popoverTargetElement = button.nextElementSibling;
-  };
+  const pointer = usePointer(thingOf(item), item.row && { kind: 'service', key: item.owner });
   return (
     <li class={hasArrived ? 'arrived' : undefined} data-dimmed={isDimmed || undefined} data-marked={tone}>
       <button
         type="button"
         class={look === 'past' ? 'cell past' : 'cell'}
-        ref={connect}
+        ref={connectPopover}
         aria-label={`${name}${count > 1 ? ` ×${count}` : ''} ${note ?? image} ${state}`}
         aria-expanded={isOpen}
         title={`${name} ${state}`}
         data-anchor={id}
         data-tone={tone}
         {...targets.target(id)}
+        {...pointer}
       >
         <Hex {...symbolOf(item, palette.of)} />
         <span class="who">
