@@ -11,6 +11,7 @@ import { warningLine, type Mistake } from '../../course/mistakes.ts';
 import { writeFiles } from '../write-site.ts';
 import { AstroSite, type SiteOptions } from './astro-site.ts';
 import { embedFolder } from './embed-files.ts';
+import { mayHaveLabs } from './page-labs.ts';
 import { checkScript, pageScript, pathPattern, type RunButtons } from './page-script.ts';
 
 /* What other sites import as `swarmbox/astro`. */
@@ -115,7 +116,7 @@ export default function swarmbox(options: SwarmboxOptions = {}): AstroIntegratio
         const pages = files.flatMap((file) => {
           const html = readFileSync(file, 'utf8');
           const address = encodeURI(addressOf(file)).replace(/\/index\.html$/, hasBareAddresses ? '' : '/');
-          return html.includes('<swarm-lab') ? { name: relative('', file), address: address || '/', html } : [];
+          return mayHaveLabs(html) ? { name: relative('', file), address: address || '/', html } : [];
         });
         const { mistakes, warnings } = await site.check(pages, built);
         for (const warning of warnings) logger.warn(warningLine(warning));

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { fencedLines } from '../../blocks/markdown/fences.ts';
 import { isTextFile, readLabName } from '../../course/files/names.ts';
+import { firstLabBlockLine } from '../../course/markdown/lab-block-line.ts';
 import type { Mistake } from '../../course/mistakes.ts';
 import { languageNamed } from '../../course/read/unread-texts.ts';
 import { projectFiles } from './project-files.ts';
@@ -95,11 +95,11 @@ function misnamed(file: string): Mistake[] {
       { file: relative('', file), line: 1, message: `To make this a translation, name it ${id}.${language}.lab.md.` },
     ];
   if (readLabName(name) || isTextFile(name)) return [];
-  const lines = readFileSync(file, 'utf8').split('\n');
-  const isCode = fencedLines(lines);
-  const at = lines.findIndex((line, i) => /^(?:`{3,}|~{3,}) *ya?ml (?:step|lab)\s*$/.test(line) && !isCode[i - 1]);
+  const line = firstLabBlockLine(readFileSync(file, 'utf8'));
   const meant = `${name.toLowerCase().replace(/(?:[-_.]labs?)?\.\w+$/, '')}.lab.md`;
-  return at < 0 ? [] : [{ file: relative('', file), line: at + 1, message: `To make this a lab, name it ${meant}.` }];
+  return line === undefined
+    ? []
+    : [{ file: relative('', file), line, message: `To make this a lab, name it ${meant}.` }];
 }
 
 /** The lab files in and below a folder, with their translations, and warnings about those that are named wrongly. */

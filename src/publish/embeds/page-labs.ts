@@ -6,12 +6,16 @@ export interface PageLab {
   /** The page, as its author would type its path. */
   readonly file: string;
   readonly line: number;
+  /** The element's name, which may be misspelled. */
+  readonly tag: string;
   readonly attributes: Readonly<Record<string, string>>;
   /** The exercise inside it, and the line on which that begins. */
   readonly json: { readonly text: string; readonly line: number } | undefined;
   /** A line within that exercise at which Markdown ends the element's HTML. */
   readonly blankLine: number | undefined;
   readonly isUnclosed: boolean;
+  /** Whether it's on a whole page of HTML that never mentions the element's script. */
+  readonly lacksScript: boolean;
   readonly hasScriptInMdx: boolean;
   /** Whether a template fills in some of it, so that only the built page tells what it is. */
   readonly isComputed: boolean;
@@ -19,6 +23,11 @@ export interface PageLab {
 
 /** The files that may have the element. */
 export const pageName = /\.(?:mdx?|markdown|mdoc|html?|rst|astro|[jt]sx|vue|svelte)$/i;
+
+/** The element's name, and the ways in which people misspell it. */
+const labTag = /^swarm[-_]?labs?$/;
+
+export const mayHaveLabs = (page: string): boolean => /<swarm[-_]?lab/.test(page);
 
 const hidden = (text: string): string => text.replaceAll('<', ' ');
 
@@ -42,14 +51,14 @@ function htmlIn(file: string, text: string): string {
   const shown = lines.map((line, i) => {
     if (!isCode[i - 1]) isRaw = /\{raw\} +html/.test(line);
     if (isCode[i]) return isRaw ? line : hidden(line);
-    return line.replace(/(`+).*?\1|\\</g, (code) => code.replace(/<(?=\/?(?:swarm-lab|script|style|pre|!--|$))/g, ' '));
+    return line.replace(/(`+).*?\1|\\</g, (code) => code.replace(/<(?=\/?(?:swarm|script|style|pre|!--|$))/g, ' '));
   });
   return shown.join('\n').replace(/\{\/\*[^]*?\*\/\}/g, hidden);
 }
 
 /** The labs on a page of HTML, Markdown, MDX or reStructuredText, or in a component. */
 export function labsOn(file: string, source: string): PageLab[] {
-  if (!source.includes('<swarm-lab')) return [];
+  if (!mayHaveLabs(source)) return [];
   const text = source.replace(/\r\n?/g, '\n');
   const html = htmlIn(file, text);
   const lineAt = (offset: number): number => text.slice(0, offset).split('\n').length;
@@ -57,13 +66,15 @@ export function labsOn(file: string, source: string): PageLab[] {
   const isBuilt = /\.html?$/i.test(file);
   // The parser would otherwise drop an element that has no end tag.
   const options = { parseNoneClosedTags: true, blockTextElements: { script: true, style: true } };
-  const elements = parse(html, options).querySelectorAll('swarm-lab');
+  const elements = parse(html, options)
+    .querySelectorAll('*')
+    .filter(({ rawTagName }) => labTag.test(rawTagName));
 
   const read = (element: HTMLElement, next: HTMLElement | undefined): PageLab => {
     const [start] = element.range;
     const [tag = ''] = /^<(?:"[^"]*"|'[^']*'|[^>])*>/.exec(html.slice(start)) ?? [];
     const rest = html.slice(start + tag.length, next?.range[0]);
-    const content = tag.endsWith('/>') ? '' : rest.split('</swarm-lab')[0]!;
+    const content = tag.endsWith('/>') ? '' : rest.split(`</${element.rawTagName}`)[0]!;
     const [, before, json] = /^([^]*?<script\b[^>]*application\/json[^>]*>)([^]*?)(?:<\/script|$)/.exec(content) ?? [];
     const at = start + tag.length + (before?.length ?? 0);
     // A script that follows a blank line is a block of its own, which only its end tag ends.
@@ -75,7 +86,9 @@ export function labsOn(file: string, source: string): PageLab[] {
     return {
       file,
       line: lineAt(start),
+      tag: element.rawTagName,
       attributes: element.attrs,
+      lacksScript: isBuilt && text.includes('</head>') && !text.includes('embed.js'),
       json: json === undefined ? undefined : { text: text.slice(at, at + json.length), line: lineAt(at) },
       blankLine: blank < 0 ? undefined : lineAt(at + blank + 1),
       hasScriptInMdx: json !== undefined && /\.mdx$/i.test(file),

@@ -125,8 +125,18 @@ async function proofOf(json: string, { cache }: LabContext): Promise<JsonProof> 
   return proof;
 }
 
-/** Checks a lab's attributes, and proves its exercise if it has one of its own. */
+/** Checks a lab's element, and proves its exercise if it has one of its own. */
 export async function checkLab(lab: PageLab, context: LabContext): Promise<Findings> {
+  const { file, line, tag, lacksScript } = lab;
+  if (tag !== 'swarm-lab')
+    return { mistakes: [{ file, line, message: `Write <swarm-lab> in place of <${tag}>.` }], warnings: [] };
+  const { mistakes, warnings } = await checkContent(lab, context);
+  // A bundle of the site's own may load it.
+  const message = "This page doesn't load embed.js, so the lab won't appear unless another script does that.";
+  return { mistakes, warnings: lacksScript ? [{ file, line, message }, ...warnings] : warnings };
+}
+
+async function checkContent(lab: PageLab, context: LabContext): Promise<Findings> {
   const { file, line, attributes: given } = lab;
   const here = (message: string): Mistake => ({ file, line, message });
   if (lab.isComputed)

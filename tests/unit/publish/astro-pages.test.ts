@@ -27,6 +27,8 @@ it.each([
   ['<swarm-lab lesson="node"></swarm-lab>', 'Did you mean "nodes"?'],
   ['<swarm-lab lesson="nodes" experiment="other"></swarm-lab>', '"nodes/other" doesn\'t exist'],
   ['<swarm-lab lesson="nodes" step="lable"></swarm-lab>', 'no step "lable". Its steps are label, pause.'],
+  ['<swarmlab lesson="nodes"></swarmlab>', 'Write <swarm-lab> in place of <swarmlab>.'],
+  ['<swarm-labs lesson="nodes"></swarm-labs>', 'in place of <swarm-labs>'],
   ['<swarm-lab leson="nodes"></swarm-lab>', 'no attribute "leson". Did you mean "lesson"?'],
   ['<swarm-lab lesson="nodes" text="ful"></swarm-lab>', 'should be full'],
   ['<swarm-lab lesson="nodes" remember="false"></swarm-lab>', 'remove the attribute'],
@@ -42,6 +44,20 @@ it('has no mistake for sound labs, or for examples of them', async () => {
     <swarm-lab lesson="broken"></swarm-lab><button data-code="<swarm-lab leson>"></button><!-- <swarm-lab> -->
     <swarm-lab blocks hosts="a b"></swarm-lab><pre>&lt;swarm-lab leson="x" /></pre>`;
   expect(await mistakesOn(html)).toEqual([]);
+});
+
+it("takes a capitalized name for the site's own component", () =>
+  expect(labsOn('a.mdx', '<SwarmLab lesson="nodes" /> `<swarmlab>`')).toEqual([]));
+
+it.each([
+  ['a.html', '<html><head></head>', [expect.stringContaining("doesn't load embed.js")]],
+  ['a.html', '<html><head><script src="/swarmbox/embed/v1/embed.js"></script></head>', []],
+  ['partial.html', '', []],
+  ['a.md', '', []],
+])('only misses the script in a whole page: %s %s', async (file, head, expected) => {
+  const [lab] = labsOn(file, `${head}<swarm-lab lesson="nodes"></swarm-lab>`);
+  const { warnings } = await checkLab(lab!, { files, isBroken: () => false, find: () => undefined });
+  expect(warnings.map(({ message }) => message)).toEqual(expected);
 });
 
 const wrong = '<swarm-lab lesson="node"></swarm-lab>';

@@ -1,6 +1,7 @@
 import { strToU8, unzipSync, zipSync, type UnzipFileInfo } from 'fflate';
 import { isClutter } from '../../../../course/files/folder.ts';
 import { isTextFile, languageOf, readLabName } from '../../../../course/files/names.ts';
+import { firstLabBlockLine } from '../../../../course/markdown/lab-block-line.ts';
 import { decodeText } from '../../../../text/text-file.ts';
 import { DraftError, exerciseDraft, isPicture, isPortable, lessonId, placeOf, type Draft } from './draft.ts';
 import { migratedJson } from './migrate.ts';
@@ -30,8 +31,7 @@ export function exportCourse(draft: Draft, title: string): Uint8Array<ArrayBuffe
 /** The draft as lab files, by their names; undefined unless it's only Markdown with its lab inside. */
 export function labFilesOf({ id, files }: Draft): [name: string, text: string][] | undefined {
   const texts = [...files].filter((file): file is [string, string] => isTextFile(file[0]) && file[0].endsWith('.md'));
-  if (texts.length < files.size || !texts.some(([, text]) => /^ *(?:`{3,}|~{3,}) *ya?ml +(?:step|lab)\b/m.test(text)))
-    return undefined;
+  if (texts.length < files.size || !texts.some(([, text]) => firstLabBlockLine(text))) return undefined;
   return texts.map(([name, text]) => [name === 'en.md' ? `${id}.lab.md` : `${id}.${languageOf(name)}.lab.md`, text]);
 }
 
