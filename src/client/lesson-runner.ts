@@ -1,9 +1,11 @@
 import { batch, signal } from '@preact/signals-core';
 import type { ScriptLine, View } from '../lab/index.ts';
+import type { Polling } from '../lessons/checks/predicate.ts';
 import { rightAnswer } from '../lessons/model/answers.ts';
 import { stepFor } from '../lessons/model/revisions.ts';
 import type { Question } from '../lessons/model/question.ts';
 import type { Lesson, Step } from '../lessons/model/schema.ts';
+import { CaptionTracker, type CurrentCaption } from '../lessons/run/captions.ts';
 import { later, settledView } from '../lessons/run/settled-view.ts';
 import { createTracker, type Standing, type Tracker } from '../lessons/run/tracker.ts';
 import { begin, walkthroughTo, type Walkthrough } from '../lessons/run/walkthrough.ts';
@@ -20,6 +22,8 @@ import { ignoreMark, skippedCommand, type SkippedCommand } from './skipped-comma
 /** The results of a step's checks. They carry the step's ID, so they can never be taken for those of another step. */
 export interface StepResults extends Standing {
   readonly step: string;
+  /** Whether or not it would give an answer away. */
+  readonly caption?: CurrentCaption | undefined;
 }
 
 /** The step that the page shows first. */
@@ -36,6 +40,7 @@ export type Rebuild = 'skipped' | 'conflict';
 interface Attempt {
   readonly step: Step;
   readonly tracker: Tracker;
+  readonly captions: CaptionTracker;
   /** Whether the step has been solved in this run. */
   isSolved: boolean;
   /** Whether one of its checks has ever failed. */
@@ -225,7 +230,7 @@ export class LessonRunner {
     // Only the step in which a replay ends ever has results, so the earlier ones needn't begin.
     run.on('line', (line) => {
       if (run.lines.length <= lastMark) return;
-      this.#attempt?.tracker.polling?.noteInput(line.input);
+      for (const polling of this.#pollings()) polling.noteInput(line.input);
       this.#readMark(run, line);
       this.#probe();
       const { input } = line;
@@ -241,6 +246,7 @@ export class LessonRunner {
     });
     run.on('view', (view) => {
       this.#attempt?.tracker.update(view);
+      this.#attempt?.captions.update(view);
       if (this.#attempt?.tracker.standing.verdicts.some(({ met }) => !met)) this.#attempt.hasFailed = true;
       this.#publish();
     });
@@ -260,8 +266,9 @@ export class LessonRunner {
     if (this.#attempt && this.lesson.removed?.some(({ id }) => id === name)) this.#attempt.isSolved = true;
     const step = this.#stepNamed(name);
     if (!step || !run.view) return;
-    const tracker = createTracker(step, { ...run.view, clock: { ...run.view.clock, now: at } });
-    this.#attempt = { step, tracker, isSolved: false, hasFailed: false };
+    const start = { ...run.view, clock: { ...run.view.clock, now: at } };
+    const [tracker, captions] = [createTracker(step, start), new CaptionTracker(step, start)];
+    this.#attempt = { step, tracker, captions, isSolved: false, hasFailed: false };
     batch(() => {
       this.#results.value = undefined;
       this.#labStep.value = step.id;
@@ -295,7 +302,7 @@ export class LessonRunner {
       const met = tracker.standing.met && !isUnearned;
       const isMet = met && (tracker.polling?.isFresh ?? true);
       if (isMet && this.#lab.phase.is === 'live') this.#recordSolved(attempt);
-      this.#results.value = { ...tracker.standing, met, step: step.id };
+      this.#results.value = { ...tracker.standing, met, step: step.id, caption: attempt.captions.current };
     });
     this.#probe();
   }
@@ -308,11 +315,15 @@ export class LessonRunner {
     this.#moments = moments;
   }
 
-  /** Asks the lab for the files and outputs that the step's checks need. */
+  /** Asks the lab for the files and outputs that the step's checks and captions need. */
   #probe(): void {
-    const polling = this.#attempt?.tracker.polling;
-    if (polling && this.#lab.isReady)
-      for (const request of polling.due()) this.#lab.run?.probe(request, () => this.#publish());
+    if (!this.#lab.isReady) return;
+    for (const request of this.#pollings().flatMap((polling) => polling.due()))
+      this.#lab.run?.probe(request, () => this.#publish());
+  }
+
+  #pollings(): Polling[] {
+    return [this.#attempt?.tracker.polling, this.#attempt?.captions.polling].filter((each) => each !== undefined);
   }
 
   #recordSolved(attempt: Attempt): void {

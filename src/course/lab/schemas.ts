@@ -99,6 +99,10 @@ const step = z.strictObject({
     .max(30)
     .optional()
     .describe('The step is solved at the first moment when all of these hold. Without any, it has no goal.'),
+  conditions: z
+    .record(identifier, z.union([z.array(check).max(30), check]))
+    .optional()
+    .describe("What its [captions](#captions) wait for, by ID: a check or a list of checks. They aren't goals."),
   solution: actions(
     "Solves the step. By default, the commands in the step's text, except those in hints and <Afterwards>.",
   ).optional(),

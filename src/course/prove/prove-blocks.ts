@@ -107,7 +107,7 @@ const isTested = (line: string, lesson: Lesson, { outputs = {}, expects = [] }: 
   [...Object.values(outputs), ...expects].some(({ run }) => asCommand(lesson, run)!.line.split('; ').includes(line));
 
 function judge(block: ShownBlock, ending: Ending, lesson: Lesson, step: Step): Finding | undefined {
-  if ('lacksRun' in block) return undefined;
+  if ('lacksRun' in block || 'caption' in block) return undefined;
   if ('path' in block) {
     const problem = `${firstHost(lesson)} has no file "${block.path}" before or after this step.`;
     return { block, message: `${problem} Put it in files/, or correct its name.`, isMistake: true };

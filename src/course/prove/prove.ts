@@ -30,6 +30,9 @@ export async function proveLesson(lesson: Lesson, folder: Folder): Promise<Mista
 
   const doubts: Problem[] = [];
   for (const problem of await finish(prove({ lesson, run: [] }, doubts))) {
+    const captions = captionsOf(problem, lesson);
+    for (const { file, line } of captions) mistakes.add({ file: folder.pathOf(file), line, message: unshownCaption });
+    if (captions.length > 0) continue;
     const { path, message, command, step } = explain(problem, lesson);
     const yaml = open('lab.yaml');
     const isShown = command !== undefined && path.at(-1) === 'solution' && valueAt(yaml, path) === undefined;
@@ -81,7 +84,7 @@ export async function finish<T>(work: LabWork<T>): Promise<T> {
  * entry can become several checks, the lesson's files add actions to its set-up, and a solution may come from the text.
  */
 function explain({ place, what, taskError }: Problem, { steps, setup, kind }: Lesson): Explanation {
-  const [, index, list = 'setup', item] = /^(?:steps\[(\d+)\]\.)?(\w+)(?:\[(\d+)\])?$/.exec(place) ?? [];
+  const [, index, list = 'setup', item] = /^(?:steps\[(\d+)\]\.)?(\w+)(?:\[(\d+)\]|\..+)?$/.exec(place) ?? [];
   const step = index === undefined ? undefined : steps[Number(index)];
   const action = (list === 'solution' ? step?.solution : step ? step.setup : setup)?.[Number(item)];
   const line = typeof action === 'object' && 'line' in action ? action.line : action;
@@ -135,6 +138,15 @@ function indexOf(command: string | undefined, actions: unknown): number[] {
   const lines = Array.isArray(actions) && command !== undefined ? (actions as (string | { run?: string })[]) : [];
   const index = lines.findIndex((action) => (typeof action === 'string' ? action : action.run) === command);
   return index < 0 ? [] : [index];
+}
+
+const unshownCaption =
+  "This caption never shows during the step's solution. Its check never holds, or a later caption's holds too.";
+
+/** If a problem is about a caption, its place in each text of its step. */
+function captionsOf({ place }: Problem, { steps }: Lesson): ShownBlock[] {
+  const [, index, id] = /^steps\[(\d+)\]\.captions\.(.+)$/.exec(place) ?? [];
+  return (steps[Number(index)]?.blocks ?? []).flat().filter((block) => 'caption' in block && block.caption === id);
 }
 
 /** The place of a command in each text of a step. */

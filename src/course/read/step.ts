@@ -8,6 +8,7 @@ import { languages } from '../../i18n/text.ts';
 import type { Promises } from '../lab/checks.ts';
 import type { LabFile } from '../lab/lab-file.ts';
 import type { StepEntry } from '../lab/schemas.ts';
+import { captionBlocks, mergeCaptions } from './captions.ts';
 import { areSameCommands, reportDifference, warnAboutLogins } from './command-mistakes.ts';
 import { inLearnersShell, missingRun, shellSetup, solutionOf, type ShownStep } from './shown-commands.ts';
 import type { StepText } from '../text/lesson-text.ts';
@@ -21,7 +22,7 @@ export interface StepSource {
   readonly data: StepData;
   /** The checks that have an ID. */
   readonly checksById: ReadonlyMap<string, CheckCall>;
-  /** The Run buttons and named files of each language's text. */
+  /** The Run buttons, named files and captions of each language's text. */
   readonly blocks: readonly (readonly ShownBlock[])[];
 }
 
@@ -75,6 +76,7 @@ export function mergeStep(
   const words = new GoalWords(files, texts, hasLogic);
   const checks = lab.checks.readGoal([...path, 'checks'], entry.checks ?? [], words, context.promises);
   words.reportUnused();
+  const captions = mergeCaptions(texts, entry, { files, yaml: lab.yaml, hosts: context.hosts, goal: checks });
   const secondHint = optionalText(texts, ({ hints }) => hints[1]);
   const predictions = mergePredictions(texts, context);
   const outputs = readOutputs(texts, entry, context);
@@ -95,6 +97,7 @@ export function mergeStep(
     ...(entry.unaided && { unaided: true }),
     ...(entry.diagram && { diagram: entry.diagram }),
     ...(entry.focus && { focus: focusFrom(entry.focus) }),
+    ...(captions.length > 0 && { captions }),
     ...(entry.diagnosis && { diagnosis: true }),
     ...(entry.found !== undefined && { found: entry.found }),
     ...(entry.introduces && { introduces: entry.introduces }),
@@ -117,10 +120,14 @@ export function mergeStep(
   const checksById = new Map(checks.flatMap((check) => (check.id === undefined ? [] : [[check.id, check.call]])));
   const text = languages.flatMap((language) => texts[language].document.body);
   const variants = entry.variants && readVariants(entry.variants, data, text, lab.yaml);
+  const { ko, en } = mapLanguages(shown, ({ blocks }, language) => [
+    ...blocks,
+    ...captionBlocks(texts[language], files[language]),
+  ]);
   return {
     data: { ...data, ...(variants && { variants }) },
     checksById,
-    blocks: files.ko === files.en ? [shown.en.blocks] : [shown.en.blocks, shown.ko.blocks],
+    blocks: files.ko === files.en ? [en] : [en, ko],
   };
 }
 

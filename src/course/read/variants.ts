@@ -11,7 +11,7 @@ import type { YamlFile } from '../files/yaml-file.ts';
  */
 export function readVariants(
   entries: NonNullable<StepEntry['variants']>,
-  { id, was: _was, outputs: _outputs, predictions: _predictions, ...step }: StepData,
+  { id, was: _was, outputs: _outputs, predictions: _predictions, captions: _captions, ...step }: StepData,
   text: readonly DocumentNode[],
   yaml: YamlFile,
 ): Variant<StepData>[] {

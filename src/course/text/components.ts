@@ -70,6 +70,12 @@ export const components = {
     description:
       "Your own wording for the check with that `id`. `unmet` replaces the message shown while it doesn't hold. Without `unmet`, the wording of a `seen` or `never` check follows “See” or “Never have”.",
   },
+  Caption: {
+    place: directlyInStep,
+    required: ['when'],
+    description:
+      "[A sentence below the diagram](lessons.md#captions). `when` is the `id` of one of the step's checks or `conditions`.",
+  },
   Output: {
     place: inStep,
     required: ['of'],

@@ -20,6 +20,13 @@ import { Prose, type ProseHooks } from './prose.ts';
 import { readCheckText, readQuestion, type CheckText, type QuestionText } from './questions.ts';
 import { byId, Tags } from './tags.ts';
 
+/** A `<Caption>` in one language. Its ID is its `when`. */
+interface CaptionText {
+  readonly id: string;
+  readonly tag: Component;
+  readonly text: string;
+}
+
 /** A `<Step>` in one language. */
 export interface StepText {
   readonly id: string;
@@ -32,6 +39,7 @@ export interface StepText {
   readonly predictions: ReadonlyMap<string, QuestionText>;
   readonly questions: ReadonlyMap<string, QuestionText>;
   readonly checks: ReadonlyMap<string, CheckText>;
+  readonly captions: ReadonlyMap<string, CaptionText>;
   readonly outputs: readonly { readonly of: string; readonly tag: Component }[];
   readonly document: StepDocument;
 }
@@ -159,6 +167,12 @@ function readReview(file: MdxFile, tag: Component): LessonText['review'] {
   return { question: plainText(file, tags.rest), answer };
 }
 
+function readCaption(file: MdxFile, tag: Component): CaptionText {
+  const text = plainText(file, blocksOf(tag)).replaceAll('\n\n', ' ');
+  if (text === '') file.report(tag, '<Caption> is empty.');
+  return { id: file.attributes(tag, components.Caption).when, tag, text };
+}
+
 function requireHosts(file: MdxFile, hosts: readonly string[]): void {
   for (const [node, { line, hostLine = line }] of file.facts) {
     const flaw = typeof node !== 'string' && node.type === 'command' && node.host && commandHostFlaw(node.host, hosts);
@@ -179,6 +193,7 @@ function readStep(file: MdxFile, tag: Component, common: ProseHooks): StepText {
   const hints = tags.takeTexts('Hint', 2, (_, blocks) => hintText(file, blocks, readHintCode));
   const questions = byId(file, tags.take('Question'), (each) => readQuestion(file, each));
   const checks = byId(file, tags.take('Check'), (each) => readCheckText(file, each));
+  const captions = byId(file, tags.take('Caption'), (each) => readCaption(file, each));
   const explanation = tags.take('Afterwards', 1).flatMap(blocksOf);
 
   const explains = new Tags(file, [...tags.rest, ...explanation]).take('Explain');
@@ -209,5 +224,5 @@ function readStep(file: MdxFile, tag: Component, common: ProseHooks): StepText {
     afterwards: withExplanations(prose.read(explanation)),
   };
   const predictions = byId(file, asked, (each) => readQuestion(file, each));
-  return { id, tag, title, goal, hints, hintNodes, predictions, questions, checks, outputs, document };
+  return { id, tag, title, goal, hints, hintNodes, predictions, questions, checks, captions, outputs, document };
 }

@@ -14,7 +14,7 @@ export function requireSameIds(files: Translations<MdxFile>, tags: Translations<
       for (const other of languages.filter((each) => !tags[each].has(id)))
         files[language].report(
           tag,
-          `${files[other].source.nameOnDisk} has no <${tag.name} id="${id}"> in the same place. Add it there.`,
+          `${files[other].source.nameOnDisk} has no <${tag.name} ${tag.name === 'Caption' ? 'when' : 'id'}="${id}"> in the same place. Add it there.`,
         );
 }
 

@@ -4,7 +4,7 @@ import type { CheckCall } from '../checks/call.ts';
 import { makeCheck } from '../checks/make.ts';
 import type { Predicate } from '../checks/predicate.ts';
 import type { Question } from '../model/question.ts';
-import type { Action, Lesson, OutputSource, RemovedStep, Step, Variant, Wait } from '../model/schema.ts';
+import type { Action, Caption, Lesson, OutputSource, RemovedStep, Step, Variant, Wait } from '../model/schema.ts';
 
 /*
  * Lessons and challenges as JSON, which is what `src/course` makes of their folders and what pages load. Test data
@@ -26,12 +26,21 @@ export interface OutputData extends Omit<OutputSource, 'keep' | 'mark'> {
 
 type TestData = 'alternatives' | 'nearMisses' | 'expects' | 'blocks';
 
-type BuiltParts = 'setup' | 'checks' | 'formerChecks' | 'solution' | 'predictions' | 'outputs' | 'variants';
+type BuiltParts =
+  | 'setup'
+  | 'checks'
+  | 'formerChecks'
+  | 'captions'
+  | 'solution'
+  | 'predictions'
+  | 'outputs'
+  | 'variants';
 
 export interface StepData extends Omit<Step, BuiltParts | TestData> {
   readonly setup?: readonly ActionData[];
   readonly checks: readonly CheckCall[];
   readonly formerChecks?: readonly { readonly version: number; readonly checks: readonly CheckCall[] }[];
+  readonly captions?: readonly Caption<CheckCall>[];
   readonly solution: readonly ActionData[];
   readonly predictions?: Readonly<Record<string, QuestionData>>;
   readonly outputs?: Readonly<Record<string, OutputData>>;
@@ -113,7 +122,7 @@ export class LessonBuilder {
     return makeCheck(call, this.#library);
   }
 
-  #step({ setup, checks, formerChecks, solution, predictions, outputs, variants, ...rest }: StepData): Step {
+  #step({ setup, checks, formerChecks, captions, solution, predictions, outputs, variants, ...rest }: StepData): Step {
     return {
       ...rest,
       ...(setup && { setup: this.actions(setup) }),
@@ -121,6 +130,7 @@ export class LessonBuilder {
       ...(formerChecks && {
         formerChecks: formerChecks.map((each) => ({ ...each, checks: each.checks.map((call) => this.check(call)) })),
       }),
+      ...(captions && { captions: captions.map((each) => ({ ...each, when: this.check(each.when) })) }),
       solution: this.actions(solution),
       ...(predictions && { predictions: mapValues(predictions, (each, id) => this.#question(id, each)) }),
       ...(outputs && { outputs: mapValues(outputs, outputSource) }),

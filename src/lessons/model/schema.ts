@@ -36,6 +36,8 @@ export type ShownBlock = {
   | { readonly path: string }
   /** A block of MDX that only shows commands. */
   | { readonly lacksRun: true }
+  /** A `<Caption>`, by its ID. */
+  | { readonly caption: string }
 );
 
 /** An action on the map: injects a fault (power, engine, link, disk, clock, registry), or ends it. */
@@ -85,6 +87,16 @@ export interface OutputSource {
   readonly columns?: readonly string[];
 }
 
+/** A step's own sentence below its diagram. `CaptionTracker` decides when it shows. */
+export interface Caption<Check = Predicate> {
+  /** That of the check or condition which it waits for. */
+  readonly id: string;
+  /** It needs no copy of the lab. */
+  readonly when: Check;
+  /** Plain text, with code between backticks. */
+  readonly text: Text;
+}
+
 export interface Step {
   /** Never change it: stored progress refers to it. The lesson text contains it as `<Step id>`. */
   readonly id: string;
@@ -114,6 +126,8 @@ export interface Step {
   readonly unaided?: true;
   readonly diagram?: DiagramName;
   readonly focus?: Focus;
+  /** Of those that apply, the last is shown. They have no effect on the lab or its marks. */
+  readonly captions?: readonly Caption[];
   /** The learner has to find a cause or an answer, so the diagram hides it until the step is solved or they ask why. */
   readonly diagnosis?: true;
   /** Output that shows that they have found it. From then on, the diagram shows it too. */

@@ -16,9 +16,11 @@ import { clusterOf, record, type SiteRecordings } from './record.ts';
 /** Whether a value is a `Text`. Words have no effect on a lab. */
 const isText = (value: unknown): boolean => typeof value === 'object' && value !== null && 'ko' in value;
 
-/** A short name for what a lesson does in its lab. It stays the same when only words change. */
+/** A short name for what a lesson does in its lab. It stays the same when only words or captions change. */
 export function revisionOf({ published }: Course, id: string): string {
-  const lab = JSON.stringify(published.get(id) ?? id, (_, value: unknown) => (isText(value) ? undefined : value));
+  const lab = JSON.stringify(published.get(id) ?? id, (key, value: unknown) =>
+    isText(value) || (key === 'captions' && Array.isArray(value)) ? undefined : value,
+  );
   return createHash('sha256').update(lab).digest('hex').slice(0, 8);
 }
 

@@ -104,6 +104,11 @@ export const mistakes = {
     fieldsInside: 'the fields of "{key}" go inside it, as in {example}',
     besideCombinator: '{name} can\'t be next to "{key}". Move it inside, or to its own check',
     emptyCombinator: '"{key}" needs at least one check',
+    captionWithoutCheck:
+      'no check of this step has the id {name}. Give one that id, or add it to the step\'s "conditions"',
+    notForCaptions:
+      "a caption can't wait for {name}, because that needs a copy of the lab or an answer. Add a condition on the cluster's state instead",
+    unusedCondition: 'no caption waits for the condition {name}. Add one, or remove the condition',
     sampled:
       '"{key}" can\'t be used with this check, because commands and files on hosts are only checked from time to time. Check the present state instead',
     missingOption: '"{key}" also needs "{option}". {description}',

@@ -99,6 +99,10 @@ export const mistakes: typeof en.mistakes = {
     fieldsInside: '"{key}"의 필드는 {example}처럼 그 안에 적으세요',
     besideCombinator: '{name} 필드는 "{key}" 옆에 둘 수 없어요. 안으로 옮기거나 별도 조건으로 나누세요',
     emptyCombinator: '"{key}"에는 조건이 하나 이상 있어야 해요',
+    captionWithoutCheck: '이 단계에는 id가 {name}인 조건이 없어요. 조건에 이 id를 붙이거나 "conditions"에 추가하세요',
+    notForCaptions:
+      '{name} 조건은 실습의 사본이나 질문의 답이 있어야 확인할 수 있어서 캡션에는 쓸 수 없어요. 클러스터의 상태를 보는 조건을 추가하세요',
+    unusedCondition: '{name} 조건을 쓰는 캡션이 없어요. 캡션을 추가하거나 조건을 지우세요',
     sampled: '명령과 호스트의 파일은 가끔씩만 확인하기 때문에 "{key}" 필드와 함께 쓸 수 없어요. 현재 상태를 확인하세요',
     missingOption: '"{key}" 필드를 쓰려면 "{option}" 필드도 있어야 해요. 필드 설명(영문): {description}',
     unusedOption: '"{key}" 필드는 다음 필드 중 하나와 함께 써야 해요: {names}',

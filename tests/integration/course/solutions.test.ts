@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { begin, perform, type Lesson } from '../../../src/lessons/index.ts';
 import { localLabFor } from '../../../src/lessons/run/outputs.ts';
+import { watchCaptions } from '../../../src/lessons/run/watch-captions.ts';
 import type { View } from '../../../src/lab/index.ts';
 import { describeLessons, withGoals } from './lessons.ts';
 import { allHold, runWork, second, sharedLabs, solveStep, checkResults } from './lesson-lab.ts';
@@ -26,8 +27,8 @@ function comparable({ swarm }: View): unknown {
 }
 
 /**
- * Solves a lesson step by step, and checks that each step begins unsolved, is not solved by waiting, and remains solved
- * after its solution.
+ * Solves a lesson step by step, and checks that each step begins unsolved, is not solved by waiting, remains solved
+ * after its solution, and shows each of its captions.
  *
  * @returns the state in which each step began, by its ID
  */
@@ -38,6 +39,7 @@ async function solveAll(lesson: Lesson, seed: string): Promise<ReadonlyMap<strin
   for (const step of lesson.steps) {
     await runWork(lab.run(begin(lesson, step, lab.view)));
     begun.set(step.id, comparable(lab.view));
+    const captions = watchCaptions(lab.lab, step);
     expect(lab.tracker.standing.met, `${step.id} at its beginning`).toBe(false);
     await runWork(lab.advance(60 * second));
     expect(lab.tracker.standing.met, `${step.id} after a minute without input`).toBe(false);
@@ -45,6 +47,8 @@ async function solveAll(lesson: Lesson, seed: string): Promise<ReadonlyMap<strin
     expect(checkResults(lab, step), `${step.id} solved`).toEqual(allHold(step));
     await runWork(lab.advance(15 * second));
     expect(checkResults(lab, step), `${step.id} 15 s later`).toEqual(allHold(step));
+    expect(captions.unshown(), `captions of ${step.id} that never show`).toEqual([]);
+    captions.stop();
   }
   expect(lab.lab.cluster.clock.steps).toBeLessThan(eventBudget);
   return begun;

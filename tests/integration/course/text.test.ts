@@ -18,12 +18,15 @@ import { banned, unmarkedNames, wrongParticles } from './style.ts';
 
 /* Checks that a lesson's texts match its lab and each other, and follow the style rules. */
 
+const captionsOf = ({ captions = [] }: Step): Text[] => captions.map(({ text }) => text);
+
 /** All texts of a step besides its prose and its hints. */
 function textsOf(step: Step): Text[] {
   const questions = Object.values(step.predictions ?? {});
   return [
     step.title,
     step.goal,
+    ...captionsOf(step),
     ...questions.flatMap((each) => [each.question, each.reason, ...Object.values(each.options)]),
     ...(step.nearMisses ?? []).flatMap((miss) => miss.message ?? []),
   ];
@@ -156,14 +159,22 @@ describeLessons(({ lesson, texts: documents }) => {
     it.each(languages)('%s: marks names that can be typed', (language) => {
       const questions = Object.values(step.predictions ?? {});
       const texts = questions.flatMap((each) => [each.question, each.reason, ...Object.values(each.options)]);
-      for (const text of [...[step.goal, ...texts].map((each) => each[language]), ...hints[language].text])
+      for (const text of [
+        ...[step.goal, ...captionsOf(step), ...texts].map((each) => each[language]),
+        ...hints[language].text,
+      ])
         expect(unmarkedNames(text)).toEqual([]);
     });
 
     it('ko: uses 해요체', () => {
       // A step without checks has its title for a goal.
       const goals = step.checks.length > 0 ? [step.goal.ko] : [];
-      const all = [...(written?.text ?? []), ...goals, ...hints.ko.text].flatMap(sentences);
+      const all = [
+        ...(written?.text ?? []),
+        ...goals,
+        ...captionsOf(step).map(({ ko }) => ko),
+        ...hints.ko.text,
+      ].flatMap(sentences);
       for (const sentence of all) expect(sentence).toMatch(/(요|죠)[.?:]$/);
     });
 

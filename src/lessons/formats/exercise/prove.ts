@@ -6,11 +6,15 @@ import { localLabFor } from '../../run/outputs.ts';
 import type { Action, Lesson } from '../../model/schema.ts';
 import { say, type Text } from '../../../i18n/text.ts';
 import { begin, perform, solve, solvePrepared } from '../../run/walkthrough.ts';
+import { watchCaptions, type CaptionWatch } from '../../run/watch-captions.ts';
 import { misspelledServices, onlyQuestionLeft } from './doubts.ts';
 import type { Exercise } from './index.ts';
 
 /** The virtual time for which a step is left alone, to check that it does not solve itself. */
 const idle = 60 * second;
+
+/** The virtual time for which a caption may keep a learner waiting after the solution. */
+const captionDelay = 15 * second;
 
 type Provable = Pick<Exercise, 'lesson' | 'run' | 'checkPlaces'>;
 
@@ -26,6 +30,10 @@ export const failed: Text = { ko: '종료 코드 {exit}: {line}', en: 'exit {exi
 export const solvedBefore: Text = {
   ko: '아무것도 하지 않아도 조건이 모두 맞아요',
   en: 'all hold before the reader has done anything',
+};
+const neverShown: Text = {
+  ko: '해법을 실행하는 동안 이 캡션이 한 번도 나오지 않아요',
+  en: 'this caption never shows during the solution',
 };
 const unsolved: Text = { ko: '해법을 실행해도 맞지 않아요: {why}', en: 'not met by the solution: {why}' };
 
@@ -76,6 +84,12 @@ const specsIn = ({ swarm }: View): string =>
     Object.values(swarm?.nodes ?? {}).map(({ role, availability }) => [role, availability]),
   ]);
 
+function* unshownCaptions(lab: LocalLab, watch: CaptionWatch, place: string): LabWork<Problem[]> {
+  if (watch.unshown().length > 0) yield* lab.advance(captionDelay, () => watch.unshown().length === 0);
+  watch.stop();
+  return watch.unshown().map((id) => ({ place: `${place}.captions.${id}`, what: neverShown }));
+}
+
 function* goThrough(
   { lesson, run, checkPlaces }: Provable,
   lab: LocalLab,
@@ -104,8 +118,10 @@ function* goThrough(
     const place = `steps[${i}]`;
     note(`${place}.setup`, step.setup ?? [], yield* lab.run(begin(lesson, step, lab.view)));
     noteServices();
+    const captions = watchCaptions(lab.lab, step);
     if (step.checks.length === 0) {
       yield* lab.run(solve(lesson, step, lab.view));
+      problems.push(...(yield* unshownCaptions(lab, captions, place)));
       continue;
     }
     if (!lab.tracker.standing.met) yield* lab.advance(idle, () => lab.tracker.standing.met);
@@ -119,7 +135,10 @@ function* goThrough(
     if (ofCluster.length > 0 && ofCluster.every(({ met }) => met) && specsIn(lab.lab.view()) !== before)
       doubts.push({ place: `${place}.checks`, what: onlyQuestionLeft });
     const { verdicts, met } = lab.tracker.standing;
-    if (met) continue;
+    if (met) {
+      problems.push(...(yield* unshownCaptions(lab, captions, place)));
+      continue;
+    }
     // A solution may contain a command that is meant to fail, so failures count only if the step stays unsolved.
     note(`${place}.solution`, step.solution, results);
     const unmet = [...verdicts.entries()].filter(([, verdict]) => !verdict.met);

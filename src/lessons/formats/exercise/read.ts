@@ -90,18 +90,19 @@ const freeStep = (title: Text): StepData => ({
 });
 
 function stepOf(step: StepEntry, i: number): StepData {
-  const { title, goal = title, setup, checks, hint, unaided, diagram, focus, solution } = step;
+  const { title, goal = title, setup, checks, hint, unaided, diagram, focus, captions, solution } = step;
   return {
     id: stepId(step, i),
     title,
     goal,
     setup,
-    checks: checks.flat(),
+    checks: checks.flat().map(({ call }) => call),
     hint: hint ?? defaultHint,
     ...(!hint && { hasNoOwnHint: true }),
     ...(unaided && { unaided: true }),
     ...(diagram && { diagram }),
     ...(focus && { focus: focusFrom(focus) }),
+    ...(captions.length > 0 && { captions }),
     solution,
   };
 }

@@ -2,9 +2,10 @@ import * as z from 'zod/mini';
 import { diagramNames } from '../../../lab/details/names.ts';
 import { isPlain, type Plain } from '../../../lab/script/guards.ts';
 import { imageFields } from '../../../lab/script/image-schemas.ts';
-import { phrase, quoted, type Mistake, type Path } from '../../../validation/mistake.ts';
+import { phrase, quoted, type Flaw, type Mistake, type Path } from '../../../validation/mistake.ts';
 import {
   chosen,
+  dictionary,
   expecting,
   list,
   report,
@@ -14,9 +15,10 @@ import {
   without,
   type Schema,
 } from '../../../validation/schemas.ts';
-import { isQuestion, type CheckCall } from '../../checks/call.ts';
+import { isQuestion } from '../../checks/call.ts';
 import { readAction } from '../../notation/actions.ts';
-import { readGoalEntry, type CheckTexts } from '../../notation/checks.ts';
+import { readCaptions } from '../../notation/captions.ts';
+import { readGoalEntry, type CheckTexts, type GoalEntry } from '../../notation/checks.ts';
 import { clusterFields } from '../../notation/hosts.ts';
 import type { Source } from '../../notation/source.ts';
 import type { ActionData } from '../data.ts';
@@ -54,12 +56,12 @@ const action = (hosts: Hosts): Schema<ActionData> =>
     return readAction({ source, hosts, fileNamed }, [], value)!;
   });
 
-/** One call for each line that it adds to the goal. */
-const check = (hosts: Hosts, texts: CheckTexts): Schema<CheckCall[]> =>
+/** One entry for each line that it adds to the goal. */
+const check = (hosts: Hosts, texts: CheckTexts): Schema<GoalEntry[]> =>
   readBy((source, value) => {
     const reportMissing = (path: Path, kind: keyof CheckTexts, id: string) =>
       source.report(path, phrase('checks.noText', { key: kind === 'words' ? kind : 'questions', name: quoted(id) }));
-    return readGoalEntry({ source, hosts, texts, reportMissing }, [], value).map(({ call }) => call);
+    return readGoalEntry({ source, hosts, texts, reportMissing }, [], value);
   });
 
 /** A rule about several fields, which is checked even if others have mistakes. It sees invalid values as they're written. */
@@ -94,16 +96,27 @@ function step(hosts: Hosts, given: Plain) {
     unaided: z.optional(z.boolean()),
     diagram: z.optional(z.enum(diagramNames)),
     focus: z.optional(chosen<string | string[]>((value) => (Array.isArray(value) ? z.array(z.string()) : z.string()))),
+    conditions: z.optional(dictionary(z.string(), z.unknown())),
+    captions: z.optional(dictionary(z.string(), readerText)),
     solution: actions,
   });
-  return fields.check(
+  const checked = fields.check(
     rule<z.output<typeof fields>>((payload) => {
       report(payload, ...unusedTexts(given));
       const { checks, solution } = payload.value;
       if (payload.issues.some(({ path }) => path?.length === 1 && ['checks', 'solution'].includes(path[0] as string)))
         return;
-      if (solution.length === 0 && checks.some((calls) => entriesOf(calls).some((call) => !isQuestion(call))))
+      if (solution.length === 0 && checks.some((lines) => entriesOf(lines).some(({ call }) => !isQuestion(call))))
         report(payload, { ...phrase('others.noSolution', { command: '`swarmbox prove`' }), path: ['solution'] });
+    }),
+  );
+  return z.pipe(
+    checked,
+    z.transform(({ conditions = {}, captions = {}, ...entry }: z.output<typeof fields>, payload) => {
+      const source = sourceOf((mistake) => report(payload, mistake));
+      const reportCaption = (id: string, flaw: Flaw): void => source.report(['captions', id], flaw);
+      const scope = { source, hosts, goal: entry.checks.flat(), reportCaption };
+      return { ...entry, captions: readCaptions(scope, ['conditions'], conditions, new Map(Object.entries(captions))) };
     }),
   );
 }

@@ -14,6 +14,7 @@ import { withoutLeftovers } from './leftovers.ts';
 import { loadDiagram } from '../environment.ts';
 import { useFault } from './use-fault.ts';
 import { usePicture, type ShownDiagram } from './use-picture.ts';
+import { useStepCaption } from './use-step-caption.ts';
 
 /** Draws the page's diagram for an element. While that is out of sight, nothing is loaded, read or drawn. */
 export function useDiagram(element: RefObject<HTMLElement>, present: View | undefined): ShownDiagram | undefined {
@@ -77,10 +78,14 @@ export function useDiagram(element: RefObject<HTMLElement>, present: View | unde
     t,
   ]);
   const { atRest, step, ...drawing } = usePicture(draw, scene, { playsEvents: !still, run: page.lab.run });
-  const picture = useFault(page, name, still ? undefined : draw, scene, drawing.picture);
+  const general = useFault(page, name, still ? undefined : draw, scene, drawing.picture);
+  const isSteps = diagrams.step?.diagram ? name === diagrams.step.diagram : diagrams.chosen.value === undefined;
+  const isAsWritten = isSteps && details !== undefined && !diagrams.illustration.value && !subject;
+  const caption = useStepCaption(page, isAsWritten ? atRest : undefined);
+  const picture = useMemo(() => (general && caption ? { ...general, sentence: caption } : general), [general, caption]);
 
   const isComplete = atRest !== undefined && (details ?? withheld) !== undefined;
-  const sentence = isComplete ? atRest.sentence : undefined;
+  const sentence = isComplete ? (caption ?? atRest.sentence) : undefined;
   useEffect(() => (sentence ? page.announcer.describe(partsOf(sentence).join('')) : undefined), [page, sentence]);
   return (
     scene && {

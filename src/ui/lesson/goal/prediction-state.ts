@@ -46,6 +46,10 @@ export function awaitsPrediction(page: LabPage, step: string, id: string): boole
   return !lines.slice(began + 1).some((line) => isByLearner(line) && ['power', 'link'].includes(line.input.type));
 }
 
+/** Whether a prediction is on the page, and nothing has settled it yet, whether or not the learner has made it. */
+export const isUnsettled = (page: LabPage, step: string, id: string): boolean =>
+  !predictionState(page, step, id).isTested && boxOf(`${step}/${id}`) !== null;
+
 const boxOf = (prediction: string): Element | null =>
   document.querySelector(`[data-prediction="${CSS.escape(prediction)}"]`);
 

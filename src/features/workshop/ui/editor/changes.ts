@@ -10,7 +10,13 @@ export function needsNewLab(before: LessonData, after: LessonData, step: string 
   const keyOf = (data: LessonData): string =>
     JSON.stringify([
       clusterOf(data),
-      data.steps.map(({ id, setup, checks, solution }, i) => [id, setup, checks, i < reached && solution]),
+      data.steps.map(({ id, setup, checks, captions, solution }, i) => [
+        id,
+        setup,
+        checks,
+        captions?.map((each) => [each.id, each.when]),
+        i < reached && solution,
+      ]),
     ]);
   return keyOf(before) !== keyOf(after);
 }

@@ -19,6 +19,13 @@ function withUsedTexts(step: Json): Json {
   }, step);
 }
 
+/** Lets a caption that waits for a check outlive that check's ID. */
+function withConditionFrom(step: Json, n: number): Json {
+  const { id, ...check } = objects(step['checks'])[n] ?? {};
+  const isAwaited = typeof id === 'string' && Object.hasOwn(step['captions'] ?? {}, id);
+  return isAwaited ? (changed(step, ['conditions', id], check) as Json) : step;
+}
+
 export const withCheck = (step: Json, check: Json): Json => ({ ...step, checks: [...checksOf(step), check] });
 
 export function withQuestion(step: Json, question: Json): Json {
@@ -27,11 +34,12 @@ export function withQuestion(step: Json, question: Json): Json {
 }
 
 export const withoutCheck = (step: Json, n: number): Json =>
-  withUsedTexts(changed(step, ['checks', n], undefined) as Json);
+  withUsedTexts(changed(withConditionFrom(step, n), ['checks', n], undefined) as Json);
 
 /** @param words undefined for the check's own sentence */
 export function withWords(step: Json, n: number, words: unknown): Json {
-  if (words === undefined) return withUsedTexts(changed(step, ['checks', n, 'id'], undefined) as Json);
+  if (words === undefined)
+    return withUsedTexts(changed(withConditionFrom(step, n), ['checks', n, 'id'], undefined) as Json);
   const { id: given } = objects(step['checks'])[n]!;
   const id = typeof given === 'string' ? given : freeId(step['words'], 'check');
   return changed(changed(step, ['checks', n, 'id'], id), ['words', id], words) as Json;

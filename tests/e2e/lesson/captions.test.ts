@@ -1,0 +1,24 @@
+import { expect } from '@playwright/test';
+import { labTime, test } from '../fixtures.ts';
+import { HostTerminal } from '../host-terminal.ts';
+
+test("a step's caption waits for its open question, and ends with the next change", async ({ page }) => {
+  await page.goto('/en/stacks/#edit');
+  const terminal = new HostTerminal(page, 'swarm-manager');
+  const sentence = page.locator('.diagram .sentence');
+  const caption = 'Only shop_web differed from the file';
+  await terminal.enter();
+  await terminal.run("sed -i 's/replicas: 2/replicas: 4/' shop.yml; docker stack deploy -c shop.yml shop");
+  const question = page.locator('.step[data-now] .explain');
+  await expect(question).toBeVisible(labTime);
+  await expect(sentence).toContainText('gave new tasks only to shop_web');
+  await question.locator('[data-right] label').click();
+  await expect(sentence).toContainText(caption);
+  await expect(page.locator('[aria-live], [role=status]').filter({ hasText: caption })).toHaveCount(1);
+
+  await terminal.enter();
+  await terminal.run('docker node update --label-add a=b swarm-worker1');
+  await expect(sentence).not.toContainText(caption);
+  await page.getByRole('button', { name: /^Undo/ }).first().click();
+  await expect(sentence).toContainText(caption, labTime);
+});
