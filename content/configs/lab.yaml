@@ -61,6 +61,9 @@ steps:
       - { file: /etc/docker/registry/config.yml, service: yml_registry, contains: 'level: warn' }
       - { file: /etc/docker/registry/config.yml, service: yml_registry, contains: 'storage:' }
       - { service: yml_registry, running: 1 }
+    conditions:
+      swapped:
+        { service: yml_registry, config: registry-config-v2, target: /etc/docker/registry/config.yml, running: 1 }
     solution:
       - file: /root/config.yml
         from: replace/config.yml

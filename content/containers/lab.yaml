@@ -15,6 +15,8 @@ steps:
       # A `+` marks the processes that have their terminal.
       - { id: background, run: "! ps -eo stat,args | grep -E '[+] +docker (container )?run'" }
       - { container: web, repository: nginx, quiet: true, since: 2 }
+    conditions:
+      started: { container: web, host: swarm-manager }
     outputs:
       running:
         run: docker ps
@@ -39,6 +41,10 @@ steps:
     focus: web
     checks:
       - { id: note, run: docker exec web ls /note }
+    conditions:
+      own-file:
+        - { container: web, host: swarm-manager }
+        - { printed: note, by: [ls, find], in: web }
 
   second:
     diagram: containers
@@ -48,6 +54,10 @@ steps:
       - question: note
       - { container: web2, repository: nginx, quiet: true, since: 2 }
       - { id: listed, printed: usr, by: [ls, find, du], in: web2 }
+    conditions:
+      twins:
+        - { container: web, host: swarm-manager }
+        - { container: web2, host: swarm-manager }
 
   logs:
     diagram: containers
@@ -64,6 +74,8 @@ steps:
     checks:
       - { container: db, host: swarm-manager }
       - { id: ready, run: docker logs db, prints: ready to accept connections }
+    conditions:
+      configured: { container: db, host: swarm-manager, for: 3s }
 
   on-your-own:
     own: true

@@ -43,6 +43,8 @@ steps:
     checks:
       - { service: trial, running: 3, image: swarm-manager:5000/shop:7c1f }
       - { service: trial, registry-auth: true, quiet: true, since: 2 }
+    conditions:
+      authorized: { service: trial, registry-auth: true, running: 3 }
     solution:
       - docker service create -d --name trial --replicas 3 swarm-manager:5000/shop:7c1f
       - docker service ps --no-trunc --format '{{.Node}} {{.Error}}' trial
@@ -61,6 +63,8 @@ steps:
     checks:
       - { service: shop_web, running: 3, image: swarm-manager:5000/shop:7c1f }
       - { service: shop_web, registry-auth: true, quiet: true, since: 2 }
+    conditions:
+      sent: { service: shop_web, running: 3, image: swarm-manager:5000/shop:7c1f }
     solution:
       - host: builder
         run: docker context create prod --docker host=ssh://root@swarm-manager
@@ -88,6 +92,10 @@ steps:
         may-fail: true
         once: { tasks: shop_web, failed: 1 }
         quiet: true
+    conditions:
+      undone:
+        - { tasks: shop_web, failed: 1 }
+        - { service: shop_web, update: rollback_completed, running: 3 }
     solution:
       - host: builder
         run: TAG=a90b docker --context prod stack deploy --detach=false --with-registry-auth -c shop.yml shop; echo status $?
@@ -106,6 +114,10 @@ steps:
     checks:
       - { service: shop_web, running: 3, image: swarm-manager:5000/shop:7c1f }
       - { requests: shop_web, response: web 1.1 }
+    conditions:
+      pinned:
+        - { service: shop_web, redeployed: true, running: 3 }
+        - { tasks: shop_web, shutdown: 3 }
     solution:
       - host: builder
         run: docker --context prod service update -q --force shop_web

@@ -42,6 +42,8 @@ steps:
         printed: 2.0-crash
         by: [docker service ls, docker service ps web, docker service inspect web, docker node ps, docker ps]
         once: { service: web, spec-image: demo/web:2.0-crash }
+    conditions:
+      forward: { service: web, spec-image: demo/web:2.0-crash }
     outputs:
       forward:
         at: start
@@ -62,6 +64,10 @@ steps:
         seen: { service: web, update: rollback_started }
       - { service: web, update: rollback_completed, running: 3 }
       - { id: released, seen: { service: web, spec-image: demo/web:2.0-crash }, quiet: true, since: 2 }
+    conditions:
+      undone:
+        - { seen: { service: web, update: rollback_started } }
+        - { service: web, update-failure-action: rollback, update: rollback_completed, running: 3 }
     solution:
       - docker service update --update-failure-action rollback web
       - docker service update --image demo/web:2.0-crash web
@@ -81,6 +87,10 @@ steps:
           - { tasks: web, image: demo/web:2.0-crash, slots: 1 }
       - { service: web, image: demo/web:1.0, quiet: true }
       - { id: recovered, service: web, running: 3 }
+    conditions:
+      contained:
+        - { seen: [{ service: web, update: paused }, { tasks: web, image: demo/web:2.0-crash, slots: 1 }] }
+        - { service: web, update: rollback_completed, running: 3 }
     outputs:
       one:
         at: start
@@ -94,6 +104,10 @@ steps:
       - id: every-slot-web
         seen: { tasks: web, image: demo/web:2.0-crash, slots: 3 }
       - { service: web, image: demo/web:1.1, running: 3 }
+    conditions:
+      in-vain:
+        - { tasks: web, image: demo/web:2.0-crash, slots: 3 }
+        - { service: web, spec-image: demo/web:2.0-crash, update: completed }
     solution:
       - docker service update -d --update-failure-action continue --image demo/web:2.0-crash web
       - until: { all: [{ tasks: web, image: demo/web:2.0-crash, slots: 3 }, { service: web, update: completed }] }

@@ -19,6 +19,10 @@ steps:
     checks:
       - { host: swarm-manager, power: off }
       - { port: 8080, visitors: failing }
+    conditions:
+      dark:
+        - { host: swarm-manager, power: off }
+        - { port: 8080, visitors: failing }
     solution:
       - { power: off, host: swarm-manager }
 

@@ -21,6 +21,8 @@ steps:
       - { service: front_proxy, running: 1 }
       - { service: front_proxy, constraint: node.role==manager, id: on-a-manager }
       - { id: in-the-file, run: 'grep -q constraints front.yml', quiet: true, since: 2 }
+    conditions:
+      listening: { service: front_proxy, running: 1, constraint: node.role==manager }
     solution:
       - file: /root/front.yml
         from: proxy/front.yml
@@ -99,6 +101,10 @@ steps:
           quiet: true,
           since: 2,
         }
+    conditions:
+      real-address:
+        - { proxy: front_proxy, passes-client-ip-to: site_shop }
+        - { service: front_proxy, running: all }
     solution:
       - host: swarm-worker1
         run: curl --cacert site.crt https://shop.lab.test
@@ -124,6 +130,10 @@ steps:
       - { service: site_shop, updated-under-load: true, proxy: front_proxy }
       # The proxy may use the addresses of stopped tasks until it reads them again.
       - { service: site_shop, zero-downtime: true, grace-period: 15s, proxy: front_proxy }
+    conditions:
+      steady:
+        - { proxy: front_proxy, uses-vip-of: site_shop }
+        - { service: site_shop, image: demo/web:1.1, running: 2 }
     solution:
       - file: /root/site.yml
         from: release/site.yml

@@ -12,6 +12,10 @@ steps:
     checks:
       - { requests: slow, refused: true }
       - { service: slow, publish: 8081:80, quiet: true, since: 2 }
+    conditions:
+      refusing:
+        - { requests: slow, refused: true }
+        - { service: slow, running: all }
     outputs:
       up:
         at: start
@@ -25,6 +29,10 @@ steps:
     checks:
       - { service: slow, health-check: true, running: all }
       - { tasks: slow, healthy: 1 }
+    conditions:
+      checked:
+        - { service: slow, health-check: true, running: all }
+        - { tasks: slow, healthy: 1 }
     solution:
       - docker service update --health-cmd 'wget -qO- http://localhost/ || exit 1' --health-interval 2s --health-start-period 15s slow
       - host: '@slow'
@@ -72,6 +80,10 @@ steps:
     checks:
       - { tasks: web, unhealthy: 1 }
       - { service: web, running: 2 }
+    conditions:
+      caught:
+        - { tasks: web, unhealthy: 1 }
+        - { service: web, running: 2 }
     solution:
       - host: '@web'
         run: docker exec $(docker ps -q -f name=web) touch /tmp/sick
@@ -104,6 +116,10 @@ steps:
       - { service: shop, health-check: /health }
       - { tasks: shop, healthy: 2 }
       - { service: shop, running: 2 }
+    conditions:
+      guarded:
+        - { service: shop, health-check: /health, running: 2 }
+        - { tasks: shop, healthy: 2 }
     solution:
       - docker service update --health-cmd 'wget -qO- http://localhost/health || exit 1' --health-interval 2s shop
 

@@ -25,6 +25,13 @@ steps:
       - { port: 80, host: swarm-worker1, answered: 1 }
       - { port: 80, host: swarm-worker2, answered: 1 }
       - { requests: hostname, answered-by: 4 }
+    conditions:
+      every-door:
+        - { port: 80, host: swarm-manager, answered: 1 }
+        - { port: 80, host: swarm-worker1, answered: 1 }
+        - { port: 80, host: swarm-worker2, answered: 1 }
+        - { requests: hostname, answered-by: 4 }
+        - { service: hostname, running: 4 }
 
   empty-node:
     diagram: networks
@@ -35,6 +42,10 @@ steps:
       - { service: hostname, running: 1 }
       # The usual words for this check would give the prediction away.
       - { id: tried-empty-node, requests: hostname, routing-mesh: true }
+    conditions:
+      passed-on:
+        - { service: hostname, running: 1 }
+        - { requests: hostname, routing-mesh: true }
 
   busy-port:
     diagram: networks
@@ -75,6 +86,10 @@ steps:
       - { port: 9090, answered: 1 }
       - { service: local, running: all }
       - { service: local, repository: demo/web, quiet: true, since: 2 }
+    conditions:
+      direct:
+        - { service: local, publish: 9090:80, publish-mode: host, running: all }
+        - { port: 9090, answered: 1 }
     solution:
       - docker service create --name local --mode global --publish published=9090,target=80,mode=host demo/web:1.0
       - curl -s 192.168.99.102:9090

@@ -9,6 +9,8 @@ steps:
     focus: [migrate, trial]
     checks:
       - { service: migrate, mode: replicated-job, completed: 1 }
+    conditions:
+      done: { service: migrate, mode: replicated-job, completed: 1 }
     solution:
       - docker service create --name migrate --mode replicated-job alpine sh -c 'echo migrating; sleep 2'
       - docker service ls
@@ -51,6 +53,8 @@ steps:
     checks:
       - { service: migrate, reruns: '>= 1', completed: 1 }
       - { service: migrate, repository: alpine, quiet: true, since: 3 }
+    conditions:
+      rerun: { service: migrate, reruns: '>= 1', completed: 1 }
     solution:
       - docker service update --force migrate
       - docker service ps migrate

@@ -55,6 +55,11 @@ steps:
       - { node: swarm-worker1, status: ready }
       - { id: back-at-work, tasks: agent, node: swarm-worker1, running: 1 }
       - { service: web, running: 6 }
+    conditions:
+      returned:
+        - { node: swarm-worker1, status: ready }
+        - { tasks: web, node: swarm-worker1, containers: 0 }
+        - { service: web, running: 6 }
     solution:
       - { power: on, host: swarm-worker1 }
       - docker service ps web
@@ -122,6 +127,11 @@ steps:
       - { swarm: { ready: 3 } }
       - { service: web, running: 6 }
       - { id: stopped, seen: { tasks: web, node: swarm-worker2, containers: 0 }, since: 2 }
+    conditions:
+      returned:
+        - { node: swarm-worker2, status: ready }
+        - { tasks: web, node: swarm-worker2, containers: 0 }
+        - { service: web, running: 6 }
     solution:
       - { link: restore, between: [swarm-manager, swarm-worker2] }
 

@@ -15,6 +15,8 @@ steps:
     diagram: swarm
     checks:
       - { node: swarm-worker1, label: disk=ssd }
+    conditions:
+      labeled: { node: swarm-worker1, label: disk=ssd }
     solution:
       - docker node update --label-add disk=ssd swarm-worker1
       - docker node inspect --pretty swarm-worker1
@@ -31,6 +33,11 @@ steps:
       - { node: swarm-worker2, availability: pause }
       - { service: web, running: 9 }
       - { tasks: web, node: swarm-worker2, running: 2 }
+    conditions:
+      passed-over:
+        - { node: swarm-worker2, availability: pause }
+        - { service: web, running: 9 }
+        - { tasks: web, node: swarm-worker2, running: 2 }
     solution:
       - docker node update --availability pause swarm-worker2
       - docker service scale web=9
@@ -47,6 +54,10 @@ steps:
     checks:
       - { node: swarm-worker1, availability: drain, idle: true }
       - { service: web, running: 9 }
+    conditions:
+      emptied:
+        - { node: swarm-worker1, availability: drain, idle: true }
+        - { container: legacy, host: swarm-worker1 }
     outputs:
       left:
         host: swarm-worker1
@@ -73,6 +84,8 @@ steps:
       - { node: swarm-worker2, rejoined: true, listed: 1 }
       - { swarm: { ready: 3 } }
       - { swarm: { changed: worker-token }, since: 2 }
+    conditions:
+      rotated: { swarm: { changed: worker-token } }
     solution:
       - host: swarm-worker2
         run: docker swarm leave

@@ -26,6 +26,8 @@ steps:
       - question: which
       - question: howMany
       - { id: read, printed: replicas.old, by: docker events }
+    conditions:
+      scaled-down: { service: cache, running: 1 }
     solution:
       - docker events --since 30m --until 0s --filter type=service
     outputs:
@@ -87,6 +89,8 @@ steps:
     focus: web
     checks:
       - { swarm: { task-history-limit: 2 } }
+    conditions:
+      shorter: { swarm: { task-history-limit: 2 } }
     outputs:
       limit:
         run: docker info

@@ -52,6 +52,8 @@ steps:
     checks:
       - { service: api, network: myoverlay, running: 2 }
       - { service: api, repository: demo/web, quiet: true, since: 2 }
+    conditions:
+      spread: { service: api, network: myoverlay, running: 2 }
     solution:
       - docker service create --name api --network myoverlay --replicas 2 demo/web:1.0
     outputs:
@@ -71,6 +73,10 @@ steps:
       - until: { service: client, running: 1 }
     checks:
       - { requests: api, from: client, answered-by: 1 }
+    conditions:
+      on-both:
+        - { service: client, network: myoverlay, running: 1 }
+        - { service: client, network: other }
     solution:
       - docker service update --network-add myoverlay client
       - docker exec $(docker ps -q -f name=client) wget -qO- http://api
@@ -85,6 +91,8 @@ steps:
     checks:
       - { container: probe, on-overlay: true }
       - { container: probe, on-overlay: true, for: 2s, quiet: true, since: 2 }
+    conditions:
+      joined: { container: probe, on-overlay: true }
     solution:
       - docker network create -d overlay --attachable lab
       - docker run -d --name probe --network lab alpine sleep 10000

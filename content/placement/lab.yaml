@@ -46,6 +46,10 @@ steps:
     checks:
       - { service: cache, running: 1, evicted: true }
       - { id: settled, tasks: cache, moved: true }
+    conditions:
+      evicted:
+        - { service: cache, running: 1, evicted: true }
+        - { tasks: cache, moved: true }
     outputs:
       moved:
         run: docker service ps --no-trunc --format 'table {{.Name}}\t{{.Node}}\t{{.CurrentState}}\t{{.Error}}' cache
@@ -64,6 +68,10 @@ steps:
       - { service: wide, running: 6 }
       - { tasks: wide, node: swarm-worker2, running: 3 }
       - { service: wide, placement-pref: node.labels.rack }
+    conditions:
+      by-rack:
+        - { service: wide, placement-pref: node.labels.rack, running: 6 }
+        - { tasks: wide, node: swarm-worker2, running: 3 }
     outputs:
       racks:
         run: docker service ps wide
@@ -84,6 +92,8 @@ steps:
           quiet: true,
           since: 2,
         }
+    conditions:
+      one-each: { service: one, replicas-max-per-node: 1, running: 3 }
     solution:
       - docker service create -d --name one --replicas 4 --replicas-max-per-node 1 nginx
       - until: { all: [{ tasks: one, pending: true, running: 3 }] }
@@ -105,6 +115,8 @@ steps:
       - until: { tasks: mem, pending: true }
     checks:
       - { service: mem, running: 1, limit-memory: '> 0' }
+    conditions:
+      fits: { service: mem, running: 1, limit-memory: '> 0' }
     solution:
       - docker service ps --no-trunc mem
       - docker service update --reserve-memory 64M --limit-memory 128M mem

@@ -97,6 +97,10 @@ steps:
       - { node: swarm-manager3, listed: 0 }
       - { service: web, running: 4 }
       - { node: swarm-manager2, advertises: own, quiet: true, since: 2 }
+    conditions:
+      forced:
+        - { swarm: { managers: 1, leader: true } }
+        - { node: swarm-manager3, listed: 0 }
     solution:
       - host: swarm-manager2
         run: docker swarm init --force-new-cluster --advertise-addr 192.168.99.104
@@ -120,6 +124,10 @@ steps:
     checks:
       - { node: swarm-manager3, role: manager }
       - { swarm: { managers: 3 } }
+    conditions:
+      stale:
+        - { node: swarm-manager3, listed: 0 }
+        - { host: swarm-manager3, engine: running }
     solution:
       - host: swarm-manager3
         run: docker swarm leave --force

@@ -20,6 +20,8 @@ steps:
       - { id: even, all: [{ service: web, running: 6 }, { tasks: web, balanced: true }] }
       - id: web-scaled-fewer
         seen: { service: web, replicas: < 6 }
+    conditions:
+      shrunk: { service: web, running: 1 }
     solution:
       - docker service scale web=1
       - docker service scale web=6
@@ -44,6 +46,10 @@ steps:
         never: { tasks: web, running: < 5 }
       - { id: updated, tasks: web, shutdown: 6, quiet: true, since: 2 }
       - { service: web, repository: nginx, quiet: true, since: 3 }
+    conditions:
+      forced:
+        - { service: web, redeployed: true, update: completed, running: 6 }
+        - { tasks: web, per-active-node: 1 }
     solution:
       - docker service update --force web
     outputs:
@@ -57,6 +63,10 @@ steps:
     checks:
       - { node: swarm-worker3, status: ready }
       - { tasks: web, node: swarm-worker3, running: '>= 2', kept: true }
+    conditions:
+      filled:
+        - { tasks: web, node: swarm-worker3, running: '>= 2', kept: true }
+        - { service: web, running: all }
     solution:
       - host: swarm-worker3
         run: docker swarm join --token {worker-token} 192.168.99.101:2377
@@ -72,6 +82,10 @@ steps:
     checks:
       - { service: web, running: 4 }
       - { id: survivors, tasks: web, balanced: true }
+    conditions:
+      fullest-first:
+        - { service: web, running: 4 }
+        - { tasks: web, balanced: true }
     outputs:
       stayed:
         run: docker service ps -f desired-state=running web

@@ -36,6 +36,8 @@ steps:
     checks:
       - { service: myweb3, update-delay: 10s, update-parallelism: 2, running: 4 }
       - { service: myweb3, spec-image: nginx:1.10, quiet: true, since: 2 }
+    conditions:
+      paced: { service: myweb3, update-delay: 10s, update-parallelism: 2, running: 4 }
     outputs:
       policy:
         run: docker service inspect --pretty myweb3
@@ -72,6 +74,11 @@ steps:
     checks:
       - { service: solo, image: demo/web:1.1, update-order: start-first }
       - { service: solo, zero-downtime: true }
+    conditions:
+      gap:
+        - { service: solo, update-order: stop-first, redeployed: true, update: completed, running: 1 }
+        - { tasks: solo, shutdown: 1 }
+      overlap: { service: solo, update-order: start-first, image: demo/web:1.1, zero-downtime: true, running: 1 }
 
   what-replaces:
     diagram: history
@@ -82,6 +89,8 @@ steps:
       - { service: solo, label: team=a, env: A=1 }
       - question: keeper
       - { service: solo, replicas: '>= 1', quiet: true, since: 3 }
+    conditions:
+      replaced: { service: solo, label: team=a, env: A=1, running: 1 }
     outputs:
       rows:
         run: docker service ps solo

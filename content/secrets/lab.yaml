@@ -41,6 +41,8 @@ steps:
       - { service: mysql, env: MYSQL_PASSWORD_FILE=/run/secrets/mysql_password, quiet: true, since: 2 }
       - { service: mysql, repository: mysql, quiet: true, since: 2 }
       - { service: mysql, secret-in-env: false, quiet: true, since: 3 }
+    conditions:
+      delivered: { service: mysql, secret: my_mysql_password, target: /run/secrets/mysql_root_password, running: 1 }
     outputs:
       environment:
         run: docker service inspect -f '{{json .Spec.TaskTemplate.ContainerSpec.Env}}' mysql
@@ -75,6 +77,10 @@ steps:
           since: 2,
         }
       - { service: mysql, secret-in-env: false, quiet: true, since: 3 }
+    conditions:
+      rotated:
+        - { service: mysql, without-secret: my_mysql_password, running: 1 }
+        - { service: mysql, secret: my_mysql_password_v2, target: /run/secrets/mysql_root_password }
     solution:
       - printf n3w | docker secret create my_mysql_password_v2 -
       - docker service update --secret-rm my_mysql_password --secret-add source=my_mysql_password_v2,target=mysql_root_password --secret-add source=my_mysql_password_v2,target=mysql_password mysql
@@ -89,6 +95,11 @@ steps:
     checks:
       - { secret: my_mysql_password, exists: false }
       - { service: mysql, running: 1 }
+    conditions:
+      unused:
+        - { secret: my_mysql_password }
+        - { service: mysql, without-secret: my_mysql_password, running: 1 }
+      gone: { secret: my_mysql_password, exists: false }
     solution:
       - docker secret rm my_mysql_password
       - docker secret ls
@@ -101,6 +112,15 @@ steps:
       - { service: reports, secret: my_mysql_password_v2, target: /run/secrets/db_password }
       - { service: reports, env: DB_PASSWORD_FILE=/run/secrets/db_password, running: 1 }
       - { service: reports, secret-in-env: false, quiet: true, since: 3 }
+    conditions:
+      fixed:
+        {
+          service: reports,
+          password-in-env: false,
+          secret: my_mysql_password_v2,
+          target: /run/secrets/db_password,
+          running: 1,
+        }
     outputs:
       environment:
         run: docker service inspect -f '{{json .Spec.TaskTemplate.ContainerSpec.Env}}' reports

@@ -28,6 +28,10 @@ steps:
       - { id: stopped, tasks: web, complete: 1, exited: true }
       - { tasks: web, failed: 1, exited: true }
       - { service: web, running: 3 }
+    conditions:
+      both-ended:
+        - { tasks: web, complete: 1, failed: 1, exited: true }
+        - { service: web, running: 3 }
     outputs:
       traces:
         run: docker service ps web
@@ -44,6 +48,8 @@ steps:
       - id: new-task-web
         seen: { tasks: web, restarting: true, for: 12s }
       - { service: web, running: 3 }
+    conditions:
+      delay-set: { service: web, restart-delay: 15s, running: 3 }
 
   crash-loop:
     diagram: history

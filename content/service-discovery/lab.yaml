@@ -38,6 +38,10 @@ steps:
     checks:
       - { service: api, vip-on: extra }
       - { service: api, vip-on: app, running: 3 }
+    conditions:
+      on-both:
+        - { service: api, vip-on: extra }
+        - { service: api, vip-on: app, running: 3 }
 
   dnsrr:
     diagram: networks
@@ -51,6 +55,8 @@ steps:
           'docker exec $(docker ps -q -f name=client) nslookup direct' | grep -c 'Address: 10' | grep -qx 3
         quiet: true
         since: 2
+    conditions:
+      no-vip: { service: direct, endpoint-mode: dnsrr, network: app, running: 3 }
     solution:
       - docker service create --name direct --network app --endpoint-mode dnsrr --replicas 3 demo/web:1.0
     outputs:

@@ -22,6 +22,10 @@ steps:
     focus: myweb
     checks:
       - { service: myweb, running: 4 }
+    conditions:
+      four:
+        - { service: myweb, running: 4 }
+        - never: { service: myweb, replicas: '> 4' }
     solution:
       - docker service scale myweb=4
     outputs:
@@ -36,6 +40,9 @@ steps:
       - id: myweb-no-tasks
         seen: { service: myweb, scaled-to-zero: true }
       - { service: myweb, running: 2 }
+    conditions:
+      empty: { service: myweb, scaled-to-zero: true }
+      back: { service: myweb, running: 2, once: { service: myweb, scaled-to-zero: true } }
 
   global:
     diagram: replicas
@@ -57,6 +64,10 @@ steps:
       # Their usual words would answer the prediction.
       - { id: new-node-works, tasks: global_web, node: swarm-worker3, running: 1 }
       - { id: hands-off, tasks: myweb, kept: true }
+    conditions:
+      only-global:
+        - { tasks: global_web, node: swarm-worker3, running: 1 }
+        - { tasks: myweb, node: swarm-worker3, running: 0 }
     solution:
       - docker swarm join-token worker
       - host: swarm-worker3
@@ -74,6 +85,8 @@ steps:
     checks:
       - { service: myweb, mode: global, running: 4 }
       - { service: myweb, reachable-on: 80, since: 2 }
+    conditions:
+      namesake: { service: myweb, mode: global, running: all }
     solution:
       - docker service rm myweb && docker service create --name myweb --mode global -p 80:80 nginx
     outputs:

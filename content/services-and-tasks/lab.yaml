@@ -25,6 +25,10 @@ steps:
       - id: listed
         printed: myweb.1
         by: [docker service ps, docker node ps, docker ps, docker container inspect, docker service logs, docker stats]
+    conditions:
+      one-host:
+        - { service: myweb, running: 2 }
+        - { printed: myweb., by: docker ps }
     outputs:
       container:
         host: '@myweb'
@@ -38,6 +42,10 @@ steps:
     checks:
       - { requests: myweb, answered-by: 2 }
       - { id: edited, requests: myweb, responses-differ: true }
+    conditions:
+      differ:
+        - { service: myweb, running: 2 }
+        - { requests: myweb, responses-differ: true }
     outputs:
       mixed:
         run: for i in $(seq 10); do curl -s 192.168.99.101 | head -1; done

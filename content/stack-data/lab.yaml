@@ -25,6 +25,10 @@ steps:
     checks:
       - { file: /usr/share/nginx/html/index.html, service: shop_web, contains: on sale }
       - { service: shop_web, running: 1 }
+    conditions:
+      swapped:
+        - { file: /usr/share/nginx/html/index.html, service: shop_web, contains: on sale }
+        - { service: shop_web, running: 1 }
     solution:
       - echo on sale > page.txt
       - docker stack deploy -c shop.yml shop

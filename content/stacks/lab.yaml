@@ -34,6 +34,11 @@ steps:
           quiet: true,
           since: 2,
         }
+    conditions:
+      grown:
+        - { stack: shop, redeployed: redis }
+        - { service: shop_web, running: 4 }
+        - { tasks: shop_redis, kept: true }
     solution:
       - file: /root/shop.yml
         from: edit/shop.yml
@@ -51,6 +56,10 @@ steps:
         seen: { service: shop_web, replicas: 1 }
       - { stack: shop, redeployed: redis }
       - { service: shop_web, running: 4 }
+    conditions:
+      overwritten:
+        - { stack: shop, redeployed: redis, once: { service: shop_web, replicas: 1 } }
+        - { service: shop_web, running: 4 }
 
   compose-keys:
     diagram: stack
@@ -62,6 +71,8 @@ steps:
       - { service: shop_web, limit-memory: 64M, restart-condition: on-failure }
       - { stack: shop, redeployed: redis }
       - { service: shop_web, running: 4 }
+    conditions:
+      limited: { service: shop_web, limit-memory: 64M, restart-condition: on-failure, running: 4 }
     solution:
       - docker stack deploy -c shop.yml shop
       - file: /root/shop.yml
@@ -84,6 +95,8 @@ steps:
       - { service: shop_web, image: nginx:1.27, update-failure-action: rollback }
       - { stack: shop, redeployed: redis }
       - { service: shop_web, running: 4 }
+    conditions:
+      protected: { service: shop_web, image: nginx:1.27, update-failure-action: rollback, running: 4 }
     solution:
       - file: /root/shop.yml
         from: release/shop.yml
@@ -98,6 +111,10 @@ steps:
       - id: stack-without-shop
         seen: { all: [{ service: shop_redis, exists: false }, { service: shop_web }], for: 30ms }
       - { service: shop_web, exists: false }
+    conditions:
+      pruned:
+        - { service: shop_redis, exists: false }
+        - { service: shop_web, running: all }
     solution:
       - file: /root/shop.yml
         from: tear-down/shop.yml

@@ -31,6 +31,11 @@ steps:
       # Stopping the leader always costs an election, so one is allowed. Only the loss of the quorum can be avoided.
       - id: two-managers-stopped
         never: { swarm: { stopped-managers: 2, among: [swarm-manager, swarm-manager2, swarm-manager3] } }
+    conditions:
+      on-manager:
+        - { file: /root/swarm.tgz }
+        - { swarm: { managers: 3 }, confirmed: true }
+      copied: { volume: backups, swarm-backup: /swarm.tgz }
 
   disaster:
     diagram: swarm
@@ -55,6 +60,10 @@ steps:
       - { secret: key }
       - { tasks: web, on-ready-nodes: 4 }
       - { node: swarm-manager, advertises: own, quiet: true, since: 2 }
+    conditions:
+      restored:
+        - { swarm: { managers: 1, leader: true } }
+        - { node: swarm-worker1, status: ready }
     solution:
       - scp swarm-worker1:/backup/swarm.tgz .
       - systemctl stop docker docker.socket; tar -C /var/lib/docker -xzf swarm.tgz; systemctl start docker
@@ -90,6 +99,8 @@ steps:
           quiet: true,
           since: 2,
         }
+    conditions:
+      first-done: { node: swarm-manager2, status: ready, engine-version: latest, availability: active }
     solution:
       - docker node update --availability drain swarm-manager2
       - host: swarm-manager2
@@ -121,6 +132,11 @@ steps:
       - { swarm: { ready: 4 } }
       - { tasks: web, per-active-node: 1 }
       - { service: web, running: 4 }
+    conditions:
+      all-done:
+        - { swarm: { engine-version: latest, ready: 4 } }
+        - { tasks: web, per-active-node: 1 }
+        - { service: web, running: 4 }
     solution:
       - sh upgrade.sh swarm-manager3
       - sh upgrade.sh swarm-manager

@@ -10,6 +10,10 @@ steps:
     checks:
       - { volume: myvolume, in-use-on: swarm-manager }
       - { host: swarm-manager, bind: /root, target: /root }
+    conditions:
+      both-kinds:
+        - { volume: myvolume, in-use-on: swarm-manager }
+        - { host: swarm-manager, bind: /root, target: /root }
     outputs:
       listed:
         run: docker volume ls
@@ -43,6 +47,10 @@ steps:
     checks:
       - { file: /data/memo, service: store, contains: memo }
       - { service: store, pinned: true, running: 1 }
+    conditions:
+      found-again:
+        - { file: /data/memo, service: store, contains: memo }
+        - { service: store, pinned: true, running: 1 }
 
   bind:
     diagram: data

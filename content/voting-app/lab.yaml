@@ -78,6 +78,10 @@ steps:
       - { service: app_db, pinned: true }
       - { database: app_db, votes-survived: true }
       - { service: app_db, running: 1 }
+    conditions:
+      survived:
+        - { database: app_db, votes-survived: true }
+        - { service: app_db, running: 1 }
     solution:
       - file: /root/app.yml
         from: data/app.yml

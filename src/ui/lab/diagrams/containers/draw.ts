@@ -11,7 +11,6 @@ import { aboutJourney, ownJourney } from '../own-journey.ts';
 import { sentenceWithoutServices } from '../replicas/standalone.ts';
 import { workloadPicture } from '../workload.ts';
 import { insideOf } from './host.ts';
-import { aboutContainers } from './story.ts';
 
 /** The inside of one host: its images, the containers made from them, and the ports that lead to those. */
 export const draw: Diagram<ContainersDetails> = (scene) => {
@@ -32,9 +31,7 @@ export const draw: Diagram<ContainersDetails> = (scene) => {
   const w = containersDiagramWords[locale];
   const pulls = row.host.engine === 'running' ? (details.pulls[row.name] ?? []) : [];
   const [pulled] = pulls;
-  const atRest = pulled
-    ? fill(w.pulling, { name: code(pulled) })
-    : (aboutContainers(row.name, scene, details, w) ?? listing);
+  const atRest = pulled ? fill(w.pulling, { name: code(pulled) }) : listing;
   const { shapes, links } = insideOf(row, { ...scene, details, journey, pulls, w });
   return {
     above: choicesOf(

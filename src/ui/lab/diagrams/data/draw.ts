@@ -25,7 +25,7 @@ import {
   type Words,
 } from './owners.ts';
 import { spacePicture } from './space.ts';
-import { aboutStore, inspectionOf } from './store-commands.ts';
+import { inspectionOf } from './store-commands.ts';
 import { deliveriesOf, eventOf, sentenceOf, type Delivery } from './story.ts';
 
 /** No host's name has a space. */
@@ -73,7 +73,7 @@ function pictureOf(scene: DataScene, w: Words): Picture {
     tiers: [{}, {}, {}],
     links,
     hasLinksAbove: kept.length > 0,
-    sentence: aboutStore(scene, w) ?? sentenceOf(owner, stored, scene, w),
+    sentence: sentenceOf(owner, stored, scene, w),
     // An update is what gives a service other secrets or mounts.
     question: service && {
       question: { about: service.update ? 'update' : 'service', id: service.id },

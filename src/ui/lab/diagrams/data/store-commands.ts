@@ -1,4 +1,3 @@
-import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { Shape } from '../../map/model/picture.ts';
 import { ownCommands } from '../own-command.ts';
@@ -11,18 +10,6 @@ function operandOf(scene: DataScene, verb: string): Reference | undefined {
   const [name = ''] = last?.operands ?? [];
   // The shell would have to expand anything else.
   return /^[\w.-]+$/.test(name) ? { kind: last!.name.startsWith('secret') ? 'secret' : 'config', name } : undefined;
-}
-
-export function aboutStore(scene: DataScene, { says }: Words): string | undefined {
-  const { command, details } = scene;
-  const files = ownCommands(scene, 'exec').length > 0 ? (details[command!.host]?.files ?? []) : [];
-  const seen = files.find(({ path }) => command!.text.includes(path.replace(/(?<=.)\/[^/]*$/, '')));
-  if (seen) return fill(says.inside[seen.kind], { name: code(seen.name) });
-  const [inspected, removed] = [operandOf(scene, 'inspect'), operandOf(scene, 'rm')];
-  if (inspected) return fill(says.inspected[inspected.kind], { name: code(inspected.name) });
-  const { secrets, configs } = scene.view.swarm ?? {};
-  const isGone = removed && Object.values({ ...secrets, ...configs }).every(({ name }) => name !== removed.name);
-  return isGone ? fill(says.removed, { name: code(removed.name) }) : undefined;
 }
 
 /** A multiple of four, so that it can be decoded. */

@@ -4,25 +4,16 @@ import type { ServiceView } from '../../../../lab/index.ts';
 import { second } from '../../../../lab/time.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
-import { shortImageName } from '../../map/model/services.ts';
 import type { Subject } from '../../why/subjects.ts';
 import { duration } from './axis.ts';
 import { endsBadly } from './bars.ts';
 import { bornAt, isUnderWay, loop, predecessorOf, slotOf, steady } from './episodes.ts';
 import { taskName, type HistoryScene } from './scene.ts';
-import { foundNoTask, visitsOn } from './visits.ts';
+import { visitsOn } from './visits.ts';
 import { waitsOf } from './waits.ts';
 
 /** The spec has it in nanoseconds. */
 const restartDelayOf = ({ spec }: ServiceView): Micros => (spec.TaskTemplate.RestartPolicy?.Delay ?? 5e9) / 1000;
-
-const isChecked = (spec: ServiceView['previousSpec']): boolean =>
-  /^CMD/.test(spec?.TaskTemplate.ContainerSpec?.Healthcheck?.Test?.[0] ?? '');
-
-const hasGainedCheck = (service: ServiceView | undefined): boolean =>
-  isChecked(service?.spec) && !isChecked(service?.previousSpec);
-
-const slotsOf = (tasks: readonly TaskHistory[]): number => new Set(tasks.map(slotOf)).size;
 
 const runningFrom = ({ phases }: TaskHistory): Micros | undefined => phases.find(({ is }) => is === 'running')?.from;
 
@@ -50,14 +41,6 @@ export const unreplacedIn = (scene: HistoryScene): TaskHistory | undefined =>
     );
   });
 
-/** Whether the latest update has completed in spite of failures, and those still go on. */
-function isFailingAfterUpdate({ present, history, axis }: HistoryScene): boolean {
-  const { state, startedAt = 0, completedAt = 0 } = present?.update ?? {};
-  const own = history.tasks.filter((life) => life.task.serviceId === present?.id && bornAt(life) >= startedAt);
-  const ends = own.flatMap(({ task, until }) => (task.state === 'failed' ? (until ?? []) : []));
-  return state === 'completed' && ends.some((at) => at < completedAt) && ends.some((at) => at > axis.now - steady);
-}
-
 /** What is going on in the episode. It has no figures, because screen readers announce each change. */
 function whileItLasts(scene: HistoryScene): string | undefined {
   const { service, updates, episode, axis, w } = scene;
@@ -72,7 +55,6 @@ function whileItLasts(scene: HistoryScene): string | undefined {
     const isRenewed = update.renewedAt !== undefined && begun.every(({ settledAt }) => settledAt !== undefined);
     return says(isRenewed ? w.says.watching : w.says.updating);
   }
-  if (isFailingAfterUpdate(scene)) return says(w.says.completedInVain);
   const silent = waits.find(({ is }) => is === 'heartbeats')?.host;
   if (silent) return says(w.says.silent, silent);
   const isOnItsWay = (life: TaskHistory): boolean => life.until === undefined && runningFrom(life) === undefined;
@@ -107,11 +89,7 @@ function outcomeOf(scene: HistoryScene): string {
   const says = (text: string, n = 0, span = 0): string =>
     fill(text, { service: code(service), n, time: duration(span, w) }, scene.locale);
   const [begun, ended, unreplaced] = [begunIn(scene), endedIn(scene), unreplacedIn(scene)];
-  if (unreplaced) {
-    const isOnFailure = present?.spec.TaskTemplate.RestartPolicy?.Condition === 'on-failure';
-    const text = isOnFailure && unreplaced.task.state === 'complete' ? w.says.endedWell : w.says.unreplaced;
-    return fill(text, { task: code(taskName(unreplaced)) });
-  }
+  if (unreplaced) return fill(w.says.unreplaced, { task: code(taskName(unreplaced)) });
   const last = updates.findLast(({ state, from }) => !isUnderWay(state) && isWithin(scene, from));
   if (last?.state.endsWith('paused')) return says(w.says.paused);
   if (last) {
@@ -119,24 +97,9 @@ function outcomeOf(scene: HistoryScene): string {
     const n = ended.filter(
       (life) => life.task.state === 'failed' && bornAt(life) >= begunAt && life.outdatedAt === undefined,
     ).length;
-    const hasOneImage = scene.tasks.every(({ task }) => task.image === scene.tasks[0]!.task.image);
-    const updated =
-      n > 0 ? w.says.updatedBadly : hasOneImage && ended.length > 0 ? w.says.reconfigured : w.says.updated;
-    if (updated === w.says.reconfigured && last.state === 'completed' && hasGainedCheck(present))
-      return says(w.says.checked, slotsOf(begun));
+    const updated = n > 0 ? w.says.updatedBadly : w.says.updated;
     // Requests that failed before a rollback mustn't seem to be its fault.
     const hasFailed = ended.some((life) => life.until! <= begunAt + second && endsBadly(life));
-    const failed = ended.findLast((life) => life.until! <= last.from && endsBadly(life));
-    const { repository, tag } = shortImageName(failed?.task.image ?? '');
-    const isOtherImage = failed && scene.tasks.at(-1)!.task.image !== failed.task.image;
-    const wasPaused = history.updates.some(({ state, until }) => state === 'paused' && until === begunAt);
-    if (hasFailed && isOtherImage && last.state !== 'completed')
-      return fill(wasPaused ? w.says.undoneByHand : w.says.imageUndone, {
-        service: code(service),
-        n: slotsOf(scene.tasks.filter(({ task }) => task.image === failed.task.image)),
-        all: slotsOf(scene.tasks),
-        image: code(repository.replace('…/', '') + tag),
-      });
     const rolledBack = hasFailed ? w.says.undone : w.says.rolledBack;
     return says(last.state === 'completed' ? updated : rolledBack, n, last.from - begunAt);
   }
@@ -159,15 +122,9 @@ function outcomeOf(scene: HistoryScene): string {
   });
   if (losses.length > 0) {
     const span = Math.max(...losses.map(({ until }) => until)) - Math.min(...losses.map(({ from }) => from));
-    const wasUnhealthy = ended.some(({ phases }) => phases.at(-1)!.is === 'unhealthy');
-    return says(wasUnhealthy ? w.says.replacedUnhealthy : w.says.replaced, losses.length, span);
+    return says(w.says.replaced, losses.length, span);
   }
-  const isRefusing = failuresIn(scene).some(
-    ({ failure, taskId }) => failure === 'refused' && started.some(({ task }) => task.id === taskId),
-  );
-  if (started.length > 0) return says(isRefusing ? w.says.startedTooEarly : w.says.started, started.length);
-  if (ended.length > 0 && present?.mode === 'replicated' && present.desired === slotsOf(scene.tasks) - ended.length)
-    return says(w.says.scaledDown, ended.length);
+  if (started.length > 0) return says(w.says.started, started.length);
   return says(ended.length > 0 ? w.says.ended : w.says.steady, ended.length);
 }
 
@@ -178,9 +135,8 @@ export function sentenceOf(scene: HistoryScene): string {
   const { axis, w } = scene;
   const visits = visitsOn(scene);
   const n = failuresIn(scene).length;
-  const failures = failuresIn(scene).filter(foundNoTask).length > n / 2 ? w.says.noTask : w.says.failures;
   const isFailing = visits.slice(-4).some(({ failure }) => failure) && axis.now < axis.until;
-  const visitors = visits.length === 0 || isFailing ? [] : [n === 0 ? w.says.noFailures : fill(failures, { n })];
+  const visitors = visits.length === 0 || isFailing ? [] : [n === 0 ? w.says.noFailures : fill(w.says.failures, { n })];
   return whileItLasts(scene) ?? [outcomeOf(scene), ...visitors, ...othersStranded(scene)].join(' ');
 }
 

@@ -31,7 +31,7 @@ export const draw: Diagram<ImagesDetails> = (scene) => {
     tiers: [{}, {}],
     links: details.registries.length > 0 ? linksOf(release, hasCredentials) : [],
     hasLinksAbove: details.registries.length > 0,
-    sentence: sentenceOf(release, client, hasCredentials, scene),
+    sentence: sentenceOf(release),
     question: service && { question: { about: 'service', id: service.id }, name: service.name },
   };
 };

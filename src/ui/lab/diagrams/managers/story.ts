@@ -16,21 +16,16 @@ export const isCommitted = ({ copies }: LoggedChange): boolean => Object.values(
 const stuckChange = (changes: readonly LoggedChange[], { majority }: Quorum): LoggedChange | undefined =>
   changes.findLast((change) => !isCommitted(change) && !(majority?.leader && majority.leader.host in change.copies));
 
-export function sentenceOf(quorum: Quorum, { changes, managers }: RaftGroup, { says }: Words): string {
+export function sentenceOf(quorum: Quorum, { changes }: RaftGroup, { says }: Words): string {
   const { members, needed, sides, majority, latest } = quorum;
   const numbers = { all: members.length, needed };
   const stuck = stuckChange(changes, quorum);
   if (stuck && latest?.is !== 'election') return fill(says.pending, { ...numbers, n: holdersOf(stuck, quorum).length });
   if (sides.length === 0) return says.noManager;
   if (!majority) return fill(says.noMajority, { ...numbers, n: Math.max(...sides.map(({ count }) => count)) });
-  // Their disks say that they're members, but the others have gone on without them.
-  const dropped = managers.filter((each) => !members.includes(each.host) && each.members.includes(each.host));
-  if (members.length === 1 && dropped.length > 0) return fill(says.forced, { host: code(members[0]!) });
   if (!majority.leader) return majority.managers.every(({ leader }) => leader) ? says.silent : says.electing;
   const host = code(majority.leader.host);
   if (members.length === 1) return fill(says.alone, { host });
-  const waiting = dropped.find(({ state }) => state !== 'stopped');
-  if (waiting) return fill(says.stale, { host: code(waiting.host) });
   if (latest?.is === 'loss') return fill(says.lost, { ...numbers, host: code(latest.host), n: majority.count });
   if (latest?.is === 'election')
     return fill(sides.length > 1 ? says.electedApart : says.elected, {

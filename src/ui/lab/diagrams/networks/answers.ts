@@ -3,8 +3,6 @@ import type { Scene } from '../diagram.ts';
 
 export interface Answers {
   readonly sent: number;
-  /** The number of addresses that were asked, if all of them answered, or else 1. */
-  readonly addresses: number;
   /** How many each container answered, by its ID. */
   readonly counts: ReadonlyMap<string, number>;
   /** How each container's answer began, if they differ in more than a container's own ID. */
@@ -25,9 +23,8 @@ export function answersOf({ view, request, command }: Scene): Answers | undefine
     if (!answer.includes(containerId.slice(0, 12)))
       openings.set(containerId, answer.length > longestOpening ? `${answer.slice(0, longestOpening)}…` : answer);
   }
-  const addresses = sent.every(({ outcome }) => outcome === 'answered') ? new Set(sent.map(({ to }) => to)).size : 1;
   const areDifferent = new Set(openings.values()).size > 1;
   return sent.length > 1 && counts.size > 0
-    ? { sent: sent.length, addresses, counts, openings: areDifferent ? openings : undefined }
+    ? { sent: sent.length, counts, openings: areDifferent ? openings : undefined }
     : undefined;
 }

@@ -30,7 +30,7 @@ export function bandsOf(
 const isOnHost = (name: string, { networks }: HostRow['host']): boolean => networks.some((each) => each.name === name);
 
 /** Whether the learner's latest command has shown which overlays a worker has. */
-export const hasListedOnWorker = (scene: NetworkScene): boolean =>
+const hasListedOnWorker = (scene: NetworkScene): boolean =>
   scene.hosts.some(({ name, node }) => name === scene.command?.host && node?.role === 'worker') &&
   ownCommands(scene, 'network ls').length > 0;
 

@@ -5,12 +5,10 @@ import { tierAnchor, type Link, type Shape } from '../../map/model/picture.ts';
 import type { Workload } from '../../map/model/workloads.ts';
 import { containerAt } from '../../map/visitors/visits.ts';
 import { isFocused, nothingInFocus } from '../focus.ts';
-import { hasListedOnWorker } from './bands.ts';
 import { callsOf } from './calls.ts';
 import { isAttached, isDenied, meshOf, type Emphasis, type NetworkScene } from './emphasis.ts';
 import { aboutBlock, aboutFaults, impostorsOf } from './faults.ts';
 import { idleConnectionOf } from './idle.ts';
-import { membershipOf } from './membership.ts';
 import { portAnchor, portName, portsTier } from './ports.ts';
 import { gatewayBridge, type NetworkTopic, type PortsTopic, type Topic } from './topics.ts';
 
@@ -43,7 +41,7 @@ export function overviewOf(scene: NetworkScene): Emphasis {
         topic.is === 'network' && (i === 0 || !topic.isBuiltIn) ? factsOf(topic, scene) : [],
       ),
     links: [...(hasPorts ? visitsOf(scene) : []), ...(calls?.links ?? [])],
-    sentence: aboutFaults(scene) ?? calls?.sentence ?? membershipOf(scene) ?? sentenceOf(first, scene),
+    sentence: aboutFaults(scene) ?? calls?.sentence ?? sentenceOf(first, scene),
     question:
       first?.is === 'ports' ? { question: { about: 'service', id: first.service.id }, name: first.name } : undefined,
   };
@@ -85,7 +83,6 @@ function sentenceOf(topic: Topic | undefined, scene: NetworkScene): string {
     host.apart ? [] : host.workloads.filter((each) => isAttached(each, topic.name, scene)),
   );
   const facts = { name, n: members.length, hosts: new Set(members.map(({ container }) => container!.host)).size };
-  if (members.length === 0 && hasListedOnWorker(scene)) return fill(says.onlyManagers, facts);
   return fill(members.length === 0 ? says.empty : says.overlay, facts);
 }
 

@@ -63,12 +63,7 @@ export function pathOf(journey: Journey, answers: Answers | undefined, scene: Ne
           ],
     below: [itineraryOf([firstHop(journey, w), ...hopsOf(journey, w), end], stage)],
     sentence:
-      answers && tone === 'good'
-        ? fill(
-            answers.openings ? w.says.unlike : journey.entry && answers.addresses > 1 ? w.says.anyNode : w.says.shared,
-            { all: answers.sent, hosts: answers.addresses, n: answers.counts.size },
-          )
-        : ending.says,
+      answers && tone === 'good' ? fill(w.says.shared, { all: answers.sent, n: answers.counts.size }) : ending.says,
     event: { id: `journey ${id} ${at}`, at, steps: [...steps.values()] },
   };
 }

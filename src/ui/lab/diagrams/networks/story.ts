@@ -38,9 +38,7 @@ export function endingOf(journey: Journey, view: View, w: Words): { readonly not
     const ending = filled(status === undefined ? endings.reached : endings.answered);
     if (!target || (status ?? 0) >= 400 || (!balancer && !entry)) return ending;
     const where = { ...facts, entry: code(entry ?? ''), host: code(target.host), name: code(to) };
-    const { sender } = journey;
-    const direct = target.serviceId && sender && sender.own === sender.seen ? w.says.viaHostMode : w.says.viaPort;
-    return { ...ending, says: fill(balancer ? (entry ? w.says.viaMesh : w.says.viaVirtual) : direct, where) };
+    return { ...ending, says: fill(balancer ? (entry ? w.says.viaMesh : w.says.viaVirtual) : w.says.viaPort, where) };
   }
   const { obstacle, isReply } = stop;
   switch (obstacle.is) {

@@ -4,7 +4,6 @@ import type { placementDiagramWords } from '../../../words/sections/placement-di
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { Scene } from '../diagram.ts';
 import { eligibleServices } from '../focus.ts';
-import { scalingOf } from '../scaling.ts';
 
 export type Words = (typeof placementDiagramWords)['en'];
 
@@ -25,7 +24,6 @@ export interface Situation {
   /** Absent while a task is pending, and once the nodes that pass are no longer those that it chose from. */
   readonly decision: Decision | undefined;
   readonly step: number | undefined;
-  readonly scaling: ReturnType<typeof scalingOf>;
 }
 
 /** In microseconds. */
@@ -72,7 +70,6 @@ export function situationOf(scene: Scene, service: ServiceView, own: ServicePlac
     candidates: isPlayed && step < 3 ? then : now,
     decision,
     step: isPlayed ? step : undefined,
-    scaling: scalingOf(service, own.changedAt, scene),
   };
 }
 

@@ -1,5 +1,4 @@
 import { fill } from '../../../words/index.ts';
-import { listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { Shape } from '../../map/model/picture.ts';
 import type { ServiceScene } from './service.ts';
@@ -15,9 +14,4 @@ export function alertsOf({ details, w: { alerts: w } }: ServiceScene): Shape[] {
     .slice(0, mostAlerts)
     .map(({ name, state }): Shape => ({ is: 'tag', text: fill(w[state], { name: code(name) }), tone: tones[state] }));
   return tags.length > 0 ? [{ is: 'row', shapes: [{ is: 'text', text: w.title, isBold: true }, ...tags] }] : [];
-}
-
-export function aboutAlerts({ details, w: { says } }: ServiceScene): string | undefined {
-  const firing = (details?.alerts ?? []).flatMap(({ name, state }) => (state === 'firing' ? code(name) : []));
-  return firing.length > 0 ? fill(says.firing, { names: listOf(firing, 2), n: firing.length }) : undefined;
 }

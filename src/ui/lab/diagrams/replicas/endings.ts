@@ -1,5 +1,3 @@
-import { fill } from '../../../words/index.ts';
-import { code } from '../../map/model/code.ts';
 import { fold, type TaskRow } from '../../map/model/tasks.ts';
 import type { ServiceScene } from './service.ts';
 
@@ -18,9 +16,4 @@ export function unlikeEndingsOf(scene: ServiceScene): readonly [complete: TaskRo
   const ended = scene.past.filter((row) => isInStep(row, scene)).sort((a, b) => b.task!.since - a.task!.since);
   const [complete, failed] = ['complete', 'failed'].map((state) => ended.find(({ task }) => task!.state === state));
   return complete && failed && !scene.service.mode.endsWith('job') ? [complete, failed] : undefined;
-}
-
-export function aboutEndings(scene: ServiceScene): string | undefined {
-  const [complete, failed] = unlikeEndingsOf(scene) ?? [];
-  return complete && fill(scene.w.says.unlikeEndings, { complete: code(complete.name), failed: code(failed!.name) });
 }

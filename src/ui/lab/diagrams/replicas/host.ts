@@ -50,7 +50,7 @@ function belowTask(scene: ServiceScene, { id, look }: TaskRow): Shape[] {
   return health ? checksOf(health, scene) : [];
 }
 
-export const isInStartPeriod = ({ status, startPeriod }: HealthDetails, now: number): boolean =>
+const isInStartPeriod = ({ status, startPeriod }: HealthDetails, now: number): boolean =>
   status === 'starting' && now < startPeriod.until;
 
 function checksOf(health: HealthDetails, { view: { clock }, w: { health: w } }: ServiceScene): Shape[] {

@@ -1,5 +1,3 @@
-import { fill } from '../../../words/index.ts';
-import { code } from '../../map/model/code.ts';
 import { isUp, type Workload } from '../../map/model/workloads.ts';
 import { ownCommands } from '../own-command.ts';
 import type { ServiceScene } from './service.ts';
@@ -16,8 +14,3 @@ export const listedName = (scene: ServiceScene, { container }: Workload): string
   isUp(container) && container!.host === listingHost(scene)
     ? container!.name.replace(/(\.\w{3})\w{22}/g, '$1…')
     : undefined;
-
-export function aboutListing(scene: ServiceScene): string | undefined {
-  const host = listingHost(scene);
-  return host && fill(scene.w.says.listed, { host: code(host) });
-}

@@ -31,8 +31,3 @@ export function retentionOf(scene: ServiceScene): Shape[] {
   });
   return [{ is: 'row', isOptional: true, shapes: slots }];
 }
-
-export function aboutRetention(scene: ServiceScene): string | undefined {
-  const n = limitOf(scene);
-  return n === undefined ? undefined : fill(scene.w.retention, { n });
-}

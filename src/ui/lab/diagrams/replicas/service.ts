@@ -30,7 +30,7 @@ export const reallyRuns = ({ view }: Scene<ReplicasDetails>, task: TaskView | un
   view.containers[task?.containerId ?? '']?.state === 'running';
 
 /** A node that is there reports a task's end within this many microseconds. */
-export const reportTime = 2_000_000;
+const reportTime = 2_000_000;
 
 /** The task whose place another has taken. That needn't be the newest: a `start-first` update may have left a later one. */
 export function predecessorOf({ past }: ServiceScene, { task }: TaskRow): TaskRow | undefined {

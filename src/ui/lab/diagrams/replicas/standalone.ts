@@ -1,7 +1,6 @@
 import type { View } from '../../../../lab/index.ts';
 import { fill } from '../../../words/index.ts';
 import { countedNames } from '../../map/model/brief.ts';
-import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import { isStandalone } from '../../map/model/workloads.ts';
 import type { ServiceScene } from './service.ts';
@@ -10,12 +9,10 @@ const mostNames = 4;
 
 /** What there is to say about hosts that only run standalone containers. */
 export function sentenceWithoutServices(
-  { visitors, containers, swarm }: View,
+  { containers, swarm }: View,
   hosts: readonly HostRow[],
   { says }: ServiceScene['w'],
 ): string {
-  const dead = hosts.find(({ name, host }) => !host.powered && visitors?.entries.includes(name));
-  if (dead) return fill(says.nobodyTakesOver, { host: code(dead.name) });
   const running = hosts.flatMap(({ workloads }) => workloads.filter(({ look }) => look === 'new' || look === 'old'));
   if (swarm && running.some((each) => !isStandalone(each))) return says.removed;
   const stopped = Object.values(containers).filter(

@@ -1,19 +1,11 @@
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { FastEvent } from '../../map/model/picture.ts';
-import { imageName, isUpdating } from '../../map/model/services.ts';
+import { isUpdating } from '../../map/model/services.ts';
 import type { TaskRow } from '../../map/model/tasks.ts';
-import { aboutAlerts } from './alerts.ts';
 import { believedOf, isJob, runsOf } from './banner.ts';
-import { hostOf, predecessorOf, reallyRuns, reportTime, type ServiceScene } from './service.ts';
-import { scalingOf } from '../scaling.ts';
+import { hostOf, predecessorOf, reallyRuns, type ServiceScene } from './service.ts';
 import { isSilent } from '../silence.ts';
-import { isForced } from './changes.ts';
-import { aboutDeployment } from './deployment.ts';
-import { aboutEndings } from './endings.ts';
-import { isInStartPeriod } from './host.ts';
-import { aboutListing } from './listing.ts';
-import { aboutRetention } from './retention.ts';
 
 type Teller = (scene: ServiceScene) => string | undefined;
 
@@ -37,32 +29,16 @@ const aboutNodes: Teller = (scene) => {
   const abandoned = past.filter((row) => reallyRuns(scene, row.task) && hostOf(scene, row)?.status?.glyph === 'down');
   const host = abandoned[0] && hostOf(scene, abandoned[0])!;
   const n = abandoned.filter((row) => hostOf(scene, row) === host).length;
-  return (
-    host &&
-    fill(n > 1 ? says.abandonedMany : says.abandoned, {
-      n,
-      task: code(abandoned[0]!.name),
-      service: code(scene.service.name),
-      host: code(host.name),
-    })
-  );
+  return host && fill(says.abandonedMany, { n, service: code(scene.service.name), host: code(host.name) });
 };
 
-const aboutHealth: Teller = ({ wanted, details, view, w: { says } }) => {
+const aboutHealth: Teller = ({ wanted, details, w: { says } }) => {
   const checked = wanted.flatMap(({ id, name }) =>
-    details!.health[id] ? { task: code(name), health: details!.health[id] } : [],
+    details!.health[id] ? { task: code(name), ...details!.health[id] } : [],
   );
-  const failing = checked.find(({ health }) => health.failures > 0);
-  if (failing) {
-    const text = { healthy: says.failing, starting: says.neverPassed, unhealthy: says.unhealthy }[
-      failing.health.status
-    ];
-    return fill(text, { task: failing.task });
-  }
-  const starting = checked.find(({ health }) => health.status === 'starting');
-  if (!starting) return undefined;
-  const isExcused = isInStartPeriod(starting.health, view.clock.now) && starting.health.results.length > 0;
-  return fill(isExcused ? says.excused : says.unproven, { task: starting.task });
+  const subject = checked.find(({ failures }) => failures > 0) ?? checked.find(({ status }) => status === 'starting');
+  const texts = { healthy: says.failing, starting: says.unproven, unhealthy: says.unhealthy };
+  return subject && fill(texts[subject.status], { task: subject.task });
 };
 
 const aboutUpdate: Teller = ({ service, wanted, w: { says } }) => {
@@ -74,16 +50,7 @@ const aboutUpdate: Teller = ({ service, wanted, w: { says } }) => {
     rollback_paused: says.rollbackPaused,
   };
   const text = texts[service.update?.state ?? ''];
-  const [from, to] = [service.previousSpec, service.spec].map((each) =>
-    imageName(each?.TaskTemplate.ContainerSpec?.Image ?? ''),
-  );
-  return (
-    text &&
-    fill(text === says.rollingBack && from !== to ? says.rollingBackTo : text, {
-      service: code(service.name),
-      image: code(to!),
-    })
-  );
+  return text && fill(text, { service: code(service.name) });
 };
 
 const aboutShortage: Teller = (scene) => {
@@ -112,11 +79,6 @@ const aboutShortage: Teller = (scene) => {
   return isJob(service) ? undefined : fill(says.starting, { service: code(service.name) });
 };
 
-const hasRunBefore = ({ view, service }: ServiceScene): boolean =>
-  Object.values(view.swarm!.tasks).some(
-    (task) => task.serviceId === service.id && task.jobIteration !== service.jobIteration,
-  );
-
 const aboutJob: Teller = (scene) => {
   const {
     service,
@@ -127,36 +89,12 @@ const aboutJob: Teller = (scene) => {
   const isActive = wanted.some(({ task }) => task?.state !== 'complete');
   const text =
     service.completed >= runsOf(scene)
-      ? hasRunBefore(scene)
-        ? says.jobDoneAgain
-        : says.jobDone
+      ? says.jobDone
       : isActive || !scene.past.some(hasFailed)
         ? says.jobRunning
         : says.jobFailed;
   return fill(text, { service: code(service.name) });
 };
-
-/** A node that has got a global service's task in this step, and none of another service in focus. */
-const aboutNewNode: Teller = (scene) => {
-  const { view, service, details, focus, since = 0, w } = scene;
-  const after = Math.max(since, (details!.services[service.id]?.changedAt ?? 0) + reportTime);
-  const added = believedOf(scene).find((row) => row.task!.createdAt > after && !predecessorOf(scene, row));
-  const host = service.mode === 'global' ? added && hostOf(scene, added) : undefined;
-  const other = Object.values(view.swarm!.services).find(
-    ({ id, name }) => focus.includes(name) && host?.tasks.every(({ serviceId }) => serviceId !== id),
-  );
-  return (
-    other && fill(w.says.newNode, { host: code(host!.name), service: code(service.name), other: code(other.name) })
-  );
-};
-
-/** With a single replica, the order of an update decides whether there's a gap. */
-function updatedOf(scene: ServiceScene): string {
-  const { service } = scene;
-  const { says } = scene.w;
-  if (service.desired !== 1 || service.ports.length === 0) return isForced(scene) ? says.forced : says.updated;
-  return service.spec.UpdateConfig?.Order === 'start-first' ? says.updatedWithoutGap : says.updatedWithGap;
-}
 
 /** The latest change of a service that has all its tasks. */
 const aboutLatest: Teller = (scene) => {
@@ -174,37 +112,17 @@ const aboutLatest: Teller = (scene) => {
   );
   if (lastEnd < (scene.since ?? 0)) return undefined;
   if (update?.completedAt !== undefined && update.completedAt >= Math.max(changedAt, newest?.task!.createdAt ?? 0))
-    return fill(update.state !== 'completed' ? says.rolledBack : updatedOf(scene), {
+    return fill(update.state !== 'completed' ? says.rolledBack : says.updated, {
       service: code(name),
     });
   const old = newest && newest.task!.createdAt > changedAt ? predecessorOf(scene, newest) : undefined;
   const [from, to] = [old, newest].map((row) => row && hostOf(scene, row)?.name);
   if (!newest || !from || !to) return undefined;
-  const { node, trouble } = hostOf(scene, old!)!;
-  const hasEndedLate = old!.task!.since > newest.task!.createdAt + reportTime;
-  const isStopping = scene.past.some((row) => reallyRuns(scene, row.task) && hostOf(scene, row)?.name === from);
-  if (from !== to && hasEndedLate && !trouble && node?.state === 'ready' && node.availability === 'active')
-    return fill(isStopping ? says.returning : says.returned, { host: code(from) });
   return fill(from === to ? says.replaced : says.replacedElsewhere, {
     task: code(newest.name),
     from: code(from),
     to: code(to),
   });
-};
-
-const aboutNamesake: Teller = ({ service, history, since = Infinity, w }) =>
-  history.tasks.some(
-    ({ task, until = Infinity }) => task.serviceName === service.name && task.serviceId !== service.id && until > since,
-  ) && service.createdAt >= since
-    ? fill(w.says.namesake, { service: code(service.name) })
-    : undefined;
-
-const aboutScaling: Teller = (scene) => {
-  const { service, details, w } = scene;
-  const { from, to = 0 } = scalingOf(service, details!.services[service.id]?.changedAt ?? 0, scene) ?? {};
-  if (from === undefined || to === 0 || believedOf(scene).length !== to) return undefined;
-  const text = from === 0 ? w.says.scaledBack : from < to ? w.says.scaledUp : w.says.scaledDown;
-  return fill(text, { service: code(service.name), from, to, n: Math.abs(to - from) });
 };
 
 /** A node that is still Down, after its tasks have been replaced. It holds without the details too. */
@@ -231,15 +149,7 @@ export function sentenceOf(scene: ServiceScene): string {
     aboutUpdate,
     aboutShortage,
     aboutJob,
-    aboutAlerts,
-    aboutEndings,
-    aboutNewNode,
     aboutLatest,
-    aboutDeployment,
-    aboutListing,
-    aboutRetention,
-    aboutScaling,
-    aboutNamesake,
     aboutLostNode,
   ];
   const told = details && tellers.reduce<string | undefined>((text, tell) => text ?? tell(scene), undefined);
@@ -247,8 +157,7 @@ export function sentenceOf(scene: ServiceScene): string {
   // The manager's own count is held back, and another one would be taken for it.
   if (!details && !isJob(service) && service.running > service.desired)
     return aboutLostNode(scene) ?? fill(says.located, values);
-  const some = service.mode === 'global' ? says.everywhere : says.steady;
-  const steady = values.n > 0 ? some : service.mode === 'global' ? says.steady : says.scaledToZero;
+  const steady = service.mode === 'global' && values.n > 0 ? says.everywhere : says.steady;
   return (
     told ??
     (isJob(service)

@@ -53,7 +53,7 @@ export const draw: Diagram<RoutesDetails> = (given) => {
     below: earlierMiss(own, scene, w),
     columns: columnsOf(routing),
     links: linksOf(routing),
-    sentence: lost || (told ? outcomeOf(told, proxy, w) : summaryOf(proxy, replicas, asksSwarm(proxy, scene), w)),
+    sentence: lost || (told ? outcomeOf(told, proxy, w) : summaryOf(proxy, replicas, w)),
     question: aboutJourney(journey),
     event: journey && steps && { id: `route ${journey.id} ${journey.at}`, at: journey.at, steps },
   };
@@ -78,11 +78,6 @@ function chosenProxy(
     ) ?? among.at(-1)!;
   return among.find(({ party, problems }) => ownerOf(party) === ownerOf(likely.party) && problems.length > 0) ?? likely;
 }
-
-const asksSwarm = ({ party }: ProxyDetails, { view }: Scene): boolean =>
-  view.swarm?.services[party.serviceId ?? '']?.spec.TaskTemplate.ContainerSpec?.Args?.some((each) =>
-    each.startsWith('--providers.swarm'),
-  ) ?? false;
 
 /** The learner's request for the same address that found no rule earlier in this step. */
 function earlierMiss(own: ProxyDecision | undefined, scene: Scene<RoutesDetails>, w: Words): Shape[] {

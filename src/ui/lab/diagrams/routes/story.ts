@@ -63,23 +63,14 @@ const ruleCount = ({ rules }: ProxyDetails): number =>
 /**
  * For a proxy that hasn't been asked anything.
  * @param replicas all tasks of its service, including itself
- * @param asksSwarm whether it gets its rules from the swarm's services
  */
-export function summaryOf(
-  proxy: ProxyDetails,
-  replicas: readonly ProxyDetails[],
-  asksSwarm: boolean,
-  { says }: Words,
-): string {
+export function summaryOf(proxy: ProxyDetails, replicas: readonly ProxyDetails[], { says }: Words): string {
   const { problems, party } = proxy;
   const n = ruleCount(proxy);
   if (replicas.length > 1 && replicas.every((each) => each.problems.length === 0 && ruleCount(each) === n))
     return fill(says.sameRules, { proxy: code(ownerOf(party)), tasks: replicas.length, n });
-  const virtual = proxy.backends.find((each) => each.virtual !== undefined && !each.trouble)?.virtual;
-  if (virtual && problems.length === 0) return fill(says.virtual, { service: code(virtual) });
   if (problems.some((each) => each.includes('not a swarm manager')))
     return fill(says.onWorker, { proxy: code(party.name), host: code(party.host) });
-  if (n === 0 && problems.length === 0 && asksSwarm) return fill(says.onManager, { proxy: code(party.name) });
   const template =
     problems.length === 0 ? (n > 0 ? says.rules : says.noRules) : n === 0 ? says.unread : says.partlyRead;
   return fill(template, { proxy: code(party.name), n });

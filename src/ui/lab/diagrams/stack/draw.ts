@@ -92,7 +92,7 @@ export const draw: Diagram<StackDetails> = (scene) => {
     ],
     below: complaintsOf(deployment, w),
     links: links.map((link) => ({ ...link, route: 'side' })),
-    sentence: sentenceOf(deployment, standings, scene, w),
+    sentence: sentenceOf(deployment, standings, w),
   };
 };
 

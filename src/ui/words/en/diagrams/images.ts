@@ -12,11 +12,8 @@ export const imagesDiagram = {
     local: '{name} exists only on {host}.',
     pushed: '{name} has been pushed to the registry.',
     pulled: 'The nodes that run {service} have pulled {name} from the registry.',
-    authorized: 'Your credentials now travel with {service}, so its nodes can pull {name}.',
-    remote: '{host} only sent the spec to a manager. The nodes get {name} from the registry, unless they have it.',
     refused: '{host} couldn’t pull {name} from the registry.',
     refusedMany: '{n} nodes couldn’t pull {name} from the registry.',
     retagged: 'In the registry, {name} now points to another build.',
-    pinned: '{name} now points to another build, but {service} is pinned to the old digest.',
   },
 };

@@ -40,8 +40,6 @@ export const managersDiagram = {
   says: {
     count: 'The swarm has {n} {n|manager|managers}.',
     alone: '{host} is the only manager, so nobody can take over if it fails.',
-    forced: '{host} has kept its copy of the state and dropped the other managers, so it’s a majority by itself.',
-    stale: '{host} still has its old state, and waits for a group that has gone on without it.',
     steady: '{host} leads {all} managers. Any {needed} are a majority, so the swarm can lose {spare}.',
     noSpare: '{host} leads {all} managers. A majority takes {needed}, so the swarm can’t lose any.',
     committed: 'Your change is stored on {n} of {all} {all|manager|managers}, a majority, so it’s committed.',

@@ -69,10 +69,6 @@ export const placementDiagram = {
     global: '{service} is global, so every node that qualifies gets a task: {n} of {all}.',
     idle: '{host} has no task of {service}. Only new tasks can go there.',
     full: 'Every node is ruled out for {service}, so a new task would stay Pending.',
-    evicted: '{other} no longer meets the constraint, so {task} was replaced on {host}.',
-    paused: '{other} is paused, so the new tasks of {service} went to the other nodes.',
-    even: 'Each new task went to the node that had the fewest, so {service} is spread evenly: {counts}.',
-    shrunk: '{service} went from {from} to {to}. The manager stops tasks on the fullest nodes first.',
     steady: '{n} of {all} {all|node|nodes} could take a new task of {service}.',
   },
   event: {

@@ -14,11 +14,8 @@ export const imagesDiagram: typeof en.imagesDiagram = {
     local: '{name} 이미지는 {host}에만 있어요.',
     pushed: '{name} 이미지가 레지스트리에 올라갔어요.',
     pulled: '{service|을/를} 실행하는 노드들이 레지스트리에서 {name} 이미지를 받아 갔어요.',
-    authorized: '인증 정보가 {service|과/와} 함께 전달돼서 노드들이 {name} 이미지를 받을 수 있어요.',
-    remote: '{host|은/는} 매니저에 스펙만 보냈어요. {name|이/가} 없는 노드는 레지스트리에서 받아 와요.',
     refused: '{host|이/가} 레지스트리에서 {name} 이미지를 받지 못했어요.',
     refusedMany: '노드 {n}대가 레지스트리에서 {name} 이미지를 받지 못했어요.',
     retagged: '레지스트리의 {name|이/가} 이제 다른 빌드를 가리켜요.',
-    pinned: '{name} 태그는 이제 다른 빌드를 가리키지만, {service|은/는} 예전 다이제스트에 고정돼 있어요.',
   },
 };

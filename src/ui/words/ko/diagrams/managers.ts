@@ -42,13 +42,11 @@ export const managersDiagram: typeof en.managersDiagram = {
   says: {
     count: '이 스웜의 매니저는 {n}대예요.',
     alone: '매니저가 {host} 한 대뿐이라, 멈추면 대신할 노드가 없어요.',
-    forced: '{host|이/가} 자기 사본은 그대로 두고 다른 매니저를 명단에서 빼서, 혼자서 과반수가 됐어요.',
-    stale: '{host}에는 예전 상태가 남아 있어서, 이미 자기를 뺀 매니저들을 계속 기다려요.',
     steady: '매니저 {all}대의 리더는 {host|이에요/예요}. 과반수는 {needed}대라서 {spare}대까지 멈춰도 돼요.',
     noSpare: '매니저 {all}대의 리더는 {host|이에요/예요}. 과반수가 {needed}대라서 한 대도 멈추면 안 돼요.',
     committed: '매니저 {all}대 중 과반수인 {n}대가 변경을 저장해서 커밋됐어요.',
     pending: '매니저 {all}대 중 {n}대만 변경을 저장했어요. {needed}대가 필요해서 커밋되지 않았어요.',
-    lost: '{host}에 연결할 수 없지만, {all}대 중 {n}대가 남아 아직 과반수예요.',
+    lost: '{host}에 연결할 수 없지만, 매니저 {all}대 중 {n}대가 남아 아직 과반수예요.',
     silent: '리더가 응답하지 않아요. 대기 시간이 먼저 끝나는 매니저가 선거를 시작해요.',
     electing: '과반수의 매니저가 서로 연결돼 있어서 곧 리더를 뽑아요.',
     elected: '{host|이/가} {all}표 중 {n}표를 얻어 리더가 됐어요.',
@@ -66,6 +64,6 @@ export const managersDiagram: typeof en.managersDiagram = {
   commit: {
     sent: '리더가 변경을 저장하고 다른 매니저에게 보내요.',
     stored: '다른 매니저 {n}대가 저장했다고 응답해요.',
-    done: '{all}대 중 {n}대면 과반수라서 변경이 커밋되고 적용돼요.',
+    done: '매니저 {all}대 중 {n}대면 과반수라서 변경이 커밋되고 적용돼요.',
   },
 };

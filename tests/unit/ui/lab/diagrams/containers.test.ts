@@ -53,11 +53,3 @@ test.each([
   await lab.run(end);
   expect(wordsIn(await lab.picture('containers'), host).join()).not.toContain('downloading');
 });
-
-test("a stopped container's log is told once it has been read", async () => {
-  const lab = DrawnLab.of(1, 1, false);
-  await lab.run('docker run -d --name db postgres; sleep 5');
-  expect((await lab.picture('containers')).sentence).not.toContain('log');
-  await lab.run('docker logs db');
-  expect((await lab.picture('containers')).sentence).toContain('Docker has kept its log');
-});

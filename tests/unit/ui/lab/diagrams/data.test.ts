@@ -17,26 +17,6 @@ beforeEach(async () => {
 const create = (options: string): Promise<string> =>
   swarm.run(`docker service create -q --name db --init --constraint ${on(first)} ${options} alpine sleep 9999`);
 
-test.each([
-  ['docker secret inspect password', 'but never its value'],
-  ['docker config inspect -f "{{json .Spec.Data}}" page | base64 -d; true', 'the content of `page` to anyone'],
-  ['docker secret rm password', '`password` is gone'],
-  ['docker secret rm missing', 'any node whose task needs it'],
-])('after %s, the sentence has "%s"', async (line, words) => {
-  await swarm.run('echo hello | docker config create page -');
-  await swarm.run(line);
-  expect((await swarm.picture('data')).sentence).toContain(words);
-});
-
-test("a command in a container that has nothing to do with its config isn't told as if it had", async () => {
-  await swarm.run('echo hello | docker config create page -');
-  await create('--config page');
-  await swarm.run('docker exec $(docker ps -q) hostname', first);
-  expect((await swarm.picture('data')).sentence).toContain('went only to');
-  await swarm.run('docker exec $(docker ps -q) cat /page', first);
-  expect((await swarm.picture('data')).sentence).toContain('an ordinary, read-only file');
-});
-
 test('no disks are drawn while what is in focus has yet to be created', async () => {
   await swarm.run('docker secret rm password');
   expect(wordsIn(await swarm.picture('data'), first)).toContain('No volumes');
@@ -54,8 +34,7 @@ test('a secret follows its task to another node, and a volume stays behind', asy
   expect(await swarm.run('docker exec $(docker ps -q) ls /data /run/secrets', second)).toBe(
     '/data:\n\n/run/secrets:\npassword\n',
   );
-  expect((await swarm.picture('data')).sentence).toContain('exists only in memory');
-  expect(picture.sentence).toBe(`The secret followed \`db\` to \`${second}\`. The volume didn’t.`);
+  expect(picture.sentence).toContain(`Your data is still on \`${first}\``);
   expect(wordsIn(picture, first)).toContain('left behind, holds memo');
   expect(wordsIn(picture, first)).not.toContain('password, in memory');
   expect(wordsIn(picture, second)).toEqual(expect.arrayContaining(['password, in memory', 'Volume orders', 'empty']));
@@ -85,13 +64,12 @@ test('a secret goes only to the node that needs it, and its value is never read'
   expect(JSON.stringify(readDetails(swarm.lab.cluster, 'data'))).not.toMatch(new RegExp(`hunter2|${btoa('hunter')}`));
 });
 
-test('a rotation names both secrets, and leaves the old one unused', async () => {
+test('a rotation leaves the old secret unused', async () => {
   await create('--secret password');
   await swarm.run(
     'printf new | docker secret create v2 -; docker service update -q --secret-rm password --secret-add v2 db',
   );
   const picture = await swarm.picture('data');
-  expect(picture.sentence).toBe('`db` now gets `v2` instead of `password`.');
   expect(wordsOf(picture.above)).toEqual(expect.arrayContaining(['Secret v2', 'Secret password, unused']));
 });
 
@@ -116,17 +94,6 @@ test('a service that only has variables shows their values only if an author has
   expect(JSON.stringify(picture)).not.toContain('hunter2');
 });
 
-test("a replacement that mounts the same volume is said to have found its predecessor's files", async () => {
-  await swarm.run(
-    "docker service create -q --name pad --constraint node.role==manager --mount source=pad,target=/d nginx sh -c 'date >> /d/log; sleep 1d'",
-  );
-  const since = swarm.lab.now;
-  const sentence = async (): Promise<string> => (await swarm.picture('data', { focus: ['pad'], since })).sentence;
-  expect(await sentence()).toBe('The volume `pad` is on the disk of `swarm-manager`.');
-  await swarm.run('docker service update -q --force pad');
-  expect(await sentence()).toContain('found its files again');
-});
-
 test('a bound path is looked for on each host', async () => {
   await swarm.run(
     'mkdir -p /srv/conf; docker service create -d --name conf --mode global --mount type=bind,source=/srv/conf,target=/conf nginx; sleep 9',
@@ -145,10 +112,10 @@ test('a standalone container’s volume outlives it', async () => {
   expect(wordsIn(await lab.picture('data'), manager)).toContain('not mounted, holds 2 files');
 });
 
-test('a secret is in use while any container has it, and isn’t said to be on one node only if it’s on two', async () => {
+test('a secret is in use while any container has it', async () => {
   await create('--secret password');
   await swarm.run(`docker service create -q --name api --constraint ${on(second)} --secret password nginx`);
-  expect((await swarm.picture('data')).sentence).toBe(`\`password\` also went to \`${second}\`, where \`api\` runs.`);
+  expect((await swarm.picture('data')).sentence).toBe(`\`password\` went to \`${second}\`, where \`api\` runs.`);
   await swarm.run('docker service rm api; docker service update -d --update-order start-first --secret-rm password db');
   expect(wordsOf((await swarm.picture('data')).above)).toContain('Secret password');
 });
@@ -318,14 +285,9 @@ test('the node that a service with a volume is pinned to shows its label', async
   expect(wordsIn(await swarm.picture('data'), first).filter((each) => each.includes('='))).toEqual(['data=db']);
 });
 
-test('a sentence about an old secret never speaks of volumes that aren’t drawn', async () => {
+test('the sentence after a rotation never speaks of volumes that aren’t drawn', async () => {
   await swarm.run('for s in old new; do printf x | docker secret create $s -; done');
   await swarm.run('docker service create -q --name cache --secret old redis');
   await swarm.run('docker service update -q --secret-rm old --secret-add new cache; sleep 1');
-  const options = { focus: ['old', 'new'], since: swarm.lab.now };
-  expect((await swarm.picture('data', options)).sentence).toContain('No task uses `old` anymore');
-  await swarm.run('docker secret rm old');
-  await swarm.run('docker secret ls');
-  expect((await swarm.picture('data', options)).sentence).toContain('`old` is gone');
   expect((await swarm.picture('data', { since: swarm.lab.now })).sentence).not.toContain('volume');
 });

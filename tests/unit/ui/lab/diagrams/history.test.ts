@@ -211,10 +211,10 @@ test('one service’s recovery doesn’t hide that another is stranded, and the 
   expect((await atDown[0]!).sentence).toContain(worker);
 });
 
-test('a clean exit is named as the reason why on-failure restarts nothing', async () => {
+test('a clean exit under on-failure is told as left without a replacement', async () => {
   const lab = await withService('--restart-condition on-failure alpine sleep 40');
   await lab.wait(15);
-  expect((await lab.picture('history')).sentence).toContain('exited with code 0');
+  expect((await lab.picture('history')).sentence).toContain('allows no replacement');
 });
 
 test('used-up restarts are the outcome, although they have paused an update too', async () => {
@@ -349,15 +349,6 @@ test("a task that exits with 0 when it's stopped as unhealthy isn't called faile
   expect((await chartOf(lab)).legend!.at(-1)!.text).toBe('✕ Stopped as unhealthy');
 });
 
-test('an update that has ignored its failures is told as completed while its tasks crash, until it is repaired', async () => {
-  const lab = await withService('--replicas 2 --update-failure-action continue demo/web:1.0');
-  await lab.run('docker service update -d --image demo/web:2.0-crash web');
-  await lab.wait(120);
-  expect((await lab.picture('history')).sentence).toContain('counts as completed, but its tasks keep failing');
-  await lab.run('docker service update -q --image demo/web:1.1 web');
-  expect((await lab.picture('history')).sentence).not.toContain('keep failing');
-});
-
 test('a crash loop that is given a longer delay is still about the loop, although Docker pauses the update', async () => {
   const lab = await withService('-d demo/web:2.0-crash');
   await lab.run('docker service update -d --restart-delay 20s --restart-condition any web');
@@ -369,16 +360,9 @@ test('a crash loop that is given a longer delay is still about the loop, althoug
   expect(chart!.marks.at(-1)!.text).toBe('update --restart-delay --restart-condition');
 });
 
-test('an update that adds a health check is told by what the check did', async () => {
+test('an update that adds a health check shows the gap in which no task could answer', async () => {
   const lab = await withService('demo/web:1.0', true);
   await lab.run("docker service update -q --health-cmd 'wget -qO- localhost' --health-interval 2s web; sleep 3");
-  const { sentence, chart } = await lab.picture('history');
-  expect(sentence).toMatch(/stayed Starting until the health check passed.*no task to answer/);
+  const { chart } = await lab.picture('history');
   expect(labelsIn(rowOf(chart!, 'waits'))[0]![0]).toBe('No task to answer');
-});
-
-test('a rollback by hand is told from an automatic one', async () => {
-  const lab = await withService('--replicas 2 demo/web:1.0');
-  await lab.run('docker service update -q --image demo/web:2.0-crash web; docker service rollback -q web; sleep 3');
-  expect((await lab.picture('history')).sentence).toContain('you rolled it back');
 });

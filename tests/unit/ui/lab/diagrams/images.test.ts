@@ -45,7 +45,7 @@ test('a service keeps its digest when the tag is pushed again', async () => {
   const picture = await lab.picture('images');
   expect(wordsOf(picture.above)).toContain(`digest ${next}`);
   expect(workloadsIn(picture, worker).map(({ note }) => note)).toEqual([`digest ${old}`]);
-  expect(picture.sentence).toBe('`shop:1` now points to another build, but `shop` is pinned to the old digest.');
+  expect(picture.sentence).toBe('In the registry, `shop:1` now points to another build.');
 });
 
 test('a pull that fails ends in a cross', async () => {
@@ -56,11 +56,10 @@ test('a pull that fails ends in a cross', async () => {
   expect(picture.sentence).toBe('`swarm-worker1` couldn’t pull `shop:1` from the registry.');
 });
 
-test('a deployment from another host is told as such', async () => {
+test('a deployment from another host is marked on that host', async () => {
   await build('one');
   await lab.run(`docker push ${name}`);
   await lab.run(`docker -H ssh://root@${manager} service create -q --name shop --mode global ${name}`, worker);
   const picture = await lab.picture('images');
-  expect(picture.sentence).toContain(`\`${worker}\` only sent the spec`);
   expect(wordsIn(picture, worker)).toContain('Sent the spec to a manager');
 });

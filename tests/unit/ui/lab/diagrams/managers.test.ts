@@ -142,6 +142,6 @@ test('after a forced recovery, the manager that was dropped is drawn with its ol
   await lab.run('docker swarm init --force-new-cluster --advertise-addr 192.168.99.101');
   await lab.wait(20, { type: 'power', host: 'swarm-manager2', on: true });
   const picture = await lab.picture('managers');
-  expect(picture.sentence).toContain('dropped the other managers');
+  expect(picture.sentence).toContain('is the only manager');
   expect(wordsIn(picture, 'swarm-manager2')).toContain('Still thinks it’s 1 of 2 managers');
 });

@@ -285,7 +285,6 @@ test.each([
 test('a service in focus that has no virtual IP stands out', async () => {
   await swarm.run('docker service create -q --name direct --network app --endpoint-mode dnsrr nginx');
   const picture = await swarm.picture('networks', { focus: ['direct', 'app'] });
-  expect(picture.sentence).toContain('`direct` has no virtual IP');
   expect(wordsOf(picture.below)).toContain('direct has none');
 });
 
@@ -305,18 +304,6 @@ test('a failure of this step stays in sight after its repair', async () => {
 test("a container's request to itself leaves the overview in place", async () => {
   await swarm.run('docker exec $(docker ps -q -f name=api) wget -qO- localhost', far);
   expect((await swarm.picture('networks', { focus: ['app'] })).sentence).toContain('The overlay network `app` has');
-});
-
-test('a service and its own overlay in focus count as one network', async () => {
-  expect((await swarm.picture('networks', { focus: ['api', 'app'] })).sentence).not.toContain('both');
-});
-
-test('two overlays in focus are told by who is on both', async () => {
-  const sentence = async (): Promise<string> => (await swarm.picture('networks', { focus: ['app', 'other'] })).sentence;
-  await swarm.run('docker service create -q --name far --network other nginx');
-  expect(await sentence()).toContain('none is on both');
-  await swarm.run('docker service update -q --network-add other api');
-  expect(await sentence()).toContain('`api` is on both `app` and `other`');
 });
 
 test("an overlay's virtual IPs are held back while a prediction is open", async () => {

@@ -92,16 +92,9 @@ test('a global service’s own task doesn’t count against its node', async () 
   expect((await swarm.picture('placement')).links).toMatchObject([{ to: first }, { to: second }]);
 });
 
-test.each([
-  ['docker node update --availability pause swarm-worker1; docker service scale web=3', '`swarm-worker1` is paused'],
-  ['docker node update --label-rm a swarm-manager', '`swarm-manager` no longer meets the constraint'],
-])('after %s, the sentence has "%s"', async (line, words) => {
-  const lab = DrawnLab.of(2);
-  await lab.run('docker node update --label-add a=1 swarm-manager');
-  await lab.run('docker service create -q --name web --constraint node.labels.a==1 --limit-memory 64M nginx');
-  await lab.run(`docker node update --label-add a=1 swarm-worker1; ${line}; sleep 10`);
-  const { sentence, below } = await lab.picture('placement');
-  expect(sentence).toContain(words);
+test('a memory limit is drawn below the nodes', async () => {
+  await swarm.run('docker service create -q --name web --limit-memory 64M nginx');
+  const { below } = await swarm.picture('placement');
   expect(wordsOf(below)).toEqual([expect.stringContaining('limited to 64\u00a0MiB')]);
 });
 

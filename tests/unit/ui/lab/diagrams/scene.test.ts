@@ -119,15 +119,13 @@ test('behind a cut cable, containers stay filled and numbered, unless that is to
   expect(await drawn(true)).toMatchObject([{ look: 'unknown', word: 'no report', state: undefined }]);
 });
 
-test('the manager’s count is held back with the details, and a node’s return is told', async () => {
+test('the manager’s count is held back with the details', async () => {
   const lab = DrawnLab.of(2);
   await lab.run('docker service create -q --name web --replicas 2 nginx; docker service create -d nginx');
   await lab.wait(30, { type: 'power', host: workers[0], on: false });
   const drawn = (withheld = false) => lab.picture('replicas', { focus: ['web'], withheld });
   expect(wordsOf((await drawn()).above).join()).toMatch(/3\/2.*counts 3/);
   expect(wordsOf((await drawn(true)).above).join()).not.toContain('3');
-  await lab.wait(30, { type: 'power', host: workers[0], on: true });
-  expect((await drawn()).sentence).toContain('is back');
 });
 
 test('the focus decides what a diagram is about, and the rest is only dimmed', async () => {
@@ -167,19 +165,4 @@ test('whoever comes and goes, the others keep their seats', () => {
       }
     }),
   );
-});
-
-test('the old tasks of a node that is back aren’t said to have ended while one still runs', async () => {
-  const lab = DrawnLab.of(2);
-  await lab.run('docker service create -q --name slow --replicas 4 alpine sleep 1d');
-  const link = { type: 'link', between: [manager, workers[0]] } as const;
-  await lab.wait(40, { ...link, cut: true });
-  await lab.run('docker kill $(docker ps -q | tail -1)', workers[0]);
-  await lab.wait(0, { ...link, cut: false });
-  for (let i = 0; i < 40; i++) {
-    await lab.wait(1);
-    const picture = await lab.picture('replicas');
-    if (livingIn(picture, workers[0]).length > 0) expect(picture.sentence).not.toContain('have ended');
-  }
-  expect((await lab.picture('replicas')).sentence).toContain('have ended');
 });

@@ -29,7 +29,7 @@ test('a file is drawn beside the services and the network that it has become', a
 test('a second deployment shows which services got new tasks', async () => {
   await deploy([web(3), cache]);
   const { sentence, words } = await drawn();
-  expect(sentence).toBe('The file changed `deploy.replicas` for `s_web`, so only that service got new tasks.');
+  expect(sentence).toBe('The deployment gave new tasks only to `s_web`.');
   expect(words).toEqual(expect.arrayContaining(['No new tasks', 'replicas: 2 → 3']));
 });
 
@@ -40,7 +40,6 @@ test('a release shows the image before and after', async () => {
 });
 
 test('a change by hand is drift until the file is deployed again, and a forced update is none', async () => {
-  const since = lab.lab.now;
   await lab.run('docker service update -q --force s_cache');
   await lab.run('docker service scale s_web=1');
   expect((await drawn()).words.filter((text) => text.startsWith('Differs'))).toEqual([
@@ -48,7 +47,6 @@ test('a change by hand is drift until the file is deployed again, and a forced u
   ]);
   await deploy([web(2), cache]);
   expect((await drawn()).words.join()).not.toContain('Differs');
-  expect((await lab.picture('stack', { since })).sentence).toContain('You changed `s_web` by hand');
 });
 
 test('a service that has left the file is shown running until it is pruned', async () => {
