@@ -5,7 +5,7 @@ highlights: [--mode replicated-job]
 
 steps:
   once:
-    diagram: replicas
+    diagram: history
     focus: [migrate, trial]
     checks:
       - { service: migrate, mode: replicated-job, completed: 1 }

@@ -109,6 +109,8 @@ steps:
   reserve:
     diagram: placement
     focus: mem
+    diagnosis: true
+    found: 900GiB
     setup:
       - docker service ls -q | xargs -r docker service rm; sleep 3
       - docker service create -d --name mem --reserve-memory 900G nginx

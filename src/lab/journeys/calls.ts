@@ -7,6 +7,8 @@ export interface Call {
   readonly from: string;
   /** The ID of the service that it got to. Undefined if it stopped on the way. */
   readonly to: string | undefined;
+  /** The standalone container that it got to, or that last answered at that address. */
+  readonly container?: { readonly name: string; readonly host: string };
   /** The name or address as the program gave it. */
   readonly name: string;
   readonly network: string | undefined;
@@ -34,11 +36,22 @@ export class CallLog {
     // A probe such as `nc` gives up if it can't look up the name.
     const isCall = kind === 'lookup' ? isProbe && stop !== undefined : kind !== 'ping';
     if ((origin !== 'app' && !isProbe) || !isCall || from === undefined || from === to) return;
-    if (to === undefined && !stop) return;
+    if (!target && !stop) return;
     const key = `${origin} ${from} ${to ?? name}`;
+    const container =
+      target && to === undefined ? { name: target.name, host: target.host } : this.#calls.get(key)?.container;
     this.#calls.delete(key);
     const isFailed = stop !== undefined;
-    this.#calls.set(key, { from, to, name, network, isFailed, ...(isProbe && { isProbe }), at: at - (at % second) });
+    this.#calls.set(key, {
+      from,
+      to,
+      ...(container && { container }),
+      name,
+      network,
+      isFailed,
+      ...(isProbe && { isProbe }),
+      at: at - (at % second),
+    });
     if (this.#calls.size > kept) this.#calls.delete(this.#calls.keys().next().value!);
   }
 }

@@ -103,6 +103,20 @@ describeLessons(({ lesson, texts: documents }) => {
     }
   });
 
+  it.each(languages)("%s: doesn't give the answer to a question away by its length", (language) => {
+    const questions = lesson.steps.flatMap(({ predictions = {}, checks }) => [
+      ...Object.values(predictions),
+      ...checks.flatMap(({ question }) => question ?? []),
+    ]);
+    for (const { question, options, answer } of questions) {
+      if (typeof answer !== 'string') continue;
+      const { [answer]: right, ...wrong } = options;
+      const longest = Math.max(...Object.values(wrong).map((text) => text[language].length));
+      // A few characters make no difference between short options.
+      expect(right![language].length, question.en).toBeLessThan(Math.max(1.25 * longest, longest + 4));
+    }
+  });
+
   it.each(languages)('%s: marks names that can be typed in its questions about causes', (language) => {
     const all = texts[language].steps.flatMap(({ dialogue, labels }) => [...dialogue, ...labels]);
     expect(all.flatMap(unmarkedNames)).toEqual([]);

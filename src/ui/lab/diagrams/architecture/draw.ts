@@ -12,8 +12,8 @@ import { nothingInFocus } from '../focus.ts';
 import { replicasOf } from '../stack/replicas.ts';
 import { stackOf } from '../stack/standing.ts';
 import { workloadPicture } from '../workload.ts';
-import { graphOf, type Graph } from './graph.ts';
-import { layersOf } from './layers.ts';
+import { graphOf, type Graph, type OutsideCall } from './graph.ts';
+import { layersOf, mostLayers } from './layers.ts';
 
 type Words = (typeof architectureDiagramWords)['en'];
 
@@ -26,32 +26,50 @@ export const draw: Diagram<ArchitectureDetails> = (scene) => {
   const w = architectureDiagramWords[locale];
   if (!details) return workloadPicture(scene, w.says.neutral);
   const graph = graphOf(scene, details);
-  const { services, edges } = graph;
+  const { services, edges, outside } = graph;
   if (services.length === 0) return workloadPicture(scene, focus.length > 0 ? nothingInFocus(scene) : w.says.nothing);
   const stacks = new Set(services.flatMap((each) => stackOf(each) ?? []));
   const prefix = stacks.size === 1 ? `${[...stacks][0]!}_` : undefined;
   const short: Shorten = (name) => code(prefix && name.startsWith(prefix) ? name.slice(prefix.length) : name);
-  const links = edges.map(({ from, to, network, isFailed, at }): Link => {
-    const link = { from: from.id, to: to.id, route: 'side', label: network && short(network) } as const;
-    return isFailed
-      ? { ...link, tone: 'bad', isDashed: true, stops: 'at end' }
-      : { ...link, tone: 'accent', isArrow: true, pulse: at };
-  });
+  const links = [
+    ...edges.map((each) => linkOf(each, each.to.id, each.network && short(each.network))),
+    ...outside.map((each) => linkOf(each, anchorOf(each.to))),
+  ];
+  const containers = [...new Map(outside.map(({ to }) => [anchorOf(to), containerBox(to)])).values()];
   const withPorts = (service: ServiceView): Shape => {
     const box = boxOf(service, short, scene);
     return service.ports.length > 0 ? { is: 'row', shapes: [portsOf(service, w), box] } : box;
   };
   const layers = layersOf(graph);
+  const columns = layers.map((layer) => layer.map(withPorts));
+  if (containers.length > 0) columns.push([...(columns.splice(mostLayers - 1)[0] ?? []), ...containers]);
   const weakest = weakestOf(layers.flat(), scene);
   const troubled = edges.findLast(({ isFailed }) => isFailed)?.to ?? weakest;
   return {
-    columns: layers.map((layer) => [{ is: 'column', shapes: layer.map(withPorts) }]),
+    columns: columns.map((shapes) => [{ is: 'column', shapes }]),
     isGraph: true,
     links,
     sentence: sentenceOf(graph, weakest, short, scene),
     question: troubled && { question: { about: 'service', id: troubled.id }, name: troubled.name },
   };
 };
+
+function linkOf({ from, isFailed, at }: Omit<OutsideCall, 'to'>, to: string, label?: string): Link {
+  const link = { from: from.id, to, route: 'side', label } as const;
+  return isFailed
+    ? { ...link, tone: 'bad', isDashed: true, stops: 'at end' }
+    : { ...link, tone: 'accent', isArrow: true, pulse: at };
+}
+
+/** No service's ID has a space. */
+const anchorOf = ({ host, name }: OutsideCall['to']): string => `${host} ${name}`;
+
+const containerBox = (container: OutsideCall['to']): Shape => ({
+  is: 'tag',
+  id: anchorOf(container),
+  text: code(container.name),
+  note: container.host,
+});
 
 /** The manager goes on counting the tasks of a host that has died, until it notices. */
 function workingOf({ id, running }: ServiceView, { hosts }: Scene): number {
@@ -102,15 +120,16 @@ const weakestOf = (services: readonly ServiceView[], scene: Scene): ServiceView 
   services.filter((each) => lacksTasks(each, scene)).sort((a, b) => workingOf(a, scene) - workingOf(b, scene))[0];
 
 function sentenceOf(
-  { services, edges }: Graph,
+  { services, edges: between, outside }: Graph,
   weakest: ServiceView | undefined,
   short: Shorten,
   scene: Scene,
 ): string {
   const w = architectureDiagramWords[scene.locale];
+  const edges = [...outside, ...between];
   const failed = edges.findLast(({ isFailed }) => isFailed);
   if (failed)
-    return fill(failed.network ? w.says.failed : w.says.apart, {
+    return fill('network' in failed && !failed.network ? w.says.apart : w.says.failed, {
       from: short(failed.from.name),
       to: short(failed.to.name),
     });
@@ -118,12 +137,15 @@ function sentenceOf(
     const n = workingOf(weakest, scene);
     return fill(n === 0 ? w.says.down : w.says.short, { service: short(weakest.name), n, all: weakest.desired });
   }
-  const [only] = services.length === 1 ? services : [];
+  const [only] = services.length === 1 && edges.length === 0 ? services : [];
   if (only) return fill(w.says.only, { service: short(only.name), n: only.running });
   if (edges.length === 0) return w.says.noCalls;
   // In the services' order, so that it doesn't change with every call.
   const calls = services.flatMap((caller) => {
-    const called = services.filter((each) => edges.some(({ from, to }) => from === caller && to === each));
+    const called = [
+      ...services.filter((each) => between.some(({ from, to }) => from === caller && to === each)),
+      ...outside.flatMap(({ from, to }) => (from === caller ? to : [])),
+    ];
     const [first = '', second = ''] = called.map(({ name }) => short(name));
     const text = called.length > 2 ? w.callsMany : called.length > 1 ? w.callsTwo : w.calls;
     return called.length > 0 ? fill(text, { from: short(caller.name), first, second, n: called.length }) : [];

@@ -2,7 +2,7 @@ import type { ServiceView } from '../../../../lab/index.ts';
 import type { Graph } from './graph.ts';
 
 /** More columns than these wouldn't fit a phone. */
-const mostLayers = 3;
+export const mostLayers = 3;
 
 const mean = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0) / numbers.length;
 

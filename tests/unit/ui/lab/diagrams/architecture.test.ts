@@ -65,3 +65,19 @@ test("a dead host's tasks aren't counted, even before the manager has noticed", 
   expect(columnsOf(picture).flat()).toContain('web 1/2');
   expect(picture.sentence).toBe('1 of the 2 tasks of `web` is running.');
 });
+
+test('a database in a standalone container is drawn with its host, also once it has stopped answering', async () => {
+  const lab = DrawnLab.of(2);
+  await lab.run(
+    'docker run -d --name orders -p 5432:5432 -e POSTGRES_HOST_AUTH_METHOD=trust postgres:16; sleep 9',
+    'swarm-worker1',
+  );
+  await lab.run('docker service create -q --name shop -p 80:80 -e DB_HOST=192.168.99.102 demo/shop:1.0; sleep 15');
+  await lab.run('curl -s 127.0.0.1/api/orders');
+  const picture = await lab.picture('architecture');
+  expect(picture.sentence).toBe('`shop` calls `orders`.');
+  expect(wordsOf(picture.columns!.at(-1))).toEqual(['orders', 'swarm-worker1']);
+  await lab.run('docker stop orders', 'swarm-worker1');
+  await lab.run('curl -s 127.0.0.1/api/orders');
+  expect((await lab.picture('architecture')).links).toMatchObject([{ to: 'swarm-worker1 orders', tone: 'bad' }]);
+});
