@@ -15,10 +15,9 @@ const find = (selector: string): HTMLElement => document.querySelector(selector)
  * Shows the title, hosts, steps and duration of an exercise on the poster. The code that checks it and names its mistakes
  * is loaded with the lab.
  *
- * @param isBegun whether the reader has already worked in the cluster
  * @returns the IDs of its steps
  */
-export function showExercise(source: string, page: FramePage, isBegun = false): string[] {
+export function showExercise(source: string, page: FramePage): string[] {
   const [locale, w] = [page.locale, page.facts!];
   let given: Readonly<Record<string, unknown>> | null = null;
   try {
@@ -31,16 +30,15 @@ export function showExercise(source: string, page: FramePage, isBegun = false): 
   if (typeof title === 'string')
     for (const place of ['title', '#title', '#poster h1']) find(place).textContent = title.slice(0, 200);
   const names = hostNamesOf(given ?? {});
-  const cards = find('.cards');
-  const [first, second = first] = cards.children;
-  cards.replaceChildren(
+  const hosts = find('#poster .hosts');
+  const [first, second = first] = hosts.children;
+  hosts.parentElement!.style.setProperty('--n', String(names.length));
+  hosts.replaceChildren(
     ...names.map((name, i) => {
-      const card = (i === 0 ? first : second)!.cloneNode(true) as HTMLElement;
-      card.setAttribute('aria-label', name);
-      card.querySelector('b')!.textContent = name;
-      // The result of a set-up is known only when it has run.
-      if (isBegun || given?.['setup']) card.querySelector('ul')!.replaceChildren();
-      return card;
+      const host = (i === 0 ? first : second)!.cloneNode(true) as HTMLElement;
+      const heading = host.querySelector('h3')!;
+      host.ariaLabel = heading.ariaLabel = heading.textContent = name;
+      return host;
     }),
   );
   find('.paper').textContent = Array.isArray(given?.['run']) ? given['run'].join('\n') : '';

@@ -286,7 +286,7 @@ class Frame {
     if (lesson !== undefined) return;
     load('recorded.js')
       .then(() => (self as unknown as { swarmboxRecorded: typeof exerciseOf }).swarmboxRecorded(packed))
-      .then((source) => source !== undefined && swarmboxExercise!.showExercise(source, framePage, true))
+      .then((source) => source !== undefined && swarmboxExercise!.showExercise(source, framePage))
       // Pressing the button reports a damaged lab.
       .catch(() => undefined);
   }

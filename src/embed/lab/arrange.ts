@@ -2,7 +2,7 @@ import { effect } from '@preact/signals';
 import { isGrowing } from '../../ui/embedded/growing.ts';
 import type { ViewName } from '../../ui/embedded/options.ts';
 import type { LabPage } from '../../ui/lab/lab-page.ts';
-import { neededAction } from '../../ui/lab/map/needed-action.ts';
+import { pressedInSolution } from '../../ui/lab/map/needed-action.ts';
 import { placeLabInText } from './lab-in-text.ts';
 
 /** How much there is to read: nothing, only goals, or a text. */
@@ -38,7 +38,7 @@ function showTextOfEachStep({ lesson: runner, layout }: LabPage): void {
 function markMapFirst(page: LabPage): void {
   effect(() => {
     const [first] = page.diagrams.step?.solution ?? [];
-    const isPressed = typeof first === 'object' && 'type' in first && neededAction(page, false) !== undefined;
+    const isPressed = typeof first === 'object' && 'type' in first && pressedInSolution(page) !== undefined;
     document.querySelector('.work')?.toggleAttribute('data-map-first', isPressed);
   });
 }

@@ -15,7 +15,7 @@ export interface FileEntry {
   readonly replicas: number | undefined;
   /** The keys of the file whose settings the service no longer has. */
   readonly drift: readonly string[];
-  /** The numbers and the image that the service's latest update has changed, by their keys. */
+  /** The numbers, the policies and the image that the service's latest update has changed, by their keys. */
   readonly changes: readonly { readonly key: string; readonly from: string | undefined; readonly to: string }[];
 }
 
@@ -44,10 +44,11 @@ function isDrift([path, sent, present]: Difference): boolean {
 
 function changeOf([path, from, to]: Difference): FileEntry['changes'] {
   const isImage = path.endsWith('.Image');
+  const isPolicy = typeof to === 'string' && /\.(FailureAction|Order|Condition)$/.test(path);
   const textOf = (value: unknown): string => (isImage ? String(value).replace(/@.*/, '') : shown(value, path));
   const isShown = isImage
     ? textOf(from) !== textOf(to)
-    : typeof to === 'number' && to > 0 && !notFromTheFile.test(path);
+    : isPolicy || (typeof to === 'number' && to > 0 && !notFromTheFile.test(path));
   return isShown ? [{ key: keyOf(path), from: from ? textOf(from) : undefined, to: textOf(to) }] : [];
 }
 

@@ -7,6 +7,8 @@ import type { Chart, ChartControls, ChartItem } from './chart.ts';
 import { partsOf } from '../lab/map/model/code.ts';
 import { Label } from '../lab/map/shapes/Label.tsx';
 import { paintOf, Pieces, placeOf, timeAt } from './Pieces.tsx';
+import { usePointer } from '../lab/map/use-pointer.ts';
+import { connectPopover } from '../lab/map/shapes/ThingButton.tsx';
 
 interface Props {
   item: ChartItem;
@@ -19,15 +21,13 @@ export function ChartItemView({ item, chart, controls: { targets, show, showMome
   const { id, title, pieces, lines, question, colour, hasFailed } = item;
   const [isOpen, setOpen] = useState(false);
   const span = { from: pieces[0]!.from, until: pieces.at(-1)!.until };
+  const pointer = usePointer(item.thing);
   const pressedAt = useRef(span.from);
-  const connect = (button: HTMLButtonElement | null): void => {
-    if (button) button.popoverTargetElement = button.nextElementSibling;
-  };
   return (
     <div class="chart-item" style={{ ...placeOf(chart, span.from, span.until), ...paintOf(colour) }}>
       <button
         type="button"
-        ref={connect}
+        ref={connectPopover}
         class={hasFailed ? 'has-failed' : undefined}
         aria-label={[title, ...lines.map(({ text }) => text)].map((text) => partsOf(text).join('')).join('. ')}
         aria-expanded={isOpen}
@@ -36,6 +36,7 @@ export function ChartItemView({ item, chart, controls: { targets, show, showMome
             detail === 0 ? Math.round((span.from + span.until) / 2) : timeAt(span, currentTarget, clientX))
         }
         {...targets.target(id)}
+        {...pointer}
       >
         <Pieces pieces={pieces} within={span} />
       </button>

@@ -1,4 +1,4 @@
-import { Fragment, type JSX } from 'preact';
+import type { JSX } from 'preact';
 import type { Micros } from '../../client/phase.ts';
 import type { Piece } from './chart.ts';
 
@@ -23,25 +23,18 @@ export function timeAt({ from, until }: Span, element: Element, x: number): Micr
 /** Their labels are attributes, because the item that they belong to says it all to screen readers. */
 export const Pieces = ({ pieces, within }: { pieces: readonly Piece[]; within: Span }): JSX.Element => (
   <>
-    {pieces.map(({ from, until, look, labels = [], labelsUntil, level, isThin }, i) => {
-      const words = labels.map((label) => <span key={label} data-label={label} />);
-      return (
-        <Fragment key={i}>
-          <span
-            class={isThin ? 'piece thin' : 'piece'}
-            data-look={look}
-            style={{ ...placeOf(within, from, until), '--level': level }}
-            aria-hidden="true"
-          >
-            {labelsUntil === undefined && words}
-          </span>
-          {labelsUntil !== undefined && (
-            <span class="piece words" style={placeOf(within, from, labelsUntil)} aria-hidden="true">
-              {words}
-            </span>
-          )}
-        </Fragment>
-      );
-    })}
+    {pieces.map(({ from, until, look, labels = [], level, isThin }, i) => (
+      <span
+        key={i}
+        class={isThin ? 'piece thin' : 'piece'}
+        data-look={look}
+        style={{ ...placeOf(within, from, until), '--level': level }}
+        aria-hidden="true"
+      >
+        {labels.map((label) => (
+          <span key={label} data-label={label} />
+        ))}
+      </span>
+    ))}
   </>
 );

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import type { Micros } from '../../client/phase.ts';
 import type { KeyboardTargets } from '../lab/map/keyboard.ts';
 import type { Subject } from '../lab/why/subjects.ts';
+import type { Thing } from '../lab/map/model/things.ts';
 
 /* A picture with a time axis. All that is drawn lies between the chart's ends. */
 
@@ -26,8 +27,6 @@ export interface Piece {
   readonly look: PieceLook;
   /** Plain words, most important first. As many are shown as there is room for. */
   readonly labels?: readonly string[];
-  /** How far its labels may reach, if beyond its end. */
-  readonly labelsUntil?: Micros;
   /** How much of its height a `count` or a bar fills, from 0 to 1. */
   readonly level?: number;
   /** It's waiting for its predecessor, which still has the row. */
@@ -42,6 +41,7 @@ export interface ChartItem {
   /** Its text alternative too. */
   readonly lines: readonly { readonly text: string; readonly question?: Subject }[];
   readonly question?: Subject | undefined;
+  readonly thing?: Thing;
   /** A service's number in the palette. */
   readonly colour?: number;
   /** It ends in a cross. */

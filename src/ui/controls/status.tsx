@@ -91,22 +91,23 @@ export function Status({ glyph, word }: { glyph: GlyphName; word: string }): JSX
 
 const cell = '9,1.5 23,1.5 30.5,14 23,26.5 9,26.5 1.5,14';
 const square = '5,3 27,3 27,25 5,25';
+const hatch = 'M1.9 14.6 15 1.5M4.1 18.4 21 1.5M6.4 22.1 24.5 4M8.6 25.9 26.7 7.8M14 26.5 29 11.5M20 26.5 27.8 18.7';
 
 export interface HexProps {
   /** The number of the service's colour, 1 to 8. A standalone container has none, and is a square. */
   colour: number | undefined;
-  /** The slot, `G` for a global service, or nothing. */
+  /** The slot, if there is one. */
   label?: string;
   /** `new` and `old` are alive. Of one that is `unknown`, the learner has to find that out. */
   look?: 'new' | 'old' | 'pending' | 'past' | 'unknown';
   failed?: boolean;
+  /** It has done its work, as a job's task does. */
+  isDone?: boolean;
 }
 
 /** A task as a hexagon: the colour stands for the service, the number for the slot, the fill for being alive. */
-export function Hex({ colour, label, look = 'new', failed = false }: HexProps): JSX.Element {
-  const ink = look === 'past' ? 'var(--line-strong)' : colour ? `var(--svc-${colour})` : 'var(--ink-2)';
-  const tint = `var(--svc-${String(colour)}-tint)`;
-  const hollow = look !== 'new';
+export function Hex({ colour, label, look = 'new', failed = false, isDone = false }: HexProps): JSX.Element {
+  const text = look === 'unknown' ? '?' : !isDone && label;
   return (
     <svg
       class="hexg"
@@ -114,43 +115,21 @@ export function Hex({ colour, label, look = 'new', failed = false }: HexProps): 
       aria-hidden="true"
       data-look={look}
       data-square={colour === undefined || undefined}
+      style={colour === undefined ? undefined : { '--own': `var(--svc-${colour})` }}
     >
-      <polygon
-        points={colour === undefined ? square : cell}
-        fill={look === 'new' ? ink : look === 'old' ? tint : 'none'}
-        stroke={ink}
-        stroke-width="2"
-        stroke-linejoin="round"
-        stroke-dasharray={look === 'pending' ? '4 3' : undefined}
-      />
-      {look === 'old' && (
-        <>
-          <path
-            d="M5.2 8.1 9.5 1.5M1.9 13.6 9.8 1.5M4.6 19.6 16.3 1.5M7.8 25.2 22.4 2.6M13.4 26.5 26.6 6.3M20.3 26.5 29.6 12.3"
-            stroke={ink}
-            stroke-width="1.6"
-            opacity=".55"
-          />
-          <rect x="9" y="7" width="14" height="14" rx="3" fill={tint} />
-        </>
-      )}
-      {label !== undefined && (
-        <text
-          x="16"
-          y="18.3"
-          text-anchor="middle"
-          font-family="var(--font-mono)"
-          font-size={label.length > 2 ? 9 : 12}
-          font-weight="700"
-          fill={look === 'past' ? 'var(--ink-3)' : hollow ? 'var(--ink)' : 'var(--svc-on)'}
-        >
-          {look === 'unknown' ? '?' : label}
+      <polygon points={colour === undefined ? square : cell} />
+      {colour === undefined && look !== 'unknown' && <path class="ribs" d="M11 8.5v11M16 8.5v11M21 8.5v11" />}
+      {look === 'old' && <path class="hatch" d={hatch} />}
+      {text && (
+        <text x="16" y="14" dy=".36em" class={text.length > 2 ? 'long' : undefined}>
+          {text}
         </text>
       )}
+      {isDone && <path class="tick" d="m10.5 14.2 4 4 7.5-8.4" />}
       {failed && (
         <g transform="translate(20 15)" style={{ color: 'var(--st-failed)' }}>
           <circle cx="6" cy="6" r="7.4" fill="var(--surface)" />
-          <path d="m2.4 2.4 7.2 7.2M9.6 2.4 2.4 9.6" {...line} stroke-width="2.3" />
+          {glyphs.failed}
         </g>
       )}
     </svg>

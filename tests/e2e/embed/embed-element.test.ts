@@ -28,7 +28,7 @@ test('properties mean the same as attributes, and run is also a method', async (
     document.querySelector('main')!.append(lab);
   });
   const [lab] = await EmbeddedLab.all(page);
-  await expect(lab!.frame.locator('.card')).toHaveCount(2);
+  await expect(lab!.frame.locator('#poster .host')).toHaveCount(2);
   await page.evaluate(`document.querySelector('swarm-lab').run('echo $((6*7))')`);
   await lab!.expectRow(/^kept$/);
   await lab!.expectRow(/^42$/);

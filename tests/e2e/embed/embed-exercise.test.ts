@@ -43,7 +43,7 @@ test('a page supplies its own exercise, and receives events of what its reader d
   </script>`);
   const [lab] = await EmbeddedLab.all(page);
   await expect(lab!.frame.locator('#title')).toHaveText('Scale the shop');
-  await expect(lab!.frame.locator('.card')).toHaveCount(2);
+  await expect(lab!.frame.locator('#poster .host')).toHaveCount(2);
   await expect(lab!.frame.locator('#facts')).toContainText('about 5 min');
   // The set-up has not run yet.
   await expect(lab!.frame.locator('#poster')).not.toContainText('No tasks');
@@ -169,7 +169,7 @@ test('an exercise reaches a lab whose page comes slowly', { tag: '@full' }, asyn
   await new Promise<void>((resolve) => slow.listen(0, '127.0.0.1', resolve));
   await page.goto(`http://127.0.0.1:${(slow.address() as { port: number }).port}/`);
   const [lab] = await EmbeddedLab.all(page);
-  await expect(lab!.frame.locator('.card')).toHaveCount(2);
+  await expect(lab!.frame.locator('#poster .host')).toHaveCount(2);
   slow.close();
 });
 

@@ -112,17 +112,10 @@ function LabPreview({ locale, lab }: { locale: Locale; lab: SharedLab }): JSX.El
         <li>{fill(s.inputs, { n: done.length })}</li>
         <li>{fill(s.minutes, { n: minutes })}</li>
       </ul>
-      {poster ? (
-        <LabPoster poster={poster} locale={locale} />
-      ) : (
-        <ul class="host-cards">
-          {hosts.map(({ name, address }) => (
-            <li key={name} class="mono">
-              <b>{name}</b> <small>{address}</small>
-            </li>
-          ))}
-        </ul>
-      )}
+      <LabPoster
+        poster={poster ?? hosts.map(({ name }) => ({ name, states: [], tasks: [], more: 0 }))}
+        locale={locale}
+      />
       {listed.length > 0 && <pre>{listed.join('\n')}</pre>}
       {lesson && (
         <p>

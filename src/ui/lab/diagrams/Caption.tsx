@@ -35,6 +35,11 @@ export function Caption({ shown, subject, time, isAlone = false, lead, children 
         {time !== undefined && <b class="badge info">{fill(w.earlier, { time })}</b>}
         {isPlaying && <i class="pin">{step}</i>}
         <Label text={(isPlaying ? event.steps[step - 1] : picture?.sentence) ?? ''} />
+        {picture?.earlier && !isPlaying && (
+          <small class="earlier">
+            <Label text={picture.earlier} />
+          </small>
+        )}
       </p>
       {lead}
       {event && !isListed && (

@@ -45,13 +45,18 @@ export function DiagramFrame({ element, shown, view, hosts, palette, topic, chil
         step={shown?.step}
       />
       <div class="diagram-caption">
+        {children}
         {hasMore && (
-          <button type="button" class="btn s diagram-more" onClick={showMore}>
-            <Icon name="down" size={12} />
-            {t.diagrams.more}
+          <button
+            type="button"
+            class="btn s icon diagram-more"
+            aria-label={t.diagrams.more}
+            title={t.diagrams.more}
+            onClick={showMore}
+          >
+            <Icon name="down" size={14} />
           </button>
         )}
-        {children}
       </div>
     </div>
   );

@@ -7,6 +7,7 @@ import { plainPicture } from '../map/model/plain-picture.ts';
 import { portsByService, type PublishedPort } from '../map/model/published-ports.ts';
 import { ownAbandonedRequest } from '../why/problems.ts';
 import type { Scene } from './diagram.ts';
+import { serviceName } from './spec.ts';
 
 const mostServices = 3;
 
@@ -29,7 +30,7 @@ export function neutralPicture(scene: Scene): Picture {
   const plain = plainPicture(view, hosts, t);
   const byService = portsByService(view).slice(-mostServices);
   const portsOf = ([{ name }, ports]: [ServiceView, PublishedPort[]]): Shape[] => [
-    { is: 'text', text: code(name) },
+    serviceName({ name }),
     { is: 'ports', ports },
   ];
   return {

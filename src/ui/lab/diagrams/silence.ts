@@ -25,13 +25,11 @@ export function heartbeatOf(scene: Scene<HeartbeatDetails>, host: HostRow, isCom
   if (!wait) return [];
   const { now } = view.clock;
   const [n, share] = [Math.floor(Math.max(0, now - wait.from) / 1_000_000), shareOf(wait, now)];
-  if (isSilent(scene, host)) {
-    const end = fill(w.downAt, { n: seconds(wait.until - wait.from) });
-    return [{ is: 'meter', text: fill(w.silent, { n }), end, share, tone: 'warn' }];
-  }
-  return isCompared && !host.node!.leader
-    ? [{ is: 'meter', text: fill(w.recent, { n }), share, isOptional: true }]
-    : [];
+  const meter = { is: 'meter', icon: 'heart', text: `${n}s`, share } as const;
+  if (!isSilent(scene, host))
+    return isCompared && !host.node!.leader ? [{ ...meter, label: fill(w.recent, { n }), isOptional: true }] : [];
+  const label = `${fill(w.silent, { n })}. ${fill(w.downAt, { n: seconds(wait.until - wait.from) })}`;
+  return [{ ...meter, end: 'Down', label, tone: 'warn' }];
 }
 
 /** The truth about a task of which the manager gets no reports. */

@@ -39,8 +39,6 @@ export function useFault(
       step: undefined,
     };
     const past = { ...scene, ...unprompted, view, details, hosts: hostRows(view, scene.t) };
-    const text = fill(scene.t.diagrams.beforeRepair, { what: draw(past).sentence });
-    const others = picture.below?.filter(({ id }) => id !== 'earlier') ?? [];
-    return { ...picture, below: [...others, { is: 'text', text, tone: 'warn' }] };
+    return { ...picture, earlier: fill(scene.t.diagrams.beforeRepair, { what: draw(past).sentence }) };
   }, [still, name, draw, scene, picture]);
 }

@@ -2,17 +2,23 @@ import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 /** What a picture gives up to fit, in this order. They're defined in fit.css. */
-const savings = ['short', 'focused', 'essential', 'symbols'];
+const savings = ['short', 'inline', 'focused', 'essential', 'symbols'];
 
 /** In pixels. A wider picture is enlarged, rather than stretched. */
 const naturalWidth = 900;
 const zooms = [1.7, 1.5, 1.3, 1.15];
+/** The widths that a task's symbol may have, in pixels. The last is the least, and spare room allows the others. */
+const taskSizes = { whole: [68, 58, 50, 44], short: [52, 44, 36], inline: [40, 34, 28] };
 
 /** The element that a diagram is scrolled in: itself in a frame, and its pane on the site. */
 export const scrollerOf = (diagram: HTMLElement): HTMLElement =>
   getComputedStyle(diagram).overflowY === 'visible' ? diagram.parentElement! : diagram;
 
 const sizeOf = ({ offsetWidth, offsetHeight }: HTMLElement): string => `${offsetWidth} ${offsetHeight} ${innerHeight}`;
+
+/** The pixels by which a picture is too high or too wide. */
+const overflowOf = (scroller: HTMLElement): number =>
+  scroller.scrollHeight - scroller.clientHeight + scroller.scrollWidth - scroller.clientWidth;
 
 /**
  * Tries ever smaller forms of a picture, beginning with the given one, and returns the first that fits. If none does, it
@@ -21,26 +27,46 @@ const sizeOf = ({ offsetWidth, offsetHeight }: HTMLElement): string => `${offset
 function shrink(diagram: HTMLElement, from: number): number {
   const [map, scroller] = [diagram.querySelector<HTMLElement>('.map')!, scrollerOf(diagram)];
   const forms = [
-    ...[...zooms.filter((zoom) => zoom * naturalWidth <= scroller.offsetWidth), 1].map((zoom) => ({ zoom, fit: '' })),
-    ...savings.map((_, i) => ({ zoom: 1, fit: savings.slice(0, i + 1).join(' ') })),
+    ...[...zooms.filter((zoom) => zoom * naturalWidth <= scroller.offsetWidth), 1].map((zoom) => ({
+      zoom,
+      fit: '',
+      sizes: taskSizes.whole,
+    })),
+    ...savings.map((_, i) => ({
+      zoom: 1,
+      fit: savings.slice(0, i + 1).join(' '),
+      sizes: i === 0 ? taskSizes.short : taskSizes.inline,
+    })),
   ];
-  const overflowOf = (form: number): number => {
-    const { zoom, fit } = forms[form]!;
+  const apply = (form: number): number => {
+    const { zoom, fit, sizes } = forms[form]!;
     diagram.style.setProperty('--zoom', String(zoom));
+    diagram.style.setProperty('--task', String(sizes.at(-1)));
     if (map.dataset['fit'] !== fit) map.dataset['fit'] = fit;
-    return scroller.scrollHeight - scroller.clientHeight;
+    return overflowOf(scroller);
   };
   // A scroll bar would narrow the picture while it's measured.
   diagram.toggleAttribute('data-fits', true);
   let best = { form: forms.length - 1, overflow: Infinity };
   for (let form = from; form < forms.length; form++) {
-    const overflow = overflowOf(form);
+    const overflow = apply(form);
+    if (overflow <= 1) enlargeTasks(diagram, forms[form]!.sizes);
     if (overflow <= 1) return form;
     if (overflow < best.overflow) best = { form, overflow };
   }
-  overflowOf(best.form);
+  apply(best.form);
   diagram.removeAttribute('data-fits');
   return best.form;
+}
+
+/** Spends the room that is left on the tasks. A pane that would grow for them keeps that room for the terminal. */
+function enlargeTasks(diagram: HTMLElement, sizes: readonly number[]): void {
+  const scroller = scrollerOf(diagram);
+  const height = scroller.offsetHeight;
+  for (const size of sizes) {
+    diagram.style.setProperty('--task', String(size));
+    if (overflowOf(scroller) <= 1 && scroller.offsetHeight <= height) return;
+  }
 }
 
 /**
@@ -57,7 +83,8 @@ export function useFit(element: RefObject<HTMLElement>, topic: string | undefine
     if (topic === undefined) return setMore(false);
     const scroller = scrollerOf(element.current!);
     const isSame = last.current.topic === topic && last.current.size === sizeOf(scroller);
-    const form = shrink(element.current!, isSame ? last.current.form : 0);
+    const { form: current } = last.current;
+    const form = isSame && overflowOf(scroller) <= 1 ? current : shrink(element.current!, isSame ? current : 0);
     last.current = { topic, size: sizeOf(scroller), form };
     setMore(scroller.scrollTop + scroller.clientHeight < scroller.scrollHeight - 2);
   };

@@ -1,14 +1,19 @@
-import { listOf } from '../map/model/brief.ts';
-import { code } from '../map/model/code.ts';
 import type { Picture, Shape } from '../map/model/picture.ts';
 import { plainPicture } from '../map/model/plain-picture.ts';
-import { groupWaiting, withoutNode } from '../map/model/tasks.ts';
+import { withoutNode } from '../map/model/tasks.ts';
 import type { Scene } from './diagram.ts';
+import { specOf } from './spec.ts';
 
-/** The tasks that are on no host. */
-export function unassignedOf({ view, t }: Scene): Shape[] {
-  const waiting = groupWaiting(withoutNode(view, t)).map(({ name, word }) => `${code(name)} ${word}`);
-  return waiting.length > 0 ? [{ is: 'text', text: `${t.unassigned}: ${listOf(waiting, 4)}`, tone: 'warn' }] : [];
+const mostWaiting = 3;
+
+/** The specs of the services that have tasks on no host. */
+export function unassignedOf(scene: Scene): Shape[] {
+  const { view, t } = scene;
+  const ids = new Set(withoutNode(view, t).map(({ serviceId }) => serviceId));
+  return [...ids].slice(0, mostWaiting).flatMap((id) => {
+    const service = view.swarm!.services[id];
+    return service ? specOf(service, scene) : [];
+  });
 }
 
 /** Only what runs where, for a diagram that has nothing else to show. */

@@ -18,18 +18,10 @@ interface Props {
 }
 
 /** The one button that a host shows: whatever undoes its fault, or else what the step needs. */
-export function HostAction({
-  row,
-  t,
-  invitesPowerCut = true,
-}: Props & { invitesPowerCut?: boolean }): JSX.Element | null {
+export function HostAction({ row, t }: Props): JSX.Element | null {
   const page = useLiveLab();
   if (!page) return null;
-  const action = !row.host.powered
-    ? 'power'
-    : needsPluggingIn(row.view, row.name)
-      ? 'cable'
-      : neededAction(page, invitesPowerCut);
+  const action = !row.host.powered ? 'power' : needsPluggingIn(row.view, row.name) ? 'cable' : neededAction(page);
   return action && !page.lab.isReadOnly ? <Control kind={action} {...{ row, t }} /> : null;
 }
 

@@ -1,8 +1,8 @@
 import type { JSX, TargetedMouseEvent } from 'preact';
 import { useRef } from 'preact/hooks';
-import { fill } from '../../words/index.ts';
+import { fill, type Messages } from '../../words/index.ts';
 import { Icon } from '../../controls/icons.tsx';
-import { Glyph, Status } from '../../controls/status.tsx';
+import { Status } from '../../controls/status.tsx';
 import { WhyPins } from '../why/WhyPins.tsx';
 import { HostAction, HostMenu } from './HostControls.tsx';
 import { faultWords } from './model/faults.ts';
@@ -10,14 +10,17 @@ import { isOutsider, type HostRow } from './model/hosts.ts';
 import { tierAnchor, type HostPicture, type Picture } from './model/picture.ts';
 import type { Drawing } from './shapes/drawing.ts';
 import { Shapes } from './shapes/Shapes.tsx';
+import { Nameplate } from './Nameplate.tsx';
+import { PastTask } from './shapes/PastTask.tsx';
 import { usePointer } from './use-pointer.ts';
-import { ShortName } from './ShortName.tsx';
 
 interface Props {
   row: HostRow;
   picture: HostPicture | undefined;
   tiers: NonNullable<Picture['tiers']>;
   drawing: Drawing;
+  /** Whether a frame begins with it. */
+  opensFrame?: boolean;
 }
 
 const troubleIcons = {
@@ -37,20 +40,31 @@ function openMenu({ target, currentTarget }: TargetedMouseEvent<HTMLElement>): v
   button.click();
 }
 
+/** The one word for a node in its header: what is unusual about it, or else Ready. */
+function stateOf({ status, availability }: HostRow): HostRow['status'] {
+  const isWell = status === undefined || status.glyph === 'ready';
+  return isWell && availability?.glyph ? { glyph: availability.glyph, word: availability.word } : status;
+}
+
+function outsiderWord({ host: { swarm } }: HostRow, t: Messages): string {
+  return swarm.state === 'active' ? t.separateSwarm : swarm.state === 'inactive' ? t.notInSwarm : t.notListed;
+}
+
 /** One host: its state and role in the swarm, its buttons, and what the picture shows inside it. */
-export function HostPanel({ row, picture, tiers, drawing: shared }: Props): JSX.Element {
-  const { name, view, host, status, availability, trouble } = row;
+export function HostPanel({ row, picture, tiers, drawing: shared, opensFrame }: Props): JSX.Element {
+  const { name, prefix, view, host, trouble } = row;
   const { targets, t } = shared;
-  const drawing = { ...shared, view };
-  const { crown = row.manager } = picture ?? {};
+  const drawing = { ...shared, view, host: name };
+  const { crown = row.manager, shelf = [] } = picture ?? {};
   const faults = faultWords(view, name, t, !picture?.drawsCuts);
-  const showsStatus = !picture?.isTerse || status?.glyph === 'down' || status?.glyph === 'locked';
-  const isOutdated = trouble !== undefined && status?.glyph === 'ready';
+  const state = stateOf(row);
   const kind = [
     'host',
-    status?.glyph === 'down' && 'down',
-    (!host.powered || trouble === 'engineStopped') && 'off',
-    availability?.glyph && 'drain',
+    state?.glyph === 'down' && 'down',
+    !host.powered && 'off',
+    trouble && 'troubled',
+    (picture?.isDimmed || (isOutsider(row) && view.swarm)) && 'aside',
+    opensFrame && 'opens-frame',
   ];
   const opensMenu = useRef(false);
   return (
@@ -67,57 +81,41 @@ export function HostPanel({ row, picture, tiers, drawing: shared }: Props): JSX.
     >
       <div class="host-top">
         <header role="none" {...usePointer({ kind: 'node', key: name })}>
-          <h3 aria-label={name} {...targets.target(name)}>
-            <ShortName name={name} prefix={row.prefix} />
-          </h3>
-          {typeof crown === 'object' && (
-            <span class={`st role ${crown.glyph}`} title={crown.word}>
-              <Glyph name={crown.glyph} />
-              <span class="vh">{crown.word}</span>
-            </span>
-          )}
+          <Nameplate
+            {...{ name, prefix }}
+            crown={crown === 'none' ? undefined : crown}
+            heading={targets.target(name)}
+          />
           <div class="host-state">
-            {status && showsStatus && <Status {...status} />}
-            {isOutsider(row) && (
-              <span class="faint">
-                {host.swarm.state === 'active'
-                  ? t.separateSwarm
-                  : host.swarm.state === 'inactive'
-                    ? t.notInSwarm
-                    : t.notListed}
-              </span>
-            )}
-            <HostAction {...{ row, t }} invitesPowerCut={picture?.invitesPowerCut ?? !picture?.isTerse} />
+            {state && <Status {...state} />}
+            <HostAction {...{ row, t }} />
           </div>
           <HostMenu row={row} t={t} />
         </header>
-        <WhyPins host={name} />
-      </div>
-      {tiers.map(({ id, band, isDimmed }, i) => (
-        <div
-          key={id ?? tiers.slice(0, i).filter((other) => !other.id).length}
-          class={band ? `tier band ${band}` : 'tier'}
-          data-anchor={id && tierAnchor(id, name)}
-          data-dimmed={isDimmed || undefined}
-          data-absent={picture?.lacks?.includes(id ?? '') || undefined}
-        >
-          <Shapes shapes={picture?.tiers[i] ?? []} drawing={drawing} />
-        </div>
-      ))}
-      {/* What comes and goes is at the bottom, where it moves nothing. */}
-      <div class="host-bottom">
-        {(trouble ?? availability?.glyph) && (
-          <p class="conditions">
-            {trouble && (
-              <span class="trouble">
-                <Icon name={troubleIcons[trouble]} size={13} />
-                {t[trouble]}
-              </span>
-            )}
-            {isOutdated && showsStatus && <span>{t.stillReady}</span>}
-            {availability?.glyph && <Status glyph={availability.glyph} word={availability.word} />}
+        {trouble && (
+          <p class="trouble" title={t[trouble]}>
+            <Icon name={troubleIcons[trouble]} size={13} />
+            <span>{t[trouble]}</span>
           </p>
         )}
+        <WhyPins host={name} />
+      </div>
+      <div class="host-body">
+        {tiers.map(({ id, band, isDimmed, isBare }, i) => (
+          <div
+            key={id ?? 'bay'}
+            class={`tier ${band ? `band ${band}${isBare ? ' bare' : ''}` : id ? 'doorstep' : 'bay'}`}
+            data-anchor={id && tierAnchor(id, name)}
+            data-dimmed={isDimmed || undefined}
+            data-absent={picture?.lacks?.includes(id ?? '') || undefined}
+          >
+            <Shapes shapes={picture?.tiers[i] ?? []} drawing={drawing} />
+            {!id && <PastTask {...{ row, drawing }} />}
+          </div>
+        ))}
+        <div class="tier shelf">
+          <Shapes shapes={shelf} drawing={drawing} />
+        </div>
         {faults.length > 0 && (
           <ul class="faulty" aria-label={fill(t.faultsOf, { host: name })}>
             {faults.map((words) => (
@@ -129,6 +127,7 @@ export function HostPanel({ row, picture, tiers, drawing: shared }: Props): JSX.
           </ul>
         )}
       </div>
+      {isOutsider(row) && <p class={view.swarm ? 'outside' : 'vh'}>{outsiderWord(row, t)}</p>}
     </section>
   );
 }

@@ -6,7 +6,7 @@ import { lazy } from '../../controls/lazy.tsx';
 import { HostPanel } from './HostPanel.tsx';
 import { LabChart } from './LabChart.tsx';
 import { createKeyboardTargets } from './keyboard.ts';
-import { hostRows, mostPanels, viewsBySwarm, type HostRow } from './model/hosts.ts';
+import { hostRows, mostPanels, type HostRow } from './model/hosts.ts';
 import { keep } from './model/keep.ts';
 import type { Picture, Shape } from './model/picture.ts';
 import { plainPicture } from './model/plain-picture.ts';
@@ -40,10 +40,6 @@ export function MapView({ hosts, view, palette, t, step, ...given }: Props): JSX
   const [targets] = useState(() => createKeyboardTargets(hosts[0]?.name ?? ''));
   const map = useRef<HTMLDivElement>(null);
   useEffect(() => targets.repair(map.current!));
-  const known = useRef<ReadonlySet<string>>();
-  const before = known.current;
-  known.current = view && new Set(viewsBySwarm(view).flatMap(({ swarm }) => Object.keys(swarm?.tasks ?? {})));
-  const isNew = (id: string): boolean => before !== undefined && !before.has(id) && known.current!.has(id);
   // Objects that haven't changed are kept, so that only changed tasks are drawn again.
   const drawn = useRef<Record<string, HostRow['tasks']>>({});
   const rows = (given.rows ?? (view ? hostRows(view, t) : [])).map((row) => ({
@@ -51,20 +47,32 @@ export function MapView({ hosts, view, palette, t, step, ...given }: Props): JSX
     tasks: keep(drawn.current[row.name], row.tasks),
   }));
   drawn.current = Object.fromEntries(rows.map(({ name, tasks }) => [name, tasks]));
+  const known = useRef<ReadonlySet<string>>();
+  const before = known.current;
+  known.current = view && new Set(rows.flatMap(({ workloads }) => workloads.map(({ id }) => id)));
+  const isNew = (id: string): boolean => before !== undefined && !before.has(id);
   const count = view ? rows.length : hosts.length;
   const isDense = count > mostPanels;
   const picture = view && !isDense ? (given.picture ?? plainPicture(view, rows, t)) : undefined;
   return (
     // The arrow keys move between the elements inside; the map itself takes no focus.
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
-    <div class={isDense ? 'map many' : 'map'} style={{ '--n': count }} ref={map} onKeyDown={targets.onKeyDown}>
+    <div
+      class={isDense ? 'map many' : 'map'}
+      style={{ '--n': picture?.closeUp ? 1 : (picture?.columns?.length ?? count) }}
+      ref={map}
+      onKeyDown={targets.onKeyDown}
+    >
       <h2 class="vh">{t.map}</h2>
       <p class="vh">{t.mapHelp}</p>
       {view?.drill && <DrillStrip drill={view.drill} />}
       {!view ? (
         <StartingHosts {...{ hosts, isDense, t }} />
       ) : picture ? (
-        <Drawn {...{ picture, rows, step }} drawing={{ view, palette, targets, t, isNew }} />
+        <Drawn
+          {...{ picture, rows, step }}
+          drawing={{ view, palette, targets, t, isNew, specified: picture.specified }}
+        />
       ) : (
         <DenseMap {...{ view, rows, palette, targets, t, isNew }} />
       )}
@@ -79,7 +87,7 @@ function Drawn(props: {
   drawing: Drawing;
 }): JSX.Element {
   const { picture, rows, step, drawing } = props;
-  const { above = [], below = [], tiers = [{}], columns, hasArcs, hasLinksAbove, enclosure } = picture;
+  const { above = [], below = [], tiers = [{}], columns, hasArcs, hasLinksAbove, frames = [] } = picture;
   const { view, palette, t } = drawing;
   const across = (shapes: readonly Shape[], place: string): JSX.Element | false =>
     shapes.length > 0 && (
@@ -94,16 +102,18 @@ function Drawn(props: {
         <LabChart chart={picture.chart} {...{ rows, drawing, t }} />
       </>
     );
-  const longestName = Math.max(0, ...rows.flatMap(({ workloads }) => workloads.map(({ name }) => name.length)));
   const hasPaths = hasVisitorPaths(picture, view);
+  const frameOf = (row: HostRow | undefined): number =>
+    frames.findIndex(({ hosts }) => hosts.includes(row?.name ?? ''));
+  const shown = rows.filter(({ name }) => name === (picture.closeUp ?? name));
+  if (frames.length > 1) shown.sort((a, b) => frameOf(a) - frameOf(b));
   return (
     <>
+      {hasPaths && across(above, 'above')}
       <VisitorStrip {...{ view, palette, t }} />
-      {/* Above the hosts, shapes that come and go would move the visitors' paths. */}
       {!hasPaths && across(above, 'above')}
-      {hasPaths && <VisitorPaths {...{ view, hosts: rows, t }} />}
       {columns ? (
-        <div class="columns" data-graph={picture.isGraph}>
+        <div class="columns" data-graph={picture.isGraph} data-count={columns.length}>
           {columns.map((shapes, i) => (
             <div key={i} class="shape-column">
               <Shapes {...{ shapes, drawing }} />
@@ -111,22 +121,32 @@ function Drawn(props: {
           ))}
         </div>
       ) : (
-        <div
-          class="hosts"
-          data-arcs={hasArcs}
-          data-broken={Boolean(picture.breaks?.length) || undefined}
-          data-links-above={hasLinksAbove || undefined}
-          data-enclosed={enclosure && ''}
-          style={{ '--tiers': tiers.length, '--longest-name': `${longestName}ch` }}
-        >
-          {rows
-            .filter(({ name }) => name === (picture.closeUp ?? name))
-            .map((row) => (
-              <HostPanel key={row.name} picture={picture.hosts?.[row.name]} {...{ row, tiers, drawing }} />
+        <div class="yard">
+          {hasPaths && <VisitorPaths {...{ view, hosts: shown, t }} />}
+          <div
+            class="hosts"
+            data-arcs={hasArcs}
+            data-broken={Boolean(picture.breaks?.length) || undefined}
+            data-links-above={hasLinksAbove || undefined}
+            data-framed={frames.length || undefined}
+            style={{
+              '--tiers': tiers.length,
+              '--tier-widths': tiers.map(({ id }) => (id ? 'auto' : 'minmax(min-content, 1fr)')).join(' '),
+              '--longest': Math.max(...shown.map(({ name }) => name.length)),
+            }}
+          >
+            {shown.map((row, i) => (
+              <HostPanel
+                key={row.name}
+                picture={picture.hosts?.[row.name]}
+                opensFrame={frameOf(row) >= 0 && frameOf(row) !== frameOf(shown[i - 1])}
+                {...{ row, tiers, drawing }}
+              />
             ))}
+          </div>
         </div>
       )}
-      {across(hasPaths ? [...above, ...below] : below, 'below')}
+      {across(below, 'below')}
       <Wires picture={picture} step={step} />
     </>
   );

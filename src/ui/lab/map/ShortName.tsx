@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { nameParts } from './model/names.ts';
 
-/** A name in a monospace font. Where it doesn't fit, `…` replaces its prefix, and after that the end of its stem. */
+/** A name in a monospace font. Where it doesn't fit, it loses its prefix, and after that `…` replaces the end of its stem. */
 export function ShortName({ name, prefix = '' }: { name: string; prefix?: string | undefined }): JSX.Element {
   const { stem, number } = nameParts(name, prefix);
   return (

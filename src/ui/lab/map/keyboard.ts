@@ -46,8 +46,10 @@ function neighbour(map: HTMLElement, here: HTMLElement, key: string): HTMLElemen
   const row = columns[column]?.indexOf(here) ?? 0;
   if (key === 'Home') return columns[column]?.[0];
   if (key === 'End') return columns[column]?.at(-1);
-  // A chart's targets are in rows rather than columns.
-  const move = here.closest('.chart-row') ? moves[key]?.toReversed() : moves[key];
+  // A chart's targets are in rows rather than columns, and so are those of hosts on a phone.
+  const [first, second] = map.querySelectorAll<HTMLElement>('.host');
+  const isInRow = here.closest('.chart-row') ?? (second && second.offsetLeft === first!.offsetLeft);
+  const move = isInRow ? moves[key]?.toReversed() : moves[key];
   if (!move) return undefined;
   const [across = 0, along = 0] = move;
   const target = columns[column + across];

@@ -90,8 +90,14 @@ test('a request that timed out leads to the task on the dead host', async () => 
 });
 
 test('a route leads from the source through the port and along the mesh to its task', () => {
-  const entrance = { source: { x: 50, y: 0 }, ports: new Map([['a', { x: 20, y: 10 }]]) };
-  const route = routeOf(entrance, 'a', [{ x: 80, y: 40, trunk: 70, level: 20 }]);
+  const entrance = { source: { x: 50, y: 0 }, ports: new Map([['a', { x: 20, y: 10 }]]), isSideways: false };
+  const route = routeOf(entrance, 'a', [
+    [
+      { x: 70, y: 20 },
+      { x: 70, y: 40 },
+      { x: 80, y: 40 },
+    ],
+  ]);
   const corners = [route[0]!, ...route.slice(-5)].map(({ x, y }) => [Math.round(x), Math.round(y)].join());
   expect(corners).toEqual(['50,0', '20,10', '20,20', '70,20', '70,40', '80,40']);
   expect(sharesOf(route.slice(-4))).toEqual([0, 50 / 80, 70 / 80, 1]);

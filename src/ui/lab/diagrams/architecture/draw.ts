@@ -9,11 +9,11 @@ import { isUp } from '../../map/model/workloads.ts';
 import { mountsOf, referencesOf } from '../data/owners.ts';
 import type { Diagram, Scene } from '../diagram.ts';
 import { nothingInFocus } from '../focus.ts';
-import { replicasOf } from '../stack/replicas.ts';
 import { stackOf } from '../stack/standing.ts';
 import { workloadPicture } from '../workload.ts';
 import { graphOf, type Graph, type OutsideCall } from './graph.ts';
 import { layersOf, mostLayers } from './layers.ts';
+import { placesOf, serviceName, wantedOf } from '../spec.ts';
 
 type Words = (typeof architectureDiagramWords)['en'];
 
@@ -65,10 +65,14 @@ function linkOf({ from, isFailed, at }: Omit<OutsideCall, 'to'>, to: string, lab
 const anchorOf = ({ host, name }: OutsideCall['to']): string => `${host} ${name}`;
 
 const containerBox = (container: OutsideCall['to']): Shape => ({
-  is: 'tag',
+  is: 'row',
   id: anchorOf(container),
-  text: code(container.name),
-  note: container.host,
+  tone: 'plain',
+  shapes: [
+    { is: 'hex', symbol: { colour: undefined } },
+    { is: 'text', text: code(container.name) },
+    { is: 'text', text: container.host, tone: 'quiet', thing: { kind: 'node', key: container.host } },
+  ],
 });
 
 /** The manager goes on counting the tasks of a host that has died, until it notices. */
@@ -84,8 +88,9 @@ const lacksTasks = (service: ServiceView, scene: Scene): boolean =>
 
 function portsOf(service: ServiceView, w: Words): Shape {
   const numbers = [...new Set(service.ports.flatMap(({ PublishedPort }) => PublishedPort || []))].map(String);
-  const text = numbers.length > 0 ? fill(w.port, { port: listOf(numbers, 2) }) : w.anyPort;
-  return { is: 'tag', icon: 'port', text };
+  if (numbers.length === 0) return { is: 'tag', icon: 'visitors', text: w.anyPort };
+  const port = listOf(numbers, 2);
+  return { is: 'tag', icon: 'visitors', text: code(`:${port}`), label: fill(w.port, { port }), tone: 'accent' };
 }
 
 function boxOf(service: ServiceView, short: Shorten, scene: Scene): Shape {
@@ -94,19 +99,35 @@ function boxOf(service: ServiceView, short: Shorten, scene: Scene): Shape {
   const isShort = lacksTasks(service, scene);
   const belongings: Shape[] = [
     ...referencesOf(spec).map(
-      (each) => ({ is: 'text', icon: each.kind === 'secret' ? 'key' : 'file', text: short(each.name) }) as const,
+      (each) =>
+        ({
+          is: 'text',
+          icon: each.kind === 'secret' ? 'key' : 'file',
+          text: short(each.name),
+          thing: { kind: each.kind, key: each.name },
+        }) as const,
     ),
     ...mountsOf(service).flatMap(({ Type, Source }) =>
-      Source ? ({ is: 'text', icon: Type === 'bind' ? 'folder' : 'volume', text: short(Source) } as const) : [],
+      Source
+        ? ({
+            is: 'text',
+            icon: Type === 'bind' ? 'folder' : 'volume',
+            text: short(Source),
+            thing: Type === 'volume' ? ({ kind: 'volume', key: Source } as const) : undefined,
+          } as const)
+        : [],
     ),
-  ].map((each) => ({ ...each, tone: 'quiet', isLong: true }));
-  const title: Shape = { is: 'text', text: `${short(name)} ${running}/${desired}`, tone: isShort ? 'warn' : undefined };
+  ].map((each) => ({ ...each, tone: 'plain' }));
+  const count: Shape = { is: 'text', text: `${running}/${desired}`, tone: isShort ? 'warn' : undefined, isBold: true };
   return {
     is: 'column',
     id,
     ...(isShort ? { tone: 'warn' } : { colour: scene.colourOf(id) }),
     shapes: [
-      { is: 'row', shapes: [title, { is: 'row', shapes: replicasOf(service, scene) }] },
+      {
+        is: 'row',
+        shapes: [serviceName(service, short(name)), placesOf(service, wantedOf(service, scene), scene), count],
+      },
       ...(belongings.length > 0 ? [{ is: 'row', isOptional: true, shapes: belongings } as const] : []),
     ],
   };

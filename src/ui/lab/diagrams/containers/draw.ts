@@ -38,7 +38,7 @@ export const draw: Diagram<ContainersDetails> = (scene) => {
       hosts.map(({ name }) => ({ is: 'choice', subject: name, text: code(name), isChosen: name === row.name })),
     ),
     closeUp: row.name,
-    hosts: { [row.name]: { tiers: [shapes], isTerse: true, crown: 'none' } },
+    hosts: { [row.name]: { tiers: [shapes], crown: 'none' } },
     links,
     sentence: journey ? endingOf(journey, view, networksDiagramWords[locale]).says : atRest,
     question: aboutJourney(journey),

@@ -57,10 +57,10 @@ export function insideOf({ name: host, workloads }: HostRow, scene: HostScene): 
       const image: Shape = {
         is: 'tag',
         id: anchor,
-        icon: 'copy',
+        icon: 'layers',
         tone: 'quiet',
         text: fill(w.image, { name: listOf([...new Set(names)].map(code), 2) }),
-        note: w.readOnly,
+        label: w.readOnly,
       };
       return {
         shapes: [{ ...stack('column', [stack('row', cards.shapes), image]), id: `all of ${anchor}` }],
@@ -85,7 +85,7 @@ export function insideOf({ name: host, workloads }: HostRow, scene: HostScene): 
           tone: 'bad',
           isDashed: true,
           text: fill(w.hostPort, { port: journey.port }),
-          note: w.leadsNowhere,
+          label: w.leadsNowhere,
         },
       ]
     : [];
@@ -139,7 +139,7 @@ function cardOf(workload: Workload, image: string, scene: HostScene): Part {
       ...(isRunning && inner.length > 0
         ? [{ is: 'row', shapes: inner, isOptional: targets.length === 0 } as const]
         : []),
-      { is: 'workloads', items: [{ ...workload, note: word, tone }] },
+      { is: 'workloads', items: [{ ...workload, note: workload.row ? undefined : word, tone }] },
       ...belongingsOf(own, scene),
     ],
   };
@@ -153,7 +153,7 @@ function cardOf(workload: Workload, image: string, scene: HostScene): Part {
 function belongingsOf({ files: { newest, count }, variables }: ContainerDetails, { w }: HostScene): Shape[] {
   const names = newest.map(code).join(', ') + (count > newest.length ? ` +${count - newest.length}` : '');
   const lines: (Shape | false)[] = [
-    count > 0 && { is: 'text', icon: 'file', text: fill(w.ownFiles, { n: count, names }) },
+    count > 0 && { is: 'text', icon: 'file', text: names, label: fill(w.ownFiles, { n: count, names }) },
     variables.length > 0 && {
       is: 'text',
       icon: 'tools',

@@ -82,10 +82,10 @@ export const isSuccessor = (other: Stored, { kind, name }: Stored): boolean =>
 export const isFresh = (item: Stored, all: readonly Stored[]): boolean =>
   all.some((old) => isLeftBehind(old, all) && isSuccessor(item, old) && old.createdAt! < item.createdAt!);
 
-const anchorOf = ({ host, name }: Pick<Stored, 'host' | 'name'>): string => `${host} ${name}`;
+export const anchorOf = ({ host, name }: Pick<Stored, 'host' | 'name'>): string => `${host} ${name}`;
 
-export function tagOf(item: Stored, all: readonly Stored[], colour: number | undefined, w: Words): Shape {
-  const { kind, name, content, users, isOwn, isLost } = item;
+export function storeOf(item: Stored, all: readonly Stored[], colour: number | undefined, w: Words): Shape {
+  const { host, kind, name, content, users, isOwn, isLost } = item;
   const isLeft = isLeftBehind(item, all);
   const isIdle = users.length === 0 && (kind === 'volume' || kind === 'unnamed');
   const holds = content ? [holdingsOf(content, w)] : kind === 'missing' || kind === 'remote' ? [w.notes[kind]] : [];
@@ -93,16 +93,30 @@ export function tagOf(item: Stored, all: readonly Stored[], colour: number | und
     isFresh(item, all) && content!.count > 0
       ? [w.notes.fresh]
       : [...(isIdle ? [isLeft ? w.notes.left : w.notes.unused] : []), ...holds];
-  return {
-    is: 'tag',
+  const title = fill(w.kinds[kind], { name: code(name) });
+  const common = {
     id: anchorOf(item),
-    icon: kind === 'folder' || kind === 'missing' ? 'folder' : kind === 'file' ? 'file' : 'volume',
-    text: fill(w.kinds[kind], { name: code(name) }),
-    note: isLost ? w.notes.lost : notes.join(', '),
+    thing:
+      kind === 'volume' || kind === 'unnamed' || kind === 'remote'
+        ? ({ kind: 'volume', key: name, host } as const)
+        : undefined,
+    text: code(kind === 'unnamed' ? `${name.slice(0, 6)}…` : name),
+    label: [title, ...(isLost ? [w.notes.lost] : notes)].join(', '),
     isDimmed: !isOwn && all.some((other) => other.isOwn),
     isDashed: users.length === 0,
     tone: isLost || kind === 'missing' ? 'bad' : isStranded(item, all) ? 'warn' : undefined,
     colour: isOwn && users.length > 0 ? colour : undefined,
+  } as const;
+  if (kind === 'file' || kind === 'missing') return { ...common, is: 'tag', icon: kind === 'file' ? 'file' : 'cross' };
+  const state = isLost ? w.notes.lost : isLeft ? w.notes.left : isFresh(item, all) ? w.notes.new : undefined;
+  const contents =
+    content?.count === 1 ? code(content.first!) : content?.count === 0 || kind === 'remote' ? holds[0] : undefined;
+  return {
+    ...common,
+    is: 'store',
+    icon: kind === 'folder' ? 'folder' : 'volume',
+    files: content?.count ?? 0,
+    note: state ?? contents,
   };
 }
 

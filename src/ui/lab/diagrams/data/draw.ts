@@ -1,7 +1,7 @@
 import type { DataDetails } from '../../../../lab/details/data.ts';
 import { fill } from '../../../words/index.ts';
 import { dataDiagramWords } from '../../../words/sections/data-diagram.ts';
-import { choicesOf, listOf } from '../../map/model/brief.ts';
+import { choicesOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { Link, Picture, Shape } from '../../map/model/picture.ts';
 import { separateSwarms } from '../../map/model/plain-picture.ts';
@@ -9,7 +9,7 @@ import type { Diagram, Scene } from '../diagram.ts';
 import { isAboutHosts, isFocused } from '../focus.ts';
 import { unassignedOf, workloadPicture } from '../workload.ts';
 import { storedOn } from './disk.ts';
-import { hostOf, type Plan } from './host.ts';
+import { hostOf, mountLinksOf, type Plan } from './host.ts';
 import {
   allVariablesOf,
   chosenOf,
@@ -23,10 +23,13 @@ import {
   type Owner,
   type Reference,
   type Words,
+  exposesSecret,
 } from './owners.ts';
 import { spacePicture } from './space.ts';
 import { inspectionOf } from './store-commands.ts';
 import { deliveriesOf, eventOf, sentenceOf, type Delivery } from './story.ts';
+import { setting, specOf, serviceName } from '../spec.ts';
+import { shortKey } from '../placement/checks.ts';
 
 /** No host's name has a space. */
 const anchorOf = ({ kind, name }: Reference): string => `${kind} ${name}`;
@@ -52,6 +55,7 @@ function pictureOf(scene: DataScene, w: Words): Picture {
     ({ task }) => step !== undefined && task.createdAt === deliveries[0]!.task.createdAt,
   );
   const awaiting = step === 3 ? [] : played.map(({ taskId }) => taskId);
+  const specs = new Map([owner, ...subjects].map((each) => [each, variablesOf(each, scene, w)]));
   const plan: Plan = { scene, owner, subjects, stored, awaiting, w };
   const followed = followedOf(
     subjects.flatMap((each) => deliveriesOf(each, scene)),
@@ -64,14 +68,18 @@ function pictureOf(scene: DataScene, w: Words): Picture {
   return {
     above: [
       ...separateSwarms(hosts, t),
-      ...ownerChoices(owners, owner, scene, w),
-      ...[...new Set([owner, ...subjects])].flatMap((each) => variablesOf(each, scene, w)),
+      ...ownerChoices(
+        owners.filter((each) => !specs.get(each)?.length),
+        owner,
+        scene,
+        w,
+      ),
+      ...[...specs.values()].flat(),
       ...(kept.length > 0 ? [storeOf(kept, subjects, scene, w)] : []),
     ],
     below: [...inspectionOf(scene, w), ...placementOf(owner, scene, w)],
     hosts: Object.fromEntries(hosts.map((row) => [row.name, hostOf(row, plan)])),
-    tiers: [{}, {}, {}],
-    links,
+    links: [...links, ...mountLinksOf(plan)],
     hasLinksAbove: kept.length > 0,
     sentence: sentenceOf(owner, stored, scene, w),
     // An update is what gives a service other secrets or mounts.
@@ -101,7 +109,13 @@ const ownerChoices = (owners: readonly Owner[], chosen: Owner | undefined, { col
       is: 'choice',
       subject: owner.subject,
       isChosen: owner === chosen,
-      ...(owner.service ? { text: code(owner.subject), colour: colourOf(owner.service.id) } : { text: w.standalone }),
+      ...(owner.service
+        ? {
+            text: code(owner.subject),
+            colour: colourOf(owner.service.id),
+            thing: { kind: 'service', key: owner.subject },
+          }
+        : { text: w.standalone }),
     })),
   );
 
@@ -109,13 +123,16 @@ const ownerChoices = (owners: readonly Owner[], chosen: Owner | undefined, { col
 function placementOf(owner: Owner | undefined, scene: Scene, w: Words): Shape[] {
   const constraints =
     mountsOf(owner?.service).length > 0 ? (owner!.service!.spec.TaskTemplate.Placement?.Constraints ?? []) : [];
-  const text = fill(w.constraint, {
+  const label = fill(w.constraint, {
     service: code(owner?.subject ?? ''),
-    constraints: listOf(constraints.map(code), 2),
+    constraints: constraints.map(code).join(', '),
   });
-  const rule: Shape[] =
-    constraints.length > 0 ? [{ is: 'text', icon: 'flag', text, tone: 'accent', isOptional: true }] : [];
-  return [...rule, ...unassignedOf(scene)];
+  const rules = constraints.slice(0, 2).map((each) => setting('label', code(shortKey(each)), label, 'accent'));
+  const waiting = unassignedOf(scene);
+  if (rules.length === 0) return waiting;
+  const spec = specOf(owner!.service!, scene, rules);
+  const others = waiting.filter(({ id }) => id !== spec.id);
+  return [{ ...spec, isOptional: others.length === waiting.length }, ...others];
 }
 
 const mostVariables = 4;
@@ -131,11 +148,13 @@ function variablesOf(owner: Owner | undefined, scene: Scene, w: Words): Shape[] 
     .map((whole): Shape => {
       const line = focus.includes(owner!.subject) ? whole : `${whole.split('=')[0]!}=…`;
       const shown = line.length > longestVariable ? `${line.slice(0, longestVariable - 1)}…` : line;
-      return { is: 'tag', text: code(shown.replace(/[\s`]+/g, ' ')), tone: 'accent' };
+      const text = code(shown.replace(/[\s`]+/g, ' '));
+      return exposesSecret(whole) ? { is: 'tag', icon: 'eye', text, tone: 'warn' } : { is: 'tag', text };
     });
   if (tags.length === 0) return [];
-  const text = fill(w.spec, { service: code(owner!.subject) });
-  return [{ is: 'row', tone: 'quiet', shapes: [{ is: 'text', text, isBold: true }, ...tags] }];
+  const { subject, service } = owner!;
+  const label = fill(w.spec, { service: code(subject) });
+  return [{ is: 'spec', colour: scene.colourOf(service!.id), label, shapes: [serviceName(service!), ...tags] }];
 }
 
 const keptIn = ({ view: { swarm } }: Scene): Reference[] => [
@@ -158,16 +177,18 @@ function storeOf(
   const tags = kept.map((each): Shape => {
     const isAmong = (references: readonly Reference[]): boolean => references.some((other) => isSame(each, other));
     const isSubject = focus.includes(each.name) || subjects.some(({ references }) => isAmong(references));
-    const text = fill(w.kept[each.kind], { name: code(each.name) });
+    const label = fill(w.kept[each.kind], { name: code(each.name) });
     return {
       is: 'tag',
       id: anchorOf(each),
       icon: each.kind === 'secret' ? 'key' : 'file',
-      text: isAmong(used) ? text : fill(w.kept.unused, { text }),
+      thing: { kind: each.kind, key: each.name },
+      text: code(each.name),
+      label: isAmong(used) ? label : fill(w.kept.unused, { text: label }),
       tone: isSubject ? 'accent' : undefined,
       isDimmed: !isSubject && subjects.length > 0,
       isDashed: !isAmong(used),
     };
   });
-  return { is: 'row', tone: 'quiet', shapes: [{ is: 'text', text: w.store, isBold: true }, ...tags] };
+  return { is: 'row', tone: 'quiet', shapes: [{ is: 'text', icon: 'lock', text: w.store }, ...tags] };
 }

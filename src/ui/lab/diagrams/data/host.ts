@@ -1,14 +1,25 @@
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
-import type { HostPicture, Shape } from '../../map/model/picture.ts';
+import type { HostPicture, Shape, Badge, Link } from '../../map/model/picture.ts';
 import { workloadsOn } from '../../map/model/plain-picture.ts';
 import { isUpdating } from '../../map/model/services.ts';
 import { isUp, type Workload } from '../../map/model/workloads.ts';
 import { isFocused } from '../focus.ts';
 import { labelsOf } from '../labels.ts';
-import { isStranded, sourceOf, tagOf, type Stored } from './disk.ts';
-import { isAboutDisks, isSame, mountsOf, type DataScene, type Owner, type Reference, type Words } from './owners.ts';
+import { isStranded, sourceOf, type Stored, anchorOf, storeOf } from './disk.ts';
+import {
+  isAboutDisks,
+  isSame,
+  mountsOf,
+  type DataScene,
+  type Owner,
+  type Reference,
+  type Words,
+  allVariablesOf,
+  exposesSecret,
+} from './owners.ts';
+import type { IconName } from '../../../controls/icons.tsx';
 
 /** What the hosts are drawn from. */
 export interface Plan {
@@ -28,37 +39,91 @@ const isSubject = ({ row, id }: Workload, { subjects }: Plan): boolean =>
     service ? row?.serviceId === service.id : containers.some((each) => each.id === id),
   );
 
-/** What runs on a host, the secrets and configs that it was sent, and its disk. */
+const iconOf = ({ kind }: Reference): IconName => (kind === 'secret' ? 'key' : 'file');
+
+/** What runs on a host with what it holds, above the secrets and configs that the host was sent, and its disk. */
 export function hostOf(row: HostRow, plan: Plan): HostPicture {
-  const workloads = workloadsOn(row, (each) => ({
-    isDimmed: plan.subjects.length > 0 && !isSubject(each, plan),
-    tone: plan.awaiting.includes(each.id) ? 'accent' : undefined,
-    below: isSubject(each, plan) && !each.row ? layersOf(each, plan) : [],
-  }));
-  return {
-    tiers: [
-      [workloads, ...wantedLabelsOf(row, plan)],
-      [...filesOn(row, plan), ...mountsOn(row, plan)],
-      diskOf(row, plan),
-    ],
-    isTerse: true,
-  };
+  const workloads = workloadsOn(row, (each) => {
+    const holdings = holdingsOf(each, plan);
+    const isOwn = isSubject(each, plan);
+    const paths = holdings
+      .toSorted((a, b) => Number(b.isInFocus ?? 0) - Number(a.isInFocus ?? 0))
+      .flatMap(({ path }) => path ?? []);
+    return {
+      isDimmed: plan.subjects.length > 0 && !isOwn,
+      tone: plan.awaiting.includes(each.id) ? 'accent' : undefined,
+      badges: [...new Map(holdings.map((holding) => [holding.icon, holding])).values()],
+      note: isOwn ? paths.slice(0, plan.scene.hosts.length > mostRoomy ? 1 : 2).join('\n') : undefined,
+      below: isOwn && !each.row ? ownFileOf(each, plan) : [],
+    };
+  });
+  return { tiers: [[workloads]], shelf: [...filesOn(row, plan), ...diskOf(row, plan), ...wantedLabelsOf(row, plan)] };
 }
 
-/** Where a standalone container's files are: in its mounts, or in its own layer. */
-function layersOf({ container }: Workload, { scene, w }: Plan): Shape[] {
+/** Among more hosts, each is too narrow for a second path. */
+const mostRoomy = 3;
+
+/** Something that a container has been given, and where it sees that. */
+type Holding = Badge & { readonly path?: string; readonly isInFocus?: boolean };
+
+/** What is on the disk that a container has mounted. An image's own anonymous volume is beside the point of a secret. */
+const mountedBy = ({ container }: Workload, { stored, owner }: Plan) =>
+  (isUp(container) ? container!.mounts : []).flatMap((mount) => {
+    const item = stored.find(({ host, name }) => host === container!.host && name === sourceOf(mount));
+    return item && (item.kind !== 'unnamed' || (item.isOwn && isAboutDisks(owner)))
+      ? { item, path: mount.Destination }
+      : [];
+  });
+
+function holdingsOf(workload: Workload, plan: Plan): Holding[] {
+  const { scene, subjects, awaiting, w } = plan;
+  const { id, container, row } = workload;
   if (!container || !isUp(container)) return [];
-  const mounts = container.mounts.map(({ Type, Name = '', Source, Destination }) =>
-    fill(w.layers[Type === 'bind' ? 'bind' : 'volume'], {
-      path: code(Destination),
-      name: code(Type === 'bind' ? Source : Name.replace(/^([\da-f]{6})[\da-f]{58}$/, '$1…')),
-    }),
+  const own = subjects.find(({ service }) => service && service.id === row?.serviceId);
+  const files = (scene.details[container.host]?.files ?? []).filter(
+    ({ taskId }) => taskId === id && !awaiting.includes(id),
   );
-  const own = scene.details[container.host]?.ownFiles[container.id];
+  const isExposed =
+    own && scene.focus.includes(own.subject) && row!.task!.upToDate && allVariablesOf(own).some(exposesSecret);
+  const mounted = (name: string, path: string): string => fill(w.mountsNamed, { name, path: code(path) });
   return [
-    ...mounts.map((text): Shape => ({ is: 'text', text, tone: 'accent' })),
-    ...(own ? [{ is: 'text', text: fill(w.layers.own, { path: code(own) }), tone: 'warn' } as const] : []),
+    ...files.map((file): Holding => ({
+      icon: iconOf(file),
+      path: file.path,
+      label: mounted(code(file.name), file.path),
+    })),
+    ...mountedBy(workload, plan).map(({ item, path }): Holding => ({
+      icon: item.kind === 'folder' || item.kind === 'file' ? 'folder' : 'volume',
+      path,
+      isInFocus: scene.focus.includes(item.name),
+      label: mounted(item.kind === 'unnamed' ? w.kinds.unnamed : code(item.name), path),
+    })),
+    ...mountsOf(own?.service).flatMap(({ Type, Target: path }): Holding[] =>
+      Type === 'tmpfs' ? [{ icon: 'chip', path, label: fill(w.inMemory, { path: code(path) }) }] : [],
+    ),
+    ...(isExposed ? [{ icon: 'eye', tone: 'warn', label: w.exposed } as const] : []),
   ];
+}
+
+/** From each of the subject's containers to the volumes and folders that it has mounted. */
+export const mountLinksOf = (plan: Plan): Link[] =>
+  plan.scene.hosts
+    .flatMap(({ workloads }) => workloads)
+    .filter((each) => isSubject(each, plan))
+    .flatMap((each) =>
+      mountedBy(each, plan)
+        .filter(({ item }) => item.isOwn)
+        .map(({ item }) => ({
+          from: each.id,
+          to: anchorOf(item),
+          colour: each.row && plan.scene.colourOf(each.row.serviceId),
+        })),
+    );
+
+/** A file that a standalone container has written to its own layer. */
+function ownFileOf({ container }: Workload, { scene, w }: Plan): Shape[] {
+  const path = isUp(container) ? scene.details[container!.host]?.ownFiles[container!.id] : undefined;
+  return path ? [{ is: 'tag', icon: 'file', text: code(path), label: fill(w.layers.own, { path: code(path) }) }] : [];
 }
 
 /** The node's labels that keep the subject near its data. */
@@ -67,48 +132,48 @@ function wantedLabelsOf({ node }: HostRow, { owner }: Plan): Shape[] {
     mountsOf(owner?.service).length > 0 ? owner!.service!.spec.TaskTemplate.Placement?.Constraints : [];
   const keys = (constraints ?? []).flatMap((each) => /^node\.labels\.([^\s=!]+)/.exec(each)?.[1] ?? []);
   const labels = Object.fromEntries(Object.entries(node?.labels ?? {}).filter(([key]) => keys.includes(key)));
-  return labelsOf({ labels }).map((text) => ({ is: 'text', icon: 'flag', text, tone: 'accent', isOptional: true }));
+  return labelsOf({ labels }).map((text) => ({ is: 'tag', icon: 'label', text, tone: 'accent', isOptional: true }));
 }
 
-/** Each secret or config once, with its paths, in the color of the service that has it. */
-function filesOn({ name: host, node, workloads }: HostRow, plan: Plan): Shape[] {
+/** Each secret or config that the host has been sent, in the color of the service that has it. */
+function filesOn({ name: host, workloads }: HostRow, plan: Plan): Shape[] {
   const { scene, subjects, awaiting, w } = plan;
   const tags = new Map<string, Shape>();
   const files = scene.details[host]?.files ?? [];
   const wanted = subjects.flatMap(({ references }) => references);
   const isAboutConfigs = Object.values(scene.view.swarm?.configs ?? {}).some(({ name }) => scene.focus.includes(name));
-  for (const { taskId, kind, name, isOverImageFile } of files) {
+  const tagOf = (file: Reference) =>
+    ({ is: 'tag', icon: iconOf(file), text: code(file.name), thing: { kind: file.kind, key: file.name } }) as const;
+  for (const file of files) {
+    const { taskId, kind, name, path, isOverImageFile } = file;
     const user = workloads.find(({ id }) => id === taskId);
     if (!user || awaiting.includes(taskId)) continue;
-    const tag = { is: 'tag', icon: kind === 'secret' ? 'key' : 'file', text: code(name) } as const;
-    if (!isSubject(user, plan)) tags.set(`${kind} ${name}`, { ...tag, isDimmed: true, isOptional: true });
-    else {
-      const paths = files.flatMap((each) =>
-        each.taskId === taskId && each.kind === kind && each.name === name ? each.path : [],
-      );
-      const note = paths.join('\n');
-      const isOutgoing = !wanted.some((each) => isSame(each, { kind, name }));
-      const wording = isOutgoing ? w.inOldTask : kind === 'secret' ? w.secretInMemory : '{name}';
-      const text = fill(wording, { name: tag.text });
-      tags.set(`${user.owner} ${name} ${note}`, { ...tag, text, note, colour: scene.colourOf(user.row!.serviceId) });
-      if (isOverImageFile && isAboutConfigs && !isOutgoing)
-        tags.set(`under ${note}`, { is: 'tag', icon: 'file', text: w.imageFile, isDashed: true, isOptional: true });
+    if (!isSubject(user, plan)) {
+      if (!tags.has(`${kind} ${name}`))
+        tags.set(`${kind} ${name}`, { ...tagOf(file), isDimmed: true, isOptional: true });
+      continue;
     }
-  }
-  for (const each of awaitedOn(workloads, files, plan))
-    tags.set(`next ${each.kind} ${each.name}`, {
-      is: 'tag',
-      icon: each.kind === 'secret' ? 'key' : 'file',
-      text: fill(w.forNewTask, { name: code(each.name) }),
-      tone: 'accent',
-      isDashed: true,
+    const isOutgoing = !wanted.some((each) => isSame(each, file));
+    const label = fill(isOutgoing ? w.inOldTask : kind === 'secret' ? w.secretInMemory : w.kept.config, {
+      name: code(name),
     });
-  if (tags.size > 0) return [{ is: 'row', shapes: [...tags.values()] }];
-  const kind = wanted[0]?.kind;
-  // A replay may be hiding a file that the host already has.
-  return node && kind && workloads.length > 0 && files.length === 0 && !workloads.some((each) => isSubject(each, plan))
-    ? [{ is: 'text', text: w.none[kind], tone: 'quiet', isOptional: true }]
-    : [];
+    tags.set(`${kind} ${name}`, { ...tagOf(file), label, tone: isOutgoing ? undefined : 'accent' });
+    if (isOverImageFile && isAboutConfigs && !isOutgoing)
+      tags.set(`under ${path}`, {
+        is: 'tag',
+        icon: 'layers',
+        text: code(path.replace(/.*\//, '')),
+        label: w.imageFile,
+        isDashed: true,
+        isDimmed: true,
+        isOptional: true,
+      });
+  }
+  for (const each of awaitedOn(workloads, files, plan)) {
+    const label = fill(w.forNewTask, { name: code(each.name) });
+    tags.set(`${each.kind} ${each.name}`, { ...tagOf(each), label, tone: 'accent', isDashed: true });
+  }
+  return [...tags.values()];
 }
 
 /** During an update, what a host's new task will get that its old one doesn't have. */
@@ -119,25 +184,6 @@ function awaitedOn(workloads: readonly Workload[], files: readonly Reference[], 
       return service && isUpdating(service) && tasks.some(({ upToDate }) => upToDate);
     })
     .flatMap(({ references }) => references.filter((each) => !files.some((file) => isSame(each, file))));
-}
-
-/** Where the subject's tasks see what is on the disk, and their directories in memory. */
-function mountsOn({ name: host }: HostRow, { owner, stored, w }: Plan): Shape[] {
-  const running = owner?.service ? owner.containers.filter((each) => each.host === host && isUp(each)) : [];
-  const named = running
-    .flatMap(({ mounts }) => mounts)
-    .flatMap((mount) => {
-      const item = stored.find((each) => each.host === host && each.name === sourceOf(mount));
-      if (!item || (item.kind === 'unnamed' && !isAboutDisks(owner))) return [];
-      return fill(w.mountsNamed, {
-        name: item.kind === 'unnamed' ? w.kinds.unnamed : code(item.name),
-        path: code(mount.Destination),
-      });
-    });
-  const inMemory = mountsOf(owner?.service)
-    .filter(({ Type }) => Type === 'tmpfs' && running.length > 0)
-    .map(({ Target }) => fill(w.inMemory, { path: code(Target) }));
-  return [...new Set([...inMemory, ...named])].map((text) => ({ is: 'text', text, isOptional: true }));
 }
 
 /** Unnamed volumes pile up, so they're only counted, apart from one in use and one that was left behind. */
@@ -156,14 +202,19 @@ function diskOf({ name: host, trouble }: HostRow, { scene, owner, stored, w }: P
   const listed = here.filter((item) => item.kind !== 'unnamed' || telling.includes(item));
   const colour = owner?.service && scene.colourOf(owner.service.id);
   const rest = here.length - listed.length;
-  const shapes: (Shape | false)[] = [
-    trouble === 'diskLost'
-      ? { is: 'text', text: w.lostDisk, tone: 'bad', isBold: true }
-      : { is: 'text', text: w.disk, isOptional: true },
-    ...listed.map((item) => tagOf(item, stored, colour, w)),
-    rest > 0 && { is: 'text', text: fill(w.unnamedVolumes, { n: rest }), tone: 'quiet' },
-    here.length === 0 && trouble !== 'diskLost' && { is: 'text', text: w.noVolumes, tone: 'quiet' },
+  const others: Shape = {
+    is: 'tag',
+    icon: 'volume',
+    text: `+${rest}`,
+    label: fill(w.unnamedVolumes, { n: rest }),
+    isDimmed: true,
+    isOptional: true,
+  };
+  return [
+    ...(trouble === 'diskLost' && listed.length === 0
+      ? [{ is: 'tag', icon: 'cross', text: w.lostDisk, tone: 'bad' } as const]
+      : []),
+    ...listed.map((item) => storeOf(item, stored, colour, w)),
+    ...(rest > 0 ? [others] : []),
   ];
-  const isOptional = listed.length === 0 && trouble !== 'diskLost';
-  return [{ is: 'row', tone: 'quiet', isOptional, shapes: shapes.filter((shape) => shape !== false) }];
 }

@@ -1,3 +1,4 @@
+import { isSecretName } from '../../../../sharing/secrets/names.ts';
 import type { DataDetails, DeliveredFile } from '../../../../lab/details/data.ts';
 import type { ContainerView, ServiceView } from '../../../../lab/index.ts';
 import type { dataDiagramWords } from '../../../words/sections/data-diagram.ts';
@@ -113,3 +114,6 @@ export const onlyVariablesOf = (owner: Owner | undefined): readonly string[] =>
 /** A service that only asks for secrets or configs may still get volumes from its image, but they're beside the point. */
 export const isAboutDisks = (owner: Owner | undefined): boolean =>
   !owner?.references.length || mountsOf(owner.service).length > 0;
+
+/** Whether a variable, as `NAME=value`, has a password in plain text. */
+export const exposesSecret = (variable: string): boolean => isSecretName(variable.split('=')[0]!);

@@ -3,7 +3,7 @@ import { fill } from '../../../words/index.ts';
 import { sizeText } from '../../map/model/bytes.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
-import type { HostPicture, Picture, Shape } from '../../map/model/picture.ts';
+import type { HostPicture, Picture, Shape, Tone, Amount } from '../../map/model/picture.ts';
 import { separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';
 import { aboutHost } from '../../why/subjects.ts';
 import type { DataScene, Words } from './owners.ts';
@@ -34,7 +34,6 @@ export function spacePicture({ hosts, details, focus, t }: DataScene, { space: w
   return {
     above: separateSwarms(hosts, t),
     hosts: Object.fromEntries(disks.map((disk) => [disk.row.name, hostOf(disk, focused.length === 1, w)])),
-    tiers: [{}, {}],
     sentence: sentenceOf(full ?? (focused.length === 1 ? focused[0] : undefined), disks, w),
     question: full && aboutHost(full.row),
   };
@@ -43,33 +42,46 @@ export function spacePicture({ hosts, details, focus, t }: DataScene, { space: w
 /** @param isAboutLogs one host's trouble is its logs, whereas images pile up on all */
 function hostOf(disk: Disk, isAboutLogs: boolean, w: Words['space']): HostPicture {
   const { row, size, used, images, unusedImages, log, writer, isFull } = disk;
+  const part = (bytes: number, text: string, tone: Tone): Amount => ({ share: bytes / size, text, tone });
+  const logged = log && (isAboutLogs || isFull) ? log : undefined;
+  const isRisky = logged && !isContained(logged.limit, size);
+  const [own, tone] = logged
+    ? ([logged.bytes, isFull ? 'bad' : isRisky ? 'warn' : 'accent'] as const)
+    : ([images, isAboutLogs ? 'quiet' : 'accent'] as const);
   const shapes: Shape[] = [
     {
-      is: 'meter',
-      text: fill(w.used, { used: sizeText(used), size: sizeText(size) }),
-      share: used / size,
-      tone: isFull ? 'bad' : 'accent',
+      is: 'gauge',
+      capacity: sizeText(size),
+      label: fill(w.used, { used: sizeText(used), size: sizeText(size) }),
+      amounts: [
+        part(Math.max(0, Math.min(used, size) - own), '', 'quiet'),
+        part(own, logged ? decimalSize(own) : sizeText(own), tone),
+      ],
     },
   ];
-  if (log && (isAboutLogs || isFull))
+  if (logged)
     shapes.push({
       is: 'tag',
       icon: 'file',
-      text: fill(w.log, { name: writer, size: decimalSize(log.bytes) }),
-      note: log.limit === undefined ? w.unlimited : fill(w.limit, { size: decimalSize(log.limit) }),
-      tone: isContained(log.limit, size) ? 'good' : 'warn',
+      text: fill(w.log, { name: writer, size: decimalSize(logged.bytes) }),
+      note: logged.limit === undefined ? w.unlimited : fill(w.limit, { size: decimalSize(logged.limit) }),
+      tone,
     });
-  if (!isAboutLogs)
+  if (!isAboutLogs) {
     shapes.push({
       is: 'tag',
-      icon: 'copy',
-      text: fill(w.images, { size: sizeText(images) }),
-      note: fill(w.unusedImages, { n: unusedImages }),
+      icon: 'layers',
+      text: sizeText(images),
+      label: fill(w.images, { size: sizeText(images) }),
+      tone: 'accent',
     });
+    if (unusedImages > 0)
+      shapes.push({ is: 'tag', icon: 'layers', text: fill(w.unusedImages, { n: unusedImages }), isDashed: true });
+  }
   const workloads = workloadsOn(row, ({ container }) => ({
     isDimmed: !isAboutLogs || !container || container.id !== log?.containerId,
   }));
-  return { tiers: [[workloads], shapes], isTerse: true };
+  return { tiers: [[workloads]], shelf: shapes };
 }
 
 function sentenceOf(subject: Disk | undefined, disks: readonly Disk[], { says }: Words['space']): string {

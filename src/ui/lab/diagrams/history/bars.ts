@@ -172,6 +172,7 @@ export function barOf(
     question: failure
       ? { question: { about: 'visit', id: failure.id } }
       : { question: { about: 'task', id: task.id }, name },
+    thing: { kind: 'task', key: task.id },
     colour: colourOf(task.serviceId),
     hasFailed: ending?.cross !== undefined,
     ...(ending?.cross && { cross: ending.cross }),

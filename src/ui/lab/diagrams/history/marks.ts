@@ -4,9 +4,14 @@ import { fill } from '../../../words/index.ts';
 import type { ChartMark } from '../../../charts/chart.ts';
 import { isOn, momentOn } from './axis.ts';
 import { shortHost, type HistoryScene } from './scene.ts';
+import { statementsIn } from '../../../../shell/simple-commands.ts';
+import { effectOf } from '../../../../shell/command-effect.ts';
+import { runsDocker } from '../../../../shell/invocations.ts';
 
-/** What a line does. Updates are told apart by their first two settings. */
-function briefly(line: string): string {
+/** What a line changes first. Updates are told apart by their first two settings. */
+function briefly(whole: string): string {
+  const changes = statementsIn(whole).filter((each) => effectOf(each) === 'changed');
+  const line = changes.find((each) => runsDocker(each)) ?? changes[0] ?? whole;
   const kind = kindOf(line);
   const options = kind === 'docker service update' ? line.slice(line.search(/\bupdate\b/)) : '';
   const flags = new Set(options.match(/(?<=\s)--(?!detach|quiet)[a-z-]+/g));

@@ -103,17 +103,15 @@ export function waitsRow(scene: HistoryScene): ChartRow {
   const waits = waitsOf(scene);
   const items = [...waits, ...gapsIn(scene, waits)]
     .sort((a, b) => a.from - b.from)
-    .flatMap((wait, i, all): ChartItem[] => {
+    .flatMap((wait): ChartItem[] => {
       const { is, from, until, host } = wait;
       const isOver = until <= axis.now;
       const labels = [
         w.waits[is],
         ...(isOver && is !== 'paused' && is !== 'monitorFailed' ? [duration(until - from, w)] : []),
       ];
-      // Most waits are shorter than their names.
-      const labelsUntil = Math.min(all[i + 1]?.from ?? Infinity, axis.until);
       const look = is === 'paused' || is === 'leader' ? 'stuck' : 'wait';
-      const pieces = clipped(axis, [{ from, until, labels, look, ...(look === 'wait' && { labelsUntil }) } as const]);
+      const pieces = clipped(axis, [{ from, until, labels, look } as const]);
       if (pieces.length === 0) return [];
       const lines = [{ text: spanOn(axis, from, until, code(host ?? scene.service)) }];
       return [{ id: `${is} ${host} ${from}`, title: w.waits[is], pieces, lines, question: questionAbout(wait, scene) }];

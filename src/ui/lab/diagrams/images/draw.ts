@@ -10,6 +10,7 @@ import { workloadPicture } from '../workload.ts';
 import { releaseOf, shortName, type Release } from './release.ts';
 import { remoteClientOf } from './remote.ts';
 import { sentenceOf } from './story.ts';
+import { setting } from '../spec.ts';
 
 const mostTags = 4;
 
@@ -26,15 +27,21 @@ export const draw: Diagram<ImagesDetails> = (scene) => {
   const client = service && remoteClientOf(scene);
   const hasCredentials = Boolean(service?.spec.TaskTemplate.ContainerSpec?.PullOptions?.RegistryAuth);
   return {
-    above: [...separateSwarms(hosts, t), ...details.registries.map((each, i) => registryOf(each, i === 0, release))],
+    above: [
+      ...separateSwarms(hosts, t),
+      ...details.registries.map((each, i) => registryOf(each, i === 0, release)),
+      ...(hasCredentials ? [credentialsOf(w)] : []),
+    ],
     hosts: Object.fromEntries(hosts.map((row) => [row.name, hostOf(row, release, client)])),
-    tiers: [{}, {}],
-    links: details.registries.length > 0 ? linksOf(release, hasCredentials) : [],
+    links: details.registries.length > 0 ? linksOf(release) : [],
     hasLinksAbove: details.registries.length > 0,
     sentence: sentenceOf(release),
     question: service && { question: { about: 'service', id: service.id }, name: service.name },
   };
 };
+
+const credentialsOf = (w: Release['w']): Shape =>
+  setting('key', '--with-registry-auth', w.pullWithCredentials, 'accent');
 
 const digestText = (digest: string, { w }: Release): string =>
   fill(w.digest, { digest: digest.replace('sha256:', '').slice(0, 6) });
@@ -43,7 +50,7 @@ function tagOf({ name, digest }: Build, release: Release): Shape {
   const isSubject = isSubjectOf({ name, digest }, release);
   return {
     is: 'tag',
-    icon: 'copy',
+    icon: 'layers',
     text: code(shortName(name)),
     note: digestText(digest, release),
     tone: !isSubject ? undefined : digest === release.digest ? 'accent' : 'warn',
@@ -62,7 +69,7 @@ function registryOf({ host, builds }: ImagesDetails['registries'][number], isFir
     id: isFirst ? registryAnchor : undefined,
     tone: 'quiet',
     shapes: [
-      { is: 'text', text: fill(w.registry, { host: code(host) }), isBold: true },
+      { is: 'text', text: fill(w.registry, { host: code(host) }), icon: 'volume' },
       ...builds
         .filter((each, i) => i >= builds.length - mostTags || isSubjectOf(each, release))
         .map((each) => tagOf(each, release)),
@@ -81,16 +88,17 @@ function hostOf(row: HostRow, release: Release, client: string | undefined): Hos
   const builds = (details.builds[row.name] ?? [])
     .filter((each) => isSubjectOf(each, release))
     .map((each) => tagOf(each, release));
-  const sent: Shape[] = row.name === client ? [{ is: 'tag', icon: 'terminal', tone: 'accent', text: w.sentSpec }] : [];
-  return { tiers: [[workloads], [...builds, ...sent]], isTerse: true };
+  const sent: Shape[] =
+    row.name === client
+      ? [{ is: 'tag', icon: 'terminal', tone: 'accent', text: code('docker'), label: w.sentSpec }]
+      : [];
+  return { tiers: [[workloads]], shelf: [...builds, ...sent] };
 }
 
-function linksOf({ holders, refused, pushed, w }: Release, hasCredentials: boolean): Link[] {
-  const pull = (to: string): Link => ({
-    from: registryAnchor,
-    to,
-    label: hasCredentials ? w.pullWithCredentials : w.pull,
-  });
+function linksOf({ holders, refused, pushed, w }: Release): Link[] {
+  // The pulls run together, so one label serves them all.
+  const first = holders.find(({ isOriginal }) => !isOriginal)?.host;
+  const pull = (to: string): Link => ({ from: registryAnchor, to, label: to === first ? w.pull : undefined });
   return [
     ...holders.flatMap(({ host, isOriginal }): Link[] => {
       if (!isOriginal) return [{ ...pull(host), tone: 'accent', isArrow: true }];

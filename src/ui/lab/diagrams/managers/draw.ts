@@ -9,6 +9,7 @@ import { aboutHost } from '../../why/subjects.ts';
 import type { Diagram, Scene } from '../diagram.ts';
 import { quorumOf, type Quorum, type Side } from './quorum.ts';
 import { eventOf, holdersOf, isCommitted, sentenceOf, type Words } from './story.ts';
+import type { IconName } from '../../../controls/icons.tsx';
 
 /** What the parts of the picture are drawn from. */
 interface Raft extends RaftGroup, Quorum {
@@ -44,9 +45,8 @@ export const draw: Diagram<ManagersDetails> = (scene) => {
   };
   const asked = leader ?? hosts.find(({ name }) => sideOf(quorum, name));
   return {
-    above: [...separateSwarms(hosts, t), { is: 'row', shapes: talliesOf(raft), spread: true }],
+    above: [...separateSwarms(hosts, t), ...talliesOf(raft)],
     hosts: Object.fromEntries(hosts.map((row) => [row.name, hostOf(row, raft)])),
-    tiers: [{}, {}, {}],
     below: change && quorum.members.length > 1 && step === undefined ? changeNote(change, raft) : [],
     links,
     hasArcs: true,
@@ -59,13 +59,14 @@ export const draw: Diagram<ManagersDetails> = (scene) => {
 
 function withoutDetails(scene: Scene<ManagersDetails>, w: Words): Picture {
   const { view, hosts, t } = scene;
-  const roleOf = ({ node, apart }: HostRow): Shape[] =>
-    node && !apart ? [{ is: 'text', text: node.role === 'manager' ? w.roles.manager : w.roles.worker }] : [];
+  const hostOf = (row: HostRow): HostPicture =>
+    row.node && !row.apart
+      ? withRole(row, row.node.role === 'manager' ? { icon: 'crown', text: w.roles.manager } : workerOf(w))
+      : { tiers: [tasksOf(row)] };
   const n = Object.values(view.swarm!.nodes).filter(({ role }) => role === 'manager').length;
   return {
     above: separateSwarms(hosts, t),
-    hosts: Object.fromEntries(hosts.map((row) => [row.name, { tiers: [tasksOf(row), roleOf(row)] }])),
-    tiers: [{}, {}],
+    hosts: Object.fromEntries(hosts.map((row) => [row.name, hostOf(row)])),
     hasArcs: true,
     sentence: view.swarm!.leader === undefined ? `${t.noLeader}.` : fill(w.says.count, { n }),
   };
@@ -73,6 +74,12 @@ function withoutDetails(scene: Scene<ManagersDetails>, w: Words): Picture {
 
 /** They go on running, whatever happens to the managers. */
 const tasksOf = (row: HostRow): Shape[] => [workloadsOn(row, () => ({ isDimmed: true }))];
+
+type Role = Omit<Extract<Shape, { is: 'emblem' }>, 'is'>;
+
+const withRole = (row: HostRow, role: Role): HostPicture => ({ tiers: [[{ is: 'emblem', ...role }, ...tasksOf(row)]] });
+
+const workerOf = ({ roles }: Words): Role => ({ icon: 'tools', text: roles.worker, tone: 'quiet' });
 
 const sideOf = ({ sides }: Quorum, host: string | undefined): Side | undefined =>
   sides.find(({ managers }) => managers.some((each) => each.host === host));
@@ -96,11 +103,13 @@ function talliesOf(raft: Raft): Shape[] {
       isCounting || n < needed ? fill(isCounting ? w.needs : w.frozen, { needed }) : side?.leader ? w.open : w.canElect;
     const cells = members.map((_, i): Cell => (i < n ? { look: 'solid', tone } : { look: 'empty' }));
     return {
-      is: 'row',
+      is: 'spec',
+      tone,
+      label: `${fill(text, { n, all })}. ${meaning}`,
       shapes: [
-        { is: 'text', text: fill(text, { n, all }), tone, isBold: true },
-        { is: 'cells', cells, line: needed, label: fill(w.tally, { n, all, needed }) },
-        ...(sides.length < 3 ? [{ is: 'text', text: meaning, tone: 'quiet' } as const] : []),
+        { is: 'cells', cells, line: needed },
+        { is: 'text', text: `${n}/${all}`, tone, isBold: true },
+        ...(isCounting ? [] : [{ is: 'text', text: n >= needed ? w.quorum : w.noQuorum, tone, isBold: true } as const]),
       ],
     };
   });
@@ -111,25 +120,32 @@ function hostOf(row: HostRow, raft: Raft): HostPicture {
   const manager = managers.find(({ host }) => host === row.name);
   if (!manager || !members.includes(row.name)) {
     const hasLeft = row.node !== undefined && row.node.id !== row.host.swarm.nodeId;
-    const text = manager || hasLeft ? w.roles.removed : row.node && !row.apart ? w.roles.worker : '';
-    const belief: Shape[] =
-      manager?.members.includes(row.name) && manager.state !== 'stopped'
-        ? [{ is: 'text', text: fill(w.roles.stale, { n: manager.members.length }), tone: 'warn' }]
-        : [];
-    return {
-      tiers: [tasksOf(row), [{ is: 'text', text, tone: 'quiet' }, ...belief], []],
-      crown: 'none',
-      isTerse: true,
-    };
+    const isStale = manager?.members.includes(row.name) && manager.state !== 'stopped';
+    const label = isStale ? fill(w.roles.stale, { n: manager!.members.length }) : undefined;
+    if (manager || hasLeft)
+      return {
+        ...withRole(row, { icon: 'cross', text: w.roles.removed, label, tone: isStale ? 'warn' : 'quiet' }),
+        crown: 'none',
+      };
+    return { ...(row.node && !row.apart ? withRole(row, workerOf(w)) : { tiers: [tasksOf(row)] }), isDimmed: true };
   }
   const isUndecided = latest?.is === 'election' && step !== undefined && step < 3;
   const leads = manager === majority?.leader && !isUndecided;
-  const [text, tone] = roleOf(manager, raft);
+  const [text, tone = leads ? 'accent' : undefined] = roleOf(manager, raft);
+  const isAsking = manager.state === 'candidate' || (isUndecided && manager === latest.winner);
+  const icon = isAsking
+    ? 'flag'
+    : manager.state === 'leader'
+      ? 'crown'
+      : manager.state === 'stopped'
+        ? 'minus'
+        : tone === 'warn'
+          ? 'faults'
+          : 'check';
   return {
-    tiers: [tasksOf(row), [{ is: 'text', text, tone, isBold: leads }, ...waitOf(manager, raft)], logOf(manager, raft)],
+    ...withRole(row, { icon, text, tone }),
+    shelf: [...logOf(manager, raft), ...waitOf(manager, raft)],
     drawsCuts: true,
-    isTerse: true,
-    invitesPowerCut: true,
     crown: leads ? { glyph: 'leader', word: 'Leader' } : 'none',
   };
 }
@@ -153,8 +169,8 @@ function roleOf(
 
 function waitOf({ state, silence, timeout }: ManagerDetails, { w }: Raft): Shape[] {
   if (state === 'stopped' || state === 'leader' || (state === 'follower' && silence < usualSilence)) return [];
-  const text = fill(state === 'candidate' ? w.retry : w.silent, { n: timeout - silence });
-  return [{ is: 'meter', text, share: silence / timeout, tone: 'warn' }];
+  const label = fill(state === 'candidate' ? w.retry : w.silent, { n: timeout - silence });
+  return [{ is: 'meter', icon: 'flag', text: `${timeout - silence}s`, label, share: silence / timeout, tone: 'warn' }];
 }
 
 /** The latest changes, in the same order on every manager: solid if committed, dashed if only stored. */
@@ -171,7 +187,7 @@ function logOf({ host }: ManagerDetails, { changes, latest, step, majority, w }:
   return cells.length === 0
     ? []
     : [
-        { is: 'text', text: w.log, tone: 'quiet', isOptional: true },
+        { is: 'text', icon: 'volume', text: '', label: w.log, tone: 'quiet' },
         { is: 'cells', cells, label },
       ];
 }
@@ -183,16 +199,19 @@ function changeNote(change: LoggedChange, raft: Raft): Shape[] {
     n: holdersOf(change, raft).length,
     all: members.length,
   };
+  const tag = (sentence: string, look: { icon: IconName; tone: Tone; isDashed?: boolean }): Shape[] => [
+    { is: 'tag', text: `${values.change}\u2002${values.n}/${values.all}`, label: fill(sentence, values), ...look },
+  ];
   // Once the managers have changed, an older change's count of copies would be taken for the present one.
   const isCurrent =
     majority &&
     raft.latest?.is !== 'election' &&
     raft.latest?.is !== 'loss' &&
     !(change.action === 'remove' && members.includes(change.name));
-  if (isCommitted(change)) return isCurrent ? [{ is: 'text', text: fill(w.committed, values), tone: 'quiet' }] : [];
+  if (isCommitted(change)) return isCurrent ? tag(w.committed, { icon: 'check', tone: 'accent' }) : [];
   // A leader replaces whatever the other logs have and its own doesn't.
   const isDoomed = majority?.leader !== undefined && !(majority.leader.host in change.copies);
-  return [{ is: 'text', text: fill(isDoomed ? w.doomed : w.pending, values), tone: 'warn' }];
+  return tag(isDoomed ? w.doomed : w.pending, { icon: isDoomed ? 'cross' : 'clock', tone: 'warn', isDashed: true });
 }
 
 /** What each leader and candidate sends to the other members, and which of them it gets to. */

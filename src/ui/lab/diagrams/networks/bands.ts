@@ -4,7 +4,7 @@ import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import type { Shape } from '../../map/model/picture.ts';
 import { grouped } from '../../map/model/seats.ts';
-import { symbolOf } from '../../map/model/workloads.ts';
+import { symbolOf, thingOf } from '../../map/model/workloads.ts';
 import type { Scene } from '../diagram.ts';
 import { ownCommands } from '../own-command.ts';
 import { isAboutNetworks, isAttached, type NetworkScene } from './emphasis.ts';
@@ -48,18 +48,26 @@ export function hasNetwork({ host, apart }: HostRow, { name, overlay }: NetworkT
 export function bandOn(row: HostRow, network: NetworkTopic, isEmphasized: boolean, scene: NetworkScene): Shape[] {
   const { name, overlay } = network;
   const { details, chosen, colourOf, w } = scene;
-  if (!hasNetwork(row, network, scene))
-    return overlay
-      ? [
+  const mtu = overlay?.createdWith?.options['com.docker.network.driver.mtu'];
+  // Until someone asks about networks, it's enough to know that the mesh joins the hosts.
+  const isMesh = overlay?.ingress && !isAboutNetworks(scene);
+  // A band that runs through all hosts has its name once.
+  const title = (label?: string): Shape[] =>
+    overlay && row !== scene.hosts[0]
+      ? label
+        ? [{ is: 'text', text: '', label }]
+        : []
+      : [
           {
             is: 'text',
-            text: fill(isSetUp(name, scene) ? w.bands.absent : w.bands.unused, { name: code(name) }),
-            isDimmed: true,
+            text: isMesh ? w.bands.ingress : code(name) + (mtu ? ` MTU\u00a0${mtu}` : ''),
+            label,
+            thing: { kind: 'network', key: name },
           },
-        ]
-      : [];
-  // Until someone asks about networks, it's enough to know that the mesh joins the hosts.
-  if (overlay?.ingress && !isAboutNetworks(scene)) return [{ is: 'text', text: w.bands.ingress }];
+        ];
+  if (!hasNetwork(row, network, scene))
+    return overlay ? title(fill(isSetUp(name, scene) ? w.bands.absent : w.bands.unused, { name: code(name) })) : [];
+  if (isMesh) return title();
   const namesInterfaces = chosen[0]?.name === gatewayBridge;
   const members = grouped(row.workloads.filter((each) => isAttached(each, name, scene))).map((member): Shape => {
     const { id, networks } = member.container!;
@@ -70,12 +78,10 @@ export function bandOn(row: HostRow, network: NetworkTopic, isEmphasized: boolea
     return {
       is: 'row',
       shapes: [
-        { is: 'hex', ...symbolOf(member, colourOf), name: member.name },
+        { is: 'hex', symbol: symbolOf(member, colourOf), label: member.name, thing: thingOf(member) },
         { is: 'text', text, isOptional: member.count === 1 && !(isEmphasized && chosen.includes(network)) },
       ],
     };
   });
-  if (!isOnHost(name, row.host)) return [{ is: 'text', text: fill(w.bands.listed, { name: code(name) }) }];
-  const mtu = overlay?.createdWith?.options['com.docker.network.driver.mtu'];
-  return [{ is: 'text', text: code(name) + (mtu ? `, MTU\u00a0${mtu}` : '') }, ...members];
+  return isOnHost(name, row.host) ? [...title(), ...members] : title(fill(w.bands.listed, { name: code(name) }));
 }

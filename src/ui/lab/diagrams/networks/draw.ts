@@ -18,7 +18,7 @@ import { aboutBlock, blocksOn } from './faults.ts';
 import { lookupOf } from './lookup.ts';
 import { overviewOf } from './overview.ts';
 import { pathOf } from './path.ts';
-import { portsOn, portsTier } from './ports.ts';
+import { portsOn, portsTier, portName } from './ports.ts';
 import { chosenTopics, topicButtons, topicNamed, topicsOf, type NetworkTopic } from './topics.ts';
 
 /** The hosts' ports, containers and networks, and over them the way of the learner's latest request or lookup. */
@@ -47,8 +47,9 @@ export const draw: Diagram<NetworksDetails> = (given) => {
   const buttons = topicButtons(offered, chosen, journey && (followed ? 'shown' : 'offered'), given, w);
   return {
     ...picture,
-    below: [...(picture.below ?? []), ...earlierFailure(followed?.onward ?? followed, scene), ...strayVisitors(scene)],
-    above: [...separateSwarms(hosts, t), ...(offered.length > 0 ? [buttons] : [])],
+    below: [...(picture.below ?? []), ...strayVisitors(scene)],
+    earlier: earlierFailure(followed?.onward ?? followed, scene),
+    above: [...separateSwarms(hosts, t), ...(offered.length > 0 ? buttons : [])],
     ...(!details && { sentence: outcomeOf(given) ?? picture.sentence, question: neutralPicture(given).question }),
   };
 };
@@ -58,7 +59,16 @@ function strayVisitors({ view, details, hasPorts, w }: NetworkScene): Shape[] {
   const { port, recent = [] } = view.visitors ?? {};
   const isClosed = recent.at(-1)?.failure === 'refused' && publishedPorts(view).every(({ number }) => number !== port);
   return details && hasPorts && isClosed
-    ? [{ is: 'text', text: fill(w.strayVisitors, { port: port! }), tone: 'warn' }]
+    ? [
+        {
+          is: 'tag',
+          icon: 'visitors',
+          text: fill(w.ports.closed, { port: code(portName(port!)) }),
+          label: fill(w.strayVisitors, { port: port! }),
+          tone: 'warn',
+          isDashed: true,
+        },
+      ]
     : [];
 }
 
@@ -66,10 +76,18 @@ function strayVisitors({ view, details, hasPorts, w }: NetworkScene): Shape[] {
 function pictureOf({ networks, annotate, dialed, ...rest }: Emphasis, scene: NetworkScene): Picture {
   const { hosts, bands, hasPorts } = scene;
   type Layer = readonly [Tier, (row: HostRow) => Shape[]];
-  const layerOf = (network: NetworkTopic): Layer => [
-    { id: network.name, band: network.overlay ? 'shared' : 'local', isDimmed: !networks.includes(network.name) },
-    (row) => bandOn(row, network, networks.includes(network.name), scene),
-  ];
+  const layerOf = (network: NetworkTopic): Layer => {
+    const shapesOn = (row: HostRow): Shape[] => bandOn(row, network, networks.includes(network.name), scene);
+    return [
+      {
+        id: network.name,
+        band: network.overlay ? 'shared' : 'local',
+        isDimmed: !networks.includes(network.name),
+        isBare: hosts.every((row) => shapesOn(row).every(({ is }) => is === 'text')),
+      },
+      shapesOn,
+    ];
+  };
   const layers: Layer[] = [
     [{ id: portsTier }, (row) => [...blocksOn(row.name, scene), ...(hasPorts ? portsOn(row, dialed, scene) : [])]],
     ...bands.filter(({ overlay }) => overlay?.ingress).map(layerOf),
@@ -78,7 +96,7 @@ function pictureOf({ networks, annotate, dialed, ...rest }: Emphasis, scene: Net
   ];
   const drawn = hosts.map((row) => {
     const lacks = bands.flatMap((network) => (hasNetwork(row, network, scene) ? [] : network.name));
-    return [row.name, { tiers: layers.map(([, shapesOn]) => shapesOn(row)), lacks, isTerse: true }] as const;
+    return [row.name, { tiers: layers.map(([, shapesOn]) => shapesOn(row)), lacks }] as const;
   });
   return { ...rest, tiers: layers.map(([tier]) => tier), hosts: Object.fromEntries(drawn) };
 }
@@ -110,7 +128,16 @@ function journeyOf(own: Journey, scene: NetworkScene): Emphasis {
     ...(block && { sentence: block }),
     ...(isBypassed && { sentence: fill(w.says.bypassed, { host: code(entry), port }) }),
     ...(own.onward && {
-      below: [{ is: 'text', text: fill(w.headings.onward, cause), isBold: true }, ...emphasis.below!],
+      below: [
+        {
+          is: 'tag',
+          icon: 'visitors',
+          text: `HTTP ${cause.status}`,
+          label: fill(w.headings.onward, cause),
+          tone: 'warn',
+        },
+        ...emphasis.below!,
+      ],
     }),
     question: aboutJourney(own),
   };

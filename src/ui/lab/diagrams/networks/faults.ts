@@ -12,12 +12,16 @@ const blockedOn = (host: string, scene: NetworkScene) =>
   (['packets', 'names'] as const).filter((use) => isAboutNetworks(scene) && isDenied(host, overlayPorts[use], scene));
 
 export const blocksOn = (host: string, scene: NetworkScene): Shape[] =>
-  blockedOn(host, scene).map((use) => ({
-    is: 'tag',
-    icon: 'cross',
-    tone: 'bad',
-    text: fill(scene.w.endings.firewall.note, { port: `${overlayPorts[use]}${use === 'packets' ? '/udp' : ''}` }),
-  }));
+  blockedOn(host, scene).map((use) => {
+    const port = `${overlayPorts[use]}${use === 'packets' ? '/udp' : ''}`;
+    return {
+      is: 'tag',
+      icon: 'shield',
+      tone: 'bad',
+      text: `deny ${port}`,
+      label: fill(scene.w.endings.firewall.note, { port }),
+    };
+  });
 
 /** The running services that have another service's name as an alias, with that name. */
 export function impostorsOf({ chosen, details }: NetworkScene): { service: string; name: string }[] {

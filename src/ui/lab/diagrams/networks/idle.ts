@@ -44,13 +44,17 @@ export function idleConnectionOf(scene: NetworkScene): IdleConnection | undefine
   const lanes = [tierAnchor(lane, client.container!.host), tierAnchor(lane, server.container!.host)] as const;
   const isBroken = state === 'forgotten';
   return {
-    links: [{ from: client.id, to: server.id, lanes, tone, isDashed: isBroken }],
+    links: [
+      { from: client.id, to: server.id, lanes, tone, isDashed: isBroken, stops: isBroken ? 'at end' : undefined },
+    ],
     warnings: isBroken ? { [client.id]: w.dropped } : {},
     below: [
       {
         is: 'meter',
-        text: fill(silence < minute ? w.recent : w.silence, values),
-        end: fill(w.timeout, values),
+        icon: 'clock',
+        text: `${values.n}m`,
+        end: `${values.timeout}m`,
+        label: `${fill(silence < minute ? w.recent : w.silence, values)}. ${fill(w.timeout, values)}`,
         share: silence / timeout,
         tone,
       },

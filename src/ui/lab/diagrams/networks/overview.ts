@@ -29,11 +29,17 @@ export function overviewOf(scene: NetworkScene): Emphasis {
     networks: chosen.map(networkOf),
     annotate: (workload) => {
       const topic = chosen.find((each) => isPartOf(each, workload));
-      const note = topic?.is === 'ports' ? fill(w.ports.target, { port: portOf(topic, scene).target }) : undefined;
+      const note = topic?.is === 'ports' ? `:${portOf(topic, scene).target}` : undefined;
       const alias = impostors.find(({ service }) => service === workload.owner)?.name;
-      const warning = alias === undefined ? idle?.warnings[workload.id] : fill(w.alias, { name: code(alias) });
-      const below: Shape[] = warning ? [{ is: 'text', text: warning, tone: 'bad' }] : [];
-      return { isDimmed: first && !topic && !focus.includes(workload.owner), note, below };
+      const warning = idle?.warnings[workload.id];
+      return {
+        isDimmed: first && !topic && !focus.includes(workload.owner),
+        note,
+        badges: warning ? [{ icon: 'clock', tone: 'bad', label: warning }] : [],
+        below: alias
+          ? [{ is: 'tag', icon: 'label', text: code(alias), label: fill(w.alias, { name: code(alias) }), tone: 'bad' }]
+          : [],
+      };
     },
     below:
       idle?.below ??
@@ -87,19 +93,27 @@ function sentenceOf(topic: Topic | undefined, scene: NetworkScene): string {
 }
 
 /** An overlay's subnet, and the virtual IPs in it, which would answer a prediction about a name. */
-function factsOf({ name, overlay, services }: NetworkTopic, { w, details }: NetworkScene): Shape[] {
+function factsOf({ name, overlay, services }: NetworkTopic, { w, details, colourOf }: NetworkScene): Shape[] {
   if (!overlay) return [];
-  const addresses = (details ? services : []).map(
-    ({ name: service, virtualIps }) => `${code(service)} ${virtualIps[overlay.id]?.split('/')[0] ?? w.noVirtualIp}`,
-  );
-  const shapes: Shape[] = [
-    { is: 'text', text: fill(w.bands.overlay, { name: code(name), subnet: overlay.subnet ?? '' }) },
-    ...(addresses.length > 0
-      ? [{ is: 'text', text: fill(w.virtualIps, { name: code(name) }), tone: 'quiet' } as const]
-      : []),
-    ...addresses.map((text): Shape => ({ is: 'text', text })),
-  ];
-  return [{ is: 'row', shapes, isOptional: true }];
+  const addresses = (details ? services : []).map(({ id, name: service, virtualIps }): Shape => {
+    const address = virtualIps[overlay.id]?.split('/')[0];
+    return {
+      is: 'tag',
+      text: `${code(service)} ${address ? `VIP\u00a0${address}` : 'dnsrr'}`,
+      label: `${fill(w.virtualIps, { name: code(name) })} ${code(service)} ${address ?? w.noVirtualIp}`,
+      thing: { kind: 'service', key: service },
+      colour: colourOf(id),
+      isDashed: !address,
+    };
+  });
+  const values = { name: code(name), subnet: overlay.subnet ?? '' };
+  const subnet: Shape = {
+    is: 'text',
+    icon: 'network',
+    text: `${values.name} ${values.subnet}`,
+    label: fill(w.bands.overlay, values),
+  };
+  return [{ is: 'row', shapes: [subnet, ...addresses], isOptional: true }];
 }
 
 /** So many of the visitors' latest requests leave a trace. */

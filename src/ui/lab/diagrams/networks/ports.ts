@@ -44,8 +44,10 @@ export function portsOn({ name: host, workloads }: HostRow, dialed: Emphasis['di
   const tags = [...ports].map(([name, { wording, isChosen, isOpen }]): Shape => ({
     is: 'tag',
     id: portAnchor(host, name),
-    icon: isOpen ? 'port' : 'cross',
-    text: fill(wording, { port: code(name) }),
+    icon: isOpen ? 'port' : wording === w.ports.dropped || wording === w.ports.blocked ? 'shield' : 'cross',
+    text: code(name),
+    note: wording === w.ports.dropped ? 'DOCKER-USER' : wording === w.ports.host ? 'mode=host' : undefined,
+    label: wording === '{port}' ? undefined : fill(wording, { port: code(name) }),
     tone: name === own ? dialed!.tone : isChosen && isOpen && !dialed ? 'accent' : undefined,
     isDashed: !isOpen,
     isDimmed: !isChosen && name !== own,
@@ -53,7 +55,14 @@ export function portsOn({ name: host, workloads }: HostRow, dialed: Emphasis['di
   }));
   const rules = denied.map((port): Shape => {
     const isTried = portName(port) === own || isBlocked(host, port, scene);
-    return { is: 'tag', text: fill(isTried ? w.ports.bypassed : w.ports.denied, { port }), isDashed: isTried };
+    return {
+      is: 'tag',
+      icon: 'shield',
+      text: `deny ${port}`,
+      label: fill(isTried ? w.ports.bypassed : w.ports.denied, { port }),
+      isDashed: isTried,
+      isDimmed: isTried,
+    };
   });
   return [...rules, ...tags];
 }

@@ -88,27 +88,27 @@ export function topicButtons(
   request: 'shown' | 'offered' | undefined,
   { colourOf }: Scene,
   w: Words,
-): Shape {
+): Shape[] {
   const choices = topics.map((topic): Shape => {
     const choice = {
       is: 'choice',
       subject: topic.name,
       isChosen: request !== 'shown' && chosen.includes(topic),
     } as const;
-    if (topic.is === 'network') return { ...choice, text: code(topic.name) };
+    if (topic.is === 'network')
+      return { ...choice, text: code(topic.name), thing: { kind: 'network', key: topic.name } };
     const { number, target } = topic.ports[0]!;
-    return { ...choice, text: `${code(topic.name)} :${number ?? target}`, colour: colourOf(topic.service.id) };
+    return {
+      ...choice,
+      text: code(topic.name) + (chosen.includes(topic) ? '' : ` :${number ?? target}`),
+      colour: colourOf(topic.service.id),
+      thing: { kind: 'service', key: topic.name },
+    };
   });
   const ports = chosen.find((topic) => topic.is === 'ports')?.ports ?? [];
-  return {
-    is: 'row',
-    shapes: [
-      { is: 'text', text: w.show, tone: 'quiet' },
-      ...choices,
-      ...(request
-        ? [{ is: 'choice', subject: '', text: w.latestRequest, isChosen: request === 'shown' } as const]
-        : []),
-      { is: 'row', shapes: [{ is: 'ports', ports }] },
-    ],
-  };
+  if (request) choices.push({ is: 'choice', subject: '', text: w.latestRequest, isChosen: request === 'shown' });
+  return [
+    { is: 'row', label: w.show, shapes: choices },
+    { is: 'ports', ports },
+  ];
 }

@@ -3,34 +3,42 @@ import { fill } from '../../../words/index.ts';
 import { sizeText } from '../../map/model/bytes.ts';
 import { code } from '../../map/model/code.ts';
 import type { Candidate, Words } from './situation.ts';
+import type { IconName } from '../../../controls/icons.tsx';
 
 /** Without the prefix that nearly every key has. */
 export const shortKey = (key: string): string => key.replace(/^node\.(?:labels\.)?/i, '');
 
 const rounded = (n: number): number => Math.round(n * 100) / 100;
 
-function amountOf(is: Check['is'], n: number): string {
+export function amountOf(is: Check['is'], n: number): string {
   if (is === 'cpus') return `${rounded(n / 1e9)}\u00a0CPU`;
   return is === 'memory' ? sizeText(n) : String(n);
 }
 
-/** What a requirement asks for. Undefined for those that every task has. */
-export function demandOf(check: Check, { needs }: Words): string | undefined {
+/** What a requirement asks for, briefly and in a sentence. Undefined for those that every task has. */
+export function demandOf(check: Check, { needs }: Words): { icon: IconName; text: string; label: string } | undefined {
+  const demand = (icon: IconName, text: string, what = text) => ({ icon, text, label: fill(needs.node, { what }) });
   switch (check.is) {
     case 'constraint':
-      return code(shortKey(check.text));
+      return demand('label', code(shortKey(check.text)));
     case 'memory':
     case 'cpus':
-    case 'device':
-      return fill(needs[check.is], { amount: amountOf(check.is, check.wanted), kind: code(check.kind) });
+    case 'device': {
+      const amount = amountOf(check.is, check.wanted);
+      const text = check.is === 'device' ? `${code(check.kind)} ×${amount}` : `reserve ${amount}`;
+      return demand('chip', text, fill(needs[check.is], { amount, kind: code(check.kind) }));
+    }
     case 'ports':
-      return fill(needs.ports, { ports: check.ports.join(', ') });
+      return demand('port', portsOf(check), fill(needs.ports, { ports: check.ports.join(', ') }));
     case 'max-replicas':
-      return fill(needs.most, { n: check.most });
+      return demand('map', `max-per-node ${check.most}`, fill(needs.most, { n: check.most }));
     default:
       return undefined;
   }
 }
+
+export const portsOf = ({ ports }: Extract<Check, { is: 'ports' }>): string =>
+  ports.map((port) => `:${port}`).join(' ');
 
 /** How a node stands on a requirement. */
 export function findingOf(check: Check, { has }: Words): string {

@@ -1,11 +1,9 @@
-import type { PlacementDetails, SwarmPlacement } from '../../../../lab/details/placement.ts';
-import type { ServiceView } from '../../../../lab/index.ts';
+import type { PlacementDetails } from '../../../../lab/details/placement.ts';
 import { fill } from '../../../words/index.ts';
 import { placementDiagramWords } from '../../../words/sections/placement-diagram.ts';
-import { choicesOf, listOf } from '../../map/model/brief.ts';
 import { sizeText } from '../../map/model/bytes.ts';
 import { code } from '../../map/model/code.ts';
-import type { Link, Picture, Shape } from '../../map/model/picture.ts';
+import type { Link, Picture, Shape, HostPicture } from '../../map/model/picture.ts';
 import { separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';
 import type { Diagram, Scene } from '../diagram.ts';
 import { isFocused, nothingInFocus } from '../focus.ts';
@@ -15,9 +13,10 @@ import { demandOf, shortKey } from './checks.ts';
 import { nodeOf } from './node.ts';
 import { nameOf, situationOf, subjectOf, type Situation, type Words } from './situation.ts';
 import { eventOf, sentenceOf } from './story.ts';
+import { specOf, servicesWith, setting } from '../spec.ts';
+import type { Frame } from '../../map/model/picture.ts';
 
-/** No host's name has a space. */
-const banner = 'the requirements';
+const mostDemands = 4;
 
 /** Each node against each requirement of one service, and where its latest task went. */
 export const draw: Diagram<PlacementDetails> = (scene) => {
@@ -25,18 +24,19 @@ export const draw: Diagram<PlacementDetails> = (scene) => {
   const w = placementDiagramWords[locale];
   const swarm = details?.[view.swarm?.clusterId ?? ''];
   const service = swarm && subjectOf(scene, swarm);
-  if (!service && swarm && isFocused(scene)) return beforeService(scene, swarm);
+  if (!service && swarm && isFocused(scene)) return beforeService(scene);
   if (!service) return withoutVerdicts(scene, w);
 
   const situation = situationOf(scene, service, swarm.services[service.id]!);
   const { pending, decision } = situation;
+  const spec = specOf(service, scene, demandsOf(situation, w));
   const taskId = pending[0]?.id ?? decision?.taskId;
   return {
-    above: [...separateSwarms(hosts, t), ...servicesOf(service, swarm, scene), bannerOf(situation, scene, w)],
-    below: limitOf(service, w),
+    above: [...separateSwarms(hosts, t), ...servicesWith(new Map([[service, spec]]), scene)],
     hosts: Object.fromEntries(hosts.map((row) => [row.name, nodeOf(row, situation, swarm, scene, w)])),
-    tiers: [{}, {}, {}, {}],
-    links: linksOf(situation),
+    frames: groupsOf(situation, w),
+    specified: service.name,
+    links: linksOf(spec.id!, situation),
     hasLinksAbove: true,
     sentence: sentenceOf(situation, scene, w),
     question: {
@@ -47,23 +47,18 @@ export const draw: Diagram<PlacementDetails> = (scene) => {
   };
 };
 
-/** It's easily taken for a reservation. */
-function limitOf({ spec }: ServiceView, w: Words): Shape[] {
-  const bytes = spec.TaskTemplate.Resources?.Limits?.MemoryBytes;
-  return bytes ? [{ is: 'text', icon: 'tools', tone: 'accent', text: fill(w.limit, { amount: sizeText(bytes) }) }] : [];
-}
-
 /** The nodes with their labels, which the service in focus may be about to ask for. */
-function beforeService(scene: Scene, swarm: SwarmPlacement): Picture {
-  const hosts = scene.hosts.map((row) => {
-    const labels = (row.node ? labelsOf(row.node) : []).map((text): Shape => ({ is: 'tag', text }));
-    const tiers: Shape[][] = [[workloadsOn(row, () => ({ isDimmed: true }))], [{ is: 'row', shapes: labels }]];
-    return [row.name, { tiers, isTerse: true }] as const;
-  });
+function beforeService(scene: Scene): Picture {
+  const hosts = scene.hosts.map((row): [string, HostPicture] => [
+    row.name,
+    {
+      tiers: [[workloadsOn(row, () => ({ isDimmed: true }))]],
+      shelf: (row.node ? labelsOf(row.node) : []).map((text) => ({ is: 'tag', icon: 'label', text })),
+    },
+  ]);
   return {
-    ...workloadPicture(scene, nothingInFocus(scene), servicesOf(undefined, swarm, scene)),
+    ...workloadPicture(scene, nothingInFocus(scene), servicesWith(new Map(), scene)),
     hosts: Object.fromEntries(hosts),
-    tiers: [{}, {}],
   };
 }
 
@@ -77,62 +72,42 @@ function withoutVerdicts(scene: Scene, { says }: Words): Picture {
   return workloadPicture(scene, Object.keys(swarm.services).length > 0 ? says.neutral : says.noService);
 }
 
-const servicesOf = (
-  chosen: ServiceView | undefined,
-  { services }: SwarmPlacement,
-  { view, colourOf }: Scene,
-): Shape[] =>
-  choicesOf(
-    Object.values(view.swarm!.services).map(({ id, name }) => ({
-      is: 'choice',
-      subject: name,
-      text: code(name),
-      isChosen: id === chosen?.id,
-      colour: colourOf(id),
-      tone: services[id]?.pending.length ? 'warn' : undefined,
-    })),
-  );
-
-/** The service, or the task that is looking for a node, and what it asks for. */
-function bannerOf(situation: Situation, { view, colourOf }: Scene, w: Words): Shape {
-  const { service, isGlobal, pending, candidates, decision, step } = situation;
-  const task = step === undefined ? pending[0] : view.swarm!.tasks[decision!.taskId];
+/** What a service asks of a node. A limit is there too, because it's easily taken for a reservation. */
+function demandsOf({ service, candidates, pending }: Situation, w: Words): Shape[] {
   const { checks = [], group } = candidates[0] ?? {};
-  const demands = checks.flatMap((check) => demandOf(check, w) ?? []);
-  const wording = isGlobal ? w.banner.global : task ? w.banner.task : w.banner.service;
-  const text = fill(demands.length > 0 ? wording.some : wording.any, {
-    name: code(task ? nameOf(task) : service.name),
-    demands: listOf(demands, 3),
+  const limit = service.spec.TaskTemplate.Resources?.Limits?.MemoryBytes;
+  const isRefused = (i: number): boolean => pending.length > 0 && candidates.some((each) => !each.checks[i]!.isMet);
+  const demands = checks.flatMap((check, i) => {
+    const demand = demandOf(check, w);
+    return demand ? setting(demand.icon, demand.text, demand.label, isRefused(i) ? 'warn' : 'plain') : [];
   });
-  const colour = colourOf(service.id);
-  const label = isGlobal ? 'G' : task ? String(task.slot) : '';
-  const end =
-    pending.length > 0
-      ? fill(w.pending, { n: pending.length })
-      : step === 3
-        ? fill(w.placed, { host: code(view.swarm!.nodes[decision!.nodeId]?.hostname ?? '') })
-        : group && fill(w.spread, { label: code(shortKey(group.key)) });
-  return {
-    is: 'row',
-    id: banner,
-    spread: true,
-    ...(pending.length > 0 ? { tone: 'warn' } : { colour }),
-    shapes: [
-      {
-        is: 'row',
-        shapes: [
-          { is: 'hex', colour, label, look: task && step !== 3 ? 'pending' : 'new' },
-          { is: 'text', text },
-        ],
-      },
-      ...(end ? [{ is: 'text', text: end, tone: pending.length > 0 ? 'warn' : undefined, isBold: true } as const] : []),
-    ],
-  };
+  const spread = group && code(shortKey(group.key));
+  return [
+    ...demands.slice(0, mostDemands),
+    ...(spread ? [setting('network', `spread ${spread}`, fill(w.spread, { label: spread }), 'plain')] : []),
+    ...(limit
+      ? [setting('shield', `limit ${sizeText(limit)}`, fill(w.limit, { amount: sizeText(limit) }), 'plain')]
+      : []),
+  ];
 }
 
-function linksOf({ candidates, pending, isGlobal, decision, step }: Situation): Link[] {
+/** A frame for each value of the label that the tasks are spread over. */
+function groupsOf({ candidates }: Situation, w: Words): Frame[] {
+  const values = [...new Set(candidates.flatMap(({ group }) => group?.value ?? []))];
+  return values.map((value) => {
+    const members = candidates.filter(({ group }) => group?.value === value);
+    const key = shortKey(members[0]!.group!.key);
+    return {
+      hosts: members.map(({ row }) => row.name),
+      text: value ? code(`${key}=${value}`) : fill(w.has.noLabel, { key: code(key) }),
+      count: members.reduce((sum, { own }) => sum + own, 0),
+    };
+  });
+}
+
+function linksOf(spec: string, { candidates, pending, isGlobal, decision, step }: Situation): Link[] {
   return candidates.flatMap(({ row, passes }): Link[] => {
-    const link = { from: banner, to: row.name, isArrow: true };
+    const link = { from: spec, to: row.name, isArrow: true };
     const isChosen = row.node!.id === decision?.nodeId;
     if (step === 1) return [{ ...link, step, tone: 'accent', isDashed: true }];
     if (step === 3) return isChosen ? [{ ...link, step, tone: 'accent' }] : [];

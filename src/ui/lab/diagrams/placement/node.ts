@@ -2,16 +2,19 @@ import type { Check } from '../../../../lab/details/placement-checks.ts';
 import type { Reservation, SwarmPlacement } from '../../../../lab/details/placement.ts';
 import { fill } from '../../../words/index.ts';
 import { code } from '../../map/model/code.ts';
-import type { Cell, HostPicture, Shape } from '../../map/model/picture.ts';
+import type { HostPicture, Shape, Amount } from '../../map/model/picture.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
 import { workloadsOn } from '../../map/model/plain-picture.ts';
 import type { Scene } from '../diagram.ts';
-import { findingOf, relevantChecks, shortKey } from './checks.ts';
+import { findingOf, relevantChecks, shortKey, portsOf, amountOf } from './checks.ts';
 import type { Candidate, Situation, Words } from './situation.ts';
+import type { IconName } from '../../../controls/icons.tsx';
 
 type Resource = Extract<Check, { total: number }> & { readonly is: 'memory' | 'cpus' };
 
-/** A node's verdicts, its reservations, and the tasks that it has. */
+const mostPlaces = 5;
+
+/** A node with its tasks, and on its shelf what the service asks of it. One that is ruled out is dimmed. */
 export function nodeOf(row: HostRow, situation: Situation, swarm: SwarmPlacement, scene: Scene, w: Words): HostPicture {
   const { service, pending, candidates, decision, step } = situation;
   const workloads = workloadsOn(row, ({ id, owner }) => ({
@@ -19,94 +22,90 @@ export function nodeOf(row: HostRow, situation: Situation, swarm: SwarmPlacement
     tone: step === 3 && id === decision!.taskId ? 'accent' : undefined,
   }));
   const candidate = candidates.find((each) => each.row === row);
-  if (!candidate) return { tiers: [[workloads]], isTerse: true };
-  const { checks } = candidate;
+  if (!candidate) return { tiers: [[workloads]] };
+  const { checks, passes } = candidate;
   const relevant = relevantChecks(candidates, w);
   // A node that is ruled out always shows a reason.
   const reason = relevant.find((i) => !checks[i]!.isMet) ?? relevant[0];
-  const lines = relevant
-    .toSorted((a, b) => a - b)
-    .map((i): Shape => {
-      const { isMet } = checks[i]!;
-      const tone = isMet ? 'good' : pending.length > 0 ? 'bad' : undefined;
-      return {
-        is: 'text',
-        text: findingOf(checks[i]!, w),
-        icon: isMet ? 'check' : 'cross',
-        tone,
-        isOptional: i !== reason,
-      };
-    });
-  const resource = relevant
-    .map((i) => checks[i]!)
-    .find((check): check is Resource => check.is === 'memory' || check.is === 'cpus');
   const unplaced = step !== undefined && step < 3 ? decision?.taskId : undefined;
   const reservations = (swarm.reservations[row.node!.id] ?? []).filter(({ taskId }) => taskId !== unplaced);
+  const isAsked = pending.length > 0 || unplaced !== undefined;
+  const findings = relevant
+    .toSorted((a, b) => a - b)
+    .flatMap((i): Shape[] => {
+      const check = checks[i]!;
+      // A node that can't take another task is only a problem while one is waiting.
+      const tone = !check.isMet && pending.length > 0 ? 'bad' : undefined;
+      const shape =
+        check.is === 'memory' || check.is === 'cpus'
+          ? gaugeOf(check as Resource, reservations, isAsked, scene)
+          : shapeOf(check, tone, scene.colourOf(service.id), w);
+      return shape ? [{ ...shape, label: findingOf(check, w), isOptional: i !== reason }] : [];
+    });
   return {
-    tiers: [
-      [workloads],
-      lines,
-      resource ? [barOf(resource, reservations, scene, w)] : [],
-      countsOf(candidate, situation, w),
-    ],
-    isTerse: true,
+    tiers: [[workloads]],
+    shelf: [...findings, ...countsOf(candidate, situation, w)],
+    isDimmed: !passes && !isAsked && row.workloads.every(({ owner }) => owner !== service.name),
   };
 }
 
-/** All that a node has of a resource, filled with what each service has reserved. */
-function barOf({ is, total }: Resource, reservations: readonly Reservation[], scene: Scene, w: Words): Shape {
-  const { view, colourOf } = scene;
-  const cell = (look: Cell['look'], weight: number, text: string, colour?: number): Cell => ({
-    look,
-    weight: (100 * weight) / total,
-    colour,
+/** A requirement as a node meets it or not. Its availability is in its header already. */
+function shapeOf(check: Check, tone: 'bad' | undefined, colour: number, w: Words): Shape | undefined {
+  const { isMet } = check;
+  const tag = (icon: IconName, text: string): Shape => ({
+    is: 'tag',
+    icon: tone ? 'cross' : icon,
     text,
+    tone: tone ?? (isMet ? 'accent' : undefined),
   });
-  const shares = [...new Set(reservations.map(({ serviceId }) => serviceId))]
-    .map((id) => ({ id, amount: reservations.reduce((sum, each) => sum + (each.serviceId === id ? each[is] : 0), 0) }))
-    .filter(({ amount }) => amount > 0);
-  const used = shares.reduce((sum, { amount }) => sum + amount, 0);
-  const cells = [
-    ...shares.map(({ id, amount }) => cell('solid', amount, view.swarm!.services[id]?.name ?? '', colourOf(id))),
-    ...(used < total ? [cell('empty', total - used, w.free)] : []),
-  ];
-  return { is: 'cells', cells, label: fill(w.reserved[is], { n: Math.round((100 * used) / total) }) };
+  switch (check.is) {
+    case 'available':
+      return undefined;
+    case 'constraint':
+      return check.actual
+        ? tag('label', code(`${shortKey(check.key)}=${check.actual}`))
+        : ({ ...tag('label', `${shortKey(check.key)}=`), isDashed: true } as Shape);
+    case 'max-replicas': {
+      const places = Array.from({ length: Math.min(check.most, mostPlaces) }, (_, i): Shape => ({
+        is: 'hex',
+        symbol: { colour, look: i < check.count ? 'new' : 'pending' },
+      }));
+      return {
+        is: 'row',
+        shapes: [...places, { is: 'text', text: `${check.count}/${check.most}`, tone, isBold: true }],
+      };
+    }
+    case 'ports':
+      return { ...tag('port', portsOf(check)), isDashed: isMet } as Shape;
+    case 'device':
+      return tag('chip', `${code(check.kind)} ${check.free}/${check.total}`);
+    case 'platform':
+      return tag('chip', code(check.actual));
+    default:
+      return tag('tools', findingOf(check, w));
+  }
 }
 
-/** The numbers that the scheduler compares. */
-function countsOf(candidate: Candidate, situation: Situation, w: Words): Shape[] {
-  const { service, candidates, decision, step } = situation;
-  const { row, group, passes, isIdle, all } = candidate;
-  const isUndecided = step !== undefined && step < 3;
-  const present = row.tasks.filter(
-    ({ id, look, task }) => look !== 'past' && task!.state !== 'pending' && !(isUndecided && id === decision!.taskId),
-  );
-  const own = present.filter(({ serviceId }) => serviceId === service.id);
-  const isChosen = step === 3 && row.node!.id === decision!.nodeId;
-  const isCompared = step === 2 && passes;
-  const { some, none } = w.tasks;
-  // The task that is being placed is already drawn there.
-  const placed = isUndecided ? row.tasks.find(({ id }) => id === decision!.taskId) : undefined;
-  const count = placed
-    ? fill(w.hadTasks, { n: own.length, task: code(placed.name) })
-    : fill(own.length === 0 ? none : some, { n: own.length, service: code(service.name) });
-  const peers = candidates.filter((each) => each.group?.value === group?.value);
-  const shapes: (Shape | false | undefined)[] = [
-    group && {
-      is: 'text',
-      text: fill(group.value ? w.group : w.noGroup, {
-        label: code(group.value ? `${shortKey(group.key)}=${group.value}` : shortKey(group.key)),
-        n: peers.reduce((sum, each) => sum + each.own, 0),
-      }),
-    },
-    { is: 'text', text: count, isBold: true, tone: isChosen || isCompared ? 'accent' : undefined, isOptional: true },
-    isIdle && step === undefined && { is: 'text', text: w.idle, tone: 'quiet', isOptional: true },
-    step !== undefined &&
-      decision!.criterion === 'least-busy' && {
-        is: 'text',
-        text: fill(w.inAll, { n: all }),
-        tone: isCompared ? 'accent' : 'quiet',
-      },
-  ];
-  return shapes.filter((shape) => shape !== false && shape !== undefined);
+/** All that a node has of a resource, filled with what each service has reserved, and with what a task is asking for. */
+function gaugeOf(check: Resource, reservations: readonly Reservation[], isAsked: boolean, { colourOf }: Scene): Shape {
+  const { is, total, wanted, isMet } = check;
+  const amountFor = (n: number): Amount => ({ share: n / total, text: amountOf(is, n) });
+  const amounts = [...new Set(reservations.map(({ serviceId }) => serviceId))].flatMap((id) => {
+    const sum = reservations.reduce((all, each) => all + (each.serviceId === id ? each[is] : 0), 0);
+    return sum > 0 ? { ...amountFor(sum), colour: colourOf(id) } : [];
+  });
+  return {
+    is: 'gauge',
+    capacity: amountOf(is, total),
+    amounts,
+    request: isAsked ? { ...amountFor(wanted), tone: isMet ? 'accent' : 'bad' } : undefined,
+  };
+}
+
+/** While the scheduler compares the nodes, the numbers that it goes by. */
+function countsOf({ passes, own, all }: Candidate, { service, decision, step }: Situation, w: Words): Shape[] {
+  if (step !== 2 || !passes) return [];
+  const label = fill(own === 0 ? w.tasks.none : w.tasks.some, { n: own, service: code(service.name) });
+  const total = decision!.criterion === 'least-busy' ? fill(w.inAll, { n: all }) : undefined;
+  return [{ is: 'tag', icon: 'map', text: `${code(service.name)} ×${own}`, note: total, label, tone: 'accent' }];
 }

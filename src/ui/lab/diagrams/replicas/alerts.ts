@@ -9,9 +9,11 @@ const mostAlerts = 4;
 const tones = { firing: 'bad', pending: 'warn', inactive: undefined } as const;
 
 export function alertsOf({ details, w: { alerts: w } }: ServiceScene): Shape[] {
-  const tags = (details?.alerts ?? [])
+  return (details?.alerts ?? [])
     .toSorted((a, b) => Number(b.state === 'firing') - Number(a.state === 'firing'))
     .slice(0, mostAlerts)
-    .map(({ name, state }): Shape => ({ is: 'tag', text: fill(w[state], { name: code(name) }), tone: tones[state] }));
-  return tags.length > 0 ? [{ is: 'row', shapes: [{ is: 'text', text: w.title, isBold: true }, ...tags] }] : [];
+    .map(({ name, state }): Shape => {
+      const label = fill(w[state], { name: code(name) });
+      return { is: 'tag', icon: 'bell', text: `${code(name)} ${state}`, label, tone: tones[state] };
+    });
 }

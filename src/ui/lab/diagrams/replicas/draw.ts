@@ -9,13 +9,13 @@ import { eligibleServices, nothingInFocus } from '../focus.ts';
 import { heartbeatOf, isSilent } from '../silence.ts';
 import { workloadPicture } from '../workload.ts';
 import { alertsOf } from './alerts.ts';
-import { bannerOf, serviceChoices } from './banner.ts';
-import { changesOf } from './changes.ts';
+import { specsOf } from './banner.ts';
 import { serviceScene, type ServiceScene } from './service.ts';
 import { annotationOf } from './host.ts';
-import { ruleOf } from './rules.ts';
+import { eventsOf } from './events.ts';
 import { sentenceWithoutServices } from './standalone.ts';
 import { batchOf, sentenceOf } from './story.ts';
+import { servicesWith } from '../spec.ts';
 
 /** What the spec wants, what the manager believes, and what really runs. */
 export const draw: Diagram<ReplicasDetails> = (scene) => {
@@ -29,7 +29,7 @@ export const draw: Diagram<ReplicasDetails> = (scene) => {
     };
 
   const eligible = eligibleServices(scene);
-  if (eligible.length === 0) return workloadPicture(scene, nothingInFocus(scene), serviceChoices(scene, undefined));
+  if (eligible.length === 0) return workloadPicture(scene, nothingInFocus(scene), servicesWith(new Map(), scene));
   return pictureOf(serviceScene(scene, eligible, w));
 };
 
@@ -45,14 +45,16 @@ function pictureOf(scene: ServiceScene): Picture {
   const assigned = step !== undefined && step > 1 ? (batch?.tasks ?? []) : [];
   const isCompared = hosts.some((host) => isSilent(scene, host));
   const hostOf = (host: HostRow): HostPicture => ({
-    tiers: [[workloadsOn(host, (each) => annotationOf(scene, each, assigned))], heartbeatOf(scene, host, isCompared)],
+    tiers: [[workloadsOn(host, (each) => annotationOf(scene, each, assigned))]],
+    shelf: heartbeatOf(scene, host, isCompared),
   });
+  const specs = specsOf(scene);
   const pending = wanted.find(({ task }) => task?.state === 'pending');
   return {
-    above: [...separateSwarms(hosts, t), ...serviceChoices(scene, service), bannerOf(scene)],
-    below: [...changesOf(scene), ...ruleOf(scene), ...alertsOf(scene)],
+    above: [...separateSwarms(hosts, t), ...servicesWith(specs, scene)],
+    below: [...eventsOf(scene), ...alertsOf(scene)],
     hosts: Object.fromEntries(hosts.map((host) => [host.name, hostOf(host)])),
-    tiers: [{}, {}],
+    specified: specs.size === 1 ? service.name : undefined,
     hasVisitorPaths: hasPaths,
     sentence: sentenceOf(scene),
     question: pending ? aboutTask(pending) : { question: { about: 'service', id: service.id }, name: service.name },

@@ -1,7 +1,6 @@
 import type { HealthDetails } from '../../../../lab/details/replicas.ts';
 import { fill } from '../../../words/index.ts';
 import type { Annotation, Cell, Shape } from '../../map/model/picture.ts';
-import { isUpdating } from '../../map/model/services.ts';
 import type { TaskRow } from '../../map/model/tasks.ts';
 import { isUp, type Workload } from '../../map/model/workloads.ts';
 import { isFocused, isInFocus } from '../focus.ts';
@@ -9,6 +8,7 @@ import { fateOf } from '../silence.ts';
 import { seconds, shareOf } from '../waits.ts';
 import { listedName } from './listing.ts';
 import type { ServiceScene } from './service.ts';
+import { shortImageName } from '../../map/model/services.ts';
 
 /* What really runs on a host, and what the manager is waiting for there. */
 
@@ -20,17 +20,21 @@ export function annotationOf(scene: ServiceScene, workload: Workload, assigned: 
   const isSubject = own?.id === service.id;
   const isEarlierRun = isSubject && row!.task!.jobIteration !== service.jobIteration;
   const [image, previous] = [service.spec, service.previousSpec].map((spec) => spec?.TaskTemplate.ContainerSpec?.Image);
-  // Otherwise, the images tell the versions apart.
-  const namesSpec = isSubject && isUpdating(service) && image === previous;
+  const version = isSubject && previous !== undefined && image !== previous ? versionOf(workload) : undefined;
   const listed = isSubject ? listedName(scene, workload) : undefined;
   const fate = fateOf(scene, workload);
   return {
     isDimmed: isEarlierRun || (!isSubject && !(own && isFocused(scene) && isInFocus(own, scene))),
     state: isEarlierRun && !isUp(workload.container) ? w.notes.earlierRun : fate,
-    note: namesSpec ? w.update[row!.task!.upToDate ? 'new' : 'old'] : fate ? undefined : listed,
+    note: fate ? undefined : (listed ?? version),
     tone: listed !== undefined || assigned.some((each) => each.id === id) ? 'accent' : undefined,
     below: isSubject ? belowTask(scene, row!) : [],
   };
+}
+
+function versionOf({ image }: Workload): string {
+  const { repository, tag } = shortImageName(image);
+  return tag === ':latest' ? repository : tag.slice(1);
 }
 
 function belowTask(scene: ServiceScene, { id, look }: TaskRow): Shape[] {
@@ -41,7 +45,9 @@ function belowTask(scene: ServiceScene, { id, look }: TaskRow): Shape[] {
     return [
       {
         is: 'meter',
-        text: fill(w.restartsIn, { n: seconds(delay.until - now) }),
+        icon: 'reset',
+        text: `${seconds(delay.until - now)}s`,
+        label: fill(w.restartsIn, { n: seconds(delay.until - now) }),
         share: shareOf(delay, now),
         isOptional: true,
         tone: 'warn',
@@ -53,6 +59,8 @@ function belowTask(scene: ServiceScene, { id, look }: TaskRow): Shape[] {
 const isInStartPeriod = ({ status, startPeriod }: HealthDetails, now: number): boolean =>
   status === 'starting' && now < startPeriod.until;
 
+const mostChecks = 5;
+
 function checksOf(health: HealthDetails, { view: { clock }, w: { health: w } }: ServiceScene): Shape[] {
   const { results, failures, retries, status, startPeriod } = health;
   // Until a check has passed, only the last few failures may have counted.
@@ -61,24 +69,24 @@ function checksOf(health: HealthDetails, { view: { clock }, w: { health: w } }: 
     isPassed ? { look: 'pass', tone: 'good' } : { look: 'fail', tone: counts(i) ? 'bad' : 'quiet' },
   );
   const passed = results.filter(Boolean).length;
+  const isExcused = isInStartPeriod(health, clock.now);
+  // The failures that would still end it, or the first check that it's waiting for.
+  const left = failures > 0 ? Math.max(0, retries - failures) : Number(results.length === 0);
+  const label = [
+    results.length === 0 ? w.unchecked : fill(w.results, { passed, failed: results.length - passed }),
+    ...(failures === 0 ? [] : [left > 0 ? fill(w.left, { n: left }) : w.unhealthy]),
+  ].join('. ');
+  const places = Array.from({ length: Math.min(left, mostChecks) }, (): Cell => ({ look: 'empty' }));
   const row: Shape = {
     is: 'row',
     isOptional: failures === 0,
-    shapes:
-      cells.length === 0
-        ? [{ is: 'text', text: w.unchecked, tone: 'quiet' }]
-        : [{ is: 'cells', cells, label: fill(w.results, { passed, failed: results.length - passed }) }],
+    shapes: [
+      { is: 'text', icon: 'heart', text: '', tone: failures > 0 ? 'bad' : 'quiet' },
+      { is: 'cells', cells: [...cells, ...places].slice(-mostChecks), label },
+    ],
   };
-  if (isInStartPeriod(health, clock.now))
-    return [row, { is: 'meter', text: w.startPeriod, share: shareOf(startPeriod, clock.now), tone: 'accent' }];
-  if (failures === 0) return [row];
-  return [
-    row,
-    {
-      is: 'text',
-      text: failures < retries ? fill(w.left, { n: retries - failures }) : w.unhealthy,
-      tone: 'bad',
-      isBold: true,
-    },
-  ];
+  const share = shareOf(startPeriod, clock.now);
+  return isExcused
+    ? [row, { is: 'meter', icon: 'clock', text: 'start-period', label: w.startPeriod, share, tone: 'accent' }]
+    : [row];
 }

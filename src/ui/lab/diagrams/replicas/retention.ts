@@ -22,12 +22,15 @@ export function retentionOf(scene: ServiceScene): Shape[] {
     const kept = [label, ...past.flatMap((row) => (row.label === label ? label : []))].slice(0, usualLimit);
     const hexes = kept.map((_, i): Shape => ({
       is: 'hex',
-      label,
-      colour: colourOf(service.id),
-      look: i ? 'past' : 'new',
+      symbol: { label, colour: colourOf(service.id), look: i ? 'past' : 'new' },
     }));
     const text = fill(w.kept, { slot: code(name), n: kept.length, most: n });
-    return { is: 'row', tone: kept.length > n ? 'warn' : 'quiet', shapes: [...hexes, { is: 'text', text }] };
+    return {
+      is: 'row',
+      tone: kept.length > n ? 'warn' : 'quiet',
+      label: text,
+      shapes: [...hexes, { is: 'text', text: `${kept.length}/${n}` }],
+    };
   });
   return [{ is: 'row', isOptional: true, shapes: slots }];
 }

@@ -2,8 +2,9 @@ import type { ReplicasDetails } from '../../../../lab/details/replicas.ts';
 import type { ServiceView, TaskView } from '../../../../lab/index.ts';
 import type { replicasDiagramWords } from '../../../words/sections/replicas-diagram.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
-import { taskRows, withoutNode, type TaskRow } from '../../map/model/tasks.ts';
+import { taskRows, type TaskRow } from '../../map/model/tasks.ts';
 import type { Scene } from '../diagram.ts';
+import { wantedOf } from '../spec.ts';
 
 export type Words = (typeof replicasDiagramWords)['en'];
 
@@ -74,13 +75,10 @@ export function serviceScene(scene: Scene<ReplicasDetails>, services: readonly S
   const own = rows.filter(
     ({ serviceId, task }) => serviceId === service.id && task!.jobIteration === service.jobIteration,
   );
-  const missing = withoutNode(view, t).filter(({ serviceId, task }) => serviceId === service.id && !task);
-  const wanted = [...own.filter(({ look }) => look !== 'past'), ...missing];
-  const place = (row: TaskRow): number => Number(row.label) || hosts.indexOf(hostOf(scene, row)!);
   return {
     ...scene,
     service,
-    wanted: wanted.sort((a, b) => place(a) - place(b)),
+    wanted: wantedOf(service, scene),
     past: own.filter(({ look }) => look === 'past'),
     w,
   };

@@ -3,7 +3,8 @@ import { code } from '../../map/model/code.ts';
 import type { FastEvent } from '../../map/model/picture.ts';
 import { isUpdating } from '../../map/model/services.ts';
 import type { TaskRow } from '../../map/model/tasks.ts';
-import { believedOf, isJob, runsOf } from './banner.ts';
+import { isJob, runsOf } from '../spec.ts';
+import { believedOf } from './banner.ts';
 import { hostOf, predecessorOf, reallyRuns, type ServiceScene } from './service.ts';
 import { isSilent } from '../silence.ts';
 
@@ -88,7 +89,7 @@ const aboutJob: Teller = (scene) => {
   if (!isJob(service)) return undefined;
   const isActive = wanted.some(({ task }) => task?.state !== 'complete');
   const text =
-    service.completed >= runsOf(scene)
+    service.completed >= runsOf(service, wanted)
       ? says.jobDone
       : isActive || !scene.past.some(hasFailed)
         ? says.jobRunning

@@ -8,6 +8,7 @@ import { virtualAt } from '../networks/virtual-ips.ts';
 import type { Route, Selection } from './selection.ts';
 import { isEncrypted, isRedirect, isUndelivered, troubleOf } from './story.ts';
 import type { Words } from './words.ts';
+import { thingOf } from '../../map/model/workloads.ts';
 
 /** What the columns are drawn from. */
 export interface Routing extends Selection {
@@ -23,27 +24,36 @@ export interface Routing extends Selection {
 
 const line = (text: string, tone?: Tone): Shape => ({ is: 'text', text, tone });
 const longLine = (text: string, tone?: Tone): Shape => ({ is: 'text', text, tone, isLong: true });
+/** The place for something that isn't there yet. */
+const gap = (label: string): Shape => ({ is: 'column', isDashed: true, label, shapes: [line('\u2003\u2003\u2003')] });
+
 const idOfRequest = ({ asked }: ProxyDecision): string => `asked ${asked}`;
 const idOfRule = (id: string | undefined): string => (id === undefined ? 'no rule' : `rule ${id}`);
 const idOfBackend = (rule: string, server: string): string => `backend ${rule} ${server}`;
 
 /** A container's symbol and name, with a few words after it. */
-const partyRow = ({ name, serviceId }: Party, note: string | undefined, { colourOf }: Scene): Shape => ({
-  is: 'row',
-  shapes: [
-    serviceId
-      ? { is: 'hex', colour: colourOf(serviceId), label: /\.(\d+)$/.exec(name)?.[1] ?? 'G' }
-      : { is: 'hex', colour: undefined },
-    line(`${code(name)} ${note ?? ''}`.trim()),
-  ],
-});
+const partyRow = ({ id, name, serviceId }: Party, note: string | undefined, { hosts, colourOf }: Scene): Shape => {
+  const workload = hosts.flatMap(({ workloads }) => workloads).find(({ container }) => container?.id === id);
+  const symbol = { colour: serviceId ? colourOf(serviceId) : undefined, label: workload?.label ?? '' };
+  return {
+    is: 'row',
+    shapes: [
+      { is: 'hex', symbol, thing: workload && thingOf(workload) },
+      line(code(name)),
+      ...(note ? [line(note, 'quiet')] : []),
+    ],
+  };
+};
 
 function requestOf(decision: ProxyDecision, { own, isOver, w }: Routing): Shape {
   const { asked, status } = decision;
   const isPending = decision === own && !isOver;
-  const note = isPending ? w.yours : fill(decision === own ? w.youGot : w.got, { status });
-  const shapes = [longLine(code(asked)), line(note, isPending ? 'quiet' : status < 400 ? 'good' : 'bad')];
-  return { is: 'column', id: idOfRequest(decision), tone: decision === own ? 'accent' : 'quiet', shapes };
+  const label = isPending ? w.yours : fill(decision === own ? w.youGot : w.got, { status });
+  const shapes = [
+    longLine(code(asked)),
+    line(isPending ? '…' : `HTTP ${status}`, isPending ? 'quiet' : status < 400 ? 'good' : 'bad'),
+  ];
+  return { is: 'column', id: idOfRequest(decision), tone: decision === own ? 'accent' : 'plain', label, shapes };
 }
 
 function ruleOf({ rule, isOptional }: Route, { own, decisions, w }: Routing): Shape {
@@ -63,7 +73,7 @@ function ruleOf({ rule, isOptional }: Route, { own, decisions, w }: Routing): Sh
     error === undefined
       ? line(fill(template, { name: code(destination?.replace(/:\d+$/, '') ?? ''), port: port ?? '' }), 'quiet')
       : longLine(error, 'bad');
-  const tone = error !== undefined ? 'bad' : id === own?.rule ? 'accent' : 'quiet';
+  const tone = error !== undefined ? 'bad' : id === own?.rule ? 'accent' : 'plain';
   return {
     is: 'column',
     id: idOfRule(id),
@@ -79,23 +89,30 @@ function proxyOf(routing: Routing): Shape {
   const [problem, ...more] = proxy.problems;
   const unmatched = decisions.findLast(({ rule }) => rule === undefined);
   const shapes: Shape[] = [
-    partyRow(proxy.party, fill(w.rules, { host: proxy.party.host }), scene),
+    { ...partyRow(proxy.party, proxy.party.host, scene), label: fill(w.rules, { host: proxy.party.host }) },
     ...routes.map((route) => ruleOf(route, routing)),
   ];
   const n = routes.filter(({ isOptional }) => isOptional).length;
   if (n > 0) shapes.push({ ...line(fill(w.moreRules, { n }), 'quiet'), counts: 'optional' });
   if (problem !== undefined)
-    shapes.push(longLine(fill(w.problem, { problem }) + (more.length > 0 ? ` +${more.length}` : ''), 'bad'));
-  else if (routes.length === 0) shapes.push(line(w.noRules, 'quiet'));
+    shapes.push({
+      is: 'text',
+      icon: 'faults',
+      text: problem + (more.length > 0 ? ` +${more.length}` : ''),
+      tone: 'bad',
+      isLong: true,
+    });
+  else if (routes.length === 0) shapes.push(gap(w.noRules));
   if (unmatched)
     shapes.push({
       is: 'column',
       id: idOfRule(undefined),
       tone: 'bad',
       isDashed: true,
-      shapes: [line(fill(w.unmatched, { status: unmatched.status }), 'bad')],
+      label: fill(w.unmatched, { status: unmatched.status }),
+      shapes: [line(`* → ${unmatched.status}`, 'bad')],
     });
-  return { is: 'column', tone: 'accent', shapes };
+  return { is: 'column', tone: 'quiet', shapes };
 }
 
 function backendOf(
@@ -116,10 +133,10 @@ function backendOf(
   const more: Shape[] =
     isSpare || backends.length === 1 ? [] : [{ ...line(fill(w.more, { n: backends.length - 1 })), counts: 'spare' }];
   const name = first && !virtual ? partyRow(first, undefined, scene) : line(code(virtual ?? server));
-  const where = virtual ? fill(w.virtual, { n: parties.length }) : first && fill(w.onHost, { host: first.host });
+  const where = virtual ? fill(w.virtual, { n: parties.length }) : first?.host;
   const note = trouble ?? where;
   const alarm = decisions.some((each) => each.server === server) ? 'bad' : 'warn';
-  const tone = trouble ? alarm : isChosen ? 'good' : 'quiet';
+  const tone = trouble ? alarm : isChosen ? 'good' : 'plain';
   return {
     is: 'column',
     id: idOfBackend(rule.id, server),
@@ -136,8 +153,8 @@ export function columnsOf(routing: Routing): Shape[][] {
   const requests = decisions.map((decision) => requestOf(decision, routing));
   const backends = routes.flatMap((route) => route.backends.map((backend) => backendOf(backend, route, routing)));
   const column = (heading: string, shapes: readonly Shape[], none: string): Shape[] => [
-    { is: 'text', text: heading, isBold: true },
-    { is: 'column', shapes: shapes.length > 0 ? shapes : [line(none, 'quiet')] },
+    line(heading, 'quiet'),
+    { is: 'column', shapes: shapes.length > 0 ? shapes : [gap(none)] },
   ];
   return [column(w.requests, requests, w.noRequests), [proxyOf(routing)], column(w.backends, backends, w.noBackends)];
 }

@@ -50,7 +50,7 @@ export const draw: Diagram<RoutesDetails> = (given) => {
   const lost = isLost && fill(w.says.lost, { target: code(`${journey.to}:${journey.port}`) });
   return {
     above: proxyChoices(proxies, proxy),
-    below: earlierMiss(own, scene, w),
+    earlier: earlierMiss(own, scene, w),
     columns: columnsOf(routing),
     links: linksOf(routing),
     sentence: lost || (told ? outcomeOf(told, proxy, w) : summaryOf(proxy, replicas, w)),
@@ -80,14 +80,14 @@ function chosenProxy(
 }
 
 /** The learner's request for the same address that found no rule earlier in this step. */
-function earlierMiss(own: ProxyDecision | undefined, scene: Scene<RoutesDetails>, w: Words): Shape[] {
+function earlierMiss(own: ProxyDecision | undefined, scene: Scene<RoutesDetails>, w: Words): string | undefined {
   const { details, since = Infinity, locale } = scene;
   const missed = details!.journeys.findLast(
     ({ at, decision }) => at >= since && decision && decision.asked === own?.asked && decision.rule === undefined,
   )?.decision;
-  if (!missed || own?.rule === undefined) return [];
+  if (!missed || own?.rule === undefined) return undefined;
   const what = fill(w.says.unmatchedBefore, { asked: code(missed.asked), status: missed.status });
-  return [{ is: 'text', text: fill(networksDiagramWords[locale].earlier, { what }), tone: 'warn' }];
+  return fill(networksDiagramWords[locale].earlier, { what });
 }
 
 const proxyChoices = (proxies: readonly ProxyDetails[], chosen: ProxyDetails): Shape[] =>

@@ -1,5 +1,4 @@
 import type { DeploymentDetails, StackDetails } from '../../../../lab/details/stack.ts';
-import type { ServiceView } from '../../../../lab/index.ts';
 import { fill } from '../../../words/index.ts';
 import { stackDiagramWords } from '../../../words/sections/stack-diagram.ts';
 import { choicesOf, listOf } from '../../map/model/brief.ts';
@@ -9,64 +8,38 @@ import { imageName } from '../../map/model/services.ts';
 import type { Diagram, Scene } from '../diagram.ts';
 import { isOn } from '../focus.ts';
 import { workloadPicture } from '../workload.ts';
-import { replicasOf } from './replicas.ts';
 import { chosenDeployment, standingsOf, type Standing } from './standing.ts';
 import { keysText, sentenceOf, type Words } from './story.ts';
+import { specOf } from '../spec.ts';
 
 /** A stack with more services has no room for their images. */
 const mostDetailed = 3;
 
-const tones: Record<Standing['is'], Tone> = {
-  created: 'good',
-  changed: 'good',
-  untouched: 'quiet',
-  matching: 'quiet',
-  drifted: 'warn',
-  unlisted: 'warn',
-  removed: 'quiet',
-};
-
 const line = (text: string, tone?: Tone): Shape => ({ is: 'text', text, tone });
-const anchorOf = (column: 'file' | 'service' | 'network', name: string): string => `${column} ${name}`;
+const anchorOf = (column: 'file' | 'service', name: string): string => `${column} ${name}`;
 
 /** A stack's file beside the services and networks that it has become, and where the two differ. */
 export const draw: Diagram<StackDetails> = (scene) => {
-  const { view, details, locale } = scene;
+  const { details, locale } = scene;
   const w = stackDiagramWords[locale];
   const deployment = details && chosenDeployment(details, scene);
   if (!deployment) return workloadPicture(scene, details ? w.says.nothing : w.says.neutral);
   const { stack, files } = deployment;
   const standings = standingsOf(deployment, scene);
-  const services = standings.flatMap(({ service }) => service ?? []);
-  const networks = Object.values(view.swarm?.networks ?? {}).filter((network) =>
-    services.some((service) => isOn(service, network)),
-  );
-  const column = (heading: string, shapes: readonly Shape[]): Shape[] => [
-    { is: 'text', text: heading, isBold: true, isLong: true },
-    { is: 'column', shapes: shapes.length > 0 ? shapes : [line(w.none, 'quiet')] },
-  ];
   const isDetailed = standings.length <= mostDetailed;
+  const isCompared = standings.some(({ is }) => is === 'changed' || is === 'created');
   const links = standings.flatMap(({ name, entry, service, is }): Link[] => {
-    if (!service) return [];
-    const to = anchorOf('service', name);
-    const isDrifted = is === 'drifted';
-    return [
-      ...(entry
-        ? [
-            {
-              from: anchorOf('file', name),
-              to,
-              isArrow: true,
-              isDashed: isDrifted,
-              tone: isDrifted ? 'warn' : 'accent',
-            } as const,
-          ]
-        : []),
-      ...networks.flatMap((network) =>
-        isOn(service, network) ? { from: to, to: anchorOf('network', network.name) } : [],
-      ),
-    ];
+    const link = { from: anchorOf('file', name), to: anchorOf('service', name), route: 'side', isArrow: true } as const;
+    return entry && service
+      ? [{ ...link, isDashed: is === 'drifted', tone: is === 'drifted' ? 'warn' : undefined }]
+      : [];
   });
+  const file: Shape = {
+    is: 'text',
+    icon: 'file',
+    text: listOf(files.map(code), 1),
+    label: fill(w.file, { files: listOf(files.map(code), 1) }),
+  };
   return {
     above: choicesOf(
       (scene.focus.length > 0 ? [] : details.deployments).map((each) => ({
@@ -77,66 +50,87 @@ export const draw: Diagram<StackDetails> = (scene) => {
       })),
     ),
     columns: [
-      column(
-        fill(w.file, { files: listOf(files.map(code), 1) }),
-        standings.flatMap((each) => entryOf(each, stack, isDetailed, w)),
-      ),
-      column(
-        fill(w.services, { stack: code(stack) }),
-        standings.flatMap((each) => (each.service ? serviceOf(each, each.service, isDetailed, scene, w) : [])),
-      ),
-      column(
-        w.networks,
-        networks.map(({ name }) => ({ is: 'tag', id: anchorOf('network', name), icon: 'network', text: code(name) })),
-      ),
+      [file, { is: 'column', shapes: standings.map((each) => entryOf(each, stack, isDetailed, w)) }],
+      [
+        { is: 'text', icon: 'layers', text: code(stack), label: fill(w.services, { stack: code(stack) }) },
+        { is: 'column', shapes: standings.map((each) => serviceOf(each, { isDetailed, isCompared }, scene, w)) },
+      ],
     ],
     below: complaintsOf(deployment, w),
-    links: links.map((link) => ({ ...link, route: 'side' })),
+    links,
     sentence: sentenceOf(deployment, standings, w),
   };
 };
 
-function entryOf({ name, entry }: Standing, stack: string, isDetailed: boolean, w: Words): Shape[] {
-  if (!entry) return [];
-  const { image, replicas } = entry;
-  const shapes = [
-    line(code(`${name.slice(stack.length + 1)}:`)),
-    ...(isDetailed
-      ? [{ is: 'text', text: imageName(image), tone: 'quiet', isLong: true, isOptional: true } as const]
+/** A service's lines in the file. One that the file has lost leaves a gap. */
+function entryOf({ name, entry, is, isNews }: Standing, stack: string, isDetailed: boolean, w: Words): Shape {
+  const title = line(code(`${name.slice(stack.length + 1)}:`));
+  if (!entry) return { is: 'column', isDashed: true, isDimmed: true, label: w.standings.unlisted, shapes: [title] };
+  const changes = (isNews && is !== 'drifted' ? entry.changes : []).slice(0, isDetailed ? 3 : 1);
+  const isChanged = (key: string): boolean => changes.some((each) => each.key.endsWith(key));
+  const shapes: Shape[] = [
+    title,
+    ...(isDetailed && !isChanged('image')
+      ? [{ is: 'text', text: `image: ${imageName(entry.image)}`, tone: 'quiet', isOptional: true } as const]
       : []),
-    ...(replicas === undefined ? [] : [line(fill(w.replicas, { n: replicas }), 'quiet')]),
+    ...(entry.replicas === undefined || isChanged('replicas') ? [] : [line(`replicas: ${entry.replicas}`, 'quiet')]),
+    ...changes.map(({ key, to }): Shape => ({
+      is: 'text',
+      text: `${key.replace(/^deploy\./, '')}: ${to}`,
+      tone: 'accent',
+      isBold: true,
+    })),
   ];
-  return [{ is: 'column', id: anchorOf('file', name), tone: 'quiet', shapes }];
+  return { is: 'column', id: anchorOf('file', name), tone: 'plain', shapes };
 }
 
+/** A service with its networks, and what the deployment did to it. One that has been removed leaves a gap. */
 function serviceOf(
-  { name, is, entry }: Standing,
-  service: ServiceView,
-  isDetailed: boolean,
+  { name, is, entry, service }: Standing,
+  { isDetailed, isCompared }: Record<'isDetailed' | 'isCompared', boolean>,
   scene: Scene,
   w: Words,
 ): Shape {
-  const { running, desired, spec } = service;
-  const image = imageName(spec.TaskTemplate.ContainerSpec?.Image ?? '');
-  const shapes: Shape[] = [
-    { is: 'row', shapes: [line(`${code(name)} ${running}/${desired}`)] },
-    ...(isDetailed ? [{ is: 'row', shapes: replicasOf(service, scene) } as const] : []),
-    ...(isDetailed ? [{ is: 'text', text: image, tone: 'quiet', isLong: true, isOptional: true } as const] : []),
-    ...(is === 'matching' || is === 'removed'
-      ? []
-      : [line(fill(w.standings[is], { keys: keysText(entry?.drift ?? []) }), tones[is])]),
-    ...(is === 'changed' ? entry!.changes.slice(0, isDetailed ? 2 : 1) : []).map(({ key, from, to }): Shape => {
-      const text = `${code(key.replace(/^deploy\./, ''))}: ${from === undefined ? '' : `${from} → `}${to}`;
-      return { is: 'text', text, isBold: true, isLong: true };
-    }),
-  ];
-  return { is: 'column', id: anchorOf('service', name), tone: tones[is], shapes };
+  if (!service) return { is: 'column', isDashed: true, isDimmed: true, shapes: [line(code(name))] };
+  const networks = Object.values(scene.view.swarm!.networks)
+    .filter((network) => isOn(service, network))
+    .map(({ name: key }): Shape => ({
+      is: 'tag',
+      icon: 'network',
+      text: key,
+      thing: { kind: 'network', key },
+      isOptional: !isDetailed,
+    }));
+  const keys = keysText(entry?.drift ?? []);
+  const label = is === 'matching' || is === 'removed' ? undefined : fill(w.standings[is], { keys });
+  const change = entry?.changes.find(({ from }) => from !== undefined);
+  const marks: Partial<Record<Standing['is'], Shape>> = {
+    changed: { is: 'tag', icon: 'reset', text: change ? `${change.from} → ${change.to}` : w.newTasks, tone: 'accent' },
+    drifted: { is: 'tag', text: `≠ ${keys}`, tone: 'warn' },
+  };
+  const spec = specOf(service, scene, [...networks, ...(marks[is] ? [marks[is]] : [])]);
+  return {
+    ...spec,
+    id: anchorOf('service', name),
+    label: label ?? spec.label,
+    isDimmed: is === 'untouched' && isCompared,
+  };
 }
 
 /** The keys that the latest attempt objected to. */
 function complaintsOf({ ignored, refused }: DeploymentDetails, w: Words): Shape[] {
   const tag = (text: string, keys: readonly string[], tone: Tone): Shape[] =>
-    keys.length > 0 ? [{ is: 'tag', tone, text: fill(text, { keys: keysText(keys) }) }] : [];
+    keys.length > 0
+      ? [
+          {
+            is: 'tag',
+            icon: tone === 'bad' ? 'cross' : 'minus',
+            tone,
+            text: keysText(keys),
+            label: fill(text, { keys: keysText(keys) }),
+          },
+        ]
+      : [];
   const shapes = [...tag(w.refused, refused, 'bad'), ...tag(w.ignored, ignored, 'warn')];
   return shapes.length > 0 ? [{ is: 'row', shapes }] : [];
 }

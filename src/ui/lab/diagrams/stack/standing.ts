@@ -7,6 +7,8 @@ export interface Standing {
   readonly name: string;
   readonly entry: FileEntry | undefined;
   readonly service: ServiceView | undefined;
+  /** Whether a deployment in this step has updated it. */
+  readonly isNews: boolean;
   readonly is: 'created' | 'changed' | 'untouched' | 'drifted' | 'unlisted' | 'removed' | 'matching';
 }
 
@@ -43,6 +45,12 @@ export function standingsOf({ stack, entries, at = 0, refused }: DeploymentDetai
   };
   return [...new Set([...entries, ...services].map(({ name }) => name))].map((name) => {
     const [entry, service] = [entries.find((each) => each.name === name), services.find((each) => each.name === name)];
-    return { name, entry, service, is: kindOf(entry, service) };
+    return {
+      name,
+      entry,
+      service,
+      isNews: (isNews && (service?.update?.startedAt ?? 0) >= at) || kindOf(entry, service) === 'changed',
+      is: kindOf(entry, service),
+    };
   });
 }

@@ -4,7 +4,7 @@ import { swarmDiagramWords } from '../../../words/sections/swarm-diagram.ts';
 import { listOf } from '../../map/model/brief.ts';
 import { code } from '../../map/model/code.ts';
 import type { HostRow } from '../../map/model/hosts.ts';
-import type { HostPicture, Shape, Tone } from '../../map/model/picture.ts';
+import type { HostPicture, Shape } from '../../map/model/picture.ts';
 import { separateSwarms, workloadsOn } from '../../map/model/plain-picture.ts';
 import { isUp } from '../../map/model/workloads.ts';
 import { aboutHost } from '../../why/subjects.ts';
@@ -15,6 +15,8 @@ import { fateOf, heartbeatOf, isSilent } from '../silence.ts';
 import { heartbeatsOf, joinLink } from './links.ts';
 import { isMember, membersOf } from './membership.ts';
 import { isAdmitted, storyOf, type Words } from './story.ts';
+
+const mostLabels = 2;
 
 /** Who belongs to the swarm, how a host joins it, the nodes' roles, and their heartbeats. */
 export const draw: Diagram<SwarmDetails> = (scene) => {
@@ -27,7 +29,7 @@ export const draw: Diagram<SwarmDetails> = (scene) => {
   const members = membersOf(settled).map(({ name }) => name);
   const request = applicant && joinLink(applicant, step, w);
   const heartbeats = details ? heartbeatsOf(settled, details, w) : [];
-  const label = fill(view.otherSwarms ? w.firstSwarm : w.swarm, { n: members.length });
+  const text = fill(view.otherSwarms ? w.firstSwarm : w.swarm, { n: members.length });
   return {
     above: separateSwarms(hosts, t),
     hosts: Object.fromEntries(
@@ -36,9 +38,8 @@ export const draw: Diagram<SwarmDetails> = (scene) => {
         row.name === applicant?.host ? applicantOf(row, applicant, scene, w) : hostOf(row, scene, w),
       ]),
     ),
-    tiers: [{}, {}],
     below: details ? formerNodes(scene, w) : [],
-    enclosure: members.length > 0 ? { hosts: members, label } : undefined,
+    frames: members.length > 0 ? [{ hosts: members, text, tone: 'accent' }] : [],
     links: request ? [...heartbeats, request] : heartbeats,
     hasArcs: true,
     sentence,
@@ -47,59 +48,60 @@ export const draw: Diagram<SwarmDetails> = (scene) => {
   };
 };
 
-const text = (words: string, tone?: Tone): Shape => ({ is: 'text', text: words, tone });
-const title = (words: string, tone?: Tone): Shape => ({ is: 'text', text: words, tone, isBold: true });
+/** What a host is to the swarm. */
+type Role = Omit<Extract<Shape, { is: 'emblem' }>, 'is'>;
+
+/** Until something runs, the roles are what there is to see. Then the crown tells the usual ones apart. */
+function pictureOf(row: HostRow, role: Role, shelf: readonly Shape[], scene: Scene): HostPicture {
+  const workloads = workloadsOn(row, (each) => ({ state: fateOf(scene, each) }));
+  if (scene.hosts.every((each) => each.workloads.length === 0))
+    return { tiers: [[workloads, { is: 'emblem', ...role }]], shelf };
+  const isUsual = role.tone === undefined && row.node?.role === row.node?.desiredRole;
+  return isUsual || role.tone === 'quiet'
+    ? { tiers: [[workloads, { is: 'text', text: '', label: [role.text, role.label ?? []].flat().join(': ') }]], shelf }
+    : { tiers: [[workloads]], shelf: [{ is: 'tag', ...role }, ...shelf] };
+}
 
 function applicantOf(row: HostRow, { outcome }: Join, scene: Scene<SwarmDetails>, w: Words): HostPicture {
   const { step } = scene;
   const hasFailed = step !== 1 && (outcome === 'refused' || outcome === 'unanswered' || outcome === 'failed');
-  const role = hasFailed
-    ? [title(w.roles.failed, 'bad'), text(w.failures[outcome], 'quiet')]
-    : [title(w.roles.joining, 'accent'), text(step === 2 ? w.duties.certified : w.duties.joining, 'quiet')];
-  return { tiers: [[workloadsOn(row)], role], crown: 'none', isTerse: true };
+  const role: Role = hasFailed
+    ? { icon: 'cross', text: w.roles.failed, label: w.failures[outcome], tone: 'bad' }
+    : { icon: 'key', text: w.roles.joining, label: step === 2 ? w.duties.certified : w.duties.joining, tone: 'accent' };
+  return { ...pictureOf(row, role, [], scene), crown: 'none' };
 }
 
 function hostOf(row: HostRow, scene: Scene<SwarmDetails>, w: Words): HostPicture {
   const { details } = scene;
-  const facts = details && isMember(row) ? factsOf(row, scene, details, w) : [];
+  const facts = details && isMember(row) ? [...heartbeatOf(scene, row, false), ...factsOf(row, scene, details, w)] : [];
   const backups = ((isFocused(scene) ? undefined : details?.backups[row.name]) ?? [])
     .slice(0, 1)
-    .map((path): Shape => ({ is: 'tag', icon: 'save', tone: 'accent', text: w.backup, note: path }));
+    .map((path): Shape => ({ is: 'tag', icon: 'save', tone: 'accent', text: code(path), label: w.backup }));
   // The swarm may go on listing tasks on a host that has left it, or has been reinstalled.
   const own = isMember(row) ? row : { ...row, workloads: row.workloads.filter(({ container }) => isUp(container)) };
-  return {
-    tiers: [
-      [workloadsOn(own, (each) => ({ state: fateOf(scene, each) }))],
-      [...roleOf(row, scene, w), ...facts, ...backups],
-    ],
-  };
+  return pictureOf(own, roleOf(row, scene, w), [...facts, ...backups], scene);
 }
 
-/** What a host is, and what that means. */
-function roleOf(row: HostRow, scene: Scene<SwarmDetails>, { roles, duties }: Words): Shape[] {
+function roleOf(row: HostRow, scene: Scene<SwarmDetails>, { roles, duties }: Words): Role {
   const { details } = scene;
   const { node, host, apart } = row;
-  if (host.swarm.state === 'locked') return [title(roles.locked, 'warn'), text(duties.locked, 'quiet')];
+  if (host.swarm.state === 'locked') return { icon: 'lock', text: roles.locked, label: duties.locked, tone: 'warn' };
   if (!isMember(row)) {
-    if (node && details) return [title(roles.alone), text(duties.left, 'quiet')];
-    if (host.swarm.nodeId !== '') return [title(roles.unlisted)];
-    return [title(roles.alone), text(duties.alone, 'quiet')];
+    const isListed = node && details;
+    const text = isListed || host.swarm.nodeId === '' ? roles.alone : roles.unlisted;
+    return { icon: 'engine', text, label: isListed ? duties.left : duties.alone, tone: 'quiet' };
   }
   const { role, desiredRole, availability, state } = node!;
-  const name = title(role === desiredRole ? roles[role] : roles.becoming[desiredRole]);
-  if (apart) return [name, text(duties.apart, 'warn')];
-  if (!details) return [name];
-  if (host.powered && host.engine !== 'running' && !isSilent(scene, row))
-    return [name, text(duties.engineDown, 'warn')];
-  if (isSilent(scene, row)) return [name, ...heartbeatOf(scene, row, false)];
+  const own: Role = {
+    icon: role === 'manager' ? 'crown' : 'tools',
+    text: role === desiredRole ? roles[role] : roles.becoming[desiredRole],
+  };
+  if (apart) return { ...own, label: duties.apart, tone: 'warn' };
+  if (!details || isSilent(scene, row)) return own;
+  if (host.powered && host.engine !== 'running') return { ...own, label: duties.engineDown };
   if (!(row.name in details.sessions) && host.swarm.state !== 'pending')
-    return [name, text(state === 'down' && row.status ? duties.down : duties.silent, 'warn')];
-  return [
-    name,
-    availability === 'active'
-      ? { ...text(duties[role], 'quiet'), isOptional: true }
-      : text(duties[availability], 'warn'),
-  ];
+    return { ...own, label: state === 'down' && row.status ? duties.down : duties.silent };
+  return { ...own, label: duties[availability === 'active' ? role : availability] };
 }
 
 /** A node's labels, and its engine's version if the nodes differ in that or a host is in focus. */
@@ -113,11 +115,20 @@ function factsOf({ node }: HostRow, scene: Scene, details: SwarmDetails, w: Word
   const isAutolocked = node!.role === 'manager' && scene.view.swarm?.spec.EncryptionConfig.AutoLockManagers;
   return [
     ...(version !== undefined && (isMixed || isAboutHosts(scene))
-      ? [{ is: 'tag', text: `Docker ${version}`, tone: isMixed && version === newest ? 'good' : undefined } as const]
+      ? [
+          {
+            is: 'tag',
+            icon: 'engine',
+            text: version,
+            label: `Docker ${version}`,
+            tone: isMixed && version === newest ? 'accent' : undefined,
+          } as const,
+        ]
       : []),
-    ...(labels.length > 0 ? [text(fill(w.labels, { n: labels.length, labels: listOf(labels, 1) }), 'accent')] : []),
+    ...labels.slice(0, mostLabels).map((text): Shape => ({ is: 'tag', icon: 'label', text, tone: 'accent' })),
+    ...(labels.length > mostLabels ? [{ is: 'text', text: `+${labels.length - mostLabels}` } as const] : []),
     ...(isAutolocked
-      ? [{ is: 'tag', icon: 'key', tone: 'accent', text: w.autolock, note: w.keyElsewhere } as const]
+      ? [{ is: 'tag', icon: 'lock', tone: 'accent', text: w.autolock, label: w.keyElsewhere } as const]
       : []),
   ];
 }
@@ -127,5 +138,7 @@ function formerNodes({ view, hosts }: Scene<SwarmDetails>, w: Words): Shape[] {
   const names = Object.values(view.swarm?.nodes ?? {})
     .filter(({ id, hostname }) => hostname !== '' && !hosts.some(({ node }) => node?.id === id))
     .map(({ hostname }) => code(hostname));
-  return names.length > 0 ? [text(fill(w.former, { n: names.length, names: listOf(names, 3) }), 'quiet')] : [];
+  const label = fill(w.former, { n: names.length, names: listOf(names, 3) });
+  const tags = names.slice(0, 3).map((text): Shape => ({ is: 'tag', text, isDashed: true }));
+  return names.length > 0 ? [{ is: 'row', label, shapes: tags }] : [];
 }

@@ -5,6 +5,8 @@ import { isTroubled } from './problems.ts';
 import type { Palette } from '../model/services.ts';
 import { fill, type Messages } from '../../../words/index.ts';
 import { Glyph, Hex, Status } from '../../../controls/status.tsx';
+import { useStage } from '../../context.tsx';
+import { pointerFor } from '../use-pointer.ts';
 import { ShortName } from '../ShortName.tsx';
 import type { KeyboardTargets } from '../keyboard.ts';
 import { WhyPins } from '../../why/WhyPins.tsx';
@@ -34,6 +36,7 @@ export function Tile(props: Props): JSX.Element {
   const { row, errors, matching, palette, targets, t, label, isChosen, isStateOnly, onChoose, onOpen } = props;
   const { name, status, availability, manager, trouble } = row;
   const tasks = presentTasks([row]);
+  const { pointed } = useStage();
   const troubled = isTroubled(row);
   const states = hostStates(row);
   const kinds = ['tile', troubled && 'down', availability?.glyph && 'drain', isChosen && 'chosen'];
@@ -54,6 +57,7 @@ export function Tile(props: Props): JSX.Element {
         aria-label={[fill(label, { host: name, n: tasks.length }), ...words].filter(Boolean).join(', ')}
         data-problem={troubled || undefined}
         {...choose(name)}
+        {...pointerFor(pointed, { kind: 'node', key: name })}
         // Safari gives no focus to a button that is clicked.
         onClick={() => {
           onChoose();
@@ -76,6 +80,11 @@ export function Tile(props: Props): JSX.Element {
               aria-label={about}
               data-problem={fails || undefined}
               {...choose(task.id, task.id)}
+              {...pointerFor(
+                pointed,
+                { kind: 'task', key: task.id },
+                task.task && { kind: 'service', key: task.task.serviceName },
+              )}
               onClick={() => onChoose(task.id)}
             >
               {fails ? (

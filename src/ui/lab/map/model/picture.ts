@@ -23,26 +23,42 @@ export interface Cell {
   readonly look: 'solid' | 'dashed' | 'empty' | 'pass' | 'fail';
   readonly tone?: Tone | undefined;
   readonly colour?: Colour | undefined;
-  readonly text?: string | undefined;
-  /** Its width, relative to the others. Cells that have one fill their row. */
-  readonly weight?: number;
+}
+
+/** A length on a gauge, as a share of the gauge's capacity. */
+export interface Amount {
+  readonly share: number;
+  readonly text: string;
+  readonly colour?: Colour | undefined;
+  readonly tone?: Tone | undefined;
+}
+
+/** Something that a workload holds or is subject to, attached to its symbol. */
+export interface Badge {
+  readonly icon: IconName;
+  /** The same in words. */
+  readonly label: string;
+  readonly tone?: Tone | undefined;
 }
 
 /** What a diagram says about a workload. It can't hide one, or change how it's filled. */
 export interface Annotation {
   readonly isDimmed?: boolean | undefined;
-  /** Takes the place of its image. */
+  /** A word or two below its name, unless it's in a state that needs the line. */
   readonly note?: string | undefined;
   /** Takes the place of the word for its state. */
   readonly state?: string | undefined;
   /** Draws a ring around it. */
   readonly tone?: Tone | undefined;
+  readonly badges?: readonly Badge[] | undefined;
   readonly below?: readonly Shape[] | undefined;
 }
 
 export type Shape = {
   /** Makes it an end for links. A workload's ID and a host's name work without this. */
   readonly id?: string | undefined;
+  /** Its text alternative: a sentence that says what it shows. The words that are drawn are only names and states. */
+  readonly label?: string | undefined;
   /** What it stands for. Pressing it then opens that thing's details. */
   readonly thing?: Thing | undefined;
   /** It isn't what the picture is about, so it's paler, and the first to shrink. */
@@ -64,8 +80,9 @@ export type Shape = {
       readonly isLong?: boolean;
     }
   | { readonly is: 'workloads'; readonly items: readonly (Workload & Annotation)[] }
-  /** `name` is for one that has no name beside it. */
-  | ({ readonly is: 'hex'; readonly name?: string } & HexProps)
+  | { readonly is: 'hex'; readonly symbol: HexProps }
+  /** A role, drawn large. */
+  | { readonly is: 'emblem'; readonly icon: IconName; readonly text: string; readonly tone?: Tone | undefined }
   /** A small labeled thing, such as a token, an address or a volume. */
   | {
       readonly is: 'tag';
@@ -76,10 +93,35 @@ export type Shape = {
       readonly colour?: Colour | undefined;
       readonly isDashed?: boolean;
     }
-  /** A wait. `share` is the part that has passed, from 0 to 1. */
-  | { readonly is: 'meter'; readonly text: string; readonly end?: string; readonly share: number; readonly tone?: Tone }
-  /** `label` says the same in words. `line` is the number of cells before a threshold. */
-  | { readonly is: 'cells'; readonly cells: readonly Cell[]; readonly label: string; readonly line?: number }
+  /** A volume or a folder, with a sheet for each of its first few files. */
+  | {
+      readonly is: 'store';
+      readonly icon: 'volume' | 'folder';
+      readonly text: string;
+      readonly files: number;
+      readonly note?: string | undefined;
+      readonly tone?: Tone | undefined;
+      readonly colour?: Colour | undefined;
+      readonly isDashed?: boolean;
+    }
+  /** A wait that fills up. `share` is the part that has passed, from 0 to 1, and `end` what happens then. */
+  | {
+      readonly is: 'meter';
+      readonly icon: IconName;
+      readonly text: string;
+      readonly end?: string;
+      readonly share: number;
+      readonly tone?: Tone;
+    }
+  /** How much of a capacity is taken. A `request` follows the amounts, and sticks out if it doesn't fit. */
+  | {
+      readonly is: 'gauge';
+      readonly capacity: string;
+      readonly amounts: readonly Amount[];
+      readonly request?: Amount | undefined;
+    }
+  /** `line` is the number of cells before a threshold. */
+  | { readonly is: 'cells'; readonly cells: readonly Cell[]; readonly line?: number }
   /** A service's published ports, which open in the browser pane and take visitors. */
   | { readonly is: 'ports'; readonly ports: readonly PublishedPort[] }
   /** A button that makes something the diagram's subject. */
@@ -91,9 +133,9 @@ export type Shape = {
       readonly colour?: Colour;
       readonly tone?: Tone | undefined;
     }
-  /** A `row` wraps, and with `spread` pushes its shapes apart. With a tone, a color or `isDashed`, it has a frame. */
+  /** A `row` wraps, and with `spread` pushes its shapes apart. With a tone, a color or `isDashed`, it has a frame. A `spec` is the row of what one service asks for. */
   | {
-      readonly is: 'row' | 'column';
+      readonly is: 'row' | 'column' | 'spec';
       readonly shapes: readonly Shape[];
       readonly spread?: boolean;
       /** Each of its shapes leads to the next. */
@@ -133,16 +175,24 @@ export interface Link {
 export interface HostPicture {
   /** The shapes in each of the picture's tiers. */
   readonly tiers: readonly (readonly Shape[])[];
+  /** What the host itself has, such as labels, volumes and room. */
+  readonly shelf?: readonly Shape[] | undefined;
+  /** It has no part in what the picture is about. */
+  readonly isDimmed?: boolean | undefined;
   /** The IDs of the bands that don't reach this host. */
   readonly lacks?: readonly string[];
   /** Replaces the crown that the swarm reports for it. */
   readonly crown?: HostRow['manager'] | 'none';
   /** Whether the picture shows its cut links, so that they needn't be listed. */
   readonly drawsCuts?: boolean;
-  /** Leaves out the node's status, unless it's `Down` or `Locked`. */
-  readonly isTerse?: boolean;
-  /** Whether it has a Power button in a lab without a task. By default, it does unless it's terse. */
-  readonly invitesPowerCut?: boolean;
+}
+
+/** Hosts that belong together, such as a swarm or a rack. */
+export interface Frame {
+  readonly hosts: readonly string[];
+  readonly text: string;
+  readonly count?: number;
+  readonly tone?: Tone;
 }
 
 /** Something that was over too quickly to see. The page plays it one step at a time. */
@@ -159,6 +209,8 @@ export interface Tier {
   readonly id?: string;
   /** Makes it a network: one band through the hosts, or a separate box in each. */
   readonly band?: 'shared' | 'local';
+  /** Whether the band has nothing on it but its name. */
+  readonly isBare?: boolean;
   readonly isDimmed?: boolean;
 }
 
@@ -186,8 +238,8 @@ export interface Picture {
     /** A time as the axis tells it. */
     readonly timeOf: (at: Micros) => string;
   };
-  /** An outline around these hosts. */
-  readonly enclosure?: { readonly hosts: readonly string[]; readonly label: string } | undefined;
+  /** If there are several, the hosts of each are moved next to each other. */
+  readonly frames?: readonly Frame[] | undefined;
   /** A break in the network between each of these hosts and the next. */
   readonly breaks?: readonly string[];
   readonly links?: readonly Link[];
@@ -195,10 +247,14 @@ export interface Picture {
   readonly hasArcs?: boolean;
   /** Whether it keeps room for links from the shapes above to the hosts. Stacked hosts have none. */
   readonly hasLinksAbove?: boolean;
+  /** The one service whose spec is drawn in full. Where room is short, its tasks go by their slots alone. */
+  readonly specified?: string | undefined;
   /** Whether visitors travel to the tasks, if the lab has any. Otherwise only their strip is shown. */
   readonly hasVisitorPaths?: boolean;
   /** What has just happened. Screen readers announce each change, so it mustn't count seconds. */
   readonly sentence: string;
+  /** What went wrong earlier in the step, which the picture no longer shows. It follows the sentence. */
+  readonly earlier?: string | undefined;
   /** What Why? explains, unless something more urgent is wrong. */
   readonly question?: Subject | undefined;
   readonly event?: FastEvent | undefined;

@@ -16,7 +16,7 @@ export interface TaskRow {
   task: TaskView | undefined;
   /** `web.1`; a global service's own name. */
   name: string;
-  /** The slot in the hexagon; `G` for a global service. */
+  /** The slot in the hexagon. A global service has no slots. */
   label: string;
   image: string;
   glyph: GlyphName;
@@ -120,7 +120,7 @@ function rowOf(view: View, task: TaskView, words: TaskWords, slot: readonly Task
     serviceId: task.serviceId,
     task,
     name: global ? task.serviceName : `${task.serviceName}.${task.slot}`,
-    label: service?.mode === 'replicated-job' ? 'J' : global ? 'G' : String(task.slot),
+    label: global ? '' : String(task.slot),
     image: imageName(task.image),
     ...state,
     look: isPast(task) ? 'past' : isWanted ? 'pending' : isUpdating(service) && !task.upToDate ? 'old' : 'new',

@@ -55,7 +55,7 @@ export function updateRows(view: View): UpdateRow[] {
         starting: count('starting'),
         pending: count('pending'),
         all: slots.length,
-        slots: slots.map(({ slot, stage, failed }) => ({ label: slot === 0 ? 'G' : String(slot), stage, failed })),
+        slots: slots.map(({ slot, stage, failed }) => ({ label: slot === 0 ? '' : String(slot), stage, failed })),
       };
     });
 }

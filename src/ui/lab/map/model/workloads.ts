@@ -28,7 +28,7 @@ function ofTask(row: TaskRow, container: ContainerView | undefined, { swarm }: V
   const shared = { id, name, label, image, glyph, word, owner: task!.serviceName, row, container };
   if (!isUp(container))
     return { ...shared, foldsAt, look: row.look !== 'past' && /pending|starting/.test(glyph) ? 'pending' : 'past' };
-  const isOld = isUpdating(swarm?.services[serviceId]) && !task!.upToDate;
+  const isOld = glyph === 'stopping' || (isUpdating(swarm?.services[serviceId]) && !task!.upToDate);
   return { ...shared, foldsAt: Infinity, look: isOld ? 'old' : 'new' };
 }
 
@@ -40,7 +40,7 @@ export function containerWorkload(container: ContainerView): Workload {
   return {
     id: taskId ?? id,
     name: slot ? `${owner}.${slot}` : owner,
-    label: slot ?? (taskId ? 'G' : ''),
+    label: slot ?? '',
     image,
     glyph: state === 'running' ? 'running' : state === 'paused' ? 'pause' : isUp(container) ? 'starting' : 'shutdown',
     word: state === 'running' ? 'Up' : state === 'exited' ? `Exited (${exitCode ?? 0})` : stateWord(state),

@@ -3,8 +3,10 @@ import { Icon } from '../../../controls/icons.tsx';
 import { Hex } from '../../../controls/status.tsx';
 import { useStage } from '../../context.tsx';
 import { partsOf } from '../model/code.ts';
-import type { Cell, Shape } from '../model/picture.ts';
+import type { Shape } from '../model/picture.ts';
 import { ServicePorts } from '../ServicePorts.tsx';
+import { usePointer } from '../use-pointer.ts';
+import { Cells, Gauge, Meter, Vessel } from './Amounts.tsx';
 import type { Drawing } from './drawing.ts';
 import { Label } from './Label.tsx';
 import { paintOf } from './paint.ts';
@@ -25,122 +27,100 @@ export function Shapes({ shapes, drawing }: { shapes: readonly Shape[]; drawing:
   );
 }
 
+const plain = (text: string): string => partsOf(text).join('');
+
 function OneShape({ shape, drawing }: { shape: Shape; drawing: Drawing }): JSX.Element | null {
   const { subject } = useStage();
-  const anchor = {
+  const { thing, label } = shape;
+  const common = {
     'data-anchor': shape.id,
     'data-dimmed': shape.isDimmed || undefined,
     'data-optional': shape.isOptional || undefined,
     'data-spare': shape.isSpare || undefined,
     'data-counts': shape.counts,
+    title: label && plain(label),
   };
+  const pointer = usePointer(shape.is === 'hex' || shape.is === 'choice' ? thing : undefined);
+  if (shape.is === 'workloads')
+    return <WorkloadList {...{ shape, drawing }} draw={(shapes) => <Shapes {...{ shapes, drawing }} />} />;
+  if (shape.is === 'ports') return <ServicePorts ports={shape.ports} view={drawing.view} t={drawing.t} />;
+  if (shape.is === 'choice')
+    return (
+      <button
+        type="button"
+        class="shape-choice"
+        aria-pressed={shape.isChosen}
+        data-tone={shape.tone}
+        onClick={() => (subject.value = shape.subject)}
+        {...common}
+        {...pointer}
+      >
+        {shape.colour !== undefined && <Hex colour={shape.colour} />}
+        <Label text={shape.text} />
+      </button>
+    );
+  return (
+    <div class={classesOf(shape)} {...common} {...paintOf(shape)} {...pointer}>
+      <Inside {...{ shape, drawing }} />
+      {label && <span class="vh">{plain(label)}</span>}
+    </div>
+  );
+}
+
+type Drawn = Exclude<Shape, { is: 'workloads' | 'ports' | 'choice' }>;
+
+function classesOf(shape: Drawn): string {
+  const isGroup = shape.is === 'row' || shape.is === 'column';
+  return Object.entries({
+    [`shape-${shape.is}`]: true,
+    bold: shape.is === 'text' && shape.isBold,
+    long: shape.is === 'text' && shape.isLong,
+    dashed: 'isDashed' in shape && shape.isDashed,
+    framed: isGroup && (shape.tone ?? shape.colour ?? shape.isDashed),
+    spread: isGroup && shape.spread,
+    sequence: isGroup && shape.isSequence,
+    stack: isGroup && shape.isStack,
+  })
+    .flatMap(([name, applies]) => (applies ? name : []))
+    .join(' ');
+}
+
+function Inside({ shape, drawing }: { shape: Drawn; drawing: Drawing }): JSX.Element {
   switch (shape.is) {
-    case 'text':
-      return (
-        <p
-          class={shape.isBold ? 'shape-text bold' : 'shape-text'}
-          title={shape.isLong ? partsOf(shape.text).join('') : undefined}
-          {...anchor}
-          {...paintOf(shape)}
-        >
-          {shape.icon && <Icon name={shape.icon} size={13} />}
-          {shape.thing ? (
-            <ThingButton thing={shape.thing}>
-              <Label text={shape.text} />
-            </ThingButton>
-          ) : (
-            <Label text={shape.text} />
-          )}
-        </p>
-      );
-    case 'workloads':
-      return <WorkloadList {...{ shape, drawing }} draw={(shapes) => <Shapes {...{ shapes, drawing }} />} />;
     case 'hex':
-      return (
-        <span class="shape-hex" title={shape.name} {...anchor}>
-          <Hex {...shape} />
-          {shape.name && <span class="vh">{shape.name}</span>}
-        </span>
-      );
-    case 'tag':
-      return (
-        <p class={shape.isDashed ? 'shape-tag dashed' : 'shape-tag'} {...anchor} {...paintOf(shape)}>
-          {shape.icon && <Icon name={shape.icon} size={14} />}
-          <span>
-            <Label text={shape.text} />
-            {shape.note?.split('\n').map((line) => (
-              <small key={line}>
-                <Label text={line} />
-              </small>
-            ))}
-          </span>
-        </p>
-      );
+      return <Hex {...shape.symbol} />;
     case 'meter':
-      return (
-        <p class="shape-meter" {...anchor} {...paintOf(shape)}>
-          <Label text={shape.text} />
-          {shape.end && <small>{shape.end}</small>}
-          <i style={{ '--share': Math.min(1, Math.max(0, shape.share)).toFixed(2) }} />
-        </p>
-      );
+      return <Meter shape={shape} />;
+    case 'gauge':
+      return <Gauge shape={shape} />;
     case 'cells':
-      return (
-        <p class="shape-cells" role="img" aria-label={shape.label} title={shape.label} {...anchor}>
-          {shape.cells.map((cell, i) => (
-            <OneCell key={i} cell={cell} isBeforeLine={i + 1 === shape.line} />
-          ))}
-        </p>
-      );
-    case 'ports':
-      return <ServicePorts ports={shape.ports} view={drawing.view} t={drawing.t} />;
-    case 'choice':
-      return (
-        <button
-          type="button"
-          class="shape-choice"
-          aria-pressed={shape.isChosen}
-          data-tone={shape.tone}
-          onClick={() => (subject.value = shape.subject)}
-          {...anchor}
-        >
-          {shape.colour !== undefined && <Hex colour={shape.colour} />}
-          <Label text={shape.text} />
-        </button>
-      );
-    default: {
-      const isFramed = shape.tone !== undefined || shape.colour !== undefined || shape.isDashed;
-      const classes = [
-        `shape-${shape.is}`,
-        isFramed && 'framed',
-        shape.isDashed && 'dashed',
-        shape.spread && 'spread',
-        shape.isSequence && 'sequence',
-        shape.isStack && 'stack',
-      ];
-      return (
-        <div class={classes.filter(Boolean).join(' ')} {...anchor} {...paintOf(shape)}>
-          <Shapes shapes={shape.shapes} drawing={drawing} />
-        </div>
-      );
-    }
+      return <Cells shape={shape} />;
+    case 'row':
+    case 'column':
+    case 'spec':
+      return <Shapes shapes={shape.shapes} drawing={drawing} />;
+    default:
+      return <Named {...{ shape, drawing }} />;
   }
 }
 
-function OneCell({ cell, isBeforeLine }: { cell: Cell; isBeforeLine: boolean }): JSX.Element {
-  const { look, text, weight } = cell;
-  const { style, ...paint } = { style: {}, ...paintOf(cell) };
+/** An icon with a name, and perhaps a note. */
+function Named({ shape, drawing }: { shape: Extract<Drawn, { text: string }>; drawing: Drawing }): JSX.Element {
+  const { text, icon, thing } = shape;
+  const name = <Label text={text} />;
   return (
-    <i
-      class={isBeforeLine ? `${look} before-line` : look}
-      style={weight === undefined ? style : { ...style, flex: `${weight} 1 0`, minWidth: 0 }}
-      {...paint}
-    >
-      {look === 'pass' || look === 'fail' ? (
-        <Icon name={look === 'pass' ? 'check' : 'cross'} size={11} />
-      ) : (
-        text && <span>{text}</span>
+    <>
+      {shape.is === 'store' ? <Vessel shape={shape} /> : icon && <Icon name={icon} size={14} />}
+      {text && (
+        <span class="words" title={shape.is === 'text' && shape.isLong ? plain(text) : undefined}>
+          {thing ? <ThingButton {...{ thing, drawing }}>{name}</ThingButton> : name}
+          {'note' in shape && shape.note && (
+            <small>
+              <Label text={shape.note} />
+            </small>
+          )}
+        </span>
       )}
-    </i>
+    </>
   );
 }

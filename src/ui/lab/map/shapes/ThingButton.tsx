@@ -2,9 +2,9 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { lazy } from '../../../controls/lazy.tsx';
 import { Popover } from '../../../controls/Popover.tsx';
-import { useStage } from '../../context.tsx';
 import type { Thing } from '../model/things.ts';
 import { usePointer } from '../use-pointer.ts';
+import type { Drawing } from './drawing.ts';
 
 const ThingDetails = lazy(() => import('./ThingDetails.tsx'));
 
@@ -13,13 +13,24 @@ export function connectPopover(button: HTMLButtonElement | null): void {
   if (button) button.popoverTargetElement = button.nextElementSibling;
 }
 
+interface Props {
+  thing: Thing;
+  drawing: Drawing;
+  children: ComponentChildren;
+}
+
 /** The name of a thing in a picture. Pressing it opens its details. */
-export function ThingButton({ thing, children }: { thing: Thing; children: ComponentChildren }): JSX.Element {
-  const { t } = useStage();
+export function ThingButton({ thing, drawing: { host, targets, t }, children }: Props): JSX.Element {
   const [isOpen, setOpen] = useState(false);
   return (
     <span class="thing">
-      <button type="button" ref={connectPopover} aria-expanded={isOpen} {...usePointer(thing)}>
+      <button
+        type="button"
+        ref={connectPopover}
+        aria-expanded={isOpen}
+        {...(host && targets.target(`${thing.kind} ${thing.key} on ${host}`))}
+        {...usePointer(thing)}
+      >
         {children}
       </button>
       <Popover class="menu-panel" isOpen={isOpen} onToggle={setOpen}>

@@ -1,68 +1,96 @@
-import type { ComponentChildren, JSX } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { lazy } from '../../../controls/lazy.tsx';
 import { Popover } from '../../../controls/Popover.tsx';
-import { Hex, Status } from '../../../controls/status.tsx';
-import { code } from '../model/code.ts';
+import { Icon } from '../../../controls/icons.tsx';
+import { Glyph, Hex } from '../../../controls/status.tsx';
+import { useStage } from '../../context.tsx';
+import { code, partsOf } from '../model/code.ts';
 import type { Annotation } from '../model/picture.ts';
-import { shortImageName } from '../model/services.ts';
 import { symbolOf, thingOf, type Workload } from '../model/workloads.ts';
 import { usePointer } from '../use-pointer.ts';
 import { connectPopover } from './ThingButton.tsx';
 import type { Drawing } from './drawing.ts';
 import { Breakable, Label } from './Label.tsx';
+import { arrive, isWatched } from './motion.ts';
 
 const WorkloadDetails = lazy(() => import('./WorkloadDetails.tsx'));
 
 interface Props {
   item: Workload & Annotation & { count: number };
   drawing: Drawing;
-  children: ComponentChildren;
 }
 
+/** The states that a symbol's fill doesn't show. */
+const badgedStates: ReadonlySet<string> = new Set(['failed', 'rejected', 'pause']);
+
 /** A task or container: its symbol and name, and its state unless all is well. Pressing it opens its details. */
-export function WorkloadItem({ item, drawing, children }: Props): JSX.Element {
-  const { id, name, image, glyph, word, look, count, note, state = word, tone, isDimmed } = item;
+export function WorkloadItem({ item, drawing }: Props): JSX.Element {
+  const { id, name, image, glyph, word, look, count, note, state = word, tone, badges = [] } = item;
   const { view, palette, targets, t, isNew } = drawing;
+  const stage = useStage();
   const [isOpen, setOpen] = useState(false);
+  const figure = useRef<HTMLSpanElement>(null);
   const hasArrived = useRef(isNew(id)).current;
-  const { repository, tag } = shortImageName(image);
+  useLayoutEffect(() => {
+    if (hasArrived && isWatched(stage)) arrive(figure.current!, id);
+  }, [hasArrived, stage, id]);
   const pointer = usePointer(thingOf(item), item.row && { kind: 'service', key: item.owner });
+  const about = [
+    `${name}${count > 1 ? ` ×${count}` : ''} ${note ?? image} ${state}`,
+    ...badges.map(({ label }) => label),
+  ];
   return (
-    <li class={hasArrived ? 'arrived' : undefined} data-dimmed={isDimmed || undefined} data-marked={tone}>
+    <>
       <button
         type="button"
         class={look === 'past' ? 'cell past' : 'cell'}
         ref={connectPopover}
-        aria-label={`${name}${count > 1 ? ` ×${count}` : ''} ${note ?? image} ${state}`}
+        aria-label={partsOf(about.join('. ')).join('')}
         aria-expanded={isOpen}
-        title={`${name} ${state}`}
+        title={partsOf(about.join('\n')).join('')}
         data-anchor={id}
         data-tone={tone}
         {...targets.target(id)}
         {...pointer}
       >
-        <Hex {...symbolOf(item, palette.of)} />
-        <span class="who">
-          <Label text={code(name)} />
-          {glyph !== 'running' && !(tone && note) ? (
-            <Status glyph={glyph} word={state} />
-          ) : note === undefined ? (
-            <i class="image" title={image}>
-              <Breakable text={repository} />
-              <wbr />
-              {tag !== ':latest' && tag}
-            </i>
-          ) : (
-            <i class="note">{note}</i>
-          )}
+        <span class="figure" ref={figure}>
+          <span class="symbol">
+            <Hex
+              {...symbolOf(item, palette.of)}
+              isDone={glyph === 'complete' && look === 'past'}
+              {...(count > 1 && { label: `×${count}` })}
+            />
+            {badgedStates.has(glyph) && (
+              <span class={`state-badge st-${glyph}`}>
+                <Glyph name={glyph} />
+              </span>
+            )}
+            <span class="badges">
+              {badges.map((badge) => (
+                <span key={badge.icon} data-tone={badge.tone ?? 'accent'}>
+                  <Icon name={badge.icon} />
+                </span>
+              ))}
+            </span>
+          </span>
+          <span class="who">
+            <Label text={code(name)} />
+            {glyph !== 'running' && !(tone && note) ? (
+              <span class={`word st-${glyph === 'orphaned' && look === 'past' ? 'shutdown' : glyph}`}>{state}</span>
+            ) : (
+              note && (
+                <i class="note">
+                  <Breakable text={note} />
+                </i>
+              )
+            )}
+          </span>
         </span>
-        {count > 1 && <b class="count">×{count}</b>}
       </button>
       <Popover class="menu-panel" isOpen={isOpen} onToggle={setOpen}>
         <WorkloadDetails workload={item} {...{ view, t }} />
       </Popover>
-      {children}
-    </li>
+    </>
   );
 }

@@ -1,10 +1,12 @@
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
-import { useStage } from '../../context.tsx';
+import { Hex } from '../../../controls/status.tsx';
 import { useFoldClock } from '../fold-clock.ts';
 import type { Shape } from '../model/picture.ts';
-import { grouped, reseat } from '../model/seats.ts';
+import { grouped } from '../model/seats.ts';
+import { symbolOf } from '../model/workloads.ts';
 import type { Drawing } from './drawing.ts';
+import { useSeats } from './use-seats.ts';
 import { WorkloadItem } from './WorkloadItem.tsx';
 
 interface Props {
@@ -16,27 +18,32 @@ interface Props {
 
 /** A host's tasks and containers, each of which keeps its place until it ends. */
 export function WorkloadList({ shape, drawing, draw }: Props): JSX.Element {
-  const { view, t } = drawing;
+  const { view, palette, t } = drawing;
   const now = useFoldClock(view, shape.items);
-  const items = new Map(grouped(shape.items.filter(({ foldsAt }) => foldsAt > now)).map((each) => [each.id, each]));
-  const seats = useRef<readonly (string | undefined)[]>([]);
-  // A new step closes the gaps, and so does the way to it, which nobody watches.
-  const { layoutKey, isReady } = useStage();
-  const seated = useRef(layoutKey);
-  if (seated.current !== layoutKey || !isReady) seats.current = seats.current.filter((id) => items.has(id ?? ''));
-  seats.current = reseat(seats.current, [...items.keys()]);
-  seated.current = layoutKey;
-  if (items.size === 0) return <p class="no-workloads">{view.swarm ? t.noTasks : t.noContainers}</p>;
+  const items = grouped(shape.items.filter(({ foldsAt }) => foldsAt > now));
+  const list = useRef<HTMLUListElement>(null);
+  const seats = useSeats(list, items);
   return (
-    <ul class="cells">
-      {seats.current.map((id, seat) => {
-        const item = items.get(id ?? '');
-        return item ? (
-          <WorkloadItem key={id} {...{ item, drawing }}>
-            {item.below?.length ? <div class="shape-column">{draw(item.below)}</div> : null}
-          </WorkloadItem>
+    <ul class="cells" ref={list}>
+      {items.length === 0 && <li class="vh">{view.swarm ? t.noTasks : t.noContainers}</li>}
+      {seats.map((seat, i) => {
+        if (!seat) return <li key={i} class="vacant" aria-hidden="true" />;
+        const { item, hasLeft } = seat;
+        const isRepeat = seats.slice(0, i).some((other) => other?.item.owner === item.owner && !other.hasLeft);
+        const isKnown = isRepeat || drawing.specified === item.owner;
+        const marks = { 'data-dimmed': item.isDimmed || undefined, 'data-known': isKnown || undefined };
+        return hasLeft ? (
+          <li key={`${item.id} gone`} class="figure leaving" aria-hidden="true" {...marks}>
+            <Hex {...symbolOf(item, palette.of)} look="past" />
+            <span class="who">
+              <b class="mono">{item.name}</b>
+            </span>
+          </li>
         ) : (
-          <li key={seat} class="vacant" aria-hidden="true" />
+          <li key={item.id} data-marked={item.tone} {...marks}>
+            <WorkloadItem {...{ item, drawing }} />
+            {item.below?.length ? <div class="shape-column">{draw(item.below)}</div> : null}
+          </li>
         );
       })}
     </ul>

@@ -9,6 +9,10 @@ export interface Drawing {
   readonly palette: Palette;
   readonly targets: KeyboardTargets;
   readonly t: Messages;
-  /** Whether a task has just appeared. */
+  /** The host that the shapes are in. */
+  readonly host?: string;
+  /** See `Picture.specified`. */
+  readonly specified?: string | undefined;
+  /** Whether a task has just appeared on a host. */
   readonly isNew: (taskId: string) => boolean;
 }

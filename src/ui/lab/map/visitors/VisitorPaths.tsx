@@ -3,12 +3,12 @@ import type { JSX } from 'preact';
 import type { View, VisitView } from '../../../../lab/index.ts';
 import type { Messages } from '../../../words/index.ts';
 import { useStage } from '../../context.tsx';
-import { publishedPorts } from '../model/published-ports.ts';
+import { publishedPorts, type PublishedPort } from '../model/published-ports.ts';
 import type { HostRow } from '../model/hosts.ts';
 import { PortLink } from '../PortLink.tsx';
 import { Dots } from './dots.ts';
 import { MapGeometry } from './map-geometry.ts';
-import { pathData, routeOf, toPort, toTarget, type Point } from './routes.ts';
+import { pathData, routeOf, throughPort, toPort, type Point } from './routes.ts';
 import { containerAt } from './visits.ts';
 import { taskAt } from '../../../../lab/view/visits.ts';
 
@@ -31,29 +31,31 @@ export function VisitorPaths({ view, hosts, t }: Props): JSX.Element {
   );
   const entrance = useRef<HTMLDivElement>(null);
   const dots = useRef<Dots>();
-  const [width, setWidth] = useState(0);
+  const [size, setSize] = useState<DOMRectReadOnly>();
 
   useEffect(() => {
     const observer = new ResizeObserver(([entry]) => {
       dots.current?.clear();
-      setWidth(entry!.contentRect.width);
+      setSize(entry!.contentRect);
     });
-    observer.observe(entrance.current!);
+    observer.observe(entrance.current!.parentElement!);
     return () => observer.disconnect();
   }, []);
 
   // Tasks move whenever the map is drawn, so the lines are measured each time.
   useLayoutEffect(() => {
     const element = entrance.current!;
-    // A phone doesn't lay out the map while it shows the terminal. `width` tells without a layout, but a frame late.
-    if (width === 0 || element.offsetWidth === 0) return undefined;
+    // A phone doesn't lay out the map while it shows the terminal. `size` tells without a layout, but a frame late.
+    if (!size?.width || element.offsetWidth === 0) return undefined;
     const map = new MapGeometry(element);
-    drawLines(element, map, view, hosts, published?.service.id);
+    drawLines(element, map, view, hosts, published);
     const route = ({ entry, stops }: VisitView): Point[] =>
       routeOf(
         map,
         entry,
-        stops.flatMap((stop) => map.target(stop.host, (taskAt(view, stop) ?? containerAt(view, stop))?.id) ?? []),
+        stops
+          .map((stop) => map.branch(stop.host, (taskAt(view, stop) ?? containerAt(view, stop))?.id))
+          .filter((branch) => branch !== undefined),
       );
     const flying = (dots.current ??= new Dots(element.querySelector('.dots')!));
     return stage.clock.subscribe((clock) => {
@@ -77,9 +79,7 @@ export function VisitorPaths({ view, hosts, t }: Props): JSX.Element {
               {(node !== undefined || entries.includes(name)) && (
                 <span data-entry={name}>
                   <PortLink address={isOpen ? address : undefined} port={port} t={t}>
-                    <span class="network">{address.replace(/\.\d+$/, '')}</span>
-                    {/\.\d+$/.exec(address)?.[0]}
-                    <span class="number">:{port}</span>
+                    <span class="address">{address}</span>:{port}
                   </PortLink>
                 </span>
               )}
@@ -102,33 +102,33 @@ function drawLines(
   map: MapGeometry,
   view: View,
   hosts: readonly HostRow[],
-  serviceId: string | undefined,
+  published: PublishedPort | undefined,
 ): void {
   const lines: Record<'working' | 'broken', Point[][]> = { working: [], broken: [] };
   const { entries, recent } = view.visitors!;
   const failing = recent
     .slice(-brokenFor)
     .flatMap(({ failure, stops: [stop] }) => (failure && stop ? [taskAt(view, stop)?.id] : []));
-  const { hasMesh } = map;
+  const hasMesh = published?.mode === 'ingress';
   for (const { name, tasks, host } of hosts) {
     const port = entries.includes(name) ? map.ports.get(name) : undefined;
     if (port)
       lines[host.powered ? 'working' : 'broken'].push([
-        ...toPort(map.source, port),
-        ...(hasMesh ? [{ x: port.x, y: map.mesh }] : []),
+        ...toPort(map, port),
+        ...(hasMesh ? throughPort(map, port, map.mesh) : []),
       ]);
+    const wayTo = (id: string, isDirect: boolean): Point[] => {
+      const branch = map.branch(name, id)!;
+      return [...(isDirect && port ? throughPort(map, port, branch[0]!) : []), ...branch];
+    };
     const reached = recent.findLast(({ entry }) => entry === name)?.stops[0];
     const container = reached && containerAt(view, reached);
-    if (port && container) {
-      const target = map.target(name, container.id)!;
-      lines.working.push([port, { x: port.x, y: target.level }, ...toTarget(target)]);
-    }
+    if (port && container) lines.working.push(wayTo(container.id, true));
     for (const { id, task, glyph } of tasks) {
-      const isServing = task?.serviceId === serviceId && glyph === 'running' && task?.desiredState === 'running';
-      if (!isServing && !failing.includes(id)) continue;
-      const target = map.target(name, id)!;
-      const start = !hasMesh && port ? [port, { x: port.x, y: target.level }] : [];
-      lines[failing.includes(id) ? 'broken' : 'working'].push([...start, ...toTarget(target)]);
+      const isServing =
+        task?.serviceId === published?.service.id && glyph === 'running' && task?.desiredState === 'running';
+      if (isServing || failing.includes(id))
+        lines[failing.includes(id) ? 'broken' : 'working'].push(wayTo(id, !hasMesh));
     }
   }
   for (const [kind, all] of Object.entries(lines)) {

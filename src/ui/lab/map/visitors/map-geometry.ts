@@ -1,48 +1,49 @@
-import type { Entrance, Point, Target } from './routes.ts';
+import type { Branch, Entrance, Point } from './routes.ts';
 
-/** Pixels between a host and the line that runs down beside it. */
-const trunkGap = 7;
-/** Pixels over which separate lines to hosts below each other are spread. */
-const lanesWidth = 10;
+/** Pixels between a task in a row and the line that runs above it. */
+const laneGap = 3;
 
 /** Measures where the map has put its ports, hosts and tasks. They wrap and grow, so only the browser knows. */
 export class MapGeometry implements Entrance {
   readonly source: Point;
   readonly ports: ReadonlyMap<string, Point>;
-  /** The y of the mesh's centre line. */
-  readonly mesh: number;
-  readonly hasMesh: boolean;
-  readonly #map: Element;
+  readonly isSideways: boolean;
+  /** The middle of the mesh. Its place is kept even if there is none. */
+  readonly mesh: Point;
+  readonly #yard: Element;
   readonly #origin: DOMRect;
   /** Slides enlarge the map. */
   readonly #zoom: number;
 
   constructor(entrance: HTMLElement) {
-    this.#map = entrance.parentElement!;
+    this.#yard = entrance.parentElement!;
     this.#origin = entrance.getBoundingClientRect();
     this.#zoom = this.#origin.width / entrance.offsetWidth;
+    const mesh = entrance.querySelector<HTMLElement>('.mesh')!;
+    this.isSideways = mesh.offsetHeight > mesh.offsetWidth;
     this.source = this.#pointOf(entrance.querySelector('.source')!, 0.5, 0.5);
-    this.mesh = this.#pointOf(entrance.querySelector('.mesh')!, 0, 0.5).y;
-    this.hasMesh = !entrance.querySelector('.mesh.absent');
+    this.mesh = this.#pointOf(mesh, 0.5, 0.5);
     const ports = [...entrance.querySelectorAll<HTMLElement>('[data-entry]')];
-    this.ports = new Map(ports.map((port) => [port.dataset['entry']!, this.#pointOf(port, 0.5, 0)]));
+    const [across, down] = this.isSideways ? [1, 0.5] : [0.5, 0];
+    this.ports = new Map(ports.map((port) => [port.dataset['entry']!, this.#pointOf(port, across, down)]));
   }
 
-  /** A task or a standalone container on a host. Undefined if the map has no such host. */
-  target(name: string, id = ''): Target | undefined {
-    const host = this.#map.querySelector(`.host[aria-label="${CSS.escape(name)}"]`);
+  /** To a task or a standalone container on a host. Undefined if the map has no such host. */
+  branch(name: string, id = ''): Branch | undefined {
+    const host = this.#yard.querySelector(`.host[aria-label="${CSS.escape(name)}"]`);
     if (!host) return undefined;
-    const cell = host.querySelector(`[data-target="${CSS.escape(id)}"] .hexg`);
-    const end = cell ? this.#pointOf(cell, 0, 0.5) : this.#pointOf(host.querySelector('header')!, 0, 0.5);
-    const lane = this.hasMesh ? 0 : this.#laneOf(host);
-    return { ...end, trunk: this.#pointOf(host, 0, 0).x - trunkGap - lane, level: this.mesh + lane };
-  }
-
-  /** Without a mesh, each port leads only to its own host. Hosts below each other must then not share a line. */
-  #laneOf(host: Element): number {
-    const left = (each: Element): number => Math.round(each.getBoundingClientRect().left);
-    const column = [...this.#map.querySelectorAll('.host')].filter((each) => left(each) === left(host));
-    return (lanesWidth * column.indexOf(host)) / Math.max(column.length - 1, 2);
+    const cell = host.querySelector<HTMLElement>(`[data-target="${CSS.escape(id)}"]`);
+    if (!cell) {
+      const end = this.isSideways ? this.#pointOf(host, 1, 0.5) : this.#pointOf(host, 0.5, 0);
+      return [this.isSideways ? { ...end, x: this.mesh.x } : { ...end, y: this.mesh.y }, end];
+    }
+    // The symbol may be on its way, but its offset is where it will stand.
+    const [corner, symbol] = [this.#pointOf(cell, 0, 0), cell.querySelector<HTMLElement>('.symbol')!];
+    const [x, y] = [corner.x + symbol.offsetLeft + symbol.offsetWidth / 2, corner.y + symbol.offsetTop];
+    const end = { x, y: y + laneGap };
+    return this.isSideways
+      ? [{ x: this.mesh.x, y: y - laneGap }, { x, y: y - laneGap }, end]
+      : [{ x, y: this.mesh.y }, end];
   }
 
   /** @param across from 0 at the element's left edge to 1 at its right one, and `down` likewise */

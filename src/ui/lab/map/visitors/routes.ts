@@ -5,49 +5,46 @@ export interface Point {
   readonly y: number;
 }
 
-/** Where a route ends: at a task's hexagon, or at the side of its host if no task is drawn. */
-export interface Target extends Point {
-  /** The x of the line that leads down from the mesh, beside the target's host. */
-  readonly trunk: number;
-  /** The y at which the way from a port to the trunk runs: that of the mesh, if there is one. */
-  readonly level: number;
-}
+/** The way from the mesh to a task, or to its host's header if no task is drawn. */
+export type Branch = readonly Point[];
 
 /** The places on the map that all routes share. */
 export interface Entrance {
   readonly source: Point;
-  /** The middle of the top edge of each host's port, by the host's name. */
+  /** The middle of the edge of each host's port that faces the source, by the host's name. */
   readonly ports: ReadonlyMap<string, Point>;
+  /** Whether hosts are rows, so that visitors come from the right rather than from above. */
+  readonly isSideways: boolean;
 }
 
 const curveSegments = 12;
 
-/** An S-shaped curve from the source down to a port. */
-export function toPort(source: Point, port: Point): Point[] {
+/** An S-shaped curve from the source to a port. */
+export function toPort({ source, isSideways }: Entrance, port: Point): Point[] {
   return Array.from({ length: curveSegments + 1 }, (_, i) => {
     const s = i / curveSegments;
-    // A cubic Bézier curve that leaves and arrives vertically.
-    const [across, down] = [s * s * (3 - 2 * s), s * (1.8 - 2.4 * s + 1.6 * s * s)];
-    return { x: source.x + (port.x - source.x) * across, y: source.y + (port.y - source.y) * down };
+    // A cubic Bézier curve that leaves and arrives straight.
+    const [across, along] = [s * s * (3 - 2 * s), s * (1.8 - 2.4 * s + 1.6 * s * s)];
+    const [x, y] = isSideways ? [along, across] : [across, along];
+    return { x: source.x + (port.x - source.x) * x, y: source.y + (port.y - source.y) * y };
   });
 }
 
-/** From the mesh down to a target. */
-export const toTarget = ({ x, y, trunk, level }: Target): Point[] => [
-  { x: trunk, y: level },
-  { x: trunk, y },
-  { x, y },
+/** From a port straight on, until it's level with the start of a branch. */
+export const throughPort = ({ isSideways }: Entrance, port: Point, { x, y }: Point): Point[] => [
+  port,
+  isSideways ? { x, y: port.y } : { x: port.x, y },
 ];
 
 /**
- * The whole way of a request. Without targets it ends at the port. A second target is reached directly, because a proxy
+ * The whole way of a request. Without branches it ends at the port. A second task is reached directly, because a proxy
  * doesn't use the routing mesh.
  */
-export function routeOf({ source, ports }: Entrance, entry: string, targets: readonly Target[]): Point[] {
-  const port = ports.get(entry);
+export function routeOf(entrance: Entrance, entry: string, [first, ...further]: readonly Branch[]): Point[] {
+  const port = entrance.ports.get(entry);
   if (!port) return [];
-  const [first, ...further] = targets;
-  return [...toPort(source, port), ...(first ? [{ x: port.x, y: first.level }, ...toTarget(first), ...further] : [])];
+  const inside = first ? [...throughPort(entrance, port, first[0]!), ...first] : [];
+  return [...toPort(entrance, port), ...inside, ...further.map((branch) => branch.at(-1)!)];
 }
 
 /** The share of a route's length at which each of its points is reached, from 0 to 1. */

@@ -18,7 +18,7 @@ const at = ({ x, y }: Point) => ({ left: `${x.toFixed(1)}px`, top: `${y.toFixed(
 
 /** Everything in a picture that depends on where its shapes are: links, outlines and breaks. It must be a child of the map. */
 export function Wires({ picture, step }: { picture: Picture; step: number | undefined }): JSX.Element {
-  const { links = [], breaks = [], enclosure } = picture;
+  const { links = [], breaks = [], frames = [] } = picture;
   const { t } = useStage();
   const layer = useRef<HTMLDivElement>(null);
   const [measures, setMeasures] = useState<Measures>();
@@ -28,10 +28,10 @@ export function Wires({ picture, step }: { picture: Picture; step: number | unde
     const map = layer.current!.parentElement!;
     const observer = new ResizeObserver(() => {
       const now = measure(map);
-      map.toggleAttribute('data-stacked', now.isStacked);
       setMeasures((old) => (old && keyOf(old) === keyOf(now) ? old : now));
     });
-    for (const each of [map, ...map.querySelectorAll('.tier, .across, .columns [data-anchor]')]) observer.observe(each);
+    for (const each of [map, ...map.querySelectorAll('.tier, .across, .yard, .columns [data-anchor]')])
+      observer.observe(each);
     return () => observer.disconnect();
   }, [picture]);
 
@@ -46,12 +46,19 @@ export function Wires({ picture, step }: { picture: Picture; step: number | unde
   return (
     <div class="wires" ref={layer} aria-hidden="true">
       {measures &&
-        enclosure &&
-        outlinesOf(enclosure.hosts, measures).map(({ left, top, right, bottom }, i) => (
-          <p key={i} class="enclosure" style={{ left, top, width: right - left, height: bottom - top }}>
-            {i === 0 && <Label text={enclosure.label} />}
-          </p>
-        ))}
+        frames.flatMap(({ hosts, text, count, tone }) =>
+          outlinesOf(hosts, measures).map(({ left, top, right, bottom }, i) => (
+            <p
+              key={`${text} ${i}`}
+              class="enclosure"
+              data-tone={tone}
+              style={{ left, top, width: right - left, height: bottom - top }}
+            >
+              {i === 0 && <Label text={text} />}
+              {i === 0 && count !== undefined && <b>{count}</b>}
+            </p>
+          )),
+        )}
       <svg>
         {measures && breaks.length > 0 && (
           <path class="dashed" data-tone="bad" d={pathData(breaks.map((host) => breakAfter(host, measures)))} />
@@ -71,7 +78,7 @@ export function Wires({ picture, step }: { picture: Picture; step: number | unde
         )}
       </svg>
       {measures && breaks.length > 0 && (
-        <span class="wire-label" data-tone="bad" style={at(breakLabelAt(breaks[0]!, measures))}>
+        <span class="wire-label break" data-tone="bad" style={at(breakLabelAt(breaks[0]!, measures))}>
           {t.diagrams.noConnection}
         </span>
       )}

@@ -15,7 +15,7 @@ export interface Measures {
   readonly anchors: ReadonlyMap<string, Box>;
   /** The hosts' names, in order. */
   readonly hosts: readonly string[];
-  /** Whether the hosts are below each other. */
+  /** Whether the hosts, or the columns that take their place, are below each other. */
   readonly isStacked: boolean;
   /** The room that is kept for arcs: above the hosts, or to their left if they're stacked. */
   readonly lane: number;
@@ -75,7 +75,22 @@ function curve(from: Box, to: Box, prefersSides: boolean): Point[] {
   const a = { x: meet(from, to), y: isDownward ? from.bottom : from.top };
   const d = { x: meet(to, from), y: isDownward ? to.top : to.bottom };
   const y = (a.y + d.y) / 2;
-  return bezier(a, { x: a.x, y }, { x: d.x, y }, d);
+  return Math.abs(d.x - a.x) > 2 * down ? elbow(a, d) : bezier(a, { x: a.x, y }, { x: d.x, y }, d);
+}
+
+/** Down or up, across, and on again, where a curve would be too flat to show its direction. */
+function elbow(a: Point, d: Point): Point[] {
+  const y = a.y + (d.y - a.y) * 0.4;
+  const radius = Math.min(5, Math.abs(y - a.y), Math.abs(d.x - a.x) / 2);
+  const [dx, dy] = [radius * Math.sign(d.x - a.x), radius * Math.sign(d.y - a.y)];
+  const corner = (start: Point, x: number, end: Point): Point[] => bezier(start, { x, y }, { x, y }, end);
+  return [
+    a,
+    ...corner({ x: a.x, y: y - dy }, a.x, { x: a.x + dx, y }),
+    { x: (a.x + d.x) / 2, y },
+    ...corner({ x: d.x - dx, y }, d.x, { x: d.x, y: y + dy }),
+    d,
+  ];
 }
 
 /** A link's line, up to where it stops. Undefined if one of its ends isn't drawn. */
@@ -93,13 +108,13 @@ export function lineOf(link: Link, measures: Measures, breaks: readonly string[]
       : // Straight down, it would run through all the hosts in between.
         isStacked && hostAt(from) !== hostAt(to)
         ? bulgeLeft({ x: from.left, y: middleY(from) }, { x: to.left, y: middleY(to) }, left - 10)
-        : curve(from, to, link.route === 'side');
+        : curve(from, to, link.route === 'side' && !isStacked);
   if (link.stops !== 'midway') return line;
   const axis = isStacked ? 'y' : 'x';
   const walls = breaks.flatMap((host) => gapAfter(host, measures) ?? []);
   const wallBefore = (point: Point) => walls.find((wall) => point[axis] < wall !== line[0]![axis] < wall);
   const met = line.findIndex((point) => wallBefore(point) !== undefined);
-  if (met < 1) return line.slice(0, segments / 2 + 1);
+  if (met < 1) return line.slice(0, (line.length >> 1) + 1);
   return [...line.slice(0, met), { ...line[met]!, [axis]: wallBefore(line[met]!)! }];
 }
 
@@ -147,16 +162,16 @@ export function breakLabelAt(host: string, measures: Measures): Point {
 
 /** An outline around each run of neighbors among some hosts, which includes the room for their arcs. */
 export function outlinesOf(names: readonly string[], { anchors, hosts, isStacked, lane }: Measures): Box[] {
-  const margin = 5;
+  const margin = 6;
   const runs: Box[][] = [];
   for (const [i, name] of hosts.entries()) {
     if (!names.includes(name)) continue;
     if (!names.includes(hosts[i - 1] ?? '')) runs.push([]);
     runs.at(-1)!.push(anchors.get(name)!);
   }
-  return runs.map((boxes, i) => ({
+  return runs.map((boxes) => ({
     left: boxes[0]!.left - (isStacked ? Math.max(lane, margin) : margin),
-    top: boxes[0]!.top - (isStacked ? (i === 0 ? 26 : margin) : Math.max(lane, 26)),
+    top: boxes[0]!.top - (isStacked ? 24 : Math.max(lane, 28)),
     right: boxes.at(-1)!.right + margin,
     bottom: boxes.at(-1)!.bottom + margin,
   }));

@@ -2,32 +2,31 @@ import type { Link } from '../model/picture.ts';
 import type { Point } from '../visitors/routes.ts';
 import type { Box, Measures } from './geometry.ts';
 
-/* Links that keep clear of all text: they run beside the shapes at their ends, and along the lower edge of a tier. */
+/*
+ * Links through a network. They follow a lane at the far edge of a tier: its lower one, or where hosts are rows,
+ * its right one.
+ */
 
-/** Pixels from a shape to the line beside it, and from a tier's lower edge to its lane. */
-const [gutter, inset] = [6, 6];
+/** Pixels from a tier's edge to its lane. */
+const inset = 6;
 
-/** From a shape to a lane. An end that is the tier itself is just a point on its lane. */
-function ramp(shape: Box, tier: Box): Point[] {
-  const lane = tier.bottom - inset;
-  if (shape === tier) return [{ x: (tier.left + tier.right) / 2, y: lane }];
-  const [x, y] = [shape.left - gutter, (shape.top + shape.bottom) / 2];
-  return [
-    { x: shape.left + 2, y },
-    { x, y },
-    { x, y: lane },
-  ];
+/** From a shape straight to a lane. An end that is the tier itself is just a point on its lane. */
+function ramp(shape: Box, tier: Box, isStacked: boolean): Point[] {
+  const [x, y] = [(shape.left + shape.right) / 2, (shape.top + shape.bottom) / 2];
+  const lane = isStacked ? { x: tier.right - inset, y } : { x, y: tier.bottom - inset };
+  const edge = isStacked
+    ? { x: lane.x < x ? shape.left : shape.right, y }
+    : { x, y: lane.y < y ? shape.top : shape.bottom };
+  return shape === tier ? [lane] : [edge, lane];
 }
 
 /** Undefined if one of its ends isn't drawn. */
-export function laneLine({ from, to, lanes, leg, stops }: Link, { anchors }: Measures): Point[] | undefined {
+export function laneLine({ from, to, lanes, leg, stops }: Link, { anchors, isStacked }: Measures): Point[] | undefined {
   const [start, end, first, last] = [from, to, ...lanes!].map((id) => anchors.get(id));
   if (!start || !end || !first || !last) return undefined;
-  const [out, back] = [ramp(start, first), ramp(end, last).reverse()];
+  const [out, back] = [ramp(start, first, isStacked), ramp(end, last, isStacked).reverse()];
   const [a, b] = [out.at(-1)!, back[0]!];
-  // Hosts that are below each other are passed on the left.
-  const x = a.y === b.y ? (a.x + b.x) / 2 : first.left - 3;
-  const half = [a, { x, y: a.y }, { x, y: (a.y + b.y) / 2 }];
-  const along = stops === 'midway' ? half : [...half, { x, y: b.y }, b];
+  const half = [a, { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 }];
+  const along = stops === 'midway' ? half : [...half, b];
   return leg ? { out, along, in: back }[leg] : [...out, ...along, ...back];
 }

@@ -21,8 +21,8 @@ export function measure(map: HTMLElement): Measures {
   const hosts = [...map.querySelectorAll<HTMLElement>('.host')]
     .map(({ dataset }) => dataset['anchor']!)
     .filter((name) => anchors.has(name));
-  const [first, second] = hosts.map((name) => anchors.get(name)!);
+  const [first, second] = [...map.querySelectorAll('.host, .columns > *')].map(boxOf);
   const isStacked = first !== undefined && second !== undefined && second.top >= first.bottom;
-  const frame = first && boxOf(map.querySelector('.hosts')!);
+  const frame = first && boxOf(map.querySelector('.hosts, .columns')!);
   return { anchors, hosts, isStacked, lane: frame ? (isStacked ? first.left - frame.left : first.top - frame.top) : 0 };
 }

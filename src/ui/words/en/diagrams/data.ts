@@ -1,5 +1,5 @@
 export const dataDiagram = {
-  store: 'The managers’ store',
+  store: 'Managers’ store',
   kept: { secret: 'Secret {name}', config: 'Config {name}', unused: '{text}, unused' },
   spec: 'The spec of {service}',
   constraint: '{service} may only run where {constraints}',
@@ -10,6 +10,7 @@ export const dataDiagram = {
   forNewTask: '{name}, for the new task',
   mountsNamed: '{name} mounted at {path}',
   inMemory: '{path} is only in memory',
+  exposed: 'It has a password in a variable',
   layers: {
     volume: '{path} is in the volume {name}',
     bind: '{path} is the host’s {name}',
@@ -35,6 +36,7 @@ export const dataDiagram = {
   notes: {
     left: 'left behind',
     lost: 'lost',
+    new: 'new',
     fresh: 'new: started empty',
     unused: 'not mounted',
     missing: 'not on this host',

@@ -4,7 +4,7 @@ export const imagesDiagram = {
   digest: 'digest {digest}',
   push: '↑ push',
   pull: '↓ pull',
-  pullWithCredentials: '↓ pull, with credentials',
+  pullWithCredentials: 'The nodes pull with your credentials',
   sentSpec: 'Sent the spec to a manager',
   says: {
     neutral: 'This is what runs on each host now.',

@@ -26,7 +26,7 @@ export const networksDiagram = {
   idle: {
     silence: 'No packet for {n} min',
     recent: 'A packet has just passed',
-    dropped: '✕ Forgotten by this node’s load balancer',
+    dropped: 'Forgotten by this node’s load balancer',
     timeout: 'The load balancer forgets it at {timeout} min',
     says: {
       waiting: '{client} keeps a connection open through a virtual IP, but sends nothing on it.',

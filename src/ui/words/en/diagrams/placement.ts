@@ -15,6 +15,7 @@ export const placementDiagram = {
   limit: 'Each task is limited to {amount}. Its node enforces that, and the scheduler ignores it.',
   spread: 'Spread evenly by {label}',
   needs: {
+    node: 'A task needs a node with {what}',
     memory: '{amount} of unreserved memory',
     cpus: '{amount} free',
     device: '{amount} free {kind}',

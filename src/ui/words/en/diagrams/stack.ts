@@ -3,6 +3,7 @@ export const stackDiagram = {
   services: 'The stack {stack}',
   networks: 'Its networks',
   none: 'None',
+  newTasks: 'new tasks',
   replicas: '{n} {n|replica|replicas}',
   refused: 'Not allowed in a stack: {keys}',
   ignored: 'Unsupported in a stack: {keys}',

@@ -12,6 +12,7 @@ export const dataDiagram: typeof en.dataDiagram = {
   forNewTask: '{name}: 새 태스크가 받을 예정',
   mountsNamed: '{name|을/를} {path}에 마운트',
   inMemory: '{path|은/는} 메모리에만 있음',
+  exposed: '환경 변수에 비밀번호가 들어 있음',
   layers: { volume: '{path}: 볼륨 {name}', bind: '{path}: 호스트의 {name}', own: '{path}: 이 컨테이너에만 있음' },
   imageFile: '이미지의 원래 파일: 쓰지 않음',
   inspection: { encoded: 'base64로 된 내용', decoded: '키 없이 디코딩', withheld: '내용은 나오지 않음' },
@@ -33,6 +34,7 @@ export const dataDiagram: typeof en.dataDiagram = {
   notes: {
     left: '이 노드에 남음',
     lost: '유실됨',
+    new: '새 볼륨',
     fresh: '빈 채로 새로 생김',
     unused: '마운트 안 됨',
     missing: '이 호스트에 없음',

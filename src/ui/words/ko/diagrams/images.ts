@@ -6,7 +6,7 @@ export const imagesDiagram: typeof en.imagesDiagram = {
   digest: '다이제스트 {digest}',
   push: '↑ push',
   pull: '↓ pull',
-  pullWithCredentials: '↓ pull, 인증 정보 사용',
+  pullWithCredentials: '노드가 내 인증 정보로 이미지를 받아요',
   sentSpec: '매니저에 스펙 전송',
   says: {
     neutral: '호스트별로 지금 실행 중인 컨테이너예요.',

@@ -28,7 +28,7 @@ export const networksDiagram: typeof en.networksDiagram = {
   idle: {
     silence: '{n}분째 패킷 없음',
     recent: '방금 패킷이 지나감',
-    dropped: '✕ 이 노드의 로드 밸런서가 연결을 잊음',
+    dropped: '이 노드의 로드 밸런서가 연결을 잊음',
     timeout: '{timeout}분이 지나면 로드 밸런서가 연결을 정리',
     says: {
       waiting: '{client|은/는} 가상 IP를 거치는 연결을 열어 둔 채 아무것도 보내지 않고 있어요.',

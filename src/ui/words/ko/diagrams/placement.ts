@@ -17,6 +17,7 @@ export const placementDiagram: typeof en.placementDiagram = {
   limit: '태스크마다 {amount} 제한이 있어요. 노드가 적용하는 값이라 스케줄러는 보지 않아요.',
   spread: '{label} 기준으로 고르게 분산',
   needs: {
+    node: '태스크를 받을 노드의 조건: {what}',
     memory: '여유 메모리 {amount}',
     cpus: '여유 {amount}',
     device: '여유 {kind} {amount}개',

@@ -5,6 +5,7 @@ export const stackDiagram: typeof en.stackDiagram = {
   services: '{stack} 스택',
   networks: '스택의 네트워크',
   none: '없음',
+  newTasks: '새 태스크',
   replicas: '레플리카 {n}개',
   refused: '스택에서 쓸 수 없는 키: {keys}',
   ignored: '스택이 지원하지 않는 키: {keys}',

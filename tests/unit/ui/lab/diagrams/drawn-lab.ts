@@ -14,7 +14,7 @@ import { requestOf, type Scene } from '../../../../../src/ui/lab/diagrams/diagra
 import { loadDiagram } from '../../../../../src/ui/lab/diagrams/load.ts';
 import { withoutFates } from '../../../../../src/ui/lab/hidden-causes.ts';
 import { hostRows } from '../../../../../src/ui/lab/map/model/hosts.ts';
-import type { Picture, Shape } from '../../../../../src/ui/lab/map/model/picture.ts';
+import type { Picture, Shape, HostPicture } from '../../../../../src/ui/lab/map/model/picture.ts';
 import { createPalette } from '../../../../../src/ui/lab/map/model/services.ts';
 import { commonWords } from '../../../../../src/ui/words/sections/common.ts';
 
@@ -95,7 +95,9 @@ export const flattened = (shapes: readonly Shape[] = []): Shape[] =>
     ),
   ]);
 
-export const shapesIn = ({ hosts = {} }: Picture, host: string): Shape[] => flattened(hosts[host]?.tiers.flat());
+const contentsOf = (host: HostPicture | undefined): Shape[] => [...(host?.tiers.flat() ?? []), ...(host?.shelf ?? [])];
+
+export const shapesIn = ({ hosts = {} }: Picture, host: string): Shape[] => flattened(contentsOf(hosts[host]));
 
 export const allShapes = (picture: Picture): Shape[] => [
   ...flattened([...(picture.above ?? []), ...(picture.below ?? []), ...(picture.columns ?? []).flat()]),
@@ -114,7 +116,7 @@ export const wordsOf = (shapes: readonly Shape[] = []): string[] =>
     ])
     .flatMap((text) => (text ? text.replaceAll('`', '') : []));
 
-export const wordsIn = ({ hosts = {} }: Picture, host: string): string[] => wordsOf(hosts[host]?.tiers.flat());
+export const wordsIn = ({ hosts = {} }: Picture, host: string): string[] => wordsOf(contentsOf(hosts[host]));
 
 export const workloadsIn = (picture: Picture, host: string) =>
   shapesIn(picture, host).flatMap((shape) => (shape.is === 'workloads' ? shape.items : []));
