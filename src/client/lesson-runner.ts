@@ -319,7 +319,11 @@ export class LessonRunner {
   #probe(): void {
     if (!this.#lab.isReady) return;
     for (const request of this.#pollings().flatMap((polling) => polling.due()))
-      this.#lab.run?.probe(request, () => this.#publish());
+      this.#lab.run?.probe(request, () => {
+        const view = this.#lab.run?.view;
+        if (view) this.#attempt?.captions.update(view);
+        this.#publish();
+      });
   }
 
   #pollings(): Polling[] {

@@ -42,7 +42,7 @@ export class CaptionTracker {
     this.update(start);
   }
 
-  /** See `Tracker.polling`. These probes only read the lab. Their results count from the next update. */
+  /** See `Tracker.polling`. These probes only read the lab. Call `update` after their results. */
   get polling(): Polling | undefined {
     return this.#tracker.polling;
   }

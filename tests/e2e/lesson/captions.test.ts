@@ -5,7 +5,7 @@ import { HostTerminal } from '../host-terminal.ts';
 test("a step's caption waits for its open question, and ends with the next change", async ({ page }) => {
   await page.goto('/en/stacks/#edit');
   const terminal = new HostTerminal(page, 'swarm-manager');
-  const sentence = page.locator('.diagram .sentence');
+  const sentence = page.locator('.diagram .diagram-caption > .sentence');
   const caption = 'Only shop_web differed from the file';
   await terminal.enter();
   await terminal.run("sed -i 's/replicas: 2/replicas: 4/' shop.yml; docker stack deploy -c shop.yml shop");
