@@ -64,6 +64,7 @@ export const englishSections: Readonly<Record<string, WordTree>> = {
   timeline: en.timeline,
   why: en.why,
   denseMap: en.denseMap,
+  pointing: en.pointing,
   containersDiagram: en.containersDiagram,
   swarmDiagram: en.swarmDiagram,
   replicasDiagram: en.replicasDiagram,

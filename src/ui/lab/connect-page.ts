@@ -5,6 +5,7 @@ import { startCommandButtons } from '../lesson/text/command-buttons.ts';
 import { unfoldOutcomes } from '../lesson/text/outcomes.ts';
 import { keepFocus } from './accessibility/keep-focus.ts';
 import { startShortcuts } from './accessibility/shortcuts.ts';
+import { startPointing } from './pointing/start.ts';
 import { guardUnsavedEdits } from './unsaved-edits.ts';
 
 /**
@@ -33,6 +34,7 @@ export function connectPage(page: LabPage, until: AddEventListenerOptions = {}):
   guardUnsavedEdits(page, until);
   startShortcuts(page, until);
   startCommandButtons(page, until);
+  startPointing(page, until);
   const endExperiment = openExperiments(until);
   const stop = effect(() => {
     void page.lesson?.shownStep;

@@ -14,6 +14,7 @@ const shortcuts: readonly (readonly [keyof Messages['keyTable'], string])[] = [
   ['timeline', '← → · Shift ← →'],
   ['mapMove', '← → ↑ ↓ Home End'],
   ['mapTask', 'Enter · Esc'],
+  ['point', 'Alt ↑ · Alt ↓'],
   ['enterTerminal', 'Enter'],
   ['typeCommand', 'A – Z'],
   ['leaveTerminal', 'Esc, Tab'],

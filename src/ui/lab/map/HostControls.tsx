@@ -11,6 +11,7 @@ import type { HostRow } from './model/hosts.ts';
 import { neededAction } from './needed-action.ts';
 
 const HostTools = lazy(() => import('./HostTools.tsx'));
+const ThingCommands = lazy(() => import('../pointing/ThingCommands.tsx'));
 
 interface Props {
   row: HostRow;
@@ -44,6 +45,7 @@ export function HostMenu({ row, t }: Props): JSX.Element | null {
         <Control kind="power" {...{ row, t }} />
         <Control kind="cable" {...{ row, t }} />
         {node && <Control kind="drain" {...{ row, t }} />}
+        <ThingCommands thing={{ kind: 'node', key: name }} t={t} />
         {capabilities.canInjectFaults && (
           <div class="tools" data-control="tools" data-stays-open>
             <HostTools {...{ row, view, t }} />

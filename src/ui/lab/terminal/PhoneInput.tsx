@@ -25,7 +25,7 @@ interface Props {
  * before this component was hydrated stays there.
  */
 export function PhoneInput({ t, isKept = false }: Props): JSX.Element {
-  const { terminals, commands } = useLab();
+  const { terminals, commands, stage } = useLab();
   const [control, setControl] = useState(false);
   const [showsMore, setShowsMore] = useState(false);
   /** The line, while it's too long for the field. */
@@ -48,8 +48,17 @@ export function PhoneInput({ t, isKept = false }: Props): JSX.Element {
   const line = (): string => withPlainSigns(ref.current!.value);
   useLayoutEffect(() => {
     write(line() || (isKept ? readUnsentLine() : ''));
-    return takeTaps(ref.current!);
-  }, [isKept, write]);
+    return takeTaps(ref.current!, stage.pointed);
+  }, [isKept, write, stage]);
+  useLayoutEffect(() => {
+    const field = ref.current!;
+    commands.field = {
+      isUsed: () => getComputedStyle(field.closest('.phone-input')!).display !== 'none',
+      read: () => field.value,
+      write,
+    };
+    return () => void (commands.field = undefined);
+  }, [commands, write]);
   useShellLine(shell, (edit) => write(edit(line())));
   const handOver = (): string => shell.handOver(line(), cursorLineOf(terminals));
   const change = (): void => {
@@ -191,10 +200,10 @@ function useShellLine(shell: ShellLine, editField: (edit: (text: string) => stri
 }
 
 /**
- * Moves the focus to the field when a finger taps a terminal, where the field is shown. Returns a function that stops
- * it.
+ * Moves the focus to the field when a finger taps a terminal, where the field is shown. A tap that points at a name
+ * leaves the keyboard closed. Returns a function that stops it.
  */
-function takeTaps(field: HTMLInputElement): () => void {
+function takeTaps(field: HTMLInputElement, pointed: LabPage['stage']['pointed']): () => void {
   const listening = new AbortController();
   const isTap = (event: MouseEvent): boolean =>
     event.target instanceof Element &&
@@ -209,7 +218,7 @@ function takeTaps(field: HTMLInputElement): () => void {
         if (!isTap(event)) return;
         event.preventDefault();
         event.stopPropagation();
-        if (type === 'mousedown') return;
+        if (type === 'mousedown' || pointed.peek()) return;
         field.focus({ preventScroll: true });
         // On a page that scrolls, the field may be below the window's edge.
         field.scrollIntoView({ block: 'nearest' });

@@ -29,7 +29,7 @@ export function Transcript({ t }: { t: Messages }): JSX.Element {
     >
       {shown && commands.length === 0 && <p class="faint">{t.transcriptEmpty}</p>}
       {commands.map((entry) => (
-        <article key={entry.id}>
+        <article key={entry.id} data-command={entry.id}>
           <h3>
             {entry.ranOn ?? entry.host} $ {entry.command}
           </h3>

@@ -17,6 +17,12 @@ export const hasPrompt = (line: string): boolean => prompt.test(line);
 /** What has been typed after the prompt of a host's shell; empty if the line has none. */
 export const typedAtPrompt = (line: string): string => prompt.exec(line)?.[2] ?? '';
 
+/** The host in a line's prompt, and what has been typed after it. Undefined if the line has no prompt. */
+export function promptIn(line: string): { host: string; command: string } | undefined {
+  const [whole, before = '', command = ''] = prompt.exec(line) ?? [];
+  return whole === undefined ? undefined : { host: /@([\w-]+)/.exec(line.slice(before.length))![1]!, command };
+}
+
 /**
  * The commands with their output, oldest first.
  *

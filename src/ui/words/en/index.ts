@@ -23,6 +23,7 @@ export * from '../../../validation/words/en.ts';
 export * from './not-found.ts';
 export * from './notices.ts';
 export * from './offline.ts';
+export * from './pointing.ts';
 export * from './project.ts';
 export * from './recall.ts';
 export * from './revisions.ts';

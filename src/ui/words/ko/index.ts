@@ -18,6 +18,7 @@ export * from '../../../validation/words/ko.ts';
 export * from './not-found.ts';
 export * from './notices.ts';
 export * from './offline.ts';
+export * from './pointing.ts';
 export * from './project.ts';
 export * from './recall.ts';
 export * from './revisions.ts';

@@ -3,6 +3,7 @@ import { afterAll, expect, test } from 'vitest';
 import { Terminals } from '../../../../src/client/terminals.ts';
 import { terminalOf } from '../../../../src/lab/script/tabs.ts';
 import { CommandQueue } from '../../../../src/ui/lab/terminal/command-queue.ts';
+import type { Screen } from '../../../../src/ui/lab/terminal/screen/screen.ts';
 import { readLessonFolder } from '../../../../src/course/read/lesson-folder.ts';
 import { MemoryFolder } from '../../../../src/course/files/memory-folder.ts';
 import { fullBuilder } from '../../../../src/lessons/formats/full-builder.ts';
@@ -78,6 +79,37 @@ test('a command replaces a half-typed line', async () => {
   await prints('\nlate2');
 });
 
+test.each([
+  ['a half-typed line', 'docker no', 'docker no', '\x03'],
+  ['a program', 'cat\r', 'cat\n', '\x04'],
+  ['ssh', 'ssh -o StrictHostKeyChecking=no swarm-worker1\r', 'root@swarm-worker1', 'exit\r'],
+  ['a container', 'docker run -it alpine sh\r', '/ # ', 'exit\r'],
+])('a draft waits for the end of %s, and is not run', async (_, keys, shown, end) => {
+  const { page, queue, prints } = await open();
+  page.terminals.type(page.host, keys);
+  await prints(shown);
+  queue.add({ host: page.host, line: echo, isDraft: true });
+  expect(queue.waitingOn(page.host)).toHaveLength(1);
+  page.terminals.type(page.host, end);
+  await eventually(() => expect(page.printed().split('\n').at(-1)).toBe(`root@${page.host}:~# ${echo}`));
+});
+
+test("a draft replaces an earlier one in a phone's field, but not the learner's own text", async () => {
+  const { page, queue, prints } = await open();
+  await prints('# ');
+  let text = '';
+  queue.field = { isUsed: () => true, read: () => text, write: (line) => (text = line) };
+  for (const line of ['docker ps', 'docker info']) {
+    queue.add({ host: page.host, line, isDraft: true });
+    await eventually(() => expect(text).toBe(line));
+  }
+  text += ' | gr';
+  queue.add({ host: page.host, line: echo, isDraft: true });
+  expect([text, page.printed()]).toEqual(['docker info | gr', expect.not.stringContaining('docker')]);
+  text = '';
+  await eventually(() => expect(text).toBe(echo));
+});
+
 test('going back drops the waiting commands, and a new one continues from there', async () => {
   const { page, queue, add, prints } = await open();
   add('watch docker ps', echo);
@@ -119,7 +151,7 @@ test('a command with a token waits for the swarm, and lets others pass', async (
 
 test("a terminal whose screen isn't there yet opens at the size of the others", async () => {
   const { page } = await open();
-  const terminals = new Terminals(page.lab);
+  const terminals = new Terminals<Screen>(page.lab);
   terminals.attach(page.host, { ...page.terminals.screenOf(page.host)!, size: () => ({ cols: 180, rows: 30 }) });
   new CommandQueue(page.lab, terminals).add({ host: 'swarm-worker1', line: echo });
   expect(page.lab.run!.sizeOf(terminalOf('swarm-worker1'))).toMatchObject({ cols: 180 });

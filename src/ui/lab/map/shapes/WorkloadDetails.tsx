@@ -3,11 +3,12 @@ import type { View } from '../../../../lab/index.ts';
 import { closeAfterChoice } from '../../../controls/MoreMenu.tsx';
 import { Status } from '../../../controls/status.tsx';
 import { fill, type Messages } from '../../../words/index.ts';
+import ThingCommands from '../../pointing/ThingCommands.tsx';
 import { aboutTask } from '../../why/subjects.ts';
 import { WhyButton } from '../../why/WhyButton.tsx';
 import { briefError } from '../brief-error.ts';
 import { predecessorsOf, stateWord } from '../model/tasks.ts';
-import { isStandalone, type Workload } from '../model/workloads.ts';
+import { isStandalone, thingOf, type Workload } from '../model/workloads.ts';
 
 interface Props {
   workload: Workload;
@@ -67,6 +68,7 @@ export default function WorkloadDetails(props: Props): JSX.Element {
           {each.task!.error && <small>{briefError(each.task!.error)}</small>}
         </p>
       ))}
+      <ThingCommands thing={thingOf(workload)} t={t} />
     </section>
   );
 }

@@ -2,6 +2,7 @@ import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { reachedHost } from '../reached-host.ts';
 import type { View } from '../../../../lab/index.ts';
+import { terminalOf } from '../../../../lab/script/tabs.ts';
 import { shownLine } from '../../../../lessons/model/actions.ts';
 import { useLab } from '../../context.tsx';
 import { fill, type Messages } from '../../../words/index.ts';
@@ -33,13 +34,18 @@ export function Unanswered({ host, t }: { host: string; t: Messages }): JSX.Elem
   const off = drawn.view && hostThatIsOff(drawn.view, host);
   const [next, ...later] = commands.waitingOn(host);
   const isBusy = commands.nextOn(host) !== undefined;
-  const queued: Reason | undefined = next && {
-    icon: 'terminal',
-    text: isBusy ? t.terminalBusy : w.needsSwarm,
-    detail: [next, ...later].map(({ line }) => shownLine(line).split('\n')[0]).join('; '),
-    action: t.dropWaiting,
-    act: () => commands.cancel(host),
-  };
+  // A terminal that is still opening isn't in use.
+  const isOpening = next?.isDraft && run?.scrollbackOf(terminalOf(host)).length === 0;
+  const queued: Reason | undefined =
+    !next || isOpening
+      ? undefined
+      : {
+          icon: 'terminal',
+          text: next.isDraft ? w.draftWaits : isBusy ? t.terminalBusy : w.needsSwarm,
+          detail: [next, ...later].map(({ line }) => shownLine(line).split('\n')[0]).join('; '),
+          action: next.isDraft ? w.dropDraft : t.dropWaiting,
+          act: () => commands.cancel(host),
+        };
   const reason: Reason | undefined =
     off !== undefined
       ? {

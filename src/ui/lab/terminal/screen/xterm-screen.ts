@@ -218,6 +218,10 @@ export function createScreen(element: HTMLElement, { onInput, onResize, onEdit }
       fit();
     },
     mark: () => model.mark(),
+    pinLineAbove: () => {
+      const marker = model.terminal.registerMarker(-1);
+      return { row: () => (marker.line < 0 ? undefined : rowOf(marker.line)), remove: () => marker.dispose() };
+    },
     lastCommand,
     showLastCommand: () => {
       terminal.scrollToLine(lastCommand());

@@ -10,6 +10,7 @@ export const keys = {
     timeline: 'on the timeline: move by one mark, or by one second',
     mapMove: 'in the cluster view: move between hosts and tasks',
     mapTask: "in the cluster view: open or close a task's details",
+    point: 'in a terminal or the text: highlight the previous or next name in the cluster view',
     enterTerminal: 'on a terminal: start typing',
     typeCommand: 'in the text or cluster view: start typing a command',
     leaveTerminal: 'in a terminal: leave it',

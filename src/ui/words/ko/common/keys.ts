@@ -12,6 +12,7 @@ export const keys: typeof en.keys = {
     timeline: '타임라인에서: 표시 하나씩 이동, 1초씩 이동',
     mapMove: '클러스터 화면에서: 호스트와 태스크 사이 이동',
     mapTask: '클러스터 화면에서: 태스크 열기, 닫기',
+    point: '터미널이나 글에서: 이전/다음 이름을 클러스터 화면에 표시',
     enterTerminal: '터미널에서: 입력 시작',
     typeCommand: '글이나 클러스터 화면에서: 명령 입력 시작',
     leaveTerminal: '터미널 안에서: 나가기',

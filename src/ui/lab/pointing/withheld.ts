@@ -1,0 +1,30 @@
+import { leadingDocker } from '../../../shell/invocations.ts';
+import { awaitsPrediction } from '../../lesson/goal/prediction-state.ts';
+import type { LabPage } from '../lab-page.ts';
+
+/** Whether the learner has a cause to find, or a prediction to make. */
+export function withholdsDetails(page: LabPage): boolean {
+  const { hidesCause, isUnveiled, step } = page.diagrams;
+  if (hidesCause.value) return true;
+  return !isUnveiled.value && Object.keys(step?.predictions ?? {}).some((id) => awaitsPrediction(page, step!.id, id));
+}
+
+export const hasOpenQuestion = (): boolean => document.querySelector('.step[data-now] .ask:not(.answered)') !== null;
+
+/** Whether the learner is meant to come up with all commands. Exams are made of incidents. */
+export function expectsRecall({ lesson: runner }: LabPage): boolean {
+  if (!runner) return false;
+  const { lesson, progress, shownStep, labStep } = runner;
+  if (lesson.project || (lesson.kind !== undefined && lesson.kind !== 'guide')) return true;
+  return lesson.steps.some(
+    ({ id, own, unaided }) => (id === shownStep || id === labStep) && (own ?? unaided) && !progress.isSolved(id),
+  );
+}
+
+/** Whether the text asks for a command of a line's kind from memory, and the learner has neither typed nor revealed it. */
+export function isAskedFor(line: string): boolean {
+  const boxes = document.querySelectorAll<HTMLElement>(
+    ':is(.step[data-now], .look-back[open]) [data-usage]:not([open]):has(.recalled[hidden])',
+  );
+  return [...boxes].some(({ dataset }) => leadingDocker(dataset['usage']!)?.name === leadingDocker(line)?.name);
+}

@@ -1,0 +1,4 @@
+import { pointing as en } from '../en/pointing.ts';
+import { pointing as ko } from '../ko/pointing.ts';
+
+export const pointingWords = { en, ko };
