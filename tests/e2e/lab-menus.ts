@@ -14,7 +14,7 @@ export async function pressInLabMenu(page: Page, name: string): Promise<void> {
   await (await openLabMenu(page)).getByRole('button', { name, exact: true }).click();
 }
 
-/** The terminal has a menu of its own only where the toolbar is hidden. */
+/** The terminal has a menu of its own only where there's no toolbar. */
 export async function pressInTerminalMenu(page: Page, name: string): Promise<void> {
   const id = (await page.locator('.upper > .time').isVisible()) ? 'time-menu' : 'terminal-menu';
   await (await openMenu(page, id)).getByRole('button', { name, exact: true }).click();

@@ -69,6 +69,7 @@ const outdated: Readonly<Record<string, readonly string[]>> = {
   ],
   '1.0.0': [
     'common.mapMenu',
+    'common.diagrams.open',
     'common.otherEncoding',
     'common.nextStep',
     'swarmDiagram.tasks',

@@ -16,6 +16,8 @@ export default defineConfig({
   use: {
     ...e2e.use,
     viewport: width && height ? { width, height } : desktop,
+    // A phone's controls are larger.
+    hasTouch: width !== undefined && width <= 900,
     actionTimeout: 60_000,
     contextOptions: { reducedMotion: 'reduce' },
   },

@@ -51,10 +51,9 @@ export const stops: Readonly<Record<string, Stop>> = {
 
   async lesson(visit) {
     const { page, language } = visit;
-    const { terminal, map } = commonWords[language];
     await visit.open('service-modes/#scale-up');
     await run(page, 'docker service scale -d myweb=3', 'docker service ps myweb');
-    await visit.shoot('lesson', [terminal, map]);
+    await visit.shoot('lesson', [commonWords[language].lab]);
   },
 
   async why(visit) {
@@ -67,7 +66,7 @@ export const stops: Readonly<Record<string, Stop>> = {
       'sleep 8; curl localhost:81',
     );
     await page.locator('.host .cell:not(.past)').last().click();
-    await visit.shoot('why-buttons', [commonWords[language].map]);
+    await visit.shoot('why-buttons', [commonWords[language].lab]);
     await page.locator('.cells .ask-why').first().click();
     await expect(page.locator('.why-chain')).toBeVisible();
     await visit.shoot('why');

@@ -1,5 +1,4 @@
 import { expect, type Page } from '@playwright/test';
-import { commonWords } from '../../src/ui/words/sections/common.ts';
 import type { Language } from '../e2e/host-terminal.ts';
 import { visibleFaults } from './faults.ts';
 import { screenshotPath } from './sheets.ts';
@@ -63,10 +62,10 @@ export class Visit {
     this.#scenes++;
   }
 
-  /** Checks and photographs one moment of the scene, at the page's present size. On a phone, it shows the diagram. */
+  /** Checks and photographs one moment of the scene, at the page's present size. On a phone, it shows the lab. */
   async shootStep(scene: string, moment: string): Promise<void> {
-    const map = this.page.locator('.mbar:visible').getByRole('button', { name: commonWords[this.language].map });
-    if (await map.isVisible()) await map.click();
+    const lab = this.page.locator('.mbar [value=lab]');
+    if (await lab.isVisible()) await lab.click();
     await this.#take(scene, `${this.language}-${moment}`);
   }
 

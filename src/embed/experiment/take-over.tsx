@@ -10,7 +10,6 @@ import { connectPage } from '../../ui/lab/connect-page.ts';
 import { LabContext, useLab } from '../../ui/lab/context.tsx';
 import type { LabPage } from '../../ui/lab/lab-page.ts';
 import { LabPanes } from '../../ui/lab/LabPanes.tsx';
-import { PhoneBar } from '../../ui/lab/PhoneBar.tsx';
 import { enterTerminal } from '../../ui/lab/terminal/enter.ts';
 import { Tip } from '../../ui/lab/terminal/notices/Tip.tsx';
 import { TimeBar } from '../../ui/lab/time/TimeBar.tsx';
@@ -36,7 +35,6 @@ export function takeOver({ lab, origin, question, onBack, ...options }: TakeOver
   leaveWheel();
   connectPage(page);
   if (question) page.lab.time.setPaused(true);
-  else if (!matchMedia('(min-width: 640px) and (min-height: 570px)').matches) page.layout.showView('terminal');
   void page.open({ isFirstVisit: true });
   if (question) answer(page, question, lab.now, onBack);
   else if (!matchMedia('(pointer: coarse)').matches) void page.lab.requests.arrived().then(() => enterTerminal());
@@ -68,7 +66,6 @@ function TakenOver({ onBack }: Pick<TakeOverOptions, 'onBack'>): JSX.Element {
           <LabPanes t={t} notices={<Tip t={t} />}>
             <TimeBar t={t} />
           </LabPanes>
-          <PhoneBar t={t} />
           <WhySlot t={t} />
           <LiveRegion />
         </section>

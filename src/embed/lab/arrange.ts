@@ -14,9 +14,11 @@ export function arrange(page: LabPage, view: ViewName, reading: Reading): void {
   const { dataset, classList } = document.documentElement;
   classList.add('lesson');
   dataset['reading'] = reading;
-  if (view !== 'split') dataset['only'] = view;
-  const wantsMap = diagrams.preset !== undefined;
-  layout.showView(view !== 'split' ? view : wantsMap ? 'map' : reading === 'none' ? 'terminal' : 'text');
+  if (view !== 'split') {
+    dataset['only'] = view;
+    if (!isGrowing() && matchMedia('(max-width: 900px), (max-height: 569px)').matches) layout.expanded.value = view;
+  }
+  layout.showView(view !== 'split' || diagrams.preset !== undefined || reading === 'none' ? 'lab' : 'text');
   // The poster has just shown the goal.
   if (reading === 'goals' && layout.phoneView.value === 'text' && !isGrowing()) layout.revealTerminal();
   if (view === 'split' && reading === 'text') showTextOfEachStep(page);

@@ -4,7 +4,6 @@ import { RichText } from '../../ui/controls/RichText.tsx';
 import { Icon } from '../../ui/controls/icons.tsx';
 import { island, LabPlaceholder, useLab } from '../../ui/lab/context.tsx';
 import type { LabPage } from '../../ui/lab/lab-page.ts';
-import { HostStrip } from '../../ui/lab/diagrams/HostStrip.tsx';
 import { LiveRegion } from '../../ui/lab/accessibility/LiveRegion.tsx';
 import { Shortcuts } from '../../ui/lab/accessibility/Shortcuts.tsx';
 import { shownFrame, typeOn } from '../../ui/lab/terminal/enter.ts';
@@ -41,7 +40,7 @@ function HomeLab(props: Props): JSX.Element {
 export default island(HomeLab);
 
 function Parts({ hosts, words, first, picture }: Props): JSX.Element {
-  const { t, layout } = useLab();
+  const { t } = useLab();
   return (
     <>
       <UpperPanes
@@ -54,7 +53,6 @@ function Parts({ hosts, words, first, picture }: Props): JSX.Element {
         }
       />
       <Caption words={words} first={first} />
-      {layout.phoneView.value === 'terminal' && <HostStrip t={t} />}
       <Terminals t={t}>
         <Tip t={t} />
         <div class="try needs-js">
@@ -77,7 +75,9 @@ function openTerminal(layout: LabPage['layout']): void {
   layout.showView('terminal');
   // It appears with the next frame, usually below the window's edge.
   requestAnimationFrame(() => {
-    shownFrame()?.closest('.lower')?.scrollIntoView({ block: 'nearest' });
+    // On a phone, that leaves the most room for the map above it.
+    const block = matchMedia('(max-width: 900px)').matches ? 'end' : 'nearest';
+    shownFrame()?.closest('.lower')?.scrollIntoView({ block });
     typeOn();
   });
 }
@@ -89,7 +89,7 @@ function Caption({ words, first }: Pick<Props, 'words' | 'first'>): JSX.Element 
   const { name, host, switches } = view ? sceneOf(view) : first;
   const isOff = switches !== undefined && view?.hosts[switches]?.powered === false;
   // Whatever needs the terminal reveals it as it does on a phone: a skip link, for example.
-  const hasTerminal = layout.phoneView.value === 'terminal';
+  const hasTerminal = layout.phoneView.value === 'lab';
   const { isPaused } = lab.time;
   return (
     <div class="caption">
@@ -109,7 +109,7 @@ function Caption({ words, first }: Pick<Props, 'words' | 'first'>): JSX.Element 
         type="button"
         class="btn quiet needs-js opens-terminal"
         aria-expanded={hasTerminal}
-        onClick={() => (hasTerminal ? layout.showView('map') : openTerminal(layout))}
+        onClick={() => (hasTerminal ? layout.showView('text') : openTerminal(layout))}
       >
         {hasTerminal ? words.hideTerminal : words.openTerminal}
       </button>

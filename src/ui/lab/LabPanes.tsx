@@ -1,12 +1,12 @@
 import type { ComponentChildren, JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect } from 'preact/hooks';
 import { Splitter } from '../controls/Splitter.tsx';
 import type { Messages } from '../words/index.ts';
 import { Shortcuts } from './accessibility/Shortcuts.tsx';
 import { PhoneInput } from './terminal/PhoneInput.tsx';
 import { Terminals } from './terminal/Terminals.tsx';
 import { UpperPanes } from './UpperPanes.tsx';
-import { HostStrip } from './diagrams/HostStrip.tsx';
+import { ExpandButton } from './ExpandButton.tsx';
 import { useLab } from './context.tsx';
 
 interface Props {
@@ -27,16 +27,14 @@ const usualHeight = { property: '--term-h', min: 180, initial: 352 };
 
 /** The layout of every lab: the map and its sibling panes, with the terminals below them. */
 export function LabPanes({ t, height = usualHeight, tools, notices, suggestions, children }: Props): JSX.Element {
-  const { layout } = useLab();
-  const isPaneHidden = usePaneHidden();
+  useExpandedMark();
   return (
     <>
-      <UpperPanes t={t} timeBar={children}>
+      <UpperPanes t={t} timeBar={children} action={<ExpandButton half="map" />}>
         {tools}
       </UpperPanes>
       <Splitter label={t.mapAndTerminal} orientation="horizontal" max={720} {...height} />
-      {isPaneHidden && !layout.mapCover.value && <HostStrip t={t} />}
-      <Terminals t={t}>
+      <Terminals t={t} actions={<ExpandButton half="terminal" />}>
         {notices}
         {suggestions}
         <PhoneInput t={t} isKept />
@@ -46,18 +44,15 @@ export function LabPanes({ t, height = usualHeight, tools, notices, suggestions,
   );
 }
 
-/** Whether the style sheets have left the upper pane no room. */
-function usePaneHidden(): boolean {
-  const [isHidden, setHidden] = useState(false);
-  useEffect(() => {
-    const pane = document.getElementById('upper-pane')!;
-    const measure = (): void => setHidden(pane.offsetWidth === 0);
-    const observer = new ResizeObserver(measure);
-    observer.observe(pane);
-    measure();
-    return () => observer.disconnect();
-  }, []);
-  return isHidden;
+/** Tells small-lab.css which half is expanded. */
+function useExpandedMark(): void {
+  const half = useLab().layout.expanded.value;
+  useLayoutEffect(() => {
+    if (half === undefined) return undefined;
+    const { dataset } = document.documentElement;
+    dataset['expanded'] = half;
+    return () => void delete dataset['expanded'];
+  }, [half]);
 }
 
 /** Resizes the text beside a lab. */

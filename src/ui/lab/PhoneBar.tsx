@@ -4,17 +4,17 @@ import { Icon, type IconName } from '../controls/icons.tsx';
 import type { PhoneView } from './layout.ts';
 import { useLab } from './context.tsx';
 
-const icons: Readonly<Record<PhoneView, IconName>> = { text: 'text', terminal: 'terminal', map: 'map' };
+const icons: Readonly<Record<PhoneView, IconName>> = { text: 'text', lab: 'terminal' };
 
 /**
- * The bar at the bottom of a phone, which switches between text, terminal and map. A dot marks a view that has changed
+ * The bar at the bottom of a phone, which switches between the text and the lab. A dot marks a view that has changed
  * while it was hidden.
  */
 export function PhoneBar({ t, textLabel = t.text }: { t: Messages; textLabel?: string }): JSX.Element {
   const { layout } = useLab();
   return (
     <nav class="mbar needs-js" aria-label={t.views}>
-      {(['text', 'terminal', 'map'] as const).map((view) => (
+      {(['text', 'lab'] as const).map((view) => (
         <button
           type="button"
           key={view}
@@ -22,8 +22,8 @@ export function PhoneBar({ t, textLabel = t.text }: { t: Messages; textLabel?: s
           aria-current={layout.phoneView.value === view ? 'true' : undefined}
           onClick={() => layout.showView(view)}
         >
-          <Icon name={icons[view]} size={20} />
-          <span>{view === 'text' ? textLabel : t[view]}</span>
+          <Icon name={icons[view]} size={18} />
+          <span>{view === 'text' ? textLabel : t.lab}</span>
           {layout.unseen.value.has(view) && <span class="dot" role="img" aria-label={t.changed} />}
         </button>
       ))}

@@ -12,17 +12,16 @@ import { commandLeft, useWayForward } from '../lesson/steps/way-forward.ts';
 import { hasDrills } from '../../lessons/model/drills.ts';
 import { DrillButton } from '../project/DrillButton.tsx';
 import { useLab } from './context.tsx';
-import { VisitorMarks } from './map/visitors/VisitorStrip.tsx';
 
 /**
- * On a phone, the current step above terminal and map, in place of the dock below the text: its title with the first
+ * On a phone, the current step above the lab, in place of the dock below the text: its title with the first
  * check that fails. Once the goal is met, it offers the explanation until the learner has seen that, and then the way
- * forward. Above the terminal, it also shows what a command does to the visitors.
+ * forward.
  */
 export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
   const page = useLab();
   const way = useWayForward();
-  const { lesson: runner, layout, locale, checkTexts, drawn } = page;
+  const { lesson: runner, layout, locale, checkTexts } = page;
   const step = runner?.lesson.steps[runner.indexOf(runner.shownStep)];
   if (!runner || !step) return null;
   const failing = nextToMeet(checksOf(page, step.id, checkTexts.get(step.id)));
@@ -60,9 +59,6 @@ export default function StickyStep({ t }: { t: Messages }): JSX.Element | null {
         )}
       </div>
       <StepDots runner={runner} />
-      {layout.phoneView.value === 'terminal' && drawn.view && (
-        <VisitorMarks view={drawn.view} palette={drawn.palette} t={t} />
-      )}
     </section>
   );
 }

@@ -22,12 +22,14 @@ interface Props {
   picture?: ComponentChildren;
   /** The rest of the toolbar, after the tabs. */
   timeBar: ComponentChildren;
+  /** A button at the toolbar's end. */
+  action?: ComponentChildren;
   /** Further buttons for the lab's menu. */
   children?: ComponentChildren;
 }
 
 /** The toolbar and its panes: the cluster, as a map or as a table with the same words; a browser; an editor. */
-export function UpperPanes({ t, picture, timeBar, children }: Props): JSX.Element {
+export function UpperPanes({ t, picture, timeBar, action, children }: Props): JSX.Element {
   const page = useLab();
   const { lab, hosts, layout } = page;
   const { view, palette } = page.drawn;
@@ -63,7 +65,7 @@ export function UpperPanes({ t, picture, timeBar, children }: Props): JSX.Elemen
       tabIndex={-1}
       aria-label={t[shown]}
       data-pane={shown === 'map' && table ? 'table' : shown}
-      data-tall={(shown === 'editor' && layout.isEditorTall.value) || undefined}
+      data-tall={(shown === 'editor' && layout.expanded.value === 'map') || undefined}
     >
       <h2 class="vh">{t[shown]}</h2>
       <div class="tabs">
@@ -80,6 +82,7 @@ export function UpperPanes({ t, picture, timeBar, children }: Props): JSX.Elemen
         />
       </div>
       <PaneOptions.Provider value={options}>{timeBar}</PaneOptions.Provider>
+      {action}
       <div
         class={`pane ${lab.phase.is === 'failed' ? 'dimmed' : ''}`}
         id="upper-pane"

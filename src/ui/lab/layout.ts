@@ -4,7 +4,10 @@ import type { LabRun } from '../../client/run.ts';
 import { followInPage } from '../embedded/growing.ts';
 
 /** A phone shows one of them at a time. */
-export type PhoneView = 'text' | 'terminal' | 'map';
+export type PhoneView = 'text' | 'lab';
+
+/** The halves of a lab: the pane with the map and its siblings, and the terminal. */
+export type LabHalf = 'map' | 'terminal';
 
 /** The pane above the terminal. */
 export type UpperView = 'map' | 'browser' | 'editor';
@@ -20,8 +23,8 @@ export class Layout {
   readonly unseen = signal<ReadonlySet<PhoneView>>(new Set());
   /** Whether the learner has been to the lesson's ending. */
   readonly isEndingSeen = signal(false);
-  /** Whether the editor takes the terminal's room too. */
-  readonly isEditorTall = signal(false);
+  /** The half that takes the other one's room too. In a large window, only the editor can. */
+  readonly expanded = signal<LabHalf | undefined>(undefined);
   /** The steps whose closing question has been in sight. */
   readonly seenQuestions = signal<readonly string[]>([]);
   /** The font size of the terminals, in pixels. A wide window keeps its number of columns. */
@@ -37,11 +40,22 @@ export class Layout {
   /** Takes the place of the map while it's closed. Screen readers then aren't told what the map would show either. */
   readonly mapCover = signal<ComponentChild>(undefined);
 
-  showView(view: PhoneView): void {
+  /** Shows a view, or the lab with a certain half in sight. */
+  showView(place: PhoneView | LabHalf): void {
+    const view = place === 'text' ? 'text' : 'lab';
     this.phoneView.value = view;
-    if (view === 'terminal') this.isEditorTall.value = false;
+    if (place === 'map' || place === 'terminal') this.unfold(place);
     document.documentElement.dataset['view'] = view;
     this.setUnseen(view, false);
+  }
+
+  /** Gives a half its room back, if the other one has taken it. */
+  unfold(half: LabHalf): void {
+    if (this.expanded.peek() !== half) this.expanded.value = undefined;
+  }
+
+  toggleExpanded(half: LabHalf): void {
+    this.expanded.value = this.expanded.peek() === half ? undefined : half;
   }
 
   setUnseen(view: PhoneView, isUnseen: boolean): void {
@@ -54,8 +68,10 @@ export class Layout {
   showPane(pane: UpperView): void {
     this.upperView.value = pane;
     const element = document.getElementById('upper-pane');
-    if (element?.checkVisibility({ visibilityProperty: true })) followInPage(element);
-    else this.showView('map');
+    const isShown = element?.checkVisibility({ visibilityProperty: true }) === true;
+    if (isShown) followInPage(element);
+    // Below a tablet's text, only a diagram has enough room.
+    if (!isShown || pane !== 'map') this.showView('map');
   }
 
   /** Shows the terminal if it is hidden, as on a phone. Tablets show it below the text, and desktops beside it. */
@@ -68,13 +84,13 @@ export class Layout {
     followInPage(terminal.querySelector('.tabs')!);
   }
 
-  /** Puts a dot on the map's tab when the swarm changes while the map is hidden. */
+  /** Puts a dot on the lab's tab when the swarm changes while the text is shown. */
   watchMap(run: LabRun): void {
     let before: unknown;
     run.on('view', ({ swarm }) => {
       const isUnseen =
-        before !== undefined && before !== swarm && this.phoneView.value !== 'map' && !this.mapCover.peek();
-      if (isUnseen) this.setUnseen('map', true);
+        before !== undefined && before !== swarm && this.phoneView.value === 'text' && !this.mapCover.peek();
+      if (isUnseen) this.setUnseen('lab', true);
       before = swarm;
     });
   }

@@ -3,14 +3,15 @@ import { inCourse } from '../storage/course-storage.ts';
 import { tabStore } from '../storage/safe-store.ts';
 import { keyOf, type Edits, type HostFile } from './editor/editor.ts';
 import type { LabPage } from './lab-page.ts';
-import type { PhoneView, UpperView } from './layout.ts';
+import type { LabHalf, PhoneView, UpperView } from './layout.ts';
 
 /** What a page that reloads itself leaves for the next one, which may belong to a later release. */
 interface Handover {
   readonly edits: readonly Edits[];
   readonly opened: HostFile | undefined;
   readonly upperView: UpperView;
-  readonly phoneView: PhoneView;
+  /** Earlier releases had a view for each half of the lab. */
+  readonly phoneView: PhoneView | LabHalf;
 }
 
 const keyFor = ({ lab }: LabPage): string => inCourse(`swarmbox:handover ${lab.autosave.name}`);

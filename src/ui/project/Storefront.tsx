@@ -2,10 +2,10 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { second } from '../../lab/time.ts';
 import { sourceOf } from '../lab/browser/browser-page.ts';
-import { SmallHost } from '../lab/diagrams/SmallHost.tsx';
 import { hostRows, mostPanels } from '../lab/map/model/hosts.ts';
 import type { Player } from '../player/player.ts';
 import { projectWords } from '../words/sections/project.ts';
+import { ReplayServer } from './ReplayServer.tsx';
 
 /** A failure stays for this much real time, so that nothing flashes when only some customers run into it. */
 const shownFor = 1.5 * second;
@@ -35,7 +35,7 @@ export function Storefront({ player }: { player: Player }): JSX.Element {
         <section class="replay-servers" aria-label={w.servers}>
           <h3>{w.servers}</h3>
           {hosts.map((row) => (
-            <SmallHost key={row.name} {...{ row, palette, t }} />
+            <ReplayServer key={row.name} {...{ row, palette, t }} />
           ))}
         </section>
       )}

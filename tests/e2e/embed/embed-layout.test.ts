@@ -34,7 +34,7 @@ test(
       for (const part of ['.notice.tip', '.dock', '#text'])
         await expect(page.locator(part), message).toBeInViewport({ ratio: 0.95 });
       await expect.poll(async () => (await lab.rows()).length, { message }).toBeGreaterThanOrEqual(8);
-      await show('map');
+      await show('lab');
       await expect(page.locator('.diagram')).toHaveAttribute('data-diagram');
       await expect.poll(() => layoutFaults(page.locator('#upper-pane')), { message }).toEqual([]);
     }

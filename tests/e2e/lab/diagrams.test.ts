@@ -279,33 +279,3 @@ test('History explains a failed request, and shows an earlier moment while the l
   expect(await terminal.output('docker service inspect -f {{.UpdateStatus.State}} solo')).toBe('completed');
   await expect(diagramOf(page)).toHaveAttribute('data-diagram', 'history');
 });
-
-test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-
-  test('the hosts and the sentence stay above the terminal', async ({ page }) => {
-    await page.goto('/en/self-healing/');
-    await page.locator('.mbar').getByRole('button', { name: en.terminal }).tap();
-    const strip = page.locator('.host-strip');
-    await expect(strip.locator('.small-host .hexg')).toHaveCount(3, labTime);
-    await expect(strip.locator('.sentence')).toContainText(/web has 3 .*running/);
-    await expect(page.locator('.screen:not([hidden])')).toBeInViewport();
-    await strip.getByRole('button', { name: en.diagrams.open }).tap();
-    await expect(diagramOf(page)).toBeInViewport();
-    await expect(diagramOf(page).getByText('web.3', { exact: true })).toBeInViewport();
-  });
-
-  test('the end of a request is scrolled into sight', full, async ({ page }) => {
-    await page.goto('/en/service-discovery/#grow-b');
-    await expect(page.locator('html')).toHaveAttribute('data-prompt');
-    await page.locator('.mbar').getByRole('button', { name: en.terminal }).tap();
-    await page.locator('.phone-input input').fill('docker exec $(docker ps -q -f name=client) wget -qO- api');
-    await page.keyboard.press('Enter');
-    await expect(page.locator('.host-strip .sentence')).toContainText('which answered', labTime);
-    await page.getByRole('button', { name: en.diagrams.open }).tap();
-    const topOf = async (selector: string) => (await page.locator(selector).boundingBox())!.y;
-    await expect
-      .poll(async () => (await topOf('.diagram > .diagram-caption')) - (await topOf('.cell[data-tone=good]')))
-      .toBeGreaterThan(30);
-  });
-});

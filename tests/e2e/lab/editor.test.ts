@@ -187,7 +187,7 @@ test('a phone has a light editor', { tag: '@full' }, async ({ browser, baseURL }
   const loaded: string[] = [];
   page.on('request', (request) => loaded.push(request.url()));
   await page.goto('/en/voting-app/');
-  await page.getByRole('navigation', { name: en.views }).getByRole('button', { name: en.map }).tap();
+  await page.getByRole('navigation', { name: en.views }).getByRole('button', { name: en.lab }).tap();
   await page.getByRole('tab', { name: en.editor, exact: true }).tap();
   await expect(page.locator('.cm-content')).toContainText('image: redis:alpine');
   expect(loaded.filter((url) => url.includes('CodeEditor'))).toEqual([]);

@@ -47,7 +47,7 @@ test(
       await expect(page.getByRole('button', { name: en.labMenu })).toBeInViewport({ ratio: 1 });
     }
     await page.setViewportSize({ width: 390, height: 844 });
-    await page.locator('.mbar').getByRole('button', { name: en.terminal }).click();
+    await page.locator('.mbar').getByRole('button', { name: en.lab }).click();
     await page.getByRole('combobox', { name: en.allHosts }).selectOption('swarm-worker2');
     await expect(page.getByRole('tab', { name: 'swarm-worker2' })).toBeInViewport({ ratio: 0.9 });
   },

@@ -5,6 +5,7 @@ import { violations } from '../../support/axe.ts';
 import { openHost } from '../embed-host.ts';
 import { labTime, test } from '../fixtures.ts';
 import { HostTerminal } from '../host-terminal.ts';
+import { expand } from '../phone/phone.ts';
 
 test(
   "the playground's ports open in the browser, and take visitors until that is undone",
@@ -45,11 +46,11 @@ for (const view of ['map', 'split'])
 test("a phone shows the visitors' strip above the terminal", { tag: '@full' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/en/rolling-updates/#no-gap');
-  await page.getByRole('navigation', { name: en.views }).getByRole('button', { name: en.terminal }).click();
+  await page.getByRole('navigation', { name: en.views }).getByRole('button', { name: en.lab }).click();
   await new HostTerminal(page, 'swarm-manager').expectPrompt();
   await page.locator('.phone-input input').fill('docker service update --force solo');
   await page.keyboard.press('Enter');
-  await expect(page.locator('.sticky-step .failed')).toBeVisible();
+  await expect(page.locator('.diagram .visits .failed')).toBeVisible();
 });
 
 test('a lab goes on when its map is hidden and drawn again within one frame', async ({ page }) => {
@@ -70,10 +71,12 @@ test('a lab goes on when its map is hidden and drawn again within one frame', as
   await page.goto('/en/shop-servers/');
   const lines = page.locator('.entrance path.working');
   await expect(lines).toHaveAttribute('d', /^M\d/, labTime);
-  await page.getByRole('navigation', { name: en.views }).getByRole('button', { name: en.terminal }).click();
-  await new HostTerminal(page, 'swarm-manager').expectPrompt();
+  await page.getByRole('navigation', { name: en.views }).getByRole('button', { name: en.lab }).click();
+  await expand(page, 'terminal').click();
+  const terminal = new HostTerminal(page, 'swarm-manager');
+  await terminal.expectPrompt();
   await page.locator('.phone-input input').fill('docker swarm init');
   await page.keyboard.press('Enter');
-  await expect(page.locator('.small-host', { hasText: 'not in a swarm' }).first()).toBeVisible(labTime);
+  await expect.poll(() => terminal.text(), labTime).toContain('Swarm initialized');
   await expect(lines).not.toHaveAttribute('d', /NaN/);
 });

@@ -110,7 +110,7 @@ test.describe('on a phone', () => {
   test('a tap on Why? explains the service that is shown', full, async ({ page }) => {
     await page.goto('/en/self-healing/');
     await expect(page.locator('html')).toHaveAttribute('data-prompt');
-    await page.locator('.mbar').getByText(en.map).tap();
+    await page.locator('.mbar').getByText(en.lab).tap();
     await why(page, 'service web').tap();
     await expect(page.locator('#why-question')).toContainText('web');
   });
@@ -175,7 +175,6 @@ test('a sandboxed frame explains too', full, async ({ page, baseURL }) => {
   const lab = (await EmbeddedLab.all(page))[0]!;
   await lab.start();
   await lab.type(detached);
-  await button(lab.frame, en.map).click();
   await expectPending(lab.frame);
   await why(lab.frame, 'task db.1').click();
   await expect(panelOf(lab.frame).getByRole('link')).toHaveAttribute('href', `${baseURL}/en/placement/`);

@@ -24,9 +24,9 @@ const anySize = fc.noBias(
   fc.record({ width: fc.integer({ min: 700, max: 2000 }), height: fc.integer({ min: 480, max: 1000 }) }),
 );
 
-/** Where a window has room for only one pane, switches to it. */
-async function show(page: Page, view: 'terminal' | 'map'): Promise<void> {
-  const button = page.locator('.mbar button').nth(view === 'terminal' ? 1 : 2);
+/** Where a window has room for either the text or the lab, switches to the lab. */
+async function showLab(page: Page): Promise<void> {
+  const button = page.locator('.mbar [value=lab]');
   if (await button.isVisible()) await button.click();
 }
 
@@ -47,13 +47,12 @@ for (const [seed, step] of steps.entries())
     for (const size of [...named, ...fc.sample(anySize, { seed, numRuns: 6 })]) {
       const message = JSON.stringify(size);
       await page.setViewportSize(size);
-      await show(page, 'terminal');
+      await showLab(page);
       await expect(page.locator('.notice.tip'), message).toBeInViewport({ ratio: 0.95 });
       await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
       await expect
         .poll(() => terminal.screen.locator('.xterm-rows > div').count(), { message })
         .toBeGreaterThanOrEqual(8);
-      await show(page, 'map');
       await expect(page.locator('.diagram')).toHaveAttribute('data-diagram');
       await expect.poll(() => layoutFaults(page.locator('#upper-pane')), { message }).toEqual([]);
     }

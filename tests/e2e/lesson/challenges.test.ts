@@ -79,7 +79,7 @@ test.describe('on a phone', () => {
       await openChallenge(page, 'sometimes', 'ko');
       const t = words.ko;
       await expect(page.locator('.symptom')).toContainText('세 번에 한 번');
-      await page.locator('.mbar').getByRole('button', { name: t.map }).tap();
+      await page.locator('.mbar').getByRole('button', { name: t.lab }).tap();
       const worker = page.getByRole('group', { name: 'swarm-worker1', exact: true });
       await expect(worker).toContainText('Ready');
       await expect(worker.locator('.faulty')).toHaveCount(0);
@@ -88,7 +88,7 @@ test.describe('on a phone', () => {
       await expect(link).toHaveValue('unknown');
       await worker.getByRole('button', { name: /swarm-worker2.*꽂기/ }).tap();
       await expect(link).toHaveValue('good');
-      await page.locator('.mbar').getByRole('button', { name: t.map }).tap();
+      await page.locator('.mbar').getByRole('button', { name: t.lab }).tap();
       await expect(link).toBeHidden();
       await expect(page.locator('.sticky-step')).toContainText(t.goalMet, labTime);
       await page.locator('.mbar').getByRole('button', { name: t.text }).tap();

@@ -113,9 +113,8 @@ test.describe('on a phone', () => {
   test('the picture is there, and a line that Tab has handed over early is completed once', async ({ page }) => {
     const release = await hold(page, emulator);
     await page.goto(lateStep);
-    await tab(page, 'map').tap();
+    await tab(page, 'lab').tap();
     await expect(diagramOf(page)).toBeVisible();
-    await tab(page, 'terminal').tap();
     const field = page.locator('.phone-input input');
     await field.fill('docker ser');
     await page.getByRole('button', { name: 'Tab', exact: true }).tap();

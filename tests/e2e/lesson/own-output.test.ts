@@ -62,6 +62,6 @@ test('a phone quotes the lines of any host, also after a reload', async ({ page 
   await solution.click();
   await expect(own.locator('mark:visible')).toContainText('4789');
   await own.getByRole('button').click();
-  await expect(page.locator('.mbar [aria-current]')).toHaveText(en.terminal);
+  await expect(page.locator('.mbar [aria-current]')).toHaveText(en.lab);
   await expect(worker.screen.locator('[data-marked]', { hasText: '4789' })).toBeInViewport();
 });

@@ -220,11 +220,9 @@ test('an embedded project runs its test and shows the replay', async ({ page, ba
 test('on a phone, the join command that the manager has printed can be tapped on another host', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 780 });
   await page.goto('/en/shop-servers/');
-  await page.getByText('Terminal', { exact: true }).locator('visible=true').last().click();
+  await page.locator('.mbar [value=lab]').click();
   await new HostTerminal(page, 'swarm-manager').expectPrompt();
-  await expect(page.locator('.small-host').first()).toContainText('shop');
-  const outside = page.locator('.small-host', { hasText: 'not in a swarm' });
-  await expect(outside).toHaveCount(0);
+  await expect(page.locator('.diagram .host').first()).toContainText('shop');
   await page.locator('.phone-input input').fill('docker swarm init');
   await page.keyboard.press('Enter');
   await page.getByRole('tab', { name: 'swarm-worker1' }).click();
@@ -233,5 +231,4 @@ test('on a phone, the join command that the manager has printed can be tapped on
     .getByRole('button', { name: /swarm join/ })
     .click();
   await expect.poll(() => new HostTerminal(page, 'swarm-worker1').text(), labTime).toContain('joined a swarm');
-  await expect(outside).toHaveText([/^worker2/, /^office/], labTime);
 });

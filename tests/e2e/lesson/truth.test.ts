@@ -49,7 +49,7 @@ for (const size of windows)
     async ({ page }) => {
       await page.setViewportSize(size);
       const manager = await openLesson(page);
-      if (size.width < 900) await page.getByRole('navigation', { name: en.views }).getByText(en.terminal).click();
+      if (size.width < 900) await page.getByRole('navigation', { name: en.views }).getByText(en.lab).click();
       await manager.enter();
       const lower = page.getByRole('region', { name: en.terminal, exact: true });
       await manager.run('docker service scael myweb=4');

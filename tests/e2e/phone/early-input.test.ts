@@ -13,12 +13,12 @@ const panel = /\/LessonLab\.[^/]*\.js$/;
 test('a tap on another view before the page is ready shows it later', { tag: '@full' }, async ({ page }) => {
   const release = await hold(page, panel);
   const terminal = await openLesson(page);
-  await tab(page, 'terminal').tap();
-  await expect(tab(page, 'terminal')).toHaveAttribute('aria-busy', 'true');
+  await tab(page, 'lab').tap();
+  await expect(tab(page, 'lab')).toHaveAttribute('aria-busy', 'true');
   await release();
   await terminal.expectPrompt();
-  await expect(tab(page, 'terminal')).not.toHaveAttribute('aria-busy');
-  await expect(tab(page, 'terminal')).toHaveAttribute('aria-current', 'true');
+  await expect(tab(page, 'lab')).not.toHaveAttribute('aria-busy');
+  await expect(tab(page, 'lab')).toHaveAttribute('aria-current', 'true');
 });
 
 for (const key of ['', 'Enter']) {
@@ -43,7 +43,7 @@ for (const key of ['', 'Enter']) {
 test('a command that is sent before the emulator is there is shown, and runs', async ({ page }) => {
   const release = await hold(page, /\/emulator-[^/]*\.js$/);
   const manager = await openLesson(page);
-  await tab(page, 'terminal').tap();
+  await tab(page, 'lab').tap();
   await page.locator('.phone-input input').fill('hostname');
   await page.getByRole('button', { name: en.send, exact: true }).tap();
   await expect(page.locator('.preparing .keys')).toHaveText('hostname');

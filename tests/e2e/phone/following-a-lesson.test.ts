@@ -8,14 +8,13 @@ import { closeKeyboard, openTerminal, phone, send, tab } from './phone.ts';
 
 test.use(phone);
 
-test('a solved step leads on from the terminal and from the map', async ({ page }) => {
+test('a solved step leads on from the lab', async ({ page }) => {
   await openTerminal(page, 'ko');
   const onwards = page.locator('.sticky-step').locator('.btn.primary');
   await expect(onwards).toBeHidden();
   await send(page, 'docker service create -d --name myweb --replicas 2 -p 80:80 nginx', 'ko');
   await closeKeyboard(page);
   await expect(onwards).toBeVisible();
-  await tab(page, 'map', 'ko').tap();
   await onwards.tap();
   await expect(page.locator('[data-step="replicated"] > :focus')).toBeInViewport();
   await goOn(page);
@@ -24,7 +23,7 @@ test('a solved step leads on from the terminal and from the map', async ({ page 
 
 test('the suggestions move on to the next command', async ({ page }) => {
   await page.goto('/en/ingress/#any-door');
-  await tab(page, 'terminal').tap();
+  await tab(page, 'lab').tap();
   const next = page.getByRole('group', { name: en.suggestions }).getByRole('button', { name: /for i in/ });
   await new HostTerminal(page, 'swarm-manager').expectPrompt();
   await expect(next).not.toBeInViewport({ ratio: 0.9 });
@@ -34,7 +33,7 @@ test('the suggestions move on to the next command', async ({ page }) => {
 
 test('the suggestions stay on a command that has failed, unless it is meant to', async ({ page }) => {
   await page.goto('/en/ingress/#busy-port');
-  await tab(page, 'terminal').tap();
+  await tab(page, 'lab').tap();
   const terminal = new HostTerminal(page, 'swarm-manager');
   await terminal.expectPrompt();
   const first = page.getByRole('group', { name: en.suggestions }).getByRole('button').first();
@@ -51,17 +50,17 @@ test('the terminal suggests the commands of the text, and those that are asked f
   page,
 }) => {
   await page.goto('/en/self-healing/');
-  await tab(page, 'terminal').tap();
+  await tab(page, 'lab').tap();
   const suggestions = page.getByRole('group', { name: en.suggestions }).getByRole('button');
   await expect(suggestions.first()).toBeVisible();
   const known = suggestions.filter({ hasText: 'docker service ps web' });
   await expect(known).toHaveCount(0);
   await tab(page, 'text').tap();
   await page.locator('[data-step="kill-one"]').getByText(recallWords.en.show).first().tap();
-  await tab(page, 'terminal').tap();
+  await tab(page, 'lab').tap();
   await expect(known).toHaveCount(1);
   await page.goto('/en/first-swarm/#join-one');
-  await tab(page, 'terminal').tap();
+  await tab(page, 'lab').tap();
   await expect(suggestions.last()).toHaveText(
     'swarm-worker1# docker swarm join --token SWMTKN-1-… 192.168.99.101:2377',
   );

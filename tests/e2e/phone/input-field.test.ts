@@ -36,7 +36,7 @@ test('a reload keeps the tip and what has been typed, until the line is sent', a
   const [field, tip] = [page.locator('.phone-input input'), page.locator('.notice.tip')];
   const reload = async (): Promise<void> => {
     await page.reload();
-    await tab(page, 'terminal').tap();
+    await tab(page, 'lab').tap();
     await terminal.expectPrompt();
     await expect(page.locator('astro-island[ssr]')).toHaveCount(0);
   };
@@ -69,7 +69,7 @@ test("the field shows what is left on the shell's line, after another tab and af
   await expect(field).toHaveValue('docker service ');
 
   await page.reload();
-  await tab(page, 'terminal').tap();
+  await tab(page, 'lab').tap();
   await expect(field).toHaveValue('docker service ');
   await field.fill('echo $((6 * 7))');
   await field.press('Enter');
@@ -104,7 +104,7 @@ test(
     await expect(field).toHaveValue('hostname -I');
     await page.setViewportSize(sizes.upright);
     await page.goto('en/lab/?lab=S3');
-    await tab(page, 'terminal').tap();
+    await tab(page, 'lab').tap();
     await expect(page.locator('.phone-input .keys')).toBeVisible();
     await expect.poll(async () => (await page.locator('.screens').boundingBox())!.height).toBeGreaterThan(150);
   },

@@ -1,23 +1,14 @@
 import { expect } from '@playwright/test';
+import { common as en } from '../../../src/ui/words/en/index.ts';
 import { fill } from '../../../src/ui/words/index.ts';
 import { homeWords } from '../../../src/ui/words/sections/home.ts';
 import { timelineWords } from '../../../src/ui/words/sections/timeline.ts';
 import { test } from '../fixtures.ts';
 import { HostTerminal, languages } from '../host-terminal.ts';
-import { openTerminal, phone, send, sizes, tab } from './phone.ts';
+import { pressInLabMenu } from '../lab-menus.ts';
+import { expand, openTerminal, phone, send, sizes, tab } from './phone.ts';
 
 test.use(phone);
-
-test('a phone on its side shows the hosts next to each other', { tag: '@full' }, async ({ page }) => {
-  await openTerminal(page);
-  await page.setViewportSize(sizes.onItsSide);
-  await tab(page, 'map').tap();
-  const hosts = page.locator('.upper .hosts > .host');
-  await expect(hosts.last()).toBeVisible();
-  const tops = await hosts.evaluateAll((all) => all.map((host) => host.getBoundingClientRect().top));
-  expect(tops.length).toBeGreaterThan(1);
-  expect(new Set(tops).size).toBe(1);
-});
 
 test("the home page's terminal opens with its field and the hosts in sight, and commands that are easy to tap", async ({
   page,
@@ -27,7 +18,7 @@ test("the home page's terminal opens with its field and the hosts in sight, and 
   const terminal = new HostTerminal(page, 'swarm-manager');
   await terminal.expectPrompt();
   await expect(page.locator('.phone-input input')).toBeInViewport({ ratio: 0.99 });
-  await expect(page.locator('.small-hosts')).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('.host:visible').last()).toBeInViewport({ ratio: 0.99 });
   const { height } = (await page.getByRole('button', { name: /^docker service update/ }).boundingBox())!;
   expect(height).toBeGreaterThanOrEqual(44);
   await send(page, 'echo $((6 * 7))');
@@ -39,9 +30,11 @@ for (const [name, viewport] of Object.entries({
   'a window of 1280 × 720 at 200 %': { width: 640, height: 360 },
   'a small phone': { width: 320, height: 568 },
 }))
-  test(`at least ten lines of the terminal are left: ${name}`, { tag: '@full' }, async ({ page }) => {
+  test(`an expanded terminal has at least ten lines: ${name}`, { tag: '@full' }, async ({ page }) => {
     const terminal = await openTerminal(page);
     await page.setViewportSize(viewport);
+    await expand(page, 'terminal').tap();
+    await page.locator('.phone-input input').focus();
     await expect.poll(async () => (await terminal.rows()).length).toBeLessThan(25);
     await expect.poll(async () => (await terminal.rows()).length).toBeGreaterThanOrEqual(10);
     for (const control of await page.locator('.phone-input').getByRole('button').all())
@@ -53,7 +46,7 @@ for (const path of ['', 'service-modes/', 'commands/', 'glossary/', 'emulated/']
     await page.setViewportSize({ width: 320, height: 640 });
     for (const language of languages) {
       await page.goto(`/${language}/${path}`);
-      for (const view of path === 'service-modes/' ? (['text', 'terminal', 'map'] as const) : [undefined]) {
+      for (const view of path === 'service-modes/' ? (['text', 'lab'] as const) : [undefined]) {
         if (view) {
           await tab(page, view, language).tap();
           await expect(tab(page, view, language)).toHaveAttribute('aria-current', 'true');
@@ -77,13 +70,14 @@ function cutOff(): string[] {
 }
 
 test('a tap on the timeline goes back, and its words make way for typing', { tag: '@full' }, async ({ page }) => {
-  // An upright tablet shows the timeline and the terminal together.
   await page.setViewportSize({ width: 768, height: 1024 });
   await page.goto('/en/lab/?lab=S3');
   const terminal = new HostTerminal(page, 'swarm-manager');
   await terminal.expectPrompt();
   await send(page, 'sleep 1; echo woke$((1+1))');
   await expect.poll(() => terminal.text()).toContain('woke2');
+  await expect(page.locator('.scrub')).toBeHidden();
+  await pressInLabMenu(page, en.showTime);
   const timeline = page.getByRole('slider', { name: timelineWords.en.label });
   const { width } = (await timeline.boundingBox())!;
   await timeline.tap({ position: { x: width / 2, y: 20 } });

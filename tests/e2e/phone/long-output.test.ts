@@ -29,7 +29,7 @@ test(
     await tab(page, 'text').tap();
     await setSpeed(page, 1000);
     await expect(page.locator('.step[data-now] .goal')).toHaveClass(/\bmet\b/);
-    await tab(page, 'terminal').tap();
+    await tab(page, 'lab').tap();
     await expect.poll(() => terminal.rows()).toContain('200');
     await terminal.expectPrompt();
 

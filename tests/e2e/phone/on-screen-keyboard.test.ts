@@ -13,7 +13,7 @@ const keepScreen = (page: Page, size: { width: number; height: number }): Promis
   }, size);
 
 test(
-  'an upright tablet shows text and terminal, also after Run and while its keyboard is open',
+  'an upright tablet shows text, diagram and terminal, also after Run and while its keyboard is open',
   { tag: '@full' },
   async ({ page }) => {
     const tablet = { width: 768, height: 1024 };
@@ -25,6 +25,7 @@ test(
     await run.tap();
     await expect.poll(() => terminal.text()).toContain('docker service create');
     await expect(run).toBeInViewport();
+    await expect(page.locator('.diagram .cell').first()).toBeInViewport();
     await page.locator('.phone-input input').tap();
     await page.setViewportSize({ width: 768, height: 600 });
     await expect(page.locator('.phone-input input')).toBeFocused();
@@ -32,7 +33,7 @@ test(
   },
 );
 
-test('the keyboard covers nothing that one types with', async ({ page }) => {
+test('the keyboard covers neither the picture nor anything that one types with', async ({ page }) => {
   await keepScreen(page, sizes.upright);
   const terminal = await openTerminal(page);
   await terminal.screen.tap();
@@ -42,9 +43,11 @@ test('the keyboard covers nothing that one types with', async ({ page }) => {
     await expect(tab(page, 'text')).toBeHidden();
     for (const control of await controls.all()) await expect(control).toBeInViewport({ ratio: 1 });
     await expect.poll(async () => (await terminal.rows()).length).toBeGreaterThanOrEqual(rows);
+    await expect(page.locator('.diagram')).toBeInViewport();
+    expect((await page.locator('#upper-pane').boundingBox())!.height).toBeGreaterThanOrEqual(130);
   };
   await page.setViewportSize({ width: 390, height: 500 });
-  await expectRoom(10);
+  await expectRoom(5);
   await expect(page.locator('.suggest .btn').first()).toBeInViewport();
   await page.getByRole('button', { name: en.moreKeys }).tap();
   await page.getByRole('button', { name: '$', exact: true }).tap();
@@ -52,11 +55,11 @@ test('the keyboard covers nothing that one types with', async ({ page }) => {
   // An iPhone's keyboard leaves about this much.
   for (const height of [420, 400]) {
     await page.setViewportSize({ width: 390, height });
-    await expectRoom(11);
+    await expectRoom(5);
     await expect(page.locator('.suggest .btn').first()).toBeInViewport();
   }
   await page.setViewportSize({ width: 390, height: 340 });
-  await expectRoom(11);
+  await expectRoom(5);
   await page.setViewportSize({ width: 844, height: 160 });
   await expectRoom(5);
 
@@ -70,7 +73,7 @@ test('the keyboard covers nothing that one types with', async ({ page }) => {
     visualViewport!.dispatchEvent(new Event('resize'));
   });
   await expect.poll(() => page.locator('.app').boundingBox()).toMatchObject({ y: 300, height: 400 });
-  await expectRoom(12);
+  await expectRoom(6);
 });
 
 test('above the keyboard, the editor has room, returns from a long line, and saves at one tap', async ({ page }) => {
@@ -92,7 +95,6 @@ test('above the keyboard, the editor has room, returns from a long line, and sav
   await page.getByRole('button', { name: en.save, exact: true }).tap();
   await page.setViewportSize(sizes.upright);
   await expect(timeBar).toBeVisible();
-  await tab(page, 'terminal').tap();
   await send(page, 'wc -w notes.txt');
   await expect.poll(() => new HostTerminal(page, 'swarm-manager').rows()).toContain('20 notes.txt');
 });

@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { common as en } from '../../../src/ui/words/en/index.ts';
+import { fill } from '../../../src/ui/words/index.ts';
 import { common as ko } from '../../../src/ui/words/ko/index.ts';
 import { openLesson, type HostTerminal, type Language } from '../host-terminal.ts';
 
@@ -9,13 +10,17 @@ export const sizes = { upright: { width: 390, height: 844 }, onItsSide: { width:
 
 export const phone = { viewport: sizes.upright, hasTouch: true, isMobile: true };
 
-export const tab = (page: Page, view: 'text' | 'terminal' | 'map', language: Language = 'en'): Locator =>
+export const tab = (page: Page, view: 'text' | 'lab', language: Language = 'en'): Locator =>
   page.locator('.mbar').getByRole('button', { name: words[language][view] });
+
+/** The button that gives one half of the lab the other's room. */
+export const expand = (page: Page, half: 'map' | 'terminal'): Locator =>
+  page.getByRole('button', { name: fill(en.expand, { pane: en[half] }) });
 
 /** Opens the lesson, and its terminal as soon as that has its prompt. */
 export async function openTerminal(page: Page, language: Language = 'en'): Promise<HostTerminal> {
   const terminal = await openLesson(page, language);
-  await tab(page, 'terminal', language).tap();
+  await tab(page, 'lab', language).tap();
   await terminal.expectPrompt();
   return terminal;
 }

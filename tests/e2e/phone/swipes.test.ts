@@ -49,7 +49,7 @@ async function overshoot(page: Page, screen: Locator, run: (line: string) => Pro
 }
 
 for (const [view, target] of [
-  ['terminal', '.screen'],
+  ['lab', '.screen'],
   ['text', '.cmd pre'],
 ] as const)
   test(`a swipe to the right in the ${view} does not leave the lesson`, async ({ page }) => {
@@ -60,7 +60,7 @@ for (const [view, target] of [
     await tab(common[view]);
     await swipe(page, page.locator(`${target}:visible`).first(), 'right');
 
-    await tab(common.terminal);
+    await tab(common.lab);
     await terminal.expectPrompt();
     await page.locator('.phone-input input').fill('echo $((6 * 7))');
     await page.getByRole('button', { name: common.send, exact: true }).tap();

@@ -87,7 +87,7 @@ for (const size of [
       await page.setViewportSize(size);
       const phone = size.width < 900;
       const showTerminal = (): Promise<void> =>
-        page.getByRole('navigation', { name: en.views }).getByText(en.terminal).click();
+        page.getByRole('navigation', { name: en.views }).getByText(en.lab).click();
       const card = page.getByRole('complementary', { name: cheatSheetWords.en.learnt });
       const manager = await openLesson(page, 'en', '#on-your-own');
       if (phone) await showTerminal();

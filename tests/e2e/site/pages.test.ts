@@ -62,7 +62,7 @@ for (const [name, path, language] of [
       await page.setViewportSize(screens.phone);
       if (name === 'home') return inBothThemes();
       const views = page.getByRole('navigation', { name: { ko, en }[language].views });
-      for (const view of ['terminal', 'map', 'text'] as const) {
+      for (const view of ['lab', 'text'] as const) {
         await views.getByRole('button', { name: { ko, en }[language][view] }).click();
         await inBothThemes();
       }

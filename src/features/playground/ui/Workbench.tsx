@@ -44,11 +44,10 @@ export function Workbench({ locale, lab, problem, courseLab, offersImport, rehea
   const w = playgroundWords[locale];
   const app = sampleAppIn(start?.lines ?? []);
   useLayoutEffect(() => {
-    // A phone shows one view at a time. A stack's deployment prints its errors in the terminal.
-    page.layout.showView(problem || asksForImport() ? 'text' : lab.stack === undefined ? 'map' : 'terminal');
+    page.layout.showView(problem || asksForImport() ? 'text' : 'lab');
     startSitePage(page);
     if (navigator.maxTouchPoints > 0) keepAboveKeyboard();
-  }, [page, lab, problem]);
+  }, [page, problem]);
   useLayoutEffect(() => {
     page.fileAction.value = ({ path, text }) =>
       fileKind(text) === 'stack' ? (

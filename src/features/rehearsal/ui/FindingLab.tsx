@@ -65,8 +65,6 @@ export default function FindingLab({ rehearsal, hidden, finding, t, onClose }: P
     if (isAboutPorts(finding)) page.diagrams.choose('networks');
   }, [page, finding]);
   const { headline, rest } = splitHeadline(finding.what[locale]);
-  const { layout } = page;
-  const view = layout.phoneView.value === 'terminal' ? 'terminal' : 'map';
   return (
     <LabContext.Provider value={page}>
       <div class="watched-finding" data-severity={finding.severity}>
@@ -84,7 +82,7 @@ export default function FindingLab({ rehearsal, hidden, finding, t, onClose }: P
         </div>
         <FailedRequests page={page} replay={replay} />
       </div>
-      <section class="lab" aria-label={t.lab} data-view={view} ref={lab}>
+      <section class="lab" aria-label={t.lab} ref={lab}>
         <LabPanes t={t} height={{ property: '--watch-h', min: 120, initial: 300 }}>
           <TimeBar t={t}>
             <ShareLab t={t} publicCopy={publicCopy} />
@@ -92,19 +90,6 @@ export default function FindingLab({ rehearsal, hidden, finding, t, onClose }: P
         </LabPanes>
         <LiveRegion />
       </section>
-      <nav class="mbar" aria-label={t.views}>
-        {(['map', 'terminal'] as const).map((each) => (
-          <button
-            type="button"
-            key={each}
-            aria-current={view === each ? 'true' : undefined}
-            onClick={() => layout.showView(each)}
-          >
-            <Icon name={each} size={20} />
-            <span>{t[each]}</span>
-          </button>
-        ))}
-      </nav>
     </LabContext.Provider>
   );
 }

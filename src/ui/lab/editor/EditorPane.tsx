@@ -38,8 +38,7 @@ function openFirst({ editor, lesson: runner, terminals }: LabPage): void {
 /** An editor for the hosts' files: a list to choose from, the text, and buttons to save or discard the edits. */
 export default function EditorPane({ hosts, t }: { hosts: readonly HostSpec[]; t: Messages }): JSX.Element {
   const page = useLab();
-  const { isEditorTall } = useLab().layout;
-  const { editor, transcript } = page;
+  const { editor, layout, transcript } = page;
   const [dropProblem, setDropProblem] = useState('');
   const file = editor.opened.value;
   const { edits } = editor;
@@ -89,8 +88,8 @@ export default function EditorPane({ hosts, t }: { hosts: readonly HostSpec[]; t
           class="btn s icon quiet full-height"
           aria-label={t.fullHeight}
           title={t.fullHeight}
-          aria-pressed={isEditorTall.value}
-          onClick={() => (isEditorTall.value = !isEditorTall.value)}
+          aria-pressed={layout.expanded.value === 'map'}
+          onClick={() => layout.toggleExpanded('map')}
         >
           <Icon name="expand" size={14} />
         </button>

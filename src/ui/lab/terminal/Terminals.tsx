@@ -61,6 +61,7 @@ export function Terminals({ t, hasShortcuts = true, note, actions, menu, childre
           panel="screens"
           onSelect={(host) => terminals.show(host)}
           onPress={(host) => {
+            layout.unfold('terminal');
             if (host === active) typeOn();
             else pressed.current = true;
           }}

@@ -1,12 +1,12 @@
-import { useRef } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ComponentChildren, JSX } from 'preact';
 import { isByLearner } from '../../../client/script.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { lazy } from '../../controls/lazy.tsx';
 import type { Messages } from '../../words/index.ts';
 import { useLab } from '../context.tsx';
-import { UndoNotice } from '../terminal/notices/UndoNotice.tsx';
 import { elapsed } from './elapsed.ts';
+import { timeUsedBy, type ShownTime } from './step-time.ts';
 import { SpeedButton, TimeMenu } from './TimeMenu.tsx';
 import { UndoButton } from './UndoButton.tsx';
 
@@ -39,12 +39,13 @@ export function TimeBar({ t, onReset, children }: Props): JSX.Element {
   // lose the focus.
   const used = useRef(false);
   used.current ||= timeline.earlierLabs.length > 0 || lab.lines.some(isByLearner);
+  const [shown, showTimeline] = useShownTime();
   const pauseLabel = stopped ? t.resume : t.pause;
   const skipLabel = time.isFastForwarding ? t.stopSkipping : t.settle;
   return (
     // Keys bubble up from the buttons inside; the bar itself takes no focus.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
-    <div class="time" role="group" aria-label={t.time} onKeyDown={onKeyDown}>
+    <div class="time" role="group" aria-label={t.time} data-shows={shown} onKeyDown={onKeyDown}>
       <button
         type="button"
         class={stopped ? 'btn s pause primary' : 'btn s pause quiet'}
@@ -75,12 +76,32 @@ export function TimeBar({ t, onReset, children }: Props): JSX.Element {
       <div class="history">{used.current && <Timeline t={t} />}</div>
       {used.current && <UndoButton t={t} />}
       <TimeMenu t={t} onReset={onReset ?? (() => lab.restart())}>
+        <button
+          type="button"
+          class="btn quiet show-time"
+          data-control={shown === 'timeline' ? undefined : 'timeline'}
+          aria-pressed={shown === 'timeline'}
+          onClick={() => showTimeline(shown !== 'timeline')}
+        >
+          <Icon name="clock" />
+          {t.showTime}
+        </button>
         {children}
       </TimeMenu>
-      <UndoNotice t={t} />
       {layout.dialog.value}
     </div>
   );
+}
+
+/** What a small window shows outside the menu, and a function that shows or hides the timeline whatever the step. */
+function useShownTime(): [ShownTime, (isShown: boolean) => void] {
+  const { lab, diagrams } = useLab();
+  const [choice, choose] = useState<boolean>();
+  // The timeline is the way back to the present. It stays afterwards, since a finger may still be on it.
+  const isPast = lab.phase.is === 'past' && !lab.requests.isVisiting;
+  useEffect(() => void (isPast && choose(true)), [isPast]);
+  const used = timeUsedBy(diagrams.step);
+  return [choice ? 'timeline' : choice === false && used === 'timeline' ? undefined : used, choose];
 }
 
 /** The lab's time. It is a component of its own because it is redrawn ten times a second. */
@@ -90,5 +111,13 @@ function Elapsed(): JSX.Element {
   // Drawing the racing clock of a preparation would slow it down.
   const clock = phase.is === 'preparing' ? lab.clock.peek() : lab.clock.value;
   const now = phase.is === 'replaying' ? phase.until : (clock?.now ?? 0);
-  return <>{elapsed(Math.max(0, now - timeline.origin))}</>;
+  // A small window leaves out the prefix, an hour of zero and the fraction.
+  const [, start, middle, end] = /^(T\+(?:00:)?)?([^.]*)(.*)$/.exec(elapsed(Math.max(0, now - timeline.origin)))!;
+  return (
+    <>
+      <span>{start}</span>
+      {middle}
+      <span>{end}</span>
+    </>
+  );
 }

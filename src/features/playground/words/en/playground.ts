@@ -3,7 +3,7 @@ export const playground = {
   title: 'Playground',
   intro: 'A swarm with no lesson attached. Deploy anything, break things, and see what happens.',
   noScript: 'The playground runs in your browser, so it needs JavaScript.',
-  panelTab: 'Labs',
+  panelTab: 'All labs',
   resizePanel: 'Resize the side panel',
   classLab: 'Class lab',
   missing: "This browser has no lab named {name}, so here's the example instead.",

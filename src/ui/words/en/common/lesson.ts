@@ -72,6 +72,7 @@ export const lesson = {
   text: 'Text',
   terminal: 'Terminal',
   views: 'Views',
+  expand: 'Expand: {pane}',
   changed: 'changed',
   progressLost: "Your browser blocks storage, so you'll lose your work if you reload or close this tab.",
 };

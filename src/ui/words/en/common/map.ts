@@ -50,7 +50,6 @@ export const map = {
     removed: '{name} has been removed, and its tasks with it.',
     more: 'More below',
     backToNow: 'Back to now',
-    open: 'Open the diagram',
   },
   hostTerminals: 'Host terminals',
   allHosts: 'All hosts',

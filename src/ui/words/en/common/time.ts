@@ -1,5 +1,6 @@
 export const time = {
   time: 'Time',
+  showTime: 'Clock and timeline',
   pause: 'Pause',
   resume: 'Resume',
   step: 'Step one event',

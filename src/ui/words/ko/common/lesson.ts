@@ -69,6 +69,7 @@ export const lesson: typeof en.lesson = {
   text: '글',
   terminal: '터미널',
   views: '화면',
+  expand: '{pane} 크게 보기',
   changed: '바뀜',
   progressLost: '브라우저가 저장을 막고 있어요. 새로고침하거나 탭을 닫으면 진도가 사라져요.',
 };

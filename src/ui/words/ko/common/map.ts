@@ -52,7 +52,6 @@ export const map: typeof en.map = {
     removed: '{name|이/가} 삭제됐고, 태스크도 함께 사라져요.',
     more: '아래에 더 있어요',
     backToNow: '현재로 돌아가기',
-    open: '다이어그램 열기',
   },
   allHosts: '모든 호스트',
   hostTerminals: '호스트 터미널',

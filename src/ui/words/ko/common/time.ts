@@ -2,6 +2,7 @@ import type * as en from '../../en/common/time.ts';
 
 export const time: typeof en.time = {
   time: '시간',
+  showTime: '시계와 타임라인',
   pause: '일시 정지',
   resume: '계속',
   step: '이벤트 하나 진행',

@@ -1,15 +1,15 @@
 import type { JSX } from 'preact';
-import { Glyph, Hex } from '../../controls/status.tsx';
-import type { Messages } from '../../words/index.ts';
-import type { HostRow } from '../map/model/hosts.ts';
-import type { Palette } from '../map/model/services.ts';
-import { isStandalone, symbolOf } from '../map/model/workloads.ts';
+import { Glyph, Hex } from '../controls/status.tsx';
+import type { Messages } from '../words/index.ts';
+import type { HostRow } from '../lab/map/model/hosts.ts';
+import type { Palette } from '../lab/map/model/services.ts';
+import { isStandalone, symbolOf } from '../lab/map/model/workloads.ts';
 
 /** The most hexagons that it shows. */
 const mostTasks = 6;
 
-/** A host in little space: its name, what is wrong with it, and its tasks. */
-export function SmallHost({ row, palette, t }: { row: HostRow; palette: Palette; t: Messages }): JSX.Element {
+/** A host beside a replay, whose diagram may have none: its name, what is wrong with it, and its tasks. */
+export function ReplayServer({ row, palette, t }: { row: HostRow; palette: Palette; t: Messages }): JSX.Element {
   const { name, prefix, trouble, manager, status, availability, workloads } = row;
   const tasks = workloads.filter((each) => !isStandalone(each));
   const containers = workloads.filter(isStandalone);
@@ -17,7 +17,7 @@ export function SmallHost({ row, palette, t }: { row: HostRow; palette: Palette;
   // Until there is a swarm, no host can be mistaken for a node.
   const isOutside = row.view.swarm && !row.node && row.host.swarm.state !== 'active';
   return (
-    <span class={trouble ? 'small-host off' : 'small-host'} data-joined={row.node && ''}>
+    <span class={trouble ? 'replay-server off' : 'replay-server'}>
       <span class="mono clip">{name.slice(prefix.length)}</span>
       {isOutside && <span class="outside">{t.notInSwarm}</span>}
       <span class="marks">
@@ -32,7 +32,7 @@ export function SmallHost({ row, palette, t }: { row: HostRow; palette: Palette;
         ))}
         {tasks.length > mostTasks && `+${tasks.length - mostTasks}`}
         {containers.slice(0, mostTasks).map((each) => (
-          <span key={each.id} class="small-container mono clip">
+          <span key={each.id} class="container mono clip">
             {each.name}
           </span>
         ))}
