@@ -97,7 +97,9 @@ async function playStep(visit: Visit, lesson: Lesson, step: Step): Promise<void>
   for (const question of questions) {
     const right = question.options[rightAnswer(question, await viewOf(page))]![language].replaceAll('`', '');
     const name = question.question[language].replaceAll('`', '');
-    await page.getByRole('radiogroup', { name }).getByText(right, { exact: true }).dispatchEvent('click');
+    // A phone shows the lab in place of the text.
+    const options = page.getByRole('radiogroup', { name, includeHidden: true });
+    await options.getByText(right, { exact: true }).dispatchEvent('click');
   }
   await setSpeed(page, 1);
   await letPass(page, 1.5);

@@ -48,8 +48,8 @@ for (const path of ['', 'service-modes/', 'commands/', 'glossary/', 'emulated/']
       await page.goto(`/${language}/${path}`);
       for (const view of path === 'service-modes/' ? (['text', 'lab'] as const) : [undefined]) {
         if (view) {
-          await tab(page, view, language).tap();
-          await expect(tab(page, view, language)).toHaveAttribute('aria-current', 'true');
+          await tab(page, view).tap();
+          await expect(tab(page, view)).toHaveAttribute('aria-current', 'true');
         }
         expect(await page.evaluate(cutOff), `${language} ${view ?? ''}`).toEqual([]);
         expect(await page.evaluate(() => document.documentElement.scrollWidth), language).toBe(320);

@@ -10,8 +10,7 @@ export const sizes = { upright: { width: 390, height: 844 }, onItsSide: { width:
 
 export const phone = { viewport: sizes.upright, hasTouch: true, isMobile: true };
 
-export const tab = (page: Page, view: 'text' | 'lab', language: Language = 'en'): Locator =>
-  page.locator('.mbar').getByRole('button', { name: words[language][view] });
+export const tab = (page: Page, view: 'text' | 'lab'): Locator => page.locator(`.mbar [value=${view}]`);
 
 /** The button that gives one half of the lab the other's room. */
 export const expand = (page: Page, half: 'map' | 'terminal'): Locator =>
@@ -20,7 +19,7 @@ export const expand = (page: Page, half: 'map' | 'terminal'): Locator =>
 /** Opens the lesson, and its terminal as soon as that has its prompt. */
 export async function openTerminal(page: Page, language: Language = 'en'): Promise<HostTerminal> {
   const terminal = await openLesson(page, language);
-  await tab(page, 'lab', language).tap();
+  await tab(page, 'lab').tap();
   await terminal.expectPrompt();
   return terminal;
 }
