@@ -3,10 +3,13 @@ import type { Locator } from '@playwright/test';
 /** The texts and shapes inside an element that overlap each other, are cut off, or lie outside what it shows. */
 export const layoutFaults = (pane: Locator): Promise<string[]> =>
   pane.evaluate((root) => {
+    const isClipped = (element: Element): boolean =>
+      element !== root && (getComputedStyle(element).clipPath === 'inset(50%)' || isClipped(element.parentElement!));
     const isSeen = (element: Element): boolean =>
+      !isClipped(element) &&
       element.checkVisibility({ visibilityProperty: true }) &&
-      !element.closest('.vh, .prefix, .dots, .visits > .sentence, .shape-cells span');
-    const parts = [...root.querySelectorAll('.hexg, .shape-cells, .shape-meter > i, .wire-stop')]
+      !element.closest('.prefix, .dots, .visits > .sentence');
+    const parts = [...root.querySelectorAll('.hexg, .shape-cells, .shape-meter > i, .capacity, .wire-stop')]
       .filter(isSeen)
       .map((element) => ({
         element,
@@ -20,7 +23,9 @@ export const layoutFaults = (pane: Locator): Promise<string[]> =>
       if (!name || !isSeen(element!)) continue;
       const range = document.createRange();
       range.selectNode(walker.currentNode);
-      for (const box of range.getClientRects()) parts.push({ element: element!, name, box });
+      // A gauge's label that doesn't fit wraps out of sight.
+      const { bottom = Infinity } = element!.closest('.capacity')?.getBoundingClientRect() ?? {};
+      for (const box of range.getClientRects()) if (box.top < bottom) parts.push({ element: element!, name, box });
     }
 
     // The boxes of two lines of text overlap a little.
@@ -33,7 +38,8 @@ export const layoutFaults = (pane: Locator): Promise<string[]> =>
     const overflow = root.scrollHeight - root.clientHeight + root.scrollWidth - root.clientWidth;
     if (overflow > 1) return [`it has to be scrolled by ${overflow} pixels`];
     return parts.flatMap(({ element, name, box }, i) => {
-      const frames = [root, element.closest('.host'), element.closest('.clip')].flatMap((frame) => frame ?? []);
+      const holder = element.closest(element.closest('.band.shared') ? '.hosts' : '.host');
+      const frames = [root, holder, element.closest('.clip')].flatMap((frame) => frame ?? []);
       const isCut = frames.some((frame) => !encloses(frame.getBoundingClientRect(), box));
       const overlapping = parts
         .slice(0, i)

@@ -1,5 +1,5 @@
 import type { RefObject } from 'preact';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { prefersStill } from '../motion.ts';
 import type { ShownDiagram } from './use-picture.ts';
 import { scrollerOf } from './use-fit.ts';
@@ -7,28 +7,54 @@ import { scrollerOf } from './use-fit.ts';
 /** Milliseconds in which a diagram that has just appeared finds its layout. */
 const settleTime = 150;
 
-/** Where a diagram has to be scrolled, as on a phone, keeps the place in sight that its event has got to. */
+/** What a picture is about, the most telling first. */
+const subjects = [
+  '.cells > [data-marked]',
+  '.host:is(.down, .troubled)',
+  '.host:has(.cells > :not([data-dimmed], .vacant))',
+  '.hosts, .columns',
+];
+
+/**
+ * Where a diagram has to be scrolled, as above a phone's keyboard, keeps its subject in sight, or the place that its
+ * event has got to. The learner's own scrolling stands until that or the room changes.
+ */
 export function useFollow(diagram: RefObject<HTMLElement>, shown: ShownDiagram | undefined): void {
   const { picture, step = Infinity } = shown ?? {};
   const passed = picture?.links?.filter((link) => link.step !== undefined && link.step <= step);
   const anchor = passed?.toSorted((a, b) => a.step! - b.step!).at(-1)?.to;
   const id = picture?.event?.id;
+  const last = useRef<readonly unknown[]>([]);
   useEffect(() => {
-    if (anchor === undefined) return undefined;
-    const timer = setTimeout(() => reveal(diagram.current!, anchor), settleTime);
-    return () => clearTimeout(timer);
-  }, [diagram, anchor, id]);
+    const [element, scroller] = [diagram.current!, scrollerOf(diagram.current!)];
+    const selectors = anchor === undefined ? subjects : [`[data-anchor="${CSS.escape(anchor)}"]`];
+    const follow = (): void => {
+      if (element.hasAttribute('data-fits')) return;
+      const [target] = selectors.flatMap((selector) => element.querySelector(selector) ?? []);
+      const now = [target, id, scroller.clientHeight];
+      if (target && now.some((each, i) => each !== last.current[i])) reveal(element, target);
+      last.current = now;
+    };
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const observer = new ResizeObserver(() => {
+      clearTimeout(timer);
+      timer = setTimeout(follow, settleTime);
+    });
+    for (const each of [scroller, element.querySelector('.map')!]) observer.observe(each);
+    return () => {
+      clearTimeout(timer);
+      observer.disconnect();
+    };
+  }, [diagram, anchor, id, picture?.sentence]);
 }
 
-function reveal(element: HTMLElement, anchor: string): void {
-  const target = element.querySelector(`[data-anchor="${CSS.escape(anchor)}"]`);
+function reveal(element: HTMLElement, target: Element): void {
   const scroller = scrollerOf(element);
-  if (!target) return;
   // `scrollIntoView` would also scroll the page around a frame.
   const { top, bottom } = target.getBoundingClientRect();
   const above = top - scroller.getBoundingClientRect().top;
   const below = bottom - element.querySelector('.diagram-caption')!.getBoundingClientRect().top;
-  const margin = 12;
+  const margin = 6;
   const distance = above < 0 ? above - margin : below > 0 ? Math.min(below + margin, above) : 0;
   scroller.scrollBy({ top: distance, behavior: prefersStill() ? 'instant' : 'smooth' });
 }

@@ -131,7 +131,7 @@ function Drawn(props: {
             data-framed={frames.length || undefined}
             style={{
               '--tiers': tiers.length,
-              '--tier-widths': tiers.map(({ id }) => (id ? 'auto' : 'minmax(min-content, 1fr)')).join(' '),
+              '--tier-widths': tiers.map(({ id }) => `minmax(min-content, ${id ? 'auto' : '1fr'})`).join(' '),
               '--longest': Math.max(...shown.map(({ name }) => name.length)),
             }}
           >

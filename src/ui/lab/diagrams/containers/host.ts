@@ -98,6 +98,7 @@ function cardOf(workload: Workload, image: string, scene: HostScene): Part {
   const { id, container, owner, word } = workload;
   const own = details.containers[container!.id]!;
   const isRunning = isUp(container);
+  const isDimmed = focus.length > 0 && !focus.includes(owner);
   const nameOf = (port: number, protocol: string): string =>
     protocol === 'tcp' ? String(port) : `${port}/${protocol}`;
   const published = join(
@@ -112,6 +113,8 @@ function cardOf(workload: Workload, image: string, scene: HostScene): Part {
             id: from,
             icon: 'port',
             tone: 'accent',
+            isDimmed,
+            isOptional: isDimmed,
             text: fill(w.hostPort, { port: nameOf(port, protocol) }),
           },
         ],
@@ -134,13 +137,13 @@ function cardOf(workload: Workload, image: string, scene: HostScene): Part {
     id: `card ${id}`,
     tone: 'plain',
     isDashed: !isRunning,
-    isDimmed: focus.length > 0 && !focus.includes(owner),
+    isDimmed,
     shapes: [
       ...(isRunning && inner.length > 0
-        ? [{ is: 'row', shapes: inner, isOptional: targets.length === 0 } as const]
+        ? [{ is: 'row', shapes: inner, isOptional: isDimmed || targets.length === 0 } as const]
         : []),
       { is: 'workloads', items: [{ ...workload, note: workload.row ? undefined : word, tone }] },
-      ...belongingsOf(own, scene),
+      ...belongingsOf(own, scene).map((line) => ({ ...line, isOptional: isDimmed })),
     ],
   };
   return {
@@ -161,7 +164,6 @@ function belongingsOf({ files: { newest, count }, variables }: ContainerDetails,
         variables.map((name) => code(`${name}=…`)),
         2,
       ),
-      isOptional: true,
     },
   ];
   return lines.filter((line) => line !== false);

@@ -43,8 +43,7 @@ export const draw: Diagram<ImagesDetails> = (scene) => {
 const credentialsOf = (w: Release['w']): Shape =>
   setting('key', '--with-registry-auth', w.pullWithCredentials, 'accent');
 
-const digestText = (digest: string, { w }: Release): string =>
-  fill(w.digest, { digest: digest.replace('sha256:', '').slice(0, 6) });
+const shortDigest = (digest: string): string => digest.replace('sha256:', '').slice(0, 6);
 
 function tagOf({ name, digest }: Build, release: Release): Shape {
   const isSubject = isSubjectOf({ name, digest }, release);
@@ -52,9 +51,11 @@ function tagOf({ name, digest }: Build, release: Release): Shape {
     is: 'tag',
     icon: 'layers',
     text: code(shortName(name)),
-    note: digestText(digest, release),
+    note: `@${shortDigest(digest)}`,
+    label: fill(release.w.digest, { digest: shortDigest(digest) }),
     tone: !isSubject ? undefined : digest === release.digest ? 'accent' : 'warn',
     isDimmed: !isSubject,
+    isOptional: !isSubject,
   };
 }
 
@@ -83,7 +84,7 @@ function hostOf(row: HostRow, release: Release, client: string | undefined): Hos
   const workloads = workloadsOn(row, ({ row: task, container }) => {
     const isSubject = service !== undefined && task?.serviceId === service.id;
     const digest = details.digests[container?.id ?? ''];
-    return { isDimmed: !isSubject, note: isSubject && digest ? digestText(digest, release) : undefined };
+    return { isDimmed: !isSubject, note: isSubject && digest ? `@${shortDigest(digest)}` : undefined };
   });
   const builds = (details.builds[row.name] ?? [])
     .filter((each) => isSubjectOf(each, release))

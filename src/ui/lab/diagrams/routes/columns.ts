@@ -185,5 +185,5 @@ export function linksOf({ routes, decisions, own, isOver }: Routing): Link[] {
       };
     }),
   );
-  return [...incoming, ...outgoing].map((link) => ({ ...link, route: 'side', isArrow: true }));
+  return [...incoming, ...outgoing].map((link) => ({ ...link, route: 'side', isArrow: true, isLabelAtStart: true }));
 }

@@ -163,6 +163,8 @@ export interface Link {
   /** A word or two, at its middle. */
   readonly label?: string | undefined;
   /** Whether it ends in an arrowhead. */
+  /** Whether the label keeps clear of a frame that the link passes through, where columns are below each other. */
+  readonly isLabelAtStart?: boolean;
   readonly isArrow?: boolean;
   /** Where it ends in a cross. Midway is at the first break that it meets, if there is one. */
   readonly stops?: 'midway' | 'at end' | undefined;

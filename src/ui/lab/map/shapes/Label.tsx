@@ -13,12 +13,15 @@ export const Breakable = ({ text }: { text: string }): JSX.Element => (
   </>
 );
 
+/** A sentence has room to keep a name of this length on one line. */
+const longestWhole = 22;
+
 /** A text in a picture. What is between backticks is a name, which users may have chosen. */
 export const Label = ({ text }: { text: string }): JSX.Element => (
   <span>
     {partsOf(text).map((part, i) =>
       i % 2 === 1 ? (
-        <b key={i} class="mono">
+        <b key={i} class={part.length <= longestWhole ? 'mono whole' : 'mono'}>
           <Breakable text={part} />
         </b>
       ) : (

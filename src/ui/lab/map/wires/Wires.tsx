@@ -7,7 +7,16 @@ import type { Link, Picture } from '../model/picture.ts';
 import { Label } from '../shapes/Label.tsx';
 import { paintOf } from '../shapes/paint.ts';
 import { pathData, sharesOf, type Point } from '../visitors/routes.ts';
-import { arrowheadOf, breakAfter, breakLabelAt, lineOf, outlinesOf, shortOf, type Measures } from './geometry.ts';
+import {
+  arrowheadOf,
+  breakAfter,
+  breakLabelAt,
+  labelPointOf,
+  lineOf,
+  outlinesOf,
+  shortOf,
+  type Measures,
+} from './geometry.ts';
 import { laneLine } from './lanes.ts';
 import { measure } from './measure.ts';
 
@@ -83,7 +92,7 @@ export function Wires({ picture, step }: { picture: Picture; step: number | unde
         </span>
       )}
       {shown.map(({ link, line }) => (
-        <Marks key={nameOf(link)} {...{ link, line, step }} />
+        <Marks key={nameOf(link)} {...{ link, line, step }} labelAt={labelPointOf(link, line, measures!)} />
       ))}
     </div>
   );
@@ -93,7 +102,8 @@ const keyOf = (measures: Measures): string => JSON.stringify({ ...measures, anch
 const nameOf = ({ from, to, step, leg }: Link): string => `${from} ${to} ${step} ${leg}`;
 
 /** What stands on a link: its label, the number of its step, the cross where it stops, and a dot on its way. */
-function Marks({ link, line, step }: { link: Link; line: readonly Point[]; step: number | undefined }): JSX.Element {
+function Marks(props: { link: Link; line: readonly Point[]; labelAt: Point; step: number | undefined }): JSX.Element {
+  const { link, line, labelAt, step } = props;
   const { label, stops, pulse } = link;
   const isPlayed = step !== undefined && link.step === step;
   // Beside a shape, there's no room for a number.
@@ -104,7 +114,7 @@ function Marks({ link, line, step }: { link: Link; line: readonly Point[]; step:
         <Dot key={isPlayed ? 'step' : pulse} line={line} link={link} isPlayed={isPlayed} />
       )}
       {(label !== undefined || number !== undefined) && (
-        <span class="wire-label" style={at(line[line.length >> 1]!)} {...paintOf(link)}>
+        <span class="wire-label" style={at(labelAt)} {...paintOf(link)}>
           {number !== undefined && <i class="pin">{number}</i>}
           {label && <Label text={label} />}
         </span>

@@ -124,6 +124,10 @@ function gapAfter(host: string, { anchors, hosts, isStacked }: Measures): number
   return one && next && (isStacked ? (one.bottom + next.top) / 2 : (one.right + next.left) / 2);
 }
 
+export function labelPointOf({ isLabelAtStart }: Link, line: readonly Point[], { isStacked }: Measures): Point {
+  return isLabelAtStart && isStacked ? { x: line[0]!.x, y: line[0]!.y + 11 } : line[line.length >> 1]!;
+}
+
 /** A point just before the end of a line, where a mark doesn't cover what the line leads to. */
 export function shortOf(line: readonly Point[]): Point {
   const tip = line.at(-1)!;
