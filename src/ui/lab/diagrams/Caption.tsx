@@ -14,19 +14,17 @@ interface Props {
   subject: Subject | undefined;
   /** The time of a picture that isn't of the present. */
   time?: string | undefined;
-  /** Whether the picture itself is out of sight, so that there is nothing to play. */
-  isAlone?: boolean;
   /** Buttons that come right after the sentence. */
   lead?: ComponentChildren;
   children?: ComponentChildren;
 }
 
 /** The sentence below a picture, and the one Why? button. While an event plays, the sentence is that of its step. */
-export function Caption({ shown, subject, time, isAlone = false, lead, children }: Props): JSX.Element {
+export function Caption({ shown, subject, time, lead, children }: Props): JSX.Element {
   const { playback, t } = useStage();
   const { picture, step } = shown;
   const w = t.diagrams;
-  const event = isAlone ? undefined : picture?.event;
+  const event = picture?.event;
   const isPlaying = event !== undefined && step !== undefined;
   const isListed = event !== undefined && prefersStill();
   return (

@@ -12,8 +12,6 @@ import type { ShownDiagram } from './use-picture.ts';
 interface Props {
   shown: ShownDiagram;
   t: Messages;
-  /** Whether the picture itself is out of sight, so that there is nothing to play or to unveil. */
-  isAlone?: boolean;
   children?: ComponentChildren;
 }
 
@@ -24,7 +22,7 @@ function anySubject({ swarm }: View): Subject | undefined {
 }
 
 /** The caption of a live lab's picture, which may be of an earlier moment, or hold its details back. */
-export function LabCaption({ shown, t, isAlone = false, children }: Props): JSX.Element {
+export function LabCaption({ shown, t, children }: Props): JSX.Element {
   const { diagrams, timeline } = useLab();
   const { picture, withheld, isPast, view, hosts } = shown;
   const w = t.diagrams;
@@ -45,7 +43,7 @@ export function LabCaption({ shown, t, isAlone = false, children }: Props): JSX.
           {pressed === undefined ? w.backToNow : w.backToHistory}
         </button>
       )}
-      {withheld === 'prediction' && !isAlone && picture && (
+      {withheld === 'prediction' && picture && (
         <button
           type="button"
           class="btn s quiet"
@@ -59,5 +57,5 @@ export function LabCaption({ shown, t, isAlone = false, children }: Props): JSX.
     </>
   );
   const time = isPast ? (pressed ?? shortElapsed(view.clock.now - timeline.origin)) : undefined;
-  return <Caption {...{ shown, subject, time, isAlone, lead }}>{children}</Caption>;
+  return <Caption {...{ shown, subject, time, lead }}>{children}</Caption>;
 }

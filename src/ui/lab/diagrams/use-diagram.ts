@@ -2,7 +2,6 @@ import type { RefObject } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { usualDiagram } from '../../../lab/details/usual-diagram.ts';
 import type { DiagramName, View } from '../../../lab/index.ts';
-import { awaitsPrediction } from '../../lesson/goal/prediction-state.ts';
 import { useLab } from '../context.tsx';
 import { withoutFates, withoutTaskErrors } from '../hidden-causes.ts';
 import type { LabPage } from '../lab-page.ts';
@@ -15,6 +14,7 @@ import { loadDiagram } from '../environment.ts';
 import { useFault } from './use-fault.ts';
 import { usePicture, type ShownDiagram } from './use-picture.ts';
 import { useStepCaption } from './use-step-caption.ts';
+import { reasonToWithhold } from './withheld.ts';
 
 /** Draws the page's diagram for an element. While that is out of sight, nothing is loaded, read or drawn. */
 export function useDiagram(element: RefObject<HTMLElement>, present: View | undefined): ShownDiagram | undefined {
@@ -24,7 +24,9 @@ export function useDiagram(element: RefObject<HTMLElement>, present: View | unde
   const { still, subject = diagrams.subject.value } = diagrams.illustration.value ?? {};
   const name = diagrams.wanted ?? fittingDiagram(page, present);
   const isDrawn = isShown && Object.keys(present.hosts).length <= mostPanels;
-  const withheld = diagrams.hidesCause.value ? 'cause' : isDrawn && hidesAnswer(page) ? 'prediction' : undefined;
+  const reason = reasonToWithhold(page);
+  // An illustration is something that the learner has asked to see.
+  const withheld = reason === 'prediction' && (!isDrawn || diagrams.illustration.value) ? undefined : reason;
   const draw = useLoaded(isDrawn ? name : undefined, page.lab.isReady || drawn.isRecorded);
 
   const isWatching = draw !== undefined && !withheld && !still;
@@ -107,12 +109,6 @@ function fittingDiagram({ lastCommands }: LabPage, view: View | undefined): Diag
   const command = lastCommands.latest;
   if (view && (ownRequest(view, command) ?? ownAbandonedRequest(view, command))) return 'networks';
   return usualDiagram(view);
-}
-
-function hidesAnswer(page: LabPage): boolean {
-  const { step, isUnveiled, illustration } = page.diagrams;
-  if (!step || isUnveiled.value || illustration.value) return false;
-  return Object.keys(step.predictions ?? {}).some((id) => awaitsPrediction(page, step.id, id));
 }
 
 function useIsInSight(element: RefObject<HTMLElement>): boolean {

@@ -1,13 +1,9 @@
 import { leadingDocker } from '../../../shell/invocations.ts';
-import { awaitsPrediction } from '../../lesson/goal/prediction-state.ts';
+import { reasonToWithhold } from '../diagrams/withheld.ts';
 import type { LabPage } from '../lab-page.ts';
 
 /** Whether the learner has a cause to find, or a prediction to make. */
-export function withholdsDetails(page: LabPage): boolean {
-  const { hidesCause, isUnveiled, step } = page.diagrams;
-  if (hidesCause.value) return true;
-  return !isUnveiled.value && Object.keys(step?.predictions ?? {}).some((id) => awaitsPrediction(page, step!.id, id));
-}
+export const withholdsDetails = (page: LabPage): boolean => reasonToWithhold(page) !== undefined;
 
 export const hasOpenQuestion = (): boolean => document.querySelector('.step[data-now] .ask:not(.answered)') !== null;
 

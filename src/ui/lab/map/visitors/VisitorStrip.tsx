@@ -23,8 +23,7 @@ export function VisitorStrip(props: Props): JSX.Element {
 }
 
 /** One mark for each request: hollow for an old version, solid for the current one, or a cross. */
-export function VisitorMarks(props: Props & { summary?: VisitSummary }): JSX.Element | null {
-  const { view, palette, t, summary = summarize(view) } = props;
+function VisitorMarks({ view, palette, t, summary }: Props & { summary: VisitSummary }): JSX.Element | null {
   const { visitors } = view;
   if (!visitors || visitors.state === 'waiting') return null;
   const { marks, versions, failures, failed } = summary;
