@@ -73,7 +73,7 @@ export function placesOf(service: ServiceView, wanted: readonly TaskRow[], { hos
   return { is: 'row', shapes: all > mostPlaces ? [...places, { is: 'text', text: '…' }] : places };
 }
 
-/** How many of its tasks the manager believes to be running, as in `docker service ls`, and Pending if one is. */
+/** How many of the tasks that it wants the manager believes to be running, and Pending if one is. */
 export function countOf(service: ServiceView, wanted: readonly TaskRow[]): Extract<Shape, { is: 'text' }> {
   if (isJob(service)) return { is: 'text', text: `${service.completed}/${runsOf(service, wanted)}`, isBold: true };
   const n = wanted.filter(({ task }) => task?.state === 'running').length;

@@ -52,7 +52,7 @@ export function hostOf(row: HostRow, plan: Plan): HostPicture {
     return {
       isDimmed: plan.subjects.length > 0 && !isOwn,
       tone: plan.awaiting.includes(each.id) ? 'accent' : undefined,
-      badges: [...new Map(holdings.map((holding) => [holding.icon, holding])).values()],
+      badges: badgesOf(holdings),
       note: isOwn ? paths.slice(0, plan.scene.hosts.length > mostRoomy ? 1 : 2).join('\n') : undefined,
       below: isOwn && !each.row ? ownFileOf(each, plan) : [],
     };
@@ -65,6 +65,14 @@ const mostRoomy = 3;
 
 /** Something that a container has been given, and where it sees that. */
 type Holding = Badge & { readonly path?: string; readonly isInFocus?: boolean };
+
+/** One of each kind, whose label tells all that it stands for. */
+const badgesOf = (holdings: readonly Holding[]): Badge[] =>
+  [...new Map(holdings.map(({ icon, tone }) => [icon, tone]))].map(([icon, tone]) => ({
+    icon,
+    tone,
+    label: holdings.flatMap((each) => (each.icon === icon ? each.label : [])).join(', '),
+  }));
 
 /** What is on the disk that a container has mounted. An image's own anonymous volume is beside the point of a secret. */
 const mountedBy = ({ container }: Workload, { stored, owner }: Plan) =>

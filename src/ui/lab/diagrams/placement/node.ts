@@ -62,6 +62,8 @@ function shapeOf(check: Check, tone: 'bad' | undefined, colour: number, w: Words
     case 'available':
       return undefined;
     case 'constraint':
+      // A key that Docker doesn't know mustn't look like a label that is missing.
+      if (check.actual === undefined) return tag('label', `${code(check.key)}?`);
       return check.actual
         ? tag('label', code(`${shortKey(check.key)}=${check.actual}`))
         : ({ ...tag('label', `${shortKey(check.key)}=`), isDashed: true } as Shape);

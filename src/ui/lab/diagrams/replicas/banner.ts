@@ -6,7 +6,7 @@ import { isUpdating, shortImageName, imageName } from '../../map/model/services.
 import type { TaskRow } from '../../map/model/tasks.ts';
 import { hostOf, reallyRuns, type ServiceScene } from './service.ts';
 import { isFocused, eligibleServices } from '../focus.ts';
-import { specOf, isJob, countOf } from '../spec.ts';
+import { specOf, isJob, runsOf, countOf } from '../spec.ts';
 import { settingsOf } from './settings.ts';
 
 /* What a service's spec asks for, and what the manager believes it has. */
@@ -22,7 +22,9 @@ export function specsOf(scene: ServiceScene): Map<ServiceView, Shape> {
   const others = isFocused(scene) ? eligibleServices(scene).filter((each) => each !== service) : [];
   const ports = publishedPorts(view).filter((port) => port.service.id === service.id);
   const spec = specOf(service, scene, [...imageOf(service), { is: 'ports', ports }, ...settingsOf(scene)]);
-  const belief = isJob(service) ? {} : beliefOf(scene);
+  const belief = isJob(service)
+    ? { label: fill(scene.w.has.completed, { n: service.completed, all: runsOf(service, wanted) }) }
+    : beliefOf(scene);
   const count = countOf(service, wanted);
   const shapes = spec.shapes.map((shape) =>
     shape.is === 'text' && shape.text === count.text ? { ...count, ...belief } : shape,

@@ -91,7 +91,8 @@ function serviceOf(
   scene: Scene,
   w: Words,
 ): Shape {
-  if (!service) return { is: 'column', isDashed: true, isDimmed: true, shapes: [line(code(name))] };
+  if (!service)
+    return { is: 'column', isDashed: true, isDimmed: true, label: w.standings.removed, shapes: [line(code(name))] };
   const networks = Object.values(scene.view.swarm!.networks)
     .filter((network) => isOn(service, network))
     .map(({ name: key }): Shape => ({
@@ -102,7 +103,7 @@ function serviceOf(
       isOptional: !isDetailed,
     }));
   const keys = keysText(entry?.drift ?? []);
-  const label = is === 'matching' || is === 'removed' ? undefined : fill(w.standings[is], { keys });
+  const label = is === 'matching' ? undefined : fill(w.standings[is], { keys });
   const change = entry?.changes.find(({ from }) => from !== undefined);
   const marks: Partial<Record<Standing['is'], Shape>> = {
     changed: { is: 'tag', icon: 'reset', text: change ? `${change.from} → ${change.to}` : w.newTasks, tone: 'accent' },

@@ -64,7 +64,6 @@ export const map = {
   notListed: 'not on the node list',
   separateSwarm: 'separate swarm',
   ownSwarm: '{host} is in a separate swarm. To leave it, run this on that host:',
-  stillReady: 'Listed as Ready',
   poweredOff: 'Powered off',
   diskLost: 'Destroyed',
   engineStopped: 'Engine stopped',

@@ -4,7 +4,6 @@ export const dataDiagram = {
   spec: 'The spec of {service}',
   constraint: '{service} may only run where {constraints}',
   standalone: 'Standalone containers',
-  none: { secret: 'No task here has a secret', config: 'No task here has a config' },
   secretInMemory: '{name}, in memory',
   inOldTask: '{name}, in the old task',
   forNewTask: '{name}, for the new task',
@@ -12,15 +11,11 @@ export const dataDiagram = {
   inMemory: '{path} is only in memory',
   exposed: 'It has a password in a variable',
   layers: {
-    volume: '{path} is in the volume {name}',
-    bind: '{path} is the host’s {name}',
     own: '{path} is only in this container',
   },
   imageFile: 'The image’s own file: not used',
   inspection: { encoded: 'Content, in base64', decoded: 'Decoded, without a key', withheld: 'Value not shown' },
-  disk: 'The host’s disk',
   lostDisk: 'Disk and data gone',
-  noVolumes: 'No volumes',
   unnamedVolumes: '{n} anonymous {n|volume|volumes}',
   kinds: {
     volume: 'Volume {name}',

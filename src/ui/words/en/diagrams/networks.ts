@@ -19,7 +19,6 @@ export const networksDiagram = {
     bypassed: 'Host firewall: bypassed',
     dropped: '{port} blocked in DOCKER-USER',
     blocked: '{port} blocked by the firewall',
-    target: 'target port {port}',
   },
   virtualIps: 'Virtual IPs on {name}:',
   noVirtualIp: 'has none',

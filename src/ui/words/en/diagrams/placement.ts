@@ -1,17 +1,4 @@
 export const placementDiagram = {
-  banner: {
-    service: {
-      any: 'A new task of {name} can run on any available node',
-      some: 'A new task of {name} needs a node with {demands}',
-    },
-    task: { any: '{name} needs an available node', some: '{name} needs a node with {demands}' },
-    global: {
-      any: '{name} is global: one task on every available node',
-      some: '{name} is global: one task on every node with {demands}',
-    },
-  },
-  placed: 'Assigned to {host}',
-  pending: '{n} {n|task|tasks} Pending',
   limit: 'Each task is limited to {amount}. Its node enforces that, and the scheduler ignores it.',
   spread: 'Spread evenly by {label}',
   needs: {
@@ -41,14 +28,8 @@ export const placementDiagram = {
     plugins: 'Has the plugins',
     noPlugin: 'Lacks a plugin',
   },
-  free: 'unreserved',
-  reserved: { memory: '{n}% of its memory is reserved', cpus: '{n}% of its CPUs are reserved' },
   tasks: { some: '{n} {n|task|tasks} of {service}', none: 'No task of {service}' },
-  hadTasks: 'Had {n} of this service before {task}',
   inAll: '{n} {n|task|tasks} in all',
-  group: '{label} has {n} {n|task|tasks} in all',
-  noGroup: 'No {label}: {n} in all',
-  idle: 'Running tasks don’t move here by themselves',
   obstacles: {
     available: '{n} {n|node is|nodes are} unavailable',
     constraint: '{n} {n|node fails|nodes fail} a constraint',

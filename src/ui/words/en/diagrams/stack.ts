@@ -1,10 +1,7 @@
 export const stackDiagram = {
   file: '{files}, as deployed',
   services: 'The stack {stack}',
-  networks: 'Its networks',
-  none: 'None',
   newTasks: 'new tasks',
-  replicas: '{n} {n|replica|replicas}',
   refused: 'Not allowed in a stack: {keys}',
   ignored: 'Unsupported in a stack: {keys}',
   standings: {
@@ -13,6 +10,7 @@ export const stackDiagram = {
     untouched: 'No new tasks',
     drifted: 'Differs from the file: {keys}',
     unlisted: 'Not in the file, but still running',
+    removed: 'Not in the swarm',
   },
   says: {
     neutral: 'This is what runs on each host now.',

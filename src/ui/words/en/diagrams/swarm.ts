@@ -1,7 +1,6 @@
 export const swarmDiagram = {
   swarm: 'One swarm, {n} {n|node|nodes}',
   firstSwarm: 'A swarm of {n}',
-  labels: '{n|Label|Labels}: {labels}',
   autolock: 'Autolock',
   keyElsewhere: 'The key can’t be read from its disk',
   backup: 'Backup of the swarm',

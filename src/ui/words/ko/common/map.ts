@@ -66,7 +66,6 @@ export const map: typeof en.map = {
   notListed: '노드 목록에 없음',
   separateSwarm: '별도의 스웜',
   ownSwarm: '{host} 호스트는 별도의 스웜에 있어요. 나가려면 이 호스트에서 실행하세요:',
-  stillReady: '목록에는 Ready',
   poweredOff: '전원 꺼짐',
   diskLost: '복구 불가',
   engineStopped: '엔진 중지됨',

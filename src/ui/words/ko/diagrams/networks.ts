@@ -21,7 +21,6 @@ export const networksDiagram: typeof en.networksDiagram = {
     bypassed: '호스트 방화벽: 우회됨',
     dropped: '{port} DOCKER-USER에서 차단',
     blocked: '{port} 방화벽에 막힘',
-    target: '대상 포트 {port}',
   },
   virtualIps: '{name}의 가상 IP:',
   noVirtualIp: '(VIP 없음)',

@@ -1,19 +1,6 @@
 import type * as en from '../../en/diagrams/placement.ts';
 
 export const placementDiagram: typeof en.placementDiagram = {
-  banner: {
-    service: {
-      any: '{name}의 새 태스크는 사용 가능한 노드 어디서나 실행 가능',
-      some: '{name}의 새 태스크에 필요한 조건: {demands}',
-    },
-    task: { any: '{name}에 필요한 조건: 사용 가능한 노드', some: '{name}에 필요한 조건: {demands}' },
-    global: {
-      any: '{name|은/는} 글로벌 모드: 사용 가능한 노드마다 하나씩',
-      some: '{name|은/는} 글로벌 모드: {demands} 조건에 맞는 노드마다 하나씩',
-    },
-  },
-  placed: '{host}에 배치됨',
-  pending: '태스크 {n}개 Pending',
   limit: '태스크마다 {amount} 제한이 있어요. 노드가 적용하는 값이라 스케줄러는 보지 않아요.',
   spread: '{label} 기준으로 고르게 분산',
   needs: {
@@ -43,14 +30,8 @@ export const placementDiagram: typeof en.placementDiagram = {
     plugins: '플러그인 있음',
     noPlugin: '플러그인 없음',
   },
-  free: '여유',
-  reserved: { memory: '메모리의 {n}% 예약됨', cpus: 'CPU의 {n}% 예약됨' },
   tasks: { some: '{service} 태스크 {n}개', none: '{service} 태스크 없음' },
-  hadTasks: '{task} 배치 전 태스크 {n}개',
   inAll: '전체 태스크 {n}개',
-  group: '{label}에 태스크 총 {n}개',
-  noGroup: '{label} 없는 노드에 태스크 총 {n}개',
-  idle: '실행 중인 태스크는 저절로 옮겨 오지 않아요',
   obstacles: {
     available: '{n}대는 태스크를 받을 수 없어요',
     constraint: '{n}대는 제약 조건에 맞지 않아요',

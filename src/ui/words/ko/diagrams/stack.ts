@@ -3,10 +3,7 @@ import type * as en from '../../en/diagrams/stack.ts';
 export const stackDiagram: typeof en.stackDiagram = {
   file: '배포한 {files}',
   services: '{stack} 스택',
-  networks: '스택의 네트워크',
-  none: '없음',
   newTasks: '새 태스크',
-  replicas: '레플리카 {n}개',
   refused: '스택에서 쓸 수 없는 키: {keys}',
   ignored: '스택이 지원하지 않는 키: {keys}',
   standings: {
@@ -15,6 +12,7 @@ export const stackDiagram: typeof en.stackDiagram = {
     untouched: '새 태스크 없음',
     drifted: '파일과 다름: {keys}',
     unlisted: '파일에 없지만 계속 실행 중',
+    removed: '스웜에 없음',
   },
   says: {
     neutral: '호스트별로 지금 실행 중인 컨테이너예요.',

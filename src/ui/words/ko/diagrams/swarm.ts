@@ -3,7 +3,6 @@ import type * as en from '../../en/diagrams/swarm.ts';
 export const swarmDiagram: typeof en.swarmDiagram = {
   swarm: '스웜 하나, 노드 {n}대',
   firstSwarm: '노드 {n}대인 스웜',
-  labels: '라벨 {n}개: {labels}',
   autolock: '자동 잠금',
   keyElsewhere: '디스크에서는 키를 읽을 수 없음',
   backup: '스웜 백업',
