@@ -4,7 +4,7 @@ import { begin, perform, type Lesson, type Step } from '../../../src/lessons/ind
 import { checkpointOf, type Checkpoint } from '../../../src/lessons/run/checkpoints.ts';
 import { localLabFor } from '../../../src/lessons/run/outputs.ts';
 import { tierAnchor } from '../../../src/ui/lab/map/model/picture.ts';
-import { allShapes, DrawnLab, wordsOf } from '../../unit/ui/lab/diagrams/drawn-lab.ts';
+import { allShapes, allWords, DrawnLab } from '../../unit/ui/lab/diagrams/drawn-lab.ts';
 import { runWork, solveStep } from './lesson-lab.ts';
 
 /** Draws every diagram in every way, and expects complete texts and links that end somewhere. */
@@ -13,13 +13,12 @@ async function expectWellDrawn(drawn: DrawnLab, moment: string, focus: readonly 
     const steps = (await drawn.picture(name)).event?.steps.map((_, i) => ({ step: i + 1 })) ?? [];
     for (const options of [{}, { focus }, { locale: 'ko' } as const, { withheld: true }, ...steps]) {
       const picture = await drawn.picture(name, options);
-      const { sentence, event, links = [], tiers = [] } = picture;
+      const { sentence, links = [], tiers = [] } = picture;
       const shapes = allShapes(picture);
       const where = `${moment}, ${name} ${JSON.stringify(options)}`;
       expect(sentence, where).not.toBe('');
-      const texts = [sentence, ...(event?.steps ?? []), ...wordsOf(shapes), ...links.map(({ label = '' }) => label)];
       expect(
-        texts.filter((text) => /undefined|NaN|Infinity|\{\w+[|}]/.test(text)),
+        allWords(picture).filter((text) => /undefined|NaN|Infinity|\{\w+[|}]/.test(text)),
         where,
       ).toEqual([]);
       const anchors = [

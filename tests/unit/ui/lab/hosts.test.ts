@@ -88,7 +88,7 @@ describe('the rows of a host', () => {
   test('services come in the order of their creation, global ones without a slot', () => {
     const tasks = [task('g', 'agent', 0, 'n2'), task('t', 'web', 1, 'n2')];
     const services = [web, service('s-agent', 'agent', { mode: 'global' })];
-    expect(words(viewOf({ services, tasks }), 'w')).toEqual(['1 web.1 Running new', 'G agent Running new']);
+    expect(words(viewOf({ services, tasks }), 'w')).toEqual(['1 web.1 Running new', ' agent Running new']);
   });
 
   test('replaced tasks of a node that is down are past tasks without a report', () => {

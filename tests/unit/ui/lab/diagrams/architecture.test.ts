@@ -25,8 +25,8 @@ test('visitors come in on the left, and callers stand before what they call', as
   await caller('backup', 'api');
   const picture = await lab.picture('architecture');
   expect(columnsOf(picture)).toEqual([
-    ['Port 8080', 'web 1/1', 'backup 1/1'],
-    ['api 1/1', 'password', 'files'],
+    [':8080', 'Port 8080', 'web', '1/1', 'backup', '1/1'],
+    ['api', '1/1', 'password', 'files'],
   ]);
   expect(picture.links!.map(({ label }) => label)).toEqual(['`back`', '`back`']);
   expect(picture.sentence).toBe('`web` calls `api`; `backup` calls `api`.');
@@ -53,7 +53,7 @@ test('a call that fails is drawn to the service that it was meant for, until one
 test('services that call each other are both drawn, and none is while the details are withheld', async () => {
   await caller('one', 'two');
   await caller('two', 'one');
-  expect(columnsOf(await lab.picture('architecture')).flat()).toEqual(expect.arrayContaining(['one 1/1', 'two 1/1']));
+  expect(columnsOf(await lab.picture('architecture')).join()).toMatch(/one,1\/1.*two,1\/1/);
   expect((await lab.picture('architecture', { withheld: true })).columns).toBeUndefined();
 });
 
@@ -62,7 +62,7 @@ test("a dead host's tasks aren't counted, even before the manager has noticed", 
   await lab.run('docker service update -q --constraint-add node.role==manager api');
   await lab.wait(1, { type: 'power', host: 'swarm-worker1', on: false });
   const picture = await lab.picture('architecture');
-  expect(columnsOf(picture).flat()).toContain('web 1/2');
+  expect(columnsOf(picture).join()).toContain('web,1/2');
   expect(picture.sentence).toBe('1 of the 2 tasks of `web` is running.');
 });
 

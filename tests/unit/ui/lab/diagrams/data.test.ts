@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { readDetails } from '../../../../../src/lab/details/index.ts';
 import { hostRows } from '../../../../../src/ui/lab/map/model/hosts.ts';
 import { commonWords } from '../../../../../src/ui/words/sections/common.ts';
-import { allShapes, DrawnLab, wordsIn, wordsOf } from './drawn-lab.ts';
+import { allShapes, allWords, DrawnLab, symbolsOf, wordsIn, wordsOf, workloadsIn } from './drawn-lab.ts';
 
 const [manager, first, second] = ['swarm-manager', 'swarm-worker1', 'swarm-worker2'];
 const on = (host: string): string => `node.hostname==${host}`;
@@ -19,15 +19,16 @@ const create = (options: string): Promise<string> =>
 
 test('no disks are drawn while what is in focus has yet to be created', async () => {
   await swarm.run('docker secret rm password');
-  expect(wordsIn(await swarm.picture('data'), first)).toContain('No volumes');
-  expect(wordsIn(await swarm.picture('data', { focus: ['page'] }), first)).not.toContain('No volumes');
+  await swarm.run('docker run -d -v /data nginx', first);
+  expect((await swarm.picture('data')).hosts![first]!.shelf).toMatchObject([{ is: 'store' }]);
+  expect((await swarm.picture('data', { focus: ['page'] })).hosts![first]!.shelf).toEqual([]);
 });
 
 test('a secret follows its task to another node, and a volume stays behind', async () => {
   await create('--secret password --mount source=orders,target=/data');
   await swarm.run('docker exec $(docker ps -q) touch /data/memo', first);
   expect(wordsIn(await swarm.picture('data'), first)).toEqual(
-    expect.arrayContaining(['/run/secrets/password', 'holds memo']),
+    expect.arrayContaining(['password mounted at /run/secrets/password', 'Volume orders, holds memo']),
   );
   await swarm.run(move);
   const picture = await swarm.picture('data');
@@ -35,13 +36,11 @@ test('a secret follows its task to another node, and a volume stays behind', asy
     '/data:\n\n/run/secrets:\npassword\n',
   );
   expect(picture.sentence).toContain(`Your data is still on \`${first}\``);
-  expect(wordsIn(picture, first)).toContain('left behind, holds memo');
+  expect(wordsIn(picture, first)).toContain('Volume orders, left behind, holds memo');
   expect(wordsIn(picture, first)).not.toContain('password, in memory');
-  expect(wordsIn(picture, second)).toEqual(expect.arrayContaining(['password, in memory', 'Volume orders', 'empty']));
+  expect(wordsIn(picture, second)).toEqual(expect.arrayContaining(['password, in memory', 'Volume orders, empty']));
   const withheld = await swarm.picture('data', { withheld: true });
-  expect([withheld.sentence, ...wordsIn(withheld, first), ...wordsIn(withheld, second)].join()).not.toMatch(
-    /orders|password|volume/i,
-  );
+  expect(allWords(withheld).join()).not.toMatch(/orders|password|volume/i);
 });
 
 test('while a replacement waits to start, the volume with the data is the one that is named', async () => {
@@ -49,7 +48,7 @@ test('while a replacement waits to start, the volume with the data is the one th
   await swarm.run(`docker service update -q --constraint-rm ${on(first)} db`);
   await swarm.wait(25, { type: 'power', host: first, on: false });
   const picture = await swarm.picture('data');
-  expect([manager, second].flatMap((host) => wordsIn(picture, host))).toContain('Volume orders');
+  expect([manager, second].flatMap((host) => wordsIn(picture, host))).toContain('Volume orders, not mounted, empty');
   expect(picture.sentence).toContain(`is on \`${first}\`, which is off`);
 });
 
@@ -59,7 +58,7 @@ test('a secret goes only to the node that needs it, and its value is never read'
   expect((await swarm.picture('data', { step: 2 })).links).toMatchObject([
     { from: 'secret password', to: first, step: 2 },
   ]);
-  expect(wordsIn(await swarm.picture('data', { step: 2 }), first)).not.toContain('/etc/key');
+  expect(wordsIn(await swarm.picture('data', { step: 2 }), first).join()).not.toContain('/etc/key');
   expect(wordsIn(await swarm.picture('data', { step: 3 }), first)).toContain('/etc/key');
   expect(JSON.stringify(readDetails(swarm.lab.cluster, 'data'))).not.toMatch(new RegExp(`hunter2|${btoa('hunter')}`));
 });
@@ -101,15 +100,15 @@ test('a bound path is looked for on each host', async () => {
   const picture = await swarm.picture('data');
   expect(picture.sentence).toContain('missing on 2 hosts');
   expect(wordsIn(picture, manager)).toContain('/srv/conf mounted at /conf');
-  expect(wordsIn(picture, first)).toContain('not on this host');
+  expect(wordsIn(picture, first)).toContain('Path /srv/conf, not on this host');
 });
 
 test('a standalone container’s volume outlives it', async () => {
   const lab = DrawnLab.of(1, 1, false);
   await lab.run('docker run -d --name site -v pages:/pages nginx; docker exec site touch /pages/a /pages/b');
-  expect(wordsIn(await lab.picture('data'), manager)).toContain('/pages is in the volume pages');
+  expect(wordsIn(await lab.picture('data'), manager)).toContain('pages mounted at /pages');
   await lab.run('docker rm -f site');
-  expect(wordsIn(await lab.picture('data'), manager)).toContain('not mounted, holds 2 files');
+  expect(wordsIn(await lab.picture('data'), manager)).toContain('Volume pages, not mounted, holds 2 files');
 });
 
 test('a secret is in use while any container has it', async () => {
@@ -129,7 +128,9 @@ test('a service whose volume is on a dead host is said not to be running', async
   expect((await swarm.picture('data')).sentence).toBe(
     '`db` isn’t running. Its volume `rows` is on `swarm-worker1`, which is off.',
   );
-  expect(wordsOf((await swarm.picture('data', { withheld: true })).below)).toEqual(['Unassigned tasks: db.1 Pending']);
+  const { below } = await swarm.picture('data', { withheld: true });
+  expect(wordsOf(below)).toEqual(['db should have 1 replica', 'db', '0/1\u2002Pending']);
+  expect(symbolsOf(below)).toMatchObject([{ label: '1', look: 'pending' }]);
 });
 
 test("a database's new volume isn't mistaken for a copy, although the database fills it", async () => {
@@ -149,13 +150,15 @@ test('a crowded disk still shows the volume whose files were left behind', async
   await swarm.run('docker service update -q --force db');
   const picture = await swarm.picture('data');
   expect(picture.sentence).toContain('The old files are left behind');
-  expect(wordsIn(picture, first)).toEqual(expect.arrayContaining(['left behind, holds memo', 'Volume orders']));
+  expect(wordsIn(picture, first)).toEqual(
+    expect.arrayContaining(['Anonymous volume, left behind, holds memo', 'Volume orders, empty']),
+  );
 });
 
 test('a crowded disk still shows the path that is missing', async () => {
   await create('--secret password --mount source=orders,target=/data');
   await swarm.run('docker service update -d --mount-add type=bind,source=/srv/site,target=/site db; sleep 20');
-  expect(wordsIn(await swarm.picture('data'), first)).toContain('not on this host');
+  expect(wordsIn(await swarm.picture('data'), first)).toContain('Path /srv/site, not on this host');
 });
 
 test("a drill's replay is about the service that has kept data the longest", async () => {
@@ -198,9 +201,9 @@ test('a disk that a drill has destroyed is gone with its data, unlike one that i
   expect(trouble()).toBe('diskLost');
   const picture = await swarm.picture('data');
   expect(picture.sentence).toBe(`The disk of \`${first}\` is gone, and so is the data that \`db\` kept on it.`);
-  expect(wordsIn(picture, first)).toEqual(expect.arrayContaining(['Disk and data gone', 'lost']));
+  expect(picture.hosts![first]!.shelf).toMatchObject([{ note: 'lost', label: 'Volume `orders`, lost', tone: 'bad' }]);
   expect(wordsIn(picture, first).join()).not.toContain('memo');
-  expect(wordsIn(await swarm.picture('data', { locale: 'ko' }), first)).toContain('디스크와 데이터 사라짐');
+  expect(wordsIn(await swarm.picture('data', { locale: 'ko' }), first)).toContain('유실됨');
 
   await swarm.run(move);
   const moved = await swarm.picture('data');
@@ -217,7 +220,7 @@ test("a step about a secret shows the variable that it replaces, and not the ima
   await swarm.run('docker service update -q --force cache');
   const words = wordsOf(allShapes(await swarm.picture('data', { focus: ['reports', 'password'] })));
   expect(words.join()).toContain('DB_PASSWORD=');
-  expect(words.join()).not.toContain('unnamed');
+  expect(words.join()).not.toMatch(/anonymous/i);
 });
 
 test('a focus on a host shows the log that has filled its disk, and then its limit', async () => {
@@ -238,7 +241,7 @@ test('a focus on several hosts counts the images that pruning removes', async ()
   const listed = new Set((await swarm.run('docker images -q', first)).trim().split('\n'));
   expect(await unused()).toBe(`${listed.size} unused images`);
   await swarm.run('docker image prune -af', first);
-  expect(await unused()).toBe('0 unused images');
+  expect(await unused()).toBe('Images: 0\u00a0MiB');
 });
 
 test('a service with a volume shows its constraint, and waits if no node meets it', async () => {
@@ -246,8 +249,11 @@ test('a service with a volume shows its constraint, and waits if no node meets i
     'docker service create -d --name db --mount source=orders,target=/data --constraint node.hostname==typo redis; sleep 2',
   );
   expect(wordsOf((await swarm.picture('data')).below)).toEqual([
+    'db should have 1 replica',
+    'db',
+    '0/1\u2002Pending',
+    'hostname==typo',
     'db may only run where node.hostname==typo',
-    'Unassigned tasks: db.1 Pending',
   ]);
 });
 
@@ -275,7 +281,7 @@ test('a standalone container says which of its files would go with it', async ()
   await swarm.run('docker run -dit --name one -v kept:/data -v /root:/home alpine');
   await swarm.run('docker exec one touch /data/inside /tmp/outside');
   expect(wordsIn(await swarm.picture('data'), manager)).toEqual(
-    expect.arrayContaining(['/home is the host’s /root', '/tmp/outside is only in this container']),
+    expect.arrayContaining(['/root mounted at /home', 'Folder /root, empty', '/tmp/outside is only in this container']),
   );
 });
 
@@ -290,4 +296,12 @@ test('the sentence after a rotation never speaks of volumes that aren’t drawn'
   await swarm.run('docker service create -q --name cache --secret old redis');
   await swarm.run('docker service update -q --secret-rm old --secret-add new cache; sleep 1');
   expect((await swarm.picture('data', { since: swarm.lab.now })).sentence).not.toContain('volume');
+});
+
+test('one badge stands for all of a task’s secrets, and names each', async () => {
+  await swarm.run('printf x | docker secret create token -');
+  await create('--secret password --secret token');
+  expect(workloadsIn(await swarm.picture('data'), first)[0]!.badges).toEqual([
+    { icon: 'key', label: '`password` mounted at `/run/secrets/password`, `token` mounted at `/run/secrets/token`' },
+  ]);
 });

@@ -104,19 +104,41 @@ export const allShapes = (picture: Picture): Shape[] => [
   ...Object.keys(picture.hosts ?? {}).flatMap((host) => shapesIn(picture, host)),
 ];
 
-/** The words of some shapes, without the marks around names. */
+/** The words of some shapes, both drawn and in their text alternatives, without the marks around names. */
 export const wordsOf = (shapes: readonly Shape[] = []): string[] =>
   flattened(shapes)
     .flatMap((shape) => [
       'text' in shape && shape.text,
       'note' in shape && shape.note,
       'end' in shape && shape.end,
-      shape.is === 'cells' && shape.label,
-      ...(shape.is === 'workloads' ? shape.items.flatMap(({ note, state }) => [note, state]) : []),
+      ...(shape.is === 'gauge' ? [shape.capacity, ...shape.amounts.map(({ text }) => text), shape.request?.text] : []),
+      shape.label,
+      ...(shape.is === 'workloads' ? shape.items : []).flatMap(({ note, state, badges = [] }) => [
+        note,
+        state,
+        ...badges.map(({ label }) => label),
+      ]),
     ])
-    .flatMap((text) => (text ? text.replaceAll('`', '') : []));
+    .flatMap((text) => (text && text.trim() ? text.replaceAll('`', '') : []));
 
 export const wordsIn = ({ hosts = {} }: Picture, host: string): string[] => wordsOf(contentsOf(hosts[host]));
 
 export const workloadsIn = (picture: Picture, host: string) =>
   shapesIn(picture, host).flatMap((shape) => (shape.is === 'workloads' ? shape.items : []));
+
+/** Every text of a picture, wherever it is. */
+export function allWords(picture: Picture): string[] {
+  const { sentence, earlier, event, frames = [], links = [] } = picture;
+  const around = [
+    sentence,
+    earlier,
+    ...(event?.steps ?? []),
+    ...frames.map(({ text }) => text),
+    ...links.map(({ label }) => label),
+  ];
+  return [...around.filter((text) => text !== undefined), ...wordsOf(allShapes(picture))];
+}
+
+/** The hexagons among some shapes. */
+export const symbolsOf = (shapes: readonly Shape[] = []) =>
+  flattened(shapes).flatMap((shape) => (shape.is === 'hex' ? shape.symbol : []));

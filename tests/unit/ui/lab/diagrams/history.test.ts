@@ -90,7 +90,7 @@ test('after a power cut, a task ends at once, and is replaced after the heartbea
   expect(lane.items[0]).toMatchObject({ hasFailed: true, pieces: [{ until: cutAt }] });
   expect(lane.items[1]!.pieces).toContainEqual(expect.objectContaining({ labels: ['5 s', 'Restart delay'] }));
   expect(chart.legend!.map(({ text }) => text)).toEqual([
-    'Restart delay',
+    'Missed heartbeats / Restart delay',
     'Starting',
     'Running',
     '✕ Lost with its host',
@@ -365,4 +365,10 @@ test('an update that adds a health check shows the gap in which no task could an
   await lab.run("docker service update -q --health-cmd 'wget -qO- localhost' --health-interval 2s web; sleep 3");
   const { chart } = await lab.picture('history');
   expect(labelsIn(rowOf(chart!, 'waits'))[0]![0]).toBe('No task to answer');
+});
+
+test('a line of several commands is marked with the first that changes something', async () => {
+  const lab = await withService('nginx');
+  await lab.run('docker service ls; docker service scale -d web=2; docker service update -d --force web; sleep 9');
+  expect((await chartOf(lab)).marks.map(({ text }) => text)).toEqual(['service scale']);
 });

@@ -23,7 +23,7 @@ test('an image goes from the host that built it to the registry, and from there 
 
   const digest = digestOf(await lab.run(`docker push ${name}`));
   const pushed = await lab.picture('images');
-  expect(wordsOf(pushed.above)).toEqual(['Registry on swarm-manager', 'shop:1', `digest ${digest}`]);
+  expect(wordsOf(pushed.above)).toEqual(['Registry on swarm-manager', 'shop:1', `@${digest}`, `digest ${digest}`]);
   expect(pushed.links!.map(({ from, label }) => [from, label])).toEqual([[manager, '↑ push']]);
   expect(wordsIn(pushed, worker)).toEqual([]);
 
@@ -44,7 +44,7 @@ test('a service keeps its digest when the tag is pushed again', async () => {
   await lab.run('docker service update --force shop');
   const picture = await lab.picture('images');
   expect(wordsOf(picture.above)).toContain(`digest ${next}`);
-  expect(workloadsIn(picture, worker).map(({ note }) => note)).toEqual([`digest ${old}`]);
+  expect(workloadsIn(picture, worker).map(({ note }) => note)).toEqual([`@${old}`]);
   expect(picture.sentence).toBe('In the registry, `shop:1` now points to another build.');
 });
 

@@ -3,12 +3,14 @@ import { diagramNames } from '../../../../../src/lab/details/names.ts';
 import type { Input } from '../../../../../src/lab/index.ts';
 import { hostRows } from '../../../../../src/ui/lab/map/model/hosts.ts';
 import { commonWords } from '../../../../../src/ui/words/sections/common.ts';
-import { allShapes, DrawnLab, wordsIn, wordsOf } from './drawn-lab.ts';
+import { allWords, DrawnLab, wordsIn, wordsOf } from './drawn-lab.ts';
 
 const [first, second, third] = ['swarm-manager', 'swarm-manager2', 'swarm-manager3'];
 const power = (host: string, on: boolean): Input => ({ type: 'power', host, on });
 const isolate = (cut: boolean): Input[] =>
   [second, third].map((other) => ({ type: 'link', between: [first, other], cut }));
+
+const minority = '1 of 3: no majority. Can’t list or change anything';
 
 let swarm: DrawnLab;
 beforeEach(async () => {
@@ -24,10 +26,11 @@ test('a change is played as it spreads from the leader to a majority', async () 
   const picture = await swarm.picture('managers');
   expect(picture.sentence).toMatch(/stored on 3 of 3 managers.*committed/);
   expect(wordsOf(picture.below).join()).toContain('scale web to 2');
-  expect(wordsIn(picture, 'swarm-worker1')).toContain('Worker, has no vote');
+  expect(wordsIn(picture, 'swarm-worker1')).toEqual(['Worker']);
+  expect(picture.hosts!['swarm-worker1']!.isDimmed).toBe(true);
   expect(picture.event?.steps).toHaveLength(3);
   const sent = await swarm.picture('managers', { step: 1 });
-  expect(wordsOf(sent.above)).toContain('Copies so far: 1');
+  expect(wordsOf(sent.above)).toContain('Copies so far: 1. 2 needed');
   expect(wordsIn(sent, second).join()).toContain('1 missing');
 });
 
@@ -65,8 +68,8 @@ test('a leader that is cut off stores a change that is never committed, and lose
   });
   const apart = await swarm.picture('managers');
   expect(apart.breaks).toEqual([first]);
-  expect(wordsOf(apart.above)).toEqual(expect.arrayContaining(['1 of 3: no majority', '2 of 3: a majority']));
-  expect(wordsIn(apart, first)).toContain('Still thinks it leads');
+  expect(wordsOf(apart.above)).toEqual(expect.arrayContaining([minority, '2 of 3: a majority. Can elect a leader']));
+  expect(wordsIn(apart, first)).toContain('Stale leader');
   expect(apart.sentence).toMatch(/only 1 of 3 managers.*isn’t committed/);
 
   await swarm.wait(40);
@@ -92,7 +95,7 @@ test.each([
   await swarm.run(`sleep 2; ${rule}`, third);
   const picture = await swarm.picture('managers');
   expect(picture.breaks).toEqual([second]);
-  expect(wordsOf(picture.above)).toEqual(expect.arrayContaining(['2 of 3: a majority', '1 of 3: no majority']));
+  expect(wordsOf(picture.above)).toEqual(expect.arrayContaining(['2 of 3: a majority. Accepts changes', minority]));
   expect(wordsIn(picture, third)).toContain('Follower');
 });
 
@@ -101,15 +104,18 @@ test.each([
   'iptables -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT; iptables -P INPUT DROP',
 ])('`%s` lets the heartbeats through, so it is no split', async (rule) => {
   await swarm.run(`${rule}; sleep 5`, third);
-  expect(wordsOf((await swarm.picture('managers')).above)).toContain('3 of 3: a majority');
+  expect(wordsOf((await swarm.picture('managers')).above)).toContain('3 of 3: a majority. Accepts changes');
 });
 
 test('without a majority, nobody has the crown and nobody reports a node as Down', async () => {
   await swarm.wait(40, power(first, false), power(third, false));
   const picture = await swarm.picture('managers');
   expect(picture.sentence).toContain('Only 1 of 3 managers can vote, and a change needs 2');
-  expect(Object.values(picture.hosts!).map(({ crown }) => crown)).toEqual(['none', 'none', 'none', 'none']);
-  expect(wordsIn(picture, second)).toContain('Asks for votes');
+  const crowns = hostRows(swarm.lab.view(), commonWords.en).map(
+    ({ name, manager }) => picture.hosts![name]!.crown ?? manager ?? 'none',
+  );
+  expect(crowns).toEqual(['none', 'none', 'none', 'none']);
+  expect(wordsIn(picture, second)).toContain('Candidate');
 });
 
 test('no diagram calls a lost leader Down until its successor does', async () => {
@@ -118,7 +124,7 @@ test('no diagram calls a lost leader Down until its successor does', async () =>
   expect(status()).toBeUndefined();
   for (const name of diagramNames) {
     const picture = await swarm.picture(name);
-    expect([picture.sentence, ...wordsOf(allShapes(picture))].join(), name).not.toMatch(/\bdown\b/i);
+    expect(allWords(picture).join(), name).not.toMatch(/\bdown\b/i);
   }
   await swarm.wait(90);
   expect(status()).toBe('Down');

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { Picture } from '../../../../../src/ui/lab/map/model/picture.ts';
-import { allShapes, DrawnLab, wordsIn, wordsOf, workloadsIn } from './drawn-lab.ts';
+import { allWords, DrawnLab, wordsIn, wordsOf, workloadsIn } from './drawn-lab.ts';
 
 const [manager, near, far] = ['swarm-manager', 'swarm-worker1', 'swarm-worker2'];
 const on = (host: string): string => `--constraint node.hostname==${host}`;
@@ -33,9 +33,9 @@ test('an overlay has its tasks and standalone containers, with the addresses tha
   await swarm.run('docker run -d --name probe --network app alpine sleep 1d');
   const [api, probe] = [await addressOf('api', far), await addressOf('probe', manager)];
   const picture = await swarm.picture('networks', { subject: 'app' });
-  expect(wordsIn(picture, far)).toEqual(['app', api, 'Nothing on other']);
-  expect(wordsIn(picture, manager)).toEqual(['app', probe, 'Nothing on other']);
-  expect(wordsOf(picture.below)).toContain(`api ${await virtualIp()}`);
+  expect(wordsIn(picture, far)).toEqual(['api.1', api, 'Nothing on other']);
+  expect(wordsIn(picture, manager)).toEqual(['app', 'probe', probe, 'other', 'Nothing on other']);
+  expect(wordsOf(picture.below)).toContain(`Virtual IPs on app: api ${await virtualIp()}`);
 });
 
 test('the address of a task that has been replaced is said to be unused', async () => {
@@ -74,7 +74,7 @@ test.each([
   expect(crosses(picture)).toEqual([cross]);
   expect(wordsOf(picture.below)).toContain(note);
   const neutral = await swarm.picture('networks', { withheld: true });
-  expect(JSON.stringify([wordsOf(allShapes(neutral)), neutral.sentence, neutral.tiers])).not.toMatch(/firewall|4789/i);
+  expect(JSON.stringify([allWords(neutral), neutral.tiers])).not.toMatch(/firewall|4789/i);
 });
 
 test('a published port that a firewall has blocked is not drawn as open', async () => {
@@ -114,7 +114,7 @@ test("a name that wasn't found earlier gets no reason from the repaired swarm", 
   await swarm.run('docker service create -q --name late nginx');
   await inClient('wget -qO- late');
   await swarm.run('docker service update -q --network-add app late');
-  expect(wordsOf((await swarm.picture('networks', { since })).below)).toContain('Earlier: Name late not found');
+  expect((await swarm.picture('networks', { since })).earlier).toBe('Earlier: Name `late` not found');
 });
 
 test.each([
@@ -125,9 +125,9 @@ test.each([
   const picture = await swarm.picture('networks', { focus: ['app'] });
   expect(picture.sentence).toContain(words);
   expect(wordsIn(picture, far)).toContain(`Firewall blocks ${port === 4789 ? '4789/udp' : port}`);
-  expect(wordsIn(picture, near).join()).not.toContain('Firewall');
-  expect(wordsIn(await swarm.picture('networks', { focus: ['app'], withheld: true }), far).join()).not.toContain(
-    'Firewall',
+  expect(wordsIn(picture, near).join()).not.toMatch(/Firewall|deny/);
+  expect(wordsIn(await swarm.picture('networks', { focus: ['app'], withheld: true }), far).join()).not.toMatch(
+    /Firewall|deny/,
   );
 });
 
@@ -172,8 +172,11 @@ test('a name that isn’t found has its reason', async () => {
 test('the mesh opens a port on every host, and host mode only beside a task', async () => {
   await swarm.run(`docker service create -q --name web -p 8080:80 ${on(far)} demo/web:1.0
     docker service create -q --name local -p published=9090,target=80,mode=host ${on(far)} demo/web:1.0`);
-  expect(wordsIn(await swarm.picture('networks', { subject: 'web' }), near)[0]).toBe(':8080 open, to the mesh');
-  expect(wordsIn(await drawn(), near).slice(0, 2)).toEqual([':8080', ':9090 closed']);
+  expect(wordsIn(await swarm.picture('networks', { subject: 'web' }), near).slice(0, 2)).toEqual([
+    ':8080',
+    ':8080 open, to the mesh',
+  ]);
+  expect(wordsIn(await drawn(), near).slice(0, 3)).toEqual([':8080', ':9090', ':9090 closed']);
   expect(await swarm.run(`curl ${near}:9090`)).toContain('Failed to connect');
   expect(await told()).toContain('Refused: no task here');
 
@@ -263,7 +266,7 @@ test('a manager only lists an overlay that runs elsewhere, whether or not detail
     docker service create -q --name db --network back --constraint node.hostname==${near} redis`);
   for (const withheld of [false, true]) {
     const picture = await lab.picture('networks', { focus: ['back'], withheld });
-    expect(wordsIn(picture, manager)).toEqual(['back: no containers']);
+    expect(wordsIn(picture, manager)).toEqual(['back', 'back: no containers']);
     expect(wordsIn(picture, far)).toEqual(["back isn't here"]);
   }
 });
@@ -285,20 +288,23 @@ test.each([
 test('a service in focus that has no virtual IP stands out', async () => {
   await swarm.run('docker service create -q --name direct --network app --endpoint-mode dnsrr nginx');
   const picture = await swarm.picture('networks', { focus: ['direct', 'app'] });
-  expect(wordsOf(picture.below)).toContain('direct has none');
+  expect(wordsOf(picture.below)).toEqual(
+    expect.arrayContaining(['direct dnsrr', 'Virtual IPs on app: direct has none']),
+  );
 });
 
 test('a failure of this step stays in sight after its repair', async () => {
   const since = swarm.lab.now;
   await swarm.run('iptables -A INPUT -p udp --dport 4789 -j DROP', far);
   await inClient('wget -qO- -T 1 api');
-  const earlier = async (from: number): Promise<string[]> =>
-    wordsOf((await swarm.picture('networks', { since: from })).below).filter((text) => text.startsWith('Earlier'));
-  expect(await earlier(since)).toEqual([]);
+  const earlier = async (from: number, withheld = false) =>
+    (await swarm.picture('networks', { since: from, withheld })).earlier;
+  expect(await earlier(since)).toBeUndefined();
   await swarm.run('iptables -D INPUT 1', far);
   await inClient("sh -c 'for i in 1 2 3 4 5; do wget -qO- api; done'");
-  expect(await earlier(since)).toEqual([`Earlier: The firewall on ${far} stopped the packet to 4789/udp.`]);
-  expect(await earlier(swarm.lab.now)).toEqual([]);
+  expect(await earlier(since)).toBe(`Earlier: The firewall on \`${far}\` stopped the packet to 4789/udp.`);
+  expect(await earlier(since, true)).toBeUndefined();
+  expect(await earlier(swarm.lab.now)).toBeUndefined();
 });
 
 test("a container's request to itself leaves the overview in place", async () => {
@@ -308,9 +314,9 @@ test("a container's request to itself leaves the overview in place", async () =>
 
 test("an overlay's virtual IPs are held back while a prediction is open", async () => {
   const words = async (withheld: boolean): Promise<string> =>
-    wordsOf(allShapes(await swarm.picture('networks', { focus: ['app'], withheld }))).join();
+    allWords(await swarm.picture('networks', { focus: ['app'], withheld })).join();
   expect(await words(false)).toContain('Virtual IPs');
-  expect(await words(true)).not.toContain('Virtual IPs');
+  expect(await words(true)).not.toMatch(/Virtual IPs|VIP/);
 });
 
 test.each([

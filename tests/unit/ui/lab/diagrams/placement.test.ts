@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { DrawnLab, shapesIn, wordsIn, wordsOf } from './drawn-lab.ts';
+import { allWords, DrawnLab, flattened, shapesIn, wordsIn, wordsOf, workloadsIn } from './drawn-lab.ts';
 
 const hosts = ['swarm-manager', 'swarm-worker1', 'swarm-worker2'] as const;
 const [manager, first, second] = hosts;
@@ -23,17 +23,17 @@ test('a pending task stops at every node, and each says what it lacks', async ()
   expect(picture.links).toMatchObject(hosts.map((to) => ({ to, stops: 'at end' })));
   expect(wordsIn(picture, manager)).toContain('No disk label');
   expect(wordsIn(picture, first)).toContain('disk=hdd');
-  expect(shapesIn(picture, second).find(({ is }) => is === 'cells')).toMatchObject({
-    cells: [
-      { text: 'web', weight: 75 },
-      { look: 'empty', weight: 25 },
-    ],
+  expect(shapesIn(picture, second).find(({ is }) => is === 'gauge')).toMatchObject({
+    amounts: [{ share: 0.75, colour: picture.above!.flatMap((each) => (each.is === 'choice' ? each.colour : []))[0] }],
+    request: { share: 0.5, tone: 'bad' },
+    label: expect.stringMatching(/^1(\.0)?\sGiB of memory unreserved$/) as string,
   });
-  expect(wordsOf((await swarm.picture('placement', { subject: 'web' })).above).join()).toContain('new task of web');
+  const settled = await swarm.picture('placement', { subject: 'web' });
+  expect(settled.specified).toBe('web');
+  expect(wordsOf(settled.above)).toContain('A task needs a node with disk==ssd');
+  expect(shapesIn(settled, second).find(({ is }) => is === 'gauge')).toMatchObject({ request: undefined });
   const withheld = await swarm.picture('placement', { withheld: true });
-  expect(
-    [withheld.sentence, ...wordsOf(withheld.above), ...hosts.flatMap((host) => wordsIn(withheld, host))].join(),
-  ).not.toMatch(/disk|memory|free/);
+  expect(allWords(withheld).join()).not.toMatch(/disk|memory|free|reserve|GiB/);
 });
 
 test.each([
@@ -44,10 +44,21 @@ test.each([
   ['--constraint node.disk==ssd', 'No such key: node.disk'],
 ])('with %s, a node fails exactly that requirement', async (options, words) => {
   await swarm.run(`docker service create -d --name web ${options} nginx; sleep 3`);
-  const failed = shapesIn(await swarm.picture('placement'), first).filter(
-    (shape) => 'icon' in shape && shape.icon === 'cross',
+  const failed = (await swarm.picture('placement')).hosts![first]!.shelf!.filter((finding) =>
+    flattened([finding]).some(
+      (shape) => (shape.is === 'gauge' ? shape.request?.tone : 'tone' in shape && shape.tone) === 'bad',
+    ),
   );
-  expect(wordsOf(failed)).toEqual([expect.stringContaining(words)]);
+  expect(failed.map(({ label }) => label!.replaceAll('`', ''))).toEqual([expect.stringContaining(words)]);
+});
+
+test('a key that Docker doesn’t know is drawn differently from a label that is missing', async () => {
+  const drawn = [];
+  for (const key of ['node.disk', 'node.labels.disk']) {
+    await swarm.run(`docker service create -d --constraint ${key}==ssd nginx; sleep 3`);
+    drawn.push(wordsIn(await swarm.picture('placement'), first)[0]);
+  }
+  expect(drawn).toEqual(['node.disk?', 'disk=']);
 });
 
 test('a decision is played with the nodes as the scheduler saw them', async () => {
@@ -57,7 +68,7 @@ test('a decision is played with the nodes as the scheduler saw them', async () =
   const host = /web\.3 (\S+)/.exec(await swarm.run("docker service ps web --format '{{.Name}} {{.Node}}'"))![1]!;
   const compared = await swarm.picture('placement', { step: 2 });
   expect(wordsIn(compared, host)).toEqual(
-    expect.arrayContaining(['Below the limit: 0 of 1', 'Had 0 of this service before web.3']),
+    expect.arrayContaining(['Below the limit: 0 of 1', 'web ×0', 'No task of web']),
   );
   expect(compared.links!.filter(({ stops }) => !stops)).toMatchObject([{ to: host }]);
   const placed = await swarm.picture('placement');
@@ -80,9 +91,15 @@ test('a preference counts the tasks of each value', async () => {
   for (const host of hosts)
     await swarm.run(`docker node update --label-add rack=${host === second ? 'b' : 'a'} ${host}`);
   await swarm.run('docker service create -q --name web --replicas 4 --placement-pref spread=node.labels.rack nginx');
-  expect(wordsIn(await swarm.picture('placement'), first)).toEqual(
-    expect.arrayContaining(['rack=a has 2 tasks in all', '1 task of web']),
-  );
+  const picture = await swarm.picture('placement');
+  expect(picture.frames).toEqual([
+    { hosts: [manager, first], text: '`rack=a`', count: 2 },
+    { hosts: [second], text: '`rack=b`', count: 2 },
+  ]);
+  expect(workloadsIn(picture, first)).toMatchObject([{ owner: 'web' }]);
+  expect((await swarm.picture('placement', { withheld: true })).frames).toBeUndefined();
+  await swarm.run(`docker node update --label-rm rack ${second}`);
+  expect((await swarm.picture('placement')).frames![1]).toEqual({ hosts: [second], text: 'No `rack` label', count: 2 });
 });
 
 test('a global service’s own task doesn’t count against its node', async () => {
@@ -92,10 +109,14 @@ test('a global service’s own task doesn’t count against its node', async () 
   expect((await swarm.picture('placement')).links).toMatchObject([{ to: first }, { to: second }]);
 });
 
-test('a memory limit is drawn below the nodes', async () => {
+test('a memory limit is drawn in the spec, and takes no room on a node', async () => {
   await swarm.run('docker service create -q --name web --limit-memory 64M nginx');
-  const { below } = await swarm.picture('placement');
-  expect(wordsOf(below)).toEqual([expect.stringContaining('limited to 64\u00a0MiB')]);
+  const picture = await swarm.picture('placement');
+  expect(wordsOf(picture.above).slice(-2)).toEqual([
+    'limit 64\u00a0MiB',
+    expect.stringContaining('limited to 64\u00a0MiB'),
+  ]);
+  expect(hosts.flatMap((host) => picture.hosts![host]!.shelf)).toEqual([]);
 });
 
 test("a node that was paused after the tasks were placed doesn't get the credit", async () => {

@@ -3,7 +3,7 @@ import { readDetails } from '../../../../../src/lab/details/index.ts';
 import { taskRows } from '../../../../../src/ui/lab/map/model/tasks.ts';
 import { containerAt } from '../../../../../src/ui/lab/map/visitors/visits.ts';
 import { common } from '../../../../../src/ui/words/en/index.ts';
-import { allShapes, DrawnLab, shapesIn, wordsIn, wordsOf, workloadsIn } from './drawn-lab.ts';
+import { allShapes, allWords, DrawnLab, shapesIn, wordsIn, wordsOf, workloadsIn } from './drawn-lab.ts';
 
 const worker = 'swarm-worker1';
 let swarm: DrawnLab;
@@ -62,9 +62,11 @@ test('the manager counts a dead task until the second at which the meter says it
   expect(await swarm.run('docker service ls --format {{.Replicas}}')).toBe('4/3\n');
   expect(wordsOf(above)).toContain('3 running');
   await swarm.run('docker service create -d --name other nginx');
+  // The lost task that `docker service ls` counts has no place, in the spec or on the service's button.
   expect(wordsOf((await swarm.picture('replicas', { focus: ['web'] })).above)).toEqual(
-    expect.arrayContaining(['web 4/3', 'The manager counts 4, but 3 really run']),
+    expect.arrayContaining(['3/3', '3 running']),
   );
+  expect(wordsOf((await swarm.picture('replicas', { focus: ['other'] })).above)[0]).toBe('web');
 });
 
 test('a task on a host that is cut off still runs after the manager has replaced it', async () => {
@@ -74,9 +76,7 @@ test('a task on a host that is cut off still runs after the manager has replaced
   expect(wordsOf(picture.above)).toContain('4 running, 1 of them on a lost node');
   expect(wordsIn(picture, worker)).toContain('still running');
   const withheld = await swarm.picture('replicas', { withheld: true });
-  expect([...wordsOf(withheld.above), ...wordsIn(withheld, worker), withheld.sentence].join()).not.toMatch(
-    /really|still running|heartbeat|given up/i,
-  );
+  expect(allWords(withheld).join()).not.toMatch(/really|still running|heartbeat|given up|lost node/i);
 });
 
 test('health checks are drawn as they pass and fail, and those of the start period do not count', async () => {
@@ -88,9 +88,9 @@ test('health checks are drawn as they pass and fail, and those of the start peri
     );
   expect(await cells()).toEqual(['fail quiet', 'fail quiet']);
   await swarm.run('docker exec $(docker ps -q) touch /ok; sleep 5; docker exec $(docker ps -q) rm /ok; sleep 10');
-  expect((await cells()).slice(-3)).toEqual(['pass good', 'fail bad', 'fail bad']);
+  expect((await cells()).slice(-4)).toEqual(['pass good', 'fail bad', 'fail bad', 'empty undefined']);
   expect(await swarm.run('docker inspect -f {{.State.Health.FailingStreak}} $(docker ps -q)')).toBe('2\n');
-  expect(wordsIn(await swarm.picture('replicas'), 'swarm-manager')).toContain('1 more failure ends it');
+  expect(wordsIn(await swarm.picture('replicas'), 'swarm-manager').join()).toContain('. 1 more failure ends it');
 });
 
 test('an update shows its progress and its delay, and a failed one that it has paused', async () => {
@@ -98,7 +98,7 @@ test('an update shows its progress and its delay, and a failed one that it has p
   await swarm.run('docker service update -d --image nginx:1.28 web; sleep 12');
   const picture = await swarm.picture('replicas');
   expect(wordsOf(picture.above)).toContain('3 running, 1 of them new');
-  expect(wordsOf(picture.below).join()).toMatch(/1\.27 →,1\.28,Delay: next in \d+ s/);
+  expect(wordsOf(picture.below).join()).toMatch(/1\.27 →,1\.28,.*,delay,Delay: next in \d+ s/);
   expect((await swarm.picture('replicas', { withheld: true })).sentence).not.toContain('as its spec says');
   await swarm.run('sleep 90; docker service update -d --image nginx:none web; sleep 15');
   expect((await swarm.picture('replicas')).sentence).toContain('has paused');
@@ -118,7 +118,10 @@ test('a slot that its restart policy leaves empty says so', async () => {
   await swarm.run('docker service create -d --name once --restart-condition none alpine false; sleep 15');
   const picture = await swarm.picture('replicas');
   expect(picture.sentence).toContain('allows no replacement');
-  expect(wordsOf(picture.below)).toEqual(['once.1 Failed: task: non-zero exit (1)', 'The restart condition is none.']);
+  expect(wordsOf(picture.below)).toEqual(['once.1 Failed: task: non-zero exit (1)']);
+  expect(allShapes(picture)).toContainEqual(
+    expect.objectContaining({ text: 'none', label: 'The restart condition is `none`.', tone: 'warn' }),
+  );
 });
 
 test('it is about the service that was changed last, unless the learner picks another', async () => {
@@ -196,12 +199,10 @@ test("a global service isn't said to have the number that its spec asks for", as
 test('an update without a new image names its settings, but no text that may be secret', async () => {
   await web();
   await swarm.run('docker service update -q --limit-memory 64M --env-add KEY=hunter2 web');
-  expect(wordsOf((await swarm.picture('replicas')).below)).toEqual([
-    'Changed: environment, resources.limits.memory: 64M',
-  ]);
+  const changes = async () => allWords(await swarm.picture('replicas')).filter((text) => /^Changed|hunter2/.test(text));
+  expect(new Set(await changes())).toEqual(new Set(['Changed: environment', 'Changed: resources.limits.memory: 64M']));
   await swarm.run('docker service update -q --force web');
-  const forced = await swarm.picture('replicas');
-  expect(wordsOf(forced.below)).toEqual([]);
+  expect(await changes()).toEqual([]);
 });
 
 test('a replacement follows the task that ended, not a newer one that was rolled back', async () => {
@@ -242,7 +243,7 @@ test("a Prometheus's alert rules are drawn with their states, for as long as it 
   await web();
   await swarm.run('docker run -d --name monitor -v /root/p:/etc/prometheus prom/prometheus; sleep 90');
   const picture = await swarm.picture('replicas');
-  expect(wordsOf(picture.below)).toEqual(['Alerts', 'Always is firing', 'Never is quiet']);
+  expect(wordsOf(picture.below)).toEqual(['Always firing', 'Always is firing', 'Never inactive', 'Never is quiet']);
   await swarm.run('docker stop monitor');
   expect(wordsOf((await swarm.picture('replicas')).below)).toEqual([]);
 });
@@ -270,10 +271,9 @@ test('a shorter history is drawn slot by slot, beside a changed restart delay', 
   const lab = DrawnLab.of(1);
   await lab.run('docker service create -q --name web --restart-delay 9s nginx; docker service update -q --force web');
   await lab.run('docker swarm update --task-history-limit 3');
-  expect(wordsOf((await lab.picture('replicas')).below)).toEqual([
-    'A replacement waits 9 s before it starts.',
-    'web.1: 2 of 3',
-  ]);
+  const { above, below } = await lab.picture('replicas');
+  expect(wordsOf(above)).toContain('A replacement waits 9 s before it starts.');
+  expect(wordsOf(below)).toEqual(['web.1: 2 of 3', '2/3']);
 });
 
 test('a service in focus that is removed during the step is said to be gone', async () => {

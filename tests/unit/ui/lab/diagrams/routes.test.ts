@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { Picture } from '../../../../../src/ui/lab/map/model/picture.ts';
-import { allShapes, DrawnLab, wordsOf } from './drawn-lab.ts';
+import { allShapes, allWords, DrawnLab, wordsOf } from './drawn-lab.ts';
 
 let swarm: DrawnLab;
 beforeEach(async () => {
@@ -36,20 +36,25 @@ test('a rule only appears once Traefik has read it, and then a request takes it 
   await site('shop', 80, '--network edge --replicas 2 --hostname "shop.{{.Task.Slot}}" -d');
   expect(await statusOf('shop')).toBe('404');
   expect(column(await drawn(), 1)).toEqual([
-    'proxy.1 is the proxy, on swarm-manager',
+    'is the proxy, on swarm-manager',
+    'proxy.1',
+    'swarm-manager',
     'It has no rules yet.',
     'No rule matches: answers 404',
+    '* → 404',
   ]);
   expect(crosses(await drawn())).toEqual(['no rule']);
 
   await swarm.run('sleep 30');
-  expect(column(await drawn(), 1).slice(1)).toEqual(['Host(`shop.test`)', 'Send to shop, port 80']);
+  expect(column(await drawn(), 1).slice(3)).toEqual(['Host(`shop.test`)', '→ shop:80']);
   for (let i = 0; i < 2; i++) {
     const [task] = /shop\.\d/.exec(await swarm.run("curl -s -H 'Host: shop.test' localhost"))!;
     const { sentence, event } = await drawn();
     expect(sentence).toBe(`The proxy passed \`shop.test\` to \`${task}\`, which answered 200.`);
     expect(event!.steps).toHaveLength(3);
   }
+  expect((await swarm.picture('routes', { since: 0 })).earlier).toContain('no usable rule for `shop.test`');
+  expect((await swarm.picture('routes', { since: 0, withheld: true })).earlier).toBeUndefined();
 });
 
 test.each([
@@ -65,7 +70,7 @@ test.each([
   expect(column(picture, 2)).toContain(note);
   expect(crosses(picture)).toEqual(['backend blog@swarm']);
   const neutral = await swarm.picture('routes', { withheld: true });
-  expect([neutral.sentence, ...wordsOf(allShapes(neutral))].join()).not.toMatch(/rule|listens|network/i);
+  expect(allWords(neutral).join()).not.toMatch(/rule|listens|network/i);
 });
 
 test('a firewall between the proxy and a task is named', async () => {
@@ -81,7 +86,7 @@ test('a Traefik on a worker says why it has no rules', async () => {
   await traefik('worker');
   expect(await swarm.run('docker service logs proxy')).toContain('not a swarm manager');
   const picture = await drawn();
-  expect(column(picture, 1)[1]).toContain('not a swarm manager');
+  expect(column(picture, 1)[3]).toContain('not a swarm manager');
   expect(picture.sentence).toContain('`swarm-worker1` isn’t a manager');
 });
 
@@ -101,11 +106,11 @@ test('the locations of an nginx that passes requests on are its rules', async ()
     docker service create -q --name web --network edge -p 80:80 --config source=site,target=/etc/nginx/conf.d/default.conf nginx`);
   expect(await statusOf('any', '/api/')).toBe('200');
   const picture = await drawn();
-  expect(column(picture, 1).slice(1)).toEqual([
+  expect(column(picture, 1).slice(3)).toEqual([
     'location /',
-    'The proxy answers itself',
+    '→ own answer',
     'location /api/',
-    'Send to api, port 80',
+    '→ api:80',
     '+1 more rule',
   ]);
   expect(column(picture, 2).slice(1)).toEqual(['api', 'virtual IP for 2 tasks']);

@@ -4,7 +4,7 @@ import { diagramNames } from '../../../../../src/lab/details/names.ts';
 import type { Input } from '../../../../../src/lab/index.ts';
 import type { Picture } from '../../../../../src/ui/lab/map/model/picture.ts';
 import { grouped, reseat } from '../../../../../src/ui/lab/map/model/seats.ts';
-import { DrawnLab, wordsIn, wordsOf, workloadsIn } from './drawn-lab.ts';
+import { allShapes, allWords, DrawnLab, shapesIn, symbolsOf, wordsOf, workloadsIn } from './drawn-lab.ts';
 
 /* What all diagrams have in common: they draw what Docker lists, and things stay where they are. */
 
@@ -46,21 +46,33 @@ const livingIn = (picture: Picture, host: string): string[] =>
     .flatMap(({ look, container }) => (look === 'new' || look === 'old' ? container!.id : []))
     .sort();
 
-/** In the form of `listedOn`. */
+/** The containers on a host for which a spec has a filled place. */
+function placedOn({ lab }: DrawnLab, picture: Picture, host: string): string[] {
+  const { tasks = {}, nodes = {} } = lab.view().swarm ?? {};
+  return allShapes(picture).flatMap((shape) => {
+    const isFilled = shape.is === 'hex' && (shape.symbol.look === 'new' || shape.symbol.look === 'old');
+    const task = isFilled && shape.thing?.kind === 'task' ? tasks[shape.thing.key] : undefined;
+    return task && nodes[task.nodeId]?.hostname === host ? (task.containerId ?? 'none') : [];
+  });
+}
+
+/** In the form of `listedOn`. A filled place counts as a container, so one that is wrong is one too many. */
 async function drawnOn(lab: DrawnLab, host: string) {
   const pictures = [];
+  const placed: string[] = [];
   for (const name of diagramNames) {
     const picture = await lab.picture(name, name === 'containers' ? { subject: host } : {});
+    placed.push(...placedOn(lab, picture, host));
     if (!picture.columns && !picture.chart)
       pictures.push(picture, ...(picture.event ? [await lab.picture(name, { step: 1 })] : []));
   }
   const { tiers, hosts: inside } = await lab.picture('networks', { focus: ['ingress', 'docker_gwbridge', 'bridge'] });
-  const volumes = wordsIn(await lab.picture('data'), host).flatMap((text) => {
-    const unnamed = text === 'Anonymous volume' ? 1 : Number(/^(\d+) anonymous/.exec(text)?.[1] ?? 0);
-    return /^Volume (.*)/.exec(text)?.[1] ?? Array<string>(unnamed).fill('unnamed');
+  const volumes = shapesIn(await lab.picture('data'), host).flatMap(({ label = '' }) => {
+    const unnamed = label.startsWith('Anonymous volume') ? 1 : Number(/^(\d+) anonymous/.exec(label)?.[1] ?? 0);
+    return /^Volume `(.*?)`/.exec(label)?.[1] ?? Array<string>(unnamed).fill('unnamed');
   });
   return {
-    containers: [...new Set(pictures.map((each) => livingIn(each, host).join()))],
+    containers: [...new Set(pictures.map((each) => [...new Set([...livingIn(each, host), ...placed])].sort().join()))],
     networks: tiers!.flatMap(({ id, band }) => (band && !inside![host]!.lacks!.includes(id!) ? id! : [])).sort(),
     volumes: volumes.sort(),
   };
@@ -122,10 +134,58 @@ test('behind a cut cable, containers stay filled and numbered, unless that is to
 test('the manager’s count is held back with the details', async () => {
   const lab = DrawnLab.of(2);
   await lab.run('docker service create -q --name web --replicas 2 nginx; docker service create -d nginx');
-  await lab.wait(30, { type: 'power', host: workers[0], on: false });
-  const drawn = (withheld = false) => lab.picture('replicas', { focus: ['web'], withheld });
-  expect(wordsOf((await drawn()).above).join()).toMatch(/3\/2.*counts 3/);
-  expect(wordsOf((await drawn(true)).above).join()).not.toContain('3');
+  await lab.wait(3, { type: 'power', host: workers[0], on: false });
+  const drawn = async (withheld: boolean, focus = ['web']) =>
+    (await lab.picture('replicas', { focus, withheld })).above;
+  expect(wordsOf(await drawn(false))).toContain('The manager counts 2, but 1 really runs');
+  expect(wordsOf(await drawn(true)).join()).not.toContain('really');
+  expect(JSON.stringify(await drawn(true))).not.toContain('warn');
+  await lab.wait(27);
+  expect(await lab.run('docker service ls -f name=web --format {{.Replicas}}')).toBe('3/2\n');
+  for (const focus of ['web', 'next']) expect(wordsOf(await drawn(true, [focus])).join()).not.toContain('3');
+});
+
+test('a spec’s place empties when its host loses power, but its fate behind a cut cable is held back', async () => {
+  const looks = async (fault: Input) => {
+    const lab = DrawnLab.of(2);
+    await lab.run('docker service create -q --name web --constraint node.role==worker nginx');
+    await lab.wait(3, fault);
+    return Promise.all(
+      [false, true].map(async (withheld) => symbolsOf((await lab.picture('replicas', { withheld })).above)[0]!.look),
+    );
+  };
+  expect(await looks({ type: 'power', host: workers[0], on: false })).toEqual(['pending', 'pending']);
+  expect(await looks({ type: 'link', between: [manager, workers[0]], cut: true })).toEqual(['new', 'unknown']);
+});
+
+test('without its details, no diagram has a shelf, a badge, a setting or an earlier failure', async () => {
+  const lab = DrawnLab.of(3);
+  await lab.run(`echo x | docker secret create password -; docker node update --label-add disk=ssd ${manager}
+    docker network create -d overlay back
+    docker service create -q --name db --network back --secret password --mount source=orders,target=/data \\
+      --constraint node.labels.disk==ssd --reserve-memory 1G --restart-delay 9s --health-cmd true nginx
+    docker exec $(docker ps -q) curl -s typo`);
+  await lab.run('docker exec $(docker ps -q) curl -s db');
+  await lab.wait(3, { type: 'power', host: workers[0], on: false });
+  const tells = async (withheld: boolean) => {
+    const found = new Set<string>();
+    for (const name of diagramNames) {
+      const picture = await lab.picture(name, { withheld, since: 0 });
+      if (picture.earlier) found.add('earlier');
+      if (hosts.some((host) => picture.hosts?.[host]?.shelf?.length)) found.add('shelf');
+      if (hosts.some((host) => workloadsIn(picture, host).some(({ badges }) => badges?.length))) found.add('badge');
+      for (const { is } of allShapes(picture)) if (/^(cells|gauge|meter|store)$/.test(is)) found.add(is);
+      for (const [word] of allWords(picture)
+        .join()
+        .matchAll(/password|orders|ssd|reserve|delay|health|heartbeat/g))
+        found.add(word);
+    }
+    return [...found].sort().join(' ');
+  };
+  expect(await tells(false)).toBe(
+    'badge cells delay earlier gauge health heartbeat meter orders password reserve shelf ssd store',
+  );
+  expect(await tells(true)).toBe('');
 });
 
 test('the focus decides what a diagram is about, and the rest is only dimmed', async () => {

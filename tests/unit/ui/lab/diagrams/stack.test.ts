@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { allShapes, DrawnLab, wordsOf } from './drawn-lab.ts';
+import { DrawnLab, wordsOf } from './drawn-lab.ts';
 
 const web = (replicas: number, more = ''): string =>
   `web: {image: nginx, ports: ["80:80"], environment: [A=1], ${more}deploy: {replicas: ${replicas}}}`;
@@ -12,7 +12,7 @@ async function deploy(services: readonly string[], flags = ''): Promise<void> {
 }
 async function drawn(): Promise<{ sentence: string; words: string[] }> {
   const picture = await lab.picture('stack');
-  return { sentence: picture.sentence, words: [...new Set(wordsOf(allShapes(picture)))] };
+  return { sentence: picture.sentence, words: wordsOf([...picture.below!, ...picture.columns!.flat()]) };
 }
 
 beforeEach(async () => {
@@ -23,20 +23,21 @@ beforeEach(async () => {
 test('a file is drawn beside the services and the network that it has become', async () => {
   const { sentence, words } = await drawn();
   expect(sentence).toBe('One file has become the services of the stack `s`.');
-  expect(words).toEqual(expect.arrayContaining(['s.yml, as deployed', 'web:', '2 replicas', 's_web 2/2', 's_default']));
+  expect(words).toEqual(expect.arrayContaining(['s.yml, as deployed', 'web:', 'replicas: 2']));
+  expect(words.join()).toContain('s_web,2/2,s_default');
 });
 
 test('a second deployment shows which services got new tasks', async () => {
   await deploy([web(3), cache]);
   const { sentence, words } = await drawn();
   expect(sentence).toBe('The deployment gave new tasks only to `s_web`.');
-  expect(words).toEqual(expect.arrayContaining(['No new tasks', 'replicas: 2 → 3']));
+  expect(words).toEqual(expect.arrayContaining(['No new tasks', 'replicas: 3', '2 → 3']));
 });
 
 test('a release shows the image before and after', async () => {
   await deploy([web(2), cache]);
   await deploy([web(2).replace(/nginx[^ ,]*/, 'nginx:1.27'), cache]);
-  expect((await drawn()).words.join()).toMatch(/image: nginx\S* → nginx:1.27/);
+  expect((await drawn()).words.join()).toMatch(/image: nginx:1.27,.*,nginx:latest → nginx:1.27/);
 });
 
 test('a change by hand is drift until the file is deployed again, and a forced update is none', async () => {
@@ -46,7 +47,7 @@ test('a change by hand is drift until the file is deployed again, and a forced u
     'Differs from the file: deploy.replicas',
   ]);
   await deploy([web(2), cache]);
-  expect((await drawn()).words.join()).not.toContain('Differs');
+  expect((await drawn()).words.join()).not.toMatch(/Differs|≠/);
 });
 
 test('a service that has left the file is shown running until it is pruned', async () => {
@@ -60,12 +61,35 @@ test('keys that are refused or ignored are named, and a refused file changes not
   await deploy([web(5, 'mem_limit: 64m, '), cache]);
   const refused = await drawn();
   expect(refused.sentence).toContain('refused the file because of `mem_limit`');
-  expect(refused.words).toContain('2 replicas');
+  expect(refused.words).toContain('replicas: 2');
   await deploy([web(2, 'restart: always, container_name: x, '), cache]);
-  expect((await drawn()).words.slice(0, 1)).toEqual(['Unsupported in a stack: restart, container_name']);
+  expect((await drawn()).words.slice(0, 2)).toEqual([
+    'restart, container_name',
+    'Unsupported in a stack: restart, container_name',
+  ]);
 });
 
 test('while a prediction is open, nothing is said about the file', async () => {
   await deploy([web(2)]);
   expect(JSON.stringify(await lab.picture('stack', { withheld: true }))).not.toMatch(/in the file|s\.yml/);
+});
+
+test('a changed policy is named in the file, but no other text', async () => {
+  const policies =
+    'update_config: {order: start-first, failure_action: rollback}, restart_policy: {condition: on-failure}';
+  await deploy([web(2).replace('A=1', 'A=hunter2').replace('replicas', `${policies}, replicas`), cache]);
+  const { words } = await drawn();
+  expect(words).toEqual(
+    expect.arrayContaining([
+      'update_config.order: start-first',
+      'update_config.failure_action: rollback',
+      'restart_policy.condition: on-failure',
+    ]),
+  );
+  expect(words.join()).not.toContain('hunter2');
+});
+
+test('the gap that a removed service leaves says so', async () => {
+  await lab.run('docker service rm s_cache');
+  expect((await drawn()).words.slice(-2)).toEqual(['Not in the swarm', 's_cache']);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { DrawnLab, workloadsIn, wordsIn, wordsOf } from './drawn-lab.ts';
+import { allWords, DrawnLab, workloadsIn, wordsIn, wordsOf } from './drawn-lab.ts';
 
 const [manager, first, second] = ['swarm-manager', 'swarm-worker1', 'swarm-worker2'];
 
@@ -18,8 +18,8 @@ test('hosts without a swarm show their own containers', async () => {
   const lab = DrawnLab.of(3, 1, false);
   await lab.run('docker run -d --name site nginx', first);
   const picture = await lab.picture('swarm');
-  expect(picture.enclosure).toBeUndefined();
-  expect(wordsIn(picture, second)).toContain('On its own');
+  expect(picture.frames).toEqual([]);
+  expect(wordsIn(picture, second)).toContain('On its own: An ordinary Docker host');
   expect(workloadsIn(picture, first)).toMatchObject([{ name: 'site' }]);
 });
 
@@ -31,9 +31,9 @@ test.each(['worker', 'manager'])(
     const [sent, answered] = [await lab.picture('swarm', { step: 1 }), await lab.picture('swarm', { step: 2 })];
     expect(sent.links).toMatchObject([{ from: first, to: manager, label: `${role} token` }]);
     expect(answered.links).toMatchObject([{ from: manager, to: first, label: 'certificate' }]);
-    expect(answered.enclosure?.hosts).toEqual([manager]);
+    expect(answered.frames![0]!.hosts).toEqual([manager]);
     const joined = await lab.picture('swarm');
-    expect(joined.enclosure?.hosts).toEqual([manager, first]);
+    expect(joined.frames![0]!.hosts).toEqual([manager, first]);
     expect(joined.sentence).toContain(`joined as a ${role}`);
   },
 );
@@ -45,7 +45,7 @@ test('an old token is refused, and a wrong address gets no answer', async () => 
   expect(await join(lab, first, token)).toContain('A valid join token is necessary');
   const refused = await lab.picture('swarm');
   expect(refused.links).toMatchObject([{ from: first, to: manager, stops: 'at end' }]);
-  expect(refused.enclosure?.hosts).toEqual([manager]);
+  expect(refused.frames![0]!.hosts).toEqual([manager]);
   await join(lab, first, token, '192.168.99.103');
   expect((await lab.picture('swarm')).sentence).toContain('No manager answered at `192.168.99.103:2377`');
 });
@@ -55,8 +55,8 @@ test('a silent node has the same countdown and task labels as in Replicas, but n
   await lab.run('docker service create --name web --replicas 3 nginx');
   await lab.wait(3, { type: 'power', host: first, on: false });
   const countdown = async (name: 'swarm' | 'replicas') =>
-    wordsIn(await lab.picture(name), first).filter((text) => /^(No heartbeat for|Down at) \d+ s$/.test(text));
-  expect(await countdown('swarm')).toHaveLength(2);
+    wordsIn(await lab.picture(name), first).filter((text) => /^No heartbeat for \d+ s\. Down at \d+ s$/.test(text));
+  expect(await countdown('swarm')).toHaveLength(1);
   expect(await countdown('swarm')).toEqual(await countdown('replicas'));
   await lab.wait(30);
   expect(await countdown('swarm')).toEqual([]);
@@ -73,7 +73,7 @@ test('heartbeats pulse until a host goes silent, which the manager takes a while
   expect(await heartbeat()).toMatchObject({ to: manager, stops: 'midway' });
   expect((await lab.picture('swarm')).sentence).toContain('still counts as Ready');
   const withheld = await lab.picture('swarm', { withheld: true });
-  expect([withheld.sentence, ...wordsIn(withheld, first)].join()).not.toMatch(/heartbeat/i);
+  expect(allWords(withheld).join()).not.toMatch(/heartbeat/i);
   expect(withheld.links).toEqual([]);
   await lab.wait(20);
   expect(await lab.run(`docker node inspect -f {{.Status.State}} ${first}`)).toBe('down\n');
@@ -96,7 +96,7 @@ test('a host that leaves and joins again leaves its old node behind', async () =
   const lab = DrawnLab.of(3);
   await lab.run('docker swarm leave; sleep 25', first);
   const left = await lab.picture('swarm');
-  expect(left.enclosure?.hosts).toEqual([manager, second]);
+  expect(left.frames![0]!.hosts).toEqual([manager, second]);
   expect(left.sentence).toContain('has left');
   await join(lab, first, await tokenOf(lab, 'worker'));
   expect(wordsOf((await lab.picture('swarm')).below).join()).toMatch(/1 old node.*swarm-worker1/);
