@@ -38,7 +38,8 @@ export const layoutFaults = (pane: Locator): Promise<string[]> =>
     const overflow = root.scrollHeight - root.clientHeight + root.scrollWidth - root.clientWidth;
     if (overflow > 1) return [`it has to be scrolled by ${overflow} pixels`];
     return parts.flatMap(({ element, name, box }, i) => {
-      const holder = element.closest(element.closest('.band.shared') ? '.hosts' : '.host');
+      // These reach over a host's edge on purpose.
+      const holder = element.closest('.band.shared, .host-state, .trouble, .outside') ? null : element.closest('.host');
       const frames = [root, holder, element.closest('.clip')].flatMap((frame) => frame ?? []);
       const isCut = frames.some((frame) => !encloses(frame.getBoundingClientRect(), box));
       const overlapping = parts

@@ -131,7 +131,7 @@ test.describe('on a phone', () => {
       await expect(field).toBeFocused();
       await closeKeyboard(page);
 
-      await tab(page, 'map').tap();
+      await tab(page, 'lab').tap();
       await task(page, 'myweb.1').tap();
       await page.getByRole('button', { name: w.purposes.logs }).tap();
       await expect(field).toHaveValue(/^docker service logs \w{12}$/);

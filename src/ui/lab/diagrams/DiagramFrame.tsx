@@ -54,7 +54,7 @@ export function DiagramFrame({ element, shown, view, hosts, palette, topic, chil
             title={t.diagrams.more}
             onClick={showMore}
           >
-            <Icon name="down" size={14} />
+            <Icon name="below" size={14} />
           </button>
         )}
       </div>

@@ -187,7 +187,7 @@ function logOf({ host }: ManagerDetails, { changes, latest, step, majority, w }:
   return cells.length === 0
     ? []
     : [
-        { is: 'text', icon: 'volume', text: '', label: w.log, tone: 'quiet' },
+        { is: 'text', text: w.shortLog, label: w.log, tone: 'quiet' },
         { is: 'cells', cells, label },
       ];
 }

@@ -7,7 +7,7 @@ import { grouped } from '../../map/model/seats.ts';
 import { symbolOf, thingOf } from '../../map/model/workloads.ts';
 import type { Scene } from '../diagram.ts';
 import { ownCommands } from '../own-command.ts';
-import { isAboutNetworks, isAttached, type NetworkScene } from './emphasis.ts';
+import { isAboutNetworks, isAttached, type Emphasis, type NetworkScene } from './emphasis.ts';
 import { gatewayBridge, type NetworkTopic, type Topic } from './topics.ts';
 
 /** Every network that someone has created. Docker's own are drawn once they're in use, its gateway only on request. */
@@ -45,7 +45,12 @@ export function hasNetwork({ host, apart }: HostRow, { name, overlay }: NetworkT
 }
 
 /** A network on one host: its name, and an interface for each container on it. */
-export function bandOn(row: HostRow, network: NetworkTopic, isEmphasized: boolean, scene: NetworkScene): Shape[] {
+export function bandOn(
+  row: HostRow,
+  network: NetworkTopic,
+  { networks: emphasized, annotate }: Pick<Emphasis, 'networks' | 'annotate'>,
+  scene: NetworkScene,
+): Shape[] {
   const { name, overlay } = network;
   const { details, chosen, colourOf, w } = scene;
   const mtu = overlay?.createdWith?.options['com.docker.network.driver.mtu'];
@@ -75,11 +80,14 @@ export function bandOn(row: HostRow, network: NetworkTopic, isEmphasized: boolea
     const address = card?.address ?? networks[name]!;
     const text =
       member.count > 1 ? `×${member.count}` : card && namesInterfaces ? `${code(card.name)} ${address}` : address;
+    const { isDimmed } = annotate(member);
+    const isOptional = member.count === 1 && (isDimmed || !(emphasized.includes(name) && chosen.includes(network)));
     return {
       is: 'row',
+      isDimmed,
       shapes: [
         { is: 'hex', symbol: symbolOf(member, colourOf), label: member.name, thing: thingOf(member) },
-        { is: 'text', text, isOptional: member.count === 1 && !(isEmphasized && chosen.includes(network)) },
+        { is: 'text', text, isOptional },
       ],
     };
   });

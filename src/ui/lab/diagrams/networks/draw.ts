@@ -77,7 +77,7 @@ function pictureOf({ networks, annotate, dialed, ...rest }: Emphasis, scene: Net
   const { hosts, bands, hasPorts } = scene;
   type Layer = readonly [Tier, (row: HostRow) => Shape[]];
   const layerOf = (network: NetworkTopic): Layer => {
-    const shapesOn = (row: HostRow): Shape[] => bandOn(row, network, networks.includes(network.name), scene);
+    const shapesOn = (row: HostRow): Shape[] => bandOn(row, network, { networks, annotate }, scene);
     return [
       {
         id: network.name,

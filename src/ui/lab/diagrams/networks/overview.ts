@@ -93,17 +93,18 @@ function sentenceOf(topic: Topic | undefined, scene: NetworkScene): string {
 }
 
 /** An overlay's subnet, and the virtual IPs in it, which would answer a prediction about a name. */
-function factsOf({ name, overlay, services }: NetworkTopic, { w, details, colourOf }: NetworkScene): Shape[] {
+function factsOf({ name, overlay, services }: NetworkTopic, { w, details, focus, colourOf }: NetworkScene): Shape[] {
   if (!overlay) return [];
   const addresses = (details ? services : []).map(({ id, name: service, virtualIps }): Shape => {
     const address = virtualIps[overlay.id]?.split('/')[0];
     return {
       is: 'tag',
-      text: `${code(service)} ${address ? `VIP\u00a0${address}` : 'dnsrr'}`,
+      text: `${code(service)} ${address ? `VIP\u00a0${address}` : `${w.noVip} (dnsrr)`}`,
       label: `${fill(w.virtualIps, { name: code(name) })} ${code(service)} ${address ?? w.noVirtualIp}`,
       thing: { kind: 'service', key: service },
       colour: colourOf(id),
       isDashed: !address,
+      isOptional: address !== undefined && !focus.includes(service),
     };
   });
   const values = { name: code(name), subnet: overlay.subnet ?? '' };
@@ -112,8 +113,9 @@ function factsOf({ name, overlay, services }: NetworkTopic, { w, details, colour
     icon: 'network',
     text: `${values.name} ${values.subnet}`,
     label: fill(w.bands.overlay, values),
+    isOptional: true,
   };
-  return [{ is: 'row', shapes: [subnet, ...addresses], isOptional: true }];
+  return [{ is: 'row', shapes: [subnet, ...addresses], isOptional: addresses.every(({ isOptional }) => isOptional) }];
 }
 
 /** So many of the visitors' latest requests leave a trace. */

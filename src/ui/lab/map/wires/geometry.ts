@@ -46,7 +46,7 @@ const bulgeLeft = (a: Point, d: Point, x: number): Point[] =>
 /** From one host to another. A longer arc is higher and starts further out, so that those of one host don't cross. */
 function arc(from: Box, to: Box, span: number, { hosts, isStacked, lane }: Measures): Point[] {
   const [distance, direction] = [Math.abs(span), Math.sign(span)];
-  const height = (lane - 8) * (1 - 0.7 / distance ** 1.6);
+  const height = (lane - 8) * (1 - (isStacked ? 0.45 : 0.7) / distance ** 1.6);
   const shift = (size: number): number =>
     direction * size * (0.3 - (0.28 * (distance - 1)) / Math.max(1, hosts.length - 2));
   if (isStacked) {
@@ -108,7 +108,7 @@ export function lineOf(link: Link, measures: Measures, breaks: readonly string[]
       : // Straight down, it would run through all the hosts in between.
         isStacked && hostAt(from) !== hostAt(to)
         ? bulgeLeft({ x: from.left, y: middleY(from) }, { x: to.left, y: middleY(to) }, left - 10)
-        : curve(from, to, link.route === 'side' && !isStacked);
+        : curve(from, to, isStacked ? hosts.length > 0 : link.route === 'side');
   if (link.stops !== 'midway') return line;
   const axis = isStacked ? 'y' : 'x';
   const walls = breaks.flatMap((host) => gapAfter(host, measures) ?? []);

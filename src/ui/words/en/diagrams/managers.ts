@@ -27,6 +27,7 @@ export const managersDiagram = {
   silent: 'Election in {n} s',
   retry: 'Tries again in {n} s',
   log: 'Stored changes',
+  shortLog: 'log',
   logLabel: '{committed} committed, {pending} not committed, {missing} missing',
   links: { ask: 'vote?', vote: 'vote', change: 'change', stored: 'stored', heartbeat: 'heartbeat' },
   changes: {

@@ -41,6 +41,7 @@ export const networksDiagram = {
   whoIs: 'Who is {name}?',
   resolved: '{name} = {addresses}',
   notFound: 'Name {name} not found',
+  noVip: 'no VIP',
   virtual: 'virtual IP',
   virtualPicks: 'virtual IP: {n} {n|task|tasks}',
   mesh: 'Routing mesh',

@@ -29,6 +29,7 @@ export const managersDiagram: typeof en.managersDiagram = {
   silent: '{n}초 뒤 선거',
   retry: '{n}초 뒤 재시도',
   log: '저장한 변경',
+  shortLog: '로그',
   logLabel: '커밋됨 {committed}개, 커밋 전 {pending}개, 없음 {missing}개',
   links: { ask: '투표 요청', vote: '찬성', change: '변경', stored: '저장 완료', heartbeat: '하트비트' },
   changes: {

@@ -43,6 +43,7 @@ export const networksDiagram: typeof en.networksDiagram = {
   whoIs: '{name}의 주소는?',
   resolved: '{name} = {addresses}',
   notFound: '{name} 이름을 못 찾음',
+  noVip: 'VIP 없음',
   virtual: '가상 IP',
   virtualPicks: '가상 IP: 태스크 {n}개',
   mesh: '라우팅 메시',

@@ -289,7 +289,7 @@ test('a service in focus that has no virtual IP stands out', async () => {
   await swarm.run('docker service create -q --name direct --network app --endpoint-mode dnsrr nginx');
   const picture = await swarm.picture('networks', { focus: ['direct', 'app'] });
   expect(wordsOf(picture.below)).toEqual(
-    expect.arrayContaining(['direct dnsrr', 'Virtual IPs on app: direct has none']),
+    expect.arrayContaining(['direct no VIP (dnsrr)', 'Virtual IPs on app: direct has none']),
   );
 });
 
