@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals-core';
 import type { Input } from '../../lab/index.ts';
+import { isByLearner } from '../script.ts';
 import { problemOf, type StorageProblem } from './backend.ts';
 import type { LabStore } from './lab-store.ts';
 import { versionOf, type LabWrite } from './lab-write.ts';
@@ -17,6 +18,8 @@ export interface TabChannel {
  * about 10,000 events an hour.
  */
 const limits = { lines: 20_000, events: 5_000_000 };
+
+const lastWorkIn = ({ lines }: SavedLab): string => JSON.stringify(lines.findLast(isByLearner) ?? null);
 
 /**
  * Keeps one page's lab in the store. Writes wait in an outbox until storage has taken them, so a write that fails is
@@ -109,7 +112,9 @@ export class Autosave {
     const hasNewLines = latest?.lines.length !== lab.lines.length || latest.lines.at(-1) !== lab.lines.at(-1);
     // A tab in the background adds no earlier lab only because its clock has advanced.
     const hasChanged = latest?.now !== lab.now || latest.picture?.host !== lab.picture?.host;
-    if (hasNewLines || (hasChanged && !this.isOpenElsewhere.peek())) this.#saveVersion(lab);
+    // Of two devices' labs the newer one is opened, and one that was only looked at mustn't become that.
+    const isIdle = latest !== undefined && this.#lastStamp > 0 && lastWorkIn(latest) === lastWorkIn(lab);
+    if (hasNewLines || (hasChanged && !this.isOpenElsewhere.peek())) this.#saveVersion(lab, isIdle ? 0 : Date.now());
     else this.#flush();
   }
 
@@ -174,18 +179,18 @@ export class Autosave {
     return this.#store.journal.takeInputs(this.name);
   }
 
-  #saveVersion(lab: SavedLab): void {
+  #saveVersion(lab: SavedLab, time = Date.now()): void {
     const isElsewhere = this.isOpenElsewhere.peek();
     const previous = this.#latest?.version;
     // The other tab has loaded the current lab, so that one must stay.
     const obsolete = isElsewhere && previous?.key === this.name ? undefined : previous;
-    const write = this.#add(this.name, isElsewhere ? 'earlier' : 'current', lab, obsolete);
+    const write = this.#add(this.name, isElsewhere ? 'earlier' : 'current', lab, obsolete, time);
     this.#latest = { lab, version: versionOf(write) };
   }
 
-  #add(name: string, as: LabWrite['as'], lab: SavedLab, obsolete?: Version): LabWrite {
+  #add(name: string, as: LabWrite['as'], lab: SavedLab, obsolete?: Version, time = Date.now()): LabWrite {
     // The time identifies the version, so it must grow even if the computer's clock is set back.
-    const saved = (this.#lastStamp = Math.max(this.#lastStamp + 1, Date.now()));
+    const saved = (this.#lastStamp = Math.max(this.#lastStamp + 1, time));
     const write: LabWrite = { name, as, lab: { ...lab, saved }, replaces: obsolete };
     this.#outbox.push(write);
     this.#merge();

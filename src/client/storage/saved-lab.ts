@@ -18,7 +18,7 @@ export interface Snapshot {
 export interface SavedLab extends Script {
   /** The lab's time when it was saved. */
   readonly now: Micros;
-  /** When it was saved, in milliseconds since the Unix epoch. Labs from before 1.0.0 may lack it. */
+  /** About when the learner last changed it, in milliseconds since the Unix epoch. Labs from before 1.0.0 may lack it. */
   readonly saved?: number;
   /** Labs from files lack it, and those from before 1.0.0 may. */
   readonly picture?: Snapshot | undefined;

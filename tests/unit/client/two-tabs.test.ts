@@ -196,3 +196,15 @@ test('a half-typed copy that was left in storage isn’t offered as an earlier l
   const stored = writeState({ lab: withWork(half, 's'), earlier: [{ ...half, saved: 1 }], solved: [], files: {} });
   expect(readState(withOwnLab(stored, '')).earlier).toEqual([]);
 });
+
+test('opening a lab and letting its clock run doesn’t make it newer than work that was done elsewhere', async () => {
+  const { store, open } = labs('lesson');
+  await (await open(0)).work('first');
+  const elsewhere = Date.now() + 1000;
+  vi.advanceTimersByTime(2000);
+  const again = await open(0);
+  await again.idle();
+  expect((await store!.load('lesson'))!.saved).toBeLessThan(elsewhere);
+  await again.work('second');
+  expect((await store!.load('lesson'))!.saved).toBeGreaterThan(elsewhere);
+});
