@@ -25,6 +25,7 @@ import { ChallengeAttempt } from '../challenge/challenge.ts';
 import { DrawnView } from './drawn-view.ts';
 import { Editor } from './editor/editor.ts';
 import { Faults } from './map/faults.ts';
+import type { Thing } from './map/model/things.ts';
 import { Layout } from './layout.ts';
 import { DiagramState } from './diagrams/diagram-state.ts';
 import type { Stage } from './diagrams/stage.ts';
@@ -105,6 +106,8 @@ export class LabPage {
   readonly shareSection = signal<ComponentType<{ locale: Locale; t: Messages }> | undefined>(undefined);
   /** A further control in the editor's bar, which a feature can set. The open file's text includes unsaved edits. */
   readonly fileAction = signal<ComponentType<{ path: string; text: string }> | undefined>(undefined);
+  /** The commands in a thing's popover. Their code arrives after the first prompt. */
+  readonly thingCommands = signal<ComponentType<{ thing: Thing }> | undefined>(undefined);
   /** A script or style sheet of the page itself could not be fetched. The emulator's code is in `lab.download`. */
   readonly isPartMissing = signal(false);
   readonly capabilities: Required<LabCapabilities>;

@@ -38,7 +38,7 @@ test('an embedded challenge keeps its cause to itself until it is solved, and st
   await frame.getByRole('button', { name: en.hint, exact: true }).click();
   await expect(frame.locator('.hints')).toContainText('Troubleshooting step 3');
   await frame.getByRole('tab', { name: en.cluster }).click();
-  await expect(frame.locator('.map')).toContainText('api.3');
+  await expect(frame.locator('.map')).toContainText('0/3\u2002Pending');
   expect(await frame.content()).not.toMatch(cause);
 
   await frame.getByRole('button', { name: en.text, exact: true }).click();

@@ -187,7 +187,7 @@ test('the element follows the theme and the language of its page', async ({ page
   await lab!.type('echo kept');
   await lab!.expectRow(/^kept$/);
   await page.evaluate(() => (document.documentElement.lang = 'en'));
-  await expect(lab!.frame.getByRole('button', { name: 'Pause' })).toBeVisible();
+  await expect(lab!.frame.getByRole('button', { name: 'Fast-forward' })).toBeVisible();
   expect(await lab!.rows()).toContain('kept');
 });
 

@@ -258,7 +258,7 @@ test('History explains a failed request, and shows an earlier moment while the l
   await choose(page, 'history');
   await terminal.enter();
   await terminal.run('docker service update --force solo', labTime.timeout);
-  await expect(sentenceOf(page)).toContainText(/tasks of solo, and took \d+ s\. \d requests failed/, labTime);
+  await expect(sentenceOf(page)).toContainText(/Updating solo took \d+ s\. \d requests failed/, labTime);
   expect(await layoutFaults(page.locator('#upper-pane'))).toEqual([]);
   expect(await violations(page, { within: '#map' })).toEqual([]);
 

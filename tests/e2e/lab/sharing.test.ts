@@ -40,7 +40,7 @@ test('a lab is shared by a link, opened after a question, and continues from its
   friend.on('worker', (worker) => workers.push(worker.url()));
   await friend.goto(link);
   await expect(friend.getByRole('heading', { name: w.found })).toBeVisible();
-  await expect(friend.getByRole('list', { name: w.poster })).toContainText('Leader');
+  await expect(friend.getByRole('group', { name: w.poster })).toContainText('Leader');
   expect(await violations(friend)).toEqual([]);
   expect(workers).toEqual([]);
   await friend.getByRole('button', { name: w.open }).click();

@@ -6,12 +6,12 @@ import { MoreMenu } from '../../controls/MoreMenu.tsx';
 import { useLab, useLiveLab } from '../context.tsx';
 import { aboutHost } from '../why/subjects.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
+import { Commands } from './Commands.tsx';
 import { needsPluggingIn } from './model/faults.ts';
 import type { HostRow } from './model/hosts.ts';
 import { neededAction } from './needed-action.ts';
 
 const HostTools = lazy(() => import('./HostTools.tsx'));
-const ThingCommands = lazy(() => import('../pointing/ThingCommands.tsx'));
 
 interface Props {
   row: HostRow;
@@ -45,7 +45,7 @@ export function HostMenu({ row, t }: Props): JSX.Element | null {
         <Control kind="power" {...{ row, t }} />
         <Control kind="cable" {...{ row, t }} />
         {node && <Control kind="drain" {...{ row, t }} />}
-        <ThingCommands thing={{ kind: 'node', key: name }} t={t} />
+        <Commands thing={{ kind: 'node', key: name }} />
         {capabilities.canInjectFaults && (
           <div class="tools" data-control="tools" data-stays-open>
             <HostTools {...{ row, view, t }} />

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
-import { fill, type Messages } from '../../words/index.ts';
+import { fill } from '../../words/index.ts';
 import { pointingWords } from '../../words/sections/pointing.ts';
-import { useLiveLab } from '../context.tsx';
+import { useLab } from '../context.tsx';
 import type { LabPage } from '../lab-page.ts';
 import type { Thing } from '../map/model/things.ts';
 import { typeOn } from '../terminal/enter.ts';
@@ -18,11 +18,11 @@ function type({ layout, commands, announcer, locale }: LabPage, { host, line }: 
 }
 
 /** Buttons that type a thing's commands into a terminal, for the learner to run. */
-export default function ThingCommands({ thing }: { thing: Thing; t: Messages }): JSX.Element | null {
-  const page = useLiveLab();
-  const view = page?.drawn.view;
+export function ThingCommands({ thing }: { thing: Thing }): JSX.Element | null {
+  const page = useLab();
+  const { view } = page.drawn;
   // Which commands would work says something about what is broken.
-  if (!page || !view || page.lab.isReadOnly || expectsRecall(page) || withholdsDetails(page)) return null;
+  if (!view || page.lab.isReadOnly || expectsRecall(page) || withholdsDetails(page)) return null;
   const w = pointingWords[page.locale];
   const { active } = page.terminals;
   const offers = offersFor(thing, view, active).filter(({ line }) => !isAskedFor(line));

@@ -9,6 +9,7 @@ import { knowledgeOf } from './knowledge.ts';
 import type { Direction, Surface } from './surface.ts';
 import { terminalSurface } from './terminal-surface.ts';
 import { textSurface } from './text-surface.ts';
+import { ThingCommands } from './ThingCommands.tsx';
 
 /** A finger that moves by more pixels is scrolling. */
 const tapSlop = 10;
@@ -17,6 +18,7 @@ const directions: Readonly<Record<string, Direction>> = { ArrowUp: -1, ArrowDown
 
 /** Points at what the mouse, a tap or the keyboard picks outside the picture, and highlights what anything points at. */
 export function connectPointer(page: LabPage, marks: readonly CommandMark[], until: AddEventListenerOptions): void {
+  page.thingCommands.value = ThingCommands;
   const { pointed } = page.stage;
   const know = knowledgeOf(page);
   const surfaces = [

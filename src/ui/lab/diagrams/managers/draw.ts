@@ -184,11 +184,12 @@ function logOf({ host }: ManagerDetails, { changes, latest, step, majority, w }:
   });
   const count = (wanted: Cell['look']): number => cells.filter(({ look }) => look === wanted).length;
   const label = fill(w.logLabel, { committed: count('solid'), pending: count('dashed'), missing: count('empty') });
+  const isOptional = latest?.is !== 'commit' && changes.every(isCommitted);
   return cells.length === 0
     ? []
     : [
-        { is: 'text', text: w.shortLog, label: w.log, tone: 'quiet' },
-        { is: 'cells', cells, label },
+        { is: 'text', text: w.shortLog, label: w.log, tone: 'quiet', isOptional },
+        { is: 'cells', cells, label, isOptional },
       ];
 }
 

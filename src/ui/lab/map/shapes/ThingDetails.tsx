@@ -4,12 +4,12 @@ import type { Messages } from '../../../words/index.ts';
 import { pointingWords } from '../../../words/sections/pointing.ts';
 import { useLiveLab, useStage } from '../../context.tsx';
 import { factsOf, type Facts } from '../../pointing/facts.ts';
-import ThingCommands from '../../pointing/ThingCommands.tsx';
+import { Commands } from '../Commands.tsx';
 import { withholdsDetails } from '../../pointing/withheld.ts';
 import type { Thing } from '../model/things.ts';
 
 /** What a service, network, volume, secret or config has in its popover. */
-export default function ThingDetails({ thing, t }: { thing: Thing; t: Messages }): JSX.Element {
+export default function ThingDetails({ thing }: { thing: Thing; t: Messages }): JSX.Element {
   const w = pointingWords[useStage().locale];
   const page = useLiveLab();
   const view =
@@ -31,7 +31,7 @@ export default function ThingDetails({ thing, t }: { thing: Thing; t: Messages }
           ))}
         </dl>
       )}
-      <ThingCommands {...{ thing, t }} />
+      <Commands thing={thing} />
     </section>
   );
 }

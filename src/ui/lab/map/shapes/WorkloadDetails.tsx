@@ -3,7 +3,7 @@ import type { View } from '../../../../lab/index.ts';
 import { closeAfterChoice } from '../../../controls/MoreMenu.tsx';
 import { Status } from '../../../controls/status.tsx';
 import { fill, type Messages } from '../../../words/index.ts';
-import ThingCommands from '../../pointing/ThingCommands.tsx';
+import { Commands } from '../Commands.tsx';
 import { aboutTask } from '../../why/subjects.ts';
 import { WhyButton } from '../../why/WhyButton.tsx';
 import { briefError } from '../brief-error.ts';
@@ -68,7 +68,7 @@ export default function WorkloadDetails(props: Props): JSX.Element {
           {each.task!.error && <small>{briefError(each.task!.error)}</small>}
         </p>
       ))}
-      <ThingCommands thing={thingOf(workload)} t={t} />
+      <Commands thing={thingOf(workload)} />
     </section>
   );
 }
