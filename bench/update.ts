@@ -11,12 +11,11 @@ import { serveSite } from './start-up.ts';
 
 const [rounds, slowdown] = [3, 4];
 /** Real milliseconds. */
-const [period, idealFrame] = [6000, 1000 / 60];
+const [period, idealFrame] = [9000, 1000 / 60];
 
-/** The lesson's service has visitors. */
+/** The lesson's service has visitors, and the update outlasts the measurement. */
 const path = '/en/failed-updates/';
-const command = `docker service update -q --replicas 6 --update-parallelism 2 web
-while true; do docker service update -q --force web; done >/dev/null`;
+const command = 'docker service scale -d web=6; sleep 2; docker service update -d --force web';
 
 async function measure(browser: Browser, origin: string, diagram: DiagramName): Promise<[number, number]> {
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: 'block' });

@@ -7,8 +7,9 @@ const savings = ['short', 'inline', 'focused', 'essential', 'symbols'];
 /** In pixels. A wider picture is enlarged, rather than stretched. */
 const naturalWidth = 900;
 const zooms = [1.7, 1.5, 1.3, 1.15];
-/** The widths that a task's symbol may have, in pixels. The last is the least, and spare room allows the others. */
-const taskSizes = { whole: [68, 58, 50, 44], short: [52, 44, 36], inline: [40, 34, 28] };
+/** The widths that a task's symbol may have in a form, in pixels. The last is the least, and spare room allows the others. */
+const sizesFor = (fit: string): number[] =>
+  fit === '' ? [68, 58, 50, 44] : fit === 'short' ? [52, 44, 36] : [40, 34, 28];
 
 /** The element that a diagram is scrolled in: itself in a frame, and its pane on the site. */
 export const scrollerOf = (diagram: HTMLElement): HTMLElement =>
@@ -30,18 +31,16 @@ function shrink(diagram: HTMLElement, from: number): number {
     ...[...zooms.filter((zoom) => zoom * naturalWidth <= scroller.offsetWidth), 1].map((zoom) => ({
       zoom,
       fit: '',
-      sizes: taskSizes.whole,
     })),
     ...savings.map((_, i) => ({
       zoom: 1,
       fit: savings.slice(0, i + 1).join(' '),
-      sizes: i === 0 ? taskSizes.short : taskSizes.inline,
     })),
   ];
   const apply = (form: number): number => {
-    const { zoom, fit, sizes } = forms[form]!;
+    const { zoom, fit } = forms[form]!;
     diagram.style.setProperty('--zoom', String(zoom));
-    diagram.style.setProperty('--task', String(sizes.at(-1)));
+    diagram.style.setProperty('--task', String(sizesFor(fit).at(-1)));
     if (map.dataset['fit'] !== fit) map.dataset['fit'] = fit;
     return overflowOf(scroller);
   };
@@ -50,13 +49,24 @@ function shrink(diagram: HTMLElement, from: number): number {
   let best = { form: forms.length - 1, overflow: Infinity };
   for (let form = from; form < forms.length; form++) {
     const overflow = apply(form);
-    if (overflow <= 1) enlargeTasks(diagram, forms[form]!.sizes);
+    if (overflow <= 1) enlargeTasks(diagram, sizesFor(forms[form]!.fit));
     if (overflow <= 1) return form;
     if (overflow < best.overflow) best = { form, overflow };
   }
   apply(best.form);
   diagram.removeAttribute('data-fits');
   return best.form;
+}
+
+/** Tries the smaller sizes of task that the present form has. That is usually enough, and costs a single layout. */
+function shrinkTasks(diagram: HTMLElement): boolean {
+  const present = Number(diagram.style.getPropertyValue('--task'));
+  const { fit } = diagram.querySelector<HTMLElement>('.map')!.dataset;
+  return sizesFor(fit ?? '').some((size) => {
+    if (size >= present) return false;
+    diagram.style.setProperty('--task', String(size));
+    return overflowOf(scrollerOf(diagram)) <= 1;
+  });
 }
 
 /** Spends the room that is left on the tasks. A pane that would grow for them keeps that room for the terminal. */
@@ -84,7 +94,8 @@ export function useFit(element: RefObject<HTMLElement>, topic: string | undefine
     const scroller = scrollerOf(element.current!);
     const isSame = last.current.topic === topic && last.current.size === sizeOf(scroller);
     const { form: current } = last.current;
-    const form = isSame && overflowOf(scroller) <= 1 ? current : shrink(element.current!, isSame ? current : 0);
+    const fits = isSame && (overflowOf(scroller) <= 1 || shrinkTasks(element.current!));
+    const form = fits ? current : shrink(element.current!, isSame ? current : 0);
     last.current = { topic, size: sizeOf(scroller), form };
     setMore(scroller.scrollTop + scroller.clientHeight < scroller.scrollHeight - 2);
   };

@@ -100,7 +100,7 @@ export function HostPanel({ row, picture, tiers, drawing: shared, opensFrame }: 
         )}
         <WhyPins host={name} />
       </div>
-      <div class="host-body">
+      <div class="host-body" data-stores={shelf.some(({ is }) => is === 'store') || undefined}>
         {tiers.map(({ id, band, isDimmed, isBare }, i) => (
           <div
             key={id ?? 'bay'}

@@ -60,6 +60,11 @@ export function MapView({ hosts, view, palette, t, step, ...given }: Props): JSX
     <div
       class={isDense ? 'map many' : 'map'}
       style={{ '--n': picture?.closeUp ? 1 : (picture?.columns?.length ?? count) }}
+      // With `:has()` instead, the browser would restyle the whole map whenever a task or a dot comes or goes.
+      data-banded={(picture?.tiers?.length ?? 1) > 1 || undefined}
+      data-arcs={picture?.hasArcs || undefined}
+      data-links-above={picture?.hasLinksAbove || undefined}
+      data-paths={(picture && hasVisitorPaths(picture, view!)) || undefined}
       ref={map}
       onKeyDown={targets.onKeyDown}
     >
@@ -87,7 +92,7 @@ function Drawn(props: {
   drawing: Drawing;
 }): JSX.Element {
   const { picture, rows, step, drawing } = props;
-  const { above = [], below = [], tiers = [{}], columns, hasArcs, hasLinksAbove, frames = [] } = picture;
+  const { above = [], below = [], tiers = [{}], columns, frames = [] } = picture;
   const { view, palette, t } = drawing;
   const across = (shapes: readonly Shape[], place: string): JSX.Element | false =>
     shapes.length > 0 && (
@@ -125,9 +130,7 @@ function Drawn(props: {
           {hasPaths && <VisitorPaths {...{ view, hosts: shown, t }} />}
           <div
             class="hosts"
-            data-arcs={hasArcs}
             data-broken={Boolean(picture.breaks?.length) || undefined}
-            data-links-above={hasLinksAbove || undefined}
             data-framed={frames.length || undefined}
             style={{
               '--tiers': tiers.length,
