@@ -3,7 +3,7 @@ import type { HostSpec, View } from '../../lab/index.ts';
 import { createPalette } from '../../ui/lab/map/model/services.ts';
 import type { Locale } from '../../ui/words/index.ts';
 import { commonWords } from '../../ui/words/sections/common.ts';
-import { LabPlaceholder } from '../../ui/lab/context.tsx';
+import { LabPlaceholder } from '../../ui/lab/LabPlaceholder.tsx';
 import { MapView } from '../../ui/lab/map/MapView.tsx';
 
 /** The map of the home page's cluster as it will be after its set-up. It is drawn when the site is built. */

@@ -1,13 +1,8 @@
-import { createContext, type ComponentChildren, type ComponentType, type JSX } from 'preact';
+import { createContext, type ComponentType, type JSX } from 'preact';
 import { useContext, useLayoutEffect, useState } from 'preact/hooks';
 import type { LessonRunner } from '../../client/lesson-runner.ts';
-import { LabStore } from '../../client/storage/lab-store.ts';
-import { MemoryBackend } from '../../client/storage/memory.ts';
-import { headerOf } from '../../lab/script/header.ts';
-import type { HostSpec } from '../../lab/index.ts';
 import type { Stage } from './diagrams/stage.ts';
-import { LabPage } from './lab-page.ts';
-import type { Locale } from '../words/index.ts';
+import type { LabPage } from './lab-page.ts';
 
 export const LabContext = createContext<LabPage | undefined>(undefined);
 
@@ -51,27 +46,4 @@ export function island<P extends object>(Component: ComponentType<P>): (props: P
       </LabContext.Provider>
     );
   };
-}
-
-/** Gives its children a lab that is never opened, as long as there is no real one. */
-export function LabPlaceholder(props: {
-  locale: Locale;
-  hosts: readonly HostSpec[];
-  children: ComponentChildren;
-}): JSX.Element {
-  const { locale, hosts, children } = props;
-  const [placeholder] = useState(
-    () =>
-      new LabPage({
-        locale,
-        name: '',
-        header: headerOf({ hosts }, ''),
-        store: new LabStore(new MemoryBackend()),
-        isReadOnly: true,
-        connect: () => {
-          throw new Error('A placeholder has no emulator.');
-        },
-      }),
-  );
-  return <LabContext.Provider value={useContext(LabContext) ?? placeholder}>{children}</LabContext.Provider>;
 }

@@ -34,6 +34,7 @@ export function LabPoster({ poster, locale }: { poster: Poster; locale: Locale }
   });
   return (
     <div class="map poster" style={{ '--n': hosts.length }} role="group" aria-label={s.poster}>
+      <h2 class="vh">{t.map}</h2>
       <StillHosts hosts={hosts} />
     </div>
   );
