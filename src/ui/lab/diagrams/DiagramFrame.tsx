@@ -3,6 +3,7 @@ import type { HostSpec, View } from '../../../lab/index.ts';
 import { Icon } from '../../controls/icons.tsx';
 import { useStage } from '../context.tsx';
 import { MapView } from '../map/MapView.tsx';
+import { mostPanels } from '../map/model/hosts.ts';
 import type { Palette } from '../map/model/services.ts';
 import { scrollerOf, useFit } from './use-fit.ts';
 import { useFollow } from './use-follow.ts';
@@ -24,7 +25,11 @@ interface Props {
 /** A picture that is fitted into the room that it has, above its caption. */
 export function DiagramFrame({ element, shown, view, hosts, palette, topic, children }: Props): JSX.Element {
   const { t } = useStage();
-  const hasMore = useFit(element, shown?.picture && [shown.name, shown.isComplete, ...topic].join());
+  const isDrawn = shown !== undefined && shown.hosts.length <= mostPanels;
+  const hasMore = useFit(
+    element,
+    isDrawn ? [shown.name, !shown.picture, shown.isComplete, ...topic].join() : undefined,
+  );
   useFollow(element, shown);
   const showMore = (): void => {
     const scroller = scrollerOf(element.current!);

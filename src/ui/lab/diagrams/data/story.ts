@@ -75,6 +75,15 @@ export function sentenceOf(owner: Owner | undefined, stored: readonly Stored[], 
       n,
     });
   }
+  // Each volume that it has left would otherwise pass for the one that matters.
+  const failure = Object.values(scene.view.swarm?.tasks ?? {})
+    .filter(
+      ({ serviceId, state }) => serviceId === owner.service?.id && /^(running|failed|shutdown|complete)$/.test(state),
+    )
+    .sort((a, b) => a.createdAt - b.createdAt)
+    .at(-1);
+  if (failure?.state === 'failed' && own.length > 1 && own.every(({ users }) => users.length === 0))
+    return fill(says.failing, { service, host: code(scene.view.swarm!.nodes[failure.nodeId]?.hostname ?? '') });
   // A replacement has its new volume before it starts.
   const [idle] = own.filter(({ kind }) => kind === 'volume').sort((a, b) => a.createdAt! - b.createdAt!);
   const isFirstStart = Object.values(scene.view.swarm?.tasks ?? {}).every(

@@ -1,4 +1,4 @@
-import { failureOf, unlikeEndingsOf } from './endings.ts';
+import { failureOf, rollbackCauseOf, unlikeEndingsOf } from './endings.ts';
 import type { ServiceScene } from './service.ts';
 import type { TaskRow } from '../../map/model/tasks.ts';
 import type { Shape } from '../../map/model/picture.ts';
@@ -12,14 +12,15 @@ import { seconds, shareOf } from '../waits.ts';
 
 /* What is happening to a service: an update, or the end of a task with Docker's reason for it. */
 
-function endingOf({ id, name, word, glyph, task }: TaskRow): Shape {
+function endingOf({ id, name, image, word, glyph, task }: TaskRow): Shape {
   const error = briefError(task!.error).replaceAll('`', '');
   const isWell = glyph === 'complete';
   return {
     is: 'tag',
     id: `end of ${id}`,
     icon: isWell ? 'check' : task!.nodeId === '' ? 'faults' : 'cross',
-    text: `${code(name)} ${word}${error && `: ${error}`}`,
+    // After a rollback, the spec no longer has the image that failed.
+    text: `${code(name)} ${task!.upToDate || isWell ? '' : `${image} `}${word}${error && `: ${error}`}`,
     tone: isWell ? undefined : task!.nodeId === '' ? 'warn' : 'bad',
   };
 }
@@ -28,8 +29,9 @@ export function eventsOf(scene: ServiceScene): Shape[] {
   const { service, wanted, details } = scene;
   const waiting = wanted.find(({ task }) => task?.nodeId === '' && task.state === 'pending');
   if (waiting?.task!.error) return [endingOf(waiting)];
-  const failure = failureOf(scene);
-  if (isUpdating(service)) return updateOf(scene, failure);
+  const cause = rollbackCauseOf(scene);
+  const failure = failureOf(scene) ?? cause;
+  if (isUpdating(service)) return updateOf(scene, service.update!.state.endsWith('paused') ? failure : cause);
   const endings = (details && unlikeEndingsOf(scene)) ?? (failure ? [failure] : []);
   return endings.length > 0 ? endings.map(endingOf) : retentionOf(scene);
 }
@@ -60,7 +62,7 @@ function updateOf(scene: ServiceScene, failure: TaskRow | undefined): Shape[] {
       { is: 'text', text: named(w.newTask, to!) },
     ],
   };
-  if (isPaused) return [change, ...(failure ? [endingOf(failure)] : [])];
+  if (isPaused || failure) return [change, ...(failure ? [endingOf(failure)] : [])];
   const { parallelism: n, order } = details?.services[id]?.updating ?? {};
   const pace =
     n === undefined

@@ -86,7 +86,7 @@ export const replicasDiagram: typeof en.replicasDiagram = {
     everywhere: '조건에 맞는 노드마다 {service} 태스크가 하나씩 실행 중이에요.',
     located: '{service} 태스크는 지금 이렇게 배치돼 있어요.',
     steady: '요청한 대로 {service} 태스크 {n}개가 실행 중이에요.',
-    count: '{service}의 태스크 {all}개 중 {n}개가 돌고 있어요.',
+    count: '{service}의 태스크 {all}개 중 {n}개가 실행 중이에요.',
   },
   event: {
     created: '{service}의 태스크가 {n}개 모자라서 매니저가 새로 만들었어요.',

@@ -305,3 +305,10 @@ test('one badge stands for all of a task’s secrets, and names each', async () 
     { icon: 'key', label: '`password` mounted at `/run/secrets/password`, `token` mounted at `/run/secrets/token`' },
   ]);
 });
+
+test('a service that fails beside a new volume isn’t said to have left its only one behind', async () => {
+  await create('--mount source=orders,target=/data');
+  const moved = `--constraint-rm node.hostname==${first} --constraint-add node.hostname==${second}`;
+  await swarm.run(`docker service update -d ${moved} --entrypoint false --restart-delay 1m db; sleep 20`);
+  expect((await swarm.picture('data')).sentence).toContain(`\`db\` has failed on \`${second}\``);
+});

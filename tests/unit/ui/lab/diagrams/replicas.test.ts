@@ -283,3 +283,16 @@ test('a service in focus that is removed during the step is said to be gone', as
   await lab.run('docker service create -qd --name other nginx; docker service rm web');
   expect((await lab.picture('replicas', { since, focus: ['web'] })).sentence).toContain('has been removed');
 });
+
+test('an update that has rolled itself back shows the failure that set that off', async () => {
+  const lab = DrawnLab.of(2);
+  const policy = '--update-failure-action rollback --update-order start-first';
+  await lab.run(`docker service create -q --name web ${policy} nginx:1.27`);
+  await lab.run('docker service update -d --image nginx:1.277 web; sleep 40');
+  expect(wordsOf((await lab.picture('replicas')).below)).toEqual([
+    expect.stringMatching(/^web.1 nginx:1.277 Rejected: .*not found/),
+  ]);
+  expect((await lab.picture('replicas', { withheld: true })).below).toEqual([]);
+  await lab.run('docker service update -q --force web; docker service rollback -q web');
+  expect(wordsOf((await lab.picture('replicas')).below).join()).not.toContain('Rejected');
+});
