@@ -29,6 +29,7 @@ export function PosterMap(props: { view: View; palette: Palette; t: Messages; w:
   });
   return (
     <div class="map" style={{ '--n': hosts.length }} role="group" aria-label={w.cluster}>
+      <h2 class="vh">{w.cluster}</h2>
       <StillHosts hosts={hosts} />
     </div>
   );

@@ -4,6 +4,7 @@ import { closeAfterChoice } from '../controls/MoreMenu.tsx';
 import { Popover } from '../controls/Popover.tsx';
 import { WhyButton } from '../lab/why/WhyButton.tsx';
 import type { Chart, ChartControls, ChartItem } from './chart.ts';
+import { Commands } from '../lab/map/Commands.tsx';
 import { partsOf } from '../lab/map/model/code.ts';
 import { Label } from '../lab/map/shapes/Label.tsx';
 import { paintOf, Pieces, placeOf, timeAt } from './Pieces.tsx';
@@ -60,6 +61,7 @@ export function ChartItemView({ item, chart, controls: { targets, show, showMome
           <button type="button" class="btn s" onClick={() => show(pressedAt.current)}>
             {showMoment}
           </button>
+          {item.thing && <Commands thing={item.thing} />}
         </section>
       </Popover>
     </div>

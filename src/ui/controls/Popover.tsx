@@ -6,16 +6,25 @@ import { visibleSpan, type Span } from '../embedded/visible-span.ts';
 /** Pixels between a popover and the edges of the window. */
 const padding = 8;
 
-/** Puts a popover below its parent, or above it if there is more room, and inside the visible part of the window. */
+/**
+ * Puts a popover below its parent, or above it if there is more room, and inside the visible part of the window. One that
+ * would be cut off either way goes beside its parent, if it fits there.
+ */
 async function place(popover: HTMLElement, parent: HTMLElement, visible: Span | undefined): Promise<void> {
   const { clientWidth: width, clientHeight } = document.documentElement;
   const { top = 0, bottom = clientHeight } = visible ?? {};
   const bounds = { padding, rootBoundary: { x: 0, y: top, width, height: bottom - top } };
+  const box = parent.getBoundingClientRect();
+  const isBeside =
+    popover.scrollHeight + padding > Math.max(box.top - top, bottom - box.bottom) &&
+    popover.offsetWidth + padding < Math.max(box.left, width - box.right);
+  const limit = (height: number): void =>
+    void (popover.style.maxHeight = `${isBeside ? bottom - top - 2 * padding : height}px`);
   const { x, y } = await computePosition(parent, popover, {
     strategy: 'fixed',
     middleware: [
-      autoPlacement({ ...bounds, allowedPlacements: ['bottom-end', 'top-end'] }),
-      size({ ...bounds, apply: ({ availableHeight }) => void (popover.style.maxHeight = `${availableHeight}px`) }),
+      autoPlacement({ ...bounds, allowedPlacements: isBeside ? ['right', 'left'] : ['bottom-end', 'top-end'] }),
+      size({ ...bounds, apply: ({ availableHeight }) => limit(availableHeight) }),
       shift({ ...bounds, crossAxis: true }),
     ],
   });

@@ -29,7 +29,7 @@ test(
     await expect(host.getByRole('button', { name: en.fillDisk })).toBeInViewport({ ratio: 1 });
     expect(await violations(page, { within: '#map' })).toEqual([]);
     await drain.click();
-    await expect(host.locator('.conditions')).toContainText('Drain');
+    await expect(host.locator('.host-state')).toContainText('Drain');
     await page.keyboard.press('Escape');
     await expect(host.getByRole('button', { name: en.fillDisk })).toBeHidden();
 
@@ -38,7 +38,7 @@ test(
     await page.getByRole('slider', { name: w.label }).press('Home');
     await expect(page.locator('.cell')).toHaveCount(0);
     await now.click();
-    await expect(host.locator('.conditions')).toContainText('Drain');
+    await expect(host.locator('.host-state')).toContainText('Drain');
     await expect(now).toBeDisabled();
 
     for (const width of [1280, 1024]) {

@@ -57,10 +57,13 @@ const action = (hosts: Hosts): Schema<ActionData> =>
   });
 
 /** One entry for each line that it adds to the goal. */
-const check = (hosts: Hosts, texts: CheckTexts): Schema<GoalEntry[]> =>
+const check = (hosts: Hosts, texts: CheckTexts, captions: unknown): Schema<GoalEntry[]> =>
   readBy((source, value) => {
-    const reportMissing = (path: Path, kind: keyof CheckTexts, id: string) =>
+    const reportMissing = (path: Path, kind: keyof CheckTexts, id: string): void => {
+      // A check may have its ID only for a caption's sake.
+      if (kind === 'words' && isPlain(captions) && Object.hasOwn(captions, id)) return;
       source.report(path, phrase('checks.noText', { key: kind === 'words' ? kind : 'questions', name: quoted(id) }));
+    };
     return readGoalEntry({ source, hosts, texts, reportMissing }, [], value);
   });
 
@@ -90,7 +93,7 @@ function step(hosts: Hosts, given: Plain) {
     text: z.optional(readerText),
     goal: z.optional(readerText),
     setup: actions,
-    checks: optionalList(check(hosts, checkTextsOf(given)), limits.checks),
+    checks: optionalList(check(hosts, checkTextsOf(given), given['captions']), limits.checks),
     ...goalTextFields,
     hint: z.optional(readerText),
     unaided: z.optional(z.boolean()),

@@ -39,7 +39,9 @@ export function HostMenu({ row, t }: Props): JSX.Element | null {
     >
       <div class="faults">
         <p class="row">
-          <span class="mono grow">{address}</span>
+          <span class="mono grow">
+            <b>{name}</b> {address}
+          </span>
           <WhyButton {...aboutHost(row)} />
         </p>
         <Control kind="power" {...{ row, t }} />

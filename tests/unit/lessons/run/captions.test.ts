@@ -41,3 +41,11 @@ test.each<Action>([
   expect(await after('docker service ps web; docker node ls')).toBe('ran');
   expect(await after(action)).toBeUndefined();
 });
+
+test('an exercise’s check needs no words of its own to have a caption', () => {
+  const checks = [{ service: 'web', running: 4, id: 'four' }];
+  const step = { title: 'Scale', checks, captions: { four: 'Four.' }, solution: ['docker service scale web=4'] };
+  expect(readExercise(JSON.stringify({ steps: [step] }))).toMatchObject({
+    lesson: { steps: [{ captions: [{ id: 'four' }] }] },
+  });
+});
