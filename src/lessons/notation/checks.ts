@@ -55,7 +55,7 @@ export function readGoalEntry(scope: GoalScope, path: Path, value: unknown): Goa
 export function withOwnWords(scope: GoalScope, path: Path, id: string, call: CheckCall | undefined): GoalEntry[] {
   const words = scope.texts.words(id);
   if (!words) scope.reportMissing([...path, 'id'], 'words', id);
-  return call && words ? [{ id, call: withWords(call, words) }] : [];
+  return call ? [{ id, call: words ? withWords(call, words) : call }] : [];
 }
 
 export function withWords(call: CheckCall, { label, unmet, isEvent }: CheckWords): CheckCall {
