@@ -26,7 +26,7 @@ steps:
     focus: web
     checks:
       - { id: stopped, tasks: web, complete: 1, exited: true }
-      - { tasks: web, failed: 1, exited: true }
+      - { id: killed, tasks: web, failed: 1, exited: true }
       - { service: web, running: 3 }
     conditions:
       both-ended:

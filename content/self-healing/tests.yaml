@@ -9,8 +9,8 @@ kill-one:
         - docker stop $(docker ps -q -f name=web)
       unmet: { tasks: web, failed: 1, exited: true }
       message:
-        en: No web task has ended as Failed in this step yet.
-        ko: 이 단계에서 Failed로 끝난 web 태스크가 아직 없어요.
+        en: No web task has ended as Failed yet.
+        ko: Failed로 끝난 web 태스크가 아직 없어요.
     - actions:
         - { power: off, host: swarm-worker1 }
         - sleep 30
@@ -63,10 +63,10 @@ how-it-died:
     - actions:
         - host: swarm-worker1
           run: docker stop $(docker ps -q -f name=web)
-      unmet: { tasks: web, failed: 1, exited: true }
+      unmet: killed
       message:
-        en: No web task has ended as Failed in this step yet.
-        ko: 이 단계에서 Failed로 끝난 web 태스크가 아직 없어요.
+        en: 'End another container with `docker kill`.'
+        ko: '다른 컨테이너 하나를 `docker kill`로 종료하세요.'
   expects:
     - run: docker service ps --format '{{.CurrentState}}|{{.Error}}|' web | sed 's/ [0-9].*ago//' | sort | uniq
       stdout: |

@@ -123,8 +123,8 @@ bad-image:
         - docker service create --name typo nginx:1.25
       unmet: { tasks: typo, rejected: 1 }
       message:
-        en: No typo task has ended as Rejected in this step yet.
-        ko: 이 단계에서 Rejected로 끝난 typo 태스크가 아직 없어요.
+        en: No typo task has ended as Rejected yet.
+        ko: Rejected로 끝난 typo 태스크가 아직 없어요.
   expects:
     - at: start
       run: docker service create -d --name typo nginx:1.99

@@ -219,8 +219,8 @@ function defineEnded(finalState: 'complete' | 'failed' | 'rejected' | 'shutdown'
         '{have} {service} {have|task has|tasks have} ended as {state}, and you need {n}.',
       ),
       noHistory: text(
-        '이 단계에서 {state|으로/로} 끝난 {service} 태스크가 아직 없어요.',
-        'No {service} task has ended as {state} in this step yet.',
+        '{state|으로/로} 끝난 {service} 태스크가 아직 없어요.',
+        'No {service} task has ended as {state} yet.',
       ),
       cutOff: text(
         '호스트나 엔진이 꺼져서 끝난 태스크는 세지 않아요.',
