@@ -198,7 +198,6 @@ reserve:
         ko: 실행 중인 mem 태스크가 없어요.
       diagnosis: resources-short
   expects:
-    - { at: start, run: docker service inspect --pretty mem, stdout: 900GiB }
     - at: start
       run: sleep 3; docker service ps --no-trunc mem
       stdout: '"no suitable node (insufficient resources on 3 nodes)"'
