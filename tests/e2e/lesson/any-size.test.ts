@@ -63,7 +63,8 @@ test('a picture that cannot fit says that there is more, and the editor can take
   await page.goto('/en/overlay-networks/#create');
   const terminal = new HostTerminal(page, 'swarm-manager');
   await terminal.enter();
-  await terminal.run('for n in $(seq 12); do docker network create -d overlay net$n; done');
+  await terminal.run('docker network create -d overlay myoverlay');
+  await terminal.run('for n in $(seq 16); do docker service create -d --network myoverlay --mode global nginx; done');
   await page.getByRole('button', { name: en.diagrams.more }).click();
   await expect(page.locator('#upper-pane')).not.toHaveJSProperty('scrollTop', 0);
 

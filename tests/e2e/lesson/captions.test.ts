@@ -12,6 +12,8 @@ test("a step's caption waits for its open question, and ends with the next chang
   const question = page.locator('.step[data-now] .explain');
   await expect(question).toBeVisible(labTime);
   await expect(sentence).toContainText('gave new tasks only to shop_web');
+  // Meeting the goal is announced too, and would replace the caption's announcement.
+  await expect(page.locator('.step[data-now] .goal.met')).toBeAttached(labTime);
   await question.locator('[data-right] label').click();
   await expect(sentence).toContainText(caption);
   await expect(page.locator('[aria-live], [role=status]').filter({ hasText: caption })).toHaveCount(1);
