@@ -22,11 +22,9 @@ export function useStepCaption(page: LabPage, picture: Picture | undefined): str
 }
 
 function hasOpenQuestion(page: LabPage, { id, checks, predictions = {} }: Step): boolean {
-  const runner = page.lesson!;
-  const { verdicts } = runner.resultsOf(id)!;
-  // <Afterwards> is hidden until the step is solved.
-  const explain = runner.progress.isSolved(id) ? '.explain' : '.explain:not(.afterwards *)';
-  const unanswered = `.step[data-step="${CSS.escape(id)}"] ${explain} > .box:not(:has(:checked, [open]))`;
+  const { verdicts } = page.lesson!.resultsOf(id)!;
+  // A question in <Afterwards> counts while it's still hidden, or the caption would answer it in advance.
+  const unanswered = `.step[data-step="${CSS.escape(id)}"] .explain > .box:not(:has(:checked, [open]))`;
   return (
     checks.some(({ question }, i) => question && !verdicts[i]?.met) ||
     Object.keys(predictions).some((each) => isUnsettled(page, id, each)) ||
