@@ -3,6 +3,7 @@ import type { Step } from '../../../lessons/model/schema.ts';
 import { isUnsettled } from '../../lesson/goal/prediction-state.ts';
 import type { LabPage } from '../lab-page.ts';
 import type { Picture } from '../map/model/picture.ts';
+import { awaitsAnswer } from './withheld.ts';
 
 /**
  * The step's own sentence for a picture of the present, if it has one that may be shown.
@@ -21,12 +22,11 @@ export function useStepCaption(page: LabPage, picture: Picture | undefined): str
   return step.captions.find(({ id }) => id === current.id)?.text[page.locale];
 }
 
-function hasOpenQuestion(page: LabPage, { id, checks, predictions = {} }: Step): boolean {
-  const { verdicts } = page.lesson!.resultsOf(id)!;
+function hasOpenQuestion(page: LabPage, { id, predictions = {} }: Step): boolean {
   // A question in <Afterwards> counts while it's still hidden, or the caption would answer it in advance.
   const unanswered = `.step[data-step="${CSS.escape(id)}"] .explain > .box:not(:has(:checked, [open]))`;
   return (
-    checks.some(({ question }, i) => question && !verdicts[i]?.met) ||
+    awaitsAnswer(page) ||
     Object.keys(predictions).some((each) => isUnsettled(page, id, each)) ||
     document.querySelector(unanswered) !== null
   );

@@ -3,7 +3,6 @@ import type { JSX } from 'preact';
 import type { Messages } from '../../words/index.ts';
 import type { HostSpec, View } from '../../../lab/index.ts';
 import { lazy } from '../../controls/lazy.tsx';
-import { HostPanel } from './HostPanel.tsx';
 import { LabChart } from './LabChart.tsx';
 import { createKeyboardTargets } from './keyboard.ts';
 import { hostRows, mostPanels, type HostRow } from './model/hosts.ts';
@@ -14,6 +13,7 @@ import type { Palette } from './model/services.ts';
 import type { Drawing } from './shapes/drawing.ts';
 import { Shapes } from './shapes/Shapes.tsx';
 import { StartingHosts } from './StartingHosts.tsx';
+import { SteadyHost } from './SteadyHost.tsx';
 import { DrillStrip } from './visitors/DrillStrip.tsx';
 import { VisitorPaths } from './visitors/VisitorPaths.tsx';
 import { VisitorStrip } from './visitors/VisitorStrip.tsx';
@@ -139,7 +139,7 @@ function Drawn(props: {
             }}
           >
             {shown.map((row, i) => (
-              <HostPanel
+              <SteadyHost
                 key={row.name}
                 picture={picture.hosts?.[row.name]}
                 opensFrame={frameOf(row) >= 0 && frameOf(row) !== frameOf(shown[i - 1])}

@@ -1,7 +1,8 @@
+import { awaitsAnswer } from '../diagrams/withheld.ts';
 import type { LabPage } from '../lab-page.ts';
 import { Directory } from './directory.ts';
 import type { Knowledge } from './mentions.ts';
-import { hasOpenQuestion, withholdsDetails } from './withheld.ts';
+import { withholdsDetails } from './withheld.ts';
 
 /** Returns a function for what a page knows of its lab. That is nothing while the lab is on its way somewhere. */
 export function knowledgeOf(page: LabPage): () => Knowledge | undefined {
@@ -11,6 +12,6 @@ export function knowledgeOf(page: LabPage): () => Knowledge | undefined {
     if (!view || !page.lab.isReady) return undefined;
     const isCurrent = (['swarm', 'hosts', 'containers'] as const).every((part) => directory?.view[part] === view[part]);
     if (!directory || !isCurrent) directory = new Directory(view, history.tasks);
-    return { directory, isDiscreet: withholdsDetails(page) || hasOpenQuestion() };
+    return { directory, isDiscreet: withholdsDetails(page) || awaitsAnswer(page) };
   };
 }

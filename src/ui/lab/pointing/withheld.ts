@@ -5,8 +5,6 @@ import type { LabPage } from '../lab-page.ts';
 /** Whether the learner has a cause to find, or a prediction to make. */
 export const withholdsDetails = (page: LabPage): boolean => reasonToWithhold(page) !== undefined;
 
-export const hasOpenQuestion = (): boolean => document.querySelector('.step[data-now] .ask:not(.answered)') !== null;
-
 /** Whether the learner is meant to come up with all commands. Exams are made of incidents. */
 export function expectsRecall({ lesson: runner }: LabPage): boolean {
   if (!runner) return false;
