@@ -24,6 +24,7 @@ services:
     stop_grace_period: 20s
     deploy:
       # A SQLite database has one server at a time, and its volume exists on one node only.
+      # swarmbox-accept pause-for-data: the old server must close the database before the new one opens it
       replicas: 1
       placement:
         constraints:

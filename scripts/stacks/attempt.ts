@@ -2,22 +2,27 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { parse } from 'yaml';
 import { second } from '../../src/emulator/sim/index.ts';
-import { runCommand } from '../../src/lab/index.ts';
+import { runCommand, type Lab } from '../../src/lab/index.ts';
 import { folderBeside } from '../../src/features/rehearsal/cli/disk-files.ts';
 import { diagnose } from '../../src/features/rehearsal/model/diagnosis.ts';
 import { rehearsalLab } from '../../src/features/rehearsal/model/stack-lab.ts';
 import { syntaxOf } from '../../src/features/rehearsal/model/parse.ts';
+import { resolvedFiles } from '../../src/features/rehearsal/model/resolved.ts';
+import type { StackContent } from '../../src/features/rehearsal/model/stack-content.ts';
 import { tasksByService } from '../../src/features/rehearsal/model/stack-view.ts';
 import { hasNoImage, notUp } from '../../src/features/rehearsal/model/standing.ts';
 import { headerFor } from '../../src/features/rehearsal/model/swarm.ts';
 import {
-  filledIn,
+  clientFilesOf,
   folder,
   givenBy,
+  nodesToSpread,
   supply,
-  supplyNamedFile,
+  supplyMount,
   variablesOf,
   withoutPlugins,
+  write,
+  writeClientFiles,
 } from '../../src/features/rehearsal/model/supply/index.ts';
 
 /** The result of deploying one stack file. */
@@ -78,6 +83,23 @@ const lacksImage = (printed: string): boolean =>
     ({ image }) => !image,
   );
 
+/** What stands in for a file that a public repository leaves out. Databases don't start without these variables. */
+const standIns = {
+  env_file: 'POSTGRES_PASSWORD=own\nMYSQL_ROOT_PASSWORD=own\nMARIADB_ROOT_PASSWORD=own\n',
+  secret: 'secret',
+  config: 'config',
+};
+
+/** Takes each missing config from the image that uses it, so that the service starts as it does without one. */
+async function supplyConfigs(lab: Lab, manager: string, printed: string, missing: readonly string[]): Promise<void> {
+  const { services = {}, configs = {} } = parse(printed) as StackContent;
+  for (const { image = '', configs: used = [] } of Object.values(services))
+    for (const { source: key, target = `/${key}` } of used) {
+      const source = configs[key]?.file ?? '';
+      if (missing.includes(source)) await supplyMount(lab, manager, { image, source, target }, true);
+    }
+}
+
 /**
  * Deploys a stack file on new hosts, supplies all that it needs from outside, and checks whether it starts.
  *
@@ -85,14 +107,20 @@ const lacksImage = (printed: string): boolean =>
  * @param base another file that it extends
  */
 export async function attempt(file: string, patience = 900, base?: string): Promise<Attempt> {
-  const read = [...(base === undefined ? [] : [base]), file].map((each) => withoutPlugins(readFileSync(each, 'utf8')));
-  const plugins = [...new Set(read.flatMap((each) => each.plugins))];
-  const files = read.map((each) => each.text);
-  const text = files.join('\n');
+  const texts = [...(base === undefined ? [] : [base]), file].map((each) => readFileSync(each, 'utf8'));
+  const text = texts.join('\n');
   const beside = folderBeside(dirname(file));
   const given = givenBy(text, [beside]);
   const { HOSTNAME: _, ...variables } = variablesOf(text, given);
-  const lab = rehearsalLab(headerFor(filledIn(text, variables), { hosts: 3, managers: 3, ...sizeFor(text) }, 'stacks'));
+  const read = texts.map((each) => withoutPlugins(each, variables));
+  const plugins = [...new Set(read.flatMap((each) => each.plugins))];
+  const files = read.map((each) => each.text);
+  const contents = resolvedFiles(
+    files.map((each) => ({ name: '', text: each })),
+    { PWD: folder, ...variables },
+  );
+  const size = { hosts: Math.max(3, nodesToSpread(contents)), managers: 3, ...sizeFor(text) };
+  const lab = rehearsalLab(headerFor(contents, size, 'stacks'));
   const [manager = ''] = lab.cluster.machines.keys();
   const exports = Object.entries({ HOSTNAME: manager, ...variables, ...given })
     .map(([name, value]) => `export ${name}='${value.replaceAll("'", "'\\''")}'; `)
@@ -109,18 +137,21 @@ export async function attempt(file: string, patience = 900, base?: string): Prom
     refused: true,
     why: message.trim().split('\n').slice(-3),
   });
-  let own: readonly string[];
-  for (let left = 50; ; left--) {
-    const { stdout, stderr, exit } = await run(`docker stack config ${options}`);
-    if (exit === 0) {
-      const other = base === undefined && lacksImage(stdout) ? completedBy(file) : undefined;
-      if (other !== undefined) return await attempt(file, patience, other);
-      const supplied = await supply(lab, manager, beside, stdout);
-      own = supplied.flatMap(({ kind, name }) => (kind === 'image' ? [name] : []));
-      break;
-    }
-    if (left === 0 || !(await supplyNamedFile(lab, beside, stderr))) return refused(stderr);
-  }
+  const missing = await writeClientFiles(lab, manager, clientFilesOf(contents), beside);
+  for (const { kind, path } of missing) if (kind === 'env_file') await write(lab, path, standIns[kind]);
+  const config = await run(`docker stack config ${options}`);
+  if (config.exit !== 0) return refused(config.stderr);
+  const main = base === undefined && lacksImage(config.stdout) ? completedBy(file) : undefined;
+  if (main !== undefined) return await attempt(file, patience, main);
+  const supplied = await supply(lab, manager, beside, config.stdout);
+  const own = supplied.flatMap(({ kind, name }) => (kind === 'image' ? [name] : []));
+  await supplyConfigs(
+    lab,
+    manager,
+    config.stdout,
+    missing.map(({ path }) => path),
+  );
+  for (const { kind, path } of missing) await write(lab, path, standIns[kind]);
   const { stderr, exit } = await run(`docker stack deploy -d ${options} s`);
   const other = base === undefined ? definedBy(file, stderr) : undefined;
   if (other !== undefined) return await attempt(file, patience, other);

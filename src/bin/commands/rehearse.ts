@@ -2,6 +2,7 @@ import { dirname, isAbsolute, resolve } from 'node:path';
 import { variablesIn } from '../../features/rehearsal/model/env-file.ts';
 import { failsOn, rehearse, type RehearsalInput } from '../../features/rehearsal/model/index.ts';
 import { LimitError } from '../../features/rehearsal/model/limits.ts';
+import { dataOf } from '../../features/rehearsal/model/parse.ts';
 import { annotationsOf } from '../../features/rehearsal/model/report/annotations.ts';
 import { terminalText } from '../../text/escape.ts';
 import { jsonOf } from '../../features/rehearsal/model/report/json.ts';
@@ -15,6 +16,7 @@ import { nameOf, readInput, readRunningStack, readStack } from '../../features/r
 import { writePatch } from '../../features/rehearsal/cli/patch.ts';
 import { ProgressDisplay } from '../../features/rehearsal/cli/progress.ts';
 import { trialThreads } from '../../features/rehearsal/cli/trial-threads.ts';
+import { engineOf } from '../shared/engine-option.ts';
 
 const usage = `usage: swarmbox rehearse [OPTIONS] STACK.yml …
   A dry run of \`docker stack deploy\` on an emulated swarm: what changes, what that causes, and what a broken image or
@@ -25,6 +27,9 @@ const usage = `usage: swarmbox rehearse [OPTIONS] STACK.yml …
   --name NAME        the stack's name (default: the file's name)
   --env-file FILE    variables to add to those of this shell
   --prune            remove services that are no longer in the files
+  --release SERVICE  a service that the release after a first deployment updates; repeat it, or use commas
+                     (default: those with your own images)
+  --engine N         Docker Engine 29 (default) or 28; --swarm uses the swarm's own version
   --all              show every finding, the what-if table and the assumptions
   --changes          only deploy: skip broken images, failed nodes, and a first deployment's next release
   --fail-on LEVEL    error (default), warning, or any to include serious existing risks
@@ -37,7 +42,8 @@ ${formatUsage}
   --memory N         gigabytes of memory per host (default: 16)
   --starts-in N      seconds that your own images take to start (default: 2)
   A default is a guess, and a guess never fails a deployment. In a pipeline, give --name, --hosts and your variables.
-  Exit status: 0 if the deployment passes, 1 if it fails, 2 for a wrong option, an unreadable file or too large a stack.`;
+  Exit status: 0 if the deployment passes, 1 if it fails, 2 if it isn't checked: an env file, config or secret is
+  missing, an option is wrong, or the stack is too large.`;
 
 const { values, positionals } = readOptions(usage, {
   allowPositionals: true,
@@ -48,6 +54,8 @@ const { values, positionals } = readOptions(usage, {
     name: { type: 'string' },
     'env-file': { type: 'string', multiple: true, default: [] },
     prune: { type: 'boolean', default: false },
+    release: { type: 'string', multiple: true, default: [] },
+    engine: { type: 'string', default: '29' },
     all: { type: 'boolean', default: false },
     changes: { type: 'boolean', default: false },
     'fail-on': { type: 'string', default: 'error' },
@@ -80,6 +88,12 @@ const name = values.name ?? nameOf(first);
 const { stack, paths: given } = readStack(positionals);
 // Absolute paths are too long to repeat on every line, so reports show only the names of those files.
 const paths = new Map([...given].filter(([, path]) => !isAbsolute(path)));
+const release = values.release.flatMap((list) => list.split(',')).map((service) => service.trim());
+const services = release.length > 0 ? stack.files.flatMap(({ text }) => Object.keys(dataOf(text).services ?? {})) : [];
+const unknown = release.find((service) => services.length > 0 && !services.includes(service));
+if (unknown !== undefined) fail(terminalText(`--release must be one of ${services.join(', ')}, not "${unknown}"`));
+if (release.length > 0 && (values.before.length > 0 || values.changes))
+  fail('--release has no effect with --before or --changes, which only rehearse this deployment.');
 
 const input: RehearsalInput = {
   name,
@@ -93,6 +107,8 @@ const input: RehearsalInput = {
       values['env-file'].flatMap((file) => Object.entries(variablesIn(readInput(file, 'env file')))),
     ),
   },
+  engine: engineOf(values.engine),
+  ...(release.length > 0 && { release }),
   prune: values.prune,
   onlyChanges: values.changes,
   showValues: values['show-values'],
@@ -116,7 +132,8 @@ const rehearsal = await rehearse({ ...input, ...progress.callbacks }, trialThrea
 progress.clear();
 
 const failing = new Set(rehearsal.findings.flatMap((finding) => (failsOn(finding, level) ? finding.kind : [])));
-const hasFailed = failing.size > 0;
+const isUnchecked = rehearsal.verdict.outcome === 'unchecked';
+const hasFailed = failing.size > 0 && !isUnchecked;
 const shown = selectionOf(rehearsal).shown.flat();
 // A run must not fail for a reason that its report leaves out.
 const all = values.all || (hasFailed && shown.length === 0);
@@ -139,4 +156,4 @@ printReport(format, {
 // Only the text report has the hints.
 if (values.patch !== undefined && (format === 'markdown' || format === 'json'))
   process.stderr.write(hints.map((hint) => `${terminalText(hint)}\n`).join(''));
-if (hasFailed) process.exitCode = 1;
+process.exitCode = isUnchecked ? 2 : Number(hasFailed);

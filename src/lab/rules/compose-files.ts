@@ -3,6 +3,8 @@
 export { duration } from '../../emulator/docker/flags/numbers.ts';
 export { blame } from '../../emulator/docker/compose-file/blame.ts';
 export { faultsOf, placesIn, syntaxErrorIn } from '../../emulator/docker/compose-file/faults.ts';
+export { record, serviceFields } from '../../emulator/docker/compose-file/fields.ts';
+export { interpolate, substitute } from '../../emulator/docker/compose-file/interpolate.ts';
 export { deprecated, unsupported } from '../../emulator/docker/compose-file/load.ts';
 export { composeSchema, type Schema } from '../../emulator/docker/compose-file/schema.ts';
 export { parseYaml } from '../../emulator/text/yaml/decode.ts';

@@ -55,12 +55,12 @@ export function rehearseCase(
     files: [{ name: path, text: read(path) }],
     beside: folderBeside(join(folder, name)),
   });
-  // The cases were recorded on one manager and two workers, with two processors each.
+  // The cases were recorded on one manager and two workers, with two processors each and Engine 28.
   const running =
     mode === 'swarm'
       ? { swarm: read('swarm.json') }
       : { before: stackOf('old.yml'), assumptions: { hosts: 3, managers: 1, cpus: 2 } };
-  return rehearse({ name: stack, stack: stackOf(file), onlyChanges: true, ...running });
+  return rehearse({ name: stack, stack: stackOf(file), engine: 28, onlyChanges: true, ...running });
 }
 
 /** The facts about a service on which the rehearsal and the real swarm must agree. */

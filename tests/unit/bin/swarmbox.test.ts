@@ -65,6 +65,7 @@ describe('swarmbox', () => {
     [['rehearse', 'no-such-file.yml'], 'no-such-file.yml: ENOENT'],
     [['rehearse', '--hosts', '0', 'README.md'], '--hosts must be a whole number from 1 to 100, not "0"'],
     [['rehearse', '--swarm', 'package.json', 'README.md'], 'package.json: This text describes no swarm.'],
+    [['rehearse', '--release', 'web', 'deploy/stack.yml'], '--release must be one of server, not "web"'],
     [['rehearse', 'docs'], 'docs: This is a folder.'],
     [['rehearse', '--before', 'README.md', 'package.json'], "This isn't valid YAML"],
     [['grade', '--shift', '4127', 'a.txt'], "--shift must be a shift's ID"],
@@ -125,7 +126,7 @@ describe('swarmbox', () => {
     }
   });
 
-  it('rehearses a stack file, and exits with 1 for an error, or for a warning on request', () => {
+  it('rehearses a stack file, and exits with 1 for an error or a warning on request, and 2 without its files', () => {
     const folder = mkdtempSync(join(tmpdir(), 'rehearsed-'));
     const save = (name: string, text: string): string => {
       writeFileSync(join(folder, name), text);
@@ -138,7 +139,7 @@ describe('swarmbox', () => {
       'services:\n  a: { image: "nginx:1.27", ports: ["80:80"] }\n  b: { image: "nginx:1.27", ports: ["80:80"] }\n',
     );
     try {
-      const changed = swarmbox('rehearse', '--changes', '--before', old, next);
+      const changed = swarmbox('rehearse', '--changes', '--hosts', '1', '--before', old, next);
       expect(changed).toMatchObject({ status: 0, stderr: '' });
       const strict = ['--changes', '--hosts', '1', '--fail-on', 'warning', '--format', 'markdown'];
       expect(swarmbox('rehearse', ...strict, '--before', old, next)).toMatchObject({
@@ -146,6 +147,11 @@ describe('swarmbox', () => {
         stdout: expect.stringMatching(/^## .*\n\n### What changes/),
       });
       expect(changed.stdout).toMatch(/image +nginx:1\.25 → nginx:1\.27 +restarts tasks +shop\.yml:3/);
+      const lacking = save('lacking.yml', 'services: { web: { image: nginx, env_file: .env } }');
+      expect(swarmbox('rehearse', '--hosts', '1', lacking)).toMatchObject({
+        status: 2,
+        stdout: expect.stringMatching(/^Not checked/),
+      });
       const refused = swarmbox('rehearse', '--json', '--name', 'own', twice);
       expect(refused.status).toBe(1);
       const { name, findings } = JSON.parse(refused.stdout) as Rehearsal;

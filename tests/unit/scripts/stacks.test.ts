@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { attempt, type Attempt } from '../../../scripts/stacks/attempt.ts';
 import { folderBeside } from '../../../src/features/rehearsal/cli/disk-files.ts';
-import { filledIn, givenBy, isOwn, variablesOf } from '../../../src/features/rehearsal/model/supply/index.ts';
+import { givenBy, isOwn, variablesOf } from '../../../src/features/rehearsal/model/supply/index.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmbox-stacks-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -79,7 +79,6 @@ volumes: { data: { driver: glusterfs, driver_opts: { name: gv0 } } }
     writeFileSync(join(folder, '.env.example'), 'A_KEY=one\nB_KEY=your-key\nD_KEY=${A_KEY}_${STACK_NAME}\n');
     const text = '#   C_KEY=three\n#   A_KEY=two\nx: ${A_KEY} ${B_KEY} ${C_KEY:-} ${D_KEY}';
     expect(givenBy(text, [folderBeside(folder)])).toEqual({ A_KEY: 'one', C_KEY: 'three', D_KEY: 'one_s' });
-    expect(filledIn('${A_KEY} ${B_KEY:-two} ${C_KEY} $$A_KEY', { A_KEY: 'one' })).toBe('one two ${C_KEY} $$A_KEY');
   });
 
   it('recognizes images that only the file’s author has', () => {

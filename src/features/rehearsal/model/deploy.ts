@@ -2,39 +2,31 @@ import { second } from '../../../emulator/sim/index.ts';
 import type { View } from '../../../lab/index.ts';
 import { changesOf } from './changes.ts';
 import { observeDeployment, problemsOn, unnamedVolumesIn, type Observations } from './observations.ts';
-import { answeringPorts, follow, portsOf } from './release.ts';
+import { answeringPorts, follow } from './release.ts';
 import type { RehearsalSetup } from './setup.ts';
 import { contentOf, type StackContent } from './stack-content.ts';
-import { servicesOf, unsettledIn } from './stack-view.ts';
+import { unsettledIn } from './stack-view.ts';
 import type { Deployed, StackLab } from './stack-lab.ts';
 import { folder } from './supply/index.ts';
 import { lastProgressOf, scriptUpTo } from './trials/plan.ts';
 import type { Start } from './trials/trial.ts';
-import type { Facts, Release, ServiceChange } from './types.ts';
+import type { Facts, MissingFile, Release, ServiceChange } from './types.ts';
 import { splitFailures } from './unchecked.ts';
 
 const seconds = (time: number): number => Math.round(time / second);
 
-/**
- * An update of all services to another image. It doesn't wait for those that aren't up to begin with.
- *
- * @param only limits the update and the requests to these services
- */
+/** An update of some services to another image. It doesn't wait for those that aren't up to begin with. */
 export async function nextRelease(
   stackLab: StackLab,
-  answering: readonly number[],
-  only?: readonly string[],
+  ports: readonly number[],
+  updated: readonly string[],
 ): Promise<Release> {
-  const services = only ?? [...servicesOf(stackLab.lab.view(), stackLab.name).keys()];
-  const names = [...new Set(services)].map((service) => `${stackLab.name}_${service}`);
-  const published = portsOf(stackLab.lab, stackLab.name);
-  const ports = answering.filter((port) => services.some((service) => published.get(service)?.includes(port)));
   const down = unsettledIn(stackLab.lab.view(), stackLab.name);
   const { result, availability } = await follow(stackLab, ports, async (ask) => {
-    for (const name of names) await stackLab.run(`docker service update -d --force ${name}`);
+    for (const service of updated) await stackLab.run(`docker service update -d --force ${stackLab.name}_${service}`);
     return await stackLab.settle(ask, down);
   });
-  return { isNext: true, ...(result === undefined ? {} : { took: seconds(result) }), services: availability };
+  return { isNext: true, updated, ...(result === undefined ? {} : { took: seconds(result) }), services: availability };
 }
 
 /** A deployment that has been watched until it settled. */
@@ -49,8 +41,16 @@ export interface Deployment {
   readonly observed: Observations;
   /** `facts.changes`, with values shown or hidden as another setup says. */
   readonly changesFor: (setup: RehearsalSetup) => ServiceChange[];
-  /** Absent if Docker refused the deployment. */
+  /** Absent if Docker refused the deployment, or a file is missing. */
   readonly start?: Start;
+}
+
+function missingIn({ lines }: RehearsalSetup, { missing }: Deployed, running: Deployed | undefined): MissingFile[] {
+  const earlier = (running?.missing ?? []).filter(({ name }) => !missing.some((each) => each.name === name));
+  return [
+    ...missing.map(({ name, kind, keys }) => ({ path: name, kind, place: lines.lineOf(keys) })),
+    ...earlier.map(({ name, kind }) => ({ path: name, kind })),
+  ];
 }
 
 /** Deploys the stack in a new lab, and watches what happens. */
@@ -74,7 +74,9 @@ export async function deploy(setup: RehearsalSetup): Promise<Deployment> {
   const changesFor = (each: RehearsalSetup) =>
     changesOf(name, Object.keys(services), { before, after, settled }, deployed.output, each);
   const nothing = { notUp: [], silentPorts: [], pathlessPorts: [], unnamedVolumes: [], broken: [], losses: [] };
-  const facts = { name, changes: changesFor(setup), deployedAt: settled.clock.now, ...nothing };
+  const missingFiles = missingIn(setup, deployed, running);
+  const missing = missingFiles.length > 0 && { missingFiles };
+  const facts = { name, ...missing, changes: changesFor(setup), deployedAt: settled.clock.now, ...nothing };
   const refusal = exit === 0 ? undefined : stderr.trim().replaceAll(`${folder}/`, './');
   setup.input.onChanges?.(facts.changes, refusal && setup.quote(refusal));
   const observed = { ...(await observeDeployment(stackLab, before, deployed.output)), problemsBefore, silentBefore };
@@ -98,6 +100,6 @@ export async function deploy(setup: RehearsalSetup): Promise<Deployment> {
       ...(observed.before.size > 0 ? { release } : {}),
     },
     observed: { ...observed, statuses: ports.statuses },
-    start: { stack: name, script: scriptUpTo(lab.script(), at), at, ports: ports.answering },
+    ...(!missing && { start: { stack: name, script: scriptUpTo(lab.script(), at), at, ports: ports.answering } }),
   };
 }

@@ -3,8 +3,7 @@ import { DEEPEST, parseYaml, YamlError } from '../../../lab/rules/compose-files.
 import type { LabHeader } from '../../../lab/index.ts';
 import { say, type Text } from '../../../i18n/text.ts';
 import { readFiles } from './lines.ts';
-import { dataOf } from './parse.ts';
-import { filledIn } from './supply/index.ts';
+import { entriesIn, mappingIn, resolvedFiles, textsIn } from './resolved.ts';
 import type { Place, RehearsalInput } from './types.ts';
 
 /** What a rehearsal can finish within minutes. `values` and `characters` are per file, with its aliases expanded. */
@@ -77,17 +76,22 @@ export function checkTasks(input: RehearsalInput, variables: Record<string, stri
   const tasks = new Map<string, number>();
   for (const { Name, Mode } of header.twin?.objects.services.map(({ Spec }) => Spec) ?? [])
     tasks.set(Name, Mode.Replicated?.Replicas ?? Mode.ReplicatedJob?.TotalCompletions ?? hosts);
-  const filled = (value: unknown): string => filledIn(String(value), variables);
   for (const files of [[], input.before?.files ?? [], input.stack.files]) {
-    const merged = new Map<string, { mode?: string; replicas?: number }>();
-    for (const [name, service] of files.flatMap(({ text }) => Object.entries(dataOf(text).services ?? {})))
-      merged.set(name, { ...merged.get(name), ...(service?.['deploy'] as object) });
+    const merged = new Map<string, { mode?: unknown; replicas?: unknown; published: string[] }>();
+    for (const [name, { deploy, ports }] of entriesIn(resolvedFiles(files, variables), 'services')) {
+      const earlier = merged.get(name);
+      merged.set(name, {
+        ...earlier,
+        ...mappingIn(deploy),
+        published: [...(earlier?.published ?? []), ...textsIn(ports)],
+      });
+    }
     const lines = readFiles(files);
     let largest = { name: '', count: 0 };
-    for (const [name, { mode, replicas = 1 }] of merged) {
-      const count = filled(mode).startsWith('global') ? hosts : Math.max(0, Number(filled(replicas)) || 0);
+    for (const [name, { mode, replicas = 1, published }] of merged) {
+      const count = String(mode).startsWith('global') ? hosts : Math.max(0, Number(replicas) || 0);
       tasks.set(`${input.name}_${name}`, count);
-      const ranges = filled(lines.itemsOf(['services', name, 'ports']).join('\n')).matchAll(/(\d+)-(\d+)(?!.*udp).*/g);
+      const ranges = published.join('\n').matchAll(/(\d+)-(\d+)(?!.*udp).*/g);
       const ports = [...ranges].reduce((sum, [, from, to]) => sum + Number(to) - Number(from) + 1, 0);
       if (ports > limits.ports) throw new LimitError('ports', lines.lineOf(['services', name, 'ports']), ports);
       if (count > largest.count) largest = { name, count };

@@ -1,5 +1,6 @@
-import { isAlias, isMap, isScalar, isSeq, type Document, type Pair } from 'yaml';
+import { isAlias, isMap, isNode, isScalar, isSeq, type Document, type Pair } from 'yaml';
 import { syntaxOf } from './parse.ts';
+import { resolvedText, type Variables } from './resolved.ts';
 import type { Place, Stack, StackFile } from './types.ts';
 
 /* Maps a field of a stack file to its line number. */
@@ -55,7 +56,10 @@ function pairIn(document: Document, node: unknown, key: string, seen = new Set<u
 }
 
 /** Follows a path as far as the document has it. An entry of a list is found by its index or beginning: `8080:`. */
-function follow(document: Document, path: Path): Found {
+function follow(document: Document, path: Path, variables: Variables): Found {
+  const textOf = (entry: unknown): string => entryText(isAlias(entry) ? entry.resolve(document) : entry);
+  const begins = (text: string, start: string): boolean =>
+    start !== '' && (text.startsWith(start) || resolvedText(text, variables).startsWith(start));
   let node: unknown = document.contents;
   let found: Found = { depth: 0, offset: 0 };
   for (const [i, key] of path.entries()) {
@@ -66,26 +70,28 @@ function follow(document: Document, path: Path): Found {
       found = { depth: i + 1, offset: pair.key.range?.[0] ?? found.offset };
       node = pair.value;
     } else if (isSeq(node)) {
-      const entry = node.items.find((each, n) =>
-        typeof key === 'number' ? n === key : key && entryText(each).startsWith(key),
-      );
-      if (!isScalar(entry) && !isMap(entry)) break;
+      const entry = node.items.find((each, n) => (typeof key === 'number' ? n === key : begins(textOf(each), key)));
+      if (!isNode(entry)) break;
       found = { depth: i + 1, offset: entry.range?.[0] ?? found.offset };
       node = entry;
     } else break;
   }
   if (found.depth < path.length) return found;
   if (isAlias(node)) node = node.resolve(document);
-  if (isSeq(node)) return { ...found, items: node.items.filter(isScalar).map(entryText) };
+  if (isSeq(node)) return { ...found, items: node.items.filter((each) => !isMap(each)).map(textOf) };
   return isScalar(node) ? { ...found, text: String(node.value) } : found;
 }
 
-/** Reads the positions in stack files. Files with errors have those that come before the error. */
-export function readFiles(files: readonly StackFile[]): ReadFiles {
+/**
+ * Reads the positions in stack files. Files with errors have those that come before the error.
+ *
+ * @param variables with which an entry of a list is also found by what it resolves to
+ */
+export function readFiles(files: readonly StackFile[], variables: Variables = {}): ReadFiles {
   const read = files.map(({ name, text }) => ({ file: name, ...syntaxOf(text) }));
   const best = (path: Path) =>
     read
-      .map((each) => ({ ...each, ...follow(each.document, path) }))
+      .map((each) => ({ ...each, ...follow(each.document, path, variables) }))
       .sort((a, b) => a.depth - b.depth)
       .at(-1);
   return {
@@ -95,7 +101,7 @@ export function readFiles(files: readonly StackFile[]): ReadFiles {
     },
     has: (path) => best(path)?.depth === path.length,
     textOf: (path) => best(path)?.text,
-    itemsOf: (path) => read.flatMap(({ document }) => follow(document, path).items ?? []),
+    itemsOf: (path) => read.flatMap(({ document }) => follow(document, path, variables).items ?? []),
     ignoredDocuments: read.flatMap(({ file, others, lineAt }) =>
       others.flatMap(({ contents }) => (contents ? { file, line: lineAt(contents.range?.[0]) } : [])),
     ),

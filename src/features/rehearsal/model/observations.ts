@@ -44,6 +44,8 @@ export interface Observations {
   readonly statuses?: ReadonlyMap<number, number>;
   /** What `docker stack deploy` printed on its standard error. */
   readonly stderr: string;
+  /** The services whose requests the engine refuses, because they use an old version of its API. */
+  readonly oldClients?: readonly string[];
   /** The stack's networks that existed before the deployment. */
   readonly networks: readonly NetworkState[];
   /** The roles of the nodes that take tasks. */
@@ -112,6 +114,18 @@ async function networksOn(stackLab: StackLab, before: View): Promise<NetworkStat
   });
 }
 
+/** Traefik keeps running without any route then, so only its log tells. */
+async function oldClientsOn(stackLab: StackLab): Promise<string[]> {
+  const found: string[] = [];
+  for (const [service, { id, spec }] of servicesOf(stackLab.lab.view(), stackLab.name)) {
+    if (!/(^|\/)traefik([:@]|$)/.test(spec.TaskTemplate.ContainerSpec?.Image ?? '')) continue;
+    const [task] = containersOf(stackLab.lab.view(), id);
+    const log = task?.taskId && (await stackLab.run(`docker service logs --raw ${task.taskId} 2>&1`)).stdout;
+    if (/client version [\d.]+ is too old/.test(log ?? '')) found.push(service);
+  }
+  return found;
+}
+
 /** Looks at a lab whose deployment has settled. Call it before the next release replaces the tasks that show problems. */
 export async function observeDeployment(stackLab: StackLab, before: View, output: Output): Promise<Observations> {
   return {
@@ -119,6 +133,7 @@ export async function observeDeployment(stackLab: StackLab, before: View, output
     deployed: stateOf(stackLab.lab.view(), stackLab.name),
     problems: output.exit !== 0 ? [] : await problemsOn(stackLab, before.clock.now),
     stderr: output.stderr,
+    oldClients: await oldClientsOn(stackLab),
     networks: await networksOn(stackLab, before),
     roles: Object.values(before.swarm?.nodes ?? {}).flatMap((node) =>
       node.availability === 'active' ? node.role : [],

@@ -37,7 +37,7 @@ export async function runRehearsal(
   const first = new RehearsalSetup(input);
   const tried = await runTrials(first, await deploy(first), { threads });
   const { facts, stackLab, content, deployed } = tried;
-  const fixes = await tryFixes(first, findingsOf(contextOf(first, tried)), facts.deployedAt);
+  const fixes = await tryFixes(first, findingsOf(contextOf(first, tried)), facts);
   return (showValues) => {
     const setup = showValues === first.showValues ? first : new RehearsalSetup({ ...input, showValues });
     const { findings, fix } = withFixes(setup, findingsOf(contextOf(setup, tried)), fixes);

@@ -1,14 +1,23 @@
-import { runCommand, type Lab, type LabHeader, type OwnImage, type Script } from '../../../lab/index.ts';
+import {
+  runCommand,
+  type EngineChoice,
+  type Lab,
+  type LabHeader,
+  type OwnImage,
+  type Script,
+} from '../../../lab/index.ts';
 import { isStandIn } from '../../../lab/rules/image-names.ts';
+import type { Plain } from '../../../lab/script/guards.ts';
+import { engineFor, onEngine } from '../../../lab/script/header.ts';
 import { startImportedSwarm } from '../../../twin/start.ts';
 import { isImageName } from './hiding/image-names.ts';
 import { hideValuesIn } from './hiding/messages.ts';
 import { publicScript } from './hiding/script.ts';
 import { checkLimits, checkTasks } from './limits.ts';
 import { readFiles, withLineFeeds, type ReadFiles } from './lines.ts';
-import { dataOf } from './parse.ts';
+import { entriesIn, resolvedFiles } from './resolved.ts';
 import { rehearsalLab, StackLab, type Deployed } from './stack-lab.ts';
-import { filledIn, isOwn, repositoryOf, type Beside } from './supply/index.ts';
+import { isOwn, nodesToSpread, repositoryOf, type Beside } from './supply/index.ts';
 import { headerFor } from './swarm.ts';
 import { leftOut, twinOf, type TwinLab } from '../../../twin/index.ts';
 import type { Assumptions, RehearsalInput, ServiceChange } from './types.ts';
@@ -28,6 +37,7 @@ export class RehearsalSetup {
   /** Images whose programs the lab does not know. */
   readonly ownImages: readonly string[];
   readonly variables: FilledVariables;
+  readonly engine: EngineChoice;
   readonly #header: LabHeader;
   /** The imported swarm. It keeps its values, so that they can be compared; reports and scripts hide them. */
   readonly twin: TwinLab | undefined;
@@ -42,19 +52,23 @@ export class RehearsalSetup {
     checkLimits(input);
     this.input = input;
     this.showValues = input.showValues ?? false;
-    this.lines = readFiles(input.stack.files);
     this.assumptions = { ...usual, ...input.assumptions };
-    const stacks = [input.stack, ...(input.before ? [input.before] : [])];
-    const texts = stacks.flatMap(({ files }) => files.map(({ text }) => text));
     this.variables = fillVariables(input);
-    const filled = texts.map((text) => filledIn(text, this.variables.values));
+    const { values } = this.variables;
+    this.lines = readFiles(input.stack.files, values);
+    const next = resolvedFiles(input.stack.files, values);
+    const running = input.before && resolvedFiles(input.before.files, values);
+    const contents = [...next, ...(running ?? [])];
     const { hosts, managers, cpus, memory, startsIn } = this.assumptions;
-    this.ownImages = ownImages(filled);
+    this.ownImages = ownImages(contents);
     const images = Object.fromEntries(this.ownImages.map((name): [string, OwnImage] => [name, { startsIn }]));
-    const size = { hosts, managers, cpus, memory: memory * 1024 ** 3 };
+    const least = input.assumptions?.hosts ?? Math.max(hosts, nodesToSpread(running ?? next));
+    const size = { hosts: least, managers, cpus, memory: memory * 1024 ** 3 };
     this.twin = input.swarm === undefined ? undefined : twinOf(input.swarm, { keepValues: true });
-    this.#header = { ...(this.twin?.header ?? headerFor(filled.join('\n'), size, 'rehearsal')), own: { images } };
-    checkTasks(input, this.variables.values, this.#header);
+    const header = this.twin?.header ?? headerFor(contents, size, 'rehearsal');
+    this.engine = engineOf(header, input.engine);
+    this.#header = { ...onEngine(header, this.engine), own: { images } };
+    checkTasks(input, values, this.#header);
   }
 
   /** The size of the invented swarm. */
@@ -108,11 +122,14 @@ export class RehearsalSetup {
   }
 }
 
+/** The newest engine among the hosts. Those of an imported swarm keep the version that its description names. */
+function engineOf({ topology: { hosts } }: LabHeader, chosen: EngineChoice = 29): EngineChoice {
+  return hosts.some(({ engine }) => (engine === undefined ? chosen : engineFor(engine)) === 29) ? 29 : 28;
+}
+
 /** The repositories of images in stack files that only their author knows. */
-function ownImages(texts: readonly string[]): string[] {
-  const services = texts.flatMap((text) => Object.values(dataOf(text).services ?? {}));
-  const images = services.flatMap((service) => {
-    const image = service?.['image'];
+function ownImages(contents: readonly Plain[]): string[] {
+  const images = entriesIn(contents, 'services').flatMap(([, { image }]) => {
     if (typeof image !== 'string' || !isImageName(image)) return [];
     const name = repositoryOf(image);
     return isOwn(image) || isStandIn(name) ? [name] : [];

@@ -29,10 +29,16 @@ export interface NetworkContent {
 
 export interface ServiceContent {
   readonly image?: string;
+  readonly build?: {
+    readonly context?: string;
+    readonly dockerfile?: string;
+    readonly target?: string;
+    /** Null: `docker build` takes the value from its shell. */
+    readonly args?: Readonly<Record<string, string | null>>;
+  };
   readonly command?: string | readonly string[];
   readonly entrypoint?: string | readonly string[];
   readonly environment?: Readonly<Record<string, string | null>>;
-  readonly env_file?: readonly string[];
   readonly healthcheck?: { readonly disable?: boolean; readonly test?: readonly string[] };
   readonly labels?: Readonly<Record<string, string>>;
   readonly networks?: Readonly<Record<string, { readonly aliases?: readonly string[] } | null>>;

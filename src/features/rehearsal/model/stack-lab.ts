@@ -1,19 +1,22 @@
-import { mix, second, type Micros } from '../../../emulator/sim/index.ts';
+import { second, type Micros } from '../../../emulator/sim/index.ts';
 import { advanceTo, createLab, runCommand, type Lab, type LabHeader } from '../../../lab/index.ts';
 import { withoutSettingWarnings } from '../../../lab/rules/limits.ts';
 import { LabRecording } from '../../../lab/why/lab-recording.ts';
 import { quoted } from '../../../shell/shell-word.ts';
 import { dataOf } from './parse.ts';
+import { resolvedFiles, type Variables } from './resolved.ts';
 import type { StackContent } from './stack-content.ts';
 import { lastUpdateOf, unsettledIn } from './stack-view.ts';
 import {
   besideOf,
+  clientFilesOf,
   folder,
   supply,
-  supplyNamedFile,
   withoutPlugins,
   write,
+  writeClientFiles,
   type Beside,
+  type ClientFile,
   type Supplied,
 } from './supply/index.ts';
 import type { Stack } from './types.ts';
@@ -61,6 +64,8 @@ export interface Deployed {
   /** The files as the client reads them; empty if it refuses them, and so sends nothing. */
   readonly printed: string;
   readonly supplied: readonly Supplied[];
+  /** The env files, configs and secrets that the client needs, but that aren't beside the stack file. */
+  readonly missing: readonly ClientFile[];
 }
 
 /** A lab in which one stack is deployed and tested, with the commands that a person would run on a manager. */
@@ -69,6 +74,7 @@ export class StackLab {
   readonly name: string;
   /** The stacks that `deploy` has written, in order. */
   readonly uploads: Upload[] = [];
+  readonly #variables: Variables;
   /** The shell commands that export the user's variables. */
   readonly #exports: string;
   readonly #secret: string | undefined;
@@ -78,9 +84,10 @@ export class StackLab {
    * @param secret the content of all secrets in a copied swarm; undefined where the swarm is invented, and has only what the
    *   stack file expects
    */
-  constructor(lab: Lab, name: string, variables: Readonly<Record<string, string>>, secret: string | undefined) {
+  constructor(lab: Lab, name: string, variables: Variables, secret: string | undefined) {
     this.lab = lab;
     this.name = name;
+    this.#variables = variables;
     this.#exports = Object.entries(variables)
       .map(([key, value]) => `export ${key}=${quoted(value)}; `)
       .join('');
@@ -114,41 +121,38 @@ export class StackLab {
       await advanceTo(this.lab, this.lab.now);
       return await this.run(`docker stack config ${options(stack)}`);
     };
-    let { stdout, stderr, exit } = await print(stack.files);
-    // The client reads env files together with the stack files, and names the first that is missing.
-    const envFiles = new Set<string>();
-    const invented: Supplied[] = [];
-    while (exit !== 0) {
-      const file = await supplyNamedFile(this.lab, beside, stderr);
-      if (!file || envFiles.has(file.path)) break;
-      envFiles.add(file.path);
-      if (file.isInvented) invented.push({ kind: 'file', name: file.path });
-      ({ stdout, stderr, exit } = await print(stack.files));
-    }
+    const variables = { HOME: '/root', USER: 'root', PWD: folder, HOSTNAME: this.manager, ...this.#variables };
+    const read = clientFilesOf(resolvedFiles(stack.files, variables));
+    const missing = await writeClientFiles(this.lab, this.manager, read, beside);
+    const { stdout, exit } = await print(stack.files);
     if (exit !== 0) {
       this.uploads.push({ stack, firstLine, printed: '', supplied: [] });
-      return { printed: '', supplied: [] };
+      return { printed: '', supplied: [], missing };
     }
     const isInvented = this.#secret === undefined;
     // The nodes of an imported swarm have their own plugins.
-    const plain = isInvented ? stack.files.map(({ name, text }) => ({ name, ...withoutPlugins(text) })) : [];
+    const plain = isInvented ? stack.files.map(({ name, text }) => ({ name, ...withoutPlugins(text, variables) })) : [];
     const plugins = plain.flatMap((each) => each.plugins);
     const { stdout: printed } = plugins.length > 0 ? await print(plain) : { stdout };
-    const known = await this.#bringSecrets(printed);
-    const hashed = withoutSecrets(beside, printed, [...known.values()]);
-    const supplied = await supply(this.lab, this.manager, hashed, printed, isInvented);
+    const known = await this.#bringSecrets(printed, missing);
+    // A mount of the same file must not put the real content of a secret in its place.
+    const others: Beside = {
+      ...beside,
+      file: (path) => (read.some(({ name }) => name === path) ? undefined : beside.file(path)),
+    };
+    const supplied = await supply(this.lab, this.manager, others, printed, isInvented);
     const stood = plugins.map((name) => ({ kind: 'plugin', name }) as const);
     this.uploads.push({ stack, firstLine, printed, supplied });
-    const unchanged = [...known.keys()].map((name) => ({ kind: 'secret-content', name }) as const);
-    return { printed: stdout, supplied: [...supplied, ...invented, ...stood, ...unchanged] };
+    const unchanged = known.map((name) => ({ kind: 'secret-content', name }) as const);
+    return { printed: stdout, supplied: [...supplied, ...stood, ...unchanged], missing };
   }
 
   /**
    * Writes the files of secrets that a copied swarm has, with the content that it has there: nobody can know whether the real
-   * one differs from the file. Returns their paths by their keys.
+   * one differs from the file. Returns their keys.
    */
-  async #bringSecrets(printed: string): Promise<Map<string, string>> {
-    if (this.#secret === undefined) return new Map();
+  async #bringSecrets(printed: string, missing: readonly ClientFile[]): Promise<string[]> {
+    if (this.#secret === undefined || missing.length > 0) return [];
     const names = Object.values(this.lab.view().swarm?.secrets ?? {}).map(({ name }) => name);
     const paths = Object.entries(secretsIn(printed)).flatMap(([key, secret]) =>
       secret?.file !== undefined && names.includes(secret.name ?? `${this.name}_${key}`)
@@ -156,7 +160,7 @@ export class StackLab {
         : [],
     );
     for (const [, path] of paths) await write(this.lab, path, this.#secret, 0o600, true);
-    return new Map(paths);
+    return paths.map(([key]) => key);
   }
 
   async deploy(stack: Stack, prune = false): Promise<Deployed> {
@@ -199,24 +203,5 @@ export class StackLab {
 }
 
 const secretsIn = (printed: string) => (dataOf(printed) as StackContent).secrets ?? {};
-
-/**
- * The files beside a stack, with a hash in place of each secret's content, so that scripts contain none.
- *
- * @param known paths of files that are there already
- */
-function withoutSecrets(beside: Beside, printed: string, known: readonly string[]): Beside {
-  const hidden = Object.values(secretsIn(printed)).flatMap((secret) => secret?.file ?? []);
-  return {
-    ...beside,
-    file: (path) => {
-      const absolute = `${folder}/${path}`;
-      const found = known.includes(absolute) ? undefined : beside.file(path);
-      return found && hidden.includes(absolute)
-        ? { ...found, content: `secret-${mix(found.content).join('')}` }
-        : found;
-    },
-  };
-}
 
 const options = (stack: Stack): string => stack.files.map(({ name }) => `-c ${quoted(name)}`).join(' ');

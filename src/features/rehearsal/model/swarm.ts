@@ -1,4 +1,6 @@
 import { headerOf, topologyOf, type LabHeader } from '../../../lab/index.ts';
+import type { Plain } from '../../../lab/script/guards.ts';
+import { entriesIn, mappingIn, textsIn } from './resolved.ts';
 import { hostsFor } from './supply/index.ts';
 
 /** The size of an invented swarm. */
@@ -16,12 +18,14 @@ export interface SwarmSize {
  * The header of a lab with an invented swarm for a stack file: with the host names that its constraints require, and with
  * workers if it asks for those.
  *
- * @param text the file, with its variables filled in
+ * @param contents the files, with their variables filled in
  */
-export function headerFor(text: string, size: SwarmSize, seed: string): LabHeader {
-  const uncommented = text.replace(/(^|\s)#.*$/gm, '');
-  const { names, nodes } = hostsFor(uncommented);
-  const asksForWorkers = /node\.role\s*(==\s*worker|!=\s*manager)/.test(uncommented);
+export function headerFor(contents: readonly Plain[], size: SwarmSize, seed: string): LabHeader {
+  const constraints = entriesIn(contents, 'services').flatMap(([, { deploy }]) =>
+    textsIn(mappingIn(mappingIn(deploy)['placement'])['constraints']),
+  );
+  const { names, nodes } = hostsFor(constraints);
+  const asksForWorkers = constraints.some((each) => /node\.role\s*(==\s*worker|!=\s*manager)/i.test(each));
   const least = Math.max(nodes, size.hosts);
   const managers = Math.min(size.managers, least);
   const topology = topologyOf({

@@ -1,6 +1,6 @@
 import type { UpdateState } from '../../../emulator/api/index.ts';
 import type { Text } from '../../../i18n/text.ts';
-import type { Script } from '../../../lab/index.ts';
+import type { EngineChoice, Script } from '../../../lab/index.ts';
 import type { Beside } from './supply/beside.ts';
 
 export type { Text };
@@ -51,6 +51,10 @@ export interface RehearsalInput {
   readonly variables?: Readonly<Record<string, string>>;
   /** What `twinLine` of `src/twin` prints on the real swarm; without it, the swarm is empty. */
   readonly swarm?: string;
+  /** 29 by default. The nodes of an imported swarm keep their own versions, if its description has them. */
+  readonly engine?: EngineChoice;
+  /** The services that get a new image in the release after a first deployment. By default, those with the app's own images. */
+  readonly release?: readonly string[];
   /** Keeps free-form values, and so passwords, in the report and its scripts. */
   readonly showValues?: boolean;
   /** What the user has stated. The others are guesses. */
@@ -176,8 +180,10 @@ export interface NotUp {
 
 /** A release of the stack. */
 export interface Release {
-  /** Nothing ran before: an update of all services to a new image was tried. */
+  /** Nothing ran before: an update to new images was tried. */
   readonly isNext: boolean;
+  /** The services that the next release updated. */
+  readonly updated?: readonly string[];
   /** Virtual seconds until all services were up; absent: they never were. */
   readonly took?: number;
   readonly services: readonly Availability[];
@@ -249,7 +255,8 @@ export type Severity = 'error' | 'warning' | 'risk';
 
 /** The result of a rehearsal in one line. Accepted findings and risks don't affect the outcome. */
 export interface RehearsalVerdict {
-  readonly outcome: 'passes' | 'warns' | 'fails';
+  /** `unchecked`: a file that the deployment reads is missing. */
+  readonly outcome: 'passes' | 'warns' | 'fails' | 'unchecked';
   readonly text: Text;
 }
 
@@ -282,7 +289,7 @@ export interface Finding {
 
 /** Something that decides whether the real deployment works, but that no rehearsal can find out. */
 export interface Unknown {
-  readonly kind: 'image' | 'bind-source' | 'file' | 'secret-content' | 'external' | 'constraint' | 'update-race';
+  readonly kind: 'image' | 'bind-source' | 'secret-content' | 'external' | 'constraint' | 'update-race';
   /** The image, path, object, constraint or service in question. */
   readonly name: string;
   readonly service?: string;
@@ -290,11 +297,22 @@ export interface Unknown {
   readonly what: Text;
 }
 
+/** An env file, config or secret that `docker stack deploy` reads, but that the rehearsal wasn't given. */
+export interface MissingFile {
+  /** Relative to the first stack file's folder, unless it's absolute. */
+  readonly path: string;
+  readonly kind: 'env_file' | 'config' | 'secret';
+  /** Absent if only the running version needs it. */
+  readonly place?: Place | undefined;
+}
+
 /** What was seen in the labs. */
 export interface Facts {
   readonly name: string;
   /** Docker's error, if it refuses the files or stops on the way. */
   readonly refusal?: string;
+  /** Absent if there are none. */
+  readonly missingFiles?: readonly MissingFile[];
   readonly changes: readonly ServiceChange[];
   /** The end of the deployment, in microseconds since the Unix epoch. */
   readonly deployedAt: number;

@@ -22,10 +22,6 @@ const texts = {
     ko: '스웜에 {name|이/가} 있는지 확인하세요. 리허설은 있다고 가정해요. external로 선언한 것이 없으면 Docker가 배포를 거부해요.',
     en: "Does the swarm already have {name}? The rehearsal assumes so. Docker refuses the deployment if something that's declared as external is missing.",
   },
-  file: {
-    ko: '배포할 때 {name} 파일이 있는지 확인하세요. 리허설에는 없었어요. 없으면 Docker가 배포를 거부해요.',
-    en: "Will {name} exist when you deploy? The rehearsal didn't find it, and Docker refuses to deploy without it.",
-  },
   constraint: {
     ko: '{name} 조건에 맞는 노드가 있는지 확인하세요. 리허설은 있다고 가정해요. 없으면 {service}의 태스크를 배치할 수 없어요.',
     en: "Does a node match {name}? The rehearsal assumes so. If none does, the tasks of {service} can't be placed.",
@@ -87,8 +83,6 @@ export function unknownsOf(
   };
   const ofObject = ({ kind, name }: Supplied): Unknown[] => {
     if (kind === 'secret-content') return [unknown(kind, name, ['secrets', name])];
-    const isBound = Object.values(services).some(({ volumes }) => volumes?.some(({ source }) => source === name));
-    if (kind === 'file' && !isBound) return [unknown(kind, name.replace(`${folder}/`, './'), [])];
     if (kind !== 'network' && kind !== 'secret' && kind !== 'config') return [];
     const section = `${kind}s` as const;
     const declared: Readonly<Record<string, { readonly name?: string } | null>> = content[section] ?? {};

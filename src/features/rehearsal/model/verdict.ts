@@ -1,7 +1,8 @@
 import { say, type Text } from '../../../i18n/text.ts';
-import type { Context } from './findings/context.ts';
+import { joined, type Context } from './findings/context.ts';
 import { kinds } from './findings/kinds.ts';
-import { selectionOf, servicesIn } from './report/selection.ts';
+import { failuresOf } from './report/requests.ts';
+import { selectionOf, servicesIn, shortList } from './report/selection.ts';
 import type { Facts, Finding, Severity, RehearsalVerdict } from './types.ts';
 
 /*
@@ -12,6 +13,8 @@ import type { Facts, Finding, Severity, RehearsalVerdict } from './types.ts';
  * 3. The change that introduces a risk of losing or corrupting data fails, and so does one in which the risk
  *    strikes. On a first deployment, everything is new.
  * 4. "OK" never stands beside a finding that says otherwise, or rests on something that the rehearsal supplied.
+ *
+ * They only apply if the rehearsal has every file that the deployment reads. Otherwise there's no verdict.
  */
 
 /** Rule 1: no finding is new then. The same text can still change a service, through an env file. */
@@ -47,6 +50,7 @@ const texts = {
     en: 'Not safe to deploy: {headline}, and {n} {n|more error|more errors}.',
   },
   refused: { ko: 'Docker가 이 배포를 거부해요.', en: 'Docker would refuse this deployment.' },
+  missing: { ko: '확인하지 못했어요. 필요한 파일이 없어요: {names}', en: 'Not checked: {names} {n|is|are} missing.' },
   untried: {
     ko: '리허설에서는 Docker가 배포를 거부해서 더 확인하지 못했어요.',
     en: "Couldn't be checked: Docker refused the deployment in the rehearsal.",
@@ -64,13 +68,16 @@ const texts = {
     ko: '오류는 없지만 확인하지 못한 서비스가 있어요: {names}.',
     en: "No errors found, but {names} couldn't be checked.",
   },
-  interrupts: {
-    ko: '오류는 없지만 업데이트할 때 {names} 서비스가 잠시 끊겨요.',
-    en: 'No errors found, but updating briefly interrupts {names}.',
+  thisUpdate: { ko: '이번 업데이트', en: 'this update' },
+  nextRelease: { ko: '다음 릴리스', en: 'the next release' },
+  down: { ko: '{release} 중에 {down} 서비스가 멈춰요.', en: 'During {release}, {down} {n|goes|go} down.' },
+  lost: {
+    ko: '{release} 중에 {services} 서비스로 가는 요청 {asked}개 중 {lost}개가 실패해요.',
+    en: 'During {release}, {lost} of {asked} requests to {services} {lost|fails|fail}.',
   },
-  takesDown: {
-    ko: '오류는 없지만 업데이트할 때 {down} 서비스가 잠시 완전히 멈추고, {names} 서비스는 요청 일부가 실패해요.',
-    en: 'No errors found, but updating briefly takes {down} down, and some requests to {names} fail.',
+  downAndLost: {
+    ko: '{release} 중에 {down} 서비스가 멈추고, {services} 서비스로 가는 요청 {asked}개 중 {lost}개가 실패해요.',
+    en: 'During {release}, {down} {n|goes|go} down, and {lost} of {asked} requests to {services} {lost|fails|fail}.',
   },
   known: {
     ko: '새로 생기는 문제는 없지만 기존 위험이 {n}개 남아 있어요.',
@@ -84,22 +91,27 @@ const texts = {
   passes: { ko: '배포해도 좋아요.', en: 'OK to deploy.' },
 } satisfies Record<string, Text>;
 
-/** Names every service that an update interrupts, the worst first. A pause that nobody notices is not worth it by itself. */
+const isInterruption = ({ kind }: Finding): boolean => kinds.get(kind)?.topic === 'interruption';
+
+/** What the release costs the services that these findings are about. */
 function interruptionOf({ release }: Facts, findings: readonly Finding[]): Text | undefined {
-  const all = findings.filter(({ kind }) => kinds.get(kind)?.topic === 'interruption');
-  const fared = ({ service }: Finding) => release?.services.find((each) => each.service === service);
-  const isNoticed = (each: Finding) => each.severity === 'warning' || fared(each)?.ports.some(({ lost }) => lost > 0);
-  if (!all.some(isNoticed)) return undefined;
-  const down = all.filter((each) => fared(each)?.fewest === 0);
-  const others = all.filter((each) => !down.includes(each));
-  return down.length > 0 && others.length > 0
-    ? say(texts.takesDown, { down: servicesIn(down), names: servicesIn(others) })
-    : say(texts.interrupts, { names: servicesIn(all) });
+  const names = findings.filter(isInterruption).map(({ service }) => service);
+  const affected = (release?.services ?? []).filter(({ service }) => names.includes(service));
+  const [down, requests] = [affected.filter(({ fewest }) => fewest === 0), failuresOf(affected)];
+  if (affected.length === 0) return undefined;
+  return say(down.length === 0 ? texts.lost : requests.lost === 0 ? texts.down : texts.downAndLost, {
+    ...requests,
+    release: release?.isNext ? texts.nextRelease : texts.thisUpdate,
+    down: servicesIn(down),
+    n: down.length,
+  });
 }
 
 /** Rule 4: the sentence is about the worst that the report contains. */
 function sentenceOf(facts: Facts, findings: readonly Finding[], hasGuessed: boolean): Text {
-  const { refusal, notUp, unchecked = [] } = facts;
+  const { refusal, notUp, unchecked = [], missingFiles } = facts;
+  if (missingFiles)
+    return say(texts.missing, { names: shortList(missingFiles.map(({ path }) => path)), n: missingFiles.length });
   const { shown, more, existing, general, accepted } = selectionOf({ findings });
   const caused = [...shown, ...more];
   const [[worst] = [], ...others] = caused.filter(([{ severity }]) => severity === 'error');
@@ -115,15 +127,17 @@ function sentenceOf(facts: Facts, findings: readonly Finding[], hasGuessed: bool
     some[0] && say(text, { names: servicesIn(some) });
   const counting = (text: Text, { length: n }: readonly unknown[]) => (n > 0 ? say(text, { n }) : undefined);
   const isUnsure = ({ severity, kind, guess }: Finding) => severity !== 'risk' || guess || kind === 'unset-variable';
-  return (
+  const doubt = naming(texts.doubtful, [...notUp, ...unchecked, ...about('failure', general.flat())]);
+  const warning =
     naming(texts.data, about('data', shown[0] ?? [])) ??
     naming(
       texts.localImage,
       caused.flat().filter(({ kind }) => kind === 'local-image'),
     ) ??
-    counting(texts.warns, caused) ??
-    naming(texts.doubtful, [...notUp, ...unchecked, ...about('failure', general.flat())]) ??
-    interruptionOf(facts, general.flat()) ??
+    (caused.flat().every(isInterruption) ? doubt : undefined) ??
+    counting(texts.warns, caused);
+  if (warning) return joined(warning, interruptionOf(facts, caused.flat()));
+  return (
     counting(texts.known, [...existing, ...accepted]) ??
     (hasGuessed ? texts.guessed : undefined) ??
     (findings.some((each) => isUnsure(each) || kinds.get(each.kind)?.topic === 'data') ? texts.unsure : texts.passes)
@@ -137,5 +151,5 @@ function sentenceOf(facts: Facts, findings: readonly Finding[], hasGuessed: bool
 export function verdictOf(facts: Facts, findings: readonly Finding[], hasGuessed = false): RehearsalVerdict {
   const has = (level: 'error' | 'warning'): boolean => findings.some((finding) => failsOn(finding, level));
   const outcome = has('error') ? 'fails' : has('warning') || facts.refusal !== undefined ? 'warns' : 'passes';
-  return { outcome, text: sentenceOf(facts, findings, hasGuessed) };
+  return { outcome: facts.missingFiles ? 'unchecked' : outcome, text: sentenceOf(facts, findings, hasGuessed) };
 }

@@ -13,8 +13,8 @@ import type { Finding, Unknown } from './types.ts';
 /** In English, `{names}` follows the noun, and `{s}` makes that noun plural if there are several names. */
 const texts = {
   size: {
-    ko: '스웜은 호스트 {hosts}대(매니저 {managers}대)이고, 호스트마다 CPU {cpus}개와 메모리 {memory}GB가 있다고 가정했어요.',
-    en: 'The swarm has {hosts} {hosts|host|hosts} ({managers} {managers|manager|managers}), with {cpus} {cpus|CPU|CPUs} and {memory} GB of memory per host.',
+    ko: '스웜은 호스트 {hosts}대(매니저 {managers}대)이고, 호스트마다 CPU {cpus}개와 메모리 {memory}GB가 있고 Docker Engine {engine} 버전을 쓴다고 가정했어요.',
+    en: 'The swarm has {hosts} {hosts|host|hosts} ({managers} {managers|manager|managers}), with {cpus} {cpus|CPU|CPUs} and {memory} GB of memory per host, and runs Docker Engine {engine}.',
   },
   earlier: {
     ko: '이전 버전을 끝까지 배포하지 못해서 비교 결과가 정확하지 않을 수 있어요: {why}',
@@ -29,8 +29,8 @@ const texts = {
     en: 'Docker deploys services in no fixed order, so different ones may be updated before it hits the error.',
   },
   copy: {
-    ko: '가져온 스웜의 복사본에서 실행했어요. 이미지 태그는 지금 실행 중인 이미지를 그대로 가리킨다고 가정했어요.',
-    en: 'This ran on a copy of your swarm. Image tags are assumed to point to the images that are running now.',
+    ko: '가져온 스웜의 복사본(Docker Engine {engine})에서 실행했어요. 이미지 태그는 지금 실행 중인 이미지를 그대로 가리킨다고 가정했어요.',
+    en: 'This ran on a copy of your swarm, with Docker Engine {engine}. Image tags are assumed to point to the images that are running now.',
   },
   standIns: {
     ko: '지금 정상인 서비스는 태그나 환경 변수가 바뀌어도 지금처럼 동작한다고 가정했어요.',
@@ -114,7 +114,6 @@ const guesses = {
   'bind-source': { ko: '모든 노드에 있는 경로: {names}', en: 'Every node has the path{s} {names}.' },
   external: { ko: '스웜에 미리 만들어 둔 것: {names}', en: 'The swarm already has {names}.' },
   constraint: { ko: '맞는 노드가 있는 제약 조건: {names}', en: 'Some node meets the constraint{s} {names}.' },
-  file: { ko: '배포할 때 있는 파일: {names}', en: 'The file{s} {names} will exist when you deploy.' },
   plugin: { ko: '모든 노드에 설치된 플러그인: {names}', en: 'Every node can use the {names}.' },
   variable: { ko: '배포할 때 값이 있는 변수: {names}', en: "You'll set the variable{s} {names} when you deploy." },
 } satisfies Record<string, Text>;
@@ -146,6 +145,7 @@ function importedServices({ header }: TwinLab, stack: string): Text[] {
 
 export function caveatsOf(setup: RehearsalSetup, { running, facts, content }: Deployment): Text[] {
   const { exit = 0, stderr = '' } = running?.output ?? {};
+  if (facts.missingFiles) return [];
   if (exit !== 0) return [say(texts.earlier, { why: setup.quote(stderr.trim()).split('\n').at(-1) ?? '' })];
   const rerouted = facts.changes.flatMap(({ service, fields }) => {
     const isRouted = Object.keys(content.services?.[service]?.deploy?.labels ?? {}).some((key) =>
@@ -181,7 +181,7 @@ export function guessesOf(
   return [
     ...about(guesses['local-image'], unpushed),
     ...about(guesses.image, pullable),
-    ...(['bind-source', 'external', 'constraint', 'file'] as const).flatMap((kind) =>
+    ...(['bind-source', 'external', 'constraint'] as const).flatMap((kind) =>
       about(guesses[kind], named(kind, unknowns)),
     ),
     ...about(guesses.plugin, named('plugin', deployed.supplied)),
@@ -213,7 +213,7 @@ export function assumptionsOf(setup: RehearsalSetup, deployment: Deployment): Te
   // The client iterates over a Go map, whose order is random.
   const isOrderUnknown = changes.length > 1 && changes.some(({ change }) => change === 'refused');
   return [
-    twin ? texts.copy : say(texts.size, { ...setup.size, cpus, memory }),
+    say(twin ? texts.copy : texts.size, { ...setup.size, cpus, memory, engine: setup.engine }),
     ...caveatsOf(setup, deployment),
     ...(isOrderUnknown ? [texts.order] : []),
     ...(twin ? importedServices(twin, setup.input.name) : []),

@@ -1,6 +1,7 @@
 import { TwinError, type TwinFault } from '../../../twin/index.ts';
 import { LimitError } from './limits.ts';
 import { runRehearsal } from './rehearse.ts';
+import { besideOf } from './supply/index.ts';
 import { runTrial, type Trial } from './trials/trial.ts';
 import { webThreads } from './trials/web-threads.ts';
 import type { Progress, Rehearsal, RehearsalInput, ServiceChange, StackFile, Text } from './types.ts';
@@ -11,7 +12,11 @@ import type { Progress, Rehearsal, RehearsalInput, ServiceChange, StackFile, Tex
 /** What a page asks for. */
 export interface Task extends Omit<RehearsalInput, 'stack' | 'before' | 'showValues' | `on${Capitalize<string>}`> {
   readonly files: readonly StackFile[];
+  /** The other files in the stack file's folder, by their paths from there: `.env`, `conf/site.conf`, `../shared.env`. */
+  readonly beside?: Readonly<Record<string, string>>;
   readonly before?: readonly StackFile[];
+  /** The same for the running version. What it lacks is taken from `beside`. */
+  readonly beforeBeside?: Readonly<Record<string, string>>;
 }
 
 /** One rehearsal with its values, for the user's own screen, and without them, for whatever leaves the page. */
@@ -32,8 +37,11 @@ const answer = (message: Answer): void => postMessage(message);
 
 addEventListener('message', ({ data }: MessageEvent<Task | { readonly run: Trial }>) => {
   if ('run' in data) return void runTrial(data.run).then((result) => postMessage(result), reportError);
-  const { files, before, ...input } = data;
-  const stacks = { stack: { files }, ...(before && { before: { files: before } }) };
+  const { files, beside = {}, before, beforeBeside = {}, ...input } = data;
+  const stacks = {
+    stack: { files, beside: besideOf(beside) },
+    ...(before && { before: { files: before, beside: besideOf(beforeBeside) } }),
+  };
   const onChanges = (changes: readonly ServiceChange[]): void => answer({ changes });
   runRehearsal({ ...input, ...stacks, showValues: true, onChanges, onProgress: answer }, webThreads(location.href))
     .then((reportOf) => answer({ rehearsal: reportOf(true), hidden: reportOf(false) }))

@@ -7,7 +7,8 @@ import { fill } from '../../../ui/words/index.ts';
 import type { Release, ServiceChange } from '../model/index.ts';
 import { useRehearsal } from './context.ts';
 import { colorOf } from './parts.tsx';
-import { failuresOf, type Chart, type Lane } from './state/chart.ts';
+import { failuresOf } from '../model/report/requests.ts';
+import type { Chart, Lane } from './state/chart.ts';
 
 /** A piece for each number of running tasks. It's red where a service that had some has none. */
 const piecesOf = ({ steps, most }: Lane, length: number): Piece[] =>

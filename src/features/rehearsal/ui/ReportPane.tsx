@@ -1,8 +1,9 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { Rehearsal } from '../model/index.ts';
+import { failuresOf } from '../model/report/requests.ts';
 import { reportWords } from '../model/report/words.ts';
-import { chartOf, failuresOf } from './state/chart.ts';
+import { chartOf } from './state/chart.ts';
 import { missingInput } from './state/draft.ts';
 import { groupsOf } from './state/findings.ts';
 import type { Report } from './state/saved-draft.ts';
@@ -19,7 +20,7 @@ import { Folded, LineLink } from './parts.tsx';
 import { ReleaseChart } from './ReleaseChart.tsx';
 import { WhatIf } from './WhatIf.tsx';
 
-const signs = { passes: 'check', warns: 'faults', fails: 'cross' } as const;
+const signs = { passes: 'check', warns: 'faults', fails: 'cross', unchecked: 'faults' } as const;
 
 /** The right pane: the report, or as much of it as is known. */
 export function ReportPane(): JSX.Element {
@@ -84,7 +85,7 @@ function Fixed(): JSX.Element | null {
 
 /** The key figures of the deployment itself. */
 function summaryOf({ refusal, release, upAfter, verdict }: Rehearsal, w: RehearsalWords): string {
-  if (refusal !== undefined) return '';
+  if (refusal !== undefined || verdict.outcome === 'unchecked') return '';
   const { asked, lost, services } = failuresOf(release?.isNext === false ? release.services : []);
   if (verdict.outcome === 'fails' && lost === 0) return upAfter === undefined ? w.summary.notUp : '';
   const requests = asked === 0 ? [] : [fill(lost > 0 ? w.summary.lost : w.summary.noneLost, { asked, lost, services })];

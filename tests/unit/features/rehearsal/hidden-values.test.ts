@@ -94,13 +94,11 @@ describe('a report on two versions of a stack', () => {
     expect(await replayed(report.rehearsal)).toEqual(['shop_web 2/2 completed', 'shop_worker 1/1 completed']);
   });
 
-  it('is the same when the rehearsal ran with its values shown, as on the page', async () => {
+  it('shows the values on request, and is otherwise the same, as on the page', async () => {
     const reportOf = await runRehearsal({ name: 'shop', onlyChanges: true, ...oneHost, ...input, showValues: true });
     expect(jsonOf(reportOf(false))).toBe(jsonOf(report.rehearsal));
-  });
-
-  it('shows the values on request', async () => {
-    const { rehearsal, output } = await reported({ ...input, showValues: true, skipFixes: true });
+    const rehearsal = reportOf(true);
+    const output = jsonOf({ ...rehearsal, findings: [] });
     expect(textOf(rehearsal)).toMatch(/environment +PLAIN=zq9enva → zq9envb +restarts/);
     const planted = markersIn(file('b') + JSON.stringify([beside('b'), variables]));
     expect(planted.filter((marker) => !output.includes(marker))).toEqual(['zq9secretb']);
@@ -258,6 +256,7 @@ describe('an error message', () => {
     'failed to create service s_a: Error response from daemon: invalid RestartCondition: "always"',
     'yaml: unmarshal errors:\n  line 4: mapping key "image" already defined at line 3',
     '"no suitable node (scheduling constraints not satisfied on 2 nodes; 1 node not available for new tasks)"',
+    '"failed to resolve reference "docker.io/library/nginx:1.99": docker.io/library/nginx:1.99: not found"',
     '"invalid mount target, must be an absolute path: data"',
   ])('without a value is shown whole: %s', (message) => {
     expect(hideValuesIn(message)).toBe(message);

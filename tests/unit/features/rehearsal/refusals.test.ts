@@ -88,7 +88,7 @@ const others: readonly Mistake[] = [
     ['undefined network "front"', web('restart: always\nnetworks:\n  default:\n  front: #!\n    aliases: [a]')],
     ['undefined secret "key"', web('secrets:\n- source: key #!')],
     ['duplicate secret target', web('secrets:\n- key\n- source: key #!\n^secrets: {key: {external: true}}')],
-    ['unknown restart policy', web('restart: sometimes #!')],
+    ['invalid restart policy', web('restart: sometimes #!')],
     ['must be lowercase', web('tty: true\nimage: me:a/Zq9@registry.example/web #!')],
     ['invalid reference format', web('tty: true\nimage: "nginx:" #!')],
     ['not a valid repository', web('tty: true\nimage: me:zq9@registry.example/web #!')],
@@ -96,7 +96,7 @@ const others: readonly Mistake[] = [
     ['rational number', deploy('resources:\n  limits:\n    cpus: 500m #!')],
     ["invalid suffix: 'mi'", deploy('resources:\n  limits:\n    memory: 512Mi #!')],
     ['at least 4MiB', deploy('resources:\n  limits: {memory: 1G}\n  reservations: {memory: "512"} #!')],
-    ['Unknown mode', deploy('mode: replicate #!')],
+    ['unknown mode', deploy('mode: replicate #!')],
     ['replicas can only', deploy('mode: global\nreplicas: 1 #!')],
     ['Jobs may not', deploy('mode: replicated-job\nupdate_config: {delay: 1s} #!')],
     ['Use any, on-failure', deploy('restart_policy:\n  condition: always #!')],
@@ -130,7 +130,7 @@ it.for(others)('names the cause and line: %s', { tags: 'full' }, (mistake) => ex
 
 it('names the right one of several files', { tags: 'full' }, async () => {
   await expectRefusal(['integer', `${deploy('replicas: two #!')}+++\n${deploy('replicas: 2')}`, 'web']);
-  await expectRefusal(['Unknown mode', `${deploy('mode: global')}+++\n${deploy('mode: all #!')}`, 'web']);
+  await expectRefusal(['unknown mode', `${deploy('mode: global')}+++\n${deploy('mode: all #!')}`, 'web']);
   await expectRefusal(['mismatched', `${web('^version: "3.7"')}+++\nversion: "3.8" #!\n`]);
   const overlay = 'networks:\n  back:\n    driver: bridge #!\n';
   await expectRefusal(['driver: overlay', `${web('networks: [back]')}+++\n${overlay}`]);
@@ -150,15 +150,6 @@ it('names the line whose variable has the wrong value', { tags: 'full' }, async 
 it.for(['\r', '\r\n'])('counts lines that end in %j', async (end) => {
   const { rehearsal } = await reported({ stack: stackOf(web('tyt: true').replaceAll('\n', end)) });
   expect(rehearsal.findings).toMatchObject([{ kind: 'refused', place: { line: 9 } }]);
-});
-
-it("doesn't fail for a change to a config that it had to invent", { tags: 'full' }, async () => {
-  const text = web('configs: [site]\n^configs: {site: {file: ./site}}');
-  const { rehearsal } = await reported({
-    before: stackOf(text.replace('./site', './old')),
-    stack: stackOf(text, { site: 'real' }),
-  });
-  expect(rehearsal.findings).toContainEqual(expect.objectContaining({ kind: 'changed-file', severity: 'warning' }));
 });
 
 it("doesn't quote the emulator's warnings as part of a refusal", async () => {

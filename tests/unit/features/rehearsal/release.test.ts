@@ -26,7 +26,8 @@ const text = `services:
 describe('the next release', () => {
   let rehearsal: Rehearsal;
   beforeAll(async () => {
-    rehearsal = await rehearse({ name: 'shop', stack: stackOf(text), skipFixes: true, ...twoHosts });
+    const release = ['edge', 'orders-db', 'worker', 'init-data'];
+    rehearsal = await rehearse({ name: 'shop', stack: stackOf(text), release, skipFixes: true, ...twoHosts });
   });
 
   it('blames a port of the host for lost requests, where no health check would help', () => {
@@ -38,6 +39,11 @@ describe('the next release', () => {
     expect(rehearsal.findings.map(({ kind }) => kind)).not.toContain('pause-for-data');
     expect(findingIn(rehearsal, 'pause-for-database').service).toBe('orders-db');
     expect(findingIn(rehearsal, 'no-volume')).toMatchObject({ service: 'orders-db', place: { line: 8 } });
+  });
+
+  it('updates the services that it is told to, and reports those without a port too', () => {
+    expect(rehearsal.release?.services.find(({ service }) => service === 'logs')?.fewest).toBe(1);
+    expect(findingIn(rehearsal, 'pause-for-database')).toMatchObject({ severity: 'warning' });
   });
 
   it('does not blame the update for tasks that end by themselves', () => {

@@ -43,7 +43,8 @@ describe('on a copy of a swarm', () => {
     });
 
   it('the same file changes nothing', async () => {
-    const { changes, refusal } = await rehearsed(text);
+    const { changes, refusal, assumptions } = await rehearsed(text);
+    expect(assumptions[0]?.en).toContain('Engine 28');
     expect(refusal).toBeUndefined();
     expect(changes).toMatchObject([
       { service: 'web', change: 'same', replaced: 0, ran: 1 },

@@ -118,3 +118,10 @@ export const hasChanged = (context: Context, service: string, keys: readonly str
 /** Whether this deployment replaces running tasks of a service. */
 export const isRestarted = (context: Context, service: string): boolean =>
   (changeOf(context, service)?.replaced ?? 0) > 0;
+
+/** Whether this deployment replaces running tasks of a service, or ends some of them for good. */
+export function endsTasks(context: Context, service: string): boolean {
+  const { before, deployed } = context.observed;
+  const [was = 0, is = 0] = [before, deployed].map((state) => state.get(service)?.containers.length);
+  return isRestarted(context, service) || (is < was && hasChanged(context, service, ['deploy']));
+}

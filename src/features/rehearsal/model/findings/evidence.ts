@@ -23,7 +23,7 @@ export function contextOf(setup: RehearsalSetup, { facts, content, deployed, run
   if (!running && before.size === 0) return context;
   // An imported swarm has no files, so whatever only a file can show counts as unchanged.
   const stack = input.before ?? input.stack;
-  const earlierLines = readFiles(stack.files);
+  const earlierLines = readFiles(stack.files, variables.values);
   const earlier: Context = {
     ...context,
     facts: { ...facts, changes: [], notUp: problems, silentPorts, unnamedVolumes: unnamedVolumesIn(before) },
@@ -37,7 +37,9 @@ export function contextOf(setup: RehearsalSetup, { facts, content, deployed, run
     content: running ? contentOf(running.printed, earlierLines) : contentOfSpecs(before),
     lines: earlierLines,
     files: input.before?.files ?? [],
-    variables: running ? fillVariables({ ...input, stack }) : { ...variables, unset: [] },
+    variables: running
+      ? { ...fillVariables({ ...input, stack }), values: variables.values }
+      : { ...variables, unset: [] },
   };
   return { ...context, running: earlier };
 }

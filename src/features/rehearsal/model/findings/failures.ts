@@ -209,7 +209,7 @@ function deadlock(context: Context, service: string, { obstacle, lesson }: Parti
 
 const reasonFor = (symptom: Symptom) => reasons.find(({ matches }) => matches(symptom)) ?? crashing;
 
-const isDeadlock = (context: Context, problem: Problem): boolean =>
+export const isDeadlock = (context: Context, problem: Problem): boolean =>
   problem.update === 'hangs' && isStartFirst(contentFor(context, problem.service)) && 'obstacle' in reasonFor(problem);
 
 function failure(context: Context, problem: Problem): Draft[] {
@@ -258,20 +258,19 @@ export const failures: Rule = (context) => context.observed.problems.flatMap((pr
 export const futureDeadlocks: Rule = (context) => {
   const { observed, facts } = context;
   const isFine = (service: string): boolean => !observed.problems.some((each) => each.service === service);
-  // Without a running version, the next release is the one that is rehearsed.
-  if (observed.next) {
-    const moment = { trial: 'release', at: observed.next.at };
-    return observed.next.problems
-      .filter((problem) => isFine(problem.service) && isDeadlock(context, problem))
-      .map((problem) => ({
-        ...deadlock(context, problem.service, reasonFor(problem), false),
-        severity: 'error',
-        guess: guessForPending(context, problem),
-        moment,
-      }));
-  }
-  return facts.broken.flatMap(({ service, kind, outcome, unmet, at: end }): Draft[] => {
+  const moment = { trial: 'release', at: observed.next?.at ?? 0 };
+  const inNextRelease = (observed.next?.problems ?? [])
+    .filter((problem) => isFine(problem.service) && isDeadlock(context, problem))
+    .map((problem): Draft => ({
+      ...deadlock(context, problem.service, reasonFor(problem), false),
+      severity: 'error',
+      guess: guessForPending(context, problem),
+      moment,
+    }));
+  // The other services are only updated in the trial of a broken image.
+  const inTrial = facts.broken.flatMap(({ service, kind, outcome, unmet, at: end }): Draft[] => {
     const content = contentFor(context, service);
+    if (facts.release?.updated?.includes(service)) return [];
     if (kind !== 'exits' || outcome !== 'endless' || !isStartFirst(content) || !isFine(service)) return [];
     const reason = reasonFor({ cause: 'pending', unmet, why: '' });
     if (!('obstacle' in reason)) return [];
@@ -280,4 +279,5 @@ export const futureDeadlocks: Rule = (context) => {
     const guess = guessForPending(context, { service, unmet });
     return [{ ...deadlock(context, service, reason, false), severity, guess, moment: { trial: kind, at: end } }];
   });
+  return [...inNextRelease, ...inTrial];
 };

@@ -1,7 +1,9 @@
 import { say } from '../../../../i18n/text.ts';
+import { isVariableName } from '../../../../twin/allow-list.ts';
 import { isImageName } from '../hiding/image-names.ts';
+import { shortList } from '../report/selection.ts';
 import { folder, isOwn, repositoryOf } from '../supply/index.ts';
-import { at, atVariable, perService, runningContent, whenDeployed, written } from './context.ts';
+import { at, atVariable, perService, runningContent, whenDeployed, written, type Draft } from './context.ts';
 import { isWithin } from './data-folders.ts';
 import { guessAt } from './guessed-variables.ts';
 import { isPinned } from './services.ts';
@@ -13,7 +15,7 @@ export const movingTags = perService((context, service, { image = '' }) => {
   if (image === '') return [];
   const name = image.replace(/^.*\//, '');
   // Only the shell that deploys the stack knows the version.
-  if (context.lines.textOf(['services', service, 'image'])?.includes('$')) return [];
+  if (guessAt(context, service, 'image')) return [];
   if (image.includes('@') || (name.includes(':') && !name.endsWith(':latest'))) return [];
   const what = {
     ko: '{service}의 이미지에 버전이 고정돼 있지 않아서, 파일이 그대로여도 배포할 때마다 버전이 바뀔 수 있어요.',
@@ -83,23 +85,48 @@ export const mountedFiles = perService((context, service, { volumes = [] }) => {
   };
 });
 
-/** Variables whose values include their quotes, because YAML only removes quotes around a whole list entry. */
+const verbatim = {
+  environment: {
+    ko: '{service}의 환경 변수 값에 따옴표까지 들어가요: {names}. 값을 따옴표 없이 쓰세요.',
+    en: 'The quotes become part of these variables of {service}: {names}. Write their values without quotes.',
+  },
+  env_file: {
+    ko: '{service}의 환경 변수 값에 env_file의 따옴표나 주석, 치환되지 않은 변수까지 들어가요: {names}. docker stack deploy는 Compose와 달리 = 뒤의 내용을 그대로 넘기니 값만 적으세요.',
+    en: 'Quotes, comments or unexpanded variables from env_file become part of these variables of {service}: {names}. Unlike Compose, docker stack deploy passes on everything after the =, so write only the value.',
+  },
+};
+
+const quoted = /^(["']).*\1$/s;
+/** What Compose would strip from a line of an env file, or expand. */
+const interpreted = /^\s*(["']).*\1\s*$|\s#|\$\{\w+(:?[-?+][^}]*)?\}/;
+
+/** Variables that reach the container with quotes, which neither a list entry in YAML nor an env file loses. */
 export const quotedValues = perService((context, service, { environment = {} }) => {
-  const names = Object.entries(environment).flatMap(([name, value]) => (/^(["']).*\1$/.test(value ?? '') ? name : []));
-  const [first] = names;
-  // Only a list has entries with `=`.
-  if (first === undefined || !context.lines.has(['services', service, 'environment', `${first}=`])) return [];
-  const what = {
-    ko: '{service}의 환경 변수 값에 따옴표까지 들어가요: {names}. 목록 형식에서는 값을 따옴표 없이 쓰세요.',
-    en: 'The quotes become part of these variables of {service}: {names}. In a list, write values without quotes.',
+  const { lines } = context;
+  const keys = ['services', service, 'environment'];
+  const sourceOf = (name: string, value: string): keyof typeof verbatim | undefined => {
+    const isInFile = lines.has([...keys, `${name}=`]) || lines.textOf([...keys, name]) !== undefined;
+    if (!isInFile && lines.has(['services', service, 'env_file']))
+      return interpreted.test(value) ? 'env_file' : undefined;
+    // In a mapping, it takes a second pair of quotes to keep the first, so they are meant.
+    return quoted.test(value) && !/^["']/.test(lines.textOf([...keys, name]) ?? '') ? 'environment' : undefined;
   };
-  return {
-    kind: 'quoted-value',
-    weight: 'note',
-    ...at(context, service, ['environment', `${first}=`]),
-    what: say(what, { service, names: names.join(', ') }),
-    lesson: 'stacks#compose-keys',
-  };
+  return (['environment', 'env_file'] as const).flatMap((source): Draft[] => {
+    const names = Object.keys(environment).filter(
+      (name) => isVariableName(name) && sourceOf(name, environment[name] ?? '') === source,
+    );
+    if (names[0] === undefined) return [];
+    return [
+      {
+        kind: 'quoted-value',
+        subject: names.join(),
+        weight: source === 'env_file' ? 'serious' : 'note',
+        ...atVariable(context, service, names[0]),
+        what: say(verbatim[source], { service, names: shortList(names, 6) }),
+        lesson: 'stacks#compose-keys',
+      },
+    ];
+  });
 });
 
 /** A variable that names a file in /run/secrets that nothing is mounted at, as after renaming a secret. */

@@ -1,5 +1,5 @@
 import { say, type Text } from '../../../../i18n/text.ts';
-import { filledIn } from '../supply/index.ts';
+import { resolvedText } from '../resolved.ts';
 import { mentions } from '../unchecked.ts';
 import { variablesAt, type AssumedVariable, type VariableUse } from '../variables.ts';
 import type { Context } from './context.ts';
@@ -55,9 +55,9 @@ export function variablesBehind(context: Context, message: string, service?: str
   // Text that is neither trivial nor spelled out in the files can only have come from the variable.
   const isTelltale = (text: string): boolean =>
     text.trim().length > 3 && !/^(true|false)$/.test(text) && !files.some((file) => mentions(file.text, text));
-  const isCause = ({ name, value }: AssumedVariable, { path, text }: VariableUse): boolean => {
+  const isCause = ({ value }: AssumedVariable, { path, text }: VariableUse): boolean => {
     if (isElsewhere(path) || path.some((key, i) => i !== 1 && unexamined.test(key))) return false;
-    const quoted = [value, filledIn(text, { [name]: value })].filter((each) => mentions(rest, each));
+    const quoted = [value, resolvedText(text, variables.values)].filter((each) => mentions(rest, each));
     return quoted.some(isTelltale) || (isAboutKey(rest, path) && (quoted.length > 0 || value.trim() === ''));
   };
   return variables.assumed.filter((variable) => variable.uses.some((use) => isCause(variable, use)));

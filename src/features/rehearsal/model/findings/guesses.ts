@@ -64,32 +64,28 @@ const texts = {
 /** Whether the rehearsal doesn't know what is inside a service's image. */
 export const isStandIn = (context: Context, service: string): boolean =>
   context.standIns.includes(repositoryOf(contentFor(context, service).image ?? '')) ||
-  context.lines.has(['services', service, 'build']);
+  contentFor(context, service).build !== undefined;
 
-/** The files, secrets and configs of a service whose contents were invented. */
+/** The mounts, secrets and external configs of a service whose contents were invented. */
 function inventedFiles(context: Context, service: string): string[] {
   const { content, supplied } = context;
-  const { configs = [], secrets = [], volumes = [], env_file: envFiles = [] } = contentFor(context, service);
-  const isInvented = (path?: string): boolean => supplied.some(({ kind, name }) => kind === 'file' && name === path);
-  const isEnvFile = (path: string): boolean =>
-    supplied.some(({ kind, name }) => kind === 'file' && name.endsWith(path.replace(/^[./]*\//, '/')));
+  const { configs = [], secrets = [], volumes = [] } = contentFor(context, service);
+  const isInvented = (path: string): boolean => supplied.some(({ kind, name }) => kind === 'file' && name === path);
   return [
-    ...configs.flatMap(({ source }) => {
-      const { external, file } = content.configs?.[source] ?? {};
-      return (external && context.swarm !== 'imported') || isInvented(file) ? [source] : [];
-    }),
+    ...configs.flatMap(({ source }) =>
+      content.configs?.[source]?.external && context.swarm !== 'imported' ? source : [],
+    ),
     // Secrets never have their real content.
     ...secrets.map(({ source }) => source),
     ...volumes.flatMap(({ type, source = '' }) => (type === 'bind' && isInvented(source) ? [source] : [])),
-    ...envFiles.filter(isEnvFile),
   ];
 }
 
-export const aboutFile = (name: string | undefined): Text | undefined =>
+const aboutFile = (name: string | undefined): Text | undefined =>
   name === undefined ? undefined : say(texts.files, { name: name.replace(`${folder}/`, './') });
 
-export const guessAboutFiles = (context: Context, service: string, pattern = /./): Text | undefined =>
-  aboutFile(inventedFiles(context, service).find((name) => pattern.test(name)));
+const guessAboutFiles = (context: Context, service: string): Text | undefined =>
+  aboutFile(inventedFiles(context, service)[0]);
 
 export const guessAboutStart = (context: Context, service: string): Text | undefined =>
   isStandIn(context, service) && context.stated.startsIn === undefined ? texts.start : undefined;
@@ -175,12 +171,12 @@ const wellEmulated =
 const runsScript = ({ entrypoint = [], command = [] }: ServiceContent): boolean =>
   [entrypoint, command].flat().some((word) => /(^|\/)(ba|a)?sh$|\.sh$/.test(word));
 
-/** Whether a database refuses to start for lack of a password, which neither its old data nor an `env_file` could supply. */
+/** Whether a database refuses to start for lack of a password, which its old data couldn't supply. */
 function lacksPassword(context: Context, { service, log }: Problem): boolean {
   const content = contentFor(context, service);
   const mayHaveRun = context.observed.before.has(service) || context.swarm === 'imported';
   const hasOldData = dataMounts(content).some(({ type }) => type === 'bind' || mayHaveRun);
-  return missingPassword.test(log) && !hasOldData && !content.env_file;
+  return missingPassword.test(log) && !hasOldData;
 }
 
 function guessAboutPassword(context: Context, service: string): Text | undefined {

@@ -12,21 +12,24 @@ import { dockerWarnings, furtherDocuments, ignoredKeys, unchangedNetworks, uncha
 import { kinds } from './kinds.ts';
 import { dividedData, movedData, sharedVolumes, unpinnedData } from './local-volumes.ts';
 import { leader, nodes, registry } from './losses.ts';
-import { unnamedData, withoutVolume } from './missing-volumes.ts';
+import { missingFiles } from './missing-files.ts';
+import { firstVolume, unnamedData, withoutVolume } from './missing-volumes.ts';
 import { exposedPorts, removedPorts, silentPorts } from './ports.ts';
 import { refusal } from './refusals.ts';
 import { gaps, jobs } from './release.ts';
 import { changedDataFolders, replacedVolumes } from './replaced-data.ts';
-import { brokenRoutes, traefikLabels } from './routes.ts';
+import { brokenRoutes, oldClients, traefikLabels } from './routes.ts';
 import { blankVariables, dollarSigns, unsetVariables, withMissingVariable } from './variables.ts';
 import { withVersion } from './version.ts';
 import { sharedDatabases, sharedFolders, twoWriters } from './writers.ts';
 
 /** Rules about what happens in this deployment and its trials. */
 const deploymentRules: readonly Rule[] = [
+  missingFiles,
   (context) => refusal(context).map((draft) => withMissingVariable(context, draft)),
   ...[replacedVolumes, changedDataFolders, movedData, blankVariables, futureDeadlocks, removedPorts, gaps, jobs],
   ...[
+    firstVolume,
     unchangedNetworks,
     unchangedVolumes,
     ignoredCredentials,
@@ -44,6 +47,7 @@ const versionRules: readonly Rule[] = [
   ...[furtherDocuments, failures, readOnlyData, unknownHosts, dollarSigns, exposedPorts, silentPorts, traefikLabels],
   ...[twoWriters, sharedFolders, sharedDatabases, unnamedData, withoutVolume, dividedData, sharedVolumes, unpinnedData],
   ...[
+    oldClients,
     unsetVariables,
     unmountedSecrets,
     localImages,
@@ -74,12 +78,15 @@ const supersedes: Readonly<Record<string, readonly string[]>> = {
 
 const levelOf = ({ severity }: Finding): number => ['error', 'warning', 'risk'].indexOf(severity);
 
+/** Every update has its pauses, which mustn't crowd out the rest. */
+const topicRanks: Readonly<Record<string, number>> = { refusal: 0, data: 0, interruption: 2 };
+
 /** By severity. Within one, a refusal and the loss of data come first, and general advice last. */
 const rank = (each: Finding): number =>
-  8 * levelOf(each) +
-  4 * Number(each.isGeneral ?? false) +
-  2 * Number(each.weight === 'note') +
-  Number(!['refusal', 'data'].includes(kinds.get(each.kind)?.topic ?? ''));
+  16 * levelOf(each) +
+  8 * Number(each.isGeneral ?? false) +
+  4 * Number(each.weight === 'note') +
+  (topicRanks[kinds.get(each.kind)?.topic ?? ''] ?? 1);
 
 /** All findings, the most important first. */
 export function findingsOf(context: Context): Assessed[] {
@@ -100,7 +107,7 @@ export function findingsOf(context: Context): Assessed[] {
     const isOld = old.some((each) => keyOf(each) === keyOf(draft) && (level !== 'error' || each.severity === 'error'));
     const isNew = topic === 'refusal' || !(isOld || isUnchanged(context));
     const severity = severityOf(level, { isNew, isGuess: guess !== undefined, happensNow });
-    const reason = reasonFor(accepted, draft);
+    const reason = draft.kind === 'missing-file' ? undefined : reasonFor(accepted, draft);
     const more = { ...(isGeneral && { isGeneral }), ...(guess && { guess }), ...(reason && { accepted: reason }) };
     return [{ ...finding, severity, what: joined(draft.what, guess), ...more }];
   });

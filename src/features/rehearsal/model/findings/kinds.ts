@@ -26,12 +26,13 @@ const twoWriters = data(
   'several tasks of {service} write to the same data',
 );
 const general = { isGeneral: true } as const;
-const interruption: Traits = { ...general, topic: 'interruption' };
+const interruption: Traits = { topic: 'interruption' };
 const healthChecks = { ...general, advice: text('헬스 체크 추가', 'add health checks') };
 const rollback = { ...general, advice: text('업데이트 실패 시 자동 롤백', 'roll back failed updates') };
 
 const table = {
   refused,
+  'missing-file': refused,
   'missing-object': refused,
   'changed-file': refused,
   'port-taken': refused,
@@ -51,16 +52,15 @@ const table = {
   'silent-port': unreachable,
   'removed-port': {},
   'traefik-labels': unreachable,
+  'old-client': {},
   'unknown-host': {},
 
   gap: {
     ...interruption,
     headline: text('업데이트 중에 {service|이/가} 중단돼요', 'the update takes {service} down'),
-    advice: text('상태 없는 서비스는 start-first로 업데이트', 'update stateless services with start-first'),
   },
   'too-early': {
     ...interruption,
-    ...healthChecks,
     headline: text('업데이트 중에 {service}의 요청이 실패해요', 'requests to {service} fail during the update'),
   },
   'pause-for-data': interruption,

@@ -1,11 +1,11 @@
 import { say } from '../../../../i18n/text.ts';
 import type { StackState } from '../observations.ts';
 import { localVolumes, type ServiceContent } from '../stack-content.ts';
-import { at, contentFor, hasChanged, joined, perService, runningContent, servicesIn } from './context.ts';
+import { at, contentFor, hasChanged, isRestarted, joined, perService, runningContent, servicesIn } from './context.ts';
 import { setting, whenDeployed, type Context, type Draft, type Rule } from './context.ts';
 import { guessAt } from './guessed-variables.ts';
 import { guessAboutNodes } from './guesses.ts';
-import { constraintsOf, dataMounts, hasHostPort, isCache, isDatabase, isPerTask } from './services.ts';
+import { constraintsOf, dataMounts, hasHostPort, isCache, isDatabase, isPerTask, keepsRecords } from './services.ts';
 import { isPinned, isSingle, isStartFirst, pinsOf, runsOnce, stopFirst, volumeName } from './services.ts';
 
 /* Findings about local volumes, of which each node has its own. */
@@ -108,7 +108,8 @@ export const unpinnedData = perService((context, service, content) => {
     severity: isGeneral || isReduced ? 'risk' : 'error',
     isGeneral,
     guess,
-    happensNow: hasMoved && (cause !== 'unpinned' || swarm === 'imported'),
+    // Whether the new task lands on the same node is chance, here as in a real swarm.
+    happensNow: isRestarted(context, service),
     weight: 'serious',
     ...at(context, service, cause === 'order' ? 'deploy.update_config.order' : 'volumes'),
     what: joined(say(texts[cause], { service }), texts.pin),
@@ -135,7 +136,10 @@ export const movedData = perService((context, service, content) => {
   return {
     kind: 'update-leaves-data',
     subject: 'placement',
-    severity: volume && !isCache(content) && !isExternal(context, volume.source) ? 'error' : 'warning',
+    severity:
+      volume && (!isCache(content) || keepsRecords(content)) && !isExternal(context, volume.source)
+        ? 'error'
+        : 'warning',
     guess: excludesOldNode ? guessAt(context, service, 'deploy.placement') : guessAboutNodes(context, service, true),
     weight: 'serious',
     ...at(context, service, 'deploy.placement.constraints'),

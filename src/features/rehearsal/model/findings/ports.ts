@@ -1,7 +1,9 @@
 import { say, type Text } from '../../../../i18n/text.ts';
+import { record, serviceFields } from '../../../../lab/rules/compose-files.ts';
 import { listOf, type Proposal } from '../fixes/edit.ts';
+import { resolvedText } from '../resolved.ts';
 import { at, perService, servicesIn, whenDeployed, type Context, type Draft, type Rule } from './context.ts';
-import { aboutVariable, variableUsedIn } from './guessed-variables.ts';
+import { aboutVariable } from './guessed-variables.ts';
 import { guessForPort } from './guesses.ts';
 
 /* Findings about published ports. */
@@ -13,11 +15,20 @@ export const ignoredAddress = /ignoring IP-address \((.+):(\d*):(\d+)\/(\w+)\)/;
 const localAddress =
   /^\[?(127\.|10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.|169\.254\.|100\.(6[4-9]|[7-9]\d|1[01]\d|12[0-7])\.|::1\]?$|f[cde][\da-f]{2}:)/i;
 
-/** The entries of a service's ports that are written as ADDRESS:PUBLISHED:TARGET. */
-const entriesWithAddress = ({ lines }: Context, service: string): string[] =>
-  lines
-    .itemsOf(['services', service, 'ports'])
-    .filter((entry) => entry.replace(/\$\{[^}]*\}/g, 'x').split(':').length > 2);
+/** The entry of a service's ports, as it's written, about which the client prints a warning. */
+const entryBehind = ({ lines, variables }: Context, service: string, warning: string): string | undefined =>
+  lines.itemsOf(['services', service, 'ports']).find((entry) => {
+    const messages: string[] = [];
+    try {
+      record(serviceFields)(
+        { ports: [resolvedText(entry, variables.values)] },
+        (message) => void messages.push(message),
+      );
+    } catch {
+      // Then the client refuses this entry, and warns of another.
+    }
+    return messages.some((message) => message.startsWith(warning));
+  });
 
 /** Proposes not publishing a port. Other services still reach it over the stack's networks. */
 function unpublishing(service: string, entry: string, port: string): Proposal {
@@ -39,21 +50,21 @@ function unpublishing(service: string, entry: string, port: string): Proposal {
 
 /** Ports that the file binds to one address, which Swarm publishes on all addresses of all nodes. */
 export const exposedPorts = perService((context, service, { ports = [] }) => {
-  const warnings = context.observed.stderr.split('\n').flatMap((line) => {
-    const [, address, published = '', target = ''] = ignoredAddress.exec(line) ?? [];
-    return address === undefined || /^\[?::\]?$/.test(address) ? [] : [{ address, published, target }];
-  });
-  const own = warnings.filter((warning) =>
-    ports.some(({ published = '', target }) => `${published}:${target}` === `${warning.published}:${warning.target}`),
-  );
-  if (own.length === 0) return [];
-  return entriesWithAddress(context, service).flatMap((entry): Draft[] => {
-    const literal = own.filter(({ address }) => entry.includes(address));
-    const candidates = literal.length > 0 || !entry.startsWith('$') ? literal : own;
-    const warning =
-      candidates.find(({ published, target }) => entry.includes(`:${published}:${target}`)) ?? candidates[0];
-    if (!warning) return [];
-    const { address, published, target } = warning;
+  const reported = new Set<string>();
+  return context.observed.stderr.split('\n').flatMap((line): Draft[] => {
+    const [warning = '', address, published = '', target = ''] = ignoredAddress.exec(line) ?? [];
+    const isOwn = ports.some((each) => `${each.published ?? ''}:${each.target}` === `${published}:${target}`);
+    if (address === undefined || /^\[?::\]?$/.test(address) || !isOwn) return [];
+    const entry = entryBehind(context, service, warning);
+    // The warning names no service, and several can have the same target without a published port.
+    if (!entry && servicesIn(context).some(([other]) => entryBehind(context, other, warning))) return [];
+    // A range has a warning for each of its ports.
+    if (reported.has(entry ?? warning)) return [];
+    reported.add(entry ?? warning);
+    const variable = context.variables.assumed.find(
+      ({ value, uses }) =>
+        value.includes(address) && uses.some(({ text }) => text === entry && !text.includes(address)),
+    );
     const port = published || target;
     const wasOpen = context.observed.before.get(service)?.ports.some(({ TargetPort }) => String(TargetPort) === target);
     return [
@@ -61,9 +72,9 @@ export const exposedPorts = perService((context, service, { ports = [] }) => {
         kind: 'exposed-port',
         severity: localAddress.test(address) ? 'error' : 'warning',
         subject: port,
-        guess: aboutVariable(literal.length > 0 ? undefined : variableUsedIn(context, entry.split(':')[0])),
+        guess: aboutVariable(variable),
         weight: 'serious',
-        ...at(context, service, ['ports', entry], 'ports'),
+        ...at(context, service, ['ports', entry ?? ''], 'ports'),
         what: say(
           {
             ko: '스웜은 {address} 주소를 무시하고 {service}의 {port}번 포트를 모든 노드의 모든 주소에 열어요. 포트를 공개하지 않거나 방화벽으로 막으세요.',
@@ -72,7 +83,7 @@ export const exposedPorts = perService((context, service, { ports = [] }) => {
           { service, address, port },
         ),
         // Programs on the host may depend on a port that is open already.
-        ...(!wasOpen && { proposal: unpublishing(service, entry, port) }),
+        ...(!wasOpen && entry && { proposal: unpublishing(service, entry, port) }),
         lesson: 'ingress#any-door',
         ...whenDeployed(context),
       },

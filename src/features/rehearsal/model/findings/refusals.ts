@@ -9,7 +9,7 @@ import { buildFor } from './build.ts';
 import { adding, at, contentFor, joined, linesFor, quote, whenDeployed } from './context.ts';
 import type { Context, Draft, Rule } from './context.ts';
 import { aboutVariable, variablesBehind, variableUsedIn } from './guessed-variables.ts';
-import { aboutFile, aboutName } from './guesses.ts';
+import { aboutName } from './guesses.ts';
 import { isOld, raisedVersion, raiseVersion, sufficient } from './version.ts';
 
 /* Findings about files that Docker refuses. */
@@ -23,6 +23,11 @@ const advice: readonly (readonly [error: RegExp, en: string, ko: string])[] = [
   [/property include |extends:/, 'Pass several files with -c instead.', '대신 -c로 파일을 여러 개 넘기세요.'],
   [/property (profiles|platform|pull_policy|develop) /, 'Only Compose has this key.', 'Compose 전용 키예요.'],
   [/property (cpus|mem_reservation|pids_limit) /, 'Use deploy.resources.', 'deploy.resources를 쓰세요.'],
+  [
+    /invalid env file .* contains whitespaces/,
+    'Write each line of an env_file as NAME=value, without export or quotes.',
+    'env_file의 각 줄은 export나 따옴표 없이 NAME=value 형식으로 쓰세요.',
+  ],
   [/key "<<" already/, 'Merge several anchors with <<: [*a, *b].', '앵커 여러 개는 <<: [*a, *b]로 합치세요.'],
   [
     /property (restart_policy|replicas|placement|resources|update_config) /,
@@ -56,7 +61,14 @@ const leftovers: typeof advice = [
 
 /** Docker's error without the warnings before it. Only a few errors have several lines. */
 const errorIn = (output: string): string =>
-  /^(yaml: |Compose file contains|decoding failed|failed to )[^]*|.*(?![^])/m.exec(output)?.[0] ?? output;
+  /^(yaml: |[Cc]ompose file contains|decoding failed|failed to )[^]*|.*(?![^])/m.exec(output)?.[0] ?? output;
+
+/** `blame` repeats the client's checks, which throw their errors as client 28 words them. */
+const asThrown = (error: string): string =>
+  error
+    .replace(/^compose file/, 'Compose file')
+    .replace('unknown mode', 'Unknown mode')
+    .replace(/invalid restart policy: unknown policy '(.*?)' .*/, 'unknown restart policy: $1');
 
 /** The line that an error is about, and its service. */
 function sourceOf({ files, facts, variables }: Context, error: string): Pick<Draft, 'place' | 'service'> {
@@ -65,7 +77,7 @@ function sourceOf({ files, facts, variables }: Context, error: string): Pick<Dra
     if (line) return { place: { file, line } };
   }
   const contents = files.map(({ text }) => dataOf(text));
-  const { file = 0, path = [] } = blame(error, contents, facts.name, (name) => variables.values[name]) ?? {};
+  const { file = 0, path = [] } = blame(asThrown(error), contents, facts.name, (name) => variables.values[name]) ?? {};
   const place = readFiles(files.slice(file, file + 1)).lineOf(path);
   const [section, service] = path;
   return { ...(place && { place }), ...(section === 'services' && typeof service === 'string' && { service }) };
@@ -132,7 +144,6 @@ function changedFile(context: Context, message: string): Refusal | undefined {
   const named = Object.entries(context.content[`${kind}s`] ?? {}).find(([, each]) => each?.name === name);
   const key = named?.[0] ?? name.replace(`${context.facts.name}_`, '');
   const place = context.lines.lineOf([`${kind}s`, key]);
-  const files = [context, context.running].map((version) => version?.content[`${kind}s`]?.[key]?.file);
   const [, base = name, version = '1'] = /^(.*)_v(\d+)$/.exec(name) ?? [];
   const isVersioned =
     changingVariable.test(context.lines.textOf([`${kind}s`, key, 'name']) ?? '') && context.swarm !== 'imported';
@@ -143,7 +154,6 @@ function changedFile(context: Context, message: string): Refusal | undefined {
   );
   return {
     kind: 'changed-file',
-    guess: aboutFile(context.supplied.find((each) => each.kind === 'file' && files.includes(each.name))?.name),
     ...(place ? { place } : {}),
     what: say(
       {
@@ -167,7 +177,7 @@ function needsNewerVersion({ lines, files }: Context): boolean {
 function otherRefusal(context: Context, message: string): Refusal {
   const [, unnamed = ''] = /service (\S+): no image specified/.exec(message) ?? [];
   const created = creation(message);
-  const suggestion = context.lines.has(['services', unnamed, 'build']) ? buildFor(context, unnamed) : created;
+  const suggestion = contentFor(context, unnamed).build ? buildFor(context, unnamed) : created;
   const error = errorIn(message);
   const isTooOld = needsNewerVersion(context);
   const source = sourceOf(context, error);
@@ -192,6 +202,7 @@ function otherRefusal(context: Context, message: string): Refusal {
 export const refusal: Rule = (context) => {
   const { refusal: message } = context.facts;
   if (message === undefined) return [];
+  if (context.facts.missingFiles && /^open .*: no such file or directory$/m.test(message)) return [];
   const found = changedFile(context, message) ?? takenPort(context, message) ?? otherRefusal(context, message);
   const { file, line = 0 } = found.place ?? {};
   const source = context.files.find(({ name }) => name === file)?.text.split('\n')[line - 1];

@@ -1,8 +1,9 @@
 import { say, type Text } from '../../../../i18n/text.ts';
 import type { ServiceState } from '../observations.ts';
-import type { Availability, Severity } from '../types.ts';
+import type { Availability } from '../types.ts';
 import { at, changeOf, contentFor, hasChanged, joined, linesFor, perService, setting } from './context.ts';
 import { whenDeployed, type Context, type Draft, type Rule } from './context.ts';
+import { isDeadlock } from './failures.ts';
 import { guessAt } from './guessed-variables.ts';
 import { guessAboutStart, isStandIn } from './guesses.ts';
 import { healthCheckFor } from './health-check.ts';
@@ -23,7 +24,7 @@ interface ReleaseOutcome {
 
 type Explanation = Omit<Draft, 'moment'>;
 
-/** The measurements of this deployment. Those of the next release are left to its table, so that its findings read alike. */
+/** The measurements of this deployment. Those of the next release are left to the verdict, so that its findings read alike. */
 function measured({ availability, asked, lost, running }: ReleaseOutcome): Text | undefined {
   if (!running) return undefined;
   const values = { seconds: Math.max(1, Math.round(availability.without)), asked, lost };
@@ -45,12 +46,9 @@ function wouldStayUp(context: Context, { service, running, availability }: Relea
 }
 
 const avoidable: Text = {
-  ko: '지금 실행 중인 버전의 설정이었다면 중단되지 않아요.',
-  en: "With the running version's settings, it would stay up.",
+  ko: '지금 실행 중인 버전의 설정은 태스크를 한꺼번에 내리지 않아요.',
+  en: "The running version's settings never stop all of its tasks.",
 };
-
-/** Requests that fail in the next release are worth a warning. Other pauses in it are just Docker's default. */
-const usualSeverity = ({ running, lost }: ReleaseOutcome): Severity => (running || lost > 0 ? 'warning' : 'risk');
 
 /** Restores the running version's way of updating. */
 function restoring(
@@ -77,6 +75,11 @@ function restoring(
 /** Web servers that are known to run beside a second copy. Another image may be a scheduler, or migrate a database. */
 const stateless = /^(docker\.io\/)?(library\/)?(nginx|httpd|traefik\/whoami)([:@]|$)/;
 
+const useStartFirst: Text = {
+  ko: '헬스 체크와 함께 start-first를 쓰면 새 태스크가 준비될 때까지 기존 태스크가 남아 있어요.',
+  en: 'With start-first and a health check, Swarm keeps an old task until its replacement is ready.',
+};
+
 /** Starts the new task first, and lets Swarm wait until it is healthy. */
 function overlapping(context: Context, service: string): Pick<Draft, 'suggestion' | 'proposal'> {
   const content = contentFor(context, service);
@@ -101,7 +104,6 @@ function downtime(context: Context, outcome: ReleaseOutcome): Explanation {
     };
     return {
       kind: 'ends-meanwhile',
-      severity: usualSeverity(outcome),
       weight: asked > 0 ? 'serious' : 'note',
       ...at(context, service, 'image'),
       what: joined(say(what, values), measured(outcome)),
@@ -118,8 +120,7 @@ function downtime(context: Context, outcome: ReleaseOutcome): Explanation {
     };
     return {
       kind: writesData(context, service) ? 'pause-for-data' : 'pause-for-database',
-      severity: outcome.running ? 'warning' : 'risk',
-      weight: 'note',
+      weight: outcome.lost > 0 ? 'serious' : 'note',
       ...at(context, service, 'deploy.update_config.order', 'volumes'),
       what: joined(say(what, values), measured(outcome)),
       lesson: 'rolling-updates#policy',
@@ -138,10 +139,11 @@ function downtime(context: Context, outcome: ReleaseOutcome): Explanation {
   const changed = ['deploy.update_config.parallelism', 'deploy.replicas'].filter((key) =>
     hasChanged(context, service, [key]),
   );
+  const restored = isNew ? restoring(context, outcome) : undefined;
+  const overlap = restored ? {} : overlapping(context, service);
   return {
     kind: 'gap',
-    severity: isNew ? 'error' : usualSeverity(outcome),
-    ...(isNew && { isGeneral: false, guess: guessAt(context, service, 'deploy.replicas', 'deploy.update_config') }),
+    ...(isNew && { severity: 'error', guess: guessAt(context, service, 'deploy.replicas', 'deploy.update_config') }),
     weight: asked > 0 || isNew ? 'serious' : 'note',
     ...at(
       context,
@@ -152,8 +154,8 @@ function downtime(context: Context, outcome: ReleaseOutcome): Explanation {
       'deploy.replicas',
       'deploy',
     ),
-    what: joined(say(what, values), measured(outcome), isNew && avoidable),
-    ...((isNew ? restoring(context, outcome) : undefined) ?? overlapping(context, service)),
+    what: joined(say(what, values), measured(outcome), isNew && avoidable, overlap.suggestion && useStartFirst),
+    ...(restored ?? overlap),
     lesson: 'rolling-updates#no-gap',
   };
 }
@@ -174,11 +176,9 @@ function failedRequests(context: Context, outcome: ReleaseOutcome): Explanation 
       en: "{service} publishes port {port} in host mode, so a node doesn't respond there while its task is replaced. A load balancer in front has to retry on another node.",
     };
     const where = at(context, service, `ports.${hostPort}:`, 'ports');
-    const severity = running ? 'warning' : 'risk';
     return {
       kind: 'host-port',
-      severity,
-      weight: 'note',
+      weight: 'serious',
       ...where,
       what: told(what, hostPort),
       lesson: 'ingress#host-mode',
@@ -192,8 +192,7 @@ function failedRequests(context: Context, outcome: ReleaseOutcome): Explanation 
     });
     return {
       kind: 'lost-requests',
-      severity: 'warning',
-      weight: 'note',
+      weight: 'serious',
       ...at(context, service, 'healthcheck'),
       what,
       lesson,
@@ -206,8 +205,7 @@ function failedRequests(context: Context, outcome: ReleaseOutcome): Explanation 
   });
   return {
     kind: 'too-early',
-    severity: test === 'NONE' ? 'warning' : 'error',
-    ...(test !== 'NONE' && { isGeneral: false, guess: guessAboutStart(context, service) }),
+    ...(test !== 'NONE' && { severity: 'error', guess: guessAboutStart(context, service) }),
     weight: 'serious',
     ...at(context, service, 'image'),
     what: joined(
@@ -222,7 +220,8 @@ function failedRequests(context: Context, outcome: ReleaseOutcome): Explanation 
 /** Services that don't respond while they are updated. */
 export const gaps: Rule = (context) => {
   const { facts, observed, content } = context;
-  const failing = new Set([...observed.problems, ...(observed.next?.problems ?? [])].map(({ service }) => service));
+  const hanging = (observed.next?.problems ?? []).filter((problem) => isDeadlock(context, problem));
+  const failing = new Set([...observed.problems, ...hanging].map(({ service }) => service));
   return (facts.release?.services ?? []).flatMap((whole): Draft[] => {
     const { service, before, fewest, worst, firstLost = worst } = whole;
     // Services that fail, and ports that stay silent, have findings of their own.
@@ -242,9 +241,7 @@ export const gaps: Rule = (context) => {
       },
       { service },
     );
-    return [
-      { kind: 'gap', isGeneral: false, weight: 'serious', ...at(context, service, 'deploy.replicas'), what, moment },
-    ];
+    return [{ kind: 'gap', weight: 'serious', ...at(context, service, 'deploy.replicas'), what, moment }];
   });
 };
 

@@ -1,11 +1,12 @@
 import { say } from '../../../../i18n/text.ts';
 import type { ServiceState } from '../observations.ts';
+import { resolvedText, textsIn } from '../resolved.ts';
 import { isUnnamed } from '../stack-view.ts';
 import { at, contentFor, hasChanged, perService, whenDeployed, type Context, type Draft } from './context.ts';
 import { dataFoldersOf, isWithin, keepsDataElsewhere } from './data-folders.ts';
 import { guessAt, variableUsedIn, aboutVariable } from './guessed-variables.ts';
 import { guessAboutName } from './guesses.ts';
-import { isCache, isDatabase, isDatabaseServer, seemsValuable } from './services.ts';
+import { isCache, isDatabase, isDatabaseServer, keepsRecords, seemsValuable } from './services.ts';
 import { isPlain } from '../../../../lab/script/guards.ts';
 
 /* Findings about a change after which a service no longer has the data of the running version. */
@@ -20,8 +21,10 @@ const startsEmptyAt = (context: Context, service: string, folder: string): boole
 const hasEmptyVariable = ({ variables }: Context, service: string, target: string): boolean =>
   variables.empty.some(({ path, text, parent }) => {
     if (path[1] !== service || path[2] !== 'volumes') return false;
-    const parts = isPlain(parent) ? [path.at(-1) === 'source' && parent['target']] : text.split(':');
-    return parts.some((part) => typeof part === 'string' && isSamePath(part, target));
+    const parts = isPlain(parent) ? [path.at(-1) === 'source' && parent['target']] : [text];
+    return textsIn(parts)
+      .flatMap((part) => resolvedText(part, variables.values).split(':'))
+      .some((part) => isSamePath(part, target));
   });
 
 const isSamePath = (a = '', b = ''): boolean => a.replace(/\/+$/, '') === b.replace(/\/+$/, '');
@@ -56,9 +59,9 @@ export const replacedVolumes = perService((context, service, content) => {
     const isHandedOn = [...deployed.values()].some(({ spec }) =>
       spec.TaskTemplate.ContainerSpec?.Mounts?.some(({ Source }) => Source === old),
     );
-    // Apart from a database's, anonymous volumes seldom hold anything that is missed.
-    const isLost =
-      isEmpty && !isCache(content) && (isDatabase(content) || (old !== '' && (now !== undefined || !isHandedOn)));
+    // The anonymous volumes of other programs seldom hold anything that is missed.
+    const isMissed = !isCache(content) && old !== '' && (now !== undefined || !isHandedOn);
+    const isLost = isEmpty && (isDatabase(content) || keepsRecords(content) || isMissed);
     const name = context.lines.textOf(['volumes', key, 'name']);
     const isNamed = [context, context.running].some((each) => each?.content.volumes?.[key]?.name !== undefined);
     const isScoped = !isNamed && [old, now?.Source].every((each) => each?.startsWith(`${context.facts.name}_`));

@@ -4,7 +4,7 @@ import { listOf, type Edit } from '../fixes/edit.ts';
 import { at, contentFor, perService, runningContent, servicesIn, type Context } from './context.ts';
 import { shareNetwork } from './services.ts';
 
-/* Findings about routes through Traefik. They come from the files, because no trial sends requests along a route. */
+/* Findings about routes through Traefik. They come from the settings and its log, because no trial sends requests along a route. */
 
 const texts = {
   misplaced: {
@@ -18,6 +18,10 @@ const texts = {
   lost: {
     ko: '{need|이/가} 빠져서 Traefik이 {service|으로/로} 요청을 전달하지 못할 수 있어요.',
     en: 'Traefik may stop routing requests to {service}, because this change removes {need}.',
+  },
+  tooOld: {
+    ko: '{service}의 Traefik은 Docker Engine 29가 거부하는 옛 API 버전을 써서 라우트를 하나도 찾지 못해요. 3.6.1이나 2.11.31 이상으로 올리세요. 스웜이 Engine 28이라면 그 버전으로 리허설하세요(--engine).',
+    en: 'The Traefik in {service} finds no routes, because Docker Engine 29 refuses its old API version. Upgrade it to at least 3.6.1 or 2.11.31. If your swarm runs Engine 28, rehearse on that (--engine).',
   },
   enable: text('traefik.enable 라벨', 'the traefik.enable label'),
   port: text('서비스의 포트를 지정하는 라벨', "the label with the service's port"),
@@ -75,6 +79,12 @@ export const traefikLabels = perService((context, service, { labels, deploy }) =
     proposal: { summary: say(texts.move, { service }), edits: [movingLabels(context, service)] },
     lesson: 'front-door#route',
   };
+});
+
+export const oldClients = perService((context, service, { image = '' }) => {
+  if (!context.observed.oldClients?.includes(service)) return [];
+  const [place, what] = [at(context, service, 'image'), say(texts.tooOld, { service })];
+  return { kind: 'old-client', subject: image, weight: 'serious', ...place, what, lesson: 'front-door#route' };
 });
 
 /** What a service's route lacks. A Traefik in another stack can only reach it over an external network. */

@@ -55,22 +55,44 @@ type Mount = NonNullable<ServiceContent['volumes']>[number];
 const isWritable = ({ type, source = '', read_only: isReadOnly }: Mount): boolean =>
   type !== 'tmpfs' && type !== 'npipe' && !isReadOnly && !source.endsWith('.sock');
 
-/** Whether a service has a writable bind mount or volume, with any driver. Sockets and pipes hold no data. */
-export const writesToFolder = ({ volumes = [] }: ServiceContent): boolean => volumes.some(isWritable);
+/** Mounts that a program only reads, although few stack files mark them as read-only. */
+const settingsFile = /\.(conf|cnf|cfg|ini|toml|ya?ml|template|sh|pem|crt)$|^\/etc\/(localtime|timezone)$/;
 
-/** Whether a service can write to a mount from the stack file, or to a volume that its image declares. */
+const staticFolder =
+  /(^|[-_./])(static(files)?|assets)([-_./]|$)|\/(public([-_]\w+)?|dist|nginx\/html|apache2\/htdocs)\/?$/i;
+const userFiles = /upload|media|storage|attachment/i;
+
+/** Whether a mount's path or name suggests files that come with a release, and not from its users. */
+function isStatic(source: string, target: string): boolean {
+  const names = `${source.split('/').at(-1) ?? ''}/${target}`;
+  return staticFolder.test(names) && !userFiles.test(names) && !databaseFolder.test(target);
+}
+
+/** Whether two tasks might get in each other's way there. In doubt they might, unlike in `seemsValuable`. */
+const mayHoldData = (source: string, target: string): boolean =>
+  !isStatic(source, target) &&
+  !settingsFile.test(target) &&
+  !/^\/var\/log(\/|$)|\/(logs?|node_modules)\/?$/.test(target);
+
+/** Whether a service may store data in a bind mount or a volume, with any driver. Sockets and pipes hold none. */
+export const writesToFolder = ({ volumes = [] }: ServiceContent): boolean =>
+  volumes.some((mount) => isWritable(mount) && mayHoldData(mount.source ?? '', mount.target));
+
+/** Whether a service may store data in a mount from the stack file, or in a volume that its image declares. */
 export const writesData = (context: Context, service: string): boolean =>
-  writesToFolder(contentFor(context, service)) || context.facts.unnamedVolumes.some((each) => each.service === service);
+  writesToFolder(contentFor(context, service)) ||
+  context.facts.unnamedVolumes.some((each) => each.service === service && mayHoldData('', each.path));
 
 const systemPaths =
   /^\/(etc|proc|sys|dev|run|var\/run|var\/lib\/docker|host|hostfs|rootfs|docker-entrypoint[\w.-]*)(\/|$)/;
-const expendable = /(^|[-_./])(caches?|logs?|te?mp|static|assets|conf|configs?|scripts?|init|node_modules)([-_./]|$)/i;
+const expendable = /(^|[-_./])(caches?|logs?|te?mp|conf|configs?|scripts?|init|node_modules)([-_./]|$)/i;
 
 /** Whether a mount's path and name suggest data that matters, as opposed to settings, logs or a cache. */
 export const seemsValuable = (source: string, target: string): boolean =>
   databaseFolder.test(target) ||
   !(
     systemPaths.test(target) ||
+    isStatic(source, target) ||
     /\.\w+$/.test(target) ||
     expendable.test(`${source.split('/').at(-1) ?? ''}/${target}`)
   );
@@ -131,14 +153,18 @@ export const mayBeDatabase = (context: Context, service: string): boolean =>
 export const isCache = ({ image = '' }: ServiceContent): boolean =>
   /(^|\/)(redis(-stack.*)?|valkey|memcached)$/.test(repositoryOf(image));
 
-/** Mounts that a program only reads, although few stack files mark them as read-only. */
-const settingsFile = /\.(conf|cnf|cfg|ini|toml|ya?ml|template|sh|pem|crt)$|^\/etc\/(localtime|timezone)$/;
+/** Images that are of no use without their data. The volumes of others often hold only code or a cache. */
+const recordKeepers =
+  /(^|\/)(portainer(-[ce]e)?|prometheus|grafana|registry|wordpress|ghost|nextcloud|gitea|jenkins|gitlab-[ce]e|nexus3|vaultwarden\/server)([:@]|$)/;
 
-/** Whether a service seems to have data of its own. Unlike `writesData`, it's false for a mounted configuration file. */
+/** Whether a service that isn't a database would miss its data. A cache would if it's told to persist every write. */
+export const keepsRecords = (content: ServiceContent): boolean =>
+  isCache(content)
+    ? /appendonly\W+yes/i.test(JSON.stringify([content.environment, content.command]))
+    : recordKeepers.test(content.image ?? '');
+
 export const seemsStateful = (context: Context, service: string): boolean =>
-  (contentFor(context, service).volumes ?? []).some((mount) => isWritable(mount) && !settingsFile.test(mount.target)) ||
-  context.facts.unnamedVolumes.some((each) => each.service === service) ||
-  isDatabase(contentFor(context, service));
+  writesData(context, service) || isDatabase(contentFor(context, service));
 
 /**
  * Whether a new task of a service can start while the old one runs: they need neither the same data nor the same port on a

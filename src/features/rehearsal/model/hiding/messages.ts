@@ -34,7 +34,7 @@ const phrases = [
     Does not match format '\w+'|Must be greater than or equal to \d+|array items\[\d+,\d+\] must be unique
     Must validate one and only one schema \(oneOf\)
     unsupported Compose file version: [\d.]+|version mismatched between two composefiles : [\d.]+ and [\d.]+
-    Compose file contains unsupported options|Configuration contains forbidden properties
+    [Cc]ompose file contains unsupported options|Configuration contains forbidden properties
     extends: Support for .extends. is not implemented yet
     (?:cpu_quota|cpu_shares|cpuset|mem_limit|memswap_limit): Set resource limits using deploy\.resources
     volume_driver: Instead of setting the volume driver .*|volumes_from: To share a volume between services.*
@@ -84,6 +84,9 @@ const phrases = [
     no suitable node|max replicas per node limit exceed|\d+ nodes? not available for new tasks
     (?:insufficient resources|missing plugin|scheduling constraints not satisfied|unsupported platform) on \d+ nodes?
     host-mode port already in use on \d+ nodes?|No such image: ${image}
+    (?:unknown: )?failed to resolve reference "${image}"(?:: ${image}: not found)?|failed to do request: Head "https?://${image}"
+    pull access denied for ${image}, repository does not exist or may require 'docker login'
+    dial tcp: lookup ${name}(?: on [\d.:]+)?: no such host
     invalid mount config for type "\w+"|bind source path does not exist: ${path}
     invalid mount (?:target|source), must be an absolute path: (?:\w:)?${path}
     starting container failed|failed to create task for container|failed to create shim task|OCI runtime create failed
@@ -95,8 +98,8 @@ const phrases = [
 /** Phrases that introduce a value or a program's output. Whatever follows them is hidden. */
 const openings = patterns(String.raw`
   unknown anchor |cannot decode |invalid map key: |invalid interpolation format for ${key}: |failed to cast to expected type:\s
-  invalid env file \(${path}\): |error decoding '[\w.[\]]*': (?:invalid \w+: )?|invalid spec: |failed to parse |Unknown mode:\s
-  Additional property |repository name |ContainerSpec: |unknown restart policy: |exec: |unable to find (?:user|group) |expanding \w+(?: \w+)? failed:\s
+  invalid env file \(${path}\): |error decoding '[\w.[\]]*': (?:invalid \w+: )?|invalid spec: |failed to parse |[Uu]nknown mode:\s
+  Additional property |repository name |ContainerSpec: |unknown restart policy: |invalid restart policy: unknown policy |exec: |unable to find (?:user|group) |expanding \w+(?: \w+)? failed:\s
   task: non-zero exit \(-?\d+\)(?:: dockerexec: unhealthy container)?"?(?: \()?|unhealthy container \(
 `);
 

@@ -25,7 +25,10 @@ export function annotationsOf(rehearsal: Rehearsal, { paths, all }: ReportOption
       .map(({ kind, what, fix, place }) =>
         command(levels[wanted], kind, fix ? `${what.en} Fix: ${fix.summary.en}` : what.en, place),
       );
+  const { outcome, text } = rehearsal.verdict;
   return [
+    // Its findings are only warnings, but it fails the step.
+    ...(outcome === 'unchecked' ? [command('error', 'not checked', text.en, undefined)] : []),
     ...rated('error'),
     ...rated('warning'),
     ...unknowns.map(({ what, place }) => command('notice', reportWords.en.unknowns, what.en, place)),

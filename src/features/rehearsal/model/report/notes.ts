@@ -55,7 +55,7 @@ export function notesOf(rehearsal: Rehearsal): Text[] {
     ),
     ...listing(
       texts.advice,
-      general.flatMap(({ kind, suggestion }) => (kind === 'gap' && !suggestion ? [] : (kinds.get(kind)?.advice ?? []))),
+      general.flatMap(({ kind }) => kinds.get(kind)?.advice ?? []),
     ),
   ];
 }

@@ -1,7 +1,8 @@
 import { fill, type Language, type Values } from '../../../../i18n/text.ts';
-import type { FieldChange, Finding, Loss, Place, Rehearsal, ServiceChange, Text } from '../types.ts';
+import type { FieldChange, Finding, Place, Rehearsal, ServiceChange, Text } from '../types.ts';
+import { costOf, worstFirst, type Cost } from './costs.ts';
 import { notesOf, omissionsOf } from './notes.ts';
-import { selectionOf, type Group } from './selection.ts';
+import { selectionOf, shortList, type Group } from './selection.ts';
 import { reportWords, type ReportWords } from './words.ts';
 
 /*
@@ -205,7 +206,7 @@ export class Outliner {
     const { words: w } = this;
     const end = release?.took === undefined ? w.unfinished : this.#say(w.took, { n: release.took });
     return {
-      title: `${release?.isNext ? w.nextRelease : w.release}: ${end}`,
+      title: `${release?.isNext ? this.#say(w.nextRelease, { names: shortList(release.updated ?? []) }) : w.release}: ${end}`,
       columns: [w.service, w.fewest, w.failed],
       rows: (release?.services ?? [])
         .filter(({ before }) => before > 0)
@@ -226,38 +227,37 @@ export class Outliner {
       const found = broken.find((each) => each.service === service && each.kind === kind);
       return found ? this.#say(w.left, { outcome: w.broken[found.outcome], n: found.left, all: found.before }) : '-';
     };
-    const afterLoss = (service: string, kind: Loss['of']): string =>
-      this.#worst(
-        service,
-        losses.filter(({ of }) => of === kind),
-      );
+    const afterNode = (service: string): string => {
+      const costs = losses.flatMap((loss) => (loss.of === 'node' ? (costOf(service, loss) ?? []) : []));
+      const [worst] = costs.toSorted(worstFirst);
+      const outcome = this.#cost(worst);
+      return worst && outcome !== w.staysUp ? this.#say(w.ifFails, { node: worst.node, outcome }) : outcome;
+    };
+    const withRegistry = losses.find(({ of }) => of === 'registry');
+    const registry = this.#say(w.trial.registry, { node: withRegistry?.node ?? '' });
     return {
       title: w.whatIf,
-      columns: [w.service, w.trial.exits, w.trial.silent, w.trial.node, w.trial.registry],
+      columns: [w.service, w.trial.exits, w.trial.silent, w.trial.node, ...(withRegistry ? [registry] : [])],
       rows: services.map((service) => [
         service,
         afterUpdate(service, 'exits'),
         afterUpdate(service, 'silent'),
-        afterLoss(service, 'node'),
-        afterLoss(service, 'registry'),
+        afterNode(service),
+        ...(withRegistry ? [this.#cost(costOf(service, withRegistry))] : []),
       ]),
     };
   }
 
-  /** The worst that any of these losses does to a service. */
-  #worst(service: string, losses: readonly Loss[]): string {
+  #cost(cost: Cost | undefined): string {
     const { words: w } = this;
-    const isOwn = (each: { readonly service: string }): boolean => each.service === service;
-    const availability = losses.flatMap(({ services }) => services.filter(isOwn));
-    if (availability.length === 0) return '-';
-    if (availability.some(({ isDown }) => isDown)) return w.staysDown;
-    const n = Math.round(Math.max(...availability.map(({ without }) => without)));
-    const lost = Math.max(0, ...availability.flatMap(({ ports }) => ports.map((port) => port.lost)));
+    if (!cost) return '-';
+    const { isDown, seconds: n, lost, isEmptied, isPending } = cost;
+    if (isDown) return w.staysDown;
     return [
       n > 0 ? this.#say(w.downFor, { n }) : w.staysUp,
       ...(n === 0 && lost > 0 ? [this.#say(w.lost, { lost })] : []),
-      ...(losses.some(({ leftData }) => leftData.some(isOwn)) ? [w.emptyVolume] : []),
-      ...(losses.some(({ waiting }) => waiting.some(isOwn)) ? [w.pending] : []),
+      ...(isEmptied ? [w.emptyVolume] : []),
+      ...(isPending ? [w.pending] : []),
     ].join(', ');
   }
 }

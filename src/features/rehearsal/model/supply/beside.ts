@@ -5,7 +5,7 @@ export interface FileBeside {
   readonly mode: number;
 }
 
-/** The folder of a stack file. Paths are relative to it and may not lead out of it. */
+/** The folder of a stack file. Paths are relative to it. Only that of an env file, config or secret may lead out of it. */
 export interface Beside {
   /** A file; undefined if there is none. */
   readonly file: (path: string) => FileBeside | undefined;

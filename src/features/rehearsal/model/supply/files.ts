@@ -3,6 +3,9 @@ import { quoted } from '../../../../shell/shell-word.ts';
 
 /* Writes files on all hosts of a lab, as inputs of its script. */
 
+/** The folder of the stack file in a lab. */
+export const folder = '/root/stack';
+
 export const filesOf = (lab: Lab, host: string) => lab.cluster.machines.get(host)?.host.root.files;
 
 /**

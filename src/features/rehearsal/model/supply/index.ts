@@ -1,6 +1,7 @@
 export { besideOf, type Beside } from './beside.ts';
-export { write } from './files.ts';
-export { hostsFor } from './nodes.ts';
-export { anyPassword, filledIn, givenBy, isOwn, repositoryOf, variablesOf } from './own.ts';
+export { clientFilesOf, writeClientFiles, type ClientFile } from './client-files.ts';
+export { folder, write } from './files.ts';
+export { hostsFor, nodesToSpread } from './nodes.ts';
+export { anyPassword, givenBy, isOwn, repositoryOf, variablesOf } from './own.ts';
 export { withoutPlugins } from './plugins.ts';
-export { folder, supply, supplyNamedFile, type Supplied } from './supply.ts';
+export { supply, supplyMount, type Supplied } from './supply.ts';

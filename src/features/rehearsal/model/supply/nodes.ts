@@ -1,6 +1,6 @@
 import type { Plain } from '../../../../lab/script/guards.ts';
 import { runCommand, type Lab } from '../../../../lab/index.ts';
-import { dataOf } from '../parse.ts';
+import { entriesIn, mappingIn } from '../resolved.ts';
 import type { ServiceContent } from '../stack-content.ts';
 
 /* Finds the nodes that satisfy the constraints of a stack file: their names, roles and labels. */
@@ -41,23 +41,27 @@ const isLabel = ({ key }: Constraint): boolean => /^(node|engine)\.labels\./.tes
 const keepsData = ({ deploy: { mode, replicas = 1 } = {}, volumes = [] }: ServiceContent): boolean =>
   mode !== 'global' && replicas === 1 && volumes.some(({ type }) => type === 'volume');
 
-/** The number of nodes that a service needs if its replicas must not share one. */
-function spread(text: string): number[] {
-  return Object.values(dataOf(text).services ?? {}).map((service) => {
-    const { replicas = 1, placement } = (service?.['deploy'] ?? {}) as { replicas?: unknown; placement?: Plain };
-    return Math.ceil(Number(replicas) / Number(placement?.['max_replicas_per_node'] ?? Infinity)) || 0;
+/** The number of nodes that the services of some files need, because their replicas must not share one. */
+export function nodesToSpread(contents: readonly Plain[]): number {
+  const needs = entriesIn(contents, 'services').map(([, { deploy }]) => {
+    const { replicas = 1, placement } = mappingIn(deploy);
+    return Math.ceil(Number(replicas) / (Number(mappingIn(placement)['max_replicas_per_node']) || Infinity)) || 0;
   });
+  return Math.min(Math.max(1, ...needs), most);
 }
 
-/** The hosts that a stack file needs: enough for every host name, label value and replica limit in it. */
-export function hostsFor(text: string): { readonly names: readonly string[]; readonly nodes: number } {
-  const asked = constraintsIn(text).filter(({ isEqual }) => isEqual);
+/** The hosts that some constraints need: enough for every host name and label value in them. */
+export function hostsFor(constraints: readonly string[]): {
+  readonly names: readonly string[];
+  readonly nodes: number;
+} {
+  const asked = constraintsIn(constraints.join('\n')).filter(({ isEqual }) => isEqual);
   const valuesOf = (key: string): string[] => [
     ...new Set(asked.filter((each) => each.key === key).map(({ value }) => value)),
   ];
   const names = valuesOf('node.hostname').filter((name) => /^[a-zA-Z0-9][\w.-]*$/.test(name));
   const counts = asked.filter(isLabel).map(({ key }) => valuesOf(key).length);
-  return { names, nodes: Math.min(Math.max(1, names.length, ...counts, ...spread(text)), most) };
+  return { names, nodes: Math.min(Math.max(1, names.length, ...counts), most) };
 }
 
 const most = 9;

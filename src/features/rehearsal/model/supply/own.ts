@@ -1,6 +1,8 @@
 import { catalogue, isOneOff, isOpenRegistry } from '../../../../lab/rules/image-names.ts';
 import { leftOut } from '../../../../twin/index.ts';
 import { variablesIn } from '../env-file.ts';
+import { referencesIn } from '../references.ts';
+import { resolvedText } from '../resolved.ts';
 import type { Beside } from './beside.ts';
 
 /* Replaces things that only the author of a stack file has: values of variables, and images that were built by hand.
@@ -94,13 +96,6 @@ export function variablesOf(text: string, given: Readonly<Record<string, string>
   return found;
 }
 
-/** Replaces the variables of a stack file by their values. Variables without a value are kept. */
-export const filledIn = (text: string, values: Readonly<Record<string, string>>): string =>
-  text.replace(
-    /(?<!\$)\$(?:\{(\w+)(?::?-([^}]*)|:?\?[^}]*)?\}|([A-Za-z_]\w*))/g,
-    (whole, braced?: string, other?: string, plain?: string) => values[braced ?? plain ?? ''] ?? other ?? whole,
-  );
-
 /** Files with values for variables, including examples that users copy to `.env`. */
 const examples =
   /^(\.?env([.-](example|sample|template|dist|default|swarm|prod|production|stack))?|(example|sample|template)\.env)$/i;
@@ -125,8 +120,13 @@ export function givenBy(text: string, beside: readonly Beside[]): Record<string,
   const all = Object.fromEntries([commented.join('\n'), ...files].flatMap((each) => Object.entries(variablesIn(each))));
   const used = new Set([...text.matchAll(/(?:\$\{?|^\s*-\s+["']?)(\w+)/gm)].map(([, name]) => name));
   // Values may refer to other variables: `NETWORK=${STACK_NAME}_backend`.
-  const whole = Object.entries(all).map(
-    ([name, value]) => [name, filledIn(value, { STACK_NAME: 's', ...all })] as const,
+  const known = { STACK_NAME: 's', ...all };
+  const isComplete = (value: string): boolean =>
+    referencesIn(value).every(
+      ({ name, ifUnset }) => name === '' || ifUnset === 'default' || Object.hasOwn(known, name),
+    );
+  const whole = Object.entries(all).flatMap(([name, value]) =>
+    isComplete(value) ? [[name, resolvedText(value, known)] as const] : [],
   );
   return Object.fromEntries(
     whole.filter(([name, value]) => used.has(name) && !/\$\{?\w/.test(value) && !unfilled.test(value)),

@@ -4,17 +4,14 @@ import { isImageName } from '../hiding/image-names.ts';
 import { dataOf } from '../parse.ts';
 import type { ServiceContent, StackContent } from '../stack-content.ts';
 import type { Beside } from './beside.ts';
-import { filesOf, makeFolder, write } from './files.ts';
+import { filesOf, folder, makeFolder, write } from './files.ts';
 import { supplyLabels } from './nodes.ts';
 import { isOwn, repositoryOf } from './own.ts';
 
 /*
- * Supplies all that a stack file expects to exist: networks, secrets, configs, labels of nodes, files in its folder.
+ * Supplies all that a stack file expects to exist: external networks, secrets and configs, labels of nodes, and mounted paths.
  * Everything is an input of the lab, so its script leads to the same state.
  */
-
-/** The folder of the stack file in a lab. */
-export const folder = '/root/stack';
 
 /** The most files and characters that are copied from a folder beside the stack file. Each host gets its own copy. */
 const most = { files: 500, characters: 500_000 };
@@ -81,23 +78,15 @@ async function fromImage(lab: Lab, manager: string, image: string, target: strin
   return true;
 }
 
-/**
- * Writes a missing env file that the client's error names.
- *
- * @returns its path, and whether its content is invented; undefined if the error names none
- */
-export async function supplyNamedFile(
+/** Makes up a missing path of the hosts that a service mounts at `target`. */
+export async function supplyMount(
   lab: Lab,
-  beside: Beside,
-  error: string,
-): Promise<{ readonly path: string; readonly isInvented: boolean } | undefined> {
-  const [, path] = /(\/[^\s:]+)[^/]*: no such file or directory/.exec(error) ?? [];
-  if (path === undefined) return undefined;
-  // Variables without which databases do not start.
-  const passwords = 'POSTGRES_PASSWORD=own\nMYSQL_ROOT_PASSWORD=own\nMARIADB_ROOT_PASSWORD=own\n';
-  const isInvented = !(await take(lab, beside, path));
-  if (isInvented) await write(lab, path, passwords);
-  return { path, isInvented };
+  manager: string,
+  { image, source, target }: Record<'image' | 'source' | 'target', string>,
+  isFile = /\.\w+$/.test(source),
+): Promise<void> {
+  if (await fromImage(lab, manager, image, target, source)) return;
+  await (isFile ? write(lab, source, unknown) : makeFolder(lab, source));
 }
 
 /** Something that a stack file expects to exist, and that had to be supplied. */
@@ -110,7 +99,7 @@ export interface Supplied {
 }
 
 /**
- * Supplies all external objects of a stack file. The content of a missing file comes from the image, that of a missing
+ * Supplies all external objects of a stack file. The content of a missing mount comes from the image, that of an external
  * secret is a single word. Images that were built by hand are replaced by stand-ins, on every host unless the lab's
  * header describes them.
  *
@@ -143,7 +132,7 @@ export async function supply(
       const source = `own-image/${image.replace(/^.*\//, '')}`;
       await runCommand(lab, host, `docker pull -q ${quoted(source)} && docker tag ${quoted(source)} ${quoted(image)}`);
     }
-  const files = await supplyFiles(lab, manager, beside, stack);
+  const files = await supplyMounts(lab, manager, beside, services);
   return [...supplied, ...files.map((name) => ({ kind: 'file', name }) as const)];
 }
 
@@ -171,31 +160,21 @@ async function supplyObjects(lab: Lab, manager: string, stack: StackContent): Pr
 const bindsOf = ({ volumes = [] }: ServiceContent) =>
   volumes.flatMap(({ type, source, target }) => (type === 'bind' && source?.startsWith('/') ? { source, target } : []));
 
-/** Writes the files and folders that services mount and that secrets and configs come from; returns the invented ones. */
-async function supplyFiles(lab: Lab, manager: string, beside: Beside, stack: StackContent): Promise<string[]> {
-  const { secrets = {}, configs = {} } = stack;
-  const services = Object.values(stack.services ?? {});
+/** Writes the files and folders that services mount; returns the invented ones. */
+async function supplyMounts(
+  lab: Lab,
+  manager: string,
+  beside: Beside,
+  services: readonly ServiceContent[],
+): Promise<string[]> {
   const invented = new Set<string>();
-  const isMissing = async (path: string): Promise<boolean> =>
-    !(await take(lab, beside, path)) && filesOf(lab, manager)?.exists(path) !== true;
-  for (const service of services) {
-    const { image = '', configs: used = [] } = service;
-    const files = used.map(({ source, target }) => ({ source: configs[source]?.file, target: target ?? `/${source}` }));
-    for (const { source: path, target } of [...bindsOf(service), ...files]) {
-      if (path === undefined || !(await isMissing(path))) continue;
-      invented.add(path);
-      if (await fromImage(lab, manager, image, target, path)) continue;
-      if (/\.\w+$/.test(path) || files.some(({ source }) => source === path)) await write(lab, path, unknown);
-      else await makeFolder(lab, path);
+  for (const service of services)
+    for (const { source, target } of bindsOf(service)) {
+      if ((await take(lab, beside, source)) || filesOf(lab, manager)?.exists(source)) continue;
+      invented.add(source);
+      await supplyMount(lab, manager, { image: service.image ?? '', source, target });
     }
-  }
   for (const service of services) await supplyCertificates(lab, manager, service);
-  for (const things of [secrets, configs])
-    for (const { file } of Object.values(things).map((thing) => thing ?? {}))
-      if (file !== undefined && (await isMissing(file))) {
-        invented.add(file);
-        await write(lab, file, 'secret');
-      }
   // Create folders that may exist on one host only, such as a program's data, on each host.
   for (const { source } of services.flatMap(bindsOf)) await makeFolder(lab, source);
   return [...invented];

@@ -5,6 +5,7 @@ import type { RehearsalSetup } from '../setup.ts';
 import type { TrialName } from '../types.ts';
 import { nodesOf } from './losses.ts';
 import { numbered, scriptUpTo, trialsOf } from './plan.ts';
+import { releasedIn } from './released.ts';
 import { TrialRunner, type Threads } from './runner.ts';
 import type { TrialResult } from './trial.ts';
 
@@ -13,29 +14,29 @@ export type Tried = Deployment & { readonly results: readonly TrialResult[] };
 
 interface Options {
   readonly threads?: Threads | undefined;
-  /** Limits the run to these trials, and the next release to these services. */
-  readonly only?: { readonly trials: readonly TrialName[]; readonly services: readonly string[] };
+  /** Limits the run to these trials. `release` is the next release. */
+  readonly only?: readonly TrialName[];
 }
 
 /** Runs all that follows a deployment: the next release if nothing ran before, and the what-if trials. */
 export async function runTrials(
-  { input }: RehearsalSetup,
+  setup: RehearsalSetup,
   deployment: Deployment,
   { threads, only }: Options,
 ): Promise<Tried> {
+  const { input } = setup;
   const { stackLab, settled, start } = deployment;
   let { facts, observed } = deployment;
   if (input.onlyChanges || !start) return { ...deployment, results: [] };
-  const trials = trialsOf(start, nodesOf(settled, input.name)).filter(
-    ({ name }) => only?.trials.includes(name) ?? true,
-  );
+  const trials = trialsOf(start, nodesOf(settled, input.name)).filter(({ name }) => only?.includes(name) ?? true);
+  const released = releasedIn(setup, deployment.content);
   const announce = (trial: TrialName, done = 0): void =>
     input.onProgress?.({ trial, done: done + (facts.release ? 1 : 0), total: trials.length + 1 });
   const runner = new TrialRunner(trials, announce);
   if (threads) runner.share(threads, Object.keys(settled.swarm?.tasks ?? {}).length);
-  if (!facts.release && only?.services.length !== 0) {
+  if (!facts.release && released.length > 0 && (only?.includes('release') ?? true)) {
     announce('release');
-    facts = { ...facts, release: await nextRelease(stackLab, start.ports, only?.services) };
+    facts = { ...facts, release: await nextRelease(stackLab, start.ports, released) };
     observed = { ...observed, next: await observeNextRelease(stackLab, facts.deployedAt) };
   }
   const results = await runner.finish();

@@ -1,4 +1,5 @@
 import type { Availability, Release } from '../../model/index.ts';
+import { requestsOf } from '../../model/report/requests.ts';
 
 /* The chart of a release. Times are in seconds since the deployment began. */
 
@@ -19,22 +20,6 @@ export interface Chart {
   /** The number of changed services for which there was no room. */
   readonly omitted: number;
   readonly outages: readonly (readonly [from: number, to: number])[];
-}
-
-/** The requests to the ports of some services. */
-function requestsOf(services: readonly Availability[]): { asked: number; lost: number } {
-  const ports = services.flatMap((each) => each.ports);
-  return {
-    asked: ports.reduce((sum, { asked }) => sum + asked, 0),
-    lost: ports.reduce((sum, { lost }) => sum + lost, 0),
-  };
-}
-
-/** The requests to the services that lost any, so that the numbers match the findings'. If none did, all requests. */
-export function failuresOf(services: readonly Availability[]): { asked: number; lost: number; services: string } {
-  const affected = services.filter((each) => requestsOf([each]).lost > 0);
-  const names = affected.map(({ service }) => service).join(', ');
-  return { ...requestsOf(affected.length > 0 ? affected : services), services: names };
 }
 
 /** A lane for each service whose tasks change, the worst first. Undefined if nothing happens. */

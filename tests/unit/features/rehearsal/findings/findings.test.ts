@@ -3,7 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { advanceTo, createLab } from '../../../../../src/lab/index.ts';
 import { rehearse, type Rehearsal } from '../../../../../src/features/rehearsal/model/index.ts';
-import { deployed, noRetries, quick, scriptOf, stackOf, suggestedFiles } from '../stacks.ts';
+import { runRehearsal } from '../../../../../src/features/rehearsal/model/rehearse.ts';
+import { deployed, findingIn, noRetries, quick, scriptOf, stackOf, suggestedFiles } from '../stacks.ts';
 
 const seriousIn = ({ findings }: Rehearsal): string[] =>
   findings.flatMap(({ kind, service, place, weight }) =>
@@ -38,6 +39,17 @@ describe('a rehearsal of a usual stack', () => {
       'one-replica web:2',
     ]);
     expect(rehearsal.verdict.outcome).toBe('warns');
+  });
+
+  it('releases only its own image, on Engine 29, and says what that costs', () => {
+    expect(rehearsal.release?.services.flatMap(({ service, fewest }) => (fewest === 0 ? service : []))).toEqual([
+      'web',
+    ]);
+    expect(rehearsal.scripts['release']?.header.topology.engine).toBe(29);
+    expect(findingIn(rehearsal, 'gap')).not.toHaveProperty('isGeneral');
+    expect(rehearsal.verdict.text.en).toMatch(
+      /^Check before .* During the next release, web goes down, and \d+ of \d+ requests to web fail\.$/,
+    );
   });
 
   it('finds nothing serious after its cures', async () => {
@@ -77,6 +89,11 @@ describe('a finding', () => {
     ],
     ['a port where nothing listens', 'a:\n    image: nginx:1.27\n    ports: ["80:8080"]', 'silent-port a:4'],
     ['an image that does not exist', `a:\n    image: nginx:1.99\n    deploy: { ${noRetries} }`, 'no-image a:3'],
+    [
+      'a Traefik that is too old for the engine',
+      'a: { image: "traefik:v3.1", command: --providers.swarm, volumes: ["/var/run/docker.sock:/var/run/docker.sock"] }',
+      'old-client a:2',
+    ],
     ['an unknown key', 'a:\n    image: nginx\n    portz: [80]', 'refused a:4'],
     ['a tab', 'a:\n\timage: nginx', 'refused :3'],
     [
@@ -87,16 +104,6 @@ describe('a finding', () => {
   ])('names %s, with its line', async (_, text, expected) => {
     const rehearsal = await deployed(`services:\n  ${text}\n`);
     expect(seriousIn(rehearsal)).toEqual([expected]);
-  });
-
-  it('reads env files beside the stack file, and takes others for granted', async () => {
-    const text = 'services:\n  a:\n    image: alpine:3.19\n    command: sleep 1d\n    env_file: [own.env, .env]\n';
-    const stack = stackOf(text, { 'own.env': 'A=b\n' });
-    const rehearsal = await rehearse({ name: 'shop', stack, ...quick });
-    expect(rehearsal.refusal).toBeUndefined();
-    const taken = rehearsal.assumptions.map(({ en }) => en).join('\n');
-    expect(taken).toContain('made up the missing path ./.env.');
-    expect(taken).not.toContain('own.env');
   });
 
   it('reads files as Windows saves them', async () => {
@@ -134,12 +141,16 @@ describe('what it advises', () => {
     expect(findings[0]).toMatchObject({ kind: 'refused', place: { line: 3 }, suggestion: build?.suggestion });
   });
 
-  it('builds an image from the folder and the file that the stack file names', async () => {
-    const build = 'build: { context: ./web, dockerfile: Dockerfile.prod }';
-    const { findings } = await deployed(`services:\n  web:\n    image: acme/web:3\n    ${build}\n`);
-    expect(findings.find(({ kind }) => kind === 'ignored-key')?.suggestion).toEqual({
-      commands: ['docker build -t acme/web:3 -f ./web/Dockerfile.prod ./web && docker push acme/web:3'],
-    });
+  it('builds an image as the stack file says, and hides the values of its arguments', async () => {
+    const build = '{ context: "${DIR:-./my web}", dockerfile: Prod, target: app, args: [UID=$ID, TOKEN] }';
+    const stack = stackOf(`services:\n  web:\n    image: acme/web:3\n    build: ${build}\n`);
+    const reportOf = await runRehearsal({ name: 'shop', stack, variables: { ID: '7' }, ...quick });
+    const command = (argument: string) =>
+      `docker build -t acme/web:3 -f './my web/Prod' --target app --build-arg TOKEN --build-arg ${argument} './my web' && docker push acme/web:3`;
+    expect([true, false].map((shown) => findingIn(reportOf(shown), 'ignored-key').suggestion)).toEqual([
+      { commands: [command('UID=7')] },
+      { commands: [command("'UID=…'")] },
+    ]);
   });
 
   it('warns of databases that would share a folder of their node, and of quotes inside of values', async () => {

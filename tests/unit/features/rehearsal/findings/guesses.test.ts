@@ -1,7 +1,7 @@
 // @module-tag slow
 import { expect, test } from 'vitest';
 import { rehearse, type RehearsalInput } from '../../../../../src/features/rehearsal/model/index.ts';
-import { deployed, findingIn, noRetries, stackOf } from '../stacks.ts';
+import { deployed, findingIn, noRetries, oneHost, stackOf } from '../stacks.ts';
 
 /** An update in which `<a|b>` changes from `a` to `b`, or a first deployment if nothing does. */
 function rehearsed(service: string, more: Partial<RehearsalInput> = {}, volume = '') {
@@ -40,17 +40,14 @@ test.each([
     `image: nginx, command: sh -c "sleep 1d", healthcheck: { test: "false", retries: 1 }, deploy: { ${noRetries} }`,
     'warns',
   ],
-  [
-    'PostgreSQL 18 with the old path, whatever its env file has',
-    `${db.replace(':16', ':18')}, env_file: a.env, deploy: { ${noRetries} }`,
-    'fails',
-  ],
+  ['PostgreSQL 18 with the old path', `${db.replace(':16', ':18')}, deploy: { ${noRetries} }`, 'fails'],
   ['a move to another node', placed('node.hostname == <a|b>'), 'fails'],
   ['a label in place of a host name', placed('node.<hostname|labels.db> == a'), 'warns'],
 ])('%s', async (_, service, outcome) => expect((await rehearsed(service)).verdict.outcome).toBe(outcome));
 
 test('an unknown image gets advice, but no patch', async () => {
-  const rehearsal = await rehearsed('image: "registry.example/api:<1|2>", ports: ["80:80"]');
+  const rehearsal = await rehearsed('image: "registry.example/api:<1|2>", ports: ["80:80"]', oneHost);
+  expect(findingIn(rehearsal, 'gap').severity).toBe('warning');
   expect(findingIn(rehearsal, 'gap').suggestion?.lines).toMatch(/healthcheck[^]*start-first/);
   expect(rehearsal.fix).toBeUndefined();
 });

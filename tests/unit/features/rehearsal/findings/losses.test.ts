@@ -74,6 +74,6 @@ describe('the loss of a node', () => {
   it('has moments at which the swarm has reacted', async () => {
     expect(await tasksAt(findingIn(about('store'), 'pinned-data'))).toMatch(/^Running Pending/);
     expect(await tasksAt(findingIn(about('cache'), 'left-data'))).toMatch(/^Running Running.*\nShutdown/);
-    expect(await tasksAt(findingIn(rehearsal, 'needs-registry'))).toContain('No such image');
+    expect(await tasksAt(findingIn(rehearsal, 'needs-registry'))).toContain('failed to resolve reference');
   });
 });

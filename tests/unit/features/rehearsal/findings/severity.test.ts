@@ -41,13 +41,7 @@ big: { ${nginx}, deploy: { resources: { reservations: { cpus: "5" } }, ${startFi
   });
 
   it.each([
-    ['restarts a single task', `web: { ${nginx}, ports: ["80:80"] }`, ['warning gap']],
     ['changes nothing', 'db: { image: "mongo:7", ports: ["127.0.0.1:27017:27017"], privileged: true }', []],
-    [
-      'newly stops all tasks at once',
-      `web: { ${nginx}, deploy: { replicas: 2<|, update_config: { parallelism: 2 }> } }`,
-      ['error gap'],
-    ],
     [
       'stops all tasks at once, as before',
       `web: { ${nginx}, deploy: { replicas: 2, update_config: { parallelism: 0 } } }`,
@@ -76,11 +70,6 @@ big: { ${nginx}, deploy: { resources: { reservations: { cpus: "5" } }, ${startFi
       ['warning pause-for-data'],
     ],
     [
-      'drops the anonymous volume of a database',
-      `db: { ${postgres} }`,
-      ['error unnamed-volume', 'warning pause-for-data'],
-    ],
-    [
       'renames a volume',
       `db: { ${postgres}, volumes: ["<data|other>:/var/lib/postgresql/data"], deploy: { ${pinned} } }`,
       ['error replaced-volume', 'warning pause-for-data'],
@@ -107,6 +96,25 @@ big: { ${nginx}, deploy: { resources: { reservations: { cpus: "5" } }, ${startFi
     expect(caused(rehearsal)).toEqual(['error update-leaves-data']);
   });
 
+  it('that loses data in any other way', async () => {
+    const search = 'image: "elasticsearch:8.15.0"';
+    const services = `db: { ${postgres} }
+stopped: { image: "mongo:7", deploy: { replicas: <1|0> } }
+search: { ${search}, volumes: [<|"other:/usr/share/elasticsearch/data">], deploy: { ${pinned} } }
+files: { ${nginx}, volumes: [/srv/uploads] }
+unpinned: { ${postgres}, ${data} }`;
+    const { findings } = await updating(services, twoHosts);
+    expect(
+      findings.flatMap(({ severity, service, kind }) => (severity === 'error' ? `${service} ${kind}` : [])).sort(),
+    ).toEqual([
+      'db unnamed-volume',
+      'files unnamed-volume',
+      'search replaced-volume',
+      'stopped no-volume',
+      'unpinned left-data',
+    ]);
+  });
+
   it("says that Docker doesn't apply changes to a network", async () => {
     const text = (settings: string): string =>
       `services:\n  web: { image: "nginx:1.27", networks: [n] }\nnetworks:\n  n: { ${settings} }\n`;
@@ -124,11 +132,6 @@ describe('a first deployment on two hosts', () => {
       'defaults',
       'web: { image: nginx, depends_on: [db] }\ndb: { image: "mongo:7", volumes: ["data:/data/db"] }',
       ['error left-data'],
-    ],
-    [
-      'a local address',
-      'web: { image: "nginx:1.27", ports: ["127.0.0.1:81:80", "0.0.0.0:82:80"] }',
-      ['error exposed-port'],
     ],
     [
       'an address from a guess',
@@ -230,6 +233,16 @@ volumes:
     expect(fix?.files[0]?.text.match(/start-first/g)).toHaveLength(1);
   });
 
+  it('say how many requests still failed in their own rehearsal', async () => {
+    const web =
+      'image: "acme/web:<1|2>", ports: ["80:80"], deploy: { replicas: 2<|, update_config: { parallelism: 0 }> }';
+    const rehearsal = await updating(`web: { ${web} }`, { skipFixes: false });
+    expect(caused(rehearsal)).toEqual(['error gap']);
+    expect(findingIn(rehearsal, 'gap').fix?.summary.en).toMatch(
+      /with this fix, \d+ of \d+ requests to web still failed/,
+    );
+  });
+
   it("raise a version that lacks one of the file's keys", async () => {
     const text = `version: '3.3'\nservices:\n  web: { image: "nginx:1.27", init: true }\n`;
     const { fix } = await rehearse({ name: 'shop', stack: stackOf(text), onlyChanges: true, ...oneHost });
@@ -239,7 +252,7 @@ volumes:
   it("quote the user's text in commands", async () => {
     const { findings } = await deploying('web: { image: "x; echo MARK", build: "${A:-$(id)}" }', { showValues: true });
     expect(findings.find(({ kind }) => kind === 'ignored-key')?.suggestion?.commands).toEqual([
-      "docker build -t 'x; echo MARK' '${A:-$(id)}' && docker push 'x; echo MARK'",
+      "docker build -t 'x; echo MARK' '$(id)' && docker push 'x; echo MARK'",
     ]);
   });
 });

@@ -65,7 +65,13 @@ const bind = { type: 'bind', source: '/mnt/notes', target: '/data' };
 const volume = (source: string) => ({ type: 'volume', source, target: '/data' });
 
 describe('advice for a service with mounts', () => {
-  it.each([bind, volume('local'), volume('nfs'), volume('plugin')])('adds no second writer to $source', (mount) => {
+  it.each([
+    bind,
+    volume('local'),
+    volume('nfs'),
+    volume('plugin'),
+    ...['/app/static/uploads', '/app/storage/app/public', '/app/db.sqlite'].map((target) => ({ ...bind, target })),
+  ])('adds no second writer to $source', (mount) => {
     expect(fixFor({ volumes: [mount] })).toContain('failure_action: rollback');
     expect(fixFor({ volumes: [mount] })).not.toMatch(/start-first|replicas/);
     expect(findingsFor({ volumes: [mount] }).map(({ kind }) => kind)).toContain('pause-for-data');
@@ -76,6 +82,8 @@ describe('advice for a service with mounts', () => {
     { ...volume('nfs'), read_only: true },
     { ...bind, source: '/var/run/docker.sock' },
     { type: 'tmpfs', target: '/tmp' },
+    { type: 'bind', source: '/srv/public_collected', target: '/app/public_collected' },
+    { ...volume('nfs'), target: '/app/staticfiles' },
   ])('still includes start-first and a second replica for %j', (mount) => {
     expect(fixFor({ volumes: [mount] })).toMatch(/start-first.*replicas: 2/);
   });

@@ -39,7 +39,6 @@ describe("a rehearsal's guesses", () => {
     [service('image: "registry.corp.net/app:1"'), 'registry.corp.net/app:1'],
     [service('image: "nginx:1.27", secrets: [token]', external), 'token'],
     [service('image: "nginx:1.27", volumes: ["/srv/site:/site:ro"]'), '/srv/site'],
-    [service('image: "nginx:1.27", env_file: web.env'), 'web.env'],
     [service('image: "nginx:1.27", environment: { MODE: "${MODE}" }'), 'MODE'],
   ])('keep it from saying OK: %j', async (text, name) => {
     const { verdict, guesses } = await deploy(text, oneHost);
@@ -59,12 +58,9 @@ describe('an image without a registry', () => {
     (await deploy(service(settings), { ...twoHosts, ...more })).findings.find(({ kind }) => kind === 'local-image')
       ?.severity;
 
-  it.each(['image: myapp', 'image: "myapp:2", build: .', 'image: docker.io/library/myapp'])(
-    'gets a warning: %s',
-    async (settings) => {
-      expect(await severityIn(settings)).toBe('warning');
-    },
-  );
+  it.each(['image: "myapp:2", build: .', 'image: docker.io/library/myapp'])('gets a warning: %s', async (settings) => {
+    expect(await severityIn(settings)).toBe('warning');
+  });
 
   it('gets one again for each new tag, and is otherwise a known risk', async () => {
     const before = stackOf(service('image: "myapp:1"'));
@@ -94,13 +90,4 @@ describe('an image without a registry', () => {
     'is not %s',
     async (settings) => expect(await severityIn(settings)).toBeUndefined(),
   );
-});
-
-it('names the service that an update takes down before one that only loses requests', async () => {
-  const text = `services:
-  a: { image: "registry.corp.net/a:1", ports: ["8080:80"], deploy: { replicas: 2 } }
-  b: { image: "registry.corp.net/b:1", ports: ["8081:80"], volumes: ["/srv/b:/data"] }
-`;
-  const { verdict } = await deploy(text, { onlyChanges: false, ...oneHost });
-  expect(verdict.text.en).toBe('No errors found, but updating briefly takes b down, and some requests to a fail.');
 });

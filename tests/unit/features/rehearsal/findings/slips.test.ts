@@ -7,7 +7,7 @@ import { stackOf } from '../stacks.ts';
 
 const running = `services:
   proxy:
-    image: traefik:v3.1
+    image: traefik:v3.6.1
     command: [--providers.swarm.exposedbydefault=false]
     volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
     networks: [front]
@@ -60,7 +60,9 @@ test.for<[string, string | RegExp, string, string[]]>([
     variables: { DB_PASSWORD: 'secret' },
     onlyChanges: true,
   });
-  expect(selectionOf(rehearsal).shown.map(([{ severity, kind }]) => `${severity} ${kind}`)).toEqual(expected);
+  const shown = selectionOf(rehearsal).shown.map(([{ severity, kind }]) => `${severity} ${kind}`);
+  // Each service has one task, so any change interrupts it.
+  expect(shown.filter((each) => !/^warning (gap|pause-for-)/.test(each))).toEqual(expected);
 });
 
 const desk = `services:
@@ -77,6 +79,7 @@ const desk = `services:
     environment: { MARIADB_ROOT_PASSWORD_FILE: /run/secrets/password }
     secrets: [password]
     volumes: ["db:/var/lib/mysql"]
+    deploy: { placement: { constraints: [node.labels.db == true] } }
   docs: { image: "mongo:6.0", volumes: ["docs:/data/db"], deploy: {} }
   queue: { image: "rabbitmq:3.13", hostname: queue, volumes: ["queue:/var/lib/rabbitmq"] }
 volumes: { db: {}, docs: {}, queue: {}, spare: {} }
@@ -89,11 +92,11 @@ configs:
 
 test.for<[string, string, string, RegExp]>([
   ['[password]', '[key]', 'fails', /\(1\)\n.*error: MARIADB_ROOT_PASSWORD_FILE in db/],
-  ['[password]', '[{ source: key, target: password }]', 'warns', /^No errors/],
+  ['[password]', '[{ source: key, target: password }]', 'warns', /^Check 1 warning .* db goes down/],
   ['[key]', '[]', 'warns', /warning: KEY_FILE in app/],
   ['curl, localhost', 'curl localhost', 'fails', /CMD-SHELL/],
   ['a.conf', 'b.conf', 'warns', /if the variable(?![^]*_v2)/],
-  ['a.conf\n    name: site', 'c.conf\n    name: next', 'warns', /guessed\n[^]*- The file \.\/c\.conf will exist/],
+  ['a.conf\n    name: site', 'c.conf\n    name: next', 'unchecked', /^Not checked: c\.conf is missing/],
   ['deploy: {}', 'deploy: { replicas: 3, placement: { max_replicas_per_node: 1 } }', 'fails', /divided-data/],
   ['mongo:6.0', 'mongo:8.0', 'warns', /docs goes from version 6 to 8/],
   ['hostname: queue, ', '', 'fails', /queue loses its data/],

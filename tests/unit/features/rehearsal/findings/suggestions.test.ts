@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { rehearse } from '../../../../../src/features/rehearsal/model/index.ts';
-import { adviceIn, deployed, quick, stackOf, suggestedFiles } from '../stacks.ts';
+import { deployed, quick, stackOf, suggestedFiles } from '../stacks.ts';
 
 const fileIn = (version: string): string =>
   `version: "${version}"\nservices:\n  web: { image: "nginx:1.27", tmpfs: /run }\n`;
@@ -14,10 +14,5 @@ describe('a suggestion', () => {
     expect(suggested).toHaveLength(1);
     const files = [...stackOf(fileIn(version)).files, ...suggested];
     expect((await rehearse({ name: 'shop', stack: { files }, ...quick })).refusal).toBeUndefined();
-  });
-
-  it('quotes the names of folders where a shell needs that', async () => {
-    const { findings } = await deployed('services:\n  app: { image: "acme/app:1", build: ./my app }\n');
-    expect(adviceIn(findings)).toContain("docker build -t acme/app:1 './my app' &&");
   });
 });

@@ -28,7 +28,7 @@ const hazards: [settings: object, errors: string[]][] = [
   [{ deploy: { ...pinned, update_config: { order: 'start-first' } } }, ['two-writers orders']],
   [{ volumes: [] }, ['unnamed-volume orders']],
   [{ deploy: { ...pinned, replicas: 2 } }, []],
-  [{ deploy: {} }, []],
+  [{ deploy: {} }, ['left-data orders']],
   [{ volumes: ['orders:/var/lib/postgres'] }, ['unnamed-volume orders']],
   [{ deploy: { ...pinned, rollback_config: { order: 'start-first' } } }, []],
   [{ environment: { POSTGRES_PASSWORD: 'x', PGDATA: '/pgdata' } }, ['no-volume orders']],
@@ -75,7 +75,8 @@ describe.each([...files].map(([text, path], i) => ({ text, path, i })))('$path',
     { tags: path.startsWith('content/voting-app/files/data/') ? 'slow' : 'full', timeout: 300_000 },
     async () => {
       const same = await rehearsed(text, text);
-      expect(same.verdict.outcome).toBe(same.refusal === undefined ? 'passes' : 'fails');
+      const outcome = same.refusal === undefined ? 'passes' : 'fails';
+      expect(same.verdict.outcome).toBe(same.missingFiles ? 'unchecked' : outcome);
       if (same.refusal !== undefined) return;
       expect(errorsIn(await rehearsed(text, `# A comment\n${text}`))).toEqual([]);
 

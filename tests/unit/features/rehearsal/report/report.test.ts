@@ -70,7 +70,8 @@ function full(text: string): Rehearsal {
     broken: [{ service: 'web', kind: 'exits', outcome: 'stopped', left: 1, before: 2, at: 0 }],
     losses: [
       { ...loss, services: [course], leftData: [] },
-      { ...loss, services: [{ ...course, without: 46 }], leftData: [{ service: 'web', volume: 'data' }] },
+      { ...loss, node: 'b', services: [{ ...course, without: 5 }], leftData: [{ service: 'web', volume: 'data' }] },
+      { ...loss, of: 'registry', services: [{ ...course, isDown: true }], leftData: [] },
     ],
     assumptions: [both(text)],
   };
@@ -107,8 +108,8 @@ Accepted in the stack file (1)
       Reason: X
 
 What if
-  SERVICE   A NEW IMAGE CRASHES   A NEW IMAGE HANGS   A NODE FAILS                  BUSIEST NODE AND REGISTRY FAIL
-  web       pauses, 1 of 2 left   -                   down for 46 s, empty volume   -
+  SERVICE   A NEW IMAGE CRASHES   A NEW IMAGE HANGS   ONE NODE FAILS (WORST CASE)              A AND THE REGISTRY FAIL
+  web       pauses, 1 of 2 left   -                   if b fails: down for 5 s, empty volume   stays down
 
 Assumptions and limits
   - X
