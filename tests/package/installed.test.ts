@@ -63,7 +63,7 @@ describe('npx swarmbox', () => {
     const { status, stdout } = user.run('npx', ['swarmbox', 'rehearse', ...options, `${installed}/deploy/stack.yml`]);
     expect(status, stdout).toBe(0);
     // Both come with keeping the database in a volume.
-    expect(stdout.match(/\[[a-z-]+\]$/gm)).toEqual(['[pause-for-data]', '[pinned-data]']);
+    expect(stdout.match(/\[[a-z-]+\]$/gm)).toEqual(['[pinned-data]', '[pause-for-data]']);
 
     const copies = readFileSync(join(installed, 'deploy/Dockerfile'), 'utf8').match(/^COPY .*/gm)!;
     const sources = copies.flatMap((line) => line.split(' ').slice(1, -1));

@@ -180,7 +180,7 @@ export interface NotUp {
 
 /** A release of the stack. */
 export interface Release {
-  /** Nothing ran before: an update to new images was tried. */
+  /** Nothing ran before, or nothing restarted: an update to new images was tried. */
   readonly isNext: boolean;
   /** The services that the next release updated. */
   readonly updated?: readonly string[];

@@ -48,6 +48,8 @@ function isAboutKey(message: string, path: readonly string[]): boolean {
  */
 export function variablesBehind(context: Context, message: string, service?: string): AssumedVariable[] {
   const { variables, files, facts } = context;
+  // This quotes a line of that file, in which Docker fills in nothing.
+  if (message.startsWith('invalid env file')) return [];
   const [prefix = '', named = service] = /\bservice(?:s\.| )([\w-]+)(?=[:. ])/.exec(message) ?? [];
   const rest = message.replace(prefix, '');
   const isElsewhere = ([section, name = '']: readonly string[]): boolean =>

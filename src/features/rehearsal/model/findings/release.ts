@@ -18,13 +18,13 @@ interface ReleaseOutcome {
   readonly availability: Availability;
   readonly asked: number;
   readonly lost: number;
-  /** The service as it ran before this deployment; undefined if the release is the next one. */
+  /** The service as it ran before this deployment; undefined on a first deployment. */
   readonly running: ServiceState | undefined;
 }
 
 type Explanation = Omit<Draft, 'moment'>;
 
-/** The measurements of this deployment. Those of the next release are left to the verdict, so that its findings read alike. */
+/** The measurements of this deployment. Those after a first deployment are left to the verdict, so that its findings read alike. */
 function measured({ availability, asked, lost, running }: ReleaseOutcome): Text | undefined {
   if (!running) return undefined;
   const values = { seconds: Math.max(1, Math.round(availability.without)), asked, lost };

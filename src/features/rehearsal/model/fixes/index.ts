@@ -51,7 +51,12 @@ function fixFor(editor: Editor, findings: readonly Assessed[], result?: Text): F
 }
 
 /** Rehearses edited files with only the trials in which the fixed findings were seen. */
-async function rehearseWith({ input }: RehearsalSetup, fix: Fix, fixed: readonly Finding[], deployedAt: number) {
+async function rehearseWith(
+  { input }: RehearsalSetup,
+  fix: Fix,
+  fixed: readonly Finding[],
+  { deployedAt, release }: Facts,
+) {
   const { onChanges: _, onProgress: __, stack, ...quiet } = input;
   const files = stack.files.map((file) => fix.files.find(({ name }) => name === file.name) ?? file);
   const setup = new RehearsalSetup({ ...quiet, stack: { ...stack, files } });
@@ -59,23 +64,23 @@ async function rehearseWith({ input }: RehearsalSetup, fix: Fix, fixed: readonly
   const only = fixed.flatMap(({ moment }) =>
     moment && (moment.trial !== 'release' || moment.at > deployedAt) ? moment.trial : [],
   );
-  const tried = await runTrials(setup, await deploy(setup), { only });
+  const tried = await runTrials(setup, await deploy(setup), { only, updated: release?.updated });
   return { after: findingsOf(contextOf(setup, tried)), release: tried.facts.release };
 }
 
 export async function tryFixes(
   setup: RehearsalSetup,
   findings: readonly Assessed[],
-  { deployedAt, missingFiles }: Facts,
+  facts: Facts,
 ): Promise<TriedFixes> {
-  if (setup.input.skipFixes || missingFiles) return { works: [] };
+  if (setup.input.skipFixes || facts.missingFiles) return { works: [] };
   const editor = editorOf(setup);
   const known = new Set(findings.filter(isFailure).map(keyOf));
   const failed = new Set<Assessed>();
   let rest = findings.filter((each) => each.severity !== 'risk' && !each.accepted && fixFor(editor, [each]));
   for (let attempt = 0; rest.length > 0 && attempt < mostAttempts; attempt++) {
     const fix = fixFor(editor, rest);
-    const { after = [], release } = fix ? await rehearseWith(setup, fix, rest, deployedAt) : {};
+    const { after = [], release } = fix ? await rehearseWith(setup, fix, rest, facts) : {};
     const errors = after.filter((each) => isFailure(each) && !known.has(keyOf(each)));
     const culprits = rest.filter(
       (each) => after.map(keyOf).includes(keyOf(each)) || errors.some(({ service }) => service === each.service),

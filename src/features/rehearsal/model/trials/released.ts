@@ -1,13 +1,29 @@
+import type { Deployment } from '../deploy.ts';
 import { isCache, isDatabase } from '../findings/services.ts';
 import type { RehearsalSetup } from '../setup.ts';
-import type { ServiceContent, StackContent } from '../stack-content.ts';
+import type { ServiceContent } from '../stack-content.ts';
 import { repositoryOf } from '../supply/index.ts';
+import type { Facts } from '../types.ts';
+
+/** An update that restarts nothing doesn't show what its new way of updating costs. */
+function withUntriedSettings({ changes, release }: Facts): string[] {
+  const isQuiet =
+    changes.every(({ replaced }) => replaced === 0) &&
+    release?.services.every(({ fewest, before }) => fewest > 0 || before === 0);
+  return changes.flatMap(({ service, fields }) =>
+    isQuiet && fields.some(({ field }) => /^deploy\.update_config(\.(order|parallelism))?$/.test(field)) ? service : [],
+  );
+}
 
 /**
- * The services that get a new image in the next release: those that the user names, or else those with the app's own images.
- * In a stack of nothing but public images, it's every service. Databases and caches are only updated by name.
+ * The services that get a new image in the next release. After a first deployment, they are those that the user names, or
+ * else those with the app's own images, or else all. Databases and caches are only updated by name.
  */
-export function releasedIn({ input, ownImages }: RehearsalSetup, { services = {} }: StackContent): string[] {
+export function releasedIn(
+  { input, ownImages }: RehearsalSetup,
+  { facts, content: { services = {} } }: Deployment,
+): string[] {
+  if (facts.release) return withUntriedSettings(facts);
   const { release: named } = input;
   if (named) return Object.keys(services).filter((name) => named.includes(name));
   const built = Object.values(services).flatMap(({ build, image }) => (build ? [image] : []));

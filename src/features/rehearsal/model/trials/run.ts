@@ -16,25 +16,27 @@ interface Options {
   readonly threads?: Threads | undefined;
   /** Limits the run to these trials. `release` is the next release. */
   readonly only?: readonly TrialName[];
+  /** The services of an earlier run's next release, to repeat it. */
+  readonly updated?: readonly string[] | undefined;
 }
 
-/** Runs all that follows a deployment: the next release if nothing ran before, and the what-if trials. */
+/** Runs all that follows a deployment: the next release if there is one to try, and the what-if trials. */
 export async function runTrials(
   setup: RehearsalSetup,
   deployment: Deployment,
-  { threads, only }: Options,
+  { threads, only, updated }: Options,
 ): Promise<Tried> {
   const { input } = setup;
   const { stackLab, settled, start } = deployment;
   let { facts, observed } = deployment;
   if (input.onlyChanges || !start) return { ...deployment, results: [] };
   const trials = trialsOf(start, nodesOf(settled, input.name)).filter(({ name }) => only?.includes(name) ?? true);
-  const released = releasedIn(setup, deployment.content);
+  const released = updated ?? releasedIn(setup, deployment);
   const announce = (trial: TrialName, done = 0): void =>
     input.onProgress?.({ trial, done: done + (facts.release ? 1 : 0), total: trials.length + 1 });
   const runner = new TrialRunner(trials, announce);
   if (threads) runner.share(threads, Object.keys(settled.swarm?.tasks ?? {}).length);
-  if (!facts.release && released.length > 0 && (only?.includes('release') ?? true)) {
+  if (released.length > 0 && (only?.includes('release') ?? true)) {
     announce('release');
     facts = { ...facts, release: await nextRelease(stackLab, start.ports, released) };
     observed = { ...observed, next: await observeNextRelease(stackLab, facts.deployedAt) };

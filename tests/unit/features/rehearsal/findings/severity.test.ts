@@ -233,10 +233,9 @@ volumes:
     expect(fix?.files[0]?.text.match(/start-first/g)).toHaveLength(1);
   });
 
-  it('say how many requests still failed in their own rehearsal', async () => {
-    const web =
-      'image: "acme/web:<1|2>", ports: ["80:80"], deploy: { replicas: 2<|, update_config: { parallelism: 0 }> }';
-    const rehearsal = await updating(`web: { ${web} }`, { skipFixes: false });
+  it('say how many requests still failed, even if only the next release shows that', async () => {
+    const web = 'image: "acme/web:1", ports: ["80:80"], deploy: { replicas: 2<|, update_config: { parallelism: 0 }> }';
+    const rehearsal = await updating(`web: { ${web} }`, { skipFixes: false, onlyChanges: false });
     expect(caused(rehearsal)).toEqual(['error gap']);
     expect(findingIn(rehearsal, 'gap').fix?.summary.en).toMatch(
       /with this fix, \d+ of \d+ requests to web still failed/,
