@@ -22,6 +22,15 @@ test.each([
     'Compose starts a service with a log driver that the host lacks',
     `echo 'services: {web: {image: nginx, logging: {driver: loki}}}' > compose.yml; docker compose up -d`,
   ],
+  [
+    'Compose starts a service with an undefined volume, an invalid size and an empty second document',
+    `printf 'services: {web: {image: nginx, volumes: ["data:/d"], mem_limit: lots}}\\n---' > compose.yml; docker compose up -d`,
+  ],
+  [
+    'Compose keeps the quotes in an env file, and the operators in a command',
+    `echo 'A="a"' > env; echo 'services: {web: {image: alpine, env_file: env, command: env B=>b}}' > compose.yml
+    docker compose run web | grep -c -e '^A="a"' -e '^B=>b' | grep 2`,
+  ],
 ])('only before 0.8.0, %s', async (_, line) => {
   const script = createLab({ nodes: 2 }).script();
   const succeeds = async (emulator: string): Promise<boolean> => {

@@ -94,15 +94,8 @@ export function versionOf({ version }: Dict): string {
  *
  * @param directory base of relative paths
  * @param fill whether variables are replaced
- * @param zeros whether zero values of later files win
  */
-export function* load(
-  call: Call,
-  sources: readonly Source[],
-  directory: string,
-  fill = true,
-  zeros = false,
-): Co<Compose> {
+export function* load(call: Call, sources: readonly Source[], directory: string, fill = true): Co<Compose> {
   const version = versionOf((sources[0] as Source).content);
   const reader = new Reader(call, directory, version);
   const loaded: { name: string; file: Compose }[] = [];
@@ -115,10 +108,7 @@ export function* load(
     validate(content, version);
     loaded.push({ name: source.name, file: yield* reader.file(content) });
   }
-  return merge(
-    loaded.map(({ file }) => file),
-    zeros,
-  );
+  return merge(loaded.map(({ file }) => file));
 }
 
 class Reader {

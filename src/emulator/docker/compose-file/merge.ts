@@ -92,19 +92,15 @@ function asStackOverride(base: ComposeService, over: ComposeService): ComposeSer
   return { ...Object.fromEntries(untouched.map((key) => [key, []])), ...winning(base, over) };
 }
 
-/**
- * Merges files; later ones take precedence. Models docker/cli compose/loader merge.
- *
- * @param zeros whether zero values win too, as `docker compose` has it
- */
-export function merge(files: readonly Compose[], zeros = false): Compose {
+/** Merges files; later ones take precedence. Models docker/cli compose/loader merge. */
+export function merge(files: readonly Compose[]): Compose {
   const [first, ...others] = files;
   let result = first as Compose;
   for (const over of others) {
     const services = { ...result.services };
     for (const [name, service] of Object.entries(over.services)) {
       const base = services[name];
-      services[name] = base ? mergedService(base, zeros ? service : asStackOverride(base, service)) : service;
+      services[name] = base ? mergedService(base, asStackOverride(base, service)) : service;
     }
     result = {
       ...result,

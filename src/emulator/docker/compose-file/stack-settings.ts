@@ -16,8 +16,10 @@ const serviceKeys = asFlags(flagsFor('create', [containerFlags, resourceFlags]),
 const networkKeys = asFlags(networkSpecs['create']?.flags as FlagTable, { 'ipam.driver': 'ipam-driver' });
 
 /** The settings of these networks of a file that may fall short. */
-export const networkSettings = ({ networks }: Compose, used: Iterable<string>): Setting[] =>
-  [...used].flatMap((name) => settingsIn(`networks.${name}`, networks[name], networkKeys));
+export const networkSettings = (
+  { networks }: { readonly networks: Readonly<Record<string, object>> },
+  used: Iterable<string>,
+): Setting[] => [...used].flatMap((name) => settingsIn(`networks.${name}`, networks[name], networkKeys));
 
 /** The settings of a stack that may fall short. Keys that a real swarm ignores too aren't among them. */
 export function stackSettings(file: Compose): Setting[] {

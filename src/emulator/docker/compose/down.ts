@@ -5,8 +5,8 @@ import type { Call, Command } from '../command.ts';
 import { containersOf, serviceName, type Listed } from './containers.ts';
 import { fullName, usedNetworks } from './create.ts';
 import { eventsOf, type Events } from './events.ts';
-import { projectOf, selected, type Project } from './file.ts';
-import { warn } from './sources.ts';
+import { projectOf, selected, type Project } from './project.ts';
+import { warn } from './warn.ts';
 import { together } from './together.ts';
 import { orphansOf, patience, remove, start as startOne, stop as stopOne } from './up.ts';
 

@@ -1,14 +1,17 @@
 import type { HostConfig } from '../../api/index.ts';
 import type { Call } from '../command.ts';
+import { settingsIn } from '../compose-file/settings.ts';
 import { hostConfigOf } from '../container/host-config.ts';
 import { containerTypes } from '../container/types.ts';
 import { Failure, messageOf } from '../failure.ts';
 import { Flags } from '../flags/flags.ts';
 import { typeOf } from '../flags/types.ts';
-import type { ProjectService } from './file.ts';
+import { flagKeys } from './keys.ts';
+import type { ProjectService } from './project.ts';
 
 /** The flags of `docker create` that a service's keys stand for. Throws Failure for an invalid value. */
-export function flagsFor({ settings }: ProjectService): Flags {
+export function flagsFor({ name, spec }: Pick<ProjectService, 'name' | 'spec'>): Flags {
+  const settings = settingsIn(`services.${name}`, spec, flagKeys);
   const flags = new Flags();
   // Compose has more forms for keys without effect than their flags have, such as `pid: service:db`.
   for (const { path, flag, text } of settings.filter((each) => each.flag.effect !== 'none'))

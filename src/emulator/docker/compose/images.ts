@@ -7,8 +7,9 @@ import { DaemonError, Failure } from '../failure.ts';
 import { parseImage } from '../images.ts';
 import type { Call, Command } from '../command.ts';
 import { eventsOf, type Events } from './events.ts';
-import { projectOf, selected, type Building, type Project, type ProjectService } from './file.ts';
+import { projectOf, selected, type Project, type ProjectService } from './project.ts';
 import { buildKeys } from './keys.ts';
+import { absolute } from './model/paths.ts';
 
 /** Whether the engine has the object at a path of its API. */
 export function* exists({ api }: Call, path: string): Co<boolean> {
@@ -26,8 +27,8 @@ export const hasImage = (call: Call, image: string): Co<boolean> => exists(call,
 /** Builds the images of services one after the other, with one display for all. */
 export function* buildServices(call: Call, services: readonly ProjectService[]): Co<void> {
   const { self, flags } = call;
-  const building = services.filter(
-    (service): service is ProjectService & { build: Building } => service.build !== undefined,
+  const building = services.flatMap((service) =>
+    service.spec.build ? [{ ...service, build: service.spec.build }] : [],
   );
   if (building.length === 0) return;
   yield* warnOfShortfalls(
@@ -44,18 +45,16 @@ export function* buildServices(call: Call, services: readonly ProjectService[]):
       call,
       display,
       function* () {
-        const file =
-          build.dockerfile && !build.dockerfile.startsWith('/')
-            ? `${build.context}/${build.dockerfile}`
-            : build.dockerfile;
-        const args = Object.entries(build.args).map(([key, value]) => (value === null ? key : `${key}=${value}`));
+        const { context, dockerfile = 'Dockerfile', target = '' } = build;
+        const file = dockerfile === 'Dockerfile' ? '' : absolute(context, dockerfile);
+        const args = Object.entries(build.args ?? {}).map(([key, value]) => `${key}=${value}`);
         return {
-          inputs: yield* inputsOf(self, build.context, file),
+          inputs: yield* inputsOf(self, context, file),
           query: {
             t: image,
             buildargs: valuesText([...args, ...flags.all('build-arg')], (key) => self.env.get(key)),
-            target: build.target,
-            nocache: flags.is('no-cache'),
+            target,
+            nocache: flags.is('no-cache') || build.no_cache === true,
           },
         };
       },
@@ -104,7 +103,7 @@ export function* pullServices(call: Call, services: readonly ProjectService[], t
   if (services.length === 0) return;
   const events = eventsOf(call.self, title);
   try {
-    for (const { name, image, spec, build: own } of services) {
+    for (const { name, image, spec } of services) {
       if (!spec.image) {
         yield* events.report({ id: name, text: 'Skipped - No image to be pulled', status: 'done' });
         continue;
@@ -117,10 +116,10 @@ export function* pullServices(call: Call, services: readonly ProjectService[], t
         yield* follow(stream, events, (id) => ({ id, parent: name }));
       } catch (error) {
         if (!(error instanceof DaemonError)) throw error;
-        const [text, status] = own ? (['Warning', 'warning'] as const) : (['Error', 'error'] as const);
+        const [text, status] = spec.build ? (['Warning', 'warning'] as const) : (['Error', 'error'] as const);
         yield* events.report({ id: name, text, status, state: error.reason });
         // If an image cannot be pulled, it can be built.
-        if (own) continue;
+        if (spec.build) continue;
         throw error;
       }
       yield* events.report({ id: name, text: 'Pulled', status: 'done' });
@@ -133,15 +132,15 @@ export function* pullServices(call: Call, services: readonly ProjectService[], t
 /** `docker compose pull`. */
 export const pull: Command = function* (call) {
   const services = selected(yield* projectOf(call), call.args);
-  const wanted = services.filter(({ build: own }) => !(own && call.flags.is('ignore-buildable')));
+  const wanted = services.filter(({ spec }) => !(spec.build && call.flags.is('ignore-buildable')));
   yield* pullServices(call, wanted, 'Pulling');
 };
 
 function* pushServices(call: Call, _: Project, services: readonly ProjectService[]): Co<void> {
   const events = eventsOf(call.self, 'Pushing');
   try {
-    for (const { name, image, spec, build: own } of services) {
-      if (!own || !spec.image) {
+    for (const { name, image, spec } of services) {
+      if (!spec.build || !spec.image) {
         yield* events.report({ id: name, text: 'Skipped', status: 'done' });
         continue;
       }

@@ -6,7 +6,7 @@ import type { Call, Command } from '../command.ts';
 import { nameOf, type Listed } from './containers.ts';
 import { chosen, stop } from './down.ts';
 import { eventsOf } from './events.ts';
-import { projectOf } from './file.ts';
+import { projectOf } from './project.ts';
 
 /*
  * `docker compose kill`, `pause`, `unpause` and `rm`: they apply to all containers at once, regardless of dependencies.

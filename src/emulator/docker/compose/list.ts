@@ -9,7 +9,7 @@ import { pathOf } from '../service/find.ts';
 import { since } from '../flags/since.ts';
 import type { Call, Command } from '../command.ts';
 import { containersOf, nameOf, numberOf, serviceName, type Listed } from './containers.ts';
-import { projectOf, selected } from './file.ts';
+import { projectOf, selected } from './project.ts';
 
 const listing: Listing = {
   type: '*formatter.ContainerContext',

@@ -3,10 +3,11 @@ import { portsOf } from '../container/config.ts';
 import { pairs, shellWords } from '../flags/text.ts';
 import { pathOf } from '../service/find.ts';
 import type { Command } from '../command.ts';
+import { containersOf } from './containers.ts';
 import { containerOf, label } from './create.ts';
 import { inject } from './inline-files.ts';
 import { eventsOf } from './events.ts';
-import { projectOf, selected, type ProjectService } from './file.ts';
+import { projectOf, selected, type ProjectService } from './project.ts';
 import { createServices, prepareImages, startInOrder, warnOfKeys } from './up.ts';
 import { waitFor } from './wait.ts';
 
@@ -51,6 +52,7 @@ export const run: Command = function* (call) {
       },
     },
     1,
+    spec.depends_on ? yield* containersOf(call, project.name, true) : [],
   );
   const host = HostConfig as HostConfig;
   const ports = portsOf(flags);

@@ -10,7 +10,7 @@ import type { Co } from '../../sim/index.ts';
 import type { Call, Command } from '../command.ts';
 import { containersOf, nameOf, serviceName, type Listed } from './containers.ts';
 import { label } from './create.ts';
-import { projectOf } from './file.ts';
+import { projectOf } from './project.ts';
 
 /** Prints a table with Compose's wide columns, or its rows as JSON. */
 function* print(

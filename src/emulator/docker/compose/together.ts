@@ -2,7 +2,7 @@ import type { Co } from '../../sim/index.ts';
 import type { Call } from '../command.ts';
 import { Future } from '../container/future.ts';
 import { serviceName, type Listed } from './containers.ts';
-import type { Project } from './file.ts';
+import type { Project } from './project.ts';
 
 /**
  * Runs an action for all containers at once, except that a service waits for its dependencies (models docker/compose
@@ -19,7 +19,7 @@ export function* together(
   backwards = false,
 ): Co<void> {
   const needs = (one: string, other: string): boolean =>
-    services.some((service) => service.name === one && service.needs.includes(other));
+    services.some((service) => service.name === one && service.waits.some((need) => need.service === other));
   const jobs: { name: string; job: Future<void> }[] = [];
   for (const container of backwards ? [...containers].reverse() : containers) {
     const name = serviceName(container);

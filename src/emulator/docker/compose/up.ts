@@ -3,15 +3,18 @@ import type { Co } from '../../sim/index.ts';
 import { warnOfShortfalls } from '../compose-file/settings.ts';
 import { networkSettings } from '../compose-file/stack-settings.ts';
 import { DaemonError, Failure } from '../failure.ts';
+import { omitEmpty } from '../format/omit.ts';
 import { pathOf } from '../service/find.ts';
 import type { Call, Command } from '../command.ts';
 import { containersOf, nameOf, numberOf, serviceName, type Listed } from './containers.ts';
 import { inject } from './inline-files.ts';
+import { containerName } from './shared.ts';
 import { containerOf, fullName, label, usedNetworks, version } from './create.ts';
 import { eventsOf, silent, type Events } from './events.ts';
-import { projectOf, selected, type Project, type ProjectService } from './file.ts';
-import { warn } from './sources.ts';
+import { projectOf, selected, type Project, type ProjectService } from './project.ts';
+import { warn } from './warn.ts';
 import { buildServices, exists, hasImage, pullServices } from './images.ts';
+import { networkOnlySettings, serviceSettings } from './keys.ts';
 import { followLogs, shortName } from './list.ts';
 import { together } from './together.ts';
 import { waitFor, waitForAll } from './wait.ts';
@@ -80,12 +83,17 @@ export const scale: Command = (call) => {
   return up({ ...call, args: args.map((text) => text.replace(/=.*/, '')) });
 };
 
-/** Prints a line for each key of services and networks that does less than in Docker. */
-export const warnOfKeys = (call: Call, project: Project, services: readonly ProjectService[]): Co<void> =>
-  warnOfShortfalls(call, [
-    ...services.flatMap(({ settings, ignored }) => [...settings, ...ignored]),
-    ...networkSettings(project.compose, usedNetworks(project)),
+/** Prints a line for each key of services and networks that does less than in Docker. Throws Failure for a provider. */
+export function* warnOfKeys(call: Call, project: Project, services: readonly ProjectService[]): Co<void> {
+  const provided = services.find(({ spec }) => spec.provider);
+  if (provided) throw new Failure(`services.${provided.name}.provider is not emulated by Swarmbox`);
+  const used = usedNetworks(project);
+  yield* warnOfShortfalls(call, [
+    ...services.flatMap(({ name, spec }) => serviceSettings(name, spec)),
+    ...networkSettings(project.compose, used),
+    ...used.flatMap((key) => networkOnlySettings(project.compose, key)),
   ]);
+}
 
 /** Creates the networks and volumes of a project, and the containers of services, without starting any. */
 export function* createServices(
@@ -99,7 +107,8 @@ export function* createServices(
   const before = yield* containersOf(call, project.name, true);
   yield* orphans(call, project, before);
   const ready: Listed[] = [];
-  for (const service of services) ready.push(...(yield* converge(call, project, service, before, events)));
+  for (const service of services)
+    ready.push(...(yield* converge(call, project, service, [...ready, ...before], events)));
   return ready;
 }
 
@@ -189,7 +198,9 @@ function* networks(call: Call, project: Project, events: Events): Co<void> {
       if ((yield* exists(call, pathOf('networks', name))) || (yield* isInSwarm(call))) continue;
       throw new Failure(`network ${name} declared as external, but could not be found`);
     }
-    const config = spec?.ipam?.config?.map(({ subnet }) => ({ Subnet: subnet }));
+    const config = spec?.ipam?.config?.map(({ subnet, gateway, ip_range }) =>
+      omitEmpty({ Subnet: subnet, IPRange: ip_range, Gateway: gateway }),
+    );
     const body = {
       Driver: spec?.driver ?? 'bridge',
       Options: spec?.driver_opts ?? null,
@@ -241,12 +252,16 @@ function* orphans(call: Call, project: Project, containers: readonly Listed[]): 
   for (const { Id } of left) yield* call.api.delete(pathOf('containers', Id), { force: true });
 }
 
-function scaleOf({ flags }: Call, { name, scale }: ProjectService): number {
+function scaleOf({ flags }: Call, { name, spec }: ProjectService): number {
   const given = flags.all('scale').find((each) => each.startsWith(`${name}=`));
-  return given === undefined ? scale : Number(given.slice(name.length + 1));
+  return given === undefined ? (spec.scale ?? spec.deploy?.replicas ?? 1) : Number(given.slice(name.length + 1));
 }
 
-/** Creates, recreates and removes containers of a service to match the file, without starting any. */
+/**
+ * Creates, recreates and removes containers of a service to match the file, without starting any.
+ *
+ * @param before the project's containers; of two with the same name, the first is newer
+ */
 function* converge(
   call: Call,
   project: Project,
@@ -262,9 +277,9 @@ function* converge(
   for (const container of mine.slice(scale)) yield* remove(call, container, events);
   for (let number = 1; ready.length < scale; number++) {
     const known = mine.slice(0, scale).find((each) => numberOf(each) === number);
-    const body = containerOf(call, project, service, number);
+    const body = containerOf(call, project, service, number, before);
     const labels = body['Labels'] as Record<string, string>;
-    const name = service.containerName ?? `${project.name}-${service.name}-${number}`;
+    const name = containerName(project, service.name, number);
     const id = `Container ${name}`;
     const same = known?.Labels[label('config-hash')] === labels[label('config-hash')] && known?.ImageID === image.Id;
     if (known && ((same && !flags.is('force-recreate')) || flags.is('no-recreate'))) {

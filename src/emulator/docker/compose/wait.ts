@@ -4,8 +4,8 @@ import { pathOf } from '../service/find.ts';
 import type { Call } from '../command.ts';
 import { nameOf, serviceName, type Listed } from './containers.ts';
 import type { Events, Status } from './events.ts';
-import type { Dependency, ProjectService } from './file.ts';
-import { warn } from './sources.ts';
+import type { Dependency, ProjectService } from './project.ts';
+import { warn } from './warn.ts';
 
 /*
  * Waits for containers like `docker compose` does (models docker/compose pkg/compose/convergence.go waitDependencies).

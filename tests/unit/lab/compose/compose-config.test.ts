@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Variables } from '../../../../src/emulator/docker/compose/variables.ts';
+import { Variables } from '../../../../src/emulator/docker/compose/model/variables.ts';
 import { Failure } from '../../../../src/emulator/docker/failure.ts';
 import { createLab, headerOf, runCommand, topologyOf } from '../../../../src/lab/index.ts';
 import recorded from './compose-config.expected.json' with { type: 'json' };
@@ -26,13 +26,9 @@ it.each(recorded.cases)('%#: docker compose $args', async ({ files, args, ...exp
   expect(await runWith(project ?? {}, `docker compose ${args}`)).toEqual(expected);
 });
 
-it.each([
-  ['{image: x}', '--no-interpolate', 'docker compose config --no-interpolate is not emulated by Swarmbox'],
-  ['{image: x, develop: {}}', '', '`develop` is not emulated by Swarmbox in docker compose config'],
-  ['{image: x, ports: !reset []}', '', '`!reset` in a Compose file is not emulated by Swarmbox'],
-])('says what is not emulated: %s %s', async (service, flags, message) => {
-  const { stderr } = await runWith({ 'compose.yml': `services: {a: ${service}}` }, `docker compose config ${flags}`);
-  expect(stderr).toBe(`${message}\n`);
+it('says which flags are not emulated', async () => {
+  const { stderr } = await runWith({ 'compose.yml': 'services: {}' }, 'docker compose config --no-interpolate');
+  expect(stderr).toBe('docker compose config --no-interpolate is not emulated by Swarmbox\n');
 });
 
 describe('piped into docker stack deploy', () => {
@@ -68,7 +64,10 @@ describe('piped into docker stack deploy', () => {
 
 it('any text is interpolated or refused with a message, and doubled dollar signs are kept', () => {
   const piece = fc.constantFrom(...'$ ${ } A B : - + ? = " \' \\ # \n'.split(' '));
-  const variables = new Variables((name) => (name === 'A' ? 'a' : undefined));
+  const variables = new Variables(
+    (name) => (name === 'A' ? 'a' : undefined),
+    () => undefined,
+  );
   fc.assert(
     fc.property(fc.array(piece, { maxLength: 10 }), (pieces) => {
       const text = pieces.join('');

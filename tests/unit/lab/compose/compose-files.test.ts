@@ -65,8 +65,8 @@ describe('docker compose', () => {
       text: 'environment variable "TOKEN" required by secret "root_pw" is not set\n',
     });
     await run('TOKEN=s3cret WHO=you docker compose up -d --force-recreate');
-    expect((await run('docker compose exec web cat /run/secrets/pw /srv/page')).text).toBe('s3crethi you');
-    expect((await run('TOKEN=other docker compose run --rm web cat /run/secrets/pw')).text).toMatch(/other$/);
+    expect((await run('WHO= docker compose exec web cat /run/secrets/pw /srv/page')).text).toBe('s3crethi you');
+    expect((await run('TOKEN=other WHO= docker compose run --rm web cat /run/secrets/pw')).text).toMatch(/other$/);
   });
 
   it('finds the address of a port in a variable', async () => {
@@ -79,6 +79,31 @@ describe('docker compose', () => {
     expect((await run("docker ps --format '{{.Ports}}'")).text).toBe(
       '127.0.0.1:8080->80/tcp, 127.0.0.1:9090->90/tcp\n',
     );
+  });
+
+  it('runs a project from standard input, with what it includes and extends', async () => {
+    await file('db/compose.yaml', 'services: {db: {image: nginx, env_file: [db.env, /dev/null], volumes: [/data]}}');
+    await file('db/db.env', 'WHO="the db"');
+    await file('in.yaml', 'include: [db/compose.yaml]\\nservices: {web: {extends: db}}');
+    await run('docker compose -f - up -d < in.yaml');
+    expect((await run('docker exec root-web-1 printenv WHO')).text).toBe('the db\n');
+  });
+
+  it('shares names, a network and volumes between services', async () => {
+    const services = [
+      'db: {image: nginx, volumes: [/data], deploy: {restart_policy: {condition: on-failure, max_attempts: 2}}}',
+      'web: {image: nginx, links: ["db:store"], volumes_from: ["db:ro"], extra_hosts: {far: 10.1.2.3}}',
+      'side: {image: alpine, command: sleep 600, network_mode: "service:db"}',
+    ];
+    await file('compose.yaml', `services: {${services.join(', ')}}`);
+    await run('docker compose up -d; docker compose exec db touch /data/one; sleep 2');
+    const inside = async (line: string): Promise<string> => (await run(`docker compose exec ${line}`)).text;
+    expect(await inside('web curl -s store')).toContain('Welcome to nginx');
+    expect(await inside('web getent hosts far')).toMatch(/^10\.1\.2\.3 /);
+    expect(await inside('web rm /data/one')).toContain('Read-only file system');
+    expect(await inside('side wget -qO- 127.0.0.1')).toContain('Welcome to nginx');
+    expect((await run("docker inspect -f '{{.HostConfig.RestartPolicy}}' root-db-1")).text).toBe('{on-failure 2}\n');
+    expect((await run('docker compose up -d')).text).not.toContain('Recreate');
   });
 
   it('says what is not there', async () => {

@@ -123,14 +123,6 @@ it('secrets are files in the container', async () => {
   expect(stdout).toContain('app-1  | hush\n');
 });
 
-it.each([
-  ['include', 'include: [x.yml]\nservices: {app: {image: alpine}}'],
-  ['extends', 'services: {app: {extends: {service: base}}, base: {image: alpine}}'],
-])('says that %s is not emulated', async (key, project) => {
-  const { stderr } = await type(`echo '${project}' > compose.yml; docker compose up`);
-  expect(stderr).toBe(`\`${key}\` in a Compose file is not emulated by Swarmbox\n`);
-});
-
 it('up shows what its containers print from now on, and how they end', async () => {
   const command = 'sh -c "echo out; echo err >&2; exit 3"';
   await type(`echo 'services: {a: {image: alpine, command: ${command}}}' > compose.yml; docker compose create`);

@@ -28,7 +28,13 @@ it.each([
   [deploy, web('pid: host, security_opt: [no-new-privileges]'), []],
   [up, web('platform: linux/arm64'), [noEffect('services.web.platform')]],
   [up, web('pids_limit: 9'), [notEnforced('services.web.pids_limit')]],
-  [up, web('pid: "service:db", cpu_shares: 2'), [noEffect('services.web.cpu_shares'), noEffect('services.web.pid')]],
+  [up, web('pid: "container:db", cpu_shares: 2'), [noEffect('services.web.cpu_shares'), noEffect('services.web.pid')]],
+  [
+    up,
+    web('gpus: all, post_start: [{command: ls}]'),
+    [noEffect('services.web.gpus'), noEffect('services.web.post_start')],
+  ],
+  [up, web('devices: [/dev/snd], develop: {watch: []}'), [noEffect('services.web.devices')]],
   [up, web('pull_policy: always'), [noEffect('services.web.pull_policy')]],
   [up, web('networks: {default: {ipv6_address: "::2"}}'), [noEffect('services.web.networks.default.ipv6_address')]],
   [up, web('platform: "${ARCH:-linux/amd64}", pull_policy: missing, pids_limit: -1, cpus: 0.5, attach: true'), []],
@@ -68,7 +74,10 @@ it.each([
 });
 
 it('names the key that has a bad value, and still takes the project down', async () => {
-  const { stdout, stderr } = await run(web('mem_limit: lots'), `docker ${up}; echo $?; docker compose down; echo $?`);
+  const { stdout, stderr } = await run(
+    web('sysctls: {vm.swappiness: 1}'),
+    `docker ${up}; echo $?; docker compose down; echo $?`,
+  );
   expect(stdout).toBe('1\n0\n');
-  expect(stderr).toContain("services.web.mem_limit: invalid size: 'lots'\n");
+  expect(stderr).toContain("services.web.sysctls: sysctl 'vm.swappiness=1' is not allowed\n");
 });

@@ -1,34 +1,24 @@
-import { textOf, type Dict, type Value } from '../../../text/yaml/value.ts';
+import { textOf, type Dict } from '../../../text/yaml/value.ts';
 import type { Lookup } from '../../compose-file/interpolate.ts';
 import { resourceKinds } from './select.ts';
 import { dictOf, listOf, mapValues } from './shapes.ts';
 
-/* Writes out what a merged model leaves implicit: names, the default network, dependencies and absolute paths. */
+/* Writes out what a merged model leaves implicit: names, the default network and dependencies. */
 
 interface Surroundings {
   readonly project: string;
   readonly lookup: Lookup;
-  /** Makes a path of the host absolute. */
-  readonly resolve: (path: string) => string;
+  /** The build context of a service that names none. */
+  readonly contextOf: (service: string) => string;
 }
 
-function completeBuild(build: Dict, { lookup, resolve }: Surroundings): Dict {
-  const context = textOf(build['context'] ?? '.');
+function completeBuild(build: Dict, context: string, lookup: Lookup): Dict {
   const args = Object.entries(dictOf(build['args'])).map(([name, value]) => [name, value ?? lookup(name)] as const);
   return {
     ...(build['dockerfile_inline'] ? {} : { dockerfile: 'Dockerfile' }),
+    context,
     ...build,
-    context: /^(\w+:\/\/|git@|github\.com\/)/.test(context) ? context : resolve(context),
     args: Object.fromEntries(args.filter(([, value]) => value !== undefined)) as Dict,
-  };
-}
-
-function completeMount(mount: Dict, { resolve }: Surroundings): Dict {
-  const { type, source = '', target = '' } = mount;
-  return {
-    ...mount,
-    source: type === 'bind' ? resolve(textOf(source)) : source,
-    target: textOf(target).replace(/(.)\/+$/, '$1'),
   };
 }
 
@@ -49,37 +39,41 @@ function impliedDependencies(service: Dict): Dict {
   };
 }
 
-function completeService(service: Dict, around: Surroundings): Dict {
-  const each = (key: string, complete: (entry: Dict) => Value): Value[] =>
-    listOf(service[key]).map(dictOf).map(complete);
-  const isAttached = service['network_mode'] !== undefined || Object.keys(dictOf(service['networks'])).length > 0;
+function completeService(service: Dict, name: string, { contextOf, lookup }: Surroundings): Dict {
+  const dependencies = mapValues(dictOf(service['depends_on']), (each) => ({ required: true, ...dictOf(each) }));
+  const isAttached =
+    Boolean(service['network_mode'] || service['provider']) || Object.keys(dictOf(service['networks'])).length > 0;
   return {
     ...service,
-    ...(service['build'] ? { build: completeBuild(dictOf(service['build']), around) } : {}),
+    ...(service['build'] ? { build: completeBuild(dictOf(service['build']), contextOf(name), lookup) } : {}),
     ...(isAttached ? {} : { networks: { default: null } }),
-    depends_on: { ...impliedDependencies(service), ...dictOf(service['depends_on']) },
-    environment: mapValues(dictOf(service['environment']), (value, name) => value ?? around.lookup(name) ?? null),
-    secrets: each('secrets', (secret) => ({ target: `/run/secrets/${textOf(secret['source'] ?? '')}`, ...secret })),
-    volumes: each('volumes', (mount) => completeMount(mount, around)),
+    depends_on: { ...impliedDependencies(service), ...dependencies },
+    secrets: listOf(service['secrets'])
+      .map(dictOf)
+      .map((secret) => ({ target: `/run/secrets/${textOf(secret['source'] ?? '')}`, ...secret })),
   };
 }
 
-const completeResource = (resource: Dict, key: string, { project, resolve }: Surroundings): Dict => ({
-  name: resource['external'] ? key : `${project}_${key}`,
+const completeResource = (resource: Dict, key: string, project: string): Dict => ({
   ...resource,
-  ...(resource['file'] ? { file: resolve(textOf(resource['file'])) } : {}),
+  name: resource['name'] || (resource['external'] ? key : `${project}_${key}`),
 });
 
-export function withDefaults(model: Dict, around: Surroundings): Dict {
+export function completed(model: Dict, around: Surroundings): Dict {
   const declared: Dict = { ...model, networks: { default: null, ...dictOf(model['networks']) } };
-  const sections = resourceKinds.map(
-    (kind) =>
-      [kind, mapValues(dictOf(declared[kind]), (each, key) => completeResource(dictOf(each), key, around))] as const,
-  );
+  const sections = resourceKinds
+    .filter((kind) => kind !== 'models')
+    .map(
+      (kind) =>
+        [
+          kind,
+          mapValues(dictOf(declared[kind]), (each, key) => completeResource(dictOf(each), key, around.project)),
+        ] as const,
+    );
   return {
     ...model,
     name: around.project,
-    services: mapValues(dictOf(model['services']), (service) => completeService(dictOf(service), around)),
+    services: mapValues(dictOf(model['services']), (service, name) => completeService(dictOf(service), name, around)),
     ...Object.fromEntries(sections),
   };
 }

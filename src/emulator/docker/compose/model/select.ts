@@ -1,60 +1,38 @@
-import { textOf, type Dict } from '../../../text/yaml/value.ts';
 import { Failure } from '../../failure.ts';
-import { dictOf, listOf } from './shapes.ts';
+import type { ComposeProject, Service } from './types.ts';
 
-/* Which services of a model are used, and which resources they refer to. */
+/* Which services of a project are used, and which resources they refer to. */
 
-export const resourceKinds = ['networks', 'volumes', 'secrets', 'configs'] as const;
-type Kind = (typeof resourceKinds)[number];
+export const resourceKinds = ['networks', 'volumes', 'secrets', 'configs', 'models'] as const;
 
-const invalid = (why: string): Failure => new Failure(`${why}: invalid compose project`);
-
-export const profilesOf = (service: Dict): string[] => listOf(service['profiles']).map(textOf);
+export type Services = ReadonlyMap<string, Service>;
 
 /** The keys of the resources of one kind that a service uses. */
-function referencesOf(service: Dict, kind: Kind): string[] {
-  if (kind === 'networks') return Object.keys(dictOf(service[kind]));
-  const ofBuild = kind === 'secrets' ? listOf(dictOf(service['build'])[kind]) : [];
-  return [...listOf(service[kind]), ...ofBuild]
-    .map(dictOf)
-    .flatMap(({ type, source }) => (source && (kind !== 'volumes' || type === 'volume') ? [textOf(source)] : []));
+export function referencesOf(service: Service, kind: (typeof resourceKinds)[number]): string[] {
+  if (kind === 'networks' || kind === 'models') return Object.keys(service[kind] ?? {});
+  if (kind === 'volumes')
+    return (service.volumes ?? []).flatMap(({ type, source }) => (type === 'volume' && source ? [source] : []));
+  const ofBuild = kind === 'secrets' ? (service.build?.secrets ?? []) : [];
+  return [...(service[kind] ?? []), ...ofBuild].flatMap(({ source }) => (source ? [source] : []));
 }
 
 /** The services without a profile or with an active one. Naming a service activates its profiles. */
-export function enabledServices(model: Dict, profiles: readonly string[], names: readonly string[]): Map<string, Dict> {
-  const all = new Map(Object.entries(dictOf(model['services'])).map(([name, each]) => [name, dictOf(each)]));
-  const active = [...profiles, ...names.flatMap((name) => profilesOf(all.get(name) ?? {}))];
-  const isEnabled = (own: readonly string[]): boolean =>
+export function enabledServices(all: Services, profiles: readonly string[], names: readonly string[]): Services {
+  const active = [...profiles, ...names.flatMap((name) => all.get(name)?.profiles ?? [])];
+  const isEnabled = (own: readonly string[] = []): boolean =>
     own.length === 0 || active.includes('*') || own.some((profile) => active.includes(profile));
-  return new Map([...all].filter(([, service]) => isEnabled(profilesOf(service))));
-}
-
-/** Throws Failure for a service that refers to something that the model lacks. */
-export function checkConsistency(model: Dict, services: ReadonlyMap<string, Dict>): void {
-  for (const [name, service] of services) {
-    if (!service['image'] && !service['build'])
-      throw invalid(`service "${name}" has neither an image nor a build context specified`);
-    if (service['network_mode'] && service['networks'])
-      throw invalid(`service ${name} declares mutually exclusive \`network_mode\` and \`networks\``);
-    for (const kind of resourceKinds) {
-      const missing = referencesOf(service, kind).find((key) => !Object.hasOwn(dictOf(model[kind]), key));
-      if (missing !== undefined) throw invalid(`service "${name}" refers to undefined ${kind.slice(0, -1)} ${missing}`);
-    }
-    for (const [other, dependency] of Object.entries(dictOf(service['depends_on'])))
-      if (!services.has(other) && dictOf(dependency)['required'])
-        throw invalid(`service "${name}" depends on undefined service "${other}"`);
-  }
+  return new Map([...all].filter(([, service]) => isEnabled(service.profiles)));
 }
 
 /** The named services, or all, each after those that it depends on. Throws Failure. */
-export function withDependencies(services: ReadonlyMap<string, Dict>, names: readonly string[]): Map<string, Dict> {
-  const found = new Map<string, Dict>();
+export function withDependencies(services: Services, names: readonly string[]): Services {
+  const found = new Map<string, Service>();
   const visit = (name: string, path: readonly string[]): void => {
     const service = services.get(name);
     if (!service) throw new Failure(`no such service: ${name}`);
     if (found.has(name)) return;
     if (path.includes(name)) throw new Failure(`dependency cycle detected: ${[...path, name].join(' -> ')}`);
-    for (const other of Object.keys(dictOf(service['depends_on'])))
+    for (const other of Object.keys(service.depends_on ?? {}).sort())
       if (services.has(other)) visit(other, [...path, name]);
     found.set(name, service);
   };
@@ -62,14 +40,11 @@ export function withDependencies(services: ReadonlyMap<string, Dict>, names: rea
   return found;
 }
 
-/** A model with only these services, and without the resources that none of them uses. */
-export function reducedTo(model: Dict, services: ReadonlyMap<string, Dict>): Dict {
+/** A project without the resources that none of its services uses. */
+export function withoutUnused(project: ComposeProject): ComposeProject {
   const sections = resourceKinds.map((kind) => {
-    const used = [...services.values()].flatMap((service) => referencesOf(service, kind));
-    return [
-      kind,
-      Object.fromEntries(Object.entries(dictOf(model[kind])).filter(([key]) => used.includes(key))),
-    ] as const;
+    const used = Object.values(project.services).flatMap((service) => referencesOf(service, kind));
+    return [kind, Object.fromEntries(Object.entries(project[kind]).filter(([key]) => used.includes(key)))] as const;
   });
-  return { ...model, services: Object.fromEntries(services), ...Object.fromEntries(sections) };
+  return { ...project, ...Object.fromEntries(sections) };
 }

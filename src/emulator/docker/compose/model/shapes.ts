@@ -1,131 +1,184 @@
-import { isDict, SpecialScalar, textOf, type Dict, type Value } from '../../../text/yaml/value.ts';
+import { isDict, textOf, type Dict, type Value } from '../../../text/yaml/value.ts';
 import { byName, sortedDeep } from '../../compose-file/print.ts';
 import { Failure, messageOf } from '../../failure.ts';
+import {
+  derived,
+  entriesOf,
+  fieldsOf,
+  hasEntries,
+  hasFields,
+  InvalidValue,
+  isReset,
+  mapFields,
+  partAt,
+  valueOf,
+  withFields,
+  type Part,
+} from './parts.ts';
 
 /* The building blocks of the Compose model. A shape knows how a value is read, merged and printed. */
 
-export type Format = 'yaml' | 'json';
+/** The two formats of `docker compose config`, and that of the reader's own result. */
+export type Format = 'yaml' | 'json' | 'model';
 
 export interface Shape {
-  /** Checks a value and converts it to its long form. Throws InvalidValue or Failure. */
-  readonly read: (value: Value, path: string) => Value;
+  /** Checks a value and converts it to its long form. Throws Error. */
+  readonly read: (part: Part) => Part;
   /** Merges the long form of a later file into that of an earlier one. */
-  readonly merge: (base: Value, over: Value) => Value;
+  readonly merge: (base: Part, over: Part) => Part;
   /** What is printed for a long form; undefined to leave it out. */
   readonly show: (value: Value, format: Format) => Value | undefined;
   /** What JSON has where the value is absent. */
   readonly absentInJson?: Value;
 }
 
-/** A value that the schema of the Compose specification does not allow. */
-export class InvalidValue extends Error {}
-
-export const isList = (value: Value | undefined): value is readonly Value[] => Array.isArray(value);
+const isList = (value: Value | undefined): value is readonly Value[] => Array.isArray(value);
 export const dictOf = (value: Value | undefined): Dict => (isDict(value) ? value : {});
 export const listOf = (value: Value | undefined): readonly Value[] => (isList(value) ? value : []);
 
 export const mapValues = (dict: Dict, change: (value: Value, key: string) => Value): Dict =>
   Object.fromEntries(Object.entries(dict).map(([key, value]) => [key, change(value, key)]));
 
-function mustBe(what: string, path: string): never {
-  throw new InvalidValue(`${path} must be a ${what}`);
+export function mustBe(what: string, part: Part): never {
+  throw new InvalidValue(part, `must be a ${what}`);
 }
 
-const below = (path: string, key: string | number): string => (path === '' ? `${key}` : `${path}.${key}`);
-const isScalar = (value: Value): boolean => value instanceof SpecialScalar || typeof value !== 'object';
+export const quotedList = (names: readonly string[]): string => names.map((name) => `'${name}'`).join(', ');
+
+export function refuseKeys(part: Part, isAllowed: (key: string) => boolean): void {
+  const unknown = [...fieldsOf(part).keys()].filter((key) => !isAllowed(key));
+  if (unknown.length > 0) throw new InvalidValue(part, `additional properties ${quotedList(unknown)} not allowed`);
+}
 
 /** A value that a later file replaces. It is not printed if it is one of `zeros`. */
-export const scalar = (read: Shape['read'], zeros: readonly Value[] = []): Shape => ({
-  read,
+export const scalar = (read: (part: Part) => Value, zeros: readonly Value[] = []): Shape => ({
+  read: (part) => derived(part, read(part)),
   merge: (_, over) => over,
   show: (value) => (zeros.includes(value) ? undefined : value),
 });
 
+/** The text of a string, a number or a boolean. */
+export const scalarText = (part: Part, what: string): string =>
+  part.content === null || hasFields(part) || hasEntries(part) ? mustBe(what, part) : textOf(valueOf(part));
+
 /** Converts the text of a scalar, which may come from a variable. */
-export const parsed = (what: string, parse: (text: string) => Value, zeros: readonly Value[] = []): Shape =>
-  scalar((value, path) => {
-    if (!isScalar(value)) mustBe(what, path);
+export const parsed = (what: string, parse: (text: string, part: Part) => Value, zeros: readonly Value[] = []): Shape =>
+  scalar((part) => {
+    const written = scalarText(part, what);
     try {
-      return parse(textOf(value));
+      return parse(written, part);
     } catch (error) {
-      throw new Failure(`error while interpolating ${path}: failed to cast to expected type: ${messageOf(error)}`);
+      if (error instanceof Failure) throw error;
+      throw new Failure(
+        `error while interpolating ${part.path.join('.')}: failed to cast to expected type: ${messageOf(error)}`,
+      );
     }
   }, zeros);
 
-export const text: Shape = scalar((value, path) => (typeof value === 'string' ? value : mustBe('string', path)), ['']);
+/** A string, which `convert` may check or change. */
+export const textWith = (convert: (text: string, part: Part) => string): Shape =>
+  scalar((part) => (typeof part.content === 'string' ? convert(part.content, part) : mustBe('string', part)), ['']);
 
-export const notEmulated: Shape = scalar((_, path) => {
-  throw new Failure(`\`${path.split('.').at(-1) ?? ''}\` is not emulated by Swarmbox in docker compose config`);
-});
+export const text: Shape = textWith((written) => written);
 
 /** A shape that also has short forms, which `expand` converts to the long one. */
-export const expanded = (shape: Shape, expand: (value: Value, path: string) => Value): Shape => ({
+export const expanded = (shape: Shape, expand: (part: Part) => Part): Shape => ({
   ...shape,
-  read: (value, path) => shape.read(expand(value, path), path),
+  read: (part) => shape.read(expand(part)),
+});
+
+/** A shape whose long form gets a last change. */
+export const refined = (shape: Shape, refine: (part: Part) => Part): Shape => ({
+  ...shape,
+  read: (part) => refine(shape.read(part)),
 });
 
 export const replaced = (shape: Shape): Shape => ({ ...shape, merge: (_, over) => over });
 
-/** Lists are joined. With `keyOf`, an entry takes the place of an earlier one with the same key. */
+/** Lists are joined, without repeating an entry. With `keyOf`, an entry replaces an earlier one with the same key. */
 export function list(entry: Shape, keyOf?: (entry: Value) => string): Shape {
-  const unique = (entries: readonly Value[]): readonly Value[] =>
-    keyOf ? [...new Map(entries.map((each) => [keyOf(each), each])).values()] : entries;
+  const unique = (entries: readonly Part[], key: (entry: Value) => string): Part[] => [
+    ...new Map(entries.map((each) => [key(valueOf(each)), each])).values(),
+  ];
   return {
-    read: (value, path) =>
-      isList(value) ? unique(value.map((each, i) => entry.read(each, below(path, i)))) : mustBe('array', path),
-    merge: (base, over) => unique([...listOf(base), ...listOf(over)]),
+    read(part) {
+      const entries = hasEntries(part) ? entriesOf(part).map(entry.read) : mustBe('array', part);
+      return { ...part, content: keyOf ? unique(entries, keyOf) : entries };
+    },
+    merge: (base, over) => ({ ...base, content: unique([...entriesOf(base), ...entriesOf(over)], keyOf ?? textOf) }),
     show: (value, format) =>
       listOf(value).length > 0 ? listOf(value).map((each) => entry.show(each, format) ?? each) : undefined,
   };
 }
 
-const mergeDicts =
-  (shapeOf: (key: string) => Shape | undefined): Shape['merge'] =>
-  (base, over) => ({
-    ...dictOf(base),
-    ...mapValues(dictOf(over), (value, key) => {
-      const earlier = dictOf(base)[key] ?? null;
-      return earlier === null ? value : (shapeOf(key)?.merge(earlier, value) ?? value);
-    }),
-  });
+/** A field with a tag, or without an earlier value, is not merged. An invalid null leaves the earlier value. */
+function mergeField(shape: Shape, base: Part | undefined, over: Part): Part {
+  if (!base || base.content === null || over.tag) return over;
+  return over.content === null && over.problem !== undefined ? base : shape.merge(base, over);
+}
+
+const mergeFields =
+  (shapeOf: (key: string) => Shape): Shape['merge'] =>
+  (base, over) =>
+    withFields(base, [
+      ...fieldsOf(base),
+      ...[...fieldsOf(over)]
+        .filter(([, field]) => !(base.isKeptAsList && isReset(field)))
+        .map(([key, field]) => [key, mergeField(shapeOf(key), partAt(base, key), field)] as const),
+    ]);
 
 /** A map with the user's own keys, which are printed in order. */
 export const map = (entry: Shape): Shape => ({
-  read: (value, path) =>
-    isDict(value) ? mapValues(value, (each, key) => entry.read(each, below(path, key))) : mustBe('mapping', path),
-  merge: mergeDicts(() => entry),
+  read: (part) => (hasFields(part) ? mapFields(part, entry.read) : mustBe('mapping', part)),
+  merge: mergeFields(() => entry),
   show(value, format) {
     const entries = byName(dictOf(value)).map(([key, each]) => [key, entry.show(each, format) ?? each] as const);
     return entries.length > 0 ? Object.fromEntries(entries) : undefined;
   },
 });
 
+/** The value of an `x-…` key. */
+const extension: Shape = {
+  read: (part) => part,
+  merge(base, over) {
+    if (hasFields(base) && hasFields(over)) return map(extension).merge(base, over);
+    return hasEntries(base) && hasEntries(over) ? list(extension).merge(base, over) : over;
+  },
+  show: (value) => value,
+};
+
+/** Whether a null is valid only shows once the files are merged. */
+function readField(shape: Shape, field: Part): Part {
+  try {
+    return shape.read(field);
+  } catch (error) {
+    if (field.content === null && error instanceof InvalidValue) return { ...field, problem: error.problem };
+    throw error;
+  }
+}
+
 /** A map with fixed keys, which are printed in this order, before any extensions (`x-…`). It may be null. */
-export function struct(fields: Readonly<Record<string, Shape>>): Shape {
-  const shapeOf = (key: string): Shape | undefined => (Object.hasOwn(fields, key) ? fields[key] : undefined);
+export function struct(fields: Readonly<Record<string, Shape>>, required: readonly string[] = []): Shape {
+  const shapes = new Map(Object.entries(fields));
+  const shapeOf = (key: string): Shape => shapes.get(key) ?? extension;
   return {
-    read(value, path) {
-      if (value === null) return null;
-      if (!isDict(value)) mustBe('mapping', path);
-      const unknown = Object.keys(value).filter((key) => !shapeOf(key) && !key.startsWith('x-'));
-      if (unknown.length > 0)
-        throw new InvalidValue(
-          `${path} additional properties ${unknown.map((key) => `'${key}'`).join(', ')} not allowed`,
-        );
-      return mapValues(
-        value,
-        (each, key) => shapeOf(key)?.read(each, below(path, key)) ?? (shapeOf(key) ? null : each),
-      );
+    read(part) {
+      if (part.content === null && required.length === 0) return part;
+      if (!hasFields(part)) mustBe('mapping', part);
+      refuseKeys(part, (key) => shapes.has(key) || key.startsWith('x-'));
+      const missing = required.filter((key) => !partAt(part, key));
+      const problem = `missing ${missing.length > 1 ? 'properties' : 'property'} ${quotedList(missing)}`;
+      return { ...mapFields(part, (field, key) => readField(shapeOf(key), field)), ...(missing[0] && { problem }) };
     },
-    merge: (base, over) => (over === null ? base : mergeDicts(shapeOf)(base, over)),
+    merge: mergeFields(shapeOf),
     show(value, format) {
       if (!isDict(value)) return undefined;
-      const known = Object.entries(fields).flatMap(([key, { show, absentInJson }]) => {
+      const known = [...shapes].flatMap(([key, { show, absentInJson }]) => {
         const shown = value[key] === undefined ? undefined : show(value[key], format);
         const printed = shown === undefined && format === 'json' ? absentInJson : shown;
         return printed === undefined ? [] : [[key, printed] as const];
       });
-      return { ...Object.fromEntries(known), ...(format === 'yaml' ? extensionsOf(value) : {}) };
+      return { ...Object.fromEntries(known), ...(format === 'json' ? {} : extensionsOf(value)) };
     },
   };
 }

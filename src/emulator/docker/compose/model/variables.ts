@@ -1,6 +1,6 @@
-import { isDict, type Value } from '../../text/yaml/value.ts';
-import type { Lookup } from '../compose-file/interpolate.ts';
-import { Failure } from '../failure.ts';
+import type { Lookup } from '../../compose-file/interpolate.ts';
+import { Failure } from '../../failure.ts';
+import type { Path } from './types.ts';
 
 /* Variables as `docker compose` reads them. Unlike `docker stack`, it knows `${A:+word}` and variables within words. */
 
@@ -16,28 +16,35 @@ function closingBrace(text: string, start: number): number {
   return -1;
 }
 
-export class Variables {
-  /** A warning for each use of a variable that is not set. */
-  readonly warnings: string[] = [];
-  readonly #lookup: Lookup;
+/** A variable of an env file. */
+interface Assignment {
+  readonly value: string;
+  /** What follows the equals sign, with its quotes and variables; null for a name that stands alone. */
+  readonly written: string | null;
+}
 
-  constructor(lookup: Lookup) {
+const normalized = (content: string): string => content.replace(/^\ufeff/, '').replaceAll('\r\n', '\n');
+
+export class Variables {
+  readonly #lookup: Lookup;
+  readonly #warn: (message: string) => void;
+
+  /** @param warn called for each use of a variable that is not set */
+  constructor(lookup: Lookup, warn: (message: string) => void) {
     this.#lookup = lookup;
+    this.#warn = warn;
   }
 
-  /** Interpolates every string in a value. Throws Failure. */
-  interpolate(value: Value, path = ''): Value {
-    const below = (key: string): string => (path === '' ? key : `${path}.${key}`);
-    if (Array.isArray(value)) return value.map((each: Value) => this.interpolate(each, below('[]')));
-    if (isDict(value))
-      return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, this.interpolate(each, below(key))]));
+  /** Interpolates the text at a path of a Compose file. Throws Failure. */
+  interpolate(text: string, path: Path = []): string {
     try {
-      return typeof value === 'string' ? this.#substitute(value) : value;
+      return this.#substitute(text);
     } catch (error) {
-      if (error instanceof Failure) throw new Failure(`error while interpolating ${path}: ${error.message}`);
+      const place = path.map((step) => (typeof step === 'number' ? '[]' : step)).join('.');
+      if (error instanceof Failure) throw new Failure(`error while interpolating ${place}: ${error.message}`);
       if (!(error instanceof InvalidTemplate)) throw error;
       throw new Failure(
-        `invalid interpolation format for ${path}.\nYou may need to escape any $ with another $.\n${error.message}`,
+        `invalid interpolation format for ${place}.\nYou may need to escape any $ with another $.\n${error.message}`,
       );
     }
   }
@@ -45,31 +52,45 @@ export class Variables {
   /**
    * The variables of an env file, whose values may be quoted and may use earlier variables. Throws Failure.
    *
-   * @param earlier the variables of the files before it, which this one overrides
+   * @param earlier looks in the files before it
    */
-  readEnvFile(path: string, content: string, earlier: ReadonlyMap<string, string> = new Map()): Map<string, string> {
-    const found = new Map(earlier);
-    const scope = new Variables((name) => this.#lookup(name) ?? found.get(name));
-    const text = content.replace(/^\ufeff/, '').replaceAll('\r\n', '\n');
+  readEnvFile(path: string, content: string, earlier?: Lookup): Map<string, Assignment> {
+    const found = new Map<string, Assignment>();
+    const scope = new Variables((name) => this.#lookup(name) ?? found.get(name)?.value ?? earlier?.(name), this.#warn);
+    const text = normalized(content);
     const entry =
       /^[ \t]*(?:export[ \t]+)?([^#\s][^=:\n]*)(?:[=:][ \t]*("(?:\\[^]|[^"\\])*"|'(?:\\[^]|[^'\\])*'|.*))?/gm;
-    for (const { 1: written = '', 2: raw, index } of text.matchAll(entry)) {
-      const name = written.trim();
+    for (const { 0: line, 1: key = '', 2: raw, index } of text.matchAll(entry)) {
+      const name = key.trim();
       const invalid = (why: string): Failure =>
         new Failure(`failed to read ${path}: line ${text.slice(0, index).split('\n').length}: ${why}`);
+      const odd = /[^\p{L}\p{N}\s_.[\]-]/u.exec(name)?.[0];
+      if (odd !== undefined)
+        throw invalid(
+          `unexpected character ${JSON.stringify(odd)} in variable name ${JSON.stringify(line.trimStart().split('\n')[0])}`,
+        );
       if (name.includes(' ')) throw invalid('key cannot contain a space');
       if (raw !== undefined && /^["']/.test(raw) && !/^(["'])[^]*\1$/.test(raw))
         throw invalid(`unterminated quoted value ${raw}`);
       try {
         const value = raw === undefined ? this.#lookup(name) : scope.#unquote(raw);
-        if (value !== undefined) found.set(name, value);
+        if (value !== undefined) found.set(name, { value, written: raw ?? null });
       } catch (error) {
         if (error instanceof InvalidTemplate)
           throw new Failure(`failed to read ${path}: Invalid template: ${JSON.stringify(error.message)}`);
         throw error instanceof Failure ? new Failure(`failed to read ${path}: ${error.message}`) : error;
       }
     }
-    this.warnings.push(...scope.warnings);
+    return found;
+  }
+
+  /** The variables of an env file with `format: raw`, whose values are taken as they are. */
+  readRawEnvFile(content: string): Map<string, Assignment> {
+    const found = new Map<string, Assignment>();
+    for (const [, name = '', raw] of normalized(content).matchAll(/^[ \t]*([^#\s=][^=\n]*)(?:=(.*))?/gm)) {
+      const value = raw ?? this.#lookup(name);
+      if (value !== undefined) found.set(name, { value, written: raw ?? null });
+    }
     return found;
   }
 
@@ -108,7 +129,7 @@ export class Variables {
     if (operator === '-') return this.#substitute(word);
     if (operator === '?')
       throw new Failure(`required variable ${name} is missing a value${word && `: ${this.#substitute(word)}`}`);
-    this.warnings.push(`The "${name}" variable is not set. Defaulting to a blank string.`);
+    this.#warn(`The "${name}" variable is not set. Defaulting to a blank string.`);
     return '';
   }
 }

@@ -1,0 +1,6 @@
+/* Exports for tools that read a Compose project outside a lab, exactly as the emulated `docker compose` does. */
+
+export { printProject } from '../../emulator/docker/compose/model/print.ts';
+export { readProject } from '../../emulator/docker/compose/model/read.ts';
+export { withoutUnused } from '../../emulator/docker/compose/model/select.ts';
+export type * from '../../emulator/docker/compose/model/types.ts';
