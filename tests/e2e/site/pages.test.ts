@@ -163,13 +163,27 @@ test('no script imports the entry file of the worker: WebKit would run it twice'
   expect(scripts.filter((name) => imports.test(readFileSync(`dist/_astro/${name}`, 'utf8')))).toEqual([]);
 });
 
+/** The direct imports of each script, which hundreds of pages share. */
+const directImports = new Map<string, string[]>();
+
 /** A script's imports, and theirs. */
 const importsOf = (name: string, found = new Set<string>()): Set<string> => {
-  const { staticImports } = parseSync(name, readFileSync(`dist/_astro/${name}`, 'utf8')).module;
-  for (const next of staticImports.map(({ moduleRequest }) => basename(moduleRequest.value)))
-    if (!found.has(next)) importsOf(next, found.add(next));
+  if (!directImports.has(name)) {
+    const { staticImports } = parseSync(name, readFileSync(`dist/_astro/${name}`, 'utf8')).module;
+    directImports.set(
+      name,
+      staticImports.map(({ moduleRequest }) => basename(moduleRequest.value)),
+    );
+  }
+  for (const next of directImports.get(name)!) if (!found.has(next)) importsOf(next, found.add(next));
   return found;
 };
+
+/** A page with only the elements that load scripts, which is much quicker to parse. */
+function loadersOf(file: string): ReturnType<typeof parse> {
+  const tags = readFileSync(file, 'utf8').match(/<script\b[^]*?<\/script>|<\/?(head|link|astro-island)\b[^>]*>/g);
+  return parse(tags?.join('') ?? '');
+}
 
 test('pages without a lab do not load its scripts', () => {
   // Only the lab's code has the name of the channel between tabs.
@@ -178,7 +192,7 @@ test('pages without a lab do not load its scripts', () => {
   );
   expect(labCode).toHaveLength(1);
   const wrong = globSync('dist/**/*.html').flatMap((file) => {
-    const page = parse(readFileSync(file, 'utf8'));
+    const page = loadersOf(file);
     if (page.querySelector('#lab-page')) return [];
     const scripts = page
       .querySelectorAll('script[type="module"][src]')
@@ -194,7 +208,7 @@ test('a page with a lab preloads exactly what its first script, its lesson and i
   const known = new Map<string, string[]>();
   let labs = 0;
   for (const file of globSync('dist/**/*.html')) {
-    const page = parse(readFileSync(file, 'utf8'));
+    const page = loadersOf(file);
     const preloaded = page.querySelectorAll('head link[rel="modulepreload"]').map((link) => link.getAttribute('href')!);
     const scripts = page
       .querySelectorAll('head script[type="module"][src]')

@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
 import { diagramNames } from '../../../src/lab/details/names.ts';
 import { begin, perform, type Lesson, type Step } from '../../../src/lessons/index.ts';
+import { withoutDrills } from '../../../src/lessons/model/drills.ts';
 import { checkpointOf, type Checkpoint } from '../../../src/lessons/run/checkpoints.ts';
 import { localLabFor } from '../../../src/lessons/run/outputs.ts';
 import { tierAnchor } from '../../../src/ui/lab/map/model/picture.ts';
@@ -47,10 +48,12 @@ export async function drawEachStep(lesson: Lesson): Promise<ReadonlyMap<Step, Ch
   const drawn = new DrawnLab(local.lab);
   await runWork(local.run(perform(lesson, lesson.setup ?? [], 'setup', local.view)));
   for (const step of lesson.steps) {
-    await runWork(local.run(begin(lesson, step, local.view)));
+    // solutions.test.ts carries out the drills, which leave nothing to draw in this lab.
+    const tracked = withoutDrills(step);
+    await runWork(local.run(begin(lesson, tracked, local.view)));
     checkpoints.set(step, await runWork(checkpointOf(local.lab)));
     await expectWellDrawn(drawn, `before ${step.id}`, step.focus);
-    await solveStep(local, lesson, step);
+    await solveStep(local, lesson, tracked);
     await expectWellDrawn(drawn, `after ${step.id}`, step.focus);
     if (!step.diagram) continue;
     const { sentence } = await drawn.picture(step.diagram, { focus: step.focus ?? [] });
