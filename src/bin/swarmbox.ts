@@ -25,6 +25,7 @@ const commands: Readonly<Record<string, { is: string; run: () => Promise<unknown
   prove: { is: 'Check that a course or <swarm-lab> exercise can be solved', run: () => import('./commands/prove.ts') },
   embed: { is: 'Write the files that labs in your own site need', run: () => import('./commands/embed.ts') },
   scorm: { is: 'Package a course or exercises for an LMS', run: () => import('./commands/scorm.ts') },
+  convert: { is: 'Convert a Compose project to a stack', run: () => import('./commands/convert.ts') },
   rehearse: {
     is: 'Show what `docker stack deploy` would do with a stack file',
     run: () => import('./commands/rehearse.ts'),

@@ -1,0 +1,3 @@
+export { convert } from './convert.ts';
+export { folderOf } from './folder.ts';
+export type * from './types.ts';

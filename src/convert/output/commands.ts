@@ -1,0 +1,127 @@
+import { stringify } from 'yaml';
+import { quoted, shellWord } from '../../shell/shell-word.ts';
+import type { Plan } from '../plan.ts';
+import { databaseOf } from '../rules/databases.ts';
+import { networkName } from '../rules/networks.ts';
+import { shellPath } from './shell.ts';
+
+/* The commands of DEPLOY.md. They run on a manager, in the result's folder. */
+
+export const load = '. ./variables.sh';
+
+/** Commands of which each only runs if the one before it succeeded. */
+export const chain = (commands: readonly string[]): string[] => (commands.length > 0 ? [commands.join(' &&\n')] : []);
+
+export const isPinned = (plan: Plan): boolean =>
+  [...plan.drafts.values()].some(({ constraints }) => constraints.has(plan.pin));
+
+export const labelCommands = (plan: Plan): string[] =>
+  isPinned(plan)
+    ? [`docker node update --label-add ${plan.name}.data=true "$(docker info --format '{{.Swarm.NodeID}}')"`]
+    : [];
+
+export const networkCommands = (plan: Plan): string[] =>
+  plan.work.networks
+    .map(shellWord)
+    .map(
+      (name) =>
+        `docker network inspect --format '{{.Scope}}' ${name} 2>/dev/null | grep -q swarm ||\n  docker network create --driver overlay --attachable ${name}`,
+    );
+
+export function buildCommands(plan: Plan, isCopied: boolean): string[] {
+  const { builds } = plan.work;
+  const images = [...builds.keys()].map((image) => `"${image}"`);
+  const others = `$(docker node ls --format '{{if not .Self}}{{.Hostname}}{{end}}')`;
+  return [
+    ...[...builds].map(([image, words]) => [`docker build --tag "${image}"`, ...words].join(' \\\n  ')),
+    ...(isCopied
+      ? [`(for node in ${others}; do\n  docker save ${images.join(' ')} | ssh "$node" docker load || exit\ndone)`]
+      : images.map((image) => `docker push ${image}`)),
+  ];
+}
+
+export const deployCommand = (plan: Plan): string =>
+  `docker stack deploy --detach=true --with-registry-auth -c stack.yml ${plan.name}`;
+
+/** `docker compose` for the original project. */
+export function composeCommand(plan: Plan, ...more: readonly string[]): string {
+  const { options, read, folder } = plan;
+  return [
+    `docker compose -p ${read.project.name}`,
+    ...read.composeFiles.map((file) => `-f ${shellPath(plan, file)}`),
+    ...(options.envFiles ?? []).map(
+      (file) => `--env-file ${shellPath(plan, file.startsWith('/') ? file : `${folder.directory}/${file}`)}`,
+    ),
+    ...(options.profiles ?? []).map((profile) => `--profile ${shellWord(profile)}`),
+    ...more,
+  ].join(' ');
+}
+
+/** An override with which the services that stay with Compose join the stack's networks. */
+export function outsideFile(plan: Plan): string {
+  const keys = Object.keys(plan.sections.networks).filter((key) => Object.hasOwn(plan.read.project.networks, key));
+  const entries = keys.map(
+    (key) =>
+      `  ${stringify(key).trim()}: !override\n    name: ${stringify(networkName(plan, key)).trim()}\n    external: true\n`,
+  );
+  return `networks:${entries.length > 0 ? '\n' : ' {}\n'}${entries.join('')}`;
+}
+
+/** @param isRemote whether the Compose app runs on another server */
+export function dataCommands(plan: Plan, isRemote: boolean) {
+  const { name: project, services } = plan.read.project;
+  const old = isRemote ? 'docker -H "ssh://${OLD_SERVER:?}"' : 'docker';
+  const ofProject = `--filter label=com.docker.compose.project=${project}`;
+  const container = (service: string): string =>
+    `"$(${old} ps -aq ${ofProject} --filter label=com.docker.compose.service=${service} | head -n 1)"`;
+  const databases = [...plan.drafts.keys()].flatMap((service) => {
+    const { dump, restore } = databaseOf(services[service] ?? {}) ?? {};
+    return dump && restore ? { service, dump, restore, file: `backups/${service}.dump` } : [];
+  });
+  const pack = (source: string): string => `${old} run --rm -v ${source}:/from:ro alpine tar -cf - -C /from .`;
+  const unpack = (target: string): string => `docker run --rm -i -v ${target}:/to alpine tar -xpf - -C /to`;
+  const stores = [...plan.work.stores.values()];
+  const copies = stores.flatMap((store) => {
+    if (store.kind === 'unnamed') {
+      const inside = shellWord(`${store.name}:/to/${store.target.replace(/.*\//, '')}`);
+      return `${old} cp ${container(store.service)}:${shellWord(store.target)} - |\n  docker run --rm -i -v ${inside} alpine tar -xpf - -C /to`;
+    }
+    if (!isRemote) return [];
+    if (store.kind === 'volume')
+      return `${old} volume inspect ${shellWord(store.name)} >/dev/null &&\n${pack(shellWord(store.name))} |\n  ${unpack(shellWord(store.name))}`;
+    const [parent, name] = [
+      shellPath(plan, store.path.replace(/\/[^/]*$/, '') || '/'),
+      shellWord(`./${store.path.replace(/.*\//, '')}`),
+    ];
+    return `${pack(parent).slice(0, -1)}${name} |\n  ${unpack(parent)}`;
+  });
+  return {
+    dumps:
+      databases.length === 0
+        ? []
+        : chain([
+            'mkdir -p -m 700 backups',
+            ...databases.map(
+              ({ service, dump, file }) => `${old} exec ${container(service)} \\\n  sh -c ${quoted(dump)} > ${file}`,
+            ),
+          ]),
+    restores: databases.map(({ service, restore, file }) => {
+      const task = `"$(docker ps -q --filter label=com.docker.swarm.service.name=${plan.name}_${plan.serviceName(service)} | head -n 1)"`;
+      return `docker exec -i ${task} \\\n  sh -c ${quoted(restore)} < ${file}`;
+    }),
+    checks: isRemote
+      ? []
+      : stores.flatMap((store) =>
+          store.kind === 'volume' ? `docker volume inspect --format '{{.Name}}' ${shellWord(store.name)}` : [],
+        ),
+    // Removing the containers keeps them from starting again after a reboot, and frees the networks' names.
+    cutover: chain([
+      ...(copies.length > 0 ? ['set -o pipefail', `${old} compose -p ${project} stop`, ...copies] : []),
+      `${old} compose -p ${project} down`,
+    ]),
+    // Compose creates a missing source as a folder, but Swarm rejects the task.
+    folders: stores.flatMap((store) =>
+      store.kind === 'path' ? `[ -e ${shellPath(plan, store.path)} ] || mkdir -p ${shellPath(plan, store.path)}` : [],
+    ),
+  };
+}

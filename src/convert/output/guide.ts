@@ -1,0 +1,146 @@
+import { say, type Text } from '../../i18n/text.ts';
+import { shellWord } from '../../shell/shell-word.ts';
+import { markdownBlock, markdownText } from '../../text/escape.ts';
+import type { Plan } from '../plan.ts';
+import type { Change } from '../types.ts';
+import { guideWords as words } from '../words/guide.ts';
+import {
+  buildCommands,
+  chain,
+  composeCommand,
+  dataCommands,
+  deployCommand,
+  labelCommands,
+  load,
+  networkCommands,
+} from './commands.ts';
+
+export interface Route {
+  /** Images are copied to the nodes, without a registry. */
+  readonly isCopied: boolean;
+  /** The Compose app runs on a server that isn't this manager. */
+  readonly isRemote: boolean;
+}
+
+/** DEPLOY.md. */
+export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemote }: Route): string {
+  const { name, work, options } = plan;
+  const { language = 'en', registry } = options;
+  const text = (template: Text): string => say(template, { stack: name })[language];
+  const step = (template: Text, commands: readonly string[]): string[] =>
+    commands.length > 0 ? [text(template), markdownBlock(commands.join('\n'), 'sh').trimEnd()] : [];
+  const section = (title: Text, ...parts: readonly string[][]): string[] => [
+    `## ${text(title)}`,
+    ...(parts.flat().length > 0 ? parts.flat() : [text(words.nothing)]),
+  ];
+  const item = ({ service, what, why }: Change): string =>
+    `- ${markdownText(`${service ? `${service}: ` : ''}${what[language]} ${why[language]}`)}`;
+  const listOf = (template: Text, entries: readonly Change[]): string[] =>
+    entries.length > 0 ? [text(template), entries.map(item).join('\n')] : [];
+
+  const data = dataCommands(plan, isRemote);
+  const hasBuilds = work.builds.size > 0;
+  const builds = hasBuilds ? buildCommands(plan, isCopied) : [];
+  const host = /^[^/]*[.:][^/]*/.exec(registry ?? '')?.[0];
+  const login =
+    registry === undefined
+      ? 'docker login "${STACK_REGISTRY%%/*}"'
+      : `docker login${host ? ` ${shellWord(host)}` : ''}`;
+  const deploy = plan.drafts.size > 0 ? [deployCommand(plan)] : [];
+  const services = [...plan.drafts.keys()].map((each) => `${name}_${plan.serviceName(each)}`);
+  const outside = [...work.outside].join(' ');
+  const parts = [
+    `# ${text(words.title)}`,
+    ...listOf(
+      words.open,
+      changes.filter(({ decision }) => decision && decision.chosen === undefined),
+    ),
+    text(isRemote ? words.whereRemote : words.where),
+    ...(plan.folder.isRealPath ? [] : [text(words.inProject)]),
+    ...section(
+      words.prepare,
+      step(words.init, [
+        `[ "$(docker info --format '{{.Swarm.LocalNodeState}}')" = active ] || docker swarm init`,
+        'docker swarm join-token worker',
+      ]),
+      step(words.label, labelCommands(plan)),
+      step(hasBuilds && !isCopied && registry === undefined ? words.loadWithRegistry : words.load, [
+        'chmod 600 variables.sh',
+        load,
+      ]),
+    ),
+    ...section(
+      words.build,
+      step(words.login, hasBuilds && !isCopied ? [login] : []),
+      step(isCopied ? words.copy : words.push, chain(builds)),
+    ),
+    ...section(words.secrets, step(words.createSecrets, [...work.secrets.values()])),
+    ...section(
+      words.data,
+      step(words.oldServer, isRemote ? ["printf 'user@host: '; read -r OLD_SERVER"] : []),
+      step(words.checkVolumes, data.checks),
+      step(words.dump, data.dumps),
+      step(words.cutover, data.cutover),
+      step(words.folders, data.folders),
+    ),
+    ...section(
+      words.deploy,
+      step(words.networks, networkCommands(plan)),
+      step(words.deployStack, deploy.length > 0 ? chain([load, ...deploy]) : []),
+      step(words.outside, outside ? [composeCommand(plan, '-f outside.yml up -d --no-deps', outside)] : []),
+    ),
+    ...section(
+      words.check,
+      step(
+        words.checkTasks,
+        services.length > 0 ? [`docker stack services ${name}`, `docker stack ps --no-trunc ${name}`] : [],
+      ),
+      step(
+        words.logs,
+        services.map((each) => `docker service logs --tail 20 ${each}`),
+      ),
+    ),
+    ...section(
+      words.release,
+      hasBuilds
+        ? step(
+            words.releaseImages,
+            chain([
+              'cp release.txt previous-release.txt',
+              'date +%Y%m%d-%H%M%S > release.txt',
+              load,
+              ...builds,
+              ...deploy,
+            ]),
+          )
+        : step(words.releaseFile, deploy.length > 0 ? chain([load, ...deploy]) : []),
+      listOf(
+        words.beforeRelease,
+        changes.filter(({ kind }) => kind === 'needs-health-check' || kind === 'stop-first' || kind === 'job'),
+      ),
+      [text(words.graceful)],
+    ),
+    ...section(
+      words.rollBack,
+      hasBuilds
+        ? step(words.previousRelease, chain(['cp previous-release.txt release.txt', load, ...deploy]))
+        : step(words.previousFile, deploy.length > 0 ? chain([load, ...deploy]) : []),
+      step(words.restore, data.restores),
+      step(
+        isRemote || [...work.stores.values()].some(({ kind }) => kind === 'unnamed')
+          ? words.backWithCopies
+          : words.back,
+        chain([
+          `docker stack rm --detach=false ${name}`,
+          ...(isRemote
+            ? []
+            : [
+                `(while docker network ls -q --filter label=com.docker.stack.namespace=${name} | grep -q .; do sleep 1; done)`,
+                composeCommand(plan, 'up -d'),
+              ]),
+        ]),
+      ),
+    ),
+  ];
+  return `${parts.join('\n\n')}\n`;
+}

@@ -1,0 +1,134 @@
+import type { Mount, Path } from '../../lab/rules/compose-project.ts';
+import { isWithin, mayHoldData } from '../../lab/rules/workloads.ts';
+import { append, mapAt, swarmName, type Draft, type Fields, type Plan } from '../plan.ts';
+import { escaped } from '../variables.ts';
+import { convertBind } from './binds.ts';
+import { databaseOf } from './databases.ts';
+import { convertPayloads } from './payloads.ts';
+import { copied } from './settings.ts';
+
+/** A mount, with its place and the service that declares it. */
+interface Placed {
+  readonly mount: Mount;
+  readonly at: Path;
+  readonly owner?: string;
+}
+
+/** A service's mounts, with those of `volumes_from`, and with a volume where its database would have none. */
+function mountsOf(plan: Plan, owner: string): Placed[] {
+  const spec = plan.read.project.services[owner] ?? {};
+  const own = (spec.volumes ?? []).map((mount, i) => ({ mount, at: ['services', owner, 'volumes', i], owner }));
+  const borrowed = (spec.volumes_from ?? []).flatMap((from) => {
+    const [other = '', access] = from.split(':');
+    return mountsOf(plan, other).map((each) => ({
+      ...each,
+      mount: { ...each.mount, ...(access === 'ro' && { read_only: true }) },
+    }));
+  });
+  const all = [...new Map([...borrowed, ...own].map((each) => [each.mount.target, each])).values()];
+  const target = databaseOf(spec)?.folder(spec);
+  const taken = [
+    ...all.map(({ mount }) => mount.target ?? ''),
+    ...(spec.tmpfs ?? []).map((each) => each.replace(/:.*/, '')),
+  ];
+  // Before version 18, the image's own volume for `data` covers a mount of the folder above.
+  const covers = (path: string, folder: string): boolean =>
+    isWithin(path, folder) ||
+    (isWithin(folder, path) &&
+      !(path === '/var/lib/postgresql' && folder === `${path}/data` && !spec.environment?.['PGDATA']));
+  if (target === undefined || taken.some((path) => covers(path, target))) return all;
+  return [...all, { mount: { type: 'volume', target }, at: ['services', owner, 'image'], owner }];
+}
+
+function declare(plan: Plan, key: string): 'local' | 'shared' {
+  const volume = plan.read.project.volumes[key];
+  if (!volume) return 'local';
+  const { driver = 'local', driver_opts: options = {} } = volume;
+  const at = ['volumes', key];
+  const isBound = options['device']?.startsWith('/') && /\bbind\b/.test(options['o'] ?? '');
+  const out = copied(plan, at, isBound ? { ...volume, driver_opts: { ...options, device: '' } } : volume) as Fields;
+  if (isBound)
+    mapAt(out, 'driver_opts')['device'] = plan.hostText([...at, 'driver_opts', 'device'], options['device']!);
+  plan.sections.volumes[key] = volume.external ? { name: out['name'], external: true } : out;
+  // A plugin may well be local too.
+  if (driver === 'local' && /^(nfs4?|cifs|smb3?|ceph|glusterfs)$/.test(options['type'] ?? '')) return 'shared';
+  plan.work.stores.set(
+    volume.name,
+    isBound ? { kind: 'path', path: options['device']! } : { kind: 'volume', name: volume.name },
+  );
+  return 'local';
+}
+
+function convertVolume(plan: Plan, draft: Draft, { mount, at, owner = draft.name }: Placed): void {
+  const { target = '', read_only: isReadOnly = false, volume } = mount;
+  const key = mount.source ?? swarmName(`${owner}${target}`);
+  const name = plan.read.project.volumes[key]?.name ?? `${plan.name}_${key}`;
+  const isShared = mount.source !== undefined && declare(plan, key) === 'shared';
+  if (mount.source === undefined) {
+    plan.sections.volumes[key] = { name };
+    plan.work.stores.set(name, { kind: 'unnamed', name, service: owner, target });
+  }
+  const written = plan.text([...at, 'target'], target, { isLast: true });
+  append(
+    draft.out,
+    'volumes',
+    volume?.nocopy || target.includes(':') || key.length === 1
+      ? {
+          type: 'volume',
+          source: key,
+          target: written,
+          read_only: isReadOnly,
+          volume: { nocopy: volume?.nocopy ?? false },
+        }
+      : `${key}:${written}${isReadOnly ? ':ro' : ''}`,
+  );
+  if (volume?.labels) plan.gather('dropped', at, 'volume.labels');
+  draft.writesData ||= !isReadOnly && mayHoldData(key, target);
+  if (!isShared) draft.constraints.add(plan.pin);
+  const kind = isShared ? 'shared-volume' : mount.source === undefined ? 'unnamed-volume' : 'pinned-volume';
+  plan.note(kind, at, {
+    values: { name, target },
+    explains: kind === 'unnamed-volume' ? [{ aspect: 'files', subject: target }] : [],
+  });
+}
+
+function bytes(size: string | undefined): number | undefined {
+  const [, digits, unit = ''] = /^(\d+)([kmg]?)$/i.exec(size ?? '') ?? [];
+  return digits === undefined ? undefined : Number(digits) * 1024 ** (unit ? 'kmg'.indexOf(unit.toLowerCase()) + 1 : 0);
+}
+
+export function convertMounts(plan: Plan, draft: Draft): void {
+  const { name, spec, path, out } = draft;
+  const inMemory = (target: string, size: number | undefined): void =>
+    append(out, 'volumes', { type: 'tmpfs', target: escaped(target), ...(size && { tmpfs: { size } }) });
+  const mounts: Placed[] = [...mountsOf(plan, name), ...convertPayloads(plan, draft)].map((each) =>
+    // What it borrows is listed under its own name.
+    each.at[1] === name ? each : { ...each, at: [...path, 'volumes_from'] },
+  );
+  if (spec.volumes_from) plan.note('volumes-from', [...path, 'volumes_from']);
+  const fromImage = mounts.flatMap(({ mount, at }) =>
+    mount.type === 'bind' && convertBind(plan, draft, mount, at) ? mount.target! : [],
+  );
+  for (const placed of mounts) {
+    const { type, source, target = '', tmpfs } = placed.mount;
+    const isScratch =
+      fromImage.some((folder) => isWithin(target, folder)) &&
+      /node_modules|vendor|venv|cache|\.next|build|target|dist/.test(target);
+    if (type === 'tmpfs') inMemory(target, bytes(tmpfs?.size));
+    else if (type === 'volume' && !source && (isScratch || target.endsWith('/node_modules')))
+      append(out, 'volumes', escaped(target));
+    else if (type === 'volume') convertVolume(plan, draft, placed);
+    else if (type === 'npipe' || type === 'cluster') append(out, 'volumes', copied(plan, placed.at, placed.mount));
+  }
+  for (const entry of spec.tmpfs ?? []) {
+    inMemory(entry.replace(/:.*/, ''), bytes(/\bsize=(\w+)/.exec(entry)?.[1]));
+    plan.gather('tmpfs', [...path, 'tmpfs'], 'tmpfs');
+  }
+  if (spec.shm_size && !mounts.some(({ mount }) => mount.target === '/dev/shm')) {
+    inMemory('/dev/shm', bytes(spec.shm_size));
+    plan.note('tmpfs', [...path, 'shm_size'], {
+      values: { names: 'shm_size' },
+      explains: [{ aspect: 'files', subject: '/dev/shm' }],
+    });
+  }
+}

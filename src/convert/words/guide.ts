@@ -1,0 +1,121 @@
+import { text } from '../../i18n/text.ts';
+
+/** The prose of DEPLOY.md. */
+export const guideWords = {
+  title: text('{stack} 배포하기', 'Deploying {stack}'),
+  open: text(
+    '**아직 시작하지 마세요.** 아래 항목을 결정하고 다시 변환해야 Docker가 `stack.yml`을 받아 줘요.',
+    "**Don't start yet.** Docker refuses `stack.yml` until you've decided the following and converted again.",
+  ),
+  where: text(
+    '모든 명령은 지금 Compose 앱이 돌고 있는 서버에서, 이 폴더로 이동한 뒤 Bash로 실행하세요. 앱은 4단계에서 멈추고 5단계에서 다시 떠요.',
+    'Run these commands in Bash, in this folder, on the server that runs the Compose app. The app is down from step 4 until step 5 is done.',
+  ),
+  whereRemote: text(
+    '프로젝트를 새 서버의 같은 경로에 복사하고, 모든 명령을 그 서버의 이 폴더에서 Bash로 실행하세요. 앱은 4단계에서 멈추고 5단계에서 다시 떠요.',
+    'Copy the project to the same path on the new server, and run these commands there, in Bash and in this folder. The app is down from step 4 until step 5 is done.',
+  ),
+  inProject: text(
+    '이 폴더는 프로젝트 폴더 바로 아래에 두세요. 다른 곳에 두려면 `variables.sh`의 `STACK_PROJECT`를 고치세요.',
+    "Put this folder directly inside the project's folder, or else set `STACK_PROJECT` in `variables.sh`.",
+  ),
+  nothing: text('이 앱에서는 할 일이 없어요.', 'This app needs nothing here.'),
+  prepare: text('1. 노드 준비', '1. Prepare the nodes'),
+  init: text(
+    '이 서버를 매니저로 만들고, 출력된 `docker swarm join` 명령을 다른 서버에서 실행하세요. 2377/tcp, 7946/tcp, 7946/udp, 4789/udp 포트는 노드끼리만 열어 두세요.',
+    'Make this server a manager, and run the `docker swarm join` command that it prints on the others. Open ports 2377/tcp, 7946/tcp, 7946/udp and 4789/udp between the nodes, and to nobody else.',
+  ),
+  label: text(
+    '데이터가 있는 노드라는 라벨을 이 노드에만 붙이세요. 고정된 서비스는 여기서만 실행돼요.',
+    'Label this node, and no other, as the one with the data. Pinned services only run here.',
+  ),
+  load: text(
+    '`docker stack deploy`는 `.env`를 읽지 않으니 변수를 셸에 불러오세요.',
+    "Load the variables, since `docker stack deploy` doesn't read `.env`.",
+  ),
+  loadWithRegistry: text(
+    '`variables.sh`의 `STACK_REGISTRY`에 `ghcr.io/team` 같은 레지스트리를 적고, 변수를 셸에 불러오세요.',
+    'Set `STACK_REGISTRY` in `variables.sh` to your registry, such as `ghcr.io/team`. Then load the variables.',
+  ),
+  build: text('2. 빌드와 푸시', '2. Build and push'),
+  login: text('레지스트리에 인증이 필요하면 로그인하세요.', 'Log in, if your registry asks for it.'),
+  push: text(
+    '이미지를 빌드해서 푸시하세요. 이 폴더가 빌드 컨텍스트 안에 있다면, 비밀번호가 이미지에 들어가지 않게 먼저 `.dockerignore`에 추가하세요.',
+    'Build the images and push them. If this folder is inside a build context, first add it to `.dockerignore`, so that no password ends up in an image.',
+  ),
+  copy: text(
+    '이미지를 빌드해서 SSH로 다른 노드에 복사하세요. 이 폴더가 빌드 컨텍스트 안에 있다면, 비밀번호가 이미지에 들어가지 않게 먼저 `.dockerignore`에 추가하세요.',
+    'Build the images and copy them to the other nodes over SSH. If this folder is inside a build context, first add it to `.dockerignore`, so that no password ends up in an image.',
+  ),
+  secrets: text('3. 시크릿 만들기', '3. Create the secrets'),
+  createSecrets: text(
+    '시크릿은 만든 뒤에 고칠 수 없어요. 바꾸려면 `_v2`로 새로 만들고 `stack.yml`의 이름을 고치세요.',
+    "A secret can't be changed later. To replace one, create it as `_v2`, and change its name in `stack.yml`.",
+  ),
+  data: text('4. 데이터 옮기기', '4. Move the data'),
+  oldServer: text('기존 서버의 SSH 주소를 입력하세요.', "Enter the old server's SSH address."),
+  checkVolumes: text(
+    '스택은 기존 볼륨을 그대로 써요. 여기 있는지 확인하세요. 없는 볼륨은 빈 채로 새로 만들어져요.',
+    "The stack uses the existing volumes. Check that they're here, because a missing one would be created empty.",
+  ),
+  dump: text(
+    '데이터베이스가 떠 있는 동안 백업하세요. 새 데이터베이스가 기존 파일을 열지 못할 때(메이저 버전이나 CPU가 다를 때) 8단계에서 복원할 수 있어요.',
+    "Back up the databases while they're still running. If the new ones can't open the old files, as with another major version or CPU, step 8 restores these dumps.",
+  ),
+  cutover: text(
+    'Compose 앱을 내리세요. 볼륨은 남아요. 복사할 데이터는 앱이 멈춘 뒤에 복사하니 빠지는 것이 없어요. Compose로 띄운 적이 없다면 건너뛰세요.',
+    'Take the Compose app down, which keeps its volumes. Any data that has to be copied is copied after the app stops, so no write is lost. Skip this if it never ran under Compose.',
+  ),
+  folders: text(
+    'Compose와 달리 Swarm은 마운트할 폴더를 만들어 주지 않아요.',
+    "Unlike Compose, Swarm doesn't create a missing folder for a mount.",
+  ),
+  deploy: text('5. 배포', '5. Deploy'),
+  networks: text(
+    '외부 네트워크를 오버레이로 만드세요. 같은 이름의 브리지 네트워크가 있다면, 거기 붙은 컨테이너를 내리고 `docker network rm`으로 먼저 지우세요.',
+    'Create the external networks as overlays. If a bridge network has the same name, first stop its containers and remove it with `docker network rm`.',
+  ),
+  deployStack: text('스택을 배포하세요.', 'Deploy the stack.'),
+  outside: text('Compose에 남기기로 한 서비스를 띄우세요.', 'Start the services that stay with Compose.'),
+  check: text('6. 확인', '6. Check'),
+  checkTasks: text(
+    '모든 서비스의 레플리카가 다 뜨고 잡이 끝날 때까지 확인하세요. 데이터베이스보다 먼저 뜬 태스크는 처음에 몇 번 실패할 수 있어요.',
+    'Repeat these until every service has all its replicas and every job has completed. A task that starts before its database may fail a few times at first.',
+  ),
+  logs: text('뜨지 않는 서비스가 있으면 로그를 보세요.', "If a service doesn't come up, read its log."),
+  release: text('7. 릴리스', '7. Release'),
+  releaseImages: text(
+    '코드를 고친 뒤 새 태그로 빌드해서 배포하고, 6단계처럼 확인하세요.',
+    'After a change to the code, build and deploy it under a new tag. Then check it as in step 6.',
+  ),
+  releaseFile: text(
+    '`stack.yml`을 커밋해 두고, 이미지 태그나 `configs/`의 파일을 고친 뒤 다시 배포하세요.',
+    "Commit `stack.yml`. Then change an image's tag or a file in `configs/`, and deploy again.",
+  ),
+  beforeRelease: text('첫 릴리스 전에 알아 두세요.', 'Before your first release:'),
+  graceful: text(
+    '요청을 하나도 잃지 않으려면 앱이 SIGTERM을 받았을 때 처리 중인 요청을 끝내야 해요. 잠시 두 버전이 함께 돌기 때문에 스키마도 양쪽에 맞아야 하고요.',
+    'To lose no requests, an app also has to finish those in progress when it gets SIGTERM. Both versions run side by side for a moment, so the schema has to suit both.',
+  ),
+  rollBack: text('8. 롤백', '8. Roll back'),
+  previousRelease: text(
+    '이전 릴리스의 이미지로 돌아가려면 다음을 실행하세요. 데이터는 되돌아가지 않아요.',
+    "To return to the previous release's images, run this. It doesn't undo changes to the data.",
+  ),
+  previousFile: text(
+    '이전 릴리스로 돌아가려면 고친 파일을 되돌리고 다시 배포하세요. 데이터는 되돌아가지 않아요.',
+    "To return to the previous release, revert your edit and deploy again. That doesn't undo changes to the data.",
+  ),
+  restore: text(
+    '**데이터가 손상됐을 때만** 4단계의 백업을 복원하세요. 그 뒤에 쓴 내용은 사라져요.',
+    '**Only if the data is damaged,** restore the backups from step 4. Whatever was written since then is lost.',
+  ),
+  back: text(
+    '**스웜을 그만 쓰려면** 스택을 지우고 Compose로 다시 띄우세요. 데이터는 그대로예요.',
+    '**To give up on the swarm,** remove the stack and start Compose again. It finds the same data.',
+  ),
+  backWithCopies: text(
+    '**스웜을 그만 쓰려면** 스택을 지우고 기존 서버에서 Compose로 다시 띄우세요. 4단계에서 복사한 데이터는 스택의 볼륨에 남으니, 필요하면 다시 복사해 와야 해요.',
+    "**To give up on the swarm,** remove the stack and start Compose again on the old server. The data that step 4 copied stays in the stack's volumes, so copy it back if you need it.",
+  ),
+};

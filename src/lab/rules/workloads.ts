@@ -1,0 +1,55 @@
+/* What the names of images, services and folders suggest about a workload. */
+
+/** An image's name without tag and digest, and without the prefixes that Docker Hub implies. */
+export const repositoryOf = (image: string): string =>
+  image
+    .replace(/@.*$/, '')
+    .replace(/:[^:/]*$/, '')
+    .replace(/^((index\.)?docker\.io\/)?(library\/)?/, '');
+
+export const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(folder.replace(/\/?$/, '/'));
+
+export const oneOffJobNames = /(^|[-_.])(init|setup|seed|migrat(e|ions?))([-_.]|$)/i;
+
+/** Mounts that a program only reads, although few stack files mark them as read-only. */
+const settingsFile = /\.(conf|cnf|cfg|ini|toml|ya?ml|template|sh|pem|crt)$|^\/etc\/(localtime|timezone)$/;
+
+const staticFolder =
+  /(^|[-_./])(static(files)?|assets)([-_./]|$)|\/(public([-_]\w+)?|dist|nginx\/html|apache2\/htdocs)\/?$/i;
+const userFiles = /upload|media|storage|attachment/i;
+
+/** Whether a mount's path or name suggests files that come with a release, and not from its users. */
+export function isStatic(source: string, target: string): boolean {
+  const names = `${source.split('/').at(-1) ?? ''}/${target}`;
+  return staticFolder.test(names) && !userFiles.test(names) && !databaseFolder.test(target);
+}
+
+/** Whether two tasks might get in each other's way there. In doubt they might. */
+export const mayHoldData = (source: string, target: string): boolean =>
+  !isStatic(source, target) &&
+  !settingsFile.test(target) &&
+  !/^\/var\/log(\/|$)|\/(logs?|node_modules)\/?$/.test(target);
+
+const products =
+  'postgres(ql)?|postgis|pgvector|timescaledb(-ha)?|mysql|mariadb|percona|mongo(db)?|couchdb|elasticsearch|opensearch|rabbitmq|(cp-)?kafka|etcd|influxdb|cassandra|clickhouse|neo4j|mssql/server|minio';
+
+const databaseImage = new RegExp(`(^|/)(${products})(-(server|galera|repmgr|(xtradb-)?cluster))?$`);
+const serverProgram = new RegExp(`^-|(^|/)((${products})(d|-server)?|influxd|server|docker-entrypoint\\.sh)$`);
+export const databaseFolder = /^\/(var\/lib\/(postgresql(\/data)?|mysql)|data\/db)\/?$/;
+export const databaseName = new RegExp(
+  String.raw`(^|[-_./ ])(db|database|galera|redis|valkey|${products})([-_:.\d ]|$)`,
+  'i',
+);
+
+interface Workload {
+  readonly image?: string;
+  readonly entrypoint?: string | readonly string[];
+  readonly command?: string | readonly string[];
+  readonly deploy?: { readonly mode?: string };
+}
+
+/** Whether a service runs a database's own image as a server, and not as a client. */
+export function isDatabaseServer({ image = '', entrypoint = [], command = [], deploy }: Workload): boolean {
+  const [program = '-'] = [entrypoint, command].flat();
+  return databaseImage.test(repositoryOf(image)) && serverProgram.test(program) && !deploy?.mode?.endsWith('job');
+}
