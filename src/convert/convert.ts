@@ -34,6 +34,11 @@ function noteLeftOut(plan: Plan): void {
       if (!Object.hasOwn(used[kind], key) && key !== 'default') plan.gather('unused', [kind], `${kind}.${key}`);
   for (const key of keysWith('dropped', fates.project, project)) plan.gather('extensions', [], key);
   if (composeFiles.length > 1) plan.note('merged', [], { values: { names: composeFiles.map(plan.shown).join(', ') } });
+  const { folder, options } = plan;
+  if (options.files?.length) return;
+  for (const name of folder.list(folder.directory).toSorted())
+    if (/^(docker-)?compose\b.*\.ya?ml$/.test(name) && !plan.filesRead.includes(`${folder.directory}/${name}`))
+      plan.gather('other-files', [], name);
 }
 
 function applyRules(plan: Plan): void {
@@ -114,6 +119,7 @@ export function convert(folder: Folder, options: Options = {}): Conversion | Ref
     'variables.sh',
     'secrets/',
     'backups/',
+    '.converted',
     ...plan.files.flatMap(({ path, isPrivate }) => (isPrivate && !path.startsWith('secrets/') ? path : [])),
   ];
   const ignoreFile = ignored.map((path) => `/${path}\n`).join('');

@@ -1,4 +1,10 @@
-import { absolute, readProject, type ProjectResult } from '../lab/rules/compose-project.ts';
+import {
+  absolute,
+  readProject,
+  type ProjectFiles,
+  type ProjectResult,
+  type ResolvedProject,
+} from '../lab/rules/compose-project.ts';
 import { isWithin } from '../lab/rules/workloads.ts';
 import { decodeText, textOfFile } from '../text/text-file.ts';
 import type { Content, Folder, Options } from './types.ts';
@@ -49,6 +55,9 @@ export function relative(directory: string, path: string): string {
   return `../${relative(absolute(directory, '..'), path)}`.replace(/\/\.$/, '');
 }
 
+export const isInProject = (folder: Folder, read: ResolvedProject, path: string): boolean =>
+  isWithin(path, folder.directory) || isWithin(path, read.directory);
+
 /** The files at or below a path; undefined if there are more than `most`, or anything that isn't a plain file. */
 export function filesBelow(folder: Folder, path: string, most: number): string[] | undefined {
   const found: string[] = [];
@@ -67,28 +76,22 @@ export function filesBelow(folder: Folder, path: string, most: number): string[]
 
 export function projectIn(folder: Folder, options: Options): ProjectResult {
   const { directory } = folder;
-  const files = {
-    kindOf(path: string) {
+  const files: ProjectFiles = {
+    kindOf(path) {
       const kind = folder.entry(path)?.kind;
-      // Compose would go on to look for a project in the folders above.
-      const isAbove =
-        /\/(docker-)?compose\.ya?ml$/.test(path) &&
-        isWithin(directory, absolute(path, '../')) &&
-        absolute(path, '..') !== directory;
-      return kind === 'other' || (isAbove && !found) ? undefined : kind;
+      return kind === 'other' ? undefined : kind;
     },
-    read(path: string) {
-      found ||= /\.ya?ml$/.test(path);
+    read(path) {
       const content = folder.read(path);
       return typeof content === 'string' ? content : textOfFile(content);
     },
   };
-  let found = Boolean(options.files?.length);
   return readProject(files, {
     directory,
     variables: new Map(Object.entries({ HOME: unknownHome, ...options.variables, PWD: directory })),
     files: options.files ?? [],
     envFiles: options.envFiles ?? [],
     profiles: options.profiles ?? [],
+    searchesParents: false,
   });
 }

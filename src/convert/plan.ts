@@ -33,6 +33,10 @@ export type Store =
 /** What DEPLOY.md has to do besides deploying. */
 interface Work {
   readonly builds: Map<string, string[]>;
+  /** Commands that keep the result's folder out of a build's context. */
+  readonly ignores: Set<string>;
+  /** The databases whose tag names no version, by the variable that gets the image which they run today. */
+  readonly versions: Map<string, string>;
   readonly stores: Map<string, Store>;
   readonly networks: string[];
   /** Commands by the name of the secret or config that they create. */
@@ -58,11 +62,15 @@ interface Question extends Details {
 /** A name that Swarm accepts for a service, a network or a stack. */
 export const swarmName = (text: string): string => text.replace(/[^\w-]+/g, '-').replace(/^[-_]+|[-_]+$/g, '') || 'app';
 
+/** The constraint for what has to stay on the old server. */
+export const pinOf = (stack: string): string => `node.labels.${stack}.data == true`;
+
 /** One conversion in progress. */
 export class Plan {
   readonly folder: Folder;
   readonly options: Options;
   readonly read: ResolvedProject;
+  readonly filesRead: readonly string[];
   readonly name: string;
   readonly sources: ReadonlyMap<string, Written>;
   readonly variables: StackVariables;
@@ -72,6 +80,8 @@ export class Plan {
   readonly changes: Change[] = [];
   readonly work: Work = {
     builds: new Map(),
+    ignores: new Set(),
+    versions: new Map(),
     stores: new Map(),
     networks: [],
     secrets: new Map(),
@@ -79,13 +89,14 @@ export class Plan {
     outside: new Set(),
   };
   /** Entries that name all the settings of a service to which they apply. */
-  readonly #gathered = new Map<string, { kind: ChangeKind; path: Path; names: Set<string> }>();
+  readonly #gathered = new Map<string, { kind: ChangeKind; path: Path; names: Set<string>; explains: Subject[] }>();
 
   constructor(folder: Folder, options: Options, read: ResolvedProject, filesRead: readonly string[]) {
     const composeFiles = filesRead.filter((file) => read.composeFiles.includes(file) || /\.ya?ml$/.test(file));
     this.folder = folder;
     this.options = options;
     this.read = read;
+    this.filesRead = filesRead;
     this.name = options.name ?? swarmName(read.project.name.slice(0, 30));
     this.sources = indexSources(folder, composeFiles);
     this.variables = new StackVariables(
@@ -94,9 +105,8 @@ export class Plan {
     );
   }
 
-  /** The constraint for what has to stay on the old server. */
   get pin(): string {
-    return `node.labels.${this.name}.data == true`;
+    return pinOf(this.name);
   }
 
   /** A service's name in the stack. With the stack's name, it may have 63 characters. */
@@ -139,16 +149,17 @@ export class Plan {
     return choice;
   }
 
-  gather(kind: ChangeKind, path: Path, name: string): void {
+  gather(kind: ChangeKind, path: Path, name: string, explains: readonly Subject[] = []): void {
     const key = `${kind} ${path.slice(0, 2).join('.')}`;
-    const entry = this.#gathered.get(key) ?? { kind, path, names: new Set() };
+    const entry = this.#gathered.get(key) ?? { kind, path, names: new Set(), explains: [] };
     entry.names.add(name);
+    entry.explains.push(...explains);
     this.#gathered.set(key, entry);
   }
 
   noteGathered(): void {
-    for (const { kind, path, names } of this.#gathered.values())
-      this.note(kind, path, { values: { names: [...names].join(', ') } });
+    for (const { kind, path, names, explains } of this.#gathered.values())
+      this.note(kind, path, { values: { names: [...names].join(', ') }, explains });
   }
 
   /** A text for the stack file with the value at a path of the project: with its variables, and without passwords. */

@@ -1,4 +1,5 @@
 import type { Language, Text } from '../i18n/text.ts';
+import type { Fact } from '../lab/stand-ins/facts.ts';
 import type { ChangeKind } from './words/changes.ts';
 
 export type { ChangeKind };
@@ -37,6 +38,8 @@ export interface Options {
   readonly registry?: string;
   /** The ID of a choice, by the ID of its decision. */
   readonly choices?: Readonly<Record<string, string>>;
+  /** The absolute path of the folder that the result goes to. By default, it's some folder directly inside the project. */
+  readonly out?: string;
   /** The language of DEPLOY.md; English by default. */
   readonly language?: Language;
 }
@@ -53,14 +56,8 @@ export interface Decision {
   readonly chosen: string | undefined;
 }
 
-/** What the comparison looks at. `service` is whether it runs at all. */
-export type Aspect = 'service' | 'environment' | 'command' | 'user' | 'files' | 'names' | 'ports';
-
-/** Something that a container gets: a variable's name, a path with all below it, a host name, or `80/tcp`. */
-export interface Subject {
-  readonly aspect: Aspect;
-  readonly subject: string;
-}
+/** Something that a container gets. A path includes all that is below it, and `*` is the whole aspect. */
+export type Subject = Pick<Fact, 'aspect' | 'subject'>;
 
 export interface Change {
   readonly kind: ChangeKind;

@@ -1,14 +1,17 @@
 import { join } from 'node:path';
 import { choiceOf, fail, readOptions } from '../../cli/options.ts';
-import { convert, type Change, type Options } from '../../convert/index.ts';
-import { languages } from '../../i18n/text.ts';
-import { shellWord } from '../../shell/shell-word.ts';
+import { compare } from '../../convert/compare/index.ts';
+import { convert, type Options } from '../../convert/index.ts';
+import { listLines } from '../../convert/output/list.ts';
+import { listWords as words } from '../../convert/words/list.ts';
+import { languages, say } from '../../i18n/text.ts';
 import { terminalText } from '../../text/escape.ts';
-import { diskFolder, isFree, writeFiles } from '../shared/disk-folder.ts';
+import { diskFolder } from '../shared/disk-folder.ts';
+import { fileAtRisk, writeResult } from '../shared/result-folder.ts';
 
 const usage = `usage: swarmbox convert [OPTIONS] FOLDER --out FOLDER
   Converts a Compose project to a stack, and lists every change. See docs/guides/converting.md.
-  --out FOLDER         a new or empty folder for stack.yml, DEPLOY.md and the files that they need
+  --out FOLDER         a new folder for stack.yml, DEPLOY.md and their files, or an unchanged earlier result
   -f, --file FILE      a Compose file in the project, instead of those that Compose would find
   --env-file FILE      a file in the project with variables, instead of .env
   --profile NAME       a profile to activate
@@ -17,7 +20,8 @@ const usage = `usage: swarmbox convert [OPTIONS] FOLDER --out FOLDER
   --choose ID=CHOICE   make one of the decisions in the list
   --language LANGUAGE  en (default) or ko, for the list and DEPLOY.md
   --json               print the result as JSON
-  Exit status: 0 if the stack is ready, 1 if a decision is open, 2 for a wrong option or an unreadable project.`;
+  Exit status: 0 if the stack is ready, 1 if a decision is open or the comparison fails,
+  and 2 for a wrong option or an unreadable project.`;
 
 const { values, positionals } = readOptions(usage, {
   allowPositionals: true,
@@ -54,47 +58,48 @@ const options: Options = {
   variables: process.env as Record<string, string>,
   choices: Object.fromEntries(choices),
   language,
+  out: diskFolder(out).directory,
   ...(values.name !== undefined && { name: values.name }),
   ...(values.registry !== undefined && { registry: values.registry.replace(/\/+$/, '') }),
 };
 
-function entry({ service, place, what, why, lesson, decision }: Change): string[] {
-  const lines = [
-    `${service === undefined ? '' : `${service}: `}${what[language]}`,
-    `  ${why[language]}`,
-    ...(decision?.choices ?? []).map(
-      ({ id, text }) =>
-        `  ${id === decision?.chosen ? '(*)' : '( )'} --choose ${shellWord(`${decision?.id}=${id}`)}  ${text[language]}`,
-    ),
-    `  ${place.file}${place.line ? `:${place.line}` : ''} · lesson ${lesson}`,
-  ];
-  return lines.map((line) => `  ${line}`);
-}
-
 try {
-  if (!isFree(out))
-    stop(`${out} already exists, and nothing in it will be overwritten. Give --out a new or empty folder.`);
+  const atRisk = fileAtRisk(out);
+  if (atRisk !== undefined)
+    stop(
+      `${atRisk} isn't an unchanged file of an earlier conversion, so nothing was written. Give --out a new folder.`,
+    );
   const converted = convert(folder, options);
   const result = converted.ok ? converted : stop(converted.message[language]);
   const { changes, open, name } = result;
   const known = changes.flatMap(({ decision }) => decision?.id ?? []);
   for (const [id] of choices)
     if (!known.includes(id)) stop(`There's no decision "${id}". This project has: ${known.join(', ') || 'none'}`);
-  writeFiles(out, result.files);
+  const comparison = await compare(folder, options, result);
+  writeResult(out, result.files);
 
+  const isReady = open.length === 0 && comparison.verdict !== 'fault';
   // The terminal shows the end of the output, so what is left to do comes last.
   const lines = [
-    'Changes',
-    ...changes.slice(open.length).flatMap(entry),
-    ...(open.length > 0 ? ['', 'Only you can decide', ...changes.slice(0, open.length).flatMap(entry)] : []),
+    words.changes[language],
+    ...listLines(changes.slice(open.length), language),
     '',
-    open.length > 0
-      ? `Not ready: Docker refuses the draft in ${out} while a decision is open. Remove it, and convert again with --choose.`
-      : `The stack ${name} is ready. Follow ${join(out, 'DEPLOY.md')}.`,
+    comparison.summary[language],
   ];
-  const json = { name, files: result.files.map(({ path }) => path), open: open.map(({ id }) => id), changes };
+  if (isReady) lines.push(say(words.ready, { name, file: join(out, 'DEPLOY.md') })[language]);
+  if (open.length > 0) {
+    lines.push('', words.open[language], ...listLines(changes.slice(0, open.length), language));
+    lines.push('', say(words.notReady, { file: join(out, 'stack.yml') })[language]);
+  }
+  const json = {
+    name,
+    files: result.files.map(({ path }) => path),
+    open: open.map(({ id }) => id),
+    changes,
+    comparison,
+  };
   process.stdout.write(`${values.json ? JSON.stringify(json, null, 2) : lines.map(terminalText).join('\n')}\n`);
-  if (open.length > 0) process.exitCode = 1;
+  if (!isReady) process.exitCode = 1;
 } catch (error) {
   // Status 1, which Node would use, means that a decision is open.
   stop(

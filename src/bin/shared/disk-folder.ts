@@ -1,16 +1,6 @@
-import {
-  accessSync,
-  constants,
-  existsSync,
-  lstatSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
-import { dirname, join, resolve, sep } from 'node:path';
-import type { Folder, OutputFile } from '../../convert/index.ts';
+import { accessSync, constants, readdirSync, readFileSync, statSync } from 'node:fs';
+import { resolve, sep } from 'node:path';
+import type { Folder } from '../../convert/index.ts';
 
 /** A project on disk. What the user may not read, such as a database's folder, counts as neither file nor directory. */
 export function diskFolder(path: string): Folder {
@@ -33,16 +23,4 @@ export function diskFolder(path: string): Folder {
     list: (each) => readdirSync(native(each)),
     read: (each) => readFileSync(native(each)),
   };
-}
-
-/** Whether writing to a folder can't overwrite anything. */
-export const isFree = (path: string): boolean =>
-  lstatSync(path, { throwIfNoEntry: false }) === undefined ||
-  (existsSync(path) && statSync(path).isDirectory() && readdirSync(path).length === 0);
-
-export function writeFiles(folder: string, files: readonly OutputFile[]): void {
-  for (const { path, content, isPrivate } of files) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), content, { flag: 'wx', mode: isPrivate ? 0o600 : 0o644 });
-  }
 }

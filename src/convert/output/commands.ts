@@ -2,6 +2,7 @@ import { stringify } from 'yaml';
 import { quoted, shellWord } from '../../shell/shell-word.ts';
 import type { Plan } from '../plan.ts';
 import { databaseOf } from '../rules/databases.ts';
+import { isAwaited } from '../rules/lifecycle.ts';
 import { networkName } from '../rules/networks.ts';
 import { shellPath } from './shell.ts';
 
@@ -40,8 +41,17 @@ export function buildCommands(plan: Plan, isCopied: boolean): string[] {
   ];
 }
 
+/** By default, a release would also restart every database whose tag has moved to a new patch. */
 export const deployCommand = (plan: Plan): string =>
-  `docker stack deploy --detach=true --with-registry-auth -c stack.yml ${plan.name}`;
+  `docker stack deploy --detach=true --with-registry-auth --resolve-image changed -c stack.yml ${plan.name}`;
+
+/** Runs the new image of each job that other services used to wait for, such as a migration, to its end. */
+export const firstJobCommands = (plan: Plan): string[] =>
+  [...plan.drafts.values()].flatMap(({ name, out: { image } }) =>
+    isAwaited(plan, name) && plan.work.builds.has(String(image))
+      ? `docker service update --with-registry-auth --image "${String(image)}" ${plan.name}_${plan.serviceName(name)}`
+      : [],
+  );
 
 /** `docker compose` for the original project. */
 export function composeCommand(plan: Plan, ...more: readonly string[]): string {
@@ -95,7 +105,23 @@ export function dataCommands(plan: Plan, isRemote: boolean) {
     ];
     return `${pack(parent).slice(0, -1)}${name} |\n  ${unpack(parent)}`;
   });
+  const clients = [...plan.drafts.keys()].flatMap((service) =>
+    databaseOf(services[service] ?? {}) ? [] : `${plan.name}_${plan.serviceName(service)}`,
+  );
+  const restores = databases.map(({ service, restore, file }) => {
+    const task = `"$(docker ps -q --filter label=com.docker.swarm.service.name=${plan.name}_${plan.serviceName(service)} | head -n 1)"`;
+    return `docker exec -i ${task} \\\n  sh -c ${quoted(restore)} < ${file}`;
+  });
+  // A database can't be replaced while a client is connected.
+  const stopClients = clients.length > 0 ? [`docker service rm ${clients.join(' ')}`, 'sleep 15'] : [];
   return {
+    versions: [...plan.work.versions].flatMap(([variable, service]) =>
+      chain([
+        `image=$(${old} inspect --format '{{.Image}}' ${container(service)})`,
+        `image=$(${old} image inspect --format '{{index .RepoDigests 0}}' "$image")`,
+        `echo "export ${variable}=$image" >> variables.sh`,
+      ]),
+    ),
     dumps:
       databases.length === 0
         ? []
@@ -105,10 +131,7 @@ export function dataCommands(plan: Plan, isRemote: boolean) {
               ({ service, dump, file }) => `${old} exec ${container(service)} \\\n  sh -c ${quoted(dump)} > ${file}`,
             ),
           ]),
-    restores: databases.map(({ service, restore, file }) => {
-      const task = `"$(docker ps -q --filter label=com.docker.swarm.service.name=${plan.name}_${plan.serviceName(service)} | head -n 1)"`;
-      return `docker exec -i ${task} \\\n  sh -c ${quoted(restore)} < ${file}`;
-    }),
+    restores: restores.length > 0 ? chain([...stopClients, ...restores, load, deployCommand(plan)]) : [],
     checks: isRemote
       ? []
       : stores.flatMap((store) =>

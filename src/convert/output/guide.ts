@@ -10,10 +10,12 @@ import {
   composeCommand,
   dataCommands,
   deployCommand,
+  firstJobCommands,
   labelCommands,
   load,
   networkCommands,
 } from './commands.ts';
+import { headline } from './list.ts';
 
 export interface Route {
   /** Images are copied to the nodes, without a registry. */
@@ -33,8 +35,7 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
     `## ${text(title)}`,
     ...(parts.flat().length > 0 ? parts.flat() : [text(words.nothing)]),
   ];
-  const item = ({ service, what, why }: Change): string =>
-    `- ${markdownText(`${service ? `${service}: ` : ''}${what[language]} ${why[language]}`)}`;
+  const item = (change: Change): string => `- ${markdownText(`${headline(change, language)} ${change.why[language]}`)}`;
   const listOf = (template: Text, entries: readonly Change[]): string[] =>
     entries.length > 0 ? [text(template), entries.map(item).join('\n')] : [];
 
@@ -72,6 +73,7 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
     ...section(
       words.build,
       step(words.login, hasBuilds && !isCopied ? [login] : []),
+      step(words.ignore, [...work.ignores]),
       step(isCopied ? words.copy : words.push, chain(builds)),
     ),
     ...section(words.secrets, step(words.createSecrets, [...work.secrets.values()])),
@@ -79,6 +81,7 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
       words.data,
       step(words.oldServer, isRemote ? ["printf 'user@host: '; read -r OLD_SERVER"] : []),
       step(words.checkVolumes, data.checks),
+      step(words.versions, data.versions),
       step(words.dump, data.dumps),
       step(words.cutover, data.cutover),
       step(words.folders, data.folders),
@@ -106,11 +109,13 @@ export function guide(plan: Plan, changes: readonly Change[], { isCopied, isRemo
         ? step(
             words.releaseImages,
             chain([
-              'cp release.txt previous-release.txt',
-              'date +%Y%m%d-%H%M%S > release.txt',
               load,
+              'STACK_RELEASE=$(date +%Y%m%d-%H%M%S)',
               ...builds,
+              ...firstJobCommands(plan),
               ...deploy,
+              'cp release.txt previous-release.txt',
+              'echo "$STACK_RELEASE" > release.txt',
             ]),
           )
         : step(words.releaseFile, deploy.length > 0 ? chain([load, ...deploy]) : []),

@@ -1,6 +1,6 @@
 import type { Mount, Path } from '../../lab/rules/compose-project.ts';
 import { databaseFolder, isStatic, isWithin, mayHoldData } from '../../lab/rules/workloads.ts';
-import { filesBelow } from '../folder.ts';
+import { filesBelow, isInProject } from '../folder.ts';
 import { append, type Draft, type Plan } from '../plan.ts';
 import type { Subject } from '../types.ts';
 import { escaped } from '../variables.ts';
@@ -9,7 +9,7 @@ import { deliverFile, fitsSwarm } from './payloads.ts';
 /* Bind mounts. On a swarm, their source is on whichever node runs the task. */
 
 /** A folder with more files belongs in an image. */
-const MOST_FILES = 30;
+export const MOST_FILES = 30;
 
 const onEveryNode = /^\/(etc\/(localtime|timezone|ssl\/certs|machine-id)|usr\/share\/zoneinfo|dev\/u?random)(\/|$)/;
 const ofSystem = /^\/($|(proc|sys|dev|run|boot|usr|lib|var\/(run|log|lib\/docker))(\/|$))|\.sock$/;
@@ -61,30 +61,30 @@ export function convertBind(plan: Plan, draft: Draft, mount: Mount, at: Path): b
   const { folder } = plan;
   const values = { source: plan.shown(source), target };
   const explains: Subject[] = [{ aspect: 'files', subject: target }];
-  const isInProject = isWithin(source, folder.directory) || isWithin(source, plan.read.directory);
+  const isOwn = isInProject(folder, plan.read, source);
   const stay = (): false => {
     keep(plan, draft, mount, at);
     draft.constraints.add(plan.pin);
-    if (!isInProject && ofSystem.test(source)) return false;
+    if (!isOwn && ofSystem.test(source)) return false;
     plan.work.stores.set(source, { kind: 'path', path: source });
     draft.writesData ||= !isReadOnly && mayHoldData(source, target);
     return false;
   };
-  if (!isInProject && (source.endsWith('/docker.sock') || onEveryNode.test(source))) {
+  if (!isOwn && (source.endsWith('/docker.sock') || onEveryNode.test(source))) {
     keep(plan, draft, mount, at);
-    if (onEveryNode.test(source)) plan.gather('node-file', at, source);
+    if (onEveryNode.test(source)) plan.gather('node-file', at, source, explains);
     else {
       if (draft.spec.deploy?.mode !== 'global') draft.constraints.add('node.role == manager');
-      plan.note('docker-socket', at);
+      plan.note('docker-socket', at, { explains });
     }
     return false;
   }
   const id = `${draft.name}.mount.${target}`;
-  const entry = isInProject ? folder.entry(source) : undefined;
+  const entry = isOwn ? folder.entry(source) : undefined;
   const files = entry && filesBelow(folder, source, MOST_FILES)?.filter((file) => !/\/\.(git)?keep$/.test(file));
   const canCopy = files?.length && files.every((file) => fitsSwarm(folder.entry(file)?.size ?? 0));
   let choice = 'node';
-  if (isInProject && entry?.kind !== 'file' && isSourceCode(plan, draft, source, target)) {
+  if (isOwn && entry?.kind !== 'file' && isSourceCode(plan, draft, source, target)) {
     const choices = [
       ...(draft.spec.build ? (['image'] as const) : []),
       'node',
@@ -105,7 +105,7 @@ export function convertBind(plan: Plan, draft: Draft, mount: Mount, at: Path): b
     choice = plan.decide('mounted-files', at, question, (each) =>
       each === 'copy' ? [{ aspect: 'files', subject: `write ${target}` }] : [],
     );
-  } else plan.note(isInProject && !entry ? 'missing-path' : 'host-path', at, { values });
+  } else plan.note(isOwn && !entry ? 'missing-path' : 'host-path', at, { values });
   if (choice === 'node') return stay();
   if (choice === 'image') return true;
   // The mounted folder hid what the image has there, such as a default site.

@@ -1,10 +1,12 @@
 import { absolute, type Build, type Path } from '../../lab/rules/compose-project.ts';
-import { repositoryOf } from '../../lab/rules/workloads.ts';
+import { isWithin, repositoryOf } from '../../lab/rules/workloads.ts';
 import { shellWord } from '../../shell/shell-word.ts';
+import { relative } from '../folder.ts';
 import { shellPath } from '../output/shell.ts';
 import { holdsSecret } from '../passwords.ts';
 import { swarmName, type Draft, type Plan } from '../plan.ts';
 import { escaped } from '../variables.ts';
+import { databaseOf } from './databases.ts';
 import { fates, keysWith } from './fates.ts';
 
 /* Images. A stack builds none, so each `build` becomes a command, and an image whose tag names the release. */
@@ -87,21 +89,45 @@ function buildWords(plan: Plan, service: string, build: Build): string[] {
   ];
 }
 
+/** The result has passwords and backups, which `COPY . .` would put into the image. */
+function keepOutOf(plan: Plan, { context, dockerfile = 'Dockerfile' }: Build): void {
+  const { out } = plan.options;
+  if (!isWithin(out ?? plan.folder.directory, context)) return;
+  const above = relative(context, plan.folder.directory);
+  const entry = out ? shellWord(relative(context, out)) : `${above === '.' ? '' : shellWord(`${above}/`)}"\${PWD##*/}"`;
+  const own = absolute(context, `${dockerfile}.dockerignore`);
+  const file = shellPath(plan, plan.folder.entry(own) ? own : absolute(context, '.dockerignore'));
+  plan.work.ignores.add(`grep -qsxF ${entry} ${file} ||\n  printf '\\n%s\\n' ${entry} >> ${file}`);
+}
+
 /** Adds the command that builds a service's image, after those that it builds on, and returns the image. */
 function addBuild(plan: Plan, service: string): string {
   const image = builtImage(plan, service);
   const { build } = plan.read.project.services[service] ?? {};
   if (build && !plan.work.builds.has(image)) plan.work.builds.set(image, buildWords(plan, service, build));
+  if (build) keepOutOf(plan, build);
   return image;
 }
 
 const architectures: Readonly<Record<string, string>> = { amd64: 'x86_64', x86_64: 'x86_64', arm64: 'aarch64' };
 
-export function convertImage(plan: Plan, { name, spec, path, out, constraints }: Draft): void {
+/** Swarm pulls a tag anew, and a newer major version can't open a database's files, or upgrades them for good. */
+function pulledImage(plan: Plan, { name, spec, path }: Draft): string {
+  const { image = '' } = spec;
+  const at = [...path, 'image'];
+  if (!databaseOf(spec) || /@|:[^:/]*\d[^:/]*$/.test(image.replace(/alpine[\d.]+/, ''))) return plan.text(at, image);
+  const variable = `STACK_IMAGE_${name.replace(/\W/g, '_').toUpperCase()}`;
+  plan.work.versions.set(variable, name);
+  plan.note('database-version', at, { values: { image } });
+  return `\${${variable}:-${image}}`;
+}
+
+export function convertImage(plan: Plan, draft: Draft): void {
+  const { name, spec, path, out, constraints } = draft;
   const builder = spec.build
     ? name
     : Object.entries(plan.read.project.services).find(([, other]) => other.build && other.image === spec.image)?.[0];
-  out['image'] = builder === undefined ? plan.text([...path, 'image'], spec.image ?? '') : addBuild(plan, builder);
+  out['image'] = builder === undefined ? pulledImage(plan, draft) : addBuild(plan, builder);
   if (builder !== undefined)
     plan.note('build', [...path, spec.build ? 'build' : 'image'], { values: { image: String(out['image']) } });
   for (const key of keysWith('dropped', fates.build, spec.build))

@@ -16,10 +16,12 @@ function restartOf({ spec }: Draft): { condition: string; attempts: number | und
   return { condition, attempts: attempts ? Number(attempts) : undefined };
 }
 
+export const isAwaited = (plan: Plan, name: string): boolean =>
+  conditionsFor(plan, name).includes('service_completed_successfully');
+
 export function isOneOff(plan: Plan, draft: Draft): boolean {
   const { name, spec } = draft;
-  if (spec.deploy?.mode?.endsWith('job') || conditionsFor(plan, name).includes('service_completed_successfully'))
-    return true;
+  if (spec.deploy?.mode?.endsWith('job') || isAwaited(plan, name)) return true;
   return restartOf(draft).condition !== 'any' && !spec.ports && !spec.healthcheck && oneOffJobNames.test(name);
 }
 

@@ -4,7 +4,7 @@ import { bytesOf, relative } from '../folder.ts';
 import { shellPath } from '../output/shell.ts';
 import { holdsSecret } from '../passwords.ts';
 import { append, swarmName, type Draft, type Plan } from '../plan.ts';
-import type { Content } from '../types.ts';
+import type { Content, Entry } from '../types.ts';
 import { escaped } from '../variables.ts';
 import { copied } from './settings.ts';
 
@@ -14,6 +14,10 @@ type Kind = 'configs' | 'secrets';
 
 /** Swarm takes no secret of 500 KiB or more, and no empty one. */
 export const fitsSwarm = (size: number): boolean => size > 0 && size < 500 * 1024;
+
+/** A page doesn't learn a file's mode, so it goes by the first line. */
+export const isExecutable = (content: Content, access: Entry['access']): boolean =>
+  access ? (access.mode & 0o100) !== 0 : String.fromCharCode(...bytesOf(content).slice(0, 2)) === '#!';
 
 /** An object's name may have 64 characters, with the stack's name and a hash. */
 const shortName = (plan: Plan, wanted: string): string => swarmName(wanted.slice(-(45 - plan.name.length)));
@@ -55,10 +59,9 @@ export function deliverFile(plan: Plan, { out }: Draft, source: string, target: 
   const name = relative(plan.folder.directory, source);
   const kind = holdsSecret(name, content, plan.variables.passwords) ? 'secrets' : 'configs';
   const { access } = plan.folder.entry(source) ?? {};
-  const isScript = String.fromCharCode(...bytesOf(content).slice(0, 2)) === '#!';
   // The group's and others' bits follow the umask of whoever checked the file out, unless they're all off.
   const isOwnersOnly = access && (access.mode & 0o077) === 0;
-  const mode = ((access ? access.mode & 0o100 : isScript) ? 0o555 : 0o444) & (isOwnersOnly ? 0o700 : 0o777);
+  const mode = (isExecutable(content, access) ? 0o555 : 0o444) & (isOwnersOnly ? 0o700 : 0o777);
   append(out, kind, {
     source: declare(plan, kind, name, content),
     target: escaped(target),

@@ -35,16 +35,16 @@ export function convertPorts(plan: Plan, { name, spec, path, out }: Draft): void
     const published = Number.parseInt(port.published ?? '0', 10) || 0;
     const suffix = protocol === 'tcp' ? '' : `/${protocol}`;
     const values = { port: range(published || target, length) + suffix, address, target };
-    const explains = Array.from({ length }, (_, i): Subject => ({
-      aspect: 'ports',
-      subject: `${target + i}/${protocol}`,
-    }));
+    const changes = (...places: readonly string[]): Subject[] =>
+      Array.from({ length }, (_, i) => `${target + i}/${protocol}`).flatMap((each) =>
+        places.map((place) => ({ aspect: 'ports', subject: each + place }) as const),
+      );
     if (spec.network_mode === 'host') {
       plan.gather('dropped', at, 'ports');
       continue;
     }
     if (/^(127\.|::1$|::ffff:127\.|localhost$)/.test(address)) {
-      plan.note('loopback-port', at, { values, explains });
+      plan.note('loopback-port', at, { values, explains: changes(' on one address') });
       continue;
     }
     if (!/^(|0\.0\.0\.0|::)$/.test(address)) {
@@ -53,7 +53,8 @@ export function convertPorts(plan: Plan, { name, spec, path, out }: Draft): void
         choices: ['unpublished', 'published'] as const,
         values,
       };
-      if (plan.decide('bound-port', at, question, () => explains) === 'unpublished') continue;
+      const explains = (choice: string) => changes(' on one address', ...(choice === 'published' ? [''] : []));
+      if (plan.decide('bound-port', at, question, explains) === 'unpublished') continue;
     }
     // IPv4 and IPv6 may each have an entry.
     const key = `${published}:${target}${suffix}`;
@@ -61,6 +62,7 @@ export function convertPorts(plan: Plan, { name, spec, path, out }: Draft): void
     seen.add(key);
     // The routing mesh needs a VIP.
     const isOnHost = port.mode === 'host' || spec.deploy?.endpoint_mode === 'dnsrr';
+    const explains = changes(' on other nodes', ...(isOnHost ? [''] : []));
     plan.note(isOnHost ? 'host-port' : published ? 'published-port' : 'random-port', at, { values, explains });
     for (const field of ['name', 'app_protocol'] as const)
       if (port[field]) plan.gather('dropped', at, `ports.${field}`);

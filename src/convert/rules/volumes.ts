@@ -88,7 +88,7 @@ function convertVolume(plan: Plan, draft: Draft, { mount, at, owner = draft.name
   const kind = isShared ? 'shared-volume' : mount.source === undefined ? 'unnamed-volume' : 'pinned-volume';
   plan.note(kind, at, {
     values: { name, target },
-    explains: kind === 'unnamed-volume' ? [{ aspect: 'files', subject: target }] : [],
+    explains: kind === 'pinned-volume' ? [] : [{ aspect: 'files', subject: `write ${target}` }],
   });
 }
 
@@ -115,9 +115,10 @@ export function convertMounts(plan: Plan, draft: Draft): void {
       fromImage.some((folder) => isWithin(target, folder)) &&
       /node_modules|vendor|venv|cache|\.next|build|target|dist/.test(target);
     if (type === 'tmpfs') inMemory(target, bytes(tmpfs?.size));
-    else if (type === 'volume' && !source && (isScratch || target.endsWith('/node_modules')))
+    else if (type === 'volume' && !source && (isScratch || target.endsWith('/node_modules'))) {
       append(out, 'volumes', escaped(target));
-    else if (type === 'volume') convertVolume(plan, draft, placed);
+      plan.gather('scratch-volume', placed.at, target, [{ aspect: 'files', subject: `write ${target}` }]);
+    } else if (type === 'volume') convertVolume(plan, draft, placed);
     else if (type === 'npipe' || type === 'cluster') append(out, 'volumes', copied(plan, placed.at, placed.mount));
   }
   for (const entry of spec.tmpfs ?? []) {

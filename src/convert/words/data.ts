@@ -9,6 +9,17 @@ export const dataWords = {
     ),
     lesson: 'volumes#moved',
   },
+  'database-version': {
+    what: text(
+      '{image}에는 버전이 없어서, DEPLOY.md가 지금 실행 중인 이미지로 고정해요.',
+      "{image} names no version, so DEPLOY.md pins the image that's running today.",
+    ),
+    why: text(
+      'Swarm은 태그를 새로 받아 오는데, 메이저 버전이 바뀌면 기존 데이터 파일을 열지 못할 수 있어요.',
+      'Swarm would pull the tag again, and a newer major version may not open the existing files.',
+    ),
+    lesson: 'delivery#push',
+  },
   'pinned-volume': {
     what: text(
       '볼륨 {name|을/를} 그대로 쓰고, 그 볼륨이 있는 노드에 고정돼요.',
@@ -39,6 +50,17 @@ export const dataWords = {
     why: text(
       '이름 있는 볼륨이 없으면 새 태스크마다 빈 상태로 시작해요. 기존 데이터를 복사하는 명령은 DEPLOY.md에 있어요.',
       'Without a named volume, each new task would start empty. DEPLOY.md copies the existing data into it.',
+    ),
+    lesson: 'volumes#mount',
+  },
+  'scratch-volume': {
+    what: text(
+      '새 태스크마다 이미지의 내용으로 새로 시작해요: {names}',
+      "Each new task starts with the image's files in {names}.",
+    ),
+    why: text(
+      '이름 없는 볼륨은 태스크와 함께 사라져요. 빌드가 만든 파일만 들어 있다면 그래도 괜찮아요.',
+      "An unnamed volume ends with its task. That's fine for files that the build makes.",
     ),
     lesson: 'volumes#mount',
   },

@@ -39,13 +39,14 @@ export const guideWords = {
   ),
   build: text('2. 빌드와 푸시', '2. Build and push'),
   login: text('레지스트리에 인증이 필요하면 로그인하세요.', 'Log in, if your registry asks for it.'),
-  push: text(
-    '이미지를 빌드해서 푸시하세요. 이 폴더가 빌드 컨텍스트 안에 있다면, 비밀번호가 이미지에 들어가지 않게 먼저 `.dockerignore`에 추가하세요.',
-    'Build the images and push them. If this folder is inside a build context, first add it to `.dockerignore`, so that no password ends up in an image.',
+  ignore: text(
+    '비밀번호와 백업이 이미지에 들어가지 않게, 이 폴더를 빌드에서 제외하세요.',
+    'Exclude this folder from the builds, so that no password or backup ends up in an image.',
   ),
+  push: text('이미지를 빌드해서 푸시하세요.', 'Build the images and push them.'),
   copy: text(
-    '이미지를 빌드해서 SSH로 다른 노드에 복사하세요. 이 폴더가 빌드 컨텍스트 안에 있다면, 비밀번호가 이미지에 들어가지 않게 먼저 `.dockerignore`에 추가하세요.',
-    'Build the images and copy them to the other nodes over SSH. If this folder is inside a build context, first add it to `.dockerignore`, so that no password ends up in an image.',
+    '이미지를 빌드해서 SSH로 다른 노드에 복사하세요.',
+    'Build the images and copy them to the other nodes over SSH.',
   ),
   secrets: text('3. 시크릿 만들기', '3. Create the secrets'),
   createSecrets: text(
@@ -57,6 +58,10 @@ export const guideWords = {
   checkVolumes: text(
     '스택은 기존 볼륨을 그대로 써요. 여기 있는지 확인하세요. 없는 볼륨은 빈 채로 새로 만들어져요.',
     "The stack uses the existing volumes. Check that they're here, because a missing one would be created empty.",
+  ),
+  versions: text(
+    '데이터베이스를 지금 실행 중인 버전으로 고정하세요.',
+    "Pin each database to the version that it's running now.",
   ),
   dump: text(
     '데이터베이스가 떠 있는 동안 백업하세요. 새 데이터베이스가 기존 파일을 열지 못할 때(메이저 버전이나 CPU가 다를 때) 8단계에서 복원할 수 있어요.',
@@ -107,8 +112,8 @@ export const guideWords = {
     "To return to the previous release, revert your edit and deploy again. That doesn't undo changes to the data.",
   ),
   restore: text(
-    '**데이터가 손상됐을 때만** 4단계의 백업을 복원하세요. 그 뒤에 쓴 내용은 사라져요.',
-    '**Only if the data is damaged,** restore the backups from step 4. Whatever was written since then is lost.',
+    '**데이터가 손상됐을 때만** 4단계의 백업을 복원하세요. 그동안 앱은 멈추고, 백업한 뒤에 쓴 내용은 사라져요.',
+    '**Only if the data is damaged,** restore the backups from step 4. The app is down meanwhile, and whatever was written since the backup is lost.',
   ),
   back: text(
     '**스웜을 그만 쓰려면** 스택을 지우고 Compose로 다시 띄우세요. 데이터는 그대로예요.',

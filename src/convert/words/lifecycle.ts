@@ -20,8 +20,8 @@ export const lifecycleWords = {
   job: {
     what: text('배포할 때마다 한 번 실행되는 잡이 됐어요.', 'Became a job, which runs once with each deployment.'),
     why: text(
-      '일반 서비스라면 끝날 때마다 다시 시작돼요. 다른 서비스는 잡이 끝나기를 기다리지 않아요.',
-      "An ordinary service would start again whenever it finishes. Other services don't wait for a job.",
+      '일반 서비스라면 끝날 때마다 다시 시작돼요. 다른 서비스는 잡을 기다리지 않으니, 직접 빌드하는 마이그레이션은 DEPLOY.md의 릴리스 명령이 먼저 실행해요.',
+      "An ordinary service would start again whenever it finishes. Other services don't wait for a job, so a release in DEPLOY.md first runs any migration that you build.",
     ),
     lesson: 'jobs#once',
   },

@@ -9,6 +9,14 @@ export const projectWords = {
     ),
     lesson: 'stacks#deploy',
   },
+  'other-files': {
+    what: text('읽지 않은 Compose 파일이 있어요: {names}', "These Compose files weren't read: {names}."),
+    why: text(
+      'Compose도 따로 지정해야 읽는 파일이에요. 운영 서버에서 쓰는 파일이라면 지정해서 다시 변환하세요.',
+      'Compose only reads them when you name them. If your server uses one, convert again and name it too.',
+    ),
+    lesson: 'stacks#deploy',
+  },
   'inactive-profile': {
     what: text('프로필이 꺼져 있어서 넣지 않았어요: {names}', "Left out, because its profile isn't active: {names}."),
     why: text(

@@ -1,5 +1,5 @@
 import type { Micros, Part } from '../sim/index.ts';
-import type { Host } from './types.ts';
+import type { Host, Program } from './types.ts';
 
 /** The files of an image for `Host.makeTree`: path → content, program, link or directory. */
 export type TreeSource = Parameters<Host['makeTree']>[0];
@@ -58,6 +58,8 @@ export interface ImageDefinition {
    * container.
    */
   files: (use?: ImageUse) => TreeSource;
+  /** What runs in place of any command and health check, whatever files there are. */
+  instead?: { readonly command: Program; readonly healthCheck: Program };
   /** Manifest digest in the registry, `sha256:` and 64 hex digits. */
   digest?: string;
   /** Bytes on disk. */

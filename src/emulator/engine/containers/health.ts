@@ -93,10 +93,12 @@ function probe(daemon: Daemon, container: Container, plan: Plan, done: (code: nu
   });
   container.timers.add(cancelTimeout);
   emit(`exec_start: ${command}`);
+  const { instead } = container.image.remote.definition;
   const process = startProbe(
     () =>
       space.start({
         argv: plan.argv,
+        ...(instead && { program: instead.healthCheck }),
         cwd: container.config.WorkingDir || '/',
         user,
         env: environmentOf(container, user),

@@ -225,9 +225,11 @@ function launch(daemon: Daemon, container: Container): void {
   try {
     // A task works for no command, even if one has started its agent.
     const command = task ? undefined : causeOf(daemon.clock).command;
+    const { instead } = container.image.remote.definition;
     container.main = withCause(daemon.clock, { command }, () =>
       space.start({
         argv,
+        ...(instead && { program: instead.command }),
         cwd,
         user,
         env: environmentOf(container, user, linkVariables(daemon, container)),

@@ -19,10 +19,10 @@ function firstFound(reading: Reading, directory: string, names: readonly string[
 }
 
 /** The files in a directory, or in the nearest one above it that has any. */
-function search(reading: Reading, directory: string): string[] {
+function search(reading: Reading, directory: string, searchesParents = true): string[] {
   const found = firstFound(reading, directory, usual, 'config');
   if (found.length > 0) return [...found, ...firstFound(reading, directory, overrides, 'override')];
-  if (directory === '/') throw new Failure('no configuration file provided: not found');
+  if (directory === '/' || !searchesParents) throw new Failure('no configuration file provided: not found');
   return search(reading, directoryOf(directory));
 }
 
@@ -65,7 +65,7 @@ export function locate(reading: Reading, request: ProjectRequest): Location {
   const first = usesDotEnv ? reading.dotEnvOf(start) : envFiles.map((path) => absolute(current, path));
   const variables = reading.withEnvFiles(shell, first, missing);
   if (paths.length === 0) paths = filesOfVariable(reading, current, variables);
-  if (paths.length === 0) paths = search(reading, start);
+  if (paths.length === 0) paths = search(reading, start, request.searchesParents);
   const directory = directoryFor(paths);
   const second = usesDotEnv && directory !== start ? reading.dotEnvOf(directory) : [];
   return { paths, directory, variables: reading.withEnvFiles(variables, second, missing) };

@@ -33,6 +33,8 @@ export interface ProjectRequest {
   readonly services?: readonly string[];
   /** Whose `env_file` and `label_file` are read: by default those of all enabled services. */
   readonly readsFilesOf?: 'all' | 'named' | 'none';
+  /** False: unlike Compose, it doesn't look for Compose files in the folders above. */
+  readonly searchesParents?: boolean;
   /** False for `--no-path-resolution`. */
   readonly resolvesPaths?: boolean;
   /** False for `--no-consistency`. */
