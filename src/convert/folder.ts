@@ -55,6 +55,8 @@ export function relative(directory: string, path: string): string {
   return `../${relative(absolute(directory, '..'), path)}`.replace(/\/\.$/, '');
 }
 
+export const isWindowsPath = (path: string): boolean => /^\/?[a-z]:[\\/]/i.test(path);
+
 export const isInProject = (folder: Folder, read: ResolvedProject, path: string): boolean =>
   isWithin(path, folder.directory) || isWithin(path, read.directory);
 

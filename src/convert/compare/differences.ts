@@ -33,7 +33,9 @@ function* changed(before: Facts | undefined, after: Facts | undefined): Iterable
   }
   for (const [key, fact] of new Map([...before, ...after])) {
     const [a, b] = [before.get(key), after.get(key)];
-    if (a?.value !== b?.value) yield { ...fact, others: [...(a?.others ?? []), ...(b?.others ?? [])] };
+    // An added name does no harm, so the list has to tell it from a lost one.
+    const subject = fact.aspect === 'names' && !a ? `new ${fact.subject}` : fact.subject;
+    if (a?.value !== b?.value) yield { ...fact, subject, others: [...(a?.others ?? []), ...(b?.others ?? [])] };
   }
 }
 

@@ -8,7 +8,7 @@ import { projectIn, unknownHome } from '../folder.ts';
 import type { Conversion, Folder, Options } from '../types.ts';
 import { comparisonWords as words } from '../words/comparison.ts';
 import { differencesOf, type Difference } from './differences.ts';
-import { composeFile, filePaths, isStarted, resourceVariables, writeProject } from './under-compose.ts';
+import { composeFile, filePaths, isStarted, onLinux, resourceVariables, writeProject } from './under-compose.ts';
 import { stackFolder, writeStack } from './under-swarm.ts';
 
 export interface Comparison {
@@ -81,7 +81,7 @@ export async function compare(
     ...resources,
     ...conversion.variables,
     HOME: options.variables?.['HOME'] ?? unknownHome,
-    STACK_PROJECT: folder.directory,
+    STACK_PROJECT: onLinux(folder.directory),
     STACK_REGISTRY: 'registry',
   };
   const commands = [`cd ${stackFolder}`, ...writeStack(servers, conversion, project)];

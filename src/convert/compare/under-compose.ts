@@ -27,6 +27,9 @@ const compared = [
 const mapValues = <A, B>(map: Readonly<Record<string, A>>, change: (value: A) => B): Record<string, B> =>
   Object.fromEntries(Object.entries(map).map(([key, value]) => [key, change(value)]));
 
+/** `C:\data` would be refused as the source of a mount. */
+export const onLinux = (path: string): string => path.replace(/^\/?([a-z]):(?=[\\/])/i, '/$1');
+
 export const isStarted = ({ scale, deploy }: Service): boolean => (scale ?? deploy?.replicas) !== 0;
 
 function serviceOf(spec: Service, address: string): Service {
@@ -40,13 +43,17 @@ function serviceOf(spec: Service, address: string): Service {
     ports: ports.map((port) =>
       /^(|0\.0\.0\.0|\[?::]?|127\..*)$/.test(port.host_ip ?? '') ? port : { ...port, host_ip: address },
     ),
-    volumes: volumes.filter(({ type }) => ['bind', 'volume', 'tmpfs'].includes(type)),
+    volumes: volumes
+      .filter(({ type }) => ['bind', 'volume', 'tmpfs'].includes(type))
+      .map((mount) => (mount.type === 'bind' ? { ...mount, source: onLinux(mount.source ?? '') } : mount)),
     volumes_from: lenders.filter((from) => !from.startsWith('container:')),
   };
 }
 
 const resourceOf = (resource: FileResource): FileResource =>
-  resource.external || resource.driver ? { name: resource.name, file: madeUp.path } : resource;
+  resource.external || resource.driver
+    ? { name: resource.name, file: madeUp.path }
+    : { ...resource, ...(resource.file && { file: onLinux(resource.file) }) };
 
 const reduced = (project: ComposeProject, address: string): ComposeProject => ({
   name: project.name,
@@ -73,16 +80,16 @@ export function writeProject(servers: StandInServers, folder: Folder, read: Reso
     for (const file of filesBelow(folder, path, MOST_FILES) ?? []) {
       const { size = 0, access } = folder.entry(file) ?? {};
       const content = fitsSwarm(size) ? folder.read(file) : '';
-      servers.write(file, content, isExecutable(content, access) ? 0o755 : 0o644);
+      servers.write(onLinux(file), content, isExecutable(content, access) ? 0o755 : 0o644);
     }
   };
   servers.write(madeUp.path, madeUp.content);
   for (const { file } of [...Object.values(secrets), ...Object.values(configs)])
     if (file !== undefined && folder.entry(file)) copy(file);
-    else if (file !== undefined) servers.write(file, madeUp.content);
+    else if (file !== undefined) servers.write(onLinux(file), madeUp.content);
   for (const { type, source = '' } of Object.values(services).flatMap(({ volumes = [] }) => volumes))
     if (type === 'bind' && isInProject(folder, read, source)) copy(source);
-    else if (type === 'bind') servers.provide(source);
+    else if (type === 'bind') servers.provide(onLinux(source));
   servers.write(composeFile, printProject(reduced(read.project, servers.address), 'json'));
 }
 

@@ -126,7 +126,7 @@ export function convertNetworks(plan: Plan): void {
     if (attachments.some(([, fields]) => fields)) out['networks'] = Object.fromEntries(attachments);
     else if (keys.length > 0 && keys.join() !== 'default') out['networks'] = keys;
     if (extra.length > 0 && keys.length > 0) {
-      const explains = extra.map((subject) => ({ aspect: 'names', subject }) as const);
+      const explains = extra.map((alias) => ({ aspect: 'names', subject: `new ${alias}` }) as const);
       plan.note('aliases', [...path, 'container_name'], { values: { names: extra.join(', ') }, explains });
     } else if (spec.container_name) plan.gather('dropped', [...path, 'container_name'], 'container_name');
     if (spec.links) plan.gather('dropped', [...path, 'links'], 'links');

@@ -1,5 +1,6 @@
 import type { Mount, Path } from '../../lab/rules/compose-project.ts';
 import { isWithin, mayHoldData } from '../../lab/rules/workloads.ts';
+import { isInProject, isWindowsPath } from '../folder.ts';
 import { append, mapAt, swarmName, type Draft, type Fields, type Plan } from '../plan.ts';
 import { escaped } from '../variables.ts';
 import { convertBind } from './binds.ts';
@@ -92,6 +93,16 @@ function convertVolume(plan: Plan, draft: Draft, { mount, at, owner = draft.name
   });
 }
 
+/** A Linux node has no such path, so the mount becomes a volume or goes. */
+function withoutWindowsPath(plan: Plan, draft: Draft, placed: Placed): Placed[] {
+  const { type, source = '', target = '' } = placed.mount;
+  if (type !== 'bind' || !isWindowsPath(source) || isInProject(plan.folder, plan.read, source)) return [placed];
+  const values = { source: source.replace(/^\//, ''), target };
+  const question = { id: `${draft.name}.mount.${target}`, choices: ['volume', 'unmounted'] as const, values };
+  const choice = plan.decide('windows-path', placed.at, question, () => [{ aspect: 'files', subject: target }]);
+  return choice === 'volume' ? [{ ...placed, mount: { type: 'volume', target } }] : [];
+}
+
 function bytes(size: string | undefined): number | undefined {
   const [, digits, unit = ''] = /^(\d+)([kmg]?)$/i.exec(size ?? '') ?? [];
   return digits === undefined ? undefined : Number(digits) * 1024 ** (unit ? 'kmg'.indexOf(unit.toLowerCase()) + 1 : 0);
@@ -101,9 +112,9 @@ export function convertMounts(plan: Plan, draft: Draft): void {
   const { name, spec, path, out } = draft;
   const inMemory = (target: string, size: number | undefined): void =>
     append(out, 'volumes', { type: 'tmpfs', target: escaped(target), ...(size && { tmpfs: { size } }) });
-  const mounts: Placed[] = [...mountsOf(plan, name), ...convertPayloads(plan, draft)].map((each) =>
+  const mounts: Placed[] = [...mountsOf(plan, name), ...convertPayloads(plan, draft)].flatMap((each) =>
     // What it borrows is listed under its own name.
-    each.at[1] === name ? each : { ...each, at: [...path, 'volumes_from'] },
+    withoutWindowsPath(plan, draft, each.at[1] === name ? each : { ...each, at: [...path, 'volumes_from'] }),
   );
   if (spec.volumes_from) plan.note('volumes-from', [...path, 'volumes_from']);
   const fromImage = mounts.flatMap(({ mount, at }) =>

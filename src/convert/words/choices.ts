@@ -19,6 +19,11 @@ export const choiceWords = {
     '읽기 전용 컨피그나 시크릿으로 전달해서 어느 노드에서나 실행할 수 있게 해요.',
     'Deliver the files as read-only configs or secrets, which work on any node.',
   ),
+  volume: text(
+    '{target}에 볼륨을 붙이고, 폴더의 내용은 DEPLOY.md의 명령으로 복사해요.',
+    "Mount a volume at {target}. DEPLOY.md copies the folder's files into it.",
+  ),
+  unmounted: text('마운트를 빼요.', 'Remove the mount.'),
   unpublished: text(
     '공개하지 않아요. 같은 네트워크의 서비스는 계속 접속할 수 있어요.',
     'Leave it unpublished. Services on the same network still reach it.',

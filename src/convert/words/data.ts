@@ -88,6 +88,14 @@ export const dataWords = {
     ),
     lesson: 'volumes#bind',
   },
+  'windows-path': {
+    what: text('Windows 경로 {source|을/를} 마운트하고 있어요.', 'Mounts the Windows path {source}.'),
+    why: text(
+      'Linux 노드에는 이런 경로가 없어요. 설정 파일이라면 프로젝트 안으로 옮기고 다시 변환하세요.',
+      "A Linux node has no such path. If it's a settings file, move it into the project and convert again.",
+    ),
+    lesson: 'volumes#bind',
+  },
   'missing-path': {
     what: text(
       '{source|이/가} 프로젝트에 없어서, 마운트를 그대로 두고 노드에 고정했어요.',

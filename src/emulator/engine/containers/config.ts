@@ -22,7 +22,8 @@ export function mergeConfig(host: Host, body: ContainerCreate, image: Image, id:
   const base = image.remote.definition.config;
   const env = body.Env ?? [];
   const named = new Set(env.map((pair) => pair.split('=')[0]));
-  // `--entrypoint ""` is sent as a list with one empty word, and means that there is no entrypoint.
+  // `--entrypoint ""` is sent as a list with one empty word, and means that there is no entrypoint. So does Compose's
+  // empty list, but it leaves the image's command.
   const none = body.Entrypoint?.length === 1 && body.Entrypoint[0] === '';
   const ownEntrypoint = body.Entrypoint && body.Entrypoint.length > 0;
   const cmd = body.Cmd?.length ? body.Cmd : ownEntrypoint ? null : (base.Cmd ?? null);
@@ -49,7 +50,7 @@ export function mergeConfig(host: Host, body: ContainerCreate, image: Image, id:
         ? { ...asObject(base.Volumes), ...body.Volumes }
         : null,
     WorkingDir: body.WorkingDir || (base.WorkingDir ?? ''),
-    Entrypoint: none ? null : ownEntrypoint ? (body.Entrypoint ?? null) : (base.Entrypoint ?? null),
+    Entrypoint: none ? null : (body.Entrypoint ?? base.Entrypoint ?? null),
     Labels: sortedMap({ ...base.Labels, ...body.Labels }),
     ...(StopSignal ? { StopSignal } : {}),
     ...(body.StopTimeout === undefined ? {} : { StopTimeout: body.StopTimeout }),

@@ -54,7 +54,7 @@ export function containerOf(task: Task, hostname: string): { name: string; body:
     OpenStdin: spec.OpenStdin ?? false,
     Env: spec.Env ?? [],
     Cmd: spec.Args ?? null,
-    Entrypoint: spec.Command ?? null,
+    Entrypoint: spec.Command?.length ? spec.Command : null,
     WorkingDir: spec.Dir ?? '',
     ExposedPorts: Object.fromEntries(ports.map((port) => [`${port.TargetPort}/${port.Protocol ?? 'tcp'}`, {}])),
     Labels: {

@@ -1,0 +1,136 @@
+import { describe, expect, it } from 'vitest';
+import { convert, folderOf } from '../../../src/convert/index.ts';
+import { changeWords } from '../../../src/convert/words/changes.ts';
+import published from '../repository/published-steps.json' with { type: 'json' };
+import { converted, shop } from './project.ts';
+
+const pinned = { placement: { constraints: ['node.labels.shop.data == true'] } };
+
+describe('a converted project', () => {
+  const { stack, file, files, open, changes, published: shown, variables } = converted(shop);
+  const { web, migrate, db, proxy } = stack.services;
+
+  it('is ready, with its override and without its inactive profile', () => {
+    expect(open).toEqual([]);
+    expect(Object.keys(stack.services).sort()).toEqual(['db', 'migrate', 'proxy', 'web']);
+    expect(proxy?.['ports']).toEqual(['80:80']);
+    expect(changes.find(({ kind }) => kind === 'other-files')?.what.en).toMatch(/: compose.prod.yaml.$/);
+  });
+
+  it('keeps comments and variables, with the values that Compose gave them', () => {
+    expect(file('stack.yml')).toMatch(/# The shop[^]*# one for each core/);
+    expect(web?.['command']).toEqual(['serve', '--workers', '${WORKERS:-2}']);
+    expect(variables).toMatchObject({ WORKERS: '4', GREETING: 'Hello, world' });
+  });
+
+  it('has passwords and keys only in private files, which Git ignores', () => {
+    expect(shown).not.toMatch(/tr0ub4dor|the key of/);
+    expect(files.filter(({ isPrivate }) => isPrivate).map(({ path }) => path)).toEqual([
+      'variables.sh',
+      'secrets/proxy-site-key',
+    ]);
+    expect(file('.gitignore')).toMatch(/^\/variables.sh\n\/secrets\/\n/);
+  });
+
+  it('leaves a loopback port unpublished, even behind a variable, and says where it was', () => {
+    expect(db?.['ports']).toBeUndefined();
+    expect(changes.find(({ kind }) => kind === 'loopback-port')).toMatchObject({
+      service: 'db',
+      place: { file: 'compose.yaml', line: 26 },
+    });
+  });
+
+  it('keeps the data in its volume and on its node, with one writer at a time', () => {
+    expect(stack.volumes).toEqual({ data: { name: 'shop_data' } });
+    expect(db?.deploy).toMatchObject({ ...pinned, update_config: { order: 'stop-first' } });
+    expect(web?.deploy).toMatchObject({ update_config: { order: 'start-first' } });
+  });
+
+  it('runs a migration once', () => {
+    expect(migrate?.deploy).toMatchObject({ mode: 'replicated-job', restart_policy: { condition: 'on-failure' } });
+  });
+
+  it("has the app's commands in order", () => {
+    const commands = [
+      'docker swarm init',
+      'docker node update --label-add shop.data=true',
+      '>> "${STACK_PROJECT}/.dockerignore"',
+      '--target app \\\n  --build-arg MODE=live',
+      'docker push',
+      'docker secret create shop_proxy-site-key_v1',
+      'export STACK_IMAGE_DB=',
+      'pg_dumpall',
+      'docker compose -p shop down',
+      'docker stack deploy',
+      'docker stack ps',
+      'docker push',
+      '--image "${STACK_REGISTRY}/shop-migrate:${STACK_RELEASE}" shop_migrate',
+      'docker stack deploy',
+      '> release.txt',
+      'cp previous-release.txt release.txt',
+    ];
+    let rest = file('DEPLOY.md');
+    for (const command of commands) {
+      expect(rest).toContain(command);
+      rest = rest.slice(rest.indexOf(command) + command.length);
+    }
+  });
+
+  it('is the same for files that were saved on Windows', () => {
+    const saved = (text: string) => new TextEncoder().encode(`\uFEFF${text.replaceAll('\n', '\r\n')}`);
+    const other = converted({ ...shop, 'compose.yaml': saved(shop['compose.yaml']), '.env': saved(shop['.env']) });
+    expect([other.file('stack.yml'), other.variables]).toEqual([file('stack.yml'), variables]);
+  });
+});
+
+it("only excludes the result from a build's context if it's inside", () => {
+  const { directory } = folderOf('shop', {});
+  expect(converted(shop, { out: `${directory}/deploy/swarm` }).file('DEPLOY.md')).toContain('grep -qsxF deploy/swarm');
+  expect(converted(shop, { out: '/srv/swarm' }).file('DEPLOY.md')).not.toContain('.dockerignore');
+});
+
+it('gives a database without a volume one, and copies its data there', () => {
+  const { stack, file } = converted('services: { db: { image: "mysql:8" } }');
+  expect(stack.services['db']).toMatchObject({ image: 'mysql:8', volumes: ['db-var-lib-mysql:/var/lib/mysql'] });
+  expect(file('DEPLOY.md')).toMatch(/compose -p shop stop &&\ndocker cp .*:\/var\/lib\/mysql/);
+});
+
+describe('a decision of the owner', () => {
+  it.each([
+    ['mounted source code', 'build: ., volumes: [".:/app"]', 'app.mount./app', ['image', 'node', 'copy']],
+    ['a device', 'image: a, devices: [/dev/ttyUSB0]', 'app.unsupported', ['without', 'outside']],
+    [
+      'a port on one address',
+      'image: a, ports: ["10.0.0.5:80:80"]',
+      'app.port.10.0.0.5:80',
+      ['unpublished', 'published'],
+    ],
+    ['a Windows path', String.raw`image: a, volumes: ['C:\data:/data']`, 'app.mount./data', ['volume', 'unmounted']],
+  ])('is open for %s, and Docker refuses the file until it is made', (_, service, id, choices) => {
+    const project = `services: { app: { ${service} } }`;
+    const { open, stack } = converted(project);
+    expect(open.map((each) => [each.id, each.choices.map((choice) => choice.id)])).toEqual([[id, choices]]);
+    expect(stack).toHaveProperty('open-decisions');
+    for (const choice of choices)
+      expect(converted(project, { choices: { [id]: choice } }).stack).not.toHaveProperty('open-decisions');
+  });
+
+  it('refuses a choice that it does not offer', () => {
+    expect(() => converted(shop, { choices: { data: 'drop' } })).toThrow('Choose one of: stay, move');
+  });
+});
+
+it('names a missing file, and never takes a project from a folder above', () => {
+  expect(convert(folderOf('shop', { 'compose.yaml': shop['compose.yaml'] }))).toMatchObject({ missingFile: '.env' });
+  expect(convert(folderOf('shop', { '../compose.yaml': 'services: { a: { image: a } }' })).ok).toBe(false);
+});
+
+it('links every change to a step that exists', () => {
+  const steps = Object.entries(published).flatMap(([id, names]) =>
+    names
+      .at(-1)!
+      .split(' ')
+      .map((step) => `${id}#${step}`),
+  );
+  expect(Object.values(changeWords).flatMap(({ lesson }) => (steps.includes(lesson) ? [] : lesson))).toEqual([]);
+});
