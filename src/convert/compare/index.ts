@@ -12,11 +12,14 @@ import { composeFile, filePaths, isStarted, onLinux, resourceVariables, writePro
 import { stackFolder, writeStack } from './under-swarm.ts';
 
 export interface Comparison {
-  /** `same`: the list explains every difference. `incomplete`: Compose can't start the project. `fault`: our bug. */
+  /** `same`: the list explains every difference. `incomplete`: the project didn't run. `fault`: our bug. */
   readonly verdict: 'same' | 'incomplete' | 'fault';
   readonly summary: Text;
   readonly differences: readonly Difference[];
 }
+
+/** Each container looks up every other one, so the work grows with the square. */
+const MOST_SERVICES = 100;
 
 /** Every name that the project gives to a container or an address. */
 const namesIn = ({ name: project, services }: ComposeProject): string[] => [
@@ -62,6 +65,8 @@ export async function compare(
   const read = projectIn(folder, options);
   if (!read.ok) return failed('incomplete', words.incomplete, read.message);
   const { project } = read;
+  if (Object.keys(project.services).length > MOST_SERVICES)
+    return failed('incomplete', words.tooLarge, `${MOST_SERVICES}`);
   const servers = new StandInServers(engine, accountsIn(project));
   const names = namesIn(project);
   const paths = (service: string): string[] => filePaths(folder, read, project.services[service] ?? {});

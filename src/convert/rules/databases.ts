@@ -32,7 +32,7 @@ const databases: readonly Database[] = [
     image: /^(postgres|postgis\/postgis|pgvector\/pgvector|timescale\/timescaledb)$/,
     folder: postgresFolder,
     dump: 'pg_dumpall -U "${POSTGRES_USER:-postgres}" --clean --if-exists',
-    restore: 'psql -U "${POSTGRES_USER:-postgres}" -d postgres',
+    restore: 'psql -q -o /dev/null -U "${POSTGRES_USER:-postgres}" -d postgres',
   },
   {
     image: /^(mysql|mariadb|percona|mysql\/mysql-server)$/,

@@ -14,12 +14,16 @@ import { fates, keysWith } from './fates.ts';
 /** The image of a service that is built. */
 function builtImage(plan: Plan, service: string): string {
   const { services } = plan.read.project;
-  const nameOf = (each: string): string =>
-    swarmName(repositoryOf(services[each]?.image ?? `${plan.name}-${each}`).replace(/.*\//, ''))
-      .toLowerCase()
-      .replace(/[-_]{2,}/g, '-');
   const recipe = (each: string): string => JSON.stringify([services[each]?.build, services[each]?.platform]);
   const built = Object.keys(services).filter((each) => services[each]?.build && plan.drafts.has(each));
+  const recipes = built.map(recipe);
+  // An image that several services share isn't named after one of them.
+  const unnamed = (each: string): string =>
+    recipes.indexOf(recipe(each)) === recipes.lastIndexOf(recipe(each)) ? `${plan.name}-${each}` : plan.name;
+  const nameOf = (each: string): string =>
+    swarmName(repositoryOf(services[each]?.image ?? unnamed(each)).replace(/.*\//, ''))
+      .toLowerCase()
+      .replace(/[-_]{2,}/g, '-');
   const first = built.find((each) => recipe(each) === recipe(service)) ?? service;
   const isTaken = built.some((each) => nameOf(each) === nameOf(first) && recipe(each) !== recipe(first));
   return `\${STACK_REGISTRY}/${nameOf(first)}${isTaken ? `-${swarmName(first).toLowerCase()}` : ''}:\${STACK_RELEASE}`;

@@ -9,6 +9,10 @@ export const comparisonWords = {
     '비교하지 못했어요. 에뮬레이터의 Compose에서 이 프로젝트가 시작되지 않아요: {message}',
     "Not compared, because the project doesn't start under the emulated Compose: {message}",
   ),
+  tooLarge: text(
+    '서비스가 {message}개를 넘어서 비교하지 않았어요.',
+    'Not compared, because the project has more than {message} services.',
+  ),
   refused: text(
     '변환기의 버그예요. 에뮬레이터의 스웜에서 이 스택이 시작되지 않아요: {message}',
     "The stack doesn't start on the emulated swarm, which is a bug in the converter: {message}",

@@ -112,8 +112,8 @@ export const guideWords = {
     "To return to the previous release, revert your edit and deploy again. That doesn't undo changes to the data.",
   ),
   restore: text(
-    '**데이터가 손상됐을 때만** 4단계의 백업을 복원하세요. 그동안 앱은 멈추고, 백업한 뒤에 쓴 내용은 사라져요.',
-    '**Only if the data is damaged,** restore the backups from step 4. The app is down meanwhile, and whatever was written since the backup is lost.',
+    '**데이터가 손상됐을 때만** 4단계의 백업을 복원하세요. 그동안 앱은 멈추고, 백업한 뒤에 쓴 내용은 사라져요. 접속에 쓴 사용자가 이미 있다는 오류는 무시해도 돼요.',
+    '**Only if the data is damaged,** restore the backups from step 4. The app is down meanwhile, and whatever was written since the backup is lost. Ignore errors about the current user, who already exists.',
   ),
   back: text(
     '**스웜을 그만 쓰려면** 스택을 지우고 Compose로 다시 띄우세요. 데이터는 그대로예요.',

@@ -74,11 +74,11 @@ export class StandInServers {
           ignoringErrno(() => daemon.host.root.files.writeFile(`${point.Source}/${dataMark}`, point.Source));
   }
 
-  /** Lets time pass until this many containers are up, but for a minute at most. */
+  /** Lets time pass until this many containers are up, or should have been. */
   async awaitContainers(count: number): Promise<void> {
     const lab = this.#lab;
-    for (const end = lab.now + 60 * second; lab.now < end && runningIn(lab).filter(isUp).length < count;)
-      await advanceTo(lab, lab.now + second);
+    const end = lab.now + (60 + 2 * count) * second;
+    while (lab.now < end && runningIn(lab).filter(isUp).length < count) await advanceTo(lab, lab.now + second);
     // The other node hears of a name a moment later.
     await advanceTo(lab, lab.now + second);
   }

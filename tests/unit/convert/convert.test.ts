@@ -64,7 +64,7 @@ describe('a converted project', () => {
       'docker stack deploy',
       'docker stack ps',
       'docker push',
-      '--image "${STACK_REGISTRY}/shop-migrate:${STACK_RELEASE}" shop_migrate',
+      '--image "${STACK_REGISTRY}/shop:${STACK_RELEASE}" shop_migrate',
       'docker stack deploy',
       '> release.txt',
       'cp previous-release.txt release.txt',
