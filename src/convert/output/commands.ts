@@ -1,6 +1,7 @@
 import { stringify } from 'yaml';
 import { quoted, shellWord } from '../../shell/shell-word.ts';
 import type { Plan } from '../plan.ts';
+import { unbuilt } from '../rules/data-folders.ts';
 import { databaseOf } from '../rules/databases.ts';
 import { isAwaited } from '../rules/lifecycle.ts';
 import { networkName } from '../rules/networks.ts';
@@ -84,8 +85,9 @@ export function dataCommands(plan: Plan, isRemote: boolean) {
   const ofProject = `--filter label=com.docker.compose.project=${project}`;
   const container = (service: string): string =>
     `"$(${old} ps -aq ${ofProject} --filter label=com.docker.compose.service=${service} | head -n 1)"`;
+  const database = (service: string) => databaseOf(unbuilt(plan, services[service] ?? {}).spec);
   const databases = [...plan.drafts.keys()].flatMap((service) => {
-    const { dump, restore } = databaseOf(services[service] ?? {}) ?? {};
+    const { dump, restore } = database(service) ?? {};
     return dump && restore ? { service, dump, restore, file: `backups/${service}.dump` } : [];
   });
   const pack = (source: string): string => `${old} run --rm -v ${source}:/from:ro alpine tar -cf - -C /from .`;
@@ -106,7 +108,7 @@ export function dataCommands(plan: Plan, isRemote: boolean) {
     return `${pack(parent).slice(0, -1)}${name} |\n  ${unpack(parent)}`;
   });
   const clients = [...plan.drafts.keys()].flatMap((service) =>
-    databaseOf(services[service] ?? {}) ? [] : `${plan.name}_${plan.serviceName(service)}`,
+    database(service) ? [] : `${plan.name}_${plan.serviceName(service)}`,
   );
   const restores = databases.map(({ service, restore, file }) => {
     const task = `"$(docker ps -q --filter label=com.docker.swarm.service.name=${plan.name}_${plan.serviceName(service)} | head -n 1)"`;

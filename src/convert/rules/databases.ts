@@ -52,6 +52,8 @@ const databases: readonly Database[] = [
   { image: /\/mssql\/server$/, folder: () => '/var/opt/mssql' },
 ];
 
+export const isDatabaseImage = (name: string): boolean => databases.some(({ image }) => image.test(repositoryOf(name)));
+
 export function databaseOf(spec: Service): Database | undefined {
   const isRedis = /^(-|(redis|valkey)-server)/.test(spec.command?.[0] ?? '-') && /redis|valkey/.test(spec.image ?? '');
   return isRedis || isDatabaseServer(spec)

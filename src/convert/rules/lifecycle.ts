@@ -1,5 +1,6 @@
 import { databaseName, isDatabaseServer, oneOffJobNames } from '../../lab/rules/workloads.ts';
 import { mapAt, type Draft, type Plan } from '../plan.ts';
+import { unbuilt } from './data-folders.ts';
 import { copied } from './settings.ts';
 
 /* When a service's tasks start, restart and get replaced. */
@@ -76,7 +77,7 @@ function updates(plan: Plan, draft: Draft): void {
     !holdsPort &&
     mode !== 'global' &&
     !placement?.max_replicas_per_node &&
-    !databaseName.test(`${name} ${spec.image ?? ''}`);
+    !databaseName.test(`${name} ${unbuilt(plan, spec).spec.image ?? ''}`);
   // Two schedulers or queue workers at once may do something twice, so only servers overlap.
   const isServer = takesRequests(draft) || (spec.build && conditionsFor(plan, name).length > 0);
   if (!canOverlap || !isServer || update?.order) return;

@@ -4,7 +4,7 @@ import { isInProject, isWindowsPath } from '../folder.ts';
 import { append, mapAt, swarmName, type Draft, type Fields, type Plan } from '../plan.ts';
 import { escaped } from '../variables.ts';
 import { convertBind } from './binds.ts';
-import { databaseOf } from './databases.ts';
+import { dataFoldersOf } from './data-folders.ts';
 import { convertPayloads } from './payloads.ts';
 import { copied } from './settings.ts';
 
@@ -15,7 +15,7 @@ interface Placed {
   readonly owner?: string;
 }
 
-/** A service's mounts, with those of `volumes_from`, and with a volume where its database would have none. */
+/** A service's mounts, with those of `volumes_from`, and with a volume where its data would have none. */
 function mountsOf(plan: Plan, owner: string): Placed[] {
   const spec = plan.read.project.services[owner] ?? {};
   const own = (spec.volumes ?? []).map((mount, i) => ({ mount, at: ['services', owner, 'volumes', i], owner }));
@@ -27,7 +27,6 @@ function mountsOf(plan: Plan, owner: string): Placed[] {
     }));
   });
   const all = [...new Map([...borrowed, ...own].map((each) => [each.mount.target, each])).values()];
-  const target = databaseOf(spec)?.folder(spec);
   const taken = [
     ...all.map(({ mount }) => mount.target ?? ''),
     ...(spec.tmpfs ?? []).map((each) => each.replace(/:.*/, '')),
@@ -37,8 +36,10 @@ function mountsOf(plan: Plan, owner: string): Placed[] {
     isWithin(path, folder) ||
     (isWithin(folder, path) &&
       !(path === '/var/lib/postgresql' && folder === `${path}/data` && !spec.environment?.['PGDATA']));
-  if (target === undefined || taken.some((path) => covers(path, target))) return all;
-  return [...all, { mount: { type: 'volume', target }, at: ['services', owner, 'image'], owner }];
+  const folders = plan.drafts.get(owner)?.isJob ? [] : dataFoldersOf(plan, spec);
+  const bare = folders.filter((target) => !taken.some((path) => covers(path, target)));
+  const at = ['services', owner, spec.build ? 'build' : 'image'];
+  return [...all, ...bare.map((target): Placed => ({ mount: { type: 'volume', target }, at, owner }))];
 }
 
 function declare(plan: Plan, key: string): 'local' | 'shared' {

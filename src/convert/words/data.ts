@@ -67,8 +67,8 @@ export const dataWords = {
   'volumes-from': {
     what: text('volumes_from의 마운트를 직접 적었어요.', 'The mounts of volumes_from are written out.'),
     why: text(
-      '스택에는 이 키가 없어요. 이미지가 VOLUME으로만 선언한 폴더는 두 서비스에 직접 추가하세요.',
-      'A stack has no such key. If a folder is only declared by VOLUME in the image, add a volume for it to both services.',
+      '스택에는 이 키가 없어요. 이미지가 VOLUME으로만 선언한 폴더가 빠져 있다면 두 서비스에 직접 추가하세요.',
+      'A stack has no such key. If a folder that only the image declares with VOLUME is missing, add a volume for it to both services.',
     ),
     lesson: 'volumes#mount',
   },

@@ -95,6 +95,22 @@ it('gives a database without a volume one, and copies its data there', () => {
   expect(file('DEPLOY.md')).toMatch(/compose -p shop stop &&\ndocker cp .*:\/var\/lib\/mysql/);
 });
 
+it.each([
+  ['a known image', 'image: wordpress', '', ['app-var-www-html:/var/www/html']],
+  [
+    'a built database',
+    'build: .',
+    'ARG V=16\nFROM postgres:$V AS a\nFROM a',
+    ['app-var-lib-postgresql-data:/var/lib/postgresql/data'],
+  ],
+  ["a Dockerfile's volume", 'build: .', 'FROM node\nVOLUME ["/tmp", "/uploads"]', ['app-uploads:/uploads']],
+  ["a database's client", 'image: postgres, command: psql', '', undefined],
+  ['an unused stage', 'build: .', 'FROM mysql AS test\nFROM node', undefined],
+])('knows the data folders of %s', (_, service, Dockerfile, volumes) => {
+  const { stack } = converted({ 'compose.yaml': `services: { app: { ${service} } }`, Dockerfile });
+  expect(stack.services['app']?.['volumes']).toEqual(volumes);
+});
+
 describe('a decision of the owner', () => {
   it.each([
     ['mounted source code', 'build: ., volumes: [".:/app"]', 'app.mount./app', ['image', 'node', 'copy']],
