@@ -67,5 +67,11 @@ ENV SHOP_VERSION=1.0
 FROM with_shop AS shop-1.1
 ENV SHOP_VERSION=1.1
 
+FROM with_shop AS shop-1.2
+ENV SHOP_VERSION=1.2
+
+FROM with_shop AS shop-1.3
+ENV SHOP_VERSION=1.3
+
 FROM with_shop AS shop-2.0
 ENV SHOP_VERSION=2.0

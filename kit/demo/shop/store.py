@@ -8,6 +8,8 @@ import postgres
 
 CATALOG = "/etc/shop/products.txt"
 TIMEOUT = 2  # seconds
+# The columns that a release reads besides `reference`, and that its `shop migrate` adds.
+ADDED_COLUMNS = {"1.2": ["note"], "1.3": ["note", "coupon"]}
 
 
 class AppError(Exception):
@@ -56,7 +58,8 @@ def takes_cards() -> bool:
 
 
 class Store:
-    def __init__(self):
+    def __init__(self, version: str):
+        self.added = ADDED_COLUMNS.get(version, [])
         path = os.environ.get("DB_PASSWORD_FILE")
         self.password = read(path).removesuffix("\n") if path else os.environ.get("DB_PASSWORD", "")
         self.host = os.environ.get("DB_HOST")
@@ -66,7 +69,8 @@ class Store:
         self.products = [(name.strip(), price.strip()) for name, price, *_ in rows if name.strip()]
 
     def orders(self) -> list[str]:
-        return self.on_orders("SELECT reference FROM orders") if self.host else self.in_memory
+        columns = ", ".join(["reference", *self.added])
+        return self.on_orders(f"SELECT {columns} FROM orders") if self.host else self.in_memory
 
     def save(self, order: str) -> None:
         takes_cards()

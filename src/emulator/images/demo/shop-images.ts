@@ -9,6 +9,8 @@ const servers = () => import('./servers.ts');
 export const shopImages: readonly ImageDefinition[] = [
   demo('shop', '1.0', lazy(shop, 'shop10')),
   demo('shop', '1.1', lazy(shop, 'shop11')),
+  demo('shop', '1.2', lazy(shop, 'shop12')),
+  demo('shop', '1.3', lazy(shop, 'shop13')),
   demo('shop', '2.0', lazy(shop, 'shop20')),
   demo('pay', '1', lazy(servers, 'pay')),
   demo('blog', '1.0', lazy(servers, 'blog10')),

@@ -10,6 +10,8 @@ const catalogPath = '/etc/shop/products.txt';
 const defaultCatalog = 'Kettle,39\nTeapot,28\nMug,12';
 const warmUpSeconds = 5;
 const brokenVersion = '2.0';
+/** The columns that a release reads besides `reference`, and that its `shop migrate` adds. */
+const addedColumns: Readonly<Record<string, readonly string[]>> = { '1.2': ['note'], '1.3': ['note', 'coupon'] };
 
 const html = (status: number, body: string): HttpResponse => ({
   status,
@@ -26,6 +28,7 @@ const productsIn = (catalog: string): Product[] =>
 
 class Shop extends AppServer {
   readonly #version: string;
+  readonly #added: readonly string[];
   #products: readonly Product[] = [];
   /** The orders of a shop that has no database. */
   readonly #inMemory: string[] = [];
@@ -33,6 +36,24 @@ class Shop extends AppServer {
   constructor(self: Process, version: string) {
     super(self);
     this.#version = version;
+    this.#added = addedColumns[version] ?? [];
+  }
+
+  /** Adds the columns that this release needs, and returns the exit status. Running it again does no harm. */
+  *migrate(): Co<number> {
+    try {
+      yield* super.configure();
+      if (!this.self.env.get('DB_HOST')) throw new AppError('DB_HOST is not set');
+      for (const column of this.#added) {
+        yield* this.#onOrders(`ALTER TABLE orders ADD COLUMN IF NOT EXISTS ${column} text`);
+        yield* this.log('INFO', `orders has the column ${column}`);
+      }
+      return 0;
+    } catch (error) {
+      if (!(error instanceof AppError)) throw error;
+      yield* this.log('FATAL', error.message);
+      return 1;
+    }
   }
 
   protected override *configure(): Co<void> {
@@ -109,7 +130,8 @@ class Shop extends AppServer {
   }
 
   *#list(): Co<readonly string[]> {
-    return (yield* this.#onOrders('SELECT reference FROM orders')) ?? this.#inMemory;
+    const columns = ['reference', ...this.#added].join(', ');
+    return (yield* this.#onOrders(`SELECT ${columns} FROM orders`)) ?? this.#inMemory;
   }
 
   *#count(): Co<number> {
@@ -129,7 +151,9 @@ class Shop extends AppServer {
 
 const release = (version: string): Program =>
   function* (self) {
-    const status = yield* new Shop(self, version).run(`Little Teapot ${version}`, 80, warmUpSeconds);
+    const shop = new Shop(self, version);
+    if (self.argv[1] === 'migrate') return yield* shop.migrate();
+    const status = yield* shop.run(`Little Teapot ${version}`, 80, warmUpSeconds);
     // Requests that are under way get their answers.
     if (status === 0) yield* self.sleep(second / 2);
     return status;
@@ -137,4 +161,6 @@ const release = (version: string): Program =>
 
 export const shop10 = release('1.0');
 export const shop11 = release('1.1');
+export const shop12 = release('1.2');
+export const shop13 = release('1.3');
 export const shop20 = release(brokenVersion);

@@ -122,6 +122,7 @@ export abstract class AppServer {
     if (typeof answer !== 'object') throw new AppError('unexpected response');
     if ('refused' in answer) throw new AppError(answer.refused);
     if (answer.error?.kind === 'denied') throw new AppError(answer.error.subject);
+    if (answer.error?.kind === 'column') throw new AppError(`column "${answer.error.subject}" does not exist`);
     if (answer.error) throw new AppError(`relation "${answer.error.subject}" does not exist`);
     const result = answer.results.at(-1);
     return result && 'rows' in result ? result.rows.map(([cell]) => String(cell)) : [];

@@ -79,8 +79,14 @@ function dropKey(table: Table, name: string): void {
 
 /** Applies one change of ALTER TABLE. */
 function alter(session: Session, name: string, table: Table, change: string): void {
-  const [, added] = /^add (?:column )?(?!if )(.*)/i.exec(change) ?? [];
+  const [, added] = /^add (?!(?:column )?if )(?:column )?(.*)/i.exec(change) ?? [];
   if (added) return define(session, name, table, added);
+  const [, optional, itsName = ''] = /^add (?:column )?if not exists ((\S+) .*)/i.exec(change) ?? [];
+  // MySQL has no such form.
+  if (optional && session.dialect === 'postgres') {
+    if (!table.columns.some((each) => each.name === unquoted(itsName))) define(session, name, table, optional);
+    return;
+  }
   const [, dropped] = /^drop (?:constraint|index|key) (?:if exists )?(\S+)/i.exec(change) ?? [];
   if (dropped || /^drop primary key/i.test(change)) return dropKey(table, dropped ?? `${name}_pkey`);
   const [, target = '', value] = /^alter (?:column )?(\S+) (?:set default (.*)|drop default)$/i.exec(change) ?? [];

@@ -114,6 +114,8 @@ it('enforces and dumps the keys of SQL tables', async () => {
     [sql('create table u (a int); create unique index i on u (a); insert into u values (1), (1)'), /"i"/],
     [sql('drop index i; insert into u values (1), (1); alter table u add primary key (a)'), /^[^\n]*"u_pkey"/],
     [`${dump} -a --inserts -t 'public.u*' | grep '^INSERT'`, /^(INSERT INTO public\.u .*\n){2}$/],
+    [sql('alter table u add column if not exists b int default 7; select b from u'), /^7\n7\n$/],
+    [sql('alter table u add if not exists b text; select * from u'), /^1\|7\n1\|7\n$/],
     [`${dump} -t t; ${dump} -t nope`, /t_pkey PRIMARY KEY \(id\)[^]*no matching tables/],
   ];
   for (const [line, expected] of steps) expect(await typed(line), line).toMatch(expected);
