@@ -32,6 +32,8 @@ export interface SandboxOptions {
   task: Task;
   /** Whether to run the lab in User-mode Linux. */
   uml: boolean;
+  /** The program that the hosts' clients get as `docker compose`. */
+  compose?: string | undefined;
   /** Gets each step of a scenario soon after it has ended. */
   onStep?: (step: RecordedStep) => void;
 }
@@ -85,10 +87,11 @@ function followSteps(file: string, onStep: (step: RecordedStep) => void): () => 
   };
 }
 
-/** The programs that depend on the machine, the kernel or the choice of an engine. */
-function programLayer(usr: string, { ownEngine, uml }: SandboxOptions): string {
+/** The programs that depend on the machine, the kernel, the scenario or the choice of an engine. */
+function programLayer(usr: string, { ownEngine, uml, compose }: SandboxOptions): string {
   for (const name of ['bin', 'sbin']) fs.mkdirSync(join(usr, name), { recursive: true });
   fs.copyFileSync(findClient(clientPath(ownEngine))!, join(usr, 'bin/docker'));
+  if (compose) fs.cpSync(compose, join(usr, 'libexec/docker/cli-plugins/docker-compose'));
   for (const name of ownEngine === undefined ? [] : Object.keys(enginePrograms)) {
     const program = join(ownEngine!, name);
     if (fs.existsSync(program)) fs.copyFileSync(program, join(usr, 'bin', name));

@@ -4,15 +4,12 @@ import type { Folders } from '../folders.ts';
 import { defaultPath, type Image, type ImageFile } from '../image.ts';
 import { enginePrograms } from '../install.ts';
 import { realImages } from '../real-images/index.ts';
-import { Programs, script, setOf, withLibraries } from '../real-images/programs.ts';
+import { pluginFolder, Programs, script, setOf, withLibraries } from '../real-images/programs.ts';
 
 /* What Docker Hub has while the laptop kit runs in the recorder. */
 
 /** The laptop makes the kit's base image from this one, by adding the certificate of the lab's Docker Hub. */
 export const dindStandIn = 'stand-in/dind:29';
-
-/** Where `install.sh` puts Compose and buildx, and where the client looks for them. */
-export const pluginFolder = '/usr/libexec/docker/cli-plugins';
 
 /** Debian's programs in place of Alpine's packages. Those from `programs` and this machine are added below. */
 const hostPrograms = [

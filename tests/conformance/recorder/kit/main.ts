@@ -7,13 +7,14 @@ import { recorderFolders } from '../folders.ts';
 import { prepareImages } from '../image-set.ts';
 import { hasIpvs } from '../record.ts';
 import { engineProblem, machineProblem } from '../requirements.ts';
+import { pluginFolder } from '../real-images/programs.ts';
 import { Interrupted, withRun, type Run } from '../run.ts';
 import { runInSandbox } from '../sandbox.ts';
 import { parseScenario, type Scenario } from '../scenario.ts';
 import type { RecordedStep } from '../transcript.ts';
 import { writeDownload } from './download.ts';
 import { allHosts, kitOnLaptop, laptop } from './hosts.ts';
-import { dindStandIn, kitImages, pluginFolder } from './images.ts';
+import { dindStandIn, kitImages } from './images.ts';
 
 const usage = `Usage: npm run kit -- --engine FOLDER [OPTIONS] [SCENARIO]
 

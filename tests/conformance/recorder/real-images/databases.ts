@@ -85,7 +85,7 @@ function postgres(programs: Programs): Image[] {
     ...['bin/postgres', 'bin/initdb', 'lib/plpgsql.so', 'lib/dict_snowball.so'].flatMap((file) =>
       programs.unpacked(`${home}/${file}`),
     ),
-    ...['psql', 'pg_dump', 'pg_isready', 'createdb', 'dropdb'].flatMap((name) =>
+    ...['psql', 'pg_dump', 'pg_dumpall', 'pg_isready', 'createdb', 'dropdb'].flatMap((name) =>
       programs.unpacked(`${home}/bin/${name}`, `/usr/bin/${name}`),
     ),
     programs.data('/usr/share/postgresql/15'),

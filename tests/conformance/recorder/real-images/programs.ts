@@ -7,6 +7,9 @@ import type { ImageFile } from '../image.ts';
 const libraryFolders = ['usr/lib/x86_64-linux-gnu', 'lib/x86_64-linux-gnu'];
 const loader = '/lib64/ld-linux-x86-64.so.2';
 
+/** Where `install.sh` puts Compose and buildx, and where the client looks for them. */
+export const pluginFolder = '/usr/libexec/docker/cli-plugins';
+
 /** The programs that `install.sh` has unpacked, as files of images. */
 export class Programs {
   readonly #root = join(dirname(recorderFolders().engine), 'programs');
@@ -17,14 +20,19 @@ export class Programs {
       throw new Error(`${this.#root} is missing. Run tests/conformance/recorder/real-images/install.sh to create it.`);
   }
 
+  /** Where an unpacked file is on this machine. */
+  pathOf(source: string): string {
+    return join(this.#root, source);
+  }
+
   /** An unpacked program at `path` in the image, with the libraries that it needs. */
   unpacked(source: string, path = source): ImageFile[] {
-    return withLibraries(join(this.#root, source), path, this.#root);
+    return withLibraries(this.pathOf(source), path, this.#root);
   }
 
   /** An unpacked file or folder that is not a program, at `path` in the image. */
   data(source: string, path = source): ImageFile {
-    return { path, copy: join(this.#root, source) };
+    return { path, copy: this.pathOf(source) };
   }
 
   /** A program from this machine's PATH, with the libraries that it needs. */
