@@ -91,3 +91,11 @@ parts:
       ko: 미완성 스택 파일로 시작해 앱 전체를 운영 환경에 올리고 인수인계할 수 있어요.
     lessons:
       - voting-app
+  - title:
+      en: Your own app
+      ko: 내 앱 옮기기
+    outcome:
+      en: Move a Compose app and its data to a swarm, and release it there without failed requests.
+      ko: Compose로 운영하던 앱과 데이터를 스웜으로 옮기고, 무중단으로 배포할 수 있어요.
+    lessons:
+      - compose-to-swarm

@@ -58,7 +58,7 @@ export function contradictions({ claims = [] }: Entry, step: AnsweredStep): stri
   return claims.flatMap((claim) => brokenClaims(step, claim));
 }
 
-const age = /(?:less than a|about an?|\d+) (?:second|minute|hour)s?(?: ago)?(?= {2}|$)/gim;
+const age = /(?:less than a|about an?|\d+) (?:second|minute|hour)s?(?: ago)?(?= {2}| \(healthy\)|$)/gim;
 const starting = /\b(?:Assigned|Accepted|Preparing|Starting)(?: <age>|$)/gm;
 /** The progress that openssl prints while it searches for the primes of a key. */
 const keySearch = /^[.+*]{20,}$/gm;

@@ -21,6 +21,11 @@ const otherImages: Text = {
   ko: '기록에 쓴 이미지는 실습의 이미지와 달라서 크기와 만든 날짜도 달라요.',
 };
 
+const otherLayers: Text = {
+  en: "The recorder's images have other layers, so their manifests have another size.",
+  ko: '기록용 이미지는 레이어 구성이 달라서 매니페스트의 크기도 달라요.',
+};
+
 const otherNodes: Text = {
   en: 'The tasks ran on other nodes: a real swarm leaves the choice among equally loaded nodes to chance.',
   ko: '태스크가 다른 노드에서 실행됐어요. 실제 스웜은 조건이 같은 노드 중 하나를 무작위로 고르거든요.',
@@ -235,6 +240,27 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       },
     },
   ],
+  'compose-to-swarm': [
+    {
+      steps: ['meet'],
+      matching: /^\$ curl -s office$/,
+      reason: {
+        en: 'An order comes in every five seconds, so their number depends on the moment of the request.',
+        ko: '주문이 5초마다 들어오기 때문에, 주문 건수는 요청한 순간에 따라 달라요.',
+      },
+    },
+    { steps: ['image', 'release', 'on-your-own'], matching: /^\$ docker build/, reason: noBuildx },
+    { steps: ['image', 'release', 'on-your-own'], matching: /^\$ docker push/, reason: otherLayers },
+    { steps: ['quotes', 'data', 'on-your-own'], matching: /^\$ sh deploy.sh$/, reason: waitingOrder },
+    {
+      steps: ['cut-over'],
+      matching: /docker compose stop/,
+      reason: {
+        en: 'The recorder has a newer Compose than the emulated 2.36, which prints one space less before a state.',
+        ko: '기록에 쓴 Compose는 에뮬레이션한 2.36보다 새 버전이라, 상태 앞의 공백을 한 칸 덜 출력해요.',
+      },
+    },
+  ],
   'shop-payments': [{ steps: ['connect'], matching: /^\$ docker stack deploy --detach=false/, reason: waitingOrder }],
   'shop-vacation': [{ steps: ['prepare'], matching: /^\$ docker stack deploy --detach=false/, reason: waitingOrder }],
   'shop-production': [
@@ -262,14 +288,7 @@ export const differences: Readonly<Record<string, readonly Difference[]>> = {
       },
     },
     { steps: ['same-tag'], matching: /docker images --digests/, reason: otherImages },
-    {
-      steps: ['push', 'on-your-own'],
-      matching: /^\$ docker push/,
-      reason: {
-        en: "The recorder's images have other layers, so their manifests have another size.",
-        ko: '기록용 이미지는 레이어 구성이 달라서 매니페스트의 크기도 달라요.',
-      },
-    },
+    { steps: ['push', 'on-your-own'], matching: /^\$ docker push/, reason: otherLayers },
     {
       steps: ['push', 'verdict', 'same-tag', 'on-your-own'],
       matching: /docker build/,

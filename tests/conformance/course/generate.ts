@@ -76,7 +76,7 @@ class Generator {
       const text = textOf(action);
       if (!this.#keeps(text)) continue;
       if (changing.test(previous) && listing.test(text) && !changing.test(text)) this.#writer.sleep(typingSeconds);
-      this.#writer.perform(action);
+      this.#writer.perform(this.#adapted(action));
       previous = text;
     }
   }
@@ -151,6 +151,13 @@ class Generator {
     return typeof action === 'string' && !this.#keeps(action) ? action.split(' && ')[0]! : action;
   }
 
+  #adapted(action: Action): Action {
+    const { replace } = this.#plan;
+    if (typeof action !== 'object' || !('type' in action) || action.type !== 'file.write') return action;
+    if (action.host !== replace?.host) return action;
+    return { ...action, content: action.content.replaceAll(replace.text, replace.by) };
+  }
+
   #keeps(text: string): boolean {
     return !omissionOf(this.#plan, this.#writer.step, text);
   }
@@ -168,7 +175,7 @@ export const textsOf = (step: Step): string[] => [
 
 /** Requests don't change the swarm, so a branch needs them, and the slow mesh, only if its last command shows one. */
 const planOfBranch = (plan: Plan, last: string): Scope =>
-  requests.test(last) ? plan : { omit: [...(plan.omit ?? []), { matching: requests }] };
+  requests.test(last) ? plan : { omit: [...(plan.omit ?? []), { matching: requests }], replace: plan.replace };
 
 const sendsRequest = (entry: Entry): boolean => entry.kind === 'cmd' && /\bcurl\b/.test(entry.cmd);
 

@@ -13,12 +13,20 @@ export interface Omission {
   reason: Text;
 }
 
+/** A change to the files that the lesson writes on a host. The steps that it affects need a caveat. */
+export interface Replacement {
+  host: string;
+  text: string;
+  by: string;
+}
+
 export interface Plan {
   /** The lesson needs virtual IPs or the routing mesh, which makes its recording slow. */
   mesh?: true;
   /** No step needs the ones before it, so the scenario for one output starts at its step. */
   independentSteps?: true;
   omit?: readonly Omission[];
+  replace?: Replacement;
   /** By step: how the recorded swarm differs from the one that the lesson describes. */
   caveats?: Readonly<Record<string, Text>>;
 }
@@ -27,6 +35,7 @@ export interface Plan {
 export interface Scope<O = Pick<Omission, 'steps' | 'matching'>> {
   mesh?: true;
   omit?: readonly O[];
+  replace?: Replacement | undefined;
 }
 
 const fullDisk: Text = {
@@ -52,6 +61,11 @@ const votingScripts: Text = {
 const noDrills: Text = {
   en: "The recording builds our solution and sees the shop answer. It doesn't stage the test's failures, releases or customers.",
   ko: '예시 풀이대로 구성해서 쇼핑몰이 응답하는 것까지 기록했어요. 테스트의 장애, 배포, 고객은 재현하지 않았어요.',
+};
+
+const noMesh: Text = {
+  en: 'It was recorded without virtual IPs or the routing mesh. So the shop reached its database at tasks.db, and only got requests from inside its own containers.',
+  ko: '가상 IP와 라우팅 메시 없이 기록했어요. 그래서 쇼핑몰은 tasks.db라는 이름으로 DB에 접속했고, 요청은 쇼핑몰의 컨테이너 안에서만 보냈어요.',
 };
 
 export const plans: Readonly<Record<string, Plan>> = {
@@ -132,6 +146,11 @@ export const plans: Readonly<Record<string, Plan>> = {
     },
   },
   'voting-app': { mesh: true, caveats: { write: votingScripts, vote: votingScripts, release: votingScripts } },
+  'compose-to-swarm': {
+    omit: [{ matching: /^curl .*swarm-manager(:8080)?$/, reason: noMesh }],
+    replace: { host: 'swarm-manager', text: 'DB_HOST=db', by: 'DB_HOST=tasks.db' },
+    caveats: { quotes: noMesh, data: noMesh, 'cut-over': noMesh, release: noMesh, 'on-your-own': noMesh },
+  },
   'shop-servers': { mesh: true, caveats: { survive: noDrills } },
   'shop-releases': { mesh: true, caveats: { release: noDrills } },
   'shop-orders': { mesh: true, caveats: { move: noDrills } },

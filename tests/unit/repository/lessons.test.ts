@@ -10,7 +10,7 @@ const numbered =
   'first-swarm services-and-tasks service-modes self-healing node-failure rebalancing rolling-updates failed-updates ' +
   'health-checks secrets configs volumes ingress overlay-networks service-discovery nodes placement stacks jobs quorum ' +
   'operations voting-app stack-data network-faults delivery front-door upgrades watching containers ' +
-  'shop-servers shop-releases shop-orders shop-payments shop-vacation shop-production';
+  'shop-servers shop-releases shop-orders shop-payments shop-vacation shop-production compose-to-swarm';
 
 test('a hand-in code goes on naming its lesson, wherever that is in the course', () => {
   const byNumber = course.lessons.toSorted((a, b) => a.number - b.number);

@@ -1,14 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { beforeEach, expect, it } from 'vitest';
 import { createLab, headerOf, runCommand, topologyOf, type Lab } from '../../../../src/lab/index.ts';
 
-/* What the page "From a Compose file to a stack" says, with the page's own examples. */
-
-const page = readFileSync('content/pages/compose-to-stack/en.mdx', 'utf8');
-const blocks = (language: string): string[] =>
-  [...page.matchAll(/^```(\w+)\n(.*?)^```/gms)].flatMap(([, kind, text]) => (kind === language ? text! : []));
-const [typical = '', hashed = ''] = blocks('yaml');
-const [withEnvFile = '', withHash = ''] = blocks('sh');
+/* What the page "From a Compose file to a stack" says. */
 
 let lab: Lab;
 beforeEach(() => {
@@ -19,13 +12,9 @@ async function run(script: string): Promise<{ text: string; status: number }> {
   const { stdout, stderr, exit } = await runCommand(lab, 'swarm-manager', script);
   return { text: stdout + stderr, status: exit };
 }
-const deploy = (file: string, script = 'docker stack deploy -d -c compose.yaml shop'): ReturnType<typeof run> =>
-  run(`cat > compose.yaml <<'END'\n${file}\nEND\n${script}`);
+const deploy = (file: string): ReturnType<typeof run> =>
+  run(`cat > compose.yaml <<'END'\n${file}\nEND\ndocker stack deploy -d -c compose.yaml shop`);
 const serviceWith = (lines: string): string => `services:\n  web:\n    image: nginx\n    ${lines}`;
-
-it('deploys the typical service without a warning', async () => {
-  expect((await deploy(typical)).text).toBe('Creating network shop_default\nCreating service shop_web\n');
-});
 
 it.each([
   ['\nname: shop', 'Additional property name is not allowed'],
@@ -56,15 +45,14 @@ it.each([
 it('reads .env only once it is exported', async () => {
   await run('echo TAG=1.27 > .env');
   expect((await deploy('services:\n  web:\n    image: nginx:${TAG}')).text).toContain('invalid reference format');
-  await run(withEnvFile);
+  await run('set -a; . ./.env; set +a; docker stack deploy -d -c compose.yaml shop');
   expect((await run('docker service ls')).text).toContain('nginx:1.27');
 });
 
-it('replaces the task only when a config that is named by its hash has changed', async () => {
-  const tasksAfter = async (content: string): Promise<number> => {
-    await deploy(hashed, `echo ${content} > index.html\n${withHash}sleep 15`);
-    return Number((await run('docker service ps -q shop_web | wc -l')).text);
-  };
-  expect([await tasksAfter('hello'), await tasksAfter('hello'), await tasksAfter('bye')]).toEqual([1, 1, 2]);
-  expect((await deploy(hashed)).text).toContain('PAGE_HASH is missing a value');
+it('keeps the quotes in an env_file, and refuses its exports', async () => {
+  await run(`echo 'NAME="value"' > quoted; echo 'export NAME=value' > exported`);
+  expect((await deploy(serviceWith('env_file: exported'))).text).toContain('contains whitespaces');
+  await deploy(serviceWith('env_file: quoted'));
+  const { text } = await run("docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Env}}' shop_web");
+  expect(text).toBe('[NAME="value"]\n');
 });

@@ -1,0 +1,3 @@
+set -a # Export every variable from here on.
+. ./.env
+docker stack deploy --detach=false -c stack.yml shop

@@ -1,0 +1,24 @@
+services:
+  web:
+    build: .
+    image: shop:1.1
+    restart: always
+    ports: ["8080:80"]
+    env_file: .env
+    depends_on: [db]
+    healthcheck:
+      test: wget -qO- http://127.0.0.1/health
+      interval: 3s
+      start_period: 15s
+  db:
+    image: postgres:16
+    restart: always
+    environment:
+      POSTGRES_PASSWORD: ${DB_PASSWORD}
+    volumes: ["orders:/var/lib/postgresql/data"]
+    healthcheck:
+      test: pg_isready -h 127.0.0.1 -U postgres
+      interval: 3s
+      start_period: 30s
+volumes:
+  orders:

@@ -1,0 +1,1 @@
+FROM demo/shop:1.2
