@@ -13,7 +13,7 @@ async function load(address: string): Promise<HTMLElement> {
   const menu = new DOMParser().parseFromString(await answer.text(), 'text/html').querySelector<HTMLElement>('.menu')!;
   for (const link of menu.querySelectorAll('a')) {
     link.href = new URL(link.getAttribute('href')!, answer.url).href;
-    if (link.href === location.href.replace(/#.*/, '')) link.setAttribute('aria-current', 'page');
+    if (link.href === location.href.replace(/[?#].*/, '')) link.setAttribute('aria-current', 'page');
   }
   // These are the targets of links to the menu page, where they would occur twice.
   for (const part of menu.querySelectorAll('[id]')) part.removeAttribute('id');

@@ -25,6 +25,7 @@ export function pagesOf(course: CoursePages): string[] {
     ...lessons.map(({ id }) => id),
     // It leads to `lab`, unless a lesson has that name.
     ...(lessons.some(({ id }) => id === 'playground') ? [] : ['playground']),
+    ...(isBuiltIn ? ['from-compose'] : []),
     ...guides.map(({ id }) => `guide/${id}`),
     ...withIndex('challenges', challenges),
     ...withIndex('review', lessons.filter(reviewedStep)),

@@ -16,7 +16,7 @@ export interface SiteLink {
 export type Section = keyof typeof groups;
 
 export interface LinkGroup {
-  readonly id: Section | 'answers';
+  readonly id: Section;
   readonly title: string;
   readonly links: readonly SiteLink[];
 }
@@ -27,6 +27,7 @@ type LinkName = keyof typeof siteLinkWords.en.links;
 const addresses: Readonly<Record<LinkName, string>> = {
   overview: 'guide/how-swarm-works/',
   lessons: '#course',
+  fromCompose: 'from-compose/',
   challenges: 'challenges/',
   onCall: 'on-call/',
   review: 'review/',
@@ -47,21 +48,25 @@ const addresses: Readonly<Record<LinkName, string>> = {
   manual: 'docs/',
 };
 
+/** What a learner needs. Other pages are linked from where they're of use. */
 const groups = {
-  learn: ['overview', 'lessons'],
-  practice: ['challenges', 'review', 'onCall', 'rehearse'],
-  playground: ['playground', 'import'],
-  teach: ['teach', 'plans', 'handouts', 'workshop', 'embed'],
-  reference: ['commands', 'glossary', 'emulated', 'laptop', 'real', 'serve', 'manual'],
+  learn: ['overview', 'fromCompose'],
+  practice: ['challenges', 'review', 'onCall'],
+  playground: ['playground'],
+  yourApp: ['rehearse'],
+  reference: ['commands', 'glossary', 'real'],
+  teach: ['manual', 'teach'],
 } as const satisfies Record<string, readonly LinkName[]>;
 
-const answers = [
-  ['guide/common-errors', 'errors'],
-  ['guide/diagnosis', 'diagnosis'],
-  ['swarm-vs-kubernetes', 'comparison'],
-  ['compose-to-stack', 'compose'],
-  ['engine-29', 'engine'],
-] as const;
+/** The tools for teachers and authors, which the manual's front page lists. */
+export const authorTools = ['teach', 'plans', 'handouts', 'workshop', 'embed', 'serve'] as const;
+
+const answers = {
+  errors: 'guide/common-errors/',
+  diagnosis: 'guide/diagnosis/',
+  comparison: 'swarm-vs-kubernetes/',
+  compose: 'compose-to-stack/',
+} as const;
 
 /** The named links, without those to pages and features that the course lacks. */
 export const siteLinks = (course: Edition, names: readonly LinkName[]): SiteLink[] =>
@@ -73,38 +78,34 @@ export const siteLinks = (course: Edition, names: readonly LinkName[]): SiteLink
   });
 
 /** The links to our answers to common questions. The sites of other authors' courses have none. */
-export function answerLinks(site: Site, course: Edition): SiteLink[] {
-  if (!site.isBuiltIn) return [];
-  return answers.map(([page, key]) => ({ href: course.href(`${page}/`), ...answerWords[course.locale][key] }));
-}
+export const answerLinks = (site: Site, course: Edition, names: readonly (keyof typeof answers)[]): SiteLink[] =>
+  site.isBuiltIn
+    ? names.map((name) => ({ href: course.href(answers[name]), ...answerWords[course.locale][name] }))
+    : [];
 
-/** All links, by what the visitor wants to do. */
+/** The menu's links, by what the visitor wants to do. */
 export function linkGroups(site: Site, course: Edition): LinkGroup[] {
-  const all: LinkGroup[] = [
-    ...(Object.keys(groups) as Section[]).map((id) => ({
-      id,
-      title: siteLinkWords[course.locale].groups[id],
-      // The teaching plans are for our course.
-      links: siteLinks(
-        course,
-        groups[id].filter((name) => name !== 'plans' || site.isBuiltIn),
-      ),
-    })),
-    { id: 'answers', title: answerWords[course.locale].title, links: answerLinks(site, course) },
-  ];
-  return all.filter(({ links }) => links.length > 0);
+  const linksOf = (id: Section): SiteLink[] => {
+    const links = siteLinks(course, groups[id]);
+    // Either page leads to all the rest that a site has for teachers.
+    if (id === 'teach') return links.slice(0, 1);
+    return id === 'reference' ? [...answerLinks(site, course, ['diagnosis', 'errors']), ...links] : links;
+  };
+  return (Object.keys(groups) as Section[])
+    .map((id) => ({ id, title: siteLinkWords[course.locale].groups[id], links: linksOf(id) }))
+    .filter(({ id, links }) => id === 'learn' || links.length > 0);
 }
 
 /** The top bar's entries. One with an `href` is a link, and the others open their part of the menu. */
 export const barEntries = (all: readonly LinkGroup[]): { id: Section; title: string; href?: string }[] =>
-  all.flatMap(({ id, title, links }) => {
-    if (id === 'answers') return [];
-    const isLink = id === 'playground' || (id !== 'learn' && links.length === 1);
-    return isLink ? { id, title: links[0]!.name, href: links[0]!.href } : { id, title };
-  });
+  all.map(({ id, title, links }) =>
+    id === 'learn' || links.length > 1
+      ? { id, title }
+      : { id, title: id === 'yourApp' || id === 'teach' ? title : links[0]!.name, href: links[0]!.href },
+  );
 
 /** The section with a link to a page, or to a folder that contains it. */
-export function groupOf(all: readonly LinkGroup[], path: string): Section | undefined {
-  const id = all.find(({ links }) => links.some(({ href }) => path.startsWith(href)))?.id;
-  return id === 'answers' ? 'reference' : id;
+export function groupOf(course: Edition, all: readonly LinkGroup[], path: string): Section | undefined {
+  const leadsHere = ({ href }: SiteLink): boolean => path.startsWith(href);
+  return siteLinks(course, authorTools).some(leadsHere) ? 'teach' : all.find(({ links }) => links.some(leadsHere))?.id;
 }

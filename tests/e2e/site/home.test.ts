@@ -106,3 +106,22 @@ test('a suggested command releases a new version to the visitors', { tag: '@full
   await expect(page.locator('.visits .key')).toContainText('1.1');
   await expect(page.locator('.tape .old').first()).toBeVisible();
 });
+
+test('Next follows the Compose route in either language, and the course without it', async ({ page }) => {
+  const { ways } = homeWords.en;
+  const next = page.locator('[data-way-on]').first();
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto('/en/');
+  // The three ways in leave room for the demonstration, even in a short window.
+  await expect(button(page, demo.cut)).toBeInViewport({ ratio: 1 });
+  await page.getByRole('link', { name: ways.move.start }).click();
+  await page.getByRole('link', { name: 'Services and tasks' }).click();
+  await expect(next).toHaveJSProperty('pathname', '/en/rolling-updates/');
+  await page.locator('[data-language="ko"]').click();
+  await expect(next).toHaveJSProperty('pathname', '/ko/rolling-updates/');
+  await expect(next).toHaveJSProperty('search', '?route=compose');
+  await page.goto('/en/compose-to-swarm/?route=compose');
+  await expect(next).toHaveJSProperty('pathname', '/en/rehearse/');
+  await page.goto('/en/services-and-tasks/');
+  await expect(next).toHaveJSProperty('pathname', '/en/service-modes/');
+});

@@ -78,18 +78,20 @@ test('the top bar leads to the tools and the reference, whose code can be copied
   expect((await page.goto('/en/nope/'))?.status()).toBe(404);
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
   const nav = page.getByRole('navigation', { name: en.mainNav });
-  await expect(nav.locator('a')).toHaveText(Object.values(groups));
+  await expect(nav.locator('a')).toHaveText(Object.values({ ...groups, playground: links.playground.name }));
   await nav.getByRole('button', { name: groups.practice }).press('Enter');
   const menu = page.getByRole('dialog');
   await expect(menu.getByRole('link').locator('b')).toHaveText(
-    [links.challenges, links.review, links.onCall, links.rehearse].map(({ name }) => name),
+    [links.challenges, links.review, links.onCall].map(({ name }) => name),
   );
   // One click leads from an open menu to the next, although the bar is inert.
-  const next = (await nav.locator('[data-part="teach"]').boundingBox())!;
+  const next = (await nav.locator('[data-part="reference"]').boundingBox())!;
   await page.mouse.click(next.x + 10, next.y + 10);
-  await expect(menu).toHaveAccessibleName(groups.teach);
-  await expect(menu.getByRole('link', { name: links.glossary.name })).toBeHidden();
-  await menu.getByRole('link', { name: links.embed.name }).click();
+  await expect(menu).toHaveAccessibleName(groups.reference);
+  await expect(menu.getByRole('link', { name: links.onCall.name })).toBeHidden();
+  await page.keyboard.press('Escape');
+  await nav.getByRole('link', { name: groups.teach }).click();
+  await page.getByRole('link', { name: links.embed.name }).click();
 
   await page.locator('.copyable').first().getByRole('button', { name: en.copy }).click();
   await expect(page.getByRole('button', { name: en.copied })).toBeVisible();

@@ -6,6 +6,8 @@ import type { Course } from '../../../src/course/index.ts';
 import { reservedNames, textPages } from '../../../src/course/site-pages.ts';
 import { reviewedStep } from '../../../src/lessons/model/review-task.ts';
 import { manualPages } from '../../../src/publish/manual/manual-files.ts';
+import { routeLessons } from '../../../src/site/compose-route/route.ts';
+import { hoursOf } from '../../../src/site/home/hours.ts';
 import { planPages } from '../../../src/site/render/built-in-pages.ts';
 import { brokenReferences } from '../../../src/ui/render/references.ts';
 import { pagesOf } from '../../../src/ui/render/optional-pages.ts';
@@ -48,7 +50,7 @@ test("the menu of another author's site links only to pages that it has", () => 
   const pages = linkGroups(site, site.edition('en')).flatMap(({ links }) =>
     links.map(({ href }) => href.split('/')[2]),
   );
-  expect([...new Set(pages)].join(' ')).toBe('#course review lab teach commands glossary emulated');
+  expect([...new Set(pages)].join(' ')).toBe('review lab commands glossary teach');
 });
 
 test('the top bar has a link instead of a menu with one entry', () => {
@@ -56,11 +58,18 @@ test('the top bar has a link instead of a menu with one entry', () => {
     const site = new Site({ course: { ...course, ...changes }, translations: new Map() } as unknown as SiteSource);
     return barEntries(linkGroups(site, site.edition('en'))).map(({ title, href }) => href ?? title);
   };
-  expect(entries({})).toEqual(['Learn', 'Practice', '/en/lab/', 'Teach and write', 'Reference']);
+  expect(entries({})).toEqual(['Learn', 'Practice', '/en/lab/', '/en/rehearse/', 'Reference', '/en/docs/']);
   const withoutReview = course.lessons.filter((lesson) => !reviewedStep(lesson));
   const small = { isBuiltIn: false, guides: [], challenges: [], lessons: withoutReview };
-  expect(entries(small)).toEqual(['Learn', '/en/lab/', 'Teach and write', 'Reference']);
+  expect(entries(small)).toEqual(['Learn', '/en/lab/', 'Reference', '/en/teach/']);
   expect(entries({ ...small, features: ['rehearse'] })).toEqual(['Learn', '/en/rehearse/', 'Reference']);
+});
+
+test("the Compose route is in the course's order, and takes about two hours", () => {
+  const lessons = course.lessons.filter(({ id }) => routeLessons.includes(id));
+  expect(lessons.map(({ id }) => id)).toEqual(routeLessons);
+  expect(hoursOf(lessons)).toBe(2);
+  expect(reservedNames).not.toContain('from-compose');
 });
 
 test('a lesson may be named playground, although that address otherwise leads to the lab', () => {

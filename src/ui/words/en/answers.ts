@@ -1,6 +1,5 @@
 /** The pages that answer common questions, as the menu, the footer and the front page list them. */
 export const answers = {
-  title: 'Questions and errors',
   errors: {
     name: 'Common errors',
     about: 'Reproduce “no suitable node”, “No such image” and others in a lab, and fix them.',
@@ -14,5 +13,4 @@ export const answers = {
     about: 'When to choose which, and what each one calls the same thing.',
   },
   compose: { name: 'From Compose to a stack', about: 'What to change in your file before you deploy it to a swarm.' },
-  engine: { name: 'Engine 29', about: 'What to check before you upgrade.' },
 };

@@ -9,7 +9,7 @@ export const home = {
   begin: 'Start lesson {n}',
   resume: 'Resume lesson {n}, step {step}',
   far: '{done} of {all} lessons done',
-  allDone: 'You have finished all {all} lessons. The cluster below is yours to experiment with.',
+  allDone: 'You’ve finished all {all} lessons.',
   afterAll: 'Fix a broken swarm',
   running: 'The running cluster',
   noScript: 'The lab needs JavaScript. You can read the lessons without it.',
@@ -34,8 +34,7 @@ export const home = {
   course: 'Lessons',
   courseNote:
     'After each part, a project has you take one online shop a step closer to production. If you know the material already, try the project first.',
-  forWhom:
-    "You'll learn to join servers into a swarm, deploy without downtime, and find and fix failures, in about {n} hours.",
+  forWhom: "You'll learn to join servers into a swarm, deploy without downtime, and find and fix failures.",
   done: 'Done',
   begun: 'Resume {done}/{all}',
   minutes: '{n} min',
@@ -45,6 +44,33 @@ export const home = {
   farProjects: '{done} of {all} projects passed',
   optional: 'Optional',
   here: 'You are here',
-  primer: 'New to containers? Start with lesson 0',
+  ways: {
+    hours: 'about {n} hours',
+    learn: {
+      title: 'New to Swarm',
+      about: 'From your first swarm to production.',
+      primer: 'New to containers?',
+    },
+    move: {
+      title: 'Moving a Compose app',
+      about: 'Learn what it takes, then convert yours.',
+      start: 'See the route',
+      convert: 'Convert it now',
+    },
+    fix: {
+      title: 'Fixing a swarm',
+      about: 'Work from the symptom to the cause.',
+      start: 'Troubleshoot',
+      errors: 'Look up an error',
+    },
+  },
+  route: {
+    lead: 'You have an app on one server, and need it on several. These {n} lessons take about {hours} hours, and then you convert your own.',
+    skip: 'I know Swarm: skip to the move',
+    note: 'They’re part of the full course, and keep its numbers. What you finish here counts there too.',
+    yourApp: 'Your own app',
+    convert: 'Convert your app',
+    place: 'lesson {n} of {all}',
+  },
   more: 'There’s more',
 };

@@ -3,13 +3,15 @@ export const siteLinks = {
   groups: {
     learn: 'Learn',
     practice: 'Practice',
-    playground: 'Playground',
-    teach: 'Teach and write',
+    playground: 'Experiment',
+    yourApp: 'Your app',
     reference: 'Reference',
+    teach: 'Teach and write',
   },
   links: {
     overview: { name: 'How Swarm works', about: 'The whole idea in ten minutes, with nothing to type.' },
     lessons: { name: 'All lessons', about: 'The whole course, and how far you’ve come.' },
+    fromCompose: { name: 'Move a Compose app', about: 'The lessons that the move takes, and then your own app.' },
     challenges: { name: 'Challenges', about: 'Repair a broken swarm, given only the symptom.' },
     onCall: { name: 'On call', about: 'Get paged for a new outage every day, find the cause, and fix it.' },
     review: { name: 'Review', about: 'Short tasks from lessons you’ve finished.' },
@@ -19,8 +21,8 @@ export const siteLinks = {
       about: 'Experiment on a swarm of your own: run any command, break things, and rewind.',
     },
     rehearse: {
-      name: 'Rehearse a deployment',
-      about: 'Dry-run a stack file to see what changes and what breaks, before you deploy it.',
+      name: 'Convert and rehearse',
+      about: 'Turn a Compose project into a stack, and see what would break before you deploy it.',
     },
     import: {
       name: 'Import your swarm',
@@ -39,6 +41,9 @@ export const siteLinks = {
     emulated: { name: 'What is emulated', about: 'The commands and flags that work here, and what differs.' },
     laptop: { name: 'On your laptop', about: 'Start three real Docker hosts, and take the lessons on them.' },
     real: { name: 'On your own servers', about: 'Install Docker and set up a real swarm.' },
-    manual: { name: 'Manual', about: 'For people who write, embed, teach or host with Swarmbox.' },
+    manual: {
+      name: 'Tools and manual',
+      about: 'Teach a class, write lessons, put labs in your docs, or host Swarmbox.',
+    },
   },
 };

@@ -1,7 +1,6 @@
 import type * as en from '../en/answers.ts';
 
 export const answers: typeof en.answers = {
-  title: '자주 묻는 질문과 오류',
   errors: {
     name: '자주 만나는 오류',
     about: '“no suitable node”, “No such image” 같은 오류를 직접 재현하고 고쳐 봐요.',
@@ -12,5 +11,4 @@ export const answers: typeof en.answers = {
     about: '언제 무엇을 고를지, 같은 개념을 각각 뭐라고 부르는지 정리했어요.',
   },
   compose: { name: 'Compose에서 스택으로', about: '쓰던 파일을 스웜에 배포하려면 무엇을 고쳐야 하는지 알려 줘요.' },
-  engine: { name: 'Engine 29', about: '업그레이드하기 전에 확인할 것을 모았어요.' },
 };

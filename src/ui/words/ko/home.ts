@@ -9,7 +9,7 @@ export const home: typeof en.home = {
   begin: '{n}과 시작하기',
   resume: '{n}과 {step}단계부터 이어서 하기',
   far: '수업 {all}개 중 {done}개 완료',
-  allDone: '수업 {all}개를 모두 마쳤어요. 아래 클러스터에서 자유롭게 연습해 보세요.',
+  allDone: '수업 {all}개를 모두 마쳤어요.',
   afterAll: '챌린지 풀어 보기',
   running: '실행 중인 클러스터',
   noScript: '실습하려면 JavaScript를 켜야 해요. 글은 그대로 읽을 수 있어요.',
@@ -34,7 +34,7 @@ export const home: typeof en.home = {
   course: '수업',
   courseNote:
     '한 부가 끝날 때마다 프로젝트에서 쇼핑몰 하나를 조금씩 키워 가요. 이미 아는 내용이라면 프로젝트부터 풀고 건너뛰세요.',
-  forWhom: '서버 여러 대를 스웜으로 묶고, 중단 없이 배포하고, 장애를 찾아 고치는 법을 {n}시간쯤에 걸쳐 배워요.',
+  forWhom: '서버 여러 대를 스웜으로 묶고, 중단 없이 배포하고, 장애를 찾아 고치는 법을 배워요.',
   done: '완료',
   begun: '{done}/{all} 이어서 하기',
   minutes: '{n}분',
@@ -44,6 +44,33 @@ export const home: typeof en.home = {
   farProjects: '프로젝트 {all}개 중 {done}개 통과',
   optional: '선택',
   here: '현재 위치',
-  primer: '컨테이너가 처음이라면 0과부터',
+  ways: {
+    hours: '약 {n}시간',
+    learn: {
+      title: '스웜이 처음이라면',
+      about: '첫 스웜부터 실제 운영까지 차근차근 배워요.',
+      primer: '컨테이너부터 배우기',
+    },
+    move: {
+      title: 'Compose 앱을 옮긴다면',
+      about: '필요한 것만 배우고 내 앱을 변환해요.',
+      start: '학습 경로 보기',
+      convert: '바로 변환하기',
+    },
+    fix: {
+      title: '스웜에 문제가 생겼다면',
+      about: '증상에서 출발해 원인을 찾아요.',
+      start: '장애 진단하기',
+      errors: '오류 메시지로 찾기',
+    },
+  },
+  route: {
+    lead: '서버 한 대에서 돌리던 앱을 여러 대로 옮겨야 하나요? {hours}시간쯤 걸리는 수업 {n}개를 마치고, 내 앱을 변환해 보세요.',
+    skip: '스웜을 안다면 마지막 수업으로',
+    note: '전체 과정에서 고른 수업이라 번호가 띄엄띄엄 있어요. 여기서 마친 수업은 전체 진도에도 반영돼요.',
+    yourApp: '내 앱 옮기기',
+    convert: '내 앱 변환하기',
+    place: '{all}개 중 {n}번째 수업',
+  },
   more: '더 둘러보기',
 };

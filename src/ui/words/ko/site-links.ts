@@ -4,13 +4,15 @@ export const siteLinks: typeof en.siteLinks = {
   groups: {
     learn: '배우기',
     practice: '연습하기',
-    playground: '플레이그라운드',
-    teach: '강의와 제작',
+    playground: '실험하기',
+    yourApp: '내 앱',
     reference: '참고 자료',
+    teach: '강의와 제작',
   },
   links: {
     overview: { name: '스웜의 동작 원리', about: '명령 입력 없이 10분 만에 전체 그림을 살펴봐요.' },
     lessons: { name: '모든 수업', about: '전체 과정과 내 진도를 확인해요.' },
+    fromCompose: { name: 'Compose 앱 옮기기', about: '필요한 수업만 골라 듣고 내 앱을 옮겨요.' },
     challenges: { name: '챌린지', about: '증상만 보고 고장 난 스웜을 고쳐요.' },
     onCall: { name: '온콜', about: '매일 새로운 장애를 맡아 원인을 찾고 복구해 보세요.' },
     review: { name: '복습', about: '마친 수업의 내용을 짧은 과제로 다시 풀어요.' },
@@ -20,8 +22,8 @@ export const siteLinks: typeof en.siteLinks = {
       about: '나만의 스웜에서 마음껏 명령을 실행하고, 장애를 일으키고, 시간을 되돌려 보세요.',
     },
     rehearse: {
-      name: '배포 리허설',
-      about: '스택 파일을 배포하기 전에 무엇이 바뀌고 어디서 문제가 생길지 미리 확인하세요.',
+      name: '변환과 리허설',
+      about: 'Compose 프로젝트를 스택으로 바꾸고, 배포하면 어디서 문제가 생길지 미리 확인하세요.',
     },
     import: {
       name: '내 스웜 가져오기',
@@ -40,6 +42,6 @@ export const siteLinks: typeof en.siteLinks = {
     emulated: { name: '에뮬레이션 범위', about: '지원하는 명령과 옵션, 실제와 다른 점을 정리했어요.' },
     laptop: { name: '내 노트북에서', about: '실제 Docker 호스트 세 대를 띄우고 수업을 따라 해요.' },
     real: { name: '실제 서버에서', about: 'Docker를 설치하고 실제 스웜을 구성해요.' },
-    manual: { name: '매뉴얼', about: '수업 제작, 임베드, 강의, 호스팅 방법을 안내해요.' },
+    manual: { name: '도구와 매뉴얼', about: '강의, 수업 제작, 임베드, 호스팅에 필요한 것을 모았어요.' },
   },
 };
